@@ -20,7 +20,10 @@ export {
 export type {
   Cluster,
   Programs,
+  KeyedMessage,
+  KeyedRule,
   Rule,
+  RuleResult,
   Rules,
   RuleTime,
   Shown,

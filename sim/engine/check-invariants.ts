@@ -1,4 +1,7 @@
 /** When a world's monitors are called, and which node a violation names. */
+import { FINAL_CHECK } from './bounds.ts';
+import { failureKey } from './identity.ts';
+import { accepts, noKnownFailures } from './known.ts';
 import { EventKind, type PendingEvent } from './event.ts';
 import {
   handlersDoNotThrow,
@@ -25,11 +28,33 @@ export function checkAfterEvent(
   else if (kind === EventKind.fault) checkAllNodes(world, actor);
   else if (actor < world.nodes.length) checkNode(world, actor, actor);
   else checkClients(world);
+  if (world.violation !== null) endEarlyIfKnown(world);
+}
+
+export function checkAtStart(world: World): void {
+  checkAllNodes(world, -1);
+  endEarlyIfKnown(world);
+}
+
+/** Monitors that check in batches may have a new failure that they have not reported yet. */
+function endEarlyIfKnown(world: World): void {
+  if (world.violation?.isKnown !== true) return;
+  checkAtStop(world);
+  world.known = { ...(world.known ?? noKnownFailures), isEarly: true };
+}
+
+/** A known failure gives way to any other that the same event, or the end of the run, shows. */
+function isDecided({ violation, known }: World): boolean {
+  return violation !== null && (violation.isKnown !== true || known?.isEarly === true);
+}
+
+function isSpent({ known }: World, watcher: string): boolean {
+  return known !== undefined && known.spent.includes(watcher);
 }
 
 /** Checks every node. A violation is attributed to `blamed` (-1: to no node). */
-export function checkAllNodes(world: World, blamed: number): void {
-  for (let i = 0; i < world.nodes.length && world.violation === null; i++) {
+function checkAllNodes(world: World, blamed: number): void {
+  for (let i = 0; i < world.nodes.length && !isDecided(world); i++) {
     checkNode(world, i, blamed);
   }
 }
@@ -37,9 +62,14 @@ export function checkAllNodes(world: World, blamed: number): void {
 /** Calls `atStop`, and also `atEnd` if the run has reached its end. */
 export function checkAtEnd(world: World, isTimeUp: boolean): Violation | null {
   checkAtStop(world);
-  if (world.violation !== null || !hasEnded(world, isTimeUp)) return world.violation;
+  if (isDecided(world) || !hasEnded(world, isTimeUp)) return world.violation;
   for (const { id, monitor } of world.watchers) {
-    report(world, id, -1, monitor.atEnd?.(world) ?? null);
+    if (!isSpent(world, id)) report(world, id, -1, monitor.atEnd?.(world) ?? null);
+  }
+  // The caller runs `finally` only for a run without a violation, and then asks again.
+  if (world.violation?.isKnown === true && world.unjudged.includes(FINAL_CHECK)) {
+    world.violation = null;
+    world.known = { ...noKnownFailures, entries: world.known?.entries ?? [] };
   }
   return world.violation;
 }
@@ -47,7 +77,7 @@ export function checkAtEnd(world: World, isTimeUp: boolean): Violation | null {
 /** Calls only `atStop`. */
 export function checkAtStop(world: World): void {
   for (const { id, monitor } of world.watchers) {
-    report(world, id, -1, monitor.atStop?.(world) ?? null);
+    if (!isSpent(world, id)) report(world, id, -1, monitor.atStop?.(world) ?? null);
   }
 }
 
@@ -69,20 +99,52 @@ export function endingIn({ watchers }: Pick<World, 'watchers'>): readonly string
 }
 
 /** Only the first violation of a run is recorded. */
-function report(world: World, invariant: string, actor: number, finding: Finding | null): void {
-  if (finding === null || world.violation !== null) return;
-  if (world.isBeyondBounds && ignores(world, finding.invariant ?? invariant)) return;
-  const { happened, ...found } = finding;
+function report(world: World, watcher: string, actor: number, finding: Finding | null): void {
+  if (finding === null) return;
+  for (const one of [finding, ...(finding.others ?? [])]) {
+    if (isDecided(world)) return;
+    if (world.isBeyondBounds && ignores(world, one.invariant ?? watcher)) return;
+    const violation = violationFrom(world, watcher, actor, one);
+    if (violation === null) continue;
+    if (violation.isKnown === true) world.violation ??= violation;
+    else world.violation = reviewed(world, violation);
+  }
+}
+
+function reviewed(world: World, found: Violation): Violation {
+  let violation = found;
+  for (const one of world.config.invariants) {
+    violation = (one as Partial<Reviewer>).review?.(world, violation) ?? violation;
+  }
+  return violation;
+}
+
+/** A known failure is also noted in the world. Null if the run goes on after it. */
+export function violationFrom(
+  world: World,
+  watcher: string,
+  actor: number,
+  finding: Finding,
+): Violation | null {
+  const { happened, stack: _stack, others: _others, ...found } = finding;
   const isEarlier = happened !== undefined && happened.event < world.eventIndex;
   const place = isEarlier
     ? { event: happened.event, at: Math.min(happened.at, world.now), node: null }
     : { event: world.eventIndex, at: world.now, node: world.nodeIds[actor] ?? null };
   // A finding that names its invariant overrides the watcher's.
-  let violation: Violation = { invariant, ...place, ...found };
-  for (const one of world.config.invariants) {
-    violation = (one as Partial<Reviewer>).review?.(world, violation) ?? violation;
-  }
-  world.violation = violation;
+  const violation: Violation = { invariant: watcher, ...place, ...found, key: failureKey(finding) };
+  const listed = world.config.known ?? [];
+  const matching = [...listed.entries()]
+    .filter(([, entry]) => accepts(entry, violation.invariant, finding))
+    .map(([index]) => index);
+  const [first] = matching;
+  if (first === undefined) return violation;
+  const before = world.known ?? noKnownFailures;
+  world.known = { ...before, entries: [...new Set([...before.entries, ...matching])] };
+  if (listed[first]?.continue === true) return null;
+  const spent = [...before.spent, watcher];
+  world.known = { ...world.known, ending: before.ending ?? first, spent };
+  return { ...violation, isKnown: true };
 }
 
 /**
@@ -125,11 +187,11 @@ function checkNode(world: World, node: number, blamed: number): void {
   const { watchers } = world;
   for (let i = 0; i < watchers.length; i++) {
     const { id, monitor, correctOnly } = watchers[i] as Watcher;
-    if (correctOnly && world.isByzantine(node)) continue;
+    if ((correctOnly && world.isByzantine(node)) || isSpent(world, id)) continue;
     const finding = monitor.afterEvent(world, node);
     if (finding === null) continue;
     report(world, id, blamed, finding);
-    return;
+    if (isDecided(world) || world.usage.ignored !== null) return;
   }
 }
 

@@ -24,6 +24,8 @@ export type { Answer, EventRecord, FaultAction, HeldPart, Payload, PendingEvent 
 export { MOST_PENDING } from './event-queue.ts';
 export { fingerprint, fingerprintText } from './fingerprint.ts';
 export { finish, hashPlain, hex32, mix, mixNumber, mixString } from './hash.ts';
+export { failureId, failureKey, legacyKindOf, withoutValues } from './identity.ts';
+export { accepts, unlessKnown, type KnownEntry, type KnownFailure } from './known.ts';
 export type { AnyMessage, StreamPart } from './message.ts';
 export { createWatchers, forkWatchers, handlersDoNotThrow, isEventual } from './monitor.ts';
 export type { Fact, Finding, Invariant, Monitor, Violation, Watcher } from './monitor.ts';
@@ -107,7 +109,7 @@ export type { EndReason, Limits, PrefixFailure, PrefixStep, RunResult } from './
 export { FINAL_CHECK, LEAST_HANG_US, OPERATIONS_END } from './bounds.ts';
 export { EndlessError, NotSimulatedError, takeSteps, type StopCode } from './steps.ts';
 export type { TallyGroup, TallyKey, TallyName } from './tally-keys.ts';
-export { endingIn, checkAtStop } from './check-invariants.ts';
+export { endingIn, checkAtStop, violationFrom } from './check-invariants.ts';
 export type { NodeStatus, NodeView, Observer, SendRecord, WorldView } from './view.ts';
 export type { Adversary, Counters, Director, WorldConfig } from './world-interface.ts';
 export { World } from './world.ts';

@@ -25,8 +25,11 @@ export interface Violation {
   /** The node at which that event happened, or null if it was not a single node. */
   readonly node: string | null;
   readonly facts: readonly Fact[];
-  /** Classifies the violation, so that two violations can be compared. */
   readonly witness?: Plain;
+  /** Tells the failures of one invariant apart. Traces up to version 0.5.0 lack it. */
+  readonly key?: string;
+  /** Set if the scenario lists it under `known`. It has ended the run, but fails no test. */
+  readonly isKnown?: true;
 }
 
 /** What a monitor returns; the engine adds event, time and node. */
@@ -35,7 +38,14 @@ export interface Finding {
   readonly invariant?: string;
   readonly message: string;
   readonly facts: readonly Fact[];
+  /** Data about the violation. A string also serves as the default key. */
   readonly witness?: Plain;
+  /** The same for each run with this bug. Default: the message without its values. */
+  readonly key?: string;
+  /** Of a crash. The `message` of an entry of `known` may be a part of it. */
+  readonly stack?: string;
+  /** Further findings of the same moment. The first of all that is not known is reported. */
+  readonly others?: readonly Finding[];
   /** The earlier event that broke the invariant, and its time, if the monitor checks in batches. */
   readonly happened?: { readonly event: number; readonly at: number };
 }
@@ -125,6 +135,8 @@ export interface Invariant {
    * events in any order. Whatever rests on a lease or a timeout is not. Default: false.
    */
   readonly isIndependentOfTime?: boolean;
+  /** Its monitor still works after a finding, so `known` may say `continue`. Default: false. */
+  readonly canContinue?: boolean;
   create(world: WorldView): Monitor;
   /**
    * Creates one monitor for all invariants that share this function, so that an event's changes are

@@ -1,4 +1,5 @@
 /** The interfaces of a world, its configuration and its directors. world.ts implements them. */
+import type { KnownEntry, KnownInRun } from './known.ts';
 import type { ClientsConfig } from './nodes/clients.ts';
 import type { DiskConfig } from './nodes/disk.ts';
 import type { EventKind, FaultAction, HeldPart, Payload, PendingEvent } from './event.ts';
@@ -51,6 +52,7 @@ export interface World extends WorldView {
   /** The run has passed its last epoch or request. Only a lack of progress counts from here on. */
   isBeyondBounds: boolean;
   struck: Struck | null;
+  known?: KnownInRun | undefined;
   exits?: ExitLog | null | undefined;
   draws: Draws;
   watchers: readonly Watcher[];
@@ -123,6 +125,7 @@ export interface WorldConfig {
   readonly network: NetworkConfig;
   readonly disk: DiskConfig;
   readonly invariants: readonly Invariant[];
+  readonly known?: readonly KnownEntry[];
   readonly bounds?: StatedBounds;
   /**
    * The duration in microseconds. A run has ended when no event is due before then. Default: the

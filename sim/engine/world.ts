@@ -26,7 +26,7 @@ import { NotSimulatedError, takeSteps } from './steps.ts';
 import type { Strategy } from './choices/strategy.ts';
 import { isWorthWatching, StormWatch } from './network/storm.ts';
 import { Transport } from './network/transport.ts';
-import { checkAfterEvent, checkAllNodes, checkAtEnd } from './check-invariants.ts';
+import { checkAfterEvent, checkAtEnd, checkAtStart } from './check-invariants.ts';
 import { changedNodeSince, statusCodesOf } from './check-invariants.ts';
 import type { NodeView, Observer } from './view.ts';
 import { isWithholding, LOOK_US } from './choices/withheld.ts';
@@ -67,6 +67,7 @@ class Cluster implements World {
   draws: Draws;
   watchers: readonly Watcher[] = [];
   violation: Violation | null = null;
+  known: World['known'] = undefined;
   thrown: unknown = null;
   token: object = {};
   readonly isSigned = signatureCheck(this);
@@ -130,6 +131,7 @@ class Cluster implements World {
       this.draws = parent.draws.fork(strategy);
       this.watchers = forkWatchers(parent.watchers);
       this.violation = parent.violation;
+      this.known = parent.known;
       this.storm = (parent as Cluster).storm?.fork() ?? null;
     }
   }
@@ -269,7 +271,7 @@ class Cluster implements World {
     });
     startClients(this, this.clientActions);
     this.watchers = createWatchers(this.config.invariants, this);
-    checkAllNodes(this, -1);
+    checkAtStart(this);
     if (this.isStarting) advanceStartup(this);
   }
 

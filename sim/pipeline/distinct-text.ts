@@ -1,6 +1,6 @@
 /** The lines of a report about a failure's outage and load, and about further failures. */
 import { list } from '../faults/index.ts';
-import { printable } from '../report/index.ts';
+import { printable, acceptText } from '../report/index.ts';
 import { formatDuration } from '../support/values/index.ts';
 import { needsOf, shapeOf } from './grouping.ts';
 import type { SavedFailure } from './save.ts';
@@ -54,4 +54,15 @@ export function distinctText(all: readonly SavedFailure[], firstSeed?: number): 
     ];
   });
   return `\n${all.length} distinct failures\n${lines.join('\n')}\n`;
+}
+
+/** The entries of `known` for these failures. A run ends at its early warning, which needs one too. */
+export function acceptAllText(all: readonly SavedFailure[]): string {
+  const violations = all
+    .filter(({ isExpected }) => !isExpected)
+    .flatMap(({ violation, firstWrongStep }) => [
+      violation,
+      ...(firstWrongStep ? [firstWrongStep] : []),
+    ]);
+  return violations.length === 0 ? '' : `\n${acceptText(violations)}`;
 }

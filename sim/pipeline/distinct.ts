@@ -1,12 +1,12 @@
 /** Goes on after the first failure, which may hide the one that matters more. */
-import { FINAL_CHECK, type Violation } from '../engine/index.ts';
+import { FINAL_CHECK, type Violation, failureId } from '../engine/index.ts';
 import { RunError } from '../support/io/index.ts';
 import { confirmCrash } from '../load/run/index.ts';
 import { nodeKindOf } from '../scenario/index.ts';
 import { BLOCK } from '../search/index.ts';
 import { find, minimizeFound, type FindOptions } from './find.ts';
 import { pastWarnings } from './follow-through.ts';
-import { kindOf, needsOf, shapeOf, type SeenFailure } from './grouping.ts';
+import { mayHaveSameShape, needsOf, type SeenFailure } from './grouping.ts';
 import { search } from './search.ts';
 import { lengthOf, type ShrunkFailure } from './shrink/minimize.ts';
 import { expectsViolation, type Target } from './target.ts';
@@ -29,7 +29,7 @@ const LONG_EVENTS = 100;
 const isOwnRule = (id: string) => /^(?:always|eventually)\//.test(id) || id === FINAL_CHECK;
 const violationOf = ({ failure }: ShrunkFailure) => failure.violation;
 const runOf = ({ found }: ShrunkFailure) => found?.run ?? 0;
-const groupOf = (one: ShrunkFailure) => `${kindOf(violationOf(one))} ${shapeOf(one.shrunk)}`;
+const idOf = (one: ShrunkFailure) => failureId(violationOf(one));
 
 /**
  * Like `find`, with every distinct failure, those of the test's own rules first. The further runs
@@ -115,26 +115,28 @@ const mayGiveWay = (one: ShrunkFailure) => runOf(one) > 0 && lengthOf(one) > LON
 function seenOf(known: ShrunkFailure): SeenFailure {
   const violation = violationOf(known);
   return {
-    kind: kindOf(violation),
+    id: failureId(violation),
     needs: needsOf(known.shrunk?.steps ?? []),
     fromUs: mayGiveWay(known) ? violation.at / 2 : 0,
   };
 }
 
 function isFarSooner(violation: Violation, known: ShrunkFailure): boolean {
-  const { kind, fromUs } = seenOf(known);
-  return kindOf(violation) === kind && violation.at < fromUs;
+  const { id, fromUs } = seenOf(known);
+  return failureId(violation) === id && violation.at < fromUs;
 }
 
 /** A short run replaces a long one of its group, or precedes one of its kind. False if unused. */
 function insert(failures: ShrunkFailure[], one: ShrunkFailure): boolean {
   const isWorse = (other: ShrunkFailure) =>
     mayGiveWay(other) &&
-    kindOf(violationOf(other)) === kindOf(violationOf(one)) &&
+    idOf(other) === idOf(one) &&
     lengthOf(one) < lengthOf(other) &&
     one.shrunk?.isMinimal === true &&
     (one.failure.hasRare !== true || other.failure.hasRare === true);
-  const known = failures.find((other) => groupOf(other) === groupOf(one));
+  const known = failures.find(
+    (other) => idOf(other) === idOf(one) && mayHaveSameShape(other.shrunk, one.shrunk),
+  );
   if (known !== undefined && !isWorse(known)) return false;
   const at = known === undefined ? failures.findIndex(isWorse) : failures.indexOf(known);
   failures.splice(at < 0 ? failures.length : at, known === undefined ? 0 : 1, one);

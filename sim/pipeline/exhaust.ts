@@ -19,6 +19,8 @@ export interface Exhausted {
   readonly exploration: Exploration<WorldState, number>;
   /** A message that the protocol declares inert although it has an effect, or null. */
   readonly falseClaim: string | null;
+  /** The entries of `known` whose failures have occurred, by index. */
+  readonly knownEntries: ReadonlySet<number>;
   /** The violation at the end of the path, or null. */
   readonly violated: Violation | null;
   /** The violating path as an ordinary run. Null if there is none or no schedule reproduces it. */
@@ -50,13 +52,15 @@ export async function exhaust(
       await setImmediate();
     }
     const { violation } = exploration;
+    const { knownEntries } = model;
     if (violation !== null) {
       const violated = model.violationIn(violation.state) ?? null;
       const shortest = violated === null ? null : asRun(target, violation.steps);
-      return { exploration, falseClaim, violated, shortest };
+      return { exploration, falseClaim, knownEntries, violated, shortest };
     }
     const claim = forgetful ? model.auditInert() : null;
-    if (claim === null) return { exploration, falseClaim, violated: null, shortest: null };
+    if (claim === null)
+      return { exploration, falseClaim, knownEntries, violated: null, shortest: null };
     falseClaim = claim;
   }
   throw new Error('a model that drops no inert messages cannot report a false claim');

@@ -1,4 +1,5 @@
 /** Searches for a failure, shrinks it, and optionally tries further failures. */
+import { failureId } from '../engine/index.ts';
 import { BLOCK, type Found } from '../search/index.ts';
 import { failureOf, type Failure } from './failure.ts';
 import { followThrough } from './follow-through.ts';
@@ -9,7 +10,7 @@ import { search, type SearchOptions } from './search.ts';
 import type { Target } from './target.ts';
 
 export interface FindOptions extends SearchOptions {
-  /** Shrink this many failures of the same invariant and keep the shortest; default 1. */
+  /** Shrink this many runs with the same failure and keep the shortest; default 1. */
   readonly attempts?: number;
   /** Limits for shrinking. The search's `isOutOfTime` does not apply to it. */
   readonly shrink?: Pick<MinimizeOptions, 'budget' | 'isOutOfTime' | 'until' | 'onShrink'>;
@@ -48,7 +49,7 @@ export async function find(
 }
 
 /**
- * Searches from `firstBlock` on for other failures of the same invariant, and keeps the shortest.
+ * Searches from `firstBlock` on for other runs with the same failure, and keeps the shortest.
  * Removing events cannot undo a detour that a run took; another run may not have taken it.
  */
 export async function improve(
@@ -58,7 +59,7 @@ export async function improve(
   options: Omit<FindOptions, 'runs'>,
 ): Promise<ShrunkFailure> {
   const { attempts = 1, signal } = options;
-  const { invariant } = first.failure.violation;
+  const id = failureId(first.failure.violation);
   const lengths = [...(first.lengths ?? [])];
   // Further failures should be about as frequent, so a few times the runs of the first suffice.
   const runs = (firstBlock + Math.max(32, 4 * firstBlock) * (attempts - 1)) * BLOCK;
@@ -68,7 +69,7 @@ export async function improve(
     const { found } = await search(target, { ...options, firstBlock: next, runs });
     if (found === null) break;
     next = Math.floor(found.run / BLOCK) + 1;
-    if (found.violation.invariant !== invariant) continue;
+    if (failureId(found.violation) !== id) continue;
     const other = await minimizeFound(target, found, options);
     if (other.shrunk === null) continue;
     lengths.push(lengthOf(other));

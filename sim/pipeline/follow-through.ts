@@ -3,7 +3,7 @@
  * ends its run, so going on means running again with that invariant under `skip`. The saved
  * scenario then replays like any other.
  */
-import { isEventual, ModuleError, NotSimulatedError } from '../engine/index.ts';
+import { isEventual, ModuleError, NotSimulatedError, unlessKnown } from '../engine/index.ts';
 import type { Violation, World } from '../engine/index.ts';
 import { perSubject, subjectOf, tryChanged, type Subject } from '../load/run/index.ts';
 import type { WrongStep } from '../report/index.ts';
@@ -106,11 +106,12 @@ export async function followRun(
   violation: Violation | null,
   repeat: (subject: Subject) => Promise<Violation | null>,
 ): Promise<{ readonly subject: Subject; readonly harm: Violation | null } | null> {
-  if (violation === null || !passableIn(written).includes(violation.invariant)) return null;
+  if (violation === null || violation.isKnown === true) return null;
+  if (!passableIn(written).includes(violation.invariant)) return null;
   const subject = pastWarnings(written);
   if (subject === null) return null;
   try {
-    const later = await repeat(subject);
+    const later = unlessKnown(await repeat(subject));
     return { subject, harm: later !== null && harmIn(written)(later) ? later : null };
   } catch (error) {
     if (!isAftermath(error)) throw error;

@@ -1,13 +1,8 @@
-/** When two failures count as the same: they have one kind of violation, and one shape. */
-import type { FaultAction, Violation } from '../engine/index.ts';
+/** Runs with the same failure are still reported apart if they need different kinds of faults. */
+import { failureId, type FaultAction, type Violation } from '../engine/index.ts';
 import { list, needs, rowOf } from '../faults/index.ts';
 import type { RunTimeline } from '../search/index.ts';
 import type { Shrunk } from '../search/shrink/index.ts';
-
-/** Numbers in the witness are ignored: order-7 and order-8 are the same kind of failure. */
-export function kindOf({ invariant, witness }: Violation): string {
-  return invariant + (typeof witness === 'string' ? ` (${witness.replaceAll(/\d+/g, '#')})` : '');
-}
 
 /**
  * What these faults do that no reordering of events can. Partitions, loss and pauses are ignored: a
@@ -30,7 +25,7 @@ export function shapeOf(shrunk: Shrunk | null): string {
 
 /** A failure that a search need not find again. It is plain data, so that workers can have it. */
 export interface SeenFailure {
-  readonly kind: string;
+  readonly id: string;
   readonly needs: readonly string[];
   /** A run that violates it before this time is still wanted. */
   readonly fromUs: number;
@@ -42,7 +37,21 @@ export function isRepeatOf(
   violation: Violation,
   timeline?: RunTimeline,
 ): boolean {
-  if (seen.kind !== kindOf(violation) || violation.at < seen.fromUs) return false;
+  if (seen.id !== failureId(violation) || violation.at < seen.fromUs) return false;
   const had = timeline && needsOf(timeline.faults);
   return seen.needs.every((need) => had?.includes(need) ?? true);
 }
+
+/**
+ * Whether two runs with the same failure may need the same faults. An unfinished shrink has left
+ * faults that its run does not need, so they are no evidence of another bug.
+ */
+export function mayHaveSameShape(one: Shrunk | null, other: Shrunk | null): boolean {
+  if (one === null || other === null || (!one.isMinimal && !other.isMinimal)) return true;
+  if (one.isMinimal && other.isMinimal) return shapeOf(one) === shapeOf(other);
+  const needed = needsOf((one.isMinimal ? one : other).steps);
+  const left = needsOf((one.isMinimal ? other : one).steps);
+  return needed.every((need) => left.includes(need));
+}
+
+export { legacyKindOf as kindOf } from '../engine/index.ts';

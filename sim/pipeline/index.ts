@@ -66,8 +66,8 @@ export {
 } from './options.ts';
 export { runTest, testBudget, type Test, type TestListener, type TestResult } from './run-test.ts';
 export { withBins, withOptions } from './with-options.ts';
-export { kindOf, shapeOf } from './grouping.ts';
-export { conditionsText, distinctText } from './distinct-text.ts';
+export { shapeOf } from './grouping.ts';
+export { acceptAllText, conditionsText, distinctText } from './distinct-text.ts';
 export { regressionsFirst } from './recheck/first.ts';
 export { Regressions } from './recheck/folder.ts';
 export { knownIn, publicNames, type PastFailure, type Regression } from './recheck/known.ts';

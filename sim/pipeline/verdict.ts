@@ -1,5 +1,5 @@
 /** Decides whether a test passed. Entry points only format the result of `verdictOf`. */
-import { NotSimulatedError, type Violation } from '../engine/index.ts';
+import { NotSimulatedError, type Violation, failureKey, unlessKnown } from '../engine/index.ts';
 import { RunError } from '../support/io/index.ts';
 import type { RareNeed } from '../report/index.ts';
 import {
@@ -11,6 +11,7 @@ import {
   refusalWarnings,
   suspiciousSteps,
   warningsOf,
+  knownWarnings,
 } from '../load/run/index.ts';
 import {
   tallyRun,
@@ -41,6 +42,8 @@ export interface Verdict {
 export interface ViolationSummary {
   readonly invariant: string;
   readonly message: string;
+  /** With `invariant`, the identity of the failure. Journals up to version 0.5.0 lack it. */
+  readonly key?: string;
   readonly expected: boolean;
   readonly trace: string | null;
   /** What its run has that the contracts allow and Linux rarely shows. */
@@ -74,7 +77,7 @@ export function verdictOf(evidence: Evidence): Verdict {
   const reasons = [...(evidence.reasons ?? []), ...(failures.length > 0 ? [] : untested(evidence))];
   const hasFinished = failures.length === 0 && !isMissing && !isInterrupted;
   const ofRuns = scenario && hasFinished ? warningsOf(scenario, tally) : suspiciousSteps(tally);
-  const warnings: Reason[] = [];
+  const warnings = scenario ? knownWarnings(scenario, tally, hasFinished) : [];
   for (const warning of [...ofRuns, ...refusalWarnings(tally), ...(evidence.warnings ?? [])]) {
     if (isStrict && isGap(warning)) reasons.push(warning);
     else warnings.push(warning);
@@ -97,18 +100,21 @@ type Recorded = Pick<ViolationSummary, 'trace' | 'needs'>;
 
 /** A violation that was not shrunk. */
 export function violatedBy(
-  { invariant, message }: Violation,
+  violation: Violation,
   expectation: Expectation,
   { trace, needs }: Recorded = { trace: null, needs: [] },
 ): ViolationSummary {
-  return { invariant, message, expected: mayViolate(expectation, invariant), trace, needs };
+  const { invariant, message } = violation;
+  const key = failureKey(violation);
+  return { invariant, message, key, expected: mayViolate(expectation, invariant), trace, needs };
 }
 
 export function violatedIn(saved: SavedFailure): ViolationSummary {
   const { violation, isExpected: expected, paths, rare: needs, firstWrongStep } = saved;
   const { invariant, message } = violation;
   const trace = paths?.trace ?? null;
-  return withWrongStep({ invariant, message, expected, trace, needs }, firstWrongStep);
+  const key = failureKey(violation);
+  return withWrongStep({ invariant, message, key, expected, trace, needs }, firstWrongStep);
 }
 
 export function withWrongStep(
@@ -154,7 +160,8 @@ export function searchVerdict(target: Target, searched: Searched): Verdict {
 /** The verdict of a single run, which must cover everything that its scenario asks for. */
 export function runVerdict(run: ScenarioRun, prepared: Prepared, recorded: Recorded): Verdict {
   const { scenario, expectation } = prepared;
-  const failures = run.violation === null ? [] : [violatedBy(run.violation, expectation, recorded)];
+  const violation = unlessKnown(run.violation);
+  const failures = violation === null ? [] : [violatedBy(violation, expectation, recorded)];
   const evidence = {
     runs: { scenario, tally: tallyRun(prepared, run.world) },
     expectsViolation: wantsViolation(expectation),
@@ -162,6 +169,10 @@ export function runVerdict(run: ScenarioRun, prepared: Prepared, recorded: Recor
     isInterrupted: run.reason === 'interrupted',
     failures,
   };
+  // As with an expected violation, what would have come after it is no gap.
+  if (run.violation?.isKnown === true && !evidence.expectsViolation) {
+    return verdictOf({ warnings: knownWarnings(scenario, evidence.runs.tally, false) });
+  }
   const verdict = verdictOf(evidence);
   const open = undecidedIn(run, prepared);
   // Any other reason says better why invariants are untested.

@@ -24,3 +24,4 @@ export { rareIn, rareLines, rareNeeds, rareText, type RareNeed } from './rare.ts
 export { saveWriteUp, writeUpPaths } from './markdown/files.ts';
 export { writeUp, type WriteUp } from './markdown/write-up.ts';
 export { withoutAppendix } from './story/index.ts';
+export { acceptText, knownEntryText } from './known-entry.ts';

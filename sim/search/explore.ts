@@ -3,7 +3,7 @@
  * run depends only on the search, its number and the earlier runs of its block. The lowest failing
  * run is therefore the same for any number of workers.
  */
-import { assert, workOf, type Violation, type World } from '../engine/index.ts';
+import { assert, workOf, type Violation, type World, unlessKnown } from '../engine/index.ts';
 import type { Step } from '../trace/index.ts';
 import { abstractState } from './abstract.ts';
 import { Allotment } from './allotment.ts';
@@ -242,10 +242,11 @@ class Batches {
       account.events += outcome.events;
       events += outcome.events;
       work += workIn(outcome);
-      const isLast = isWanted(number, outcome.violation, outcome.timeline);
-      if (outcome.violation !== null) {
+      const violation = unlessKnown(outcome.violation);
+      const isLast = isWanted(number, violation, outcome.timeline);
+      if (violation !== null) {
         account.hits++;
-        if (isLast) found = this.record(number, arm, outcome, outcome.violation);
+        if (isLast) found = this.record(number, arm, outcome, violation);
       }
       const state = (this.search.stateOf ?? abstractState)(outcome.world);
       allotment.learn(arm, state);

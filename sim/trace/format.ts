@@ -124,6 +124,8 @@ export const violationSchema = z.object({
     }),
   ),
   witness: plain.optional(),
+  key: z.string().optional(),
+  isKnown: z.literal(true).optional(),
 });
 
 /** One event. Fields without content are left out. */

@@ -78,6 +78,11 @@ const benches: Readonly<Record<string, Bench>> = {
     onRequest: true,
     run: async () => (await import('./regressions/index.ts')).regressionsBench(values.only),
   },
+  identity: {
+    what: 'how often the identity of a failure merges two bugs, or splits one',
+    onRequest: true,
+    run: async () => (await import('./identity.ts')).identityBench(values),
+  },
   jobs: {
     what: 'how the work grows with the number of workers',
     run: async () => (await import('./scaling.ts')).scalingBench(),

@@ -17,11 +17,12 @@ export function findingJson(finding: Reviewed) {
   return { ...plainJson(finding), novelty, files: paths, replay };
 }
 
-function plainJson({ id, job, invariant, message, isExpected, failures, shrunk }: Finding) {
+function plainJson({ id, job, invariant, key, message, isExpected, failures, shrunk }: Finding) {
   return {
     id,
     scenario: job.file,
     invariant,
+    key,
     message,
     expected: isExpected,
     failures,

@@ -1,5 +1,5 @@
 /** Text about a campaign, shared by the terminal and the HTML report. */
-import { firstWrongStepLine, rareLines } from '../../report/index.ts';
+import { firstWrongStepLine, rareLines, knownEntryText } from '../../report/index.ts';
 import { outcomeText } from '../../pipeline/index.ts';
 import {
   addTally,
@@ -44,7 +44,7 @@ export function reviewText(
   const { findings, gone, summary, since } = review;
   const { outcome, reasons, warnings = [] } = review.verdict;
   const blocks = findings.map((finding) => {
-    const { job, kind, message, replay, isExpected } = finding;
+    const { job, kind, key, message, replay, isExpected } = finding;
     const label = (isExpected ? paint.dim : paint.bad)(labelOf(finding).padEnd(9));
     const lines = [
       `${paint.bold(kind)} in ${job.file}`,
@@ -53,6 +53,9 @@ export function reviewText(
       factsText(finding),
       replay,
     ];
+    if (key !== undefined && !isExpected) {
+      lines.push(`to accept it, add to \`known\`: ${knownEntryText({ ...finding, key })}`);
+    }
     return `  ${label} ${lines.join(`\n${' '.repeat(12)}`)}\n`;
   });
   const shown = reasons.slice(0, SHOWN).map(reasonText);

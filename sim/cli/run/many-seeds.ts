@@ -14,10 +14,10 @@ import {
   type Subject,
   type Tally,
 } from '../../load/run/index.ts';
-import { firstWrongStepLine, rareText, storyFor } from '../../report/index.ts';
+import { firstWrongStepLine, rareText, storyFor, acceptText } from '../../report/index.ts';
 import { nodeKindOf, setting, type Prepared } from '../../scenario/index.ts';
 import { runInSlices, type ScenarioRun } from '../../trace/index.ts';
-import type { Violation } from '../../engine/index.ts';
+import { failureId, unlessKnown, type Violation } from '../../engine/index.ts';
 import {
   chooseSeed,
   Interruption,
@@ -55,6 +55,9 @@ export const MOST_RUNS = 10_000_000;
 
 /** The number of failing seeds that are listed for each invariant. */
 const NAMED = 10;
+
+/** The number of distinct failures that are listed for each invariant. */
+const MOST_KEYS = 5;
 
 /** Missing runs have this long to finish after Ctrl-C, or to begin after --time. */
 const GRACE_MS = 500;
@@ -127,9 +130,10 @@ export async function runMany(
     if (isOpen) cutShort.push(seed);
     if (failure !== null) {
       const { invariant, expected } = failure;
-      if (!found.has(invariant)) {
+      const isFurther = !expected && isFurtherFailure(failure, failures);
+      if (!found.has(invariant) || isFurther) {
         const ran = (failure.firstWrongStep && pastWarnings(open)) ?? open;
-        if (!expected && flags.quiet !== true) await announce(ran, seed);
+        if (!expected && !found.has(invariant) && flags.quiet !== true) await announce(ran, seed);
         failures.push({ ...failure, ...(await examine(ran, seed)) });
       }
       const violated = found.get(invariant) ?? { invariant, expected, runs: 0, seeds: [] };
@@ -147,8 +151,7 @@ export async function runMany(
   const early = `${count(cutShort.length, 'run')} ended without a verdict: ${seeds}`;
   const data = { runs: cutShort.length, seeds: cutShort.slice(0, NAMED) };
   for (const { violation } of kept) {
-    const isNew = failures.every(({ invariant }) => invariant !== violation.invariant);
-    if (isNew) failures.push(violatedBy(violation, expectation));
+    if (isFurtherFailure(violation, failures)) failures.push(violatedBy(violation, expectation));
   }
   const reasons = [...(regressions?.undecided ?? [])];
   const warnings = [...(regressions?.warnings ?? [])];
@@ -207,6 +210,14 @@ export async function runMany(
     const needs = hasMachine ? await confirmedNeeds(ran, violation, trace, isOver) : [];
     return { trace: paths?.trace ?? null, needs };
   }
+}
+
+function isFurtherFailure(
+  failure: Violation | ViolationSummary,
+  listed: readonly ViolationSummary[],
+): boolean {
+  const alike = listed.filter(({ invariant }) => invariant === failure.invariant);
+  return alike.length < MOST_KEYS && alike.every((one) => failureId(one) !== failureId(failure));
 }
 
 /** Consecutive seeds: `7`, `8`, `9`, or `word`, `word-1`, `word-2`. */
@@ -271,8 +282,9 @@ async function runSeed(
     });
     const harm =
       followed?.harm && withWrongStep(violatedBy(followed.harm, expectation), run.violation);
+    const violation = unlessKnown(run.violation);
     return {
-      failure: harm ?? (run.violation && violatedBy(run.violation, expectation)),
+      failure: harm ?? (violation && violatedBy(violation, expectation)),
       isOpen: run.violation === null && isUndecided,
       tally: tallyRun(prepared, run.world),
     };
@@ -320,7 +332,9 @@ function textOf(counted: Counted, flags: RunFlags, session: Session): string {
   }
   const last = seedAfter(first, Math.max(0, done + unfinished.length - 1));
   const head = `${file}: ${count(done, 'run')}, seeds ${first} to ${last}\n`;
-  const nothing = `  ${paint.good(paint.yes)} no invariant is violated${warningsText(verdict)}\n`;
+  const hasKnown = verdict.warnings?.some(({ code }) => code === 'known-failure') === true;
+  const clean = hasKnown ? 'no new failure' : 'no invariant is violated';
+  const nothing = `  ${paint.good(paint.yes)} ${clean}${warningsText(verdict)}\n`;
   const inconclusive = outcomeText('inconclusive', session);
   lines.push(...verdict.reasons.map(({ message }) => `  ${inconclusive}: ${message}\n`));
   if (lines.length > 0) {
@@ -333,6 +347,7 @@ function textOf(counted: Counted, flags: RunFlags, session: Session): string {
     const seeds = some(unfinished.map((seed) => `seed ${seed}`));
     lines.push(`  ${paint.warn(paint.open)} interrupted and not counted: ${seeds}\n`);
   }
+  lines.push(acceptText(verdict.failures.filter(({ expected }) => !expected)));
   const seed = violations[0]?.seeds[0] ?? cutShort[0];
   const again = `${call} ${quoted(file)} --seed ${quoted(seed ?? '')}${scenarioFlags(flags)}`;
   const look = seed === undefined ? '' : `\n  Reproduce  ${again}\n`;

@@ -10,6 +10,7 @@ import {
   formatStory,
   rareText,
   type RareNeed,
+  acceptText,
 } from '../../report/index.ts';
 import type { RunFlags } from './flags.ts';
 import type { RunReport, Plan } from './run-one.ts';
@@ -79,6 +80,9 @@ export function printResult(outcome: RunReport, flags: RunFlags, session: Sessio
   const rows = (isClean ? coveredRows : exitRows)(coveredBy(tallyRun(plan.open, run.world)));
   if (rows.length > 0) io.print(table(rows, 8));
   io.print(commands(outcome, flags, session));
+  const unexpected = outcome.verdict.failures.filter(({ expected }) => !expected);
+  const steps = outcome.firstWrongStep ? [outcome.firstWrongStep] : [];
+  if (unexpected.length > 0) io.print(`\n${acceptText([...unexpected, ...steps])}`);
   io.print(`\n${runIdLine(outcome)}\n`);
 }
 

@@ -73,9 +73,11 @@ export function whyOf({ outcome, verdict, run, prepared }: RunReport): string {
       if (violation === null) {
         return holding(ids('holds').length, ids('unknown').length) + warningsText(verdict);
       }
+      if (violation.isKnown) return `the run ended at a known failure${warningsText(verdict)}`;
       return `${violation.invariant} is violated, as the scenario expects`;
     case 'failed':
-      if (violation !== null) return `${violation.invariant} is violated${warningsText(verdict)}`;
+      if (violation !== null && !violation.isKnown)
+        return `${violation.invariant} is violated${warningsText(verdict)}`;
       if (verdict.failures[0] !== undefined)
         return `${verdict.failures[0].invariant} is violated near this run; use search to see it`;
       return `the scenario expects ${expected(prepared.expectation)} to be violated, but it is not`;

@@ -1,7 +1,7 @@
 /** `schism search --strategy exhaustive`: runs the model checker and prints the result. */
 import { checkPlace, exhaust, expectsViolation, placeOf, save } from '../../pipeline/index.ts';
 import { verdictOf, violatedBy, violatedIn, type Verdict } from '../../pipeline/index.ts';
-import { reason, requirementReasons } from '../../load/run/index.ts';
+import { reason, requirementReasons, knownStateWarnings } from '../../load/run/index.ts';
 import { type ExitCode, Interruption, LiveLine, number, RunError } from '../terminal/index.ts';
 import { UsageError, VERDICT_CODES, type Session } from '../terminal/index.ts';
 import { withJunit } from '../testing/index.ts';
@@ -73,5 +73,6 @@ function modelCheckVerdict(result: ExhaustResult, isInterrupted: boolean): Verdi
     exploration.reason === 'complete'
       ? [...idle, ...unchecked]
       : [reason('states-unexplored', { states })];
-  return verdictOf({ reasons, isInterrupted, expectsViolation: expectsViolation(plan) });
+  const warnings = knownStateWarnings(scenario, result.knownEntries);
+  return verdictOf({ reasons, warnings, isInterrupted, expectsViolation: expectsViolation(plan) });
 }

@@ -1,6 +1,13 @@
 /** The result of a search as text. */
 import { endingIn } from '../../engine/index.ts';
-import { begin, boundsText, coveredIn, verdictText, searchFor } from '../../pipeline/index.ts';
+import {
+  begin,
+  boundsText,
+  coveredIn,
+  verdictText,
+  searchFor,
+  acceptAllText,
+} from '../../pipeline/index.ts';
 import { conditionsText, distinctText } from '../../pipeline/index.ts';
 import type { SearchTotals, SavedFailure, Verdict } from '../../pipeline/index.ts';
 import { causeText, keptText, shrinkText, unreachedProbes } from '../../report/index.ts';
@@ -53,11 +60,13 @@ export function printSearch(result: SearchResult, flags: SearchFlags, session: S
   if (flags.coverage === true) io.print(`\n${coverage(result)}`);
   io.print(`\n${explored(result)}`);
   if (saved?.paths) io.print(`\n${keptText(saved.paths, session)}`);
-  io.print(`${distinctText(failures)}\n${searchIdLine(result)}\n`);
+  io.print(`${acceptAllText(failures)}${distinctText(failures)}\n${searchIdLine(result)}\n`);
 }
 
 export function verdictLine(verdict: Verdict, session: Session): string {
-  const passed = `${session.paint.good(session.paint.yes)} no violation within these bounds`;
+  const hasKnown = verdict.warnings?.some(({ code }) => code === 'known-failure') === true;
+  const what = hasKnown ? 'no new violation' : 'no violation';
+  const passed = `${session.paint.good(session.paint.yes)} ${what} within these bounds`;
   return verdictText(verdict, passed, session);
 }
 

@@ -1,4 +1,5 @@
 /** Calls the handler for an event, and turns an exception from it into a finding. */
+import { withoutValues } from '../identity.ts';
 import type { ClientActions } from './client-effects.ts';
 import type { NodeActions } from './effects.ts';
 import { EventKind, payloadType, type FaultAction, type PendingEvent } from '../event.ts';
@@ -83,11 +84,13 @@ function isPromise(value: unknown): boolean {
 export function threwOn(world: World, event: PendingEvent, error: unknown): Finding {
   const { actor, kind, name, payload } = event;
   const text = error instanceof Error ? error.message : String(error);
-  if (kind === EventKind.fault) {
-    const what = (payload as FaultAction).kind;
-    return { message: `a node threw on ${what}: ${text}`, facts: [], witness: what };
-  }
-  const what = name === '' ? payloadType(payload) : name;
+  const thrownBy = (who: string | undefined, what: string): Finding => ({
+    message: `${who} threw on ${what}: ${text}`,
+    facts: [],
+    witness: what,
+    key: withoutValues(`${what}: ${text}`),
+  });
+  if (kind === EventKind.fault) return thrownBy('a node', (payload as FaultAction).kind);
   const who = actor < world.nodes.length ? world.nodeIds[actor] : 'a client';
-  return { message: `${who} threw on ${what}: ${text}`, facts: [], witness: what };
+  return thrownBy(who, name === '' ? payloadType(payload) : name);
 }

@@ -13,6 +13,10 @@ export interface Finding {
   readonly invariant: string;
   /** See `Failure`. */
   readonly kind: string;
+  /** Undefined in a journal up to version 0.5.0. */
+  readonly key: string | undefined;
+  /** How such a journal names `violation` and `warnings`. */
+  readonly legacy: Names;
   readonly isExpected: boolean;
   readonly message: string;
   /** The number of runs with this violation or its warnings, in any shape: few are shrunk. */
@@ -23,10 +27,12 @@ export interface Finding {
   readonly shrunk: Shrunk | null;
 }
 
+type Names = Pick<Finding, 'violation' | 'warnings'>;
+
 /** `variant`: a known violation with a new shape. */
 export type Novelty = 'new' | 'variant' | 'known';
 
-type Example = Omit<Finding, 'failures' | 'warnings'>;
+type Example = Omit<Finding, 'failures' | 'warnings' | 'legacy'>;
 
 /** The result does not depend on the order in which runs are added. */
 export class Findings {
@@ -34,6 +40,7 @@ export class Findings {
   private readonly examples = new Map<string, Example>();
   /** For each violation, the early warnings that have led to it. */
   private readonly warnings = new Map<string, Set<string>>();
+  private readonly legacyNames = new Map<string, string>();
 
   /** Unexpected findings come first. */
   get all(): Finding[] {
@@ -62,21 +69,24 @@ export class Findings {
     const warnings = [...(this.warnings.get(example.violation) ?? [])].toSorted();
     const counts = [example.violation, ...warnings].map((one) => this.counts.get(one) ?? 0);
     const failures = counts.reduce((sum, count) => sum + count, 0);
-    return { ...example, warnings, failures: Math.max(1, failures) };
+    const legacyOf = (name: string): string => this.legacyNames.get(name) ?? name;
+    const legacy = { violation: legacyOf(example.violation), warnings: warnings.map(legacyOf) };
+    return { ...example, warnings, legacy, failures: Math.max(1, failures) };
   }
 
   private offer(job: Job, run: Failure | Shrunk, shrunk: Shrunk | null): string {
-    const { invariant, isExpected } = run;
+    const { invariant, isExpected, key, legacyKind } = run;
     const message = printable(run.message);
     const first = job.shrink?.kind ?? invariant;
     const kind = shrunk?.kind ?? first;
     const violation = `${job.file}\n${kind}`;
+    if (legacyKind !== undefined) this.legacyNames.set(violation, `${job.file}\n${legacyKind}`);
     if (kind !== first) {
       const warnings = this.warnings.get(violation) ?? new Set();
       this.warnings.set(violation, warnings.add(`${job.file}\n${first}`));
     }
     const id = digest(`${violation}\n${shrunk?.shape}`).slice(0, 8);
-    const example = { id, violation, invariant, kind, isExpected, message, job, shrunk };
+    const example = { id, violation, invariant, kind, key, isExpected, message, job, shrunk };
     const best = this.examples.get(id);
     if (best === undefined || isBetter(example, best)) this.examples.set(id, example);
     return violation;
@@ -90,8 +100,18 @@ function isBetter(one: Example, other: Example): boolean {
   return idOf(one.job) < idOf(other.job);
 }
 
+/** The names under which two findings can be compared. */
+function namesOf(one: Finding, other: Finding): readonly [Names, Names] {
+  const haveKeys = one.key !== undefined && other.key !== undefined;
+  return haveKeys ? [one, other] : [one.legacy, other.legacy];
+}
+
+function sharesName(one: Names, other: Names): boolean {
+  return isSameViolation(one, other) || one.warnings.some((name) => other.warnings.includes(name));
+}
+
 /** One campaign may find only the warning of the harm that another finds. */
-function isSameViolation(one: Finding, other: Finding): boolean {
+function isSameViolation(one: Names, other: Names): boolean {
   return (
     one.violation === other.violation ||
     one.warnings.includes(other.violation) ||
@@ -100,9 +120,13 @@ function isSameViolation(one: Finding, other: Finding): boolean {
 }
 
 export function noveltyOf(finding: Finding, before: readonly Finding[]): Novelty {
-  const alike = before.filter((other) => isSameViolation(finding, other));
+  const alike = before.filter((other) => isSameViolation(...namesOf(finding, other)));
   if (alike.length === 0) return 'new';
-  const isKnown = alike.some(({ id, shrunk }) => id === finding.id || shrunk === null);
+  const isKnown = alike.some((other) => {
+    if (other.shrunk === null) return true;
+    const [now, earlier] = namesOf(finding, other);
+    return now.violation === earlier.violation && other.shrunk.shape === finding.shrunk?.shape;
+  });
   return isKnown || finding.shrunk === null ? 'known' : 'variant';
 }
 
@@ -115,9 +139,8 @@ export function goneFindings(
   before: readonly Finding[],
   isSearched: (file: string) => boolean,
 ): Finding[] {
-  const seen = new Set(now.flatMap(({ violation, warnings }) => [violation, ...warnings]));
-  const hasRecurred = ({ violation, warnings }: Finding): boolean =>
-    [violation, ...warnings].some((one) => seen.has(one));
+  const hasRecurred = (earlier: Finding): boolean =>
+    now.some((one) => sharesName(...namesOf(one, earlier)));
   const gone = before.filter((one) => !hasRecurred(one) && isSearched(one.job.file));
   return [...new Map(gone.map((finding) => [finding.id, finding])).values()];
 }

@@ -1,8 +1,9 @@
 /**
  * Performs one job: either runs a batch, or shrinks one of its failing runs and writes the story.
  */
+import { failureId, failureKey, legacyKindOf, type Violation } from '../../engine/index.ts';
 import { plainStyle } from '../../support/io/index.ts';
-import { describe, find, kindOf, lengthOf, search, shapeOf } from '../../pipeline/index.ts';
+import { describe, find, lengthOf, search, shapeOf } from '../../pipeline/index.ts';
 import { violatedIn, type ShrunkFailure } from '../../pipeline/index.ts';
 import { nodeKindOf } from '../../scenario/index.ts';
 import { shrunkArtifacts } from '../../pipeline/index.ts';
@@ -39,6 +40,14 @@ export async function perform(job: Job, subject: Subject, onRun: () => void): Pr
   return shrunkRecord(shortest, subject);
 }
 
+function identityOf(violation: Violation): Pick<Failure, 'kind' | 'key' | 'legacyKind'> {
+  return {
+    kind: failureId(violation),
+    key: failureKey(violation),
+    legacyKind: legacyKindOf(violation),
+  };
+}
+
 const OTHER_RUN = '  The saved files are of a different run, in which every event is on time.\n';
 
 export function shrunkRecord(shortest: ShrunkFailure, subject: Subject): Shrunk {
@@ -50,7 +59,7 @@ export function shrunkRecord(shortest: ShrunkFailure, subject: Subject): Shrunk 
     invariant: violation.invariant,
     message: violation.message,
     isExpected,
-    kind: kindOf(shortest.found?.violation ?? violation),
+    ...identityOf(shortest.found?.violation ?? violation),
     ...(firstWrongStep && { firstWrongStep }),
     shape: shapeOf(shrunk),
     before: shrunk?.before ?? shortest.failure.steps.length,
@@ -80,9 +89,17 @@ async function runBatch(job: Job, subject: Subject, onRun: () => void): Promise<
       onRun();
       if (violation === null) return false;
       const { invariant, message } = violation;
-      const kind = kindOf(violation);
+      const identity = identityOf(violation);
+      const { kind } = identity;
       const isExpected = mayViolate(expectation, invariant);
-      const failure = failures.get(kind) ?? { invariant, message, isExpected, kind, run, count: 0 };
+      const failure = failures.get(kind) ?? {
+        invariant,
+        message,
+        isExpected,
+        ...identity,
+        run,
+        count: 0,
+      };
       failure.count++;
       failures.set(kind, failure);
       return false;

@@ -86,10 +86,14 @@ export const jobSchema = z.object({
   until: z.number().optional(),
 });
 
+/** Journals up to version 0.5.0 lack both, and have the legacy kind as their `kind`. */
+const identity = { key: text.exactOptional(), legacyKind: text.exactOptional() };
+
 /** The runs of a batch that fail in the same way. */
 const failure = z.object({
-  /** The invariant and its witness: `raft/leader-completeness (missing)`. */
+  /** The identity: `raft/leader-completeness (missing)`. */
   kind: text,
+  ...identity,
   invariant: text,
   isExpected: z.boolean(),
   count: whole,
@@ -135,6 +139,7 @@ const shrunk = z.object({
   message: text,
   /** It differs from the job's if the run went past an early warning. Earlier journals lack it. */
   kind: text.exactOptional(),
+  ...identity,
   firstWrongStep: z.object({ invariant: text, event: z.int(), message: text }).exactOptional(),
   shape: text,
   before: whole,

@@ -1,7 +1,8 @@
 /** `campaign start --regressions`. Only the coordinator reads and writes the folder. */
 import { join } from 'node:path';
+import { failureId } from '../../engine/index.ts';
 import type { Reason, Subject } from '../../load/run/index.ts';
-import { kindOf, Regressions } from '../../pipeline/index.ts';
+import { Regressions } from '../../pipeline/index.ts';
 import { regressionsFirst, SearchTotals } from '../../pipeline/index.ts';
 import { readTrace } from '../../trace/index.ts';
 import type { Finding } from './findings.ts';
@@ -39,24 +40,26 @@ export async function tryRegressions(manifest: Manifest, host: RegressionHost): 
     );
     for (const [run, failure] of failures.entries()) {
       const outcome = shrunkRecord(failure, subject);
-      const shrink = { run, kind: kindOf(failure.failure.violation) };
+      const shrink = { run, kind: failureId(failure.failure.violation) };
       const job = { file, arm: KEPT, seed, runs: 0, level: 0, shrink };
       entries.push({ type: 'result', atMs: 0, job, outcome });
     }
     const reasons: Reason[] = [...totals.undecided];
     const warnings: Reason[] = [...totals.warnings];
-    const failing = failures.map(({ failure }) => failure.violation.invariant);
+    const failing = failures.map(({ failure }) => failureId(failure.violation));
     entries.push({ type: 'regressions', atMs: 0, file, failing, reasons, warnings });
   }
   return entries;
 }
 
-/** Adds a file for each finding, unless a file already leads to a violation of its invariant. */
+/** Adds a file for each finding, unless a file already leads to that failure. */
 export async function keepRegressions(summary: Summary, host: RegressionHost): Promise<void> {
   for (const [file, { target, regressions: tried }] of summary.scenarios) {
     const folder = regressionFolder(summary.manifest, file);
-    const isNew = ({ job, invariant }: Finding): boolean =>
-      job.file === file && !tried.some(({ failing }) => failing.includes(invariant));
+    // Journals up to version 0.5.0 list invariants.
+    const isNew = ({ job, invariant, kind }: Finding): boolean =>
+      job.file === file &&
+      !tried.some(({ failing }) => failing.includes(kind) || failing.includes(invariant));
     const findings = summary.findings.all.filter(isNew);
     if (folder === undefined || target.expectsViolation || findings.length === 0) continue;
     const subject = await host.open(file);

@@ -189,8 +189,9 @@ export function lostText(
   return `abandoned ${what} of search${searchFlags(job, manifest)}: ${why}${blame}`;
 }
 
-function violatedOf({ invariant, message, isExpected, paths, shrunk }: Reviewed): ViolationSummary {
+function violatedOf(finding: Reviewed): ViolationSummary {
+  const { invariant, message, key, isExpected, paths, shrunk } = finding;
   const needs = shrunk?.needs ?? [];
   const summary = { invariant, message, expected: isExpected, trace: paths?.trace ?? null, needs };
-  return withWrongStep(summary, shrunk?.firstWrongStep);
+  return withWrongStep({ ...summary, ...(key && { key }) }, shrunk?.firstWrongStep);
 }

@@ -1,5 +1,6 @@
 /** A generated scenario. It runs the first time that its result is read. */
 import * as fc from 'fast-check';
+import { unlessKnown } from '../../engine/index.ts';
 import type { Violation, World } from '../../engine/index.ts';
 import { historyOf, type ClientHistory } from '../../history/index.ts';
 import { catalogue } from '../../load/registry/index.ts';
@@ -45,7 +46,7 @@ export class GeneratedScenario {
   }
 
   get violation(): Violation | null {
-    return this.run.violation;
+    return unlessKnown(this.run.violation);
   }
 
   /** The world at the end of the run. Do not modify it. */

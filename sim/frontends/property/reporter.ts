@@ -8,6 +8,7 @@ import {
   stemOf,
   writeArtifacts,
   writeSaved,
+  acceptAllText,
 } from '../../pipeline/index.ts';
 import type { Place, Recording } from '../../pipeline/index.ts';
 import { causeText, formatStory, keptText, rareNeeds, rareText } from '../../report/index.ts';
@@ -101,7 +102,10 @@ function scheduleText(run: Schedule, place: (kept: Recording) => Place): Told {
   if (saved.kept === null) return { run: `${cause}\n${steps()}`, files: '' };
   const paths = writeSaved(saved, run.subject, place(saved.kept), style);
   const files = paths === null ? notes.join('') : keptText(paths, style);
-  return { run: `${cause}${saved.shrunk ? shrinkText(saved) : ''}`, files };
+  return {
+    run: `${cause}${saved.shrunk ? shrinkText(saved) : ''}${acceptAllText([saved])}`,
+    files,
+  };
 }
 
 /** The scenario is the value that fast-check has generated, so it is shown with its story. */

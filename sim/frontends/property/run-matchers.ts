@@ -66,7 +66,7 @@ function isOwn(run: Ended): run is Schedule | GeneratedScenario {
 /** The run for which the invariant does not hold. Only our own values can go on past others. */
 function failingIn(value: Ended, invariant?: string): Ended | null {
   if (isOwn(value)) return value.holds(invariant) ? null : blamedIn(value);
-  return isViolated(value, invariant) ? value : null;
+  return isViolated(value, invariant) && value.violation?.isKnown !== true ? value : null;
 }
 
 function isViolated({ violation }: Ended, invariant?: string): boolean {

@@ -1,6 +1,6 @@
 /** A run as a fast-check value: its sequence of named events, and its outcome. */
 import * as fc from 'fast-check';
-import { expireLeases, type Violation, type World } from '../../engine/index.ts';
+import { expireLeases, type Violation, type World, unlessKnown } from '../../engine/index.ts';
 import { historyOf, type ClientHistory } from '../../history/index.ts';
 import {
   describe,
@@ -75,9 +75,9 @@ export class Schedule {
     return this.chosen;
   }
 
-  /** The first violation of the run, or null. */
+  /** The first violation of the run. Null if there is none, or if the scenario lists it as known. */
   get violation(): Violation | null {
-    return this.outcome.violation;
+    return unlessKnown(this.outcome.violation);
   }
 
   /** The world at the end of the run. Do not modify it. */

@@ -31,8 +31,10 @@ export function reportGaps<T>(details: fc.RunDetails<T>, options: VerdictOptions
     const gaps = [...verdict.reasons];
     if (gaps.length === 0) gaps.push(...askedButUntested(group, verdict.warnings ?? []));
     warnings.push(...(verdict.warnings ?? []));
-    // Without `strict`, the predicate alone decides whether a property passes.
-    if (isStrict) reasons.push(...gaps, ...new Map(group.flatMap((one) => [...one.gaps])).values());
+    const isBlind = gaps.some(({ code }) => code === 'known-ends-runs');
+    // Otherwise the predicate alone decides whether a property passes.
+    if (isStrict || isBlind)
+      reasons.push(...gaps, ...new Map(group.flatMap((one) => [...one.gaps])).values());
     else warnings.push(...gaps);
   }
   if (interrupted) (requireAllRuns ? reasons : warnings).push(timeWasShort(details));

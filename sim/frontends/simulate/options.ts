@@ -1,11 +1,12 @@
 /** The options of `simulate`: their types, defaults and validation. */
 import { z } from 'zod';
+import type { KnownFailure } from '../../engine/index.ts';
 import type { FaultName, ReleasedFaultName } from '../../faults/index.ts';
 import { strategiesWithinModel, testOptions, type TestOptions } from '../../pipeline/index.ts';
 import type { Describe, ClientTools, Finally, FinalTools } from '../../programs/cluster/index.ts';
-import type { RuleTime, Shown, TimedRule } from '../../programs/cluster/index.ts';
+import type { RuleResult, RuleTime, Shown, TimedRule } from '../../programs/cluster/index.ts';
 import { standIns, type StandIn } from '../../programs/stand-ins/index.ts';
-import { composeConfig, consistencyRequirement } from '../../scenario/index.ts';
+import { composeConfig, consistencyRequirement, knownFailures } from '../../scenario/index.ts';
 import {
   programConfig,
   programs,
@@ -65,10 +66,22 @@ export interface ProgramOptions {
  * Gets the state that each running node has passed to `observe`, with its host name as `id`.
  * Returns true if the rule holds. Otherwise it returns false, or a message that says why not.
  */
-type RuleOf<Name extends string> = (
+type RuleOf<Name extends string, Result = boolean | string> = (
   programs: Readonly<Record<Name, readonly Shown[]>>,
   time: RuleTime,
-) => boolean | string;
+) => Result;
+
+type KeyedRulesOf<Name extends string> = Readonly<
+  Record<string, RuleOf<NoInfer<Name>, RuleResult>>
+>;
+
+/** Rules that may also return `{ key, message }`, or a list of violations. */
+export interface KeyedRuleOptions<Name extends string> {
+  /** Rules that must hold at every moment (safety), by title. */
+  readonly always?: KeyedRulesOf<Name>;
+  /** Rules that must become true after the last fault (liveness), by title. */
+  readonly eventually?: KeyedRulesOf<Name>;
+}
 
 /** `true`: the kind may hit any program. A host such as `worker-2` can be named too. */
 export type Faults<Name extends string = string> =
@@ -153,6 +166,8 @@ export interface SimulateOptions<Name extends string = string> {
   readonly checks?: readonly ServiceCheck[];
   /** Ids of built-in checks to turn off, such as `'programs/no-uncaught-error'`. */
   readonly skip?: readonly string[];
+  /** Accepted failures, which are only counted. The report of a failure prints its entry. */
+  readonly known?: readonly KnownFailure[];
   /**
    * Titles of `always` rules, or ids of checks, that must hold however slow programs and messages
    * are. Their failures are told in far fewer events. Whatever rests on a lease does not qualify.
@@ -219,6 +234,7 @@ export interface CheckedOptions extends TestOptions {
   readonly consistency?: undefined | z.output<typeof consistencyRequirement>;
   readonly checks: readonly ServiceCheck[];
   readonly skip: string[];
+  readonly known: readonly KnownFailure[];
   readonly earlyWarnings: readonly string[];
   readonly independentOfTime: readonly string[];
   readonly durationUs: number;
@@ -270,6 +286,7 @@ const schema = testOptions.omit({ jobs: true, bin: true, bounds: true }).extend(
   consistency: consistencyRequirement.optional(),
   checks: serviceChecks.default([]),
   skip: testOptions.shape.skip.default([]),
+  known: knownFailures.default([]),
   earlyWarnings: z.array(z.string()).default([]),
   independentOfTime: z.array(z.string()).default([]),
   duration: duration.optional(),

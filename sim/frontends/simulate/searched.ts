@@ -21,6 +21,7 @@ import {
   withBins,
   withOptions,
   type Verdict,
+  acceptAllText,
 } from '../../pipeline/index.ts';
 import { catalogue } from '../../load/registry/index.ts';
 import { causeText, keptText, shrinkText } from '../../report/index.ts';
@@ -89,7 +90,7 @@ async function searchFile(file: string, options: object, folder: string): Promis
     const files = saved.paths === null ? notes.join('') : keptText(saved.paths, style);
     const which = `  ${file}: ${saved.violation.invariant} is violated (seed ${seed})\n`;
     const how = shrinkText(saved) + conditionsText(saved);
-    const report = `${causeText(saved, style)}${how}${which}\n${files}${distinctText(failures)}`;
+    const report = `${causeText(saved, style)}${how}${which}\n${files}${acceptAllText(failures)}${distinctText(failures)}`;
     throw new SimulationError(report, { verdict });
   }
   for (const message of messagesOf(verdict.warnings ?? [])) console.warn(`warning: ${message}`);

@@ -5,7 +5,7 @@ import type { MachineName } from '../../scenario/index.ts';
 import { count } from '../../report/story/index.ts';
 import { callerOf } from './caller.ts';
 import type { ComposeOptions } from './compose.ts';
-import type { SimulateOptions } from './options.ts';
+import type { KeyedRuleOptions, SimulateOptions } from './options.ts';
 // Loaded with the test file, so that loading does not count towards the test's timeout.
 import { simulated, type Simulated } from './simulated.ts';
 import { SimulationError } from './error.ts';
@@ -13,6 +13,10 @@ import { inMainRealm } from './main-realm.ts';
 
 const work = inMainRealm('./simulated.js', { simulated });
 const errors = inMainRealm('./error.js', { SimulationError });
+
+/** Programs call the rules of `SimulateOptions`, so only `simulate` takes the further results. */
+type WithKeys<Options, Name extends string> = Omit<Options, keyof KeyedRuleOptions<Name>> &
+  KeyedRuleOptions<Name>;
 
 /** Programs read these fields of `SimulateOptions`, so only `simulate` takes the further names. */
 type WithMachine<Options extends Pick<SimulateOptions, 'machine'> & { readonly faults?: unknown }> =
@@ -22,9 +26,11 @@ type WithMachine<Options extends Pick<SimulateOptions, 'machine'> & { readonly f
   };
 
 /** As the other forms, with `machine: 'linux'`, or any kind of fault in a list. */
-export function simulate(options: WithMachine<ComposeOptions>): Promise<Simulated>;
+export function simulate(
+  options: WithMachine<WithKeys<ComposeOptions, string>>,
+): Promise<Simulated>;
 export function simulate<const Name extends string>(
-  options: WithMachine<SimulateOptions<Name>>,
+  options: WithMachine<WithKeys<SimulateOptions<Name>, Name>>,
 ): Promise<Simulated>;
 /**
  * Runs the programs many times, with different faults at different times, until a rule is violated

@@ -15,6 +15,7 @@ import {
   type Test,
   type TestListener,
   type TestResult,
+  acceptAllText,
 } from '../../pipeline/index.ts';
 import { alwaysInvariants } from '../../programs/cluster/index.ts';
 import { catalogue, movedDraft, withCluster } from '../../load/registry/index.ts';
@@ -81,7 +82,7 @@ export async function simulated(given: unknown, caller: string | null): Promise<
   const [failure] = failures;
   if (failure !== undefined) {
     const found = { runs, cpuMs, events: lengthOf(failure), faults: failure.faults?.after ?? 0 };
-    const report = `${failureText(failure, tested)}\n${distinctText(failures, seed)}`;
+    const report = `${failureText(failure, tested)}\n${acceptAllText(failures)}${distinctText(failures, seed)}`;
     throw new SimulationError(report.trimEnd(), { verdict, found });
   }
   (given as Pick<CheckedOptions, 'signal'>).signal?.throwIfAborted();
@@ -225,6 +226,7 @@ async function scenarioOf(
     ...(options.independentOfTime.length > 0 && { independent_of_time: timeless }),
     ...(options.earlyWarnings.length > 0 && { early_warnings: options.earlyWarnings.map(idOf) }),
     ...(options.skip.length > 0 && { skip: options.skip }),
+    ...(options.known.length > 0 && { known: options.known }),
     ...(options.strict === true && { strict: true }),
     ...(workload && options.strict === false && { strict: false }),
   };

@@ -121,7 +121,7 @@ function verdictOf(found: Finding | null): Finding | null {
   if (typeof found?.message !== 'string' || !Array.isArray(found.facts)) {
     throw new Error('expected it to return null or { message, facts }');
   }
-  const { invariant, message, witness, happened } = found;
+  const { invariant, message, witness, happened, key, stack, others } = found;
   const isDated =
     happened && [happened.event, happened.at].every((n) => Number.isInteger(n) && n >= 0);
   const facts = (found.facts as readonly Partial<Fact>[]).map(({ text, node, event }) => {
@@ -137,6 +137,11 @@ function verdictOf(found: Finding | null): Finding | null {
     message,
     facts,
     ...(witness === undefined ? {} : { witness }),
+    ...(typeof key === 'string' && key !== '' && { key }),
+    ...(typeof stack === 'string' && { stack }),
+    ...(Array.isArray(others) && {
+      others: others.flatMap((other: Finding) => verdictOf(other) ?? []),
+    }),
     ...(isDated && { happened }),
   };
 }

@@ -2,6 +2,7 @@
  * The single definition of "inconclusive": runs without a violation pass only if everything that
  * the scenario asks for happened in at least one of them.
  */
+import { knownReasons } from './known.ts';
 import { faultOf, hasOnlyOutages, liarsIn, mayLie, type Scenario } from '../../scenario/index.ts';
 import { faultsIn, requestsText } from './covered.ts';
 import { raftReasons } from './raft-inconclusive.ts';
@@ -17,6 +18,8 @@ export function inconclusiveReasons(scenario: Scenario, tally: Readonly<Tally>):
   const missing = missingRules(scenario);
   if (missing !== null) return [missing];
   if (tally.cut === tally.runs) return [reason('max-events', { events: scenario.max_events })];
+  const ofKnown = knownReasons(tally);
+  if (ofKnown.length > 0) return ofKnown;
   const [failure] = Object.keys(countsOf(tally, 'lacks progress'));
   if (failure !== undefined) return [reason('stops-without-faults', { failure })];
   const checks = [

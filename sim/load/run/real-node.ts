@@ -71,8 +71,8 @@ export async function confirmCrash(
     if (mustStop()) return false;
     const draft = draftOf(subject);
     const { text } = draft.with([
-      // The last two may name rules that only the test has.
-      ...removing('program', 'skip', 'independent_of_time', 'early_warnings'),
+      // The lists may name rules that only the test has.
+      ...removing('program', 'skip', 'known', 'independent_of_time', 'early_warnings'),
       ...setting(
         { run: draft.at('program') ?? draft.at('programs', program, 'run'), runtime: 'node' },
         'programs',

@@ -15,6 +15,8 @@ export const MESSAGES = {
   'expected-violation-missing': [
     'no violation within these bounds, but the scenario expects one;',
     'allow more runs or more faults, or correct `expect`'],
+  'known-ends-runs': ['known failures ended {ended} of {runs} runs early, so little was tested;',
+    'leave out the requests or faults that cause them, or give their entries `continue: true`'],
   'no-checkable-operations': ['no run recorded operations that can be checked as {level};',
     'check the host names, and that both writes and reads get a response'],
   'no-operation-confirmed': [
@@ -207,6 +209,10 @@ export const DESCRIBED = {
     'Repair the file as the message says, or delete it.'],
   'regression-outdated': ['The test no longer allows a fault that a regression file needs.',
     'Allow that fault again, or delete the file.'],
+  'known-failure': ['Runs had a failure that `known` accepts. This is only ever a warning.',
+    'Fix the bug, and then remove its entry.'],
+  'known-not-seen': ['No run had the failure of an entry of `known`. This is only ever a warning.',
+    'If the bug is fixed, remove its entry. If it is rare, keep it.'],
   'rules-in-test': ['A saved scenario has rules that use variables of the test that saved it.',
     'Run that test.'],
   'invariants-untested': ['A single run ended before invariants that it must decide were tested.',

@@ -1,4 +1,5 @@
 /** Counts what happened in a run. Tallies of many runs add up, across threads and machines. */
+import { knownMarks } from './known.ts';
 import type { FaultAction, TallyGroup, TallyKey, TallyName, World } from '../../engine/index.ts';
 import { familyOf, isArming, isMiss, isUnreached } from '../../faults/index.ts';
 import { recorderOf } from '../../history/index.ts';
@@ -36,6 +37,7 @@ export function tallyRun(of: WithNodes, world: World, tally: Tally = {}): Tally 
   const { ignored, refusedBy } = world.usage;
   if (ignored !== null) add(tally, `lacks verdict ${ignored}`);
   if (refusedBy !== null) add(tally, `lacks allowance ${refusedBy}`);
+  for (const mark of knownMarks(world)) add(tally, mark);
   const struck: FaultAction[] = [];
   for (let link = world.struck; link !== null; link = link.before) {
     const { action, done } = link;

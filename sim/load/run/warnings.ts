@@ -12,6 +12,8 @@ import { unusedSettings } from './unused-settings.ts';
 /** These warnings leave no check untested, or the user has chosen that, or cannot change it. */
 const REMARKS: ReadonlySet<Reason['code']> = new Set([
   'calls-refused',
+  'known-failure',
+  'known-not-seen',
   'no-traps',
   'outages-unused',
   'problem-type-unused',

@@ -1,5 +1,5 @@
 /** Runs the candidates of a timed shrink. Its shrinkers share this loop and its budget. */
-import { FINAL_CHECK, type Observer, type Violation, type World } from '../../engine/index.ts';
+import { withoutValues, type Observer, type Violation, type World } from '../../engine/index.ts';
 import { isSameKind, rangesToRemove } from '../../search/shrink/index.ts';
 import type { Failure } from '../failure.ts';
 import type { Candidate, Lookahead } from './lookahead.ts';
@@ -155,24 +155,8 @@ export function* mapLazily<From, To>(
   for (const one of all) yield convert(one);
 }
 
-/** Quoted text, a word that is a value in JSON, and the end of a list. */
-const VALUES = /(?<!\w)'[^']*'|(?<=":)"[^"\s]*"| and 0 more/g;
-
-/** With `like`, its message must also read like that one. */
+/** With `like`, its message must also read like that one, which a given key does not ensure. */
 export function isSameFailure(one: Violation, other: Violation, like?: string): boolean {
-  return isSameKind(one, other) && (like === undefined || readsLike(one, like));
-}
-
-/**
- * Counts, times, ids and the numbers of hosts differ between runs with the same failure. So do the
- * rows that an assertion lists, which become fewer with the calls.
- */
-function readsLike({ invariant, message }: Violation, other: string): boolean {
-  const wordsOf = (text: string) => {
-    const first = (text.split('\n')[0] ?? '').replaceAll(/[\w-]*\d[\w-]*/g, '0');
-    if (invariant !== FINAL_CHECK) return first;
-    const words = first.replaceAll(VALUES, '').match(/\p{L}+/gu);
-    return [...new Set(words)].join(' ');
-  };
-  return wordsOf(message) === wordsOf(other);
+  if (!isSameKind(one, other)) return false;
+  return like === undefined || withoutValues(one.message) === withoutValues(like);
 }

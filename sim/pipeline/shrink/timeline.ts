@@ -45,10 +45,7 @@ export function* shrinkTimeline(
   const { timeline: found } = failure;
   if (found === undefined) return null;
   const keepsDuration = needsTime(failure);
-  // A `finally` that returns its complaint has no line to tell its checks apart. With less load it
-  // may make another one, such as "too few orders", which correct programs would get too.
-  const { invariant, witness, message } = failure.violation;
-  const sameText = witness === undefined ? { like: message } : {};
+  const { invariant } = failure.violation;
 
   function* attempt(
     timeline: RunTimeline,
@@ -96,7 +93,7 @@ export function* shrinkTimeline(
     for (let moreMs = 250; ; moreMs *= 2) {
       const durationUs = 1000 * Math.ceil(endMs + moreMs);
       if (durationUs >= run.timeline.durationUs) return run;
-      const shorter = yield* attempt({ faults, durationUs }, [], run.isAtStop ? {} : sameText);
+      const shorter = yield* attempt({ faults, durationUs });
       if (shorter !== null) return shorter;
     }
   }

@@ -37,3 +37,5 @@ export { recoveryUs } from './checks/progress.ts';
 export { excuseOf, exitsIn } from './servers/exits.ts';
 export type { LoadModule } from './servers/prepare.ts';
 export type { NodeSpec } from './protocol.ts';
+export type { KeyedRule } from './checks/observed-states.ts';
+export type { KeyedMessage, RuleResult } from './checks/rule-result.ts';

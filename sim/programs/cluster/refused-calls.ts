@@ -30,7 +30,7 @@ function failureOf(world: World, index: number, state: ProgramState): string | n
   const { ended, isStopping } = state;
   if (ended?.error === undefined || isStopping === true) return null;
   const exit = exitsIn(world).find(({ node }) => node === index);
-  if (exit !== undefined && excuseOf(exit) !== null) return null;
+  if (exit !== undefined && excuseOf(world, exit) !== null) return null;
   // The start-up reports this itself, with the server's log.
   if (exit !== undefined && state.phase === 'starting') return null;
   return ended.summary ?? `exited with code ${ended.code}: ${ended.error.split('\n')[0]}`;

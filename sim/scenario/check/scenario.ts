@@ -1,4 +1,5 @@
 /** Semantic checks that a schema cannot do: unknown names, contradictions and cluster sizes. */
+import { handlersDoNotThrow, type Invariant } from '../../engine/index.ts';
 import type { Catalogue, ProtocolEntry } from '../catalogue.ts';
 import { checkFaults, checkRequests, checkSteps, checkUpgrades } from './faults.ts';
 import { brokenRules } from './cluster-rules.ts';
@@ -229,6 +230,7 @@ function checkInvariants(
       return message === null ? [] : [at([key, i], message)];
     }),
   );
+  problems.push(...checkKnown(sections, knownInvariants(entry, catalogue), unknown));
   // These check nothing unless the code reports something.
   const onDemand = entry.invariants.filter(({ isOnDemand }) => isOnDemand).map(({ id }) => id);
   const isOptional = (id: string): boolean =>
@@ -244,6 +246,32 @@ function checkInvariants(
     return message === null ? [] : [at(['expect', id], message, 'key')];
   });
   return [...problems, ...expected];
+}
+
+/** `unknown` says why an id is that of no invariant. */
+function checkKnown(
+  { known = [], test }: Sections,
+  invariants: readonly Invariant[],
+  unknown: (id: string) => string | null,
+): Located[] {
+  return known.flatMap((entry, i) => {
+    const { invariant: id } = entry;
+    const problems: Located[] = [];
+    if (entry.key === undefined && entry.message === undefined) {
+      const remedy = 'add the key that its report prints, or a part of its message';
+      problems.push(at(['known', i], `this entry would accept every failure of ${id}: ${remedy}`));
+    }
+    const mayBeInTest = test !== undefined && /^(?:always|eventually|finally)\//.test(id);
+    if (mayBeInTest) return problems;
+    const why = id === handlersDoNotThrow.id ? null : unknown(id);
+    const canContinue = invariants.some((one) => one.id === id && one.canContinue === true);
+    if (why !== null) problems.push(at(['known', i, 'invariant'], why));
+    else if (entry.continue === true && !canContinue) {
+      const message = `a run cannot go on after a violation of ${id}: remove continue`;
+      problems.push(at(['known', i, 'continue'], message));
+    }
+    return problems;
+  });
 }
 
 function checkRegions(sections: Sections, names: Names): Located[] {

@@ -1,4 +1,5 @@
 /** Converts a validated scenario to a world configuration. The conversion is pure. */
+import { knownEntriesOf } from '../known.ts';
 import {
   type HistorySink,
   type Invariant,
@@ -71,6 +72,7 @@ export function prepare(scenario: Scenario, options: PrepareOptions): Prepared {
   const { programs, allowed_faults: stated } = scenario;
   const machine = entry.nodeKind?.machine?.(scenario, seed);
   const { kept_requests: keptRequests } = scenario;
+  const known = knownEntriesOf(scenario);
   const prepared: Prepared = {
     scenario,
     entry,
@@ -87,6 +89,7 @@ export function prepare(scenario: Scenario, options: PrepareOptions): Prepared {
         ...(scenario.disk.synced_start && { hasSyncedStart: true }),
       },
       invariants: invariantsOf(scenario, entry, catalogue),
+      ...(known.length > 0 && { known }),
       lastsUs: scenario.duration,
       maxEvents: scenario.max_events,
       ...(scenario.quiet !== undefined && { quietUs: scenario.quiet }),

@@ -1,5 +1,6 @@
 /** A scenario: what to run, what goes wrong, and what must hold. This schema is its manual. */
 import { z } from 'zod';
+import { knownFailures } from './known.ts';
 import {
   clusterConfig,
   consistencyRequirement,
@@ -168,6 +169,7 @@ export const scenarioSchema = z
       .array(z.string())
       .optional()
       .describe('Ids of invariants that are not checked, such as `programs/no-uncaught-error`.'),
+    known: knownFailures.optional(),
     strict: z
       .boolean()
       .optional()

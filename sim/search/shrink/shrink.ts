@@ -79,7 +79,7 @@ export interface Shrunk {
 const BUDGET = 50_000_000;
 
 /**
- * Shrinks a run while the same invariant is violated with the same kind of witness. The result is
+ * Shrinks a run while the same invariant is violated with the same key. The result is
  * never longer than the input. Null if the steps do not reach the violation in this variant of the
  * world. It is deterministic unless interrupted.
  */

@@ -3,7 +3,7 @@
  * progress in timed order within a bound. This is the second phase of TigerBeetle's VOPR. The bound
  * only approximates "eventually", so a violation is evidence and not proof.
  */
-import { isEventual, leftOf, run as runWorld, timed } from '../../engine/index.ts';
+import { isEventual, leftOf, run as runWorld, timed, violationFrom } from '../../engine/index.ts';
 import type { FaultAction, Observation, Violation, World } from '../../engine/index.ts';
 import { decidersOf, highestDecided, noProgress, probe } from '../../faults/index.ts';
 import { PROBE_US, PROBES, PROGRESS, wholePhaseUs } from '../../faults/index.ts';
@@ -130,8 +130,7 @@ export function demandProgress(
   // A pending membership change may have left the core without a quorum.
   if (!decidersOf(world)(core)) return world.violation ?? world.finish();
   if (world.usage.ignored !== null) return null;
-  const { eventIndex: event, now: at, violation } = world;
-  return violation ?? { invariant: PROGRESS, event, at, node: null, ...noProgress(world, boundUs) };
+  return world.violation ?? violationFrom(world, PROGRESS, -1, noProgress(world, boundUs));
 }
 
 /** Runs until `untilUs`, or until `isSo`, which is polled, returns true. */

@@ -1,8 +1,9 @@
 /** One search of a build that goes on after each finding, as a user would with `--skip`. */
 import { readFileSync } from 'node:fs';
+import { failureId } from '../../../sim/engine/index.ts';
 import { withBins, withOptions } from '../../../sim/pipeline/index.ts';
 import type { Violation } from '../../../sim/engine/index.ts';
-import { failureOf, kindOf, placeOf, saveFound, search } from '../../../sim/pipeline/index.ts';
+import { failureOf, placeOf, saveFound, search } from '../../../sim/pipeline/index.ts';
 import { RunError } from '../../../sim/support/io/index.ts';
 import { processorSeconds } from '../../linux/meter.ts';
 import { opened } from '../../linux/servers.ts';
@@ -33,7 +34,7 @@ export async function searchOn({ scenario, bin, seed, seconds, out, sought = [],
   const isOutOfTime = () => spent() >= seconds;
   const shared = sought.filter(({ shows }) => shows !== undefined);
   const keyOf = (one: Violation) =>
-    `${kindOf(one)} ${shared.findIndex(({ shows }) => shows?.test(one.message))}`;
+    `${failureId(one)} ${shared.findIndex(({ shows }) => shows?.test(one.message))}`;
   let runs = 0;
   const isWanted = (_run: number, violation: Violation | null) => {
     runs++;

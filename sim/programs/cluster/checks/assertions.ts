@@ -19,26 +19,36 @@ const NODE_EQUAL = /^(?:deep)?(?:strict)?equal$|^==$/i;
 const VITEST_EQUAL = /^expected .* to (?:(?:deeply|strictly) equal |be .*Object\.is equality$)/;
 const JEST_EQUAL = /^expect\(received\)\.to(?:Be|Equal|StrictEqual)\(/;
 
+function isOfChai(error: Thrown): boolean {
+  return error.name === 'AssertionError' && error.generatedMessage === undefined;
+}
+
+function isOfJest(error: Thrown, first: string): boolean {
+  return error.matcherResult !== undefined && first.startsWith('expect(');
+}
+
+/** Whether the assertion library wrote the message, whose first line is `first`. */
+export function hasGeneratedMessage(error: Thrown, first: string): boolean {
+  if (error.generatedMessage === true || isOfJest(error, first)) return true;
+  return isOfChai(error) && first.startsWith('expected ');
+}
+
 /**
  * `rows.length is 7, but should be 8`. Null if the user wrote the message, or if nothing better is
  * known. `first` is the message's first line, and `source` the line of the assertion.
  */
 export function assertionText(error: Thrown, first: string, source: string): string | null {
-  const isChai = error.name === 'AssertionError' && error.generatedMessage === undefined;
-  const isJest = error.matcherResult !== undefined && first.startsWith('expect(');
-  if (error.generatedMessage !== true && !isJest && !(isChai && first.startsWith('expected '))) {
-    return null;
-  }
+  if (!hasGeneratedMessage(error, first)) return null;
   const subject = subjectIn(source);
   const isEquality = error.generatedMessage
     ? NODE_EQUAL.test(error.operator ?? '') && !/falsy|^\S+ == true$/.test(first)
-    : (isJest ? JEST_EQUAL : VITEST_EQUAL).test(first);
+    : (isOfJest(error, first) ? JEST_EQUAL : VITEST_EQUAL).test(first);
   if (isEquality) {
     const { actual, expected } = error.matcherResult ?? error;
     return differenceText(subject ?? 'the value', actual, expected);
   }
   if (subject === null) return null;
-  if (isChai) return `${cut(subject)}: ${first}`;
+  if (isOfChai(error)) return `${cut(subject)}: ${first}`;
   return `this does not hold: ${cut(source.trim().replace(/;$/, ''))}`;
 }
 

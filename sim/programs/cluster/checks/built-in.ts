@@ -1,4 +1,5 @@
 /** The invariants that are checked for all programs, without any rule from the user. */
+import { crashIdentity } from './crash-key.ts';
 import type { Finding, Invariant, Monitor, NodeView } from '../../../engine/index.ts';
 import { serverOf } from '../phases/processes.ts';
 import type { ProgramState } from '../protocol.ts';
@@ -38,7 +39,7 @@ export const noUncaughtError = atNode(
     title: 'no program exits with an error, unless a supervisor restarts it',
     source: 'Node.js: an uncaught error or rejection ends the process',
   },
-  ({ ended, restartMs }, node, event) => {
+  ({ ended, restartMs, program }, node, event) => {
     if (ended === null || ended.code === 0 || restartMs !== null) return null;
     const { code, error, summary } = ended;
     const [first = ''] = (error ?? '').split('\n');
@@ -46,7 +47,8 @@ export const noUncaughtError = atNode(
     const assertion = uncaughtAssertionText(error ?? '');
     const what = assertion === null ? `exited ${how}` : `failed its assertion ${assertion}`;
     const message = `${node} ${summary ?? what}`;
-    return { message, facts: [{ text: error ?? `exit code ${code}`, node, event }] };
+    const facts = [{ text: error ?? `exit code ${code}`, node, event }];
+    return { message, facts, ...crashIdentity(program, ended) };
   },
 );
 

@@ -1,4 +1,5 @@
 /** Checks that what a supervisor restarts stays up once the faults are over. */
+import { crashIdentity } from './crash-key.ts';
 import { NotSimulatedError } from '../../../engine/index.ts';
 import type { Finding, Invariant, Monitor, NodeView, World } from '../../../engine/index.ts';
 import type { End } from '../../machine/index.ts';
@@ -42,7 +43,7 @@ function failureOf(world: World, index: number): End | null {
 /** A disk error excuses one exit, but not a server that stays down when the disk works again. */
 function mayStayDown(world: World, index: number): boolean {
   const last = lastExitOf(world, index);
-  return last !== undefined && ![null, 'disk error'].includes(excuseOf(last));
+  return last !== undefined && ![null, 'disk error'].includes(excuseOf(world, last));
 }
 
 /** The servers under test that have been restarted, and do not listen. */
@@ -86,6 +87,7 @@ class CrashLoops implements Monitor {
       typeof programOn(one)?.restartMs === 'number' &&
       (one.incarnation > 0 || this.failures.has(one.index));
     this.judged = nodes.some(isRestarted) && nodes.every((one) => !failureOf(world, one.index));
+    const loops: Finding[] = [];
     for (const [node, { count, last, lastAt, longestUs }] of this.failures) {
       const isDone = programOn(nodes[node])?.ended?.code === 0 && !failureOf(world, node);
       const isBack = now - lastAt > 2 * longestUs || isDone;
@@ -95,21 +97,26 @@ class CrashLoops implements Monitor {
       const state = programOn(nodes[node]);
       const server = state && serverOf(state.life);
       const exit = lastExitOf(world, node);
-      if (exit && (server?.isUnderTest ? mayStayDown(world, node) : excuseOf(exit) === 'expected'))
+      if (
+        exit &&
+        (server?.isUnderTest ? mayStayDown(world, node) : excuseOf(world, exit) === 'expected')
+      )
         continue;
       // The cause may be the server or our model of Linux, but it is not the user's code.
       if (server && !server.isUnderTest) {
+        if (loops.length > 0) continue;
         const what = `${id}, ${server.title}, has failed ${count} times${when}`;
         throw new NotSimulatedError(what + logText(state, last));
       }
       this.judged = true;
-      return {
+      loops.push({
         message: `${id} is in a crash loop: it has failed ${count} times${when}`,
         facts: [{ text: last.error ?? `exit code ${last.code}`, node: id }],
-        ...(exit && evidenceOf(exit)),
-      };
+        ...(exit ? evidenceOf(exit) : crashIdentity(state?.program ?? id, last)),
+      });
     }
-    return null;
+    const [first, ...others] = loops;
+    return first === undefined ? null : { ...first, others };
   }
 
   fork(): CrashLoops {

@@ -1,4 +1,5 @@
 /** What programs have passed to `observe`, as rules see it. */
+import type { RuleResult } from './rule-result.ts';
 import { finish, hashPlain } from '../../../engine/index.ts';
 import type { Fact, NodeView, TallyKey, WorldView } from '../../../engine/index.ts';
 import { nearest } from '../../../scenario/index.ts';
@@ -19,6 +20,8 @@ export interface RuleTime {
 }
 /** Returns true if the rule holds. Otherwise it returns false, or a message that says why not. */
 export type TimedRule = (programs: Programs, time: RuleTime) => boolean | string;
+/** A rule that may also give its violations keys, and return several. */
+export type KeyedRule = (programs: Programs, time: RuleTime) => RuleResult;
 
 export const stateOf = ({ state }: NodeView): ProgramState | null => state as ProgramState | null;
 /** It has not had the time for its first report. */
@@ -93,7 +96,7 @@ export class ObservedStates {
     return true;
   }
   /** The observed fields, and the missing ones that the rule read: another run may have those. */
-  tallied(world: WorldView, rule: TimedRule, programs: Programs, time: RuleTime): TallyKey[] {
+  tallied(world: WorldView, rule: KeyedRule, programs: Programs, time: RuleTime): TallyKey[] {
     const call = (watched: Programs) => rule(watched, time);
     const values = valuesMissed(call, programs);
     const coded = values.filter((name) => !this.fields.has(name) && isInCode(world, name));
@@ -104,7 +107,7 @@ export class ObservedStates {
     ];
   }
   /** A misspelt name makes a rule false as easily as a bug does. */
-  spellingHint(rule: TimedRule, programs: Programs, time: RuleTime): string {
+  spellingHint(rule: KeyedRule, programs: Programs, time: RuleTime): string {
     const hints = valuesMissed((watched) => rule(watched, time), programs).flatMap((name) => {
       const dot = name.indexOf('.') + 1;
       const known = [...this.fields].filter((one) => one.startsWith(name.slice(0, dot)));

@@ -1,5 +1,6 @@
 /** Turns the user's `always`, `eventually` and `sometimes` rules into invariants. */
 import { types } from 'node:util';
+import { isRuleResult, violationsIn, type KeyedMessage, type RuleResult } from './rule-result.ts';
 import type {
   Finding,
   Invariant,
@@ -8,7 +9,7 @@ import type {
   World,
   WorldView,
 } from '../../../engine/index.ts';
-import type { Programs, RuleTime, Shown, TimedRule } from './observed-states.ts';
+import type { KeyedRule, Programs, RuleTime, Shown, TimedRule } from './observed-states.ts';
 import { isRunning, ObservedStates, stateOf } from './observed-states.ts';
 import { recoveryUs, SLOW_US } from './progress.ts';
 import { fieldsRead, nonVacuous, programsMissed } from './values-read.ts';
@@ -19,16 +20,18 @@ export type Rule = (programs: Programs) => boolean | string;
 /** Rules by their titles. */
 export type Rules = Readonly<Record<string, Rule>>;
 export type TimedRules = Readonly<Record<string, TimedRule>>;
+type KeyedRules = Readonly<Record<string, KeyedRule>>;
 
 const SOURCE = 'the rules of the scenario';
 
-/** Evaluates a rule. Any result but a boolean or a string is a bug in the rule, not a violation. */
+/** Evaluates a rule. A result of any other type is a bug in the rule, not a violation. */
 function evaluate(
-  rule: TimedRule,
+  rule: KeyedRule,
   world: WorldView,
   names: readonly string[],
   time: RuleTime,
-): boolean | string {
+  mayBeEmpty = false,
+): RuleResult {
   let result: unknown;
   try {
     result = rule(observedBy(world, names), time);
@@ -42,8 +45,13 @@ function evaluate(
     }
     throw error;
   }
-  if (typeof result === 'boolean' || typeof result === 'string') return result;
-  throw new TypeError('it must return true, false, or a string that describes the violation');
+  // In a rule that waits for something, an empty list is more likely a `filter` without a match.
+  const isEmpty = Array.isArray(result) && result.length === 0;
+  if (isRuleResult(result) && (mayBeEmpty || !isEmpty)) return result;
+  throw new TypeError(
+    'it must return true, false, or a string that describes the violation, ' +
+      'or { key, message }, or a list of violations',
+  );
 }
 
 function observedBy(world: WorldView, names: readonly string[]): Programs {
@@ -58,13 +66,13 @@ function observedBy(world: WorldView, names: readonly string[]): Programs {
 
 abstract class RuleMonitor {
   protected readonly title: string;
-  protected readonly rule: TimedRule;
+  protected readonly rule: KeyedRule;
   protected readonly names: readonly string[];
   protected readonly states: ObservedStates;
 
   constructor(
     title: string,
-    rule: TimedRule,
+    rule: KeyedRule,
     names: readonly string[],
     states = new ObservedStates(),
   ) {
@@ -81,14 +89,20 @@ abstract class RuleMonitor {
       new ObservedStates().time(world),
     );
   }
-  protected finding(message: string, world: WorldView): Finding {
+  protected finding(violations: readonly KeyedMessage[], world: WorldView): Finding | null {
     const { states, rule, names } = this;
     const hint = states.spellingHint(
       rule,
       observedBy(world, names),
       new ObservedStates().time(world),
     );
-    return { message: message + hint, facts: states.facts(world) };
+    const facts = states.facts(world);
+    const [first, ...others] = violations.map(({ key, message }) => ({
+      key,
+      message: message + hint,
+      facts,
+    }));
+    return first === undefined ? null : { ...first, others };
   }
 }
 
@@ -121,10 +135,10 @@ class Always extends RuleMonitor implements Monitor {
 
   afterEvent(world: WorldView): Finding | null {
     if (!this.states.update(world)) return null;
-    const result = evaluate(this.rule, world, this.names, this.states.time(world));
+    const result = evaluate(this.rule, world, this.names, this.states.time(world), true);
     if (result === true) return null;
-    const message = typeof result === 'string' ? result : `the rule "${this.title}" returned false`;
-    return this.finding(message, world);
+    const violations = violationsIn(result, `the rule "${this.title}" returned false`);
+    return violations.length === 0 ? null : this.finding(violations, world);
   }
   /** A program that hangs causes no more events. */
   atStop(world: WorldView): Finding | null {
@@ -155,7 +169,7 @@ class Eventually extends RuleMonitor implements Monitor {
   /** The last time at which the rule held. */
   private heldUntil = -1;
   private hasEnded = false;
-  private result: boolean | string = false;
+  private result: RuleResult = false;
 
   afterEvent(world: WorldView): null {
     if (!this.states.update(world)) return null;
@@ -190,8 +204,11 @@ class Eventually extends RuleMonitor implements Monitor {
       this.heldUntil > lastFaultAt
         ? `has not been true since ${ms(this.heldUntil)}`
         : `never became true in ${calm}`;
-    const why = typeof this.result === 'string' ? `: ${this.result}` : '';
-    return this.finding(`"${this.title}" ${what}${why}`, world);
+    const violations = violationsIn(this.result, '').map(({ key, message }) => ({
+      key,
+      message: `"${this.title}" ${what}${message && `: ${message}`}`,
+    }));
+    return this.finding(violations, world);
   }
   fork(): Eventually {
     const copy = new Eventually(this.title, this.rule, this.names);
@@ -210,7 +227,7 @@ function invariantsOf(
   kind: string,
   RuleKind: typeof Always | typeof Eventually | typeof Sometimes,
 ) {
-  return (rules: TimedRules, names: readonly string[]): Invariant[] => {
+  return (rules: KeyedRules, names: readonly string[]): Invariant[] => {
     const taken = new Set<string>();
     return Object.entries(rules).map(([title, rule]) => {
       const first = `${kind}/${slug(title) || 'rule'}`;
@@ -219,7 +236,8 @@ function invariantsOf(
       taken.add(id);
       const reads = (world: WorldView) =>
         fieldsRead((all) => rule(all, new ObservedStates().time(world)), observedBy(world, names));
-      return { id, title, source: SOURCE, reads, create: () => new RuleKind(title, rule, names) };
+      const create = () => new RuleKind(title, rule, names);
+      return { id, title, source: SOURCE, reads, canContinue: true, create };
     });
   };
 }

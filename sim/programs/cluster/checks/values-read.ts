@@ -3,6 +3,7 @@
  * To find missing names, the rule is called once more at the end of a run, because proxies at every
  * event would be slow.
  */
+import type { RuleResult } from './rule-result.ts';
 
 type Lists = Readonly<Record<string, readonly object[]>>;
 type Rule = (programs: never) => unknown;
@@ -51,7 +52,7 @@ export function programsMissed(rule: Rule, programs: Lists): string[] {
  * programs that `isNeeded` selects, the returned rule fails with a message instead.
  */
 export function nonVacuous<Programs extends Lists, Time>(
-  rule: (programs: Programs, time: Time) => boolean | string,
+  rule: (programs: Programs, time: Time) => RuleResult,
   isNeeded: (program: string) => boolean,
 ): typeof rule {
   return (programs, time) => {

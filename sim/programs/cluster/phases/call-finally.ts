@@ -5,10 +5,17 @@ import { readFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { inspect, stripVTControlCharacters } from 'node:util';
-import { NotSimulatedError, type Fact, type Finding, type World } from '../../../engine/index.ts';
+import { isKeyedMessage } from '../checks/rule-result.ts';
+import {
+  NotSimulatedError,
+  type Fact,
+  type Finding,
+  type World,
+  withoutValues,
+} from '../../../engine/index.ts';
 import { hostNames, type ProgramsConfig } from '../../../scenario/index.ts';
 import { isOnLinux } from '../../linux/index.ts';
-import { assertionText, type Thrown } from '../checks/assertions.ts';
+import { assertionText, hasGeneratedMessage, type Thrown } from '../checks/assertions.ts';
 import { programOn, programStates } from '../protocol.ts';
 import { executableView } from '../servers/view.ts';
 import { StandInFork, QuestionError } from './ask.ts';
@@ -74,12 +81,25 @@ export async function callFinally(
       typeof result === 'string' && result !== ''
         ? `finally: ${result}`
         : `finally returned ${JSON.stringify(fails && result)}`;
-    return { finding: fails ? { message, facts: [] } : null, unnoted: [...unnoted] };
+    return {
+      finding: fails ? { message, facts: [] } : keyedFinding(result),
+      unnoted: [...unnoted],
+    };
   } catch (error) {
     const isMistake = error instanceof QuestionError || nameOf(error) === 'ReferenceError';
     if (isMistake || error instanceof NotSimulatedError) throw error;
     return { finding: findingOf(error), unnoted: [...unnoted] };
   }
+}
+
+/** Any other value passes, because a short `finally` may return the result of its last query. */
+function keyedFinding(result: unknown): Finding | null {
+  const [first, ...others] = [result]
+    .flat()
+    .filter(isKeyedMessage)
+    .filter((one) => Object.keys(one).length === 2)
+    .map(({ key, message }) => ({ key, message: `finally: ${message}`, facts: [] }));
+  return first === undefined ? null : { ...first, others };
 }
 
 function viewsIn(world: World, programs: ProgramsConfig): Record<string, object> {
@@ -128,18 +148,35 @@ function findingOf(error: unknown): Finding {
   const place = placeOf(thrown.stack ?? '');
   const texts = [...values, place === null ? '' : `finally fails at ${place}`];
   const facts = texts.filter((one) => one !== '').map((one): Fact => ({ text: one }));
-  const message = assertionText(thrown, first, place === null ? '' : lineAt(place));
-  // The witness makes the shrinker keep the same failing assertion.
-  return { message: message ?? first, facts, ...(place !== null && { witness: place }) };
+  const source = place === null ? [] : linesFrom(place);
+  const message = assertionText(thrown, first, source[0] ?? '');
+  // A message that the assertion library has made up consists of values.
+  const key = (hasGeneratedMessage(thrown, first) && statementIn(source)) || withoutValues(first);
+  return { message: message ?? first, facts, key, ...(place !== null && { witness: place }) };
+}
+
+/** The first lines up to the one that closes all parentheses, whatever their layout. */
+function statementIn(lines: readonly string[]): string {
+  let text = '';
+  for (const line of lines.slice(0, MOST_LINES)) {
+    text += ` ${line}`;
+    if (text.split('(').length <= text.split(')').length) break;
+  }
+  return text
+    .replaceAll(/\s+/g, ' ')
+    .replaceAll(/(?<=\() |,? (?=\))|;\s*$/g, '')
+    .trim();
 }
 
 /** Empty if the file cannot be read, as for evaluated code. */
-function lineAt(place: string): string {
+function linesFrom(place: string): string[] {
   const [, file = '', line] = /^(.*):(\d+)$/.exec(place) ?? [];
   try {
-    return readFileSync(file, 'utf8').split('\n')[Number(line) - 1] ?? '';
+    return readFileSync(file, 'utf8')
+      .split('\n')
+      .slice(Number(line) - 1);
   } catch {
-    return '';
+    return [];
   }
 }
 

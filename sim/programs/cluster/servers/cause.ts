@@ -1,4 +1,5 @@
 /** Why a real server has exited, from its status, its last lines and the errors of its disk. */
+import { loggedText } from '../checks/crash-key.ts';
 import type { End } from '../../machine/index.ts';
 
 export interface LastMoments {
@@ -61,7 +62,7 @@ export function causeOf({ end, lines, diskError, isEarly }: LastMoments): Cause 
     const [kind, text] =
       code === 0 && !isEarly
         ? (['success', how] as const)
-        : (['error', saying(messageIn(last))] as const);
+        : (['error', saying(loggedText(last.at(-1) ?? ''))] as const);
     return { kind, text, details: last, isOnDiskError: blamesDisk(last) };
   }
   const printed = at < 0 ? [] : firstThreadOf(lines.slice(at, at + MOST_LINES));
@@ -96,11 +97,4 @@ function functionIn(stack: readonly string[]): string | undefined {
     .map((line) => /^(\S+)\([^()]*\)$|^ {2}(\S+)/.exec(line))
     .flatMap((found) => found?.[1] ?? found?.[2] ?? [])
     .find((name) => !OF_RUNTIME.test(name));
-}
-
-/** The last line; of a line of JSON only the message and the error. */
-function messageIn(lines: readonly string[]): string {
-  const line = lines.at(-1) ?? '';
-  const fields = [...line.matchAll(/"(?:msg|error)":"((?:[^"\\]|\\.)*)"/g)];
-  return fields.length === 0 ? line : fields.map(([, value]) => value).join(': ');
 }

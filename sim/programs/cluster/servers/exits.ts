@@ -1,4 +1,6 @@
 /** The exits that real servers make by themselves, and which of them are held against a server. */
+import { accepts, type Finding } from '../../../engine/index.ts';
+import { crashKey } from '../checks/crash-key.ts';
 import type { ExitEffects, ExitLog } from '../../../engine/index.ts';
 import type { Invariant, Monitor, TallyKey, World } from '../../../engine/index.ts';
 import type { End, Process } from '../../machine/index.ts';
@@ -10,6 +12,7 @@ interface ServerExit extends Cause {
   readonly program: string;
   readonly server: RunningServer;
   readonly isExpected: boolean;
+  readonly key: string;
 }
 type Logged = ExitLog<ServerExit>;
 
@@ -17,6 +20,8 @@ type Logged = ExitLog<ServerExit>;
 const JUST_NOW_MS = 100;
 /** Go writes a stack in many small parts, and so in many steps. */
 const LAST_TICKS = 1000;
+/** A server may log a stack and its shutdown after the reason for its exit. */
+const REASON_LINES = 30;
 const SIGTERM = 143;
 
 export function noteExit(
@@ -40,7 +45,11 @@ export function noteExit(
   const reasons = [cause.text, ...(cause.kind === 'abort' ? [] : lines)].join('\n');
   const { expectedExit } = server.definition;
   const isExpected = expectedExit !== undefined && reasons.search(expectedExit) >= 0;
-  effects.noteExit?.({ ...cause, program, server, isExpected });
+  const printed = cause.kind === 'error' ? lines.slice(-REASON_LINES) : cause.details;
+  // Without a report of its runtime, what a server has logged before a signal says nothing.
+  const isSilent = cause.kind !== 'error' && !cause.text.includes(': ');
+  const key = `${program}: ${crashKey(isSilent ? [] : printed, cause.text)}`;
+  effects.noteExit?.({ ...cause, program, server, isExpected, key });
 }
 
 /** The latest first. */
@@ -68,31 +77,52 @@ const withoutNumbers = (text: string): string =>
 
 type Excuse = 'known' | 'expected' | 'disk error' | 'damaged disk';
 
-export function excuseOf(logged: Logged): Excuse | null {
-  const { kind, text, details, isOnDiskError, isExpected, server } = logged.exit;
-  const whole = [text, withoutNumbers(text), ...details].join('\n');
-  if (server.known.some((part) => whole.includes(part))) return 'known';
+/** The entries of `known` that let the run go on after this exit, by index. */
+function entriesFor({ config }: World, logged: Logged): number[] {
+  return (config.known ?? []).flatMap((entry, index) =>
+    entry.continue === true && accepts(entry, noCrash.id, findingOf(logged), logged.exit.program)
+      ? [index]
+      : [],
+  );
+}
+
+export function excuseOf(world: World, logged: Logged): Excuse | null {
+  const { kind, isOnDiskError, isExpected } = logged.exit;
+  if (entriesFor(world, logged).length > 0) return 'known';
   if (kind === 'fault') return null;
   if (isExpected) return 'expected';
   if (isOnDiskError) return 'disk error';
   return isDamaged(logged) ? 'damaged disk' : null;
 }
 
-export const exitCounts = (world: World): (readonly [TallyKey, number])[] =>
-  exitsIn(world).map((one) => {
-    const [{ program, text }, excuse] = [one.exit, excuseOf(one)];
-    const cause = withoutNumbers(text) + (excuse === null ? '' : ` (${excuse})`);
-    return [`coded exit ${program} ${cause}`, 1];
+export function exitCounts(world: World): (readonly [TallyKey, number])[] {
+  const exits = exitsIn(world);
+  const marks = exits.map((one): TallyKey => {
+    const { program, text } = one.exit;
+    const excuse = excuseOf(world, one);
+    return `coded exit ${program} ${withoutNumbers(text)}${excuse === null ? '' : ` (${excuse})`}`;
   });
-
-/** The witness keeps a shrink from turning one crash into another. */
-export function evidenceOf({ exit: { text, details, server }, event }: Logged) {
-  const facts = [{ text: details.join('\n') || text, node: server.node.host, event }];
-  return { facts, witness: withoutNumbers(text) };
+  const entries = new Set(exits.flatMap((one) => entriesFor(world, one)));
+  for (const index of entries) marks.push(`coded known ${index}`);
+  return marks.map((mark) => [mark, 1]);
 }
 
-const isCrash = (one: Logged): boolean =>
-  one.exit.server.isUnderTest && ['fault', 'abort'].includes(one.exit.kind) && !excuseOf(one);
+export function evidenceOf({ exit, event }: Logged): Omit<Finding, 'message'> {
+  const { text, details, server, key } = exit;
+  const facts = [{ text: details.join('\n') || text, node: server.node.host, event }];
+  const witness = withoutNumbers(text);
+  return { facts, witness, key, stack: [text, witness, ...details].join('\n') };
+}
+
+function findingOf(logged: Logged): Finding {
+  const { server, text } = logged.exit;
+  return { message: `${server.node.host} ${text}`, ...evidenceOf(logged) };
+}
+
+const isCrash = (world: World, one: Logged): boolean =>
+  one.exit.server.isUnderTest &&
+  ['fault', 'abort'].includes(one.exit.kind) &&
+  !excuseOf(world, one);
 
 const crashes: Monitor = {
   afterEvent(world: World, node: number) {
@@ -100,10 +130,8 @@ const crashes: Monitor = {
     // Servers also panic at a wrong setting, so the start-up reports this as a failed start.
     const isFirstStart = (world.nodes[node]?.state as PhaseState | null)?.phase === 'starting';
     if (isFirstStart && !hasHadFault(world)) return null;
-    const crash = exitsIn(world).find(isCrash);
-    if (crash === undefined) return null;
-    const { server, text } = crash.exit;
-    return { message: `${server.node.host} ${text}`, ...evidenceOf(crash) };
+    const crash = exitsIn(world).find((one) => isCrash(world, one));
+    return crash === undefined ? null : findingOf(crash);
   },
   fork: () => crashes,
 };
@@ -112,5 +140,6 @@ export const noCrash: Invariant = {
   id: 'servers/no-crash',
   title: 'a server under test does not panic, fail an assertion or die of a signal',
   source: 'the option under_test',
+  canContinue: true,
   create: () => crashes,
 };

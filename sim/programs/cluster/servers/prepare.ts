@@ -131,7 +131,6 @@ async function specsOfBuild(
   { folder, programs, hosts }: Place,
 ): Promise<NodeSpec[]> {
   const { run, start, under_test: underTest = start !== undefined } = config;
-  const known = typeof underTest === 'object' ? underTest.known : [];
   const parse = () => definition.options?.parse(config.options) ?? config.options;
   const options = attempt(`options of ${run}`, parse);
   const found = executableOf(program, definition, bin, folder);
@@ -180,7 +179,6 @@ async function specsOfBuild(
       probes: hasProbes ? launch.ready : [],
       isReadyAsProgram: !hasProbes,
       isUnderTest: underTest !== false,
-      known,
     };
     specs.push({
       id: host,

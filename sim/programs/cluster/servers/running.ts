@@ -20,8 +20,6 @@ export interface RunningServer {
   /** The `ready` of its program decides in place of `probes`, as for any other program. */
   readonly isReadyAsProgram?: boolean;
   readonly isUnderTest: boolean;
-  /** Texts by which the exits of its known bugs are recognised. */
-  readonly known: readonly string[];
 }
 
 export interface ServerLog {

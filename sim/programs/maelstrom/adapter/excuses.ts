@@ -25,6 +25,6 @@ export function isImpaired(world: World): boolean {
     if (link.done.kind === 'wipe') return true;
   }
   return exitsIn(world)
-    .map(excuseOf)
+    .map((exit) => excuseOf(world, exit))
     .some((excuse) => excuse === 'known' || excuse === 'damaged disk');
 }

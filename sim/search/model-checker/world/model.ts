@@ -10,6 +10,7 @@ import {
   type Request,
   type Violation,
   type WorldConfig,
+  unlessKnown,
 } from '../../../engine/index.ts';
 import type { Fingerprint, Model, Property } from '../model.ts';
 import { ActionKind, encode, kindOf, messageName, operandOf, requestStep } from './actions.ts';
@@ -78,7 +79,12 @@ export class WorldModel implements Model<WorldState, number> {
 
   /** The violation in a state, if any. */
   violationIn(state: WorldState): Violation | null {
-    return this.statesOf(state).violation;
+    return unlessKnown(this.statesOf(state).violation);
+  }
+
+  /** The entries of `known` whose failures have occurred so far, by index. */
+  get knownEntries(): ReadonlySet<number> {
+    return this.table.knownEntries;
   }
 
   /** Describes a message that was wrongly declared inert, or returns null. */
@@ -95,6 +101,7 @@ export class WorldModel implements Model<WorldState, number> {
   actions(state: WorldState, into: number[]): void {
     const { limits, parts, base } = this;
     const states = this.statesOf(state);
+    if (states.violation?.isKnown === true) return;
     const mayRepeat = (state[REPEATS] as number) < limits.repeats;
     let before = -1;
     for (let i = base; i < state.length; i++) {

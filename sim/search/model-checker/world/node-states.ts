@@ -66,6 +66,8 @@ export class NodeStatesTable {
   readonly start: Transition;
   readonly world: World;
   readonly parts: Parts;
+  /** The entries of `known` whose failures have occurred, by index. */
+  readonly knownEntries = new Set<number>();
   private readonly byKey = new Map<string, NodeStates>();
 
   constructor(config: WorldConfig, symmetric: boolean) {
@@ -139,6 +141,7 @@ export class NodeStatesTable {
     world.now = 0;
     world.lastFaultAt = 0;
     world.violation = states.violation;
+    world.known = undefined;
     perform(world);
     return this.transition(states.nodes);
   }
@@ -162,10 +165,11 @@ export class NodeStatesTable {
   }
 
   private intern(nodes: readonly NodePart[]): NodeStates {
-    const { watchers, violation } = this.world;
+    const { watchers, violation, known } = this.world;
+    for (const entry of known?.entries ?? []) this.knownEntries.add(entry);
     const monitorHashes = watchers.map(({ monitor }) => monitor.hash?.() ?? 0);
     const ids = nodes.map(({ id }) => id);
-    const key = `${ids.join()};${monitorHashes.join()};${violation?.invariant ?? ''}`;
+    const key = `${ids.join()};${monitorHashes.join()};${violation?.isKnown ?? violation?.invariant ?? ''}`;
     let states = this.byKey.get(key);
     if (states === undefined) {
       const transitions = new Map<number, Transition>();
@@ -199,7 +203,7 @@ export class NodeStatesTable {
     const place = (node: number) => parts.place(node, renaming);
     let h: number = MONITOR_SEEDS[lane];
     for (const { monitor } of watchers) h = mix(h, monitor.hash?.(place) ?? 0);
-    let sum = finish(mix(h, violation === null ? 0 : 1));
+    let sum = finish(mix(h, violation === null ? 0 : violation.isKnown ? 2 : 1));
     for (const part of nodes) {
       sum =
         (sum + (lane === 0 ? parts.nodeLow(part, renaming) : parts.nodeHigh(part, renaming))) | 0;

@@ -1,4 +1,6 @@
 /** The checks for HTTP services that `checks` turns on. They need no rule and no `observe`. */
+import { withoutValues } from '../../../../engine/index.ts';
+import { crashIdentity } from '../crash-key.ts';
 import type { Finding, Invariant, NodeView, World } from '../../../../engine/index.ts';
 import { SERVICE_CHECKS, type ServiceCheck } from '../../../../scenario/index.ts';
 import { stopSignalOf } from '../../phases/processes.ts';
@@ -33,7 +35,8 @@ class NoExit extends ServiceMonitor {
       const [first] = text.split('\n', 1);
       const message = `a worker of ${node.id} exits with an uncaught ${first}`;
       const facts = [{ text, node: node.id, event: world.eventIndex }];
-      return { message, facts, witness: { node: node.id } };
+      const identity = crashIdentity(state.program, { code: 1, error: text });
+      return { message, facts, witness: { node: node.id }, ...identity };
     }
     if (state.ended === null) return null;
     const { code, error } = state.ended;
@@ -47,7 +50,7 @@ class NoExit extends ServiceMonitor {
       ? `${id} exits with code ${code}, and nothing restarts it`
       : `${id} exits with an uncaught ${error.split('\n', 1).join('')}`;
     const facts = isDeliberate ? [] : [{ text: error, node: id, event: world.eventIndex }];
-    return { message, facts, witness: { node: id } };
+    return { message, facts, witness: { node: id }, ...crashIdentity(state.program, state.ended) };
   }
 }
 
@@ -89,6 +92,7 @@ class NoHang extends ServiceMonitor {
       message: `${node} has not answered ${text} ${seconds(waitedUs)} after ${when}`,
       facts: [{ text: `${node} received ${text} at ${Math.round(at / 1000)} ms`, node, event }],
       witness: { node, request: text },
+      key: withoutValues(`${node} ${text}`),
     };
   }
 }

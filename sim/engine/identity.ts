@@ -1,0 +1,69 @@
+/**
+ * The identity of a failure: its invariant and its key. Searches, the shrinker, regression files,
+ * campaigns and `known` all compare failures by it. Users commit keys, so a change here is a break.
+ */
+import type { Finding } from './monitor.ts';
+
+type Keyed = Pick<Finding, 'key' | 'witness' | 'message'>;
+type Identified = Keyed & { readonly invariant: string };
+
+export function failureKey({ key, witness, message }: Keyed): string {
+  return key ?? withoutValues(typeof witness === 'string' ? witness : message);
+}
+
+/** `raft/leader-completeness (missing)` */
+export function failureId(failure: Identified): string {
+  return `${failure.invariant} (${failureKey(failure)})`;
+}
+
+/** What regression files and journals have in place of an identity, up to version 0.5.0. */
+export function legacyKindOf({ invariant, witness }: Identified): string {
+  return invariant + (typeof witness === 'string' ? ` (${witness.replaceAll(/\d+/g, '#')})` : '');
+}
+
+const LONGEST_LINE = 4000;
+const LONGEST_KEY = 200;
+const DEEPEST_LIST = 4;
+
+/** Not `[ERROR]` or `[ERR_ASSERTION]`. */
+const INNERMOST_LIST = /\[(?![A-Z_]{3,}\])[^[\]]*\]/g;
+/** One quoted word. A quoted phrase is usually another message, and a field's name is no value. */
+const QUOTED_WORD = /(?<!\w|reading |setting |attribute )(['"])[^\s'"]*\1(?![\w:])/g;
+const WORD = /[^\s'"()[\]{},;]+/g;
+/** These numbers say what went wrong. */
+const BEFORE_CODE = /\b(?:code|status|HTTP|signal):? $/;
+const LONGEST_BEFORE_CODE = 9;
+const UNIT = /# (?:ms|s|min)\b/g;
+const SERIES = /#(?:(?:, ?| and | )#)+(?: more)?/g;
+/** The rows that an assertion lists become fewer in a shrink. */
+const REPEATED_ROW = /(\{[^{}]*\})(?:, ?\1)*(?: and # more)?/g;
+
+/** The first line of a text, with `#` for all that differs between runs with the same failure. */
+export function withoutValues(text: string): string {
+  let line = cutAtWord(text.trim().split('\n', 1).join(''), LONGEST_LINE);
+  for (let depth = 0; depth < DEEPEST_LIST; depth++) line = line.replaceAll(INNERMOST_LIST, '#');
+  const plain = line
+    .replaceAll(/[\s\p{Cc}]+/gu, ' ')
+    .replaceAll(QUOTED_WORD, '#')
+    .replaceAll(WORD, wordWithoutValue)
+    .replaceAll(UNIT, '#')
+    .replaceAll(REPEATED_ROW, '$1')
+    .replaceAll(SERIES, '#');
+  return cutAtWord(plain, LONGEST_KEY).trim() || '#';
+}
+
+/** A word with a digit goes as a whole, because a part of a secret could no longer be masked. */
+function wordWithoutValue(word: string, at: number, line: string): string {
+  if (!/\d/.test(word)) return word;
+  const before = line.slice(Math.max(0, at - LONGEST_BEFORE_CODE), at);
+  if (/^\d{1,3}[:.]?$/.test(word) && BEFORE_CODE.test(before)) return word;
+  const ending = /[:.]$/.exec(word)?.[0] ?? '';
+  const value = word.slice(0, word.length - ending.length);
+  const parts = value.startsWith('/') ? value.split(/(?<=[/?])|(?=[/?])/) : [value];
+  return parts.map((part) => (/\d/.test(part) ? '#' : part)).join('') + ending;
+}
+
+function cutAtWord(text: string, length: number): string {
+  const end = text.indexOf(' ', length);
+  return end < 0 ? text : text.slice(0, end);
+}

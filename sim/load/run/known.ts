@@ -1,0 +1,70 @@
+/** What a result says about the scenario's known failures. */
+import type { KnownEntry, TallyKey, World } from '../../engine/index.ts';
+import { knownEntriesOf, type Scenario } from '../../scenario/index.ts';
+import { printable } from '../../support/values/index.ts';
+import { described, reason, type Reason } from './reasons.ts';
+import type { Tally } from './tally.ts';
+
+/** If known failures end this share of the runs early, the rest is too little for a pass. */
+const NEARLY_ALL = 0.9;
+
+export function knownMarks({ known, violation }: World): TallyKey[] {
+  if (known === undefined) return [];
+  const marks = known.entries.map((index): TallyKey => `coded known ${index}`);
+  if (!known.isEarly || violation?.isKnown !== true) return marks;
+  return [...marks, `coded known ending ${known.ending}`, 'coded known endings'];
+}
+
+/** A single run shows one seed and claims no more, so it has no share and misses no entry. */
+function isSingleRun({ runs = 0, searched }: Readonly<Tally>): boolean {
+  return runs <= 1 && searched === undefined;
+}
+
+export function knownReasons(tally: Readonly<Tally>): Reason[] {
+  const { runs = 0, 'coded known endings': ended = 0 } = tally;
+  const isNearlyAll = !isSingleRun(tally) && ended >= NEARLY_ALL * runs;
+  return isNearlyAll ? [reason('known-ends-runs', { ended, runs })] : [];
+}
+
+/** A warning for each entry that has occurred. If the test `hasFinished`, also for the others. */
+export function knownWarnings(
+  scenario: Scenario,
+  tally: Readonly<Tally>,
+  hasFinished: boolean,
+): Reason[] {
+  const total = `${tally.runs} ${tally.runs === 1 ? 'run' : 'runs'}`;
+  return knownEntriesOf(scenario).flatMap((entry, index) => {
+    const runs = tally[`coded known ${index}`] ?? 0;
+    const endedEarly = tally[`coded known ending ${index}`] ?? 0;
+    const counts = { runs, endedEarly };
+    if (runs > 0) {
+      const early = endedEarly === 0 ? '' : `, and ended ${endedEarly} early`;
+      return [about(entry, 'known-failure', `occurred in ${runs} of ${total}${early}`, counts)];
+    }
+    if (!hasFinished || isSingleRun(tally)) return [];
+    return [about(entry, 'known-not-seen', `did not occur in ${total}; ${IF_FIXED}`, counts)];
+  });
+}
+
+const IF_FIXED = 'if it is fixed, remove its entry';
+
+/** The same for an exhaustive search, which has states and no runs. */
+export function knownStateWarnings(scenario: Scenario, reached: ReadonlySet<number>): Reason[] {
+  return knownEntriesOf(scenario).map((entry, index) => {
+    if (!reached.has(index)) return about(entry, 'known-not-seen', `did not occur; ${IF_FIXED}`);
+    const rest = entry.continue === true ? '' : ', and the states after it were not explored';
+    return about(entry, 'known-failure', `occurred${rest}`);
+  });
+}
+
+function about(
+  { invariant, key, message, note }: KnownEntry,
+  code: Reason['code'],
+  what: string,
+  counts: Reason['data'] = {},
+): Reason {
+  const text = `the known failure ${invariant} (${key ?? message}) ${what}`;
+  const line = (note ? `${text}: ${note}` : text).replaceAll(/\s+/g, ' ').trim();
+  const fields = { ...(key && { key }), ...(message && { message }), ...(note && { note }) };
+  return described(code, printable(line), { invariant, ...fields, ...counts });
+}

@@ -1,0 +1,86 @@
+/** The key of a crash: its error and its function, without values, line numbers or other output. */
+import { withoutValues, type Finding } from '../../../engine/index.ts';
+import type { End } from '../../machine/index.ts';
+
+const LONGEST_LINE = 1000;
+
+/** The line with which a runtime names an error. Java prints the root cause last. */
+const ERROR = new RegExp(
+  [
+    /(?:Caused by|panic|fatal error): /,
+    /thread '.*' (?:\(\d+\) )?(?:panicked|has overflowed)/,
+    /Exception in thread "/,
+    /[\w.$]*(?:Error|Exception)(?: \[\w+\])?(?::|$)/,
+    /\S+:\d+:in [`'].*\([A-Z][\w:]*\)$/,
+  ]
+    .map(({ source }) => `^${source}`)
+    .join('|'),
+);
+const LOGGED_ERROR = /\b(?:error|err|fatal|ftl|crit|critical|panic|assert|assertion|failed)\b/i;
+/** Which thread fails, and on which day, depends on the run. */
+const CIRCUMSTANCE =
+  /^(?:Caused by: |Exception in thread "[^"]*" |thread '[^']*' (?:\(\d+\) )?|\S+:\d+:in )/;
+
+const PYTHON_FRAME = /^ +File "(?<file>.*)", line \d+, in (?<name>\S+)/;
+/** JavaScript with and without a name, Java, Go, Rust, and the stack that Schism reads itself. */
+const FRAMES = [
+  /^\s+at (?:async |new )?(?<name>\S+) (?:\[as \S+\] )?\((?<file>.*)\)/,
+  /^\s+at (?:async )?(?<file>[^()]+):\d+:\d+$/,
+  /^\s+at (?<name>[^\s(]+)\(/,
+  /^(?<name>\S+\.\S+)\([^()]*\)$/,
+  /panicked at (?<file>\S+?):\d+/,
+  /^ {2}(?<name>[A-Za-z_]\S*)$/,
+];
+/** These report the errors of others. */
+const RUNTIME_NAME =
+  /^(?:runtime\.|internal\/|sync\.|log\.|go\.uber\.org\/zap|java\.|jdk\.|_*(?:panic|abort|raise|gsignal|pthread_kill|assert_fail)\b)/;
+const RUNTIME_FILE =
+  /^(?:node:|schism:|<|index \d)|\/lib\/python[\d.]+\/(?!(?:site|dist)-packages)/;
+
+/** `printed`: the stack, or the last output. `fallback` says how the process has ended. */
+export function crashKey(printed: readonly string[], fallback: string): string {
+  const lines = printed.filter((line) => line.length <= LONGEST_LINE);
+  const named = lines.findLastIndex((line) => ERROR.test(line));
+  const at = named < 0 ? lines.findLastIndex(isLoggedError) : named;
+  const line = lines[at];
+  const error = line === undefined ? fallback : loggedText(line).replace(CIRCUMSTANCE, '');
+  // Python prints the innermost call last, and the error after it.
+  const place =
+    functionIn(lines.toReversed(), [PYTHON_FRAME]) ??
+    functionIn(lines.slice(Math.max(0, at)), FRAMES);
+  return withoutValues(error) + (place === undefined ? '' : ` in ${place}`);
+}
+
+function isLoggedError(line: string): boolean {
+  return LOGGED_ERROR.test(line) && !FRAMES.some((frame) => frame.test(line));
+}
+
+/** Of a line of JSON, only the message and the error. */
+export function loggedText(line: string): string {
+  const fields = [...line.matchAll(/"(?:msg|error)":"((?:[^"\\]|\\.)*)"/g)];
+  return fields.length === 0 ? line : fields.map(([, value]) => value).join(': ');
+}
+
+/** The first function that is not the runtime's. One without a name is known by its file. */
+function functionIn(lines: readonly string[], frames: readonly RegExp[]): string | undefined {
+  for (const line of lines) {
+    const frame = frames.map((pattern) => pattern.exec(line)?.groups).find(Boolean);
+    const { name = '', file = '' } = frame ?? {};
+    if (frame === undefined || RUNTIME_NAME.test(name) || RUNTIME_FILE.test(file)) continue;
+    // Compilers number closures, and the numbers move with the code.
+    if (name !== '' && !name.endsWith('<anonymous>'))
+      return name.replaceAll(/(?<=\.func|\$)[\d.]*\d/g, '');
+    return file.replace(/^.*[/\\]/, '').replace(/(?::\d+)+$/, '');
+  }
+  return undefined;
+}
+
+/** What identifies the failed end of a process of this program. */
+export function crashIdentity(
+  program: string,
+  { code, summary, error }: End,
+): Required<Pick<Finding, 'key' | 'stack'>> {
+  const stack = error ?? '';
+  const fallback = summary ?? error ?? `exited with code ${code}`;
+  return { key: `${program}: ${crashKey(stack.split('\n'), fallback)}`, stack };
+}

@@ -1,0 +1,19 @@
+/** The section `known` of a scenario. */
+import { z } from 'zod';
+
+const text = z.string().regex(/\S/, { error: 'expected a text that is not empty' });
+
+export const knownFailures = z
+  .array(
+    z.strictObject({
+      invariant: text.describe('The id of the invariant that the failure violates.'),
+      key: text.optional().describe('The key of the failure, as its report prints it.'),
+      message: text.optional().describe('A part of its message or, for a crash, of its stack.'),
+      note: z.string().optional().describe('Why it is accepted, such as a link to the bug report.'),
+      continue: z
+        .boolean()
+        .optional()
+        .describe('If true, the run goes on after this failure. Default: the run ends there.'),
+    }),
+  )
+  .describe('Accepted failures. They are counted, but are not shrunk and fail no test.');
