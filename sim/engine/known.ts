@@ -33,6 +33,15 @@ export interface KnownInRun {
 
 export const noKnownFailures: KnownInRun = { entries: [], ending: null, isEarly: false, spent: [] };
 
+/** A report prints this in place of a secret, also in the entry that the user copies. */
+const MASK = '***';
+
+function matchesKey(listed: string, key: string): boolean {
+  if (!listed.includes(MASK)) return listed === key;
+  const parts = listed.split(MASK).map((part) => part.replaceAll(/\W/g, '\\$&'));
+  return new RegExp(`^${parts.join('.*')}$`).test(key);
+}
+
 export function accepts(
   entry: KnownEntry,
   invariant: string,
@@ -41,7 +50,7 @@ export function accepts(
 ): boolean {
   if (entry.invariant !== invariant) return false;
   if (entry.program !== undefined && entry.program !== program) return false;
-  if (entry.key !== undefined && entry.key !== failureKey(finding)) return false;
+  if (entry.key !== undefined && !matchesKey(entry.key, failureKey(finding))) return false;
   const { message: part = '' } = entry;
   return finding.message.includes(part) || finding.stack?.includes(part) === true;
 }

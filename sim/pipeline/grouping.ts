@@ -53,5 +53,3 @@ export function mayHaveSameShape(one: Shrunk | null, other: Shrunk | null): bool
   const left = needsOf((one.isMinimal ? other : one).steps);
   return needed.every((need) => left.includes(need));
 }
-
-export { legacyKindOf as kindOf } from '../engine/index.ts';

@@ -74,3 +74,4 @@ export { knownIn, publicNames, type PastFailure, type Regression } from './reche
 export { replacedInChanges, replacedInDraft } from './recheck/secrets.ts';
 export { openOrigin, withOrigin } from './recheck/origin.ts';
 export { answerText, isRepeated, recheck, type Answer } from './recheck/recheck.ts';
+export { isSameFailure } from './recheck/known.ts';

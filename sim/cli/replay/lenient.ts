@@ -1,7 +1,14 @@
 /** `schism replay --lenient`: whether the failure of a trace is still there. */
 import { basename, dirname } from 'node:path';
 import { missingRules, type Subject } from '../../load/run/index.ts';
-import { answerText, failureIn, knownIn, recheck, recordFailure } from '../../pipeline/index.ts';
+import {
+  answerText,
+  failureIn,
+  knownIn,
+  recheck,
+  recordFailure,
+  isSameFailure,
+} from '../../pipeline/index.ts';
 import { artifactsOf, openTrace, recordWholeRun, writeArtifacts } from '../../pipeline/index.ts';
 import { isRepeated, openOrigin, withOrigin } from '../../pipeline/index.ts';
 import type { Answer, Regression } from '../../pipeline/index.ts';
@@ -108,8 +115,9 @@ async function searchNear(known: Regression, { io }: Session): Promise<Answer> {
 /** A trace that still replays exactly is its own answer. Any other failure gets new files. */
 async function ask(path: string, trace: Trace, known: Regression, session: Session) {
   const exact = replayPrepared(trace, known.subject.prepare(known.seed));
+  const hasSameFailure = exact.violation !== null && isSameFailure(known, exact.violation);
   // A trace of an executable names the build that it was recorded with.
-  const isSame = exact.divergence === null && exact.violation !== null && !trace.footer?.host;
+  const isSame = exact.divergence === null && hasSameFailure && !trace.footer?.host;
   const answer: Answer = isSame
     ? { outcome: 'still-fails', failure: await failureIn(trace), runs: 1, work: exact.events }
     : await searchNear(known, session);

@@ -66,7 +66,7 @@ function report<T>(details: fc.RunDetails<T>, folder: string, options: VerdictOp
   const run = blamedIn(value);
   const place = (kept: Recording) => freePlace(run, seed, folder, kept);
   const told = run instanceof Schedule ? scheduleText(run, place) : scenarioText(run, place);
-  const said = cause instanceof Error ? cause.message : fc.stringify(cause);
+  const said = messageOf(details);
   // `toHold` has the whole run in its message, and test runners print the cause of an error.
   const addsNothing = said === RETURNED_FALSE || /^Expected .* to hold, but \S+ is viol/.test(said);
   const own = said === RETURNED_FALSE ? 'The property returned false' : said.split('\n')[0];
@@ -84,6 +84,14 @@ function report<T>(details: fc.RunDetails<T>, folder: string, options: VerdictOp
 }
 
 const RETURNED_FALSE = 'Property failed by returning false';
+
+function messageOf<T>(details: fc.RunDetails<T>): string {
+  const { errorInstance: cause } = details;
+  if (cause instanceof Error) return cause.message;
+  // If the property returns false, early versions of fast-check 3 have only this text.
+  const { error } = details as { readonly error?: unknown };
+  return cause === undefined && typeof error === 'string' ? error : fc.stringify(cause);
+}
 
 /** Following the rest of a schedule's path would run Schism's shrinker again. */
 function optionsText<T>(run: Run, { seed, counterexamplePath }: fc.RunDetails<T>): string {

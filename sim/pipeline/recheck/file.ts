@@ -25,6 +25,7 @@ const schema = z.object({
   /** The version of Schism that wrote the file. */
   release: z.string().optional(),
   invariant: z.string(),
+  key: z.string().optional(),
   kind: z.string().optional(),
   message: z.string(),
   seed: z.string().min(1).max(200),
@@ -66,6 +67,7 @@ export function regressionText(known: Regression, message: string, test: Subject
     format: FORMAT,
     release: packageVersion(),
     invariant,
+    key: known.key,
     kind,
     // Only people read the message.
     message: maskSecrets(message).split('\n')[0],

@@ -1,9 +1,10 @@
 /** A search that asks the past failures first, and keeps its new ones. */
+import { failureId } from '../../engine/index.ts';
 import type { Found } from '../../search/index.ts';
 import type { Failure } from '../failure.ts';
 import { minimizeFailure, minimizeFound, type FindOptions } from '../find.ts';
 import { followThrough, warningsIn } from '../follow-through.ts';
-import { kindOf, shapeOf } from '../grouping.ts';
+import { shapeOf } from '../grouping.ts';
 import { recordFailure } from '../record.ts';
 import { asKept, lengthOf, type ShrunkFailure } from '../shrink/minimize.ts';
 import { expectsViolation, type Target } from '../target.ts';
@@ -86,7 +87,7 @@ async function findingsOf(
       return minimizeFailure(failure, found, options);
     };
     const shortest = await (isOnlyWarning ? harmOr(asItIs, target, found, options) : asItIs());
-    const group = `${kindOf(shortest.failure.violation)} ${shapeOf(shortest.shrunk)}`;
+    const group = `${failureId(shortest.failure.violation)} ${shapeOf(shortest.shrunk)}`;
     if (!groups.has(group))
       groups.set(group, { ...shortest, origin: regressions.originOf(failure) });
   }

@@ -2,6 +2,7 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { accepts, failureId } from '../../engine/index.ts';
 import {
   described,
   draftOf,
@@ -19,7 +20,6 @@ import type { Failure } from '../failure.ts';
 import { withoutDrawnFaults } from '../fault-model.ts';
 import { warningsIn } from '../follow-through.ts';
 import { violationOf } from '../from-trace.ts';
-import { kindOf } from '../grouping.ts';
 import { runsFor, searchAnew, type AnewOptions } from './anew.ts';
 import { withNodes } from './changes.ts';
 import { editsOf, parseRegression, regressionText } from './file.ts';
@@ -39,6 +39,8 @@ import { droppedKind } from './stated.ts';
 /** Not `.yaml`, which commands and editors take for a scenario. */
 const ENDING = '.regression';
 
+const ACCEPTED = 'its failure is listed under `known`, so it does not fail the test';
+
 const shown = (line: string): string => printable(maskSecrets(line));
 
 interface Asked {
@@ -55,7 +57,7 @@ export class Regressions {
   private readonly folder: string;
   private readonly test: Subject;
   private readonly tell: (line: string) => void;
-  /** The kinds of violations that a file already leads to. */
+  /** The identities of the failures that a file already leads to. */
   private readonly failing = new Set<string>();
   /** The files that wait for a new search. */
   private waiting: Asked[] = [];
@@ -133,7 +135,7 @@ export class Regressions {
   /** Adds the failure of a trace. `of` has the catalogue that its scenario needs. */
   keep(trace: Trace, of: Subject): void {
     const violation = violationOf(trace);
-    if (violation === null || this.failing.has(kindOf(violation))) return;
+    if (violation === null || violation.isKnown || this.failing.has(failureId(violation))) return;
     const written = subjectOf(trace.header.scenario.text, of.file, of.catalogue);
     const known = knownIn(trace, written) as Regression;
     if (known.isLost) return this.warnOfUnkept();
@@ -154,7 +156,7 @@ export class Regressions {
 
   /** Whether a file has this failure, and not merely leads to it. */
   has({ violation }: Failure): boolean {
-    return this.failing.has(kindOf(violation));
+    return this.failing.has(failureId(violation));
   }
 
   warnOfUnkept(): void {
@@ -171,6 +173,10 @@ export class Regressions {
 
   private take(path: string, known: Regression, answer: Answer): Answer {
     const { outcome, failure } = answer;
+    if (failure?.violation.isKnown === true) {
+      this.tell(`${path}: ${ACCEPTED}`);
+      return { ...answer, failure: null };
+    }
     if (failure === null && outcome !== 'not-found') {
       const message = shown(`${path}: ${whyOpen(known, answer)}, or delete the file`);
       this.undecided.push(described('regression-undecided', message, { file: path, outcome }));
@@ -179,7 +185,7 @@ export class Regressions {
     this.leadingTo.set(failure, known);
     // What only a new search finds is shrunk, and gets a file of its own.
     if (outcome === 'still-fails' && answer.searched === undefined)
-      this.failing.add(kindOf(failure.violation));
+      this.failing.add(failureId(failure.violation));
     return answer;
   }
 
@@ -212,12 +218,17 @@ export class Regressions {
     this.undecided.push(described('regression-unread', shown(message), { file: path }));
   }
 
-  /** Null if the test no longer asks the code to survive the file's faults. */
+  /** Null if the test accepts the failure, or no longer has the file's faults. */
   private open(path: string): Regression | null {
     const { test } = this;
     if (!isFile(path)) throw new UsageError('it is not a file');
     const bytes = readBytes(path, { readInput: () => new Uint8Array() }, ENDING);
     const file = parseRegression(decodeText(bytes));
+    const finding = { key: file.key ?? '', message: file.message, facts: [] };
+    if (test.scenario.known?.some((entry) => accepts(entry, file.invariant, finding))) {
+      this.tell(`${path}: ${ACCEPTED}`);
+      return null;
+    }
     const read = readSubject(draftOf(test).with(editsOf(file, test)), test.file, test.catalogue);
     if (!read.ok) {
       const why = newerRelease(file.release, packageVersion()) ?? 'it does not fit this test';

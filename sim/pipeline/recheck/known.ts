@@ -1,5 +1,5 @@
 /** A past failure, in a form that outlives changes of the code. */
-import { isEventual, type Violation } from '../../engine/index.ts';
+import { isEventual, type Violation, failureKey, legacyKindOf } from '../../engine/index.ts';
 import { rowOf, writeFault, type Fault, type WrittenStep } from '../../faults/index.ts';
 import { tryChanged, type Subject } from '../../load/run/index.ts';
 import { removing, setting } from '../../scenario/index.ts';
@@ -7,7 +7,6 @@ import { hideSecrets, matchesHidden } from '../../support/io/index.ts';
 import { formatDuration } from '../../support/values/index.ts';
 import { stepOf, type Trace, type TraceEvent } from '../../trace/index.ts';
 import { violationOf, withTimelineApart } from '../from-trace.ts';
-import { kindOf } from '../grouping.ts';
 import { withTimeline } from '../record.ts';
 import { withNamedByzantineNodes } from '../variants.ts';
 import { anchorsIn, type Anchor } from './anchors.ts';
@@ -17,7 +16,8 @@ import { searchIn, type PastSearch } from './origin.ts';
 /** What identifies a failure, apart from its scenario. */
 export interface PastFailure extends Pick<Violation, 'invariant'> {
   readonly seed: string;
-  /** Tells the failures of one invariant apart. Default: any violation of it is the same. */
+  readonly key?: string | undefined;
+  /** In place of the key, up to version 0.5.0. With neither, any violation of it is the same. */
   readonly kind?: string | undefined;
   readonly anchors?: readonly Anchor[] | undefined;
   /** Shows whether the code still repeats the saved run. */
@@ -42,13 +42,17 @@ export function publicNames({ scenario }: Subject, invariant: string): string[] 
 /** A kind has no digits, so a secret must be hidden before it loses them. */
 export function storedKindOf(violation: Violation, names: readonly string[]): string {
   const { witness } = violation;
-  if (typeof witness !== 'string') return kindOf(violation);
-  return kindOf({ ...violation, witness: hideSecrets(witness, names) });
+  if (typeof witness !== 'string') return legacyKindOf(violation);
+  return legacyKindOf({ ...violation, witness: hideSecrets(witness, names) });
 }
 
-export function isSameFailure({ invariant, kind }: PastFailure, violation: Violation): boolean {
+export function isSameFailure(
+  { invariant, key, kind }: PastFailure,
+  violation: Violation,
+): boolean {
   if (violation.invariant !== invariant) return false;
-  return kind === undefined || matchesHidden(kind, kindOf(violation));
+  if (key !== undefined) return matchesHidden(key, failureKey(violation));
+  return kind === undefined || matchesHidden(kind, legacyKindOf(violation));
 }
 
 /** `written` is the scenario of the trace. Null if the trace has no violation. */
@@ -59,7 +63,9 @@ export function knownIn(trace: Trace, written: Subject): Regression | null {
   const names = publicNames(written, violation.invariant);
   const past = {
     invariant: violation.invariant,
-    kind: storedKindOf(violation, names),
+    ...(violation.key === undefined
+      ? { kind: storedKindOf(violation, names) }
+      : { key: hideSecrets(violation.key, names) }),
     seed,
     course: courseOf(trace.events),
     search: searchIn(trace, written),

@@ -43,6 +43,7 @@ export class Player {
         const failure: Failure | null = yield* this.playOnce({ ...candidate, subject }, adapt);
         if (failure === null) break;
         if (failure.violation.invariant === this.invariant) return failure;
+        if (failure.violation.isKnown === true) break;
         others.push(failure);
         subject = this.past(failure);
       }
@@ -74,7 +75,7 @@ export class Player {
     const prepared = adapt(prepareWith(subject, seed, timeline));
     const world = yield* this.run(prepared, { observers, interrupted: this.isOver });
     const { violation } = world;
-    this.hasTested ||= isTested(world, this.invariant);
+    this.hasTested ||= world.known?.isEarly !== true && isTested(world, this.invariant);
     return violation && { ...candidate, violation, steps: notes.steps, atEnd: notes.isOver };
   }
 

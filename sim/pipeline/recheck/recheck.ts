@@ -86,6 +86,7 @@ function* asking(known: Regression, isOver: () => boolean): Work<Answer> {
     const failure = yield* near(known, runs++, player);
     if (failure === null) continue;
     if (isSameFailure(known, failure.violation)) return answer('still-fails', failure);
+    if (failure.violation.isKnown === true) continue;
     other ??= failure;
     // The rule may have a new name.
     if (!hasRule) break;

@@ -130,6 +130,7 @@ const exempt = {
     'history-no-read history-no-read-after-fault liveness-untested never-exercised ' +
     'nothing-decided report-unread',
   'it is a warning: test/own-protocol/bounds.test.ts': 'violated-beyond-bounds fault-beyond-bounds',
+  'it is in test/pipeline/known.test.ts': 'known-ends-runs known-failure known-not-seen',
   'it takes many runs': 'fault-kinds-unused named-untested',
   'a search extends the run until it can decide': 'check-no-answer check-no-answer-after-fault',
   'a search adds what the scenario lacks': 'no-byzantine-fault',

@@ -17,7 +17,7 @@ const ERROR = new RegExp(
     .join('|'),
 );
 const LOGGED_ERROR = /\b(?:error|err|fatal|ftl|crit|critical|panic|assert|assertion|failed)\b/i;
-/** Which thread fails, and on which day, depends on the run. */
+/** The thread depends on the run, and the line on the version of the code. */
 const CIRCUMSTANCE =
   /^(?:Caused by: |Exception in thread "[^"]*" |thread '[^']*' (?:\(\d+\) )?|\S+:\d+:in )/;
 
@@ -42,7 +42,9 @@ export function crashKey(printed: readonly string[], fallback: string): string {
   const lines = printed.filter((line) => line.length <= LONGEST_LINE);
   const named = lines.findLastIndex((line) => ERROR.test(line));
   const at = named < 0 ? lines.findLastIndex(isLoggedError) : named;
-  const line = lines[at];
+  // Rust prints its message on the next line.
+  const isSplit = /^thread .*:$/.test(lines[at] ?? '');
+  const line = isSplit ? lines.slice(at, at + 2).join(' ') : lines[at];
   const error = line === undefined ? fallback : loggedText(line).replace(CIRCUMSTANCE, '');
   // Python prints the innermost call last, and the error after it.
   const place =
