@@ -123,6 +123,7 @@ export class ProgressMonitor implements Monitor {
     const withinMs = (this.deadline - this.lastFaultAt) / 1000;
     return {
       message: `${this.progress.missing} within ${withinMs} ms ${faults}`,
+      key: this.progress.missing,
       facts: world.nodes.map((_, i) => this.progress.describe(world, i)),
     };
   }

@@ -33,6 +33,11 @@ const WORD = /[^\s'"()[\]{},;]+/g;
 /** These numbers say what went wrong. */
 const BEFORE_CODE = /\b(?:code|status|HTTP|signal):? $/;
 const LONGEST_BEFORE_CODE = 9;
+/** The wording of `JSON.parse` depends on the damaged bytes, and on the version of Node. */
+const JSON_ERROR =
+  /\b(?:Unexpected|Expected|Unterminated|Bad) .*(?:JSON (?:at .*|input)|not valid JSON)/;
+/** Such as a vector clock. */
+const MAP_OF_VALUES = /\{[#"':, ]*\}/g;
 const UNIT = /# (?:ms|s|min)\b/g;
 const SERIES = /#(?:(?:, ?| and | )#)+(?: more)?/g;
 /** The rows that an assertion lists become fewer in a shrink. */
@@ -44,8 +49,10 @@ export function withoutValues(text: string): string {
   for (let depth = 0; depth < DEEPEST_LIST; depth++) line = line.replaceAll(INNERMOST_LIST, '#');
   const plain = line
     .replaceAll(/[\s\p{Cc}]+/gu, ' ')
+    .replace(JSON_ERROR, 'invalid JSON')
     .replaceAll(QUOTED_WORD, '#')
     .replaceAll(WORD, wordWithoutValue)
+    .replaceAll(MAP_OF_VALUES, '#')
     .replaceAll(UNIT, '#')
     .replaceAll(REPEATED_ROW, '$1')
     .replaceAll(SERIES, '#');

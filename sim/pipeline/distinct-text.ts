@@ -56,7 +56,7 @@ export function distinctText(all: readonly SavedFailure[], firstSeed?: number): 
   return `\n${all.length} distinct failures\n${lines.join('\n')}\n`;
 }
 
-/** The entries of `known` for these failures. A run ends at its early warning, which needs one too. */
+/** The entries of `known` for these failures. An early warning on the way needs one too. */
 export function acceptAllText(all: readonly SavedFailure[]): string {
   const violations = all
     .filter(({ isExpected }) => !isExpected)

@@ -1,6 +1,6 @@
 /** The entry of `known` that would accept a failure, for the user to copy. */
 import { failureKey, type Violation } from '../engine/index.ts';
-import { printable } from '../support/values/index.ts';
+import { printable } from './story-text.ts';
 
 type Failure = Pick<Violation, 'invariant' | 'message' | 'key'>;
 
@@ -15,5 +15,6 @@ export function acceptText(failures: readonly Failure[]): string {
   const entries = [...new Set(failures.map(knownEntryText))];
   if (entries.length === 0) return '';
   const lines = entries.map((entry) => `    - ${entry}\n`).join('');
-  return `  To accept ${entries.length === 1 ? 'it' : 'them'} until a fix, add to \`known\`:\n${lines}`;
+  const which = entries.length === 1 ? 'it' : 'them';
+  return `  To accept ${which} until a fix, add to \`known\`:\n${lines}`;
 }

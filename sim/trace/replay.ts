@@ -58,10 +58,17 @@ export function replayTrace(trace: Trace, makeWorld: MakeWorld): ReplayReport {
   return {
     events: divergence === null ? trace.events.length : Math.max(0, divergence.index),
     hash: watch.value,
-    violation: world.violation,
+    violation: asRecorded(world.violation, trace),
     notAsked: ruleElsewhere(trace, world),
     divergence,
   };
+}
+
+/** A test may compare the violation with that of its trace, which has no key up to 0.5.0. */
+function asRecorded(violation: Violation | null, { footer }: Trace): Violation | null {
+  if (violation === null || !footer?.violation || 'key' in footer.violation) return violation;
+  const { key: _key, ...recorded } = violation;
+  return recorded;
 }
 
 /** A digest that also remembers what the last event sent and did. */

@@ -11,6 +11,7 @@ test.each([
   ['GET /orders/7/items has status 503', 'GET /orders/#/items has status 503'],
   ['lacks { id: 1 }, { id: 2 } and 4 more', 'lacks { id: # }'],
   ['[ERROR] error="not the leader"', '[ERROR] error="not the leader"'],
+  ['SyntaxError: Unterminated string in JSON at position 4', 'SyntaxError: invalid JSON'],
   ['the token my-secret-123 is refused', 'the token # is refused'],
 ])('the key of %j', (message, key) => {
   expect(withoutValues(message)).toBe(key);

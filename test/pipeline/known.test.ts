@@ -1,9 +1,9 @@
 /** `known` through the entry points. Every search has seed 1. */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import * as fc from 'fast-check';
 import { simulate } from 'schism';
-import { schedules } from 'schism/property';
+import { schedules, subject } from 'schism/property';
 import { expect, test } from 'vitest';
 import { mayHaveSameShape } from '../../sim/pipeline/grouping.ts';
 import type { Verdict } from '../../sim/pipeline/index.ts';
@@ -43,7 +43,7 @@ function program(body: string): string {
 
 function scenarioText(body: string, known: readonly object[]): string {
   const programs = { app: { run: program(body) } };
-  return writeYaml({ programs, always: rules, faults: {}, duration: '1s', known });
+  return writeYaml({ programs, always: `./${basename(rules)}`, faults: {}, duration: '1s', known });
 }
 
 const scenario = (body: string, ...known: object[]) => file('yaml', scenarioText(body, known));
@@ -160,7 +160,7 @@ const TWO_LEADERS = { invariant: 'raft/election-safety', message: 'both elected'
 
 slow('a property and an exhaustive search accept a known failure of a protocol', async () => {
   for (const known of [[], [TWO_LEADERS]]) {
-    const holds = fc.property(schedules({ ...raft, known }), (run) => run.holds());
+    const holds = fc.property(schedules(subject({ ...raft, known })), (run) => run.holds());
     const { failed } = fc.check(holds, { seed: 1, numRuns: 10, endOnFailure: true });
     expect(failed).toBe(known.length === 0);
   }
@@ -170,8 +170,8 @@ slow('a property and an exhaustive search accept a known failure of a protocol',
     path,
     '--strategy',
     'exhaustive',
-    '--max-states',
-    '2000',
+    '--bounds',
+    'states=2000',
   ]);
   expect(verdict).toMatchObject({ failures: [], warnings: [{ code: 'known-failure' }] });
 });

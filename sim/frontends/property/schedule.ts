@@ -75,7 +75,7 @@ export class Schedule {
     return this.chosen;
   }
 
-  /** The first violation of the run. Null if there is none, or if the scenario lists it as known. */
+  /** The first violation of the run. Null if there is none, or if `known` accepts it. */
   get violation(): Violation | null {
     return unlessKnown(this.outcome.violation);
   }

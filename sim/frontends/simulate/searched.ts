@@ -90,7 +90,8 @@ async function searchFile(file: string, options: object, folder: string): Promis
     const files = saved.paths === null ? notes.join('') : keptText(saved.paths, style);
     const which = `  ${file}: ${saved.violation.invariant} is violated (seed ${seed})\n`;
     const how = shrinkText(saved) + conditionsText(saved);
-    const report = `${causeText(saved, style)}${how}${which}\n${files}${acceptAllText(failures)}${distinctText(failures)}`;
+    const more = acceptAllText(failures) + distinctText(failures);
+    const report = `${causeText(saved, style)}${how}${which}\n${files}${more}`;
     throw new SimulationError(report, { verdict });
   }
   for (const message of messagesOf(verdict.warnings ?? [])) console.warn(`warning: ${message}`);

@@ -82,7 +82,8 @@ export async function simulated(given: unknown, caller: string | null): Promise<
   const [failure] = failures;
   if (failure !== undefined) {
     const found = { runs, cpuMs, events: lengthOf(failure), faults: failure.faults?.after ?? 0 };
-    const report = `${failureText(failure, tested)}\n${acceptAllText(failures)}${distinctText(failures, seed)}`;
+    const more = acceptAllText(failures) + distinctText(failures, seed);
+    const report = `${failureText(failure, tested)}\n${more}`;
     throw new SimulationError(report.trimEnd(), { verdict, found });
   }
   (given as Pick<CheckedOptions, 'signal'>).signal?.throwIfAborted();

@@ -1,5 +1,5 @@
 /** What a result says about the scenario's known failures. */
-import type { KnownEntry, TallyKey, World } from '../../engine/index.ts';
+import type { KnownEntry } from '../../engine/index.ts';
 import { knownEntriesOf, type Scenario } from '../../scenario/index.ts';
 import { printable } from '../../support/values/index.ts';
 import { described, reason, type Reason } from './reasons.ts';
@@ -7,13 +7,6 @@ import type { Tally } from './tally.ts';
 
 /** If known failures end this share of the runs early, the rest is too little for a pass. */
 const NEARLY_ALL = 0.9;
-
-export function knownMarks({ known, violation }: World): TallyKey[] {
-  if (known === undefined) return [];
-  const marks = known.entries.map((index): TallyKey => `coded known ${index}`);
-  if (!known.isEarly || violation?.isKnown !== true) return marks;
-  return [...marks, `coded known ending ${known.ending}`, 'coded known endings'];
-}
 
 /** A single run shows one seed and claims no more, so it has no share and misses no entry. */
 function isSingleRun({ runs = 0, searched }: Readonly<Tally>): boolean {

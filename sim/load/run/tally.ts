@@ -1,5 +1,4 @@
 /** Counts what happened in a run. Tallies of many runs add up, across threads and machines. */
-import { knownMarks } from './known.ts';
 import type { FaultAction, TallyGroup, TallyKey, TallyName, World } from '../../engine/index.ts';
 import { familyOf, isArming, isMiss, isUnreached } from '../../faults/index.ts';
 import { recorderOf } from '../../history/index.ts';
@@ -76,6 +75,13 @@ export function tallyRun(of: WithNodes, world: World, tally: Tally = {}): Tally 
       for (const mark of monitor.tallied(world)) add(tally, mark as TallyKey);
   }
   return tally;
+}
+
+function knownMarks({ known, violation }: World): TallyKey[] {
+  if (known === undefined) return [];
+  const marks = known.entries.map((index): TallyKey => `coded known ${index}`);
+  if (!known.isEarly || violation?.isKnown !== true) return marks;
+  return [...marks, `coded known ending ${known.ending}`, 'coded known endings'];
 }
 
 /** The timeline adds `forUs` to a fault, and may shorten its grace. */

@@ -160,7 +160,12 @@ function findingOf(anomaly: Anomaly, history: ClientHistory, config: MaelstromCo
     const text = `${client} → n${nodeOf(client, config)} ${bodyText(input)}: ${reply}`;
     return { text, event: operation.completeEvent ?? operation.invokeEvent ?? 0 };
   });
-  return { message: anomaly.message, facts, witness: config.workload };
+  return {
+    message: anomaly.message,
+    ...(anomaly.key && { key: anomaly.key }),
+    facts,
+    witness: config.workload,
+  };
 }
 
 function available(least: number, config: MaelstromConfig): Invariant {

@@ -32,8 +32,8 @@ const FRAMES = [
   /^ {2}(?<name>[A-Za-z_]\S*)$/,
 ];
 /** These report the errors of others. */
-const RUNTIME_NAME =
-  /^(?:runtime\.|internal\/|sync\.|log\.|go\.uber\.org\/zap|java\.|jdk\.|_*(?:panic|abort|raise|gsignal|pthread_kill|assert_fail)\b)/;
+const RUNTIME_NAME = /^(?:(?:runtime|sync|log|java|jdk)\.|internal\/|go\.uber\.org\/zap)/;
+const ABORTING_NAME = /^_*(?:panic|abort|raise|gsignal|pthread_kill|assert_fail)\b/;
 const RUNTIME_FILE =
   /^(?:node:|schism:|<|index \d)|\/lib\/python[\d.]+\/(?!(?:site|dist)-packages)/;
 
@@ -68,7 +68,8 @@ function functionIn(lines: readonly string[], frames: readonly RegExp[]): string
   for (const line of lines) {
     const frame = frames.map((pattern) => pattern.exec(line)?.groups).find(Boolean);
     const { name = '', file = '' } = frame ?? {};
-    if (frame === undefined || RUNTIME_NAME.test(name) || RUNTIME_FILE.test(file)) continue;
+    if (frame === undefined || RUNTIME_FILE.test(file)) continue;
+    if (RUNTIME_NAME.test(name) || ABORTING_NAME.test(name)) continue;
     // Compilers number closures, and the numbers move with the code.
     if (name !== '' && !name.endsWith('<anonymous>'))
       return name.replaceAll(/(?<=\.func|\$)[\d.]*\d/g, '');

@@ -1,6 +1,12 @@
 /** Built-in checks for programs that hang: in a call, or in their shutdown. */
 import type { Finding, Invariant, Monitor, NodeView, World } from '../../../engine/index.ts';
-import { LEAST_HANG_US, OPERATIONS_END, type Plain, type TallyKey } from '../../../engine/index.ts';
+import {
+  LEAST_HANG_US,
+  OPERATIONS_END,
+  type Plain,
+  type TallyKey,
+  withoutValues,
+} from '../../../engine/index.ts';
 import { isApplication, stopSignalOf } from '../phases/processes.ts';
 import type { ProgramState } from '../protocol.ts';
 import { RECOVERY_US, SLOW_US } from './progress.ts';
@@ -119,6 +125,7 @@ class OpenOperations implements Monitor {
     const calm = lastFaultAt > 0 ? `, ${ms(now - lastFaultAt)} after the last fault` : '';
     return {
       message: `${call} is still open after ${ms(now - at)}${calm}`,
+      key: withoutValues(`${node} does not end ${input.type}`),
       facts: [{ text: `${call} began at ${ms(at)}`, node, ...(event < 0 ? {} : { event }) }],
     };
   }

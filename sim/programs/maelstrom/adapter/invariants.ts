@@ -112,7 +112,7 @@ function findingOf(test: Test, history: ClientHistory, anomaly: Anomaly, witness
   const facts = anomaly.positions
     .slice(-MOST_FACTS)
     .map((position) => factOf(test, history[position] as ClientHistory[number]));
-  return { message: anomaly.message, facts, witness };
+  return { message: anomaly.message, ...(anomaly.key && { key: anomaly.key }), facts, witness };
 }
 
 function factOf(test: Test, operation: ClientHistory[number]): Fact {

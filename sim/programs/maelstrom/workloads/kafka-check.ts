@@ -2,6 +2,7 @@
  * The checker of the kafka workload. Offsets may be sparse and polls may be late, but every reply
  * has to fit one log for each key.
  */
+import { withoutValues } from '../../../engine/index.ts';
 import type { Plain } from '../../../engine/index.ts';
 import type { ClientHistory } from '../../../history/index.ts';
 import type { Anomaly, Body, Verdict } from './workload.ts';
@@ -44,7 +45,11 @@ function entriesOf({ input, output }: ClientHistory[number], position: number): 
 }
 
 function anomalyOf(message: string, ...positions: number[]): Anomaly {
-  return { message, positions: [...new Set(positions)].sort((a, b) => a - b) };
+  return {
+    message,
+    key: withoutValues(message),
+    positions: [...new Set(positions)].sort((a, b) => a - b),
+  };
 }
 
 /** Fills `logs`. */

@@ -103,7 +103,7 @@ function findAltered(history: ClientHistory): Anomaly | null {
     ({ input, output }) => output !== undefined && isAltered(input, output as Body),
   );
   const message = 'a reply is not its transaction with the reads filled in';
-  return position < 0 ? null : { message, positions: [position] };
+  return position < 0 ? null : { message, key: 'malformed reply', positions: [position] };
 }
 
 export const txnListAppend = transactions('list-append', 'append');

@@ -11,6 +11,8 @@ export type Body = Command;
 /** Operations that contradict each other, by their positions in the history. */
 export interface Anomaly {
   readonly message: string;
+  /** Set if the workload has several kinds of anomalies. */
+  readonly key?: string;
   readonly positions: readonly number[];
 }
 

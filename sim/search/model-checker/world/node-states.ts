@@ -169,7 +169,8 @@ export class NodeStatesTable {
     for (const entry of known?.entries ?? []) this.knownEntries.add(entry);
     const monitorHashes = watchers.map(({ monitor }) => monitor.hash?.() ?? 0);
     const ids = nodes.map(({ id }) => id);
-    const key = `${ids.join()};${monitorHashes.join()};${violation?.isKnown ?? violation?.invariant ?? ''}`;
+    const violated = violation?.isKnown ? 'known' : (violation?.invariant ?? '');
+    const key = `${ids.join()};${monitorHashes.join()};${violated}`;
     let states = this.byKey.get(key);
     if (states === undefined) {
       const transitions = new Map<number, Transition>();

@@ -1,5 +1,6 @@
 /** The checks behind `expectOnce` and `expectStored` of a client. They judge what it has noted. */
 import { readFileSync } from 'node:fs';
+import { withoutValues } from '../../../../engine/index.ts';
 import type { Finding, Invariant, Monitor, NodeView, World } from '../../../../engine/index.ts';
 import { DATA_NOTE, type DataNote } from '../../../node/index.ts';
 import { isCalm } from '../hangs.ts';
@@ -95,6 +96,8 @@ class NoLostWrite extends DataMonitor {
     const late = `${seconds(lateUs(world))} after ${when}`;
     return {
       message: `a confirmed write is lost: ${late}, GET ${path} finds nothing, unlike older ones`,
+      // The last part names the record, which need not have a digit.
+      key: withoutValues(`GET ${path.replace(/[^/]*$/, '#')}`),
       facts: [{ text: `${client} expects ${path}`, node: client, event: world.eventIndex }],
     };
   }
