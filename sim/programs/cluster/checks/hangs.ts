@@ -122,10 +122,11 @@ class OpenOperations implements Monitor {
     if (hung === undefined) return null;
     const { node, input, at, event } = hung;
     const call = `${node}'s operation ${JSON.stringify(input)}`;
+    const { type = 'an operation' } = Object(input) as { type?: string };
     const calm = lastFaultAt > 0 ? `, ${ms(now - lastFaultAt)} after the last fault` : '';
     return {
       message: `${call} is still open after ${ms(now - at)}${calm}`,
-      key: withoutValues(`${node} does not end ${input.type}`),
+      key: withoutValues(`${node} does not end ${type}`),
       facts: [{ text: `${call} began at ${ms(at)}`, node, ...(event < 0 ? {} : { event }) }],
     };
   }
