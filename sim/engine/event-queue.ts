@@ -42,12 +42,14 @@ export class EventQueue {
     return this.slots[0] as number;
   }
 
-  /** `at` is in microseconds and is clamped to the base. `slot` is any 32-bit integer. */
+  /** `at` is in microseconds; a negative one counts as 0. `slot` is any 32-bit integer. */
   push(at: number, slot: number): void {
     if (this.sequence === SEQUENCES || at - this.base >= SPAN) this.renumber();
     if (this.length === this.keys.length) this.grow();
     if (!(at - this.base < SPAN)) throw new EndlessError(TOO_FAR);
-    const key = Math.max(0, at - this.base) * SEQUENCES + this.sequence++;
+    // The base may lie in the future, so an event that is due before it gets a negative key.
+    const offset = Math.max(-SPAN, Math.max(0, at) - this.base);
+    const key = offset * SEQUENCES + this.sequence++;
     const { keys, slots } = this;
     let i = this.length++;
     while (i > 0) {
@@ -115,7 +117,8 @@ export class EventQueue {
     const oldSlots = this.slots.slice(0, this.length);
     const oldBase = this.base;
     const timeOf = (i: number) => oldBase + Math.floor((oldKeys[i] as number) / SEQUENCES);
-    if (this.length > 0) this.base = timeOf(order[0] as number);
+    // An empty queue still has the key of its last entry, unless it has never had one.
+    if (this.sequence > 0) this.base = Math.max(oldBase, this.nextTime);
     // A sorted array is a heap already.
     order.forEach((from, to) => {
       this.keys[to] = (timeOf(from) - this.base) * SEQUENCES + to;
