@@ -122,8 +122,8 @@ export function lowestBase(implementation: Implementation, world: WorldView): nu
   let lowest = Infinity;
   let highest = 0;
   for (let node = 0; node < world.nodes.length; node++) {
-    const base = implementation.base(world, node);
-    if (base === null) continue;
+    // A server that is down may come back with any of its old entries.
+    const base = implementation.base(world, node) ?? 0;
     lowest = Math.min(lowest, base);
     highest = Math.max(highest, base);
   }

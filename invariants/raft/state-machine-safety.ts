@@ -34,7 +34,8 @@ class StateMachineSafety implements Checker {
   }
 
   onCompaction({ world }: Change): null {
-    this.applied.forget(lowestBase(this.raft, world));
+    // The last term of a snapshot is still to be compared with what others applied there.
+    this.applied.forget(lowestBase(this.raft, world) - 1);
     return null;
   }
 
