@@ -14,6 +14,8 @@ interface First {
   readonly event: number;
   /** The replica's incarnation, if its certificate was not yet on disk; otherwise null. */
   readonly unsyncedIn: number | null;
+  /** A later execution of the same batch, which counts if a crash undoes this one. */
+  readonly next: First | null;
 }
 
 /** How many sequence numbers below the highest are remembered for lagging replicas. */
@@ -48,20 +50,24 @@ class Agreement implements Checker {
   }
 
   onExecuted({ world, node }: Change, sequence: number, entry: Executed): Finding | null {
-    const first = this.executed.get(sequence);
+    let first = this.executed.get(sequence) ?? null;
+    while (first !== null && isUndone(world, sequence, first)) first = first.next;
     const replica = world.nodes[node] as NodeView;
     const isUnsynced =
       isCertified(replica.state, sequence, entry) && !isCertified(replica.durable, sequence, entry);
     const unsyncedIn = isUnsynced ? replica.incarnation : null;
-    const second = { entry, node, event: world.eventIndex, unsyncedIn };
-    if (first === undefined || isUndone(world, sequence, first)) {
+    const second = { entry, node, event: world.eventIndex, unsyncedIn, next: null };
+    if (first === null) {
       this.executed.set(sequence, second);
       this.executed.forget(sequence - REMEMBERED);
       return null;
     }
     if (isSameBatch(first.entry.batch, entry.batch)) {
-      if (first.unsyncedIn !== null && !isUnsynced)
-        this.executed.set(sequence, { ...first, unsyncedIn });
+      if (first.unsyncedIn === null) return null;
+      const repeated = isUnsynced
+        ? { ...first, next: { ...second, next: first.next } }
+        : { ...first, unsyncedIn, next: null };
+      this.executed.set(sequence, repeated);
       return null;
     }
     const who = `${nodeIdOf(world, first.node)} and ${nodeIdOf(world, node)}`;
