@@ -4,6 +4,7 @@ import { rowOf, writeFault, type Fault, type FaultKind } from '../../sim/faults/
 import { faultKinds } from '../../sim/faults/kinds/table.ts';
 import { faultOf, parseStep } from '../../sim/scenario/index.ts';
 import { timelineEntry } from '../../sim/scenario/schema/faults.ts';
+import { forkProperty } from '../models/fork.ts';
 import { faultConformance } from './fault.ts';
 
 const halves = [
@@ -74,6 +75,7 @@ const examples: { readonly [name: string]: Fault } = {
 };
 
 for (const [name, fault] of Object.entries(examples)) faultConformance(name, fault);
+forkProperty(Object.values(examples));
 
 test('every kind of fault has an example here', () => {
   const covered = new Set(Object.values(examples).map(({ kind }) => kind));

@@ -8,8 +8,11 @@ test('a unit that is missing or spelt out is suggested', () => {
 });
 
 test('every suggestion is a valid duration', () => {
-  for (const wrong of [7, '2 min', '1.5sec', '99999999999999999h', '1.23456789s', 12345678901]) {
-    const meant = /did you mean (.*)\?$/.exec(durationAdvice(wrong))?.[1];
-    if (meant !== undefined) expect(parseDuration(meant)).not.toBeNull();
+  const suggested = [7, '2 min', '1.5sec'].map((wrong) =>
+    parseDuration(/did you mean (.*)\?$/.exec(durationAdvice(wrong))?.[1] ?? ''),
+  );
+  expect(suggested).toEqual([7000, 120_000_000, 1_500_000]);
+  for (const wrong of ['99999999999999999h', '1.23456789s', 12345678901]) {
+    expect(durationAdvice(wrong)).not.toContain('did you mean');
   }
 });

@@ -1,0 +1,135 @@
+/** The monitors of Figure 3 of the Raft paper equal its definitions, read over whole histories. */
+import { describe } from 'vitest';
+import { readRaftState, type ServerObservation } from '../../invariants/raft/observation.ts';
+import { observedProperties } from '../../invariants/raft/observed.ts';
+import { figure3 } from '../../protocols/raft/invariants/index.ts';
+import type { Invariant } from '../../sim/engine/index.ts';
+import { compareMonitor } from './monitor.ts';
+import { property, range } from './property.ts';
+import { newServer, nextServer, type Server } from './raft-histories.ts';
+
+/** Leader Completeness remembers this many leaders for a server that lags. */
+const REMEMBERED_LEADERS = 16;
+
+type Definition = (history: readonly Server[], latest: Server) => boolean;
+
+const termAt = ({ entries }: Server, index: number): number | undefined => entries[index - 1]?.term;
+
+/** Of a compacted prefix, only the term of the last entry is visible. */
+function differUpTo(last: number, a: Server, b: Server, base = Math.max(a.base, b.base)): boolean {
+  for (let index = base; index <= last; index++) {
+    if (termAt(a, index) !== termAt(b, index)) return true;
+    if (index > base && valueAt(a, index) !== valueAt(b, index)) return true;
+  }
+  return false;
+}
+
+function valueAt({ entries }: Server, index: number): number | undefined {
+  return entries[index - 1]?.request?.sequence;
+}
+
+function logsMismatch(a: Server, b: Server, base = Math.max(a.base, b.base)): boolean {
+  const lastShared = a.entries.findLastIndex(({ term }, i) => term === b.entries[i]?.term) + 1;
+  return lastShared > base && differUpTo(lastShared, a, b, base);
+}
+
+/** The server's previous state, if it has led the same term since then. */
+function earlierAsLeader(history: readonly Server[], server: Server): Server | null {
+  const before = history.findLast(({ node }) => node === server.node);
+  if (before === undefined || !before.leads || !server.leads) return null;
+  return before.term === server.term && before.incarnation === server.incarnation ? before : null;
+}
+
+function electionsIn(history: readonly Server[]): Server[] {
+  return history.filter((one, i) => one.leads && !earlierAsLeader(history.slice(0, i), one));
+}
+
+function lacksCommitted(leader: Server, witness: Server): boolean {
+  const inTerm = Math.max(witness.term, termAt(witness, witness.committed) ?? 0);
+  return inTerm < leader.term && differUpTo(witness.committed, leader, witness, leader.base);
+}
+
+const violations: Readonly<Record<string, Definition>> = {
+  'raft/election-safety': (history, { leads, term, node }) =>
+    leads && history.some((other) => other.leads && other.term === term && other.node !== node),
+
+  'raft/leader-append-only'(history, latest) {
+    const before = earlierAsLeader(history, latest);
+    if (before === null) return false;
+    return range(latest.base + 1, before.entries.length).some(
+      (i) => termAt(before, i) !== termAt(latest, i) || valueAt(before, i) !== valueAt(latest, i),
+    );
+  },
+
+  'raft/log-matching': (history, latest) => history.some((other) => logsMismatch(other, latest)),
+
+  'raft/leader-completeness'(history, latest) {
+    const leaders = electionsIn([...history, latest]);
+    if (leaders.some((leader) => lacksCommitted(leader, latest))) return true;
+    return leaders.includes(latest) && history.some((other) => lacksCommitted(latest, other));
+  },
+
+  'raft/state-machine-safety': (history, latest) =>
+    history.some((other) => differUpTo(Math.min(other.applied, latest.applied), other, latest)),
+};
+
+/** Leader Completeness leaves mismatched logs and conflicting commits to the other invariants. */
+function isBeyondCompleteness(history: readonly Server[], latest: Server): boolean {
+  const conflicts = (other: Server): boolean =>
+    logsMismatch(other, latest, 0) ||
+    differUpTo(Math.min(other.committed, latest.committed), other, latest, 0);
+  return history.some(conflicts) || electionsIn([...history, latest]).length > REMEMBERED_LEADERS;
+}
+
+function stateOf(server: Server): Record<string, unknown> {
+  return {
+    role: server.leads ? 'leader' : 'follower',
+    currentTerm: server.term,
+    term: server.term,
+    commitIndex: server.committed,
+    lastApplied: server.applied,
+    log: server.log,
+    snapshot: {
+      lastIncludedIndex: server.base,
+      lastIncludedTerm: termAt(server, server.base) ?? 0,
+    },
+  };
+}
+
+function observationOf(server: Server): ServerObservation {
+  const log = server.entries.slice(server.base);
+  return readRaftState({ ...stateOf(server), log }) as ServerObservation;
+}
+
+const observed = observedProperties({
+  read: ({ nodes }, node) => nodes[node]?.state as ServerObservation | null,
+});
+
+describe.each([
+  { name: 'the built-in Raft', invariants: figure3, show: stateOf, runs: 300 },
+  { name: 'a Raft that is observed', invariants: observed, show: observationOf, runs: 80 },
+])('$name', ({ invariants, show, runs }) => {
+  for (const [id, isViolated] of Object.entries(violations)) {
+    const reaches = ['holds', 'violated', 'after compaction', 'after a restart', 'in an old term'];
+    property(`${id} equals its definition`, { runs, steps: 100, reaches }, (trial) => {
+      compareMonitor<Server>(trial, {
+        invariant: invariants.find((one) => one.id === id) as Invariant,
+        initial: range(0, trial.between(1, 3)).map(newServer),
+        next(before, servers, history) {
+          const latest = nextServer(trial, before, servers);
+          const isCompleteness = id === 'raft/leader-completeness';
+          return isCompleteness && isBeyondCompleteness(history, latest) ? null : latest;
+        },
+        show: (server) => ({ state: show(server), durable: stateOf(server) }),
+        violates(history, latest) {
+          if (!isViolated(history, latest)) return false;
+          const isLate = history.some(({ term }) => term > latest.term);
+          trial.reach('after compaction', latest.base > 0);
+          trial.reach('after a restart', latest.incarnation > 0);
+          trial.reach('in an old term', isLate);
+          return true;
+        },
+      });
+    });
+  }
+});
