@@ -12,7 +12,7 @@ import { timelineEntry } from './schema/faults.ts';
 import { isCommand, isServer } from './schema/programs.ts';
 import { beat } from './schema/lesson.ts';
 import { initialNode, scheduleStep } from './schema/schedule.ts';
-import { show } from '../support/values/index.ts';
+import { show, MODULE_PATH } from '../support/values/index.ts';
 import { readSource, type Source } from './check/source.ts';
 import { schemaPathOf } from './phases.ts';
 import { programsIn, withPrograms } from './with-programs.ts';
@@ -93,7 +93,7 @@ export function stateMachineIn(text: string): string | null {
 
 export function pathAt(draft: Draft, key: string): string | null {
   const path = draft.at(key);
-  return typeof path === 'string' && /^\.{1,2}\//.test(path) ? path : null;
+  return typeof path === 'string' && MODULE_PATH.test(path) ? path : null;
 }
 
 /** Every file of code that a text names: its protocol, rules and programs. */

@@ -120,6 +120,6 @@ export function schemaPathOf({
   options,
 }: Pick<ProgramConfig, 'run' | 'options'>): string | null {
   const { schema } = options;
-  const isPath = typeof schema === 'string' && /^\.{0,2}\/[^*\n]*$/.test(schema);
+  const isPath = typeof schema === 'string' && isFilePath(schema) && !/[*\n]/.test(schema);
   return run === 'postgres' && isPath ? schema : null;
 }

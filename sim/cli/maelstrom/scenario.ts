@@ -1,9 +1,10 @@
 /** Converts Maelstrom's flags to a scenario. */
-import { isAbsolute, relative } from 'node:path';
+import { isAbsolute, resolve } from 'node:path';
 import { problemsOf } from '../../programs/maelstrom/entry.ts';
 import { maelstromConfig, resolveFaults, serversOf } from '../../scenario/index.ts';
 import { shapeProblems, writeYaml } from '../../scenario/index.ts';
 import { formatDuration } from '../../support/values/index.ts';
+import { writtenPath } from '../../support/io/index.ts';
 import type { MaelstromFlags } from './flags.ts';
 
 /** Returns the scenario's text, or null after appending to `problems`. */
@@ -11,9 +12,8 @@ export function scenarioOf(args: string[], flags: MaelstromFlags, problems: stri
   const { bin, availability, concurrency } = flags;
   const nodes = numberOf(flags.nodeCount);
   const perNode = /^(\d+)n$/.exec(concurrency)?.[1];
-  const path = bin && (isAbsolute(bin) ? bin : relative('.', bin)).replaceAll('\\', '/');
   const section = {
-    bin: path && !/^\.{0,2}\//.test(path) ? `./${path}` : path,
+    bin: bin && (isAbsolute(bin) ? resolve(bin) : writtenPath('.', bin)),
     args,
     workload: flags.workload,
     node_count: nodes,

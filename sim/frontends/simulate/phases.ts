@@ -7,6 +7,7 @@ import { countsOf, lateServersOf, reason, withReady } from '../../load/run/index
 import type { Reason, Subject, Tally } from '../../load/run/index.ts';
 import type { Scenario } from '../../scenario/index.ts';
 import { formatDuration } from '../../support/values/index.ts';
+import { writtenPath } from '../../support/io/index.ts';
 import { ClientSource } from './client-source.ts';
 import { invalidOptionsError, type CheckedOptions } from './options.ts';
 
@@ -40,8 +41,7 @@ async function clientPath(client: NonNullable<CheckedOptions['client']>, folder:
     throw invalidOptionsError(file.map((problem) => `client: ${problem}`));
   if (!existsSync(file))
     throw invalidOptionsError([`client: there is no file ${relative('.', file)}`]);
-  const path = relative(folder, file).replaceAll('\\', '/');
-  return path.startsWith('../') ? path : `./${path}`;
+  return writtenPath(folder, file);
 }
 
 /** A note that is always empty may be intended, but not if the client's source lacks its name. */

@@ -1,8 +1,7 @@
 /** A client sends secrets as they are, but its source only says which file has them. */
 import { readFileSync } from 'node:fs';
-import { relative } from 'node:path';
 import { parseEnv } from 'node:util';
-import { formsOf, isFile, knownSecrets, patternOf } from '../../support/io/index.ts';
+import { formsOf, isFile, knownSecrets, patternOf, leadsOutside, relativePath } from '../../support/io/index.ts';
 
 /** A secret as it stands in a request. */
 export interface Secret {
@@ -28,8 +27,8 @@ export const READERS = {
 /** The expression for each value that a client can read. `root`: the folder that it sees. */
 function readable(root: string, quote: Quote): Map<string, string> {
   const entries = knownSecrets().files.flatMap((path): [string, string][] => {
-    const file = relative(root, path).replaceAll('\\', '/');
-    if (file.startsWith('../') || !isFile(path)) return [];
+    const file = relativePath(root, path);
+    if (leadsOutside(file) || !isFile(path)) return [];
     // Exactly as the client will read it.
     const text = readFileSync(path, 'utf8').trim();
     const variables = Object.entries(parseEnv(text)).flatMap(([name, value = '']) => {

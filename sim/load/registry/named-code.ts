@@ -1,8 +1,9 @@
 /** Finds the code files that a scenario names, and checks whether they are inside the project. */
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, realpathSync, writeFileSync } from 'node:fs';
-import { dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { filesNamedIn } from '../../scenario/index.ts';
+import { leadsOutside, relativePath } from '../../support/io/index.ts';
 import { commandFilesIn } from './compose.ts';
 
 /**
@@ -17,8 +18,8 @@ export async function codeNamedIn(text: string, file: string): Promise<string[]>
 export function outsideProject(paths: readonly string[]): string[] {
   const root = projectFolder();
   return paths.filter((path) => {
-    const seen = relative(root, existsSync(path) ? realpathSync(path) : path);
-    return seen.split(sep)[0] === '..' || isAbsolute(seen);
+    const seen = relativePath(root, existsSync(path) ? realpathSync(path) : path);
+    return leadsOutside(seen);
   });
 }
 

@@ -1,5 +1,5 @@
 /** Loads a user's protocol from the module that a scenario names. */
-import { dirname, relative, resolve, sep } from 'node:path';
+import { dirname, resolve, sep } from 'node:path';
 import { z } from 'zod';
 import { coreEntry, isCore, loadCore } from '../../compiled/index.ts';
 import type { AnyProtocol, Invariant } from '../../engine/index.ts';
@@ -18,6 +18,8 @@ import {
 import type { Catalogue, ProgramsSection, ProtocolEntry } from '../../scenario/index.ts';
 import type { Cluster, Describe, TimedRules } from '../../programs/cluster/index.ts';
 import { recordedHistory } from '../../../invariants/history/index.ts';
+import { MODULE_PATH } from '../../support/values/index.ts';
+import { writtenPath } from '../../support/io/index.ts';
 import { movedSetup, projectPathsIn } from './compose.ts';
 import { loadModule, type Module } from './load-module.ts';
 import { observesRaft, withRaft } from './own-raft.ts';
@@ -172,10 +174,7 @@ export function movedText(text: string, from: string, to: string): string {
 
 export function movedDraft(draft: Draft, from: string, to: string): Draft {
   const cluster = programsOf(draft.source(''));
-  const moved = (path: string) => {
-    const seen = relative(to, resolve(from, path)).replaceAll('\\', '/');
-    return seen.startsWith('../') ? seen : `./${seen}`;
-  };
+  const moved = (path: string) => writtenPath(to, resolve(from, path));
   const edits = filesIn(draft, cluster).flatMap(({ path, value }) => {
     const seen = typeof value === 'string' ? moved(value) : value.map(moved);
     return String(seen) === String(value) ? [] : [{ path, value: seen }];
@@ -204,7 +203,7 @@ function filesIn(draft: Draft, cluster: ProgramsSection | null) {
     ([name, value]) => (value === undefined ? [] : [{ path: [name], value }]),
   );
   const isRelative = (value: string | string[]) =>
-    [value].flat().some((one) => /^\.{1,2}\//.test(one));
+    [value].flat().some((one) => MODULE_PATH.test(one));
   const bin = cluster.maelstrom && [{ path: ['maelstrom', 'bin'], value: cluster.maelstrom.bin }];
   const adapter = { path: ['workload', 'adapter'], value: cluster.adapter_workload?.adapter ?? '' };
   const files = [...(bin ?? named), ...rules, adapter].filter(({ value }) => isRelative(value));

@@ -15,6 +15,7 @@ import { newDisk } from '../machine/disk/disk.ts';
 import { patchCwd, patchHost } from './patches/install.ts';
 import { asKeeper, enter, isolated, leave } from './patches/isolation.ts';
 import { watch } from './patches/watched.ts';
+import { linuxModules } from './platform/modules.ts';
 import { mapForDebuggers, scriptName, sourcePlace } from './source-places.ts';
 import * as runtimeModule from './runtime.ts';
 import { runtime } from './runtime.ts';
@@ -71,8 +72,9 @@ export class Realm {
     const shared = Object.fromEntries([...binary, ...errors].map((name) => [name, host[name]]));
     const own = vm.runInContext(`({ ${language.join(', ')} })`, context) as Names;
     const load = createRequire(import.meta.url);
+    const replaced = new Map([...linuxModules(), ['schism:runtime', runtimeModule]]);
     const require = (name: string): unknown =>
-      name === 'schism:runtime' ? runtimeModule : load(name);
+      replaced.get(name.replace(/^node:/, '')) ?? load(name);
     for (const name of errors) this.joinErrors(name);
     Object.assign(context, shared);
     const first = { ...own, ...shared, process };

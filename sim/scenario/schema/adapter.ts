@@ -1,6 +1,6 @@
 /** The schema of a `workload` that reaches programs through the user's adapter. */
 import { z } from 'zod';
-import { duration, pause } from '../../support/values/index.ts';
+import { duration, pause, FILE_PATH } from '../../support/values/index.ts';
 import { programConfig } from './programs.ts';
 
 const adapterKinds = ['register', 'set', 'counter', 'log', 'list-append'] as const;
@@ -31,7 +31,7 @@ export const adapterWorkload = z
     kind: z.enum(adapterKinds).describe('What the clients do, and what must hold.'),
     adapter: z
       .string()
-      .regex(/^\.{0,2}\//, { error: 'expected a file: ./adapter.ts' })
+      .regex(FILE_PATH, { error: 'expected a file: ./adapter.ts' })
       .describe('A module or an executable that performs the operations on one node.'),
     program: z.string().optional().describe('The database, if there are several programs.'),
     env: programConfig.shape.env,

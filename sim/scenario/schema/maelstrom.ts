@@ -1,6 +1,6 @@
 /** The schema of `maelstrom`: a node that speaks Maelstrom's protocol, and its test. */
 import { z } from 'zod';
-import { duration } from '../../support/values/index.ts';
+import { duration, FILE_PATH } from '../../support/values/index.ts';
 
 const maelstromWorkloads = [
   'broadcast',
@@ -36,7 +36,7 @@ export const maelstromConfig = z
   .strictObject({
     bin: z
       .string()
-      .regex(/^\.{0,2}\//, { error: 'expected a file: ./node.js' })
+      .regex(FILE_PATH, { error: 'expected a file: ./node.js' })
       .describe('The node: a Linux executable, a script, or a JavaScript or TypeScript file.'),
     args: z.array(z.string().describe('An argument.')).default([]).describe('Its arguments.'),
     workload: z.enum(maelstromWorkloads).default('lin-kv').describe('The Maelstrom workload.'),

@@ -1,6 +1,6 @@
 /** The schema of `programs`: what runs on each node, in how many copies and which environment. */
 import { z } from 'zod';
-import { duration, pause } from '../../support/values/index.ts';
+import { duration, pause, FILE_PATH, MODULE_PATH } from '../../support/values/index.ts';
 import { startConfig } from './start.ts';
 
 const word = z
@@ -75,7 +75,7 @@ export const programConfig = z
       .default({})
       .describe('Options of a stand-in; a program of your own has `env` and `args`.'),
     next: z
-      .array(z.string().regex(/^\.{0,2}\//, { error: 'expected a file: ./worker-2.ts' }))
+      .array(z.string().regex(FILE_PATH, { error: 'expected a file: ./worker-2.ts' }))
       .default([])
       .describe('Later versions of the program: each `upgrade` starts the next one.'),
     ready: readiness.optional(),
@@ -119,7 +119,7 @@ export const composeConfig = z
         executables: z
           .record(
             z.string(),
-            z.string().regex(/^\.{0,2}\//, { error: 'expected the path of a file: ./bin/api' }),
+            z.string().regex(FILE_PATH, { error: 'expected the path of a file: ./bin/api' }),
           )
           .optional()
           .describe('By service, the Linux executable that runs in place of its image.'),
@@ -131,12 +131,12 @@ export const composeConfig = z
 
 export const clientModule = z
   .string({ error: 'expected the name of a module that exports a function: ./client.ts' })
-  .regex(/^\.{1,2}\//, { error: 'expected a module beside the scenario: ./client.ts' })
+  .regex(MODULE_PATH, { error: 'expected a module beside the scenario: ./client.ts' })
   .describe('A module whose default export makes requests. Each client calls it again and again.');
 
 export const setupCommand = z
   .string()
-  .regex(/^\.{0,2}\/|\S\s+\S/, {
+  .regex(new RegExp(String.raw`${FILE_PATH.source}|\S\s+\S`), {
     error: 'expected a file, ./seed.ts, or a command: npm run migrate',
   })
   .describe('A file or a command that runs once. Every run starts from the data that it leaves.');
@@ -178,7 +178,7 @@ export const serviceChecks = z
 
 export const rulesModule = z
   .string({ error: 'expected the name of a module that exports the rules: ./rules.ts' })
-  .regex(/^\.{1,2}\//, { error: 'expected a module beside the scenario: ./rules.ts' });
+  .regex(MODULE_PATH, { error: 'expected a module beside the scenario: ./rules.ts' });
 
 export type ComposeConfig = z.output<typeof composeConfig>;
 export type ProgramConfig = z.output<typeof programConfig>;
@@ -194,7 +194,7 @@ export function hostNames(
 }
 
 /** Whether a `run` names a file. Otherwise it is a command or a stand-in. */
-export const isFilePath = (run: string): boolean => /^\.{0,2}\//.test(run);
+export const isFilePath = (run: string): boolean => FILE_PATH.test(run);
 
 export const isCommand = (run: string): boolean => !isFilePath(run) && /\s/.test(run);
 

@@ -31,3 +31,4 @@ export { formsOf, knownSecrets, patternOf, rememberSecretFile } from './secrets.
 export { secretMask, secretsAmong } from './secrets.ts';
 export { MOST_BYTES } from './files.ts';
 export { hideSecrets, matchesHidden, resolveSecrets, secretReferrer } from './secret-references.ts';
+export { leadsOutside, relativePath, writtenPath } from './paths.ts';

@@ -32,3 +32,4 @@ export { longIntegersIn, parseJson } from './json.ts';
 export { epochText, withBallots } from './ballots.ts';
 export { foldNames } from './names.ts';
 export { newerRelease } from './release.ts';
+export { FILE_PATH, MODULE_PATH } from './paths.ts';

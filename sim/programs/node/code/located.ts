@@ -1,11 +1,10 @@
 /** Maps real paths to the paths that programs see, so that no real path affects a run. */
 import { existsSync, readFileSync } from 'node:fs';
-import { dirname, join, relative, sep } from 'node:path';
+import { dirname, join, sep } from 'node:path';
+import { leadsOutside, relativePath } from '../../../support/io/index.ts';
 
 /** The project, which programs see as `/app`, and its ancestors that have a `node_modules`. */
 export type Folders = readonly [root: string, ...above: string[]];
-
-const between = (from: string, to: string) => relative(from, to).replaceAll(sep, '/');
 
 /** The ancestors of `path` that contain an entry `name`, nearest first. */
 export function foldersWith(name: string, path: string): string[] {
@@ -21,19 +20,19 @@ export function foldersOf(file: string): Folders {
 
 /** The installed package that contains a file; null for the user's own files. */
 export function packageOf(path: string, [root]: Folders): string | null {
-  const way = between(root, path);
+  const way = relativePath(root, path);
   // If the project is itself an installed package, its dependencies are its siblings.
-  const whole = way.startsWith('../') ? path.replaceAll(sep, '/') : `/${way}`;
+  const whole = leadsOutside(way) ? path.replaceAll(sep, '/') : `/${way}`;
   return /.*\/node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(whole)?.[1] ?? null;
 }
 
 /** The simulated path of a file: `/app/src/worker.ts`, `/app/node_modules/redlock/index.js`. */
 export function placeOf(path: string, folders: readonly string[]): string {
-  const ways = folders.map((folder) => between(folder, path));
+  const ways = folders.map((folder) => relativePath(folder, path));
   const [own = ''] = ways;
-  if (!own.startsWith('../')) return `/app/${own}`;
+  if (!leadsOutside(own)) return `/app/${own}`;
   const installed = ways.find((way) => way.startsWith('node_modules/'));
-  return `/app/${installed ?? linked(path) ?? own.replace(/^(?:\.\.\/)+/, '')}`;
+  return `/app/${installed ?? linked(path) ?? own.replace(/^(?:(?:\.\.|[A-Za-z]:)?\/)+/, '')}`;
 }
 
 /** Another package of a workspace appears at its symbolic link in `node_modules`. */
@@ -41,7 +40,7 @@ function linked(path: string): string | null {
   for (const folder of foldersWith('package.json', path)) {
     const manifest = readFileSync(join(folder, 'package.json'), 'utf8');
     const name = /"name"\s*:\s*"([^"]+)"/.exec(manifest)?.[1];
-    if (name !== undefined) return `node_modules/${name}/${between(folder, path)}`;
+    if (name !== undefined) return `node_modules/${name}/${relativePath(folder, path)}`;
   }
   return null;
 }

@@ -15,6 +15,8 @@ import vm, { type Context } from 'node:vm';
 import zlib from 'node:zlib';
 import type * as Inside from '../inside/index.ts';
 import type { Running } from '../inside/running.ts';
+import { patchGzipHeader } from '../platform/gzip.ts';
+import { patchSystemErrors } from '../platform/system-errors.ts';
 import { during, swap, wrap, type Work } from './swap.ts';
 import { patchValues } from './values.ts';
 import { running, runtime } from '../runtime.ts';
@@ -35,8 +37,10 @@ export function patchHost(
   patchPromises(inside.promises);
   patchConstructors(context);
   patchStacks(inside);
+  patchSystemErrors();
   patchValues(context);
   inside.patchChannels();
+  patchGzipHeader();
   patchCompression(inside.afterWork);
   patchProcess();
   swap(util, 'deprecate', inside.deprecate as Work);
@@ -171,6 +175,10 @@ export function patchCwd(): void {
 /** `path.resolve`, `pathToFileURL` and `parseArgs` read the real `process`. */
 function patchProcess(): void {
   patchCwd();
+  // What Node deprecates depends on its version, and it warns only once per process.
+  wrap(process, 'emitWarning', (real) => (...given) => {
+    if (given[1] !== 'DeprecationWarning') real.apply(process, given);
+  });
   const { parseArgs } = util;
   swap(util, 'parseArgs', (config) => {
     const args = (running().own.process['argv'] as string[]).slice(2);

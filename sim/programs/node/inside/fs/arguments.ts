@@ -108,8 +108,7 @@ export function encoded(text: string, { encoding }: Options): string | Buffer {
 }
 
 const { O_APPEND, O_CREAT, O_EXCL, O_RDWR, O_TRUNC, O_WRONLY } = constants;
-/** O_SYNC or O_DSYNC. Windows has neither, so there the value from Linux is used. */
-export const SYNC_FLAGS: number = constants.O_SYNC | constants.O_DSYNC || 0o10000;
+export const SYNC_FLAGS: number = constants.O_SYNC | constants.O_DSYNC;
 
 export function flagsOf(given: unknown, usual: string): number {
   const flags = given ?? usual;

@@ -13,11 +13,22 @@ function placesOf(path: string): readonly string[] {
   return (isPackaged ? folders : folders.slice(0, 1)).map((one) => `${one}/${rest}`);
 }
 
+/**
+ * Windows and macOS also find a file by a name in another case, and Linux does not. The disk looks
+ * up one name at a time, so only the last one needs the check.
+ */
+function isSpelledExactly(place: string): boolean {
+  if (process.platform === 'linux' || place.endsWith('/')) return true;
+  const start = place.lastIndexOf('/') + 1;
+  const wanted = place.slice(start).normalize();
+  return fs.readdirSync(place.slice(0, start)).some((name) => name.normalize() === wanted);
+}
+
 function find(path: string): { readonly place: string; readonly stats: fs.Stats } | null {
   for (const place of placesOf(path)) {
     running().startOptions.shared?.sources.read.add(place);
     const stats = fs.statSync(place, { throwIfNoEntry: false });
-    if (stats !== undefined) return { place, stats };
+    if (stats !== undefined && isSpelledExactly(place)) return { place, stats };
   }
   return null;
 }

@@ -6,7 +6,6 @@ import constants from 'node:constants';
 import channels from 'node:diagnostics_channel';
 import events from 'node:events';
 import path from 'node:path';
-import punycode from 'node:punycode';
 import querystring from 'node:querystring';
 import stream from 'node:stream';
 import stringDecoder from 'node:string_decoder';
@@ -39,7 +38,7 @@ import { tls } from '../tls/index.ts';
 import { SimulatedBlob, SimulatedFile } from '../web/blob.ts';
 import { webStreams } from './web.ts';
 
-const real = { constants, events, path, punycode, querystring, stream, url, util };
+const real = { constants, events, path, querystring, stream, url, util };
 /** Hide what only newer Node versions have, so that runs do not depend on the version. */
 const oldZlib = Object.fromEntries(
   Object.getOwnPropertyNames(zlib)
@@ -106,13 +105,18 @@ for (const name of ['crypto', 'dns', 'fs', 'net', 'os', 'tls']) {
   modules.set(name, overlay(modules.get(name) as object));
 }
 
+const loadedLate = new Map<string, () => unknown>([
+  ['stream/web', webStreams],
+  ['punycode', () => process.getBuiltinModule('node:punycode')],
+]);
+
 /** Returns a built-in module, or undefined if there is none with that name. */
 export function find(name: string): unknown {
   if (name === 'schism:runtime') return runtimeModule;
   // Without the `node:` prefix, this name refers to a package.
   if (name === 'sqlite') return undefined;
   const id = name.startsWith('node:') ? name.slice(5) : name;
-  const found = id === 'stream/web' ? webStreams() : modules.get(id);
+  const found = modules.get(id) ?? loadedLate.get(id)?.();
   runtimeModule.runtime.watch(found);
   return found ?? refusedModule(id);
 }
@@ -121,4 +125,4 @@ nameBuiltins(find);
 nameModules(find);
 
 /** Every module that is simulated, for the list in the docs. */
-export const simulatedNames = [...modules.keys(), 'stream/web'];
+export const simulatedNames = [...modules.keys(), ...loadedLate.keys()];
