@@ -1,10 +1,10 @@
 // `npm run build`: writes dist/. With `-- --no-types` it skips the declarations, the slowest part.
 
 import { execSync } from 'node:child_process';
-import { chmodSync, readFileSync, renameSync, rmSync } from 'node:fs';
+import { appendFileSync, chmodSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { build } from 'esbuild';
-import { readSources, writeBundle } from './bundle/bundle.mjs';
+import { licencesOf, readSources, writeBundle } from './bundle/bundle.mjs';
 import { exported, OBSERVE, root, write } from './bundle/entries.mjs';
 import { noticeProtocols } from './protocol-lists.mjs';
 
@@ -35,6 +35,27 @@ async function writeModules(names) {
   }
 }
 
+/** As dependencies, stdlib's functions would add nearly two hundred packages to each install. */
+async function writeMathLibrary() {
+  const name = 'sim/programs/node/inside/math/library';
+  const { metafile } = await build({
+    absWorkingDir: root,
+    entryPoints: [`${name}.ts`],
+    outfile: join(dist, `${name}.js`),
+    bundle: true,
+    metafile: true,
+    platform: 'node',
+    format: 'esm',
+    minify: true,
+    legalComments: 'none',
+    logLevel: 'error',
+  });
+  appendFileSync(
+    join(dist, 'bundle.licences.txt'),
+    `\n${licencesOf(Object.keys(metafile.inputs))}`,
+  );
+}
+
 /**
  * Removes the declarations that no export leads to.
  * @param {string[]} names
@@ -56,6 +77,7 @@ rmSync(dist, { recursive: true, force: true });
 const sources = readSources();
 await writeModules([...sources.keys()]);
 await writeBundle(dist, sources, false);
+await writeMathLibrary();
 chmodSync(join(dist, 'sim/cli/main.js'), 0o755);
 if (!process.argv.includes('--no-types')) {
   // Each further thread would infer the same types again.

@@ -1,6 +1,6 @@
 // Writes the bundle of all entry points, its source map, its loader and its entry files.
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join, relative } from 'node:path';
 import { build } from 'esbuild';
@@ -88,7 +88,7 @@ async function bundle(outfile, sources) {
     sourcesContent: false,
     legalComments: 'none',
     mainFields: ['module', 'main'],
-    external: ['esbuild', 'fast-check', 'tsx', ...Object.keys(peerDependencies)],
+    external: ['esbuild', 'fast-check', 'tinyglobby', 'tsx', ...Object.keys(peerDependencies)],
     plugins: [adapted(sources, having(/\bimport\.meta\b/))],
     supported: { 'dynamic-import': false },
     define: { 'import.meta': '__meta', 'globalThis.__zod_globalConfig': '__zodConfig' },
@@ -137,9 +137,15 @@ function adapted(sources, names) {
 }
 
 /** @param {string[]} inputs */
-function licencesOf(inputs) {
+export function licencesOf(inputs) {
   const packages = inputs.flatMap((path) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(path) ?? []);
-  return [...new Set(packages)].map(licenceOf).join('\n');
+  /** @type {Map<string, string>} the names of the packages that have each text */
+  const headings = new Map();
+  for (const path of new Set(packages)) {
+    const text = licenceOf(path);
+    headings.set(text, `${headings.get(text) ?? ''}== ${path.replace(/^.*node_modules\//, '')}\n`);
+  }
+  return [...headings].map(([text, heading]) => `${heading}\n${text}`).join('\n');
 }
 
 /** @param {string} path of a package, whose licence is a file or the end of its README */
@@ -148,5 +154,6 @@ function licenceOf(path) {
   const text = readFileSync(join(root, path, file ?? 'README.md'), 'utf8');
   const from = file === undefined ? text.search(/^\W*licen[cs]e/im) : 0;
   if (from < 0) throw new Error(`${path} is in the bundle, but its licence was not found`);
-  return `== ${path.replace(/^.*node_modules\//, '')}\n\n${text.slice(from)}`;
+  const notice = join(root, path, 'NOTICE');
+  return (existsSync(notice) ? readFileSync(notice, 'utf8') : '') + text.slice(from);
 }

@@ -2,6 +2,7 @@
 // thousand files, and would add a call to every closure to preserve its name.
 
 import { mkdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';
 import { threadId } from 'node:worker_threads';
 
@@ -22,14 +23,14 @@ export function resolve(specifier, context, next) {
 }
 
 /** @type {import('node:module').LoadHook} */
-export async function load(url, context, next) {
+export function load(url, context, next) {
   if (!isSource(url)) return next(url, context);
   const path = fileURLToPath(url);
   const kept = cache + url.slice(root.length).replaceAll('/', '+');
   const stamp = `// ${statSync(path).ctimeMs}\n`;
   let source = attempt(() => readFileSync(kept, 'utf8'));
   if (source?.startsWith(stamp) !== true) {
-    source = await compile(path, stamp);
+    source = compile(path, stamp);
     keep(kept, source);
   }
   // tsx may turn a user's module into CommonJS; only an `import()` that it rewrote unwraps that.
@@ -41,9 +42,10 @@ export async function load(url, context, next) {
  * @param {string} path
  * @param {string} stamp its first line
  */
-async function compile(path, stamp) {
-  const { transform } = await import('esbuild');
-  const { code } = await transform(readFileSync(path), {
+function compile(path, stamp) {
+  /** @type {typeof import('esbuild')} */
+  const { transformSync } = createRequire(import.meta.url)('esbuild');
+  const { code } = transformSync(readFileSync(path), {
     loader: 'ts',
     banner: stamp.trimEnd(),
     sourcefile: path,

@@ -1,6 +1,6 @@
 // `node --import` this to run the checkout: its sources through hooks.mjs, all else through tsx.
 
-import { register } from 'node:module';
+import { addHooks } from './add-hooks.mjs';
 
 await import(import.meta.resolve('tsx'));
-register('./hooks.mjs', import.meta.url);
+await addHooks(new URL('./hooks.mjs', import.meta.url));

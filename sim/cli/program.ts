@@ -11,6 +11,7 @@ import {
 } from './terminal/index.ts';
 import type { Io } from './terminal/index.ts';
 import { withExamplesFound } from './examples.ts';
+import { expandPatterns } from './patterns.ts';
 import { registerAdvise } from './advise/index.ts';
 import { registerCampaign } from './campaign/index.ts';
 import { registerCheck } from './check/index.ts';
@@ -94,6 +95,7 @@ export function createProgram(io: Io): Command {
     .option('--color', 'colour the output, even if it is not a terminal')
     .option('--no-color', 'never colour the output (same as NO_COLOR=1)')
     .option('--debug', 'show the stack trace of an internal error')
+    .hook('preAction', (_program, command) => expandPatterns(command))
     .hook('preAction', (_program, command) => beginProgress(command, io))
     .addHelpText('after', help);
   for (const [heading, registrations] of Object.entries(GROUPS)) {

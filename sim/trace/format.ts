@@ -207,6 +207,8 @@ export const footerSchema = z.object({
   hash: hash64,
   /** For Linux executables: the processor's model, and the SHA-256 of each host file they read. */
   host: z.record(z.string(), z.string()).optional(),
+  /** For programs: the build of Node that ran them, such as `v20.19.0 linux-x64`. */
+  nodeBuild: z.string().optional(),
   /** In a trace without states: the hash of each node after the last event. */
   stateHashes: z.array(hash32).optional(),
   /** The rest of a run whose trace reached the size limit. The other fields end at that limit. */

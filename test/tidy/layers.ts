@@ -66,7 +66,7 @@ export const layers: readonly Layer[] = [
   {
     folder: 'sim/programs/node',
     may: sim('machine compose scenario engine io'),
-    packages: ['esbuild', 'readable-stream', 'undici', 'web-streams-polyfill'],
+    packages: ['@stdlib', 'esbuild', 'readable-stream', 'undici', 'web-streams-polyfill'],
   },
   {
     folder: 'sim/programs/stand-ins',
@@ -187,7 +187,7 @@ export const layers: readonly Layer[] = [
   {
     folder: 'sim/cli',
     may: everything,
-    packages: ['commander', 'fastest-levenshtein', 'tsx', 'yaml', 'zod'],
+    packages: ['commander', 'fastest-levenshtein', 'tinyglobby', 'tsx', 'yaml', 'zod'],
   },
   { folder: 'sim/frontends/action', may: ['sim/cli'] },
   {
@@ -301,7 +301,7 @@ function checkPackage(layer: Layer, specifier: string): string | null {
   }
   const parts = specifier.split('/');
   const name = parts.slice(0, specifier.startsWith('@') ? 2 : 1).join('/');
-  if (layer.packages?.includes(name) === true) return null;
+  if (layer.packages?.some((one) => `${name}/`.startsWith(`${one}/`)) === true) return null;
   return `${layer.folder} may not import the package ${specifier}; ${table}`;
 }
 

@@ -50,8 +50,8 @@ test('sim/support/package/README.md names every dependency', () => {
   const { dependencies, devDependencies, peerDependencies } = manifest;
   const names = Object.keys({ ...dependencies, ...devDependencies, ...peerDependencies });
   const page = read('sim/support/package/README.md');
-  const unnamed = names.filter(
-    (name) => !name.startsWith('@types/') && !page.includes(`**${name}**`),
-  );
+  const unnamed = names
+    .map((name) => name.replace(/^@stdlib\/.*/, '@stdlib'))
+    .filter((name) => !name.startsWith('@types/') && !page.includes(`**${name}**`));
   expect(unnamed).toEqual([]);
 });

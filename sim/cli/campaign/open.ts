@@ -6,6 +6,7 @@ import { openScenario, type Subject } from '../../load/run/index.ts';
 import { withBins, withOptions } from '../../pipeline/index.ts';
 import { formatProblems, knownInvariants, nodeKindOf, programsIn } from '../../scenario/index.ts';
 import { optionsOf } from '../input/index.ts';
+import { decodeText } from '../../support/io/index.ts';
 
 /** The scenarios of a folder differ, so each gets only the options that it can have. */
 export function withStoredOptions(written: Subject, stored: StoredOptions): Subject {
@@ -25,7 +26,7 @@ export function withStoredOptions(written: Subject, stored: StoredOptions): Subj
 
 /** Opens a scenario that `campaign start` has accepted. */
 export async function openTarget(file: string, stored: StoredOptions): Promise<Subject> {
-  const text = new TextDecoder().decode(readFileSync(file));
+  const text = decodeText(readFileSync(file));
   const bin = binsFor(stored, programsIn(text)?.programs);
   const opened = await openScenario(withBins(text, bin, '--'), file, catalogue);
   if (opened.ok) return withStoredOptions(opened.open, stored);

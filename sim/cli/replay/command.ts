@@ -14,6 +14,7 @@ import { openTrace } from '../../pipeline/index.ts';
 import { authorizeCode, readTraceFile } from '../input/index.ts';
 import { packageVersion } from '../../support/package/index.ts';
 import { otherHost, type OtherHost } from './host.ts';
+import { nodeBuildsText, otherNodeBuild } from './node-builds.ts';
 import { checkFlags, watched, type Watched } from './watched.ts';
 
 /** Returns the exit code. */
@@ -88,15 +89,17 @@ function strict(
   const outcome = divergence !== null ? 'diverged' : isAll ? 'same' : 'incomplete';
   const { seed } = trace.header;
   const needs = divergence === null ? rareNeeds(trace) : [];
+  const nodeBuilds = divergence === null ? undefined : otherNodeBuild(trace);
   if (flags.json === true) {
     const result = { trace: path, outcome, seed, events, hash, violation, divergence, needs };
     const open = notAsked === null ? {} : { notEvaluated: notAsked };
     const host = divergence === null ? undefined : other?.host;
-    io.print(`${JSON.stringify({ ...result, ...open, host, ...seen?.json })}\n`);
+    io.print(`${JSON.stringify({ ...result, ...open, host, nodeBuilds, ...seen?.json })}\n`);
   } else if (divergence !== null) {
     io.print(`${paint.bad(`${paint.no} diverged`)} ${printable(divergedText(divergence))}\n`);
     io.print(`seed ${seed} · the first ${count(events, 'event')} are the same\n`);
     if (other !== null) io.print(`since the trace was recorded:\n  ${other.lines.join('\n  ')}\n`);
+    if (nodeBuilds !== undefined) io.print(nodeBuildsText(nodeBuilds));
     // A WebAssembly module cannot reach the real clock or real randomness.
     if (moduleNamedIn(trace.header.scenario.text)?.endsWith('.wasm') === false)
       io.print(nondeterminismHint);

@@ -1,9 +1,9 @@
 /** Exports a trace as a Vitest regression test, which asserts that the violated invariant holds. */
-import { dirname, relative } from 'node:path';
+import { dirname } from 'node:path';
 import { isCore } from '../../compiled/index.ts';
 import { draftOf } from '../../load/run/index.ts';
 import { moduleNamedIn, setting, stateMachineIn } from '../../scenario/index.ts';
-import { knownSecrets, maskSecrets, secretReferrer } from '../../support/io/index.ts';
+import { knownSecrets, maskSecrets, secretReferrer, writtenPath } from '../../support/io/index.ts';
 import { TIMEOUT } from '../../support/test-runner/index.ts';
 import type { Trace } from '../../trace/index.ts';
 import { UsageError } from '../terminal/index.ts';
@@ -60,8 +60,7 @@ function isFromEnvironment(variable: string, secret: string): boolean {
  */
 function seenFrom(out: string | null, module: string): string {
   if (out === null) return module;
-  const path = relative(dirname(out), module).replaceAll('\\', '/');
-  return path.startsWith('.') ? path : `./${path}`;
+  return writtenPath(dirname(out), module);
 }
 
 function quoted(text: string): string {

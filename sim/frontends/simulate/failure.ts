@@ -1,7 +1,7 @@
 /** The error that a `simulate` test fails with, and the files that its trace needs. */
 import { readFileSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
-import { plainStyle, table, UsageError, writeWhole } from '../../support/io/index.ts';
+import { plainStyle, table, UsageError, writeWhole, writtenPath } from '../../support/io/index.ts';
 import { conditionsText, moreTimeText, stemOf } from '../../pipeline/index.ts';
 import type { Place, SavedFailure, TestResult } from '../../pipeline/index.ts';
 import { rulesModule } from '../../programs/cluster/index.ts';
@@ -75,7 +75,7 @@ export async function namingTest(subject: Subject, test: Test): Promise<Subject>
   const { place } = test;
   const { always, eventually, describe } = test.options;
   const file = test.caller === null ? 'a test' : relative('.', test.caller).replaceAll('\\', '/');
-  const path = modulePath(`${stemOf(place)}.rules.mjs`);
+  const path = writtenPath('.', `${stemOf(place)}.rules.mjs`);
   const copy = await rulesModule({ always, eventually }, file, describe);
   const isWritten = copy.exported.length > 0 && tryToWrite(path, copy.text);
   const left = isWritten ? copy.left : Object.keys({ ...always, ...eventually });
@@ -90,12 +90,8 @@ export async function namingTest(subject: Subject, test: Test): Promise<Subject>
 /** Copies a client function out of the cache, which is not shared along with the trace. */
 function copyOfClient({ scenario: { client } }: Subject, place: Place): Edit[] {
   if (client === undefined || !client.includes('node_modules/.cache/')) return [];
-  const path = modulePath(join(dirname(stemOf(place)), basename(client)));
+  const path = writtenPath('.', join(dirname(stemOf(place)), basename(client)));
   return tryToWrite(path, readFileSync(client, 'utf8')) ? [{ path: ['client'], value: path }] : [];
-}
-
-function modulePath(path: string): string {
-  return `./${relative('.', path).replaceAll('\\', '/')}`;
 }
 
 function tryToWrite(path: string, text: string): boolean {

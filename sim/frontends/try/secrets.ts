@@ -1,7 +1,14 @@
 /** A client sends secrets as they are, but its source only says which file has them. */
 import { readFileSync } from 'node:fs';
 import { parseEnv } from 'node:util';
-import { formsOf, isFile, knownSecrets, patternOf, leadsOutside, relativePath } from '../../support/io/index.ts';
+import {
+  formsOf,
+  isFile,
+  knownSecrets,
+  patternOf,
+  leadsOutside,
+  relativePath,
+} from '../../support/io/index.ts';
 
 /** A secret as it stands in a request. */
 export interface Secret {

@@ -7,6 +7,7 @@ import { StoredDisk, type Datagram, type End, type Executable } from '../machine
 import type { Disk, Hosts, Input, Note, Placed, Process, Segment } from '../machine/index.ts';
 import { isolated, takeStepsInTime, TickCache } from '../node/index.ts';
 import { describePart, nameOfPart, shortText } from '../wire/index.ts';
+import { NODE_BUILD } from '../../support/io/index.ts';
 import { takeInput } from './checks/service/wire.ts';
 import { corruptAmong, diskAfterRefusal } from './corruption.ts';
 import { kernel, timeoutOf } from './network/kernel.ts';
@@ -205,6 +206,7 @@ export function programsProtocol(specs: readonly NodeSpec[]): AnyProtocol {
         if (allOwnHave(specs, 'ownStepLimit')) while (step());
         else takeStepsInTime(step, explainTimeout, slowness);
       }),
+    nodeBuild: NODE_BUILD,
     hostFacts: ({ life }: ProgramState) => life.hostFacts?.(),
     costs: ({ life }: ProgramState) => life.costs,
     streams: ({ life }: ProgramState) => life.streams(),

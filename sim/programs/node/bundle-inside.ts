@@ -93,11 +93,11 @@ async function codeOf(name: string): Promise<{ value: string; files: readonly st
 }
 
 export async function bundleInside(): Promise<InsideBundle> {
-  const [inside, streams, fetch] = await Promise.all(
-    ['index', 'web/streams', 'web/fetch'].map(bundleOne),
-  );
-  if (inside === undefined || streams === undefined || fetch === undefined) {
-    throw new Error('the inside of the realm cannot be bundled');
-  }
-  return { ...inside, parts: new Map(Object.entries({ streams, fetch })) };
+  const [inside, streams, fetch, math] = await Promise.all([
+    bundleOne('index'),
+    bundleOne('web/streams'),
+    bundleOne('web/fetch'),
+    bundleOne('math/library'),
+  ]);
+  return { ...inside, parts: new Map(Object.entries({ streams, fetch, math })) };
 }

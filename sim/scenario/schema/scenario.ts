@@ -10,7 +10,7 @@ import {
 } from './cluster.ts';
 import { adapterWorkload } from './adapter.ts';
 import { workloadConfig } from './clients.ts';
-import { duration, prose } from '../../support/values/index.ts';
+import { duration, prose, MODULE_PATH } from '../../support/values/index.ts';
 import { statedFaults } from '../fault-model.ts';
 import { timelineEntry } from './faults.ts';
 import { lesson } from './lesson.ts';
@@ -49,7 +49,7 @@ export const scenarioSchema = z
       .describe('The protocol to run, or your own module: ./my-protocol.ts'),
     state_machine: z
       .string()
-      .regex(/^\.{1,2}\//, { error: 'expected a module beside the scenario: ./bank.ts' })
+      .regex(MODULE_PATH, { error: 'expected a module beside the scenario: ./bank.ts' })
       .optional()
       .describe('A module with `initial`, `apply` and `operation`, for the protocol to replicate.'),
     program: z

@@ -32,3 +32,4 @@ export { secretMask, secretsAmong } from './secrets.ts';
 export { MOST_BYTES } from './files.ts';
 export { hideSecrets, matchesHidden, resolveSecrets, secretReferrer } from './secret-references.ts';
 export { leadsOutside, relativePath, writtenPath } from './paths.ts';
+export { NODE_BUILD } from './node-build.ts';

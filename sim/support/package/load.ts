@@ -2,7 +2,7 @@
  * Loads the bundle that is behind every entry point (scripts/bundle). Node's own `require` keeps
  * one instance of this module for each thread, so a thread has one copy of Schism.
  */
-import { createRequire, register } from 'node:module';
+import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { compile } from './code-cache.ts';
@@ -12,6 +12,10 @@ import { mapStacks } from './stacks.ts';
 /** The modules that can be loaded, by their source paths without the extension. */
 type Modules = Readonly<Record<string, () => unknown>>;
 type Factory = (...given: unknown[]) => Modules;
+
+interface Hooks {
+  install(folder: string): Promise<void>;
+}
 
 export interface Layout {
   /** The folder of the bundle and its entry files. */
@@ -30,7 +34,7 @@ export class Loader implements Bundle {
   private readonly require: NodeJS.Require;
   private readonly packages = new Map<string, object>();
   private modules: Modules | undefined;
-  private hasHooks = false;
+  private hooksInstalled: Promise<void> | undefined;
 
   constructor(layout: Layout) {
     this.layout = layout;
@@ -82,11 +86,13 @@ export class Loader implements Bundle {
   }
 
   /** A script from a code cache cannot call `import()` itself. */
-  private import(specifier: string): Promise<unknown> {
+  private async import(specifier: string): Promise<unknown> {
     const { hooks } = this.layout;
-    if (hooks !== undefined && !this.hasHooks && specifier.startsWith('file:')) {
-      this.hasHooks = true;
-      register(pathToFileURL(hooks), { data: this.folder.href });
+    if (hooks !== undefined && specifier.startsWith('file:')) {
+      this.hooksInstalled ??= import(pathToFileURL(hooks).href).then((module: Hooks) =>
+        module.install(this.folder.href),
+      );
+      await this.hooksInstalled;
     }
     return import(specifier);
   }

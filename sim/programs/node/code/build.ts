@@ -57,18 +57,20 @@ export const optionsIn = (root: string) =>
 /** Options for code that will run. The first line is reserved for the wrapper function. */
 export const toRun = {
   sourcemap: 'external',
-  supported: { 'dynamic-import': false },
+  // The results of V8's `**` differ between hosts.
+  supported: { 'dynamic-import': false, 'exponent-operator': false },
   banner: { js: '//' },
 } as const satisfies BuildOptions;
 
 /**
- * Corrects two conversions of esbuild. It treats every result of `require` as CommonJS, although an
+ * Corrects three conversions of esbuild. It treats every result of `require` as CommonJS, although an
  * ES module has its own default export. It also turns `import()` into `require`, which may resolve
- * to another file of the package.
+ * to another file of the package. And it turns `**` into `Math.pow`, which refuses a BigInt.
  */
 export const withInterop = (code: string): string =>
   code
     .replaceAll('.then(() => __toESM(require(', '.then(() => __toESM(__loader.import(')
+    .replace(/^(var __pow\d* = )Math\.pow;$/m, '$1__loader.power;')
     .replace(
       /^var __toESM = /m,
       '$&(one, asNode) => __loader.isModern(one) ? one : __fromCommonJS(one, asNode), ' +

@@ -7,7 +7,9 @@ import './locale.ts';
 import './bridge.ts';
 import './loop/then.ts';
 import { runtime } from '../runtime.ts';
+import { installMath } from './math/index.ts';
 
+installMath(runtime.context);
 Math.random = () => (runtime.current === null ? 0.5 : runtime.current.random());
 // Node 20 defines these symbols only in its main realm.
 for (const name of ['dispose', 'asyncDispose']) {

@@ -3,6 +3,7 @@
  */
 import { posix } from 'node:path';
 import { running, runtime } from '../runtime.ts';
+import { power } from './math/index.ts';
 import { findOnDisk } from './fs/modules.ts';
 import { findSubstitute, guardDriver, packageAt, removeKnownState } from './packages/index.ts';
 import { addOnProblem } from './packages/unsupported.ts';
@@ -77,6 +78,9 @@ export class Loader {
   }
   isModern(exports: object): boolean {
     return namespaces.has(exports);
+  }
+  get power(): typeof power {
+    return power;
   }
   get meta(): object {
     const { place: filename } = this;

@@ -102,6 +102,9 @@ function survey(entries: readonly string[], root: string) {
   }
 }
 
+/** The program would print a warning about our own call of `module.register`. */
+const DEPRECATES_REGISTER = parseInt(process.versions.node) >= 26;
+
 /** The variables and arguments of `node`. Its child processes inherit the variables. */
 export function nodeOptionsFor({ file, args, env, preloads, flags = [], cwd }: Step) {
   const { hasTypeScript, observes, hasModule } = survey([file, ...preloads], cwd);
@@ -114,6 +117,7 @@ export function nodeOptionsFor({ file, args, env, preloads, flags = [], cwd }: S
     required('preload'),
     ...(PROBED.variable in env ? [required('probed')] : []),
     ...(hasHooks ? [`--import=${hooks}`] : []),
+    ...(hasHooks && DEPRECATES_REGISTER ? ['--disable-warning=DEP0205'] : []),
     ...(hasTypeScript ? ['--enable-source-maps'] : []),
   ];
   const loads = preloads.map((path) =>

@@ -4,6 +4,7 @@ import { posix } from 'node:path';
 import vm from 'node:vm';
 import { running, runtime } from '../../runtime.ts';
 import { Loader, lookupPaths } from '../loader.ts';
+import { installMath } from '../math/index.ts';
 import { advise, refusing } from '../refusal.ts';
 
 function createRequire(from: string | URL): Loader['require'] {
@@ -61,6 +62,7 @@ function createContext(sandbox: Sandbox = {}, options?: object): Sandbox {
   Object.defineProperty(made, MARK, { value: Math.random, configurable: true });
   running().own.contexts.push(made);
   vm.runInContext(`Math.random = ${MARK}`, made);
+  installMath(made);
   return Object.assign(made, { Date });
 }
 
