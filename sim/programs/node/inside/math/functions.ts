@@ -45,6 +45,8 @@ function correctionsOf(library: () => typeof Library): Partial<PortableMath> {
   };
   return {
     exp: (x) => (x === 1 ? E : library().exp(x)),
+    // The library loses the sign if the quotient underflows.
+    atan2: (y, x) => sign(y) * library().atan2(abs(y), x),
     cosh: (x) => (abs(x) > LARGE_ANGLE ? halfOfExp(x) : library().cosh(x)),
     sinh: (x) => (abs(x) > LARGE_ANGLE ? sign(x) * halfOfExp(x) : library().sinh(x)),
     pow(base, exponent) {
