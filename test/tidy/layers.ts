@@ -121,7 +121,7 @@ export const layers: readonly Layer[] = [
   {
     folder: 'sim/load/registry',
     may: [
-      ...sim('scenario faults history engine cluster compose maelstrom compiled'),
+      ...sim('scenario faults history engine cluster compose maelstrom compiled values io'),
       'protocols',
       'invariants',
     ],

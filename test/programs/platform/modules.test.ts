@@ -1,4 +1,4 @@
-/** Programs see Linux on x64. `test/outside/platforms.outside.ts` tries other hosts. */
+/** Programs see Linux on x64, whatever the host is. */
 import dns from 'node:dns';
 import fs from 'node:fs';
 import os from 'node:os';

@@ -63,8 +63,8 @@ export const toRun = {
 } as const satisfies BuildOptions;
 
 /**
- * Corrects three conversions of esbuild. It treats every result of `require` as CommonJS, although an
- * ES module has its own default export. It also turns `import()` into `require`, which may resolve
+ * Corrects three conversions of esbuild. It treats every result of `require` as CommonJS, although
+ * an ES module has its own default export. It turns `import()` into `require`, which may resolve
  * to another file of the package. And it turns `**` into `Math.pow`, which refuses a BigInt.
  */
 export const withInterop = (code: string): string =>
