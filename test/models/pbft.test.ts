@@ -82,7 +82,7 @@ function nextReplica(trial: Trial, before: Replica): Replica | null {
   }
   if (trial.oneIn(6)) return { ...before, isUp: false, unsynced: [] };
   if (trial.oneIn(8)) return synced(replica);
-  if (log.lastIndex >= REMEMBERED) return null;
+  if (log.lastIndex >= REMEMBERED - 1) return null;
   if (trial.oneIn(8)) log.compact(trial.between(log.baseIndex, log.lastIndex));
   if (trial.oneIn(12)) log.reset(trial.oneIn(20) ? REMEMBERED - 1 : log.lastIndex + 1, 0);
   const once = executed(trial, replica);

@@ -1,15 +1,19 @@
 /** The monitors of Figure 3 of the Raft paper equal its definitions, read over whole histories. */
-import { describe } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { readRaftState, type ServerObservation } from '../../invariants/raft/observation.ts';
 import { observedProperties } from '../../invariants/raft/observed.ts';
 import { figure3 } from '../../protocols/raft/invariants/index.ts';
 import type { Invariant } from '../../sim/engine/index.ts';
+import * as shipped from '../helpers/figure3.ts';
+import { Cluster } from '../helpers/raft-cluster.ts';
 import { compareMonitor } from './monitor.ts';
 import { property, range } from './property.ts';
 import { newServer, nextServer, type Server } from './raft-histories.ts';
 
 /** Leader Completeness remembers this many leaders for a server that lags. */
 const REMEMBERED_LEADERS = 16;
+/** The checks of logs remember this many compacted entries for it. */
+const REMEMBERED_ENTRIES = 8192;
 
 type Definition = (history: readonly Server[], latest: Server) => boolean;
 
@@ -44,9 +48,14 @@ function electionsIn(history: readonly Server[]): Server[] {
   return history.filter((one, i) => one.leads && !earlierAsLeader(history.slice(0, i), one));
 }
 
+/** A restart may have taken the server's term below that of its entries. */
+function commitTerm(witness: Server): number {
+  return Math.max(witness.term, termAt(witness, witness.committed) ?? 0);
+}
+
 function lacksCommitted(leader: Server, witness: Server): boolean {
-  const inTerm = Math.max(witness.term, termAt(witness, witness.committed) ?? 0);
-  return inTerm < leader.term && differUpTo(witness.committed, leader, witness, leader.base);
+  if (commitTerm(witness) >= leader.term) return false;
+  return differUpTo(witness.committed, leader, witness, leader.base);
 }
 
 const violations: Readonly<Record<string, Definition>> = {
@@ -73,12 +82,23 @@ const violations: Readonly<Record<string, Definition>> = {
     history.some((other) => differUpTo(Math.min(other.applied, latest.applied), other, latest)),
 };
 
-/** Leader Completeness leaves mismatched logs and conflicting commits to the other invariants. */
+/**
+ * Leader Completeness looks only for the end of the longest committed prefix. Other invariants
+ * find mismatched logs, and a commit that conflicts with a longer one which the leader has.
+ */
 function isBeyondCompleteness(history: readonly Server[], latest: Server): boolean {
-  const conflicts = (other: Server): boolean =>
-    logsMismatch(other, latest, 0) ||
-    differUpTo(Math.min(other.committed, latest.committed), other, latest, 0);
-  return history.some(conflicts) || electionsIn([...history, latest]).length > REMEMBERED_LEADERS;
+  if (history.some((other) => logsMismatch(other, latest, 0))) return true;
+  const all = [...history, latest];
+  const leaders = electionsIn(all);
+  if (leaders.length > REMEMBERED_LEADERS) return true;
+  return leaders.some((leader) => {
+    if (leader !== latest && !lacksCommitted(leader, latest)) return false;
+    const earlier = all.filter((witness) => commitTerm(witness) < leader.term);
+    const missed = earlier.filter((witness) => lacksCommitted(leader, witness));
+    if (missed.length === 0) return false;
+    const longest = Math.max(...missed.map(({ committed }) => committed));
+    return earlier.some((witness) => witness.committed >= longest && !missed.includes(witness));
+  });
 }
 
 function stateOf(server: Server): Record<string, unknown> {
@@ -132,4 +152,37 @@ describe.each([
       });
     });
   }
+});
+
+describe('a server may lag by more than the random histories show', () => {
+  test('by any number of elections', () => {
+    const cluster = new Cluster(2, shipped.electionSafety);
+    for (const term of range(1, 1000)) cluster.elect(0, term);
+    expect(cluster.elect(1, 1)?.message).toBe('n1 and n2 were both elected leader of term 1');
+  });
+
+  test('with its commit or its election, by all the leaders that are remembered', () => {
+    const cluster = new Cluster(3, shipped.leaderCompleteness);
+    cluster.elect(0, 2);
+    cluster.append(1, 1);
+    cluster.append(2, 1);
+    for (const term of range(3, REMEMBERED_LEADERS + 1)) {
+      cluster.elect(1, term);
+      cluster.append(1, term);
+      expect(cluster.commit(1, term - 1)).toBeNull();
+    }
+    const fork = cluster.fork(shipped.leaderCompleteness);
+    expect(cluster.commit(2, 1)?.message).toContain('leader of term 2, lacks index 1');
+    expect(fork.elect(2, 4)?.message).toContain('leader of term 4, lacks index 2');
+  });
+
+  test('by all the entries that are remembered', () => {
+    const cluster = new Cluster(2, shipped.stateMachineSafety);
+    cluster.append(0, ...range(1, REMEMBERED_ENTRIES).fill(1));
+    cluster.apply(0, REMEMBERED_ENTRIES);
+    cluster.state(0).log.compact(REMEMBERED_ENTRIES);
+    cluster.event(0);
+    cluster.append(1, 2);
+    expect(cluster.apply(1, 1)?.message).toBe('n1 and n2 applied different entries at index 1');
+  });
 });
