@@ -99,8 +99,8 @@ runs:
         INPUT_JUNIT: ${{ inputs.junit }}
         INPUT_TOKEN: ${{ inputs.token }}
     - if: failure() && steps.run.outputs.traces != ''
-      uses: actions/upload-artifact@v4
+      uses: actions/upload-artifact@v7
       with:
-        name: ${{ inputs.name }}
+        name: ${{ steps.run.outputs.artifact }}
         path: ${{ steps.run.outputs.traces }}
         if-no-files-found: ignore

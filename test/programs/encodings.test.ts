@@ -37,7 +37,7 @@ function texts(pieces: readonly string[], up = true) {
 test('net/rpc: whole, in pieces and after an HTTP greeting', () => {
   const calls = [
     'Raft.Append Term=-3 Id=9223372036854775809 ' +
-      'Entries=2 [{Term=1 Command={Key=x}}, {Term=2 Command=7}] Seen={a=1.5} Ok=true',
+      'Entries=2 [{Term=1 Command={_type=Put Key=x}}, {Term=2 Command=7}] Seen={a=1.5} Ok=true',
     'Raft.Append Term=2 Id=0 Ok=false',
   ];
   expect(texts([first, second])).toEqual(calls);
@@ -54,6 +54,51 @@ test('pickle and MessagePack: alone, after a length, and cut short', () => {
     expect(payloadText(one.slice(0, -1))).toContain('bytes <');
   }
   expect(payloadText(instance)).toBe('Vote term=3');
+});
+
+test.each([
+  [
+    'gob: the types in an interface',
+    '0b7f020102ff80000110000026ff800003086d61696e2e476574ff810301010347657401ff820001010103' +
+      '4b6579010c00000030ff8204010178000c2a6d61696e2e44656c657465ff830301010644656c65746501ff' +
+      '8400010101034b6579010c00000016ff840401017800096d61696e2e4e616d650c03000178',
+    '[{_type=Get Key=x}, {_type=Delete Key=x}, {_type=Name value=x}]',
+  ],
+  [
+    'pickle: the second message of a Pickler',
+    '80049515000000000000007d942868018c0161948c0178944b0268024b03752e',
+    '"<earlier#1>"=a x=2 "<earlier#2>"=3',
+  ],
+  [
+    'pickle: a number and a text as keys',
+    '80049513000000000000007d94284b018c0161948c0131948c016294752e',
+    '1=a "\'1\'"=b',
+  ],
+  [
+    'pickle: a deque',
+    '80049522000000000000008c0b636f6c6c656374696f6e73948c056465717565949394295294284b014b02' +
+      '652e',
+    'deque items=[1, 2]',
+  ],
+  [
+    'pickle: a subclass of list',
+    '8004951a000000000000008c085f5f6d61696e5f5f948c034c6f679493942981944b01612e',
+    'Log items=[1]',
+  ],
+  [
+    'pickle: a long integer',
+    `8004950e010000000000007d948c016e948b0101${'00'.repeat(255)}00008000732e`,
+    'n="an integer of 2048 bits"',
+  ],
+  ['MessagePack: a binary key', '81c4047465726d01', 'term=1'],
+  [
+    'MessagePack: a key of 64 bits',
+    '81a47365656e81cf800000000000000001',
+    'seen={9223372036854775808=1}',
+  ],
+  ['msgpack-rpc: a reply', '940107c02a', '[1, 7, null, 42]'],
+])('%s', (_, hex, text) => {
+  expect(payloadText(bytes(hex))).toBe(text);
 });
 
 test('a list that contains itself is cut', () => {

@@ -1,7 +1,7 @@
 /** What the releases stored still opens, and replays with the same events. */
-import { cpSync, readdirSync, readFileSync } from 'node:fs';
+import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { readTrace, writeTrace } from '../../sim/trace/index.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
 import { slow } from '../helpers/slow.ts';
@@ -82,20 +82,56 @@ test.each([
     expect(status.findings).toHaveLength(findings);
     expect((await cli(['campaign', 'report', '--store', store])).code).toBe(1);
     expect(readFileSync(join(store, id, 'report.html'), 'utf8')).toContain(invariant);
+    const written = join(store, id, 'findings');
+    const traces = readdirSync(written).filter((name) => name.endsWith('.msgpack'));
+    expect(traces.length).toBeGreaterThan(0);
+    for (const name of traces)
+      expect(readTrace(readFileSync(join(written, name))).problem).toBeNull();
   },
 );
 
 slow.each([
   ['any-log', 'raft/leader-completeness'],
   ['counter', 'always/once'],
+  ['stale-lock', 'programs/no-uncaught-error'],
 ])('the regression file of format 1 for %s still fails', async (name, invariant) => {
   const stored = fileOf(`9857d01f/regressions/${name}`);
   const copy = join(folder, name);
   cpSync(stored, copy, { recursive: true });
   const flags = ['--seed', '2', '--runs', '1', '--jobs', '1', '--out', `${folder}/out/`, '--json'];
   const scenario = fileOf(`9857d01f/${name}.yaml`);
-  const { code, out } = await cli(['search', scenario, '--regressions', copy, ...flags]);
+  const { code, out, err } = await cli(['search', scenario, '--regressions', copy, ...flags]);
   expect(JSON.parse(out).found).toMatchObject({ strategy: 'regressions', invariant });
   expect(code).toBe(1);
+  expect(err).toContain('still fails');
   expect(readdirSync(copy)).toEqual(readdirSync(stored));
+});
+
+slow('a regression file of 9857d01f with a mask in its rule still fails', async () => {
+  const copy = join(folder, 'masked');
+  cpSync(fileOf('9857d01f/regressions/counter'), copy, { recursive: true });
+  const path = join(copy, 'always-once-7acc6869.regression');
+  writeFileSync(path, readFileSync(path, 'utf8').replaceAll('once', '***'));
+  const flags = ['--regressions', copy, '--out', `${folder}/out/`];
+  const { code, err } = await cli(['run', fileOf('9857d01f/counter.yaml'), ...flags]);
+  expect([code, err]).toEqual([1, expect.stringContaining('still fails: always/once')]);
+});
+
+slow('a new campaign knows the failure in a journal of 9857d01f', async () => {
+  const store = join(folder, 'continued');
+  cpSync(fileOf('9857d01f/campaign'), join(store, '20261229-060237-6908'), { recursive: true });
+  const { entry } = JSON.parse(readFileSync(fileOf('9857d01f/campaign/manifest.json'), 'utf8'));
+  // Campaigns are ordered by their start.
+  vi.useFakeTimers({ toFake: ['Date'], now: Date.parse(entry.started) + 60_000 });
+  const flags = ['--store', store, '--seed', entry.seed, '--runs', '60', '--jobs', '1'];
+  await cli(['campaign', 'start', entry.targets[0].file, ...flags]).finally(() =>
+    vi.useRealTimers(),
+  );
+  const { id, findings } = JSON.parse(
+    (await cli(['campaign', 'status', '--store', store, '--json'])).out,
+  );
+  expect(id).not.toBe(entry.id);
+  expect(findings).toContainEqual(
+    expect.objectContaining({ invariant: 'raft/leader-completeness', novelty: 'known' }),
+  );
 });

@@ -12,12 +12,12 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 90
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with: { node-version: 22 }
       - run: npm ci
       # Earlier campaigns are needed to tell which findings are new.
-      - uses: actions/cache/restore@v4
+      - uses: actions/cache/restore@v6
         with:
           path: out/campaigns
           key: campaigns-\${{ github.run_id }}-\${{ github.run_attempt }}
@@ -27,12 +27,12 @@ jobs:
       - run: >-
           npx --no schism campaign start scenarios --time 1h --strict
           --out out/report.html --junit out/junit.xml
-      - uses: actions/cache/save@v4
+      - uses: actions/cache/save@v6
         if: always()
         with:
           path: out/campaigns
           key: campaigns-\${{ github.run_id }}-\${{ github.run_attempt }}
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: always()
         with:
           name: campaign

@@ -59,14 +59,14 @@ jobs:
   scenarios:
     runs-on: ubuntu-latest
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with: { node-version: 22 }
       # package.json says where schism comes from: a repository, or a file that is committed.
       - run: ${install}
       - run: npx --no schism run --strict scenarios/*.yaml
       - run: ${test}
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: failure()
         with: { name: traces, path: out }
       - uses: ./node_modules/schism

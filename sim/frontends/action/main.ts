@@ -16,7 +16,7 @@ async function main(inputs: Inputs): Promise<void> {
     process.exitCode = ExitCode.usage;
     return;
   }
-  append('GITHUB_OUTPUT', `traces=${inputs.traces}\n`);
+  append('GITHUB_OUTPUT', `traces=${inputs.traces}\nartifact=${inputs.name}\n`);
   const results = await testScenarios(inputs, schism);
   const failure = results.find(({ code }) => code !== ExitCode.ok);
   process.exitCode = failure?.code ?? ExitCode.ok;

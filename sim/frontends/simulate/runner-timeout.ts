@@ -16,8 +16,13 @@ interface VitestTask {
     readonly startTime?: number;
     readonly retryCount?: number;
     readonly repeatCount?: number;
-    readonly hooks?: object;
+    readonly hooks?: Readonly<Record<string, string>>;
   };
+}
+
+interface VitestWorker {
+  readonly current?: VitestTask;
+  readonly config?: { readonly hookTimeout?: number };
 }
 
 interface JestState {
@@ -36,10 +41,10 @@ const USUAL_MS = 5000;
 /** Null without a timeout, which is the default of `node --test`. */
 export function runnerTimeout(options: unknown): RunnerTimeout | null {
   const globals = globalsOf(options);
-  const vitest = globals['__vitest_worker__'] as { readonly current?: VitestTask } | undefined;
+  const vitest = globals['__vitest_worker__'] as VitestWorker | undefined;
   const symbols = Object.getOwnPropertySymbols(globals);
   const jest = symbols.find(({ description }) => description === 'JEST_STATE_SYMBOL');
-  const read = jest ? ofJest(globals[jest] as JestState) : (ofVitest(vitest?.current) ?? ofNode());
+  const read = jest ? ofJest(globals[jest] as JestState) : (ofVitest(vitest) ?? ofNode());
   if (read !== null) return read.ms > 0 && read.ms < Infinity ? read : null;
   // Mocha and Jasmine define `it`.
   const hasRunner = (vitest ?? jest ?? globals['it']) !== undefined;
@@ -54,10 +59,18 @@ function globalsOf(options: unknown): Globals {
 }
 
 /** Among concurrent tests, the current one may be any. */
-function ofVitest(task: VitestTask | undefined): RunnerTimeout | null {
+function ofVitest(worker: VitestWorker | undefined): RunnerTimeout | null {
+  const task = worker?.current;
   if (task?.timeout === undefined || task.concurrent === true) return null;
   const { startTime, retryCount = 0, repeatCount = 0, hooks } = task.result ?? {};
   const attempt = retryCount + repeatCount;
+  // Vitest reveals the configured timeout of hooks, but not one that a hook sets for itself.
+  if (hooks?.['beforeEach'] === 'run' || hooks?.['afterEach'] === 'run')
+    return {
+      ms: worker?.config?.hookTimeout ?? USUAL_MS,
+      since: performance.now(),
+      isAssumed: true,
+    };
   // The timeout leaves out hooks and earlier attempts, and `startTime` does not.
   const isExact = startTime !== undefined && attempt === 0 && hooks === undefined;
   const since = isExact ? startTime - performance.timeOrigin : firstCallIn(task, attempt);

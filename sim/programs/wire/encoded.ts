@@ -2,7 +2,7 @@
 import { decodeMulti } from '@msgpack/msgpack';
 import { Cursor, MOST_DECODED } from './cursor.ts';
 import { GobReader } from './gob.ts';
-import { cut, LONGEST_BODY } from './message.ts';
+import { cut, LONGEST_BODY, textOf } from './message.ts';
 import { readPickle } from './pickle.ts';
 import { valueText } from './value-text.ts';
 
@@ -35,14 +35,30 @@ function isNamed(value: unknown, depth = 0): boolean {
   return value?.constructor === Object && Object.keys(value).some(isName);
 }
 
+/** `[1, id, error, result]`, which need not have a name. */
+function isRpcReply(value: unknown): boolean {
+  if (!Array.isArray(value) || value.length !== 4) return false;
+  return value[0] === 1 && Number.isInteger(value[1]) && (value[2] === null || value[3] === null);
+}
+
+function mapKeyConverter(key: unknown): string | number {
+  if (typeof key === 'string' || typeof key === 'number') return key;
+  if (typeof key === 'bigint') return String(key);
+  if (!(key instanceof Uint8Array)) throw new RangeError('not a key');
+  const bytes = Buffer.from(key);
+  const text = textOf(bytes.toString('latin1'));
+  return text === null || text === '__proto__' ? `0x${bytes.toString('hex')}` : text;
+}
+
 const messagePack: Format = (bytes) => {
   if (bytes.length > LONGEST_PACKED) throw new RangeError('too long');
-  const options = { useBigInt64: true, maxArrayLength: LONGEST_LIST };
+  const options = { useBigInt64: true, maxArrayLength: LONGEST_LIST, mapKeyConverter };
   const values = [...decodeMulti(Buffer.from(bytes, 'latin1'), options)];
   // One byte for the kind of message may come first, as in HashiCorp's Raft.
   const messages =
     values.length > 1 && bytes.charCodeAt(0) < 16 && bytes.length > 16 ? values.slice(1) : values;
-  if (!messages.every((one) => isNamed(one))) throw new RangeError('not MessagePack');
+  if (!messages.every((one) => isNamed(one) || isRpcReply(one)))
+    throw new RangeError('not MessagePack');
   return values;
 };
 

@@ -16,7 +16,7 @@ const [BOOL, INT, UINT, FLOAT, BYTES, STRING, COMPLEX, INTERFACE] = [
   8n,
 ];
 const [DEFINITION, FIRST_OWN, DEEPEST, MOST_VALUES] = [16n, 64n, 50, 200_000];
-/** A struct omits the fields that have these values. */
+/** A struct omits the fields that have these values. A nil pointer to one looks the same. */
 const ZERO = new Map<bigint, unknown>([
   [BOOL, false],
   [INT, 0n],
@@ -107,10 +107,15 @@ export class GobReader {
     if (id === STRING) return counted(input).toString();
     if (id === COMPLEX) return [float(input), float(input)];
     if (id !== INTERFACE) return this.composite(input, id, depth + 1);
-    if (counted(input).length === 0) return null;
+    const name = counted(input).toString();
+    if (name === '') return null;
     const concrete = this.typeId(input);
     unsigned(input);
-    return this.whole(input, concrete, depth + 1);
+    const value = this.whole(input, concrete, depth + 1);
+    // Only a declared type has a package in its name. Commands may differ in nothing else.
+    const type = /^\*?[\w./-]+\.(\w+)$/.exec(name)?.[1];
+    if (this.types.get(concrete)?.Field) return { _type: type ?? name, ...(value as object) };
+    return type === undefined ? value : { _type: type, value };
   }
 
   private composite(input: Cursor, id: bigint, depth: number): unknown {

@@ -22,6 +22,7 @@ const VALUES: Readonly<
   M: (input) => size(input, 2),
   J: (input) => input.take(4).readInt32LE(),
   '\x8a': (input) => long(counted(input, 1)),
+  '\x8b': (input) => long(counted(input, 4)),
   G: (input) => input.take(8).readDoubleBE(),
   '\x8c': (input) => counted(input, 1).toString(),
   X: (input) => counted(input, 4).toString(),
@@ -48,6 +49,23 @@ const MOST_FIELDS = 100;
 
 /** Throws unless a whole pickle follows. */
 export function readPickle(input: Cursor): unknown {
+  const start = input.at;
+  let isContinued = false;
+  const value = readValue(input, (memo, index) => {
+    isContinued ||= !memo.has(index);
+    return memo.has(index) ? memo.get(index) : sentEarlier(index);
+  });
+  if (!isContinued) return value;
+  // A reused Pickler goes on numbering, so no reference can be looked up in this message alone.
+  input.at = start;
+  return readValue(input, (_, index) => sentEarlier(index));
+}
+
+const sentEarlier = (index: number): string => `<earlier#${index}>`;
+
+type Recall = (memo: ReadonlyMap<number, unknown>, index: number) => unknown;
+
+function readValue(input: Cursor, recall: Recall): unknown {
   if (input.byte() !== 0x80 || input.byte() > 5) throw new RangeError('not a pickle');
   const stack: unknown[] = [];
   const marks: number[] = [];
@@ -67,7 +85,7 @@ export function readPickle(input: Cursor): unknown {
     else if (code === '\x95') input.take(8);
     else if (code === '\x94') memo.set(memo.size, stack.at(-1));
     else if ('qr'.includes(code)) memo.set(size(input, code === 'q' ? 1 : 4), stack.at(-1));
-    else if ('hj'.includes(code)) stack.push(memo.get(size(input, code === 'h' ? 1 : 4)));
+    else if ('hj'.includes(code)) stack.push(recall(memo, size(input, code === 'h' ? 1 : 4)));
     else fill(code, pop({ a: 1, b: 1, s: 2 }[code]), stack.at(-1));
   }
 }
@@ -76,6 +94,10 @@ export function readPickle(input: Cursor): unknown {
 function fill(code: string, items: readonly unknown[], target: unknown): void {
   if ('ae\x90'.includes(code) && Array.isArray(target)) {
     for (const item of items) target.push(item);
+  } else if ('ae'.includes(code) && target instanceof Map && target.has('_type')) {
+    // A deque, or an instance of a subclass of list.
+    if (!Array.isArray(target.get('items'))) target.set('items', []);
+    fill(code, items, target.get('items'));
   } else if ('su'.includes(code) && target instanceof Map) {
     for (let i = 0; i < items.length; i += 2) target.set(items[i], items[i + 1]);
   } else if (code === 'b' && target instanceof Map) {

@@ -85,7 +85,8 @@ async function job(code: number, given: Record<string, string> = {}) {
     GITHUB_STEP_SUMMARY: 'summary.md',
   });
   const [output = ''] = /(?<=steps\.run\.outputs\.)\w+/.exec(upload.with.path) ?? [];
-  return { log, artefact: new URLSearchParams(project.read('outputs').trim()).get(output) ?? '' };
+  const outputs = new URLSearchParams(project.read('outputs').trim().replaceAll('\n', '&'));
+  return { log, artefact: outputs.get(output) ?? '' };
 }
 
 test('scenarios that pass begin no comment', async () => {

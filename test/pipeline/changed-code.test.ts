@@ -1,0 +1,147 @@
+/** A saved failure after the code or the environment has changed. */
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test, vi } from 'vitest';
+import { assertFixed } from '../../sim/frontends/property/index.ts';
+import { changed, subject } from '../../sim/load/run/index.ts';
+import { Regressions } from '../../sim/pipeline/index.ts';
+import { editsOf, parseRegression, regressionText } from '../../sim/pipeline/recheck/file.ts';
+import { openOrigin } from '../../sim/pipeline/recheck/origin.ts';
+import { setting } from '../../sim/scenario/index.ts';
+import { hideSecrets, matchesHidden, resolveSecrets } from '../../sim/support/io/index.ts';
+import { rememberSecrets, secretReferrer, secretsAmong } from '../../sim/support/io/index.ts';
+import { cli, temporaryFolder } from '../cli/harness.ts';
+import { slow } from '../helpers/slow.ts';
+
+const folder = temporaryFolder();
+const TOKEN = 'tok-4f9a-77c1';
+
+/** A project whose program pays a second time at the start with the number `badStart`. */
+function project(name: string) {
+  const home = join(folder, name);
+  const write = (file: string, text: string): void => writeFileSync(join(home, file), text);
+  const build = (badStart: number, more = ''): void =>
+    write(
+      'till.mjs',
+      `import fs from 'node:fs';
+      import { observe } from 'schism/observe';
+      if (process.env.API_TOKEN !== '${TOKEN}') throw new Error('wrong token');
+      fs.appendFileSync('/starts', 'x');
+      observe({ paid: fs.readFileSync('/starts').length === ${badStart} ? 2 : 1 });
+      setInterval(() => {}, 60_000);${more}`,
+    );
+  mkdirSync(home);
+  build(2);
+  write('.env', `DB_NAME=payments\nAPI_TOKEN=${TOKEN}\n`);
+  write(
+    'rules.mjs',
+    `export const always = { 'payments happen once': ({ till }) => till.every(({ paid }) => paid !== 2) };`,
+  );
+  const till = { run: './till.mjs', env: { API_TOKEN: TOKEN, JWT_SECRET: 'only-for-tests' } };
+  const scenario = { programs: { till }, always: './rules.mjs', faults: ['kill'], duration: '4s' };
+  write('till.yaml', JSON.stringify(scenario));
+  const kept = join(home, 'kept');
+  const trace = join(home, 'till.msgpack');
+  const search = (runs: number) =>
+    cli([
+      'search',
+      join(home, 'till.yaml'),
+      '-j1',
+      '--seed=1',
+      `--runs=${runs}`,
+      '-o',
+      trace,
+      '--regressions',
+      kept,
+    ]);
+  return { build, search, kept, trace };
+}
+
+/** These events come before any fault, so the saved run is not repeated. */
+const TIMERS = 'setImmediate(() => {}); setTimeout(() => {}, 1);';
+
+slow('only a repeated run gets a tick, and a new search finds a bug that has moved', async () => {
+  const { build, search, kept, trace } = project('moved');
+  const lenient = () => cli(['replay', trace, '--lenient', '--allow-outside']);
+  expect((await search(20)).code).toBe(1);
+  build(0);
+  expect(await lenient()).toMatchObject({ code: 0, out: expect.stringMatching(/✓.*repeats the/) });
+  build(0, TIMERS);
+  const guess = await lenient();
+  expect(guess).toMatchObject({
+    code: 0,
+    out: expect.stringContaining('100 runs of a new search'),
+  });
+  expect(guess.out).not.toContain('✓');
+  // No run near the saved one has a second kill.
+  build(3, TIMERS);
+  const anew = expect.stringMatching(/still fails.* of a new search/);
+  expect(await lenient()).toMatchObject({ code: 1, out: anew });
+  expect(await search(1)).toMatchObject({ code: 1, err: anew });
+  expect(readdirSync(kept)).toHaveLength(2);
+});
+
+slow('saved failures have neither a mask nor a secret of the environment', async () => {
+  const { build, search, kept, trace } = project('secrets');
+  await search(20);
+  const file = readFileSync(join(kept, readdirSync(kept)[0] ?? ''), 'utf8');
+  expect(parseRegression(file).invariant).toBe('always/payments-happen-once');
+  const { out } = await cli(['trace', 'export', '--format=vitest', trace, '--allow-outside']);
+  expect(out).toContain('only-for-tests');
+  expect(out + file).not.toContain(TOKEN);
+  const [, scenario = '', failure = ''] = /scenario = `(.*)`;.*failure = (.*?);/s.exec(out) ?? [];
+  build(0);
+  await assertFixed(scenario.replaceAll('\\$', '$'), JSON.parse(failure));
+});
+
+const raft = subject({ protocol: 'raft', cluster_config: { nodes: 3 } });
+const past = {
+  subject: changed(raft, setting({ duration: '1ms' })),
+  seed: '1',
+  invariant: 'raft/log-matching',
+};
+
+slow('a new search has six times the runs, and warns if time ends it', async () => {
+  const kept = join(folder, 'cut');
+  mkdirSync(kept);
+  writeFileSync(
+    join(kept, 'a.regression'),
+    regressionText({ ...past, search: { runs: 50 } }, '', raft),
+  );
+  const regressions = new Regressions(kept, raft, () => {});
+  await regressions.nearAnswers();
+  await regressions.search({ runsDone: 7, isOver: () => true });
+  expect(regressions.warnings).toMatchObject([
+    { code: 'search-cut', message: expect.stringContaining('7 of 300') },
+  ]);
+});
+
+test('the search in a trace cannot name other code', async () => {
+  expect(await openOrigin({ runs: 1, changes: { duration: '2s' } }, raft)).not.toBeNull();
+  expect(await openOrigin({ runs: 1, changes: { protocol: 'multi-paxos' } }, raft)).toBeNull();
+});
+
+test('a reference gives the secret back, in the form that it had', () => {
+  rememberSecrets(
+    secretsAmong([
+      ['SHOP_URL', 'mysql://u:s3same@db/x'],
+      ['SHOP_KEY', 'a b"c&defghijklmnop'],
+    ]),
+  );
+  const text = 'login s3same, ?k=a%20b%22c%26defghijklmnop';
+  const stored = secretReferrer([])(text);
+  expect(stored).toBe('login ${secret:SHOP_URL/password1}, ?k=${secret:SHOP_KEY|component}');
+  expect(resolveSecrets(stored)).toBe(text);
+  expect(hideSecrets('cut a b"c&defghijk', [])).toBe('cut ***');
+  expect(matchesHidden(stored, 'login other, ?k=value')).toBe(true);
+  expect(matchesHidden(stored, 'logout other, ?k=value')).toBe(false);
+});
+
+test('a file takes a secret from the environment, or names the missing variable', () => {
+  const changes = { calls: ['${secret:SHOP_PIN}'] };
+  const file = { ...parseRegression(regressionText(past, '', raft)), changes };
+  expect(() => editsOf(file, raft)).toThrow('needs the variable SHOP_PIN');
+  vi.stubEnv('SHOP_PIN', 'open');
+  expect(editsOf(file, raft)).toContainEqual({ path: ['calls'], value: ['open'] });
+  vi.unstubAllEnvs();
+});

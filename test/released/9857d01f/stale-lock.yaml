@@ -1,0 +1,5 @@
+programs:
+  shop:
+    run: ./stale-lock.mjs
+faults: [kill]
+duration: 2s
