@@ -42,8 +42,6 @@ export function findDistinct(target: Target, options: DistinctOptions): Promise<
 
 interface DistinctOptions extends RegressionOptions {
   readonly maxFailures?: number | undefined;
-  /** Called if there was no time to see whether the real `node` has a crash too. */
-  readonly onUnconfirmed?: () => void;
   /** Called with the first failure when it is shrunk, if the search then goes on. */
   readonly onShrunk?: (first: ShrunkFailure) => Promise<void>;
 }
@@ -56,9 +54,7 @@ async function findNew(
     ...options,
     followsThrough: true,
     async onFound(failure, run) {
-      const mustStop = () => options.signal?.aborted === true || options.isOutOfTime?.() === true;
-      const isDone = await confirmCrash(given.subject, failure.violation, mustStop);
-      if (!isDone) options.onUnconfirmed?.();
+      await confirmCrash(given.subject, failure.violation, options);
       await options.onFound?.(failure, run);
     },
   });

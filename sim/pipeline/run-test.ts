@@ -70,10 +70,6 @@ export interface TestResult {
 /** A test that has shrunk its first failure within this time will soon have its whole report. */
 const QUICK_MS = 3000;
 
-const UNCONFIRMED =
-  'warning: there was no time to check that the real node has this crash too; ' +
-  "allow more time, or give the program runtime: 'node'";
-
 /** `time` without `runs` asks for as many runs as fit. */
 export function testBudget({
   options: { runs, time, requireAllRuns },
@@ -125,7 +121,6 @@ export async function runTest(test: Test, listener: TestListener): Promise<TestR
       const isSlow = nodeKindOf(target.subject).runsPrograms === true;
       if (isSlow && listener.onStory) await announce(failure, run, 'looking for the harm after');
     },
-    onUnconfirmed: () => listener.tell(UNCONFIRMED),
     async onFound(failure, run) {
       await announce(failure, run, 'shrinking');
       listener.onFound?.();

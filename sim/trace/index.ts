@@ -11,7 +11,7 @@ export type { Explanation, Moment } from './explain.ts';
 export { traceDecoder, traceEncoder } from './file/codec.ts';
 export { checksum, frame, frameHead, frameNames, FrameType, magic } from './file/container.ts';
 export { foreignFile } from './file/foreign.ts';
-export { reopen, withSearch, withStory } from './file/reopen.ts';
+export { isSameRun, reopen, withSearch, withStory } from './file/reopen.ts';
 export { PAGED_FROM_BYTES, type ByteSource } from './file/read.ts';
 export { readFrame, readPaged, readTrace, type ReadResult } from './file/read.ts';
 export type { Sink } from './file/frames.ts';

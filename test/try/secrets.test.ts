@@ -77,7 +77,12 @@ test('names that equal a value stay, and a secret without a file is only sent', 
   rememberSecrets(['tok-0123456789abcdef']);
   const path = '/bookings/tok-0123456789abcdef?bookings=bookings';
   const { source, shown } = clientOf(planOf({ method: 'GET', path }), folder);
-  expect(shown).toContain("`/bookings/***?bookings=${envFile('.env', 'DB')}`");
+  expect(shown).toContain(
+    "`/bookings/${envSecret('TEST_SECRET_1')}?bookings=${envFile('.env', 'DB')}`",
+  );
   expect(await sentIn(folder, source)).toEqual([path]);
+  await expect(sentIn(folder, shown)).rejects.toThrow('set TEST_SECRET_1 in .env');
+  const completed = project({ '.env': 'DB=bookings\nTEST_SECRET_1=tok-0123456789abcdef' });
+  expect(await sentIn(completed, shown)).toEqual([path]);
   expect(maskSecrets('hunter2-2')).toBe('***');
 });

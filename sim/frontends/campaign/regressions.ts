@@ -5,6 +5,7 @@ import type { Reason, Subject } from '../../load/run/index.ts';
 import { Regressions } from '../../pipeline/index.ts';
 import { regressionsFirst, SearchTotals } from '../../pipeline/index.ts';
 import { readTrace } from '../../trace/index.ts';
+import { traceOf } from './finding-trace.ts';
 import type { Finding } from './findings.ts';
 import { SHRINK_WORK, shrunkRecord } from './perform.ts';
 import type { Entry, Manifest } from './records.ts';
@@ -64,8 +65,9 @@ export async function keepRegressions(summary: Summary, host: RegressionHost): P
     if (folder === undefined || target.expectsViolation || findings.length === 0) continue;
     const subject = await host.open(file);
     const regressions = new Regressions(folder, subject, host.tell);
-    for (const { shrunk } of findings) {
-      const trace = shrunk?.kept && readTrace(Buffer.from(shrunk.kept.trace, 'base64')).trace;
+    for (const finding of findings) {
+      const { shrunk } = finding;
+      const trace = shrunk?.kept && readTrace(traceOf(finding, shrunk.kept.trace, summary)).trace;
       if (trace) regressions.keep(trace, subject);
       else if (shrunk !== null) regressions.warnOfUnkept();
     }

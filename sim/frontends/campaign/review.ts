@@ -12,8 +12,9 @@ import {
 import { replayStory, writeUpPaths, type ArtifactPaths } from '../../report/index.ts';
 import { described, type Reason } from '../../load/run/index.ts';
 import { count } from '../../report/story/index.ts';
-import { withStory } from '../../trace/index.ts';
+import { isSameRun } from '../../trace/index.ts';
 import { goneFindings, noveltyOf, type Finding, type Novelty } from './findings.ts';
+import { traceOf } from './finding-trace.ts';
 import { lockHolder } from './lock.ts';
 import { searchFlags } from './options.ts';
 import type { Manifest } from './records.ts';
@@ -135,7 +136,7 @@ export class Review {
     const { kept = null } = finding.shrunk ?? {};
     if (kept !== null) {
       const place = { name: finding.id, out: `${this.stemOf(finding)}.msgpack` };
-      const bytes = Buffer.from(kept.trace, 'base64');
+      const bytes = traceOf(finding, kept.trace, this.summary);
       const { tale: storyData = replayStory(bytes), writeUp = null } = kept;
       writeArtifacts({ ...kept, bytes, storyData, writeUp }, place, this.style);
     }
@@ -157,9 +158,7 @@ export class Review {
       .map((path) => (existsSync(path) ? path : undefined));
     const kept = finding.shrunk?.kept;
     if (trace === undefined || !kept) return null;
-    // Only the file has the story.
-    const journal = withStory(Buffer.from(kept.trace, 'base64'), null);
-    if (Buffer.compare(withStory(readFileSync(trace), null), journal) !== 0) return null;
+    if (!isSameRun(readFileSync(trace), Buffer.from(kept.trace, 'base64'))) return null;
     const texts = Object.entries(writeUpPaths(trace)).filter(([, path]) => existsSync(path));
     return {
       trace,

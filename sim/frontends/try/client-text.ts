@@ -8,6 +8,17 @@ import { formFields, isOrder, partsOf, referencesIn, SHARED_KEY } from './steps.
 import type { Reference, Step } from './steps.ts';
 import type { Headers } from './visitor.ts';
 
+/** The last one is for a secret that the user still has to add to `.env`. */
+const ALL_READERS = {
+  ...READERS,
+  envSecret: [
+    "const envSecret = (name = '') => {",
+    "  if (envFile('.env', name) === '') throw new Error('set ' + name + ' in .env');",
+    "  return envFile('.env', name);",
+    '};',
+  ],
+};
+
 export interface Plan {
   readonly origin: string;
   /** Sent with each request. They may refer to the answer of the login. */
@@ -19,8 +30,10 @@ export interface Plan {
 interface Client {
   /** What runs. It has a secret only if no file has it. */
   readonly source: string;
-  /** What a test gets: the same, with `***` for such a secret. */
+  /** What a test gets: the same, but it reads such a secret from `.env`. */
   readonly shown: string;
+  /** The variables that the user must add to `.env` for that. */
+  readonly variables: readonly string[];
 }
 
 /** `names`: the variables that hold the values of references, by their code. */
@@ -29,7 +42,7 @@ type Write = (text: string, names?: ReadonlyMap<string, string>) => string;
 /** `root`: the folder of the project, as the clients see it. */
 export function clientOf(plan: Plan, root: string): Client {
   const split = secretSplitter(root, quote);
-  const withUnread = (unread: (text: string) => string) =>
+  const withUnread = (unread: (text: string) => Piece) =>
     clientText(plan, (text, names) => {
       const pieces = partsOf(text).flatMap((part): Piece[] => {
         if (typeof part !== 'string') {
@@ -41,7 +54,13 @@ export function clientOf(plan: Plan, root: string): Client {
       });
       return template(pieces.filter((one) => one !== ''));
     });
-  return { source: withUnread(String), shown: withUnread(() => '***') };
+  const variables = new Map<string, string>();
+  const shown = withUnread((secret) => {
+    const name = variables.get(secret) ?? `TEST_SECRET_${variables.size + 1}`;
+    variables.set(secret, name);
+    return { code: `envSecret(${quote(name)})` };
+  });
+  return { source: withUnread(String), shown, variables: [...variables.values()] };
 }
 
 /** With `isCareful`, a value that is missing on the way gives undefined. */
@@ -71,8 +90,11 @@ function clientText(plan: Plan, write: Write): string {
     (declarations.length > 0 ? '\n' : '') + pickText(written.map(({ choice }) => choice)),
   ].join('\n');
   const uses = (name: string) => new RegExp(`(?<![\\w.])${name}\\(`).test(body);
-  const { fileText, envFile } = READERS;
-  const readers = uses('envFile') ? [...fileText, ...envFile] : uses('fileText') ? fileText : [];
+  // Each reader needs those before it.
+  const last = Object.keys(ALL_READERS).findLastIndex(uses);
+  const readers = Object.values(ALL_READERS)
+    .slice(0, last + 1)
+    .flat();
   const tools = ['http', 'pick', 'unique'].filter(uses).join(', ');
   return `async client({ ${tools} }) {\n${indent([...readers, body].join('\n'))}\n}`;
 }

@@ -157,11 +157,11 @@ async function work(
     // The type of the written test's options knows `linux` only in this form.
     ...(machine && { machine: machine === 'linux' ? { linux: true } : machine }),
   };
-  const { source, shown } = clientOf(load, clientRoot(file));
-  if (source !== shown)
+  const { source, shown, variables } = clientOf(load, clientRoot(file));
+  if (variables.length > 0)
     say(
       '  a client cannot read a secret of these requests from a file: ' +
-        'the test has *** for it, and the client beside a trace its value',
+        `set ${variables.join(', ')} in .env for the test; the client beside a trace has the value`,
     );
   const { stopSignal } = project.apps.find(({ name }) => name === service) ?? {};
   // A run has to outlast the warm-up that follows a restart.

@@ -20,6 +20,11 @@ const LOOP_CRASHES = 10;
 /** One event may start the real `node`, which takes as long as hundreds of others. */
 const SLICE_EVENTS = 8;
 
+interface Limits {
+  readonly signal?: AbortSignal;
+  readonly isOutOfTime?: () => boolean;
+}
+
 interface CalmRun {
   readonly violation: Violation;
   readonly node: string;
@@ -37,14 +42,30 @@ interface Ending {
 }
 
 /**
- * Throws if every run without faults has this crash, and none on the real `node` has it. Returns
- * false if `mustStop` has ended the check before its answer.
+ * Throws if every run without faults has this crash, and none on the real `node` has it. It also
+ * throws if time runs out before that is known, because the program may be right.
  */
 export async function confirmCrash(
   subject: Subject,
   violation: Violation,
-  mustStop = (): boolean => false,
+  limits: Limits = {},
+): Promise<void> {
+  if ((await isConfirmed(subject, violation, limits)) || limits.signal?.aborted === true) return;
+  throw new NotSimulatedError(
+    `${violation.message}; there was no time to check that the real node has this crash too: ` +
+      "allow more time, or give the program runtime: 'node'",
+    'not-simulated',
+  );
+}
+
+/** False if a limit has ended the check before its answer. */
+async function isConfirmed(
+  subject: Subject,
+  violation: Violation,
+  limits: Limits,
 ): Promise<boolean> {
+  const isInterrupted = (): boolean => limits.signal?.aborted === true;
+  const mustStop = (): boolean => isInterrupted() || limits.isOutOfTime?.() === true;
   const { invariant, message, at, facts } = violation;
   const { programs = {}, faults, schedule, random_faults: random, maelstrom } = subject.scenario;
   if (!CRASHES.includes(invariant) || faults.length + schedule.length > 0 || random || maelstrom)
@@ -62,6 +83,8 @@ export async function confirmCrash(
         seed,
         duration,
         endsAtSameError: false,
+        // The first run settles every crash that needs a fault, so time does not cut it.
+        ...(seed === SEEDS[0] && { mustStop: isInterrupted }),
       });
       const life = programOn(world.nodes.find(({ id }) => id === node))?.life;
       if (life && !life.shared) return true;
@@ -138,6 +161,9 @@ async function calmRun(subject: Subject, run: CalmRun): Promise<Ending> {
     if (hasCrashed || world.violation !== null) return { outcome: 'crashed', world };
     if (done === true)
       return { outcome: value.reason === 'events' ? 'too-long' : 'survived', world };
+    const life = programOn(world.nodes.find(({ id }) => id === node))?.life;
+    // The caller has nothing to ask about a program that is not on the simulated Node.js.
+    if (!endsAtSameError && life && !life.shared) return { outcome: 'stopped', world };
     // Node delivers signals only between ticks of the event loop.
     await new Promise((resume) => setImmediate(resume));
     if (mustStop()) return { outcome: 'stopped', world };

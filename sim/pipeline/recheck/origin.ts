@@ -46,7 +46,7 @@ export function withOrigin(
   const changes = { ...changesBetween(written, test), [MODEL]: valueAt(test, MODEL) ?? null };
   const search = { runs, ...(strategy !== undefined && { strategy }), changes };
   const trace = { ...kept.trace, footer: { ...kept.trace.footer, search } };
-  return { ...kept, trace, bytes: withSearch(kept.bytes, search) };
+  return { ...kept, trace, bytes: withSearch(kept.bytes, () => search) };
 }
 
 /** Without a recorded search, only a fault model says which other runs the code must survive. */

@@ -38,12 +38,23 @@ export function withStory(bytes: Uint8Array, story: StoryData | null): Uint8Arra
   return withFooter(bytes, ({ story: _, ...rest }) => (stored ? { ...rest, story: stored } : rest));
 }
 
-/** The same trace with the search that found its violation. */
-export function withSearch(
-  bytes: Uint8Array,
-  search: NonNullable<TraceFooter['search']>,
-): Uint8Array {
-  return withFooter(bytes, (footer) => ({ ...footer, search }));
+type Search = TraceFooter['search'];
+
+/** The same trace with another record of the search that found its violation, or with none. */
+export function withSearch(bytes: Uint8Array, change: (search: Search) => Search): Uint8Array {
+  return withFooter(bytes, ({ search: before, ...rest }) => {
+    const search = change(before);
+    return search ? { ...rest, search } : rest;
+  });
+}
+
+/** Whether two traces are equal apart from their stories and searches. */
+export function isSameRun(one: Uint8Array, other: Uint8Array): boolean {
+  const bare = (bytes: Uint8Array): Uint8Array =>
+    withFooter(bytes, ({ story: _, search: __, ...rest }) => rest);
+  const left = bare(one);
+  const right = bare(other);
+  return left.length === right.length && left.every((byte, at) => byte === right[at]);
 }
 
 function withFooter(bytes: Uint8Array, change: (footer: TraceFooter) => TraceFooter): Uint8Array {

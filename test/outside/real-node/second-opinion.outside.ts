@@ -20,12 +20,12 @@ function file(text: string): string {
 /** The simulated Node.js ignores the assignment. */
 const DIFFERS = 'global.Promise = class extends Promise { static own() {} }; Promise.own();';
 
-async function confirm(scenario: object, mustStop?: () => boolean): Promise<boolean> {
+async function confirm(scenario: object, isOutOfTime = (): boolean => false): Promise<void> {
   const { subject } = await GeneratedScenario.open(JSON.stringify(scenario), '1');
   const runs = '12345678'.split('').map((seed) => new GeneratedScenario(subject, seed));
   const violation = runs.find((run) => !run.holds())?.violation;
   if (!violation) throw new Error('no run crashes');
-  return confirmCrash(subject, violation, mustStop);
+  return confirmCrash(subject, violation, { isOutOfTime });
 }
 
 describe.skipIf(isSkipped('the real node', missingC))('the real node', () => {
@@ -37,14 +37,23 @@ describe.skipIf(isSkipped('the real node', missingC))('the real node', () => {
 
   test.each(['null.a;', 'if (Math.random() < 0.5) null.a;'])('does not excuse %s', async (bug) => {
     const program = file(`setTimeout(() => { ${bug} }, 100);`);
-    await expect(confirm({ program })).resolves.toBe(true);
+    await expect(confirm({ program })).resolves.toBeUndefined();
   });
 
   test('does not repeat every restart of a crash loop, and can be stopped', async () => {
     const loop = { programs: { a: { run: file('null.a;'), restart: '100ms' } }, duration: '40s' };
     let slices = 0;
-    await expect(confirm(loop, () => ++slices > 50)).resolves.toBe(true);
-    await expect(confirm(loop, () => true)).resolves.toBe(false);
+    await expect(confirm(loop, () => ++slices > 50)).resolves.toBeUndefined();
+    await expect(confirm(loop, () => true)).rejects.toThrow(/null.*no time to check/s);
+  });
+
+  test('is not needed for a crash that takes a fault, however little time is left', async () => {
+    const run = file(`const fs = require('fs');
+      if (fs.existsSync('/started')) null.a;
+      fs.writeFileSync('/started', '');
+      setInterval(() => {}, 1000);`);
+    const scenario = { programs: { a: { run } }, faults: ['kill'] };
+    await expect(confirm(scenario, () => true)).resolves.toBeUndefined();
   });
 
   test('is asked by a search', async () => {
