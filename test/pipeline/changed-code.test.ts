@@ -35,13 +35,15 @@ function project(name: string) {
   write('.env', `DB_NAME=payments\nAPI_TOKEN=${TOKEN}\n`);
   write(
     'rules.mjs',
-    `export const always = { 'payments happen once': ({ till }) => till.every(({ paid }) => paid !== 2) };`,
+    `export const always = {
+      'payments happen once': ({ till }) => till.every(({ paid }) => paid !== 2),
+    };`,
   );
   const till = { run: './till.mjs', env: { API_TOKEN: TOKEN, JWT_SECRET: 'only-for-tests' } };
   const scenario = { programs: { till }, always: './rules.mjs', faults: ['kill'], duration: '4s' };
   write('till.yaml', JSON.stringify(scenario));
   const kept = join(home, 'kept');
-  const trace = join(home, 'till.msgpack');
+  const trace = join(home, 'found.msgpack');
   const search = (runs: number) =>
     cli([
       'search',
@@ -63,7 +65,8 @@ const TIMERS = 'setImmediate(() => {}); setTimeout(() => {}, 1);';
 slow('only a repeated run gets a tick, and a new search finds a bug that has moved', async () => {
   const { build, search, kept, trace } = project('moved');
   const lenient = () => cli(['replay', trace, '--lenient', '--allow-outside']);
-  expect((await search(20)).code).toBe(1);
+  const first = await search(20);
+  expect(first.code, first.err).toBe(1);
   build(0);
   expect(await lenient()).toMatchObject({ code: 0, out: expect.stringMatching(/✓.*repeats the/) });
   build(0, TIMERS);

@@ -7,9 +7,10 @@ const ORDINARY = `true false null none localhost development production test pos
   redis password root admin user`.split(/\s+/);
 /** The group is the password. */
 const IN_URL = /(?<=:\/\/[^\s/:@"'`]{0,200}:)([^\s/"'`]+)@/g;
+const FILE = /(?<=^|[\s"])[\w./-]+\.(?:msgpack|html|yaml|md|log\.txt|regression)(?=[\s":]|$)/;
+const RULE = /(?<![\w/])(?:always|eventually|sometimes)\/[\w-]+/;
 /** The files and rules that a report names must stay usable in commands and scenarios. */
-const NAME =
-  /((?<=^|[\s"])[\w./-]+\.(?:msgpack|html|yaml|md|log\.txt|regression)(?=[\s":]|$)|(?<![\w/])(?:always|eventually|sometimes)\/[\w-]+)/;
+const NAME = new RegExp(`(${FILE.source}|${RULE.source})`);
 /** The bytes of a message, in a program's `describe` line and in a story. */
 const HEX = /(hex\\*": ?\\*"|(?:bytes|[kM]B) <)([\da-f ]+)(…?)/gi;
 

@@ -71,9 +71,8 @@ async function measure(set: string, bugs: Bugs, folder: string): Promise<Row[]> 
       sum.red += Number(Boolean(answer?.failure));
       const isFound = await isFoundAnew(subject, answer?.work ?? 0, sum.changes);
       sum.anew += Number(isFound);
-      results.push(
-        `${change} ${answer?.outcome} (${answer?.runs} near, ${answer?.searched ?? 0} new${isFound ? '; also found anew' : ''})`,
-      );
+      const runs = `${answer?.runs} near, ${answer?.searched ?? 0} new`;
+      results.push(`${change} ${answer?.outcome} (${runs}${isFound ? '; also found anew' : ''})`);
     }
     if (WITHOUT_FIXES.includes(set)) {
       console.error(`${name}: ${results.join(', ')}`);
