@@ -180,7 +180,9 @@ export const layers: readonly Layer[] = [
   { folder: 'sim/trace/metrics', may: sim('history engine') },
   {
     folder: 'sim/frontends/campaign',
-    may: sim('pipeline report story shrink run registry trace scenario faults engine io'),
+    may: sim(
+      'pipeline report story shrink run registry trace scenario faults engine io package values',
+    ),
     packages: ['bullmq', 'esbuild', 'ioredis', 'zod'],
   },
   { folder: 'sim/cli/terminal', may: sim('io package'), packages: ['commander'] },

@@ -2,7 +2,7 @@
  * Performs one job: either runs a batch, or shrinks one of its failing runs and writes the story.
  */
 import { failureId, failureKey, legacyKindOf, type Violation } from '../../engine/index.ts';
-import { plainStyle } from '../../support/io/index.ts';
+import { maskedValue, maskSecrets, plainStyle } from '../../support/io/index.ts';
 import { describe, find, lengthOf, search, shapeOf } from '../../pipeline/index.ts';
 import { violatedIn, type ShrunkFailure } from '../../pipeline/index.ts';
 import { nodeKindOf } from '../../scenario/index.ts';
@@ -57,10 +57,11 @@ export function shrunkRecord(shortest: ShrunkFailure, subject: Subject): Shrunk 
   return {
     type: 'shrunk',
     invariant: violation.invariant,
-    message: violation.message,
+    // The process that shows these texts may not know the secrets.
+    message: maskSecrets(violation.message),
     isExpected,
     ...identityOf(shortest.found?.violation ?? violation),
-    ...(firstWrongStep && { firstWrongStep }),
+    ...(firstWrongStep && { firstWrongStep: maskedValue(firstWrongStep) }),
     shape: shapeOf(shrunk),
     before: shrunk?.before ?? shortest.failure.steps.length,
     events: lengthOf(shortest),
@@ -71,9 +72,10 @@ export function shrunkRecord(shortest: ShrunkFailure, subject: Subject): Shrunk 
       hasSchedule: kept.hasSchedule,
       trace: Buffer.from(kept.bytes).toString('base64'),
       story:
-        causeText({ ...saved, isExpected: false }, plainStyle()) + (saved.told ? OTHER_RUN : ''),
+        maskSecrets(causeText({ ...saved, isExpected: false }, plainStyle())) +
+        (saved.told ? OTHER_RUN : ''),
       writeUp: shrunkArtifacts(saved, { kept, storyData }).writeUp,
-      ...(storyData && { tale: withoutAppendix(storyData) }),
+      ...(storyData && { tale: maskedValue(withoutAppendix(storyData)) }),
     },
   };
 }
@@ -94,7 +96,7 @@ async function runBatch(job: Job, subject: Subject, onRun: () => void): Promise<
       const isExpected = mayViolate(expectation, invariant);
       const failure = failures.get(kind) ?? {
         invariant,
-        message,
+        message: maskSecrets(message),
         isExpected,
         ...identity,
         run,

@@ -51,8 +51,12 @@ export async function confirmCrash(
   limits: Limits = {},
 ): Promise<void> {
   if ((await isConfirmed(subject, violation, limits)) || limits.signal?.aborted === true) return;
+  const { message, facts } = violation;
+  // The message of a crash loop lacks the error.
+  const error = firstLine(facts[0]?.text ?? '') ?? '';
+  const crash = message.includes(error) ? message : `${message} (${error})`;
   throw new NotSimulatedError(
-    `${violation.message}; there was no time to check that the real node has this crash too: ` +
+    `${crash}; there was no time to check that the real node has this crash too: ` +
       "allow more time, or give the program runtime: 'node'",
     'not-simulated',
   );

@@ -11,7 +11,7 @@ import { isSameFailure, type PastFailure } from './known.ts';
 
 /** An equal search with k times the runs of the first misses the failure once in k + 1 cases. */
 const TIMES = 6;
-/** A failure in the first few runs may have been luck. */
+/** Even a rare failure is sometimes found in the first few runs. */
 const LEAST_RUNS = 100;
 
 export interface AnewOptions extends Pick<SearchOptions, 'jobs'> {
@@ -72,7 +72,7 @@ export async function searchAnew(
   return { failure: other, runs, work, isCut: runs < wanted };
 }
 
-/** A strategy that has found a failure is likely to find it again, unless it was lucky. */
+/** A strategy that has found a failure is likely to find it again. The others get runs too. */
 function strategiesFor({ scenario }: Subject, sought: readonly PastFailure[]): string[] {
   const usable = scenario.allowed_faults === undefined ? randomStrategies : strategiesWithinModel;
   const finders = usable.filter((name) => sought.some((one) => one.search?.strategy === name));

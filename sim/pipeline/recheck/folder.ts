@@ -52,7 +52,7 @@ interface Asked {
 export class Regressions {
   /** A reason for each file that was not tried, or gave no answer. The test must not pass then. */
   undecided: Reason[] = [];
-  /** One for each file that needs a fault which the test has dropped, or lacked time for its search. */
+  /** One for each file that needs a fault which the test has dropped, or whose search was cut. */
   warnings: Reason[] = [];
   private readonly folder: string;
   private readonly test: Subject;
@@ -108,7 +108,8 @@ export class Regressions {
     return waiting.map(({ path, known, answer }) => {
       if (searched?.failure === null && searched.runs < runsFor(known)) {
         const { runs } = searched;
-        const message = `${path}: the new search stopped after ${runs} of ${runsFor(known)} runs; allow more time`;
+        const made = `${runs} of ${runsFor(known)} runs`;
+        const message = `${path}: the new search stopped after ${made}; allow more time`;
         this.warnings.push(described('search-cut', shown(message), { runs }));
       }
       return this.take(path, known, afterSearch(known, answer, searched));
