@@ -10,7 +10,7 @@ import { openOrigin } from '../../sim/pipeline/recheck/origin.ts';
 import { setting } from '../../sim/scenario/index.ts';
 import { hideSecrets, matchesHidden, resolveSecrets } from '../../sim/support/io/index.ts';
 import { rememberSecrets, secretReferrer, secretsAmong } from '../../sim/support/io/index.ts';
-import { cli, temporaryFolder } from '../cli/harness.ts';
+import { cli, cliProcess, temporaryFolder } from '../cli/harness.ts';
 import { slow } from '../helpers/slow.ts';
 
 const folder = temporaryFolder();
@@ -20,23 +20,24 @@ const TOKEN = 'tok-4f9a-77c1';
 function project(name: string) {
   const home = join(folder, name);
   const write = (file: string, text: string): void => writeFileSync(join(home, file), text);
-  const build = (badStart: number, more = ''): void =>
+  const build = (badStart: number, delayMs = 10): void =>
     write(
       'till.mjs',
       `import fs from 'node:fs';
       import { observe } from 'schism/observe';
       if (process.env.API_TOKEN !== '${TOKEN}') throw new Error('wrong token');
       fs.appendFileSync('/starts', 'x');
-      observe({ paid: fs.readFileSync('/starts').length === ${badStart} ? 2 : 1 });
-      setInterval(() => {}, 60_000);${more}`,
+      const paid = fs.readFileSync('/starts').length === ${badStart} ? 2 : 1;
+      setTimeout(() => observe({ paid }), ${delayMs});
+      setInterval(() => {}, 60_000);`,
     );
   mkdirSync(home);
   build(2);
-  write('.env', `DB_NAME=payments\nAPI_TOKEN=${TOKEN}\n`);
+  write('.env', `DB_NAME=remittances\nAPI_TOKEN=${TOKEN}\n`);
   write(
     'rules.mjs',
     `export const always = {
-      'payments happen once': ({ till }) => till.every(({ paid }) => paid !== 2),
+      'remittances happen once': ({ till }) => till.every(({ paid }) => paid !== 2),
     };`,
   );
   const till = { run: './till.mjs', env: { API_TOKEN: TOKEN, JWT_SECRET: 'only-for-tests' } };
@@ -45,7 +46,7 @@ function project(name: string) {
   const kept = join(home, 'kept');
   const trace = join(home, 'found.msgpack');
   const search = (runs: number) =>
-    cli([
+    cliProcess([
       'search',
       join(home, 'till.yaml'),
       '-j1',
@@ -59,17 +60,14 @@ function project(name: string) {
   return { build, search, kept, trace };
 }
 
-/** These events come before any fault, so the saved run is not repeated. */
-const TIMERS = 'setImmediate(() => {}); setTimeout(() => {}, 1);';
-
 slow('only a repeated run gets a tick, and a new search finds a bug that has moved', async () => {
   const { build, search, kept, trace } = project('moved');
   const lenient = () => cli(['replay', trace, '--lenient', '--allow-outside']);
-  const first = await search(20);
+  const first = search(20);
   expect(first.code, first.err).toBe(1);
   build(0);
   expect(await lenient()).toMatchObject({ code: 0, out: expect.stringMatching(/✓.*repeats the/) });
-  build(0, TIMERS);
+  build(0, 9);
   const guess = await lenient();
   expect(guess).toMatchObject({
     code: 0,
@@ -77,24 +75,26 @@ slow('only a repeated run gets a tick, and a new search finds a bug that has mov
   });
   expect(guess.out).not.toContain('✓');
   // No run near the saved one has a second kill.
-  build(3, TIMERS);
+  build(3, 9);
   const anew = expect.stringMatching(/still fails.* of a new search/);
   expect(await lenient()).toMatchObject({ code: 1, out: anew });
-  expect(await search(1)).toMatchObject({ code: 1, err: anew });
+  expect(search(1)).toMatchObject({ code: 1, err: anew });
   expect(readdirSync(kept)).toHaveLength(2);
 });
 
 slow('saved failures have neither a mask nor a secret of the environment', async () => {
   const { build, search, kept, trace } = project('secrets');
-  await search(20);
+  search(20);
   const file = readFileSync(join(kept, readdirSync(kept)[0] ?? ''), 'utf8');
-  expect(parseRegression(file).invariant).toBe('always/payments-happen-once');
-  const { out } = await cli(['trace', 'export', '--format=vitest', trace, '--allow-outside']);
+  expect(parseRegression(file).invariant).toBe('always/remittances-happen-once');
+  const { out } = cliProcess(['trace', 'export', '--format=vitest', trace, '--allow-outside']);
   expect(out).toContain('only-for-tests');
   expect(out + file).not.toContain(TOKEN);
   const [, scenario = '', failure = ''] = /scenario = `(.*)`;.*failure = (.*?);/s.exec(out) ?? [];
   build(0);
+  vi.stubEnv('API_TOKEN', TOKEN);
   await assertFixed(scenario.replaceAll('\\$', '$'), JSON.parse(failure));
+  vi.unstubAllEnvs();
 });
 
 const raft = subject({ protocol: 'raft', cluster_config: { nodes: 3 } });

@@ -1,4 +1,4 @@
-/** A new search, for code that no longer repeats a saved run. Runs near that run prove little. */
+/** A new search for past failures. After a change of the code, nearby runs prove little. */
 import type { Violation } from '../../engine/index.ts';
 import type { Subject } from '../../load/run/index.ts';
 import { defaultPortfolio } from '../../search/index.ts';

@@ -99,7 +99,7 @@ export class Regressions {
     return answers;
   }
 
-  /** One search answers all the files whose runs the code no longer repeats. */
+  /** One search answers all the files whose nearby runs have passed. */
   async search(options: AnewOptions): Promise<Answer[]> {
     const waiting = this.waiting.splice(0);
     if (waiting.length === 0) return [];

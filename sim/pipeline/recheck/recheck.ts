@@ -30,7 +30,7 @@ export interface Answer {
 const [LEAST_RUNS, MOST_RUNS] = [40, 400];
 const WORK = 200_000;
 
-/** Tries runs near the saved one. If the code no longer repeats that run, it also searches anew. */
+/** Tries runs near the saved one, and if none fails, searches anew. */
 export async function recheck(known: Regression, isOver = () => false): Promise<Answer> {
   const near = await recheckNear(known, isOver);
   const origin = needsSearch(known, near) ? await openOrigin(known.search, known.subject) : null;
@@ -44,8 +44,9 @@ export function isRepeated({ course }: Regression, { repeated }: Answer): boolea
   return course !== undefined && repeated === course.events;
 }
 
+/** Also after a repeated run: a short one can be the same although the bug has only moved. */
 export function needsSearch(known: Regression, near: Answer): boolean {
-  return near.outcome === 'not-found' && known.search !== undefined && !isRepeated(known, near);
+  return near.outcome === 'not-found' && known.search !== undefined;
 }
 
 export function afterSearch(known: Regression, near: Answer, searched: Searched | null): Answer {
