@@ -35,7 +35,10 @@ export function reopen(bytes: ByteSource, fromBytes = PAGED_FROM_BYTES): Trace |
 export function withStory(bytes: Uint8Array, story: StoryData | null): Uint8Array {
   // A story may have further fields, such as the appendix of a story of programs.
   const stored = story && { moments: story.moments, ending: story.ending, nodeIds: story.nodeIds };
-  return withFooter(bytes, ({ story: _, ...rest }) => (stored ? { ...rest, story: stored } : rest));
+  return withFooter(bytes, (footer) => {
+    const { story: _, ...rest } = footer;
+    return stored ? { ...rest, story: stored } : rest;
+  });
 }
 
 type Search = TraceFooter['search'];
@@ -51,7 +54,10 @@ export function withSearch(bytes: Uint8Array, change: (search: Search) => Search
 /** Whether two traces are equal apart from their stories and searches. */
 export function isSameRun(one: Uint8Array, other: Uint8Array): boolean {
   const bare = (bytes: Uint8Array): Uint8Array =>
-    withFooter(bytes, ({ story: _, search: __, ...rest }) => rest);
+    withFooter(bytes, (footer) => {
+      const { story: _, search: __, ...rest } = footer;
+      return rest;
+    });
   const left = bare(one);
   const right = bare(other);
   return left.length === right.length && left.every((byte, at) => byte === right[at]);
