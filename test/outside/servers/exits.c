@@ -21,6 +21,7 @@ int main(int argc, char **argv) {
   if (is_restart && IS("lingers")) return puts("this member was removed\n8\n7\n6\n5\n4\n3\n2\n1\nstopped"), 1;
   if (is_restart && IS("quits")) return puts("already running"), 0;
   if (is_restart && IS("hangs")) pause();
+  if (IS("header") && write(log, "h", 1) < 0) abort();
   if (IS("shutdown")) signal(SIGTERM, follow_null);
   if (IS("drains")) signal(SIGTERM, SIG_IGN);
   int server = socket(AF_INET, SOCK_STREAM, 0), yes = 1;

@@ -44,6 +44,13 @@ describe.skipIf(isSkipped('the exits of servers', missingC))('the exits of a ser
 
   const once = (kind: string) => [{ at: '500ms', [kind]: 's', for: '100ms' }];
   const failing = [{ at: '500ms', disk: { nodes: 's', problem: 'failing' }, for: '500ms' }];
+  const inFirstStart = [
+    {
+      at: '0s',
+      for: '10ms',
+      failpoint: { nodes: 's', before: 'write', file: '/data/log', effect: 'kill' },
+    },
+  ];
   const known = { under_test: { known: ['served < 3'] } };
 
   test.each<[string, unknown[], object, number, RegExp]>([
@@ -65,6 +72,8 @@ describe.skipIf(isSkipped('the exits of servers', missingC))('the exits of a ser
     ['needs-log', once('wipe'), {}, 0, /\(damaged disk\)/],
     ['refuses', once('kill'), {}, 1, /crash loop[^]*cannot read the log/],
     ['refuses', once('kill'), { under_test: false }, 3, /cannot read the log/],
+    ['header', inFirstStart, {}, 0, /passed/],
+    ['header hangs', inFirstStart, {}, 1, /s never becomes ready after its first start/],
     ['quits', once('kill'), {}, 1, /crash loop[^]*already running/],
     ['leaves', once('kill'), {}, 0, /Exits .*exited with code 0/],
     ['lingers', once('kill'), {}, 0, /stopped \(expected\)/],

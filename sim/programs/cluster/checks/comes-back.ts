@@ -4,6 +4,7 @@ import { NotSimulatedError } from '../../../engine/index.ts';
 import type { Finding, Invariant, Monitor, NodeView, World } from '../../../engine/index.ts';
 import type { End } from '../../machine/index.ts';
 import { serverOf } from '../phases/processes.ts';
+import { STARTUP_LIMITS } from '../phases/startup.ts';
 import { programOn } from '../protocol.ts';
 import { evidenceOf, excuseOf, exitsIn } from '../servers/exits.ts';
 import { probesOf, logText } from '../servers/running.ts';
@@ -60,12 +61,37 @@ function absentIn(world: World): NodeView[] {
   });
 }
 
+/** A start may be slow, so it gets nearly all the time before the run becomes inconclusive. */
+const STUCK_START_US = STARTUP_LIMITS.untilUs - 10_000_000;
+
+/** A fault has interrupted the first start of a server under test, and the next one never ends. */
+function stuckStart(world: World): Finding | null {
+  const { nodes, now, lastFaultAt, config } = world;
+  if (!world.isStarting || now < STUCK_START_US) return null;
+  if (now < lastFaultAt + Math.max(config.recoveryUs ?? 0, RECOVERY_US)) return null;
+  // It may be waiting for a node that is down.
+  if (nodes.some(({ status, index }) => status !== 'up' || failureOf(world, index))) return null;
+  for (const node of nodes) {
+    const state = programOn(node);
+    if (state?.phase !== 'starting' || !serverOf(state.life)?.isUnderTest) continue;
+    if (node.incarnation === 0 && lastExitOf(world, node.index) === undefined) continue;
+    return {
+      key: `${state.program} is never ready after an interrupted first start`,
+      message: `${node.id} never becomes ready after its first start was interrupted`,
+      // An entry of `known` can then name the cause by a part of the log.
+      stack: logText(state, null),
+      facts: [{ text: `it runs, but is not ready${logText(state, null)}`, node: node.id }],
+    };
+  }
+  return null;
+}
+
 /** A node is in a crash loop until it stays up for twice the longest time between its failures. */
 class CrashLoops implements Monitor {
   judged = false;
   protected failures: ReadonlyMap<number, Failures> = new Map();
 
-  afterEvent(world: World, node: number): null {
+  afterEvent(world: World, node: number): Finding | null {
     const { nodes, now, lastFaultAt } = world;
     const last = failureOf(world, node);
     if (last === null) return null;
@@ -132,6 +158,10 @@ class Restarts extends CrashLoops {
     if (!failed || !state || !serverOf(state.life)?.isUnderTest) return false;
     const untilUs = failed.lastAt + 1000 * (state.restartMs ?? 0) + PATIENCE_US;
     return world.now < untilUs && !mayStayDown(world, node.index);
+  }
+
+  override afterEvent(world: World, node: number): Finding | null {
+    return super.afterEvent(world, node) ?? stuckStart(world);
   }
 
   overtimeUntil(world: World): number {
