@@ -3,7 +3,7 @@
 # It needs strace, and the ports 21300 and 21301 on 127.0.0.1.
 # Usage: bash repeat.sh [CONSUL]. Exit code: 1 if the bug showed, 0 if not, 2 if it could not be tried.
 set -u
-data=$(mktemp -d)
+data=$(mktemp -d) || exit 2
 trap 'rm -r "$data"' EXIT
 agent=("${1:-consul}" agent -server -bootstrap -bind=127.0.0.1 -hcl='disable_update_check = true'
   -hcl='ports { server = 21300, serf_lan = 21301, serf_wan = -1, http = -1, dns = -1 }')
@@ -18,7 +18,11 @@ echo "An undisturbed start makes $(grep -c 'sync.*(' "$data/calls") syncs, $(gre
 
 echo 'Consul is killed before it writes node-id, and started again:'
 strace -f -o /dev/null -P "$data/killed/node-id" -e inject=write:signal=KILL \
-  timeout --foreground -s KILL 5 "${agent[@]}" -data-dir="$data/killed" >/dev/null 2>&1
+  timeout --foreground -s KILL 5 "${agent[@]}" -data-dir="$data/killed" >"$data/log" 2>&1
+if grep -q 'agent running' "$data/log" || [ ! -d "$data/killed" ]; then
+  echo 'strace did not kill Consul at that write.' >&2
+  exit 2
+fi
 timeout --foreground -s KILL 5 "${agent[@]}" -data-dir="$data/killed" >"$data/log" 2>&1
 grep 'uuid string is wrong length' "$data/log" && exit 1
 grep 'agent running' "$data/log" || exit 2

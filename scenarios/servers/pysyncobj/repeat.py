@@ -15,7 +15,12 @@ import traceback
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from pysyncobj.utility import TcpUtility
+try:
+    from pysyncobj.utility import TcpUtility
+except ImportError as error:
+    # Python's own exit code, 1, would say that the bug showed.
+    print(error, file=sys.stderr)
+    sys.exit(2)
 
 HOSTS = ["127.0.0.1", "127.0.0.2", "127.0.0.3"]
 A, B, C = HOSTS
@@ -72,7 +77,7 @@ def call(host, path):
             response = connection.getresponse()
             if response.status == 200:
                 return json.load(response)
-        except OSError:
+        except (OSError, http.client.HTTPException):
             time.sleep(0.1)
     raise TimeoutError(f"{host} does not confirm {path}")
 
@@ -142,7 +147,11 @@ def dead_thread():
         read = pool.submit(call, victim, "/read/1")
         time.sleep(3)
         start(other)
-        return isinstance(read.exception(), TimeoutError) and has_logged(victim, "AssertionError")
+        if isinstance(read.exception(), TimeoutError) and has_logged(victim, "AssertionError"):
+            return True
+        # A read that fails for another reason raises its error here.
+        read.result()
+        return False
 
 
 def forgotten_term():
@@ -170,7 +179,10 @@ def dropped_journal():
     # The child that writes a snapshot stalls after its rename, so the journal is not shortened yet.
     for host in (A, B):
         start(host, strace(folder_of(host) / "dump.tmp", "rename:delay_exit=20s"))
+    deadline = time.monotonic() + 60
     while not all((folder_of(host) / "dump").exists() for host in (A, B)):
+        if time.monotonic() > deadline:
+            raise TimeoutError("the servers write no snapshot")
         call(A, "/write/1/1")
     call(A, "/write/1/2")
     kill_all()
@@ -184,9 +196,12 @@ def empty_journal():
     if (folder_of(A) / "journal").stat().st_size > 0:
         return False
     try:
-        return start(A).wait(5) != 0 and has_logged(A, "cannot mmap an empty file")
+        start(A).wait(5)
     except subprocess.TimeoutExpired:
         return False
+    if not has_logged(A, "cannot mmap an empty file"):
+        raise RuntimeError("the server exits for another reason")
+    return True
 
 
 BUGS = {

@@ -3,7 +3,7 @@
 # It needs strace, python3-kazoo, and the ports 21311 to 21333 on 127.0.0.1.
 # Exit code: 1 if the bug showed, 0 if not, 2 if it could not be tried.
 set -u
-data=$(mktemp -d)
+data=$(mktemp -d) || exit 2
 trap 'wait; rm -r "$data"' EXIT
 jars=$(printf '/usr/share/java/%s.jar:' zookeeper zookeeper-jute slf4j-{api,simple} metrics-core snappy-java \
   commons-io netty-{handler,transport,common,buffer})
@@ -27,6 +27,14 @@ print("Confirmed:", client.create("/key"))
 PYTHON
 }
 
+# Starts a server again, and looks for the bug's error: restart ID ERROR
+restart() {
+  "${server[@]}" "$data/$1.cfg" >"$data/log" 2>&1
+  grep -m 1 "$2" "$data/log" && exit 1
+  # A server that has loaded its data joins an election. Any other failure says nothing of the bug.
+  grep -q LOOKING "$data/log" || exit 2
+}
+
 # ZooKeeper confirms a write while its only snapshot is not synced, and does not start without that
 # snapshot's content. The script cuts no power: it empties the file, as a power cut may.
 first_snapshot() {
@@ -40,7 +48,7 @@ first_snapshot() {
     echo "Server $id has synced: $(grep -o "$data[^>]*" "$data/$id.calls" | xargs -n 1 basename | sort -u | xargs)"
     grep -qE 'snapshot|\bsync(fs)?\(' "$data/$id.calls" && continue
     truncate -s 0 "$data/$id"/version-2/snapshot.*
-    "${server[@]}" "$data/$id.cfg" 2>&1 | grep -m 1 'No snapshot found' && exit 1
+    restart "$id" 'No snapshot found'
   done
 }
 
@@ -55,7 +63,7 @@ empty_epoch() {
   strace -f -o /dev/null -P "$epoch" -e trace=write -e inject=write:signal=KILL \
     "${server[@]}" "$data/3.cfg" >/dev/null 2>&1
   [ -e "$epoch" ] || exit 2
-  "${server[@]}" "$data/3.cfg" 2>&1 | grep -m 1 'Found null' && exit 1
+  restart 3 'Found null'
 }
 
 case ${1:-first-snapshot} in

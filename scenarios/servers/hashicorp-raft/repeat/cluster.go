@@ -110,6 +110,12 @@ func (m *member) write(command string, times int) error {
 	return last.Error()
 }
 
+func (m *member) hasApplied(command string) bool {
+	m.lock.Lock()
+	defer m.lock.Unlock()
+	return slices.Contains(m.commands, command)
+}
+
 func healAndShow(expected string) {
 	isolated.Store(nil)
 	fmt.Println("The faults are over. After 20 s,", expected+":")
