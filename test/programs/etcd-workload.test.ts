@@ -29,21 +29,30 @@ const COMPACTED = 'required revision has been compacted';
 /** Starts with revisions 2 to 4, and a lease of two seconds. */
 class Story extends Judge {
   constructor() {
-    super();
+    super(['etcd']);
     this.call('LeaseGrant', { ID: 7, TTL: 2 }, { TTL: 2 });
     this.call('Put', { key: 'a', value: 'v1' }, at(2));
     const success = [B, C].map(({ key, value }) => ({ Put: { key, value } }));
     this.call(
       'Txn',
       { success },
-      at(3, { succeeded: true, responses: [{ Put: {} }, { Put: {} }] }),
+      at(3, { succeeded: true, responses: [{ Put: at(3) }, { Put: at(3) }] }),
     );
     this.call('Put', { key: 'a', value: 'v4', lease: 7 }, at(4));
   }
   call(method: string, request: Request, reply: Reply | string): this {
     const call = this.after(1).asked('etcd', method, request);
     if (typeof reply === 'string') this.failed(call, reply);
-    else this.answered(call, reply);
+    else this.answered(call, { ID: request.ID, ...reply });
+    return this;
+  }
+  read(header: Reply['header'] = {}): this {
+    return this.call('Range', { key: 'd' }, { header: { revision: 4, ...header } });
+  }
+  /** Its checksum is that of "x". */
+  snapshot(chunk: Reply): this {
+    const sum = { blob: createHash('sha256').update('x').digest('binary') };
+    this.operator.checkSnapshot(this.asked('etcd', 'Snapshot', {}), [chunk, sum]);
     return this;
   }
   after(ms: number): this {
@@ -52,15 +61,29 @@ class Story extends Judge {
   }
   /** A number is a progress notice. */
   watched(request: Request, ...replies: (Event[] | number)[]): this {
-    const watch = this.watch('etcd', { ...ALL, ...request });
+    const watch = this.watch('etcd', [{ ...ALL, ...request }]);
     watch.see(at(4, { created: true }));
-    for (const one of replies) watch.see(typeof one === 'number' ? at(one) : { events: one });
+    for (const one of replies)
+      watch.see(
+        typeof one === 'number'
+          ? at(one, { watch_id: -1 })
+          : at(Math.max(...one.map(({ kv }) => kv.mod_revision)), { events: one }),
+      );
     return this;
   }
 }
 
 type Case = (story: Story, isWrong: boolean) => Story;
 const FROM_2 = { start_revision: 2 };
+const LEARNER = { ID: '2', isLearner: true };
+const STATUS = {
+  version: '3',
+  dbSize: 1,
+  dbSizeInUse: 1,
+  raftIndex: 1,
+  raftTerm: 1,
+  raftAppliedIndex: 1,
+};
 const listing = (...ids: string[]) => ({ members: ids.map((ID) => ({ ID })) });
 
 const cases: Record<Rule, Case[]> = {
@@ -71,7 +94,7 @@ const cases: Record<Rule, Case[]> = {
         .watched({}, [{ kv: made('d', 5, 'v5') }]),
     (s, wrong) =>
       s
-        .call('Compact', { revision: 3 }, {})
+        .call('Compact', { revision: 3 }, at(4))
         .call(
           'Txn',
           { success: [{ Put: PUT }, { Range: { key: 'a', revision: wrong ? 2 : 3 } }] },
@@ -90,6 +113,29 @@ const cases: Record<Rule, Case[]> = {
     (s, wrong) => s.call('Put', PUT, at(5)).watched({}, [{ kv: made('d', wrong ? 6 : 5, 'v5') }]),
   ],
   'correct-replies': [
+    (s, wrong) =>
+      s.call(
+        'Range',
+        { ...ALL, min_mod_revision: 4 },
+        at(4, { kvs: [LEASED], count: wrong ? 1 : 3 }),
+      ),
+    // b and c have the same version, so either may come first.
+    (s, wrong) =>
+      s.call(
+        'Range',
+        { ...ALL, limit: 1, sort_order: 'ASCEND', sort_target: 'VERSION' },
+        at(4, { kvs: [wrong ? LEASED : C], more: true, count: 3 }),
+      ),
+    (s, wrong) =>
+      s.call('Put', { key: 'b', ignore_value: true }, at(5)).call(
+        'Range',
+        { key: 'b' },
+        at(5, {
+          kvs: [{ ...B, mod_revision: 5, version: 2, value: wrong ? '' : B.value }],
+          count: 1,
+        }),
+      ),
+
     (s, wrong) =>
       s.call('Range', { key: 'a', revision: 3 }, at(4, { kvs: [wrong ? LEASED : A], count: 1 })),
     (s, wrong) =>
@@ -110,7 +156,7 @@ const cases: Record<Rule, Case[]> = {
         .call('Range', { key: 'a', revision: wrong ? 3 : 2 }, COMPACTED),
     (s, wrong) =>
       s
-        .call('Compact', { revision: 3 }, wrong ? {} : 'no reply')
+        .call('Compact', { revision: 3 }, wrong ? at(4) : 'no reply')
         .call('Range', { key: 'd', revision: 2 }, at(4)),
   ],
   'watch-starts': [(s, wrong) => s.watched(wrong ? {} : { start_revision: 4 }, [leased])],
@@ -148,18 +194,47 @@ const cases: Record<Rule, Case[]> = {
   'equal-hashes': [
     (s, wrong) =>
       s
+        .call('Compact', { revision: 2 }, at(4))
+        .call('Compact', { revision: 3 }, at(4))
         .call('HashKV', { revision: 4 }, { hash: 1, compact_revision: 2 })
         .call('HashKV', { revision: 4 }, { hash: 9, compact_revision: wrong ? 2 : 3 }),
   ],
   'snapshot-checksum': [
-    (s, wrong) =>
-      s.call(
-        'Snapshot',
-        {},
-        { blob: (wrong ? 'y' : 'x') + createHash('sha256').update('x').digest('binary') },
-      ),
+    (s, wrong) => s.snapshot({ blob: wrong ? 'y' : 'x' }),
+    (s, wrong) => s.snapshot({ blob: 'x', remaining_bytes: wrong ? 1 : 0 }),
   ],
+  'correct-errors': [
+    (s, wrong) => s.call('Put', { key: wrong ? 'a' : '' }, 'key is not provided'),
+    (s, wrong) =>
+      s.call('Put', { key: wrong ? 'a' : 'd', ignore_value: true }, 'key not found').read(),
+    (s, wrong) => s.call('LeaseGrant', { ID: wrong ? 8 : 7 }, 'lease already exists'),
+  ],
+  headers: [
+    (s, wrong) => s.read(wrong ? { member_id: 'f' } : {}),
+    (s, wrong) => s.read({ raft_term: 3 }).read({ raft_term: wrong ? 2 : 3 }),
+  ],
+  'watch-replies': [
+    (s, wrong) => s.watched({ watch_id: wrong ? 5 : 0 }),
+    (s, wrong) => {
+      const stream = s.watch('etcd', [{ key: 'a', range_end: wrong ? 'b' : 'a' }]);
+      stream.see(at(4, { watch_id: -1, created: true, canceled: true, cancel_reason: 'empty' }));
+      return s;
+    },
+  ],
+  'lease-replies': [
+    (s, wrong) => s.call('LeaseKeepAlive', { ID: 7 }, { TTL: wrong ? 3 : 2 }),
+    (s, wrong) =>
+      s
+        .call('LeaseTimeToLive', { ID: 7, keys: true }, { grantedTTL: 2, keys: wrong ? [] : ['a'] })
+        .read(),
+    (s, wrong) => s.call('Put', { ...PUT, lease: wrong ? 8 : 7 }, at(5)),
+  ],
+  status: [(s, wrong) => s.call('Status', {}, { ...STATUS, leader: wrong ? undefined : '1' })],
   membership: [
+    (s, wrong) =>
+      s
+        .call('MemberAdd', { isLearner: true }, { member: LEARNER, members: [LEARNER] })
+        .call('MemberUpdate', { ID: '2' }, wrong ? listing('2') : { members: [LEARNER] }),
     (s, wrong) =>
       s
         .call('MemberAdd', {}, listing('1', '2'))
@@ -200,18 +275,41 @@ test.each(LIVENESS)('%s', (rule) => {
 
 test('a request to move the leader does not excuse a lease that never expires', () => {
   const story = new Story().after(2000).call('MoveLeader', {}, {}).after(1100);
-  expect(story.call('Range', { key: 'd' }, at(4)).pending(['etcd'])['leases-expire']).toContain(
-    'outlives',
-  );
+  expect(
+    story.call('Range', { key: 'd' }, at(4)).pending(['etcd'])['leases-expire']?.message,
+  ).toContain('outlives');
 });
 
 test('the early end of a lease names an election since its grant', () => {
   const { history } = new Story()
-    .call('Status', {}, { header: { raft_term: 2 } })
+    .call('Defragment', {}, { header: { raft_term: 2 } })
     .call('LeaseGrant', { ID: 8, TTL: 2 }, { TTL: 2 })
-    .call('Status', {}, { header: { raft_term: 3 } })
+    .call('Defragment', {}, { header: { raft_term: 3 } })
     .call('LeaseKeepAlive', { ID: 8 }, {});
-  expect(history.breaches['lease-is-found']).toContain('raft_term 2, now 3');
+  expect(history.breaches['lease-is-found']?.[0]?.message).toContain('raft_term 2, now 3');
+});
+
+test('a split history is put down to a transaction only if that may have failed on a read', () => {
+  const rules = [2, 3].map((revision) =>
+    violated(
+      new Story()
+        .call('Compact', { revision: 3 }, 'no reply')
+        .call('Txn', { success: [{ Put: PUT }, { Range: { key: 'a', revision } }] }, 'no reply')
+        .call('Put', { key: 'e', value: 'v6' }, at(4)),
+    ),
+  );
+  expect(rules).toEqual([['refused-write'], ['revisions-grow']]);
+});
+
+test('a rule shows one breach for each key', () => {
+  const { history } = new Story()
+    .call('LeaseKeepAlive', { ID: 7 }, { TTL: 3 })
+    .call('LeaseKeepAlive', { ID: 7 }, { TTL: 4 })
+    .call('LeaseTimeToLive', { ID: 7 }, { grantedTTL: 3 });
+  expect(history.breaches['lease-replies']?.map(({ key }) => key)).toEqual([
+    'LeaseKeepAlive.TTL',
+    'LeaseTimeToLive.grantedTTL',
+  ]);
 });
 
 test('progress counts only once a hang after the last fault would have shown', () => {

@@ -118,7 +118,7 @@ export const readCases: Case[] = [
     'the count',
     (bad) =>
       compared(
-        's',
+        stream(),
         new Map([
           ['a', range(1)],
           ['b', range(bad ? 2 : 1)],

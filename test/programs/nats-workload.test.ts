@@ -6,6 +6,8 @@ import {
   pulled,
   watched,
 } from '../../scenarios/servers/nats/judge/deliveries.ts';
+import * as fields from '../../scenarios/servers/nats/judge/fields.ts';
+import { keyOf } from '../../scenarios/servers/nats/judge/keys.ts';
 import { ALWAYS, EVENTUALLY } from '../../scenarios/servers/nats/judge/findings.ts';
 import { reached } from '../../scenarios/servers/nats/judge/reads.ts';
 import { declined, duplicate, seen } from '../../scenarios/servers/nats/judge/writes.ts';
@@ -16,6 +18,9 @@ import {
   now,
   publishing,
   pushed,
+  range,
+  removing,
+  holds,
   sent,
   stored,
   stream,
@@ -26,6 +31,99 @@ import { readCases } from './nats-read-cases.ts';
 
 const cases: Case[] = [
   ...readCases,
+  [
+    'reply-fields',
+    'a state',
+    (bad) =>
+      fields.measured(stream(), { ...range(1), bytes: 99, num_subjects: bad ? 2 : 1 }, next()),
+  ],
+  [
+    'reply-fields',
+    'a purge',
+    (bad) =>
+      fields.removed(
+        stream(),
+        { ...next(), keep: 1, filter: '>' },
+        { success: true, purged: bad ? 3 : 2 },
+      ),
+  ],
+  [
+    'reply-fields',
+    'a header',
+    (bad) => seen(stream(), { ...message(1), head: bad ? '' : 'Nats-Msg-Id: k1' }, next()),
+  ],
+  [
+    'reply-fields',
+    'a setting',
+    (bad) =>
+      fields.configured(
+        stream({ max_msgs: 5 }),
+        stream({ max_msgs: bad ? 6 : 5 }).configs[0],
+        next(),
+      ),
+  ],
+  [
+    'reply-fields',
+    'a consumer',
+    (bad) =>
+      fields.reported(
+        ...acking([]),
+        {
+          stream_name: 's',
+          name: 'c1',
+          config: { ack_policy: 'explicit' },
+          num_pending: bad ? 4 : 3,
+        },
+        next(),
+      ),
+  ],
+  [
+    'reply-fields',
+    'a delivery',
+    (bad) =>
+      fields.labelled(
+        ...acking([]),
+        { ...message(1), nth: 1, stream: 's', consumer: 'c1', count: bad ? 0 : 1 },
+        next(),
+      ),
+  ],
+  [
+    'reply-fields',
+    'a refusal',
+    (bad) => {
+      const history = stream();
+      return fields.contradicted(
+        history,
+        sent(history, { expects: { of: 'stream', seq: 1 } }),
+        bad ? 2 : 3,
+        now(),
+      );
+    },
+  ],
+  [
+    'limits',
+    'max_msg_size',
+    (bad) => {
+      const history = stream({ max_msg_size: bad ? 1 : 2 });
+      return fields.acknowledged(history, sent(history), { stream: 's' });
+    },
+  ],
+  [
+    'counts',
+    'a subject',
+    (bad) =>
+      fields.counted(
+        stream(),
+        { ...range(1), consumer_count: 1, subjects: { a: bad ? 2 : 3 } },
+        next(),
+      ),
+  ],
+  [
+    'consumer-filter',
+    'a start',
+    (bad) => watched(stream(), 'a', pushed(2), next(), 'by_start_sequence', bad ? 3 : 2),
+  ],
+
   ['one-message-per-sequence', 'two confirmations', (bad) => stored(stream(), bad ? 3 : 4)],
   [
     'one-message-per-sequence',
@@ -153,4 +251,21 @@ test.each(cases)('%s: %s', (rule, _, history) => {
 
 test('every rule has a case', () => {
   expect(new Set(cases.map(([rule]) => rule))).toEqual(new Set([...ALWAYS, ...EVENTUALLY]));
+});
+
+test('a key names the kind of purge and a restart, but no sequence', () => {
+  const keyAfter = (purge: object, mayHaveRestarted: boolean) => {
+    const history = removing(purge);
+    const [finding] = holds(history, 1);
+    return finding && keyOf(finding, history, { mayHaveRestarted, isEncrypted: false });
+  };
+  expect([
+    keyAfter({ below: 2 }, false),
+    keyAfter({ below: 3 }, false),
+    keyAfter({ keep: 1 }, true),
+  ]).toEqual([
+    'purged up to a sequence, without a restart',
+    'purged up to a sequence, without a restart',
+    'purged with keep, after a restart',
+  ]);
 });

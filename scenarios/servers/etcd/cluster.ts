@@ -2,7 +2,7 @@
 import { observe } from 'schism/observe';
 import { ALL, type Reply, type Request } from './api.ts';
 import { Judge } from './checks/judge.ts';
-import type { Watch } from './checks/watch.ts';
+import type { WatchStream } from './checks/watch-stream.ts';
 import { Connection, type Stream } from './connection.ts';
 
 /** `etcd-1`, or `etcd-1=127.0.0.1:2379` outside a simulation. */
@@ -18,7 +18,7 @@ export const members = [...connections.keys()];
 export const leaving = new Set<string>();
 export const watchStreams = new Set<Stream>();
 
-export const judge = new Judge();
+export const judge = new Judge(members);
 export const { history } = judge;
 const DEADLINE_MS = 4000;
 let [hasEvents, shown] = [false, ''];
@@ -40,16 +40,16 @@ export function ask(
 ): Promise<Reply | null> {
   const call = judged(() => judge.asked(member, method, request));
   return new Promise((resolve) => {
-    let blob = '';
+    const chunks: Reply[] = [];
     const answer = (reply: Reply) => {
       judged(() => judge.answered(call, reply));
       resolve(reply);
     };
     const onReply = (reply: Reply) =>
-      method === 'Snapshot' ? void (blob += reply.blob ?? '') : answer(reply);
+      method === 'Snapshot' ? void chunks.push(reply) : answer(reply);
     const onEnd = (error: string | null) => {
       if (error !== null) judged(() => judge.failed(call, error));
-      else if (method === 'Snapshot') answer({ blob });
+      else if (method === 'Snapshot') judged(() => judge.operator.checkSnapshot(call, chunks));
       resolve(null);
     };
     connections.get(member)?.open(method, { onReply, onEnd }, deadlineMs).send(request, true);
@@ -60,17 +60,16 @@ export function ask(
 export function watch(
   member: string,
   requests: readonly Request[],
-): { stream: Stream; watches: Watch[] } {
-  const watches = requests.map((request) => judge.watch(member, request));
+): { stream: Stream; watches: WatchStream } {
+  const watches = judge.watch(member, requests);
   const stream = (connections.get(member) as Connection).open('Watch', {
     onReply(reply) {
-      const { watch_id: id = 0, events } = reply;
-      hasEvents ||= events !== undefined;
-      for (const one of id < 0 ? watches : watches.slice(id, id + 1)) judged(() => one.see(reply));
+      hasEvents ||= reply.events !== undefined;
+      judged(() => watches.see(reply));
     },
     onEnd() {
       watchStreams.delete(stream);
-      for (const one of watches) one.isOver = true;
+      for (const one of watches.all) one.isOver = true;
     },
   });
   for (const request of requests) stream.send({ create_request: request });
@@ -84,8 +83,9 @@ const followers = new Map<string, ReturnType<typeof watch>>();
 export function audit(): void {
   observe({ pending: judged(() => judge.pending(members.filter((one) => !leaving.has(one)))) });
   for (const member of history.isBroken ? [] : members) {
-    const { stream, watches: [last] = [] } = followers.get(member) ?? {};
-    if (last?.isOver !== false) {
+    const { stream, watches } = followers.get(member) ?? {};
+    const last = watches?.all[0];
+    if (last === undefined || last.isOver) {
       stream?.cancel();
       followers.set(member, watch(member, [{ ...ALL, start_revision: last?.next }]));
     }

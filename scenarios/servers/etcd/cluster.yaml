@@ -28,3 +28,43 @@ faults: [crash, kill, pause, partition, disk]
 machine: linux
 duration: 10s
 recovery_time: 30s
+# The open bugs of etcd 3.5.30. The notes name their cases in repeat.sh.
+known:
+  - invariant: always/refused-write
+    key: a Txn that reads an unavailable revision
+    note: refused-write, https://github.com/etcd-io/etcd/issues/18667
+  - invariant: always/refused-write
+    key: replies disagree after a Txn that reads an unavailable revision
+    note: refused-write, https://github.com/etcd-io/etcd/issues/18667
+  - invariant: always/compaction
+    key: Txn refuses a negative revision
+    note: negative-revision, https://github.com/etcd-io/etcd/issues/13871
+    continue: true
+  - invariant: always/watch-starts
+    key: a write overlaps the creation
+    note: watch-starts, an event from before the revision of the creation
+    continue: true
+  - invariant: always/equal-hashes
+    key: a revision without keys
+    note: equal-hashes, the hash changes while a compaction runs
+    continue: true
+  - invariant: always/lease-lasts
+    key: after overlapping changes of members
+    note: lease-lasts-single, an expired lease is renewed and then revoked
+    continue: true
+  - invariant: programs/comes-back
+    key: etcd is never ready after an interrupted first start
+    message: failed to publish local member
+    note: first-start, https://github.com/etcd-io/etcd/issues/12578
+  - invariant: always/membership
+    key: isLearner after MemberUpdate
+    note: member-update, https://github.com/etcd-io/etcd/issues/21694
+    continue: true
+  - invariant: always/lease-is-found
+    key: LeaseTimeToLive in an outdated term
+    note: lease-is-found, a deposed leader answers
+    continue: true
+  - invariant: always/lease-is-found
+    key: LeaseKeepAlive in an outdated term
+    note: lease-is-renewed, a deposed leader answers
+    continue: true

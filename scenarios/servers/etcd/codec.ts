@@ -1,5 +1,5 @@
 /** Protocol Buffers for the messages of api.ts, so that the scenario needs no package. */
-import { MESSAGES } from './api.ts';
+import { HIGHEST, MAX_INT64, MESSAGES } from './api.ts';
 
 interface Field {
   readonly number: number;
@@ -17,7 +17,7 @@ function fieldOf(written: string): Field {
   return { number: Number(number), name, type: type.replace('*', ''), isList: type[0] === '*' };
 }
 
-function varint(value: number | string): string {
+function varint(value: number | string | bigint): string {
   let [bytes, rest] = ['', BigInt.asUintN(64, BigInt(value))];
   for (; rest > 127n; rest >>= 7n) bytes += String.fromCharCode(128 + Number(rest & 127n));
   return bytes + String.fromCharCode(Number(rest));
@@ -25,6 +25,8 @@ function varint(value: number | string): string {
 
 function encodeField({ number, type }: Field, value: unknown): string {
   if (type === 'id') return varint(8 * number) + varint(`0x${String(value)}`);
+  if (type === 'lease') return varint(8 * number) + varint(String(value));
+  if (value === HIGHEST) return varint(8 * number) + varint(MAX_INT64);
   if (type === 'int' || type === 'bool') return varint(8 * number) + varint(Number(value));
   if (type.includes('|'))
     return varint(8 * number) + varint(type.split('|').indexOf(String(value)));
@@ -44,7 +46,9 @@ export function encode(type: string, message: object): string {
 function valueOf(type: string, raw: bigint | string): unknown {
   if (typeof raw === 'string') return type === 'bytes' ? raw : decode(type, raw);
   if (type === 'id') return raw.toString(16);
-  if (type === 'int') return Number(BigInt.asIntN(64, raw));
+  const signed = BigInt.asIntN(64, raw);
+  if (type === 'lease' && !Number.isSafeInteger(Number(signed))) return String(signed);
+  if (type === 'int' || type === 'lease') return Number(signed);
   return type === 'bool' ? raw > 0n : type.split('|')[Number(raw)];
 }
 
@@ -70,14 +74,19 @@ export function decode(type: string, bytes: string): object {
   return message;
 }
 
-const isDefault = (value: unknown): boolean =>
+export const isDefault = (value: unknown): boolean =>
   !value || (Array.isArray(value) && value.length === 0);
+
+const escaped = (byte: string): string => `\\x${byte.charCodeAt(0).toString(16).padStart(2, '0')}`;
 
 /** `{key=a value=v7}`, without defaults. `v7+900` is a value with 900 bytes of padding. */
 export function text(value: unknown): string {
+  if (value === HIGHEST) return String(MAX_INT64);
   if (Array.isArray(value)) return `[${value.map(text).join(' ')}]`;
   if (typeof value !== 'object' || value === null)
-    return String(value).replace(/_{9,}/, (padding) => `+${padding.length}`);
+    return String(value)
+      .replace(/_{9,}/, (padding) => `+${padding.length}`)
+      .replaceAll(/[^ -~]/g, escaped);
   const fields = Object.entries(value).filter(
     ([name, one]) => name !== 'header' && !isDefault(one),
   );

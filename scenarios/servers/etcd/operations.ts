@@ -1,8 +1,7 @@
 /** What applications and operators do with etcd. */
-import type { Request } from './api.ts';
-import { LONGEST_TTL } from './checks/leases.ts';
+import { MAX_INT64, MAX_TTL, NO_END, type LeaseId, type Request } from './api.ts';
 import { ask, history, judge, leaving, members, watch, watchStreams } from './cluster.ts';
-import { leases, type Draw } from './draw.ts';
+import { leases, uses, type Draw } from './draw.ts';
 
 interface Operation {
   /** How often it comes in a run that has it, and the share of such runs. */
@@ -13,10 +12,15 @@ interface Operation {
 
 /** The address of a member that is added and never started. There is at most one at a time. */
 const ABSENT = ['http://127.0.0.1:2390'];
+const SECOND_URL = 'http://127.0.0.1:2391';
 /** All keys but those of sessions, which would otherwise rarely live to the end of their leases. */
-const SHARED = { key: 'a', range_end: 'z' };
+const SHARED = { key: 'a', range_end: NO_END };
 const MOST_HOLDERS = 3;
-let [lastLease, holders] = [7000, 0];
+const USUAL_TTL = 4;
+const HAS_ODD_IDS = uses('odd-lease-ids', 0.2);
+const extremeIds: LeaseId[] = [String(MAX_INT64), String(-MAX_INT64 - 1n), -1, 1];
+let lastLease = 7000;
+let holders = 0;
 
 const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 
@@ -27,10 +31,29 @@ const send =
 
 function watchAWhile(draw: Draw): void {
   const requests = Array.from({ length: draw.of([1, 1, 2, 3]) }, () => draw.watch());
-  const [{ stream }, ms] = [watch(draw.member(), requests), draw.of([300, 1000, 4000])];
-  if (requests.length > 1)
-    setTimeout(() => stream.send({ cancel_request: { watch_id: 1 } }), draw.below(ms));
+  const { stream, watches } = watch(draw.member(), requests);
+  const ms = draw.of([300, 1000, 4000]);
+  const cancelOne = (): void => {
+    const id = draw.below(requests.length + 1);
+    watches.cancels.add(id);
+    stream.send({ cancel_request: { watch_id: id } });
+  };
+  if (requests.length > 1) setTimeout(cancelOne, draw.below(ms));
   setTimeout(() => stream.cancel(), ms);
+}
+
+/** With 0, etcd chooses it. */
+function newLeaseId(draw: Draw): LeaseId {
+  lastLease++;
+  if (!HAS_ODD_IDS) return draw.boundary([0]) ?? lastLease;
+  return (
+    extremeIds.splice(draw.below(2 * extremeIds.length), 1)[0] ?? draw.of([lastLease, -lastLease])
+  );
+}
+
+function queryLease(draw: Draw): Promise<unknown> {
+  if (draw.below(4) === 0) return ask(draw.member(), 'LeaseLeases');
+  return ask(draw.member(), 'LeaseTimeToLive', { ID: draw.lease(), keys: draw.below(4) > 0 });
 }
 
 /**
@@ -38,32 +61,33 @@ function watchAWhile(draw: Draw): void {
  * times in each TTL, and stays with one member until that fails.
  */
 async function holdLease(draw: Draw): Promise<unknown> {
-  if (holders === MOST_HOLDERS)
-    return ask(draw.member(), 'LeaseTimeToLive', { ID: draw.lease(), keys: true });
+  if (holders === MOST_HOLDERS) return queryLease(draw);
   holders++;
-  const ID = ++lastLease;
-  const { TTL } =
-    (await ask(draw.member(), 'LeaseGrant', { TTL: 1 + draw.below(LONGEST_TTL), ID })) ?? {};
-  if (TTL !== undefined) {
+  const wanted = draw.boundary([-1, 0, MAX_TTL, MAX_TTL + 1]) ?? 1 + draw.below(USUAL_TTL);
+  const request = { TTL: wanted, ID: newLeaseId(draw) };
+  const { ID, TTL } = (await ask(draw.member(), 'LeaseGrant', request)) ?? {};
+  if (ID !== undefined && TTL !== undefined) {
     leases.push(ID);
-    void ask(draw.member(), 'Put', { key: `L${ID}`, value: draw.put().value, lease: ID });
+    void ask(draw.member(), 'Put', { key: `L${ID}`, value: draw.value(), lease: ID });
+    if (draw.boundary([true], 10)) void ask(draw.member(), 'LeaseGrant', { TTL, ID });
     let member = draw.member();
     for (let left = draw.of([0, 3, 30]); left > 0 && !history.isBroken; left--) {
       void ask(member, 'LeaseKeepAlive', { ID }).then((reply) =>
         reply ? reply.TTL || (left = 0) : (member = draw.member()),
       );
-      await sleep((1000 * TTL) / 3);
+      await sleep((1000 * Math.min(TTL, USUAL_TTL)) / 3);
     }
   }
   return holders--;
 }
 
 function hashAll(draw: Draw): void {
-  const revision = draw.revision();
+  const revision = Math.max(0, draw.revision());
   for (const member of members) void ask(member, 'HashKV', { revision });
 }
 
-const listed = async (draw: Draw) => (await ask(draw.member(), 'MemberList'))?.members ?? [];
+const listed = async (draw: Draw) =>
+  (await ask(draw.member(), 'MemberList', { linearizable: draw.oneIn(2, true) }))?.members ?? [];
 
 async function moveLeader(draw: Draw): Promise<void> {
   const [all, status] = await Promise.all([listed(draw), ask(draw.member(), 'Status')]);
@@ -77,8 +101,9 @@ async function moveLeader(draw: Draw): Promise<void> {
 async function changeMembers(draw: Draw): Promise<unknown> {
   const { ID } = (await listed(draw)).find(({ name }) => !name) ?? {};
   const isLearner = members.length < 3 || draw.below(2) === 0;
-  if (ID === undefined) return ask(draw.member(), 'MemberAdd', { peerURLs: ABSENT, isLearner });
-  if (draw.below(4) === 0) return ask(draw.member(), 'MemberUpdate', { ID, peerURLs: ABSENT });
+  const peerURLs = draw.of([ABSENT, [...ABSENT, SECOND_URL]]);
+  if (ID === undefined) return ask(draw.member(), 'MemberAdd', { peerURLs, isLearner });
+  if (draw.below(4) === 0) return ask(draw.member(), 'MemberUpdate', { ID, peerURLs });
   return ask(draw.member(), draw.oneIn(4, 'MemberPromote') ?? 'MemberRemove', { ID });
 }
 
@@ -105,12 +130,14 @@ export const OPERATIONS: Readonly<Record<string, Operation>> = {
       serializable: draw.oneIn(4, true),
     })),
   },
+  borderline: { weight: 1, share: 0.25, run: (draw) => ask(draw.member(), ...draw.borderline()) },
   watch: { weight: 3, share: 0.75, run: watchAWhile },
   progress: {
     weight: 2,
     run: () => watchStreams.forEach((one) => one.send({ progress_request: {} })),
   },
   lease: { weight: 3, share: 0.75, run: holdLease },
+  'query-lease': { weight: 2, run: (draw) => leases.length > 0 && queryLease(draw) },
   revoke: {
     weight: 1,
     run: (draw) => leases.length > 0 && ask(draw.member(), 'LeaseRevoke', { ID: draw.lease() }),
@@ -121,6 +148,7 @@ export const OPERATIONS: Readonly<Record<string, Operation>> = {
     run: send('Compact', (draw) => ({ revision: draw.revision(), physical: draw.oneIn(2, true) })),
   },
   hash: { weight: 1, run: hashAll },
+  status: { weight: 1, share: 0.25, run: send('Status') },
   defragment: { weight: 1, run: send('Defragment') },
   snapshot: { weight: 1, share: 0.2, run: send('Snapshot') },
   'change-members': { weight: 1, share: 0.25, run: changeMembers },

@@ -16,7 +16,7 @@ export const always: Rules = {
   'one index has one state': ({ raft = [] }) => {
     for (const { id, applied, digest } of raft) {
       const other = raft.find((one) => one['applied'] === applied && one['digest'] !== digest);
-      if (other) return `${String(id)} and ${other.id} differ after entry ${applied as number}`;
+      if (other) return `${id} and ${other.id} differ after entry ${applied as number}`;
     }
     return true;
   },

@@ -12,7 +12,7 @@ programs:
         '2.10': 'sync_interval: $SYNC'
     vary:
       GOMAXPROCS: [1, 1, 2]
-      KEY: ['""', '""', '""', encrypted]
+      KEY: &keys ['""', '""', '""', encrypted]
       CATCHUP: [1024, 32MB]
       SYNC: ['"1s"', '"2m"']
   app:
@@ -24,6 +24,8 @@ programs:
         BAD_DISK: nats-1,
         WITHOUT: 'fewer-replicas,scale,remove-peer',
       }
+    # It draws the same value as the servers, and so knows whether they encrypt.
+    vary: { KEY: *keys }
 always: ./rules.ts
 eventually: ./rules.ts
 sometimes: ./rules.ts
@@ -31,3 +33,27 @@ faults: { disk: [nats-1], corrupt: [nats-1], kill: [nats], stop: [nats], pause: 
 duration: 24s
 # Replicas compare what consumers still want only every 120 to 150 s.
 recovery_time: 200s
+# The open bugs of NATS 2.15.1. The notes name their cases in repeat.sh.
+known:
+  - invariant: always/deduplication
+    key: across a restore
+    note: restore, which forgets the ids
+    continue: true
+  - invariant: always/ack-floor
+    key: with ack_policy all, after the removal of a later message
+    note: ack-all, the removal counts as an acknowledgement
+  - invariant: always/no-lost-message
+    key: with ack_policy all, after the removal of a later message
+    note: ack-all, in a stream with interest retention
+  - invariant: eventually/replicas-agree
+    key: counts after a failed deletion, with replicas
+    note: failed-delete, which a replica replays
+  - invariant: eventually/replicas-agree
+    key: counts after a purge with keep, with replicas
+    note: keep, https://github.com/nats-io/nats-server/pull/4213
+  - invariant: always/no-lost-message
+    key: interest retention, with replicas
+    note: interest, the stream's leader learns late of a consumer
+  - invariant: always/ack-is-final
+    key: with replicas
+    note: two-leaders, a replica cannot open the Raft log of a consumer

@@ -17,3 +17,24 @@ sometimes: ./rules.ts
 faults: { crash: [nats-1], pause: [nats], partition: true }
 duration: 24s
 recovery_time: 200s
+# The open bugs of NATS 2.15.1. The notes name their cases in repeat.sh.
+known:
+  - invariant: always/deduplication
+    key: across a restore
+    note: restore, which forgets the ids
+    continue: true
+  - invariant: always/ack-floor
+    key: with ack_policy all, after the removal of a later message
+    note: ack-all, the removal counts as an acknowledgement
+  - invariant: always/no-lost-message
+    key: with ack_policy all, after the removal of a later message
+    note: ack-all, in a stream with interest retention
+  - invariant: eventually/replicas-agree
+    key: counts after a failed deletion, with replicas
+    note: failed-delete, which a replica replays
+  - invariant: eventually/replicas-agree
+    key: counts after a purge with keep, with replicas
+    note: keep, https://github.com/nats-io/nats-server/pull/4213
+  - invariant: always/no-lost-message
+    key: interest retention, with replicas
+    note: interest, the stream's leader learns late of a consumer

@@ -1,16 +1,22 @@
 #!/usr/bin/env bash
-# Repeats a bug on real NATS servers of 2.10 or later, without Schism. Some of them need strace.
-# Usage: [PORT=24222] bash repeat.sh lost-stream|lost-consumer|update|encrypted|old-value|ack|restore|deletion|purge|failed-delete|keep|two-leaders|interest [NATS-SERVER]
+# Repeats a bug on real NATS servers of 2.10 or later, without Schism. Some of them need strace or curl.
+# Usage: [PORT=24222] bash repeat.sh NAME [NATS-SERVER]. Without a name, it lists the names.
+# Exit code: 1 if the bug showed, 0 if not, 2 if it could not be tried.
 set -u
+showed() { echo 'The bug showed.' && exit 1; }
+give_up() { echo "Could not try: $1" >&2 && exit 2; }
+trap 'give_up "the server has closed the connection"' PIPE
+
 export LC_ALL=C
 PORT=${PORT:-24222}
 for port in $(seq "$PORT" $((PORT + 3))); do
-  if (: <>"/dev/tcp/127.0.0.1/$port") 2>/dev/null; then echo "port $port is in use: set PORT"; exit 2; fi
+  if (: <>"/dev/tcp/127.0.0.1/$port") 2>/dev/null; then give_up "port $port is in use; set PORT"; fi
 done
-server=${2:-nats-server} data=$(mktemp -d) settings= sync=always peers=
+data=$(mktemp -d) || give_up 'no temporary folder'
+server=${2:-nats-server} settings= sync=always peers= monitor=0
 trap 'kill -9 $peers 2>/dev/null; stop; rm -r "$data"' EXIT
 
-stop() { kill -9 "$(<"$data/pid")"; wait; } 2>/dev/null
+stop() { kill -9 "$(cat "$data/pid")"; wait; } 2>/dev/null
 member() {
   echo "server_name: n$1, cluster { name: c, listen: \"127.0.0.1:$((PORT + $1))\","
   echo "routes: [$(printf '"nats://127.0.0.1:%d",' $(seq $((PORT + 1)) $((PORT + 3))))] }"
@@ -18,13 +24,13 @@ member() {
 start() {
   echo "jetstream { store_dir: \"$data\", sync_interval: \"$sync\" $settings }" >"$data/conf"
   [[ -z $peers ]] || member 1 >>"$data/conf"
-  { "$@" "$server" -a 127.0.0.1 -p "$PORT" -c "$data/conf" -P "$data/pid"; true; } 2>/dev/null &
+  { "$@" "$server" -a 127.0.0.1 -p "$PORT" -m "$monitor" -c "$data/conf" -P "$data/pid"; true; } 2>/dev/null &
   for _ in {1..50}; do
     { exec 3<>"/dev/tcp/127.0.0.1/$PORT"; } 2>/dev/null &&
       printf 'CONNECT {"verbose":false,"headers":true}\r\nSUB r 1\r\n' >&3 && return
     sleep 0.1
   done
-  echo "$server does not start: is it 2.10 or later${1:+, and does $1 work here}?" && exit 1
+  give_up "$server does not start: is it 2.10 or later${1:+, and does $1 work here}?"
 }
 restart() { stop; echo '-- killed and restarted'; start; }
 # The server is killed when it is about to write this file of the stream.
@@ -42,6 +48,15 @@ receive() {
 show() { receive; echo "$1: $(sed -E 's/"(type|\w*ts)":"[^"]*",//g; s/"config":.*"created"/"created"/' "$data/in" | cut -c1-110)"; }
 ask() { printf 'PUB %s r %d\r\n%s\r\n' "$1" ${#2} "$2" >&3; show "$1"; }
 api() { ask "\$JS.API.$1" "${2:-}"; }
+has() { grep -qaE "$1" "$data/in"; }
+# Runs a request that has to succeed.
+must() { "$@"; ! has '"error"|^no reply' || give_up "a request has failed: ${2:-$1}"; }
+# Runs a request during which the server has to be killed.
+fatal() { "$@"; has '^no reply' || give_up 'the server was not killed'; }
+# Judges the last reply: verdict PATTERN-OF-THE-BUG PATTERN-OF-THE-RIGHT-REPLY
+verdict() { has "$1" && showed; has "$2" || give_up 'the last reply says neither'; }
+create() { must api STREAM.CREATE.s "{$stream${1:+,$1}}"; }
+put() { for _ in $(seq "$1"); do must ask a old; done; }
 stream='"name":"s","subjects":["a","b"]'
 consumer='{"stream_name":"s","config":{"durable_name":"c","ack_policy":"explicit","ack_wait":500000000}}'
 # The client talks to n1, and only n1 is ever killed.
@@ -51,93 +66,122 @@ start_cluster() {
     "$server" -a 127.0.0.1 -p -1 -c "$data/conf$n" 2>/dev/null &
     peers+=" $!"; disown
   done
-  start; sleep 15; api STREAM.CREATE.s "{$stream,\"num_replicas\":3}"
+  start; sleep 15; create '"num_replicas":3'
 }
 read_first_at() {
   sleep 10; api STREAM.LEADER.STEPDOWN.s "{\"placement\":{\"preferred\":\"$1\"}}" >/dev/null
-  sleep 2; echo "-- $1 leads"; api STREAM.MSG.GET.s '{"seq":1}'
+  sleep 2; api STREAM.INFO.s >/dev/null; has "\"leader\":\"$1\"" || give_up "$1 does not become the leader"
+  echo "-- $1 leads"; api STREAM.MSG.GET.s '{"seq":1}'
 }
 
 case ${1:-} in
 lost-stream)
-  start_doomed meta.sum; api STREAM.CREATE.s "{$stream}"
-  restart; api STREAM.CREATE.s "{$stream}"; ask a confirmed
-  restart; api STREAM.INFO.s
+  start_doomed meta.sum; fatal api STREAM.CREATE.s "{$stream}"
+  restart; create; must ask a confirmed
+  restart; api STREAM.INFO.s; verdict 'stream not found' '"state"'
   ;;
 lost-consumer)
-  start_doomed obs/c/meta.sum; api STREAM.CREATE.s "{$stream}"; api CONSUMER.DURABLE.CREATE.s.c "$consumer"
-  restart; api CONSUMER.DURABLE.CREATE.s.c "$consumer"
-  restart; api CONSUMER.INFO.s.c
+  start_doomed obs/c/meta.sum; create; fatal api CONSUMER.DURABLE.CREATE.s.c "$consumer"
+  restart; must api CONSUMER.DURABLE.CREATE.s.c "$consumer"
+  restart; api CONSUMER.INFO.s.c; verdict 'consumer not found' '"ack_floor"'
   ;;
 update)
-  start; api STREAM.CREATE.s "{$stream}"; ask a confirmed; stop
-  start_doomed meta.sum; api STREAM.UPDATE.s "{$stream,\"max_msgs\":9}"
-  restart; api STREAM.INFO.s
+  start; create; must ask a confirmed; stop
+  start_doomed meta.sum; fatal api STREAM.UPDATE.s "{$stream,\"max_msgs\":9}"
+  restart; api STREAM.INFO.s; verdict 'stream not found' '"state"'
   ;;
 encrypted)
   settings=', key: secret'
-  start_doomed msgs/2.key; api STREAM.CREATE.s "{$stream,\"max_bytes\":100000}"
-  ask a "$(printf %20000s)"; ask a "$(printf %20000s)"
+  start_doomed msgs/2.key; create '"max_bytes":100000'
+  must ask a "$(printf %20000s)"; fatal ask a "$(printf %20000s)"
   restart; api STREAM.INFO.s
   echo "blocks left on the disk: $(find "$data" -name '*.blk' | wc -l)"
+  verdict 'stream not found|"messages":0' '"state"'
   ;;
 old-value)
-  start; api STREAM.CREATE.s "{$stream,\"max_msgs_per_subject\":1}"
-  ask a old; ask a new; ask b other; api STREAM.PURGE.s '{"filter":"a"}'
-  restart; api STREAM.MSG.GET.s '{"last_by_subj":"a"}'
+  start; create '"max_msgs_per_subject":1'
+  must ask a old; must ask a new; must ask b other; must api STREAM.PURGE.s '{"filter":"a"}'
+  restart; api STREAM.MSG.GET.s '{"last_by_subj":"a"}'; verdict '"message"' 'no message found'
   ;;
 ack)
-  start; api STREAM.CREATE.s "{$stream}"; ask a once
-  api CONSUMER.DURABLE.CREATE.s.c "$consumer"
-  api CONSUMER.MSG.NEXT.s.c; ask "${words[3]}" +ACK
-  restart; api CONSUMER.MSG.NEXT.s.c
+  start; create; must ask a once
+  must api CONSUMER.DURABLE.CREATE.s.c "$consumer"
+  must api CONSUMER.MSG.NEXT.s.c
+  # The kill races with the server's write, so the confirmation is checked afterwards.
+  printf 'PUB %s r 4\r\n+ACK\r\n' "${words[3]}" >&3; receive
+  restart; has '^no reply' && give_up 'the acknowledgement was not confirmed'
+  api CONSUMER.MSG.NEXT.s.c; verdict once '^no reply'
+  ;;
+ack-all)
+  start; create '"retention":"interest"'
+  must api CONSUMER.DURABLE.CREATE.s.c '{"stream_name":"s","config":{"durable_name":"c","ack_policy":"all"}}'
+  must ask a first; must ask a second; must api CONSUMER.MSG.NEXT.s.c; must api CONSUMER.MSG.NEXT.s.c
+  must api STREAM.MSG.DELETE.s '{"seq":2}'; sleep 1
+  echo '-- nobody has acknowledged or deleted the first message'
+  api STREAM.MSG.GET.s '{"seq":1}'; api CONSUMER.INFO.s.c; verdict '"num_ack_pending":0' '"num_ack_pending":1'
+  ;;
+test-file)
+  monitor=$((PORT + 1))
+  start; stop
+  strace -f -o /dev/null -e inject=unlinkat:signal=KILL timeout --foreground 5 "$server" -a 127.0.0.1 -p "$PORT" -c "$data/conf" 2>/dev/null
+  ls "$data"/jetstream/_test_* || give_up 'strace did not kill the server before it removed its test file'
+  start; sleep 1; curl -s "http://127.0.0.1:$monitor/healthz" | tee "$data/in"; echo
+  verdict 'could not be resolved' '"ok"'
   ;;
 restore)
   with_id() { printf 'HPUB a r 28 28\r\nNATS/1.0\r\nNats-Msg-Id: k\r\n\r\n\r\n' >&3; show 'a with the id k'; }
-  start; api STREAM.CREATE.s "{$stream}"; with_id
-  api STREAM.SNAPSHOT.s '{"deliver_subject":"r"}'; about=$(sed 's/"type":"[^"]*",//' "$data/in")
+  start; create; must with_id
+  must api STREAM.SNAPSHOT.s '{"deliver_subject":"r"}'; about=$(sed 's/"type":"[^"]*",//' "$data/in")
   while receive; [[ ${words[0]:-} == MSG && -s $data/in ]]; do
     cat "$data/in" >>"$data/snapshot"; printf 'PUB %s 0\r\n\r\n' "${words[3]}" >&3
   done
-  api STREAM.DELETE.s; api STREAM.RESTORE.s "$about"; to=$(grep -o '$JS[^"]*' "$data/in")
+  must api STREAM.DELETE.s; must api STREAM.RESTORE.s "$about"; to=$(grep -o '$JS[^"]*' "$data/in")
   { printf 'PUB %s r %d\r\n' "$to" "$(wc -c <"$data/snapshot")"; cat "$data/snapshot"; printf '\r\n'; } >&3
-  receive; ask "$to" ''; with_id
+  receive; must ask "$to" ''; with_id; verdict '"seq": ?2' duplicate
   ;;
 deletion)
-  start strace -f -o "$data/calls" -e 'trace=/sync|rename|unlink'; api STREAM.CREATE.s "{$stream}"; ask a old
-  api STREAM.DELETE.s; sleep 1
-  sed -n '/unlink.*meta.inf"/,$p' "$data/calls" >"$data/after"
+  start strace -f -o "$data/calls" -e 'trace=/sync|rename|unlink'; create; must ask a old
+  must api STREAM.DELETE.s; sleep 1
+  sed -n '/unlink.*meta.inf"\|rename.*streams\/s"/,$p' "$data/calls" >"$data/after"
   echo "the deletion made $(grep -cE 'rename|unlink' "$data/after") calls that change a folder, and $(grep -c sync "$data/after") syncs"
+  [[ -s $data/after ]] || give_up 'strace did not see the deletion'
+  grep -q sync "$data/after" || showed
   ;;
 purge)
-  put() { for _ in $(seq "$1"); do ask a old; done; }
-  drop() { api STREAM.MSG.DELETE.s "{\"seq\":$1,\"no_erase\":${2:-true}}"; }
-  sync=2m; start; api STREAM.CREATE.s "{$stream}"; put 4; drop 3 false; put 4; drop 7; drop 8
-  api STREAM.PURGE.s '{"seq":8}'; put 2; drop 10; sleep 2; api STREAM.MSG.GET.s '{"seq":1}'
+  drop() { must api STREAM.MSG.DELETE.s "{\"seq\":$1,\"no_erase\":${2:-true}}"; }
+  sync=2m; start; create; put 4; drop 3 false; put 4; drop 7; drop 8
+  must api STREAM.PURGE.s '{"seq":8}'; put 2; drop 10; sleep 2; api STREAM.MSG.GET.s '{"seq":1}'
+  verdict '"message"' 'no message found'
   ;;
 failed-delete)
-  sync=2m; start_cluster; api STREAM.MSG.DELETE.s '{"seq":1}'; ask a confirmed; sleep 2
+  sync=2m; start_cluster; api STREAM.MSG.DELETE.s '{"seq":1}'; must ask a confirmed; sleep 2
   restart; read_first_at n2; read_first_at n1
+  verdict 'no message found' '"message"'
   ;;
 keep)
-  start_cluster; ask a old; ask a new; api STREAM.PURGE.s '{"keep":1}'; ask a newer; sleep 2
+  start_cluster; must ask a old; must ask a new; must api STREAM.PURGE.s '{"keep":1}'; must ask a newer; sleep 2
   restart; read_first_at n2; read_first_at n1
+  verdict '"message"' 'no message found'
   ;;
 two-leaders)
-  sync=2m; start_cluster; ask a once; api CONSUMER.DURABLE.CREATE.s.c "$consumer"; sleep 2
+  sync=2m; start_cluster; must ask a once; must api CONSUMER.DURABLE.CREATE.s.c "$consumer"; sleep 2
   stop; echo "-- killed, and restarted with I/O errors in the consumer's Raft log"
   start strace -f -o /dev/null -P "$(echo "$data"/jetstream/*/_js_/C-*/msgs)" -e inject=openat:error=EIO
-  sleep 12; api CONSUMER.MSG.NEXT.s.c; echo "${words[3]:-}"
+  sleep 12; must api CONSUMER.MSG.NEXT.s.c; echo "${words[3]:-}"
   show 'a second reply to the same pull'; echo "${words[3]:-}"
+  verdict once '^no reply'
   ;;
 interest)
   sync=2m stream+=',"retention":"interest"'; start_cluster; restart; read_first_at n1
   echo "-- n1 is slow to write the cluster's metadata"
-  timeout 15 strace -fqq -o /dev/null -p "$(<"$data/pid")" -e inject=pwrite64:delay_enter=14s \
+  timeout --foreground -s KILL 15 strace -fqq -o /dev/null -p "$(<"$data/pid")" -e inject=pwrite64:delay_enter=14s \
     $(printf -- '-P %s ' "$data"/jetstream/*/_js_/_meta_/msgs/*.blk) &
-  sleep 1; api CONSUMER.DURABLE.CREATE.s.c "$consumer"
-  grep -q created "$data/in" || { echo 'n1 was to lead the consumer too: try again'; exit 1; }
-  ask a confirmed; sleep 20; api STREAM.MSG.GET.s '{"seq":1}'
+  sleep 1; grep -q '^TracerPid:.[1-9]' "/proc/$(<"$data/pid")/status" || give_up 'strace is missing, or may not attach'
+  api CONSUMER.DURABLE.CREATE.s.c "$consumer"
+  has created || give_up 'n1 was to lead the consumer too; try again'
+  must ask a confirmed; sleep 20; api STREAM.MSG.GET.s '{"seq":1}'
+  verdict 'no message found' '"message"'
   ;;
-*) sed -n 3p "$0"; exit 2 ;;
+*) give_up "name one of $(grep -E '^[a-z-]+\)$' "$0" | tr -d ')' | xargs)" ;;
 esac
+echo 'The bug did not show.'

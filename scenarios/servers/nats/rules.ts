@@ -1,18 +1,18 @@
 /** The client judges each reply, and shows what it finds under the name of the rule. */
-import type { Rules } from 'schism/programs';
-import { ALWAYS, EVENTUALLY } from './judge/findings.ts';
+import type { KeyedRule } from 'schism/programs';
+import { ALWAYS, EVENTUALLY, type Breaches } from './judge/findings.ts';
 
-type Rule = Rules[string];
+type Rules = Readonly<Record<string, KeyedRule>>;
 
 const unbroken =
-  (name: string): Rule =>
+  (name: string): KeyedRule =>
   ({ app = [] }) =>
-    (app[0]?.['breaches'] as Record<string, string> | undefined)?.[name] ?? true;
+    (app[0]?.['breaches'] as Breaches | undefined)?.[name] ?? true;
 
 const settled =
-  (name: string): Rule =>
+  (name: string): KeyedRule =>
   ({ app = [] }) => {
-    const audit = app[0]?.['audit'] as Record<string, string> | undefined;
+    const audit = app[0]?.['audit'] as Breaches | undefined;
     return audit ? (audit[name] ?? true) : 'the client has not finished its audit';
   };
 

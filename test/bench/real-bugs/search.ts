@@ -1,9 +1,11 @@
-/** One search of a build that goes on after each finding, as a user would with `--skip`. */
+/** One search of a build that goes on after each finding, as a user would with `known`. */
 import { readFileSync } from 'node:fs';
-import { failureId } from '../../../sim/engine/index.ts';
-import { withBins, withOptions } from '../../../sim/pipeline/index.ts';
+import { parse } from 'yaml';
+import { failureKey, type KnownFailure } from '../../../sim/engine/index.ts';
+import { withBins } from '../../../sim/pipeline/index.ts';
 import type { Violation } from '../../../sim/engine/index.ts';
 import { failureOf, placeOf, saveFound, search } from '../../../sim/pipeline/index.ts';
+import { editScenario, setting } from '../../../sim/scenario/index.ts';
 import { RunError } from '../../../sim/support/io/index.ts';
 import { processorSeconds } from '../../linux/meter.ts';
 import { opened } from '../../linux/servers.ts';
@@ -21,7 +23,7 @@ interface Plan {
   readonly seconds: number;
   /** The start of the paths of its traces. */
   readonly out: string;
-  /** A rule that one of them shares with other bugs is never skipped. */
+  /** The scenario's entries of `known` for their rules are left out. */
   readonly sought?: readonly Bug[];
   readonly isDone: (findings: readonly Finding[]) => boolean;
 }
@@ -32,22 +34,17 @@ export async function searchOn({ scenario, bin, seed, seconds, out, sought = [],
   const began = processorSeconds();
   const spent = () => Math.round(processorSeconds() - began);
   const isOutOfTime = () => spent() >= seconds;
-  const shared = sought.filter(({ shows }) => shows !== undefined);
-  const keyOf = (one: Violation) =>
-    `${failureId(one)} ${shared.findIndex(({ shows }) => shows?.test(one.message))}`;
+  const shipped = (parse(text) as { known: KnownFailure[] }).known;
+  const known = shipped.filter(({ invariant }) => sought.every(({ rule }) => rule !== invariant));
   let runs = 0;
   const isWanted = (_run: number, violation: Violation | null) => {
     runs++;
-    return violation !== null && findings.every((one) => keyOf(one.violation) !== keyOf(violation));
+    return violation !== null && violation.isKnown !== true;
   };
   for (let part = 0; !isOutOfTime() && !isDone(findings); part++) {
     // With the same seed it would repeat the runs that have passed.
     const own = part === 0 ? seed : `${seed}-${part}`;
-    // One check stands for all crashes, so it stays on.
-    const skip = findings
-      .map((one) => one.violation.invariant)
-      .filter((id) => id !== 'servers/no-crash' && shared.every(({ rule }) => rule !== id));
-    const subject = withOptions(await opened(scenario, withBins(text, [bin])), { skip });
+    const subject = await opened(scenario, withBins(editScenario(text, setting({ known })), [bin]));
     try {
       const { found } = await search(
         { subject, seed: own },
@@ -56,9 +53,12 @@ export async function searchOn({ scenario, bin, seed, seconds, out, sought = [],
       if (found === null) break;
       const { violation } = found;
       findings.push({ violation, seconds: spent() });
+      const { invariant } = violation;
+      const key = failureKey(violation);
+      known.push({ invariant, key, ...(invariant.startsWith('always/') && { continue: true }) });
       const trace = `${out}-${findings.length}.msgpack`;
       console.error(
-        `  ${spent()} s, run ${runs}, ${trace}\n    ${violation.invariant}: ${violation.message}`,
+        `  ${spent()} s, run ${runs}, ${trace}\n    ${invariant} (${key}): ${violation.message}`,
       );
       saveFound(failureOf(subject, found), placeOf(scenario, own, trace));
     } catch (error) {

@@ -1,5 +1,5 @@
 /** The shipped etcd workload shows etcd's issue 18810, from a stored timeline. */
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import { expect, test } from 'vitest';
@@ -55,7 +55,17 @@ test.runIf(canRun)('without it, a full disk breaks no rule (seed 1)', async () =
   expect(await run('put,delete,txn,range,watch', 1)).toMatchObject({ code: 0 });
 });
 
+const repeat = (bug: string) =>
+  spawnSync('bash', [`${HOME}/repeat.sh`, bug, String(installedCommand('etcd', '.'))], {
+    encoding: 'utf8',
+  });
+
 test.runIf(canFail)("the gallery's command repeats the refused write without Schism", () => {
-  const args = [`${HOME}/repeat.sh`, 'refused-write', String(installedCommand('etcd', '.'))];
-  expect(String(execFileSync('bash', args))).toMatch(/b should not exist.*\n.*"key":"Yg=="/);
+  const { stdout, status } = repeat('refused-write');
+  expect(stdout).toMatch(/b should not exist.*\n.*"key":"Yg=="/);
+  expect(status).toBe(1);
+  expect(repeat('no-such-bug')).toMatchObject({
+    status: 2,
+    stderr: expect.stringContaining('refused-write'),
+  });
 });

@@ -11,7 +11,10 @@ export const OF_HISTORY = [
 
 export const SAFETY = [
   ...OF_HISTORY,
+  'correct-errors',
+  'headers',
   'compaction',
+  'watch-replies',
   'watch-starts',
   'watch-ordered',
   'watch-unique',
@@ -23,11 +26,19 @@ export const SAFETY = [
   'lease-lasts',
   'lease-is-found',
   'lease-revoked',
+  'lease-replies',
   'equal-hashes',
   'snapshot-checksum',
   'membership',
+  'status',
 ] as const;
 
 export const LIVENESS = ['members-serve', 'watches-catch-up', 'leases-expire'] as const;
 
 export type Rule = (typeof SAFETY)[number];
+
+export interface Breach {
+  /** Tells it from other bugs that break the same rule. It has no values, so that `known` can list it. */
+  readonly key: string;
+  readonly message: string;
+}

@@ -1,74 +1,136 @@
 /** Judges the replies to an operator's commands. */
 import { createHash } from 'node:crypto';
-import type { Reply } from '../api.ts';
+import { HIGHEST, type Reply } from '../api.ts';
+import { text } from '../codec.ts';
 import { callText, type Call, type History } from './history.ts';
 
 const SHA256_BYTES = 32;
+/** A member reads these one after another, so they need not fit each other. */
+const ALWAYS_IN_STATUS = [
+  'version',
+  'dbSize',
+  'dbSizeInUse',
+  'raftIndex',
+  'raftTerm',
+  'raftAppliedIndex',
+] as const;
 
 export class Operator {
   private readonly history: History;
   private readonly hashes = new Map<string, Call>();
-  /** By member: when it was first listed, and when its removal was confirmed. */
-  private readonly listed = new Map<string, number>();
-  private readonly removed = new Map<unknown, number>();
-  private readonly leaving = new Set<unknown>();
+  /** The revisions of the compactions that may take effect. */
+  private readonly compactions = new Map<Call, number>();
 
   constructor(history: History) {
     this.history = history;
   }
 
-  asked({ method, request: { ID, revision = 0 } }: Call): void {
-    const { compaction } = this.history;
-    if (method === 'MemberRemove') this.leaving.add(ID);
-    if (method === 'Compact') compaction.requested = Math.max(compaction.requested, revision);
+  asked(call: Call): void {
+    const { revision = 0 } = call.request;
+    if (call.method !== 'Compact' || revision === HIGHEST) return;
+    this.compactions.set(call, revision);
+    this.history.compaction.requested = Math.max(0, ...this.compactions.values());
   }
 
   answered(call: Call, reply: Reply): void {
-    const [{ method, request }, { compaction }] = [call, this.history];
-    if (method === 'Compact')
-      compaction.confirmed = Math.max(compaction.confirmed, request.revision ?? 0);
-    if (method === 'HashKV') this.checkHash(call, reply);
-    if (method === 'Snapshot') this.checkSnapshot(call, reply);
-    if (method.startsWith('Member')) this.checkMembers(call, reply);
+    if (call.method === 'Compact') this.checkCompaction(call, reply);
+    if (call.method === 'HashKV') this.checkHash(call, reply);
+    if (call.method === 'Status') this.checkStatus(call, reply);
   }
 
-  private checkHash(call: Call, { hash, compact_revision: compacted }: Reply): void {
-    const span = `${compacted} ${call.request.revision}`;
+  failed(call: Call, error: string): void {
+    if (call.method !== 'Compact' || !/has been compacted|future revision/.test(error)) return;
+    const { history } = this;
+    const { revision = 0 } = call.request;
+    const claim = `${callText(call)} failed with "${error}"`;
+    this.compactions.delete(call);
+    history.compaction.requested = Math.max(0, ...this.compactions.values());
+    if (error.includes('future') && revision <= call.floor.value)
+      history.breachFloor(call, 'Compact is stale', claim);
+    if (error.includes('compacted') && revision > history.compaction.requested)
+      history.breach(
+        'compaction',
+        'Compact fails needlessly',
+        `${claim}, but no other request asked for that compaction`,
+      );
+  }
+
+  private checkCompaction(call: Call, { header }: Reply): void {
+    const { history } = this;
+    const { revision = 0 } = call.request;
+    if (call.compacted > 0 && revision <= call.compacted)
+      history.breach(
+        'compaction',
+        'Compact succeeds twice',
+        `${callText(call)} succeeds after the compaction at ${call.compacted}`,
+      );
+    if (revision > (header?.revision ?? 0))
+      history.breach(
+        'compaction',
+        'a future revision is compacted',
+        `${callText(call)} succeeds at revision ${header?.revision}`,
+      );
+    history.compaction.confirmed = Math.max(history.compaction.confirmed, revision);
+  }
+
+  private checkHash(call: Call, reply: Reply): void {
+    const { history } = this;
+    const { hash, compact_revision: compacted = 0 } = reply;
+    const revision = call.request.revision || (reply.header?.revision ?? 0);
+    if (compacted > 0 && ![...this.compactions.values()].includes(compacted))
+      history.breach(
+        'compaction',
+        'HashKV.compact_revision',
+        `${callText(call)} gets ${text(reply)}, but no request asked for that compaction`,
+      );
+    if ((reply.hash_revision ?? revision) !== revision)
+      history.breach('equal-hashes', 'hash_revision', `${callText(call)} gets ${text(reply)}`);
+    const span = `${compacted} ${revision}`;
     const first = this.hashes.get(span) ?? call;
     this.hashes.set(span, first);
     if (first.reply?.hash === hash) return;
     const both = `${callText(call)} is ${hash}, but was ${first.reply?.hash} at ${first.member}`;
-    const { length } = this.history.stateAt(call.request.revision ?? 0);
-    this.history.breach(
-      'equal-hashes',
-      `${both}, both with compact_revision=${compacted}; ${length} keys are known at that revision`,
-    );
+    history.when([revision], () => {
+      const key = `a revision ${history.stateAt(revision).length > 0 ? 'with' : 'without'} keys`;
+      history.breach(
+        'equal-hashes',
+        key,
+        `${both}, both with compact_revision=${compacted}, for ${key}`,
+      );
+    });
   }
 
-  private checkSnapshot({ member }: Call, { blob = '' }: Reply): void {
-    const bytes = Buffer.from(blob, 'latin1');
+  private checkStatus(call: Call, reply: Reply): void {
+    const wrong = (field: string): void =>
+      this.history.breach(
+        'status',
+        field,
+        `${callText(call)} gets ${text(reply)}, with a wrong or missing ${field}`,
+      );
+    for (const field of ALWAYS_IN_STATUS) if (!reply[field]) wrong(field);
+    if (reply.isLearner) wrong('isLearner');
+    // The workload stays far below the quota, so no alarm is due.
+    if (text(reply.errors ?? []) !== text(reply.leader ? [] : ['etcdserver: no leader']))
+      wrong('errors');
+  }
+
+  checkSnapshot({ member }: Call, chunks: readonly Reply[]): void {
+    const bytes = Buffer.from(chunks.map(({ blob }) => blob).join(''), 'latin1');
     const sum = createHash('sha256').update(bytes.subarray(0, -SHA256_BYTES)).digest();
     if (!sum.equals(bytes.subarray(-SHA256_BYTES)))
-      this.history.breach(
+      return this.history.breach(
         'snapshot-checksum',
+        'blob',
         `the snapshot of ${member} does not end with its SHA-256`,
       );
-  }
-
-  private checkMembers(call: Call, { members = [] }: Reply): void {
-    const [{ method, request, sentAt }, { history }] = [call, this];
-    for (const { ID } of members) if (!this.listed.has(ID)) this.listed.set(ID, history.now);
-    // A list may be stale, whereas a change passes through the log.
-    if (method === 'MemberList') return;
-    if (method === 'MemberRemove') this.removed.set(request.ID, history.now);
-    for (const [id, since] of this.listed) {
-      const isThere = members.some(({ ID }) => ID === id);
-      if (isThere && (this.removed.get(id) ?? Infinity) < sentAt)
-        history.breach('membership', `${callText(call)} lists ${id}, whose removal was confirmed`);
-      if (!isThere && since < sentAt && !this.leaving.has(id))
-        history.breach(
-          'membership',
-          `${callText(call)} does not list ${id}, which no request removed`,
+    let left = bytes.length - SHA256_BYTES;
+    for (const { blob = '', remaining_bytes: announced = 0 } of chunks) {
+      left = Math.max(0, left - blob.length);
+      if (announced !== left)
+        this.history.breach(
+          'snapshot-checksum',
+          'remaining_bytes',
+          `the snapshot of ${member} announces ${announced} more bytes, but ${left} follow`,
         );
     }
   }

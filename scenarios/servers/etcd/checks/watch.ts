@@ -3,7 +3,7 @@ import { ALL, type Event, type Reply, type Request } from '../api.ts';
 import { text } from '../codec.ts';
 import type { History, Witness } from './history.ts';
 import { covers, eventsOf } from './model.ts';
-import type { Rule } from './names.ts';
+import type { Breach, Rule } from './names.ts';
 
 type OnDeletion = (revision: number, keys: readonly string[], by: Witness) => void;
 
@@ -14,38 +14,90 @@ export class Watch {
   next: number;
   isOver = false;
   private readonly history: History;
-  private readonly request: Request;
+  readonly request: Request;
   private readonly name: Witness;
   private readonly onDeletion: OnDeletion;
   private readonly delivered = new Set<string>();
+  /** The member had applied this revision before it was asked for the watch. */
+  private readonly floor: number;
   private bookmark = 0;
+  private createdAt = 0;
   private isCreated = false;
   private hasBreach = false;
 
-  constructor(history: History, member: string, request: Request, onDeletion: OnDeletion) {
-    [this.history, this.request, this.onDeletion] = [history, request, onDeletion];
+  constructor(
+    history: History,
+    member: string,
+    request: Request,
+    floor: number,
+    onDeletion: OnDeletion,
+  ) {
+    this.history = history;
+    this.request = request;
+    this.floor = floor;
+    this.onDeletion = onDeletion;
     this.name = () => `the watch ${text(request)} at ${member}`;
     this.next = request.start_revision ?? 0;
   }
 
-  private breach(rule: Rule, what: string): void {
-    if (!this.hasBreach) this.history.breach(rule, `${this.name()} ${what}`);
+  /** etcd serves a watch by different means, depending on where it starts. */
+  private get kind(): string {
+    const start = this.request.start_revision;
+    if (!start) return 'a watch from now';
+    return start > this.createdAt ? 'a watch from the future' : 'a watch from the past';
+  }
+
+  breach(rule: Rule, key: string, what: string): void {
+    if (!this.hasBreach) this.history.breach(rule, key, `${this.name()} ${what}`);
     this.hasBreach = this.isOver = true;
   }
 
   see({ header, created, canceled, compact_revision: compacted, events = [] }: Reply): void {
-    if (this.isOver) return;
+    // The reference does not say what a negative start means. It must only do no harm to others.
+    if (this.isOver || this.next < 0) return;
     const revision = header?.revision ?? 0;
-    if (compacted && compacted > this.history.compaction.requested)
+    if (compacted) this.seeCompaction(compacted);
+    if (canceled || compacted) this.isOver = true;
+    else if (created) {
+      this.isCreated = true;
+      this.createdAt = revision;
+      this.next ||= revision + 1;
+    } else if (events.length > 0) this.seeEvents(events);
+    else if (this.isCreated) this.seeProgress(revision);
+  }
+
+  private seeCompaction(revision: number): void {
+    const ends = `ends with compact_revision=${revision}`;
+    if (revision > this.history.compaction.requested)
       this.breach(
         'compaction',
-        `ends with compact_revision=${compacted}, which no request asked for`,
+        'a watch ends at an unknown compaction',
+        `${ends}, which no request asked for`,
       );
-    if (canceled || compacted)
-      [this.isOver, this.next] = [true, Math.max(this.next, compacted ?? 0)];
-    else if (created) [this.isCreated, this.next] = [true, this.next || revision + 1];
-    else if (events.length > 0) this.seeEvents(events);
-    else if (this.isCreated) this.bookmark = Math.max(this.bookmark, revision);
+    if (this.request.start_revision && revision <= this.next)
+      this.breach(
+        'compaction',
+        'a watch ends needlessly',
+        `${ends}, but is at revision ${this.next}`,
+      );
+    this.next = Math.max(this.next, revision);
+  }
+
+  private seeProgress(revision: number): void {
+    const notice = `gets a progress notice for revision ${revision}`;
+    if (this.delivered.size > 0 && revision < this.next - 1)
+      this.breach(
+        'watch-ordered',
+        'a progress notice',
+        `${notice} after an event of ${this.next - 1}`,
+      );
+    for (let passed = Math.max(this.next, this.bookmark + 1); passed <= revision; passed++)
+      this.history.when([passed - 1, passed], () => {
+        const [missed] = this.expected(passed);
+        if (missed)
+          this.breach('watch-bookmarkable', this.kind, `${notice} without ${changeText(missed)}`);
+      });
+    this.bookmark = Math.max(this.bookmark, revision);
   }
 
   private seeEvents(events: readonly Event[]): void {
@@ -56,14 +108,20 @@ export class Watch {
     let least = this.next;
     for (const event of events) {
       const [change, revision] = [changeText(event), event.kv.mod_revision];
-      if (this.delivered.has(change)) this.breach('watch-unique', `gets ${change} twice`);
+      if (this.delivered.has(change))
+        this.breach('watch-unique', this.kind, `gets ${change} twice`);
       if (revision < least && this.delivered.size === 0 && !this.request.start_revision)
-        this.breach('watch-starts', `gets ${change}, but was created at revision ${least - 1}`);
+        this.breach(
+          'watch-starts',
+          revision > this.floor ? 'a write overlaps the creation' : 'an earlier write',
+          `gets ${change}, but was created at revision ${least - 1}`,
+        );
       if (revision < least)
-        this.breach('watch-ordered', `gets ${change} when it is at revision ${least}`);
+        this.breach('watch-ordered', this.kind, `gets ${change} when it is at revision ${least}`);
       if (revision <= this.bookmark)
         this.breach(
           'watch-bookmarkable',
+          this.kind,
           `gets ${change} after a progress notice for revision ${this.bookmark}`,
         );
       this.delivered.add(change);
@@ -109,6 +167,7 @@ export class Watch {
       if (!due.delete(change))
         return this.breach(
           'one-history',
+          `a watch gets a ${event.type ?? 'PUT'} that did not happen`,
           `gets ${change}, which is no part of ${history.revisionText(revision)}`,
         );
       const mayLack = event.prev_kv === undefined && history.compaction.requested >= revision;
@@ -116,26 +175,30 @@ export class Watch {
       if (own !== other && !mayLack)
         history.breach(
           'watch-prev-kv',
+          `${event.prev_kv ? 'wrong' : 'missing'} in a ${event.type ?? 'PUT'}`,
           `${this.name()} gets ${change} with prev_kv=${own} in place of ${other}`,
         );
     }
-    const [missed] = due.keys();
+    const [missed] = due.values();
     if (missed === undefined) return;
     const later = got.length > 0 ? 'watch-atomic' : 'watch-reliable';
     const { requested } = history.compaction;
     this.breach(
       revision === request.start_revision ? 'watch-resumable' : later,
-      `misses ${missed} of ${history.revisionText(revision)}` +
+      `misses a ${missed.type ?? 'PUT'}${revision <= requested ? ' that a compaction has reached' : ''}`,
+      `misses ${changeText(missed)} of ${history.revisionText(revision)}` +
         (requested > 0 ? `; the highest Compact had revision=${requested}` : ''),
     );
   }
 
   /** A put up to this revision for which it still waits. */
-  lag(revision: number): string | null {
+  lag(revision: number): Breach | null {
     if (this.isOver || !this.isCreated || this.request.filters?.includes('NOPUT')) return null;
     const due = this.history
       .stateAt(revision)
       .find((kv) => kv.mod_revision >= this.next && covers(this.request, kv));
-    return due ? `${this.name()} has been waiting for revision ${this.next}` : null;
+    return due
+      ? { key: this.kind, message: `${this.name()} has been waiting for revision ${this.next}` }
+      : null;
   }
 }

@@ -1,11 +1,12 @@
 /** Requests to JetStream's API, through any server. */
+import type { ConsumerInfo, PubAck } from '../judge/fields.ts';
 import type { Config, Moment, Span } from '../judge/history.ts';
 import type { State } from '../judge/reads.ts';
 import { pick } from './draw.ts';
 import { Link, type Frame } from './link.ts';
 
 /** The fields that the client reads, of all kinds of replies. */
-export interface Reply {
+export interface Reply extends ConsumerInfo, PubAck {
   readonly error?: { readonly err_code: number; readonly description: string };
   readonly seq?: number;
   readonly duplicate?: boolean;
@@ -19,15 +20,22 @@ export interface Reply {
       readonly lag?: number;
     }[];
   };
-  readonly message?: { readonly seq: number; readonly subject: string; readonly data?: string };
-  readonly ack_floor?: { readonly stream_seq: number };
-  readonly num_pending?: number;
+  readonly message?: {
+    readonly seq: number;
+    readonly subject: string;
+    readonly data?: string;
+    readonly hdrs?: string;
+    readonly time: string;
+  };
+  readonly success?: boolean;
+  readonly purged?: number;
   readonly deliver_subject?: string;
 }
 
 export const CODE = {
   noConsumer: 10_014,
   noMessage: 10_037,
+  tooLarge: 10_054,
   noStream: 10_059,
   wrongSequence: 10_071,
 } as const;

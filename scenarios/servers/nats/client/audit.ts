@@ -1,8 +1,10 @@
 /** After the load: uses a stream once more, empties its consumers, and reads every replica. */
 import { connect } from 'node:net';
 import { drained } from '../judge/deliveries.ts';
+import { counted } from '../judge/fields.ts';
 import { isConfirmed, type Consumer } from '../judge/history.ts';
 import { compared, copied, reached, retained, sequencesIn, type State } from '../judge/reads.ts';
+import { idOf } from '../judge/writes.ts';
 import { ask, begin, CODE, links, now } from './api.ts';
 import { inspect, pull } from './consume.ts';
 import { TIMEOUT_MS, type Link } from './link.ts';
@@ -15,7 +17,8 @@ interface Monitored {
   readonly account_details?: { stream_detail?: { name: string; state: State }[] }[];
 }
 
-const MOST_PULLS = 10;
+/** With `max_ack_pending: 1`, each message needs a pull of its own. */
+const MOST_PULLS = 50;
 /** A write in every audit would never let the replicas come to rest. */
 const written = new WeakSet<Stream>();
 
@@ -34,6 +37,7 @@ export async function audit(stream: Stream): Promise<void> {
   stream.judge(reached(`a request for the state of ${name}`, reply.state !== undefined));
   if (!reply.state) return;
   stream.judge(retained(history, reply.state, reply.read));
+  stream.judge(counted(history, reply.state, reply.read));
   const queries = [
     ...sequencesIn(reply.state).map((seq) => ({ seq })),
     ...stream.subjects.map((subject) => ({ last_by_subj: subject })),
@@ -45,7 +49,7 @@ export async function audit(stream: Stream): Promise<void> {
   const peers = peersIn(reply).filter((peer) => judged.some(({ host }) => host === peer));
   if (peers.length > 1) {
     const states = peers.map(async (host) => [host, await stateOn(host, name)] as const);
-    stream.judge(compared(name, new Map(await Promise.all(states))));
+    stream.judge(compared(history, new Map(await Promise.all(states))));
   }
   if (copy && isConfirmed(copy)) await readCopy(stream, copy.id);
 }
@@ -72,7 +76,7 @@ async function readCopy(stream: Stream, name: string): Promise<void> {
   stream.judge(
     copied(
       stream.history,
-      replies.flatMap(([found]) => found?.body ?? []),
+      replies.flatMap(([found]) => (found ? idOf(found) : [])),
       read,
     ),
   );

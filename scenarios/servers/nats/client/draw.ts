@@ -22,3 +22,12 @@ export const pick = <const Value>(values: readonly Value[]): Value =>
 
 /** The operations and kinds of streams that the scenario leaves out. */
 export const without: readonly string[] = process.env['WITHOUT']?.match(/[\w-]+/g) ?? [];
+
+const hasBoundaries = oneIn(2) && !without.includes('boundaries');
+
+/** Now and then one of these boundary values, in the runs that have them. */
+export const boundary = <const Value>(values: readonly Value[], odds = 4): Value | undefined =>
+  hasBoundaries && oneIn(odds) ? pick(values) : undefined;
+
+/** The highest integer that JSON carries exactly between the client and the server. */
+export const HUGE = Number.MAX_SAFE_INTEGER;

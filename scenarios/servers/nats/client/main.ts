@@ -1,6 +1,7 @@
 /** Puts a random load on one or two streams at a time, and then audits all that it has created. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isRemoved, observe } from 'schism/observe';
+import { byRule } from '../judge/findings.ts';
 import { isConfirmed } from '../judge/history.ts';
 import { links, now } from './api.ts';
 import { audit } from './audit.ts';
@@ -84,10 +85,10 @@ async function auditUntilClean(): Promise<void> {
     const due = judged().filter(({ doubts }) => doubts.size > 0 || audited !== Link.connections);
     audited = Link.connections;
     await Promise.all(due.map(audit));
-    const found = judged().flatMap(({ doubts }) => [...doubts]);
+    const found = judged().flatMap(({ doubts }) => [...doubts.values()]);
     const isClean = found.length === 0 && audited === Link.connections;
     // One doubt can cut an audit short, and an `eventually` rule that holds for a moment passes.
-    if (isClean || now() - began > DOUBT_MS) observe({ audit: Object.fromEntries(found) });
+    if (isClean || now() - began > DOUBT_MS) observe({ audit: byRule(found) });
     if (isClean) return;
     await sleep(pause);
   }

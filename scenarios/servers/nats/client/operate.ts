@@ -1,8 +1,8 @@
 /** The commands of an operator. */
 import { isConfirmed, type Config, type Removal } from '../judge/history.ts';
-import { anyLink, ask, begin, isClustered, replyIn, type Reply } from './api.ts';
-import { below, oneIn, pick } from './draw.ts';
-import { lastSequence, publish } from './publish.ts';
+import { anyLink, ask, begin, isClustered, now, replyIn, type Reply } from './api.ts';
+import { below, boundary, HUGE, oneIn, pick } from './draw.ts';
+import { drawSequence, lastSequence, publish } from './publish.ts';
 import { info } from './read.ts';
 import type { Stream } from './stream.ts';
 
@@ -36,10 +36,11 @@ async function remove(stream: Stream, removal: Removal, path: string, body: obje
 }
 
 export function purge(stream: Stream): Promise<void> {
-  const filter = oneIn(2) && { filter: pick(stream.subjects) };
-  const [seq, keep] = [2 + below(lastSequence(stream)), 1 + below(3)];
+  const filter = oneIn(2) && { filter: stream.drawFilter() };
+  const seq = drawSequence(stream);
+  const keep = boundary([HUGE]) ?? 1 + below(3);
   const [range, body] = pick([
-    [{}, {}],
+    [{}, boundary([{ seq: 0 }, { keep: 0 }]) ?? {}],
     [{ below: seq }, { seq }],
     [{ keep }, { keep }],
   ]);
@@ -48,7 +49,7 @@ export function purge(stream: Stream): Promise<void> {
 
 export function deleteMessage(stream: Stream): Promise<void> {
   const last = lastSequence(stream);
-  const seq = Math.max(1, last - below(pick([2, last])));
+  const seq = boundary([0, HUGE], 10) ?? pick([Math.max(1, last - below(2)), drawSequence(stream)]);
   return remove(stream, { ...begin(), only: seq }, 'MSG.DELETE', { seq, no_erase: oneIn(2) });
 }
 
@@ -142,4 +143,5 @@ export async function restore(stream: Stream): Promise<void> {
   if (reply?.state === undefined || reply.error) return stream.abandon();
   for (const consumer of history.consumers) consumer.deletion ??= history.deletion;
   history.deletion = undefined;
+  history.restoredAt = now();
 }

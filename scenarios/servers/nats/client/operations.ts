@@ -79,11 +79,14 @@ const OPERATIONS: Readonly<Record<string, Operation>> = {
 
 /** Each occurs as often as its weight says. */
 export function drawOperations(): Operation[] {
-  const names = [...Object.keys(OPERATIONS), ...KINDS];
+  const names = [...Object.keys(OPERATIONS), ...KINDS, 'boundaries'];
   const unknown = without.filter((name) => !names.includes(name));
   // The rules throw it: an error here would count as a violation.
-  if (unknown.length > 0)
-    observe({ mistake: `WITHOUT has ${unknown.join(', ')}; expected some of ${names.join(', ')}` });
+  observe({
+    mistake:
+      unknown.length > 0 &&
+      `WITHOUT has ${unknown.join(', ')}; expected some of ${names.join(', ')}`,
+  });
   return Object.entries(OPERATIONS)
     .filter(([name, { odds = 2 }]) => oneIn(odds) && !without.includes(name))
     .filter(([, { needsCluster }]) => isClustered || !needsCluster)

@@ -1,12 +1,13 @@
 /** Reads messages and states of a stream, without a consumer. */
 import { observe } from 'schism/observe';
+import { configured, measured } from '../judge/fields.ts';
 import type { Moment } from '../judge/history.ts';
 import { described, got, listed, type Query } from '../judge/reads.ts';
-import type { Message } from '../judge/writes.ts';
+import { headerIn, type Message } from '../judge/writes.ts';
 import { answered, anyLink, ask, begin, CODE, isClustered, send, type Reply } from './api.ts';
-import { below, pick } from './draw.ts';
+import { boundary, HUGE, pick } from './draw.ts';
 import type { Link } from './link.ts';
-import { lastSequence } from './publish.ts';
+import { drawSequence } from './publish.ts';
 import type { Stream } from './stream.ts';
 
 /** Null if there is no such message, and undefined if the server did not say. */
@@ -16,10 +17,20 @@ type Getter = (
   link?: Link,
 ) => Promise<[Message | null | undefined, Moment]>;
 
+const decoded = (base64 = ''): string => Buffer.from(base64, 'base64').toString('latin1');
+
 export const fromLeader: Getter = async (name, query, link) => {
   const { message, error, read } = await ask(`STREAM.MSG.GET.${name}`, query, link);
   if (message === undefined) return [error?.err_code === CODE.noMessage ? null : undefined, read];
-  return [{ ...message, body: Buffer.from(message.data ?? '', 'base64').toString('latin1') }, read];
+  return [
+    {
+      ...message,
+      body: decoded(message.data),
+      head: decoded(message.hdrs),
+      time: Date.parse(message.time),
+    },
+    read,
+  ];
 };
 
 /** Any replica may answer, also that of another server. */
@@ -28,14 +39,21 @@ export const fromReplica: Getter = async (name, query, link = anyLink()) => {
   const frame = await send(`DIRECT.GET.${name}`, query, span.id, link);
   const read = answered(span, link);
   if (frame?.status !== 0) return [frame?.status === 404 ? null : undefined, read];
-  const subject = /^Nats-Subject: (.*)/m.exec(frame.head)?.[1] ?? '';
-  const seq = Number(/^Nats-Sequence: (.*)/m.exec(frame.head)?.[1]);
-  return [{ subject, seq, body: frame.body }, read];
+  const { head, body } = frame;
+  const subject = headerIn(head, 'Nats-Subject') ?? '';
+  const seq = Number(headerIn(head, 'Nats-Sequence'));
+  const time = Date.parse(headerIn(head, 'Nats-Time-Stamp') ?? '');
+  return [{ subject, seq, body, head, time }, read];
 };
 
 function drawQuery(stream: Stream): Query {
-  const [seq, subject] = [1 + below(lastSequence(stream) + 1), pick(stream.subjects)];
-  return pick<Query>([{ seq }, { last_by_subj: subject }, { seq, next_by_subj: subject }]);
+  const seq = boundary([HUGE], 10) ?? drawSequence(stream);
+  const subject = stream.drawFilter();
+  return pick<Query>([
+    { seq },
+    { last_by_subj: subject },
+    { seq: boundary([0]) ?? seq, next_by_subj: subject },
+  ]);
 }
 
 export async function get(
@@ -55,7 +73,7 @@ export async function get(
 
 export async function info(stream: Stream): Promise<Reply & { read: Moment }> {
   const { history, name } = stream;
-  const reply = await ask(`STREAM.INFO.${name}`, { deleted_details: true });
+  const reply = await ask(`STREAM.INFO.${name}`, { deleted_details: true, subjects_filter: '>' });
   const { config, state, error, cluster, read } = reply;
   if (config || error?.err_code === CODE.noStream)
     stream.judge(described(history, config?.description ?? null, read));
@@ -65,5 +83,7 @@ export async function info(stream: Stream): Promise<Reply & { read: Moment }> {
   const isOwn = history.configs.some(({ id }) => id === config?.description);
   if (!isLed || !isOwn || history.deletion) return { read };
   stream.judge(listed(history, state, read));
+  stream.judge(measured(history, state, read));
+  if (config) stream.judge(configured(history, config, read));
   return reply;
 }

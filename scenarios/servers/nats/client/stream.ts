@@ -1,9 +1,12 @@
 /** A stream in use: its history, and what becomes of the findings about it. */
 import { observe } from 'schism/observe';
-import { EVENTUALLY, FRESHNESS, type Finding, type Rule } from '../judge/findings.ts';
+import { configured, removed } from '../judge/fields.ts';
+import { byRule, EVENTUALLY, FRESHNESS } from '../judge/findings.ts';
+import type { Breach, Finding, Rule } from '../judge/findings.ts';
 import { History, type Config, type Span } from '../judge/history.ts';
+import { keyOf } from '../judge/keys.ts';
 import { begin, isClustered, now, replyIn, send } from './api.ts';
-import { below, pick } from './draw.ts';
+import { below, boundary, pick } from './draw.ts';
 import { Link, NO_RESPONDERS } from './link.ts';
 import { drawConfig } from './settings.ts';
 
@@ -20,7 +23,7 @@ const FATAL: ReadonlySet<Rule> = new Set([
   'publish-order',
 ]);
 const [mustLast, needsFreshReply] = [new Set<Rule>(EVENTUALLY), new Set<Rule>(FRESHNESS)];
-const breaches: Partial<Record<Rule, string>> = {};
+const breaches: Breach[] = [];
 let count = 0;
 
 export class Stream {
@@ -35,7 +38,7 @@ export class Stream {
   /** The creation of a stream that mirrors it or has it as a source. */
   copy: Span | undefined;
   /** The findings of the current audit that count if they last. */
-  readonly doubts = new Map<Rule, string>();
+  readonly doubts = new Map<Rule, Breach>();
   /** A change of its peers may be in progress. */
   isRegrouping = false;
   private isAbandoned = false;
@@ -52,6 +55,14 @@ export class Stream {
     const mayBeForgotten =
       this.config.storage === 'memory' && this.connections !== Link.connections;
     return !this.isAbandoned && !mayBeForgotten;
+  }
+
+  /** One of its subjects, a wildcard, or a subject without messages. */
+  drawFilter(): string {
+    return (
+      boundary([`${this.prefix}.*`, `${this.prefix}.>`, `${this.prefix}.none`, '*.d', '>']) ??
+      pick(this.subjects)
+    );
   }
 
   abandon(): void {
@@ -71,27 +82,34 @@ export class Stream {
     if (reply === undefined) this.history.hasOpenCommand = true;
     if (reply === undefined || reply.error) return 'open';
     span.ended = Math.min(span.ended, now());
+    if (reply.config) this.judge(configured(this.history, reply.config, span));
+    if (this.history.removals.includes(span)) this.judge(removed(this.history, span, reply));
     return 'done';
   }
 
   judge(findings: Iterable<Finding>): void {
     for (const finding of this.isJudged ? findings : []) {
       const [rule, message] = finding;
-      if (!mustLast.has(rule)) this.report(finding);
-      else if (!isClustered && needsFreshReply.has(rule)) void this.reportIfServing(finding);
-      else if (!this.doubts.has(rule)) this.doubts.set(rule, message);
+      const key = keyOf(finding, this.history, {
+        mayHaveRestarted: this.connections !== Link.connections,
+        isEncrypted: process.env['KEY'] === 'encrypted',
+      });
+      const breach = { rule, key, message };
+      if (!mustLast.has(rule)) this.report(breach);
+      else if (!isClustered && needsFreshReply.has(rule)) void this.reportIfServing(breach);
+      else if (!this.doubts.has(rule)) this.doubts.set(rule, breach);
     }
   }
 
   /** A server that shuts down closes its streams before its connections. */
-  private async reportIfServing(finding: Finding): Promise<void> {
+  private async reportIfServing(breach: Breach): Promise<void> {
     const reply = replyIn(await send('INFO'));
-    if (reply && !reply.error) this.report(finding);
+    if (reply && !reply.error) this.report(breach);
   }
 
-  private report([rule, message]: Finding): void {
-    breaches[rule] ??= message;
-    observe({ breaches });
-    if (FATAL.has(rule)) this.abandon();
+  private report(breach: Breach): void {
+    breaches.push(breach);
+    observe({ breaches: byRule(breaches) });
+    if (FATAL.has(breach.rule)) this.abandon();
   }
 }

@@ -1,13 +1,21 @@
 /** Judges what consumers deliver, and what they remember. */
 import type { Findings } from './findings.ts';
 import { acksOf, label, matches } from './history.ts';
-import type { Consumer, History, Moment, Span, Stored } from './history.ts';
-import { seen, type Message } from './writes.ts';
+import type { Consumer, History, Moment, Span, Stored, Write } from './history.ts';
+import { CAUSES } from './keys.ts';
+import { idOf, seen, type Message } from './writes.ts';
 
 export interface Delivery extends Message {
   /** The consumer's own sequence number, which counts its deliveries. */
   readonly nth: number;
+  readonly stream?: string | undefined;
+  readonly consumer?: string | undefined;
+  /** How often this message has been delivered, and how many others wait. */
+  readonly count?: number;
+  readonly pending?: number;
 }
+
+export type Policy = 'all' | 'last' | 'new' | 'last_per_subject' | 'by_start_sequence';
 
 export function* pulled(
   history: History,
@@ -16,7 +24,7 @@ export function* pulled(
   pull: Moment,
 ): Findings {
   yield* seen(history, one, pull);
-  const says = `${consumer.id} delivers ${one.body.split(' ', 1)[0]} (sequence ${one.seq})`;
+  const says = `${consumer.id} delivers ${idOf(one)} (sequence ${one.seq})`;
   if (!matches(consumer.config.filter_subject, one.subject))
     yield ['consumer-filter', `${says} on ${one.subject}, which its filter excludes`];
   const ack = acksOf(consumer, one.seq).find(({ ended }) => ended <= pull.began);
@@ -34,11 +42,18 @@ export function* watched(
   filter: string | undefined,
   all: readonly Delivery[],
   watch: Moment,
-  policy: 'all' | 'last_per_subject' = 'all',
+  policy: Policy = 'all',
+  start = 0,
 ): Findings {
+  const supersedes = (one: Stored, { subject }: Write): boolean =>
+    policy === 'last'
+      ? matches(filter, subject)
+      : policy === 'last_per_subject' && subject === one.subject;
   const isWanted = (one: Stored) =>
+    policy !== 'new' &&
+    one.seq >= start &&
     matches(filter, one.subject) &&
-    (policy === 'all' || history.after(one).every(({ subject }) => subject !== one.subject));
+    !history.after(one).some((later) => supersedes(one, later));
   let last = 0;
   for (const [i, one] of all.entries()) {
     // The network between the servers may drop a delivery.
@@ -47,12 +62,17 @@ export function* watched(
     const says = `${watch.id} delivers sequence ${one.seq} ${i === 0 ? 'first' : `after ${last}`}`;
     if (!matches(filter, one.subject))
       yield ['consumer-filter', `${says}, which its filter excludes`];
-    if (one.seq <= last) yield ['delivery-order', says];
+    if (one.seq <= last) yield ['delivery-order', says, policy];
+    // A consumer whose start lies beyond the stream's end may begin with the next message.
+    const isOld =
+      !history.isClustered && (history.stored.get(one.seq)?.ended ?? Infinity) <= watch.began;
+    if (isOld && (policy === 'new' || one.seq < start))
+      yield ['consumer-filter', `${says}, which lies before its start`, policy];
     const skipped = history.owed(
       watch,
       (other) => other.seq > last && other.seq < one.seq && isWanted(other),
     );
-    if (skipped) yield ['no-skipped-delivery', `${says}, and skips ${label(skipped)}`];
+    if (skipped) yield ['no-skipped-delivery', `${says}, and skips ${label(skipped)}`, policy];
     last = one.seq;
   }
 }
@@ -74,6 +94,7 @@ export function* inspected(
       yield [
         'ack-floor',
         `${read.id} shows ${id} done up to ${floor}, but no client acknowledged ${label(open)}`,
+        history.hasLaterRemoval(consumer, open, read.ended) ? CAUSES.laterRemoval : undefined,
       ];
   } else if (ended <= read.began) {
     const rule = consumer.wasInterrupted ? 'atomic-consumer-setup' : 'no-lost-consumer';

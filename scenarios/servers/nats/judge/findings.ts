@@ -20,6 +20,7 @@ const SAFETY = [
   'limits',
   'subject-limit',
   'state-adds-up',
+  'reply-fields',
   'get-filter',
   'consumer-filter',
   'delivery-order',
@@ -48,6 +49,7 @@ const PROGRESS = [
   'consumer-available',
   'at-least-once',
   'pending-count',
+  'counts',
   'expiry',
   'retention',
   'replicas-agree',
@@ -59,5 +61,24 @@ export const ALWAYS = [...SAFETY, ...FRESHNESS];
 export const EVENTUALLY = [...FRESHNESS, ...PROGRESS];
 
 export type Rule = (typeof ALWAYS | typeof EVENTUALLY)[number];
-export type Finding = readonly [rule: Rule, message: string];
+/** `detail` becomes a part of its key, so it has no values. */
+export type Finding = readonly [rule: Rule, message: string, detail?: string | undefined];
 export type Findings = Generator<Finding, void, void>;
+
+export interface Breach {
+  readonly rule: Rule;
+  readonly key: string;
+  readonly message: string;
+}
+
+/** What the client shows to the rules: by rule, the first breach of each key. */
+export type Breaches = Record<string, Omit<Breach, 'rule'>[]>;
+
+export function byRule(all: readonly Breach[]): Breaches {
+  const breaches: Breaches = {};
+  for (const { rule, key, message } of all) {
+    const own = (breaches[rule] ??= []);
+    if (!own.some((one) => one.key === key)) own.push({ key, message });
+  }
+  return breaches;
+}

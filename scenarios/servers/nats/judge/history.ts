@@ -9,7 +9,7 @@ export interface Span {
 
 export interface Write extends Span {
   readonly subject: string;
-  /** Begins with its id. */
+  /** Begins with its id. If it is empty, the header `Id` has that. */
   readonly body: string;
   /** The header `Nats-Msg-Id`. */
   readonly key?: string;
@@ -19,6 +19,8 @@ export interface Write extends Span {
   /** All writes of its atomic batch. */
   batch?: readonly Write[];
   seq?: number;
+  /** Its timestamp in ms, as first read. */
+  time?: number | undefined;
   isRefused?: boolean;
 }
 export type Stored = Write & { readonly seq: number };
@@ -45,6 +47,7 @@ export interface Consumer extends Span {
     readonly max_deliver?: number;
   };
   readonly acks: Ack[];
+  pulls?: number;
   /** A request to create or update it has had no definite reply. */
   wasInterrupted?: boolean;
   deletion?: Span | undefined;
@@ -62,6 +65,9 @@ export interface Config {
   readonly max_msgs_per_subject?: number;
   readonly max_bytes?: number;
   readonly max_age?: number;
+  readonly max_msg_size?: number;
+  readonly first_seq?: number;
+  readonly duplicate_window?: number;
 }
 type Limit = keyof Config & `max_${string}`;
 
@@ -73,12 +79,18 @@ export interface Moment extends Span {
 }
 
 /** More than the subject, the headers and the record's frame of any message. */
-const OVERHEAD = 300;
+export const OVERHEAD = 300;
 export const NS_PER_MS = 1_000_000;
 
 export const isConfirmed = ({ ended }: Span): boolean => ended < Infinity;
-export const matches = (filter: string | undefined, subject: string): boolean =>
-  filter === undefined || filter === subject;
+export function matches(filter: string | undefined, subject: string): boolean {
+  if (filter === undefined || filter === subject) return true;
+  // All subjects have two tokens, so both wildcards match whatever stands in their place.
+  const tokens = subject.split('.');
+  return filter
+    .split('.')
+    .every((token, i) => token === '*' || token === '>' || token === tokens[i]);
+}
 export const label = ({ id, seq }: Write): string => `${id} (sequence ${seq})`;
 
 export const acksOf = ({ acks, config }: Consumer, seq: number): Ack[] =>
@@ -101,6 +113,8 @@ export class History {
   deletion: Span | undefined;
   /** A request to create, change or delete something may still be on its way. */
   hasOpenCommand = false;
+  /** When it was last restored from a snapshot. */
+  restoredAt = -Infinity;
 
   constructor(creation: Span & Config, isClustered: boolean) {
     this.name = creation.name;
@@ -108,9 +122,9 @@ export class History {
     this.isClustered = isClustered;
   }
 
-  /** Every value that a limit may have had. */
+  /** Every value that a limit may have had. 0 and -1 stand for no limit. */
   limits(name: Limit): number[] {
-    return this.configs.map((config) => config[name] ?? Infinity);
+    return this.configs.map((config) => Math.max(0, config[name] ?? 0) || Infinity);
   }
 
   /** The first message among `wanted` that was confirmed before a read, and must outlast it. */
@@ -144,8 +158,8 @@ export class History {
     );
   }
 
-  /** Whether anything permits its removal. Writes from the sequence `horizon` on do not count. */
-  mayBeGone(one: Stored, now: number, horizon = Infinity): boolean {
+  /** Whether anything permits its removal. Writes from the sequence `horizon` on do not count, nor does `except`. */
+  mayBeGone(one: Stored, now: number, horizon = Infinity, except?: Removal): boolean {
     if (this.deletion !== undefined || this.mayBeConsumed(one)) return true;
     const later = this.after(one, horizon);
     const laterOn = (filter?: string) => later.filter(({ subject }) => matches(filter, subject));
@@ -156,9 +170,23 @@ export class History {
       ) ||
       this.removals.some(
         (removal) =>
+          removal !== except &&
           one.began < removal.ended &&
           covers(removal, one) &&
           laterOn(removal.filter).length >= (removal.keep ?? 0),
+      )
+    );
+  }
+
+  /** Whether a later message may be gone whose acknowledgement would have covered this one. */
+  hasLaterRemoval({ config }: Consumer, one: Stored, now: number): boolean {
+    return (
+      config.ack_policy === 'all' &&
+      [...this.stored.values()].some(
+        (later) =>
+          later.seq > one.seq &&
+          matches(config.filter_subject, later.subject) &&
+          this.mayBeGone(later, now),
       )
     );
   }

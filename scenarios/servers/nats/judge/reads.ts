@@ -1,7 +1,8 @@
 /** Judges what a stream says that it holds. */
 import type { Findings, Rule } from './findings.ts';
 import { acksOf, covers, isConfirmed, label, matches, NS_PER_MS } from './history.ts';
-import type { Consumer, History, Moment, Span, Stored } from './history.ts';
+import type { Consumer, History, Moment, Removal, Span, Stored } from './history.ts';
+import { CAUSES } from './keys.ts';
 import { seen, type Message } from './writes.ts';
 
 export interface State {
@@ -10,6 +11,12 @@ export interface State {
   readonly first_seq: number;
   readonly last_seq: number;
   readonly deleted?: readonly number[];
+  readonly num_deleted?: number;
+  readonly num_subjects?: number;
+  readonly subjects?: Readonly<Record<string, number>>;
+  readonly first_ts?: string;
+  readonly last_ts?: string;
+  readonly consumer_count?: number;
 }
 
 export interface Query {
@@ -35,7 +42,12 @@ export function* listed(history: History, state: State, read: Moment): Findings 
     return;
   }
   const lost = history.owed(read, ({ seq }) => seq <= state.last_seq && !held.has(seq));
-  if (lost) yield ['no-lost-message', `${says} without ${label(lost)}, which nothing has removed`];
+  if (lost)
+    yield [
+      'no-lost-message',
+      `${says} without ${label(lost)}, which nothing has removed`,
+      riskTo(history, lost, read),
+    ];
   const all = [...history.stored.values()];
   const ahead = all.find(({ seq, ended }) => seq > state.last_seq && ended <= read.began);
   if (ahead)
@@ -47,7 +59,11 @@ export function* listed(history: History, state: State, read: Moment): Findings 
   for (const one of present) {
     const cause = removerOf(history, one, asOf);
     if (cause)
-      yield [ruleOf(history, one, cause), `${says} with ${label(one)}, which ${cause.id} removed`];
+      yield [
+        ruleOf(history, one, cause),
+        `${says} with ${label(one)}, which ${cause.id} removed`,
+        meansOf(history, one, cause),
+      ];
   }
   const peersOf = (one: Stored) => present.filter(({ subject }) => subject === one.subject).length;
   for (const [rule, limit, value] of [
@@ -56,8 +72,30 @@ export function* listed(history: History, state: State, read: Moment): Findings 
     ['subject-limit', 'max_msgs_per_subject', Math.max(...present.map(peersOf))],
   ] as const) {
     const most = Math.max(...history.limits(limit));
-    if (value > most) yield [rule, `${says} at ${value}, although its ${limit} is ${most}`];
+    if (value > most) yield [rule, `${says} at ${value}, although its ${limit} is ${most}`, limit];
   }
+}
+
+/** What may have taken a message that is missing. */
+function riskTo(history: History, lost: Stored, read: Span): string {
+  const readers = history.readersOf(lost);
+  const { retention } = history.configs[0];
+  if (retention !== 'interest') return `${retention} retention`;
+  if (readers.some(({ wasInterrupted }) => wasInterrupted))
+    return 'interest of a consumer whose setup was interrupted';
+  return readers.some((one) => history.hasLaterRemoval(one, lost, read.ended))
+    ? CAUSES.laterRemoval
+    : 'interest retention';
+}
+
+/** How a message was removed that is still there. */
+function meansOf(history: History, one: Stored, remover: Removal): string {
+  if (ruleOf(history, one, remover) === 'no-evicted-message') return 'evicted';
+  if ('rollup' in remover) return 'rolled up';
+  if (remover.only !== undefined) return 'deleted';
+  if (remover.keep) return 'purged with keep';
+  if (remover.filter && remover.filter !== '>') return 'purged by subject';
+  return remover.below ? 'purged up to a sequence' : 'purged';
 }
 
 /** A confirmed deletion has found its message. The others may have come after a limit took it. */
@@ -92,7 +130,7 @@ export function* got(
 ): Findings {
   const { seq: from = 0, last_by_subj: last, next_by_subj: next } = query;
   const fits = ({ seq, subject }: Message) =>
-    (last ?? next) ? subject === (last ?? next) && seq >= from : seq === from;
+    (last ?? next) ? matches(last ?? next, subject) && seq >= from : seq === from;
   const stale = (last ?? next) ? 'get-by-subject' : 'get-by-sequence';
   const result = found ? `sequence ${found.seq}` : 'nothing';
   const says = `${read.id} through ${read.host} returns ${result}`;
@@ -105,11 +143,12 @@ export function* got(
       yield [
         history.isClustered ? stale : ruleOf(history, stored, cause),
         `${says}, but ${cause.id} removed ${stored.id}`,
+        meansOf(history, stored, cause),
       ];
   }
   const isBetter = ({ seq }: Stored) => !found || (last ? seq > found.seq : seq < found.seq);
   const missed = history.owed(read, (one) => fits(one) && isBetter(one));
-  if (missed) yield [stale, `${says}, and misses ${label(missed)}`];
+  if (missed) yield [stale, `${says}, and misses ${label(missed)}`, riskTo(history, missed, read)];
 }
 
 /** `description` is that of the stream's configuration, or null if there is no such stream. */
@@ -121,8 +160,13 @@ export function* described(history: History, description: string | null, read: M
     const how = history.creations > 1 ? ' on a retry' : '';
     const past = `${configs[0].id} created${how}${owed ? ` and which confirmed ${owed.id}` : ''}`;
     const wasInterrupted = history.creations > 1 || !configs.every(isConfirmed);
+    const step = history.creations > 1 ? 'creation' : 'update';
     const rule = wasInterrupted ? 'atomic-stream-setup' : 'no-lost-stream';
-    yield [rule, `${read.id} does not find the stream ${name}, which ${past}`];
+    yield [
+      rule,
+      `${read.id} does not find the stream ${name}, which ${past}`,
+      wasInterrupted ? step : undefined,
+    ];
   } else if (deletion === undefined) {
     const shown = configs.find(({ id }) => id === description)?.ended ?? -Infinity;
     const newer = configs.findLast(({ began, ended }) => began >= shown && ended <= read.began);
@@ -140,11 +184,11 @@ export function* retained(history: History, state: State, read: Moment): Finding
   for (const one of sequencesIn(state).flatMap((seq) => history.stored.get(seq) ?? [])) {
     const says = `${history.name} still has ${label(one)}`;
     if (read.began - one.ended > (one.ttlMs ?? ageMs))
-      yield ['expiry', `${says}, which has expired`];
+      yield ['expiry', `${says}, which has expired`, one.ttlMs ? 'Nats-TTL' : 'max_age'];
     const readers = history.readersOf(one);
     const isDone = (reader: Consumer) => acksOf(reader, one.seq).some(isConfirmed);
     if (retention !== 'limits' && readers.length > 0 && readers.every(isDone))
-      yield ['retention', `${says}, which all its consumers have acknowledged`];
+      yield ['retention', `${says}, which all its consumers have acknowledged`, retention];
   }
 }
 
@@ -157,26 +201,46 @@ export function* reached(
 }
 
 /** The states that the stream's replicas have, by host. */
-export function* compared(name: string, states: ReadonlyMap<string, State | undefined>): Findings {
+export function* compared(
+  history: History,
+  states: ReadonlyMap<string, State | undefined>,
+): Findings {
   const textOf = (state?: State) =>
     state ? `${state.messages} messages up to sequence ${state.last_seq}` : 'nothing';
   if (new Set([...states.values()].map(textOf)).size <= 1) return;
   const each = [...states].map(([host, state]) => `${host} has ${textOf(state)}`);
-  yield ['replicas-agree', `of ${name}, ${each.join(', ')}`];
+  yield [
+    'replicas-agree',
+    `of ${history.name}, ${each.join(', ')}`,
+    disagreement(history, [...states.values()]),
+  ];
 }
 
-/** `bodies`: all that a mirror of the stream holds, or a stream that has it as its source. */
-export function* copied(history: History, bodies: readonly string[], read: Span): Findings {
+/** Replicas apply some removals by their own state, so those are the first suspects. */
+function disagreement(
+  { removals, configs }: History,
+  states: readonly (State | undefined)[],
+): string {
+  if (states.includes(undefined)) return 'a replica is missing';
+  if (new Set(states.map((state) => state?.last_seq)).size > 1) return 'last sequences';
+  if (removals.some(({ keep }) => keep)) return 'counts after a purge with keep';
+  if (removals.some((one) => one.only && !isConfirmed(one)))
+    return 'counts after a failed deletion';
+  return `counts under ${configs[0].retention} retention`;
+}
+
+/** `ids`: all that a mirror of the stream holds, or a stream that has it as its source. */
+export function* copied(history: History, ids: readonly string[], read: Span): Findings {
   const says = `the copy of ${history.name}`;
   // The copy may still know an id that the stream has forgotten.
   const hasTwin = (one: Stored) =>
     [...history.writes.values()].some(
       (other) => other !== one && one.key && other.key === one.key && !other.isRefused,
     );
-  const missing = history.owed(read, (one) => !bodies.includes(one.body) && !hasTwin(one));
+  const missing = history.owed(read, (one) => !ids.includes(one.id) && !hasTwin(one));
   if (missing) yield ['complete-copy', `${says} lacks ${label(missing)}`];
   const all = [...history.stored.values()];
-  const known = bodies.flatMap((body) => all.find((one) => one.body === body) ?? []);
+  const known = ids.flatMap((id) => all.find((one) => one.id === id) ?? []);
   const late = known.find(({ seq }, i) => seq <= (known[i - 1]?.seq ?? 0));
   if (late) yield ['copy-order', `${says} has ${label(late)} twice or out of order`];
 }

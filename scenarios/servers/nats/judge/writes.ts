@@ -3,17 +3,29 @@ import type { Findings } from './findings.ts';
 import {
   isConfirmed,
   label,
+  NS_PER_MS,
   type History,
   type Moment,
   type Stored,
   type Write,
 } from './history.ts';
+import { CAUSES } from './keys.ts';
 
 export interface Message {
   readonly seq: number;
   readonly subject: string;
   readonly body: string;
+  /** The headers, as they were received. */
+  readonly head?: string;
+  /** In ms. */
+  readonly time?: number | undefined;
 }
+
+export const headerIn = (head: string | undefined, name: string): string | undefined =>
+  new RegExp(`^${name}: ?(.*)`, 'm').exec(head ?? '')?.[1];
+
+export const idOf = ({ body, head }: Message): string =>
+  body.split(' ', 1)[0] || (headerIn(head, 'Id') ?? '');
 
 /** The default. A shorter `max_age` shortens it, but then the first message may be gone too. */
 const DUPLICATE_WINDOW_MS = 120_000;
@@ -51,8 +63,9 @@ export function* duplicate(history: History, write: Write, seq: number, now: num
 }
 
 /** A get or a consumer has returned a message. */
-export function* seen(history: History, { seq, subject, body }: Message, read: Moment): Findings {
-  const [id = ''] = body.split(' ', 1);
+export function* seen(history: History, message: Message, read: Moment): Findings {
+  const { seq, subject, body, head, time } = message;
+  const id = idOf(message);
   const write = history.writes.get(id);
   if (write?.body !== body || write.subject !== subject) {
     const what = `"${id.slice(0, 20)}" on ${subject} at sequence ${seq}`;
@@ -60,6 +73,26 @@ export function* seen(history: History, { seq, subject, body }: Message, read: M
     return;
   }
   yield* placed(history, write, seq, read.ended);
+  if (write.seq !== seq) return;
+  write.time ??= time;
+  if (time !== write.time)
+    yield [
+      'reply-fields',
+      `${read.id} returns ${label(write)} with the time ${time}, but it had ${write.time}`,
+      'time',
+    ];
+  const sent = {
+    'Nats-Msg-Id': write.key,
+    'Nats-Rollup': write.rollup,
+    'Nats-TTL': write.ttlMs && `${write.ttlMs}ms`,
+  };
+  for (const [name, value] of Object.entries(sent))
+    if (head !== undefined && headerIn(head, name) !== value)
+      yield [
+        'reply-fields',
+        `${read.id} returns ${label(write)} with another ${name} than was sent`,
+        name,
+      ];
 }
 
 /** A batch is stored whole and without gaps, so one of its messages places all. */
@@ -95,9 +128,14 @@ function* pair(history: History, low: Stored, high: Stored, now: number): Findin
     yield ['publish-order', `${label(low)} was published after ${label(high)} was confirmed`];
   const wasThere = () => !history.mayBeGone(low, now, high.seq);
   const { key, expects } = high;
+  const windowMs = (history.configs[0].duplicate_window ?? 0) / NS_PER_MS || DUPLICATE_WINDOW_MS;
   // A server that restarts knows only the ids of the messages that it still has.
-  if (key && key === low.key && now - low.began < DUPLICATE_WINDOW_MS && wasThere())
-    yield ['deduplication', `${label(low)} and ${label(high)} have the same id, ${key}`];
+  if (key && key === low.key && now - low.began < windowMs && wasThere())
+    yield [
+      'deduplication',
+      `${label(low)} and ${label(high)} have the same id, ${key}`,
+      low.began < history.restoredAt ? CAUSES.restore : undefined,
+    ];
   if (
     expects?.of === 'subject' &&
     low.subject === high.subject &&
