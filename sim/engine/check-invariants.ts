@@ -119,6 +119,12 @@ function reviewed(world: World, found: Violation): Violation {
   return violation;
 }
 
+/** A shrink of a protocol gives the requests of `c1` to the client `script`, so both are values. */
+function keyIn({ config }: World, finding: Finding): string {
+  if (config.hosts !== undefined) return failureKey(finding);
+  return failureKey({ ...finding, message: finding.message.replaceAll(/\bscript\b/g, '#') });
+}
+
 /** A known failure is also noted in the world. Null if the run goes on after it. */
 export function violationFrom(
   world: World,
@@ -131,11 +137,12 @@ export function violationFrom(
   const place = isEarlier
     ? { event: happened.event, at: Math.min(happened.at, world.now), node: null }
     : { event: world.eventIndex, at: world.now, node: world.nodeIds[actor] ?? null };
+  const key = keyIn(world, finding);
   // A finding that names its invariant overrides the watcher's.
-  const violation: Violation = { invariant: watcher, ...place, ...found, key: failureKey(finding) };
+  const violation: Violation = { invariant: watcher, ...place, ...found, key };
   const listed = world.config.known ?? [];
   const matching = [...listed.entries()]
-    .filter(([, entry]) => accepts(entry, violation.invariant, finding))
+    .filter(([, entry]) => accepts(entry, violation.invariant, { ...finding, key }))
     .map(([index]) => index);
   const [first] = matching;
   if (first === undefined) return violation;

@@ -5,6 +5,7 @@ import * as fc from 'fast-check';
 import { simulate } from 'schism';
 import { schedules, subject } from 'schism/property';
 import { expect, test } from 'vitest';
+import { Findings, goneFindings, noveltyOf } from '../../sim/frontends/campaign/findings.ts';
 import { mayHaveSameShape } from '../../sim/pipeline/grouping.ts';
 import type { Verdict } from '../../sim/pipeline/index.ts';
 import { writeYaml } from '../../sim/scenario/index.ts';
@@ -136,6 +137,28 @@ slow('a second crash gets its own regression file, and a moved one does not', as
   expect(await filesAfter(crashIn('load'))).toBe(1);
   expect(await filesAfter(`console.error('up');\n\n${crashIn('load')}`)).toBe(1);
   expect(await filesAfter(crashIn('save'))).toBe(2);
+});
+
+slow('a shrink keeps the fault without which the run has a known failure', async () => {
+  const body = `import fs from 'node:fs';
+    if (fs.existsSync('mark')) at(1, { orders: { key: 'same', message: 'restarted' } });
+    fs.writeFileSync('mark', '');
+    at(900, { orders: { key: 'same', message: missing } });`;
+  const path = scenario(body, { invariant: 'always/orders', message: 'is missing' });
+  const { failures } = await search(path, '--faults', 'kill');
+  expect(failures.map(({ message }) => message)).toEqual(['restarted']);
+});
+
+test('a finding matches that of a journal without keys', () => {
+  const job = { file: 'a.yaml', arm: 'paced', seed: '1', runs: 1, level: 0 };
+  const { invariant, key } = MISSING;
+  const failure = { invariant, kind: invariant, message: '', isExpected: false, count: 1, run: 0 };
+  const before = new Findings();
+  before.takeFailure(job, failure);
+  const now = new Findings();
+  now.takeFailure(job, { ...failure, kind: `${invariant} (${key})`, key, legacyKind: invariant });
+  expect(now.all.map((one) => noveltyOf(one, before.all))).toEqual(['known']);
+  expect(goneFindings(now.all, before.all, () => true)).toEqual([]);
 });
 
 slow('a campaign calls a second bug of a rule new', async () => {
