@@ -179,6 +179,7 @@ async function specsOfBuild(
       probes: hasProbes ? launch.ready : [],
       isReadyAsProgram: !hasProbes,
       isUnderTest: underTest !== false,
+      known: typeof underTest === 'object' ? underTest.known : [],
     };
     specs.push({
       id: host,

@@ -20,6 +20,8 @@ export interface RunningServer {
   /** The `ready` of its program decides in place of `probes`, as for any other program. */
   readonly isReadyAsProgram?: boolean;
   readonly isUnderTest: boolean;
+  /** The texts of `under_test.known`. A released field: the checks read the world's `known`. */
+  readonly known: readonly string[];
 }
 
 export interface ServerLog {
