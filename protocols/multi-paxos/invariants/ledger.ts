@@ -129,7 +129,9 @@ export class Ledger {
     let sum = 0;
     this.records.each((slot, { held, choice }) => {
       for (const { ballot, holders, value } of held) {
-        const set = nodesOf(holders).reduce((bits, node) => (bits + finish(place(node))) | 0, 0);
+        // `finish(0)` is 0, which would leave out the first node.
+        const hashes = nodesOf(holders).map((node) => finish(place(node) + 1));
+        const set = hashes.reduce((bits, hash) => (bits + hash) | 0, 0);
         sum = (sum + finish(hashPlain(mix(mix(slot, ballot), set), value))) | 0;
       }
       if (choice !== null) sum = (sum + finish(hashPlain(mix(slot, 7), choice.value))) | 0;
