@@ -102,33 +102,38 @@ const storedWith = (bytes: Buffer): StoredDisk =>
 
 const damages = ['cut', 'byte 0', 'byte 1', ...range(0, 7).map((bit) => `mask ${1 << bit}`)];
 
-property('corrupt flips a used bit or cuts there', { runs: 160, reaches: damages }, (trial) => {
-  const stored = storedWith(LOG);
-  const damaged = corrupted(stored, trial.below);
-  const left = bytesOn(damaged.disk);
-  const at = left[BLOCK] === LOG[BLOCK] ? BLOCK + 1 : BLOCK;
-  const isCut = left.length === at;
-  const damage = isCut ? 'cut' : `mask ${left.readUint8(at) ^ LOG.readUint8(at)}`;
-  assert.ok(damages.includes(damage), damage);
-  assert.ok(left.equals(isCut ? LOG.subarray(0, at) : LOG.with(at, left.readUint8(at))));
-  assert.ok(bytesOn(stored.disk).equals(LOG));
-  assert.notEqual(damaged.hash(0), stored.hash(0));
-  trial.reach(damage);
-  trial.reach(`byte ${at - BLOCK}`);
+property(
+  'corrupt flips a used bit or cuts there',
+  { runs: 160, reaches: damages, golden: 'corrupt' },
+  (trial) => {
+    const stored = storedWith(LOG);
+    const damaged = corrupted(stored, trial.below);
+    const left = bytesOn(damaged.disk);
+    const at = left[BLOCK] === LOG[BLOCK] ? BLOCK + 1 : BLOCK;
+    const isCut = left.length === at;
+    const damage = isCut ? 'cut' : `mask ${left.readUint8(at) ^ LOG.readUint8(at)}`;
+    assert.ok(damages.includes(damage), damage);
+    assert.ok(left.equals(isCut ? LOG.subarray(0, at) : LOG.with(at, left.readUint8(at))));
+    assert.ok(bytesOn(stored.disk).equals(LOG));
+    assert.notEqual(damaged.hash(0), stored.hash(0));
+    trial.texts.push(...damaged.losses);
+    trial.reach(damage);
+    trial.reach(`byte ${at - BLOCK}`);
 
-  // A repair undoes the damage, and no write of the program.
-  const disk = { ...damaged.disk };
-  const writtenAt = trial.pick([null, 0, at]);
-  if (writtenAt !== null) {
-    const content = withBytes(fileOn(disk).data.cached.content, writtenAt, Uint8Array.of(9));
-    updateInode(disk, fileOn(disk).number, { data: cleanData(content) });
-  }
-  const repair = repaired(disk);
-  assert.equal(repair?.path, writtenAt === at ? undefined : '/data/log');
-  if (repair === null) return;
-  assert.ok(bytesOn(repair.disk).equals(writtenAt === null ? LOG : LOG.with(0, 9)));
-  assert.equal(repaired(repair.disk), null);
-});
+    // A repair undoes the damage, and no write of the program.
+    const disk = { ...damaged.disk };
+    const writtenAt = trial.pick([null, 0, at]);
+    if (writtenAt !== null) {
+      const content = withBytes(fileOn(disk).data.cached.content, writtenAt, Uint8Array.of(9));
+      updateInode(disk, fileOn(disk).number, { data: cleanData(content) });
+    }
+    const repair = repaired(disk);
+    assert.equal(repair?.path, writtenAt === at ? undefined : '/data/log');
+    if (repair === null) return;
+    assert.ok(bytesOn(repair.disk).equals(writtenAt === null ? LOG : LOG.with(0, 9)));
+    assert.equal(repaired(repair.disk), null);
+  },
+);
 
 property('a bad sector changes any one byte', { runs: 40, reaches: ['0', '1', '2'] }, (trial) => {
   const parent = storedWith(Buffer.alloc(3));
@@ -139,7 +144,9 @@ property('a bad sector changes any one byte', { runs: 40, reaches: ['0', '1', '2
   assert.ok(bytesOf(fileOn(fork.disk).data.cached.content).equals(left));
   assert.ok(!bytesOn(parent.disk).some(Boolean));
   assert.notEqual(fork.hash(0), parent.hash(0));
-  trial.reach(String(left.findIndex(Boolean)));
+  const at = left.findIndex(Boolean);
+  assert.deepEqual(fork.losses, [`has lost or damaged data in /data/log (byte ${at} is corrupt)`]);
+  trial.reach(String(at));
 });
 
 const hits = { runs: 300, steps: 30, reaches: ['hit'] };

@@ -1,12 +1,18 @@
 /** A power cut keeps any set of unsynced changes of directories that respects their order. */
 import assert from 'node:assert/strict';
-import { withSize } from '../../sim/programs/machine/disk/content.ts';
+import { expect, test } from 'vitest';
+import { NO_CONTENT, withSize } from '../../sim/programs/machine/disk/content.ts';
 import * as disks from '../../sim/programs/machine/disk/disk.ts';
 import type { Disk, Edit } from '../../sim/programs/machine/disk/disk.ts';
-import { withContent } from '../../sim/programs/machine/disk/file-data.ts';
+import { cleanData, withContent } from '../../sim/programs/machine/disk/file-data.ts';
 import { changeNames } from '../../sim/programs/machine/disk/names.ts';
 import { afterPowerCut, type Aftermath } from '../../sim/programs/machine/disk/power-cut.ts';
-import { coveredBy, makeDurable, type Covered } from '../../sim/programs/machine/disk/sync.ts';
+import {
+  coveredBy,
+  makeDurable,
+  syncAll,
+  type Covered,
+} from '../../sim/programs/machine/disk/sync.ts';
 import { everyOutcome, property, type Trial } from './property.ts';
 
 const WRITE_BACK_MS = 30_000;
@@ -85,7 +91,7 @@ class Tree {
         earlier.edits.some(({ directory }) => directory === place.inode),
     );
     this.changes.push({ edits, inodes, needs, at: this.now, isDurable: false, isJournaled: false });
-    const freed = changeNames(this.disk, 'change', edits, this.now);
+    const freed = changeNames(this.disk, String(this.changes.length - 1), edits, this.now);
     if (freed !== null) disks.dropInode(this.disk, freed.number);
   }
 }
@@ -121,7 +127,10 @@ function changeSomething(trial: Trial, tree: Tree): void {
 /** Syncs a directory or a file. A change that happens during the sync is not covered. */
 function syncSomething(trial: Trial, tree: Tree): void {
   const { disk, changes, pending } = tree;
-  const place = trial.pick(tree.places());
+  const places = tree.places();
+  // A file with an unsynced name is where the journal of ext4 matters most.
+  const recent = places.find((one) => one.inode === pending[0]?.inodes[0]);
+  const place = recent !== undefined && trial.oneIn(2) ? recent : trial.pick(places);
   const inode = place.inode || place.directory;
   const isFile = !tree.directories.has(inode);
   const kind = { isStrict: !trial.oneIn(5), isDataOnly: trial.oneIn(2) };
@@ -141,6 +150,9 @@ function syncSomething(trial: Trial, tree: Tree): void {
   const covered: Covered = coveredBy(disk, inode, kind);
   if (!isFile && trial.oneIn(2)) changeSomething(trial, tree);
   makeDurable(disk, covered);
+  for (const [i, one] of changes.entries()) {
+    if (!one.isDurable) assert.equal(i < disk.journaled, one.isJournaled);
+  }
 }
 
 function wait(trial: Trial, tree: Tree): void {
@@ -197,11 +209,75 @@ property('every allowed tree occurs, and no other', { runs: 200, steps: 30, reac
   trial.reach('an order is kept', allowed.length < subsets.length);
   trial.reach('lost after a long uptime', allowed.length > 1 && tree.now > WRITE_BACK_MS);
 
+  const { disk, rare } = trial.pick(cuts);
+  const left = new Map(disks.pathsOf(disk).map(([path, { number }]) => [path, number]));
+  const lost = tree.places().filter(({ path, inode }) => inode !== 0 && left.get(path) !== inode);
+  assert.deepEqual(disk.lostPaths, Object.fromEntries(lost.map(({ path }) => [path, true])));
+  assert.equal(disk.inodeCount, new Set(left.values()).size + 1);
+  for (const { code, ...about } of rare) {
+    const change = changes[Number((about as { change: string }).change)] as Change;
+    assert.equal(code, committed.includes(change) ? 'lost-name' : 'reordered-names');
+  }
+
   // What a power cut has left is durable.
-  const { disk } = trial.pick(cuts);
   Object.assign(tree.disk, disk);
   assert.deepEqual(
     everyCut(tree, false).map((again) => listingOf(again.disk)),
     [listingOf(disk)],
   );
+});
+
+function create(
+  disk: Disk,
+  directory: number,
+  name: string,
+  more: Partial<disks.Inode> = {},
+): number {
+  const { number } = disks.addInode(disk, 'file', 0, more);
+  changeNames(disk, `creation of ${name}`, [{ directory, name, inode: number }], 0);
+  return number;
+}
+
+const harshest = { now: 0, isTorn: false, isExt4: false, draw: () => 0, survivor: () => null };
+
+test.each([
+  ['a', 'the creation of a'],
+  [
+    'abcde',
+    'the creation of a, the creation of b, the creation of c, the creation of d' +
+      ' and the creation of e',
+  ],
+  [
+    'abcdef',
+    'the creation of a, the creation of b, 2 others, the creation of e and the creation of f',
+  ],
+])('the loss of the files %s is reported', (names, list) => {
+  const disk = disks.newDisk();
+  for (const name of names) create(disk, disks.ROOT, name);
+  const text = `has lost ${list} (the directory was not synced)`;
+  expect(afterPowerCut(disk, harshest).losses).toEqual([text]);
+});
+
+test('a file system in memory loses even its synced files, and no other does', () => {
+  const disk = disks.newDisk();
+  const tmpfs = TOPS['/tmp'];
+  disks.updateInode(disk, tmpfs, { tmpfs });
+  const mounted = create(disk, tmpfs, 'mounted');
+  expect(afterPowerCut(disk, harshest).losses).toEqual([]);
+  create(disk, tmpfs, 'a', { tmpfs });
+  const kept = create(disk, TOPS['/data'], 'a');
+  syncAll(disk);
+  const after = afterPowerCut(disk, harshest);
+  expect(listingOf(after.disk)).toBe(`/data/a=${kept}*1,/tmp/mounted=${mounted}*1`);
+  expect(after.losses).toEqual(['has lost its files in /tmp, which is only in memory']);
+});
+
+test('the latest 32 MiB of deleted files can come back', () => {
+  const disk = disks.newDisk();
+  const directory = TOPS['/data'];
+  const data = cleanData(withSize(NO_CONTENT, 16 * 1024 * 1024));
+  for (const name of 'abcd') create(disk, directory, name, { data });
+  syncAll(disk);
+  for (const name of 'abcd') changeNames(disk, 'deletion', [{ directory, name, inode: 0 }], 0);
+  expect(listingOf(afterPowerCut(disk, harshest).disk)).toBe('/data/c=8*1,/data/d=9*1');
 });

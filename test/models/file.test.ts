@@ -29,8 +29,10 @@ class File {
   readonly number = addInode(this.disk, 'file', 0, {}).number;
   readonly versions: Buffer[] = [Buffer.alloc(0)];
   now: number;
+  private readonly texts: string[];
 
   constructor(trial: Trial) {
+    this.texts = trial.texts;
     this.now = trial.pick([0, WRITE_BACK_MS - 1, WRITE_BACK_MS, 3_600_000]);
     changeNames(this.disk, 'creation', [{ directory: ROOT, name: 'f', inode: this.number }], 0);
     syncAll(this.disk);
@@ -73,7 +75,9 @@ class File {
     const left = this.on(disk);
     const isReported = losses.some((loss) => loss.includes('damaged data'));
     assert.equal(isReported, !left.equals(this.on(before)));
-    if (isReported) assert.notDeepEqual(disk.lostPaths, {});
+    assert.equal(Object.keys(disk.lostPaths ?? {}).length > 0, losses.length > 0);
+    assert.notEqual(disk.digest, before.digest);
+    this.texts.push(...losses);
     assert.ok(bytesOf(inodeOf(disk, this.number).data.durable.content).equals(left));
     return left;
   }
@@ -87,7 +91,7 @@ class File {
 
 const survivorOf =
   (trial: Trial): PowerCut['survivor'] =>
-  () => ({ draw: trial.below, report() {} });
+  () => ({ draw: trial.below, report: (text) => void trial.texts.push(text) });
 
 /** `versions`: the durable one and all later ones. */
 function assertAllowed(left: Buffer, versions: readonly Buffer[]): void {
@@ -119,8 +123,9 @@ function assertOutcomes(expected: Iterable<string>, draw: () => string): void {
 }
 
 const reaches = ['lost after a long uptime', 'written back', 'written during a sync'];
+const effort = { runs: 80, steps: 40, reaches, golden: 'file-losses' };
 
-property('only a sync or 30 s make a write durable', { runs: 80, steps: 40, reaches }, (trial) => {
+property('only a sync or 30 s make a write durable', effort, (trial) => {
   const file = new File(trial);
   const { disk, versions } = file;
   const inFlight: { readonly version: number; readonly isBlocking: boolean }[] = [];
@@ -250,7 +255,7 @@ property('a torn write ends at any sector, and an append at any byte', { runs: 2
 
 property(
   'after a failed sync, a block lasts only if written again',
-  { runs: 40, steps: 20 },
+  { runs: 40, steps: 20, golden: 'failed-sync' },
   (trial) => {
     const file = new File(trial);
     file.write(0, 3 * BLOCK);

@@ -1,8 +1,12 @@
 /** Compares an incremental monitor with a definition that reads the whole history. */
 import assert from 'node:assert/strict';
 import { nodeName } from '../../sim/engine/index.ts';
-import type { Invariant, NodeView, WorldView } from '../../sim/engine/index.ts';
+import type { Finding, Invariant, NodeView, WorldView } from '../../sim/engine/index.ts';
 import type { Trial } from './property.ts';
+
+/** A signature with any other tag is forged. */
+export const VALID_TAG = 0;
+const isSigned: WorldView['isSigned'] = ({ tag }) => tag === VALID_TAG;
 
 /** A node after an event. It is immutable, and a history is a list of these. */
 export interface Moment {
@@ -20,6 +24,16 @@ export interface MonitorModel<State extends Moment> {
   show(state: State): Pick<NodeView, 'state' | 'durable'>;
   /** Whether a history without a violation has one once `latest` is added. */
   violates(history: readonly State[], latest: State): boolean;
+  /**
+   * What the monitor must remember of this state. Its hash must change with each new fact, or an
+   * exhaustive search would skip states. Null once the monitor may have forgotten something.
+   */
+  remembers?(state: State): readonly string[] | null;
+}
+
+function textOf({ message, witness, facts }: Finding): string {
+  const lines = facts.map(({ event, node, text }) => `  ${event ?? '-'} ${node}: ${text}`);
+  return [witness === undefined ? message : `${message} [${witness}]`, ...lines].join('\n');
 }
 
 /**
@@ -40,10 +54,11 @@ export function compareMonitor<State extends Moment>(
     return { id, index, incarnation, status, state: isUp ? state : null, durable };
   };
   const worldOf = (nodes: readonly NodeView[], eventIndex: number): WorldView =>
-    ({ nodeIds, nodes, options, eventIndex }) as Partial<WorldView> as WorldView;
+    ({ nodeIds, nodes, options, eventIndex, isSigned }) as Partial<WorldView> as WorldView;
 
   const history = [...initial];
   const nodes = [...initial];
+  let remembered: Set<string> | null = new Set();
   let views = initial.map(viewOf);
   let monitor = invariant.create(worldOf(views, -1));
   for (const { node } of initial)
@@ -65,7 +80,8 @@ export function compareMonitor<State extends Moment>(
     trial.reach(finding === null ? 'holds' : 'violated');
     if (finding !== null) {
       assert.equal(finding.invariant, invariant.id);
-      assert.ok(finding.facts.some(({ event }) => event === history.length));
+      assert.ok(finding.facts.some(({ event = history.length }) => event === history.length));
+      trial.texts.push(textOf(finding));
       for (const { node, event } of finding.facts) {
         assert.equal(node, nodeIds[(history[event as number] ?? latest).node]);
       }
@@ -73,6 +89,12 @@ export function compareMonitor<State extends Moment>(
     if (finding !== null || trial.oneIn(8)) {
       monitor = spare;
       continue;
+    }
+    const facts = remembered && model.remembers?.(latest);
+    if (!facts) remembered = null;
+    else if (facts.some((fact) => !remembered?.has(fact))) {
+      assert.notEqual(used.hash?.(), spare.hash?.());
+      for (const fact of facts) remembered?.add(fact);
     }
     monitor = used;
     views = changed;

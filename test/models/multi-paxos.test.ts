@@ -1,9 +1,9 @@
-/** The monitor of agreement in Multi-Paxos equals the definition, read over whole histories. */
-import { agreement } from '../../protocols/multi-paxos/invariants/agreement.ts';
+/** The monitors of agreement in Multi-Paxos equal their definitions over whole histories. */
+import { agreement, integrity } from '../../protocols/multi-paxos/invariants/agreement.ts';
 import type { Proposal, Value } from '../../protocols/multi-paxos/messages.ts';
 import { Slots } from '../../protocols/multi-paxos/slots.ts';
 import { nodeName } from '../../sim/engine/index.ts';
-import { compareMonitor, type Moment } from './monitor.ts';
+import { compareMonitor, type Moment, type MonitorModel } from './monitor.ts';
 import { property, range, type Trial } from './property.ts';
 
 const SLOTS = 5;
@@ -24,7 +24,8 @@ interface Node extends Moment {
   readonly disk: Slots;
   readonly chosen: Slots;
   readonly unsynced: readonly Vote[];
-  /** What reached the disk, and what the node learned, in this event. */
+  /** What the node accepted, what reached its disk, and what it learned, in this event. */
+  readonly vote?: Vote | undefined;
   readonly stored: readonly Vote[];
   readonly learned: readonly Vote[];
 }
@@ -38,18 +39,19 @@ interface Setup {
   readonly values: readonly (readonly number[])[];
 }
 
-/** For each slot from 1 on, the values that a node has learned or a quorum has ever stored. */
-function chosenIn(history: readonly Node[], setup: Setup): Set<number>[] {
+/** For each slot from 1 on, the votes that a node has learned or a quorum has ever stored. */
+function chosenIn(history: readonly Node[], setup: Setup): Vote[][] {
   const stored: Vote[] = [];
   const learned: Vote[] = [];
   for (const moment of history) {
     stored.push(...moment.stored);
     learned.push(...moment.learned);
   }
-  const chosen: Set<number>[] = [];
+  const chosen: Vote[][] = [];
   let { acceptors } = setup;
   for (const slot of range(1, SLOTS)) {
-    if (chosen[slot - 1 - setup.window]?.has(RECONFIGURE)) acceptors = setup.laterAcceptors;
+    if (chosen[slot - 1 - setup.window]?.[0]?.value === RECONFIGURE)
+      acceptors = setup.laterAcceptors;
     const majority = Math.floor(acceptors.length / 2) + 1;
     const quorum = Math.min(acceptors.length, setup.acceptQuorum ?? majority);
     const votes = stored.filter(
@@ -58,7 +60,7 @@ function chosenIn(history: readonly Node[], setup: Setup): Set<number>[] {
     const hasQuorum = ({ ballot }: Vote): boolean =>
       new Set(votes.filter((one) => one.ballot === ballot).map(({ node }) => node)).size >= quorum;
     const decisive = [...votes.filter(hasQuorum), ...learned.filter((one) => one.slot === slot)];
-    chosen.push(new Set(decisive.map(({ value }) => value)));
+    chosen.push(decisive);
   }
   return chosen;
 }
@@ -87,7 +89,7 @@ function restarted(node: Node): Node {
 function nextNode(trial: Trial, before: Node, decided: number, setup: Setup): Node | null {
   const accepted = before.accepted.fork();
   const chosen = before.chosen.fork();
-  const node: Node = { ...before, accepted, chosen, stored: [], learned: [] };
+  const node: Node = { ...before, accepted, chosen, vote: undefined, stored: [], learned: [] };
   if (!node.isUp) return trial.oneIn(2) ? restarted(node) : null;
   // A process that is killed leaves its writes on the disk.
   if (trial.oneIn(12)) return { ...(trial.oneIn(2) ? synced(node) : node), isUp: false };
@@ -107,7 +109,7 @@ function nextNode(trial: Trial, before: Node, decided: number, setup: Setup): No
   }
   accepted.set(slot, proposalOf(vote, setup));
   const unsynced = [...node.unsynced.filter((one) => one.slot !== slot), vote];
-  return trial.oneIn(3) ? { ...node, unsynced } : synced({ ...node, unsynced });
+  return trial.oneIn(3) ? { ...node, vote, unsynced } : synced({ ...node, vote, unsynced });
 }
 
 function newNode(node: number): Node {
@@ -115,9 +117,9 @@ function newNode(node: number): Node {
   return { node, incarnation: 0, isUp: true, ...slots, unsynced: [], stored: [], learned: [] };
 }
 
-const reaches = ['holds', 'by a quorum', 'by a learner', 'after compaction', 'while down'];
-
-property('agreement equals its definition', { runs: 200, steps: 90, reaches }, (trial) => {
+function drawModel(
+  trial: Trial,
+): Omit<MonitorModel<Node>, 'invariant' | 'violates'> & { options: Setup } {
   const nodes = range(0, trial.between(1, 4));
   const setup: Setup = {
     window: trial.between(1, 3),
@@ -126,24 +128,65 @@ property('agreement equals its definition', { runs: 200, steps: 90, reaches }, (
     laterAcceptors: nodes.slice(0, trial.between(1, 3)).map(nodeName),
     values: range(0, SLOTS).map(() => range(0, BALLOTS).map(() => trial.between(0, RECONFIGURE))),
   };
-  compareMonitor<Node>(trial, {
-    invariant: agreement,
+  return {
     options: setup,
     initial: nodes.map(newNode),
     next(before, _nodes, history) {
-      const firstOpen = chosenIn(history, setup).findIndex(({ size }) => size === 0);
+      const firstOpen = chosenIn(history, setup).findIndex(({ length }) => length === 0);
       return nextNode(trial, before, firstOpen < 0 ? SLOTS : firstOpen, setup);
     },
     show: ({ accepted, chosen, disk }) => ({
       state: { role: 'follower', accepted, chosen, promises: [], promised: 0 },
       durable: { accepted: disk },
     }),
+    remembers({ disk, stored }) {
+      return disk.base > 0 ? null : stored.map((vote) => JSON.stringify(vote));
+    },
+  };
+}
+
+function disagree(history: readonly Node[], setup: Setup): boolean {
+  return chosenIn(history, setup).some((votes) =>
+    votes.some(({ value }) => value !== votes[0]?.value),
+  );
+}
+
+const reaches = ['holds', 'by a quorum', 'by a learner', 'after compaction', 'while down'];
+const ofAgreement = { runs: 200, steps: 90, reaches, golden: 'multi-paxos-agreement' };
+
+property('agreement equals its definition', ofAgreement, (trial) => {
+  const model = drawModel(trial);
+  compareMonitor<Node>(trial, {
+    ...model,
+    invariant: agreement,
     violates(history, latest) {
-      if (chosenIn([...history, latest], setup).every(({ size }) => size <= 1)) return false;
+      if (!disagree([...history, latest], model.options)) return false;
       trial.reach(latest.learned.length > 0 ? 'by a learner' : 'by a quorum');
       trial.reach('after compaction', latest.disk.base > 0);
       trial.reach('while down', !latest.isUp);
       return true;
+    },
+  });
+});
+
+const ofIntegrity = { runs: 50, steps: 40, reaches: ['violated'], golden: 'multi-paxos-integrity' };
+
+property('integrity equals its definition', ofIntegrity, (trial) => {
+  const model = drawModel(trial);
+  compareMonitor<Node>(trial, {
+    ...model,
+    invariant: integrity,
+    next(before, nodes, history) {
+      const latest = model.next(before, nodes, history);
+      return latest?.isUp && !disagree([...history, latest], model.options) ? latest : null;
+    },
+    violates(history, { vote }) {
+      if (vote === undefined) return false;
+      for (const length of range(1, history.length)) {
+        const first = chosenIn(history.slice(0, length), model.options)[vote.slot - 1]?.[0];
+        if (first !== undefined) return vote.ballot > first.ballot && vote.value !== first.value;
+      }
+      return false;
     },
   });
 });

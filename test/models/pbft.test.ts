@@ -1,17 +1,26 @@
-/** The monitor of agreement in PBFT equals the definition, read over whole histories. */
+/** The monitors of what PBFT executes equal their definitions, read over whole histories. */
 import { Log } from '../../protocols/common/index.ts';
-import { agreement } from '../../protocols/pbft/invariants/agreement.ts';
+import {
+  agreement,
+  executedOnce,
+  executedPrefix,
+  validity,
+} from '../../protocols/pbft/invariants/agreement.ts';
 import { emptySlot, MessageLog } from '../../protocols/pbft/message-log.ts';
-import type { PreparedCertificate, SignedRequest } from '../../protocols/pbft/messages.ts';
+import type {
+  OrderHeader,
+  PreparedCertificate,
+  SignedRequest,
+} from '../../protocols/pbft/messages.ts';
 import type { Executed } from '../../protocols/pbft/state.ts';
-import { compareMonitor, type Moment } from './monitor.ts';
+import { compareMonitor, VALID_TAG, type Moment, type MonitorModel } from './monitor.ts';
 import { property, range, type Trial } from './property.ts';
 
 /** The monitor remembers this many sequence numbers for a replica that lags. */
 const REMEMBERED = 4096;
 
 function request(client: string, sequence: number, type: string): SignedRequest {
-  return { client, sequence, command: { type }, signature: { signer: client, tag: 0 } };
+  return { client, sequence, command: { type }, signature: { signer: client, tag: VALID_TAG } };
 }
 
 /** They differ in as little as possible. */
@@ -102,8 +111,9 @@ function disagree(replicas: readonly Replica[]): boolean {
 
 const unused = { checkpoints: [], checkpointVotes: [], viewChanges: [], stable: { sequence: 0 } };
 const reaches = ['holds', 'violated', 'after compaction', 'a crash has undone the conflict'];
+const effort = { runs: 300, steps: 50, reaches, golden: 'pbft-agreement' };
 
-property('agreement equals its definition', { runs: 300, steps: 50, reaches }, (trial) => {
+property('agreement equals its definition', effort, (trial) => {
   const nodes = range(0, 3);
   compareMonitor<Replica>(trial, {
     invariant: agreement,
@@ -113,6 +123,7 @@ property('agreement equals its definition', { runs: 300, steps: 50, reaches }, (
       state: { log, slots, ...unused },
       durable: { slots: disk },
     }),
+    remembers: (replica) => executionsOf(replica).map((one) => JSON.stringify(one)),
     violates(history, latest) {
       const all = [...history, latest];
       const replicas = nodes.map((node) => all.findLast((one) => one.node === node) as Replica);
@@ -123,3 +134,85 @@ property('agreement equals its definition', { runs: 300, steps: 50, reaches }, (
     },
   });
 });
+
+/** A replica that has just executed one batch. */
+interface Executor extends Moment {
+  readonly log: Log<Executed>;
+  readonly batch: readonly SignedRequest[];
+  readonly slot: 'committed' | 'prepared' | 'of another batch' | 'without a batch' | 'absent';
+  readonly lastExecuted: number;
+  readonly stable: number;
+}
+
+function newExecutor(node: number): Executor {
+  const life = { node, incarnation: 0, isUp: true };
+  return { ...life, log: new Log(), batch: [], slot: 'absent', lastExecuted: 0, stable: 0 };
+}
+
+function nextExecutor(trial: Trial, before: Executor): Executor {
+  const restarts = trial.oneIn(6);
+  const log = restarts ? new Log<Executed>() : before.log.fork();
+  const batch = range(1, trial.below(3)).map((): SignedRequest => {
+    const signer = trial.pick(['c1', 'c2']);
+    const signature = { signer, tag: VALID_TAG + Number(trial.oneIn(5)) };
+    return { ...request(signer, trial.below(5), 'a'), signature };
+  });
+  log.append({ term: 0, digest: 'executed', batch, applied: batch });
+  return {
+    ...before,
+    incarnation: before.incarnation + Number(restarts),
+    log,
+    batch,
+    slot: trial.pick(['committed', 'prepared', 'of another batch', 'without a batch', 'absent']),
+    lastExecuted: log.lastIndex + trial.pick([-1, 0, 0, 0, 1]),
+    stable: log.lastIndex + trial.pick([-1, -1, 0, 1]),
+  };
+}
+
+function stateOf({ log, slot, lastExecuted, stable }: Executor): object {
+  const slots = new MessageLog();
+  const digest = slot === 'of another batch' ? 'other' : 'executed';
+  const prePrepare = slot === 'without a batch' ? null : ({ digest } as OrderHeader);
+  const isCommitted = slot !== 'prepared';
+  if (slot !== 'absent') slots.set({ ...emptySlot(log.lastIndex), prePrepare, isCommitted });
+  return { ...unused, log, slots, lastExecuted, stable: { sequence: stable } };
+}
+
+const definitions: readonly Pick<MonitorModel<Executor>, 'invariant' | 'violates'>[] = [
+  {
+    invariant: validity,
+    violates: (_history, { batch }) => batch.some(({ signature }) => signature.tag !== VALID_TAG),
+  },
+  {
+    invariant: executedOnce,
+    violates(_history, { log }) {
+      const applied = log.slice(1, log.lastIndex).flatMap((entry) => entry.applied);
+      return applied.some(({ client, sequence }, i) =>
+        applied.slice(0, i).some((old) => old.client === client && old.sequence >= sequence),
+      );
+    },
+  },
+  {
+    invariant: executedPrefix,
+    violates: (_history, { log, slot, lastExecuted, stable }) =>
+      lastExecuted !== log.lastIndex || (log.lastIndex > stable && slot !== 'committed'),
+  },
+];
+
+for (const definition of definitions) {
+  const { id } = definition.invariant;
+  const brief = {
+    runs: 40,
+    steps: 30,
+    reaches: ['holds', 'violated'],
+    golden: id.replace('/', '-'),
+  };
+  property(`${id} equals its definition`, brief, (trial) => {
+    compareMonitor<Executor>(trial, {
+      ...definition,
+      initial: range(0, 1).map(newExecutor),
+      next: (before) => nextExecutor(trial, before),
+      show: (executor) => ({ state: stateOf(executor), durable: null }),
+    });
+  });
+}

@@ -2,7 +2,8 @@
 import * as fc from 'fast-check';
 import tychei from 'seedrandom/lib/tychei.js';
 import { expect, test } from 'vitest';
-import { amount } from '../helpers/amount.ts';
+import { amount, isSoak } from '../helpers/amount.ts';
+import { expectGolden } from '../helpers/golden.ts';
 
 const SEED = 1;
 const SOAK_FACTOR = 20;
@@ -13,6 +14,8 @@ const OFTEN = 5;
 export class Trial {
   readonly steps: number;
   readonly reached = new Set<string>();
+  /** What the code has said for users to read; see `Effort.golden`. */
+  readonly texts: string[] = [];
   private readonly source: { int32(): number };
 
   constructor(seed: number, steps: number) {
@@ -48,23 +51,34 @@ interface Effort {
   readonly steps?: number;
   /** Situations that must occur often, so that the property cannot hold for lack of cases. */
   readonly reaches?: readonly string[];
+  /** Names the golden file that has the first text of each wording. */
+  readonly golden?: string | undefined;
 }
+
+const wordingOf = (text: string): string => [...new Set(text.match(/[a-z]{2,}|…/g))].join();
 
 /** Declares a test. `check` throws if the code and its model differ. */
 export function property(name: string, effort: Effort, check: (trial: Trial) => void): void {
-  const { runs, steps = 1, reaches = [] } = effort;
+  const { runs, steps = 1, reaches = [], golden } = effort;
   test(`${name} (seed ${SEED})`, () => {
     const reached: string[] = [];
+    const examples = new Map<string, string>();
     const seeds = fc.noShrink(fc.integer());
     const lengths = fc.integer({ min: 1, max: steps });
     const holds = fc.property(seeds, lengths, (seed, length) => {
       const trial = new Trial(seed, length);
       check(trial);
       reached.push(...trial.reached);
+      for (const text of golden === undefined ? [] : trial.texts) {
+        const wording = wordingOf(text);
+        if (!examples.has(wording)) examples.set(wording, `${text}\n`);
+      }
     });
     fc.assert(holds, { seed: SEED, numRuns: amount(runs, SOAK_FACTOR * runs), unbiased: true });
     const rare = reaches.filter((one) => reached.filter((other) => other === one).length < OFTEN);
     expect(rare, 'situations that were reached too rarely').toEqual([]);
+    if (golden === undefined || isSoak) return;
+    expectGolden(`models/${golden}.txt`, [...examples.values()].join(''));
   });
 }
 

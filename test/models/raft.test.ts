@@ -5,7 +5,7 @@ import { observedProperties } from '../../invariants/raft/observed.ts';
 import { figure3 } from '../../protocols/raft/invariants/index.ts';
 import type { Invariant } from '../../sim/engine/index.ts';
 import * as shipped from '../helpers/figure3.ts';
-import { Cluster } from '../helpers/raft-cluster.ts';
+import { Cluster, told } from '../helpers/raft-cluster.ts';
 import { compareMonitor } from './monitor.ts';
 import { property, range } from './property.ts';
 import { newServer, nextServer, type Server } from './raft-histories.ts';
@@ -101,6 +101,21 @@ function isBeyondCompleteness(history: readonly Server[], latest: Server): boole
   });
 }
 
+function entryFacts(server: Server, last: number): string[] | null {
+  if (server.base > 0) return null;
+  return range(1, last).map((index) => `${index} ${termAt(server, index)}`);
+}
+
+const memories: Readonly<Record<string, (server: Server) => string[] | null>> = {
+  'raft/election-safety': ({ leads, term }) => (leads ? [`leader ${term}`] : []),
+  'raft/log-matching': (server) => entryFacts(server, server.entries.length),
+  'raft/leader-completeness': ({ leads, term, committed }) => [
+    ...(leads ? [`leader ${term}`] : []),
+    ...range(1, committed).map(String),
+  ],
+  'raft/state-machine-safety': (server) => entryFacts(server, server.applied),
+};
+
 function stateOf(server: Server): Record<string, unknown> {
   return {
     role: server.leads ? 'leader' : 'follower',
@@ -131,7 +146,8 @@ describe.each([
 ])('$name', ({ invariants, show, runs }) => {
   for (const [id, isViolated] of Object.entries(violations)) {
     const reaches = ['holds', 'violated', 'after compaction', 'after a restart', 'in an old term'];
-    property(`${id} equals its definition`, { runs, steps: 100, reaches }, (trial) => {
+    const golden = invariants === figure3 ? id.replace('/', '-') : undefined;
+    property(`${id} equals its definition`, { runs, steps: 100, reaches, golden }, (trial) => {
       compareMonitor<Server>(trial, {
         invariant: invariants.find((one) => one.id === id) as Invariant,
         initial: range(0, trial.between(1, 3)).map(newServer),
@@ -141,6 +157,7 @@ describe.each([
           return isCompleteness && isBeyondCompleteness(history, latest) ? null : latest;
         },
         show: (server) => ({ state: show(server), durable: stateOf(server) }),
+        remembers: (server) => memories[id]?.(server) ?? null,
         violates(history, latest) {
           if (!isViolated(history, latest)) return false;
           const isLate = history.some(({ term }) => term > latest.term);
@@ -185,4 +202,18 @@ describe('a server may lag by more than the random histories show', () => {
     cluster.append(1, 2);
     expect(cluster.apply(1, 1)?.message).toBe('n1 and n2 applied different entries at index 1');
   });
+});
+
+property('a log must continue its snapshot', { runs: 60, golden: 'raft-snapshot' }, (trial) => {
+  const cluster = new Cluster(1, shipped.logMatching);
+  cluster.append(0, 1, 2, 3);
+  const state = cluster.state(0);
+  const index = trial.between(1, 4);
+  const term = trial.between(1, 4);
+  state.log.compact(2);
+  Object.assign(state, { snapshot: { lastIncludedIndex: index, lastIncludedTerm: term } });
+  const finding = cluster.event(0);
+  const differs = (index === 2 || index === 3) && term !== index;
+  expect(finding?.witness).toBe(differs ? 'snapshot' : undefined);
+  trial.texts.push(...told(finding));
 });
