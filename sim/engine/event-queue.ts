@@ -2,6 +2,7 @@
  * A priority queue of events: a binary heap whose key is (time - base) * 2^20 + sequence. Events
  * with equal times leave in insertion order.
  */
+import { ensure } from './simulator-bug.ts';
 import { EndlessError } from './steps.ts';
 
 const SEQUENCES = 0x100000;
@@ -70,6 +71,7 @@ export class EventQueue {
     const top = slots[0] as number;
     const n = --this.length;
     if (n > 0) {
+      const topKey = keys[0] as number;
       const key = keys[n] as number;
       const slot = slots[n] as number;
       const half = n >> 1;
@@ -85,6 +87,7 @@ export class EventQueue {
       }
       keys[i] = key;
       slots[i] = slot;
+      ensure((keys[0] as number) >= topKey, 'events leave the queue in the order of their times');
     }
     return top;
   }

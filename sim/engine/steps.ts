@@ -1,4 +1,5 @@
 /** Lets a protocol supervise the steps of a run, because user code may never return. */
+import { latestBug, throwBugSince } from './simulator-bug.ts';
 import type { AnyProtocol } from './protocol.ts';
 
 /** The codes of sim/load/run/reasons.ts that can end a run. */
@@ -44,6 +45,11 @@ export class EndlessError extends NotSimulatedError {
 
 /** Calls `step` until it returns false. */
 export function takeSteps(protocol: AnyProtocol, step: () => boolean): void {
-  if (protocol.takeSteps !== undefined) protocol.takeSteps(step);
-  else while (step());
+  const mark = latestBug();
+  try {
+    if (protocol.takeSteps !== undefined) protocol.takeSteps(step);
+    else while (step());
+  } finally {
+    throwBugSince(mark);
+  }
 }

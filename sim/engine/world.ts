@@ -2,6 +2,7 @@
  * A cluster at one moment: nodes, clients, network, disks, pending events and monitors. It lists
  * the possible next events, performs them, and can be forked. It makes no choices itself.
  */
+import { ensure, latestBug, throwBugSince } from './simulator-bug.ts';
 import type { Adversary, WorldConfig } from './world-interface.ts';
 import { assert, AssertionError, ModuleError } from './assert.ts';
 import { ClientActions } from './nodes/client-effects.ts';
@@ -189,6 +190,9 @@ class Cluster implements World {
       if (isTimer(event)) {
         const timer = this.timersOf(event).get(timerId(event.name, event.key));
         if (!schedule.revisit(event, timer)) continue;
+      } else {
+        // The queue drops fractions of a microsecond.
+        ensure(event.at < schedule.nextTime + 1, 'no event is due before its time');
       }
       const node = event.actor < 0 ? undefined : nodes[event.actor];
       if (node === undefined || !waitsFor(node, event, this.protocol.kernel)) return event;
@@ -310,6 +314,7 @@ class Cluster implements World {
 
   /** Calls the handler; returns what it threw, if it threw. */
   private handle(event: PendingEvent): Finding | null {
+    const mark = latestBug();
     try {
       dispatch(this, event, this.nodeActions, this.clientActions);
       return null;
@@ -323,6 +328,8 @@ class Cluster implements World {
       if (this.isByzantine(event.actor)) return null;
       this.thrown = error;
       return threwOn(this, event, error);
+    } finally {
+      throwBugSince(mark);
     }
   }
 }

@@ -1,5 +1,5 @@
 /** Goes on after the first failure, which may hide the one that matters more. */
-import { FINAL_CHECK, type Violation, failureId } from '../engine/index.ts';
+import { FINAL_CHECK, type Violation, failureId, isSimulatorBug } from '../engine/index.ts';
 import { RunError } from '../support/io/index.ts';
 import { confirmCrash } from '../load/run/index.ts';
 import { nodeKindOf } from '../scenario/index.ts';
@@ -158,6 +158,7 @@ async function searchAfter(target: Target, after: number, options: FindOptions) 
     });
     return found && { found: { ...found, run: skipped + found.run }, runs };
   } catch (error) {
+    if (isSimulatorBug(error)) throw error;
     // A run that cannot be simulated must not hide the failures that are known.
     if (error instanceof RunError) return null;
     throw error;

@@ -1,5 +1,5 @@
 /** Searches for a failure, shrinks it, and optionally tries further failures. */
-import { failureId } from '../engine/index.ts';
+import { failureId, isSimulatorBug } from '../engine/index.ts';
 import { BLOCK, type Found } from '../search/index.ts';
 import { failureOf, type Failure } from './failure.ts';
 import { followThrough } from './follow-through.ts';
@@ -104,6 +104,7 @@ export async function minimizeFailure(
     const outage = await outageOf(minimized.failure, isOver);
     return { ...minimized, ...(outage && { outage }), found, lengths: [lengthOf(minimized)] };
   } catch (error) {
+    if (isSimulatorBug(error)) throw error;
     const lengths = [failure.steps.length];
     return { failure, shrunk: null, shrinkError: String(error), found, lengths };
   }

@@ -3,7 +3,13 @@
  * ends its run, so going on means running again with that invariant under `skip`. The saved
  * scenario then replays like any other.
  */
-import { isEventual, ModuleError, NotSimulatedError, unlessKnown } from '../engine/index.ts';
+import {
+  isEventual,
+  ModuleError,
+  NotSimulatedError,
+  unlessKnown,
+  isSimulatorBug,
+} from '../engine/index.ts';
 import type { Violation, World } from '../engine/index.ts';
 import { perSubject, subjectOf, tryChanged, type Subject } from '../load/run/index.ts';
 import type { WrongStep } from '../report/index.ts';
@@ -94,6 +100,7 @@ export function pastWarnings(subject: Subject, mayBeRaft = true): Subject | null
 
 /** Code that relies on a skipped rule may throw or never end, which must not hide the warning. */
 export function isAftermath(error: unknown): boolean {
+  if (isSimulatorBug(error)) return false;
   return [RunError, ModuleError, NotSimulatedError].some((kind) => error instanceof kind);
 }
 

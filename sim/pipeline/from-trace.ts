@@ -13,11 +13,17 @@ import { withRecordedDraws } from './earlier-draws.ts';
 import type { Failure } from './failure.ts';
 import { withoutDrawnFaults } from './fault-model.ts';
 
+/** Up to this version of the model of Linux, nodes saw the details of the host's files. */
+const LAST_KERNEL_WITH_HOST_DETAILS = 2;
+
 /** Opens the scenario stored in a trace. Throws if it is no longer valid. */
 export async function openTrace(trace: Trace): Promise<Subject> {
   const { file, text } = trace.header.scenario;
   const opened = await openAsWritten(text, file, catalogue);
-  if (opened.ok) return withRecordedDraws(withServersAsRecorded(opened.open, trace), trace);
+  if (opened.ok) {
+    const subject = withHostAsRecorded(withServersAsRecorded(opened.open, trace), trace);
+    return withRecordedDraws(subject, trace);
+  }
   const problems = formatProblems(opened.problems).trimEnd();
   const newer = newerRelease(trace.header.engine, packageVersion());
   const why = newer === null ? '' : ` (${newer})`;
@@ -31,6 +37,18 @@ function withServersAsRecorded(subject: Subject, { header, snapshots }: Trace): 
   const isMarked = snapshots[0]?.nodes.some(({ state }) => 'isTestedServer' in Object(state));
   if (isMarked !== false) return subject;
   const machine = { ...plan, spares_servers: true };
+  return withFields(subject, changed(subject, [{ path: ['machine'], value: machine }]));
+}
+
+function withHostAsRecorded(subject: Subject, { header, footer }: Trace): Subject {
+  if (footer?.host === undefined) return subject;
+  if (Number(footer.host['kernel'] ?? 1) > LAST_KERNEL_WITH_HOST_DETAILS) return subject;
+  const { scenario } = subject;
+  const stated =
+    scenario.machine === 'mild'
+      ? nodeKindOf(subject).machine?.(scenario, header.seed)
+      : scenario.machine;
+  const machine = { ...(typeof stated === 'object' && stated), host_details: true };
   return withFields(subject, changed(subject, [{ path: ['machine'], value: machine }]));
 }
 

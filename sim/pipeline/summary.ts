@@ -1,4 +1,5 @@
 /** The result of a search as data: what `schism search --json` prints and `search()` returns. */
+import { isSimulatorBug } from '../engine/index.ts';
 import { toldJson, toldStory } from '../report/index.ts';
 import { countsOf, coveredBy, messagesOf, type Covered } from '../load/run/index.ts';
 import { nodeKindOf } from '../scenario/index.ts';
@@ -77,7 +78,8 @@ function isValueOfItsSeed(target: Target, found: Found): boolean {
   try {
     const earlier = strategies.slice(0, place);
     return earlier.every((strategy) => strategy.begin(context).run(runSeed).violation === null);
-  } catch {
+  } catch (error) {
+    if (isSimulatorBug(error)) throw error;
     // The property would end with this error, which must not hide the search's own failure.
     return false;
   }

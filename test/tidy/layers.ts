@@ -88,7 +88,7 @@ export const layers: readonly Layer[] = [
   },
   {
     folder: 'sim/programs/stand-ins/postgres/host',
-    may: sim('stand-ins machine node scenario io'),
+    may: sim('stand-ins machine node scenario engine io'),
   },
   { folder: 'sim/programs/linux', may: sim('machine engine io'), packages: ['iced-x86'] },
   {

@@ -2,7 +2,7 @@
 import { Worker } from 'node:worker_threads';
 import { CampaignError, checkCode, perform } from '../../frontends/campaign/index.ts';
 import type { Job, Manifest, Target, WorkerReply } from '../../frontends/campaign/index.ts';
-import { NotSimulatedError, ModuleError } from '../../engine/index.ts';
+import { NotSimulatedError, ModuleError, isSimulatorBug } from '../../engine/index.ts';
 import type { Subject } from '../../load/run/index.ts';
 import { RunError } from '../terminal/index.ts';
 import { openTarget } from './open.ts';
@@ -44,6 +44,7 @@ async function answer(manifest: Manifest, job: Job): Promise<WorkerReply> {
     const error = thrown instanceof RunError ? thrown.cause : thrown;
     const why = error instanceof Error ? error.message : String(error);
     if (error instanceof CampaignError) return { type: 'refused', why };
+    if (isSimulatorBug(error)) return { type: 'lost', why, isOurs: true, isSimulatorBug: true };
     if (!(error instanceof NotSimulatedError)) {
       return { type: 'lost', why, isOurs: !(error instanceof ModuleError) };
     }

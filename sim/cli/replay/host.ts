@@ -19,11 +19,13 @@ export async function otherHost({ footer }: Trace): Promise<OtherHost | null> {
     if (name === 'kernel')
       return "Schism's model of Linux has changed, and with it the timing of threads";
     if (name === 'processor') return printable(`the processor was ${recorded}, and is ${actual}`);
+    if (recorded === 'unreadable') return `${printable(name)} is new`;
+    if (name.endsWith('/')) return `the folder ${printable(name)} has other files`;
     return `${printable(name)} ${actual === null ? 'is missing' : 'has changed'}`;
   });
   const isOtherProgram = host.some(
     ({ name, actual }) =>
-      actual !== null && !/^(?:processor$|kernel$|\/(?:usr|lib|etc|bin)\/)/.test(name),
+      actual !== null && !/^(?:processor$|kernel$|\/(?:usr|lib|lib64|etc|bin)\/)/.test(name),
   );
   return { host, lines, isOtherProgram, lacksFile: host.some(({ actual }) => actual === null) };
 }

@@ -88,6 +88,8 @@ export class Network {
   private lastArrival: Map<number, number> | null;
   /** The keys of blackholed connections. Replaced, never mutated. */
   dropped: ReadonlySet<string> = NO_KEYS;
+  /** A step of a schedule has lost or repeated a part of a stream. */
+  hasDamagedStream = false;
   /** Lists a node once for each new address that it got. Replaced, never mutated. */
   moved: readonly string[] = NO_NODES;
 
@@ -209,6 +211,7 @@ export class Network {
       this.rules.map((rule) => rule.fork()),
     );
     copy.dropped = this.dropped;
+    copy.hasDamagedStream = this.hasDamagedStream;
     copy.moved = this.moved;
     if (this.lastArrival !== null) copy.lastArrival = new Map(this.lastArrival);
     return copy;

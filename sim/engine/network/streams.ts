@@ -108,6 +108,14 @@ export function giveUp(world: World, sender: number, direction: string): void {
     ({ from, payload }) =>
       from !== sender || directionOf(payload.stream as StreamPart) !== direction,
   );
+  // A later part that waits for a sync would arrive without those before it.
+  for (const write of world.own(sender).disk.writes) {
+    if (write.outbox === null) continue;
+    write.outbox = write.outbox.filter((outgoing) => {
+      const stream = streamOf(outgoing);
+      return stream === null || stream.reset === true || directionOf(stream) !== direction;
+    });
+  }
 }
 
 /** A reset of a stream. `up`: it comes from the end that connected. */

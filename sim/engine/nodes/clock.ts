@@ -1,4 +1,5 @@
 /** A node's own clock: true time plus an offset that may grow (drift), in integer microseconds. */
+import { ensure } from '../simulator-bug.ts';
 
 export class Clock {
   /** How far the clock is ahead of true time at `since`, in microseconds. */
@@ -8,6 +9,9 @@ export class Clock {
   private since = 0;
   /** The sum of all jumps, which is part of the offset. */
   private jumped = 0;
+  /** The last monotonic reading, and its true time. */
+  private lastReading = 0;
+  private lastReadAt = 0;
 
   /** The clock's reading in microseconds at true time `now`. */
   read(now: number): number {
@@ -17,7 +21,15 @@ export class Clock {
 
   /** The reading without jumps. It never decreases. */
   readMonotonic(now: number): number {
-    return this.read(now) - this.jumped;
+    const reading = this.read(now) - this.jumped;
+    // The end of a run may set true time back to its limit. A fault may have a fractional time.
+    ensure(
+      now < this.lastReadAt || reading >= this.lastReading - 1,
+      'a monotonic clock never goes back',
+    );
+    this.lastReading = reading;
+    this.lastReadAt = now;
+    return reading;
   }
 
   /** The true duration in microseconds of a duration on this clock. */
@@ -34,6 +46,8 @@ export class Clock {
 
   /** From `now` on the clock gains `ppm` microseconds a second (more than -1,000,000). */
   drift(now: number, ppm: number): void {
+    // Later readings are compared with this one, since they have another rate than earlier ones.
+    this.readMonotonic(now);
     this.offset = this.read(now) - now;
     this.since = now;
     this.ppm = ppm;
@@ -49,6 +63,8 @@ export class Clock {
     copy.ppm = this.ppm;
     copy.since = this.since;
     copy.jumped = this.jumped;
+    copy.lastReading = this.lastReading;
+    copy.lastReadAt = this.lastReadAt;
     return copy;
   }
 

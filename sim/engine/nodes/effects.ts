@@ -1,7 +1,7 @@
 /**
  * The effects of handlers. Each world has one object, which is bound to a node before each call.
  */
-import { assert } from '../assert.ts';
+import { ensure } from '../simulator-bug.ts';
 import { clone, pick } from '../clone.ts';
 import { copierOf, type Copier } from './copier.ts';
 import type { Disk, WithPageCache } from './disk.ts';
@@ -125,6 +125,11 @@ export class NodeActions implements Effects<AnyMessage, string> {
 
   get incarnation(): number {
     return this.node.incarnation;
+  }
+
+  /** False once the scenario itself may have taken bytes out of a stream, or repeated some. */
+  get hasIntactStreams(): boolean {
+    return this.world.adversary === null && !this.world.network.hasDamagedStream;
   }
 
   exit(): void {
@@ -267,7 +272,7 @@ export class NodeActions implements Effects<AnyMessage, string> {
     const disk = node.disk;
     const done = disk.takeSynced();
     const last = done[done.length - 1];
-    assert(last !== undefined, 'a sync covers at least one write');
+    ensure(last !== undefined, 'a sync covers at least one write');
     disk.settle(last.fields);
     for (const { outbox } of done) {
       if (outbox === null) continue;

@@ -1,5 +1,12 @@
 /** Drops or duplicates one message in flight. */
-import { byAge, eventStem, keptContentHash, mayHappen, retransmit } from '../../engine/index.ts';
+import {
+  byAge,
+  eventStem,
+  keptContentHash,
+  mayHappen,
+  retransmit,
+  streamOf,
+} from '../../engine/index.ts';
 import type { PendingEvent, World } from '../../engine/index.ts';
 import type { OneMessageFault } from '../fault.ts';
 import type { Performed } from '../performed.ts';
@@ -10,6 +17,7 @@ type Kind<K extends OneMessageFault['kind']> = Extract<OneMessageFault, { readon
 export function performLose(world: World, fault: Kind<'lose'>): Performed {
   const event = findMessage(world, fault.message);
   if (event === null) return nothingThere(fault);
+  world.network.hasDamagedStream ||= streamOf(event) !== null;
   world.schedule.remove(event);
   return { done: fault, undo: null };
 }
@@ -18,6 +26,7 @@ export function performLose(world: World, fault: Kind<'lose'>): Performed {
 export function performRepeat(world: World, fault: Kind<'repeat'>): Performed {
   const event = findMessage(world, fault.message);
   if (event === null) return nothingThere(fault);
+  world.network.hasDamagedStream ||= streamOf(event) !== null;
   retransmit(world, event, Math.max(0, event.at - world.now));
   return { done: fault, undo: null };
 }

@@ -158,6 +158,8 @@ const lost = z.object({
   type: z.literal('lost'),
   why: text,
   isOurs: z.boolean(),
+  /** The simulator has broken one of its invariants, which puts the findings in doubt too. */
+  isSimulatorBug: z.literal(true).optional(),
   /** The code of the reason, if a run reached something that Schism cannot simulate. */
   code: stopCode.optional(),
 });

@@ -126,6 +126,7 @@ export class Review {
 
   get exitCode(): ExitCode {
     if (this.isInterrupted) return ExitCode.interrupted;
+    if (this.summary.lost.some((one) => one.isSimulatorBug)) return ExitCode.internal;
     const { outcome } = this.verdict;
     const isOurs = outcome !== 'failed' && this.summary.lost.some((one) => one.isOurs);
     return isOurs ? ExitCode.internal : VERDICT_CODES[outcome];

@@ -2,7 +2,7 @@
  * `holds` of a schedule and of a generated scenario. A run ends at its first violation. To answer
  * for another invariant, it is repeated with only that invariant.
  */
-import { AssertionError, handlersDoNotThrow } from '../../engine/index.ts';
+import { AssertionError, handlersDoNotThrow, isSimulatorBug } from '../../engine/index.ts';
 import type { Violation, World } from '../../engine/index.ts';
 import { coreMakesProgress } from '../../faults/index.ts';
 import { described, perSubject, tryChanged } from '../../load/run/index.ts';
@@ -141,6 +141,7 @@ function repeated<T extends Run>(run: T, change: Change): T | null {
     void again.world;
     return belongingTo(inquiry.written, again);
   } catch (error) {
+    if (isSimulatorBug(error)) throw error;
     // Protocols and monitors may rely on the invariant that is now skipped.
     if (isAftermath(error) || error instanceof AssertionError) return null;
     throw error;

@@ -1,6 +1,7 @@
 /** A fast-check reporter that tells the failing run once, saves it, and says how to repeat it. */
 import { existsSync, readFileSync } from 'node:fs';
 import * as fc from 'fast-check';
+import { isSimulatorBug } from '../../engine/index.ts';
 import { maskSecrets, plainStyle, table } from '../../support/io/index.ts';
 import {
   artifactsOf,
@@ -54,6 +55,7 @@ interface Told {
 }
 
 function report<T>(details: fc.RunDetails<T>, folder: string, options: VerdictOptions): void {
+  if (isSimulatorBug(details.errorInstance)) throw details.errorInstance;
   reportGaps(details, options);
   if (!details.failed) return;
   const { errorInstance: cause, seed } = details;

@@ -3,6 +3,7 @@
  * search`, and the value stands for the runs that the default search can make from that seed.
  */
 import * as fc from 'fast-check';
+import { isSimulatorBug } from '../../engine/index.ts';
 import type { Subject } from '../../load/run/index.ts';
 import { drawRunSeed, limitsLateness, minimizeNow, withOptions } from '../../pipeline/index.ts';
 import type { ScenarioInput, StatedFaults } from '../../scenario/index.ts';
@@ -126,6 +127,7 @@ function shortestOf(run: Schedule): Schedule | null {
     const shortest = failure && scheduleOf(run.minimized ?? minimizeNow(failure));
     return shortest && belongingTo(inquiryOf(run).written, shortest);
   } catch (error) {
+    if (isSimulatorBug(error)) throw error;
     warn(`the shrinker failed with ${String(error)}`);
     return null;
   }

@@ -1,5 +1,5 @@
 /** Counts calls of user functions, so that the watchdog thread can detect one that hangs. */
-import { ModuleError, NotSimulatedError } from '../../engine/index.ts';
+import { ModuleError, NotSimulatedError, isSimulatorBug } from '../../engine/index.ts';
 
 /** Incremented on each call and each return, so it is odd while a user function runs. */
 export const calls: { counter: Int32Array } = { counter: new Int32Array(1) };
@@ -35,5 +35,6 @@ export function attempt<Result>(module: string, what: string, action: () => Resu
 }
 
 export function errorIn(module: string, what: string, error: unknown): Error {
+  if (isSimulatorBug(error)) return error as Error;
   return error instanceof NotSimulatedError ? error : new ModuleError(module, what, error);
 }

@@ -219,6 +219,7 @@ export function withMachine(subject: Subject, plan: MachinePlan | MachineName): 
     typeof plan === 'object' &&
     plan.linux === undefined &&
     plan.spares_servers !== true &&
+    plan.host_details !== true &&
     behaviourNames.every((name) => plan[name] === false);
   return withFields(subject, changed(subject, setting({ machine: isMild ? 'mild' : plan })));
 }

@@ -105,6 +105,7 @@ function adversityOf({ subject, seed, timeline }: Failure) {
   const {
     linux: _,
     spares_servers: __,
+    host_details: ___,
     ...plan
   } = nodeKindOf(subject).machine?.(subject.scenario, seed) ?? {};
   const counts = Object.values<MachinePlan[MachineBehaviour]>(plan).map((setting) => {

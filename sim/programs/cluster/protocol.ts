@@ -95,7 +95,9 @@ type Message = AnyMessage & {
   readonly datagram?: Datagram;
 };
 type Timer = 'wake' | 'restart' | 'retransmit' | 'begin' | 'quiet' | 'probe';
-type Actions = Effects<Message, Timer> & FileEffects & ExitEffects;
+type Actions = Effects<Message, Timer> &
+  FileEffects &
+  ExitEffects & { readonly hasIntactStreams?: boolean };
 
 const NOTHING = Object.freeze({});
 
@@ -270,6 +272,9 @@ function take(state: ProgramState, input: Input, effects: Actions): void {
   const moment = momentOf(effects, state.setupMs, isExposed);
   const { life } = state;
   if (effects.isStarting !== true) life.endStartup?.();
+  if (input.kind === 'part' && effects.hasIntactStreams === true) {
+    life.byteOrder?.checkReceived(input.from, input.part, input.part.items);
+  }
   const outputs = takeInput(life, input, moment);
   effects.addWork?.(workOfStep(life, input, outputs));
   const { acts, wakeAt, end, harsh, logs, fileCalls } = outputs;
@@ -278,6 +283,8 @@ function take(state: ProgramState, input: Input, effects: Actions): void {
   const briefs = server === undefined ? lines : readLog(state, server, lines);
   if (state.reports !== undefined) advancePhase(state, outputs);
   for (const act of acts) {
+    if (act.kind === 'part')
+      life.byteOrder?.noteSent(act.to, act.message.stream, act.message.items);
     if (receiveLocal(state, act)) continue;
     if (act.kind === 'part') effects.send(act.to, act.message);
     else if (act.kind === 'stdout')

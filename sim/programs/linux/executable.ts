@@ -10,15 +10,16 @@ import { Incarnation } from './incarnation.ts';
 import { emptyStepper, preloadLibrary } from './launch.ts';
 import { Machine, type Program } from './machine.ts';
 import { NodeCache } from './node-cache.ts';
-import { fileProblem, platformProblem } from './problems.ts';
+import { fileProblem, requirePlatform } from './problems.ts';
 import { variablesFor } from './variables.ts';
 
 type Variables = Readonly<Record<string, string>>;
 
-/** `name`: the path as the user wrote it. Throws a `BundleError` if it cannot run here. */
+/** `name`: the path as the user wrote it. Throws a `BundleError` if it cannot run on Linux. */
 export async function openProgram(path: string, name = path): Promise<Program> {
   forgetHostFiles();
-  const problem = platformProblem(name) ?? fileProblem(name, path);
+  requirePlatform(name);
+  const problem = fileProblem(name, path);
   if (problem !== null) throw new BundleError(problem);
   try {
     const cwd = realpathSync(dirname(path));

@@ -29,7 +29,7 @@ const MOST_STEPS = 50_000;
 /** The options without anything that differs between runs that start alike. */
 export function optionsAtStart(run: ProcessOptions): ProcessOptions {
   const { runSeed: _, harsh: plan = {}, start, ...settings } = run;
-  const { strict_sync, blocking_syncs, folder_order, boot_clocks } = plan;
+  const { strict_sync, blocking_syncs, folder_order, boot_clocks, host_details } = plan;
   const { seed = run.seed, isLong = false } = start ?? {};
   // Of the machine's behaviours, a start has only those that every run has by default.
   const harsh = {
@@ -37,6 +37,7 @@ export function optionsAtStart(run: ProcessOptions): ProcessOptions {
     ...((!run.isStandIn || start === undefined) && blocking_syncs && { blocking_syncs }),
     ...(!run.isStandIn && folder_order && { folder_order }),
     ...(!run.isStandIn && boot_clocks && { boot_clocks }),
+    ...(host_details && { host_details }),
   };
   return { ...settings, seed, harsh, start: { seed, isLong } };
 }

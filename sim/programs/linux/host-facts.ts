@@ -3,16 +3,19 @@ import { createHash } from 'node:crypto';
 import { realpathSync } from 'node:fs';
 import { cpus } from 'node:os';
 import { relative } from 'node:path';
-import { derivedFiles, forgetHostFiles, hostBytes, hostEntry } from './files/host.ts';
+import { derivedFiles, forgetHostFiles, hostBytes, hostEntry, hostNames } from './files/host.ts';
 import { withOwnCode } from './files/places.ts';
 
-/** The model of the processor, and the SHA-256 of each file by its path. */
+/** The model of the processor, and the SHA-256 of each file or listing by its path. */
 type Facts = Readonly<Record<string, string>>;
 
 /** Libraries and compilers choose their code by the processor. No path has this form. */
 const PROCESSOR = 'processor';
 /** Raise the version when a change to the model moves runs. Traces without one have the first. */
-const [KERNEL, KERNEL_VERSION] = ['kernel', '2'];
+const KERNEL_VERSION = '3';
+const KERNEL = 'kernel';
+/** With `host_details`, the model behaves as this version did. */
+const VERSION_WITH_HOST_DETAILS = '2';
 const CHUNK = 1 << 20;
 const digests = new WeakMap<object, string>();
 const facts = new WeakMap<object, Facts>();
@@ -20,11 +23,17 @@ let processor: string | undefined;
 
 const processorModel = () => (processor ??= cpus()[0]?.model.trim() ?? 'unknown');
 
+function digestOfListing(path: string): string {
+  const names = hostNames(path).toSorted((a, b) => (a < b ? -1 : 1));
+  return createHash('sha256').update(names.join('/')).digest('hex');
+}
+
 /** Null if the file is missing or cannot be read. */
 function digestOf(given: string): string | null {
   try {
     const path = realpathSync(given);
     const entry = hostEntry(path);
+    if (entry?.kind === 'directory') return digestOfListing(path);
     if (entry?.kind !== 'file') return null;
     if (!digests.has(entry)) {
       const [bytes, hash] = [hostBytes(path), createHash('sha256')];
@@ -46,6 +55,11 @@ function nameOf(path: string): string {
 /** A trace has the version of Schism, wherever that is installed. */
 const isSchism = (path: string) => withOwnCode(path) !== path || /\/preload-\w+\.so$/.test(path);
 
+/** A project may lie below /usr. A new file in it, such as a trace, is no change of its code. */
+function isProjectLookup(path: string): boolean {
+  return hostEntry(path)?.kind !== 'file' && nameOf(path) !== path;
+}
+
 /** The same list gives the same object. */
 export function hostFactsOf(files: readonly string[]): Facts {
   const known = facts.get(files) ?? {
@@ -54,7 +68,7 @@ export function hostFactsOf(files: readonly string[]): Facts {
     ...Object.fromEntries(
       files
         .map(derivedFiles.sourceOf)
-        .filter((path) => !isSchism(path))
+        .filter((path) => !isSchism(path) && !isProjectLookup(path))
         .map((path) => [nameOf(path), digestOf(path) ?? 'unreadable']),
     ),
   };
@@ -74,7 +88,10 @@ export function hostDifferences(recorded: Facts): HostDifference[] {
   forgetHostFiles();
   const own = new Map([
     [PROCESSOR, processorModel()],
-    [KERNEL, KERNEL_VERSION],
+    [
+      KERNEL,
+      recorded[KERNEL] === VERSION_WITH_HOST_DETAILS ? VERSION_WITH_HOST_DETAILS : KERNEL_VERSION,
+    ],
   ]);
   return Object.entries({ [KERNEL]: '1', ...recorded })
     .map(([name, value]) => ({

@@ -35,7 +35,9 @@ export class Incarnation extends RecordedProcess<Origin, Taken> implements Proce
     this.isStarting = false;
   }
   fork(): Incarnation {
-    return new Incarnation(this.origin, this.last, this.isStarting);
+    const copy = new Incarnation(this.origin, this.last, this.isStarting);
+    copy.byteOrder.copyFrom(this.byteOrder);
+    return copy;
   }
 
   /** Gives `look` a spare machine before the last step, and the function that takes that step. */

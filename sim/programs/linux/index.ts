@@ -8,3 +8,4 @@ export { realCommand, USUAL_PATH } from './variables.ts';
 export { isWithin, projectOf, withOwnCode, withoutProject } from './files/places.ts';
 export { coreOf, isOnLinux, stacksOf } from './inside.ts';
 export { sourceLineOf } from './interruptions/source-lines.ts';
+export { requirePlatform } from './problems.ts';

@@ -50,7 +50,7 @@ export interface Kernel extends DiskState<Thread> {
   network: KernelNetwork;
   /** What the current step has done. */
   world: Outputs;
-  /** Receives the host paths that the node reads. */
+  /** Receives the host paths that the node reads or misses, and with a final slash lists. */
   readonly hostFiles: Set<string>;
 }
 
@@ -227,6 +227,8 @@ export interface OpenFile {
 export interface Status {
   readonly mode: number;
   readonly inode?: number;
+  /** `st_ino`, if it is not `inode`. */
+  readonly serial?: number;
   readonly links?: number;
   readonly size?: number;
   /** `st_dev`, if it is not that of the disk. */

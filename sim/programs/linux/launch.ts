@@ -2,6 +2,7 @@
 import { spawn } from 'node:child_process';
 import type { Socket } from 'node:net';
 import { getSystemErrorName } from 'node:util';
+import { NotSimulatedError } from '../../engine/index.ts';
 import { compiledC, NativeError } from '../../support/io/index.ts';
 import { wordAt, words } from './abi.ts';
 import { STEPPER_BASE } from './address-space.ts';
@@ -59,7 +60,7 @@ export const preloadLibrary = (): string =>
 
 let first: Promise<Stepper> | null = null;
 
-/** Rejects with a `NativeError` if this machine cannot run it. */
+/** Rejects with a `NativeError` or a `NotSimulatedError` if this machine cannot run it. */
 export function emptyStepper(): Promise<Stepper> {
   first ??= launch().catch((error: unknown) => {
     first = null;
@@ -112,8 +113,10 @@ const cannotRun = (path: string, why: string) =>
       'noexec, install Schism elsewhere; an emulator of x64 cannot run it',
   );
 
+/** An emulator of x64 on another processor ends here. */
 const forbidden = (code: string) =>
-  new NativeError(
+  new NotSimulatedError(
     `this kernel forbids the seccomp filter that a Linux executable needs (${code}): use a ` +
       "virtual machine, or a container with Docker's default profile on a real x64 processor",
+    'not-supported',
   );

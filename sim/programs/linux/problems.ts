@@ -1,6 +1,7 @@
 /** Finds out, before any run, why a file cannot be a node on this machine. */
 import { existsSync, realpathSync } from 'node:fs';
 import { basename, dirname, extname, isAbsolute } from 'node:path';
+import { NotSimulatedError } from '../../engine/index.ts';
 import { interpreterLine, readElf, type ElfProblem } from './elf.ts';
 import { hostBytes } from './files/host.ts';
 import { folderWith, headOf, hostPath, isExecutable } from './recognize.ts';
@@ -31,19 +32,33 @@ const BUILDS: Readonly<Record<string, (name: string, out: string) => string>> = 
   '.sh': (name) => `begin it with the line "#!/bin/sh", and run "chmod +x ${name}"`,
 };
 
+/** The test is not wrong on another platform, so its result is inconclusive. */
+export function requirePlatform(name: string): void {
+  const problem = platformProblem(name);
+  if (problem !== null) throw new NotSimulatedError(problem, 'not-supported');
+}
+
 export function platformProblem(
   name: string,
   { platform, arch }: { platform: string; arch: string } = process,
 ): string | null {
   if (platform === 'linux' && arch === 'x64') return null;
   const system = { darwin: 'macOS', win32: 'Windows', linux: 'Linux' }[platform] ?? platform;
-  const remedy =
-    platform === 'win32' && arch === 'x64' ? 'WSL 2' : 'a virtual machine or CI runner';
   return (
-    `${name} is not JavaScript, so it needs Linux on x64, and this is ${system} on ${arch}: ` +
-    `run the test in ${remedy} with an x64 processor. ` +
-    'Nodes in JavaScript and WebAssembly run anywhere'
+    `${name} needs Linux on x64, and this is ${system} on ${arch}: ` +
+    `${wayToLinux(platform, arch)}. Protocols and the simulated Node.js run anywhere`
   );
+}
+
+function wayToLinux(platform: string, arch: string): string {
+  if (arch !== 'x64') {
+    return (
+      'run the test on a CI runner or a remote virtual machine with an x64 processor, ' +
+      'because an emulated one, as in Docker, is not enough'
+    );
+  }
+  if (platform === 'win32') return 'run the test in WSL 2, which "wsl --install" sets up';
+  return 'run the test in a Linux container or virtual machine';
 }
 
 /** `name`: the file as the message names it. */

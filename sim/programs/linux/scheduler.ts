@@ -1,4 +1,5 @@
 /** Runs the threads of one node. Computing takes no virtual time. */
+import { ensure } from '../../engine/index.ts';
 import { E, MICROSECOND, MILLISECOND, SIG } from './abi.ts';
 import { callName, callNumber } from './call-names.ts';
 import { handlers } from './calls/index.ts';
@@ -128,10 +129,12 @@ function advance(thread: Thread, end: number): void {
     SLOWEST_CALL,
   );
   const before = call[0];
+  const startedAt = kernel.now;
   if (!process.memory.isAhead) foresee(thread, isInterruptible, slowness, end);
   kernel.now = process.memory.run(thread.slot, kernel, call, quietEpoll(process));
   const isPaused = passFreeStops(thread, isInterruptible, paused === 'before');
   kernel.now += slowness;
+  ensure(kernel.now >= startedAt, 'the clock of a kernel never goes back while a thread runs');
   if (isPaused) return;
   const what = call[0] as number;
   if (what !== before) thread.polls = 0;

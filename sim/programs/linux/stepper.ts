@@ -1,5 +1,6 @@
 /** The driver's end of the channel to one stepper process (native/stepper.c). */
 import { closeSync, openSync, writeSync } from 'node:fs';
+import { simulatorBug } from '../../engine/index.ts';
 import { E, HIGH, PAGE, PROT, wordAt } from './abi.ts';
 import { FILE_MAPPINGS, HEAP } from './address-space.ts';
 import { callNumber } from './call-names.ts';
@@ -304,6 +305,6 @@ export type MapFile = (
   offset: number,
 ) => number;
 
-const unforeseen = () => new Error('the stepper has answered a call differently from the driver');
+const unforeseen = () => simulatorBug('the stepper answers a call as the driver does');
 const cannotFork = () =>
   new LimitReached('cannot start a process: the host is out of processes, descriptors or memory');

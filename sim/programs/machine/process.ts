@@ -1,5 +1,6 @@
 /** What a runtime implements: a program, and its processes. It may leave out what is optional. */
 import type { AnyProtocol, Forkable, NodeId, OpenStream } from '../../engine/index.ts';
+import type { ByteOrder } from './byte-order.ts';
 import type { Disk } from './disk/disk.ts';
 import type { HostPlan } from './harsh.ts';
 import type { Hosts } from './net/names.ts';
@@ -118,6 +119,7 @@ export interface Process extends Forkable {
   streams(): OpenStream[];
   /** What it has read from the host, if a trace should record that. */
   hostFacts?(): Readonly<Record<string, string>>;
+  readonly byteOrder?: ByteOrder;
   /** Its ticks so far, the oldest first. */
   ticks?(): (Tick & { readonly servers: ReadonlyMap<string, unknown> })[];
   untrapped?(): Untrapped | undefined;

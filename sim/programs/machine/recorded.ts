@@ -1,4 +1,5 @@
 /** A process as its place in the tree of known steps. What really runs is only a cache. */
+import { ByteOrder } from './byte-order.ts';
 import { finish, hashPlain, mix, mixNumber } from '../../engine/index.ts';
 import type { HostPlan } from './harsh.ts';
 import type { ProcessOptions } from './process.ts';
@@ -12,6 +13,7 @@ interface Origin {
 }
 
 export abstract class RecordedProcess<Own extends Origin, Data extends Tick> {
+  readonly byteOrder = new ByteOrder();
   protected readonly origin: Own;
   protected last: Step<Data>;
 

@@ -36,6 +36,10 @@ const own: Plugin = {
         ? { path: 'schism:runtime', external: true }
         : null,
     );
+    onResolve({ filter: /\/engine\/simulator-bug\.[jt]s$/ }, () => ({
+      path: 'schism:runtime',
+      external: true,
+    }));
     onResolve({ filter: /util\/timers(?:\.js)?$/ }, ({ importer }) =>
       /[\\/]undici[\\/]/.test(importer) ? { path: pathOf('web/timers') } : null,
     );

@@ -4,7 +4,13 @@
  */
 import type { Readable } from 'node:stream';
 import { isDeepStrictEqual } from 'node:util';
-import { EndlessError, type OpenStream, type Plain } from '../../engine/index.ts';
+import {
+  EndlessError,
+  type OpenStream,
+  type Plain,
+  latestBug,
+  throwBugSince,
+} from '../../engine/index.ts';
 import { hasCause, Outputs, RecordedProcess, wayTo } from '../machine/index.ts';
 import type { Disk, Divergence, Input, Moment, Process, Tick } from '../machine/index.ts';
 import type { TickCache } from './history.ts';
@@ -36,7 +42,9 @@ export class Incarnation extends RecordedProcess<Origin, Tick> implements Proces
     return new Incarnation({ realm, cache, options: startOptions }, entry);
   }
   fork(): Incarnation {
-    return new Incarnation(this.origin, this.last);
+    const copy = new Incarnation(this.origin, this.last);
+    copy.byteOrder.copyFrom(this.byteOrder);
+    return copy;
   }
   hash(lane: number): number {
     return this.hashInputs(lane, this.origin.options.seed, 7);
@@ -183,12 +191,16 @@ export class Incarnation extends RecordedProcess<Origin, Tick> implements Proces
 
 /** Returns null if the program read a stack that was not captured, which voids the tick. */
 function tryTick(origin: Origin, it: Instance, input: Input, moment: Moment): Outputs | null {
+  const mark = latestBug();
   try {
     const outputs = runTick(origin, it, input, moment);
     return it.stacks === 'missed' ? null : outputs;
   } catch (error) {
     if (it.stacks === 'missed') return null;
     throw error;
+  } finally {
+    // The program may have caught it. No later run must find this tick in the cache.
+    throwBugSince(mark);
   }
 }
 

@@ -6,6 +6,9 @@ import type { Context } from 'node:vm';
 import type { Module, Running, Source } from './inside/running.ts';
 import type { TakeStep } from './bridge.ts';
 
+/** @public The realm's bundle takes it from here, so that the host learns of a failed check. */
+export { ensure } from '../../engine/simulator-bug.ts';
+
 interface Runtime {
   /** The program that is running; null while the host's own code runs. */
   current: Running | null;

@@ -12,6 +12,7 @@ export function versionsText({ header, footer }: Trace, launches: Launches): str
   // A hash identifies a build that has no version, such as one from a branch.
   const hashes = Object.entries(host)
     .filter(([path]) => executables.has(path) || /\/s?bin\/[^/]+$/.test(path))
+    .filter(([, hash]) => hash !== 'unreadable')
     .map(([path, hash]) => `${path} has SHA-256 ${hash}`);
   return [
     ...(launches.length === 0 ? [`protocol ${header.protocol}${mutants}`] : []),

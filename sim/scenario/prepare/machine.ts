@@ -22,6 +22,7 @@ export function drawMachine(
   const {
     linux,
     spares_servers: sparesServers,
+    host_details: hasHostDetails,
     ...settings
   } = typeof machine === 'string' ? {} : machine;
   // A failure that was saved before the kernel had choices states all the other behaviours.
@@ -40,5 +41,6 @@ export function drawMachine(
   const plan = Object.fromEntries(behaviourNames.map((name) => [name, decide(name)]));
   // A saved failure without this key was found while servers under test were spared.
   const spared = testsServers && { spares_servers: sparesServers ?? isWhole };
-  return { ...plan, ...(linux !== undefined && { linux }), ...spared } as MachinePlan;
+  const details = hasHostDetails === true && { host_details: true };
+  return { ...plan, ...(linux !== undefined && { linux }), ...spared, ...details } as MachinePlan;
 }

@@ -125,6 +125,13 @@ const mapping = z.strictObject({
       'true: servers under test run like other servers, and only their exits are checked. ' +
         'Default: false, unless this mapping states every behaviour.',
     ),
+  host_details: z
+    .boolean()
+    .optional()
+    .describe(
+      'true: executables see sizes, times and inode numbers that change when the host installs ' +
+        'something. Schism sets it to replay a trace of version 0.5.0 or earlier.',
+    ),
 });
 
 export const machineNames = ['harsh', 'linux', 'mild'] as const;
@@ -154,6 +161,7 @@ export type MachineConfig = z.output<typeof machineConfig>;
 export type MachinePlan = Readonly<Record<MachineBehaviour, z.output<typeof setting>>> & {
   readonly linux?: boolean;
   readonly spares_servers?: boolean;
+  readonly host_details?: boolean;
 };
 
 /** What the contracts allow and `machine: linux` leaves out. A run logs each occurrence. */

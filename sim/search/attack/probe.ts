@@ -1,5 +1,11 @@
 /** Tries a message on a copy of its receiver. The adversary may know all that a node knows. */
-import { EventKind, hashPlain, type Payload, type World } from '../../engine/index.ts';
+import {
+  EventKind,
+  hashPlain,
+  type Payload,
+  type World,
+  isSimulatorBug,
+} from '../../engine/index.ts';
 
 export class Probe {
   private readonly world: World;
@@ -29,7 +35,8 @@ export class Probe {
     const event = scratch.schedule.add(EventKind.message, world.now, to, from, payload, '', '', -1);
     try {
       if (scratch.perform(event) !== null) return [];
-    } catch {
+    } catch (error) {
+      if (isSimulatorBug(error)) throw error;
       // The real delivery reports it.
       return [];
     }

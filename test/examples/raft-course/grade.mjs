@@ -76,6 +76,14 @@ function runsOf(file) {
 function build() {
   const command = JSON.parse(read('package.json')).scripts?.build;
   if (command === undefined) return;
+  if (process.platform !== 'linux' || process.arch !== 'x64') {
+    console.log(
+      'INCONCLUSIVE  Nothing was graded, because a compiled server needs Linux on x64.\n' +
+        'On Windows with an x64 processor, use WSL 2 ("wsl --install"). Otherwise use a remote\n' +
+        'machine or a CI runner. The course in TypeScript runs anywhere: schism init --raft',
+    );
+    process.exit(3);
+  }
   if (spawnSync(command, { shell: true, stdio: 'inherit' }).status === 0) return;
   console.log(`\nERROR  Nothing was graded, because this command failed: ${command}`);
   process.exit(1);

@@ -12,6 +12,8 @@ import {
   type Finding,
   type World,
   withoutValues,
+  latestBug,
+  throwBugSince,
 } from '../../../engine/index.ts';
 import { hostNames, type ProgramsConfig } from '../../../scenario/index.ts';
 import { isOnLinux } from '../../linux/index.ts';
@@ -74,6 +76,7 @@ export async function callFinally(
       },
     },
   );
+  const mark = latestBug();
   try {
     const result = await check(tools as FinalTools);
     const fails = result === false || typeof result === 'string';
@@ -89,6 +92,8 @@ export async function callFinally(
     const isMistake = error instanceof QuestionError || nameOf(error) === 'ReferenceError';
     if (isMistake || error instanceof NotSimulatedError) throw error;
     return { finding: findingOf(error), unnoted: [...unnoted] };
+  } finally {
+    throwBugSince(mark);
   }
 }
 

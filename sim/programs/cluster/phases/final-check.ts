@@ -3,7 +3,13 @@
  * run queues its check, and the pipeline awaits `settle` and then calls the monitors again.
  * Outcomes are cached by end state, so a run that is repeated for its trace needs no second call.
  */
-import { FINAL_CHECK, ModuleError, NotSimulatedError, run } from '../../../engine/index.ts';
+import {
+  FINAL_CHECK,
+  ModuleError,
+  NotSimulatedError,
+  run,
+  isSimulatorBug,
+} from '../../../engine/index.ts';
 import type { Finding, Invariant, Monitor, World } from '../../../engine/index.ts';
 import type { ProgramsConfig } from '../../../scenario/index.ts';
 import { isCalm } from '../checks/hangs.ts';
@@ -98,7 +104,7 @@ class Ending implements Monitor {
     if (outcome === undefined || outcome === 'not quiet') return null;
     if ('error' in outcome) {
       const { error } = outcome;
-      throw error instanceof NotSimulatedError
+      throw error instanceof NotSimulatedError || isSimulatorBug(error)
         ? error
         : new ModuleError('the test', 'finally', error);
     }

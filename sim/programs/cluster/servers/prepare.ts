@@ -9,6 +9,7 @@ import {
   linuxExecutable,
   outputOf,
   realCommand,
+  requirePlatform,
 } from '../../linux/index.ts';
 import { BundleError, type Executable, type Hosts } from '../../machine/index.ts';
 import {
@@ -86,6 +87,8 @@ export async function serverSpecs(
 ): Promise<NodeSpec[]> {
   const { folder } = place;
   const definition = await definitionOf(config, place);
+  // On another platform it would not help to install the server.
+  requirePlatform(`the real server ${program}`);
   const builds: NodeSpec[][] = [];
   for (const bin of config.next) {
     if (!installedCommand(bin, folder))

@@ -115,7 +115,8 @@ class Reader implements Shell {
   /** False unless it is on `PATH`. A Node program has to be a package of the project. */
   private runInstalled(command: string, args: readonly string[], call: Call): boolean {
     const folders = (process.env['PATH'] ?? '').split(delimiter).filter(isAbsolute);
-    const file = folders.map((folder) => join(folder, command)).find(isFile);
+    const name = process.platform === 'win32' ? command.replace(/(?:\.exe)?$/, '.exe') : command;
+    const file = folders.map((folder) => join(folder, name)).find(isFile);
     if (file === undefined) return false;
     if (/^#!.*\bnode\b/.test(Buffer.from(peek(file) ?? []).toString('latin1'))) return false;
     const [cwd = call.cwd] = this.folders(call);

@@ -5,7 +5,7 @@ import { expectModelled, fail, notModelled, refuse } from '../errors.ts';
 import { DiskFile, syncDisk, syncFile } from '../files/disk-file.ts';
 import { Device, openMadeUp, TextFile } from '../files/made-up.ts';
 import { addDescriptor, expectFlags, fileOf } from '../files/open-file.ts';
-import { create, createIn, expectDisk, find, locate } from '../files/tree.ts';
+import { create, createIn, expectDisk, find, locate, noteAbsent } from '../files/tree.ts';
 import { give, wait, type Calls, type OpenFile, type Result, type Thread } from '../kernel.ts';
 import { OPTION, Socket } from '../net/socket.ts';
 import { fileFor, gather, lengthOf, read, readParts, scatter, write } from './descriptors.ts';
@@ -43,7 +43,10 @@ function openOnDisk(
   const { inode } = place;
   if (!has(O.TRUNC)) disks.noteSought(kernel, place.path);
   if (inode === null) {
-    if (!has(O.CREAT)) fail(E.NOENT);
+    if (!has(O.CREAT)) {
+      noteAbsent(kernel, place.path);
+      fail(E.NOENT);
+    }
     if (path.endsWith('/')) fail(E.ISDIR);
     const number = create(kernel, place, 'file', { mode: mode & 0o7777 & ~process.umask });
     return new DiskFile(kernel, number, place.path, flags);

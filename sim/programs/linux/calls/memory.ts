@@ -1,4 +1,6 @@
 /** Mappings. `mprotect` and `munmap` come here only among the shared mappings of files. */
+import { paddedBytes } from '../files/indexes.ts';
+import { hostBytes } from '../files/host.ts';
 import { disks } from '../../machine/index.ts';
 import { allOf, E, HIGH, MAP, O, PAGE, PROT, roundUp } from '../abi.ts';
 import { FILE_MAPPINGS, HEAP, HEAP_SIZE, LOWEST, reserve, STEPPER_BASE } from '../address-space.ts';
@@ -91,6 +93,20 @@ function mapShared({ kernel, process }: Thread, wanted: Mapping, request: Reques
   return from;
 }
 
+/** The padding of an index lies past the end of the real file, where an access raises SIGBUS. */
+function mapPadding(
+  { kernel, process }: Thread,
+  path: string,
+  from: number,
+  request: Request,
+): void {
+  const [, length, protection, , offset] = request;
+  const start = Math.max(roundUp(hostBytes(path).size, PAGE) - offset, 0);
+  const end = Math.min(paddedBytes(kernel, path).size - offset, length);
+  if (start < end)
+    mapZeros(process, [from + start, end - start, protection, MAP.PRIVATE | MAP.FIXED, 0]);
+}
+
 function mapFile(thread: Thread, descriptor: number, request: Request): number {
   const { kernel, process } = thread;
   const [hint, length, protection, flags, offset] = request;
@@ -109,6 +125,7 @@ function mapFile(thread: Thread, descriptor: number, request: Request): number {
   if (shipped !== null && !mayWrite) {
     kernel.hostFiles.add(shipped);
     const from = process.memory.withHostFile(shipped, (map) => place(process, map, request));
+    if (from >= 0) mapPadding(thread, shipped, from, request);
     if (from >= 0 && !isShared) {
       trapRandomDevice(process, { path: shipped, from, to: from + length, offset, protection });
     }

@@ -5,7 +5,17 @@ import { inFolderOrder } from '../choices.ts';
 import { expectModelled, fail } from '../errors.ts';
 import { DiskFile } from '../files/disk-file.ts';
 import { expectFlags, fileOf, fileOrPathOf, openFiles } from '../files/open-file.ts';
-import { changeNames, childOf, create, DESCRIPTORS, find, locate, namesIn } from '../files/tree.ts';
+import {
+  changeNames,
+  childOf,
+  create,
+  DESCRIPTORS,
+  find,
+  locate,
+  namesIn,
+  noteListed,
+  serialOf,
+} from '../files/tree.ts';
 import { give, type Calls, type Thread } from '../kernel.ts';
 import { encodeText } from '../text.ts';
 import { fileBehind, labelOf, linkTarget, pathAt, pathFrom } from './paths.ts';
@@ -144,6 +154,7 @@ function list(thread: Thread, descriptor: number, to: number, size: number): num
       : inFolderOrder(kernel, file.path, namesIn(kernel.disk, file.number));
     file.listing = ['.', '..', ...names];
     file.noteAccess(kernel);
+    noteListed(kernel, file.inode(kernel));
   }
   let used = 0;
   for (const name of file.listing.slice(file.position)) {
@@ -157,7 +168,7 @@ function list(thread: Thread, descriptor: number, to: number, size: number): num
         : childOf(kernel.disk, file.number, name);
     file.position++;
     if (inode === null) continue;
-    entry.set(words(inode.number, file.position));
+    entry.set(words(serialOf(kernel, inode), file.position));
     entry.writeUInt16LE(entry.length, ENTRY.length);
     entry[ENTRY.type] = ENTRY_TYPES[isMadeUp && !isDots ? 'link' : inode.kind];
     entry.set(bytes, ENTRY.name);

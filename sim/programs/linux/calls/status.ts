@@ -15,7 +15,7 @@ const [UTIME_NOW, UTIME_OMIT] = [0x3fff_ffff, 0x3fff_fffe];
 const LOOKUP = AT.NOFOLLOW | AT.EMPTY_PATH;
 
 const statusOfPath = ({ kernel }: Thread, path: string, flags = 0): Status =>
-  statusOf(kernel.disk, find(kernel, path, flags).inode);
+  statusOf(kernel, find(kernel, path, flags).inode);
 
 function statusAt(thread: Thread, folder: number, name: number, flags = 0): Status {
   const { kernel, process } = thread;
@@ -41,7 +41,14 @@ function giveStatus(thread: Thread, to: number, status: Status): number {
     const seconds = Math.floor(ms / 1000);
     return [seconds, (ms - 1000 * seconds) * 1e6];
   });
-  const first = [status.fileSystem ?? 1, inode, links, mode + USER * HIGH, USER, device];
+  const first = [
+    status.fileSystem ?? 1,
+    status.serial ?? inode,
+    links,
+    mode + USER * HIGH,
+    USER,
+    device,
+  ];
   const fields = words(...first, size, BLOCK, occupied / SECTOR, ...times);
   return give(thread, to || fail(E.FAULT), Buffer.concat([fields], STAT_SIZE));
 }

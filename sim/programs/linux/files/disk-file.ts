@@ -1,4 +1,5 @@
 /** An open file or directory of the node's file system. */
+import { ensure } from '../../../engine/index.ts';
 import { disks, type Content, type Covered, type Inode } from '../../machine/index.ts';
 import { E, O } from '../abi.ts';
 import { partThatFits } from '../choices.ts';
@@ -171,7 +172,7 @@ export class DiskFile extends BaseFile {
   }
 
   override status(kernel: Kernel): Status {
-    return statusOf(kernel.disk, this.inode(kernel));
+    return statusOf(kernel, this.inode(kernel));
   }
   /** POSIX: a process loses its locks on a file when it closes any descriptor of that file. */
   override get lockTarget(): number {
@@ -179,7 +180,8 @@ export class DiskFile extends BaseFile {
   }
   override close(kernel: Kernel): void {
     const { openInodes } = kernel;
-    const count = (openInodes.get(this.number) ?? 1) - 1;
+    const count = (openInodes.get(this.number) ?? 0) - 1;
+    ensure(count >= 0, 'a file on the disk is closed only once');
     if (count > 0) openInodes.set(this.number, count);
     else openInodes.delete(this.number);
     dropIfUnused(kernel, this.number);

@@ -1,4 +1,5 @@
 /** The table of descriptors, and the behaviour that kinds of open file share. */
+import { ensure } from '../../../engine/index.ts';
 import { E, O, POLL } from '../abi.ts';
 import { fail } from '../errors.ts';
 import type { FileLock, Kernel, OpenFile, Process, Status, Thread } from '../kernel.ts';
@@ -81,6 +82,7 @@ export const fileOrPathOf = ({ process }: Thread, descriptor: number): OpenFile 
 
 export function fileOf(thread: Thread, descriptor: number): OpenFile {
   const file = fileOrPathOf(thread, descriptor);
+  ensure(file.users > 0, 'a descriptor refers to a file that is open');
   return (file.flags & O.PATH) === 0 ? file : fail(E.BADF);
 }
 
@@ -107,6 +109,7 @@ export function closeDescriptor(kernel: Kernel, process: Process, descriptor: nu
 
 /** A descriptor or a message no longer refers to the file. */
 export function dropUser(kernel: Kernel, file: OpenFile): void {
+  ensure(file.users > 0, 'only an owner of a file releases it');
   if (--file.users > 0) return;
   releaseLocks(kernel, ({ owner }) => owner === file);
   file.close(kernel);

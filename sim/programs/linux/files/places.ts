@@ -14,7 +14,7 @@ const [SCHISM, PRELOAD_NAME] = ['_schism', '_preload.so'];
 export const PRELOAD = `/${PRELOAD_NAME}`;
 const MARKS = ['package.json', 'go.mod', 'Cargo.toml', 'pyproject.toml', '.git'];
 /** A checkout gives files new times. This is a day before the clocks of programs start. */
-const MODIFIED = Date.UTC(2025, 11, 31);
+export const MODIFIED = Date.UTC(2025, 11, 31);
 
 const ownCode = () => resolve(fileURLToPath(new URL('../../../', import.meta.url)));
 export const isWithin = (path: string, folder: string): boolean =>

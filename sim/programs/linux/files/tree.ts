@@ -2,16 +2,18 @@
  * The file system of a node: its simulated disk, with the host's files beneath it. A host file gets
  * an inode when it is first looked up, and a private copy when it is first written.
  */
+import { finish, mixNumber, mixString } from '../../../engine/index.ts';
 import { disks, type Content, type Disk, type Inode } from '../../machine/index.ts';
-import { AT, E, MILLISECOND, PAGE, roundUp, S } from '../abi.ts';
+import { AT, E, HIGH, MILLISECOND, PAGE, roundUp, S } from '../abi.ts';
 import type { Bytes } from '../elf.ts';
 import { fail } from '../errors.ts';
 import type { Kernel, Status } from '../kernel.ts';
 import { checkLimit } from '../limits.ts';
 import { EPOCH } from '../stepper.ts';
 import { encodeText } from '../text.ts';
-import { hostBytes, hostEntry, hostNames } from './host.ts';
-import { entryOn, realPathOf } from './places.ts';
+import { hostEntry, hostNames } from './host.ts';
+import { isRewritten, paddedBytes, seesHostDetails } from './indexes.ts';
+import { entryOn, MODIFIED, realPathOf } from './places.ts';
 
 const { addInode, entryOf, inodeOf, setEntry, updateInode, ROOT } = disks;
 const [MOST_LINKS, LONGEST_NAME] = [40, 255];
@@ -26,6 +28,8 @@ const HIDDEN = new RegExp(
 );
 /** Their host entries change all the time, so they can be looked up but are not listed. */
 const UNLISTED = new Set(['/tmp', '/var/tmp']);
+/** Where packages install their files. */
+const SYSTEM = /^\/(?:usr|etc|lib|lib64|bin)(?:\/|$)/;
 /** A folder in /home would hide that of a real user: Docker's image of Node.js has /home/node. */
 export const HOME = '/run/home';
 export const DESCRIPTORS = '/proc/self/fd';
@@ -129,9 +133,31 @@ export function childOf(disk: Disk, directory: number, name: string): Inode | nu
   const found = parent.shipped === null || HIDDEN.test(shipped) ? null : entryOn(disk, shipped);
   if (found === null) return null;
   const { kind, mode, target, modified } = found;
-  const inode = addInode(disk, kind, modified, { shipped, mode, target, links: 1 });
+  const serial = serialOfHostFile(parent, name);
+  const inode = addInode(disk, kind, modified, { shipped, mode, target, links: 1, serial });
   setEntry(disk, directory, name, { name, inode: inode.number, change: 0, isShipped: true });
   return inode;
+}
+
+/** A hash of the path in 52 bits, above the numbers of the node's own files. */
+function serialOfHostFile({ serial = 0 }: Inode, name: string): number {
+  const hash = (lane: number): number => finish(mixString(mixNumber(lane, serial), name)) >>> 0;
+  return ((hash(1) >>> 12) + 1) * HIGH + hash(2);
+}
+
+/** The inode number that a program sees. */
+export function serialOf(kernel: Kernel, { number, serial = number }: Inode): number {
+  return seesHostDetails(kernel) ? number : serial;
+}
+
+/** An install can change a listing, so a replay that diverges must be able to name the folder. */
+export function noteListed({ hostFiles }: Kernel, { shipped }: Inode): void {
+  if (shipped !== null && SYSTEM.test(shipped)) hostFiles.add(`${shipped}/`);
+}
+
+/** The same for a file that a program has tried to open, and that an install may add. */
+export function noteAbsent({ hostFiles }: Kernel, path: string): void {
+  if (SYSTEM.test(path) && !HIDDEN.test(path)) hostFiles.add(path);
 }
 
 export function namesIn(disk: Disk, number: number): string[] {
@@ -144,10 +170,10 @@ export function namesIn(disk: Disk, number: number): string[] {
     .toSorted((a, b) => (a < b ? -1 : 1));
 }
 
-export function bytesOf({ hostFiles }: Kernel, { shipped, data }: Inode): Bytes {
+export function bytesOf(kernel: Kernel, { shipped, data }: Inode): Bytes {
   if (shipped !== null) {
-    hostFiles.add(shipped);
-    return hostBytes(shipped);
+    kernel.hostFiles.add(shipped);
+    return paddedBytes(kernel, shipped);
   }
   const { content } = data.cached;
   const read = (offset: number, length: number) =>
@@ -155,25 +181,31 @@ export function bytesOf({ hostFiles }: Kernel, { shipped, data }: Inode): Bytes 
   return { size: content.size, read };
 }
 
-export function statusOf(disk: Disk, inode: Inode): Status {
+export function statusOf(kernel: Kernel, inode: Inode): Status {
+  const { disk } = kernel;
   const { kind, shipped, data, modified, accessed, changed } = inode;
   const type = { file: S.REG, directory: S.DIR, link: S.LNK }[kind];
   const fileSize = () =>
-    shipped === null ? data.cached.content.size : (hostEntry(shipped)?.size ?? 0);
+    shipped === null ? data.cached.content.size : paddedBytes(kernel, shipped).size;
   const size =
     kind === 'file' ? fileSize() : kind === 'link' ? encodeText(inode.target).length : PAGE;
   const isDense = kind === 'directory' || (kind === 'file' && shipped !== null);
+  const hasFixedTimes =
+    kind === 'file' && shipped !== null && isRewritten(shipped) && !seesHostDetails(kernel);
+  // A time that the node itself has set stays.
+  const seen = (time: number): number => (hasFixedTimes && time === inode.born ? MODIFIED : time);
   return {
     mode: type | inode.mode,
     inode: inode.number,
+    serial: serialOf(kernel, inode),
     links: kind === 'directory' ? linksOfFolder(disk, inode) : inode.links,
     size,
     occupied: isDense ? roundUp(size, PAGE) : disks.bytesOccupied(inode),
     // MariaDB never syncs a log that is on the same file system as /dev/shm.
     fileSystem: inode.tmpfs,
-    modified,
-    accessed,
-    changed,
+    modified: seen(modified),
+    accessed: seen(accessed),
+    changed: seen(changed),
   };
 }
 

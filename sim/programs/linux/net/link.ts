@@ -1,4 +1,5 @@
 /** The connection of a socket, with the timers that the kernel keeps for it. */
+import { ensure } from '../../../engine/index.ts';
 import type { NodeId, OpenStream } from '../../../engine/index.ts';
 import { PROBE, tcp, type Segment, type Syn } from '../../machine/index.ts';
 import { E } from '../abi.ts';
@@ -73,6 +74,7 @@ export class Link extends tcp.Connection {
   }
   override open(peer: NodeId, key: string, syn: Syn, isOpener: boolean): void {
     super.open(peer, key, syn, isOpener);
+    ensure(!this.network.links.has(this.name), 'one socket owns each end of a connection');
     this.network.links.set(this.name, this);
     this.network.outdate('streams');
     this.heardMs = this.network.steady;

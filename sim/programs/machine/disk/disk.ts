@@ -10,6 +10,8 @@ export type Kind = 'file' | 'directory' | 'link';
 
 export interface Inode {
   readonly number: number;
+  /** The number that an executable sees. Listing a folder of the host does not shift it. */
+  readonly serial?: number;
   readonly kind: Kind;
   readonly mode: number;
   readonly uid: number;
@@ -81,6 +83,7 @@ export interface Disk {
   inodes: Table<Inode>;
   inodeCount: number;
   lastInode: number;
+  lastSerial?: number;
   changes: Table<NameChange>;
   /** No change before this one is pending. */
   oldestChange: number;
@@ -107,6 +110,7 @@ export function newDisk(): Disk {
     inodes: EMPTY,
     inodeCount: 0,
     lastInode: 0,
+    lastSerial: 0,
     changes: EMPTY,
     oldestChange: 1,
     lastChange: 0,
@@ -123,9 +127,15 @@ export function newDisk(): Disk {
   return disk;
 }
 
+function nextSerial(disk: Disk): number {
+  disk.lastSerial = (disk.lastSerial ?? 0) + 1;
+  return disk.lastSerial;
+}
+
 export function addInode(disk: Disk, kind: Kind, now: number, more: Partial<Inode>): Inode {
   const inode: Inode = {
     number: ++disk.lastInode,
+    serial: more.serial ?? nextSerial(disk),
     kind,
     mode: { file: 0o644, directory: 0o755, link: 0o777 }[kind],
     uid: 0,

@@ -3,6 +3,7 @@
  * its socket writes in one tick is sent as one `Segment`, which arrives once and in order.
  * Acknowledgements are sent only for flow control. It holds no closure, so it can be copied.
  */
+import { ensure } from '../../../engine/simulator-bug.ts';
 import type { NodeId } from '../../../engine/index.ts';
 import { PROBE, type Item, type Segment, type Syn } from '../part.ts';
 import { Inbox, type Alarm, type Entry, type Host, type InboxTask } from './inbox.ts';
@@ -85,6 +86,7 @@ export abstract class Connection {
   /** `bytes` must fit into `room`. */
   send(bytes: string): void {
     this.sent += bytes.length;
+    ensure(this.sent - this.readByPeer <= WINDOW, 'a connection buffers no more than its window');
     if (bytes !== '') this.enqueue(bytes);
   }
   /** Sends FIN. */

@@ -1,4 +1,5 @@
 /** A connection's receive buffer. It may split and join writes before the socket reads them. */
+import { ensure } from '../../../engine/simulator-bug.ts';
 import type { Harsh, Occasion } from '../harsh.ts';
 
 /** Node reads at most this many bytes at once. */
@@ -149,6 +150,11 @@ export class Inbox {
         entries[0] = entry.slice(length);
         entry = entry.slice(0, length);
       } else entries.shift();
+      const unread = (this.writeEnds.at(-1) ?? this.delivered) - this.delivered;
+      ensure(length <= unread, 'a socket reads only bytes that have arrived');
+      if (entry === null && entries.length === 0) {
+        ensure(unread === 0, 'a socket reads all bytes before the end of its stream');
+      }
       this.delivered += length;
       const next = this.writeEnds.findIndex((end) => end > this.delivered);
       this.writeEnds.splice(0, next < 0 ? Infinity : next);

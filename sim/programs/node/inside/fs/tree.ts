@@ -1,4 +1,5 @@
 /** Resolves paths on the running program's disk, and creates, moves and removes entries. */
+import { ensure } from '../../../../engine/simulator-bug.ts';
 import type { Content } from '../../../machine/disk/content.ts';
 import {
   addInode,
@@ -151,6 +152,7 @@ export function countOpen(number: number, by: 1 | -1): void {
   const { disk } = running();
   const counts = openCounts();
   const count = (counts.get(number) ?? 0) + by;
+  ensure(count >= 0, 'a file on the disk is closed only once');
   if (count > 0) counts.set(number, count);
   else counts.delete(number);
   if (count === 0 && inodeOf(disk, number).links === 0) dropInode(disk, number);

@@ -91,7 +91,7 @@ export class Socket extends Duplex {
     if (this.destroyed) {
       // Simple clients connect the same socket again when it has closed.
       (this as unknown as { _undestroy(): void })._undestroy();
-      this.link = new Link(this);
+      this.replaceLink();
       this.pending = true;
       this.bytesRead = this._bytesDispatched = 0;
     }
@@ -110,10 +110,16 @@ export class Socket extends Duplex {
     if (this.link.isOpen) {
       const { keepAlive } = this.link;
       this.link.close(true);
-      this.link = Object.assign(new Link(this), { keepAlive });
+      this.replaceLink();
+      this.link.keepAlive = keepAlive;
     }
     this.setEnds(ends);
     this.link.open(peer, connectionKey(it.id, it.startedSteady, ++it.connections), syn, true);
+  }
+  /** What still arrives on the old connection must not reach the new one. */
+  private replaceLink(): void {
+    running().sockets.delete(this.link.name);
+    this.link = new Link(this);
   }
   private setEnds(ends: Ends | null): void {
     if (ends === null) return;

@@ -1,5 +1,6 @@
 /** Chooses the engine behind `postgres()`, and prepares the real server. */
 import { isDeepStrictEqual } from 'node:util';
+import { NotSimulatedError } from '../../../../engine/index.ts';
 import { hostNames, type ProgramsConfig } from '../../../../scenario/index.ts';
 import { BundleError } from '../../../machine/index.ts';
 import { runtime } from '../../../node/index.ts';
@@ -7,7 +8,12 @@ import { installedVersion, missingPeer } from '../../peers.ts';
 import type { ServerSettings } from '../server/start.ts';
 import { postgresOptions, type PostgresSettings } from '../options.ts';
 import { hash, ServerError } from './cache.ts';
-import { findInstallation, HOW_TO_INSTALL, type Installation } from './installation.ts';
+import {
+  findInstallation,
+  HOW_TO_INSTALL,
+  type Installation,
+  isSupportedPlatform,
+} from './installation.ts';
 import { setups } from './after-setup.ts';
 import { DEFAULT_NAME } from './template.ts';
 import { PostgresServer } from './postgres.ts';
@@ -47,6 +53,13 @@ export function choosePostgres(host: string, programs: ProgramsConfig): Choice {
   if (typeof installation !== 'string') return real(options, installation, host, primary);
   if (engine === undefined && needed === undefined && bin === undefined) {
     return embedded(options, `; or, because ${installation}, ${HOW_TO_INSTALL}`);
+  }
+  if (!isSupportedPlatform()) {
+    const remedy = 'run the test on Linux (x64 or arm64), as in WSL 2 or a container';
+    throw new NotSimulatedError(
+      `postgres needs Linux, because ${installation}: ${remedy}`,
+      'not-supported',
+    );
   }
   throw new BundleError(`postgres needs the real server, but ${installation}: ${HOW_TO_INSTALL}`);
 }

@@ -29,8 +29,12 @@ export function findInstallation(bin?: string): Installation | string {
   return known;
 }
 
+export function isSupportedPlatform(): boolean {
+  return process.platform === 'linux' && ['x64', 'arm64'].includes(process.arch);
+}
+
 function search(bin: string | undefined): Installation | string {
-  if (process.platform !== 'linux' || !['x64', 'arm64'].includes(process.arch)) {
+  if (!isSupportedPlatform()) {
     return `the real server cannot be simulated on ${process.platform} ${process.arch}`;
   }
   let problem = bin === undefined ? 'no Postgres server is installed' : `no server is in ${bin}`;
