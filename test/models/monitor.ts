@@ -33,7 +33,7 @@ export interface MonitorModel<State extends Moment> {
 
 function textOf({ message, witness, facts }: Finding): string {
   const lines = facts.map(({ event, node, text }) => `  ${event ?? '-'} ${node}: ${text}`);
-  return [witness === undefined ? message : `${message} [${witness}]`, ...lines].join('\n');
+  return [typeof witness === 'string' ? `${message} [${witness}]` : message, ...lines].join('\n');
 }
 
 /**
