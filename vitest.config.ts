@@ -55,6 +55,7 @@ const unitTests = (name: string, include: string[], tags: string) => ({
     server: native(core),
     tags: [{ name: 'slow' }],
     tagsFilter: [tags],
+    runner: 'test/helpers/tier-runner.ts',
     testTimeout: 120_000,
     hookTimeout: 120_000,
   },

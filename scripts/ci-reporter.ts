@@ -29,10 +29,7 @@ export default class CiReporter implements Reporter {
       const errors = suite.errors();
       if (errors.length > 0) this.fail(`${path}, outside of its tests`, errors);
     }
-    for (const test of children.allTests()) {
-      // Vitest reports the tests of the other tier as skipped.
-      if (test.tags.includes('slow') === (project.name === 'slow')) this.judge(path, test);
-    }
+    for (const test of children.allTests()) this.judge(path, test);
     const { collectDuration, duration } = file.diagnostic();
     this.record(
       `seconds ${Math.round((collectDuration + duration) / 1000)} ${project.name} ${path}`,

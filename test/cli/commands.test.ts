@@ -6,6 +6,8 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { callName } from '../../sim/cli/terminal/call.ts';
 import { cli, temporaryFolder, tinyScenario } from './harness.ts';
 import { slow } from '../helpers/slow.ts';
+import { needsTools } from '../helpers/needs.ts';
+import { quoted } from '../../sim/cli/terminal/index.ts';
 
 /** `--no` makes npx run only installed packages. */
 const npx = 'npx --no schism';
@@ -205,7 +207,7 @@ test('no command that init writes or prints can download a package named schism'
     'To test your own programs: npx --no schism init --programs',
     '- run: npx --no schism run --strict scenarios/*.yaml',
   ]);
-  expect(out).toContain(`npm install --save-dev --install-links ${process.cwd()} vitest`);
+  expect(out).toContain(`npm install --save-dev --install-links ${quoted(process.cwd())} vitest`);
 });
 
 test.each([
@@ -225,8 +227,8 @@ test.each(['bash', 'zsh', 'fish'])(
   },
 );
 
-if (!existsSync('/bin/bash')) console.log('NOTICE: no bash: its completion is not tested');
-test.runIf(existsSync('/bin/bash'))('bash completes a name with spaces as one word', async () => {
+test('bash completes a name with spaces as one word', async () => {
+  needsTools('bash');
   const { out } = await cli(['completion', 'bash']);
   const where = path('blanks');
   mkdirSync(where, { recursive: true });
@@ -237,7 +239,7 @@ test.runIf(existsSync('/bin/bash'))('bash completes a name with spaces as one wo
     _schism schism '${typed}' run
     printf '<%s>' "\${COMPREPLY[@]}"; echo`;
   const script = `${out}${call('la')}${call(String.raw`late\ n`)}${call('--jun')}`;
-  const { stdout } = spawnSync('/bin/bash', ['-c', script], { cwd: where, encoding: 'utf8' });
+  const { stdout } = spawnSync('bash', ['-c', script], { cwd: where, encoding: 'utf8' });
   const [both, typed, flag] = stdout.split('\n');
   expect(['<late night.yaml><late.yaml>', '<late.yaml><late night.yaml>']).toContain(both);
   expect([typed, flag]).toEqual(['<late night.yaml>', '<--junit>']);

@@ -1,9 +1,11 @@
 /** Usage errors: one sentence on standard error, and exit code 2. */
-import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { cli, temporaryFolder, tinyScenario } from './harness.ts';
 import { slow } from '../helpers/slow.ts';
+import { needsLinux, needsSymlinks } from '../helpers/needs.ts';
+import { withSlashes } from '../helpers/paths.ts';
 
 const folder = temporaryFolder();
 const file = (name: string, content: string | Uint8Array): string => {
@@ -16,8 +18,6 @@ const tiny = file('tiny.yaml', tinyScenario());
 mkdirSync(join(folder, 'inside'));
 mkdirSync(join(folder, 'full'));
 const full = file('full/only.yaml', tinyScenario());
-const loop = join(folder, 'loop.yaml');
-symlinkSync(loop, loop);
 const history = file('history.edn', '{:process 0, :type :invoke, :f :write, :value 1}\n');
 
 const cases: readonly (readonly [string, readonly string[], string])[] = [
@@ -35,7 +35,6 @@ const cases: readonly (readonly [string, readonly string[], string])[] = [
   ['a command of trace that does not exist', ['trace', 'inof'], 'Did you mean info?'],
   ['a scenario where a trace should be', ['replay', tiny], 'to run a scenario: schism'],
   ['a non-numeric limit', ['explain', 'x', '-n', 'many'], 'expected a whole number from 1'],
-  ['a link to itself', [loop], 'its symbolic links form a loop'],
   ['a trace inside of a file', [tiny, '-o', join(tiny, 'x')], 'is a file, not a folder'],
   ['a file inside of a file', ['advise', join(tiny, 'x')], 'is a file, not a folder'],
   ['a lesson misspelt', ['view', '--lessons', 'split-brian'], 'did you mean split-brain?'],
@@ -122,10 +121,17 @@ test('a misspelt name points to the list of names', async () => {
   expect(strategies).not.toContain('exhaustive');
 });
 
-if (!existsSync('/proc/self')) console.log('NOTICE: some tests here need Linux: skipped');
+test('a link to itself is explained', async () => {
+  needsSymlinks();
+  const loop = join(folder, 'loop.yaml');
+  symlinkSync(loop, loop);
+  const err = `cannot read ${loop}: its symbolic links form a loop\n`;
+  expect(await cli([loop])).toEqual({ code: 2, out: '', err });
+});
 
 // procfs rejects new folders with an unusual error code.
-slow.runIf(existsSync('/proc/self'))('a folder that cannot be created is reported', async () => {
+slow('a folder that cannot be created is reported', async () => {
+  needsLinux();
   for (const args of [
     ['init', '/proc/nowhere'],
     [tiny, '-o', '/proc/nowhere/x'],
@@ -232,7 +238,7 @@ test.each([
     const module = name.replace(' ', '-');
     file(
       `${module}.ts`,
-      `import { protocol as lock } from '${process.cwd()}/test/examples/lock.ts';
+      `import { protocol as lock } from '${withSlashes(process.cwd())}/test/examples/lock.ts';
 export const protocol = { ...lock, ${own} };
 ${more}
 `,

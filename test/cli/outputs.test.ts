@@ -1,6 +1,5 @@
 /** Output files are written atomically, never overwrite inputs, and can be used from any folder. */
 import {
-  existsSync,
   mkdirSync,
   readdirSync,
   readFileSync,
@@ -12,6 +11,8 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { cli, temporaryFolder, tinyScenario } from './harness.ts';
 import { slow } from '../helpers/slow.ts';
+import { needsLinux, needsSymlinks } from '../helpers/needs.ts';
+import { withSlashes } from '../helpers/paths.ts';
 
 const folder = temporaryFolder();
 
@@ -53,22 +54,18 @@ test('a search and a shrink do not overwrite their inputs', async () => {
   expect(readFileSync(violating, 'utf8')).toBe(text);
 });
 
-if (!existsSync('/dev/full')) console.log('NOTICE: a test here needs Linux: skipped');
-
-test.runIf(existsSync('/dev/full'))(
-  'a search prints its finding even if the disk is full',
-  async () => {
-    symlinkSync('/dev/full', join(folder, 'full.msgpack'));
-    const { code, out, err } = await cli(['search', violating, '--out', join(folder, 'full')]);
-    expect(err).toContain('full.msgpack: no space is left on the device');
-    expect(out).toContain('raft/election-safety is violated');
-    expect(code).toBe(1);
-  },
-);
+test('a search prints its finding even if the disk is full', async () => {
+  needsLinux();
+  symlinkSync('/dev/full', join(folder, 'full.msgpack'));
+  const { code, out, err } = await cli(['search', violating, '--out', join(folder, 'full')]);
+  expect(err).toContain('full.msgpack: no space is left on the device');
+  expect(out).toContain('raft/election-safety is violated');
+  expect(code).toBe(1);
+});
 
 slow("a run of a user's protocol replays from another folder", async () => {
   for (const name of ['scenarios', 'results']) mkdirSync(join(folder, name));
-  file('lock.ts', `export * from '${process.cwd()}/test/examples/lock.ts';\n`);
+  file('lock.ts', `export * from '${withSlashes(process.cwd())}/test/examples/lock.ts';\n`);
   const own = 'name: a lock with a lease\nprotocol: ../lock.ts\ncluster_config: { nodes: 3 }\n';
   const scenario = file('scenarios/lock.yaml', `${own}options: { lease: true }\nseed: 1\n`);
   const results = join(folder, 'results', 'deeper/');
@@ -81,6 +78,7 @@ slow("a run of a user's protocol replays from another folder", async () => {
 });
 
 test('a broken symlink is not suggested as its own correction', async () => {
+  needsSymlinks();
   symlinkSync('nowhere', join(folder, 'link.yaml'));
   const { err } = await cli([join(folder, 'link.yaml')]);
   expect(err).toBe(`cannot read ${join(folder, 'link.yaml')}: it is a broken symbolic link\n`);

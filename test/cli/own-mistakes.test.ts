@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { UserModuleError, thrownText } from '../../sim/cli/terminal/thrown.ts';
 import { cli, temporaryFolder, tinyScenario } from './harness.ts';
+import { withSlashes } from '../helpers/paths.ts';
 
 const folder = temporaryFolder();
 
@@ -15,7 +16,8 @@ function file(name: string, text: string): string {
 
 /** Writes a modified copy of the example lock. Returns its scenario, with `more` appended. */
 function locked(name: string, change: string, more = ''): string {
-  const lock = `import { protocol as lock } from '${process.cwd()}/test/examples/lock.ts';\n`;
+  const source = withSlashes(join(process.cwd(), 'test/examples/lock.ts'));
+  const lock = `import { protocol as lock } from '${source}';\n`;
   file(`${name}.ts`, `${lock}${change}`);
   const scenario = `protocol: ./${name}.ts\ncluster_config: { nodes: 3 }\nduration: 1s\n`;
   return file(`${name}.yaml`, `name: a lock with a mistake\n${scenario}${more}`);

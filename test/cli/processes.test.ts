@@ -6,11 +6,12 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { cli, temporaryFolder } from './harness.ts';
 import { slow } from '../helpers/slow.ts';
+import { withSlashes } from '../helpers/paths.ts';
 
 const folder = temporaryFolder();
 const source = `${process.cwd()}/test/helpers/lockd.ts`;
 const names = 'protocol, invariants, defaultOptions';
-writeFileSync(join(folder, 'lockd.ts'), `export { ${names} } from '${source}';\n`);
+writeFileSync(join(folder, 'lockd.ts'), `export { ${names} } from '${withSlashes(source)}';\n`);
 
 function scenario(name: string, more: string): string {
   const path = join(folder, name);

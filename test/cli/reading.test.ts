@@ -6,6 +6,7 @@ import { expect, test } from 'vitest';
 import { readOpen } from '../../sim/support/io/files.ts';
 import { cli, temporaryFolder } from './harness.ts';
 import { magic } from '../../sim/trace/index.ts';
+import { needsTools } from '../helpers/needs.ts';
 
 const folder = temporaryFolder();
 const path = (name: string): string => join(folder, name);
@@ -38,9 +39,8 @@ test('a history over the size limit is rejected without being read', async () =>
   expect([code, err]).toEqual([2, expect.stringContaining('expected at most 128 MB')]);
 });
 
-const hasPipes = process.platform !== 'win32';
-if (!hasPipes) console.log('skipped: there are no named pipes here');
-test.skipIf(!hasPipes)('a non-blocking pipe is waited for, and read no further than needed', () => {
+test('a non-blocking pipe is waited for, and read no further than needed', () => {
+  needsTools('sh', 'mkfifo', 'sleep');
   execFileSync('sh', ['-c', 'mkfifo "$0"', path('pipe')]);
   // Opening a FIFO for reading and writing does not wait for a writer.
   const pipe = openSync(path('pipe'), constants.O_RDWR | constants.O_NONBLOCK);

@@ -7,6 +7,7 @@ import { progressText } from '../../sim/cli/testing/progress.ts';
 import { unreachedProbes } from '../../sim/report/unreached.ts';
 import { cli, temporaryFolder } from './harness.ts';
 import { slow } from '../helpers/slow.ts';
+import { withSlashes } from '../helpers/paths.ts';
 
 const folder = temporaryFolder();
 
@@ -205,7 +206,8 @@ describe('mistakes', () => {
   });
 
   test('a scenario without invariants is refused', async () => {
-    const protocol = `export { protocol } from '${process.cwd()}/test/examples/lock.ts';\n`;
+    const source = withSlashes(join(process.cwd(), 'test/examples/lock.ts'));
+    const protocol = `export { protocol } from '${source}';\n`;
     file('silent.ts', protocol);
     const silent = file(
       'silent.yaml',

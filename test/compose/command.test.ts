@@ -1,6 +1,6 @@
 /** A command line is followed to the Node processes that it starts. */
 import { spawnSync } from 'node:child_process';
-import { existsSync, symlinkSync } from 'node:fs';
+import { existsSync, copyFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -9,6 +9,7 @@ import { resolvePrograms } from '../../sim/programs/compose/index.ts';
 import { programs } from '../../sim/scenario/index.ts';
 import { linesOf, problemsOf, project, useProjects } from './project.ts';
 import { slow } from '../helpers/slow.ts';
+import { hasSymlinks, needsTools } from '../helpers/needs.ts';
 
 useProjects();
 
@@ -45,8 +46,12 @@ const folder = project({
     'node never.js',
   ].join('\r\n'),
 });
-for (const name of ['knex', 'serve'])
-  symlinkSync('../knex/cli.js', join(folder, 'node_modules/.bin', name));
+const bin = join(folder, 'node_modules/.bin');
+for (const name of ['knex', 'serve']) {
+  // On Windows, npm writes scripts in place of links.
+  if (hasSymlinks) symlinkSync('../knex/cli.js', join(bin, name));
+  else copyFileSync(join(bin, 'shim'), join(bin, name));
+}
 
 const resolve = (run: string, env = {}) =>
   resolvePrograms(
@@ -113,6 +118,7 @@ test.each([
   ': "${V:=4000}"; export V; node print.js ${U:=1} $U',
   'V=1; export V; (V=2); [ -n "$U" ] || test $V != 2 && node print.js',
 ])('as in sh: %s', (line) => {
+  needsTools('sh', ...['grep', 'xargs'].filter((tool) => line.includes(tool)));
   const env = { PATH: process.env['PATH'] };
   const { stdout } = spawnSync('sh', ['-c', line], { cwd: folder, env, encoding: 'utf8' });
   const [step] = stepsOf(line);

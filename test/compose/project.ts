@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join, relative } from 'node:path';
 import { afterAll } from 'vitest';
 import { ComposeError, type Step } from '../../sim/programs/compose/index.ts';
+import { withSlashes } from '../helpers/paths.ts';
 
 /** The folder of a test file's projects. */
 let root: string | undefined;
@@ -32,7 +33,8 @@ export const local = (text: string): string =>
 
 /** Each step as its preloads, file and arguments. */
 export function linesOf(steps: readonly Step[] | undefined, folder: string): string[] {
-  const name = (file: string) => (/wait\.[jt]s$/.test(file) ? 'wait' : relative(folder, file));
+  const name = (file: string) =>
+    /wait\.[jt]s$/.test(file) ? 'wait' : withSlashes(relative(folder, file));
   return (steps ?? []).map(({ file, args, preloads }) =>
     [...preloads.map((one) => `+${name(one)}`), name(file), ...args].join(' '),
   );

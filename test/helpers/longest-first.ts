@@ -1,12 +1,14 @@
 /** Starts the longest test files first, so that both workers finish at about the same time. */
 import { relative } from 'node:path';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
+import { withSlashes } from './paths.ts';
 import measured from './seconds.json' with { type: 'json' };
 
 const seconds: Readonly<Record<string, number>> = measured;
 
 function secondsOf({ project, moduleId }: TestSpecification): number {
-  return seconds[`${project.name} ${relative(project.config.root, moduleId)}`] ?? 0;
+  const path = withSlashes(relative(project.config.root, moduleId));
+  return seconds[`${project.name} ${path}`] ?? 0;
 }
 
 /**

@@ -11,6 +11,7 @@ import { fileProblem, platformProblem } from '../../sim/programs/linux/problems.
 import { isForLinux } from '../../sim/programs/linux/recognize.ts';
 import { functionsIn } from '../../sim/programs/linux/symbols.ts';
 import { temporaryFolder } from '../cli/harness.ts';
+import { needs } from '../helpers/needs.ts';
 
 const folder = temporaryFolder();
 const bytesOf = (all: Buffer) => ({
@@ -105,21 +106,16 @@ const cases: [name: string, content: string | Buffer, message: RegExp, mode?: nu
   ['unknown', '#!/usr/bin/env -S no-such-ruby -w\n', /no-such-ruby, which is not on PATH/],
 ];
 
-const isWindows = process.platform === 'win32';
-if (isWindows) console.warn('The messages for executables are skipped: Windows has no chmod');
-
-test.skipIf(isWindows).each(cases)(
-  '%s gets its cause and a remedy',
-  (name, content, message, mode = 0o755) => {
-    const path = join(folder, name);
-    writeFileSync(path, content);
-    chmodSync(path, mode);
-    expect([isForLinux(path), fileProblem(`./${name}`, path)]).toEqual([
-      true,
-      expect.stringMatching(message),
-    ]);
-  },
-);
+test.each(cases)('%s gets its cause and a remedy', (name, content, message, mode = 0o755) => {
+  needs('the file modes of Unix', process.platform !== 'win32');
+  const path = join(folder, name);
+  writeFileSync(path, content);
+  chmodSync(path, mode);
+  expect([isForLinux(path), fileProblem(`./${name}`, path)]).toEqual([
+    true,
+    expect.stringMatching(message),
+  ]);
+});
 
 test('JavaScript keeps the simulated Node.js', () => {
   const files = { 'a.ts': '', b: '#!/usr/bin/env node\n', c: "require('net');\n" };

@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { variablesFor } from '../../sim/programs/linux/variables.ts';
 import { temporaryFolder } from '../cli/harness.ts';
+import { needsLinux } from '../helpers/needs.ts';
 
 const folder = temporaryFolder();
 
@@ -13,10 +14,8 @@ function script(name: string, text = '#!/bin/sh\n') {
   return join(folder, name);
 }
 
-const isLinux = process.platform === 'linux';
-if (!isLinux) console.warn('The test of shims is skipped: it needs Linux');
-
-test.runIf(isLinux)('a shim is replaced by the version of the shell', () => {
+test('a shim is replaced by the version of the shell', () => {
+  needsLinux();
   const shims = dirname(script('.rbenv/shims/ruby'));
   const real = dirname(script('.rbenv/versions/3.3/ruby'));
   script('.rbenv/bin/rbenv', `#!/bin/sh\necho "${folder}/.rbenv/versions/$RBENV_VERSION/$2"\n`);

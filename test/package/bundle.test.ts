@@ -6,6 +6,7 @@ import { join, resolve } from 'node:path';
 import { afterAll, beforeAll, expect } from 'vitest';
 import { secondNode } from '../../scripts/second-node.mjs';
 import { slow } from '../helpers/slow.ts';
+import { needs } from '../helpers/needs.ts';
 
 // Inside the checkout, where the bundle finds its dependencies.
 mkdirSync('.cache', { recursive: true });
@@ -69,8 +70,8 @@ slow('the bundle starts where nothing can be written', () => {
 });
 
 const other = secondNode();
-if (other === null) console.log('NOTICE: no second Node (npm run second-node): test skipped');
-slow.skipIf(other === null)('another version of Node has its own code cache', () => {
+slow('another version of Node has its own code cache', () => {
+  needs('a second Node: npm run second-node', other !== null);
   run(LOAD);
   const before = caches().length;
   expect(run(LOAD, [], other as string)).toBe('function');

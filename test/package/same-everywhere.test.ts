@@ -5,6 +5,7 @@ import { describe, expect } from 'vitest';
 import { secondNode } from '../../scripts/second-node.mjs';
 import { cli, main } from '../cli/harness.ts';
 import { slow } from '../helpers/slow.ts';
+import { needs } from '../helpers/needs.ts';
 
 const root = join(import.meta.dirname, '../..');
 const scenarios = ['scenarios/split-brain.yaml', 'scenarios/raft/lossy-reordering-network.yaml'];
@@ -30,8 +31,8 @@ function hashesIn(json: string): string[] {
 const here = hashesIn((await cli(['run', ...scenarios, ...asked])).out);
 
 describe('the hash of a run', () => {
-  if (other === null) console.log('NOTICE: no second Node (npm run second-node): test skipped');
-  slow.skipIf(other === null)('is the same under another version of Node', () => {
+  slow('is the same under another version of Node', () => {
+    needs('a second Node: npm run second-node', other !== null);
     expect(hashes(other as string, main, root)).toEqual(here);
   });
 

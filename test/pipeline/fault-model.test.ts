@@ -13,6 +13,7 @@ import { cli, cliProcess, temporaryFolder } from '../cli/harness.ts';
 import { amount } from '../helpers/amount.ts';
 import { slow } from '../helpers/slow.ts';
 import * as detector from './detector.ts';
+import { withSlashes } from '../helpers/paths.ts';
 
 const folder = temporaryFolder();
 type Done = { kind: string } & Record<'nodes' | 'from' | 'to' | 'between', string[]> & {
@@ -151,7 +152,7 @@ seed: 1
 `;
   writeFileSync(
     join(folder, 'detector.ts'),
-    `export * from '${process.cwd()}/test/pipeline/detector.ts';`,
+    `export * from '${withSlashes(process.cwd())}/test/pipeline/detector.ts';`,
   );
   writeFileSync(join(folder, 'package.json'), '{ "type": "module" }');
   const file = (name: string, more: string) => {

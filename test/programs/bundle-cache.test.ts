@@ -10,6 +10,7 @@ import { cached } from '../../sim/programs/node/code/bundle-cache.ts';
 import { convertCached } from '../../sim/programs/node/code/convert.ts';
 import { listInputs } from '../../sim/programs/node/code/inputs.ts';
 import { slow } from '../helpers/slow.ts';
+import { needsSymlinks } from '../helpers/needs.ts';
 
 let [folder, cache, builds] = ['', '', 0];
 beforeEach(() => {
@@ -103,6 +104,7 @@ test.each([
 });
 
 test('a link that points to another version of a package is noticed', async () => {
+  needsSymlinks();
   symlinkSync('.store/1', join(folder, 'dep'));
   await ask([folder]);
   rmSync(join(folder, 'dep'));

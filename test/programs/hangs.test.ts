@@ -1,5 +1,6 @@
 /** A hang is a violation. Reaching a limit of Schism is inconclusive. */
 import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { always, type Programs } from '../../sim/programs/cluster/checks/rules.ts';
 import type { WorldView } from '../../sim/engine/index.ts';
@@ -8,8 +9,9 @@ import { simulate } from '../../sim/index.ts';
 import { temporaryFolder } from '../cli/harness.ts';
 import { runPrograms } from './run-programs.ts';
 import { slow } from '../helpers/slow.ts';
+import { withSlashes } from '../helpers/paths.ts';
 
-const observe = new URL('../../sim/programs/node/observe.ts', import.meta.url).pathname;
+const observe = withSlashes(join(import.meta.dirname, '../../sim/programs/node/observe.ts'));
 const calling = (type: string, ms: number) => `
   import { operation } from '${observe}';
   setInterval(() => {}, 1000);

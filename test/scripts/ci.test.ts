@@ -19,16 +19,21 @@ test.each([
   expect([status, stdout]).toEqual([code, expect.stringMatching(text)]);
 });
 
-const head = `import { test } from 'vitest';
-  import { slow } from ${JSON.stringify(resolve('test/helpers/slow.ts'))};\n`;
+const head = `import { beforeAll, describe, test } from 'vitest';
+  import { slow } from ${JSON.stringify(resolve('test/helpers/slow.ts'))};
+  import { needsTools } from ${JSON.stringify(resolve('test/helpers/needs.ts'))};\n`;
 const files = {
-  'vitest.config.mjs': `const project = (name, filter, ...include) =>
-      ({ test: { name, include, tags: [{ name: 'slow' }], tagsFilter: [filter] } });
+  'vitest.config.mjs': `const runner = ${JSON.stringify(resolve('test/helpers/tier-runner.ts'))};
+    const project = (name, filter, ...include) =>
+      ({ test: { name, include, runner, tags: [{ name: 'slow' }], tagsFilter: [filter] } });
     const projects = [project('quick', '!slow', '**/*.ts'), project('slow', 'slow', 'mixed.ts')];
     export default { test: { projects } };`,
   'mixed.ts': `${head}test('short', () => {});
     slow.each([1, 2])('long %i', (n) => { if (n === 2) throw new Error('its message'); });
-    slow.skipIf(true)('no server', () => {});`,
+    slow('no server', () => needsTools('no-such-server'));`,
+  'only-slow.ts': `${head}beforeAll(() => { throw new Error('runs without a test'); });
+    describe('group', () => slow('long', () => {}));`,
+  'empty.ts': '',
   'broken.ts': `throw new Error('does not load');`,
   'outside/liferaft.outside.ts': `${head}
     test.skipIf(true)('two leaders within 1,000 runs', () => {});`,
@@ -42,11 +47,23 @@ slow('a failed test, a file that does not load and a skip that is not listed are
   mkdirSync(`${root}/outside`);
   for (const [name, text] of Object.entries(files)) writeFileSync(`${root}/${name}`, text);
   const flags = [`--reporter=${resolve('scripts/ci-reporter.ts')}`, `--outputFile=${root}/all.txt`];
-  const ran = node('node_modules/vitest/vitest.mjs', 'run', '--root', root, ...flags);
+  const ran = node(
+    'node_modules/vitest/vitest.mjs',
+    'run',
+    '--root',
+    root,
+    '--reporter=dot',
+    '--no-color',
+    ...flags,
+  );
   expect(ran.stdout, ran.stderr).toContain('FAILED mixed.ts > long 2\nits message');
   expect(ran.stdout).toContain('FAILED broken.ts, outside of its tests\ndoes not load');
+  expect(ran.stdout).toContain('FAILED empty.ts, outside of its tests');
+  expect(ran.stdout).toContain('skipped: it needs no-such-server on PATH');
+  expect(ran.stdout).toContain('Test Files  3 failed | 2 passed | 1 skipped (6)');
+  expect(ran.stdout).toContain('Tests  1 failed | 2 passed | 2 skipped (5)');
   const { stdout } = node('scripts/ci-summary.mjs', `${root}/all.txt`);
   expect(stdout).toContain('failed: mixed.ts > no server: it did not run');
   expect(stdout).toMatch(/skipped: outside.*too long for CI[^]*time: The quick and slow tests/);
-  expect(stdout).toContain('\n2 passed, 3 failed, 1 skipped\n');
+  expect(stdout).toContain('\n2 passed, 4 failed, 1 skipped\n');
 });

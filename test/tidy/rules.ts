@@ -38,7 +38,12 @@ function checkPurpose({ path, text }: Source): Finding[] {
 
 /** One way to import a thing: by its name. oxlint and Vitest load default exports only. */
 function checkExports(file: Source): Finding[] {
-  const loaded = ['scripts/lint', 'sim/support/types', 'scripts/ci-reporter.ts'];
+  const loaded = [
+    'scripts/lint',
+    'sim/support/types',
+    'scripts/ci-reporter.ts',
+    'test/helpers/tier-runner.ts',
+  ];
   if (loaded.some((place) => isIn(file.path, place))) return [];
   return find(file, /\bexport\s+default\b|\bas\s+default\b/g, () => 'export it by its name');
 }

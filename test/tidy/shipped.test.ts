@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path/posix';
 import { expect, test } from 'vitest';
+import { withSlashes } from '../helpers/paths.ts';
 
 const read = (path: string) => readFileSync(path, 'utf8');
 const manifest = JSON.parse(read('package.json')) as {
@@ -31,7 +32,9 @@ test('no page of the package links to a file outside it', () => {
   const pages = shipped
     .flatMap((path) =>
       statSync(path).isDirectory()
-        ? readdirSync(path, { recursive: true, encoding: 'utf8' }).map((one) => join(path, one))
+        ? readdirSync(path, { recursive: true, encoding: 'utf8' }).map((one) =>
+            withSlashes(join(path, one)),
+          )
         : path,
     )
     .filter((path) => path.endsWith('.md'));

@@ -4,18 +4,19 @@ import { describe, expect } from 'vitest';
 import { installedCommand } from '../../../sim/programs/linux/index.ts';
 import { slow } from '../../helpers/slow.ts';
 import { Project } from './project.ts';
+import { needs } from '../../helpers/needs.ts';
 
 const canRun =
   process.platform === 'linux' && process.arch === 'x64' && Boolean(installedCommand('etcd', '.'));
-if (!canRun) console.warn("etcd's adapter is skipped: apt-get install etcd-server");
 
 const project = new Project();
 
-describe.skipIf(!canRun)("etcd's adapter", () => {
+describe("etcd's adapter", () => {
   slow.each([
     ['linearizable', 0, 'passed'],
     ['serializable', 1, 'Violation of workload/register'],
   ])('with %s reads ends with code %i (seed 1)', async (READS, code, text) => {
+    needs('etcd, on Linux for x64', canRun);
     const adapter = project.adapter(
       readFileSync('scenarios/servers/clients/etcd-adapter.ts', 'utf8'),
     );

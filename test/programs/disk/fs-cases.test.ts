@@ -7,11 +7,14 @@ import { expect, test } from 'vitest';
 import { temporaryFolder } from '../../cli/harness.ts';
 import { runPrograms } from '../run-programs.ts';
 import { runCases } from './fs-cases.ts';
+import { needsLinux } from '../../helpers/needs.ts';
 
 const folder = temporaryFolder();
-const real = runCases(fs.realpathSync(folder));
+let real: ReturnType<typeof runCases> | undefined;
 
 test.each([true, false])('results are those of Node, with async_delays: %s', async (delays) => {
+  needsLinux();
+  real ??= runCases(fs.realpathSync(folder));
   const file = fileURLToPath(new URL('./fs-cases.ts', import.meta.url));
   const one = `
     import { runCases } from ${JSON.stringify(file)};

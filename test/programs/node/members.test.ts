@@ -6,6 +6,7 @@ import { expect, test } from 'vitest';
 import { getRealm } from '../../../sim/programs/node/host.ts';
 import { runPrograms } from '../run-programs.ts';
 import { slow } from '../../helpers/slow.ts';
+import { needs } from '../../helpers/needs.ts';
 
 /** Objects whose methods are compared, beside the exports of the modules. */
 const SAMPLES = [
@@ -47,8 +48,8 @@ const walk = (subjects: readonly string[]) => `
   }
   process.exit(0);`;
 
-slow('no member of a module is absent', async ({ skip }) => {
-  if (!process.versions.node.startsWith('20.')) skip('programs see the API of Node 20');
+slow('no member of a module is absent', async () => {
+  needs('Node 20, whose API programs see', process.versions.node.startsWith('20.'));
   const { inside } = await getRealm();
   const text = walk([...inside.simulatedNames.map((name) => `require('${name}')`), ...SAMPLES]);
   const flags = ['--no-warnings', '-e', `const IS_SIMULATED = false; ${text}`];

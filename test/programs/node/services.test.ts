@@ -6,6 +6,7 @@ import { expect, test, vi } from 'vitest';
 import { simulate } from '../../../sim/index.ts';
 import { temporaryFolder } from '../../cli/harness.ts';
 import { runFile } from '../run-programs.ts';
+import { needsLinux } from '../../helpers/needs.ts';
 
 const folder = temporaryFolder();
 
@@ -24,8 +25,8 @@ async function expectAsInNode(file: string, env = {}): Promise<void> {
   expect(said.map((line) => line.replace('one: ', ''))).toEqual(real.trimEnd().split('\n'));
 }
 
-test('fs.watch reports the changes in a folder', async ({ skip }) => {
-  if (process.platform !== 'linux') skip('the events to compare with are those of Linux');
+test('fs.watch reports the changes in a folder', async () => {
+  needsLinux();
   write({
     'texts/deep/a': '',
     'watch.cjs': `
