@@ -1,6 +1,6 @@
 /** Finds the files of a container in the project, by following COPY lines and mounts backwards. */
 import { existsSync } from 'node:fs';
-import { basename, dirname, join, posix } from 'node:path';
+import { basename, dirname, join, parse, posix, sep } from 'node:path';
 import { isFile, isFolder } from '../../../support/io/index.ts';
 import type { Copied } from './dockerfile.ts';
 
@@ -12,7 +12,9 @@ export type Locate = (path: string) => string[];
  * at last in `fallback`: the build context, taken as the working directory.
  */
 export function locator(copies: readonly Copied[], fallback: Copied | null): Locate {
-  return (path) => {
+  return (given) => {
+    // Callers resolve paths as the host does. On Windows, that adds a drive and backslashes.
+    const path = given.replace(parse(given).root, '/').replaceAll(sep, '/');
     const sure = candidates(copies, path, false);
     const guessed = candidates(fallback === null ? copies : [fallback, ...copies], path, true);
     return [...new Set([...sure.filter((one) => existsSync(one)), ...guessed, ...sure])];
@@ -33,7 +35,7 @@ function candidates(copies: readonly Copied[], path: string, mayGuess: boolean):
     }
     if (way.startsWith('..')) return [];
     if (source.includes('*')) {
-      const matches = source.endsWith('/*') || matchesPattern(way, basename(source));
+      const matches = basename(source) === '*' || matchesPattern(way, basename(source));
       return matches ? inSource(join(dirname(source), way)) : [];
     }
     const places = inSource(source);
