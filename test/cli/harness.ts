@@ -51,7 +51,15 @@ export async function cli(args: readonly string[], world: World = {}): Promise<R
 /** A temporary folder that is removed after the test file. */
 export function temporaryFolder(): string {
   const folder = mkdtempSync(join(tmpdir(), 'schism-cli-'));
-  afterAll(() => rmSync(folder, { recursive: true, force: true }));
+  afterAll(() => {
+    try {
+      rmSync(folder, { recursive: true, force: true });
+    } catch (error) {
+      // A failed command leaves its outputs open until the process exits, and Windows may refuse
+      // to delete an open file.
+      if (process.platform !== 'win32') throw error;
+    }
+  });
   return folder;
 }
 

@@ -29,7 +29,7 @@ export function project(files: Files): string {
 
 /** A text without the folder of its project. */
 export const local = (text: string): string =>
-  text.replaceAll(/[\w./]*schism-compose-\w+\/p\w+\//g, '');
+  text.replaceAll(/(?:\b[A-Z]:)?[\w./~-]*schism-compose-\w+\/p\w+\//g, '');
 
 /** Each step as its preloads, file and arguments. */
 export function linesOf(steps: readonly Step[] | undefined, folder: string): string[] {

@@ -20,6 +20,14 @@ const files = [...traces].flatMap(([protocol, own]) =>
 /** Mutants that only set an option. Removing the mutant must also remove the option. */
 const options = ['retry-no-dedup'];
 
+/** Each version of V8 describes invalid JSON in its own words. */
+function withoutV8Wording(violation?: { readonly message: string } | null): object {
+  return {
+    ...violation,
+    message: violation?.message.replace(/(?<= threw on \w+: ).*JSON.*/, 'JSON'),
+  };
+}
+
 describe.each(files)('the trace of $protocol/$id', ({ protocol, id, trace }) => {
   const { scenario, seed } = trace.header;
   const violation = trace.footer?.violation;
@@ -29,7 +37,7 @@ describe.each(files)('the trace of $protocol/$id', ({ protocol, id, trace }) => 
   test('violates its invariant at its last event, in a strict replay', () => {
     const report = replayPrepared(trace, subject.prepare(seed));
     expect(report.divergence).toBeNull();
-    expect(report.violation).toEqual(violation);
+    expect(withoutV8Wording(report.violation)).toEqual(withoutV8Wording(violation));
     expect(violation?.event).toBe(trace.events.length - 1);
     expect(one && safetyOf(one.mutant)).toContain(violation?.invariant);
   });

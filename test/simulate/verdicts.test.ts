@@ -1,6 +1,7 @@
 /** A pass means that something was tested, at every entry point. */
 import childProcess from 'node:child_process';
 import { writeFileSync } from 'node:fs';
+import { EOL } from 'node:os';
 import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
 import { search, simulate } from '../../sim/index.ts';
@@ -250,5 +251,5 @@ slow('faults are aimed at the moment at which a sometimes rule becomes true', as
 
 test("after a simulation, promisify still knows what the test's own exec resolves to", async () => {
   await simulate(options());
-  expect(await promisify(childProcess.exec)('echo a')).toEqual({ stdout: 'a\n', stderr: '' });
+  expect(await promisify(childProcess.exec)('echo a')).toEqual({ stdout: `a${EOL}`, stderr: '' });
 });

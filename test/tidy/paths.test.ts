@@ -1,14 +1,15 @@
 /** Every file that a Markdown page or a comment links to or names exists. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname, join } from 'node:path/posix';
 import { expect, test } from 'vitest';
 import { read as readSource } from './source.ts';
+import { withSlashes } from '../helpers/paths.ts';
 
 const folders = 'docs invariants protocols scenarios scripts sim test traces'.split(' ');
 const files = ['.', ...folders].flatMap((folder) =>
   readdirSync(folder, { recursive: folder !== '.', encoding: 'utf8' })
     .filter((path) => !/node_modules|\.cache/.test(path))
-    .map((path) => join(folder, path)),
+    .map((path) => join(folder, withSlashes(path))),
 );
 const listing = files.map((file) => `/${file}\n`).join('');
 const pages = files.filter((path) => path.endsWith('.md'));
