@@ -47,7 +47,7 @@ function otherThan(value: unknown): unknown {
 const parts: readonly (readonly [name: string, create: () => object, shared: string[]])[] = [
   ['a world', () => echoWorld({ clients: 1 }).world, [
     'protocol', 'options', 'nodeIds', 'actorIndex', 'struck', 'exits', 'lastFault',
-    'heldParts', 'usage', 'violation',
+    'heldParts', 'usage', 'violation', 'known',
   ]],
   ['a node', () => new NodeRuntime('n1', 0, {}), ['hashes']],
   ['a client', () => new ClientRuntime('c1', 0, {}), ['open']],

@@ -1,7 +1,7 @@
 /** Compares an incremental monitor with a definition that reads the whole history. */
 import assert from 'node:assert/strict';
-import { nodeName } from '../../sim/engine/index.ts';
-import type { Finding, Invariant, NodeView, WorldView } from '../../sim/engine/index.ts';
+import { clone, nodeName } from '../../sim/engine/index.ts';
+import type { Finding, Forkable, Invariant, NodeView, WorldView } from '../../sim/engine/index.ts';
 import type { Trial } from './property.ts';
 
 /** A signature with any other tag is forged. */
@@ -31,6 +31,13 @@ export interface MonitorModel<State extends Moment> {
   remembers?(state: State): readonly string[] | null;
 }
 
+/** Real nodes change their logs in place, so a monitor must not keep one that it was shown. */
+function damageLogs({ state }: NodeView): void {
+  for (const value of Object.values(state ?? {}) as (Partial<Forkable> | null)[]) {
+    value?.damage?.(() => 0);
+  }
+}
+
 function textOf({ message, witness, facts }: Finding): string {
   const lines = facts.map(({ event, node, text }) => `  ${event ?? '-'} ${node}: ${text}`);
   return [typeof witness === 'string' ? `${message} [${witness}]` : message, ...lines].join('\n');
@@ -51,7 +58,7 @@ export function compareMonitor<State extends Moment>(
     const { state, durable } = model.show(moment);
     const id = nodeIds[index] as string;
     const status = isUp ? 'up' : 'down';
-    return { id, index, incarnation, status, state: isUp ? state : null, durable };
+    return { id, index, incarnation, status, state: isUp ? clone(state) : null, durable };
   };
   const worldOf = (nodes: readonly NodeView[], eventIndex: number): WorldView =>
     ({ nodeIds, nodes, options, eventIndex, isSigned }) as Partial<WorldView> as WorldView;
@@ -71,6 +78,7 @@ export function compareMonitor<State extends Moment>(
     if (trial.oneIn(8)) assert.equal(fork.hash?.(), monitor.hash?.());
     const used = trial.pick([monitor, fork]);
     const spare = used === fork ? monitor : fork;
+    damageLogs(views[latest.node] as NodeView);
     const changed = views.with(latest.node, viewOf(latest));
     const finding = used.afterEvent(worldOf(changed, history.length), latest.node);
     if ((finding !== null) !== model.violates(history, latest)) {
@@ -88,6 +96,7 @@ export function compareMonitor<State extends Moment>(
     }
     if (finding !== null || trial.oneIn(8)) {
       monitor = spare;
+      views[latest.node] = viewOf(nodes[latest.node] as State);
       continue;
     }
     const facts = remembered && model.remembers?.(latest);
