@@ -39,6 +39,7 @@ failures:
   - name: watch-resumable
     set: tuning
     file: scenarios/servers/etcd/single.yaml
+    commit: 96dae1a0
     machine: { linux: true, spares_servers: true, cut_writes: false }
     changes:
       seed: 105
@@ -121,6 +122,7 @@ failures:
   - name: watch-bookmarkable
     set: held-out
     file: scenarios/servers/etcd/single.yaml
+    commit: 96dae1a0
     machine: { linux: true, spares_servers: true, cut_writes: false }
     changes:
       seed: 6

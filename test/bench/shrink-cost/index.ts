@@ -5,7 +5,7 @@
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { editScenario, readSource, setting } from '../../../sim/scenario/index.ts';
 import { figure, type Row } from '../table.ts';
 import type { Result } from './child.ts';
@@ -22,6 +22,8 @@ interface Stated {
   readonly set: 'tuning' | 'held-out';
   /** The scenario that `changes` applies to. Without one, `changes` is a test of the Raft in Go. */
   readonly file?: string;
+  /** This checkout takes the folder of `file` from that commit, whose workload the seed needs. */
+  readonly commit?: string;
   readonly changes: Record<string, unknown>;
   /** The machine on which later versions play the run of 0.5.0. */
   readonly machine?: Record<string, boolean>;
@@ -66,13 +68,21 @@ function buildRaft(folder: string): void {
   execFileSync('go', ['build', ...flags], { cwd: 'test/outside/go-raft', env });
 }
 
+function extract(commit: string, path: string, folder: string): void {
+  const input = execFileSync('git', ['archive', commit, path]);
+  execFileSync('tar', ['-x', '-C', folder], { input });
+}
+
 function measure(
-  { name, file, changes, machine }: Stated,
+  { name, file, commit, changes, machine }: Stated,
   checkout: string,
   folder: string,
   print: boolean,
 ) {
-  const path = file === undefined ? join(folder, 'raft.yaml') : resolve(checkout, file);
+  const isPinned = file !== undefined && commit !== undefined && checkout === '.';
+  if (isPinned) extract(commit, dirname(file), folder);
+  const root = isPinned ? folder : checkout;
+  const path = file === undefined ? join(folder, 'raft.yaml') : resolve(root, file);
   const schema = readFileSync(resolve(checkout, 'schema/scenario.schema.json'), 'utf8');
   const all = machine && schema.includes('spares_servers') ? { ...changes, machine } : changes;
   const text = editScenario(file ? readFileSync(path, 'utf8') : 'name: raft', setting(all));
