@@ -22,6 +22,9 @@ const LARGE_ANGLE = 709;
 const { abs, E, pow: nativePow, sign } = Math;
 const { isFinite, isInteger } = Number;
 
+/** Programs may pass any value. Like `Math` and unlike `Number`, a plus refuses a BigInt. */
+const toNumber = (given: number | string): number => +given;
+
 /** The language defines the results for these arguments, and the library differs for some. */
 const isSpecial = (x: number): boolean => x === 0 || !isFinite(x);
 
@@ -68,7 +71,7 @@ export function portableMath(library: () => typeof Library): PortableMath {
     const native = Math[name];
     const compute = computeOf(name);
     functions[name] = (given) => {
-      const x = +given;
+      const x = toNumber(given);
       return isSpecial(x) ? native(x) : compute(x, 0);
     };
   }
@@ -76,8 +79,8 @@ export function portableMath(library: () => typeof Library): PortableMath {
     const native = Math[name];
     const compute = computeOf(name);
     functions[name] = (first, second) => {
-      const x = +first;
-      const y = +second;
+      const x = toNumber(first);
+      const y = toNumber(second);
       return isSpecial(x) || isSpecial(y) ? native(x, y) : compute(x, y);
     };
   }
