@@ -72,8 +72,14 @@ function linuxUrl(): object {
 
 function linuxConstants(): object {
   const { priority } = os.constants;
-  const { defaultCipherList: _, ...ofCrypto } = crypto.constants;
-  return Object.freeze({ ...DLOPEN, ...ERRNO, ...priority, ...SIGNALS, ...FILES, ...ofCrypto });
+  return Object.freeze({
+    ...DLOPEN,
+    ...ERRNO,
+    ...priority,
+    ...SIGNALS,
+    ...FILES,
+    ...crypto.constants,
+  });
 }
 
 export function linuxModules(): ReadonlyMap<string, object> {
