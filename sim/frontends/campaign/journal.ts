@@ -1,6 +1,6 @@
 /** A campaign's append-only journal: one JSON entry per line, each with a checksum. */
 import { appendFileSync, closeSync, existsSync, fdatasyncSync, fstatSync } from 'node:fs';
-import { ftruncateSync, openSync, readSync } from 'node:fs';
+import { openSync, readSync, truncateSync } from 'node:fs';
 import { z } from 'zod';
 import { packageVersion } from '../../support/package/index.ts';
 import { newerRelease } from '../../support/values/index.ts';
@@ -21,7 +21,8 @@ export class Journal {
     this.descriptor = openSync(path, 'a+');
     const { size } = fstatSync(this.descriptor);
     const whole = endOfLastLine(this.descriptor, size);
-    if (whole < size) ftruncateSync(this.descriptor, whole);
+    // Windows cannot truncate through a descriptor that appends.
+    if (whole < size) truncateSync(path, whole);
   }
 
   /** After this call, the entry survives a process crash. */
