@@ -8,7 +8,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { completeLock } from './lock-rules.mjs';
 
-for (const name of ['package-lock.json', 'scripts/tools/package-lock.json']) {
+for (const folder of ['', 'scripts/tools/', 'scripts/tools/stryker/']) {
+  const name = `${folder}package-lock.json`;
   const file = new URL(`../${name}`, import.meta.url);
   const lock = JSON.parse(readFileSync(file, 'utf8'));
   const added = completeLock(lock);

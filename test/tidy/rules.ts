@@ -42,6 +42,8 @@ function checkExports(file: Source): Finding[] {
     'scripts/lint',
     'sim/support/types',
     'scripts/ci-reporter.ts',
+    'scripts/mutation/runner.ts',
+    'scripts/mutation/vitest.config.ts',
     'test/helpers/tier-runner.ts',
   ];
   if (loaded.some((place) => isIn(file.path, place))) return [];

@@ -1,0 +1,90 @@
+/** `npm run mutation`: runs the tests against a random sample of mutants. See README.md. */
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { Command, InvalidArgumentError } from 'commander';
+import { digest, shuffledMutants } from './mutants.ts';
+import { printReport, survivorsOf, type Results } from './results.ts';
+import { checkoutFiles, hasSwitch, updateSandbox } from './sandbox.ts';
+import { areaOf, suitesOf, type Suite } from './scope.ts';
+import { Trials } from './trials.ts';
+import { Worker } from './worker.ts';
+
+const TEST_LIMIT_MS = { quick: 5000, slow: 20_000 };
+const INTERRUPTED = 130;
+
+function wholeNumber(text: string): number {
+  if (!/^\d+$/.test(text)) throw new InvalidArgumentError('Give a whole number.');
+  return Number(text);
+}
+
+const command = new Command('npm run mutation --')
+  .argument('[tests...]', 'run only the test files whose path contains one of these')
+  .option('--seed <number>', 'selects the sample', wholeNumber, 1)
+  .option('--size <number>', 'the number of mutants', wholeNumber, 100)
+  .option('--seconds <number>', 'pause after about this time', wholeNumber)
+  .parse();
+const options = command.opts<{ seed: number; size: number; seconds?: number }>();
+const folder = resolve(`out/mutation/seed-${options.seed}-size-${options.size}`);
+const sandbox = join(folder, 'sandbox');
+const resultsFile = join(folder, 'results.json');
+
+async function drawSample(): Promise<Results> {
+  const sources = checkoutFiles().filter((file) => areaOf(file) !== undefined);
+  const all = await shuffledMutants(sources, options.seed);
+  const sample = all.slice(0, options.size);
+  await updateSandbox(sandbox, sample);
+  const worker = new Worker(sandbox);
+  const { failure, reached: statics } = await worker.ask({ load: sources });
+  worker.stop();
+  if (failure !== null) throw new Error(`the sources do not load; see ${folder}/vitest.log`);
+  return { population: all.length, sample, statics, kills: {}, progress: {}, unusable: [] };
+}
+
+/** Runs a suite with all survivors at once, up to its next failure. Returns where to go on. */
+async function advance(suite: Suite, first: number): Promise<number | 'done'> {
+  const active = survivorsOf(results).map(({ id }) => id);
+  const trial = { ...suite, first, active, limitMs: TEST_LIMIT_MS[suite.tier] };
+  const { failure } = await trials.run(trial);
+  if (failure === null) return 'done';
+  const { index, name } = failure;
+  const test = `${suite.file}: ${name ?? 'loading the file'}`;
+  const kills = await trials.killsOf({ ...trial, first: index, last: index });
+  if (kills === null) results.unusable.push(test);
+  const killed = Object.entries(kills ?? {});
+  for (const [id, kill] of killed) results.kills[id] = { ...kill, file: suite.file };
+  console.log(`${Math.round(process.uptime())} s: ${killed.length} killed by ${test}`);
+  if (killed.length > 0) return index;
+  return name === null ? 'done' : index + 1;
+}
+
+/** Returns false if the time ran out. */
+async function runSuites(suites: readonly Suite[]): Promise<boolean> {
+  for (const suite of suites) {
+    const key = `${suite.tier} ${suite.file} ${digest(readFileSync(suite.file, 'utf8'))}`;
+    let next = results.progress[key] ?? 0;
+    while (next !== 'done') {
+      next = await advance(suite, next);
+      results.progress[key] = next;
+      writeFileSync(resultsFile, JSON.stringify(results, null, 2));
+      if (process.uptime() > (options.seconds ?? Infinity)) return false;
+    }
+  }
+  return true;
+}
+
+// Workers end in a listener of `exit`, which a signal would skip.
+for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => process.exit(INTERRUPTED));
+
+const suites = suitesOf(checkoutFiles()).filter(
+  ({ file }) => command.args.length === 0 || command.args.some((part) => file.includes(part)),
+);
+if (suites.length === 0) command.error('No test file matches.', { exitCode: 2 });
+const results = existsSync(resultsFile)
+  ? (JSON.parse(readFileSync(resultsFile, 'utf8')) as Results)
+  : await drawSample();
+await updateSandbox(sandbox, results.sample);
+const trials = new Trials(sandbox, results.statics);
+const isComplete = await runSuites(suites);
+trials.stop();
+if (isComplete) printReport(results, (mutant) => !hasSwitch(sandbox, mutant));
+else console.log(`${survivorsOf(results).length} mutants are left. Run it again to go on.`);
