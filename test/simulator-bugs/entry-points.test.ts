@@ -1,4 +1,4 @@
-/** A broken invariant of the machine is never a pass or a violation, even if its error is caught. */
+/** A broken invariant of the machine is never a pass or a violation, even if it is caught. */
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as fc from 'fast-check';

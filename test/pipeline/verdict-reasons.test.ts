@@ -1,0 +1,204 @@
+/** Each reason and warning with its data, beside the nearest counts that must not give it. */
+import { readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { catalogue } from '../../sim/load/registry/catalogue.ts';
+import { described, inconclusiveReasons, isGap, warningsOf } from '../../sim/load/run/index.ts';
+import { subjectOf, type Reason } from '../../sim/load/run/index.ts';
+import type { Scenario } from '../../sim/scenario/index.ts';
+
+/** The counts of two runs, and by code either the data of a reason or a pattern for its message. */
+type Row = [counts: object, expected: { [Code in Reason['code']]?: object }];
+type Group = [fields: object, rows: Row[]];
+
+const text = 'protocol: raft\ncluster_config: { nodes: 3 }\nduration: 5s\nmax_events: 1000';
+const base = subjectOf(text, 'test.yaml', catalogue).scenario;
+const durationMs = 5000;
+const workload = { clients: 1 };
+const machine = { machine: 'm.ts' };
+const watched = { 'machine watched': 2 };
+const changed = { ...watched, 'machine applied': 1, 'machine changed': 1 };
+const crash = { crash: ['n1'] };
+const byzantine = { network_assumptions: { ...base.network_assumptions, byzantine: true } };
+const oneNode = { cluster_config: { ...base.cluster_config, nodes: 1 } };
+const check = { invariant: 'service/a' };
+const unchecked = { 'lacks requirement': 2, 'operation ok': 1 };
+const oldName = 'the programs of a.ts (its rules are judged by the test only)';
+
+// prettier-ignore
+const reasons: Group[] = [
+  [{}, [
+    [{ cut: 1, stalled: 1, stopping: 1, 'late web 80': 1, 'open finally': 1, 'open a/b': 2 }, {}],
+    [{ ...watched, ...unchecked }, {}],
+    [{ cut: 2, stalled: 2 }, { 'max-events': { events: 1000 } }],
+    [{ 'lacks progress a': 1, stalled: 2 }, { 'stops-without-faults': { failure: 'a' } }],
+    [{ stalled: 2 }, { 'operation-pending': { durationMs } }],
+    [{ stopping: 2 }, { 'still-stopping': { durationMs } }],
+    [{ 'late web 80': 2 }, { 'late-server': { program: 'web', port: 80 } }],
+    [{ 'open finally/a': 2 }, { 'finally-never-ran': {} }],
+    [{ 'open sometimes/a': 2 }, { 'sometimes-never-true': { invariant: 'sometimes/a' } }],
+    [{ 'open eventually/a': 2 }, { 'eventually-had-no-time': { invariant: 'eventually/a' } }],
+    [{ 'read a': 1, 'read b': 1, 'read c': 1, 'shown b': 1, 'coded c': 1 },
+      { 'value-never-observed': { names: ['a'] } }],
+    [{ 'inconclusive why': 1 }, { 'workload-undecided': /^why$/ }],
+    [{ 'inconclusive why': 1, conclusive: 1 }, {}],
+    [{ 'lacks success put timed out': 2, 'lacks success put refused': 1 },
+      { 'workload-undecided': /^no put request succeeded: timed out; correct the adapter/ }],
+    [{ 'lacks success put timed out': 1, 'shown success put': 1 }, {}],
+    [{ 'lacks answer a': 1, 'lacks answer b': 2 }, { 'workload-undecided': /did not end: b$/ }],
+  ]],
+  [{ workload }, [
+    [{ 'operation ok': 0, 'operation failed': 1 },
+      { 'no-operation-confirmed': { durationMs, latency: expect.stringMatching(/^\d/) } }],
+    [{ 'operation ok': 1 }, {}],
+  ]],
+  [{ workload, expect: 'standstill', invariants: ['a/b'] }, [[{ 'open a/b': 2 }, {}]]],
+  [{ programs: {} }, [
+    [{ 'open programs/linearizable': 2 }, {}],
+    [{ 'operation ok': 1, 'open programs/linearizable': 1 }, {}],
+    [{ 'operation ok': 1, 'open programs/linearizable': 2 },
+      { 'no-checkable-operations': { level: 'linearizable' } }],
+    [{ 'operation failed': 1 }, { 'no-checkable-operations': { level: 'linearizable' } }],
+  ]],
+  [{ client: {} }, [
+    [{ 'call returned': 1 }, {}],
+    [{ 'status 399': 1, 'status 500': 1 }, {}],
+    [{ 'status 400': 1, 'call returned': 1 },
+      { 'no-request-succeeded': { clues: '1 request: 400 × 100 %' } }],
+    [{ 'unanswered EPIPE': 1, 'silent b': 1, 'silent a': 1, 'silent c': 1 },
+      { 'no-request-succeeded': /returned; most failed with EPIPE; a, b, c never listened/ }],
+  ]],
+  [{ state_machine: 'm.ts' }, [
+    [{}, {}],
+    [watched, { 'no-command': machine }],
+    [{ ...watched, 'machine applied': 1 }, { 'state-unchanged': machine }],
+    [changed, { 'replicas-not-compared': machine }],
+    [{ ...changed, 'machine compared': 1, 'open history/sequential': 1 }, {}],
+  ]],
+  [{ state_machine: 'm.ts', workload }, [[{ ...watched, 'operation ok': 1 }, {}]]],
+  [{ state_machine: 'm.ts', ...oneNode },
+    ['history/linearizable', 'history/sequential'].map((invariant) =>
+      [{ ...changed, [`open ${invariant}`]: 2 }, { 'history-undecided': { invariant } }])],
+  [{ faults: [{ ...crash, at: 9_000_000 }, { ...crash, when: 'a' }] }, [
+    [{}, { 'fault-too-late': { entry: 1, atMs: 9000 } }],
+    [{ 'missed crash': 1 }, { 'fault-matched-no-node': { entry: 1 } }],
+    [{ 'entry 0': 1 }, { 'fault-condition-unmet': { entry: 2, when: 'a', durationMs } }],
+    [{ 'entry 0': 1, 'entry 1': 1 }, {}],
+  ]],
+  [{ random_faults: { kinds: ['crashes'] } }, [
+    [{}, { 'no-random-fault': { durationMs } }],
+    [{ 'fault crash': 1 }, {}],
+  ]],
+  [{ allowed_faults: ['crash'] }, [
+    [{ runs: 20, searched: 20 }, { 'fault-kinds-unused': { runs: 20, kinds: ['crash'] } }],
+    [{ runs: 19, searched: 19 }, {}],
+    [{ runs: 20, searched: 20, 'fault pause': 1 }, {}],
+    [{ runs: 20 }, {}],
+  ]],
+  [{ ...byzantine, cluster_config: { nodes: 4 } }, [
+    [{}, { 'no-byzantine-fault': {} }],
+    [{ lied: 1 }, {}],
+  ]],
+  [{ ...byzantine, ...oneNode }, [[{}, { 'no-byzantine-tolerance': { nodes: 1 } }]]],
+  [{ checks: ['a', 'a'] }, [
+    [{ 'lacks service/a answer': 1 }, {}],
+    [{ 'lacks service/a request': 1, 'lacks service/a answer': 1 }, { 'check-no-answer': check }],
+    [{ 'lacks service/a late-answer': 2 }, { 'check-no-answer-after-fault': check }],
+    [{ 'lacks service/a fault': 2 }, { 'check-no-request-after-fault': check }],
+    [{ 'lacks service/a stop': 2 }, { 'check-no-stop': check }],
+    [{ 'lacks service/a request': 2 }, { 'check-no-request': check }],
+  ]],
+  [{ invariants: ['a/b', 'a/liveness'], expect: { 'a/c': 'holds' } }, [
+    [{ 'open a/b': 2, 'open a/c': 2 }, { 'named-untested': { invariants: ['a/b', 'a/c'] } }],
+    [{ 'open a/b': 1, 'open a/liveness': 2 }, {}],
+    [{ 'open a/b': 1, runs: 1 }, {}],
+    [{ 'open a/b': 2, stalled: 2 }, { 'operation-pending': { durationMs } }],
+  ]],
+  [{ consistency_requirement: 'causal', skip: ['a/b'] }, [
+    [unchecked, { 'requirement-no-clients': { level: 'causal' } }],
+    [{ 'lacks requirement': 1 }, {}],
+  ]],
+  [{ consistency_requirement: 'causal', skip: ['a/b', 'history/causal'] }, [[unchecked, {}]]],
+  [{ consistency_requirement: 'causal', workload },
+    [[unchecked, { 'requirement-undecided': { level: 'causal' } }]]],
+  [{ consistency_requirement: 'eventual', workload },
+    [[unchecked, { 'requirement-no-reads': { level: 'eventual' } }]]],
+  [{ test: { file: 'a.ts', rules: [] }, name: `not ${oldName}` }, [[{}, {}]]],
+  [{ test: { file: 'a.ts', rules: ['a'] } }, [
+    [{}, { 'rules-in-test': /^the rule "a" cannot .* it uses variables of a.ts: run/ }],
+    [{ cut: 2 }, { 'rules-in-test': { file: 'a.ts', rules: ['a'] } }],
+  ]],
+  [{ test: { file: 'a.ts', rules: ['a', 'b'] } },
+    [[{}, { 'rules-in-test': /^the rules "a", "b" cannot .* they use variables/ }]]],
+  [{ name: oldName }, [
+    [{}, { 'rules-in-test': /^the rules of a.ts cannot/ }],
+    [{ cut: 2 }, { 'rules-in-test': { file: 'a.ts' } }],
+  ]],
+];
+
+const read = { 'shown history': 1, 'shown read': 1 };
+const refused = { 'lacks allowance crashes': 1 };
+const beyondBounds = { 'fault-beyond-bounds': { bounds: ['crashes'] } };
+
+// prettier-ignore
+const warnings: Group[] = [
+  [{}, [
+    [{ 'early web': 1, 'read a': 1, 'shown history': 1, ...refused }, {}],
+    [{ 'lacks phase a': 1, 'lacks exercise a': 1, 'fault crash': 1 }, {}],
+    [{ 'early web': 1, 'fault crash': 1 }, { 'exited-before-faults': { programs: ['web'] } }],
+    [{ 'read a': 1, 'coded a': 1 }, { 'value-only-in-code': { names: ['a'] } }],
+    [{ 'unfit a': 1 }, { 'raft-other-shape': { problem: 'a' } }],
+    [{ 'lacks raft term': 1 }, { 'raft-term-lost': {} }],
+    [{ 'malformed a': 1 }, { 'malformed-reply': { reply: 'a' } }],
+    [{ 'lacks traps stripped a': 1 }, { 'no-traps': { file: 'a', why: 'stripped' } }],
+    [{ 'lacks traps self-modifying a': 1 }, { 'no-traps': { file: 'a', why: 'self-modifying' } }],
+    [{ 'lacks report web': 1 }, { 'report-unread': { programs: ['web'] } }],
+    [{ 'lacks verdict a': 1 }, { 'violated-beyond-bounds': { invariants: ['a'] } }],
+    [{ 'lacks phase a': 2 }, { 'liveness-untested': { invariants: ['a'] } }],
+    [{ 'lacks exercise a': 2 }, { 'never-exercised': { invariants: ['a'] } }],
+    [{ 'lacks decision': 1 }, { 'nothing-decided': {} }],
+    [{ 'lacks decision': 1, 'shown decision': 1 }, {}],
+    [{ 'lacks decision': 1, 'unreached a leader': 2 }, { 'raft-no-leader': { invariants: ['a'] } }],
+  ]],
+  [{ expect: 'standstill' }, [[{ 'lacks decision': 2 }, {}]]],
+  [{ faults: [crash] }, [[{}, {}], [refused, beyondBounds], [{ ...refused, searched: 2 }, {}]]],
+  [{ schedule: ['heal'] }, [[refused, beyondBounds]]],
+  [{ protocol: './own.ts' }, [[{ 'shown history': 1 }, { 'history-no-read': {} }]]],
+  [{ strict: true }, [
+    [{}, {}],
+    [{ ...read, 'fault lie': 1 }, {}],
+    [{ ...read, 'fault lie': 1, 'fault crash': 1 }, { 'history-no-read-after-fault': {} }],
+    [{ ...read, 'fault crash': 1, 'shown read after fault': 1 }, {}],
+  ]],
+  [{ allowed_faults: ['crash', 'pause'], drawsFaults: true }, [
+    [{ 'fault crash': 1 }, { 'fault-kinds-unused': { runs: 2, kinds: ['pause'] } }],
+    [{ 'fault crash': 1, 'fault pause': 1 }, {}],
+    [{ runs: 1 }, {}],
+    [{ runs: 20 }, {}],
+  ]],
+];
+
+describe.each([
+  ['reasons', inconclusiveReasons, reasons],
+  ['warnings', warningsOf, warnings],
+] as const)('%s', (_name, find, groups) => {
+  test.each(groups)('of a scenario with %j', (fields, rows) => {
+    const scenario = { ...base, workload: undefined, ...fields } as Scenario;
+    for (const [counts, expected] of rows) {
+      const wanted = Object.entries(expected).map(([code, data]): unknown => {
+        const details =
+          data instanceof RegExp ? { message: expect.stringMatching(data) } : { data };
+        return expect.objectContaining({ code, ...details });
+      });
+      expect(find(scenario, { runs: 2, ...counts }), JSON.stringify(counts)).toEqual(wanted);
+    }
+  });
+});
+
+test('`strict` allows exactly the warnings that the manual lists', () => {
+  const page = readFileSync(new URL('../../docs/inconclusive.md', import.meta.url), 'utf8');
+  const list = page.split('a strict test still passes:')[1]?.split('\n#')[0] ?? '';
+  const codes = [...page.matchAll(/^\| `([a-z-]+)` /gm)].map(([, code]) => code as Reason['code']);
+  const allowed = codes.filter((code) => !isGap(described(code, '')));
+  expect(allowed).toContain('calls-refused');
+  expect(allowed).toEqual(codes.filter((code) => list.includes(`\`${code}\``)));
+});
