@@ -27,8 +27,13 @@ const DEEPEST_LIST = 4;
 
 /** Not `[ERROR]` or `[ERR_ASSERTION]`. */
 const INNERMOST_LIST = /\[(?![A-Z_]{3,}\])[^[\]]*\]/g;
-/** One quoted word. A quoted phrase is usually another message, and a field's name is no value. */
-const QUOTED_WORD = /(?<!\w|reading |setting |attribute )(['"])[^\s'"]*\1(?![\w:])/g;
+/** After these words, a quoted word names a part of the code or of a schema. */
+const BEFORE_NAME = 'reading|setting|attribute|property|module|constraint|relation|column|table';
+/** One quoted word. A quoted phrase is usually another message. */
+const QUOTED_WORD = new RegExp(
+  String.raw`(?<!\w|\b(?:${BEFORE_NAME}) )(['"])[^\s'"]*\1(?![\w:])`,
+  'g',
+);
 const WORD = /[^\s'"()[\]{},;]+/g;
 /** These numbers say what went wrong. */
 const BEFORE_CODE = /\b(?:code|status|HTTP|signal):? $/;

@@ -18,6 +18,8 @@ export interface KnownFailure {
 export interface KnownEntry extends KnownFailure {
   /** Set for an entry of `under_test.known`, which is about the exits of this program only. */
   readonly program?: string;
+  /** With it, a mask in `key` matches a secret, and no other text. */
+  readonly maskSecrets?: ((text: string) => string) | undefined;
 }
 
 /** It is replaced and never changed, so forks share it. Entries are given by their index. */
@@ -36,10 +38,10 @@ export const noKnownFailures: KnownInRun = { entries: [], ending: null, isEarly:
 /** A report prints this in place of a secret, also in the entry that the user copies. */
 const MASK = '***';
 
-function matchesKey(listed: string, key: string): boolean {
-  if (!listed.includes(MASK)) return listed === key;
-  const parts = listed.split(MASK).map((part) => part.replaceAll(/\W/g, '\\$&'));
-  return new RegExp(`^${parts.join('.*')}$`).test(key);
+function matchesKey({ key: listed, maskSecrets }: KnownEntry, key: string): boolean {
+  if (listed === undefined || listed === key) return true;
+  if (maskSecrets === undefined || !listed.includes(MASK)) return false;
+  return maskSecrets(listed) === maskSecrets(key);
 }
 
 export function accepts(
@@ -50,7 +52,7 @@ export function accepts(
 ): boolean {
   if (entry.invariant !== invariant) return false;
   if (entry.program !== undefined && entry.program !== program) return false;
-  if (entry.key !== undefined && !matchesKey(entry.key, failureKey(finding))) return false;
+  if (!matchesKey(entry, failureKey(finding))) return false;
   const { message: part = '' } = entry;
   return finding.message.includes(part) || finding.stack?.includes(part) === true;
 }

@@ -28,6 +28,8 @@ export interface NodeKind {
   readonly machine?: (scenario: Scenario, seed: string) => MachinePlan;
   /** Where a site of `interruptions` is, such as `node.go:41`, if a run has just reported it. */
   readonly sourceLineOf?: (host: string, site: number) => string | null;
+  /** Hides the secrets that these nodes were given, as a report does. */
+  readonly maskSecrets?: (text: string) => string;
   /** Draws the faults of one run. A search then leaves their timing to this function. */
   readonly drawFaults?: (model: FaultModel, draw: Draw) => TimedFault[];
   readonly requests?: PlannedRequests;

@@ -12,6 +12,7 @@ test.each([
   ['lacks { id: 1 }, { id: 2 } and 4 more', 'lacks { id: # }'],
   ['[ERROR] error="not the leader"', '[ERROR] error="not the leader"'],
   ['SyntaxError: Unterminated string in JSON at position 4', 'SyntaxError: invalid JSON'],
+  ['"bob" violates constraint "one_owner"', '# violates constraint "one_owner"'],
   ['the token my-secret-123 is refused', 'the token # is refused'],
 ])('the key of %j', (message, key) => {
   expect(withoutValues(message)).toBe(key);

@@ -103,7 +103,7 @@ slow.each([
   ['a list', "at(100, { orders: [missing, { key: 'new', message: 'a' }] });", false],
   ['a run that goes on', `${LOSES} at(200, { orders: 'new' });`, true],
 ])('a known failure does not hide a new one of %s', async (_, body, goesOn) => {
-  const path = scenario(body, { ...MISSING, key: 'order # is ***', continue: goesOn });
+  const path = scenario(body, { ...MISSING, continue: goesOn });
   expect(keysIn(await command(['run', path, '-s', '1', '--no-trace']))).toEqual(['new']);
 });
 
@@ -112,7 +112,7 @@ slow('simulate runs `finally` after a known failure at the end', async () => {
     simulate({
       programs: { app: { run: program('') } },
       eventually: { done: () => ({ key: 'stuck', message: 'it is stuck' }) },
-      finally: () => ['old', 'new'].map((key) => ({ key, message: 'wrong' })),
+      finally: () => [{ key: 'old', message: 'wrong' }, 'new'],
       known: [
         { invariant: 'eventually/done', key: 'stuck' },
         { invariant: 'finally/passes', key: 'old' },
@@ -137,6 +137,53 @@ slow('a second crash gets its own regression file, and a moved one does not', as
   expect(await filesAfter(crashIn('load'))).toBe(1);
   expect(await filesAfter(`console.error('up');\n\n${crashIn('load')}`)).toBe(1);
   expect(await filesAfter(crashIn('save'))).toBe(2);
+});
+
+slow.each([
+  ['assert.equal(stock, 0); // none is left', 'app: equal(stock, 0)'],
+  ['assert(\n  stock >= 0,\n);', 'app: assert(stock >= 0)'],
+  ["console.log('fatal: disk 2 is full'); process.exit(1);", 'app: fatal: disk # is full'],
+  ["console.error('no lock'); process.exit(1);", 'app: exited with code 1: no lock'],
+])('the crash of %j has a key of its own', async (statement, key) => {
+  const body = `import assert from 'node:assert';\nconst stock = -1;\n${statement}`;
+  const text = scenarioText(body, []).replace('faults: {}', 'faults: [{ at: 9ms, kill: app }]');
+  expect(keysIn(await command(['run', file('yaml', text), '-s', '1', '--no-trace']))).toEqual([
+    key,
+  ]);
+});
+
+function withPassword(message: string, ...known: object[]): string {
+  const body = `if (Math.random() < 0.5) at(100, { orders: '${message}' });`;
+  const env = "$&\n    env: { DB_PASSWORD: 'Xylophone;k9' }";
+  return file('yaml', scenarioText(body, known).replace(/^ {2}app:$/m, env));
+}
+
+slow('a mask in a key accepts a secret, and no other text', async () => {
+  const entry = { invariant: 'always/orders', key: '*** is refused' };
+  const verdict = await search(withPassword('Xylophone;k9 is refused', entry), '--jobs', '2');
+  expect(verdict.outcome).toBe('passed');
+  expect(keysIn(await search(withPassword('payment is refused', entry)))).toEqual([
+    'payment is refused',
+  ]);
+});
+
+slow('the report of a campaign has no secret', async () => {
+  const store = ['--store', join(folder, 'secret')];
+  await cli(['campaign', 'start', withPassword('Xylophone;k9 is refused'), ...budget, ...store]);
+  const page = join(folder, 'secret.html');
+  const report = await cli(['campaign', 'report', ...store, '--out', page]);
+  expect(report.out).toContain('always/orders (*** is refused)');
+  expect(report.out + readFileSync(page, 'utf8')).not.toContain('Xylophone');
+});
+
+slow('a known failure does not answer for a regression file without a key', async () => {
+  const kept = join(folder, 'keyless');
+  await search(scenario(DOUBLES), '--regressions', kept, '--runs', '1');
+  const path = join(kept, readdirSync(kept).join());
+  writeFileSync(path, readFileSync(path, 'utf8').replace(/^key: .*\n/m, ''));
+  const hidden = scenario(`if (Math.random() < 0.95) ${LOSES}${DOUBLES}`, MISSING);
+  const verdict = await search(hidden, '--regressions', kept, '--runs', '1');
+  expect(keysIn(verdict)).toEqual(['order # is listed twice']);
 });
 
 slow('a shrink keeps the fault without which the run has a known failure', async () => {
@@ -170,6 +217,8 @@ slow('a campaign calls a second bug of a rule new', async () => {
     { key: 'order # is listed twice', novelty: 'new' },
     { key: MISSING.key, novelty: 'known' },
   ]);
+  writeFileSync(path, scenarioText(MAY_LOSE, [MISSING]));
+  expect(lastJson((await cli(night)).out).gone).toMatchObject([{ key: 'order # is listed twice' }]);
 });
 
 const raft = {

@@ -1,6 +1,5 @@
 /** The HTML report of a campaign: one file without scripts, with the traces embedded. */
 import { basename, relative, sep } from 'node:path';
-import { maskSecrets } from '../../support/io/index.ts';
 import type {
   Coverage,
   Point,
@@ -49,12 +48,12 @@ ${listPart('Not reached', unreached)}
 }
 
 function findingPart(finding: Reviewed, folder: string): Markup {
-  const { id, kind, job, message, shrunk } = finding;
+  const { id, title, job, message, shrunk } = finding;
   const label = labelOf(finding);
   const story = markup`<details ${label === 'new' ? 'open' : ''}><summary>Story</summary>
 <pre tabindex="0">${shrunk?.kept?.story ?? ''}</pre></details>`;
   return markup`<article id="${id}">
-<h3><span class="label ${label}">${label}</span> ${maskSecrets(kind)}</h3>
+<h3><span class="label ${label}">${label}</span> ${title}</h3>
 <p>${message}</p><p class="dim">${job.file} · ${factsText(finding)}</p>
 ${shrunk?.kept ? story : ''}<pre class="command">${finding.replay}</pre>
 ${shrunk?.kept ? filesPart(finding, shrunk.kept.trace, folder) : ''}</article>`;

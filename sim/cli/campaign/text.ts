@@ -44,10 +44,10 @@ export function reviewText(
   const { findings, gone, summary, since } = review;
   const { outcome, reasons, warnings = [] } = review.verdict;
   const blocks = findings.map((finding) => {
-    const { job, kind, key, message, replay, isExpected } = finding;
+    const { job, title, key, message, replay, isExpected } = finding;
     const label = (isExpected ? paint.dim : paint.bad)(labelOf(finding).padEnd(9));
     const lines = [
-      `${paint.bold(kind)} in ${job.file}`,
+      `${paint.bold(title)} in ${job.file}`,
       message,
       ...noteLines(finding),
       factsText(finding),
@@ -112,10 +112,10 @@ export function factsText({ shrunk, failures, job, warnings }: Finding): string 
   return [shape, length, `found by ${job.arm}`, seen, ...lack].join(' · ');
 }
 
-export function goneText({ kind, job, shrunk, failures }: Finding, now: Summary): string {
+export function goneText({ title, job, shrunk, failures }: Finding, now: Summary): string {
   const runs = many(now.scenarios.get(job.file)?.runs ?? 0, 'run');
   const shape = shrunk === null ? '' : ` (${shrunk.shape})`;
-  return `${kind} in ${job.file}${shape}: not seen in ${runs}; earlier in ${number(failures)}`;
+  return `${title} in ${job.file}${shape}: not seen in ${runs}; earlier in ${number(failures)}`;
 }
 
 export function reasonText({ data: { scenario }, message }: Reason): string {

@@ -55,7 +55,7 @@ export class Watch {
     if (this.printed.has(finding.id)) return;
     this.printed.add(finding.id);
     this.newest = finding.invariant;
-    const text = `${labelOf(finding)}: ${finding.kind} in ${job.file}, ${outcome.shape}`;
+    const text = `${labelOf(finding)}: ${finding.title} in ${job.file}, ${outcome.shape}`;
     this.report('finding', findingJson(finding), text);
   }
 

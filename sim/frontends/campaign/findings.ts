@@ -1,4 +1,5 @@
 /** Groups failing runs into findings, and compares them with earlier campaigns. */
+import { failureId } from '../../engine/index.ts';
 import { printable } from '../../report/index.ts';
 import { digest, idOf, shrinkJob, type Failure, type Job, type Shrunk } from './records.ts';
 
@@ -13,6 +14,8 @@ export interface Finding {
   readonly invariant: string;
   /** See `Failure`. */
   readonly kind: string;
+  /** The kind as reports show it, with secrets masked. */
+  readonly title: string;
   /** Undefined in a journal up to version 0.5.0. */
   readonly key: string | undefined;
   /** How such a journal names `violation` and `warnings`. */
@@ -86,7 +89,19 @@ export class Findings {
       this.warnings.set(violation, warnings.add(`${job.file}\n${first}`));
     }
     const id = digest(`${violation}\n${shrunk?.shape}`).slice(0, 8);
-    const example = { id, violation, invariant, kind, key, isExpected, message, job, shrunk };
+    const title = key === undefined ? kind : printable(failureId({ invariant, key, message }));
+    const example = {
+      id,
+      violation,
+      invariant,
+      kind,
+      title,
+      key,
+      isExpected,
+      message,
+      job,
+      shrunk,
+    };
     const best = this.examples.get(id);
     if (best === undefined || isBetter(example, best)) this.examples.set(id, example);
     return violation;

@@ -43,7 +43,8 @@ export async function perform(job: Job, subject: Subject, onRun: () => void): Pr
 function identityOf(violation: Violation): Pick<Failure, 'kind' | 'key' | 'legacyKind'> {
   return {
     kind: failureId(violation),
-    key: failureKey(violation),
+    // Reports show the key, and only compare the other two.
+    key: maskSecrets(failureKey(violation)),
     legacyKind: legacyKindOf(violation),
   };
 }

@@ -12,6 +12,7 @@ import {
 import { replayStory, writeUpPaths, type ArtifactPaths } from '../../report/index.ts';
 import { described, type Reason } from '../../load/run/index.ts';
 import { count } from '../../report/story/index.ts';
+import { knownEntriesOf } from '../../scenario/index.ts';
 import { isSameRun } from '../../trace/index.ts';
 import { goneFindings, noveltyOf, type Finding, type Novelty } from './findings.ts';
 import { traceOf } from './finding-trace.ts';
@@ -71,7 +72,20 @@ export class Review {
 
   get gone(): Finding[] {
     const { findings, scenarios } = this.summary;
-    return goneFindings(findings.all, this.before, (file) => (scenarios.get(file)?.runs ?? 0) > 0);
+    const isSearched = (file: string): boolean => (scenarios.get(file)?.runs ?? 0) > 0;
+    const absent = goneFindings(findings.all, this.before, isSearched);
+    return absent.filter((finding) => !this.mayHaveBeenAccepted(finding));
+  }
+
+  /** A failure that the scenario now lists under `known` occurs without becoming a finding. */
+  private mayHaveBeenAccepted({ job, invariant, key }: Finding): boolean {
+    const { target, happened } = this.summary.scenarios.get(job.file) ?? {};
+    const entries = target?.scenario ? knownEntriesOf(target.scenario) : [];
+    return entries.some((entry, index) => {
+      const hasOccurred = (happened?.[`coded known ${index}`] ?? 0) > 0;
+      const hasOtherKey = key !== undefined && entry.key !== undefined && entry.key !== key;
+      return hasOccurred && entry.invariant === invariant && !hasOtherKey;
+    });
   }
 
   get state(): 'running' | 'finished' | 'stopped' {

@@ -77,6 +77,7 @@ function* asking(known: Regression, isOver: () => boolean): Work<Answer> {
   const near = subject.scenario.schedule.length > 0 ? nearSchedule : nearTimeline;
   const player = new Player(invariant, isOver);
   let runs = 0;
+  let accepted: Failure | null = null;
   let other: Failure | null = null;
   const answer = (outcome: Answer['outcome'], failure: Failure | null = null): Answer => {
     return { outcome, failure, runs, work: player.work };
@@ -86,13 +87,19 @@ function* asking(known: Regression, isOver: () => boolean): Work<Answer> {
   while (!isOver() && runs < (player.work < WORK ? MOST_RUNS : LEAST_RUNS)) {
     const failure = yield* near(known, runs++, player);
     if (failure === null) continue;
-    if (isSameFailure(known, failure.violation)) return answer('still-fails', failure);
-    if (failure.violation.isKnown === true) continue;
+    const isSame = isSameFailure(known, failure.violation);
+    if (failure.violation.isKnown === true) {
+      // A file without a key matches other bugs of its rule too, so its own may still come.
+      if (isSame) accepted ??= failure;
+      continue;
+    }
+    if (isSame) return answer('still-fails', failure);
     other ??= failure;
     // The rule may have a new name.
     if (!hasRule) break;
   }
   if (other !== null) return answer('different', other);
+  if (accepted !== null) return answer('still-fails', accepted);
   if (!hasRule) return answer('no-rule');
   if (isOver()) return answer('cut');
   if (!player.hasTested || known.isLost) return answer('untested');

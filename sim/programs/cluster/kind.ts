@@ -15,6 +15,7 @@ import {
   type ProtocolEntry,
   type Scenario,
 } from '../../scenario/index.ts';
+import { maskSecrets } from '../../support/io/index.ts';
 import { isWrite } from '../wire/index.ts';
 import { finishedEarly } from './phases/startup.ts';
 import { programOn, programStates, type ProgramState } from './protocol.ts';
@@ -48,6 +49,7 @@ export function programsKind(
     machine: (scenario, seed) =>
       drawMachine(scenario, seed, hasExecutables, hasServers, testsServers),
     sourceLineOf,
+    maskSecrets,
     calls: ({ nodes }) =>
       nodes.flatMap((node) =>
         (programOn(node)?.life.lastTick.calls ?? []).map((call) => ({ ...call, host: node.id })),

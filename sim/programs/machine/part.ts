@@ -117,6 +117,8 @@ export interface World {
   lacksHost?(hostname: string): void;
   /** A handler of the process has received an uncaught error, which has this stack. */
   swallow?(stack: string): void;
+  /** An assertion without a message ends the process. `source` begins with its call. */
+  failAssertion?(source: string): void;
   reportHarsh(report: HarshReport): void;
   /** Adds a structured event to the trace. Stand-ins use it, for example for SQL statements. */
   log(event: LogEvent): void;

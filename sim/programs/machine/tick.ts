@@ -106,6 +106,8 @@ export class Outputs implements World {
   unknownHosts: readonly string[] | undefined;
   /** The stack of the first uncaught error that a handler of the process has received. */
   swallowed: string | undefined;
+  /** See `failAssertion`. It is not in `end`, which stored traces compare. */
+  failedAssertion?: string;
   readonly harsh: HarshReport[] = [];
   readonly logs: LogEvent[] = [];
   /** Those of a Linux process, except in a start that runs share. Only budgets read this. */
@@ -176,6 +178,9 @@ export class Outputs implements World {
   }
   swallow(stack: string): void {
     this.swallowed ??= stack;
+  }
+  failAssertion(source: string): void {
+    this.failedAssertion = source;
   }
   reportHarsh(report: HarshReport): void {
     this.harsh.push(report);

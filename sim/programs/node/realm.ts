@@ -16,7 +16,7 @@ import { patchCwd, patchHost } from './patches/install.ts';
 import { asKeeper, enter, isolated, leave } from './patches/isolation.ts';
 import { watch } from './patches/watched.ts';
 import { linuxModules } from './platform/modules.ts';
-import { mapForDebuggers, scriptName, sourcePlace } from './source-places.ts';
+import { mapForDebuggers, scriptName, sourceFrom, sourcePlace } from './source-places.ts';
 import * as runtimeModule from './runtime.ts';
 import { runtime } from './runtime.ts';
 
@@ -68,6 +68,7 @@ export class Realm {
     const { context } = this;
     runtime.context = context;
     runtime.sourcePlace = sourcePlace;
+    runtime.sourceFrom = sourceFrom;
     const host = globalThis as unknown as Names;
     const shared = Object.fromEntries([...binary, ...errors].map((name) => [name, host[name]]));
     const own = vm.runInContext(`({ ${language.join(', ')} })`, context) as Names;

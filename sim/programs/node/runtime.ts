@@ -38,6 +38,8 @@ interface Runtime {
   asKeeper: (keeper: Running, work: () => void) => void;
   /** Maps a position in compiled code to the user's source file. */
   sourcePlace: (file: string, line: number, column: number) => string | null;
+  /** The source text that begins at such a position. */
+  sourceFrom: (file: string, line: number, column: number) => string | null;
   /** Called when a program connects or writes to a socket; set only while `waits.ts` replays. */
   onSocketUse: ((link: { readonly key: string }) => void) | null;
   /** Called by `process.exit`; set only while `service/exit.ts` replays. */
@@ -65,6 +67,7 @@ export const runtime: Runtime = {
   claimGlobals: () => {},
   asKeeper: (_keeper, work) => work(),
   sourcePlace: () => null,
+  sourceFrom: () => null,
   onSocketUse: null,
   onExit: null,
   onEvaluate: null,

@@ -1,5 +1,6 @@
 /** Maps positions in compiled code to positions in the user's source files. */
-import { SourceMap } from 'node:module';
+import { readFileSync } from 'node:fs';
+import { SourceMap, type SourceMapping } from 'node:module';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Bundle } from './bundle-inside.ts';
@@ -39,18 +40,53 @@ export function mapForDebuggers({ map, folders: [root = ''] = [] }: Bundle): str
   return `\n//# sourceMappingURL=data:application/json;base64,${text}`;
 }
 
+/** Lines and columns count from 0 here. */
+function mappingOf(script: Script, line: number, column: number): SourceMapping | null {
+  if (script.map === undefined) return null;
+  script.parsed ??= new SourceMap(
+    JSON.parse(script.map) as ConstructorParameters<typeof SourceMap>[0],
+  );
+  const found = script.parsed.findEntry(line, column);
+  if (!('originalSource' in found) || found.generatedLine !== line) return null;
+  return NO_FILE.test(found.originalSource) ? null : found;
+}
+
 /** Returns a place such as `worker.ts:12:26`, or null if it is not in a program's file. */
 export function sourcePlace(name: string, line: number, column: number): string | null {
   const script = scripts.get(name);
   if (script?.folders === undefined) return null;
   const { file, map, folders, places } = script;
   if (map === undefined) return `${file.slice('/app/'.length)}:${line}:${column}`;
-  script.parsed ??= new SourceMap(JSON.parse(map) as ConstructorParameters<typeof SourceMap>[0]);
-  const found = script.parsed.findEntry(line - 1, column - 1);
-  if (!('originalSource' in found) || found.generatedLine !== line - 1) return null;
+  const found = mappingOf(script, line - 1, column - 1);
+  if (found === null) return null;
   const { originalSource: source, originalLine, originalColumn } = found;
-  if (NO_FILE.test(source)) return null;
   const place = places.get(source) ?? placeOf(resolve(folders[0] ?? '', source), folders);
   places.set(source, place);
   return `${place.slice('/app/'.length)}:${originalLine + 1}:${originalColumn + 1}`;
+}
+
+/** Enough for one statement. */
+const LONGEST_SOURCE = 1000;
+
+/** The source text from that place on. Null if it is not in a program's file that can be read. */
+export function sourceFrom(name: string, line: number, column: number): string | null {
+  const script = scripts.get(name);
+  if (script?.folders === undefined) return null;
+  if (script.map === undefined) return textFrom(script.code, line - 1, column - 1);
+  const found = mappingOf(script, line - 1, column - 1);
+  if (found === null) return null;
+  try {
+    const text = readFileSync(resolve(script.folders[0] ?? '', found.originalSource), 'utf8');
+    return textFrom(text, found.originalLine, found.originalColumn);
+  } catch {
+    return null;
+  }
+}
+
+function textFrom(text: string, line: number, column: number): string {
+  return text
+    .split('\n')
+    .slice(line)
+    .join('\n')
+    .slice(column, column + LONGEST_SOURCE);
 }

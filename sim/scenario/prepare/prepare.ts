@@ -72,7 +72,8 @@ export function prepare(scenario: Scenario, options: PrepareOptions): Prepared {
   const { programs, allowed_faults: stated } = scenario;
   const machine = entry.nodeKind?.machine?.(scenario, seed);
   const { kept_requests: keptRequests } = scenario;
-  const known = knownEntriesOf(scenario);
+  const maskSecrets = entry.nodeKind?.maskSecrets;
+  const known = knownEntriesOf(scenario).map((one) => ({ ...one, maskSecrets }));
   const prepared: Prepared = {
     scenario,
     entry,

@@ -120,11 +120,19 @@ export function formsOf(secret: string) {
   };
 }
 
+/** The key of a failure has `#` for each word with a digit, which may leave a part of a secret. */
+function restInKey(secret: string): string {
+  const rest = secret.replaceAll(/[^\s'"()[\]{},;]+/g, (word) => (/\d/.test(word) ? '#' : word));
+  return /\p{L}/u.test(rest) ? rest : '';
+}
+
 /** Returns a function that masks these secrets; by default those of all projects that were read. */
 export function secretMask(
   secrets: Iterable<string> = [...known, ...inTests],
 ): (text: string) => string {
-  const all = [...secrets].flatMap((one) => Object.values(formsOf(one)).filter(Boolean));
+  const all = [...secrets].flatMap((one) =>
+    [...Object.values(formsOf(one)), restInKey(one)].filter(Boolean),
+  );
   const forms = [...new Set(all)].toSorted((a, b) => b.length - a.length);
   const anySecret = new RegExp(forms.map(patternOf).join('|'), 'g');
   // URLs and paths begin like many that are no secret.

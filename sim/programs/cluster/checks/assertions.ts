@@ -146,3 +146,18 @@ export function uncaughtAssertionText(stack: string): string | null {
   if (place === undefined) return null;
   return `at ${place}${first.includes('strictly') && parts !== '' ? `: ${parts}` : ''}`;
 }
+
+const MOST_LINES = 20;
+
+/** The first lines up to the one that closes all parentheses, without layout or comments. */
+export function statementIn(lines: readonly string[]): string {
+  let text = '';
+  for (const line of lines.slice(0, MOST_LINES)) {
+    text += ` ${line.replace(/\s\/\/ .*/, '')}`;
+    if (text.split('(').length <= text.split(')').length) break;
+  }
+  return text
+    .replaceAll(/\s+/g, ' ')
+    .replaceAll(/(?<=\() |,? (?=\))|;\s*$/g, '')
+    .trim();
+}

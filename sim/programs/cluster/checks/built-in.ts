@@ -39,7 +39,7 @@ export const noUncaughtError = atNode(
     title: 'no program exits with an error, unless a supervisor restarts it',
     source: 'Node.js: an uncaught error or rejection ends the process',
   },
-  ({ ended, restartMs, program }, node, event) => {
+  ({ ended, restartMs, program, life }, node, event) => {
     if (ended === null || ended.code === 0 || restartMs !== null) return null;
     const { code, error, summary } = ended;
     const [first = ''] = (error ?? '').split('\n');
@@ -48,7 +48,7 @@ export const noUncaughtError = atNode(
     const what = assertion === null ? `exited ${how}` : `failed its assertion ${assertion}`;
     const message = `${node} ${summary ?? what}`;
     const facts = [{ text: error ?? `exit code ${code}`, node, event }];
-    return { message, facts, ...crashIdentity(program, ended) };
+    return { message, facts, ...crashIdentity(program, ended, life.lastTick) };
   },
 );
 

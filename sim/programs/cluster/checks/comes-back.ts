@@ -2,7 +2,7 @@
 import { crashIdentity } from './crash-key.ts';
 import { NotSimulatedError } from '../../../engine/index.ts';
 import type { Finding, Invariant, Monitor, NodeView, World } from '../../../engine/index.ts';
-import type { End } from '../../machine/index.ts';
+import type { End, Outputs } from '../../machine/index.ts';
 import { serverOf } from '../phases/processes.ts';
 import { STARTUP_LIMITS } from '../phases/startup.ts';
 import { programOn } from '../protocol.ts';
@@ -16,6 +16,7 @@ const PATIENCE_US = 1_000_000;
 interface Failures {
   readonly count: number;
   readonly last: End;
+  readonly lastTick: Outputs | undefined;
   readonly lastAt: number;
   /** The longest time between two of these failures. */
   readonly longestUs: number;
@@ -102,7 +103,14 @@ class CrashLoops implements Monitor {
     const isSameLoop = before !== undefined && before.lastAt >= lastFaultAt;
     const count = isSameLoop ? before.count + 1 : 1;
     const longestUs = isSameLoop ? Math.max(before.longestUs, now - before.lastAt) : 0;
-    this.failures = new Map(this.failures).set(node, { count, last, lastAt: now, longestUs });
+    const lastTick = programOn(nodes[node])?.life.lastTick;
+    this.failures = new Map(this.failures).set(node, {
+      count,
+      last,
+      lastTick,
+      lastAt: now,
+      longestUs,
+    });
     return null;
   }
 
@@ -114,7 +122,7 @@ class CrashLoops implements Monitor {
       (one.incarnation > 0 || this.failures.has(one.index));
     this.judged = nodes.some(isRestarted) && nodes.every((one) => !failureOf(world, one.index));
     const loops: Finding[] = [];
-    for (const [node, { count, last, lastAt, longestUs }] of this.failures) {
+    for (const [node, { count, last, lastTick, lastAt, longestUs }] of this.failures) {
       const isDone = programOn(nodes[node])?.ended?.code === 0 && !failureOf(world, node);
       const isBack = now - lastAt > 2 * longestUs || isDone;
       if (count < LOOP || lastAt < lastFaultAt || isBack) continue;
@@ -138,7 +146,7 @@ class CrashLoops implements Monitor {
       loops.push({
         message: `${id} is in a crash loop: it has failed ${count} times${when}`,
         facts: [{ text: last.error ?? `exit code ${last.code}`, node: id }],
-        ...(exit ? evidenceOf(exit) : crashIdentity(state?.program ?? id, last)),
+        ...(exit ? evidenceOf(exit) : crashIdentity(state?.program ?? id, last, lastTick)),
       });
     }
     const [first, ...others] = loops;

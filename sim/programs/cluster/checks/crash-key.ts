@@ -1,8 +1,11 @@
 /** The key of a crash: its error and its function, without values, line numbers or other output. */
 import { withoutValues, type Finding } from '../../../engine/index.ts';
-import type { End } from '../../machine/index.ts';
+import type { End, Outputs } from '../../machine/index.ts';
+import { hasReport } from '../reports/scan.ts';
+import { statementIn, uncaughtAssertionText } from './assertions.ts';
 
 const LONGEST_LINE = 1000;
+const LAST_PRINTS = 30;
 
 /** The line with which a runtime names an error. Java prints the root cause last. */
 const ERROR = new RegExp(
@@ -78,12 +81,27 @@ function functionIn(lines: readonly string[], frames: readonly RegExp[]): string
   return undefined;
 }
 
-/** What identifies the failed end of a process of this program. */
+/** What identifies the failed end of a process of this program. `tick` is its last one. */
 export function crashIdentity(
   program: string,
-  { code, summary, error }: End,
+  end: End,
+  tick?: Outputs,
 ): Required<Pick<Finding, 'key' | 'stack'>> {
-  const stack = error ?? '';
-  const fallback = summary ?? error ?? `exited with code ${code}`;
-  return { key: `${program}: ${crashKey(stack.split('\n'), fallback)}`, stack };
+  // A program that calls `process.exit` has usually just logged why.
+  const printed =
+    tick?.said.slice(-LAST_PRINTS).filter((text) => text !== '' && !hasReport(text)) ?? [];
+  const reason = printed.findLast((text) => tick?.stderr.includes(text));
+  const stack = end.error ?? printed.join('\n');
+  const fallback =
+    end.summary ?? end.error ?? `exited with code ${end.code}${reason ? `: ${reason}` : ''}`;
+  const key = assertionKey(end, tick) ?? crashKey(stack.split('\n'), fallback);
+  return { key: `${program}: ${key}`, stack };
+}
+
+/** The message of an assertion that has none of its own is the same for all of them. */
+function assertionKey({ error = '' }: End, tick?: Outputs): string | undefined {
+  if (tick?.failedAssertion !== undefined) return statementIn(tick.failedAssertion.split('\n'));
+  // Without its source, as on the real `node`, only the line tells it from the others.
+  const place = /^at .+?:\d+/.exec(uncaughtAssertionText(error) ?? '')?.[0];
+  return place && `the assertion ${place}`;
 }

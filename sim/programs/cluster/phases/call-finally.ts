@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { inspect, stripVTControlCharacters } from 'node:util';
-import { isKeyedMessage } from '../checks/rule-result.ts';
+import { isKeyedMessage, violationsIn } from '../checks/rule-result.ts';
 import {
   NotSimulatedError,
   type Fact,
@@ -17,7 +17,12 @@ import {
 } from '../../../engine/index.ts';
 import { hostNames, type ProgramsConfig } from '../../../scenario/index.ts';
 import { isOnLinux } from '../../linux/index.ts';
-import { assertionText, hasGeneratedMessage, type Thrown } from '../checks/assertions.ts';
+import {
+  assertionText,
+  hasGeneratedMessage,
+  statementIn,
+  type Thrown,
+} from '../checks/assertions.ts';
 import { programOn, programStates } from '../protocol.ts';
 import { executableView } from '../servers/view.ts';
 import { StandInFork, QuestionError } from './ask.ts';
@@ -99,10 +104,11 @@ export async function callFinally(
 
 /** Any other value passes, because a short `finally` may return the result of its last query. */
 function keyedFinding(result: unknown): Finding | null {
-  const [first, ...others] = [result]
-    .flat()
-    .filter(isKeyedMessage)
-    .filter((one) => Object.keys(one).length === 2)
+  const items = [result].flat();
+  if (!items.some((one) => isKeyedMessage(one) && Object.keys(one).length === 2)) return null;
+  const [first, ...others] = items
+    .filter((one) => typeof one === 'string' || isKeyedMessage(one))
+    .flatMap((one) => violationsIn(one, ''))
     .map(({ key, message }) => ({ key, message: `finally: ${message}`, facts: [] }));
   return first === undefined ? null : { ...first, others };
 }
@@ -158,19 +164,6 @@ function findingOf(error: unknown): Finding {
   // A message that the assertion library has made up consists of values.
   const key = (hasGeneratedMessage(thrown, first) && statementIn(source)) || withoutValues(first);
   return { message: message ?? first, facts, key, ...(place !== null && { witness: place }) };
-}
-
-/** The first lines up to the one that closes all parentheses, whatever their layout. */
-function statementIn(lines: readonly string[]): string {
-  let text = '';
-  for (const line of lines.slice(0, MOST_LINES)) {
-    text += ` ${line}`;
-    if (text.split('(').length <= text.split(')').length) break;
-  }
-  return text
-    .replaceAll(/\s+/g, ' ')
-    .replaceAll(/(?<=\() |,? (?=\))|;\s*$/g, '')
-    .trim();
 }
 
 /** Empty if the file cannot be read, as for evaluated code. */

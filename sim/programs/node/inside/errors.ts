@@ -53,6 +53,18 @@ function frameText(frame: NodeJS.CallSite): string | null {
   return name === null || /[\\/]/.test(name) ? place : `${name} (${place})`;
 }
 
+/** For each error of an assertion, the innermost frame in the program's files. */
+const assertionFrames = new WeakMap<object, NodeJS.CallSite | undefined>();
+
+/** The source text from the call on, if this is the error of an assertion without a message. */
+export function assertionSourceOf(error: unknown): string | null {
+  const frame = assertionFrames.get(error as object);
+  if (frame === undefined || !(error as { generatedMessage?: boolean }).generatedMessage)
+    return null;
+  const file = frame.getFileName() ?? '';
+  return runtime.sourceFrom(file, frame.getLineNumber() ?? 1, frame.getColumnNumber() ?? 1);
+}
+
 function prepareStackTrace(error: unknown, frames: readonly NodeJS.CallSite[]): string {
   let head: string;
   try {
@@ -61,6 +73,8 @@ function prepareStackTrace(error: unknown, frames: readonly NodeJS.CallSite[]): 
     head = 'Error';
   }
   noteStackUse();
+  if (head.startsWith('AssertionError'))
+    assertionFrames.set(error as object, frames.find(frameText));
   const own = frames.map(frameText).filter((text) => text !== null);
   return [head, ...own.slice(0, 10).map((text) => `    at ${text}`)].join('\n');
 }

@@ -10,7 +10,7 @@ import { Syncs } from '../../machine/disk/sync.ts';
 import { runtime } from '../runtime.ts';
 import { createBuiltins } from './builtins.ts';
 import type { StartOptions, Builtins, Holding, Listening, OpenSocket, Running } from './running.ts';
-import { asUncaught, stackOf } from './errors.ts';
+import { assertionSourceOf, asUncaught, stackOf } from './errors.ts';
 import { Harsh } from '../../machine/harsh.ts';
 import { isWaiting } from './idle.ts';
 import { limits, type Limit } from './limits.ts';
@@ -91,8 +91,11 @@ export class Instance extends EventLoop implements Running {
   fail(error: unknown, origin = 'uncaughtException'): void {
     if (this.end !== null) return;
     try {
-      if (this.catches(error, origin)) this.noteSwallowed(error);
-      else this.finish({ code: 1, error: stackOf(error) });
+      if (this.catches(error, origin)) return this.noteSwallowed(error);
+      const stack = stackOf(error);
+      const assertion = assertionSourceOf(error);
+      if (assertion !== null) this.world.failAssertion?.(assertion);
+      this.finish({ code: 1, error: stack });
     } catch (second) {
       this.hangUp({ code: 7, error: stackOf(second) });
     }

@@ -50,7 +50,8 @@ class NoExit extends ServiceMonitor {
       ? `${id} exits with code ${code}, and nothing restarts it`
       : `${id} exits with an uncaught ${error.split('\n', 1).join('')}`;
     const facts = isDeliberate ? [] : [{ text: error, node: id, event: world.eventIndex }];
-    return { message, facts, witness: { node: id }, ...crashIdentity(state.program, state.ended) };
+    const identity = crashIdentity(state.program, state.ended, state.life.lastTick);
+    return { message, facts, witness: { node: id }, ...identity };
   }
 }
 
