@@ -1,6 +1,7 @@
 /** The Paxos of docs/own-protocol.md, as a user's project has it. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { withSlashes } from '../helpers/paths.ts';
 
 const manual = readFileSync('docs/own-protocol.md', 'utf8');
 
@@ -14,7 +15,7 @@ export function quoted(file: string): string {
 /** Writes a module and its scenario, and returns the path of the scenario. */
 export function writeProject(folder: string, name: string, code: string, more = ''): string {
   // The temporary folder has no installed package.
-  const engine = resolve('sim/api/engine.ts');
+  const engine = withSlashes(resolve('sim/api/engine.ts'));
   writeFileSync(join(folder, `${name}.ts`), code.replaceAll('schism/engine', engine));
   const file = join(folder, `${name}.yaml`);
   writeFileSync(file, quoted('paxos.yaml').replace('./paxos', `./${name}`) + more);

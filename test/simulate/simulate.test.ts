@@ -9,6 +9,7 @@ import { runnerNamed } from '../../sim/support/test-runner/index.ts';
 import { cli } from '../cli/harness.ts';
 import { oneWorker } from '../../scenarios/programs/lock/one-worker.ts';
 import { slow } from '../helpers/slow.ts';
+import { withSlashes } from '../helpers/paths.ts';
 
 const messageOf = (promise: Promise<unknown>) =>
   promise.then(
@@ -22,7 +23,7 @@ const printed = /(?<=It prints:\n\n```text\n)[\s\S]*?(?=```)/;
 /** Removes what a failed test has left, and returns its replay command. */
 function leftBy(message: string): { readonly replay: string; readonly scenario: string } {
   const [, replay = ''] = /npx --no schism (replay \S+)/.exec(message) ?? [];
-  const [scenario = ''] = /out\/\S+\.yaml/.exec(message) ?? [];
+  const [scenario = ''] = /out\/\S+\.yaml/.exec(withSlashes(message)) ?? [];
   left.push(scenario);
   return { replay, scenario };
 }
@@ -90,7 +91,7 @@ test('all problems in the options are reported at once, each with its place', as
     tme: '4s',
   };
   const message = await messageOf(simulate(wrong as never));
-  await expect(message).toMatchFileSnapshot('../golden/simulate-mistakes.txt');
+  await expect(withSlashes(message)).toMatchFileSnapshot('../golden/simulate-mistakes.txt');
 });
 
 /** A program with this source. The tests allow enough time that only `runs` ends them. */

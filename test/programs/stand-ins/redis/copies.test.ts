@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import type { Redis } from 'ioredis';
 import { expect, test } from 'vitest';
 import { withRedis } from './with-redis.ts';
+import { needs } from '../../../helpers/needs.ts';
 
 /** Writes a value of every type, including an expiry, a pending stream entry and a random SPOP. */
 async function fill(redis: Redis): Promise<void> {
@@ -72,6 +73,7 @@ test('without a replica WAIT times out', async () => {
 });
 
 test('a restart recovers the append-only file, and drops a torn command', async () => {
+  needs('fsync of a folder', process.platform !== 'win32');
   const directory = mkdtempSync(join(tmpdir(), 'redis-file-'));
   try {
     const settings = { directory, append_only: 'always' } as const;
