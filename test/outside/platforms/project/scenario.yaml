@@ -1,0 +1,3 @@
+program: ./host-values.mjs
+duration: 1s
+seed: 1
