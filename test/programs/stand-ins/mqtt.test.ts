@@ -27,7 +27,7 @@ async function withBroker(
   const clients: MqttClient[] = [];
   try {
     await body(async (clientId) => {
-      const client = connect(`mqtt://127.0.0.1:${port}`, { clientId, clean: false });
+      const client = connect({ host: '127.0.0.1', port, clientId, clean: false });
       clients.push(client);
       const heard: string[] = [];
       client.on('message', (topic, payload) => heard.push(`${topic} ${payload.toString()}`));
@@ -93,7 +93,7 @@ test('MQTT 5 is reported as not simulated, not as a misuse', async () => {
   vi.stubGlobal(DOOR, { observe });
   try {
     await withBroker({}, async (_enter, port) => {
-      const client = connect(`mqtt://127.0.0.1:${port}`, { protocolVersion: 5 });
+      const client = connect({ host: '127.0.0.1', port, protocolVersion: 5 });
       await new Promise((closed) => client.on('error', () => {}).once('close', () => closed(0)));
       await client.endAsync(true);
     });
