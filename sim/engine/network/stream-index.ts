@@ -13,6 +13,11 @@ export class StreamIndex {
     return (up ? this.up : this.down).get(key) ?? NONE;
   }
 
+  /** The streams that have a part from the end that connected. */
+  upwardKeys(): Iterable<string> {
+    return this.up.keys();
+  }
+
   add(event: PendingEvent): void {
     const stream = streamOf(event);
     if (stream === null) return;

@@ -40,6 +40,16 @@ export function partsUnderWay(
   return parts.filter((event) => event.actor === to && event.from === from);
 }
 
+/** The keys of streams with undelivered parts. They include all that `opener` has just opened. */
+export function keysUnderWay(world: World, opener: number): string[] {
+  const unsent = world.own(opener).disk.writes.flatMap(({ outbox }) => outbox ?? []);
+  return [
+    ...world.schedule.streams.upwardKeys(),
+    ...world.heldParts.flatMap(({ payload }) => payload.stream?.key ?? []),
+    ...unsent.flatMap((outgoing) => streamOf(outgoing)?.key ?? []),
+  ];
+}
+
 /** The parts in flight that were sent before this one in the same direction. */
 export function partsBefore(world: World, { from, actor, id, payload }: PendingEvent) {
   const earlier: PendingEvent[] = [];

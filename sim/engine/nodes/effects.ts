@@ -7,6 +7,7 @@ import { copierOf, type Copier } from './copier.ts';
 import type { Disk, WithPageCache } from './disk.ts';
 import { EventKind, LONGEST_US, type Answer } from '../event.ts';
 import type { DnsView } from '../network/kernel.ts';
+import { keysUnderWay } from '../network/streams.ts';
 import type { Failpoint, FileCallLog } from './failpoints.ts';
 import { kill } from './lifecycle.ts';
 import { disarm, type NodeRuntime } from './node.ts';
@@ -130,6 +131,10 @@ export class NodeActions implements Effects<AnyMessage, string> {
   /** False once the scenario itself may have taken bytes out of a stream, or repeated some. */
   get hasIntactStreams(): boolean {
     return this.world.adversary === null && !this.world.network.hasDamagedStream;
+  }
+
+  keysUnderWay(): readonly string[] {
+    return keysUnderWay(this.world, this.node.index);
   }
 
   exit(): void {

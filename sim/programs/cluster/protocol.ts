@@ -2,7 +2,7 @@
 import type { AnyMessage, AnyProtocol, Effects, NodeId } from '../../engine/index.ts';
 import type { ExitEffects, FileEffects, Plain, PowerLoss, WorldView } from '../../engine/index.ts';
 import type { MachinePlan } from '../../scenario/index.ts';
-import { losePower, momentOf, needsReset, Operations, planFor } from '../machine/index.ts';
+import { losePower, momentOf, needsReset, Operations, planFor, tcp } from '../machine/index.ts';
 import { StoredDisk, type Datagram, type End, type Executable } from '../machine/index.ts';
 import type { Disk, Hosts, Input, Note, Placed, Process, Segment } from '../machine/index.ts';
 import { isolated, takeStepsInTime, TickCache } from '../node/index.ts';
@@ -97,7 +97,7 @@ type Message = AnyMessage & {
 type Timer = 'wake' | 'restart' | 'retransmit' | 'begin' | 'quiet' | 'probe';
 type Actions = Effects<Message, Timer> &
   FileEffects &
-  ExitEffects & { readonly hasIntactStreams?: boolean };
+  ExitEffects & { readonly hasIntactStreams?: boolean; keysUnderWay?(): readonly string[] };
 
 const NOTHING = Object.freeze({});
 
@@ -230,9 +230,16 @@ function replace(state: ProgramState, effects: Actions, step?: number, disk?: Di
   launch(state, spec as NodeSpec, effects);
 }
 
+/** The last process may have started, connected and ended at this same time, as in `a && b`. */
+function startInput(effects: Actions): Input {
+  const keys = effects.keysUnderWay?.() ?? [];
+  const connections = tcp.highestCount(effects.self, momentOf(effects).steady, keys);
+  return connections === 0 ? { kind: 'start' } : { kind: 'start', connections };
+}
+
 function launch(state: ProgramState, { role }: NodeSpec, effects: Actions): void {
   const isLast = stepAfter(state.life, { code: 0 }) === null;
-  take(state, { kind: 'start' }, effects);
+  take(state, startInput(effects), effects);
   if (isLast && probesOf(role?.server)) return probe(state, effects);
   const url = isLast ? healthUrlOf(role) : null;
   if (state.phase === 'starting' && url !== null) take(state, { kind: 'health', url }, effects);

@@ -191,8 +191,10 @@ export class Machine {
   private deliver(input: Input): void {
     const { kernel } = this;
     const main = kernel.processes[0] as Process;
-    if (input.kind === 'start') this.start();
-    else if (input.kind === 'part') networkOf(kernel).receive(input.from, input.part);
+    if (input.kind === 'start') {
+      networkOf(kernel).connections = input.connections ?? 0;
+      this.start();
+    } else if (input.kind === 'part') networkOf(kernel).receive(input.from, input.part);
     else if (input.kind === 'datagram')
       networkOf(kernel).receiveDatagram(input.from, input.datagram);
     else if (input.kind === 'health') new HealthCheck(networkOf(kernel), input.url).poll();

@@ -47,7 +47,7 @@ export class ByteOrder {
     if (counts === undefined) return;
     if (items[0] === true || synIn(items) !== null) {
       if (counts.received !== null) {
-        // Two processes that start on one node in the same microsecond use the same keys.
+        // Without latency, a process may reuse the key of one that started in the same microsecond.
         this.connections.delete(stream.key);
         return;
       }

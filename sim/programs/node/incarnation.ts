@@ -245,8 +245,10 @@ function deliver({ inside }: Realm, it: Instance, input: Input): void {
   else if (input.kind === 'health') inside.pollHealth(input.url);
   else if (input.kind === 'ask') inside.ask(input.name, input.given);
   else if (input.kind === 'synced') it.syncs.complete();
-  else if (input.kind === 'start') it.start();
-  else it.hangUp({ code: 137 });
+  else if (input.kind === 'start') {
+    it.connections = input.connections ?? 0;
+    it.start();
+  } else it.hangUp({ code: 137 });
 }
 
 /** Fires all due timers in order, each followed by its microtasks. */

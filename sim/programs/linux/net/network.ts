@@ -66,7 +66,7 @@ export class Network implements KernelNetwork, tcp.Host, tcp.Site {
     streams: null as readonly OpenStream[] | null,
   };
   private lastPort = PORTS.first - 1;
-  private connections = 0;
+  connections = 0;
 
   constructor(kernel: Kernel) {
     this.kernel = kernel;

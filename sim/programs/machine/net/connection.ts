@@ -15,8 +15,21 @@ export const WINDOW = 4_194_304;
 export const CONNECT_MS = 127_000;
 
 /** The start time keeps keys distinct from those of earlier processes on this node. */
+const keyPrefix = (id: NodeId, startedMs: number): string => `${id}.${startedMs.toString(36)}.`;
+
 export const connectionKey = (id: NodeId, startedMs: number, count: number): string =>
-  `${id}.${startedMs.toString(36)}.${count}`;
+  `${keyPrefix(id, startedMs)}${count}`;
+
+/** The highest count among the keys of processes that started on this node at this time, or 0. */
+export function highestCount(id: NodeId, startedMs: number, keys: readonly string[]): number {
+  const prefix = keyPrefix(id, startedMs);
+  let highest = 0;
+  for (const key of keys) {
+    const count = key.startsWith(prefix) ? key.slice(prefix.length) : '';
+    if (/^\d+$/.test(count)) highest = Math.max(highest, Number(count));
+  }
+  return highest;
+}
 
 /** The `name` of the end that a segment is for. */
 export const receiverOf = ({ key, up }: Segment): string => `${key}${up ? '<' : '>'}`;

@@ -1,5 +1,5 @@
 /** TCP connections, ports and names. */
-export { CONNECT_MS, Connection, connectionKey, WINDOW } from './connection.ts';
+export { CONNECT_MS, Connection, connectionKey, highestCount, WINDOW } from './connection.ts';
 export { receiverOf, resetFor, synIn } from './connection.ts';
 export { SEGMENT } from './inbox.ts';
 export type { Alarm, Entry, Host, InboxTask } from './inbox.ts';

@@ -1,0 +1,27 @@
+/** Processes that start on one node at the same time do not share connections. */
+import { expect } from 'vitest';
+import { slow } from '../../helpers/slow.ts';
+import { runPrograms } from '../run-programs.ts';
+
+const programs = {
+  server: `require('net').createServer((socket) => socket.on('error', () => {}).pipe(socket)).listen(7);`,
+  client: `const socket = require('net').connect(7, 'server', () => socket.write('hello'));
+    socket.on('data', (data) => console.log(String(data)));
+    socket.on('close', () => console.log('closed'));`,
+};
+const restart = [
+  { at: '200ms', kill: 'client' },
+  { at: '200ms', restart: 'client' },
+];
+
+for (const [name, before] of Object.entries({
+  'in flight': [],
+  'held by a partition': [{ at: '150ms', isolate: 'client', for: '100ms' }],
+})) {
+  slow(`a process does not inherit a connection that is ${name}`, async () => {
+    const faults = [...before, ...restart, ...restart, ...restart];
+    const { said, violation } = await runPrograms(programs, { faults, machine: 'mild' });
+    expect(violation).toBeNull();
+    expect(said).toEqual(['client: hello', 'client: hello']);
+  });
+}
