@@ -75,13 +75,18 @@ test.each([
 ])('a segment that is %s, also in a fork', (_, next) => {
   const sender = new ByteOrder();
   const receiver = new ByteOrder();
+  const owner = { streams: () => [stream] };
   const segments = [['one'], ['two'], ['three']];
   for (const items of [[SYN], ...segments]) sender.noteSent('b', stream, items);
-  for (const items of [[SYN], ...segments.slice(0, 1)]) receiver.checkReceived('a', stream, items);
+  for (const items of [[SYN], ...segments.slice(0, 1)])
+    receiver.checkReceived('a', stream, items, owner);
   const fork = new ByteOrder();
   fork.copyFrom(receiver);
-  for (const items of segments.slice(1)) receiver.checkReceived('a', stream, items);
-  expectBug(() => fork.checkReceived('a', stream, segments[next] ?? []), 'once and in order');
+  for (const items of segments.slice(1)) receiver.checkReceived('a', stream, items, owner);
+  expectBug(
+    () => fork.checkReceived('a', stream, segments[next] ?? [], owner),
+    'once and in order',
+  );
 });
 
 test('a sender that gives up also discards the parts that wait for a sync', () => {

@@ -280,7 +280,7 @@ function take(state: ProgramState, input: Input, effects: Actions): void {
   const { life } = state;
   if (effects.isStarting !== true) life.endStartup?.();
   if (input.kind === 'part' && effects.hasIntactStreams === true) {
-    life.byteOrder?.checkReceived(input.from, input.part, input.part.items);
+    life.byteOrder?.checkReceived(input.from, input.part, input.part.items, life);
   }
   const outputs = takeInput(life, input, moment);
   effects.addWork?.(workOfStep(life, input, outputs));

@@ -18,6 +18,10 @@ interface Counts {
   fins: number;
 }
 
+interface Receiver {
+  streams(): readonly { readonly key: string }[];
+}
+
 function bytesIn(items: readonly Item[]): number {
   let bytes = 0;
   for (const item of items) {
@@ -42,7 +46,12 @@ export class ByteOrder {
     counts.sent += bytes;
   }
 
-  checkReceived(from: NodeId, stream: StreamPart, items: readonly Item[]): void {
+  checkReceived(
+    from: NodeId,
+    stream: StreamPart,
+    items: readonly Item[],
+    receiver: Receiver,
+  ): void {
     const counts = this.countsFor(from, stream, items);
     if (counts === undefined) return;
     if (items[0] === true || synIn(items) !== null) {
@@ -56,7 +65,11 @@ export class ByteOrder {
     if (counts.received === null) return;
     // The halves of a write that a fault has cut have no position. The next segment covers them.
     const position = positions.get(items) ?? counts.received;
-    ensure(position === counts.received, 'a connection delivers each byte once and in order');
+    // The fault `break` drops what is in flight, and resets only the ends that a socket still has.
+    ensure(
+      position === counts.received || !receiver.streams().some(({ key }) => key === stream.key),
+      'a connection delivers each byte once and in order',
+    );
     counts.received += bytesIn(items);
   }
 

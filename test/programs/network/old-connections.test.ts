@@ -1,4 +1,4 @@
-/** Processes that start on one node at the same time do not share connections. */
+/** What is left of an old connection does not disturb a new one. */
 import { expect } from 'vitest';
 import { slow } from '../../helpers/slow.ts';
 import { runPrograms } from '../run-programs.ts';
@@ -25,3 +25,18 @@ for (const [name, before] of Object.entries({
     expect(said).toEqual(['client: hello', 'client: hello']);
   });
 }
+
+slow('a break may hit a connection that its socket has left', async () => {
+  const server = `require('net').createServer((socket) => {
+    const timer = setInterval(() => socket.write('x'), 2);
+    socket.on('error', () => {}).on('close', () => clearInterval(timer)).resume();
+  }).listen(7);`;
+  const client = `const socket = require('net').connect(7, 'server').resume();
+    socket.on('error', () => {}).on('close', () => socket.connect(7, 'server'));
+    socket.on('connect', () => console.log('connected'));
+    setTimeout(() => socket.destroy(), 100);`;
+  const faults = [{ at: '100100us', break: 'client' }];
+  const rest = { faults, machine: 'mild', duration: '200ms' };
+  const { said } = await runPrograms({ server, client }, rest);
+  expect(said).toEqual(['client: connected', 'client: connected']);
+});
