@@ -6,7 +6,14 @@ import { packageVersion } from '../support/package/index.ts';
 import { newerRelease } from '../support/values/index.ts';
 import { catalogue } from '../load/registry/index.ts';
 import { changed, openAsWritten, withFields, type Subject } from '../load/run/index.ts';
-import { drawnTimeline, faultOf, formatProblems, nodeKindOf, removing } from '../scenario/index.ts';
+import {
+  drawnTimeline,
+  faultOf,
+  formatProblems,
+  nodeKindOf,
+  PROGRAMS,
+  removing,
+} from '../scenario/index.ts';
 import { stepOf, stepsWithFaultTimes, type Trace } from '../trace/index.ts';
 import { goingPast, onDemandWarningsIn } from './follow-through.ts';
 import { withRecordedDraws } from './earlier-draws.ts';
@@ -40,13 +47,20 @@ function withServersAsRecorded(subject: Subject, { header, snapshots }: Trace): 
   return withFields(subject, changed(subject, [{ path: ['machine'], value: machine }]));
 }
 
-function withHostAsRecorded(subject: Subject, { header, footer }: Trace): Subject {
-  if (footer?.host === undefined) return subject;
-  if (Number(footer.host['kernel'] ?? 1) > LAST_KERNEL_WITH_HOST_DETAILS) return subject;
+function sawHostDetails({ header, footer }: Trace): boolean {
+  if (footer === null) return false;
+  // The releases that gave programs the host's `Math` did not record their build of Node.
+  if (footer.host === undefined)
+    return header.protocol === PROGRAMS && footer.nodeBuild === undefined;
+  return Number(footer.host['kernel'] ?? 1) <= LAST_KERNEL_WITH_HOST_DETAILS;
+}
+
+function withHostAsRecorded(subject: Subject, trace: Trace): Subject {
+  if (!sawHostDetails(trace)) return subject;
   const { scenario } = subject;
   const stated =
     scenario.machine === 'mild'
-      ? nodeKindOf(subject).machine?.(scenario, header.seed)
+      ? nodeKindOf(subject).machine?.(scenario, trace.header.seed)
       : scenario.machine;
   const machine = { ...(typeof stated === 'object' && stated), host_details: true };
   return withFields(subject, changed(subject, [{ path: ['machine'], value: machine }]));

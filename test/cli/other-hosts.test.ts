@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { isCommand, isFilePath } from '../../sim/scenario/index.ts';
 import { NODE_BUILD } from '../../sim/support/io/index.ts';
-import { readTrace, writeTrace, type Trace } from '../../sim/trace/index.ts';
+import { readTrace, textHash, writeTrace, type Trace } from '../../sim/trace/index.ts';
 import { slow } from '../helpers/slow.ts';
 import { cli, temporaryFolder, tinyScenario } from './harness.ts';
 
@@ -72,4 +72,30 @@ slow('a replay that diverges names both builds of Node', async () => {
   expect(JSON.parse((await replay(other, '--json')).out)).toMatchObject({ nodeBuilds });
   expect((await replay(NODE_BUILD)).out).not.toContain('this is Node');
   expect((await replay(undefined)).out).toContain("the host's Math");
+});
+
+slow("a trace without a build of Node gets the host's Math, also after a refresh", async () => {
+  const inputs = Array.from({ length: 100 }, (_, i) => i / 70);
+  const program = `const results = [${inputs.join()}].flatMap((x) => [Math.tanh(x), 1.1 ** x]);
+    require('schism/observe').observe({ results });
+    setInterval(() => {}, 500);`;
+  write('math.cjs', program);
+  const setting = 'machine: { host_details: true }\n';
+  const file = write('math.yaml', `program: ./math.cjs\nduration: 1s\nseed: 1\n${setting}`);
+  await cli(['run', file, '--out', trace]);
+  const recorded = readTrace(readFileSync(trace)).trace as Trace;
+  const results = inputs.flatMap((x) => [Math.tanh(x), 1.1 ** x]);
+  expect(recorded.snapshots[0]?.nodes[0]?.state).toMatchObject({ shown: { results } });
+  const text = recorded.header.scenario.text.replace(setting, '');
+  Object.assign(recorded.header.scenario, { text, hash: textHash(text) });
+  writeFileSync(trace, writeTrace(recorded));
+  expect((await cli(['replay', trace])).code).toBe(4);
+
+  const footer = recorded.footer && { ...recorded.footer, nodeBuild: undefined };
+  writeFileSync(trace, writeTrace({ ...recorded, footer }));
+  expect((await cli(['replay', trace])).code).toBe(0);
+
+  write('math.cjs', program.replace('{}, 500', '{}, 300'));
+  expect((await cli(['trace', 'refresh', trace])).out).toContain('run again');
+  expect((await cli(['replay', trace])).code).toBe(0);
 });

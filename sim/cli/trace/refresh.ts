@@ -95,7 +95,8 @@ async function refreshed(trace: Trace, signal: AbortSignal): Promise<Refreshed> 
 function ranAgain({ header, footer }: Trace, subject: Subject): Refreshed {
   const { seed, mutants, scenario } = header;
   const parts: Uint8Array[] = [];
-  const about = { engine: packageVersion(), file: scenario.file, text: scenario.text, mutants };
+  // Unlike the stored text, this one has the settings that stand for an earlier release.
+  const about = { engine: packageVersion(), file: scenario.file, text: subject.text, mutants };
   const sink = (part: Uint8Array) => void parts.push(part);
   const { violation, hash } = runScenario(subject.prepare(seed), { record: { about, sink } });
   if (violation !== null) {

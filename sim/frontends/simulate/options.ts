@@ -128,7 +128,7 @@ export interface SimulateOptions<Name extends string = string> {
   readonly machine?:
     | 'harsh'
     | 'mild'
-    | { readonly [Behaviour in MachineBehaviour | 'linux']?: boolean };
+    | { readonly [Behaviour in MachineBehaviour | 'linux' | 'host_details']?: boolean };
   /**
    * A file or a command that runs once, with the variables of the first service: `'npm run
    * migrate'`. Every run starts from the databases and files that it leaves.

@@ -130,7 +130,8 @@ const mapping = z.strictObject({
     .optional()
     .describe(
       'true: executables see sizes, times and inode numbers that change when the host installs ' +
-        'something. Schism sets it to replay a trace of version 0.5.0 or earlier.',
+        "something, and programs get the host's Math. " +
+        'Schism sets it to replay a trace of version 0.5.0 or earlier.',
     ),
 });
 

@@ -63,7 +63,11 @@ function correctionsOf(library: () => typeof Library): Partial<PortableMath> {
   };
 }
 
-export function portableMath(library: () => typeof Library): PortableMath {
+/** While `usesHost` is true, the results are those of this Node. */
+export function portableMath(
+  library: () => typeof Library,
+  usesHost: () => boolean = () => false,
+): PortableMath {
   const corrections = correctionsOf(library);
   const computeOf = (name: Name): Compute => corrections[name] ?? ((x, y) => library()[name](x, y));
   const functions: Partial<Record<Name, Compute>> = {};
@@ -72,7 +76,7 @@ export function portableMath(library: () => typeof Library): PortableMath {
     const compute = computeOf(name);
     functions[name] = (given) => {
       const x = toNumber(given);
-      return isSpecial(x) ? native(x) : compute(x, 0);
+      return isSpecial(x) || usesHost() ? native(x) : compute(x, 0);
     };
   }
   for (const name of BINARY) {
@@ -81,7 +85,7 @@ export function portableMath(library: () => typeof Library): PortableMath {
     functions[name] = (first, second) => {
       const x = toNumber(first);
       const y = toNumber(second);
-      return isSpecial(x) || isSpecial(y) ? native(x, y) : compute(x, y);
+      return isSpecial(x) || isSpecial(y) || usesHost() ? native(x, y) : compute(x, y);
     };
   }
   for (const [name, work] of Object.entries(functions)) {

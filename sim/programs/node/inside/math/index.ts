@@ -5,7 +5,10 @@ import { portableMath } from './functions.ts';
 import type * as Library from './library.ts';
 
 let library: typeof Library | undefined;
-const functions = portableMath(() => (library ??= runtime.loadPart('math') as typeof Library));
+const functions = portableMath(
+  () => (library ??= runtime.loadPart('math') as typeof Library),
+  () => runtime.current?.harsh.isOn('host_details') === true,
+);
 
 /** Compiled files call this in place of `**`. */
 export function power(base: number | bigint, exponent: number | bigint): number | bigint {
