@@ -4,7 +4,8 @@ import { slow } from '../../helpers/slow.ts';
 import { runPrograms } from '../run-programs.ts';
 
 const programs = {
-  server: `require('net').createServer((socket) => socket.on('error', () => {}).pipe(socket)).listen(7);`,
+  server: `require('net').createServer((socket) => socket.on('error', () => {}).pipe(socket))
+    .listen(7);`,
   client: `const socket = require('net').connect(7, 'server', () => socket.write('hello'));
     socket.on('data', (data) => console.log(String(data)));
     socket.on('close', () => console.log('closed'));`,
