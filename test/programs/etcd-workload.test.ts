@@ -301,6 +301,17 @@ test('a split history is put down to a transaction only if that may have failed 
   expect(rules).toEqual([['refused-write'], ['revisions-grow']]);
 });
 
+test('a refused change of members does not overlap the next one', () => {
+  const keys = ['no reply', 'can only promote a learner'].map((error) => {
+    const { history } = new Story()
+      .call('MemberPromote', {}, error)
+      .call('MemberAdd', {}, {})
+      .watched({}, [deleted('a', 5)]);
+    return history.breaches['lease-lasts']?.[0]?.key;
+  });
+  expect(keys).toEqual(['after overlapping changes of members', 'under one leader']);
+});
+
 test('a rule shows one breach for each key', () => {
   const { history } = new Story()
     .call('LeaseKeepAlive', { ID: 7 }, { TTL: 3 })

@@ -78,6 +78,13 @@ negative-revision)
   ask kv/txn '{"success":[{"request_range":{'"$a"',"revision":-1}}]}'
   has compacted && showed
   ;;
+negative-lease)
+  start --snapshot-count 5 && must lease/grant '{"ID":-1,"TTL":600}' && puts 10 && sleep 1
+  echo 'The lease should not have expired (TTL -1) after a restart:'
+  stop
+  start && must lease/timetolive '{"ID":-1}'
+  has '"TTL":"-1"' && showed
+  ;;
 first-start)
   log=$data/etcd/member/wal/0000000000000000-0000000000000000.wal
   strace -f -o /dev/null -P "$log" -e inject=write:signal=KILL timeout --foreground 10 "${server[@]}" 2>/dev/null

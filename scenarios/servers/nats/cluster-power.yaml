@@ -37,6 +37,9 @@ known:
   - invariant: always/no-purged-message
     key: purged up to a sequence, without a restart
     note: purge, messages return after further deletions
+  - invariant: always/no-purged-message
+    key: purged up to a sequence, after a restart
+    note: purge, in a run that also has a restart
   - invariant: always/ack-survives-restart
     key: after a restart
     note: ack, which is confirmed before it is written

@@ -29,13 +29,14 @@ const LATE_MS = 1000;
 const MAX_ELECTION_SECONDS = 50;
 /** The leader answers these from its memory. */
 const UNLOGGED = new Set(['LeaseKeepAlive', 'LeaseTimeToLive']);
+const REFUSED_CHANGE = /can only promote|member not found|already exist|too many learner/;
 
 export class Leases {
   private readonly history: History;
   private readonly members: readonly string[];
   private readonly all = new Map<LeaseId | undefined, Lease>();
   private readonly openGrants = new Set<Call>();
-  private readonly memberChanges: Call[] = [];
+  private readonly openChanges = new Set<Call>();
   private haveChangesOverlapped = false;
   /** The highest of all replies. */
   private term = 0;
@@ -48,8 +49,8 @@ export class Leases {
   asked(call: Call): void {
     const { method, request, sentAt } = call;
     if (method.startsWith('Member') && method !== 'MemberList') {
-      this.haveChangesOverlapped ||= this.memberChanges.some(({ reply }) => !reply);
-      this.memberChanges.push(call);
+      this.haveChangesOverlapped ||= this.openChanges.size > 0;
+      this.openChanges.add(call);
     }
     const lease = this.all.get(request.ID);
     if (!lease && method === 'LeaseGrant') this.openGrants.add(call);
@@ -60,6 +61,7 @@ export class Leases {
 
   answered(call: Call, reply: Reply): void {
     const { method, request } = call;
+    this.openChanges.delete(call);
     this.term = Math.max(this.term, reply.header?.raft_term ?? 0);
     if (method === 'Range') this.checkRead(call, reply);
     for (const { lease } of performedParts(request, reply)) if (lease) this.found(call, lease);
@@ -73,6 +75,7 @@ export class Leases {
   }
 
   failed(call: Call, error: string): void {
+    if (REFUSED_CHANGE.test(error)) this.openChanges.delete(call);
     const { ID, TTL = 0 } = call.request;
     const lease = this.all.get(ID);
     const exists = error.includes('lease already exists');
@@ -227,7 +230,8 @@ export class Leases {
   }
 
   /** The rarest thing that has happened to the lease, which is the best hint at the cause. */
-  private circumstance({ term }: Lease): string {
+  private circumstance({ id, term }: Lease): string {
+    if (Number(id) < 0) return 'with a negative ID';
     if (this.haveChangesOverlapped) return 'after overlapping changes of members';
     return term < this.term ? 'after an election' : 'under one leader';
   }
