@@ -1,6 +1,6 @@
 /** The generated listings that the site appends to some pages. */
 import { existsSync, readdirSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, sep } from 'node:path';
 import { tracesIn } from '../../sim/cli/list/traces.ts';
 
 /** Markdown, by the path of the page; its links are followed like the page's own. */
@@ -14,6 +14,7 @@ export const appendices: Readonly<Record<string, (root: string) => string>> = {
 function simFolders(root: string): string {
   const links = readdirSync(join(root, 'sim'), { recursive: true, encoding: 'utf8' })
     .filter((name) => existsSync(join(root, 'sim', name, 'README.md')))
+    .map((name) => name.replaceAll(sep, '/'))
     .map((name) => `- [sim/${name}](../sim/${name})\n`);
   return `\n## All folders\n\n${links.join('')}`;
 }

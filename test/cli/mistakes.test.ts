@@ -20,6 +20,9 @@ mkdirSync(join(folder, 'full'));
 const full = file('full/only.yaml', tinyScenario());
 const history = file('history.edn', '{:process 0, :type :invoke, :f :write, :value 1}\n');
 
+/** Windows has no error code of its own for reading below a file. */
+const belowFile = process.platform === 'win32' ? 'there is no file' : 'is a file, not a folder';
+
 const cases: readonly (readonly [string, readonly string[], string])[] = [
   ['nothing at all', [], "missing required argument 'files'"],
   ['a misspelt option', [tiny, '--sed', '1'], 'Did you mean --seed?'],
@@ -36,7 +39,7 @@ const cases: readonly (readonly [string, readonly string[], string])[] = [
   ['a scenario where a trace should be', ['replay', tiny], 'to run a scenario: schism'],
   ['a non-numeric limit', ['explain', 'x', '-n', 'many'], 'expected a whole number from 1'],
   ['a trace inside of a file', [tiny, '-o', join(tiny, 'x')], 'is a file, not a folder'],
-  ['a file inside of a file', ['advise', join(tiny, 'x')], 'is a file, not a folder'],
+  ['a file inside of a file', ['advise', join(tiny, 'x')], belowFile],
   ['a lesson misspelt', ['view', '--lessons', 'split-brian'], 'did you mean split-brain?'],
   ['a trace beside a lesson', ['view', '--lessons', 'x', 'y'], 'a lesson has its own trace'],
   ['--html without a lesson', ['view', '--lessons', '--html', 'x'], 'name the lesson to write'],
@@ -290,7 +293,8 @@ test('on GitHub, errors and violations annotate the lines of a scenario', async 
   expect(err).toMatch(/^::error file=.*annotated\.yaml,line=6,col=1::unknown key "wrong"/m);
   const failing = file('failing.yaml', tinyScenario('expect: violates\n'));
   const run = await cli([failing, '--no-trace'], { env });
-  expect(run.err).toContain(`::error file=${failing},line=1,col=1::the expected violation`);
+  const escaped = failing.replace(':', '%3A');
+  expect(run.err).toContain(`::error file=${escaped},line=1,col=1::the expected violation`);
   expect((await cli([failing, '--no-trace'])).err).not.toContain('::error');
   expect((await cli(['validate', wrong], { env })).err).toMatch(/^::error file=.*line=6/m);
   const there = { ...env, GITHUB_WORKSPACE: dirname(dirname(wrong)) };

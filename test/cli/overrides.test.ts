@@ -19,7 +19,7 @@ test('--bin and --skip add to what the scenario says', () => {
 test('--bin has to name one server', () => {
   const text = 'programs: { kv: { run: etcd }, bus: { run: nats } }';
   const edited = Draft.of(withBins(text, ['bus=/n']));
-  expect(edited.at('programs', 'bus', 'options')).toEqual({ bin: '/n' });
+  expect(edited.at('programs', 'bus', 'options')).toEqual({ bin: resolve('/n') });
   for (const given of ['/n', 'db=/n', 'kv='])
     expect(() => withBins(text, [given])).toThrow('kv=<path> or bus=<path>');
   expect(() => withBins('protocol: raft', ['/n'])).toThrow('no real server');

@@ -1,4 +1,5 @@
 /** Projects, with the variables that `docker compose config` gives their service `a`. */
+import { delimiter } from 'node:path';
 import type { Files } from './project.ts';
 
 const service = `services:
@@ -33,7 +34,7 @@ export const CASES: readonly (readonly [string, Files, Record<string, string>])[
       'compose.yaml': usual,
       'compose.override.yaml': sets('{ A: 1 }'),
       'ci.yaml': sets('{ B: 2 }'),
-      '.env': 'COMPOSE_FILE=compose.yaml:ci.yaml',
+      '.env': `COMPOSE_FILE=compose.yaml${delimiter}ci.yaml`,
     },
     { B: '2' },
   ],

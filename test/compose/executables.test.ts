@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { fillPrograms, readCompose, resolvePrograms } from '../../sim/programs/compose/index.ts';
 import { programs as schema } from '../../sim/scenario/index.ts';
 import { project, useProjects } from './project.ts';
+import { withSlashes } from '../helpers/paths.ts';
 
 useProjects();
 
@@ -21,7 +22,7 @@ function stepOf(service: string, change = {}) {
   const { programs } = fillPrograms(config, { api: change }, folder);
   const [step] = resolvePrograms(schema.parse(programs), config, folder).steps.get('api') ?? [];
   expect(step).toMatchObject({ file: join(folder, 'bin/api'), env: { PORT: '80' } });
-  return [step?.cwd, ...(step?.args ?? [])].join(' ').replaceAll(folder, '.');
+  return withSlashes([step?.cwd, ...(step?.args ?? [])].join(' ').replaceAll(folder, '.'));
 }
 
 test.each([

@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 import { cli } from '../cli/harness.ts';
 import { folder, maelstrom, nodeFile, nodeWith, written } from './harness.ts';
 import { slow } from '../helpers/slow.ts';
+import { needs } from '../helpers/needs.ts';
 
 slow('a lost broadcast is shrunk to one request and one fault, and is saved', async () => {
   const flags = '-w broadcast --nemesis partition';
@@ -45,6 +46,7 @@ test('all mistakes of the flags are reported at once', async () => {
 });
 
 test('a source file in another language gets the command that builds it', async () => {
+  needs('Linux on x64', process.platform === 'linux' && process.arch === 'x64');
   const { code, err } = await maelstrom(written('main.go', 'package main\n'), '-w echo');
   expect([code, err]).toEqual([2, expect.stringMatching(/go build -o |needs Linux on x64/)]);
 });

@@ -173,5 +173,10 @@ export const cases = [
   ...scenarios.map(([expected, scenario]) => ({ expected, options: null, scenario })),
 ].map((one, i) => ({
   ...one,
-  path: file(`case-${i}.yaml`, writeYaml({ name: 'a', ...one.scenario }).replaceAll(folder, '.')),
+  path: file(
+    `case-${i}.yaml`,
+    writeYaml({ name: 'a', ...one.scenario })
+      .replaceAll(join(folder, '/'), './')
+      .replaceAll(folder, '.'),
+  ),
 }));

@@ -4,6 +4,7 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Journal } from '../../../sim/programs/stand-ins/durable.ts';
 import { temporaryFolder } from '../../cli/harness.ts';
+import { needs } from '../../helpers/needs.ts';
 
 const path = `${temporaryFolder()}/journal`;
 
@@ -16,6 +17,7 @@ function reopen(...added: string[]): string[] {
 }
 
 test('a journal keeps the records before a hole or a torn end, and those added later', () => {
+  needs('fsync of a folder', process.platform !== 'win32');
   const records = fc.array(fc.string({ minLength: 1 }), { minLength: 1, maxLength: 4 });
   const property = fc.property(records, fc.nat(), fc.boolean(), (written, place, isHole) => {
     writeFileSync(path, '');

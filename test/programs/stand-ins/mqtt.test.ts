@@ -10,6 +10,7 @@ import { DOOR } from '../../../sim/programs/node/observe.ts';
 import { mqttOptions, type MqttOptions } from '../../../sim/programs/stand-ins/mqtt/options.ts';
 import { start } from '../../../sim/programs/stand-ins/mqtt/start.ts';
 import { slow } from '../../helpers/slow.ts';
+import { needs } from '../../helpers/needs.ts';
 
 /** A client, with all messages that it has received since it connected. */
 interface Guest {
@@ -54,6 +55,7 @@ test.each([
   ['disk', ['orders 2', 'status on', 'end here']],
   ['memory', ['end here']],
 ] as const)('after a restart, sessions in %s give %j', async (sessions, expected) => {
+  if (sessions === 'disk') needs('fsync of a folder', process.platform !== 'win32');
   const directory = mkdtempSync(join(tmpdir(), 'mqtt-'));
   try {
     await withBroker({ sessions, directory }, async (enter) => {

@@ -1,6 +1,6 @@
 /** The options of the Postgres stand-in, from a container's variables, command and init scripts. */
 import { readdirSync, readFileSync } from 'node:fs';
-import { basename, dirname, join, posix } from 'node:path';
+import { basename, dirname, join, posix, resolve } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { decodeText, isFile, isFolder } from '../../../support/io/index.ts';
 import { readLaunch } from '../command/launch.ts';
@@ -63,7 +63,8 @@ export function initFiles({ copies, place, found }: Server): string[] {
 
 function scriptsIn(file: string, { env, found }: Server): Script[] {
   if (file.endsWith('.sh')) {
-    const start = { env, cwd: '/', locate: (path: string) => (path === '/init.sh' ? [file] : []) };
+    const locate = (path: string) => (path === resolve('/init.sh') ? [file] : []);
+    const start = { env, cwd: '/', locate };
     return readLaunch({ value: ['/init.sh'], place: shown(file) }, start, found).sql;
   }
   if (!/\.sql\.(?:gz|xz|zst)$/.test(file)) return [{ file, text: readText(file) ?? '' }];
