@@ -1,5 +1,6 @@
 /** What may happen next in untimed order equals a plain definition over all pending events. */
 import assert from 'node:assert/strict';
+import { expect, test } from 'vitest';
 import { Choices, type Bounds } from '../../sim/engine/choices/choices.ts';
 import { ChoiceClass } from '../../sim/engine/choices/classes.ts';
 import { dueBefore } from '../../sim/engine/choices/in-time.ts';
@@ -212,4 +213,18 @@ property('an overdue event is withheld', { runs: 100, reaches: ['true', 'false']
   trial.reach(`${isOverdue}`);
   world.usage = { ...world.usage, isStranded: true };
   assert.equal(isWithholding(world, place(world)), false);
+});
+
+test.each(['an adversary', 'a kernel'])('with %s, any fault may change timers', (cause) => {
+  const performFault: WorldConfig['performFault'] = (struck, action) => {
+    struck.schedule.arm(timer, struck.own(0).timers, 0, LEASE, '', 1, -1);
+    return action;
+  };
+  const { world } = stage({ performFault }, cause === 'a kernel' ? { kernel: {} as never } : {});
+  if (cause === 'an adversary') world.adversary = { isByzantine: () => false } as never;
+  world.scheduleFault(0, { kind: 'twin' });
+  const choices = new Choices().begin(world);
+  world.perform(choices.take(0));
+  choices.afterEvent();
+  expect(choices.at(0)?.name).toBe(LEASE);
 });

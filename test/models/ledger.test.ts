@@ -1,5 +1,6 @@
 /** The ledger of Multi-Paxos's invariants equals a plain list of all stores and choices. */
 import assert from 'node:assert/strict';
+import { expect, test } from 'vitest';
 import { Ledger, type Choice } from '../../protocols/multi-paxos/invariants/ledger.ts';
 import type { Value } from '../../protocols/multi-paxos/messages.ts';
 import type { WorldView } from '../../sim/engine/index.ts';
@@ -89,4 +90,17 @@ property('a ledger knows who stores what, and what is chosen', effort, (trial) =
   assert.equal(ledger.decided, last);
   assert.deepEqual(ledger.acceptorsAt(Infinity), [`of slot ${last}`]);
   assert.notDeepEqual(ledger.acceptorsAt(last + WINDOW - 1), [`of slot ${last}`]);
+});
+
+test('a proposal stays chosen when the acceptors of its slot change', () => {
+  const world = worldAt(0);
+  const ledger = new Ledger(world);
+  const proposal = { ballot: 1, value: values.at(-1) as Value };
+  const slot = 1 + WINDOW;
+  for (const node of [0, 1]) ledger.store(world, node, slot, proposal);
+  ledger.choose(1, { ...proposal, node: 0, event: 0, how: 'learned' });
+  ledger.advance(WINDOW, null);
+  ledger.store(world, 2, slot, proposal);
+  expect(ledger.acceptorsAt(slot)).toEqual(['n4']);
+  expect(ledger.chosenBy(world, slot, 1)).toBe(true);
 });
