@@ -188,12 +188,13 @@ describe('a known failure', () => {
   test('needs all that its entry states', () => {
     const crash = { ...finding, key: 'f(x) for secret', stack: 'at main' };
     const isAccepted = (entry: object) => accepts({ invariant: 'a', ...entry }, 'a', crash, 'db');
+    const maskSecrets = (text: string): string => text.replace('secret', '***');
     const fitting = [
-      { key: 'f(x) for ***' },
+      { key: 'f(x) for ***', maskSecrets },
       { message: 'ron' },
       { message: 'main', program: 'db' },
     ];
-    const keys = ['f(x)', '*** for', 'for ***', 'f.x) ***'].map((key) => ({ key }));
+    const keys = [{ key: 'f(x)' }, { key: 'f(x) for ***' }, { key: 'f(x) ***', maskSecrets }];
     const others = [{ invariant: 'b' }, { program: 'web' }, { key: crash.key, message: 'no' }];
     expect([...fitting, ...keys, ...others].filter(isAccepted)).toEqual(fitting);
   });
