@@ -104,6 +104,19 @@ const past = {
   invariant: 'raft/log-matching',
 };
 
+slow('a new search decides if no run near the saved one tests the invariant', async () => {
+  const kept = join(folder, 'untested');
+  mkdirSync(kept);
+  const saved = { ...past, invariant: 'raft/liveness', search: { runs: 1 } };
+  writeFileSync(join(kept, 'a.regression'), regressionText(saved, '', raft));
+  const regressions = new Regressions(kept, raft, () => {});
+  await regressions.nearAnswers();
+  expect(await regressions.search({ isOver: () => true })).toMatchObject([{ outcome: 'untested' }]);
+  await regressions.nearAnswers();
+  expect(await regressions.search({ runsDone: 100 })).toMatchObject([{ outcome: 'not-found' }]);
+  expect(regressions.undecided).toEqual([]);
+});
+
 slow('a new search has six times the runs, and warns if time ends it', async () => {
   const kept = join(folder, 'cut');
   mkdirSync(kept);

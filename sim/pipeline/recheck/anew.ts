@@ -28,6 +28,8 @@ export interface Searched {
   readonly runs: number;
   readonly work: number;
   readonly isCut: boolean;
+  /** The invariants of the past failures to which some run gave something to check. */
+  readonly tested: ReadonlySet<string>;
 }
 
 export const runsFor = (past: PastFailure): number =>
@@ -51,6 +53,7 @@ export async function searchAnew(
   let runs = runsDone;
   let work = 0;
   let other: Failure | null = null;
+  const tested = new Set<string>();
   for (const [i, strategy] of strategies.entries()) {
     if (runs >= wanted || isOver()) break;
     const target = { subject, seed: `${seed}/${i}`, strategy };
@@ -66,10 +69,14 @@ export async function searchAnew(
     }
     runs += totals.runs;
     work += totals.work;
+    const { tally } = totals;
+    for (const { invariant } of sought) {
+      if ((tally[`open ${invariant}`] ?? 0) < (tally.runs ?? 0)) tested.add(invariant);
+    }
     if (totals.found !== null)
-      return { failure: failureOf(subject, totals.found), runs, work, isCut: false };
+      return { failure: failureOf(subject, totals.found), runs, work, isCut: false, tested };
   }
-  return { failure: other, runs, work, isCut: runs < wanted };
+  return { failure: other, runs, work, isCut: runs < wanted, tested };
 }
 
 /** A strategy that has found a failure is likely to find it again. The others get runs too. */

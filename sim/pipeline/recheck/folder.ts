@@ -104,7 +104,10 @@ export class Regressions {
     const waiting = this.waiting.splice(0);
     if (waiting.length === 0) return [];
     const sought = waiting.map(({ known }) => known);
-    const searched = await searchAnew(this.test, sought, options);
+    // Only runs that the new search makes itself can show that they test an invariant.
+    const isUntested = waiting.some(({ answer }) => answer.outcome === 'untested');
+    const runsDone = isUntested ? 0 : (options.runsDone ?? 0);
+    const searched = await searchAnew(this.test, sought, { ...options, runsDone });
     return waiting.map(({ path, known, answer }) => {
       if (searched?.failure === null && searched.runs < runsFor(known)) {
         const { runs } = searched;

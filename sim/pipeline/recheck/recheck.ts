@@ -46,14 +46,16 @@ export function isRepeated({ course }: Regression, { repeated }: Answer): boolea
 
 /** Also after a repeated run: a short one can be the same although the bug has only moved. */
 export function needsSearch(known: Regression, near: Answer): boolean {
-  return near.outcome === 'not-found' && known.search !== undefined;
+  const isMissed = near.outcome === 'not-found' || (near.outcome === 'untested' && !known.isLost);
+  return isMissed && known.search !== undefined;
 }
 
 export function afterSearch(known: Regression, near: Answer, searched: Searched | null): Answer {
   if (searched === null) return near;
   const { failure, runs, work } = searched;
   const answer = { ...near, failure, searched: runs, work: near.work + work };
-  if (failure === null) return answer;
+  if (failure === null)
+    return searched.tested.has(known.invariant) ? { ...answer, outcome: 'not-found' } : answer;
   return {
     ...answer,
     outcome: isSameFailure(known, failure.violation) ? 'still-fails' : 'different',
@@ -102,12 +104,13 @@ function* asking(known: Regression, isOver: () => boolean): Work<Answer> {
   if (accepted !== null) return answer('still-fails', accepted);
   if (!hasRule) return answer('no-rule');
   if (isOver()) return answer('cut');
-  if (!player.hasTested || known.isLost) return answer('untested');
-  if (course === undefined) return answer('not-found');
+  if (known.isLost) return answer('untested');
+  const missed = answer(player.hasTested ? 'not-found' : 'untested');
+  if (course === undefined) return missed;
   const repeated = repeatedEvents(course, subject, seed);
   // The `finally` check of that run may be pending.
   yield;
-  return { ...answer('not-found'), repeated };
+  return { ...missed, repeated };
 }
 
 function runsText({ runs, searched }: Answer): string {

@@ -136,6 +136,8 @@ class GracefulShutdown extends ServiceMonitor {
       message: `${id} drops ${text}, which was in flight when it received ${signal}`,
       facts: [{ text: `${id} received ${text} at ${Math.round(at / 1000)} ms`, node: id, event }],
       witness: { node: id, request: text },
+      // The bug is in the shutdown, whichever request is in flight.
+      key: withoutValues(`${id} drops a request on ${signal}`),
     };
   }
 }
