@@ -17,4 +17,4 @@ export { isGap, refusalWarnings, warningsOf } from './warnings.ts';
 export { unusedSettings } from './unused-settings.ts';
 export { requirementReasons } from './untested.ts';
 export { protocolText } from './complete.ts';
-export { knownStateWarnings, knownWarnings } from './known.ts';
+export { knownReasons, knownStateWarnings, knownWarnings } from './known.ts';

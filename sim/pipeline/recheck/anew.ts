@@ -1,6 +1,6 @@
 /** A new search for past failures. After a change of the code, nearby runs prove little. */
 import type { Violation } from '../../engine/index.ts';
-import type { Subject } from '../../load/run/index.ts';
+import { knownReasons, type Subject, type Tally } from '../../load/run/index.ts';
 import { defaultPortfolio } from '../../search/index.ts';
 import { failureOf, type Failure } from '../failure.ts';
 import { goingPast, warningsIn } from '../follow-through.ts';
@@ -69,14 +69,17 @@ export async function searchAnew(
     }
     runs += totals.runs;
     work += totals.work;
-    const { tally } = totals;
-    for (const { invariant } of sought) {
-      if ((tally[`open ${invariant}`] ?? 0) < (tally.runs ?? 0)) tested.add(invariant);
-    }
+    for (const { invariant } of sought)
+      if (hasTested(totals.tally, invariant)) tested.add(invariant);
     if (totals.found !== null)
       return { failure: failureOf(subject, totals.found), runs, work, isCut: false, tested };
   }
   return { failure: other, runs, work, isCut: runs < wanted, tested };
+}
+
+function hasTested(tally: Readonly<Tally>, invariant: string): boolean {
+  const isOpenInAll = (tally[`open ${invariant}`] ?? 0) === (tally.runs ?? 0);
+  return !isOpenInAll && knownReasons(tally).length === 0;
 }
 
 /** A strategy that has found a failure is likely to find it again. The others get runs too. */

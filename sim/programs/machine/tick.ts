@@ -16,9 +16,11 @@ export interface Tick {
 
 /** Everything that can happen to a program. */
 export type Input =
-  /** `connections`: how many keys the node's earlier processes have used in this microsecond. */
-  | { readonly kind: 'start'; readonly connections?: number }
-  | { readonly kind: 'wake' | 'synced' | 'hang up' }
+  | {
+      readonly kind: 'start' | 'wake' | 'synced' | 'hang up';
+      /** At a start, how many keys the node's earlier processes have used in this microsecond. */
+      readonly connections?: number;
+    }
   | { readonly kind: 'part'; readonly from: NodeId; readonly part: Segment }
   | { readonly kind: 'datagram'; readonly from: NodeId; readonly datagram: Datagram }
   | { readonly kind: 'stdin'; readonly text: string }
