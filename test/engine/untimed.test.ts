@@ -48,8 +48,8 @@ function drawWorld(trial: Trial, config: Partial<WorldConfig> = {}): World {
   const puppets = stage(settings, { leaseTimers: [LEASE] });
   const { world } = puppets;
   puppets.act(trial.below(3), (effects) => effects.persist());
-  if (trial.oneIn(3)) puppets.act(2, (effects) => world.now > 0 && effects.exit?.());
   for (let left = trial.below(25); left > 0; left--) addEvent(trial, world);
+  if (trial.oneIn(3)) puppets.act(2, (effects) => effects.exit?.());
   for (const id of world.nodeIds) {
     const kind = trial.pick(['pause', 'kill', 'crash']);
     if (trial.oneIn(3)) puppets.inject({ kind, nodes: [id] });

@@ -80,6 +80,7 @@ property('a ledger knows who stores what, and what is chosen', effort, (trial) =
 
   const base = trial.between(0, SLOTS);
   ledger.forget(base);
+  assert.equal(ledger.isForgotten(Math.min(base, decided)), true);
   assert.equal(ledger.isForgotten(Math.min(base, decided) + 1), false);
   const last = SLOTS + 2;
   const configurations = [last, last + 1].map((slot) => ({

@@ -117,6 +117,32 @@ slow('a new search decides if no run near the saved one tests the invariant', as
   expect(regressions.undecided).toEqual([]);
 });
 
+slow('a file stays undecided if the new search does not test its invariant either', async () => {
+  const kept = join(folder, 'never');
+  mkdirSync(kept);
+  writeFileSync(join(kept, 'idle.mjs'), 'setInterval(() => {}, 60_000);');
+  const file = join(kept, 'idle.yaml');
+  const programs = { app: { run: './idle.mjs' } };
+  const checks = ['graceful-shutdown'];
+  writeFileSync(file, JSON.stringify({ programs, checks, faults: ['stop'], duration: '1s' }));
+  const invariants = ['service/graceful-shutdown', 'raft/election-safety'];
+  for (const [i, invariant] of invariants.entries()) {
+    const saved = { ...past, invariant, search: { runs: 1 } };
+    writeFileSync(join(kept, `${i}.regression`), regressionText(saved, '', raft));
+  }
+  const { out } = await cli([
+    'search',
+    file,
+    '-j1',
+    '--seed=1',
+    '--runs=1',
+    '--regressions',
+    kept,
+    '--json',
+  ]);
+  for (const id of invariants) expect(out).toContain(`100 runs of a new search tested ${id}`);
+});
+
 slow('a new search has six times the runs, and warns if time ends it', async () => {
   const kept = join(folder, 'cut');
   mkdirSync(kept);

@@ -28,7 +28,7 @@ export interface Searched {
   readonly runs: number;
   readonly work: number;
   readonly isCut: boolean;
-  /** The invariants of the past failures to which some run gave something to check. */
+  /** The invariants to which some run gave something to check. */
   readonly tested: ReadonlySet<string>;
 }
 
@@ -54,6 +54,8 @@ export async function searchAnew(
   let work = 0;
   let other: Failure | null = null;
   const tested = new Set<string>();
+  // A tally does not say whether an on-demand invariant was tested.
+  const tallied = subject.prepare(seed).world.invariants.filter((one) => one.isOnDemand !== true);
   for (const [i, strategy] of strategies.entries()) {
     if (runs >= wanted || isOver()) break;
     const target = { subject, seed: `${seed}/${i}`, strategy };
@@ -69,8 +71,7 @@ export async function searchAnew(
     }
     runs += totals.runs;
     work += totals.work;
-    for (const { invariant } of sought)
-      if (hasTested(totals.tally, invariant)) tested.add(invariant);
+    for (const { id } of tallied) if (hasTested(totals.tally, id)) tested.add(id);
     if (totals.found !== null)
       return { failure: failureOf(subject, totals.found), runs, work, isCut: false, tested };
   }

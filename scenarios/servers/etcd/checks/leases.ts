@@ -231,8 +231,8 @@ export class Leases {
 
   /** The rarest thing that has happened to the lease, which is the best hint at the cause. */
   private circumstance({ id, term }: Lease): string {
-    if (Number(id) < 0) return 'with a negative ID';
     if (this.haveChangesOverlapped) return 'after overlapping changes of members';
+    if (Number(id) < 0) return 'with a negative ID';
     return term < this.term ? 'after an election' : 'under one leader';
   }
 
