@@ -141,9 +141,10 @@ export function answerText(known: Regression, answer: Answer): string {
 }
 
 export function whyOpen({ invariant, subject, isLost }: Regression, answer: Answer): string {
-  if (answer.outcome === 'cut') return `stopped after ${runsText(answer)}; allow more time`;
+  const runs = runsText(answer);
+  if (answer.outcome === 'cut') return `stopped after ${runs}; allow more time`;
   if (isLost) return 'no schedule can express the saved run; search again';
   if (answer.outcome === 'untested')
-    return `none of ${runsText(answer)} tested ${invariant}; check that the code still gets that far`;
+    return `none of ${runs} tested ${invariant}; check that the code still gets that far`;
   return missingRules(subject.scenario)?.message ?? `${invariant} is not checked here; restore it`;
 }
