@@ -5,6 +5,7 @@
 import { ensure, latestBug, throwBugSince } from './simulator-bug.ts';
 import type { Adversary, WorldConfig } from './world-interface.ts';
 import { assert, AssertionError, ModuleError } from './assert.ts';
+import { merged } from './clone.ts';
 import { ClientActions } from './nodes/client-effects.ts';
 import { forkClients, type ClientsConfig } from './nodes/clients.ts';
 import type { Counters, Director, World as WorldInterface } from './world-interface.ts';
@@ -128,7 +129,7 @@ class Cluster implements World {
       this.heldParts = parent.heldParts;
       this.usage = parent.usage;
       this.isBeyondBounds = parent.isBeyondBounds;
-      this.counters = { ...parent.counters, byKind: parent.counters.byKind.slice() };
+      this.counters = merged(parent.counters, { byKind: parent.counters.byKind.slice() });
       this.draws = parent.draws.fork(strategy);
       this.watchers = forkWatchers(parent.watchers);
       this.violation = parent.violation;

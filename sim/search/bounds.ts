@@ -18,6 +18,8 @@ import { passesLastEpoch } from './last-epoch.ts';
 const NODE_FAULTS = ['amnesia', 'twin'] as const;
 type NodeFaultKind = (typeof NODE_FAULTS)[number];
 
+const KEYS = 'xyzw';
+
 const STATED = [
   [ChoiceClass.crash, 'crashes'],
   [ChoiceClass.client, 'requests'],
@@ -28,6 +30,8 @@ const STATED = [
 export class ScopedBounds implements Bounds {
   private readonly scope: Scope;
   private readonly spreadsRequests: boolean;
+  /** The number of keys that `put`s use. */
+  private readonly keys: number;
   private readonly budgets = new Int32Array(choiceClasses);
   private inherited: Int32Array | null = null;
   /** Whether requests include `put`. By default only with leaders and without clients. */
@@ -56,7 +60,8 @@ export class ScopedBounds implements Bounds {
   leaders = 0;
 
   /** `spreadsRequests`: spreads them over nodes and keys, so that no write hides a lost one. */
-  constructor(scope: Scope, spreadsRequests = false) {
+  constructor(scope: Scope, spreadsRequests = false, hasOneKey = !spreadsRequests) {
+    this.keys = hasOneKey ? 1 : KEYS.length;
     this.spreadsRequests = spreadsRequests;
     this.scope = scope;
     this.processes = new ProcessFaults((fault) => this.permits(fault));
@@ -264,7 +269,7 @@ export class ScopedBounds implements Bounds {
     const { requests, operations } = this.scope;
     const kind = (index % this.kinds) + (this.hasPut ? 0 : 1);
     const value = operations - (this.budgets[ChoiceClass.client] as number);
-    const key = 'xyzw'.charAt(this.spreadsRequests ? value % 4 : 0);
+    const key = KEYS.charAt(value % this.keys);
     return requests[kind - 1] ?? { type: 'put', key, value };
   }
 

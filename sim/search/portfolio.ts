@@ -188,7 +188,9 @@ export function portfolioFor(portfolio: Portfolio, about: AboutWorld): Portfolio
   const ordinary = leansOnClocks ? [...always, { arm: staleLeader, weight: 1500 }] : always;
   const owesProgress = promisesProgress && about.toleratesLies === true;
   const fixed = mayLie ? withByzantineStrategies(ordinary, owesProgress, runsPrograms) : ordinary;
-  const blocks = runsPrograms ? portfolio.blocks : [{ arm: turns, first: 7, every: 8 }];
+  // With clients, a block of `turns` takes as long as about nine others.
+  const blocksOfTurns = { arm: turns, first: 7, every: hasClients ? 32 : 8 };
+  const blocks = runsPrograms ? portfolio.blocks : [blocksOfTurns];
   return {
     name: portfolio.name,
     arms: fixed,

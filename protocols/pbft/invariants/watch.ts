@@ -2,6 +2,7 @@
  * After each event on a correct replica, finds what changed and calls only the hooks for those
  * changes.
  */
+import { merged } from '../../../sim/engine/index.ts';
 import type {
   Finding,
   Invariant,
@@ -145,7 +146,7 @@ class Watch implements Monitor {
     const before = incarnation === seen.incarnation ? { view: seen.view } : null;
     const change = { world, node, state, before };
     if (before === null) {
-      seen = { ...unseen(), incarnation };
+      seen = merged(unseen(), { incarnation });
       this.seen[node] = seen;
       for (const checker of this.checkers) checker.onStart?.(change);
     }
@@ -168,7 +169,7 @@ class Watch implements Monitor {
     return new Watch(
       this.hooks,
       this.checkers.map((checker) => checker.fork()),
-      this.seen.map((seen) => ({ ...seen })),
+      this.seen.map((seen) => merged(seen, {})),
     );
   }
 

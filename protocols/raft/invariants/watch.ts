@@ -3,6 +3,7 @@
  * event that changes nothing costs a few comparisons.
  */
 import {
+  merged,
   mix,
   type Finding,
   type Invariant,
@@ -168,7 +169,7 @@ class Watch implements Monitor {
 
   fork(): Monitor {
     const checkers = this.checkers.map((checker) => checker.fork());
-    const seen = this.seen.map((server) => ({ ...server }));
+    const seen = this.seen.map((server) => merged(server, {}));
     const known = this.known.map((one) => (one === null ? null : forkKnown(one)));
     return new Watch(this.hooks, checkers, seen, known);
   }

@@ -1,4 +1,5 @@
 /** The engine's view of clients: their number, their workload and the history that they record. */
+import { merged } from '../clone.ts';
 import type { Command, Completion, ClientProtocol, Plain } from '../protocol.ts';
 
 /** From `fromUs` clients only read. Reads must agree `spreadUs` after the last write or fault. */
@@ -63,5 +64,5 @@ export interface ClientsConfig {
 export function forkClients(config: ClientsConfig | null): ClientsConfig | null {
   if (config === null) return null;
   const history = config.history?.fork() ?? null;
-  return { ...config, workload: config.workload.fork(), history };
+  return merged(config, { workload: config.workload.fork(), history });
 }

@@ -2,7 +2,7 @@
  * A node's disk. Writes from persist() wait in order for the next sync, and one sync covers all
  * writes made before it began (group commit). A crash loses unsynced writes.
  */
-import { clone, isForkable } from '../clone.ts';
+import { clone, isForkable, merged } from '../clone.ts';
 import type { Payload } from '../event.ts';
 import type { ArmedFailpoint, FileCallLog } from './failpoints.ts';
 import type { AnyMessage, DiskRefusal, Effects } from '../protocol.ts';
@@ -90,7 +90,7 @@ export class Disk {
   writes: Write[] = [];
   syncing = 0;
   nextToken = 1;
-  faults: DiskFaults = { ...healthy };
+  faults: DiskFaults = merged(healthy, {});
   failpoints = NO_FAILPOINTS;
   /** When the last call that a failpoint has stalled goes on. */
   stalledUntil = 0;
@@ -216,7 +216,7 @@ export class Disk {
     copy.failpoints = this.failpoints;
     copy.stalledUntil = this.stalledUntil;
     copy.fileCalls = this.fileCalls;
-    copy.faults = { ...this.faults };
+    copy.faults = merged(this.faults, {});
     return copy;
   }
 

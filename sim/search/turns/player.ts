@@ -1,6 +1,6 @@
 /** Plays turns in a world, and plays them again from its start. */
 import { ChoiceClass, Choices, run, valueOf } from '../../engine/index.ts';
-import type { FaultAction, Strategy, World } from '../../engine/index.ts';
+import type { Strategy, World } from '../../engine/index.ts';
 import { ScopedBounds } from '../bounds.ts';
 import { driftClocks } from '../clocks.ts';
 import { Rng } from '../rng.ts';
@@ -47,27 +47,10 @@ const LOWER_BUDGETS = new Map<ChoiceClass, readonly number[]>([
 ]);
 
 /** Any node gets requests and timeouts. All `put`s have one key, so that they conflict. */
-class TurnBounds extends ScopedBounds {
-  private readonly ownRequests: readonly unknown[];
-
-  constructor(scope: Scope) {
-    super(
-      {
-        ...scope,
-        lies: LIES_FACTOR * scope.lies,
-        operations: OPERATIONS_FACTOR * scope.operations,
-      },
-      true,
-    );
-    this.ownRequests = scope.requests;
-  }
-
-  override fault(world: World, kind: ChoiceClass, index: number, choices: Choices): FaultAction {
-    const fault = super.fault(world, kind, index, choices);
-    const { command } = fault;
-    if (kind !== ChoiceClass.client || this.ownRequests.includes(command)) return fault;
-    return { ...fault, command: { ...(command as object), key: 'x' } };
-  }
+function boundsOf(scope: Scope): ScopedBounds {
+  const lies = LIES_FACTOR * scope.lies;
+  const operations = OPERATIONS_FACTOR * scope.operations;
+  return new ScopedBounds({ ...scope, lies, operations }, true, true);
 }
 
 export class Player implements Strategy {
@@ -75,13 +58,13 @@ export class Player implements Strategy {
   readonly order = 'untimed';
   readonly draw = valueOf;
   private readonly context: SearchContext;
-  private readonly bounds: TurnBounds;
+  private readonly bounds: ScopedBounds;
   private readonly choices: Choices;
   private current: { readonly world: World; readonly steps: Steps } | null = null;
 
   constructor(context: SearchContext) {
     this.context = context;
-    this.bounds = new TurnBounds(context.scope);
+    this.bounds = boundsOf(context.scope);
     this.choices = new Choices(this.bounds);
   }
 
