@@ -5,12 +5,13 @@ const skips: Readonly<Record<string, Readonly<Record<string, RegExp>>>> = {
   'too long for CI; `npm run soak -- tests outside` runs it': {
     'outside/campaign/backends.outside.ts':
       /BullMQ > (?:a full disk|damage to the store|--time ends)/,
+    'outside/install/first-minutes.outside.ts': /^attw finds/,
     'outside/languages/nodes.outside.ts': /without retries it loses a message/,
     'outside/liferaft.outside.ts': /two leaders within 1,000 runs/,
     'outside/packages/packages.outside.ts': /a second version of Node/,
     'outside/real-node/real-node.outside.ts': /better-sqlite3 loses a commit/,
     'outside/servers/databases.outside.ts': /> (?:a search of \S+ finds a lost write|\S+ passes)$/,
-    'outside/services/services.outside.ts': /plain try gets past a login/,
+    'outside/services/services.outside.ts': /^NestJS|^Next\.js|plain try gets past a login/,
     'outside/stand-ins/faults.outside.ts': /writes resume after a failover/,
     'outside/try/jest.outside.ts': /CommonJS without any|ES modules$|ts-jest with module/,
     'outside/try/services.outside.ts': /a room whose insert has failed/,

@@ -4,6 +4,7 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { beforeAll, expect, test } from 'vitest';
+import { isSoak } from '../../helpers/amount.ts';
 import { blocks, checkout, pinned, Project, tarball, tool } from './project.ts';
 
 const project = new Project();
@@ -100,8 +101,11 @@ test('the commands for campaigns without a queue work, with a smaller budget', a
   }
 });
 
-test('publint and attw find nothing wrong with the tarball', async () => {
+test('publint finds nothing wrong with the tarball', async () => {
   expect(await checkout.run(`npx --no publint run --strict "${tarball}"`)).toContain('All good');
+});
+
+test.runIf(isSoak)('attw finds nothing wrong with its types', async () => {
   const flags = '--profile esm-only --no-definitely-typed --include-entrypoints protocols/raft';
   await checkout.run(`${tool('@arethetypeswrong/cli/dist/index.js')} "${tarball}" ${flags}`);
 });

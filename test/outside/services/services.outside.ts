@@ -13,7 +13,10 @@ useMemoryForFiles();
 const project = new Project(join(temporaryFolder(), 'my projéct'));
 const env = { SCHISM_SEED: '1', TMPDIR: tmpdir() };
 
-beforeAll(() => install(project.folder, tarball, ['shop', 'billing', 'notes']));
+// In CI, frameworks.outside.ts runs NestJS and Next.js.
+const services: Service[] = isSoak ? ['shop', 'billing', 'notes'] : ['shop'];
+
+beforeAll(() => install(project.folder, tarball, services));
 
 /** Builds the service with its bug, and returns the output of a command that has to fail. */
 async function runBroken(service: Service, command: string): Promise<string> {
@@ -36,25 +39,30 @@ test('Express with Prisma: a lost update sells more than the stock', async () =>
   expect(await runFixed('shop', 'shop.sim.test.mjs')).toMatch(/10 runs, .*201 ×/);
 });
 
-test('NestJS with TypeORM and BullMQ: a retried job writes a second invoice', async () => {
-  const report = await runBroken('billing', 'node --test billing.sim.test.mjs');
-  expect(report).toMatch(/INSERT INTO "invoices"[^]*finally fails at billing\.sim/);
-  expect(report).toContain('each fault is needed');
-  expect(await runFixed('billing', 'billing.sim.test.mjs')).toMatch(/10 runs, .*201 ×/);
-});
+test.runIf(isSoak)(
+  'NestJS with TypeORM and BullMQ: a retried job writes a second invoice',
+  async () => {
+    const report = await runBroken('billing', 'node --test billing.sim.test.mjs');
+    expect(report).toMatch(/INSERT INTO "invoices"[^]*finally fails at billing\.sim/);
+    expect(report).toContain('each fault is needed');
+    expect(await runFixed('billing', 'billing.sim.test.mjs')).toMatch(/10 runs, .*201 ×/);
+  },
+);
 
-test('Next.js: try finds that the only connection to Postgres is never replaced', async () => {
-  copyService(project.folder, 'notes');
-  // Probes that keep succeeding must not hide the page. They also cost far less than it does.
-  for (const probe of ['live', 'ready'])
-    project.write(`app/${probe}/route.js`, "export const GET = () => new Response('ok');");
-  await build(project.folder);
-  const command = 'npx --no schism try / /live /ready --runs 10 --time 10m';
-  const report = await project.run(command, 1, env);
-  expect(report).toMatch(/✗ web does not recover: .*GET \/ still gets 500.*, when /);
-  // A build of Next.js is the slowest step here.
-  if (isSoak) expect(await runFixed('notes', 'web.sim.test.mjs')).toMatch(/pass 3\b/);
-});
+test.runIf(isSoak)(
+  'Next.js: try finds that the only connection to Postgres is never replaced',
+  async () => {
+    copyService(project.folder, 'notes');
+    // Probes that keep succeeding must not hide the page. They also cost far less than it does.
+    for (const probe of ['live', 'ready'])
+      project.write(`app/${probe}/route.js`, "export const GET = () => new Response('ok');");
+    await build(project.folder);
+    const command = 'npx --no schism try / /live /ready --runs 10 --time 10m';
+    const report = await project.run(command, 1, env);
+    expect(report).toMatch(/✗ web does not recover: .*GET \/ still gets 500.*, when /);
+    expect(await runFixed('notes', 'web.sim.test.mjs')).toMatch(/pass 3\b/);
+  },
+);
 
 // The second invoice of billing is in no answer of the service, so only a rule finds it.
 test.runIf(isSoak).each<[Service, RegExp]>([

@@ -116,6 +116,15 @@ test.each([
   expect(await found(change, faults, restart)).toContain(expected);
 });
 
+test('a probe that keeps succeeding does not hide a route that does not recover', async () => {
+  const handle = `if (request.url === '/live') response.end(); else ${right.handle}`;
+  const client = async () => {
+    for (const path of ['live', 'items']) await (await fetch(`http://api/${path}`)).text();
+  };
+  const report = await found({ onClose: '', handle }, broken, undefined, client);
+  expect(report).toContain('GET /items still gets 500');
+});
+
 test.each([
   ['reconnects and times out', {}, { ...broken, crash: ['store'] }, undefined],
   ['drains on SIGTERM', {}, stopped, undefined],
