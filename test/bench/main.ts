@@ -49,7 +49,7 @@ const benches: Readonly<Record<string, Bench>> = {
     run: async () => (await import('./held-out/index.ts')).heldOutBench(),
   },
   papers: {
-    what: 'whether the default search finds the known flaws of FaB, Fast Paxos and Chord',
+    what: 'whether the default search finds the known flaws of published protocols',
     onRequest: true,
     run: async () => (await import('./papers/index.ts')).papersBench(values),
   },

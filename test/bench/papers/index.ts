@@ -1,17 +1,27 @@
-/** Searches three protocols from papers with the built command and its defaults. Needs Linux. */
+/** Searches protocols from papers with the built command and its defaults. Needs Linux. */
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { BUILT, treeCpuMs } from '../process.ts';
 
-const PAPERS = ['fab', 'fast-paxos', 'chord'];
+const FIRST_SET = ['fab', 'fast-paxos', 'chord'];
+export const SECOND_SET = [
+  'paxos-simple',
+  'raft-membership',
+  'mongo-pull',
+  'kafka-truncation',
+  'vr-state-transfer',
+  'vr-recovery',
+  'hotstuff-indirect',
+  'tendermint-unlock',
+];
 const SEEDS = ['1', '2', '3'];
 const CPU_LIMIT_MS = 60_000;
 const FIXED_RUNS = '20000';
 const POLL_MS = 100;
 
 interface Selection {
-  /** Names of protocols, separated by commas. */
+  /** `first`, `second` or names of protocols, separated by commas. */
   readonly only?: string;
   /** `flawed`, `fixed` or both. */
   readonly columns?: string;
@@ -37,7 +47,7 @@ interface Trial {
 export async function papersBench(selection: Selection): Promise<{ trials: Trial[] }> {
   const columns = selection.columns?.split(',') ?? ['flawed', 'fixed'];
   const trials: Trial[] = [];
-  for (const paper of selection.only?.split(',') ?? PAPERS) {
+  for (const paper of (selection.only ?? 'first,second').split(',').flatMap(pathsOf)) {
     if (columns.includes('flawed')) {
       for (const seed of selection.seed?.split(',') ?? SEEDS) {
         trials.push(await trial(paper, seed, ['--until-fail'], CPU_LIMIT_MS));
@@ -48,6 +58,16 @@ export async function papersBench(selection: Selection): Promise<{ trials: Trial
     }
   }
   return { trials };
+}
+
+/** The scenarios of a set or of one protocol, without `.yaml`. */
+function pathsOf(name: string): string[] {
+  if (name === 'first') return FIRST_SET;
+  if (name === 'second') return SECOND_SET.flatMap(pathsOf);
+  if (FIRST_SET.includes(name)) return [name];
+  if (SECOND_SET.includes(name)) return [`second/${name}`];
+  const known = ['first', 'second', ...FIRST_SET, ...SECOND_SET].join(', ');
+  throw new Error(`--only: expected one of ${known}, but got ${name}`);
 }
 
 async function trial(

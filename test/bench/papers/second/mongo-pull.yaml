@@ -1,0 +1,8 @@
+name: mongo-pull, flawed
+protocol: ./mongo-pull.mjs
+cluster_config: { nodes: 3 }
+options: { fixed: false }
+workload: { clients: 3, operations: register }
+consistency_requirement: linearizable
+invariants: [history/linearizable]
+seed: 1

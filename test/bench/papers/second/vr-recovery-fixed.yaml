@@ -1,0 +1,8 @@
+name: vr-recovery, fixed
+protocol: ./vr-recovery.mjs
+cluster_config: { nodes: 3 }
+options: { fixed: true }
+workload: { clients: 3, operations: register }
+consistency_requirement: linearizable
+invariants: [history/linearizable]
+seed: 1

@@ -1,0 +1,8 @@
+name: vr-state-transfer, fixed
+protocol: ./vr-state-transfer.mjs
+cluster_config: { nodes: 3 }
+options: { fixed: true }
+workload: { clients: 3, operations: register }
+bounds: { crashes: 1, restarts: 0 }
+invariants: [vr/agreement]
+seed: 1
