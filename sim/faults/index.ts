@@ -8,7 +8,7 @@ export { signedAs, withSignature, type Forger } from './byzantine/rewrite.ts';
 export { withForgedFields } from './byzantine/forged.ts';
 export type { OwnLieContext, OwnLies } from './byzantine/state.ts';
 export { leavesOf, valueAt } from './byzantine/structure.ts';
-export { byzantineFaultsEnd } from './byzantine/format.ts';
+export { behaviourOf, byzantineFaultsEnd } from './byzantine/format.ts';
 export type { Topology } from './cluster-forms.ts';
 export { combine } from './combine.ts';
 export { awaitCondition, holds, type Wait } from './condition.ts';

@@ -1,14 +1,28 @@
 /** The probed states that a search or campaign reports as never reached. */
 import { endsProcess, type FaultName } from '../faults/index.ts';
+import type { Scenario } from '../scenario/index.ts';
 
-/** Leaves out the restart probe if no node ever went down: it could not have been reached. */
+/** What is known of the runs. */
+interface Setting {
+  readonly scenario?: Scenario | undefined;
+  readonly hasLogs?: boolean;
+}
+
+/** Leaves out the probes that no run could have reached. */
 export function unreachedProbes<Probe extends { readonly id: string }>(
   probes: readonly Probe[],
   reached: ReadonlyMap<string, number>,
   tally: Readonly<Record<string, number>>,
+  { scenario, hasLogs = true }: Setting = {},
 ): Probe[] {
   const wentDown = Object.keys(tally).some(
     (name) => name.startsWith('fault ') && endsProcess(name.slice('fault '.length) as FaultName),
   );
-  return probes.filter(({ id }) => (reached.get(id) ?? 0) === 0 && (id !== 'restart' || wentDown));
+  const isAlone = scenario?.cluster_config.nodes === 1;
+  const isPossible: Readonly<Record<string, boolean>> = {
+    restart: wentDown && scenario?.bounds?.restarts !== 0,
+    conflict: hasLogs && !isAlone,
+    'two-leaders': !isAlone,
+  };
+  return probes.filter(({ id }) => (reached.get(id) ?? 0) === 0 && isPossible[id] !== false);
 }

@@ -38,7 +38,13 @@ test('it is tested once two nodes have decided, and compares values by content',
   expect(monitor.judged).toBe(false);
   expect(show(2, [{ b: 2, a: 1 }])).toBeNull();
   expect(monitor.judged).toBe(true);
-  expect(show(1, [null, 'z'])?.message).toBe('n2 changes its decision at position 1');
+  expect(show(1, [null, 'z'])?.message).toBe('n2 changes its decision at position 2');
+});
+
+test('the positions of an object keep their numbers', () => {
+  const { show } = cluster();
+  show(0, { 0: 'x' });
+  expect(show(0, { 0: 'y' })?.message).toBe('n1 changes its decision at position 0');
 });
 
 test.each([false, true])('a crash undoes only an unsynced decision (synced: %s)', (isSynced) => {

@@ -8,6 +8,7 @@ import { runScenario } from '../../sim/trace/run-scenario.ts';
 import * as chord from '../bench/papers/chord.ts';
 import * as fab from '../bench/papers/fab.ts';
 import * as fastPaxos from '../bench/papers/fast-paxos.ts';
+import { SECOND_SET } from '../bench/papers/index.ts';
 import { slow } from '../helpers/slow.ts';
 
 describe.each([
@@ -42,4 +43,52 @@ test('the story tells each question before its answer, although the questions ar
     .finish()
     .moments.flatMap((line) => /.*(?= purpose=join)/.exec(line.text) ?? []);
   expect(joins).toEqual(['n5 → n4 Ask', 'n4 → n5 Answer', 'n6 → n4 Ask', 'n4 → n6 Answer']);
+});
+
+const SECOND = 'test/bench/papers/second';
+
+/** Plays a scenario of the second set. */
+async function played(name: string, variant = 'by-hand') {
+  const module = (await import(`../bench/papers/second/${name}.mjs`)) as Record<string, unknown>;
+  const text = readFileSync(`${SECOND}/${name}-${variant}.yaml`, 'utf8');
+  const story = new Story({ isUsers: true });
+  const { world } = runScenario(subject(text, module).prepare('1'), { observers: [story] });
+  const { moments, ending } = story.finish();
+  return { text, world, lines: [...moments.map((line) => line.text), ...ending.details] };
+}
+
+test.each(SECOND_SET)('%s fails its schedule by hand, unless it is fixed', async (name) => {
+  const { text, world } = await played(name);
+  expect(text).toContain(`expect: { ${world.violation?.invariant}: violates }`);
+  const fixed = await played(name, 'fixed-by-hand');
+  expect(fixed.world.violation).toBeNull();
+  expect(fixed.world.eventIndex).toBeGreaterThanOrEqual(world.eventIndex);
+});
+
+test('an entry of view 0 is lost when the log is truncated, and has one number', async () => {
+  const { lines } = await played('vr-state-transfer');
+  const loss = lines.indexOf('n3 loses entry 1, which was already committed');
+  expect(lines[loss - 1]).toMatch(/^n2 → n3 Commit .* log=\[\]/);
+  expect(lines).toContain('n1 decides "c3-1" at position 1');
+});
+
+test('a leader does not learn of a view from itself', async () => {
+  const { lines } = await played('hotstuff-indirect');
+  expect(lines).toContain('n3 moves to view 7 and steps down');
+});
+
+test('the story marks every invented message, and no other', async () => {
+  const { lines } = await played('tendermint-unlock');
+  const marked = lines.filter((line) => line.includes('(a lie)'));
+  expect(marked).toEqual(lines.filter((line) => line.startsWith('n3 → ')));
+  expect(marked.at(-1)).toContain('Precommit round=3');
+  expect(lines).toContain('Byzantine node n3 misbehaves 11 times (invent 11)');
+  expect(lines.join()).not.toContain('corrupt');
+});
+
+test.each([
+  ['raft-membership', /n4 → n2 Appended term=2 match=1: n2 sets commit=1\nn2 decides /],
+  ['mongo-pull', /n2 → n3 UpdatePosition term=2 .*: n3 sets commit=2/],
+])('the story of %s, which has terms, shows the unsafe commit', async (name, commit) => {
+  expect((await played(name)).lines.join('\n')).toMatch(commit);
 });

@@ -96,7 +96,7 @@ ${tablePart(['Scenario', ...heads, 'End states', 'Probes'], byScenario)}`;
 }
 
 function unreachedOf({ target, probes, arms, happened }: Coverage): Markup {
-  const never = unreachedProbes(target.probes, probes, happened).map(({ title }) => title);
+  const never = unreachedProbes(target.probes, probes, happened, target).map(({ title }) => title);
   const idle = target.arms.flatMap(({ name }) => (arms.has(name) ? [] : name));
   return markup`<b>${target.file}</b>
 ${never.length > 0 ? markup`<br>No run ended in this state: ${never.join('; ')}` : ''}

@@ -72,7 +72,6 @@ export function verdictLine(verdict: Verdict, session: Session): string {
 
 /** What the search covered, and what it did not. */
 function explored({ totals, plan, saved }: SearchResult): string {
-  const never = unreachedProbes(searchFor(plan).probes ?? [], totals.probes, totals.tally);
   const timed = ['swarm', 'timelines', 'aimed', 'paced', 'leader-changes'].reduce(
     (sum, arm) => sum + (totals.arms.get(arm)?.runs ?? 0),
     0,
@@ -101,13 +100,19 @@ function explored({ totals, plan, saved }: SearchResult): string {
             (timed === 0 ? '' : ` (the last four were tried in only ${count(timed, 'run')})`),
     ],
   ];
-  const ending = endingIn(begin(plan.subject, plan.seed).world);
+  const { world } = begin(plan.subject, plan.seed);
+  const ending = endingIn(world);
   if (ending.length > 0 && !hasModel) {
     rows.push([
       'Unchecked',
       `these invariants, in runs that a bound cut short: ${ending.join(', ')}`,
     ]);
   }
+  const hasLogs =
+    nodeKindOf(plan.subject).showsRoles &&
+    world.nodes.some(({ state }) => state === null || world.protocol.observe(state).log !== null);
+  const setting = { scenario: plan.subject.scenario, hasLogs };
+  const never = unreachedProbes(searchFor(plan).probes ?? [], totals.probes, totals.tally, setting);
   if (never.length > 0) rows.push(['Unreached', never.map(({ title }) => title).join('; ')]);
   return table(rows);
 }

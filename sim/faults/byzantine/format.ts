@@ -16,6 +16,11 @@ export function byzantineEndText({ nodes, behaviours }: Kind<'byzantine'>): stri
   return `a Byzantine fault of ${list(nodes)} ends (${ways})`;
 }
 
+/** A schedule's lie is `corrupt` by default, but one that names only a link alters no message. */
+export function behaviourOf({ how, message }: Pick<Kind<'lie'>, 'how' | 'message'>): string {
+  return how === 'corrupt' && !message.includes(' ') ? 'invent' : how;
+}
+
 /** `n1 lies to n2 (corrupt): AppendEntries term=4 +1, where term is 4 instead of 3`. */
 export function lieText(fault: Kind<'lie'>, done: FaultAction): string {
   const [who = '', type = ''] = fault.message.replace(/#[0-9a-f]{8}$/, '').split(' ');
@@ -24,7 +29,7 @@ export function lieText(fault: Kind<'lie'>, done: FaultAction): string {
   if (fault.byUs !== undefined) return `${from} sends its ${type} to ${to} late (${fault.how})`;
   const { told = '', truth = '', as } = done as { told?: string; truth?: string; as?: string };
   const { changed } = done as { changed?: string };
-  const start = `${from} lies to ${to} (${fault.how})`;
+  const start = `${from} lies to ${to} (${behaviourOf(fault)})`;
   if (type === '') return `${start}: it makes up ${as ?? 'a message'} ${told}`.trimEnd();
   if (changed !== undefined) {
     const message = `${as ?? type} ${told.replace(/#[0-9a-f]+$/, '')}`.trimEnd();

@@ -64,7 +64,12 @@ const operations: Check = (scenario, tally) => {
   }
   if ((workload?.clients ?? 0) === 0 || 'ok' in outcomes) return [];
   const latency = String(scenario.network_assumptions.latency_ms);
-  return [reason('no-operation-confirmed', { durationMs: duration / 1000, latency })];
+  const data = { durationMs: duration / 1000, latency };
+  if (scenario.after_schedule !== 'stop') return [reason('no-operation-confirmed', data)];
+  const message =
+    'no operation was confirmed before the schedule ended; add steps to it, ' +
+    'remove `after_schedule: stop`, or write `expect: standstill` if this is intended';
+  return [described('no-operation-confirmed', message, data)];
 };
 
 /** The adapter may be at fault in these cases, so they are no violation. */

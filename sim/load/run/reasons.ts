@@ -88,7 +88,7 @@ export const MESSAGES = {
   'fault-beyond-bounds': ['a fault of the scenario did not happen: it exceeds `{bounds}`;',
     'raise that number in `bounds`, or remove the fault'],
   'nothing-decided': ['no node decided anything in any run: `decided` of observe() stayed 0;',
-    'add a workload, or fix the election or the commit rule'],
+    'add a workload if there is none, make the run longer, or fix the election or the commit rule'],
   'report-unread': ['{programs} printed a line that resembles a report, but was not read;',
     'print the JSON directly after `schism:`;',
     'if the line is no report, add programs/reports-are-read to `skip`'],

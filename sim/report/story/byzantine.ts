@@ -4,6 +4,7 @@
  */
 import type { FaultAction, LogEvent, World } from '../../engine/index.ts';
 import { faultText, byzantineFaultsEnd, isLying, withForgedFields } from '../../faults/index.ts';
+import { behaviourOf, type Fault } from '../../faults/index.ts';
 import { count, some } from './format.ts';
 
 export class ByzantineLines {
@@ -34,11 +35,13 @@ export class ByzantineLines {
   /** Records a fault. Returns true if it is a forgery of a kind that already has a line. */
   isKnown(done: FaultAction): boolean {
     if (done.kind !== 'lie' || 'skipped' in done) return false;
-    const { message, how, as = '' } = done as { message?: string; how?: string; as?: string };
-    const stem = (message ?? '').replace(/#.*$/, '');
+    const lie = done as Extract<Fault, { kind: 'lie' }> & { as?: string };
+    const { message, as = '' } = lie;
+    const how = behaviourOf(lie);
+    const stem = message.replace(/#.*$/, '');
     const sender = /<-(\w+)/.exec(stem)?.[1] ?? '';
     const ways = this.ways.get(sender) ?? new Map<string, number>();
-    this.ways.set(sender, ways.set(how ?? '', (ways.get(how ?? '') ?? 0) + 1));
+    this.ways.set(sender, ways.set(how, (ways.get(how) ?? 0) + 1));
     const sort = `${stem.includes(' ') ? stem : `${stem} ${as}`} ${how}`;
     if (this.sorts.has(sort)) return true;
     this.sorts.add(sort);

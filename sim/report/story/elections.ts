@@ -70,10 +70,9 @@ export class Elections {
     // A crash does not count as stepping down.
     if (seen === null) return null;
     const sender = world.nodeIds[from];
-    const why =
-      sender !== undefined && seen.epoch > (before ?? 0)
-        ? `learns of ${namedEpoch(world, seen.epoch)} from ${sender} and `
-        : '';
+    const epoch = namedEpoch(world, seen.epoch);
+    const how = from === node ? `moves to ${epoch}` : `learns of ${epoch} from ${sender}`;
+    const why = sender !== undefined && seen.epoch > (before ?? 0) ? `${how} and ` : '';
     return { type: 'deposed', text: `${name} ${why}steps down` };
   }
 

@@ -110,9 +110,10 @@ export class Entries {
     const known = this.logs[node] as Entry[];
     let keep = known.length;
     // Search from the end: if two entries have the same index and term, all earlier ones match too.
-    while (keep > 0 && log.termAt((known[keep - 1] as Entry).index) !== known[keep - 1]?.term) {
+    while (keep > 0) {
+      const last = known[keep - 1] as Entry;
       // Compacted entries are not lost.
-      if ((known[keep - 1] as Entry).index < log.firstIndex) break;
+      if (last.index < log.firstIndex || hasEntry(log, last)) break;
       keep--;
     }
     const lost = known.splice(keep);
@@ -161,6 +162,11 @@ export class Entries {
       entries.findLast(({ request }) => request !== null && idOf(request) === id)?.index ?? null
     );
   }
+}
+
+/** Beyond the end of a user's log, `termAt` may return anything, or throw. */
+export function hasEntry(log: LogView, { index, term }: Entry): boolean {
+  return index <= log.lastIndex && log.termAt(index) === term;
 }
 
 const idOf = ({ client, sequence }: Logged): string => `${client}/${sequence}`;

@@ -105,7 +105,8 @@ function logChanges(old: LogView, log: LogView): Change[] {
     changes.push({ verb: 'compacts', text, entries: [old.firstIndex, log.firstIndex - 1] });
   }
   let next = Math.max(old.firstIndex, log.firstIndex);
-  while (next <= old.lastIndex && old.termAt(next) === log.termAt(next)) next++;
+  const lastShared = Math.min(old.lastIndex, log.lastIndex);
+  while (next <= lastShared && old.termAt(next) === log.termAt(next)) next++;
   for (const [verb, one] of [
     ['drops', old],
     ['appends', log],

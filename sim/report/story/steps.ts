@@ -5,7 +5,7 @@
 import type { Holdings } from '../../../protocols/common/index.ts';
 import { multiPaxosHoldings } from '../../../protocols/multi-paxos/index.ts';
 import { pbftHoldings } from '../../../protocols/pbft/index.ts';
-import { describeCommand, EventKind } from '../../engine/index.ts';
+import { describeCommand, EventKind, type FaultAction } from '../../engine/index.ts';
 import type { AnyMessage, PendingEvent, Request, Violation, World } from '../../engine/index.ts';
 import { isSignature, messageFields, type StoryLine } from '../../trace/index.ts';
 import { fieldChanges, fieldsOf } from './field-changes.ts';
@@ -19,6 +19,7 @@ const holdingsOf = new Map<string, (state: never) => Holdings>([
 
 /** Holdings, or else the fields of a state. */
 type Held = Readonly<Record<string, unknown>>;
+type Input = Pick<Step, 'senders' | 'type' | 'content'>;
 type Reader = (state: never) => Held | null;
 
 /** A longer run has not been shrunk, and a page of its steps would explain nothing. */
@@ -39,12 +40,20 @@ export class Steps {
   private readonly idle = new Set<string>();
   /** The number of messages that were sent before the current event. */
   private sent: number;
+  /** The events at which a Byzantine node altered or invented a message. */
+  private readonly forgeries = new Set<number>();
 
   constructor(world: World, isUsers: boolean) {
     this.world = world;
     this.sent = world.counters.sent;
     if (world.nodes.length < LARGE) this.read = readerOf(world, isUsers);
     for (const { index } of world.nodes) this.changesOf(index);
+  }
+
+  /** Only the first lie of each kind has a line of its own, so the steps mark them all. */
+  onFault(done: FaultAction): void {
+    const isForgery = done.kind === 'lie' && 'told' in done;
+    if (isForgery && this.read === fieldsOf) this.forgeries.add(this.world.eventIndex);
   }
 
   after(event: PendingEvent): void {
@@ -55,7 +64,7 @@ export class Steps {
     for (const { index, id: node, status } of world.nodes) {
       if (status !== 'up') continue;
       if (event.kind !== EventKind.fault && event.actor !== index) continue;
-      const input = inputOf(world, event);
+      const input = this.markedInput(event);
       const changes = this.changesOf(index);
       const key = JSON.stringify([node, input]);
       if (changes.gained.length + changes.dropped.length > 0) idle.clear();
@@ -78,6 +87,12 @@ export class Steps {
           .map(({ text }) => ({ at, event, text, details: [] })),
       )
       .slice(-MOST_FACTS);
+  }
+
+  private markedInput(event: PendingEvent): Input {
+    const input = inputOf(this.world, event);
+    if (event.kind !== EventKind.message || !this.forgeries.has(event.cause)) return input;
+    return { ...input, content: `${input.content} (a lie)`.trimStart() };
   }
 
   /** A node that is down keeps its holdings, so that its restart shows what it has lost. */
@@ -103,15 +118,18 @@ export class Steps {
   }
 }
 
-function readerOf({ protocol, nodes }: World, isUsers: boolean): Reader | undefined {
+function readerOf({ protocol, nodes, config }: World, isUsers: boolean): Reader | undefined {
   const states = nodes.flatMap(({ state }) => state ?? []);
   const holdings = holdingsOf.get(protocol.name);
   // A user's protocol may have only the name of a built-in one.
   if (holdings && states.every((state) => attempt(holdings, state) !== null)) return holdings;
   if (!isUsers || protocol.summary !== undefined) return undefined;
-  // Elections and entries tell the story of a Raft.
+  // Elections and entries explain a violation of Raft's invariants. Other protocols have terms too.
+  const isRaft =
+    protocol.name === 'raft' ||
+    config.invariants.some(({ id, isOnDemand }) => id.startsWith('raft/') && !isOnDemand);
   const hasLog = states.some((state) => protocol.observe(state).log !== null);
-  return hasLog && epochWord(protocol) === 'term' ? undefined : fieldsOf;
+  return isRaft && hasLog && epochWord(protocol) === 'term' ? undefined : fieldsOf;
 }
 
 function attempt(read: Reader, state: object): Held | null {
@@ -123,7 +141,7 @@ function attempt(read: Reader, state: object): Held | null {
   }
 }
 
-function inputOf(world: World, event: PendingEvent): Pick<Step, 'senders' | 'type' | 'content'> {
+function inputOf(world: World, event: PendingEvent): Input {
   const { kind, from, payload, name, key } = event;
   const sender = world.nodeIds[from] ?? world.clients[from - world.nodes.length]?.id;
   if (kind === EventKind.timer)

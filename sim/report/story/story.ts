@@ -7,12 +7,12 @@ import { EventKind, payloadType, type Completion, type EventRecord } from '../..
 import type { FaultAction, PendingEvent, Violation, World, WorldView } from '../../engine/index.ts';
 import { describeCommand, isEventual, type LogEvent } from '../../engine/index.ts';
 import type { RunObserver } from '../../trace/index.ts';
-import { kindsWith, list } from '../../faults/index.ts';
+import { kindsWith, list, verb } from '../../faults/index.ts';
 import { Answers, conflictOf } from './conflict.ts';
 import { Partitions, type Seen } from './partitions.ts';
 import { isPartitionChange } from './sides.ts';
 import { Elections } from './elections.ts';
-import { Entries, type Entry } from './entries.ts';
+import { Entries, hasEntry, type Entry } from './entries.ts';
 import { ByzantineLines } from './byzantine.ts';
 import { Outage } from './outage.ts';
 import { Repeats } from './repeats.ts';
@@ -84,6 +84,7 @@ export class Story extends Teller implements RunObserver {
 
   onFault(done: FaultAction): void {
     this.fault = done;
+    this.steps.onFault(done);
   }
 
   onOutcome(client: number, sequence: number, { type }: Completion): void {
@@ -209,13 +210,14 @@ export class Story extends Teller implements RunObserver {
     if (committed.length > 0 && !this.repeats.folds(world, node, 'lose')) {
       const electorates = this.seen[node]?.electorates;
       const hasVote = electorates?.some((group) => group.includes(name)) ?? true;
-      const isHeld = committed.every(({ index, term }) =>
-        this.seen.some((one, other) => other !== node && one?.log?.termAt(index) === term),
+      const isHeld = committed.every((entry) =>
+        this.seen.some((one, other) => other !== node && one?.log && hasEntry(one.log, entry)),
       );
+      const was = verb(committed.length, 'was', 'were');
       const why =
         hasVote || !isHeld
-          ? 'which was already committed'
-          : 'which was committed; it is not a voter, and other nodes still have the data';
+          ? `which ${was} already committed`
+          : `which ${was} committed; it is not a voter, and other nodes still have the data`;
       this.addLine(world.now, `${name} loses ${which(committed)}, ${why}`);
     }
     if (others.length === 0) return;

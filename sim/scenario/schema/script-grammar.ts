@@ -83,6 +83,10 @@ function parseEvent(
   const [who, what] = words;
   const type = verb === 'hold' || verb === 'drop' || verb === 'duplicate' ? verb : 'perform';
   const event = words.join(' ');
+  if (what === undefined && who?.includes('<-') === true && verb !== 'fire') {
+    const step = verb === 'perform' ? who : `${verb} ${who}`;
+    return `expected the type of the message after "${who}", as in "${step} ${exampleType(who)}"`;
+  }
   if (who === undefined || what === undefined) {
     const example = verb === 'fire' ? 'fire n1 election' : `${verb} n2<-n1 AppendEntries`;
     const shown = verb === 'perform' || verb === 'fault' ? 'n1 election' : example;
@@ -103,6 +107,12 @@ function parseEvent(
     if (problem !== null) return problem;
   }
   return { type, event };
+}
+
+/** A type of message that suits this link: a reply, a request, or one between nodes. */
+function exampleType(link: string): string {
+  if (link.startsWith('c')) return 'ok';
+  return link.includes('<-c') ? 'put' : 'AppendEntries';
 }
 
 function parseNodeFault(
