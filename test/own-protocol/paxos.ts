@@ -3,10 +3,9 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { withSlashes } from '../helpers/paths.ts';
 
-const manual = readFileSync('docs/own-protocol.md', 'utf8');
-
 /** The code block whose first line names this file. */
-export function quoted(file: string): string {
+export function quoted(file: string, page = 'docs/own-protocol.md'): string {
+  const manual = readFileSync(page, 'utf8');
   const block = new RegExp(`^(?://|#) ${file}\n[^]*?(?=^\`\`\`)`, 'm').exec(manual)?.[0];
   if (block === undefined) throw new Error(`the manual has no ${file}`);
   return block;
