@@ -40,7 +40,7 @@ export class Framing {
   /** Null if the peer speaks another protocol. */
   read(text: string): Frame[] | null {
     try {
-      if (this.wire !== null) return this.wire.read(text);
+      if (this.wire !== null) return this.wire.read(text, running().steady);
     } catch {
       return null;
     }

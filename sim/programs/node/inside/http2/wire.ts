@@ -9,6 +9,12 @@ const [PING, GOAWAY, WINDOW_UPDATE, CONTINUATION] = [6, 7, 8, 9];
 /** The first flag ends a stream, or acknowledges settings or a ping. */
 const [LAST, END_HEADERS, PADDED, PRIORITY] = [1, 4, 8, 32];
 const [HEAD, LARGEST, WINDOW] = [9, 16_384, 65_535];
+/**
+ * Once more frames than this have come in one instant, the frames of a read share one window update.
+ * A sender fills each update with a frame of its own, so a long stream of small messages would
+ * otherwise decay into frames of one byte (the silly window syndrome).
+ */
+const MOST_SEPARATE_UPDATES = 4096;
 
 type Write = (bytes: string, done?: () => void) => void;
 interface Queued {
@@ -41,6 +47,9 @@ export class Wire {
   /** By stream, the bytes sent less the peer's updates. Stream 0 is the connection. */
   private readonly used = new Map<number, number>();
   private streamWindow = WINDOW;
+  /** By stream, the bytes received for which the peer has had no update yet. */
+  private readonly owed = new Map<number, number>();
+  private burst = { at: 0, frames: 0 };
 
   constructor(isServer: boolean, write: Write) {
     this.write = write;
@@ -106,7 +115,8 @@ export class Wire {
   }
 
   /** The frames that these bytes complete. Throws if they are not HTTP/2. */
-  read(bytes: string): Frame[] {
+  read(bytes: string, now: number): Frame[] {
+    if (now !== this.burst.at && !this.sharesUpdates) this.burst = { at: now, frames: 0 };
     this.rest += bytes;
     if (this.awaitsPreface) {
       if (!PREFACE.startsWith(this.rest.slice(0, PREFACE.length))) throw new Error('no preface');
@@ -123,8 +133,26 @@ export class Wire {
       const frame = this.decoded(type, rest.charCodeAt(4), idAt(rest, 5), rest.slice(HEAD, end));
       if (frame !== null) frames.push(frame);
     }
+    this.sendUpdates();
     this.flush();
     return frames;
+  }
+
+  /** This end takes all data at once, so its windows stay open. */
+  private reopen(streams: readonly number[], bytes: number): void {
+    for (const id of streams) this.owed.set(id, (this.owed.get(id) ?? 0) + bytes);
+    this.burst.frames++;
+    if (!this.sharesUpdates) this.sendUpdates();
+  }
+
+  private get sharesUpdates(): boolean {
+    return this.burst.frames > MOST_SEPARATE_UPDATES;
+  }
+
+  private sendUpdates(): void {
+    const updates = [...this.owed].map(([id, bytes]) => framed(WINDOW_UPDATE, 0, id, word(bytes)));
+    this.owed.clear();
+    if (updates.length > 0) this.write(updates.join(''));
   }
 
   private decoded(type: number, flags: number, id: number, whole: string): Frame | null {
@@ -144,9 +172,7 @@ export class Wire {
       return { type: isLast ? 'PONG' : 'PING', data: body };
     }
     if (type === DATA) {
-      // This end takes all data at once, so its windows stay open.
-      const update = (stream: number) => framed(WINDOW_UPDATE, 0, stream, word(whole.length));
-      if (whole !== '') this.write(update(0) + (isLast ? '' : update(id)));
+      if (whole !== '') this.reopen(isLast ? [0] : [0, id], whole.length);
       return { type: 'DATA', id, isLast, ...(body !== '' && { data: body }) };
     }
     if (type === WINDOW_UPDATE) this.use(id, -idAt(body, 0));
