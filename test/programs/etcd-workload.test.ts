@@ -24,12 +24,13 @@ const [A, B, C] = [made('a', 2, 'v1'), made('b', 3, 'v2'), made('c', 3, 'v3')];
 const LEASED = { ...A, mod_revision: 4, version: 2, value: 'v4', lease: 7 };
 const [a, b, c, leased] = [{ kv: A }, { kv: B }, { kv: C }, { kv: LEASED }];
 const PUT = { key: 'd', value: 'v5' };
+const MAX_REQUEST_BYTES = 200;
 const COMPACTED = 'required revision has been compacted';
 
 /** Starts with revisions 2 to 4, and a lease of two seconds. */
 class Story extends Judge {
   constructor() {
-    super(['etcd']);
+    super(['etcd'], MAX_REQUEST_BYTES);
     this.call('LeaseGrant', { ID: 7, TTL: 2 }, { TTL: 2 });
     this.call('Put', { key: 'a', value: 'v1' }, at(2));
     const success = [B, C].map(({ key, value }) => ({ Put: { key, value } }));
@@ -78,11 +79,12 @@ const FROM_2 = { start_revision: 2 };
 const LEARNER = { ID: '2', isLearner: true };
 const STATUS = {
   version: '3',
-  dbSize: 1,
-  dbSizeInUse: 1,
-  raftIndex: 1,
+  leader: '1',
+  dbSize: 4096,
+  dbSizeInUse: 4096,
+  raftIndex: 9,
   raftTerm: 1,
-  raftAppliedIndex: 1,
+  raftAppliedIndex: 9,
 };
 const listing = (...ids: string[]) => ({ members: ids.map((ID) => ({ ID })) });
 
@@ -203,7 +205,21 @@ const cases: Record<Rule, Case[]> = {
     (s, wrong) => s.snapshot({ blob: wrong ? 'y' : 'x' }),
     (s, wrong) => s.snapshot({ blob: 'x', remaining_bytes: wrong ? 1 : 0 }),
   ],
+  'snapshot-ends': [
+    (s, wrong) => {
+      const chunks = Array.from({ length: 101 }, () => (wrong ? {} : { blob: 'x' }));
+      s.operator.isSnapshotStuck(s.asked('etcd', 'Snapshot', {}), chunks);
+      return s;
+    },
+  ],
   'correct-errors': [
+    (s, wrong) => s.call('Put', { key: 'd', value: 'v'.repeat(wrong ? 195 : 170) }, at(5)),
+    (s, wrong) =>
+      s.call('Put', { key: 'd', value: 'v'.repeat(wrong ? 170 : 195) }, 'request is too large'),
+    (s, wrong) => {
+      const failure = Array.from({ length: wrong ? 127 : 128 }, () => ({ Range: { key: 'a' } }));
+      return s.call('Txn', { success: [{ Txn: { failure } }] }, 'too many operations');
+    },
     (s, wrong) => s.call('Put', { key: wrong ? 'a' : '' }, 'key is not provided'),
     (s, wrong) =>
       s.call('Put', { key: wrong ? 'a' : 'd', ignore_value: true }, 'key not found').read(),
@@ -222,14 +238,29 @@ const cases: Record<Rule, Case[]> = {
     },
   ],
   'lease-replies': [
+    (s, wrong) => s.after(wrong ? 900 : 1100).call('LeaseTimeToLive', { ID: 7 }, { grantedTTL: 2 }),
     (s, wrong) => s.call('LeaseKeepAlive', { ID: 7 }, { TTL: wrong ? 3 : 2 }),
     (s, wrong) =>
       s
-        .call('LeaseTimeToLive', { ID: 7, keys: true }, { grantedTTL: 2, keys: wrong ? [] : ['a'] })
+        .call(
+          'LeaseTimeToLive',
+          { ID: 7, keys: true },
+          { TTL: 1, grantedTTL: 2, keys: wrong ? [] : ['a'] },
+        )
         .read(),
     (s, wrong) => s.call('Put', { ...PUT, lease: wrong ? 8 : 7 }, at(5)),
   ],
-  status: [(s, wrong) => s.call('Status', {}, { ...STATUS, leader: wrong ? undefined : '1' })],
+  status: [
+    (s, wrong) => s.call('Status', {}, { ...STATUS, dbSize: wrong ? 8000 : 8192 }),
+    (s, wrong) => s.call('Status', {}, { ...STATUS, raftIndex: wrong ? 2 : 9 }),
+    (s, wrong) => s.read({ raft_term: wrong ? 2 : 1 }).call('Status', {}, STATUS),
+    (s, wrong) =>
+      s
+        .call('Status', {}, STATUS)
+        .read()
+        .call('Status', {}, { ...STATUS, raftAppliedIndex: wrong ? 8 : 9 }),
+    (s, wrong) => s.call('Status', {}, { ...STATUS, leader: wrong ? undefined : '1' }),
+  ],
   membership: [
     (s, wrong) =>
       s
@@ -316,7 +347,7 @@ test('a rule shows one breach for each key', () => {
   const { history } = new Story()
     .call('LeaseKeepAlive', { ID: 7 }, { TTL: 3 })
     .call('LeaseKeepAlive', { ID: 7 }, { TTL: 4 })
-    .call('LeaseTimeToLive', { ID: 7 }, { grantedTTL: 3 });
+    .call('LeaseTimeToLive', { ID: 7 }, { TTL: 1, grantedTTL: 3 });
   expect(history.breaches['lease-replies']?.map(({ key }) => key)).toEqual([
     'LeaseKeepAlive.TTL',
     'LeaseTimeToLive.grantedTTL',

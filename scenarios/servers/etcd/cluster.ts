@@ -18,7 +18,10 @@ export const members = [...connections.keys()];
 export const leaving = new Set<string>();
 export const watchStreams = new Set<Stream>();
 
-export const judge = new Judge(members);
+/** The members' `--max-request-bytes`. Requests of the default size would slow a run down. */
+export const maxRequestBytes = Number(process.env['MAX_REQUEST_BYTES'] ?? Infinity);
+
+export const judge = new Judge(members, maxRequestBytes);
 export const { history } = judge;
 const DEADLINE_MS = 4000;
 let [hasEvents, shown] = [false, ''];
@@ -45,14 +48,21 @@ export function ask(
       judged(() => judge.answered(call, reply));
       resolve(reply);
     };
-    const onReply = (reply: Reply) =>
-      method === 'Snapshot' ? void chunks.push(reply) : answer(reply);
+    let isStuck = false;
+    const collect = (chunk: Reply): void => {
+      if (isStuck) return;
+      chunks.push(chunk);
+      isStuck = judged(() => judge.operator.isSnapshotStuck(call, chunks));
+      if (isStuck) stream?.cancel();
+    };
+    const onReply = method === 'Snapshot' ? collect : answer;
     const onEnd = (error: string | null) => {
       if (error !== null) judged(() => judge.failed(call, error));
       else if (method === 'Snapshot') judged(() => judge.operator.checkSnapshot(call, chunks));
       resolve(null);
     };
-    connections.get(member)?.open(method, { onReply, onEnd }, deadlineMs).send(request, true);
+    const stream = connections.get(member)?.open(method, { onReply, onEnd }, deadlineMs);
+    stream?.send(request, true);
   });
 }
 

@@ -9,6 +9,7 @@ programs:
     # A build ignores the variables that it does not know.
     env:
       ETCD_STRICT_RECONFIG_CHECK: false
+      ETCD_MAX_REQUEST_BYTES: &limit 20000
       ETCD_EXPERIMENTAL_WATCH_PROGRESS_NOTIFY_INTERVAL: 300ms
       ETCD_EXPERIMENTAL_SNAPSHOT_CATCHUP_ENTRIES: 5
     vary:
@@ -18,7 +19,11 @@ programs:
       ETCD_BACKEND_BATCH_INTERVAL: [100ms, 2s]
       ETCD_BACKEND_BATCH_LIMIT: [3, 10000, 10000]
       ETCD_EXPERIMENTAL_COMPACTION_BATCH_LIMIT: [2, 1000]
-  client: { run: client, env: { MEMBERS: 'etcd-1,etcd-2,etcd-3', WITHOUT: '' } }
+  client:
+    {
+      run: client,
+      env: { MEMBERS: 'etcd-1,etcd-2,etcd-3', MAX_REQUEST_BYTES: *limit, WITHOUT: '' },
+    }
 client: ./client.ts
 always: ./rules.ts
 eventually: ./rules.ts
@@ -51,6 +56,10 @@ known:
   - invariant: always/lease-lasts
     key: after overlapping changes of members
     note: lease-lasts-single, an expired lease is renewed and then revoked
+    continue: true
+  - invariant: always/snapshot-ends
+    key: empty chunks
+    note: snapshot-ends, after an error in reading the database
     continue: true
   - invariant: programs/comes-back
     key: etcd is never ready after an interrupted first start

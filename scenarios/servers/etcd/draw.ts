@@ -3,7 +3,9 @@ import { observe } from 'schism/observe';
 import { ALL, HIGHEST, MAX_TXN_OPS, NO_END, TARGETS } from './api.ts';
 import type { Compare, LeaseId, Op, Request } from './api.ts';
 import { covers } from './checks/model.ts';
-import { history, members } from './cluster.ts';
+import { ENTRY_OVERHEAD } from './checks/sizes.ts';
+import { history, maxRequestBytes, members } from './cluster.ts';
+import { encode } from './codec.ts';
 
 const [only, without] = ['ONLY', 'WITHOUT'].map((name) => process.env[name]?.match(/[\w-]+/g));
 const features: string[] = [];
@@ -200,6 +202,11 @@ export class Draw {
     const reads = Array.from({ length: MAX_TXN_OPS - this.below(2) }, () => ({
       Range: { key: 'none' },
     }));
+    const compare = Array.from({ length: reads.length + 1 }, (): Compare => ({
+      result: 'LESS',
+      target: 'MOD',
+      key,
+    }));
     return this.of<readonly [string, Request]>([
       [this.of(['Range', 'DeleteRange']), { key: '', range_end: this.oneIn(2, NO_END) }],
       ['Put', { ...Put, key: '' }],
@@ -208,7 +215,18 @@ export class Draw {
       ['Txn', { success: [{ Put }, { Put: { key } }] }],
       ['Txn', { success: [{ Put }, { DeleteRange: { key } }] }],
       ['Txn', { success: [{ Put }, ...reads] }],
+      ['Txn', { success: [{ Put }], failure: [{ Put: { key } }, ...reads] }],
+      ['Txn', { compare, failure: [{ Put }] }],
+      ['Txn', { success: [{ Txn: { success: reads } }] }],
+      ['Put', this.atSizeLimit(Put)],
     ]);
+  }
+
+  private atSizeLimit({ key, value = '' }: Request): Request {
+    if (maxRequestBytes === Infinity) return { key, value };
+    const padded = value.padEnd(maxRequestBytes, '_');
+    const excess = encode('Put', { key, value: padded }).length - maxRequestBytes;
+    return { key, value: padded.slice(0, this.of([1, -ENTRY_OVERHEAD]) - excess) };
   }
 
   watch(): Request {

@@ -28,6 +28,9 @@ must() {
 # Delays a system call on the write-ahead log: delay_log PID FOLDER CALL SECONDS
 delay_log() {
   timeout --foreground -s KILL "$4" strace -qq -f -o /dev/null -p "$1" -P "$2"/member/wal/*.wal -e "inject=$3:delay_enter=8s" 2>/dev/null &
+  await_strace "$1"
+}
+await_strace() {
   sleep 0.3
   grep -q '^TracerPid:.[1-9]' "/proc/$1/status" || give_up 'strace is missing, or may not attach'
 }
@@ -150,6 +153,17 @@ no-crash)
   echo 'The defragmentation has failed, and etcd should still answer:'
   sleep 1 && grep -a -A9 '^panic' "$data/log" && showed
   must kv/range "{$a}"
+  ;;
+snapshot-ends)
+  start && puts 1
+  # Only a snapshot calls read on the database. All else uses a memory map.
+  timeout --foreground -s KILL 3 strace -qq -f -o /dev/null -p "$pid" -P "$data/etcd/member/snap/db" -e inject=read,pread64:error=EIO &
+  await_strace "$pid"
+  echo 'The database cannot be read, so the snapshot should end with an error:'
+  post maintenance/snapshot '{}' >"$data/chunks" || give_up 'no reply to the snapshot'
+  empty=$(grep -vc blob "$data/chunks")
+  echo "$empty replies without data in 2 s, such as $(grep -vm 1 blob "$data/chunks")"
+  ((empty > 100)) && showed
   ;;
 revisions-grow)
   start --backend-batch-interval 10s

@@ -8,6 +8,7 @@ programs:
     # A build ignores the variables that it does not know.
     env:
       ETCD_STRICT_RECONFIG_CHECK: false
+      ETCD_MAX_REQUEST_BYTES: &limit 20000
       ETCD_EXPERIMENTAL_WATCH_PROGRESS_NOTIFY_INTERVAL: 300ms
     vary:
       ETCD_SNAPSHOT_COUNT: [5, 30, 100000]
@@ -15,7 +16,7 @@ programs:
       ETCD_BACKEND_BATCH_INTERVAL: [100ms, 2s]
       ETCD_BACKEND_BATCH_LIMIT: [3, 10000, 10000]
       ETCD_EXPERIMENTAL_COMPACTION_BATCH_LIMIT: [2, 1000]
-  client: { run: client, env: { MEMBERS: etcd, WITHOUT: '' } }
+  client: { run: client, env: { MEMBERS: etcd, MAX_REQUEST_BYTES: *limit, WITHOUT: '' } }
 client: ./client.ts
 always: ./rules.ts
 eventually: ./rules.ts
@@ -48,6 +49,10 @@ known:
   - invariant: always/lease-lasts
     key: after overlapping changes of members
     note: lease-lasts-single, an expired lease is renewed and then revoked
+    continue: true
+  - invariant: always/snapshot-ends
+    key: empty chunks
+    note: snapshot-ends, after an error in reading the database
     continue: true
   - invariant: programs/comes-back
     key: etcd is never ready after an interrupted first start

@@ -61,7 +61,7 @@ export class History {
   readonly writers = new Map<string, Call>();
   /** The requests with `ignore_value`, which write a value again. */
   readonly rewrites: { readonly key: string | undefined; readonly call: Call }[] = [];
-  /** The transactions that have not succeeded, or not yet. */
+  /** The transactions that have no definite reply, or have failed on a read. */
   readonly unconfirmed = new Set<Call>();
   /** The first of each rule and key. */
   readonly breaches: Partial<Record<Rule, Breach[]>> = {};

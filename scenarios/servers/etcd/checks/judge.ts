@@ -9,6 +9,7 @@ import { Members } from './members.ts';
 import { hasChanged, isSerializable, perform } from './model.ts';
 import type { Breach, LIVENESS } from './names.ts';
 import { Operator } from './operator.ts';
+import { checkSize } from './sizes.ts';
 import { WatchStream } from './watch-stream.ts';
 import { Watch } from './watch.ts';
 
@@ -25,8 +26,10 @@ export class Judge {
   private readonly watches: { readonly member: string; readonly watch: Watch; due: number }[] = [];
   /** By member: its last reply that needed a quorum. */
   private served: ReadonlyMap<string, Call> = new Map();
+  private readonly maxRequestBytes: number;
 
-  constructor(members: readonly string[]) {
+  constructor(members: readonly string[], maxRequestBytes: number) {
+    this.maxRequestBytes = maxRequestBytes;
     this.leases = new Leases(this.history, members);
   }
 
@@ -57,6 +60,7 @@ export class Judge {
       if (!isSerializable(call.method, call.request))
         this.served = new Map(this.served).set(call.member, call);
     }
+    checkSize(this.history, call, null, this.maxRequestBytes);
     this.headers.answered(call, reply);
     this.leases.answered(call, reply);
     this.operator.answered(call, reply);
@@ -65,6 +69,7 @@ export class Judge {
 
   failed(call: Call, error: string): void {
     if (FOR_KEYS.has(call.method)) keysFailed(this.history, call, error);
+    checkSize(this.history, call, error, this.maxRequestBytes);
     this.leases.failed(call, error);
     this.operator.failed(call, error);
   }

@@ -8,7 +8,7 @@ import { perform, performedParts, stepsOf } from './model.ts';
 
 /** After an error that is none of these, such as a timeout, the request may still take effect. */
 const UNAVAILABLE = /has been compacted|future revision/;
-const NOT_FOUND = /lease not found|key not found/;
+const REFUSED = /lease not found|key not found|request is too large/;
 const INVALID = /key is not provided|(?:value|lease) is provided|too many operations|duplicate key/;
 
 const READS_UNAVAILABLE = 'a Txn that reads an unavailable revision';
@@ -35,8 +35,9 @@ export function keysAsked(history: History, call: Call): void {
 }
 
 export function keysFailed(history: History, call: Call, error: string): void {
-  const [reason] = UNAVAILABLE.exec(error) ?? NOT_FOUND.exec(error) ?? INVALID.exec(error) ?? [];
+  const [reason] = UNAVAILABLE.exec(error) ?? REFUSED.exec(error) ?? INVALID.exec(error) ?? [];
   if (reason === undefined) return;
+  if (!UNAVAILABLE.test(error)) history.unconfirmed.delete(call);
   const { method, request, floor } = call;
   const key = `${method} fails with ${reason}`;
   const message = `failed with "${error}"`;

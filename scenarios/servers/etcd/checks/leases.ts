@@ -37,6 +37,8 @@ export class Leases {
   private readonly all = new Map<LeaseId | undefined, Lease>();
   private readonly openGrants = new Set<Call>();
   private readonly openChanges = new Set<Call>();
+  /** By query: until when its lease had been promised when it was sent. */
+  private readonly promised = new WeakMap<Call, Told<number>>();
   private haveChangesOverlapped = false;
   /** The highest of all replies. */
   private term = 0;
@@ -56,6 +58,7 @@ export class Leases {
     if (!lease && method === 'LeaseGrant') this.openGrants.add(call);
     if (lease && method === 'LeaseGrant') lease.mayBeReused = true;
     if (lease && method === 'LeaseKeepAlive') lease.lastUsedAt = sentAt;
+    if (lease?.promise && method === 'LeaseTimeToLive') this.promised.set(call, lease.promise);
     if (lease && method === 'LeaseRevoke') lease.mayBeRevoked = true;
   }
 
@@ -152,8 +155,18 @@ export class Leases {
       return TTL === lease.ttl ? this.renewed(call, lease) : this.wrong(call, 'TTL', grant);
     if (grantedTTL !== lease.ttl) this.wrong(call, 'grantedTTL', grant);
     if (TTL > lease.ttl + MAX_ELECTION_SECONDS) this.wrong(call, 'TTL', grant);
+    this.checkRemaining(call, lease, TTL);
     if (call.request.keys) this.checkKeys(call, ID, keys);
     else if (keys.length > 0) this.wrong(call, 'keys', 'it asked for no keys');
+  }
+
+  /** After an election, the old and the new leader may each lack the other's renewals. */
+  private checkRemaining(call: Call, lease: Lease, seconds: number): void {
+    const promise = this.promised.get(call);
+    if (!promise || lease.term < this.term) return;
+    const least = Math.floor((promise.value - this.history.now) / 1000);
+    if (least > 0 && seconds < least)
+      this.wrong(call, 'TTL', `${least} s remain of the ${promise.by()}`);
   }
 
   /** Any member may have answered as the leader, at any revision since its last known one. */

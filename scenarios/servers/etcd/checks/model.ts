@@ -113,13 +113,20 @@ export function perform(
   return { reply, state, lacksKey };
 }
 
-/** The error with which etcd refuses a request in any state. Nested requests are drawn valid. */
+/** The longest list of a transaction counts, and a nested one has only what that leaves over. */
+function operationsIn(request: Request): number {
+  const { compare = [], success = [], failure = [] } = request;
+  const nested = branchesOf(request).map(([, one]) => operationsIn(one));
+  return Math.max(compare.length, success.length, failure.length) + Math.max(0, ...nested);
+}
+
+/** The error with which etcd refuses a request in any state. Nested steps are drawn valid. */
 export function objectionTo(method: string, request: Request): string | undefined {
   if (method !== 'Txn' && !request.key) return 'key is not provided';
   if (request.ignore_value && request.value) return 'value is provided';
   if (request.ignore_lease && request.lease) return 'lease is provided';
   const steps = stepsOf(request.success);
-  if (steps.length > MAX_TXN_OPS) return 'too many operations';
+  if (operationsIn(request) > MAX_TXN_OPS) return 'too many operations';
   const writes = steps.filter(([name]) => name === 'Put' || name === 'DeleteRange');
   const changesTwice = writes.some(
     ([name, { key = '' }]) =>

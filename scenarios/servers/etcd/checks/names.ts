@@ -29,6 +29,7 @@ export const SAFETY = [
   'lease-replies',
   'equal-hashes',
   'snapshot-checksum',
+  'snapshot-ends',
   'membership',
   'status',
 ] as const;

@@ -5,6 +5,9 @@ import { text } from '../codec.ts';
 import { callText, type Call, type History } from './history.ts';
 
 const SHA256_BYTES = 32;
+const MOST_EMPTY_CHUNKS = 100;
+/** The database consists of pages of this size, or of a multiple of it. */
+const PAGE_BYTES = 4096;
 /** A member reads these one after another, so they need not fit each other. */
 const ALWAYS_IN_STATUS = [
   'version',
@@ -18,6 +21,7 @@ const ALWAYS_IN_STATUS = [
 export class Operator {
   private readonly history: History;
   private readonly hashes = new Map<string, Call>();
+  private readonly statuses: Call[] = [];
   /** The revisions of the compactions that may take effect. */
   private readonly compactions = new Map<Call, number>();
 
@@ -108,10 +112,37 @@ export class Operator {
         `${callText(call)} gets ${text(reply)}, with a wrong or missing ${field}`,
       );
     for (const field of ALWAYS_IN_STATUS) if (!reply[field]) wrong(field);
+    for (const field of ['dbSize', 'dbSizeInUse'] as const)
+      if ((reply[field] ?? 0) % PAGE_BYTES !== 0) wrong(field);
+    const served = call.served.get(call.member);
+    for (const field of ['raftIndex', 'raftAppliedIndex'] as const)
+      if (served && (reply[field] ?? 0) < this.leastIndexAfter(served)) wrong(field);
+    if ((reply.raftTerm ?? 0) < (served?.reply?.header?.raft_term ?? 0)) wrong('raftTerm');
+    this.statuses.push(call);
     if (reply.isLearner) wrong('isLearner');
     // The workload stays far below the quota, so no alarm is due.
     if (text(reply.errors ?? []) !== text(reply.leader ? [] : ['etcdserver: no leader']))
       wrong('errors');
+  }
+
+  /** A linearizable reply needs an entry for each write, and all that any member had applied. */
+  private leastIndexAfter({ sentAt, reply }: Call): number {
+    const applied = this.statuses
+      .filter(({ answeredAt = Infinity }) => answeredAt < sentAt)
+      .map((status) => status.reply?.raftAppliedIndex ?? 0);
+    return Math.max((reply?.header?.revision ?? 1) - 1, ...applied);
+  }
+
+  /** Judges the chunks so far. */
+  isSnapshotStuck({ member }: Call, chunks: readonly Reply[]): boolean {
+    const empty = chunks.length - 1 - chunks.findLastIndex(({ blob }) => blob);
+    if (empty <= MOST_EMPTY_CHUNKS) return false;
+    this.history.breach(
+      'snapshot-ends',
+      'empty chunks',
+      `the snapshot of ${member} sends over ${MOST_EMPTY_CHUNKS} empty chunks in a row, with ${text(chunks.at(-1))}`,
+    );
+    return true;
   }
 
   checkSnapshot({ member }: Call, chunks: readonly Reply[]): void {
