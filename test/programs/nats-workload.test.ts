@@ -6,10 +6,11 @@ import {
   pulled,
   watched,
 } from '../../scenarios/servers/nats/judge/deliveries.ts';
+import { gotBatch } from '../../scenarios/servers/nats/judge/batches.ts';
 import * as fields from '../../scenarios/servers/nats/judge/fields.ts';
 import { keyOf } from '../../scenarios/servers/nats/judge/keys.ts';
 import { ALWAYS, EVENTUALLY } from '../../scenarios/servers/nats/judge/findings.ts';
-import { reached } from '../../scenarios/servers/nats/judge/reads.ts';
+import { compared, reached, retained } from '../../scenarios/servers/nats/judge/reads.ts';
 import { declined, duplicate, seen } from '../../scenarios/servers/nats/judge/writes.ts';
 import {
   acking,
@@ -31,6 +32,45 @@ import { readCases } from './nats-read-cases.ts';
 
 const cases: Case[] = [
   ...readCases,
+  [
+    'get-by-subject',
+    'a gap in a batch',
+    (bad) =>
+      gotBatch(stream(), { seq: 1, next_by_subj: 'a', batch: 2 }, pushed(1, bad ? 3 : 2), next()),
+  ],
+  [
+    'get-by-subject',
+    'a short batch',
+    (bad) =>
+      gotBatch(stream(), { seq: 1, next_by_subj: 'a', batch: bad ? 3 : 2 }, pushed(1, 2), next()),
+  ],
+  [
+    'get-filter',
+    'a long batch',
+    (bad) =>
+      gotBatch(stream(), { seq: 1, next_by_subj: 'a', batch: bad ? 1 : 2 }, pushed(1, 2), next()),
+  ],
+  [
+    'get-by-subject',
+    'the last of each subject',
+    (bad) => gotBatch(stream(), { multi_last: ['>'] }, pushed(bad ? 2 : 3), next()),
+  ],
+  [
+    'counts',
+    'the peers',
+    (bad) => fields.grouped(stream({ num_replicas: 2 }), ['n1', bad ? 'n1' : 'n2'], next()),
+  ],
+  [
+    'reply-fields',
+    'the time of a creation',
+    (bad) =>
+      fields.dated(
+        { created: new Date(bad ? 900 : 5).toISOString() },
+        { id: 'r1', began: 0, ended: 10 },
+        { id: 'r2', began: 900, ended: 910 },
+        0,
+      ),
+  ],
   [
     'reply-fields',
     'a state',
@@ -268,4 +308,30 @@ test('a key names the kind of purge and a restart, but no sequence', () => {
     'purged up to a sequence, without a restart',
     'purged with keep, after a restart',
   ]);
+});
+
+test('a retained message has the key of the known bug only behind one that was given up', () => {
+  const details = [[1, 2], [2]].map((acknowledged) => {
+    const history = stream({ retention: 'interest' });
+    history.consumers[0] = {
+      ...next('c1'),
+      config: { ack_policy: 'explicit', max_deliver: 1 },
+      acks: [],
+    };
+    acking(acknowledged, history);
+    return [...retained(history, range(2), next())][0]?.[2];
+  });
+  expect(details).toEqual(['interest', 'interest behind a message at max_deliver']);
+});
+
+test('differing replicas have the key of the known bug only if a consumer came late', () => {
+  const history = stream({ retention: 'interest' });
+  const states = new Map([
+    ['n1', range(1)],
+    ['n2', range(2)],
+  ]);
+  const detail = () => [...compared(history, states)][0]?.[2];
+  expect(detail()).toBe('counts under interest retention');
+  history.consumers[0] = { ...next('c1'), config: { ack_policy: 'explicit' }, acks: [] };
+  expect(detail()).toBe('counts after a message that precedes its consumers');
 });

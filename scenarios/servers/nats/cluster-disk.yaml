@@ -55,5 +55,17 @@ known:
     key: interest retention, with replicas
     note: interest, the stream's leader learns late of a consumer
   - invariant: always/ack-is-final
-    key: with replicas
+    key: deliveries are counted anew, with replicas
     note: two-leaders, a replica cannot open the Raft log of a consumer
+  - invariant: eventually/replicas-agree
+    key: counts after a message that precedes its consumers, with replicas
+    note: late-replica, which keeps a message that the others have dropped
+  - invariant: eventually/retention
+    key: interest behind a message at max_deliver, with replicas
+    note: leaderless-ack, the message stays
+  - invariant: eventually/retention
+    key: workqueue behind a message at max_deliver, with replicas
+    note: leaderless-queue, the message stays
+  - invariant: eventually/replicas-agree
+    key: counts behind a message at max_deliver, with replicas
+    note: leaderless-replica, only a replica that catches up drops the message

@@ -36,10 +36,10 @@ known:
     key: evicted, after a restart
     note: old-value, see https://github.com/nats-io/nats-server/issues/8505
   - invariant: always/no-purged-message
-    key: purged up to a sequence, without a restart
+    key: purged up to a sequence among deletions, without a restart
     note: purge, messages return after further deletions
   - invariant: always/no-purged-message
-    key: purged up to a sequence, after a restart
+    key: purged up to a sequence among deletions, after a restart
     note: purge, in a run that also has a restart
   - invariant: always/ack-survives-restart
     key: after a restart
@@ -64,3 +64,15 @@ known:
   - invariant: always/no-lost-message
     key: interest retention, with replicas
     note: interest, the stream's leader learns late of a consumer
+  - invariant: eventually/replicas-agree
+    key: counts after a message that precedes its consumers, with replicas
+    note: late-replica, which keeps a message that the others have dropped
+  - invariant: eventually/retention
+    key: interest behind a message at max_deliver, with replicas
+    note: leaderless-ack, the message stays
+  - invariant: eventually/retention
+    key: workqueue behind a message at max_deliver, with replicas
+    note: leaderless-queue, the message stays
+  - invariant: eventually/replicas-agree
+    key: counts behind a message at max_deliver, with replicas
+    note: leaderless-replica, only a replica that catches up drops the message

@@ -13,8 +13,8 @@ for port in $(seq "$PORT" $((PORT + 3))); do
   if (: <>"/dev/tcp/127.0.0.1/$port") 2>/dev/null; then give_up "port $port is in use; set PORT"; fi
 done
 data=$(mktemp -d) || give_up 'no temporary folder'
-server=${2:-nats-server} settings= sync=always peers= monitor=0
-trap 'kill -9 $peers 2>/dev/null; stop; rm -r "$data"' EXIT
+server=${2:-nats-server} settings= sync=always peers=() monitor=0
+trap 'kill -9 "${peers[@]}" 2>/dev/null; stop; rm -r "$data"' EXIT
 
 stop() { kill -9 "$(cat "$data/pid")"; wait; } 2>/dev/null
 member() {
@@ -23,7 +23,7 @@ member() {
 }
 start() {
   echo "jetstream { store_dir: \"$data\", sync_interval: \"$sync\" $settings }" >"$data/conf"
-  [[ -z $peers ]] || member 1 >>"$data/conf"
+  ((${#peers[@]} == 0)) || member 1 >>"$data/conf"
   { "$@" "$server" -a 127.0.0.1 -p "$PORT" -m "$monitor" -c "$data/conf" -P "$data/pid"; true; } 2>/dev/null &
   for _ in {1..50}; do
     { exec 3<>"/dev/tcp/127.0.0.1/$PORT"; } 2>/dev/null &&
@@ -59,20 +59,30 @@ create() { must api STREAM.CREATE.s "{$stream${1:+,$1}}"; }
 put() { for _ in $(seq "$1"); do must ask a old; done; }
 stream='"name":"s","subjects":["a","b"]'
 consumer='{"stream_name":"s","config":{"durable_name":"c","ack_policy":"explicit","ack_wait":500000000}}'
-# The client talks to n1, and only n1 is ever killed.
-start_cluster() {
-  for n in 2 3; do
-    { member $n; echo "jetstream { store_dir: \"$data/$n\", sync_interval: \"$sync\" }"; } >"$data/conf$n"
-    "$server" -a 127.0.0.1 -p -1 -c "$data/conf$n" 2>/dev/null &
-    peers+=" $!"; disown
-  done
-  start; sleep 15; create '"num_replicas":3'
+start_peer() {
+  { member "$1"; echo "jetstream { store_dir: \"$data/$1\", sync_interval: \"$sync\" }"; } >"$data/conf$1"
+  "$server" -a 127.0.0.1 -p -1 -c "$data/conf$1" 2>/dev/null &
+  peers[$1]=$!; disown
 }
-read_first_at() {
-  sleep 10; api STREAM.LEADER.STEPDOWN.s "{\"placement\":{\"preferred\":\"$1\"}}" >/dev/null
-  sleep 2; api STREAM.INFO.s >/dev/null; has "\"leader\":\"$1\"" || give_up "$1 does not become the leader"
-  echo "-- $1 leads"; api STREAM.MSG.GET.s '{"seq":1}'
+# The client talks to n1.
+start_cluster() { start_peer 2; start_peer 3; start; sleep 15; create '"num_replicas":3'; }
+kill_peer() { kill -9 "${peers[$1]}"; unset "peers[$1]"; echo "-- n$1 is killed"; }
+# Moves a leader: lead SERVER STREAM|CONSUMER NAME
+lead() {
+  api "$2.LEADER.STEPDOWN.$3" "{\"placement\":{\"preferred\":\"$1\"}}" >/dev/null
+  sleep 2; api "$2.INFO.$3" >/dev/null; has "\"leader\":\"$1\"" || give_up "$1 does not become the leader"
+  echo "-- $1 leads $3"
 }
+read_at() { lead "$1" STREAM s; api STREAM.MSG.GET.s "{\"seq\":$2}"; }
+read_first_at() { sleep 10; read_at "$1" 1; }
+# Makes n1 hang in writing the log of one Raft group: delay_log FOLDER-PATTERN SECONDS
+delay_log() {
+  timeout --foreground -s KILL "$2" strace -fqq -o /dev/null -p "$(<"$data/pid")" -e inject=pwrite64:delay_enter=14s \
+    $(printf -- '-P %s ' "$data"/jetstream/*/_js_/$1/msgs/*.blk) &
+  sleep 1; grep -q '^TracerPid:.[1-9]' "/proc/$(<"$data/pid")/status" || give_up 'strace is missing, or may not attach'
+}
+# Replicas compare what consumers still want every 120 to 150 s.
+await_cleanup() { echo '-- waiting for 170 s'; for _ in {1..17}; do sleep 10; printf 'PONG\r\n' >&3; done; }
 
 case ${1:-} in
 lost-stream)
@@ -174,14 +184,36 @@ two-leaders)
 interest)
   sync=2m stream+=',"retention":"interest"'; start_cluster; restart; read_first_at n1
   echo "-- n1 is slow to write the cluster's metadata"
-  timeout --foreground -s KILL 15 strace -fqq -o /dev/null -p "$(<"$data/pid")" -e inject=pwrite64:delay_enter=14s \
-    $(printf -- '-P %s ' "$data"/jetstream/*/_js_/_meta_/msgs/*.blk) &
-  sleep 1; grep -q '^TracerPid:.[1-9]' "/proc/$(<"$data/pid")/status" || give_up 'strace is missing, or may not attach'
+  delay_log _meta_ 15
   api CONSUMER.DURABLE.CREATE.s.c "$consumer"
   has created || give_up 'n1 was to lead the consumer too; try again'
   must ask a confirmed; sleep 20; api STREAM.MSG.GET.s '{"seq":1}'
   verdict 'no message found' '"message"'
   ;;
-*) give_up "name one of $(grep -E '^[a-z-]+\)$' "$0" | tr -d ')' | xargs)" ;;
+late-replica)
+  sync=2m stream+=',"retention":"interest"'; start_cluster; lead n3 STREAM s
+  echo "-- n1 is slow to write the stream's log"; delay_log 'S-*' 5
+  must ask a first; sleep 0.5; must ask a unwanted; api CONSUMER.DURABLE.CREATE.s.c "$consumer"
+  await_cleanup; must api CONSUMER.INFO.s.c
+  read_at n3 2; has 'no message found' || give_up 'n3 has kept the message'
+  read_at n1 2; verdict '"message"' 'no message found'
+  ;;
+leaderless-ack | leaderless-queue | leaderless-replica)
+  [[ $1 == *queue ]] && retention=workqueue || retention=interest
+  sync=2m stream+=",\"retention\":\"$retention\""; start_cluster
+  must api CONSUMER.DURABLE.CREATE.s.c "${consumer/'"ack_wait"'/'"max_deliver":1,"ack_wait"'}"
+  sleep 1; [[ $1 == *replica ]] && kill_peer 2 && sleep 12
+  must ask a ignored; must ask a acknowledged; sleep 1.5
+  # A shutdown compacts the log, so n2 will have to catch up from a snapshot.
+  if [[ $1 == *replica ]]; then kill "$(<"$data/pid")"; wait; start; sleep 15; fi
+  lead n1 CONSUMER s.c; lead n3 STREAM s; kill_peer 3
+  # n2 then gets the acknowledgement before the message.
+  [[ $1 == *replica ]] && start_peer 2 && sleep 1.5
+  must api CONSUMER.MSG.NEXT.s.c; must api CONSUMER.MSG.NEXT.s.c; must ask "${words[3]}" +ACK
+  sleep 12; start_peer 3; await_cleanup; read_at n1 2
+  if [[ $1 == *replica ]] && has '"message"'; then read_at n2 2; verdict 'no message found' '"message"'
+  else verdict '"message"' 'no message found'; fi
+  ;;
+*) give_up "name one of $(grep -E '^[a-z][a-z |-]+\)$' "$0" | tr -d '|)' | xargs)" ;;
 esac
 echo 'The bug did not show.'

@@ -48,10 +48,10 @@ known:
     key: evicted, after a restart
     note: old-value, see https://github.com/nats-io/nats-server/issues/8505
   - invariant: always/no-purged-message
-    key: purged up to a sequence, without a restart
+    key: purged up to a sequence among deletions, without a restart
     note: purge, messages return after further deletions
   - invariant: always/no-purged-message
-    key: purged up to a sequence, after a restart
+    key: purged up to a sequence among deletions, after a restart
     note: purge, in a run that also has a restart
   - invariant: always/ack-survives-restart
     key: after a restart

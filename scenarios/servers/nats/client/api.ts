@@ -1,12 +1,12 @@
 /** Requests to JetStream's API, through any server. */
-import type { ConsumerInfo, PubAck } from '../judge/fields.ts';
+import type { ConsumerInfo, Dates, PubAck } from '../judge/fields.ts';
 import type { Config, Moment, Span } from '../judge/history.ts';
 import type { State } from '../judge/reads.ts';
 import { pick } from './draw.ts';
 import { Link, type Frame } from './link.ts';
 
 /** The fields that the client reads, of all kinds of replies. */
-export interface Reply extends ConsumerInfo, PubAck {
+export interface Reply extends ConsumerInfo, Dates, PubAck {
   readonly error?: { readonly err_code: number; readonly description: string };
   readonly seq?: number;
   readonly duplicate?: boolean;
@@ -55,6 +55,7 @@ export function anyLink(): Link {
 }
 
 export const now = (): number => performance.now();
+export const TIME_ORIGIN: number = Date.now() - now();
 
 let ids = 0;
 

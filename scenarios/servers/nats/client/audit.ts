@@ -1,11 +1,11 @@
 /** After the load: uses a stream once more, empties its consumers, and reads every replica. */
 import { connect } from 'node:net';
 import { drained } from '../judge/deliveries.ts';
-import { counted } from '../judge/fields.ts';
+import { counted, grouped } from '../judge/fields.ts';
 import { isConfirmed, type Consumer } from '../judge/history.ts';
 import { compared, copied, reached, retained, sequencesIn, type State } from '../judge/reads.ts';
 import { idOf } from '../judge/writes.ts';
-import { ask, begin, CODE, links, now } from './api.ts';
+import { ask, begin, CODE, isClustered, links, now } from './api.ts';
 import { inspect, pull } from './consume.ts';
 import { TIMEOUT_MS, type Link } from './link.ts';
 import { peersIn } from './operate.ts';
@@ -38,6 +38,8 @@ export async function audit(stream: Stream): Promise<void> {
   if (!reply.state) return;
   stream.judge(retained(history, reply.state, reply.read));
   stream.judge(counted(history, reply.state, reply.read));
+  if (isClustered && !stream.isRegrouping)
+    stream.judge(grouped(history, peersIn(reply), reply.read));
   const queries = [
     ...sequencesIn(reply.state).map((seq) => ({ seq })),
     ...stream.subjects.map((subject) => ({ last_by_subj: subject })),

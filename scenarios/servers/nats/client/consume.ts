@@ -1,8 +1,8 @@
 /** Durable consumers that are pulled from, and short-lived ones that push. */
 import { inspected, pulled, watched, type Delivery, type Policy } from '../judge/deliveries.ts';
-import { labelled, reported } from '../judge/fields.ts';
+import { dated, labelled, reported } from '../judge/fields.ts';
 import { isConfirmed, NS_PER_MS, type Consumer } from '../judge/history.ts';
-import { answered, anyLink, ask, begin, CODE, now, send } from './api.ts';
+import { answered, anyLink, ask, begin, CODE, now, send, TIME_ORIGIN } from './api.ts';
 import { boundary, HUGE, oneIn, pick } from './draw.ts';
 import type { Frame } from './link.ts';
 import { drawSequence } from './publish.ts';
@@ -67,6 +67,8 @@ export async function inspect(stream: Stream, consumer: Consumer): Promise<boole
   if (stream.history.deletion || (!floor && error?.err_code !== CODE.noConsumer)) return undefined;
   stream.judge(inspected(stream.history, consumer, floor?.stream_seq ?? null, read));
   if (floor) stream.judge(reported(stream.history, consumer, reply, read));
+  // An update is the same request as a creation, and may set the time anew.
+  stream.judge(dated(reply, { ...consumer, ended: Infinity }, read, TIME_ORIGIN));
   return floor !== undefined;
 }
 

@@ -23,7 +23,7 @@ import {
   update,
 } from './operate.ts';
 import { atomicBatch, burst, compareAndSet, deduplicate, publish } from './publish.ts';
-import { fromLeader, fromReplica, get, info } from './read.ts';
+import { fromLeader, fromReplica, get, getBatch, info } from './read.ts';
 import { drawLimits, KINDS } from './settings.ts';
 import type { Stream } from './stream.ts';
 
@@ -55,6 +55,7 @@ const OPERATIONS: Readonly<Record<string, Operation>> = {
   info: { run: info, weight: 3, odds: 1 },
   get: { run: (stream) => get(stream, fromLeader), weight: 3 },
   'direct-get': { run: (stream) => get(stream, fromReplica), weight: 3 },
+  'batch-get': { ...rare, run: getBatch, weight: 2 },
   watch: { ...rare, run: watch },
   pull: { run: withConsumer(pull), weight: 8 },
   'consumer-info': { ...rare, run: withConsumer(inspect), weight: 2 },

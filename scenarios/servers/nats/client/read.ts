@@ -1,12 +1,24 @@
 /** Reads messages and states of a stream, without a consumer. */
 import { observe } from 'schism/observe';
-import { configured, measured } from '../judge/fields.ts';
+import { gotBatch, type BatchQuery } from '../judge/batches.ts';
+import { configured, dated, measured } from '../judge/fields.ts';
 import type { Moment } from '../judge/history.ts';
 import { described, got, listed, type Query } from '../judge/reads.ts';
 import { headerIn, type Message } from '../judge/writes.ts';
-import { answered, anyLink, ask, begin, CODE, isClustered, send, type Reply } from './api.ts';
-import { boundary, HUGE, pick } from './draw.ts';
-import type { Link } from './link.ts';
+import {
+  answered,
+  anyLink,
+  ask,
+  begin,
+  CODE,
+  isClustered,
+  send,
+  since,
+  TIME_ORIGIN,
+  type Reply,
+} from './api.ts';
+import { boundary, HUGE, oneIn, pick } from './draw.ts';
+import type { Frame, Link } from './link.ts';
 import { drawSequence } from './publish.ts';
 import type { Stream } from './stream.ts';
 
@@ -16,6 +28,8 @@ type Getter = (
   query: Query,
   link?: Link,
 ) => Promise<[Message | null | undefined, Moment]>;
+
+const END_OF_BATCH = 204;
 
 const decoded = (base64 = ''): string => Buffer.from(base64, 'base64').toString('latin1');
 
@@ -39,12 +53,15 @@ export const fromReplica: Getter = async (name, query, link = anyLink()) => {
   const frame = await send(`DIRECT.GET.${name}`, query, span.id, link);
   const read = answered(span, link);
   if (frame?.status !== 0) return [frame?.status === 404 ? null : undefined, read];
-  const { head, body } = frame;
+  return [messageIn(frame), read];
+};
+
+function messageIn({ head, body }: Frame): Message {
   const subject = headerIn(head, 'Nats-Subject') ?? '';
   const seq = Number(headerIn(head, 'Nats-Sequence'));
   const time = Date.parse(headerIn(head, 'Nats-Time-Stamp') ?? '');
-  return [{ subject, seq, body, head, time }, read];
-};
+  return { subject, seq, body, head, time };
+}
 
 function drawQuery(stream: Stream): Query {
   const seq = boundary([HUGE], 10) ?? drawSequence(stream);
@@ -71,6 +88,34 @@ export async function get(
   if (own) observe({ hasRead: true });
 }
 
+/** Reads consecutive messages, or the last of each subject, with one request. */
+export async function getBatch(stream: Stream): Promise<void> {
+  if (!since(11)) return get(stream, fromReplica);
+  const link = anyLink();
+  const span = begin();
+  const filter = stream.drawFilter();
+  const query: BatchQuery = oneIn(3)
+    ? { multi_last: [filter] }
+    : {
+        seq: drawSequence(stream),
+        next_by_subj: filter,
+        batch: boundary([1, HUGE]) ?? pick([2, 10]),
+      };
+  const frames = await link.collect(
+    (inbox) =>
+      link.publish(
+        `$JS.API.DIRECT.GET.${stream.name}`,
+        JSON.stringify(query),
+        { Id: span.id },
+        inbox,
+      ),
+    ({ status }) => status !== 0,
+  );
+  if (frames.pop()?.status !== END_OF_BATCH || stream.history.deletion || stream.copy) return;
+  const found = frames.map(messageIn).filter(({ subject }) => !stream.isOfNamesake(subject));
+  stream.judge(gotBatch(stream.history, query, found, answered(span, link)));
+}
+
 export async function info(stream: Stream): Promise<Reply & { read: Moment }> {
   const { history, name } = stream;
   const reply = await ask(`STREAM.INFO.${name}`, { deleted_details: true, subjects_filter: '>' });
@@ -84,6 +129,11 @@ export async function info(stream: Stream): Promise<Reply & { read: Moment }> {
   if (!isLed || !isOwn || history.deletion) return { read };
   stream.judge(listed(history, state, read));
   stream.judge(measured(history, state, read));
+  const [creation] = history.configs;
+  const isCreatedOnce = history.creations === 1 && history.restoredAt < 0;
+  stream.judge(
+    dated(reply, isCreatedOnce ? creation : { ...creation, ended: Infinity }, read, TIME_ORIGIN),
+  );
   if (config) stream.judge(configured(history, config, read));
   return reply;
 }

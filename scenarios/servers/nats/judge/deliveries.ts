@@ -20,20 +20,28 @@ export type Policy = 'all' | 'last' | 'new' | 'last_per_subject' | 'by_start_seq
 export function* pulled(
   history: History,
   consumer: Consumer,
-  one: Message,
+  one: Message & Partial<Delivery>,
   pull: Moment,
 ): Findings {
   yield* seen(history, one, pull);
   const says = `${consumer.id} delivers ${idOf(one)} (sequence ${one.seq})`;
   if (!matches(consumer.config.filter_subject, one.subject))
     yield ['consumer-filter', `${says} on ${one.subject}, which its filter excludes`];
+  const numbers = (consumer.numbers ??= []);
+  if (one.nth !== undefined) numbers.push(one.nth);
   const ack = acksOf(consumer, one.seq).find(({ ended }) => ended <= pull.began);
   if (ack === undefined || consumer.deletion !== undefined) return;
   // One server keeps an acknowledgement by other means than a group does, so each has its rule.
   const isAlone = history.configs.some(({ num_replicas }) => num_replicas === 1);
   const rule =
     isAlone && ack.connections !== pull.connections ? 'ack-survives-restart' : 'ack-is-final';
-  yield [rule, `${says} to ${pull.id}, after it confirmed the acknowledgement ${ack.id}`];
+  // A second leader counts deliveries by itself. One that only loses an acknowledgement counts on.
+  const countsAnew = one.count === 1 || new Set(numbers).size < numbers.length;
+  yield [
+    rule,
+    `${says} to ${pull.id}, after it confirmed the acknowledgement ${ack.id}`,
+    rule === 'ack-is-final' && countsAnew ? 'deliveries are counted anew' : undefined,
+  ];
 }
 
 /** What a new consumer without acknowledgements has pushed. */

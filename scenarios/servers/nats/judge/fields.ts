@@ -28,6 +28,14 @@ export interface PubAck {
   readonly count?: number;
 }
 
+export interface Dates {
+  readonly created?: string;
+  /** When the server made the reply. */
+  readonly ts?: string;
+}
+
+const CLOCK_ERROR_MS = 100;
+
 function* equal({ id }: Span, field: string, got: unknown, right: unknown): Findings {
   if (JSON.stringify(got) !== JSON.stringify(right))
     yield [
@@ -87,6 +95,33 @@ export function* contradicted(history: History, write: Write, last: number, now:
 
 export function* configured(history: History, config: Config, read: Span): Findings {
   yield* echoed(read, config, history.configs.find(({ id }) => id === config.description) ?? {});
+}
+
+/**
+ * The times in a reply about a stream or consumer that `creation` has made. `origin` is the client's
+ * time 0 on the wall clock, which it shares with the servers.
+ */
+export function* dated(reply: Dates, creation: Span, read: Span, origin: number): Findings {
+  const spans = { ts: read, created: creation };
+  for (const field of ['ts', 'created'] as const) {
+    const time = reply[field];
+    if (time === undefined) continue;
+    const least = Math.floor(spans[field].began) - CLOCK_ERROR_MS;
+    const most = Math.ceil(Math.min(spans[field].ended, read.ended)) + CLOCK_ERROR_MS;
+    yield* within(read, field, Math.round(Date.parse(time) - origin), least, most);
+  }
+}
+
+/** `peers`: the leader and the replicas that a stream's `cluster` names. */
+export function* grouped(history: History, peers: readonly string[], read: Span): Findings {
+  const { num_replicas: wanted } = history.configs[0];
+  if (history.configs.some(({ num_replicas }) => num_replicas !== wanted)) return;
+  if (peers.length !== wanted || new Set(peers).size !== wanted)
+    yield [
+      'counts',
+      `${read.id} shows ${history.name} on ${peers.join(', ')}, but it has ${wanted} replicas`,
+      'cluster',
+    ];
 }
 
 export function* measured(history: History, state: State, read: Span): Findings {

@@ -48,6 +48,8 @@ export interface Consumer extends Span {
   };
   readonly acks: Ack[];
   pulls?: number;
+  /** The consumer's own sequence numbers of its deliveries, in the order of their arrival. */
+  numbers?: number[];
   /** A request to create or update it has had no definite reply. */
   wasInterrupted?: boolean;
   deletion?: Span | undefined;

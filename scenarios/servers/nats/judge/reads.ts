@@ -1,7 +1,7 @@
 /** Judges what a stream says that it holds. */
 import type { Findings, Rule } from './findings.ts';
 import { acksOf, covers, isConfirmed, label, matches, NS_PER_MS } from './history.ts';
-import type { Consumer, History, Moment, Removal, Span, Stored } from './history.ts';
+import type { Consumer, History, Moment, Removal, Span, Stored, Write } from './history.ts';
 import { CAUSES } from './keys.ts';
 import { seen, type Message } from './writes.ts';
 
@@ -27,6 +27,7 @@ export interface Query {
 
 /** A damaged state may claim any range. No run publishes this many messages. */
 const MOST_MESSAGES = 10_000;
+const STUCK_FLOOR = 'behind a message at max_deliver';
 
 export function sequencesIn({ messages, first_seq, last_seq, deleted = [] }: State): number[] {
   const length = messages === 0 ? 0 : Math.min(last_seq - first_seq + 1, MOST_MESSAGES);
@@ -95,7 +96,9 @@ function meansOf(history: History, one: Stored, remover: Removal): string {
   if (remover.only !== undefined) return 'deleted';
   if (remover.keep) return 'purged with keep';
   if (remover.filter && remover.filter !== '>') return 'purged by subject';
-  return remover.below ? 'purged up to a sequence' : 'purged';
+  if (!remover.below) return 'purged';
+  const hasDeletions = history.removals.some(({ only }) => only);
+  return `purged up to a sequence${hasDeletions ? ' among deletions' : ''}`;
 }
 
 /** A confirmed deletion has found its message. The others may have come after a limit took it. */
@@ -188,8 +191,39 @@ export function* retained(history: History, state: State, read: Moment): Finding
     const readers = history.readersOf(one);
     const isDone = (reader: Consumer) => acksOf(reader, one.seq).some(isConfirmed);
     if (retention !== 'limits' && readers.length > 0 && readers.every(isDone))
-      yield ['retention', `${says}, which all its consumers have acknowledged`, retention];
+      yield [
+        'retention',
+        `${says}, which all its consumers have acknowledged`,
+        isAboveStuckFloor(history, one) ? `${retention} ${STUCK_FLOOR}` : retention,
+      ];
   }
+}
+
+/** Whether a consumer has acknowledged it, but may have given up on an earlier message. */
+function isAboveStuckFloor(history: History, one: Stored): boolean {
+  const earlier = [...history.stored.values()].filter(({ seq }) => seq < one.seq);
+  const isOpen = (reader: Consumer, { subject, seq }: Stored): boolean =>
+    matches(reader.config.filter_subject, subject) && !acksOf(reader, seq).some(isConfirmed);
+  return history
+    .readersOf(one)
+    .some(
+      (reader) =>
+        reader.config.max_deliver !== undefined &&
+        acksOf(reader, one.seq).length > 0 &&
+        earlier.some((other) => isOpen(reader, other)),
+    );
+}
+
+/** Whether it is still wanted, but only by consumers that a replica may have learnt of after it. */
+function precedesItsReaders(history: History, write: Write): boolean {
+  const readers = history
+    .readersOf(write)
+    .filter(({ deletion }) => !deletion || deletion.ended > write.began);
+  return (
+    !write.isRefused &&
+    readers.every(({ ended, deletion }) => ended > write.began || deletion) &&
+    readers.some((reader) => !acksOf(reader, write.seq ?? Infinity).some(isConfirmed))
+  );
 }
 
 export function* reached(
@@ -217,16 +251,22 @@ export function* compared(
 }
 
 /** Replicas apply some removals by their own state, so those are the first suspects. */
-function disagreement(
-  { removals, configs }: History,
-  states: readonly (State | undefined)[],
-): string {
+function disagreement(history: History, states: readonly (State | undefined)[]): string {
+  const { removals, configs, stored, writes } = history;
+  const { retention } = configs[0];
   if (states.includes(undefined)) return 'a replica is missing';
   if (new Set(states.map((state) => state?.last_seq)).size > 1) return 'last sequences';
   if (removals.some(({ keep }) => keep)) return 'counts after a purge with keep';
   if (removals.some((one) => one.only && !isConfirmed(one)))
     return 'counts after a failed deletion';
-  return `counts under ${configs[0].retention} retention`;
+  if (retention !== 'limits' && [...stored.values()].some((one) => isAboveStuckFloor(history, one)))
+    return `counts ${STUCK_FLOOR}`;
+  if (
+    retention === 'interest' &&
+    [...writes.values()].some((one) => precedesItsReaders(history, one))
+  )
+    return 'counts after a message that precedes its consumers';
+  return `counts under ${retention} retention`;
 }
 
 /** `ids`: all that a mirror of the stream holds, or a stream that has it as its source. */
