@@ -29,8 +29,8 @@ const COMPACTED = 'required revision has been compacted';
 
 /** Starts with revisions 2 to 4, and a lease of two seconds. */
 class Story extends Judge {
-  constructor() {
-    super(['etcd'], MAX_REQUEST_BYTES);
+  constructor(members = ['etcd']) {
+    super(members, MAX_REQUEST_BYTES);
     this.call('LeaseGrant', { ID: 7, TTL: 2 }, { TTL: 2 });
     this.call('Put', { key: 'a', value: 'v1' }, at(2));
     const success = [B, C].map(({ key, value }) => ({ Put: { key, value } }));
@@ -318,6 +318,16 @@ test('the early end of a lease names an election since its grant', () => {
     .call('Defragment', {}, { header: { raft_term: 3 } })
     .call('LeaseKeepAlive', { ID: 8 }, {});
   expect(history.breaches['lease-is-found']?.[0]?.message).toContain('raft_term 2, now 3');
+});
+
+test('in a cluster, the key of a missing lease says whether an election followed at once', () => {
+  const keys = [0, 1].map((raft_term) => {
+    const { history } = new Story(['etcd', 'other'])
+      .call('LeaseTimeToLive', { ID: 7 }, { TTL: -1 })
+      .read({ raft_term });
+    return history.breaches['lease-is-found']?.[0]?.key;
+  });
+  expect(keys).toEqual(['under one leader', 'LeaseTimeToLive just before an election']);
 });
 
 test('a split history is put down to a transaction only if that may have failed on a read', () => {

@@ -77,3 +77,7 @@ known:
     key: LeaseKeepAlive in an outdated term
     note: lease-is-renewed, a deposed leader answers
     continue: true
+  - invariant: always/lease-is-found
+    key: LeaseTimeToLive just before an election
+    note: restarted-leader, which answers before it has caught up
+    continue: true

@@ -47,13 +47,15 @@ starts() {
 }
 start() { starts "$@" || give_up "$etcd does not start, or curl is missing"; }
 at() { echo "http://127.0.0.1:$((PORT + $1))"; }
+start_member() {
+  local i=$1
+  "$etcd" --name $i --data-dir "$data/$i" --listen-client-urls "$(at $i)" --advertise-client-urls "$(at $i)" \
+    --listen-peer-urls "$(at $i+3)" --initial-advertise-peer-urls "$(at $i+3)" \
+    --initial-cluster "0=$(at 3),1=$(at 4),2=$(at 5)" 2>/dev/null &
+  pid[i]=$!
+}
 start_cluster() {
-  for i in 0 1 2; do
-    "$etcd" --name $i --data-dir "$data/$i" --listen-client-urls "$(at $i)" --advertise-client-urls "$(at $i)" \
-      --listen-peer-urls "$(at $i+3)" --initial-advertise-peer-urls "$(at $i+3)" \
-      --initial-cluster "0=$(at 3),1=$(at 4),2=$(at 5)" 2>/dev/null &
-    pid[i]=$!
-  done
+  for i in 0 1 2; do start_member $i; done
   sleep 4
 }
 # Sets `old` to the leader, and sends later requests to another member.
@@ -208,6 +210,17 @@ lease-lasts | lease-is-found)
       has '"TTL"' || showed
     done
   fi
+  ;;
+restarted-leader)
+  export ETCD_BACKEND_BATCH_INTERVAL=60s ETCD_ELECTION_TIMEOUT=3000
+  start_cluster && sleep 5 && find_leader
+  must lease/grant '{"ID":1,"TTL":60}'
+  # The leader has not yet stored that the grant is committed.
+  { kill -9 "${pid[old]}" && wait "${pid[old]}"; } 2>/dev/null
+  start_member "$old" && sleep 1
+  echo 'A follower asks the restarted leader, and should not say that the lease has expired (TTL -1):'
+  patience=15 must lease/timetolive '{"ID":1}'
+  has '"TTL":"-1"' && showed
   ;;
 lease-is-renewed)
   start_cluster

@@ -39,6 +39,8 @@ export class Leases {
   private readonly openChanges = new Set<Call>();
   /** By query: until when its lease had been promised when it was sent. */
   private readonly promised = new WeakMap<Call, Told<number>>();
+  /** Only the next reply of a quorum shows whether the leader that answered these was still one. */
+  private readonly awaitingQuorum = new Map<Call, () => void>();
   private haveChangesOverlapped = false;
   /** The highest of all replies. */
   private term = 0;
@@ -66,6 +68,7 @@ export class Leases {
     const { method, request } = call;
     this.openChanges.delete(call);
     this.term = Math.max(this.term, reply.header?.raft_term ?? 0);
+    if (method === 'Range' && !request.serializable) this.seeQuorum(call);
     if (method === 'Range') this.checkRead(call, reply);
     for (const { lease } of performedParts(request, reply)) if (lease) this.found(call, lease);
     if (method === 'LeaseGrant') this.granted(call, reply);
@@ -232,9 +235,24 @@ export class Leases {
     const lease = this.all.get(id);
     if (!lease || call.sentAt <= lease.grantedAt || lease.end) return;
     const end = { value: this.history.now, by: () => `${callText(call)} finds no lease ${id}` };
-    const isBehind = UNLOGGED.has(call.method) && (call.reply?.header?.raft_term ?? 0) < this.term;
-    const key = isBehind ? `${call.method} in an outdated term` : this.circumstance(lease);
-    this.checkEnd('lease-is-found', key, lease, end);
+    const asItWas = { ...lease };
+    const report = (key: string): void => this.checkEnd('lease-is-found', key, asItWas, end);
+    const circumstance = this.circumstance(lease);
+    if (!UNLOGGED.has(call.method)) return report(circumstance);
+    const term = call.reply?.header?.raft_term ?? 0;
+    if (term < this.term) return report(`${call.method} in an outdated term`);
+    if (this.members.length === 1) return report(circumstance);
+    this.awaitingQuorum.set(call, () =>
+      report(term < this.term ? `${call.method} just before an election` : circumstance),
+    );
+  }
+
+  private seeQuorum({ sentAt }: Call): void {
+    for (const [call, report] of this.awaitingQuorum) {
+      if (sentAt <= (call.answeredAt ?? 0)) continue;
+      this.awaitingQuorum.delete(call);
+      report();
+    }
   }
 
   private checkLasts(lease: Lease): void {
