@@ -10,7 +10,12 @@ import { gotBatch } from '../../scenarios/servers/nats/judge/batches.ts';
 import * as fields from '../../scenarios/servers/nats/judge/fields.ts';
 import { keyOf } from '../../scenarios/servers/nats/judge/keys.ts';
 import { ALWAYS, EVENTUALLY } from '../../scenarios/servers/nats/judge/findings.ts';
-import { compared, reached, retained } from '../../scenarios/servers/nats/judge/reads.ts';
+import {
+  compared,
+  described,
+  reached,
+  retained,
+} from '../../scenarios/servers/nats/judge/reads.ts';
 import { declined, duplicate, seen } from '../../scenarios/servers/nats/judge/writes.ts';
 import {
   acking,
@@ -32,6 +37,15 @@ import { readCases } from './nats-read-cases.ts';
 
 const cases: Case[] = [
   ...readCases,
+  [
+    'no-deleted-stream',
+    'a namesake',
+    (bad) => {
+      const history = stream();
+      history.configs[0].ended = Infinity;
+      return described(history, bad ? 'earlier' : 'first', next());
+    },
+  ],
   [
     'get-by-subject',
     'a gap in a batch',

@@ -69,3 +69,12 @@ known:
   - invariant: eventually/replicas-agree
     key: counts behind a message at max_deliver, with replicas
     note: leaderless-replica, only a replica that catches up drops the message
+  - invariant: eventually/replicas-agree
+    key: counts after a raised limit, with replicas
+    note: late-limit, a replica still evicts by the old limit
+  - invariant: always/no-lost-message
+    key: reported as lost, with replicas
+    note: failed-write, the leader goes on without the message
+  - invariant: always/reply-fields
+    key: num_subjects is too high after a loss, with replicas
+    note: failed-write, the leader still counts the subject

@@ -76,3 +76,6 @@ known:
   - invariant: eventually/replicas-agree
     key: counts behind a message at max_deliver, with replicas
     note: leaderless-replica, only a replica that catches up drops the message
+  - invariant: eventually/replicas-agree
+    key: counts after a raised limit, with replicas
+    note: late-limit, a replica still evicts by the old limit

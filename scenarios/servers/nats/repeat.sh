@@ -79,6 +79,9 @@ read_first_at() { sleep 10; read_at "$1" 1; }
 delay_log() {
   timeout --foreground -s KILL "$2" strace -fqq -o /dev/null -p "$(<"$data/pid")" -e inject=pwrite64:delay_enter=14s \
     $(printf -- '-P %s ' "$data"/jetstream/*/_js_/$1/msgs/*.blk) &
+  await_strace
+}
+await_strace() {
   sleep 1; grep -q '^TracerPid:.[1-9]' "/proc/$(<"$data/pid")/status" || give_up 'strace is missing, or may not attach'
 }
 # Replicas compare what consumers still want every 120 to 150 s.
@@ -189,6 +192,22 @@ interest)
   has created || give_up 'n1 was to lead the consumer too; try again'
   must ask a confirmed; sleep 20; api STREAM.MSG.GET.s '{"seq":1}'
   verdict 'no message found' '"message"'
+  ;;
+late-limit)
+  sync=2m stream+=',"max_msgs_per_subject":1'; start_cluster; restart; read_first_at n2
+  echo "-- n1 is slow to write the cluster's metadata"; delay_log _meta_ 5
+  must api STREAM.UPDATE.s "{${stream/:1/:5},\"num_replicas\":3}"; must ask a first; must ask a second
+  read_first_at n2; has '"message"' || give_up 'n2 has not kept the message'
+  read_at n1 1; verdict 'no message found' '"message"'
+  ;;
+failed-write)
+  sync=2m; start_cluster; lead n1 STREAM s
+  echo "-- n1 has I/O errors in the stream's block for 2 s"
+  timeout --foreground -s KILL 2 strace -fqq -o /dev/null -p "$(<"$data/pid")" -e inject=pwrite64:error=EIO \
+    -P "$data/jetstream/\$G/streams/s/msgs/1.blk" &
+  await_strace; must ask a confirmed; sleep 10
+  api STREAM.INFO.s '{"deleted_details":true}'; grep -oE '"(num_subjects|leader)":[^,]*|"lost":[^}]*}' "$data/in"
+  verdict '"messages":0' '"messages":1'
   ;;
 late-replica)
   sync=2m stream+=',"retention":"interest"'; start_cluster; lead n3 STREAM s

@@ -132,7 +132,9 @@ export function* measured(history: History, state: State, read: Span): Findings 
   const payload = known.reduce((sum, { subject, body }) => sum + subject.length + body.length, 0);
   const subjects = new Set(known.map(({ subject }) => subject)).size;
   yield* within(read, 'bytes', state.bytes, payload, payload + known.length * OVERHEAD);
-  yield* within(read, 'num_subjects', state.num_subjects ?? 0, subjects, subjects);
+  const miscounts = within(read, 'num_subjects', state.num_subjects ?? 0, subjects, subjects);
+  for (const [rule, message, detail] of miscounts)
+    yield [rule, message, state.lost?.msgs?.length ? `${detail} after a loss` : detail];
   const [first] = known;
   const last = known.at(-1);
   if (first) yield* equal(read, 'first_seq', state.first_seq, first.seq);

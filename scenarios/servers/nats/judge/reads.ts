@@ -17,6 +17,8 @@ export interface State {
   readonly first_ts?: string;
   readonly last_ts?: string;
   readonly consumer_count?: number;
+  /** What the server has noticed to be missing from its files. */
+  readonly lost?: { readonly msgs?: readonly number[] | null };
 }
 
 export interface Query {
@@ -47,7 +49,7 @@ export function* listed(history: History, state: State, read: Moment): Findings 
     yield [
       'no-lost-message',
       `${says} without ${label(lost)}, which nothing has removed`,
-      riskTo(history, lost, read),
+      state.lost?.msgs?.includes(lost.seq) ? 'reported as lost' : riskTo(history, lost, read),
     ];
   const all = [...history.stored.values()];
   const ahead = all.find(({ seq, ended }) => seq > state.last_seq && ended <= read.began);
@@ -175,6 +177,9 @@ export function* described(history: History, description: string | null, read: M
     const newer = configs.findLast(({ began, ended }) => began >= shown && ended <= read.began);
     if (newer)
       yield ['no-lost-update', `${read.id} shows ${name} as of ${description}, not ${newer.id}`];
+    // The client reuses a name only after a confirmed deletion.
+    else if (shown === -Infinity)
+      yield ['no-deleted-stream', `${read.id} finds the deleted ${name} of ${description}`];
   } else if (deletion.ended <= read.began && !history.hasOpenCommand) {
     yield ['no-deleted-stream', `${read.id} finds ${name}, which ${deletion.id} deleted`];
   }
@@ -250,6 +255,12 @@ export function* compared(
   ];
 }
 
+function hasRaisedLimit(history: History): boolean {
+  return (['max_msgs', 'max_msgs_per_subject', 'max_bytes'] as const).some((name) =>
+    history.limits(name).some((value, i, all) => value > (all[i - 1] ?? value)),
+  );
+}
+
 /** Replicas apply some removals by their own state, so those are the first suspects. */
 function disagreement(history: History, states: readonly (State | undefined)[]): string {
   const { removals, configs, stored, writes } = history;
@@ -266,6 +277,7 @@ function disagreement(history: History, states: readonly (State | undefined)[]):
     [...writes.values()].some((one) => precedesItsReaders(history, one))
   )
     return 'counts after a message that precedes its consumers';
+  if (hasRaisedLimit(history)) return 'counts after a raised limit';
   return `counts under ${retention} retention`;
 }
 
