@@ -78,3 +78,6 @@ known:
   - invariant: always/reply-fields
     key: num_subjects is too high after a loss, with replicas
     note: failed-write, the leader still counts the subject
+  - invariant: eventually/atomic-stream-setup
+    key: creation, with replicas
+    note: rejected-creation, one server confirms it and another rejects it

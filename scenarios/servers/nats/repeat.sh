@@ -209,6 +209,19 @@ failed-write)
   api STREAM.INFO.s '{"deleted_details":true}'; grep -oE '"(num_subjects|leader)":[^,]*|"lost":[^}]*}' "$data/in"
   verdict '"messages":0' '"messages":1'
   ;;
+rejected-creation)
+  sync=2m; start_cluster; must api STREAM.DELETE.s; kill_peer 3; sleep 12
+  echo '-- the disk of n1 is full (a race, so there are several attempts)'
+  timeout --foreground -s KILL 60 strace -fqq -o /dev/null -p "$(<"$data/pid")" -e trace=mkdirat -e inject=mkdirat:error=ENOSPC &
+  await_strace
+  for name in s{1..8}; do
+    for _ in 1 2; do api "STREAM.CREATE.$name" "{\"name\":\"$name\",\"num_replicas\":3}"; done
+    has '"created"' && confirmed=true || confirmed=false
+    # Each server may reply.
+    until has '^no reply'; do receive; done
+    $confirmed && api "STREAM.INFO.$name" && has 'stream not found' && showed
+  done
+  ;;
 late-replica)
   sync=2m stream+=',"retention":"interest"'; start_cluster; lead n3 STREAM s
   echo "-- n1 is slow to write the stream's log"; delay_log 'S-*' 5

@@ -10,7 +10,7 @@ const [PING, GOAWAY, WINDOW_UPDATE, CONTINUATION] = [6, 7, 8, 9];
 const [LAST, END_HEADERS, PADDED, PRIORITY] = [1, 4, 8, 32];
 const [HEAD, LARGEST, WINDOW] = [9, 16_384, 65_535];
 /**
- * Once more frames than this have come in one instant, the frames of a read share one window update.
+ * After more frames than this in one instant, the frames of a read share one window update.
  * A sender fills each update with a frame of its own, so a long stream of small messages would
  * otherwise decay into frames of one byte (the silly window syndrome).
  */
