@@ -45,6 +45,12 @@ known:
   - invariant: always/no-lost-message
     key: interest of a consumer whose setup was interrupted, after a restart
     note: lost-consumer, which takes its messages with it
+  - invariant: always/get-by-sequence
+    key: interest of a consumer whose setup was interrupted, after a restart
+    note: lost-consumer, if a get is the first to miss a message
+  - invariant: always/get-by-subject
+    key: interest of a consumer whose setup was interrupted, after a restart
+    note: lost-consumer, if a get is the first to miss a message
   - invariant: always/no-evicted-message
     key: evicted, after a restart
     note: old-value, see https://github.com/nats-io/nats-server/issues/8505

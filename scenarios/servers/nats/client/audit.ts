@@ -44,7 +44,9 @@ export async function audit(stream: Stream): Promise<void> {
     ...sequencesIn(reply.state).map((seq) => ({ seq })),
     ...stream.subjects.map((subject) => ({ last_by_subj: subject })),
   ];
-  const [judged, getter] = [await judgedLinks(), copy ? fromLeader : fromReplica];
+  const judged = await judgedLinks();
+  // A mirror, or a server that is not judged, also answers direct gets through the other servers.
+  const getter = copy || judged.length < links.length ? fromLeader : fromReplica;
   await Promise.all(
     judged.flatMap((link) => queries.map((query) => get(stream, getter, query, link))),
   );

@@ -3,7 +3,7 @@ import type { Delivery } from './deliveries.ts';
 import type { Findings } from './findings.ts';
 import { covers, isConfirmed, matches, OVERHEAD } from './history.ts';
 import type { Config, Consumer, History, Removal, Span, Write } from './history.ts';
-import { sequencesIn, type State } from './reads.ts';
+import { riskTo, sequencesIn, type State } from './reads.ts';
 
 interface Position {
   readonly consumer_seq: number;
@@ -89,6 +89,12 @@ export function* contradicted(history: History, write: Write, last: number, now:
   );
   if (last === expects?.seq)
     yield ['reply-fields', `${says}, which it expected`, 'a met condition is refused'];
+  else if (newer && expects?.of === 'subject' && history.configs[0].retention === 'interest')
+    yield [
+      'no-lost-message',
+      `${says}, so ${newer.id} is gone`,
+      riskTo(history, newer, { ...write, ended: now }),
+    ];
   else if (newer)
     yield ['reply-fields', `${says}, but ${newer.id} is newer`, 'a refusal names an old sequence'];
 }

@@ -80,7 +80,7 @@ export function* listed(history: History, state: State, read: Moment): Findings 
 }
 
 /** What may have taken a message that is missing. */
-function riskTo(history: History, lost: Stored, read: Span): string {
+export function riskTo(history: History, lost: Stored, read: Span): string {
   const readers = history.readersOf(lost);
   const { retention } = history.configs[0];
   if (retention !== 'interest') return `${retention} retention`;
