@@ -81,3 +81,6 @@ known:
   - invariant: eventually/atomic-stream-setup
     key: creation, with replicas
     note: rejected-creation, one server confirms it and another rejects it
+  - invariant: always/reply-fields
+    key: first_seq after a purge up to a sequence among deletions
+    note: first-sequence, which names a deleted message

@@ -78,3 +78,6 @@ known:
   - invariant: eventually/replicas-agree
     key: counts after a raised limit, with replicas
     note: late-limit, a replica still evicts by the old limit
+  - invariant: always/reply-fields
+    key: first_seq after a purge up to a sequence among deletions
+    note: first-sequence, which names a deleted message

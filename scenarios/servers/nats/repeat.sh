@@ -57,6 +57,7 @@ fatal() { "$@"; has '^no reply' || give_up 'the server was not killed'; }
 verdict() { has "$1" && showed; has "$2" || give_up 'the last reply says neither'; }
 create() { must api STREAM.CREATE.s "{$stream${1:+,$1}}"; }
 put() { for _ in $(seq "$1"); do must ask a old; done; }
+drop() { must api STREAM.MSG.DELETE.s "{\"seq\":$1,\"no_erase\":${2:-true}}"; }
 stream='"name":"s","subjects":["a","b"]'
 consumer='{"stream_name":"s","config":{"durable_name":"c","ack_policy":"explicit","ack_wait":500000000}}'
 start_peer() {
@@ -161,10 +162,13 @@ deletion)
   grep -q sync "$data/after" || showed
   ;;
 purge)
-  drop() { must api STREAM.MSG.DELETE.s "{\"seq\":$1,\"no_erase\":${2:-true}}"; }
   sync=2m; start; create; put 4; drop 3 false; put 4; drop 7; drop 8
   must api STREAM.PURGE.s '{"seq":8}'; put 2; drop 10; sleep 2; api STREAM.MSG.GET.s '{"seq":1}'
   verdict '"message"' 'no message found'
+  ;;
+first-sequence)
+  start; create; put 2; drop 2 false; must api STREAM.PURGE.s '{"seq":2}'; put 2; drop 3 false
+  api STREAM.INFO.s; grep -o '"first_seq":[0-9]*' "$data/in"; verdict '"first_seq":3' '"first_seq":4'
   ;;
 failed-delete)
   sync=2m; start_cluster; api STREAM.MSG.DELETE.s '{"seq":1}'; must ask a confirmed; sleep 2

@@ -76,3 +76,6 @@ known:
   - invariant: always/no-deleted-stream
     key: after a restart
     note: deletion, which syncs nothing
+  - invariant: always/reply-fields
+    key: first_seq after a purge up to a sequence among deletions
+    note: first-sequence, which names a deleted message

@@ -74,3 +74,6 @@ known:
   - invariant: always/no-lost-message
     key: with ack_policy all, after the removal of a later message
     note: ack-all, in a stream with interest retention
+  - invariant: always/reply-fields
+    key: first_seq after a purge up to a sequence among deletions
+    note: first-sequence, which names a deleted message

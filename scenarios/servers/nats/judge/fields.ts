@@ -3,6 +3,7 @@ import type { Delivery } from './deliveries.ts';
 import type { Findings } from './findings.ts';
 import { covers, isConfirmed, matches, OVERHEAD } from './history.ts';
 import type { Config, Consumer, History, Removal, Span, Write } from './history.ts';
+import { CAUSES } from './keys.ts';
 import { riskTo, sequencesIn, type State } from './reads.ts';
 
 interface Position {
@@ -143,7 +144,16 @@ export function* measured(history: History, state: State, read: Span): Findings 
     yield [rule, message, state.lost?.msgs?.length ? `${detail} after a loss` : detail];
   const [first] = known;
   const last = known.at(-1);
-  if (first) yield* equal(read, 'first_seq', state.first_seq, first.seq);
+  if (first && first.seq !== state.first_seq) {
+    const { removals } = history;
+    const isMixed = removals.some(({ below }) => below) && removals.some(({ only }) => only);
+    yield [
+      'reply-fields',
+      `${read.id} gets first_seq ${state.first_seq} in place of ${first.seq}`,
+      isMixed ? CAUSES.firstSequence : 'first_seq',
+    ];
+    return;
+  }
   if (first?.time) yield* equal(read, 'first_ts', Date.parse(state.first_ts ?? ''), first.time);
   if (last?.time && last.seq === state.last_seq)
     yield* equal(read, 'last_ts', Date.parse(state.last_ts ?? ''), last.time);

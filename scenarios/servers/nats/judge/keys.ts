@@ -6,6 +6,7 @@ import type { History } from './history.ts';
 export const CAUSES = {
   restore: 'across a restore',
   laterRemoval: 'with ack_policy all, after the removal of a later message',
+  firstSequence: 'first_seq after a purge up to a sequence among deletions',
 } as const;
 
 export interface Circumstances {

@@ -194,7 +194,11 @@ export function* retained(history: History, state: State, read: Moment): Finding
     if (read.began - one.ended > (one.ttlMs ?? ageMs))
       yield ['expiry', `${says}, which has expired`, one.ttlMs ? 'Nats-TTL' : 'max_age'];
     const readers = history.readersOf(one);
-    const isDone = (reader: Consumer) => acksOf(reader, one.seq).some(isConfirmed);
+    // The server keeps a message that has reached `max_deliver`, whatever is acknowledged after it.
+    const isDone = (reader: Consumer) =>
+      acksOf(reader, one.seq).some(
+        (ack) => isConfirmed(ack) && (ack.seq === one.seq || !reader.config.max_deliver),
+      );
     if (retention !== 'limits' && readers.length > 0 && readers.every(isDone))
       yield [
         'retention',
