@@ -82,3 +82,6 @@ known:
   - invariant: always/reply-fields
     key: first_seq after a purge up to a sequence among deletions
     note: first-sequence, which names a deleted message
+  - invariant: eventually/get-by-subject
+    key: no last message after the removal of later ones
+    note: last-of-subject, although the subject has messages

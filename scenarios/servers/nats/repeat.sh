@@ -170,6 +170,17 @@ first-sequence)
   start; create; put 2; drop 2 false; must api STREAM.PURGE.s '{"seq":2}'; put 2; drop 3 false
   api STREAM.INFO.s; grep -o '"first_seq":[0-9]*' "$data/in"; verdict '"first_seq":3' '"first_seq":4'
   ;;
+last-of-subject)
+  # The pauses let the server sync and compact its block after each step.
+  fill() { for one; do must ask "${one%:*}" "$(printf "%${one#*:}s")"; sleep 0.1; done; }
+  remove() { drop "$@"; sleep 0.1; }
+  sync=10ms; start; create '"max_bytes":127000'
+  fill a:1000 a:1000 a:4000 b:1000 a:4000 b:2500 b:1000 b:4000 b:1000; remove 9
+  fill b:1000 b:2500 a:1000 b:4000; remove 13; remove 11 false; remove 12
+  fill b:4000; remove 6; remove 5; remove 14 false
+  must api STREAM.MSG.GET.s '{"seq":10}'; api STREAM.MSG.GET.s '{"last_by_subj":"b"}'
+  verdict 'no message found' '"message"'
+  ;;
 failed-delete)
   sync=2m; start_cluster; api STREAM.MSG.DELETE.s '{"seq":1}'; must ask a confirmed; sleep 2
   restart; read_first_at n2; read_first_at n1

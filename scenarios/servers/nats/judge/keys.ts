@@ -7,6 +7,7 @@ export const CAUSES = {
   restore: 'across a restore',
   laterRemoval: 'with ack_policy all, after the removal of a later message',
   firstSequence: 'first_seq after a purge up to a sequence among deletions',
+  lastOfSubject: 'no last message after the removal of later ones',
 } as const;
 
 export interface Circumstances {

@@ -153,7 +153,16 @@ export function* got(
   }
   const isBetter = ({ seq }: Stored) => !found || (last ? seq > found.seq : seq < found.seq);
   const missed = history.owed(read, (one) => fits(one) && isBetter(one));
-  if (missed) yield [stale, `${says}, and misses ${label(missed)}`, riskTo(history, missed, read)];
+  if (!missed) return;
+  const newest = history.stored.get(
+    Math.max(...[...history.stored.values()].filter(fits).map(({ seq }) => seq)),
+  );
+  const followsRemoval = last && !found && newest && history.mayBeGone(newest, read.ended);
+  yield [
+    stale,
+    `${says}, and misses ${label(missed)}`,
+    followsRemoval ? CAUSES.lastOfSubject : riskTo(history, missed, read),
+  ];
 }
 
 /** `description` is that of the stream's configuration, or null if there is no such stream. */
