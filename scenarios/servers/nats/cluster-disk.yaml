@@ -86,4 +86,4 @@ known:
     note: first-sequence, which names a deleted message
   - invariant: eventually/get-by-subject
     key: no last message after the removal of later ones
-    note: last-of-subject, although the subject has messages
+    note: the symptom of last-of-subject

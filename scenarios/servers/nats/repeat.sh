@@ -229,13 +229,16 @@ rejected-creation)
   echo '-- the disk of n1 is full (a race, so there are several attempts)'
   timeout --foreground -s KILL 60 strace -fqq -o /dev/null -p "$(<"$data/pid")" -e trace=mkdirat -e inject=mkdirat:error=ENOSPC &
   await_strace
+  answered=false
   for name in s{1..8}; do
     for _ in 1 2; do api "STREAM.CREATE.$name" "{\"name\":\"$name\",\"num_replicas\":3}"; done
+    has '^no reply' || answered=true
     has '"created"' && confirmed=true || confirmed=false
     # Each server may reply.
     until has '^no reply'; do receive; done
     $confirmed && api "STREAM.INFO.$name" && has 'stream not found' && showed
   done
+  $answered || give_up 'no creation was answered'
   ;;
 late-replica)
   sync=2m stream+=',"retention":"interest"'; start_cluster; lead n3 STREAM s

@@ -46,10 +46,10 @@ known:
     note: lost-consumer, which takes its messages with it
   - invariant: always/get-by-sequence
     key: interest of a consumer whose setup was interrupted, after a restart
-    note: lost-consumer, if a get is the first to miss a message
+    note: lost-consumer, if a get is the first to miss a message (inferred, not seen)
   - invariant: always/get-by-subject
     key: interest of a consumer whose setup was interrupted, after a restart
-    note: lost-consumer, if a get is the first to miss a message
+    note: lost-consumer, if a get is the first to miss a message (inferred, not seen)
   - invariant: always/no-evicted-message
     key: evicted, after a restart
     note: old-value, see https://github.com/nats-io/nats-server/issues/8505

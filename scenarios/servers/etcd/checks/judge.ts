@@ -19,7 +19,7 @@ const SERVES_MS = 1500;
 export class Judge {
   readonly history = new History();
   readonly leases: Leases;
-  readonly operator = new Operator(this.history);
+  readonly operator: Operator;
   private readonly headers = new Headers(this.history);
   private readonly members = new Members(this.history);
   private readonly deletes: Call[] = [];
@@ -30,6 +30,7 @@ export class Judge {
 
   constructor(members: readonly string[], maxRequestBytes: number) {
     this.maxRequestBytes = maxRequestBytes;
+    this.operator = new Operator(this.history, members);
     this.leases = new Leases(this.history, members);
   }
 

@@ -20,12 +20,14 @@ const ALWAYS_IN_STATUS = [
 
 export class Operator {
   private readonly history: History;
+  private readonly isAlone: boolean;
   private readonly hashes = new Map<string, Call>();
   private readonly statuses: Call[] = [];
   /** The revisions of the compactions that may take effect. */
   private readonly compactions = new Map<Call, number>();
 
-  constructor(history: History) {
+  constructor(history: History, members: readonly string[]) {
+    this.isAlone = members.length === 1;
     this.history = history;
   }
 
@@ -115,8 +117,10 @@ export class Operator {
     for (const field of ['dbSize', 'dbSizeInUse'] as const)
       if ((reply[field] ?? 0) % PAGE_BYTES !== 0) wrong(field);
     const served = call.served.get(call.member);
-    for (const field of ['raftIndex', 'raftAppliedIndex'] as const)
-      if (served && (reply[field] ?? 0) < this.leastIndexAfter(served)) wrong(field);
+    const least = served ? this.leastIndexAfter(served) : 0;
+    if ((reply.raftIndex ?? 0) < least) wrong('raftIndex');
+    // The reference does not promise that this index counts a snapshot from the leader.
+    if (this.isAlone && (reply.raftAppliedIndex ?? 0) < least) wrong('raftAppliedIndex');
     if ((reply.raftTerm ?? 0) < (served?.reply?.header?.raft_term ?? 0)) wrong('raftTerm');
     this.statuses.push(call);
     if (reply.isLearner) wrong('isLearner');
