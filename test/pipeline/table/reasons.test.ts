@@ -135,6 +135,7 @@ const exempt = {
   'a search extends the run until it can decide': 'check-no-answer check-no-answer-after-fault',
   'a search adds what the scenario lacks': 'no-byzantine-fault',
   'only `simulate` has `finally`': 'finally-never-ran note-never-made',
+  'only a property has it': 'plugin-missing',
   'only `run` has it': 'invariants-untested runs-undecided',
   'only a campaign has it': 'no-runs batch-abandoned campaign-incomplete',
   'only `try` has it':
