@@ -1,10 +1,12 @@
 /** The three projects of tests: `quick` is `npm test`; `slow` and `outside` are the second tier. */
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { defineConfig } from 'vitest/config';
+import { defaultExclude, defineConfig } from 'vitest/config';
 import manifest from './package.json' with { type: 'json' };
 import { noticeProtocols } from './scripts/protocol-lists.mjs';
 import { LongestFirst } from './test/helpers/longest-first.ts';
+import { leftOutFor } from './test/helpers/quarters.ts';
+import { hasOnlySlowTests, hasSlowTests } from './test/helpers/tiers.ts';
 
 noticeProtocols();
 
@@ -61,17 +63,18 @@ const unitTests = (name: string, include: string[], tags: string) => ({
   },
 });
 
-const withSlowTests = readdirSync(`${root}test`, { recursive: true, encoding: 'utf8' })
+const unitFiles = readdirSync(`${root}test`, { recursive: true, encoding: 'utf8' })
   .map((path) => `test/${path.replaceAll('\\', '/')}`)
-  .filter((path) => path.endsWith('.test.ts'))
-  .filter((path) => readFileSync(root + path, 'utf8').includes('helpers/slow.ts'));
+  .filter((path) => path.endsWith('.test.ts'));
+const withQuickTests = unitFiles.filter((path) => !hasOnlySlowTests(root + path));
+const withSlowTests = unitFiles.filter((path) => hasSlowTests(root + path));
 
 export default defineConfig({
   test: {
     maxWorkers: 2,
     sequence: { sequencer: LongestFirst },
     projects: [
-      unitTests('quick', ['test/**/*.test.ts'], '!slow'),
+      unitTests('quick', withQuickTests, '!slow'),
       unitTests('slow', withSlowTests, 'slow'),
       {
         resolve: { alias: own },
@@ -79,6 +82,7 @@ export default defineConfig({
           ...common,
           name: 'outside',
           include: ['test/outside/**/*.outside.ts'],
+          exclude: [...defaultExclude, ...leftOutFor(process.env['SCHISM_QUARTER_OF'])],
           server: native('sim|protocols|invariants'),
           globalSetup: 'test/outside/setup.ts',
           setupFiles: 'test/outside/fresh-helpers.ts',

@@ -3,6 +3,13 @@
  * that "skipped" counts only the tests of the running tier that could not run.
  */
 import { TestRunner, type RunnerTestFile, type RunnerTestSuite } from 'vitest';
+import { hasOnlySlowTests } from './tiers.ts';
+
+function hasQuickTest({ tasks }: RunnerTestSuite): boolean {
+  return tasks.some((task) =>
+    task.type === 'suite' ? hasQuickTest(task) : task.tags?.includes('slow') !== true,
+  );
+}
 
 /** Returns whether the suite had tests, and all were of the other tier. */
 function removeOtherTier(suite: RunnerTestSuite): boolean {
@@ -27,6 +34,9 @@ export default class TierRunner extends TestRunner {
   }
 
   private keepOwnTier(file: RunnerTestFile): void {
+    if (hasQuickTest(file) && hasOnlySlowTests(file.filepath)) {
+      throw new Error(`${file.name} has quick tests, which run only if it imports \`test\``);
+    }
     const isEmptied = removeOtherTier(file);
     // A file that never had a test still fails. Vitest collects and runs one file at a time.
     this.config.passWithNoTests = isEmptied;

@@ -1,9 +1,10 @@
 /** CI counts each test once, in its tier, and every failure, also of what never became a test. */
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { temporaryFolder } from '../cli/harness.ts';
+import { leftOutFor, quarters } from '../helpers/quarters.ts';
 import { slow } from '../helpers/slow.ts';
 
 const folder = temporaryFolder();
@@ -17,6 +18,16 @@ test.each([
   writeFileSync(`${folder}/results.txt`, results);
   const { status, stdout } = node('scripts/ci-summary.mjs', `${folder}/results.txt`);
   expect([status, stdout]).toEqual([code, expect.stringMatching(text)]);
+});
+
+test('four commits in a row run each rotating file once', () => {
+  const files = quarters.flat();
+  const ran = ['8fc0', '8fc1', '8fc2', '8fc3'].flatMap((commit) =>
+    files.filter((file) => !leftOutFor(commit).includes(file)),
+  );
+  expect(ran).toEqual([...new Set(files)].filter((file) => existsSync(file)));
+  expect(leftOutFor('')).toEqual([]);
+  expect(files.join()).not.toMatch(/readme|properties/);
 });
 
 const head = `import { beforeAll, describe, test } from 'vitest';
