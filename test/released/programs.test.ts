@@ -1,6 +1,6 @@
 /** The program of the latest release runs those of the earlier ones too. */
 import { expect, test } from 'vitest';
-import { program } from './9857d01f/program.ts';
+import { program } from './8fc1bea4/program.ts';
 
 test('the programs of all releases give the results that they gave', async () => {
   expect(await program()).toEqual({
@@ -18,5 +18,7 @@ test('the programs of all releases give the results that they gave', async () =>
     covered: [2, ['kill']],
     onLinux: 2,
     property: { failed: true, isRepeated: true },
+    agreement: ['mine/agreement', 'always'],
+    load: [false, 'refused'],
   });
 });

@@ -19,6 +19,8 @@ test.each([
 slow.each([
   ['9857d01f/any-log.msgpack', 12, 'a11c1a16a9ef53c0', 'raft/leader-completeness'],
   ['9857d01f/counter.msgpack', 2, '60f1c93001937531', 'always/once'],
+  ['8fc1bea4/votes-twice.msgpack', 6, '961253aa143d9a9d', 'raft/election-safety'],
+  ['8fc1bea4/interest.msgpack', 2, 'a9c7d21d5c08706d', 'always/once'],
 ])('the trace %s opens whole and replays', expectReplay);
 
 async function expectReplay(name: string, events: number, hash: string, invariant: string | null) {
@@ -67,6 +69,13 @@ test.each([
     2,
     'raft/leader-completeness',
   ],
+  [
+    '8fc1bea4',
+    '20261230-033452-303a',
+    { runs: 40, events: 5539, failures: 22, states: 36 },
+    1,
+    'raft/election-safety',
+  ],
 ])(
   'the campaign of %s has the result that it had',
   async (release, id, totals, findings, invariant) => {
@@ -91,15 +100,17 @@ test.each([
 );
 
 slow.each([
-  ['any-log', 'raft/leader-completeness'],
-  ['counter', 'always/once'],
-  ['stale-lock', 'programs/no-uncaught-error'],
-])('the regression file of format 1 for %s still fails', async (name, invariant) => {
-  const stored = fileOf(`9857d01f/regressions/${name}`);
+  ['9857d01f', 'any-log', 'raft/leader-completeness'],
+  ['9857d01f', 'counter', 'always/once'],
+  ['9857d01f', 'stale-lock', 'programs/no-uncaught-error'],
+  ['8fc1bea4', 'votes-twice', 'raft/election-safety'],
+  ['8fc1bea4', 'interest', 'always/once'],
+])('the regression file of %s for %s still fails', async (release, name, invariant) => {
+  const stored = fileOf(`${release}/regressions/${name}`);
   const copy = join(folder, name);
   cpSync(stored, copy, { recursive: true });
   const flags = ['--seed', '2', '--runs', '1', '--jobs', '1', '--out', `${folder}/out/`, '--json'];
-  const scenario = fileOf(`9857d01f/${name}.yaml`);
+  const scenario = fileOf(`${release}/${name}.yaml`);
   const { code, out, err } = await cli(['search', scenario, '--regressions', copy, ...flags]);
   expect(JSON.parse(out).found).toMatchObject({ strategy: 'regressions', invariant });
   expect(code).toBe(1);
