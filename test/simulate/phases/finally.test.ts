@@ -84,3 +84,15 @@ slow.each<[string, Check]>([
   const options = { ...few, duration: '1ms', faults: [], programs, client, finally: check };
   expect(await failureOf(simulate(options))).toContain(text);
 });
+
+slow.each<[string, Check]>([
+  ['the result of a matcher', () => expect(1).toEqual(1)],
+  ['a list of such results', () => [1, 2].map((one) => expect(one).toBeLessThan(3))],
+  ['a stand-in', ({ cache }) => cache],
+  ['its argument', (tools) => tools],
+  ['a BigInt', () => 1n],
+])('it may return %s', async (_, check) => {
+  const programs = { cache, api: store(-1) };
+  const options = { ...few, duration: '1ms', faults: [], programs, client, finally: check };
+  await expect(simulate(options)).resolves.toMatchObject({ runs: 2 });
+});

@@ -11,8 +11,13 @@ export interface KeyedMessage {
 export type RuleResult = boolean | string | KeyedMessage | readonly (string | KeyedMessage)[];
 
 export function isKeyedMessage(value: unknown): value is KeyedMessage {
-  const { key, message } = Object(value) as Partial<KeyedMessage>;
-  return typeof key === 'string' && key.trim() !== '' && typeof message === 'string';
+  try {
+    const { key, message } = Object(value) as Partial<KeyedMessage>;
+    return typeof key === 'string' && key.trim() !== '' && typeof message === 'string';
+  } catch {
+    // Some values refuse unknown fields, such as the result of Vitest's `expect(a).toBe(b)`.
+    return false;
+  }
 }
 
 export function isRuleResult(value: unknown): value is RuleResult {

@@ -76,7 +76,8 @@ export async function callFinally(
     { ...viewsIn(world, programs), noted },
     {
       get(all, name) {
-        if (name in all || typeof name === 'symbol') return all[name];
+        // `await` reads `then` of whatever `finally` returns.
+        if (name in all || name === 'then' || typeof name === 'symbol') return all[name];
         throw new QuestionError(`its argument has no ${name}, only ${Object.keys(all).join(', ')}`);
       },
     },
