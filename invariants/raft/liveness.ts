@@ -15,6 +15,7 @@ export function observedLiveness(source: RaftSource): Invariant {
   return {
     id: 'raft/liveness',
     holdsOnceJudged: true,
+    needsOnlyQuorum: true,
     title: `within ${ELECTION_TIMEOUTS} election timeouts of the last fault a leader commits again`,
     source: 'Raft (extended), §5.6; Ongaro, dissertation, §9.3',
     create: () => new ProgressMonitor(progress),

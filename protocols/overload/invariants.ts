@@ -5,6 +5,7 @@ import type { OverloadOptions, OverloadState } from './index.ts';
 export const liveness: Invariant = {
   id: 'overload/liveness',
   holdsOnceJudged: true,
+  needsOnlyQuorum: true,
   title: 'answers are on time again recover_ms after the last fault',
   source: 'Bronson et al., Metastable Failures in Distributed Systems, HotOS 2021, §2',
   create: () => new Recovery(new Map()),

@@ -220,6 +220,7 @@ const terminationMonitor: Monitor = {
 const termination: Invariant = {
   id: 'ibft/termination',
   kind: 'eventually',
+  needsOnlyQuorum: true,
   title: 'if three validators run, one has a final block 5 s after the last fault',
   source: 'Saltini and Hyland-Wood, Correctness Analysis of IBFT, 2019',
   create: () => terminationMonitor,

@@ -114,6 +114,11 @@ export interface Invariant {
    * fault-free phase. Default: false, and it gets the whole phase.
    */
   readonly holdsOnceJudged?: boolean;
+  /**
+   * For `eventually`: it must also hold if a search leaves only a quorum of nodes running. Default:
+   * false, and it gets a fault-free phase with all nodes.
+   */
+  readonly needsOnlyQuorum?: boolean;
   /** It waits for reports that the code may never make, so results omit it while it is untested. */
   readonly isOnDemand?: boolean;
   /** The property, as one sentence. */

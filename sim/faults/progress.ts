@@ -17,6 +17,7 @@ export const coreMakesProgress: Invariant = {
   id: PROGRESS,
   kind: 'eventually',
   holdsOnceJudged: true,
+  needsOnlyQuorum: true,
   title: 'without faults, a quorum decides one of four puts sent to {leader} 5 s apart',
   source: 'after the liveness mode of TigerBeetle VOPR',
   create: () => new CoreProgress(),

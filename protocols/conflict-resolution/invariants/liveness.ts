@@ -8,6 +8,7 @@ import { isSameState, stateOf } from './replicas.ts';
 export const liveness: Invariant = {
   id: 'conflict-resolution/liveness',
   holdsOnceJudged: true,
+  needsOnlyQuorum: true,
   title: 'all replicas are equal settle_ms after the last fault and update',
   source: 'Shapiro et al., SSS 2011, Definition 2.1 (eventual convergence)',
   create: () =>

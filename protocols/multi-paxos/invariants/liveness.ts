@@ -22,6 +22,7 @@ function livenessWithin(electionTimeouts: number): Invariant {
   return {
     id: 'multi-paxos/liveness',
     holdsOnceJudged: true,
+    needsOnlyQuorum: true,
     title: `a leader decides a slot within ${electionTimeouts} election timeouts of the last fault`,
     source: 'Paxos Made Simple, §2.4',
     create: () => new ProgressMonitor(progress),

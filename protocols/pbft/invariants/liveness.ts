@@ -24,6 +24,7 @@ function livenessWithin(timeouts: number): Invariant {
   return {
     id: 'pbft/liveness',
     holdsOnceJudged: true,
+    needsOnlyQuorum: true,
     title: `while requests wait, one is executed within ${timeouts} timeouts of the last fault`,
     source: 'Castro and Liskov 1999, §3 and §4.5.2',
     correctOnly: true,

@@ -9,6 +9,7 @@ import { compareTimestamps, describeVersion, stateOf } from './replicas.ts';
 export const liveness: Invariant = {
   id: 'quorum-register/liveness',
   holdsOnceJudged: true,
+  needsOnlyQuorum: true,
   title:
     'every replica has the newest version of every key settle_ms after the last fault and write',
   source: 'Demers et al., PODC 1987, §1.3; Dynamo, SOSP 2007, §4.7',

@@ -27,6 +27,7 @@ export function livenessWithin(electionTimeouts: number): Invariant {
   return {
     id: 'raft/liveness',
     holdsOnceJudged: true,
+    needsOnlyQuorum: true,
     title:
       `a leader commits a new entry within ${electionTimeouts} ` +
       'election timeouts of the last fault',

@@ -7,6 +7,7 @@ import { run as runWorld, timed, type FaultAction, type World } from '../../engi
 import { faultsBlockProgress, shuffled, wholePhaseUs } from '../../faults/index.ts';
 import { faultFreeAfter, UnderSearch, type SearchStrategy } from '../search-strategy.ts';
 import { Rng } from '../rng.ts';
+import { stopMonitorsOfAllNodes } from './bare-quorum.ts';
 
 /** The most events between two faults. */
 const MOST_EVENTS = 40;
@@ -39,6 +40,7 @@ export const crashes: SearchStrategy = {
         if (isBack) perform(world, { kind: 'restart', nodes: [node] });
       }
       const faultFree = faultFreeAfter(world.counters.events);
+      if (world.nodes.some(({ status }) => status === 'down')) stopMonitorsOfAllNodes(world);
       if (world.director instanceof UnderSearch) world.director.isOver = true;
       pass(world, horizon);
       const { clients, lastsUs: untilUs = 0, maxEvents = horizon } = world.config;

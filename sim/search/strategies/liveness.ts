@@ -4,7 +4,7 @@
  * only approximates "eventually", so a violation is evidence and not proof.
  */
 import { isEventual, leftOf, run as runWorld, timed, violationFrom } from '../../engine/index.ts';
-import type { FaultAction, Observation, Violation, World } from '../../engine/index.ts';
+import type { FaultAction, Invariant, Observation, Violation, World } from '../../engine/index.ts';
 import { decidersOf, highestDecided, noProgress, probe } from '../../faults/index.ts';
 import { PROBE_US, PROBES, PROGRESS, wholePhaseUs } from '../../faults/index.ts';
 import {
@@ -17,6 +17,7 @@ import {
 } from '../search-strategy.ts';
 import { Rng } from '../rng.ts';
 import { driftBoundOf } from '../clocks.ts';
+import { needsAllNodes, stopMonitorsOfAllNodes } from './bare-quorum.ts';
 import { RandomWalk } from './random-walk.ts';
 
 export interface LivenessOptions {
@@ -83,8 +84,7 @@ export function withProgressCheck(
   watch?.(world);
   const rng = new Rng(~context.seedOf(number));
   const quorum = drawCore(world, rng);
-  const keepsAll = wholePhaseUs(world.config) > 0 && isQuorumAssumed(world) && rng.below(2) === 0;
-  const core = keepsAll ? world.nodes.map(({ index }) => index) : quorum;
+  const core = keepsAllNodes(world, rng) ? availableNodes(world) : quorum;
   const isShort = !decidesByQuorum(world) && rng.below(SHORT_CHECKS) > 0;
   const boundUs = isShort ? options.boundUs / SHORT_CHECKS : options.boundUs;
   // A deadline that the search does not know may assume healthy clocks.
@@ -95,10 +95,19 @@ export function withProgressCheck(
   return { events: world.counters.events, violation, world, worldSeed, ...faultFreeAfter(events) };
 }
 
+/** If some checks need all nodes and others only a quorum, each kind gets half of the runs. */
+function keepsAllNodes(world: World, rng: Rng): boolean {
+  const eventual = world.config.invariants.filter(isEventual);
+  if (!eventual.some(needsAllNodes)) return false;
+  const isQuorumAsked = takesProbes(world) || !eventual.every(needsAllNodes);
+  return !isQuorumAsked || rng.below(2) === 0;
+}
+
 /**
  * Ends all faults, leaves only the quorum `core` up, and lets time pass. The leader then gets
  * several requests, and a new position must be decided after one of them. The world's own liveness
- * monitors are checked first. The world must use timed order, and is modified.
+ * monitors are checked first, unless they need a node that `core` leaves out.
+ * The world must use timed order, and is modified.
  */
 export function demandProgress(
   world: World,
@@ -106,18 +115,20 @@ export function demandProgress(
   { boundUs, requests, fastNode = -1 }: LivenessOptions = defaultLiveness,
 ): Violation | null {
   if (world.director instanceof UnderSearch) world.director.isOver = true;
+  const isBare = core.length < availableNodes(world).length;
+  if (isBare) stopMonitorsOfAllNodes(world);
+  const invariants = world.config.invariants.filter((one) => !isBare || !needsAllNodes(one));
   heal(world, core);
-  const mayNeedOthers = core.length < world.nodes.length && isQuorumAssumed(world);
   if (world.usage.isStranded) return world.finish();
   const fast = world.nodeIds[fastNode];
   if (fast !== undefined && world.violation === null) {
     perform(world, { kind: 'clock-drift', nodes: [fast], ppm: FAST_PPM });
   }
   // Without a log, only the world's own monitors can define progress.
-  const wholeUs = mayNeedOthers ? 0 : wholePhaseUs(world.config);
-  const isKnown = () => wholeUs === 0 && hasSeenProgress(world);
+  const wholeUs = wholePhaseUs({ ...world.config, invariants });
+  const isKnown = () => wholeUs === 0 && hasSeenProgress(world, invariants);
   pass(world, world.now + Math.max(boundUs, wholeUs), isKnown);
-  if (!hasLog(world) || world.protocol.takesPuts === false) return world.finish();
+  if (!takesProbes(world)) return world.finish();
   const since = world.now;
   let before = highestDecided(world);
   const isMade = () => highestDecided(world) > before;
@@ -141,8 +152,8 @@ function pass(world: World, untilUs: number, isSo: () => boolean): void {
 }
 
 /** Whether all liveness invariants have seen progress. False if there are none. */
-function hasSeenProgress({ config, unjudged }: World): boolean {
-  const promised = config.invariants.filter((one) => isEventual(one) && one.id !== PROGRESS);
+function hasSeenProgress({ unjudged }: World, invariants: readonly Invariant[]): boolean {
+  const promised = invariants.filter((one) => isEventual(one) && one.id !== PROGRESS);
   return promised.length > 0 && !promised.some(({ id }) => unjudged.includes(id));
 }
 
@@ -198,9 +209,8 @@ function statesQuorum(world: World): boolean {
   return world.nodes.some(({ index }) => observationOf(world, index)?.quorum !== undefined);
 }
 
-/** A log alone does not promise progress by a majority: it may be spread from one node. */
-function isQuorumAssumed(world: World): boolean {
-  return world.protocol.takesPuts === false && hasLog(world) && !statesQuorum(world);
+function takesProbes(world: World): boolean {
+  return hasLog(world) && world.protocol.takesPuts !== false;
 }
 
 function hasLog(world: World): boolean {

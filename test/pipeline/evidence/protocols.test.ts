@@ -14,6 +14,7 @@ function moduleWith({
   invariant = '',
   monitor = '',
   protocol = '',
+  other = '',
   seen = '{ log: null }',
   late = "one.status === 'up' && !one.state.isReady",
 }): string {
@@ -47,7 +48,7 @@ function moduleWith({
         ${monitor}
       }),
     }, {
-      id: 'ready/other', title: 'another one is tested', source: 'none',
+      id: 'ready/other', title: 'another one is tested', source: 'none', ${other}
       create: () => ({ afterEvent: () => null, fork() { return this; } }),
     }];`;
   writeFileSync(join(folder, name), text);
@@ -55,6 +56,8 @@ function moduleWith({
 }
 
 const cluster = { cluster_config: { nodes: 4 } };
+const ofEveryNode = { seen: '{ log: null, quorum: 3, decided: 1 }', late: '!one.state?.isReady' };
+const OF_QUORUM = "kind: 'eventually', needsOnlyQuorum: true,";
 const lying = { network_assumptions: { byzantine: ['n4'] } };
 
 slow.each([
@@ -68,6 +71,10 @@ slow.each([
     },
     {},
   ],
+  ['a quorum, and a monitor of every node', ofEveryNode, {}],
+  ['the same with synchrony', { ...ofEveryNode, protocol: 'assumesSynchrony: true,' }, {}],
+  ['the same with a fault model', ofEveryNode, { faults: ['crash'] }],
+  ['the same beside an invariant of a quorum', { ...ofEveryNode, other: OF_QUORUM }, {}],
   ['a fault model', {}, { faults: ['crash'] }],
   ['a fault model with pauses', {}, { faults: ['crash', 'pause'] }],
   ['a timeline', {}, { faults: [{ at: '2s', crash: 'n1', for: '1s' }] }],
@@ -82,6 +89,16 @@ slow.each([
   expect(brief(wrong)).toBe('failed ready/in-time');
   const replayed = await cli(['replay', String(wrong.failures[0]?.trace)]);
   expect(replayed.out).toContain('a node is not ready');
+});
+
+slow.each([
+  ['alone', ''],
+  ['beside one that needs all nodes', "kind: 'eventually',"],
+])('an invariant that asks for a bare quorum gets it, %s', async (_, other) => {
+  const protocol = moduleWith({ ...ofEveryNode, invariant: OF_QUORUM, other });
+  expect(brief(await verdictIn(folder, { protocol, ...cluster }, 300))).toBe(
+    'failed ready/in-time',
+  );
 });
 
 const raft = (role: string) => `{ role: '${role}', term: 1, commitIndex: 0, log: [] }`;
