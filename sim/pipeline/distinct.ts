@@ -7,6 +7,13 @@ import { BLOCK } from '../search/index.ts';
 import { find, minimizeFound, type FindOptions } from './find.ts';
 import { pastWarnings } from './follow-through.ts';
 import { mayHaveSameShape, needsOf, type SeenFailure } from './grouping.ts';
+import {
+  confirmWithHostMath,
+  disappearsWithHostMath,
+  MathDiffersError,
+  REPEATS_WITH_HOST_MATH,
+  withHostDetails,
+} from './host-math.ts';
 import { search } from './search.ts';
 import { lengthOf, type ShrunkFailure } from './shrink/minimize.ts';
 import { expectsViolation, type Target } from './target.ts';
@@ -36,11 +43,19 @@ const idOf = (one: ShrunkFailure) => failureId(violationOf(one));
  * are in proportion to the work so far, so a quick failure is still reported quickly. `totals` are
  * those up to the first failure.
  */
-export function findDistinct(target: Target, options: DistinctOptions): Promise<Findings> {
-  return regressionsFirst(target, options, () => findNew(target, options));
+export async function findDistinct(target: Target, options: DistinctOptions): Promise<Findings> {
+  const findIn = (one: Target) => regressionsFirst(one, options, () => findNew(one, options));
+  try {
+    return await findIn(target);
+  } catch (error) {
+    if (!(error instanceof MathDiffersError)) throw error;
+    options.tell?.(REPEATS_WITH_HOST_MATH);
+    return findIn({ ...target, subject: withHostDetails(target.subject, target.seed) });
+  }
 }
 
 interface DistinctOptions extends RegressionOptions {
+  tell?(line: string): void;
   readonly maxFailures?: number | undefined;
   /** Called with the first failure when it is shrunk, if the search then goes on. */
   readonly onShrunk?: (first: ShrunkFailure) => Promise<void>;
@@ -54,11 +69,15 @@ async function findNew(
     ...options,
     followsThrough: true,
     async onFound(failure, run) {
+      await confirmWithHostMath(failure, options);
       await confirmCrash(given.subject, failure.violation, options);
       await options.onFound?.(failure, run);
     },
   });
   if (shortest === null) return { totals, failures: [] };
+  // A shrink can turn a real failure into one that only `Math` causes.
+  if (await disappearsWithHostMath(shortest.failure, options.signal))
+    throw new MathDiffersError(violationOf(shortest));
   const failures = [shortest];
   // An early warning is no further failure.
   const target = {
@@ -98,7 +117,9 @@ async function findNew(
     const budget = mayBeFirst ? {} : { budget: Math.max(least * workPerEvent, work / 2) };
     const shrink = { ...options.shrink, ...budget };
     last = await minimizeFound(target, next.found, { ...options, shrink });
-    if (!insert(failures, last)) repeated.push({ ...seenOf(last), needs: [], fromUs: 0 });
+    const isReal = !(await disappearsWithHostMath(last.failure, options.signal));
+    if (!isReal || !insert(failures, last))
+      repeated.push({ ...seenOf(last), needs: [], fromUs: 0 });
     done += next.runs;
   }
   const rank = (one: ShrunkFailure) => Number(!isOwnRule(violationOf(one).invariant));

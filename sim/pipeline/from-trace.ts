@@ -19,6 +19,7 @@ import { goingPast, onDemandWarningsIn } from './follow-through.ts';
 import { withRecordedDraws } from './earlier-draws.ts';
 import type { Failure } from './failure.ts';
 import { withoutDrawnFaults } from './fault-model.ts';
+import { withHostDetails } from './host-math.ts';
 
 /** Up to this version of the model of Linux, nodes saw the details of the host's files. */
 const LAST_KERNEL_WITH_HOST_DETAILS = 2;
@@ -56,14 +57,7 @@ function sawHostDetails({ header, footer }: Trace): boolean {
 }
 
 function withHostAsRecorded(subject: Subject, trace: Trace): Subject {
-  if (!sawHostDetails(trace)) return subject;
-  const { scenario } = subject;
-  const stated =
-    scenario.machine === 'mild'
-      ? nodeKindOf(subject).machine?.(scenario, trace.header.seed)
-      : scenario.machine;
-  const machine = { ...(typeof stated === 'object' && stated), host_details: true };
-  return withFields(subject, changed(subject, [{ path: ['machine'], value: machine }]));
+  return sawHostDetails(trace) ? withHostDetails(subject, trace.header.seed) : subject;
 }
 
 /** Returns the violating run of a trace, or null if the trace has no violation. */

@@ -75,3 +75,10 @@ export { replacedInChanges, replacedInDraft } from './recheck/secrets.ts';
 export { openOrigin, withOrigin } from './recheck/origin.ts';
 export { answerText, isRepeated, recheck, type Answer } from './recheck/recheck.ts';
 export { isSameFailure } from './recheck/known.ts';
+export {
+  confirmWithHostMath,
+  lacksFailure,
+  mayDependOnMath,
+  REPEATS_WITH_HOST_MATH,
+  withHostDetails,
+} from './host-math.ts';

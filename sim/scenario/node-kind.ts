@@ -49,6 +49,8 @@ export interface NodeKind {
   readonly fingerprint?: (state: object | null) => unknown;
   /** Keeps a result about these nodes on disk, for as long as their code and settings stay. */
   readonly cache?: <Value>(key: unknown) => CachedResult<Value>;
+  /** Whether a node in this thread has got a result of `Math` that differs from the host's. */
+  readonly hasMathDiffered?: () => boolean;
 }
 
 /** One call of a test's client function. See `calls` in the schema. */

@@ -38,6 +38,8 @@ import { confirmedNeeds, outcomeText, reopen, sourceOf } from '../../pipeline/in
 import {
   drive,
   followRun,
+  mayDependOnMath,
+  withHostDetails,
   pastWarnings,
   recordWholeRun,
   Regressions,
@@ -272,6 +274,10 @@ async function runSeed(
     if (run.script !== null)
       throw new UsageError(`${file}, seed ${seed}: ${scriptText(open, run)}`);
     if (run.reason === 'interrupted') return null;
+    if (run.violation !== null && mayDependOnMath(open)) {
+      const onHost = await runSeed(seed, file, withHostDetails(open, seed), play);
+      if (onHost?.failure === null) return onHost;
+    }
     const { expectation } = prepared;
     const isUndecided = wantsViolation(expectation)
       ? run.reason === 'events'

@@ -1,6 +1,15 @@
 /** A single run that goes on after an early warning. */
 import type { Subject } from '../../load/run/index.ts';
-import { drive, firstWrongStep, followRun, withWrongStep } from '../../pipeline/index.ts';
+import {
+  drive,
+  firstWrongStep,
+  followRun,
+  withWrongStep,
+  lacksFailure,
+  mayDependOnMath,
+  REPEATS_WITH_HOST_MATH,
+  withHostDetails,
+} from '../../pipeline/index.ts';
 import { runInSlices } from '../../trace/index.ts';
 import { isFile, openOutput, type Output, type Session } from '../terminal/index.ts';
 import type { RunFlags } from './flags.ts';
@@ -17,24 +26,36 @@ export async function runToHarm(
   const first = await runOne(plan, flags, session, interrupted);
   const { violation } = first.run;
   if (violation === null) return first;
-  const followed = await followRun(plan.open, violation, async (subject) => {
+  const repeat = async (subject: Subject) => {
     const run = await drive(runInSlices(subject.prepare(plan.seed), { interrupted }, SLICE));
     return run.violation;
-  });
+  };
+  if (mayDependOnMath(plan.open)) {
+    const onHost = withHostDetails(plan.open, plan.seed);
+    if (lacksFailure(await repeat(onHost), violation) && !interrupted()) {
+      session.io.note(`${REPEATS_WITH_HOST_MATH}\n`);
+      return runToHarm(planWith(plan, onHost), written, flags, session, interrupted);
+    }
+  }
+  const followed = await followRun(plan.open, violation, repeat);
   if (followed === null)
     return noting(first, first.trace && firstWrongStep(first.trace, plan.open, written));
   if (followed.harm === null) return { ...first, hasGoneOn: !interrupted() };
-  const onward: Plan = {
-    ...plan,
-    open: followed.subject,
-    trace: reopened(plan.trace),
-    log: reopened(plan.log),
-    metrics: reopened(plan.metrics),
-  };
+  const onward = planWith(plan, followed.subject);
   // This run is known to end, and stopping it would lose the failure.
   const harmed = await runOne(onward, flags, session, () => false);
   if (harmed.run.violation === null) return first;
   return noting(harmed, { ...violation, isEarlyWarning: true });
+}
+
+function planWith(plan: Plan, open: Subject): Plan {
+  return {
+    ...plan,
+    open,
+    trace: reopened(plan.trace),
+    log: reopened(plan.log),
+    metrics: reopened(plan.metrics),
+  };
 }
 
 function noting(report: RunReport, step: RunReport['firstWrongStep'] | null): RunReport {

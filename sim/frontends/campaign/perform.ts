@@ -4,7 +4,13 @@
 import { failureId, failureKey, legacyKindOf, type Violation } from '../../engine/index.ts';
 import { maskedValue, maskSecrets, plainStyle } from '../../support/io/index.ts';
 import { describe, find, lengthOf, search, shapeOf } from '../../pipeline/index.ts';
-import { violatedIn, type ShrunkFailure } from '../../pipeline/index.ts';
+import {
+  confirmWithHostMath,
+  failureOf,
+  mayDependOnMath,
+  violatedIn,
+  type ShrunkFailure,
+} from '../../pipeline/index.ts';
 import { nodeKindOf } from '../../scenario/index.ts';
 import { shrunkArtifacts } from '../../pipeline/index.ts';
 import { causeText, withoutAppendix } from '../../report/index.ts';
@@ -29,7 +35,7 @@ export async function perform(job: Job, subject: Subject, onRun: () => void): Pr
     {
       runs: run + 1,
       followsThrough: true,
-      isWanted: (number) => (onRun(), number === run),
+      isWanted: onlyRun(run, onRun),
       shrink: { budget: SHRINK_WORK, isOutOfTime },
     },
   );
@@ -38,6 +44,13 @@ export async function perform(job: Job, subject: Subject, onRun: () => void): Pr
     return { type: 'lost', why, isOurs: false };
   }
   return shrunkRecord(shortest, subject);
+}
+
+function onlyRun(wanted: number, onRun: () => void): (run: number) => boolean {
+  return (run) => {
+    onRun();
+    return run === wanted;
+  };
 }
 
 function identityOf(violation: Violation): Pick<Failure, 'kind' | 'key' | 'legacyKind'> {
@@ -108,6 +121,10 @@ async function runBatch(job: Job, subject: Subject, onRun: () => void): Promise<
       return false;
     },
   });
+  for (const { run } of mayDependOnMath(subject) ? failures.values() : []) {
+    const { found } = await search(target, { runs: run + 1, isWanted: onlyRun(run, onRun) });
+    if (found !== null) await confirmWithHostMath(failureOf(subject, found));
+  }
   const { user, system } = process.cpuUsage(since);
   return {
     type: 'played',

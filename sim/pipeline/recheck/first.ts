@@ -5,6 +5,7 @@ import type { Failure } from '../failure.ts';
 import { minimizeFailure, minimizeFound, type FindOptions } from '../find.ts';
 import { followThrough, warningsIn } from '../follow-through.ts';
 import { shapeOf } from '../grouping.ts';
+import { confirmWithHostMath } from '../host-math.ts';
 import { recordFailure } from '../record.ts';
 import { asKept, lengthOf, type ShrunkFailure } from '../shrink/minimize.ts';
 import { expectsViolation, type Target } from '../target.ts';
@@ -70,6 +71,7 @@ async function findingsOf(
   const totals = new SearchTotals();
   const groups = new Map<string, TracedFailure>();
   for (const failure of failing) {
+    await confirmWithHostMath(failure, options);
     const { seed: worldSeed, violation, steps, atEnd } = failure;
     const found = { run: totals.runs++, arm: 'regressions', worldSeed, violation, steps, atEnd };
     totals.found ??= found;

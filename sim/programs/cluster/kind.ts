@@ -8,7 +8,7 @@ import {
   type World,
 } from '../../engine/index.ts';
 import { sourceLineOf } from '../linux/index.ts';
-import type { ResultCache } from '../node/index.ts';
+import { runtime, type ResultCache } from '../node/index.ts';
 import {
   drawMachine,
   type NodeKind,
@@ -48,6 +48,8 @@ export function programsKind(
     },
     machine: (scenario, seed) =>
       drawMachine(scenario, seed, hasExecutables, hasServers, testsServers),
+    // `host_details` also changes the runs of Linux nodes, so a real failure might disappear.
+    ...(!hasExecutables && !hasServers && { hasMathDiffered: () => runtime.hasMathDiffered }),
     sourceLineOf,
     maskSecrets,
     calls: ({ nodes }) =>

@@ -25,6 +25,8 @@ interface Runtime {
    * A debugger is attached. Programs include source maps, and run even if their outputs are cached.
    */
   isInspected: boolean;
+  /** A program in this thread has got a result of `Math` that differs from the host's. */
+  hasMathDiffered: boolean;
   /** The context of the realm. */
   context: Context;
   /** Evaluates a large part of the realm on first use. */
@@ -57,6 +59,7 @@ export const runtime: Runtime = {
   settling: false,
   settled: () => {},
   isInspected: false,
+  hasMathDiffered: false,
   context: {},
   loadPart: () => {
     throw new Error('there is no realm yet');

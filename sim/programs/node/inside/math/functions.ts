@@ -21,6 +21,7 @@ const LARGE_ANGLE = 709;
 
 const { abs, E, pow: nativePow, sign } = Math;
 const { isFinite, isInteger } = Number;
+const { is } = Object;
 
 /** Programs may pass any value. Like `Math` and unlike `Number`, a plus refuses a BigInt. */
 const toNumber = (given: number | string): number => +given;
@@ -67,16 +68,21 @@ function correctionsOf(library: () => typeof Library): Partial<PortableMath> {
 export function portableMath(
   library: () => typeof Library,
   usesHost: () => boolean = () => false,
+  onDifference?: () => void,
 ): PortableMath {
   const corrections = correctionsOf(library);
   const computeOf = (name: Name): Compute => corrections[name] ?? ((x, y) => library()[name](x, y));
+  const compared = (result: number, ofHost: number): number => {
+    if (!is(result, ofHost)) onDifference?.();
+    return result;
+  };
   const functions: Partial<Record<Name, Compute>> = {};
   for (const name of UNARY) {
     const native = Math[name];
     const compute = computeOf(name);
     functions[name] = (given) => {
       const x = toNumber(given);
-      return isSpecial(x) || usesHost() ? native(x) : compute(x, 0);
+      return isSpecial(x) || usesHost() ? native(x) : compared(compute(x, 0), native(x));
     };
   }
   for (const name of BINARY) {
@@ -85,7 +91,9 @@ export function portableMath(
     functions[name] = (first, second) => {
       const x = toNumber(first);
       const y = toNumber(second);
-      return isSpecial(x) || isSpecial(y) || usesHost() ? native(x, y) : compute(x, y);
+      return isSpecial(x) || isSpecial(y) || usesHost()
+        ? native(x, y)
+        : compared(compute(x, y), native(x, y));
     };
   }
   for (const [name, work] of Object.entries(functions)) {

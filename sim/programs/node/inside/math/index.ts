@@ -8,6 +8,9 @@ let library: typeof Library | undefined;
 const functions = portableMath(
   () => (library ??= runtime.loadPart('math') as typeof Library),
   () => runtime.current?.harsh.isOn('host_details') === true,
+  () => {
+    runtime.hasMathDiffered = true;
+  },
 );
 
 /** Compiled files call this in place of `**`. */
