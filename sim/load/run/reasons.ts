@@ -150,7 +150,7 @@ export const MESSAGES = {
     '{programs} had exited before the faults began, so that work was not tested with faults;',
     "keep such a program running with a timer, or give it ready: 'exit' if it only prepares"],
   'calls-refused': [
-    'these calls are not simulated, and failed as on a kernel that lacks them: {calls};',
+    'these calls are not simulated, so they returned an error: {calls};',
     'test the code that needs them on Linux'],
   'no-traps': ['threads of {file} changed only at system calls, because it is {why};',
     'to find races at locks and channels, test a build with symbols whose code is read-only'],

@@ -13,7 +13,7 @@ import { isSkipped, missingC } from './nodes.ts';
 // prettier-ignore
 const parts = [
   'files', 'folders', 'pipes', 'polling', 'sockets', 'signals', 'timers', 'threads', 'processes',
-  'memory', 'machine', 'disk', 'tcp', 'udp', 'local', 'corners', 'aio', 'startup',
+  'memory', 'machine', 'disk', 'tcp', 'udp', 'local', 'corners', 'aio', 'startup', 'flags',
 ];
 const ABSENT_CALLS = support.flatMap(({ level, names }) => (level === 'absent' ? names : []));
 const REFUSED_CALLS = support.flatMap(({ level, names }) => (level === 'refused' ? names : []));

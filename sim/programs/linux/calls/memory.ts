@@ -20,6 +20,8 @@ const [MADVISE, MPROTECT] = [callNumber('madvise'), callNumber('mprotect')];
 const [MREMAP_MAYMOVE, MREMAP_FIXED] = [1, 2];
 const MADV = { NORMAL: 0, DONTNEED: 4, FREE: 8, REMOVE: 9, WIPEONFORK: 18, LAST_HARMLESS: 21 };
 const [MAP_FLAGS, NO_ADVICE] = [allOf(MAP), [5, 6, 7]];
+/** Neither shared nor private, such as `MAP_DROPPABLE`. Linux ignores other unknown flags. */
+const OTHER_MAP_TYPES = 0xc;
 const MCL = { CURRENT: 1, FUTURE: 2, ONFAULT: 4 };
 const MS = { ASYNC: 1, INVALIDATE: 2, SYNC: 4 };
 /** More than any runtime reserves at once. */
@@ -174,12 +176,12 @@ const lock = (thread: Thread, address: number, length: number) =>
 export const memoryCalls = {
   mmap(thread, hint, length, protection, flags, descriptor, offset) {
     if ((flags & MAP.ANONYMOUS) === 0) expectModelled('mmap', flags, MAP_FLAGS);
-    else refuseFlags('mmap', flags, MAP_FLAGS);
+    else refuseFlags('mmap', flags, ~OTHER_MAP_TYPES);
     if (length === 0 || offset % PAGE !== 0) return E.INVAL;
     // The machine has set no huge pages aside.
     if ((flags & MAP.HUGETLB) !== 0) return (flags & MAP.ANONYMOUS) === 0 ? E.INVAL : E.NOMEM;
     if (length < 0 || length > LARGEST_MAPPING) return E.NOMEM;
-    const request = [hint, length, protection | 0, flags | 0, offset] as const;
+    const request = [hint, length, protection | 0, flags & MAP_FLAGS, offset] as const;
     if ((flags & MAP.FIXED) !== 0 && mappingsIn(thread.process, hint, hint + length).length > 0)
       unmap(thread, hint, length);
     return (flags & MAP.ANONYMOUS) === 0

@@ -12,10 +12,10 @@ import { addressAt, giveSized, socketOf } from './sockets.ts';
 
 // prettier-ignore
 const MSG = {
-  PEEK: 2, CTRUNC: 8, TRUNC: 0x20, DONTWAIT: 0x40, EOR: 0x80, WAITALL: 0x100, CONFIRM: 0x800,
-  ERRQUEUE: 0x2000, NOSIGNAL: 0x4000, MORE: 0x8000, WAITFORONE: 0x1_0000, CLOEXEC: 0x4000_0000,
+  OOB: 1, PEEK: 2, CTRUNC: 8, PROBE: 0x10, TRUNC: 0x20, DONTWAIT: 0x40, WAITALL: 0x100,
+  ERRQUEUE: 0x2000, NOSIGNAL: 0x4000, MORE: 0x8000, WAITFORONE: 0x1_0000, FASTOPEN: 0x2000_0000,
+  CLOEXEC: 0x4000_0000,
 };
-const BOTH_WAYS = MSG.DONTWAIT | MSG.NOSIGNAL | MSG.CLOEXEC;
 /** Offsets in `struct msghdr`, and in `struct mmsghdr`, which begins with one. */
 // prettier-ignore
 const HEADER = {
@@ -42,13 +42,8 @@ function receive(
   report: (message: Message, isCut: boolean) => void,
 ): Result {
   const socket = socketOf(thread, descriptor);
-  refuseFlags(
-    'recv',
-    flags,
-    BOTH_WAYS | MSG.PEEK | MSG.TRUNC | MSG.WAITALL | MSG.ERRQUEUE,
-    E.OPNOTSUPP,
-  );
-  if ((flags & MSG.ERRQUEUE) !== 0) return E.AGAIN;
+  refuseFlags('recv', flags, ~MSG.OOB, E.OPNOTSUPP);
+  if ((flags & MSG.ERRQUEUE) !== 0 && socket.family !== AF.UNIX) return E.AGAIN;
   const [isStream, peeks] = [socket.type === SOCK.STREAM, (flags & MSG.PEEK) !== 0];
   const mayWait = blocks(socket) && (flags & MSG.DONTWAIT) === 0;
   const waitMore = () =>
@@ -83,17 +78,20 @@ function send(
   { address, rights }: Omit<Message, 'bytes'>,
 ): Result {
   const socket = socketOf(thread, descriptor);
-  const isStream = socket.type === SOCK.STREAM;
-  refuseFlags(
-    'send',
-    flags,
-    BOTH_WAYS | MSG.EOR | MSG.CONFIRM | (isStream ? MSG.MORE : 0),
-    E.OPNOTSUPP,
-  );
+  // Linux ignores a flag that means nothing to the socket. These have an effect that we lack.
+  const ofIp = socket.type === SOCK.STREAM ? MSG.FASTOPEN : MSG.PROBE;
+  const lacking = MSG.OOB | (socket.family === AF.UNIX ? 0 : ofIp);
+  refuseFlags('send', flags, ~lacking, E.OPNOTSUPP);
+  const hasMore = (flags & MSG.MORE) !== 0;
   if (rights !== undefined && socket.family !== AF.UNIX) return E.INVAL;
   const [mayWait, maySignal] = [(flags & MSG.DONTWAIT) === 0, (flags & MSG.NOSIGNAL) === 0];
   return write(thread, descriptor, parts, mayWait, maySignal, (bytes) =>
-    socket.send(thread, { bytes, address, rights: thread.progress === 0 ? rights : undefined }),
+    socket.send(thread, {
+      bytes,
+      address,
+      hasMore,
+      rights: thread.progress === 0 ? rights : undefined,
+    }),
   );
 }
 

@@ -8,7 +8,7 @@ import { UdpSocket } from '../net/udp.ts';
 import { UnixSocket } from '../net/unix.ts';
 import { giveSized, socketOf } from './sockets.ts';
 
-const LEVEL = { IP: 0, SOCKET: 1, TCP: 6, IPV6: 41 };
+const LEVEL = { IP: 0, SOCKET: 1, TCP: 6, UDP: 17, IPV6: 41 };
 // prettier-ignore
 const SO = {
   TYPE: 1003, ERROR: 1004, SNDBUF: 1007, RCVBUF: 1008, PEERCRED: 1017, ACCEPTCONN: 1030,
@@ -54,11 +54,20 @@ const RANGES: Readonly<Record<number, readonly [number, number]>> = {
 const STATE = { ESTABLISHED: 1, CLOSE: 7, CLOSE_WAIT: 8, LISTEN: 10 };
 const [TCP_INFO_SIZE, LEAST_BUFFER] = [104, 2304];
 
-/** `foreign`: the error for a level that this kind of IP socket lacks. */
+function hasLevel(socket: Socket, level: number): boolean {
+  if (level === LEVEL.TCP) return socket instanceof TcpSocket;
+  if (level === LEVEL.UDP) return socket instanceof UdpSocket;
+  if (level === LEVEL.IPV6) return socket.family === AF.INET6;
+  return level === LEVEL.IP || level === LEVEL.SOCKET;
+}
+
+/** `foreign`: the error for a level that an IPv4 socket lacks. */
 function nameOf(socket: Socket, level: number, option: number, foreign: number): number {
   if (level !== LEVEL.SOCKET && socket.family === AF.UNIX) fail(E.OPNOTSUPP);
-  if (level === LEVEL.TCP && socket.type !== SOCK.STREAM) fail(foreign);
-  if (level === LEVEL.IPV6 && socket.family !== AF.INET6) fail(foreign);
+  if (!hasLevel(socket, level)) {
+    if (socket.family === AF.INET) fail(foreign);
+    if (socket.family === AF.INET6) fail(E.NOPROTOOPT);
+  }
   if (option >>> 0 >= 1000) refuse(`the socket option ${option} of level ${level}`, E.NOPROTOOPT);
   const name = 1000 * level + option;
   return ABSENT.has(name) ? fail(E.NOPROTOOPT) : name;

@@ -12,7 +12,7 @@ const MODELLED = `
   set_tid_address setpgid setsid shutdown signalfd signalfd4 socketpair symlink
   symlinkat time timer_delete timer_getoverrun timer_gettime timerfd_gettime truncate umask uname
   unlink unlinkat vfork wait4 waitid write writev getdents64 flock sched_setparam setgid setregid
-  setresgid setresuid setreuid setuid`;
+  setresgid setresuid setreuid setuid setgroups`;
 const ABSENT = `
   clone3 copy_file_range get_mempolicy io_uring_setup memfd_create openat2 pidfd_open pkey_alloc
   rseq set_mempolicy statx`;
@@ -22,8 +22,8 @@ const CAVEATS = {
   modelled: { [MODELLED]: '' },
   partial: {
     mmap:
-      'refused: `MAP_32BIT`. Inconclusive: a shared file at a fixed address; a store to a page ' +
-      'that is mapped twice',
+      'refused: `MAP_32BIT`, `MAP_DROPPABLE`. Inconclusive: a shared file at a fixed address; ' +
+      'a store to a page that is mapped twice',
     mremap: 'refused: `MREMAP_DONTUNMAP`. Inconclusive: uncommon changes to the mapping of a file',
     madvise: 'inconclusive: `MADV_REMOVE` on a file. Hints and `MADV_DONTFORK` have no effect',
     pipe2: 'refused: a pipe of packets',
@@ -45,8 +45,8 @@ const CAVEATS = {
     getpriority: 'refused: the priority of a group or a user',
     'socket bind connect': 'refused: SCTP, and families other than IP, Unix and routing netlink',
     'sendto sendmsg sendmmsg':
-      'refused: urgent data; control data but `SCM_RIGHTS` and packet information. ' +
-      'Inconclusive: broadcast and multicast',
+      'refused: urgent data; `MSG_FASTOPEN`; `MSG_PROBE`; control data but `SCM_RIGHTS` and ' +
+      'packet information. Inconclusive: broadcast and multicast',
     'recvfrom recvmsg': 'refused: urgent data',
   },
   simplified: {

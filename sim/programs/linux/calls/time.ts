@@ -1,7 +1,7 @@
 /** Clocks and sleeps. The clocks of processor time show the monotonic time. */
 import { E, MICROSECOND, MILLISECOND, SECOND, words } from '../abi.ts';
 import { uptimeOf } from '../choices.ts';
-import { fail, refuse, refuseFlags } from '../errors.ts';
+import { fail, refuse } from '../errors.ts';
 import { sleepOf } from '../go-monitor.ts';
 import { give, wait, type Calls, type Kernel, type Result, type Thread } from '../kernel.ts';
 import { EPOCH } from '../stepper.ts';
@@ -52,7 +52,6 @@ export const timeCalls = {
     sleep(thread, () => (time === 0 ? fail(E.FAULT) : sleepOf(thread, readDuration(thread, time)))),
   clock_nanosleep: (thread, clock, flags, time) =>
     sleep(thread, () => {
-      refuseFlags('clock_nanosleep', flags, TIMER_ABSTIME);
       if (isProcessorClock(clock)) refuse('a timer of processor time', E.INVAL);
       const isWall = isWallClock(clock);
       if (time === 0) fail(E.FAULT);

@@ -200,7 +200,7 @@ export const timerCalls = {
     return give(thread, to, ints(new SignalTimer(kernel, clock, { ...notice, ...only }).notice.id));
   },
   timer_settime: (thread, id, flags, setting, old) =>
-    timerOf(thread, id).set(thread, flags, setting, old),
+    timerOf(thread, id).set(thread, flags & TIMER_ABSTIME, setting, old),
   timer_gettime: (thread, id, to) => timerOf(thread, id).report(thread, to),
   timer_getoverrun: (thread, id) => timerOf(thread, id).overrun,
   timer_delete(thread, id) {

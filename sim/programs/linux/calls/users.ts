@@ -26,6 +26,7 @@ export const userCalls = {
   getresuid: getThree,
   getresgid: getThree,
   getgroups: () => 0,
+  setgroups: () => E.PERM,
   setuid: setOne,
   setgid: setOne,
   setreuid: setTwo,

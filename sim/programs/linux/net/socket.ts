@@ -23,6 +23,8 @@ export interface Message {
   readonly address?: Buffer | undefined;
   /** Of a UDP datagram that is received: the IP address that it was sent to. */
   readonly sentTo?: string;
+  /** While it is sent over UDP: the next message continues its datagram (`MSG_MORE`). */
+  readonly hasMore?: boolean;
   /** The files that it passes. Each counts as one of their `users`. */
   readonly rights?: readonly OpenFile[] | undefined;
 }

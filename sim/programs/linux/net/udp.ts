@@ -12,6 +12,9 @@ const [LARGEST, SO_RCVBUF] = [65_507, 1008];
 const [MULTICAST, BROADCAST] = [/^(?:22[4-9]|23\d)\./, /\.255$/];
 
 export class UdpSocket extends InetSocket {
+  /** The datagram that `MSG_MORE` holds back. Its first part decides where it goes. */
+  private pending: { readonly bytes: Buffer; readonly target: Endpoint } | null = null;
+
   protected override claim(wanted: Endpoint): number {
     const result = super.claim(wanted);
     if (result === 0) join(this.network.receivers, this.key, this);
@@ -36,10 +39,13 @@ export class UdpSocket extends InetSocket {
     return 0;
   }
 
-  send(_thread: Thread, { bytes, address }: Message): number {
-    const { network } = this;
+  send(_thread: Thread, { bytes: part, address, hasMore = false }: Message): number {
+    const { network, pending } = this;
+    this.pending = null;
+    const bytes = pending === null ? part : Buffer.concat([pending.bytes, part]);
     if (this.own === null && this.claim(this.local) < 0) return E.AGAIN;
-    const target = address === undefined ? this.remote : this.destination(address);
+    const target =
+      pending?.target ?? (address === undefined ? this.remote : this.destination(address));
     if (target === null) return E.DESTADDRREQ;
     const { host, port } = target;
     if (port === 0 && address !== undefined) return E.INVAL;
@@ -50,6 +56,10 @@ export class UdpSocket extends InetSocket {
     if (owner === null && (BROADCAST.test(host) || MULTICAST.test(host)))
       notModelled('broadcast and multicast: send to each node by its name');
     if (this.error !== 0 || this.isWriteShut) return this.takeError() || E.PIPE;
+    if (hasMore) {
+      this.pending = { bytes: Buffer.from(bytes), target };
+      return part.length;
+    }
     const datagram = { port, from: this.local.port, data: bytes.toString('latin1') };
     if (host === NAME_SERVER.host && port === NAME_SERVER.port) {
       const data = answer(network, bytes)?.toString('latin1');
@@ -61,7 +71,7 @@ export class UdpSocket extends InetSocket {
         this.notify(network.kernel);
       }
     } else if (owner !== null) network.world.sendDatagram(owner, datagram);
-    return bytes.length;
+    return part.length;
   }
   /** A connected socket receives only from its peer. A full one drops the datagram. */
   arrive(host: string, { from: port, data, to }: Datagram): void {
