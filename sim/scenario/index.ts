@@ -103,3 +103,4 @@ export { databaseOf, withAdapterClients } from './adapter.ts';
 export { adapterWorkload, type AdapterRequest, type AdapterWorkload } from './schema/adapter.ts';
 export { knownEntriesOf } from './known.ts';
 export { knownFailures } from './schema/known.ts';
+export { cutMessagesIn } from './check/cut-messages.ts';

@@ -2,7 +2,8 @@
 import { catalogue, codeNamedIn, rememberChosen } from '../../load/registry/index.ts';
 import { openScenario, type Subject } from '../../load/run/index.ts';
 import { withBins, withOptions, type TestOptions } from '../../pipeline/index.ts';
-import { LONGEST_TEXT, type Problem } from '../../scenario/index.ts';
+import { cutMessagesIn, LONGEST_TEXT, type Problem } from '../../scenario/index.ts';
+import { printable } from '../../support/values/index.ts';
 import {
   attempts,
   decodeText,
@@ -20,9 +21,20 @@ export type Attempt =
   | { readonly file: string; readonly refusal: string };
 
 /** By naming this scenario, the user agreed to run the code that it refers to. */
-async function openChosen(text: string, file: string): ReturnType<typeof openScenario> {
+async function openChosen(
+  text: string,
+  file: string,
+  { io }: Session,
+): ReturnType<typeof openScenario> {
   const opened = await openScenario(text, file, catalogue);
-  if (opened.ok) rememberChosen(await codeNamedIn(text, file));
+  if (!opened.ok) return opened;
+  rememberChosen(await codeNamedIn(text, file));
+  for (const cut of cutMessagesIn(text)) {
+    io.note(
+      `warning: ${file}:${cut.line}: # begins a comment, so this known failure is only ` +
+        `"${printable(cut.text)}"; put the text between quotes\n`,
+    );
+  }
   return opened;
 }
 
@@ -36,7 +48,7 @@ export async function openEach(
   for (const file of files) {
     try {
       const text = withBins(scenarioText(file, session), options.bin, '--');
-      const result = await openChosen(text, file);
+      const result = await openChosen(text, file, session);
       if (result.ok) attempts.push({ file, open: withOptions(result.open, options, '--') });
       else attempts.push({ file, problems: result.problems });
     } catch (error) {
@@ -84,7 +96,7 @@ export async function openSubject(
   const attempt = attempts(problems);
   const text = attempt(() => withBins(scenarioText(file, session), options.bin, '--'));
   if (text === null) return null;
-  const opened = await openChosen(text, file);
+  const opened = await openChosen(text, file, session);
   if (opened.ok) return attempt(() => withOptions(opened.open, options, '--'));
   places.push(...opened.problems);
   return null;

@@ -1,23 +1,68 @@
-/** Environment variables and arguments are strings, even where YAML parses a number. */
-import { isAlias, isCollection, isMap, isPair, isScalar, Scalar, type Document } from 'yaml';
+/** What a program receives is text, even where YAML parses a number. */
+import { isAlias, isCollection, isPair, isScalar, Scalar, visit, type Document } from 'yaml';
 
-/** Keeps `1.10`, `01234` and `True` in a program's `env` and `args` exactly as typed. */
+/** `*` is every item of a list or a mapping. */
+const OF_PROGRAM = [
+  'env.*',
+  'args.*',
+  'vary.*.*',
+  'start.env.*',
+  'start.args.*',
+  'start.files.*',
+  'start.init.*.*',
+  'start.ready.*.send',
+];
+
+/** The places where the schema turns a number or a boolean into text. */
+const TEXT_PATHS = [
+  ...OF_PROGRAM.flatMap((path) => [`program.${path}`, `programs.*.${path}`]),
+  'workload.env.*',
+  'workload.args.*',
+].map((path) => path.split('.'));
+
+/** Keeps `1.10`, `01234` and `True` in those places exactly as typed. */
 export function keepAsTyped(document: Document): void {
+  copyAliasedNumbers(document);
   const resolved = (node: unknown) => (isAlias(node) ? node.resolve(document) : node);
-  const programs = resolved(document.get('programs', true));
-  const written = isMap(programs) ? programs.items.map(({ value }) => resolved(value)) : [];
-  for (const program of [...written, resolved(document.get('program', true))].filter(isMap)) {
-    for (const key of ['env', 'args']) {
-      const words = resolved(program.get(key, true));
-      if (!isCollection(words)) continue;
-      words.items.forEach((item, index, items) => {
-        const text = typedText(resolved(isPair(item) ? item.value : item));
-        if (text === null) return;
-        if (isPair(item)) item.value = text;
-        else items[index] = text;
-      });
+
+  for (const path of TEXT_PATHS) {
+    // A set, because many aliases may name one collection.
+    let parents = new Set<unknown>([document.contents]);
+    for (const [depth, step] of path.entries()) {
+      const children = new Set<unknown>();
+      for (const { items } of [...parents].filter(isCollection)) {
+        for (const [index, item] of items.entries()) {
+          if (step !== '*' && !hasKey(item, step)) continue;
+          const child = resolved(isPair(item) ? item.value : item);
+          children.add(child);
+          const text = depth === path.length - 1 ? typedText(child) : null;
+          if (text === null) continue;
+          if (isPair(item)) item.value = text;
+          else items[index] = text;
+        }
+      }
+      parents = children;
     }
   }
+}
+
+/** An alias must stay a number where one is expected, although its anchor becomes text. */
+function copyAliasedNumbers(document: Document): void {
+  const anchored = new Map<string, unknown>();
+  visit(document, {
+    Value(_key, node) {
+      if (node.anchor) anchored.set(node.anchor, node);
+    },
+    Alias(_key, { source, range }) {
+      const target = anchored.get(source);
+      if (!isScalar(target) || typedText(target) === null) return undefined;
+      return Object.assign(target.clone() as Scalar, { anchor: '', range });
+    },
+  });
+}
+
+function hasKey(item: unknown, key: string): boolean {
+  return isPair(item) && isScalar(item.key) && item.key.value === key;
 }
 
 /** Returns null if YAML parsing preserves the text anyway. */
