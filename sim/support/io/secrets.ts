@@ -13,6 +13,8 @@ const RULE = /(?<![\w/])(?:always|eventually|sometimes)\/[\w-]+/;
 const NAME = new RegExp(`(${FILE.source}|${RULE.source})`);
 /** The bytes of a message, in a program's `describe` line and in a story. */
 const HEX = /(hex\\*": ?\\*"|(?:bytes|[kM]B) <)([\da-f ]+)(…?)/gi;
+/** HTTP's Basic authentication has `user:password` in Base64. */
+const BASIC = /(\bBasic )([a-z\d+/]+=*)(…?)/gi;
 
 /** The secrets of every project that this process has read. */
 const known = new Set<string>();
@@ -164,12 +166,14 @@ export function secretMask(
       .map((piece, index, { length }) => (index < length - 1 ? beforeCut(piece) : piece))
       .map(maskBeginnings)
       .join('…');
-  const maskHex = (whole: string, start: string, digits: string, cut: string) => {
-    const bytes = Buffer.from(digits.replaceAll(' ', ''), 'hex').toString('latin1') + cut;
-    return maskKnown(bytes) === bytes ? whole : start + MASK;
-  };
+  const maskEncoded = (text: string, pattern: RegExp, encoding: 'hex' | 'base64') =>
+    text.replaceAll(pattern, (whole: string, start: string, digits: string, cut: string) => {
+      const bytes = Buffer.from(digits.replaceAll(' ', ''), encoding).toString('latin1') + cut;
+      return maskKnown(bytes) === bytes ? whole : start + MASK;
+    });
+  const maskBytes = (text: string) => maskEncoded(maskEncoded(text, HEX, 'hex'), BASIC, 'base64');
   return (text) => {
-    const parts = forms.length === 0 ? [] : text.replaceAll(HEX, maskHex).split(NAME);
+    const parts = forms.length === 0 ? [] : maskBytes(text).split(NAME);
     const masked = parts.map((part, index) => (index % 2 === 0 ? maskKnown(part) : part)).join('');
     return text.includes('://') ? (masked || text).replaceAll(IN_URL, `${MASK}@`) : masked || text;
   };
