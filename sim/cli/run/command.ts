@@ -3,6 +3,7 @@ import { described, obstacleWarning } from '../../load/run/index.ts';
 import { verdictOf, type TestOptions } from '../../pipeline/index.ts';
 import { basename, dirname, join } from 'node:path';
 import {
+  writeVerdict,
   annotate,
   attempts,
   chooseSeed,
@@ -80,6 +81,7 @@ export async function runCommand(
       const report = await runToHarm(plan, planned.open, flags, session, isOver);
       const isCut = report.outcome === 'interrupted' && !isInterrupted;
       const outcome = asked.conclude(isCut ? outOfTime(report) : report);
+      writeVerdict(io, outcome.verdict);
       cases.push(caseOf(outcome));
       printResult(outcome, flags, session);
       if (outcome.run.violation !== null) keepReports(outcome, flags, session);
@@ -150,6 +152,7 @@ async function many(
   const { verdict } = await withJunit(junit, { file, name: open.scenario.name }, session.io, () =>
     runMany({ file, open, runs, jobs, options }, flags, session),
   );
+  writeVerdict(session.io, verdict);
   return VERDICT_CODES[verdict.outcome];
 }
 

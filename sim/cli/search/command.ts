@@ -1,6 +1,6 @@
 /** `schism search`: runs the search pipeline and prints the result. */
 import { checkPlace, placeOf, summaryOf } from '../../pipeline/index.ts';
-import type { ExitCode, Session } from '../terminal/index.ts';
+import { writeVerdict, type ExitCode, type Session } from '../terminal/index.ts';
 import { exitCodeOf, testInTerminal, withJunit } from '../testing/index.ts';
 import type { SearchFlags } from './flags.ts';
 import { planSearch } from './plan.ts';
@@ -21,6 +21,7 @@ export async function searchCommand(
     printSearchHead(plan, flags, session);
     return { plan, ...(await testInTerminal({ target: plan, options, place, began }, session)) };
   });
+  writeVerdict(io, tested.verdict);
   const result = { ...tested, saved: tested.failures[0] ?? null };
   if (flags.json === true) io.print(`${JSON.stringify(summaryOf(tested.plan, result))}\n`);
   else printSearch(result, flags, session);

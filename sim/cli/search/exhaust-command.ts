@@ -2,7 +2,14 @@
 import { checkPlace, exhaust, expectsViolation, placeOf, save } from '../../pipeline/index.ts';
 import { verdictOf, violatedBy, violatedIn, type Verdict } from '../../pipeline/index.ts';
 import { reason, requirementReasons, knownStateWarnings } from '../../load/run/index.ts';
-import { type ExitCode, Interruption, LiveLine, number, RunError } from '../terminal/index.ts';
+import {
+  writeVerdict,
+  type ExitCode,
+  Interruption,
+  LiveLine,
+  number,
+  RunError,
+} from '../terminal/index.ts';
 import { UsageError, VERDICT_CODES, type Session } from '../terminal/index.ts';
 import { withJunit } from '../testing/index.ts';
 import { planModelCheck } from './exhaust-plan.ts';
@@ -19,6 +26,7 @@ export async function exhaustCommand(
   const about = { file, name: 'exhaustive search' };
   const work = () => checkModel(file, flags, session);
   const { verdict } = await withJunit(flags.junit, about, session.io, work);
+  writeVerdict(session.io, verdict);
   return VERDICT_CODES[verdict.outcome];
 }
 

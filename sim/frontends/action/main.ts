@@ -33,13 +33,13 @@ async function main(inputs: Inputs): Promise<void> {
 }
 
 /** Each command has its own process, so that an invalid file does not stop the others. */
-function schism(args: readonly string[]): CommandResult {
+function schism(args: readonly string[], env: Record<string, string>): CommandResult {
   const script = join(import.meta.dirname, '../../cli/main.js');
   const { status, stdout, stderr } = spawnSync(process.execPath, [script, ...args], {
     encoding: 'utf8',
     maxBuffer: Infinity,
     // `npm_command` makes the printed commands start with `npx`.
-    env: { ...process.env, INPUT_TOKEN: '', npm_command: 'exec' },
+    env: { ...process.env, ...env, INPUT_TOKEN: '', npm_command: 'exec' },
   });
   process.stdout.write(stdout);
   process.stderr.write(stderr);

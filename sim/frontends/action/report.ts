@@ -33,8 +33,8 @@ export function reportOf({ name, traces }: Inputs, results: readonly ScenarioRes
 export function warningsOf(results: readonly ScenarioResult[]): string[] {
   return results
     .filter(({ code }) => code === ExitCode.ok)
-    .flatMap(({ file, text }) =>
-      [...text.matchAll(/^ *warning: (.*)/gm)].map(([, message]) => `${file}: ${message}`),
+    .flatMap(({ file, verdict }) =>
+      (verdict?.warnings ?? []).map(({ message }) => `${file}: ${message}`),
     );
 }
 

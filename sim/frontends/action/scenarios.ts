@@ -1,7 +1,8 @@
 /** Passes each scenario to the command line, and keeps the files of those that do not pass. */
-import { cpSync, rmSync } from 'node:fs';
+import { cpSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
-import { ExitCode, isFolder } from '../../cli/terminal/index.ts';
+import { ExitCode, isFolder, readVerdict, VERDICT_FILE } from '../../cli/terminal/index.ts';
 import type { Inputs } from './inputs.ts';
 
 export interface CommandResult {
@@ -12,9 +13,13 @@ export interface CommandResult {
 
 export interface ScenarioResult extends CommandResult {
   readonly file: string;
+  readonly verdict: ReturnType<typeof readVerdict>;
 }
 
-type CommandLine = (args: readonly string[]) => CommandResult | Promise<CommandResult>;
+type CommandLine = (
+  args: readonly string[],
+  env: Record<string, string>,
+) => CommandResult | Promise<CommandResult>;
 
 export async function testScenarios(
   inputs: Inputs,
@@ -31,7 +36,7 @@ export async function testScenarios(
     if (regressions) flags.push('--regressions', regressions);
     if (inputs.junit) flags.push('--junit', join(inputs.junit, `${stem}.xml`));
 
-    const result = await schism([inputs.command, ...flags, '--', file]);
+    const result = await runForVerdict(schism, [inputs.command, ...flags, '--', file]);
     results.push({ ...result, file });
     if (result.code === ExitCode.ok) rmSync(out, { recursive: true, force: true });
     else if (regressions && isFolder(regressions)) {
@@ -40,4 +45,18 @@ export async function testScenarios(
     }
   }
   return results;
+}
+
+async function runForVerdict(
+  schism: CommandLine,
+  args: readonly string[],
+): Promise<Omit<ScenarioResult, 'file'>> {
+  const folder = mkdtempSync(join(tmpdir(), 'schism-action-'));
+  const path = join(folder, 'verdict.json');
+  try {
+    const result = await schism(args, { [VERDICT_FILE]: path });
+    return { ...result, verdict: readVerdict(path) };
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
+  }
 }

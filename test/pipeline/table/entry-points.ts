@@ -223,8 +223,8 @@ async function ofAction(options: Options): Promise<Result> {
     [value].flat().join('\n'),
   ]);
   const inputs = readInputs(Object.fromEntries(variables));
-  const results = await testScenarios(inputs, async (args) => {
-    const { code, out, err } = await schism(args);
+  const results = await testScenarios(inputs, async (args, env) => {
+    const { code, out, err } = await schism(args, env);
     return { code, text: out + err };
   });
   const outcome = results.map(({ code }) => OUTCOMES[code]).join();

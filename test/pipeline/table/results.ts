@@ -68,8 +68,8 @@ export function shows(text: string, { message }: Reason): boolean {
 const letters = (text: string): string => text.replaceAll(/&#?\w+;|[^a-z]/gi, '');
 
 /** The harness stops the clock. Here it runs, so that `--time` can end a command. */
-export const schism = (args: readonly string[]): ReturnType<typeof cli> =>
-  cli(args, { clock: () => performance.now() });
+export const schism = (args: readonly string[], env = {}): ReturnType<typeof cli> =>
+  cli(args, { env, clock: () => performance.now() });
 
 export const lastJson = (lines: string) => JSON.parse(lines.trim().split('\n').at(-1) || '{}');
 
