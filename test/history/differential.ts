@@ -20,7 +20,7 @@ import type { History, Operation } from '../../sim/history/operation.ts';
 import { falseClaims } from './claims.ts';
 import { fileComparisons } from './file-comparisons.ts';
 import { isLinearizable, isSequential } from './oracles/linearizable.ts';
-import { randomHistory } from './random.ts';
+import { randomHistory, type HistoryShape } from './random.ts';
 import { kinds, transactionShape, weakShape } from './shapes.ts';
 import { isSerializable, isSnapshotIsolated } from './oracles/transactions.ts';
 import { converges, isCausal, keepsSession } from './oracles/weak.ts';
@@ -147,9 +147,42 @@ function ofTransactions(
   );
 }
 
+/** It has no hooks, so the search alone decides. */
+const plainString: Model<string, string, string | null> = {
+  name: 'string',
+  initial: '',
+  step(state, input, output) {
+    if (input === 'append') return `${state}x`;
+    return output === undefined || output === state ? state : null;
+  },
+};
+
+/** All appends are equal, and many have an unknown outcome. A wrong read sees one too many. */
+const equalAppends: HistoryShape<string> = {
+  clients: 2,
+  operations: 7,
+  crashOneIn: 2,
+  perturbOneIn: 2,
+  initial: '',
+  input: (random) => (random(2) === 0 ? 'append' : 'read'),
+  apply: (state, input: string) =>
+    input === 'append' ? { state: `${state}x`, output: null } : { state, output: state },
+  perturb: (_random, _input, output) => (typeof output === 'string' ? `${output}x` : output),
+};
+
 /** All comparisons by name. */
 export const differentials: Readonly<Record<string, Differential>> = Object.fromEntries([
   ...ofModels('linearizable', (h, m) => checkLinearizable(h, m), isLinearizable),
+  [
+    'linearizable: equal operations with unknown outcomes',
+    differential({
+      history: (seed) => randomHistory(seed, equalAppends),
+      check: (history) => checkLinearizable(history, plainString),
+      oracle: (history) => isLinearizable(history, plainString),
+      weaken: weakenFor(plainString),
+      nameOf: (operation) => label(operation, plainString),
+    }),
+  ],
   ...ofModels('sequential', (h, m) => checkSequential(h, m), isSequential),
   ...(['CC', 'CM', 'CCv'] as const).map((level) =>
     ofWeak(

@@ -95,6 +95,14 @@ describe('a shrink', () => {
     expect(shrink({ ...request, violation: other })).toBeNull();
   });
 
+  slow('tries no fault that its request forbids', () => {
+    const hasRequest = ({ steps }: Shrunk) => steps.some(({ fault }) => fault?.kind === 'request');
+    expect(hasRequest(shrinkOrFail(request))).toBe(true);
+    const shrunk = shrinkOrFail({ ...request, allows: ({ kind }) => kind !== 'request' });
+    expect(hasRequest(shrunk)).toBe(false);
+    expect(follow(request, shrunk, shrunk.steps)).toEqual(shrunk.violation);
+  });
+
   test('replaces clients that wait and retry with their requests', () => {
     const { variant, steps } = shrinkOrFail(request);
     expect(variant.clients).toBe(0);
