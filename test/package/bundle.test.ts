@@ -50,6 +50,11 @@ slow.each([[[]], [['--enable-source-maps']]])('a stack names source lines, with 
   expect(stack).not.toContain('bundle.cjs');
 });
 
+slow('no text in the bundle looks like an inline source map, which Vitest would parse', () => {
+  const bundle = readFileSync(join(folder, 'bundle.cjs'), 'utf8');
+  expect(bundle.match(/# sourceMappingURL=data:.{0,80}/g)).toBeNull();
+});
+
 const LOAD = "console.log(typeof require('./sim/api/history.cjs').check)";
 
 slow('a damaged code cache is replaced', () => {

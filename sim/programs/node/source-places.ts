@@ -37,7 +37,8 @@ export function mapForDebuggers({ map, folders: [root = ''] = [] }: Bundle): str
     NO_FILE.test(source) ? source : pathToFileURL(resolve(root, source)).href,
   );
   const text = Buffer.from(JSON.stringify({ ...data, sources })).toString('base64');
-  return `\n//# sourceMappingURL=data:application/json;base64,${text}`;
+  // In one piece, Vitest would take this text for the source map of Schism's own bundle.
+  return ['\n//# sourceMappingURL', `data:application/json;base64,${text}`].join('=');
 }
 
 /** Lines and columns count from 0 here. */

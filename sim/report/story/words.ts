@@ -8,8 +8,11 @@ const COMMON = new Set(
   was were where with`.split(/\s+/),
 );
 
-/** Times, source places and the placeholders of SQL identify nothing. */
-const NOISE = /[\d.]+ ms\b|\S+\.[cm]?[jt]sx?:\d+(?::\d+)?|\$\d+|\n +at .*/g;
+/**
+ * Times, source places and the placeholders of SQL identify nothing. Without the lookbehinds, a
+ * long text without spaces would take quadratic time.
+ */
+const NOISE = /(?<![\d.])[\d.]+ ms\b|(?<!\S)\S+\.[cm]?[jt]sx?:\d+(?::\d+)?|\$\d+|\n +at .*/g;
 
 export function wordsIn(text: string): string[] {
   const words = text.replaceAll(NOISE, ' ').match(/-?[\p{L}\d_]+(?:[-@.][\p{L}\d_]+)*/gu) ?? [];
