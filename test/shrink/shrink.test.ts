@@ -97,10 +97,16 @@ describe('a shrink', () => {
 
   slow('tries no fault that its request forbids', () => {
     const hasRequest = ({ steps }: Shrunk) => steps.some(({ fault }) => fault?.kind === 'request');
-    expect(hasRequest(shrinkOrFail(request))).toBe(true);
-    const shrunk = shrinkOrFail({ ...request, allows: ({ kind }) => kind !== 'request' });
-    expect(hasRequest(shrunk)).toBe(false);
-    expect(follow(request, shrunk, shrunk.steps)).toEqual(shrunk.violation);
+    // The shrinker makes these faults itself, in place of clients.
+    const withRequests = runs
+      .map(([id, from]) => violatingRun(id, { from }))
+      .filter((one) => hasRequest(shrinkOrFail(one)));
+    expect(withRequests.length).toBeGreaterThan(0);
+    for (const one of withRequests) {
+      const shrunk = shrinkOrFail({ ...one, allows: ({ kind }) => kind !== 'request' });
+      expect(hasRequest(shrunk)).toBe(false);
+      expect(follow(one, shrunk, shrunk.steps)).toEqual(shrunk.violation);
+    }
   });
 
   test('replaces clients that wait and retry with their requests', () => {

@@ -2,7 +2,7 @@
 import { E, ints, USER, wordAt } from '../abi.ts';
 import { fail, refuse } from '../errors.ts';
 import type { Calls } from '../kernel.ts';
-import { AF, BUFFER_SIZE, OPTION, SOCK, type Socket } from '../net/socket.ts';
+import { AF, BUFFER_SIZE, OPTION, type Socket } from '../net/socket.ts';
 import { KEEP_ALIVE, TcpSocket } from '../net/tcp.ts';
 import { UdpSocket } from '../net/udp.ts';
 import { UnixSocket } from '../net/unix.ts';
