@@ -3,7 +3,6 @@ import { described, obstacleWarning } from '../../load/run/index.ts';
 import { verdictOf, type TestOptions } from '../../pipeline/index.ts';
 import { basename, dirname, join } from 'node:path';
 import {
-  writeVerdict,
   annotate,
   attempts,
   chooseSeed,
@@ -43,7 +42,7 @@ import type { RunFlags } from './flags.ts';
 import type { RunReport, Plan } from './run-one.ts';
 import { runToHarm } from './to-harm.ts';
 import { drawingFaults } from './faults.ts';
-import { withJunit } from '../testing/index.ts';
+import { withJunit, writeVerdict } from '../testing/index.ts';
 
 const OUT_WITHOUT_TRACE = '--out: cannot be combined with --no-trace; remove one of them';
 

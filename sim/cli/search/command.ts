@@ -1,7 +1,7 @@
 /** `schism search`: runs the search pipeline and prints the result. */
 import { checkPlace, placeOf, summaryOf } from '../../pipeline/index.ts';
-import { writeVerdict, type ExitCode, type Session } from '../terminal/index.ts';
-import { exitCodeOf, testInTerminal, withJunit } from '../testing/index.ts';
+import type { ExitCode, Session } from '../terminal/index.ts';
+import { exitCodeOf, testInTerminal, withJunit, writeVerdict } from '../testing/index.ts';
 import type { SearchFlags } from './flags.ts';
 import { planSearch } from './plan.ts';
 import { printSearch, printSearchHead } from './report.ts';

@@ -2,16 +2,9 @@
 import { checkPlace, exhaust, expectsViolation, placeOf, save } from '../../pipeline/index.ts';
 import { verdictOf, violatedBy, violatedIn, type Verdict } from '../../pipeline/index.ts';
 import { reason, requirementReasons, knownStateWarnings } from '../../load/run/index.ts';
-import {
-  writeVerdict,
-  type ExitCode,
-  Interruption,
-  LiveLine,
-  number,
-  RunError,
-} from '../terminal/index.ts';
+import { type ExitCode, Interruption, LiveLine, number, RunError } from '../terminal/index.ts';
 import { UsageError, VERDICT_CODES, type Session } from '../terminal/index.ts';
-import { withJunit } from '../testing/index.ts';
+import { withJunit, writeVerdict } from '../testing/index.ts';
 import { planModelCheck } from './exhaust-plan.ts';
 import { printModelCheck, type ExhaustResult } from './exhaust-report.ts';
 import type { SearchFlags } from './flags.ts';

@@ -38,4 +38,3 @@ export { testFlag, type TestFlags } from './test-flags.ts';
 export { isInOurs, UserModuleError, thrownText } from './thrown.ts';
 export { wrapper } from './wrap.ts';
 export { allowOutsideOption, type TrustOptions } from './session.ts';
-export { readVerdict, VERDICT_FILE, writeVerdict } from './verdict-file.ts';

@@ -2,3 +2,4 @@
 export { gapLines, withJunit } from './junit.ts';
 export { exitCodeOf, testInTerminal } from './in-terminal.ts';
 export { unshrunkText } from './early-report.ts';
+export { readVerdict, VERDICT_FILE, writeVerdict } from './verdict-file.ts';

@@ -2,7 +2,8 @@
 import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
-import { ExitCode, isFolder, readVerdict, VERDICT_FILE } from '../../cli/terminal/index.ts';
+import { ExitCode, isFolder } from '../../cli/terminal/index.ts';
+import { readVerdict, VERDICT_FILE } from '../../cli/testing/index.ts';
 import type { Inputs } from './inputs.ts';
 
 export interface CommandResult {

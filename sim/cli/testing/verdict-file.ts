@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import type { Verdict } from '../../pipeline/index.ts';
 import { maskedValue, writeWhole } from '../../support/io/index.ts';
-import type { Io } from './io.ts';
+import type { Io } from '../terminal/index.ts';
 
 /** The environment variable that names the file. */
 export const VERDICT_FILE = 'SCHISM_VERDICT_FILE';
