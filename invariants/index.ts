@@ -14,3 +14,4 @@ export { isRaftObservation } from './raft/observation.ts';
 export type { ServerObservation } from './raft/observation.ts';
 export { checkChange, hookNames as raftHooks, NONE } from './raft/server.ts';
 export type { Before, Implementation } from './raft/server.ts';
+export { stepRules } from './raft/steps/watch.ts';

@@ -35,3 +35,4 @@ export { checkRwRegister } from './transactions/check-rw-register.ts';
 export { levels } from './transactions/levels.ts';
 export { findLostElement } from './eventual/index.ts';
 export { lastFaultIn, NO_FAULT, readMarks } from './read-after-fault.ts';
+export { writeEvidence, writeMarks, type Call } from './written-value.ts';

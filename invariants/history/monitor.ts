@@ -3,6 +3,7 @@ import type { Fact, Finding, Invariant, Monitor, WorldView } from '../../sim/eng
 import type { TallyKey, World } from '../../sim/engine/index.ts';
 import {
   dated,
+  historyOf,
   recorderOf,
   toModelOperations,
   type Recorder,
@@ -26,6 +27,7 @@ import {
 } from './requirements.ts';
 import { lastFaultIn, NO_FAULT, readMarks } from './read-after-fault.ts';
 import type { CheckResult } from './result.ts';
+import { writeMarks } from './written-value.ts';
 
 /**
  * A history up to this length is checked after every response, so the run stops at the violation.
@@ -167,8 +169,12 @@ class HistoryMonitor implements Monitor {
     return recorder === null ? null : this.judge(world, recorder);
   }
 
-  tallied(): readonly TallyKey[] {
-    return this.marks;
+  tallied(world: WorldView): readonly TallyKey[] {
+    if (this.marks.length === 0) return [];
+    const kind = world.clientsConfig?.workload.kind as OperationsKind;
+    const history = historyOf(world);
+    if (findMalformedAnswer(history, kind) !== null) return this.marks;
+    return [...this.marks, ...writeMarks(toModelOperations(history, kind))];
   }
 
   fork(): HistoryMonitor {

@@ -14,6 +14,7 @@ import { checkAsRead } from './as-read.ts';
 import { label } from './explain.ts';
 import { BLIND_WRITES, lastFaultIn, NO_FAULT, readMarks } from './read-after-fault.ts';
 import type { CheckResult } from './result.ts';
+import { writeMarks } from './written-value.ts';
 import { check, ConsistencyError } from './check.ts';
 import { models } from './models/index.ts';
 import { type Model, show } from './model.ts';
@@ -45,6 +46,7 @@ class Recorded implements Monitor {
   /** Whether a fork has the same list. */
   private isShared = false;
   private lastAt = 0;
+  private writeMarks: readonly string[] = [];
   private lastFault = NO_FAULT;
   /** By node: its incarnation, its number of records, and its open operations. */
   private seen: readonly {
@@ -154,6 +156,7 @@ class Recorded implements Monitor {
         : error;
     }
     this.judged = result.verdict !== 'unknown' && history.some(({ outcome }) => outcome === 'ok');
+    this.writeMarks = writeMarks(read.history);
     const { counterexample } = result;
     if (result.verdict !== 'invalid') return null;
     const facts = (counterexample?.positions ?? []).map((position): Fact => {
@@ -171,7 +174,11 @@ class Recorded implements Monitor {
 
   tallied(): string[] {
     const outcomes = this.operations.map(({ outcome }) => MARKS[outcome]);
-    return [...outcomes, ...readMarks(this.operations, this.judged, this.lastFault)];
+    return [
+      ...outcomes,
+      ...this.writeMarks,
+      ...readMarks(this.operations, this.judged, this.lastFault),
+    ];
   }
 
   fork(): Recorded {
@@ -179,6 +186,7 @@ class Recorded implements Monitor {
     copy.judged = this.judged;
     copy.operations = this.operations;
     [this.isShared, copy.isShared] = [true, true];
+    copy.writeMarks = this.writeMarks;
     copy.lastAt = this.lastAt;
     copy.lastFault = this.lastFault;
     copy.seen = this.seen;

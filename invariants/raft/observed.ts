@@ -108,6 +108,8 @@ class Observed implements Monitor {
   private terms: number[] = [];
   private hasLostTerm = false;
   private heardAt: number[] = [];
+  /** The rules whose optional field no server has reported. Replaced, never mutated. */
+  private lackingField: readonly StepRule[];
 
   constructor(
     source: RaftSource,
@@ -120,6 +122,7 @@ class Observed implements Monitor {
     this.source = source;
     this.properties = properties;
     this.rules = rules;
+    this.lackingField = rules.filter(({ needs }) => needs !== undefined);
     this.copies = copies;
     this.clusters = clusters;
     this.seen = seen;
@@ -150,6 +153,7 @@ class Observed implements Monitor {
     const group = guess?.hasOtherChecks === true ? 'unreached' : 'lacks';
     const keys: TallyKey[] = open.map(({ id, needs }) => `${group} ${id} ${needs}` as const);
     if (this.properties.length === raftProperties.length) keys.push('coded raft');
+    for (const { id, needs } of this.lackingField) keys.push(`lacks field ${id} ${needs}`);
     const suspicions = [...this.clusters.values()].flatMap(({ steps }) =>
       Object.keys(steps.suspicions),
     );
@@ -183,6 +187,7 @@ class Observed implements Monitor {
     if (state.leads !== NONE) this.note('leader');
     if (state.lastIndex > 0) this.note('entry');
     if (state.commitIndex > 0) this.note('commit');
+    this.noteFields(observation);
     const { hooks, checkers, steps } = this.clusterNamed(observation.cluster ?? '', world);
     const harm = checkChange(hooks, checkers, { world, node, state, before }, state.leads);
     if (harm !== null || this.rules.length === 0) return harm;
@@ -207,6 +212,7 @@ class Observed implements Monitor {
       clusters,
       this.seen,
     );
+    copy.lackingField = this.lackingField;
     copy.misfit = this.misfit;
     copy.terms = this.terms.slice();
     copy.heardAt = this.heardAt.slice();
@@ -221,6 +227,13 @@ class Observed implements Monitor {
 
   private note(what: Property['needs']): void {
     if (!this.seen.includes(what)) this.seen = [...this.seen, what];
+  }
+
+  private noteFields(observation: ServerObservation): void {
+    const isLacking = ({ needs }: StepRule): boolean =>
+      needs !== undefined && observation[needs] === undefined;
+    if (!this.lackingField.every(isLacking))
+      this.lackingField = this.lackingField.filter(isLacking);
   }
 
   private clusterNamed(name: string, world: WorldView): Cluster {

@@ -10,6 +10,7 @@ import {
   reason,
   refusalWarnings,
   suspiciousSteps,
+  missingFieldReason,
   warningsOf,
   knownWarnings,
 } from '../load/run/index.ts';
@@ -179,7 +180,9 @@ export function runVerdict(run: ScenarioRun, prepared: Prepared, recorded: Recor
   if (open.length === 0 || (verdict.outcome !== 'passed' && run.reason !== 'events'))
     return verdict;
   const why = described('invariants-untested', untestedText(run, open), { invariants: open });
-  return verdictOf({ ...evidence, reasons: [why] });
+  const named = open.filter((id) => prepared.named.has(id));
+  const ofFields = named.flatMap((id) => missingFieldReason(id, evidence.runs.tally) ?? []);
+  return verdictOf({ ...evidence, reasons: [why, ...ofFields] });
 }
 
 /** Invariants that were never evaluated are named first. */

@@ -13,6 +13,7 @@ export const commitOnMajority: StepRule = {
   title: 'a leader commits an entry only if a majority of the voters holds it',
   source: 'Raft (extended), Figure 2 (rules for leaders), §5.3; §6 for joint consensus',
   protects: leaderCompleteness.id,
+  needs: 'electorates',
   check: () => new CommitOnMajority(),
 };
 

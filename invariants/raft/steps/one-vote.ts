@@ -11,6 +11,7 @@ export const oneVotePerTerm: StepRule = {
   title: 'a server votes for at most one candidate in a term',
   source: 'Raft (extended), Figure 2 (RequestVote, step 2), §5.2',
   protects: electionSafety.id,
+  needs: 'votedFor',
   check: () => new OneVotePerTerm(),
 };
 

@@ -40,5 +40,7 @@ export interface StepChecker {
 export interface StepRule extends Pick<Invariant, 'id' | 'title' | 'source'> {
   /** The id of the property that such a step puts at risk. */
   readonly protects: string;
+  /** The optional field without which the rule can refuse no step. */
+  readonly needs?: 'electorates' | 'votedFor';
   check(): StepChecker;
 }

@@ -1,6 +1,12 @@
 /** Reads histories, checks them and reports. */
 import { closest } from 'fastest-levenshtein';
-import { check, ConsistencyError, checkAsRead, models } from '../../../invariants/history/index.ts';
+import {
+  check,
+  ConsistencyError,
+  checkAsRead,
+  models,
+  writeEvidence,
+} from '../../../invariants/history/index.ts';
 import type {
   CheckRequest,
   CheckResult,
@@ -9,6 +15,7 @@ import type {
 } from '../../../invariants/history/index.ts';
 import { otherNames, promises } from '../../history/formats/index.ts';
 import { toJson } from '../../history/index.ts';
+import { reason } from '../../load/run/index.ts';
 import { during } from '../../support/io/index.ts';
 import { initialOf } from './initial.ts';
 import type { CheckFlags } from './flags.ts';
@@ -94,11 +101,19 @@ function checkOne({ file, read }: NamedHistory, flags: CheckFlags): Checked {
       found.verdict === 'valid' && !read.history.some(({ outcome }) => outcome === 'ok');
     const exhausted = 'no operation succeeded, so nothing was tested';
     const result: CheckResult = isVacuous ? { ...found, verdict: 'unknown', exhausted } : found;
-    return { file, read, model, modelName, consistency, result, cpuMs };
+    const checked = { file, read, model, modelName, consistency, result, cpuMs };
+    const hasGap = result.verdict === 'valid' && writeEvidence(read.history, initial) === 'unread';
+    return hasGap ? withUnreadWrites(checked, flags) : checked;
   } catch (error) {
     if (error instanceof ConsistencyError) throw new UsageError(`--consistency ${error.message}`);
     throw error;
   }
+}
+
+function withUnreadWrites(checked: Checked, { strict }: CheckFlags): Checked {
+  const gap = reason('history-writes-unread', {});
+  if (strict !== true) return { ...checked, warnings: [gap] };
+  return { ...checked, result: { ...checked.result, verdict: 'unknown', exhausted: gap.message } };
 }
 
 function defaultConsistency(modelName: string, isTransactions: boolean): string {

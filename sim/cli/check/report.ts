@@ -8,11 +8,13 @@ import {
   type TransactionResult,
 } from '../../../invariants/history/index.ts';
 import type { Operation } from '../../history/index.ts';
+import type { Reason } from '../../load/run/index.ts';
 import type { Session } from '../terminal/index.ts';
 import type { ReadHistory } from '../../history/formats/index.ts';
 
 /** The output of `--json`. Fields may be added, but not removed. */
-export function jsonOf({ file, read, modelName, consistency, result, cpuMs }: Checked): object {
+export function jsonOf(checked: Checked): object {
+  const { file, read, modelName, consistency, result, cpuMs, warnings } = checked;
   const { verdict, algorithm, operations, configurations, counterexample, exhausted } = result;
   const strength = transactionResult(result);
   return {
@@ -37,6 +39,7 @@ export function jsonOf({ file, read, modelName, consistency, result, cpuMs }: Ch
     consistency,
     algorithm,
     ...(exhausted === undefined ? {} : { exhausted }),
+    ...(warnings === undefined ? {} : { warnings }),
     ...(result.anomalies === undefined ? {} : { anomalies: result.anomalies }),
     ...(strength === null ? {} : { strongest: strength.strongest }),
   };
@@ -55,6 +58,7 @@ export function textOf(checked: Checked, { paint }: Session): string {
   const how = `${operations} operations, ${cpuMs.toFixed(1)} ms, ${algorithm}${effort}`;
   const lines = [`${sign}  ${file}  ${modelName} ${consistency} (${how})`];
   if (exhausted !== undefined) lines.push(`  reason: ${exhausted}`);
+  for (const { message } of checked.warnings ?? []) lines.push(`  warning: ${message}`);
   const strength = transactionResult(result);
   const { anomalies = [] } = result;
   if (anomalies.length > 0) lines.push(`  anomalies: ${anomalies.join(', ')}`);
@@ -131,6 +135,7 @@ export interface Checked {
   readonly modelName: string;
   readonly consistency: string;
   readonly result: CheckResult;
+  readonly warnings?: readonly Reason[];
   /** CPU milliseconds to reach the verdict, excluding the counterexample. */
   readonly cpuMs: number;
 }

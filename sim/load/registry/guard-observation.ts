@@ -30,7 +30,20 @@ export function observationOf(module: string, found: unknown): Observation {
   }
   // Schism's own log runs no code of the user.
   if (log !== null && !(log instanceof Log)) seen.log = guardedLog(module, log);
+  if (isSilentOnDecisions(found)) withoutDecisions.add(seen);
   return seen;
+}
+
+/** Kept beside the observations, because users' invariants and traces see their fields. */
+const withoutDecisions = new WeakSet<Observation>();
+
+/** Whether a node with a log or a quorum has left out the optional fields that show a decision. */
+export function omitsDecisions(observation: Observation): boolean {
+  return withoutDecisions.has(observation);
+}
+
+function isSilentOnDecisions({ decided, leads, log, quorum }: Partial<Observation>): boolean {
+  return decided === undefined && (log !== null || (quorum !== undefined && leads === undefined));
 }
 
 type OwnObservation = { -readonly [Field in keyof Observation]: Observation[Field] };

@@ -1,9 +1,10 @@
 /** What a run must show before a check counts as tested. */
+import { stepRules } from '../../../invariants/index.ts';
 import { isEventual } from '../../engine/index.ts';
 import type { Invariant, TallyKey, World } from '../../engine/index.ts';
 import { needsWholePhase } from '../../faults/index.ts';
 import type { Scenario } from '../../scenario/index.ts';
-import { catalogue, invariants } from '../registry/index.ts';
+import { catalogue, invariants, omitsDecisions } from '../registry/index.ts';
 
 /** Without `judged` a monitor's deadline is unknown. Less time than this is taken as too little. */
 const LEAST_QUIET_US = 5_000_000;
@@ -41,9 +42,12 @@ export function protocolMarks(scenario: Scenario, world: World): TallyKey[] {
   return isOwn ? [...marks, ...decisionMarks(world)] : marks;
 }
 
-/** Many built-in invariants are about a feature that a scenario need not use. */
+/** Many built-in invariants are about a feature or a field that a subject need not have. */
 function isBuiltIn(id: string): boolean {
-  builtInIds ??= new Set(invariants().map(({ invariant }) => invariant.id));
+  builtInIds ??= new Set([
+    ...invariants().map(({ invariant }) => invariant.id),
+    ...stepRules.map(({ id }) => id),
+  ]);
   return builtInIds.has(id) || id.startsWith('state-machine/');
 }
 
@@ -55,6 +59,7 @@ function decisionMarks({ correctNodes, protocol }: World): TallyKey[] {
   if (seen.some(({ decided, leads, log }) => decided > 0 || (leads && log === null))) {
     return ['shown decision'];
   }
+  if (seen.every(omitsDecisions)) return [];
   const shouldDecide = seen.some(({ log, quorum }) => log !== null || quorum !== undefined);
   return shouldDecide ? ['lacks decision'] : [];
 }

@@ -15,6 +15,6 @@ export { requestsText } from './covered.ts';
 export { suspiciousSteps } from './suspicious-steps.ts';
 export { isGap, refusalWarnings, warningsOf } from './warnings.ts';
 export { unusedSettings } from './unused-settings.ts';
-export { requirementReasons } from './untested.ts';
+export { missingFieldReason, requirementReasons } from './untested.ts';
 export { protocolText } from './complete.ts';
 export { knownReasons, knownStateWarnings, knownWarnings } from './known.ts';

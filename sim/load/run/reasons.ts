@@ -79,6 +79,9 @@ export const MESSAGES = {
   'history-no-read-after-fault': [
     'no run had a confirmed read after its last fault, so a lost write would not show;',
     'let a client read after the faults have ended, and check that the service recovers'],
+  'history-writes-unread': [
+    'writes were confirmed, but no read returned one, so a store that keeps nothing would pass;',
+    'check that writes are stored, and let a client read the same keys later'],
   'liveness-untested': ['no run gave {invariants} enough time without faults;',
     'end the faults earlier, raise the duration, or allow more runs'],
   'never-exercised': ['no run exercised {invariants}: `judged` stayed false;',

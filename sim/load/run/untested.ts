@@ -1,7 +1,7 @@
 /** A check that the scenario asks for, and that no run judged, makes a test inconclusive. */
 import { isEventual } from '../../engine/index.ts';
 import type { Scenario } from '../../scenario/index.ts';
-import { reason, type Reason } from './reasons.ts';
+import { described, reason, type Reason } from './reasons.ts';
 import { countsOf, type Tally } from './tally.ts';
 
 /** By what a service check lacked, the most specific first. */
@@ -39,7 +39,18 @@ export function namedReasons(scenario: Scenario, tally: Readonly<Tally>): Reason
   if (tally.runs === 1 || expect === 'standstill') return [];
   const named = [...invariants, ...(typeof expect === 'string' ? [] : Object.keys(expect))];
   const untested = untestedIn(tally).filter((id) => named.includes(id) && !isEventual({ id }));
-  return untested.length === 0 ? [] : [reason('named-untested', { invariants: untested })];
+  const ofFields = untested.flatMap((id) => missingFieldReason(id, tally) ?? []);
+  const others = untested.filter((id) => missingFieldReason(id, tally) === null);
+  if (others.length === 0) return ofFields;
+  return [...ofFields, reason('named-untested', { invariants: others })];
+}
+
+/** Null unless the invariant needs an optional field that no run has reported. */
+export function missingFieldReason(id: string, tally: Readonly<Tally>): Reason | null {
+  const [field, runs] = Object.entries(countsOf(tally, `lacks field ${id}`))[0] ?? [];
+  if (field === undefined || runs !== tally.runs) return null;
+  const message = `no run tested ${id}: no node reported \`${field}\`; add that field to what the nodes observe`;
+  return described('named-untested', message, { invariants: [id], field });
 }
 
 /** A stated consistency requirement that no run checked. */

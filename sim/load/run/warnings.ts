@@ -84,8 +84,13 @@ function boundsWarnings({ faults, schedule }: Scenario, tally: Readonly<Tally>):
 function historyGaps(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
   // A scenario of a built-in protocol may only show its writes.
   const isTest = scenario.strict === true || !catalogue.protocols.has(scenario.protocol);
-  if (!isTest || !('shown history' in tally) || 'shown read after fault' in tally) return [];
-  if (!('shown read' in tally)) return [reason('history-no-read', {})];
+  if (!isTest) return [];
+  const hasRead = 'shown read' in tally || 'shown read after fault' in tally;
+  if ('shown history' in tally && !hasRead) return [reason('history-no-read', {})];
+  if ('lacks written value' in tally && !('shown written value' in tally)) {
+    return [reason('history-writes-unread', {})];
+  }
+  if (!hasRead || 'shown read after fault' in tally) return [];
   const hasFaults = Object.keys(faultsIn(tally)).some((kind) => kind !== 'lie');
   return hasFaults ? [reason('history-no-read-after-fault', {})] : [];
 }

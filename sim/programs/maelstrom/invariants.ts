@@ -4,6 +4,7 @@ import type { Finding, Invariant, Monitor, World, WorldView } from '../../engine
 import { dated, historyOf, recorderOf, type ClientHistory } from '../../history/index.ts';
 import { maelstromServices, RECOVERY_US, type MaelstromConfig } from '../../scenario/index.ts';
 import { finalUs } from './clients.ts';
+import { writeMarksOf } from './evidence.ts';
 import { bodyText } from './format.ts';
 import type { NodeState } from './protocol.ts';
 import { nodeOf } from './topology.ts';
@@ -100,7 +101,8 @@ class HistoryMonitor implements Monitor {
         ({ input, output }) => READS.has(input.type) && output && (output as Body).type !== 'error',
       )
       .map((one) => ({ ...one, input: { type: 'read' } }));
-    return ['conclusive', ...readMarks(reads, true, this.firstFault)];
+    const written = writeMarksOf(history, workloads[this.config.workload]);
+    return ['conclusive', ...written, ...readMarks(reads, true, this.firstFault)];
   }
 
   fork(): HistoryMonitor {

@@ -106,7 +106,8 @@ const raft = (role: string) => `{ role: '${role}', term: 1, commitIndex: 0, log:
 slow.each([
   ['liveness-untested', {}, { faults: [{ at: '8s', crash: 'n1', for: '1s' }], duration: '10s' }],
   ['never-exercised', { invariant: "kind: 'always',", monitor: 'judged: false' }, {}],
-  ['nothing-decided', { seen: '{ log: null, quorum: 3 }' }, {}],
+  ['nothing-decided', { seen: '{ log: null, quorum: 3, decided: 0 }' }, {}],
+  ['nothing-decided', { seen: '{ log: null, quorum: 3, leads: false }' }, {}],
   ['raft-no-leader', { seen: raft('follower') }, {}],
 ])('%s is a warning, and a reason under strict', async (code, parts, more) => {
   const scenario = { protocol: moduleWith(parts), ...cluster, ...more };

@@ -128,7 +128,7 @@ const exempt = {
     'regression-undecided regression-unread regression-outdated',
   'it is a warning: test/pipeline/evidence':
     'history-no-read history-no-read-after-fault liveness-untested never-exercised ' +
-    'nothing-decided report-unread',
+    'nothing-decided report-unread history-writes-unread',
   'it is a warning: test/own-protocol/bounds.test.ts': 'violated-beyond-bounds fault-beyond-bounds',
   'it is in test/pipeline/known.test.ts': 'known-ends-runs known-failure known-not-seen',
   'it takes many runs': 'fault-kinds-unused named-untested',

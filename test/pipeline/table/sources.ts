@@ -26,6 +26,38 @@ import { paperRules, raft } from 'schism/protocols/raft';
 export const protocol = raft({ ...paperRules, ${RAFT_RULES[behaviour]} });
 `;
 
+/** A right Raft of the user's own, which observes these fields of its state. */
+export const smallRaft = (fields: string): string => `
+import { fresh, onMessage, onTimeout } from './small-raft.mjs';
+
+function step(effects, handle) {
+  const outbox = [];
+  handle({
+    self: effects.self,
+    nodes: effects.nodes,
+    send: (to, message) => outbox.push([to, structuredClone(message)]),
+    wait: (least, most) => effects.setTimer('timeout', least, most),
+  });
+  effects.persist();
+  for (const [to, message] of outbox) effects.send(to, message);
+}
+const receive = (state, from, message, effects) =>
+  step(effects, (host) => onMessage(state, from, structuredClone(message), host));
+
+export const protocol = {
+  name: 'small',
+  durable: ['term', 'votedFor', 'log'],
+  start(durable, _options, effects) {
+    effects.setTimer('timeout', 150, 250);
+    return { ...fresh(), ...durable };
+  },
+  onTimer: { timeout: (state, effects) => step(effects, (host) => onTimeout(state, host)) },
+  onMessage: { Ask: receive, Vote: receive, Append: receive, Appended: receive },
+  onRequest() {},
+  observe: ({ ${fields} }) => ({ ${fields} }),
+};
+`;
+
 /** Each node sells its own three tickets. Only the invariant about refunds sets `judged`. */
 export const tickets = (behaviour: Behaviour): string => `
 const behaviour = '${behaviour}';

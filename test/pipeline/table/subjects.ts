@@ -21,7 +21,7 @@ export interface Subject {
   readonly simulated?: object;
 }
 
-const FIGURE_3 = [
+export const FIGURE_3 = [
   'raft/election-safety',
   'raft/leader-append-only',
   'raft/log-matching',

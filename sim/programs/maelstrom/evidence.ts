@@ -1,0 +1,22 @@
+/** Whether a Maelstrom client has read what one wrote. */
+import { writeMarks, type Call } from '../../../invariants/history/index.ts';
+import type { TallyKey } from '../../engine/index.ts';
+import type { ClientHistory } from '../../history/index.ts';
+import type { Body, Workload } from './workloads/workload.ts';
+
+/** The checkers of the eventual workloads and of kafka demand such a read themselves. */
+export function writeMarksOf(history: ClientHistory, { isEventual }: Workload): TallyKey[] {
+  return isEventual ? [] : writeMarks(history.map(callOf));
+}
+
+function callOf({ input, outcome, output }: ClientHistory[number]): Call {
+  const reply = output as Body | undefined;
+  switch (input.type) {
+    case 'txn':
+      return { input: { type: 'txn', ops: input['txn'] }, outcome, output: reply?.['txn'] };
+    case 'cas':
+      return { input, outcome, output: reply && { swapped: reply.type === 'cas_ok' } };
+    default:
+      return { input, outcome, output: reply?.['value'] };
+  }
+}

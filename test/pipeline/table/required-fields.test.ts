@@ -1,0 +1,75 @@
+/** Right modules that observe only the required fields pass `strict` at every entry point. */
+import { copyFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect } from 'vitest';
+import { temporaryFolder } from '../../cli/harness.ts';
+import { slow } from '../../helpers/slow.ts';
+import { brief, verdictIn } from '../evidence/verdict-of.ts';
+import { columns, resultOf } from './entry-points.ts';
+import { cellOf } from './results.ts';
+import { smallRaft, tickets } from './sources.ts';
+import { FIGURE_3, type Subject } from './subjects.ts';
+
+function moduleOf(kind: 'Raft' | 'protocol', source: string): Subject {
+  const folder = temporaryFolder();
+  const protocol = join(folder, 'module.mjs');
+  const file = join(folder, 'test.yaml');
+  const duration = kind === 'Raft' ? '2s' : '6s';
+  const scenario = { protocol, cluster_config: { nodes: 3 }, duration };
+  copyFileSync('test/invariants/raft/small-raft.mjs', join(folder, 'small-raft.mjs'));
+  writeFileSync(protocol, source);
+  writeFileSync(file, JSON.stringify({ name: kind, ...scenario, protocol: './module.mjs' }));
+  if (kind === 'Raft') return { kind, folder, file, scenario, runs: 16, invariants: FIGURE_3 };
+  return { kind, folder, file, scenario, runs: 100, invariants: ['tickets/limited'] };
+}
+
+const observing = (fields: string): Subject =>
+  moduleOf(
+    'protocol',
+    `${tickets('right')} Object.assign(protocol, { takesPuts: false, observe: () => (${fields}) });`,
+  );
+
+const FOUR_FIELDS = 'role, term, commitIndex, log';
+const raft = moduleOf('Raft', smallRaft(FOUR_FIELDS));
+const namingRaft = moduleOf('Raft', smallRaft(FOUR_FIELDS));
+const votingRaft = moduleOf('Raft', smallRaft(`${FOUR_FIELDS}, votedFor`));
+
+describe.each([
+  ['a Raft with four fields', raft],
+  ['no log', observing('{ log: null }')],
+  ['only a log', observing('{ log: { firstIndex: 1, lastIndex: 0, termAt: () => 0 } }')],
+  ['only a quorum', observing('{ log: null, quorum: 2 }')],
+])('%s', (_, subject) => {
+  const names = columns.filter(([, { takes }]) => takes.includes(subject.kind));
+  slow.each(names.map(([name]) => name))('%s', async (name) => {
+    expect(cellOf(await resultOf(name, subject, { strict: true }), [])).toBe('passed');
+  });
+});
+
+const naming = (id: string): object => ({
+  protocol: './module.mjs',
+  cluster_config: { nodes: 3 },
+  duration: '2s',
+  invariants: [...FIGURE_3, id],
+});
+
+slow.each([
+  ['raft/one-vote-per-term', 'votedFor'],
+  ['raft/commit-on-majority', 'electorates'],
+])('a test that names %s is told to report %s', async (id, field) => {
+  const { folder } = namingRaft;
+  for (const runs of [undefined, 16]) {
+    const { outcome, reasons, warnings } = await verdictIn(folder, naming(id), runs);
+    expect([outcome, warnings]).toEqual(['inconclusive', undefined]);
+    expect(reasons).toContainEqual({
+      code: 'named-untested',
+      data: { invariants: [id], field },
+      message: expect.stringContaining(field),
+    });
+  }
+});
+
+slow('with its field, a named early warning passes', async () => {
+  const scenario = { ...naming('raft/one-vote-per-term'), strict: true };
+  expect(brief(await verdictIn(votingRaft.folder, scenario, 16))).toBe('passed');
+});
