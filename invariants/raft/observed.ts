@@ -183,7 +183,9 @@ class Observed implements Monitor {
     const state = copyOf(observation, before, incarnation, name);
     this.copies[node] = state;
     this.hasLostTerm ||= before === UNSEEN && state.currentTerm < (this.terms[node] ?? 0);
-    this.terms[node] = state.currentTerm;
+    // A module cannot delay its observation until `persist()` ends, and has sent nothing since.
+    const isUnsynced = isCurrent && world.nodes[node]?.waitsForDisk === true;
+    if (!isUnsynced) this.terms[node] = state.currentTerm;
     if (state.leads !== NONE) this.note('leader');
     if (state.lastIndex > 0) this.note('entry');
     if (state.commitIndex > 0) this.note('commit');

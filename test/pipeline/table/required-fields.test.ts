@@ -73,3 +73,11 @@ slow('with its field, a named early warning passes', async () => {
   const scenario = { ...naming('raft/one-vote-per-term'), strict: true };
   expect(brief(await verdictIn(votingRaft.folder, scenario, 16))).toBe('passed');
 });
+
+const forgetful = moduleOf('Raft', `${smallRaft(FOUR_FIELDS)} protocol.durable = ['log'];`);
+
+slow('a module that does not store its term is warned', async () => {
+  const faults = [{ at: '1s', crash: 'n1', for: '100ms' }];
+  const scenario = { ...forgetful.scenario, faults };
+  expect(brief(await verdictIn(forgetful.folder, scenario))).toBe('passed (raft-term-lost)');
+});
