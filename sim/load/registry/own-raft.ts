@@ -1,8 +1,10 @@
 /** Detects that a user's protocol is a Raft implementation, and adds Raft's invariants. */
-import { anyRaft, everyNode, isRaftObservation } from '../../../invariants/index.ts';
+import { anyRaft, everyNode, isRaftObservation, stepRules } from '../../../invariants/index.ts';
 import { timed, World } from '../../engine/index.ts';
 import type { AnyProtocol, Invariant, WorldConfig } from '../../engine/index.ts';
 import type { ProtocolEntry } from '../../scenario/index.ts';
+
+export const RAFT_EARLY_WARNINGS: readonly string[] = stepRules.map(({ id }) => id);
 
 /** Whether the source says so. If not, `withRaft` looks at what the nodes observe. */
 export function observesRaft(protocol: Pick<AnyProtocol, 'observe'>): boolean {

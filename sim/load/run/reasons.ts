@@ -87,7 +87,7 @@ export const MESSAGES = {
   'never-exercised': ['no run exercised {invariants}: `judged` stayed false;',
     'add the faults or requests that exercise it, or `skip` it'],
   'plugin-missing': [
-    "a strict property ran under fast-check 5 without Schism's plugin, so nothing can check its evidence;",
+    "a strict property ran under fast-check 5 without Schism's plugin, so it has no evidence;",
     'pass { plugins: [plugin()] } to fc.assert'],
   'violated-beyond-bounds': ['{invariants} was violated, but only after a run had left its bounds;',
     'raise `epochs` or `requests` in `bounds` to see the failure'],

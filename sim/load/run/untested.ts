@@ -49,7 +49,7 @@ export function namedReasons(scenario: Scenario, tally: Readonly<Tally>): Reason
 export function missingFieldReason(id: string, tally: Readonly<Tally>): Reason | null {
   const [field, runs] = Object.entries(countsOf(tally, `lacks field ${id}`))[0] ?? [];
   if (field === undefined || runs !== tally.runs) return null;
-  const message = `no run tested ${id}: no node reported \`${field}\`; add that field to what the nodes observe`;
+  const message = `no run tested ${id}: no node reported \`${field}\`; observe that field too`;
   return described('named-untested', message, { invariants: [id], field });
 }
 

@@ -60,7 +60,7 @@ writeFileSync(
     onRequest({ keeps, values }, request, effects) {
       const { type, key, value } = request.command;
       if (type === 'put' && keeps) values[key] = value;
-      effects.respond(request, { type: 'ok', value: type === 'get' ? (values[key] ?? null) : null });
+      effects.respond(request, { type: 'ok', value: type === 'get' ? values[key] ?? null : null });
     },
   };`,
 );

@@ -26,7 +26,8 @@ function moduleOf(kind: 'Raft' | 'protocol', source: string): Subject {
 const observing = (fields: string): Subject =>
   moduleOf(
     'protocol',
-    `${tickets('right')} Object.assign(protocol, { takesPuts: false, observe: () => (${fields}) });`,
+    `${tickets('right')}
+    Object.assign(protocol, { takesPuts: false, observe: () => (${fields}) });`,
   );
 
 const FOUR_FIELDS = 'role, term, commitIndex, log';
@@ -78,6 +79,6 @@ const forgetful = moduleOf('Raft', `${smallRaft(FOUR_FIELDS)} protocol.durable =
 
 slow('a module that does not store its term is warned', async () => {
   const faults = [{ at: '1s', crash: 'n1', for: '100ms' }];
-  const scenario = { ...forgetful.scenario, faults };
+  const scenario = { ...forgetful.scenario, protocol: './module.mjs', faults };
   expect(brief(await verdictIn(forgetful.folder, scenario))).toBe('passed (raft-term-lost)');
 });
