@@ -5,7 +5,7 @@ import { appendFileSync, chmodSync, readFileSync, renameSync, rmSync } from 'nod
 import { join, posix } from 'node:path';
 import { build } from 'esbuild';
 import { licencesOf, readSources, writeBundle } from './bundle/bundle.mjs';
-import { exported, OBSERVE, root, write } from './bundle/entries.mjs';
+import { exported, OBSERVE, OWN_FAST_CHECK, root, write } from './bundle/entries.mjs';
 import { noticeProtocols } from './protocol-lists.mjs';
 
 const dist = join(root, 'dist');
@@ -26,7 +26,10 @@ async function writeModules(names) {
     logLevel: 'error',
   });
   const specifier = /((?:^(?:import|export|\}).* from |^import |\bimport\()"\.[^"]*)\.ts"/gm;
-  for (const { path, text } of outputFiles) write(path, text.replaceAll(specifier, '$1.js"'));
+  for (const { path, text } of outputFiles) {
+    const linked = text.replaceAll(specifier, '$1.js"');
+    write(path, linked.replaceAll('from "fast-check"', `from "${OWN_FAST_CHECK}"`));
+  }
   // Vitest resolves an export as a bundler does, but then lets Node load it. So the choice between
   // the bundle and the separate modules is made one step later, by `imports` in package.json.
   for (const name of exported().values()) {

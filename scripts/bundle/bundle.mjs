@@ -4,7 +4,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join, relative } from 'node:path';
 import { build } from 'esbuild';
-import { exported, programs, root, write, writeEntries } from './entries.mjs';
+import { exported, OWN_FAST_CHECK, programs, root, write, writeEntries } from './entries.mjs';
 
 /** @returns {Map<string, string>} the text of each source, by its path without the extension */
 export function readSources() {
@@ -88,7 +88,8 @@ async function bundle(outfile, sources) {
     sourcesContent: false,
     legalComments: 'none',
     mainFields: ['module', 'main'],
-    external: ['esbuild', 'fast-check', 'tinyglobby', 'tsx', ...Object.keys(peerDependencies)],
+    alias: { 'fast-check': OWN_FAST_CHECK },
+    external: ['esbuild', OWN_FAST_CHECK, 'tinyglobby', 'tsx', ...Object.keys(peerDependencies)],
     plugins: [adapted(sources, having(/\bimport\.meta\b/))],
     supported: { 'dynamic-import': false },
     define: { 'import.meta': '__meta', 'globalThis.__zod_globalConfig': '__zodConfig' },

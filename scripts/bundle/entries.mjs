@@ -8,6 +8,9 @@ export const root = join(import.meta.dirname, '../..');
 /** Production code imports this, so it stays a module of its own. It has no state. */
 export const OBSERVE = 'sim/programs/node/observe';
 
+/** The built code runs this pinned copy of fast-check. Only its types are of the user's copy. */
+export const OWN_FAST_CHECK = 'fast-check-4';
+
 /** The file that starts a process or thread, and the module whose `start` it calls, if any. */
 export const programs = {
   'sim/cli/main': 'sim/cli/start',
@@ -65,21 +68,15 @@ const loaderFrom = (name) => `${posix.relative(posix.dirname(name), '.')}/load.c
  */
 export function writeEntries(folder, namesOf) {
   for (const name of exported().values()) {
-    /** @param {string} exports of the caller's fast-check, whose arbitraries this entry extends */
-    const shared = (exports) =>
-      name === 'sim/api/property'
-        ? `if (runInThisContext('Object') === Object) loader.share('fast-check', ${exports});\n`
-        : '';
     write(
       join(folder, `${name}.mjs`),
-      `${ESM}${shared('') && "import * as fastCheck from 'fast-check';\n"}` +
-        `const loader = ${required('import.meta.url', loaderFrom(name))};\n${shared('fastCheck')}` +
+      `${ESM}const loader = ${required('import.meta.url', loaderFrom(name))};\n` +
         `export const { ${namesOf(name).join(', ')} } = loader.load('${name}');\n`,
     );
     write(
       join(folder, `${name}.cjs`),
       `${CJS}const loader = ${required('__filename', loaderFrom(name))};\n` +
-        `${shared("require('fast-check')")}module.exports = loader.load('${name}');\n`,
+        `module.exports = loader.load('${name}');\n`,
     );
   }
   write(

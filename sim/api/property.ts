@@ -7,6 +7,7 @@ export {
   historyMatchers,
   operationKinds,
   planKinds,
+  plugin,
   reporter,
   reportingTo,
   runMatchers,
@@ -22,6 +23,7 @@ export {
   type Recording as Kept,
   type OperationKind,
   type PlanKind,
+  type PluginOptions,
   type ScenariosOptions,
   type SchedulesOptions,
 } from '../frontends/property/index.ts';

@@ -1,8 +1,10 @@
 /**
- * The seeds of a search's runs come from fast-check. The `schedules` arbitrary generates the same
- * seeds, so a fast-check seed and path identify the same run in a property and on the command line.
+ * The seeds of a search's runs come from the generator that fast-check uses. The `schedules`
+ * arbitrary draws the same seeds, so a fast-check seed and path identify the same run in a property
+ * and on the command line.
  */
-import * as fc from 'fast-check';
+import { uniformInt } from 'pure-rand/distribution/uniformInt';
+import { xorshift128plus } from 'pure-rand/generator/xorshift128plus';
 import { finish, mix, mixString } from '../engine/index.ts';
 import type { Subject } from '../load/run/index.ts';
 import { BLOCK, type Search } from '../search/index.ts';
@@ -14,7 +16,7 @@ export interface FastCheckPlace {
   readonly path: string | null;
 }
 
-export function drawRunSeed(random: fc.Random): number {
+export function drawRunSeed(random: { nextInt(least: number, most: number): number }): number {
   return random.nextInt(0, 0x7fff_ffff);
 }
 
@@ -34,12 +36,12 @@ export function fastCheckPlace(searchSeed: string, run: number): FastCheckPlace 
 }
 
 export function drawnRunSeeds(searchSeed: string): (run: number) => number {
-  let [block, seeds] = [-1, [] as number[]];
+  let block = -1;
+  let seeds: number[] = [];
   return (run) => {
     if (Math.floor(run / BLOCK) !== block) {
       block = Math.floor(run / BLOCK);
-      runSeeds ??= makeRunSeeds();
-      seeds = fc.sample(runSeeds, { seed: fastCheckPlace(searchSeed, run).seed, numRuns: BLOCK });
+      seeds = seedsOfBlock(fastCheckPlace(searchSeed, run).seed);
     }
     return seeds[run % BLOCK] as number;
   };
@@ -64,22 +66,11 @@ export function withSharedStarts(target: Seeded, search: Search): Search {
   return { ...search, runSeedOf: (run) => floor(drawn(floor(run))) + (run % BLOCK) };
 }
 
-/** A function, so that a process that draws no seeds does not load fast-check. */
-function makeRunSeeds(): fc.Arbitrary<number> {
-  class RunSeeds extends fc.Arbitrary<number> {
-    generate(random: fc.Random): fc.Value<number> {
-      return new fc.Value(drawRunSeed(random), undefined);
-    }
-
-    canShrinkWithoutContext(_value: unknown): _value is number {
-      return false;
-    }
-
-    shrink(): fc.Stream<fc.Value<number>> {
-      return fc.Stream.nil();
-    }
-  }
-  return new RunSeeds();
+/** The first values of a property with this seed. fast-check jumps ahead for each value. */
+function seedsOfBlock(seed: number): number[] {
+  const generator = xorshift128plus(seed);
+  return Array.from({ length: BLOCK }, () => {
+    generator.jump();
+    return drawRunSeed({ nextInt: (least, most) => uniformInt(generator.clone(), least, most) });
+  });
 }
-
-let runSeeds: fc.Arbitrary<number> | undefined;

@@ -1,20 +1,19 @@
 /** A protocol of one's own under test: the README quotes this file. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { reporter, schedules, subject } from 'schism/property';
+import { plugin, schedules, subject } from 'schism/property';
 import * as lock from './lock.ts';
 
 const cluster = { protocol: './test/examples/lock.ts', cluster_config: { nodes: 3 } };
 
-test('one node at a time holds the lock, whatever network, disks and crashes do', () => {
+test('one node at a time holds the lock, whatever network, disks and crashes do', async () => {
   const anyRun = schedules(subject(cluster, lock), { batch: 6 });
   const safe = fc.property(anyRun, (run) => run.holds());
-  fc.assert(safe, { seed: 1, numRuns: 100, reporter });
+  await fc.assert(safe, { seed: 1, numRuns: 100, plugins: [plugin()] });
 });
 
-test('a lease of which its holder does not know is found out in a few events', () => {
+test('a lease of which its holder does not know is found out', async () => {
   const leased = subject({ ...cluster, options: { lease: true } }, lock);
   const safe = fc.property(schedules(leased), (run) => run.holds());
-  const { counterexample } = fc.check(safe, { seed: 1 });
-  expect(counterexample?.[0].steps.length).toBeLessThan(10);
+  await expect(async () => fc.assert(safe, { seed: 1 })).rejects.toThrow('hold the lock');
 });

@@ -24,9 +24,9 @@ function run(code: string, flags: string[] = [], node = process.execPath): strin
 
 const caches = () => readdirSync(folder).filter((name) => name.endsWith('.cache'));
 
-slow("import and require give one copy, which uses the caller's fast-check", () => {
+slow('import and require give one copy, which has its own fast-check', () => {
   const said = run(`
-    const { Arbitrary } = await import('fast-check');
+    const { Arbitrary } = require('fast-check-4');
     const { ScheduleArbitrary } = await import('./sim/api/property.mjs');
     const { simulate, check } = await import('./sim/index.mjs');
     console.log(

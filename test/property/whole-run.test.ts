@@ -3,7 +3,7 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { afterAll, beforeEach, describe, expect, test, vi } from 'vitest';
-import { clientOperations, faultPlans, reportingTo, runMatchers } from 'schism/property';
+import { clientOperations, faultPlans, plugin, reportingTo, runMatchers } from 'schism/property';
 import { scenarios, schedules, subject, type Schedule } from 'schism/property';
 import { paperRules, raft } from 'schism/protocols/raft';
 import { search, searchVerdict, summaryOf } from '../../sim/pipeline/index.ts';
@@ -198,6 +198,7 @@ test.each<[string, (options: object) => unknown]>([
   ['`clients` of scenarios', (clients) => scenarios({ base, clients })],
   ['faultPlans', faultPlans],
   ['clientOperations', clientOperations],
+  ['plugin', plugin],
   ['reportingTo', (options) => reportingTo(folder, options)],
 ])('%s names an unknown option', (name, make) => {
   make({ colour: 1 });

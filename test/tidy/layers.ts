@@ -167,7 +167,7 @@ export const layers: readonly Layer[] = [
       ...sim('report story shrink search model-checker run registry trace scenario faults'),
       ...sim('history values engine threads io package'),
     ],
-    packages: ['fast-check', 'zod'],
+    packages: ['pure-rand', 'zod'],
   },
   {
     folder: 'sim/frontends/property',

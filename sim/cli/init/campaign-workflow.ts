@@ -1,6 +1,6 @@
 /** What `init --campaign` writes for GitHub Actions. */
 
-export const nightlyWorkflow = `name: campaign
+export const nightlyWorkflow = (install: string, scenarios: readonly string[]) => `name: campaign
 on:
   schedule:
     - cron: '17 2 * * *'
@@ -15,7 +15,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with: { node-version: 22 }
-      - run: npm ci
+      - run: ${install}
       # Earlier campaigns are needed to tell which findings are new.
       - uses: actions/cache/restore@v6
         with:
@@ -25,7 +25,7 @@ jobs:
       - name: Keep the last 14 campaigns
         run: ls -d out/campaigns/*/ 2>/dev/null | head -n -14 | xargs rm -rf
       - run: >-
-          npx --no schism campaign start scenarios --time 1h --strict
+          npx --no schism campaign start ${scenarios.join(' ')} --time 1h --strict
           --out out/report.html --junit out/junit.xml
       - uses: actions/cache/save@v6
         if: always()

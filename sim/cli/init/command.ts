@@ -1,6 +1,5 @@
 /** Writes the starter files of a project. It never overwrites a file. */
 import { existsSync, readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { packageRoot } from '../../support/package/index.ts';
@@ -121,18 +120,23 @@ function withScenario(folder: string, flags: InitFlags, install: string): Starte
   // The installed schema follows updates of the package; a copy does not.
   const hasSchema = existsSync(join(folder, installedSchema));
   const schema = hasSchema ? `../${installedSchema}` : 'scenario.schema.json';
+  // The folder may also have examples that need servers, or that fail on purpose.
+  const written = protocol ? [scenario, ownScenario] : [scenario];
   return {
     files: {
       [scenario]: scenarioText(schema),
       [testFile]: testText(runner, importPath(testFile, scenario)),
       ...(!hasSchema && { [`scenarios/${schema}`]: schemaText() }),
       ...(protocol && ownProtocol(schema)),
-      ...(ci && { '.github/workflows/scenarios.yml': workflowText(install, test) }),
+      ...(ci && { '.github/workflows/scenarios.yml': workflowText(install, test, written) }),
       ...(campaign && {
-        '.github/workflows/campaign.yml': nightlyWorkflow.replace(npm.install, install),
+        '.github/workflows/campaign.yml': nightlyWorkflow(install, written),
       }),
     },
-    packages: protocol ? ['vitest', ownFastCheck()] : [],
+    // fast-check 5 needs Node 22, which pnpm and Yarn do not consider when they choose a version.
+    packages: protocol
+      ? ['vitest', process.version.startsWith('v20.') ? 'fast-check@4' : 'fast-check']
+      : [],
     commands: [`npx --no schism ${protocol ? ownScenario : scenario}`, test],
     nextSteps:
       `Both pass. To see a failure, uncomment the last line of ${scenario}.\n` +
@@ -152,12 +156,6 @@ function ownProtocol(schema: string): Readonly<Record<string, string>> {
     'tsconfig.json': compilerText,
     [ownScenario]: ownScenarioText(schema),
   };
-}
-
-/** The version that Schism uses: arbitraries of two versions cannot be mixed. */
-function ownFastCheck(): string {
-  const manifest: unknown = createRequire(import.meta.url)('fast-check/package.json');
-  return `fast-check@${(manifest as { version: string }).version}`;
 }
 
 /**

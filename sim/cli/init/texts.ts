@@ -49,9 +49,9 @@ export const testText = (runner: TestRunner, scenario: string): string =>
     ],
   });
 
-export const workflowText = (install: string, test: string) => `\
+export const workflowText = (install: string, test: string, scenarios: readonly string[]) => `\
 # Runs the scenarios and the test on every push, and then searches each scenario.
-# A failure uploads its trace and HTML report.
+# A failure uploads its trace and HTML report. Add each new scenario to both lists.
 name: scenarios
 on: [push, pull_request]
 permissions: { contents: read }
@@ -64,7 +64,7 @@ jobs:
         with: { node-version: 22 }
       # package.json says where schism comes from: a repository, or a file that is committed.
       - run: ${install}
-      - run: npx --no schism run --strict scenarios/*.yaml
+      - run: npx --no schism run --strict ${scenarios.join(' ')}
       - run: ${test}
       - uses: actions/upload-artifact@v7
         if: failure()
@@ -72,6 +72,8 @@ jobs:
       - uses: ./node_modules/schism
         with:
           command: search
+          scenarios: |
+            ${scenarios.join('\n            ')}
           runs: 2000
           strict: true
           # For a comment on pull requests, remove the next line and permit pull-requests: write.

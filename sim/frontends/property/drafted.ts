@@ -3,6 +3,7 @@
  * draft.
  */
 import * as fc from 'fast-check';
+import type { Shrinks } from './versions.ts';
 
 export interface Drafting<Draft, T> {
   draw(mrng: fc.Random): Draft;
@@ -28,7 +29,7 @@ export class Drafted<Draft, T> extends fc.Arbitrary<T> {
     return false;
   }
 
-  shrink(_value: T, context?: unknown): fc.Stream<fc.Value<T>> {
+  shrink(_value: T, context?: unknown): Shrinks<T> {
     if (context === undefined || context === null) return fc.Stream.nil();
     const drafts = this.drafting.simpler(context as Draft);
     return fc.stream(drafts).map((draft) => this.toValue(draft));

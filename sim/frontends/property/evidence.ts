@@ -1,13 +1,8 @@
-/**
- * What the runs of a property have tested. fast-check gives a reporter the number of values, but
- * neither the values nor their arbitrary. So the arbitraries log their evidence here, and the
- * reporter takes that of the latest values. No generated value depends on this log.
- */
-import type * as fc from 'fast-check';
+/** What the runs of a property have tested. No generated value depends on it. */
 import type { World } from '../../engine/index.ts';
 import { messagesOf, perSubject, tallyRun } from '../../load/run/index.ts';
 import type { Reason, Subject, Tally } from '../../load/run/index.ts';
-import { verdictOf, type Verdict } from '../../pipeline/index.ts';
+import { verdictOf, withOptions, type Verdict } from '../../pipeline/index.ts';
 import { maskSecrets } from '../../support/io/index.ts';
 
 /** The settings of one arbitrary. */
@@ -15,6 +10,8 @@ export interface Source {
   readonly subject: Subject;
   readonly requireAllRuns: boolean;
 }
+
+const madeStrict = perSubject((subject) => withOptions(subject, { strict: true }));
 
 /** The evidence of consecutive values of one arbitrary. */
 export class Evidence {
@@ -26,20 +23,28 @@ export class Evidence {
   readonly tested = new Set<string>();
   /** The gaps that the tally does not show, by message. */
   readonly gaps = new Map<string, Reason>();
+  /** Whether the plugin makes the test strict, whatever the arbitrary's options are. */
+  private readonly isMadeStrict: boolean;
 
-  constructor(source: Source) {
+  constructor(source: Source, isMadeStrict = false) {
     this.source = source;
+    this.isMadeStrict = isMadeStrict;
+  }
+
+  /** A strict scenario has more gaps, such as the liveness of a built-in protocol. */
+  asJudged(subject: Subject): Subject {
+    return this.isMadeStrict ? madeStrict(subject) : subject;
   }
 
   addRun(subject: Subject, world: World): void {
-    tallyRun(subject, world, this.tally);
+    tallyRun(this.asJudged(subject), world, this.tally);
     const { unjudged } = world;
     for (const { id } of world.config.invariants) {
       if (!unjudged.includes(id)) this.tested.add(id);
     }
   }
 
-  /** It warns at once, because the property may have no reporter. */
+  /** It warns at once, because the property may lack the plugin. */
   addGap(gap: Reason): void {
     this.gaps.set(gap.message, gap);
     warnOnce(this.source.subject, gap);
@@ -72,90 +77,3 @@ export function warnOnce(subject: Subject, { message }: Reason): void {
  * later. An arbitrary learns nothing else about its place in a property.
  */
 export const FIRST_BIAS = 2;
-
-interface Entry {
-  readonly evidence: Evidence;
-  readonly bias: number | undefined;
-  values: number;
-  /** The number of its last value, among all values of this process. */
-  last: number;
-}
-
-/** Properties without a reporter never take their entries, so the oldest are dropped. */
-const MOST_ENTRIES = 20_000;
-
-let log: Entry[] = [];
-let generated = 0;
-/** The arbitraries of a property share a generator for one value, and then get a new one. */
-const numbers = new WeakMap<fc.Random, number>();
-const latest = new WeakMap<Source, Entry>();
-
-/** Logs a new value, and returns the place for the evidence of its runs. */
-export function logValue(source: Source, random: fc.Random, bias: number | undefined): Evidence {
-  const number = numbers.get(random) ?? ++generated;
-  numbers.set(random, number);
-  const before = latest.get(source);
-  if (before?.last === number) return before.evidence;
-  // No property begins with such a value, so it needs no entry of its own.
-  if (bias !== undefined && bias > FIRST_BIAS && before?.bias === bias) {
-    before.values++;
-    before.last = number;
-    return before.evidence;
-  }
-  const entry = { evidence: new Evidence(source), bias, values: 1, last: number };
-  latest.set(source, entry);
-  if (log.push(entry) > MOST_ENTRIES) log = log.slice(MOST_ENTRIES / 2);
-  return entry.evidence;
-}
-
-/** A property has failed, so no reporter will ask what this arbitrary's runs left untested. */
-export function forgetEvidence(source: Source): void {
-  log = log.filter(({ evidence }) => evidence.source !== source);
-  latest.delete(source);
-}
-
-/** Takes the evidence of the property that has just ended after `values`, by subject. */
-export function takeEvidence(values: number): Evidence[][] {
-  const recent = log.filter(({ last }) => last > generated - values);
-  const sources = new Set(recent.map(({ evidence }) => evidence.source));
-  const bySource = groupBy(log, ({ source }) => source);
-  const whole = [...sources]
-    .map((source) => lastEntries(bySource.get(source) ?? [], values))
-    .filter((entries) => entries.length > 0);
-  // Of asynchronous properties that run at the same time, the first to end reports first.
-  const end = Math.min(...whole.map(([entry]) => entry?.last ?? Infinity));
-  const ended = whole.filter(([entry]) => entry?.last === end);
-  // With `oneof` or `chain`, no single arbitrary has made all values.
-  const groups =
-    ended.length > 0 ? ended : [...groupBy(recent, ({ source }) => source.subject.file).values()];
-  const taken = new Set(groups.flat());
-  log = log.filter((entry) => !taken.has(entry));
-  for (const { evidence } of taken) latest.delete(evidence.source);
-  return groups.map((entries) => entries.map(({ evidence }) => evidence));
-}
-
-/** The entries of the last `values` values, the latest first. Empty if there are fewer. */
-function lastEntries(entries: readonly Entry[], values: number): Entry[] {
-  const found: Entry[] = [];
-  let missing = values;
-  for (const entry of entries.toReversed()) {
-    found.push(entry);
-    missing -= entry.values;
-    if (missing <= 0) return found;
-  }
-  return [];
-}
-
-function groupBy<Key>(
-  entries: readonly Entry[],
-  keyOf: (evidence: Evidence) => Key,
-): Map<Key, Entry[]> {
-  const groups = new Map<Key, Entry[]>();
-  for (const entry of entries) {
-    const key = keyOf(entry.evidence);
-    const group = groups.get(key) ?? [];
-    group.push(entry);
-    groups.set(key, group);
-  }
-  return groups;
-}

@@ -10,6 +10,7 @@ import { formatProblems } from '../../scenario/index.ts';
 import { runScenario, type ScenarioRun } from '../../trace/index.ts';
 import { recordWholeRun, type Recording } from '../../pipeline/index.ts';
 import { blamedIn, holdsIn, inquiryOf, openInquiry } from './holds.ts';
+import { withStoryOf } from './story.ts';
 
 export class GeneratedScenario {
   readonly subject: Subject;
@@ -80,6 +81,8 @@ export class GeneratedScenario {
   }
 
   [fc.toStringMethod](): string {
-    return blamedIn(this).toString();
+    const text = blamedIn(this).toString();
+    // Printing a scenario does not run it.
+    return this.done === null ? text : withStoryOf(this, text);
   }
 }

@@ -42,6 +42,8 @@ interface Inquiry<T extends Run> {
   isHarmless?: boolean;
   /** The run for which `holds` was last false. */
   blamed?: T;
+  /** The message with which `toHold` has failed for this run. It tells the whole run. */
+  matcherMessage?: string;
 }
 
 const inquiries = new WeakMap<Run, Inquiry<Run>>();

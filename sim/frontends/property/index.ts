@@ -10,6 +10,7 @@ export type { Recording } from '../../pipeline/index.ts';
 export { historyMatchers } from './matchers.ts';
 export { clientOperations, operationKinds } from './operations.ts';
 export type { ClientOperations, ClientOperationsOptions, OperationKind } from './operations.ts';
+export { plugin, type PluginOptions } from './plugin.ts';
 export { reporter, reportingTo } from './reporter.ts';
 export { runMatchers } from './run-matchers.ts';
 export { scenarios, type ScenariosOptions } from './scenarios.ts';

@@ -1,4 +1,4 @@
-/** Reads the options of the arbitraries and of the reporter. */
+/** Reads the options of the arbitraries and of the plugin. */
 import type { StatedBounds } from '../../engine/index.ts';
 import { testOptions, unknownOptions } from '../../pipeline/index.ts';
 import type { OptionName, TestOptions } from '../../pipeline/index.ts';
@@ -12,9 +12,9 @@ export interface PropertyOptions {
   readonly skip?: readonly string[];
   /** Each replaces the same one of the scenario's `bounds`: `{ crashes: 1, restarts: 0 }`. */
   readonly bounds?: StatedBounds;
-  /** Replaces the scenario's `strict`: `reporter` throws if the runs left a check untested. */
+  /** Replaces the scenario's `strict`: the plugin throws if the runs left a check untested. */
   readonly strict?: boolean;
-  /** `reporter` throws if a time limit of fast-check interrupts the property. */
+  /** The plugin throws if a time limit of fast-check interrupts the property. */
   readonly requireAllRuns?: boolean;
   /**
    * A folder whose failures every property tries first, relative to the working directory. New

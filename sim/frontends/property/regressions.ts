@@ -36,7 +36,7 @@ export class KeptFailures<T extends Run> {
     for (const gap of folder.warnings) evidence.addGap(gap);
     const own = random.clone();
     // An unbiased property does not reveal which values are its first.
-    const isEarly = bias === undefined ? own.nextBoolean() : bias <= FIRST_BIAS;
+    const isEarly = bias === undefined ? own.nextInt(0, 1) === 1 : bias <= FIRST_BIAS;
     if (!isEarly || this.failing.length === 0) {
       if (folder.undecided.length > 0) throw new InconclusiveError(folder.undecided);
       return [];

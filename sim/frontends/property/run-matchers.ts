@@ -3,7 +3,7 @@
  */
 import type { EndReason, Violation } from '../../engine/index.ts';
 import { GeneratedScenario } from './generated.ts';
-import { blamedIn } from './holds.ts';
+import { blamedIn, inquiryOf } from './holds.ts';
 import { Schedule } from './schedule.ts';
 
 type Verdicts = readonly { readonly id: string; readonly outcome: string }[];
@@ -46,7 +46,11 @@ export const runMatchers = {
       console.warn(`warning: ${invariant} is not violated, but the run did not test it`);
     return {
       pass,
-      message: () => failureMessage(run, `${invariant ?? 'every invariant'} ${to(pass)} hold`),
+      message: () => {
+        const message = failureMessage(run, `${invariant ?? 'every invariant'} ${to(pass)} hold`);
+        if (failing !== null && isOwn(failing)) inquiryOf(failing).matcherMessage = message;
+        return message;
+      },
     };
   },
   toViolate: (value: Ended, invariant?: string) => {

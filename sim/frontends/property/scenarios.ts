@@ -19,7 +19,10 @@ import {
   workloadOf,
 } from './operations.ts';
 import type { ClientOperationsOptions, OperationsDraft } from './operations.ts';
-import { forgetEvidence, logValue, type Source } from './evidence.ts';
+import { evidenceFor } from './assertion.ts';
+import type { Source } from './evidence.ts';
+import { forgetEvidence } from './value-log.ts';
+import type { Shrinks } from './versions.ts';
 import { inquiryOf } from './holds.ts';
 import { PROPERTY_OPTIONS, readOptions, warnOfUnknown, type PropertyOptions } from './options.ts';
 import { KeptFailures } from './regressions.ts';
@@ -103,7 +106,7 @@ class ScenarioArbitrary extends Drafted<Draft, GeneratedScenario> {
   }
 
   override generate(mrng: fc.Random, bias?: number): fc.Value<GeneratedScenario> {
-    const evidence = logValue(this.source, mrng, bias);
+    const evidence = evidenceFor(this.source, mrng, bias);
     const [first, ...others] = this.kept?.runsFor(mrng, bias, evidence) ?? [];
     const drawn = super.generate(mrng);
     inquiryOf(drawn.value).evidence = evidence;
@@ -113,10 +116,7 @@ class ScenarioArbitrary extends Drafted<Draft, GeneratedScenario> {
     return this.adopt(new fc.Value(first, null));
   }
 
-  override shrink(
-    value: GeneratedScenario,
-    context?: unknown,
-  ): fc.Stream<fc.Value<GeneratedScenario>> {
+  override shrink(value: GeneratedScenario, context?: unknown): Shrinks<GeneratedScenario> {
     forgetEvidence(this.source);
     return super.shrink(value, context).map((candidate) => this.adopt(candidate));
   }

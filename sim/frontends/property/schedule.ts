@@ -20,6 +20,7 @@ import type { Subject } from '../../load/run/index.ts';
 import { variantOf, type Variant } from '../../search/shrink/index.ts';
 import { findOldest, followSteps, wantedOf, type Step } from '../../trace/index.ts';
 import { blamedIn, holdsIn, inquiryOf, openInquiry } from './holds.ts';
+import { withStoryOf } from './story.ts';
 
 /** The outcome of a run. Its events are recorded only on demand. */
 export interface Ended {
@@ -124,7 +125,7 @@ export class Schedule {
     return this.known?.minimized ?? null;
   }
 
-  /** The numbered steps and the violation. */
+  /** The numbered steps, and the violation with its story. */
   toString(): string {
     const { violation } = this;
     const { labels } = this.record();
@@ -134,7 +135,7 @@ export class Schedule {
       violation === null
         ? 'no invariant is violated'
         : `${violation.invariant}: ${violation.message}`;
-    return `Schedule, world ${this.seed}\n${lines.join('\n')}\n  ${end}`;
+    return withStoryOf(this, `Schedule, world ${this.seed}\n${lines.join('\n')}\n  ${end}`);
   }
 
   [fc.toStringMethod](): string {

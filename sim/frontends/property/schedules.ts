@@ -8,7 +8,10 @@ import type { Subject } from '../../load/run/index.ts';
 import { drawRunSeed, limitsLateness, minimizeNow, withOptions } from '../../pipeline/index.ts';
 import type { ScenarioInput, StatedFaults } from '../../scenario/index.ts';
 import type { Portfolio, Scope } from '../../search/index.ts';
-import { forgetEvidence, logValue, warn, type Source } from './evidence.ts';
+import { evidenceFor } from './assertion.ts';
+import { warn, type Source } from './evidence.ts';
+import { forgetEvidence } from './value-log.ts';
+import type { Shrinks } from './versions.ts';
 import { belongingTo, blamedIn, failingRun, inquiryOf } from './holds.ts';
 import { PROPERTY_OPTIONS, readOptions, type PropertyOptions } from './options.ts';
 import { keepRegression, KeptFailures } from './regressions.ts';
@@ -66,7 +69,7 @@ export class ScheduleArbitrary extends fc.Arbitrary<Schedule> {
   }
 
   generate(mrng: fc.Random, bias?: number): fc.Value<Schedule> {
-    const evidence = logValue(this.source, mrng, bias);
+    const evidence = evidenceFor(this.source, mrng, bias);
     const kept = this.kept?.runsFor(mrng, bias, evidence) ?? [];
     const seeds = [drawRunSeed(mrng)];
     while (seeds.length < this.batch) seeds.push(drawRunSeed(mrng));
@@ -88,12 +91,12 @@ export class ScheduleArbitrary extends fc.Arbitrary<Schedule> {
    * The others serve properties that fail for other reasons: they remove chunks of steps from the
    * end, largest first. Candidates are executed lazily.
    */
-  shrink(value: Schedule, context?: unknown): fc.Stream<fc.Value<Schedule>> {
+  shrink(value: Schedule, context?: unknown): Shrinks<Schedule> {
     forgetEvidence(this.source);
     if ((context as Context) === 'shrunk') return fc.Stream.nil();
     return fc.stream(candidates(value)).map((candidate) => {
       this.kept?.own(candidate.value);
-      // Only a counterexample is shrunk, so it is kept even without `reporter`.
+      // Only a counterexample is shrunk, so it is kept even without the plugin.
       if (candidate.context === 'shrunk') keepRegression(candidate.value);
       return candidate;
     });

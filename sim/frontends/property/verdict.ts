@@ -3,7 +3,7 @@ import type * as fc from 'fast-check';
 import { handlersDoNotThrow } from '../../engine/index.ts';
 import { addTally, described, messagesOf, type Reason, type Tally } from '../../load/run/index.ts';
 import { verdictOf, type TestOptions } from '../../pipeline/index.ts';
-import { InconclusiveError, takeEvidence, warn, type Evidence } from './evidence.ts';
+import { InconclusiveError, warn, type Evidence } from './evidence.ts';
 
 export type VerdictOptions = Pick<TestOptions, 'strict' | 'requireAllRuns'>;
 
@@ -11,16 +11,18 @@ export type VerdictOptions = Pick<TestOptions, 'strict' | 'requireAllRuns'>;
 const DEFAULT_RUNS = 100;
 
 /** Warns of what the runs have not tested. With `strict`, it throws instead. */
-export function reportGaps<T>(details: fc.RunDetails<T>, options: VerdictOptions): void {
-  const { numRuns, numSkips, runConfiguration, failed, interrupted } = details;
-  const groups = takeEvidence(numRuns + numSkips - (runConfiguration.examples?.length ?? 0));
-  if (failed) return;
+export function reportGaps<T>(
+  details: fc.RunDetails<T>,
+  options: VerdictOptions,
+  groups: readonly Evidence[][],
+): void {
   const reasons: Reason[] = [];
   const warnings: Reason[] = [];
   let requireAllRuns = options.requireAllRuns === true || options.strict === true;
   for (const group of groups) {
-    const { source } = group[0] as Evidence;
-    const { scenario } = source.subject;
+    const first = group[0] as Evidence;
+    const { source } = first;
+    const { scenario } = first.asJudged(source.subject);
     const isStrict = options.strict ?? scenario.strict === true;
     requireAllRuns ||= isStrict || source.requireAllRuns;
     const tally: Tally = {};
@@ -37,7 +39,7 @@ export function reportGaps<T>(details: fc.RunDetails<T>, options: VerdictOptions
       reasons.push(...gaps, ...new Map(group.flatMap((one) => [...one.gaps])).values());
     else warnings.push(...gaps);
   }
-  if (interrupted) (requireAllRuns ? reasons : warnings).push(timeWasShort(details));
+  if (details.interrupted) (requireAllRuns ? reasons : warnings).push(timeWasShort(details));
   for (const message of new Set(messagesOf(warnings))) warn(message);
   if (reasons.length > 0) throw new InconclusiveError(reasons);
 }

@@ -32,7 +32,6 @@ export class Loader implements Bundle {
   private readonly layout: Layout;
   private readonly file: string;
   private readonly require: NodeJS.Require;
-  private readonly packages = new Map<string, object>();
   private modules: Modules | undefined;
   private hooksInstalled: Promise<void> | undefined;
 
@@ -61,11 +60,6 @@ export class Loader implements Bundle {
     return exports;
   }
 
-  /** Uses the caller's copy of a package: `import` and `require` may give different ones. */
-  share(name: string, exports: object): void {
-    this.packages.set(name, exports);
-  }
-
   private exportsOf(name: string): unknown {
     const evaluate = this.modules?.[name];
     if (evaluate === undefined) throw new Error(`${name} is not an entry of the bundle`);
@@ -74,13 +68,14 @@ export class Loader implements Bundle {
 
   /** Loads a large package on first use. The proxy is a prototype, which esbuild keeps. */
   private external(name: string): unknown {
-    if (!['esbuild', 'fast-check'].includes(name)) return this.require(name);
+    if (!['esbuild', 'fast-check-4'].includes(name)) return this.require(name);
+    let exports: object | undefined;
     const get = (_target: object, key: string | symbol): unknown => {
       // The key of every cache on disk has esbuild's version.
       if (key === 'version')
         return Reflect.get(this.require(`${name}/package.json`) as object, key);
-      if (!this.packages.has(name)) this.share(name, this.require(name) as object);
-      return Reflect.get(this.packages.get(name) as object, key);
+      exports ??= this.require(name) as object;
+      return Reflect.get(exports, key);
     };
     return Object.create(new Proxy({}, { get }));
   }

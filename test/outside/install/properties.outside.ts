@@ -1,40 +1,41 @@
 /** Follows docs/properties.md literally, in an empty folder with the packed package. */
-import { beforeAll, expect, test } from 'vitest';
-import { blocks, pinned, Project, tarball } from './project.ts';
+import { expect, test } from 'vitest';
+import { nodes, projectOn } from './nodes.ts';
+import { blocks, tarball } from './project.ts';
 
 const page = 'docs/properties.md';
-const project = new Project();
 const [builtInCluster = '', fiveProperties = '', ownCluster = ''] = blocks(page, 'ts');
-const [ownRaft = ''] = blocks(page, 'js');
-const [runTests = '', replay = ''] = blocks(page, 'sh');
+const [votesTwice = ''] = blocks(page, 'js');
+const [install = '', runTests = '', replay = ''] = blocks(page, 'sh');
 const [report = ''] = blocks(page, 'text');
 
-/** The first line of an example is a comment with the name of its file. */
-function save(example: string): void {
-  project.write(example.slice('// '.length, example.indexOf('\n')), example);
-}
-
-beforeAll(async () => {
-  await project.run(
-    `npm install --save-dev "${tarball}" ${pinned('vitest', 'vite', 'fast-check')}`,
-  );
+test.each(nodes)('the five properties judge four Rafts on %s Node', async (node) => {
+  const project = projectOn(node);
+  /** The first line of an example is a comment with the name of its file. */
+  const save = (example: string) =>
+    project.write(example.slice('// '.length, example.indexOf('\n')), example);
+  await project.run(`npm install --save-dev "${tarball}"`);
+  await project.run(install);
   save(fiveProperties);
-});
 
-test('the five properties pass the built-in Raft', async () => {
-  save(builtInCluster);
-  const said = await project.run(runTests);
-  expect(said).toContain('5 passed (5)');
-  expect(said).not.toContain('warning:');
-});
+  save(votesTwice.replace(', voteIsFree: () => true', ''));
+  for (const cluster of [builtInCluster, ownCluster]) {
+    save(cluster);
+    const passed = await project.run(runTests);
+    expect(passed).toContain('5 passed (5)');
+    expect(passed).not.toContain('warning:');
+  }
 
-test('a Raft that votes twice fails with two leaders, and its trace replays', async () => {
-  save(ownRaft);
-  save(ownCluster);
-  const said = await project.run(runTests, 1);
-  expect(said).toContain('2 failed | 3 passed');
+  save(votesTwice.replace('() => true', '() => false'));
+  const idle = await project.run(runTests, 1);
+  expect(idle).toContain('5 failed (5)');
+  expect(idle).toContain('Error: inconclusive');
+
+  save(votesTwice);
+  const failed = await project.run(runTests, 1);
+  expect(failed).toContain('2 failed | 3 passed');
   expect(report.match(/becomes leader of term 1/g)).toHaveLength(2);
-  for (const part of report.split('…\n')) expect(said).toContain(part);
-  expect(said).toContain(replay);
+  for (const part of report.split('…\n')) expect(failed).toContain(part);
+  expect(failed).toContain(replay);
   expect(await project.run(replay)).toContain('the same run');
 });

@@ -1,16 +1,37 @@
 /** The README's way into a project, and the commands of its table. */
 import { expect, test } from 'vitest';
-import { blocks, checkout, pinned, Project, tarball } from './project.ts';
+import { parse } from 'yaml';
+import { nodes, projectOn } from './nodes.ts';
+import { blocks, checkout, tarball, type Project } from './project.ts';
 
-const project = new Project();
 const rows = checkout.read('README.md').match(/(?<=^\| \[.*\) \| `)[^`]+/gm) ?? [];
-const runRow = (row: number, code = 0) => project.run(rows[row] ?? 'false', code);
 
-test('the installed package runs, searches, replays and teaches as the README says', async () => {
+interface Step {
+  readonly run?: string;
+  readonly with?: Record<string, unknown>;
+}
+
+/** Runs the commands of the workflow that `init` has written, and then its action. */
+async function runWorkflow(project: Project): Promise<void> {
+  const { jobs } = parse(project.read('.github/workflows/scenarios.yml'));
+  const steps: Step[] = jobs.scenarios.steps;
+  for (const { run } of steps) if (run !== undefined) await project.run(run);
+  const { inputs, runs } = parse(project.read('node_modules/schism/action.yml'));
+  const [action] = runs.steps;
+  const input = (_all: string, name: string) => steps.at(-1)?.with?.[name] ?? inputs[name].default;
+  const env: Record<string, string> = { GITHUB_ACTION_PATH: 'node_modules/schism' };
+  for (const [name, text] of Object.entries<string>(action.env)) {
+    env[name] = text.replace(/\$\{\{ inputs\.([\w-]+) }}/, input);
+  }
+  expect(await project.run(action.run, 0, env)).toContain('2,000 runs');
+}
+
+test.each(nodes)('the commands of the README work as printed on %s Node', async (node) => {
+  const project = projectOn(node);
+  const runRow = (row: number, code = 0) => project.run(rows[row] ?? 'false', code);
   for (const line of blocks('README.md', 'sh')[1]?.trim().split('\n') ?? [])
-    await project.run(
-      line.replace('fast-check', pinned('fast-check')).replace(/\/path\/to\/\S+/, tarball),
-    );
+    await project.run(line.replace(/\/path\/to\/\S+/, tarball));
+  await runWorkflow(project);
   project.write('vote.mjs', blocks('README.md', 'ts')[0] ?? '');
   expect(await runRow(0, 1)).toContain(blocks('README.md', 'text')[0]);
   expect(await runRow(1)).toContain('The network splits');

@@ -54,6 +54,7 @@ const otherExports = {
     'ScheduleArbitrary',
     'GeneratedScenario',
     'runMatchers',
+    'plugin',
     'reporter',
     'reportingTo',
   ],

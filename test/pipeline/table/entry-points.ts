@@ -157,7 +157,7 @@ async function ofSchedules(
 ): Promise<Result> {
   if (scenario === undefined) throw new Error(MODULES.because);
   const subject = property.subject(scenario, await import(scenario.protocol));
-  const settings = { seed: SEED, numRuns: runs, reporter: property.reporter };
+  const settings = { seed: SEED, numRuns: runs, plugins: [property.plugin()] };
   return called(() =>
     fc.assert(fc.property(property.schedules(subject, options), predicate), settings),
   );

@@ -1,0 +1,56 @@
+/** The fast-check plugin. Unlike a reporter, it sees exactly the runs of its own property. */
+import type * as fc from 'fast-check';
+import { Assertion } from './assertion.ts';
+import { throwCounterexample } from './counterexample.ts';
+import type { Evidence } from './evidence.ts';
+import { readOptions } from './options.ts';
+import { reportGaps } from './verdict.ts';
+import { notePlugin } from './versions.ts';
+
+export interface PluginOptions {
+  /** The folder for the files of a failure. Default `out`. */
+  readonly out?: string;
+  /** A property whose runs have left any check untested is inconclusive. */
+  readonly strict?: boolean;
+  /** A property that a time limit of fast-check interrupts is inconclusive. */
+  readonly requireAllRuns?: boolean;
+}
+
+type Generate<T> = (random: fc.Random, runId?: number) => fc.Value<T>;
+
+/** A part of `fc.PluginInstance`, which the types of older versions lack. */
+interface PluginInstance<T> {
+  decorateGenerate(generate: Generate<T>): Generate<T>;
+  onAllRunsComplete(details: fc.RunDetails<T>): void;
+}
+
+/** The evidence by `fc.RunDetails`, for a property that has a reporter too. */
+export const evidenceOfPlugin = new WeakMap<object, Evidence[][]>();
+
+/**
+ * For fast-check 4.10 and later: `await fc.assert(property, { plugins: [plugin()] })`. When the
+ * property fails, the plugin saves the counterexample's scenario and trace, and throws an Error with
+ * its story. When it passes, the plugin warns of what the runs have not tested, or throws if the
+ * test is `strict`.
+ */
+export function plugin(options: PluginOptions = {}): <T>() => PluginInstance<T> {
+  const read = readOptions('plugin', options, ['out', 'strict', 'requireAllRuns']);
+  notePlugin(read.strict === true || read.requireAllRuns === true);
+  return () => {
+    let assertion = new Assertion();
+    return {
+      decorateGenerate: (generate) => (random, runId) => {
+        assertion = assertion.beginValue(random);
+        assertion.isStrict ||= read.strict === true;
+        return generate(random, runId);
+      },
+      onAllRunsComplete(details) {
+        const groups = assertion.groups();
+        evidenceOfPlugin.set(details, groups);
+        // As a global plugin, it also sees properties without a run. Those are left to fast-check.
+        if (details.failed) throwCounterexample(details, read.out ?? 'out');
+        else if (groups.length > 0) reportGaps(details, read, groups);
+      },
+    };
+  };
+}

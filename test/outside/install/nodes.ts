@@ -1,0 +1,19 @@
+/** Projects on the oldest and the newest Node, whose installs ask the registry what is current. */
+import { spawnSync } from 'node:child_process';
+import { delimiter, dirname } from 'node:path';
+import { needs } from '../../helpers/needs.ts';
+import { Project } from './project.ts';
+
+/** CI itself runs on Node 20. */
+export const nodes = ['this', 'the newest'] as const;
+
+export function projectOn(node: (typeof nodes)[number]): Project {
+  const project = new Project();
+  project.env['npm_config_prefer_offline'] = 'false';
+  if (node === 'this') return project;
+  const platform = (...args: string[]) => spawnSync('.ci/platform', ['newest', ...args]);
+  needs('`.ci/platform newest install`', platform('installed').status === 0);
+  const path = platform('node', '--print', 'process.execPath').stdout.toString();
+  project.env['PATH'] = `${dirname(path)}${delimiter}${project.env['PATH']}`;
+  return project;
+}
