@@ -119,3 +119,4 @@ export type { LogView, RaftObservation } from './logs.ts';
 export { exactJson, exactText } from './plain.ts';
 export { programWorkOf, workOf } from './work.ts';
 export { leftOf, spend, type StatedBounds } from './stated-bounds.ts';
+export { noteOmittedDecisions, omitsDecisions } from './omitted-fields.ts';

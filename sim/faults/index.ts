@@ -72,7 +72,7 @@ export {
   randomPartitions,
 } from './plan.ts';
 export type { PlanConfig, PlannedFault } from './plan.ts';
-export { coreMakesProgress, highestDecided, noProgress } from './progress.ts';
+export { coreMakesProgress, highestDecided, showsDecisions, noProgress } from './progress.ts';
 export { probe, PROBE_US, PROBES, PROGRESS } from './progress.ts';
 export { groups } from './reach.ts';
 export { scheduleTimed, Timeline, withTimeline } from './timeline.ts';

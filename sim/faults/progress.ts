@@ -1,5 +1,6 @@
 /** Bounded liveness for any protocol with a log and a leader, seen only through `observe()`. */
 import { epochText } from '../support/values/index.ts';
+import { omitsDecisions, type TallyKey } from '../engine/index.ts';
 import type { Fact, FaultAction, Finding, Invariant, Monitor, World } from '../engine/index.ts';
 import { decidersOf } from './electorate.ts';
 import type { Fault, RequestFault } from './fault.ts';
@@ -37,6 +38,14 @@ export function probe(value: number): RequestFault {
 /** The highest position that a running node knows to be decided. */
 export function highestDecided(world: World): number {
   return Math.max(...world.nodes.map(({ index }) => observe(world, index)?.decided ?? 0));
+}
+
+/** Without `decided`, a module would seem to make no progress. */
+export function showsDecisions(world: World): boolean {
+  return world.nodes.some(({ index }) => {
+    const seen = observe(world, index);
+    return seen !== null && !omitsDecisions(seen);
+  });
 }
 
 /** Reports that the running nodes have decided nothing for `forUs`. */
@@ -82,11 +91,15 @@ class CoreProgress implements Monitor {
   atStop(world: World): Finding | null {
     if (this.unanswered < PROBES * world.network.lossFactor || world.now < this.deadline)
       return null;
-    if (world.faultsPending > 0) return null;
+    if (world.faultsPending > 0 || !showsDecisions(world)) return null;
     const running = world.nodes.filter(({ status }) => status === 'up').map(({ index }) => index);
     if (!decidersOf(world)(running)) return null;
     this.judged = true;
     return noProgress(world, PROBES * PROBE_US);
+  }
+
+  tallied(world: World): TallyKey[] {
+    return showsDecisions(world) ? [] : [`lacks field ${PROGRESS} decided`];
   }
 
   fork(): CoreProgress {

@@ -1,7 +1,8 @@
 /** The verdict of a property that has not failed. */
 import type * as fc from 'fast-check';
 import { handlersDoNotThrow } from '../../engine/index.ts';
-import { addTally, described, messagesOf, type Reason, type Tally } from '../../load/run/index.ts';
+import { addTally, described, messagesOf, missingFieldReason } from '../../load/run/index.ts';
+import type { Reason, Tally } from '../../load/run/index.ts';
 import { verdictOf, type TestOptions } from '../../pipeline/index.ts';
 import { InconclusiveError, warn, type Evidence } from './evidence.ts';
 
@@ -31,7 +32,7 @@ export function reportGaps<T>(
     if (tally.runs === undefined) continue;
     const verdict = verdictOf({ runs: { scenario, tally }, isStrict });
     const gaps = [...verdict.reasons];
-    if (gaps.length === 0) gaps.push(...askedButUntested(group, verdict.warnings ?? []));
+    if (gaps.length === 0) gaps.push(...askedButUntested(group, tally, verdict.warnings ?? []));
     warnings.push(...(verdict.warnings ?? []));
     const isBlind = gaps.some(({ code }) => code === 'known-ends-runs');
     // Otherwise the predicate alone decides whether a property passes.
@@ -44,18 +45,24 @@ export function reportGaps<T>(
   if (reasons.length > 0) throw new InconclusiveError(reasons);
 }
 
-function askedButUntested(group: readonly Evidence[], known: readonly Reason[]): Reason[] {
+function askedButUntested(
+  group: readonly Evidence[],
+  tally: Tally,
+  known: readonly Reason[],
+): Reason[] {
   const untested = new Set(group.flatMap(({ asked }) => [...asked]));
   untested.delete(handlersDoNotThrow.id);
   const named = known.flatMap(({ data }) => [data['invariant'], data['invariants']].flat());
-  const invariants = [...untested].filter(
+  const open = [...untested].filter(
     (id) => !named.includes(id) && !group.some(({ tested }) => tested.has(id)),
   );
-  if (invariants.length === 0) return [];
+  const ofFields = open.flatMap((id) => missingFieldReason(id, tally) ?? []);
+  const invariants = open.filter((id) => missingFieldReason(id, tally) === null);
+  if (invariants.length === 0) return ofFields;
   const message =
     `no run tested ${invariants.join(', ')}, which the property asks for; ` +
     'add the faults or requests that exercise it, or raise numRuns';
-  return [described('named-untested', message, { invariants })];
+  return [...ofFields, described('named-untested', message, { invariants })];
 }
 
 function timeWasShort<T>({ numRuns: runs, runConfiguration }: fc.RunDetails<T>): Reason {

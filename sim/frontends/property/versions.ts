@@ -1,15 +1,26 @@
 /**
- * fast-check ignores an option that it does not know: `reporter` from version 5 on, and `plugins`
- * before 4.10. A strict property would then pass without any check of its evidence.
+ * What differs between versions of fast-check. Each ignores an option that it does not know:
+ * `reporter` from version 5 on, and `plugins` before 4.10. A strict property would then pass
+ * without any check of its evidence.
  */
 import { createRequire } from 'node:module';
 import { resolve } from 'node:path';
-import type * as fc from 'fast-check';
+import * as fc from 'fast-check';
 import { described } from '../../load/run/index.ts';
 import { InconclusiveError, warnOnce, type Source } from './evidence.ts';
 
 /** What `shrink` returns. Its name and type differ between the versions. */
 export type Shrinks<T> = ReturnType<fc.Arbitrary<T>['shrink']>;
+
+// Our arbitraries extend those of our own copy, which lack these two methods of version 3.
+Object.assign(fc.Arbitrary.prototype, {
+  noBias(this: fc.Arbitrary<unknown>) {
+    return fc.noBias(this);
+  },
+  noShrink(this: fc.Arbitrary<unknown>) {
+    return fc.noShrink(this);
+  },
+});
 
 const WITHOUT_PLUGINS = /^(?:3\.|4\.\d\.)/;
 

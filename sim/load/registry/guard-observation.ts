@@ -1,7 +1,7 @@
 /** Validates what a user's `observe` returns. It runs several times per event. */
 import { readRaftState } from '../../../invariants/index.ts';
 import { Log } from '../../../protocols/common/index.ts';
-import type { LogView, Observation } from '../../engine/index.ts';
+import { noteOmittedDecisions, type LogView, type Observation } from '../../engine/index.ts';
 import { attempt } from './calls.ts';
 
 /** Validates an `Observation` and fills in defaults. `log` is required, but may be null. */
@@ -30,16 +30,8 @@ export function observationOf(module: string, found: unknown): Observation {
   }
   // Schism's own log runs no code of the user.
   if (log !== null && !(log instanceof Log)) seen.log = guardedLog(module, log);
-  if (isSilentOnDecisions(found)) withoutDecisions.add(seen);
+  if (isSilentOnDecisions(found)) noteOmittedDecisions(seen);
   return seen;
-}
-
-/** Kept beside the observations, because users' invariants and traces see their fields. */
-const withoutDecisions = new WeakSet<Observation>();
-
-/** Whether a node with a log or a quorum has left out the optional fields that show a decision. */
-export function omitsDecisions(observation: Observation): boolean {
-  return withoutDecisions.has(observation);
 }
 
 function isSilentOnDecisions({ decided, leads, log, quorum }: Partial<Observation>): boolean {

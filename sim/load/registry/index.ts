@@ -9,5 +9,4 @@ export { catalogueFor, entryOf, withCluster, withEntry } from './user-modules.ts
 export { movedDraft, movedText } from './user-modules.ts';
 export { codeNamedIn, foreignFiles, outsideProject, rememberChosen } from './named-code.ts';
 export { withStateMachine } from './state-machine/entry.ts';
-export { omitsDecisions } from './guard-observation.ts';
 export { RAFT_EARLY_WARNINGS } from './own-raft.ts';

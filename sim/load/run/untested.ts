@@ -38,9 +38,11 @@ export function namedReasons(scenario: Scenario, tally: Readonly<Tally>): Reason
   const { invariants = [], expect } = scenario;
   if (tally.runs === 1 || expect === 'standstill') return [];
   const named = [...invariants, ...(typeof expect === 'string' ? [] : Object.keys(expect))];
-  const untested = untestedIn(tally).filter((id) => named.includes(id) && !isEventual({ id }));
+  const untested = untestedIn(tally).filter((id) => named.includes(id));
   const ofFields = untested.flatMap((id) => missingFieldReason(id, tally) ?? []);
-  const others = untested.filter((id) => missingFieldReason(id, tally) === null);
+  const others = untested.filter(
+    (id) => missingFieldReason(id, tally) === null && !isEventual({ id }),
+  );
   if (others.length === 0) return ofFields;
   return [...ofFields, reason('named-untested', { invariants: others })];
 }

@@ -5,7 +5,13 @@
  */
 import { isEventual, leftOf, run as runWorld, timed, violationFrom } from '../../engine/index.ts';
 import type { FaultAction, Invariant, Observation, Violation, World } from '../../engine/index.ts';
-import { decidersOf, highestDecided, noProgress, probe } from '../../faults/index.ts';
+import {
+  decidersOf,
+  highestDecided,
+  showsDecisions,
+  noProgress,
+  probe,
+} from '../../faults/index.ts';
 import { PROBE_US, PROBES, PROGRESS, wholePhaseUs } from '../../faults/index.ts';
 import {
   faultFreeAfter,
@@ -210,7 +216,7 @@ function statesQuorum(world: World): boolean {
 }
 
 function takesProbes(world: World): boolean {
-  return hasLog(world) && world.protocol.takesPuts !== false;
+  return hasLog(world) && world.protocol.takesPuts !== false && showsDecisions(world);
 }
 
 function hasLog(world: World): boolean {

@@ -23,11 +23,11 @@ function moduleOf(kind: 'Raft' | 'protocol', source: string): Subject {
   return { kind, folder, file, scenario, runs: 100, invariants: ['tickets/limited'] };
 }
 
-const observing = (fields: string): Subject =>
+const observing = (fields: string, takesPuts = false): Subject =>
   moduleOf(
     'protocol',
     `${tickets('right')}
-    Object.assign(protocol, { takesPuts: false, observe: () => (${fields}) });`,
+    Object.assign(protocol, { takesPuts: ${takesPuts}, observe: () => (${fields}) });`,
   );
 
 const FOUR_FIELDS = 'role, term, commitIndex, log';
@@ -81,4 +81,14 @@ slow('a module that does not store its term is warned', async () => {
   const faults = [{ at: '1s', crash: 'n1', for: '100ms' }];
   const scenario = { ...forgetful.scenario, protocol: './module.mjs', faults };
   expect(brief(await verdictIn(forgetful.folder, scenario))).toBe('passed (raft-term-lost)');
+});
+
+const onlyLog = observing('{ log: { firstIndex: 1, lastIndex: 0, termAt: () => 0 } }', true);
+
+slow('a log without `decided` is not blamed for a lack of progress', async () => {
+  const scenario = { ...onlyLog.scenario, protocol: './module.mjs' };
+  const invariants = ['liveness/core-makes-progress'];
+  const { failures, reasons } = await verdictIn(onlyLog.folder, { ...scenario, invariants }, 100);
+  expect(failures).toEqual([]);
+  expect(reasons.map(({ data }) => data['field'])).toContain('decided');
 });

@@ -21,7 +21,7 @@ async function result(arbitrary, options, predicate = (run) => run.holds()) {
 }
 
 const kept = () => schedules(wrong, { ...idle, regressions });
-const strictlyWrong = schedules(wrong, { strict: true });
+const strictlyWrong = schedules(wrong, { strict: true, regressions });
 const long = { ...judged, numRuns: 1000 };
 const results = {
   right: await result(schedules(right, { strict: true }), judged),
