@@ -18,20 +18,23 @@ export type { Account, Budget, Exploration, Found, IsWanted, Progress, Search } 
 export {
   arms,
   BLOCK,
-  byzantineRounds,
   defaultPortfolio,
-  follow,
   only,
-  pct,
   portfolioFor,
+  strategiesIgnoringModel,
+} from './portfolio.ts';
+export type { Portfolio } from './portfolio.ts';
+export type { AboutWorld } from './traits.ts';
+export {
+  byzantineRounds,
+  follow,
+  pct,
   pos,
   quorums,
   randomWalk,
   rounds,
   swarmWalks,
-  strategiesIgnoringModel,
-} from './portfolio.ts';
-export type { AboutWorld, Portfolio } from './portfolio.ts';
+} from './strategies/untimed.ts';
 export { defaultProbes, type Probe } from './probes.ts';
 export { StepNotes, TapeStrategy } from './record.ts';
 export { defaultScope, faultless, scopeFor, type Scope } from './scope.ts';

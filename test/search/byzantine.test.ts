@@ -6,6 +6,7 @@ import { failureOf, searchOf, shrinkRequestOf } from '../../sim/pipeline/index.t
 import { subjectOf } from '../../sim/load/run/subject.ts';
 import { shrink } from '../../sim/search/shrink/index.ts';
 import {
+  byzantineRounds,
   defaultPortfolio,
   explore,
   SearchContext,
@@ -15,7 +16,6 @@ import {
   ScopedBounds,
   weightsOf,
 } from '../../sim/search/index.ts';
-import { byzantineRounds } from '../../sim/search/portfolio.ts';
 import { ByzantineRounds } from '../../sim/search/strategies/byzantine-rounds.ts';
 import { slow } from '../helpers/slow.ts';
 

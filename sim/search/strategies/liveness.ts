@@ -227,3 +227,5 @@ export function observationOf(world: World, node: number): Observation | null {
   const state = world.nodes[node]?.state ?? null;
   return state === null ? null : world.protocol.observe(state);
 }
+
+export const liveness: SearchStrategy = livenessStrategy();

@@ -1,0 +1,57 @@
+/** The strategies that only pick each next event, with their names and sources. */
+import { untimedStrategy } from '../search-strategy.ts';
+import { ByzantineRounds } from './byzantine-rounds.ts';
+import { Follow } from './follow.ts';
+import { Pct } from './pct.ts';
+import { Pos } from './pos.ts';
+import { Quorums } from './quorums.ts';
+import { RandomWalk, swarmWalk } from './random-walk.ts';
+import { Rounds } from './rounds.ts';
+
+export const randomWalk = untimedStrategy(
+  'random-walk',
+  'Thomson, Donaldson and Betts, Concurrency testing using controlled schedulers, TOPC 2016',
+  (seed) => new RandomWalk(seed),
+);
+
+export const swarmWalks = untimedStrategy(
+  'swarm-walk',
+  'Groce et al., Swarm testing, ISSTA 2012',
+  (seed) => swarmWalk(seed),
+);
+
+export const follow = untimedStrategy(
+  'follow',
+  'causal follow (Schism)',
+  (seed) => new Follow(seed),
+);
+
+export const rounds = untimedStrategy(
+  'rounds',
+  'after Bano et al., Twins, OPODIS 2021, and Winter et al., ByzzFuzz, OOPSLA 2023',
+  (seed) => new Rounds(seed),
+);
+
+export const quorums = untimedStrategy(
+  'quorums',
+  'quorums in turn (Schism), after Drăgoi et al., Communication closure, OOPSLA 2020',
+  (seed, context) => new Quorums(seed, context.quorum),
+);
+
+export const pct = untimedStrategy(
+  'pct',
+  'Burckhardt et al., PCT, ASPLOS 2010; Ozkan et al., PCTCP, OOPSLA 2018',
+  (seed, { scope }) => new Pct(seed, scope.horizon),
+);
+
+export const pos = untimedStrategy(
+  'pos',
+  'Yuan, Yang and Gu, Partial order aware concurrency sampling, CAV 2018',
+  (seed, { scope }) => new Pos(seed, scope.horizon),
+);
+
+export const byzantineRounds = untimedStrategy(
+  'byzantine-rounds',
+  'Winter et al., ByzzFuzz, OOPSLA 2023',
+  (seed) => new ByzantineRounds(seed),
+);

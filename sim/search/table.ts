@@ -1,0 +1,168 @@
+/**
+ * Which strategies the default search gives a world. A row applies if the world has every trait of
+ * `if` and none of `unless`. The order of the rows decides which seed gets which strategy.
+ */
+import type { SearchStrategy } from './search-strategy.ts';
+import { attack } from './attack/index.ts';
+import { isPaced } from './shapes.ts';
+import { aimed } from './strategies/aimed.ts';
+import { branch } from './strategies/branch.ts';
+import { byzantineProgress } from './strategies/byzantine-progress.ts';
+import { coverageGuided } from './strategies/coverage-guided.ts';
+import { crashes } from './strategies/crashes.ts';
+import { crashPoints } from './strategies/crash-points.ts';
+import { leaderChanges } from './strategies/leader-changes.ts';
+import { liveness } from './strategies/liveness.ts';
+import { paced } from './strategies/paced.ts';
+import { phases, phasesLiveness, restarts } from './phases/index.ts';
+import { staleLeader } from './strategies/stale-leader.ts';
+import { swarm } from './strategies/swarm.ts';
+import { takeover } from './strategies/takeover.ts';
+import { timelines } from './strategies/timelines.ts';
+import {
+  byzantineRounds,
+  follow,
+  pct,
+  pos,
+  quorums,
+  randomWalk,
+  rounds,
+  swarmWalks,
+} from './strategies/untimed.ts';
+import { TRAITS, type AboutWorld, type Trait } from './traits.ts';
+import { seededTurns, turns } from './turns/index.ts';
+
+type Share =
+  /** Its weight in the draw for each run. */
+  | { readonly weight: number }
+  /** The runs with these seeds, without a draw. The weight says about how many they are. */
+  | { readonly weight: number; readonly seeds: (world: AboutWorld) => (seed: number) => boolean }
+  /** Its weight after the first `FIXED_RUNS` runs. */
+  | { readonly later: number }
+  /** After those, one run in this many. */
+  | { readonly laterEvery: number }
+  /** Whole blocks. Of two rows that want a block, the first gets it. */
+  | { readonly blocks: { readonly first: number; readonly every: number } };
+
+export type Row = Share & {
+  readonly arm: SearchStrategy;
+  readonly if?: readonly Trait[];
+  readonly unless?: readonly Trait[];
+};
+
+const TABLE = {
+  protocols: [
+    { arm: randomWalk, weight: 100, unless: ['livenessChecks'] },
+    { arm: randomWalk, weight: 80, if: ['livenessChecks'] },
+    { arm: liveness, weight: 20, if: ['livenessChecks'] },
+    { arm: rounds, weight: 20 },
+    { arm: follow, weight: 50 },
+    { arm: quorums, weight: 129 },
+    // A timed run has 20 times as many events as others.
+    { arm: swarm, weight: 1 },
+    // A liveness check costs as much as one or two walks, which matters less in runs with clients.
+    { arm: phases, weight: 400, unless: ['livenessChecks'] },
+    { arm: phases, weight: 350, if: ['livenessChecks'], unless: ['clients'] },
+    { arm: phasesLiveness, weight: 50, if: ['livenessChecks'], unless: ['clients'] },
+    { arm: phases, weight: 270, if: ['livenessChecks', 'clients'] },
+    { arm: phasesLiveness, weight: 130, if: ['livenessChecks', 'clients'] },
+    { arm: attack, weight: 900, if: ['liars'] },
+    { arm: timelines, weight: 1, if: ['longRuns'], unless: ['faultModel'] },
+    // A liveness check cannot end the faults of a timeline, so a timed run outlasts them.
+    { arm: timelines, weight: 70, if: ['wholePhase'], unless: ['progress'] },
+    { arm: timelines, weight: 230, seeds: everyFourth, if: ['finalReads'], unless: ['faultModel'] },
+    { arm: staleLeader, weight: 1500, if: ['leases'] },
+
+    // A consistent deception spans many messages, so it needs a planned or a timed strategy.
+    { arm: phases, weight: 600, if: ['liars'] },
+    { arm: seededTurns, weight: 350, if: ['liars'] },
+    { arm: swarm, weight: 3, if: ['liars'] },
+    { arm: byzantineProgress, weight: 16, if: ['liars', 'toleratesLies', 'progress'] },
+
+    // Each aims at one shape of bug, and is worth its runs once the shallow bugs are ruled out.
+    { arm: restarts, later: 300 },
+    { arm: takeover, later: 80, if: ['staleReads'], unless: ['leases'] },
+    { arm: takeover, later: 1500, if: ['staleReads', 'leases'] },
+    // Byzantine quorums share several nodes, which chance seldom makes fail together.
+    { arm: attack, later: 300, if: ['toleratesLies'], unless: ['liars'] },
+    { arm: phasesLiveness, later: 100, if: ['liars', 'toleratesLies', 'progress'] },
+
+    // Without clients, as in a paper's model, independent runs soon repeat each other.
+    { arm: turns, later: 270, unless: ['clients', 'liars'] },
+    { arm: turns, later: 500, if: ['liars'], unless: ['clients'] },
+    { arm: turns, blocks: { first: 7, every: 8 }, unless: ['clients'] },
+    // With clients they do not, and a run of `turns` costs as much as about nine others.
+    { arm: turns, laterEvery: 96, if: ['clients'] },
+    { arm: turns, blocks: { first: 7, every: 32 }, if: ['clients'] },
+
+    { arm: crashPoints, blocks: { first: 5, every: 2 }, if: ['slowWrites'] },
+  ],
+
+  // Such a protocol takes a late message for a crash, so no strategy may delay one.
+  synchronous: [{ arm: crashes, weight: 1 }],
+
+  programs: [
+    { arm: randomWalk, weight: 100, unless: ['livenessChecks'] },
+    { arm: randomWalk, weight: 80, if: ['livenessChecks'] },
+    { arm: liveness, weight: 20, if: ['livenessChecks'] },
+    { arm: rounds, weight: 20 },
+    { arm: follow, weight: 50 },
+    { arm: quorums, weight: 100 },
+    { arm: swarmWalks, weight: 10 },
+    { arm: pct, weight: 10 },
+    { arm: pos, weight: 9 },
+    // A quarter of the runs are timed, because only those have clock jumps, disk faults and an end.
+    { arm: swarm, weight: 1 },
+    { arm: aimed, weight: 60 },
+    { arm: timelines, weight: 20 },
+    { arm: swarm, weight: 30 },
+    // These need roles, which programs report only as a Raft.
+    { arm: phases, weight: 400, if: ['raft'], unless: ['livenessChecks'] },
+    { arm: phases, weight: 350, if: ['raft', 'livenessChecks'], unless: ['clients'] },
+    { arm: phasesLiveness, weight: 50, if: ['raft', 'livenessChecks'], unless: ['clients'] },
+    { arm: phases, weight: 270, if: ['raft', 'livenessChecks', 'clients'] },
+    { arm: phasesLiveness, weight: 130, if: ['raft', 'livenessChecks', 'clients'] },
+    { arm: leaderChanges, weight: 60, if: ['raft'] },
+    { arm: timelines, weight: 70, if: ['wholePhase'], unless: ['progress'] },
+    { arm: timelines, weight: 230, seeds: everyFourth, if: ['finalReads'] },
+    { arm: staleLeader, weight: 1500, if: ['leases'] },
+    { arm: phases, weight: 600, if: ['liars'] },
+    { arm: byzantineRounds, weight: 350, if: ['liars'] },
+    { arm: swarm, weight: 3, if: ['liars'] },
+    { arm: byzantineProgress, weight: 16, if: ['liars', 'toleratesLies', 'progress'] },
+    { arm: branch, blocks: { first: 7, every: 24 } },
+    { arm: coverageGuided, blocks: { first: 11, every: 16 } },
+    { arm: crashPoints, blocks: { first: 5, every: 2 }, if: ['slowWrites'] },
+  ],
+
+  faultModel: [
+    { arm: aimed, weight: 15 },
+    { arm: timelines, weight: 5 },
+    { arm: leaderChanges, weight: 10, if: ['raft', 'leaderMayFail'] },
+    { arm: paced, weight: 70, seeds: pacedSeeds, if: ['programs'], unless: ['raft'] },
+    // In place of the liveness checks, which follow no model.
+    { arm: timelines, weight: 70, if: ['untimedRuns', 'wholePhase', 'progress'] },
+  ],
+} satisfies Record<string, readonly Row[]>;
+
+export function rowsFor(world: AboutWorld): Row[] {
+  const has = (trait: Trait): boolean => TRAITS[trait](world) === true;
+  const rows: Row[] = [
+    ...(has('untimedRuns') ? TABLE[kindOf(world)] : []),
+    ...(has('faultModel') ? TABLE.faultModel : []),
+  ];
+  return rows.filter((row) => (row.if ?? []).every(has) && !(row.unless ?? []).some(has));
+}
+
+function kindOf(world: AboutWorld): keyof typeof TABLE {
+  if (world.assumesSynchrony) return 'synchronous';
+  return world.runsPrograms === true ? 'programs' : 'protocols';
+}
+
+function everyFourth(): (seed: number) => boolean {
+  return (seed) => seed % 4 === 0;
+}
+
+function pacedSeeds({ variesShape = false }: AboutWorld): (seed: number) => boolean {
+  return (seed) => isPaced(seed, variesShape);
+}
