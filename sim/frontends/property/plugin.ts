@@ -29,8 +29,8 @@ export const evidenceOfPlugin = new WeakMap<object, Evidence[][]>();
 
 /**
  * For fast-check 4.10 and later: `await fc.assert(property, { plugins: [plugin()] })`. When the
- * property fails, the plugin saves the counterexample's scenario and trace, and throws an Error with
- * its story. When it passes, the plugin warns of what the runs have not tested, or throws if the
+ * property fails, the plugin saves the counterexample's scenario and trace, and throws an Error
+ * with its story. When it passes, it warns of what the runs have not tested, or throws if the
  * test is `strict`.
  */
 export function plugin(options: PluginOptions = {}): <T>() => PluginInstance<T> {
