@@ -255,6 +255,13 @@ export interface Protocol<
   hostFacts?(state: object): Readonly<Record<string, string>> | undefined;
   /** How many times the usual a node's events and restarts cost. A search then spends fewer. */
   costs?(state: object): { readonly event: number; readonly restart: number } | undefined;
+  /**
+   * The state stands for a live object, which a copy rebuilds from the node's inputs. So a search
+   * neither tries a handler on a copy nor merges states, and it runs handlers within `takeSteps`.
+   */
+  readonly hasOpaqueState?: true;
+  /** A client's attempt reaches `onRequest` at most once, and never after a later one. */
+  readonly takesRequestsOnce?: true;
   /** The engine signs scripted requests, which have no client to sign them. */
   readonly signsRequests?: true;
   /** How a client of this protocol behaves; default in protocols/common/client.ts. */

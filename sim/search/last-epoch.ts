@@ -17,6 +17,10 @@ export function passesLastEpoch(world: World, { actor, name, key, at }: Timer): 
   const last = world.config.bounds?.epochs;
   const node = world.nodes[actor];
   if (last === undefined || !node?.state || world.isByzantine(actor)) return false;
+  if (world.protocol.hasOpaqueState === true) {
+    const { leads, epoch } = world.protocol.observe(node.state);
+    return !leads && epoch >= last;
+  }
   const state = clone(node.state);
   try {
     world.protocol.onTimer[name]?.(state, noEffects(world, node.id, at / 1000), key);

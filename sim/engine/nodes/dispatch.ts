@@ -55,6 +55,7 @@ export function dispatch(
     if (handler === undefined) throw new Error(`no handler for the timer ${event.name}`);
     returned = handler(node.state, actions, event.key);
   } else if (kind === EventKind.request) {
+    if (protocol.takesRequestsOnce === true && !admitRequest(world, event)) return;
     returned = protocol.onRequest(node.state, event.payload as Request, actions);
   } else {
     returned = actions.synced();
@@ -74,6 +75,20 @@ function receive(
   const handler = protocol.onMessage[message.type];
   if (handler === undefined) throw new Error(`no handler for ${message.type}`);
   return handler(state, from, message, actions);
+}
+
+/** Notes the attempt, unless it or a later one of its client has been delivered. */
+function admitRequest(world: World, { from, payload }: PendingEvent): boolean {
+  if (from < world.nodes.length) return true;
+  const client = world.ownClient(from - world.nodes.length);
+  const request = payload as Request;
+  const last = client.delivered;
+  if (last !== undefined) {
+    const lead = request.sequence - last.sequence || request.attempt - last.attempt;
+    if (lead <= 0) return false;
+  }
+  client.delivered = request;
+  return true;
 }
 
 function isPromise(value: unknown): boolean {

@@ -86,6 +86,8 @@ export class ClientRuntime {
   open: Request | null = null;
   /** The latest operation whose request or response the network has duplicated. */
   repeated = 0;
+  /** With `takesRequestsOnce`: the latest attempt that has reached a node. */
+  delivered?: Request | undefined = undefined;
   owner: object;
 
   constructor(id: string, index: number, owner: object) {
@@ -101,6 +103,7 @@ export class ClientRuntime {
     copy.sequence = this.sequence;
     copy.open = this.open;
     copy.repeated = this.repeated;
+    copy.delivered = this.delivered;
     return copy;
   }
 }
