@@ -120,3 +120,5 @@ export { exactJson, exactText } from './plain.ts';
 export { programWorkOf, workOf } from './work.ts';
 export { leftOf, spend, type StatedBounds } from './stated-bounds.ts';
 export { noteOmittedDecisions, omitsDecisions } from './omitted-fields.ts';
+export { copierOf, type Copier } from './nodes/copier.ts';
+export type { Draws } from './choices/draws.ts';

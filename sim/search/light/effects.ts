@@ -1,0 +1,230 @@
+/**
+ * The effects of handlers in a light world. No queue orders its events, but each has the time that
+ * the engine would give it. The engine derives `choose` from the time, so it could not otherwise
+ * repeat the plan of a protocol that draws or reads its clock.
+ */
+import { clone, Disk, EventKind, mix, pick, signAs, valueOf } from '../../engine/index.ts';
+import type { AnyMessage, Clock, Draws, Effects, Network, Packet } from '../../engine/index.ts';
+import type { NodeRuntime, Plain, Signature, Write, WriteToken } from '../../engine/index.ts';
+import type { LightNode } from './node.ts';
+import type { Origin } from './origin.ts';
+import type { Envelope } from './plan.ts';
+
+/** What effects read and change in their world. */
+interface Host {
+  readonly origin: Origin;
+  readonly now: number;
+  readonly eventIndex: number;
+  readonly length: number;
+  readonly draws: Draws;
+  readonly network: Network;
+  readonly signed: Set<number> | null;
+  isByzantine(node: number): boolean;
+  post(envelope: Envelope): void;
+  abandon(): void;
+}
+
+export class LightEffects implements Effects<AnyMessage, string> {
+  self = '';
+  readonly nodes: readonly string[];
+  /** The writes that were durable at once, and that `onPersisted` has not yet seen. */
+  readonly written: WriteToken[] = [];
+  /** The writes of the current step. Null if the disk takes no time. */
+  readonly disk: Disk | null;
+  private readonly world: Host;
+  private readonly link: Link;
+  private node: LightNode;
+  /** The engine does not run a Byzantine node's steps, so they must leave its draws alone. */
+  private isLiar = false;
+  private liarDraws = 0;
+  /** What `persist` writes during `start`. It is filled when the state exists. */
+  private first: object | null = null;
+
+  constructor(world: Host, node: LightNode) {
+    const { nodeIds, config } = world.origin.world;
+    this.world = world;
+    this.nodes = nodeIds;
+    this.node = node;
+    this.link = new Link(world);
+    this.disk = config.disk.syncUs > 0 ? new Disk() : null;
+  }
+
+  /** Binds the effects to a node. */
+  of(node: LightNode): this {
+    this.node = node;
+    this.self = node.id;
+    this.isLiar = this.world.isByzantine(node.index);
+    return this;
+  }
+
+  /** Starts the node from what its disk holds. */
+  start(): void {
+    const { node } = this;
+    const { protocol, options } = this.world.origin.world;
+    this.first = null;
+    node.incarnation++;
+    node.state = protocol.start(clone(node.durable), options, this);
+    if (this.first !== null) Object.assign(this.first, pick(node.state, protocol.durable));
+  }
+
+  /** Completes one sync, and sends the messages that have waited for it. */
+  sync(disk: Disk): void {
+    for (const { token, fields, outbox } of disk.takeSynced()) {
+      this.node.durable = fields;
+      this.written.push(token);
+      for (const { to, payload } of outbox ?? []) this.link.send(this.node.index, to, payload);
+    }
+    disk.syncing = disk.writes.length;
+    this.node.waitsForDisk = disk.blocked;
+  }
+
+  get incarnation(): number {
+    return this.node.incarnation;
+  }
+
+  get version(): number {
+    return this.model.version;
+  }
+
+  get runSeed(): string {
+    return this.world.origin.world.config.seed;
+  }
+
+  now(): number {
+    return this.clock.read(this.world.now) / 1000;
+  }
+
+  monotonic(): number {
+    return this.clock.readMonotonic(this.world.now) / 1000;
+  }
+
+  send(receiver: string, message: AnyMessage): void {
+    const { world, node } = this;
+    const to = this.nodes.indexOf(receiver);
+    if (to < 0) throw new Error(`there is no node ${receiver}`);
+    if (this.isLiar) {
+      world.post({
+        kind: 'message',
+        from: node.index,
+        to,
+        message,
+        at: 0,
+        cause: world.eventIndex,
+      });
+    } else if (node.waitsForDisk) {
+      this.disk?.hold({ kind: EventKind.message, to, payload: message });
+    } else {
+      this.link.send(node.index, to, message);
+    }
+  }
+
+  setTimer(name: string, atLeastMs: number, atMostMs: number, key = ''): void {
+    const { world, node } = this;
+    const least = Math.round(atLeastMs * 1000);
+    const range = Math.round(atMostMs * 1000) - least;
+    if (!(range >= 0)) throw new Error(`the timer ${name} has no duration`);
+    const at = world.now + this.clock.duration(least + this.choose(range + 1));
+    const cause = world.eventIndex;
+    node.disarm(name, key);
+    node.timers.push({ kind: 'timer', node: node.index, name, key, at, cause, armed: true });
+  }
+
+  cancelTimer(name: string, key = ''): void {
+    this.node.disarm(name, key);
+  }
+
+  persist(options?: { readonly barrier: boolean }): WriteToken {
+    const { node, disk } = this;
+    const { copier, world } = this.world.origin;
+    const token = node.nextToken++;
+    const fields = node.state === null ? (this.first ??= {}) : copier(node.state, node.durable);
+    if (disk === null || this.isLiar) {
+      node.durable = fields;
+      if (world.protocol.onPersisted !== undefined) this.written.push(token);
+      return token;
+    }
+    const write: Write = { token, fields, barrier: options?.barrier ?? true, outbox: null };
+    disk.write(write);
+    disk.syncing ||= 1;
+    node.waitsForDisk ||= write.barrier;
+    return token;
+  }
+
+  choose(bound: number): number {
+    const { draws, now, length } = this.world;
+    if (this.isLiar) return valueOf(mix(mix(now, length), this.liarDraws++), bound);
+    return draws.draw(draws.streams.actor(this.node.index), now, bound);
+  }
+
+  sign(payload: Plain): Signature {
+    const signature = signAs(this.world.origin.world, this.self, payload);
+    this.world.signed?.add(signature.tag);
+    return signature;
+  }
+
+  verify(signature: Signature, payload: Plain): boolean {
+    return this.world.origin.world.isSigned(signature, payload);
+  }
+
+  diskRefusal(): null {
+    return null;
+  }
+
+  exit(): void {
+    this.world.abandon();
+  }
+
+  /** Scripted requests have no client to answer. */
+  respond(): void {}
+
+  log(): void {}
+
+  private get model(): NodeRuntime {
+    return this.world.origin.world.nodes[this.node.index] as NodeRuntime;
+  }
+
+  private get clock(): Clock {
+    return this.model.clock;
+  }
+}
+
+/** Asks the engine's network whether a message arrives, and when it is due. */
+class Link implements Packet {
+  from = 0;
+  to = 0;
+  payload: Packet['payload'] = null;
+  private readonly world: Host;
+  private readonly delays: number[] = [];
+
+  constructor(world: Host) {
+    this.world = world;
+  }
+
+  get now(): number {
+    return this.world.now;
+  }
+
+  send(from: number, to: number, payload: Packet['payload']): void {
+    const { world, delays } = this;
+    const { actors, keepsOrder, protocol } = world.origin.world;
+    this.from = from;
+    this.to = to;
+    this.payload = payload;
+    world.network.route(this, actors, delays);
+    if (delays.length > 1 && keepsOrder && protocol.strictFifo === true) delays.length = 1;
+    const message = payload as AnyMessage;
+    for (let i = 0; i < delays.length; i++) {
+      const at = world.now + (delays[i] as number);
+      world.post({ kind: 'message', from, to, message, at, cause: world.eventIndex });
+    }
+  }
+
+  readonly draw = (bound: number): number => {
+    const { draws, now } = this.world;
+    return draws.draw(draws.streams.link(this.from, this.to), now, bound);
+  };
+
+  latency(): number {
+    return this.world.network.drawLatency(this.from, this.to, this.draw);
+  }
+}

@@ -1,0 +1,54 @@
+/** A node of a light world. */
+import { clone, type NodeStatus, type NodeView } from '../../engine/index.ts';
+import type { Timer } from './plan.ts';
+
+export class LightNode implements NodeView {
+  readonly id: string;
+  readonly index: number;
+  state: object | null;
+  durable: object | null;
+  incarnation: number;
+  waitsForDisk = false;
+  /** The armed timers, in the order in which they were set. */
+  timers: Timer[];
+  nextToken: number;
+
+  constructor(model: NodeView, timers: Timer[], nextToken: number) {
+    this.id = model.id;
+    this.index = model.index;
+    this.state = clone(model.state);
+    this.durable = model.durable;
+    this.incarnation = model.incarnation;
+    this.timers = timers;
+    this.nextToken = nextToken;
+  }
+
+  get status(): NodeStatus {
+    return this.state === null ? 'down' : 'up';
+  }
+
+  /** Built-in monitors read this part of the engine's nodes. */
+  get disk(): { readonly content: object | null } {
+    return { content: this.durable };
+  }
+
+  fork(): LightNode {
+    return new LightNode(this, this.timers.slice(), this.nextToken);
+  }
+
+  disarm(name: string, key: string): void {
+    const { timers } = this;
+    for (let i = 0; i < timers.length; i++) {
+      const timer = timers[i] as Timer;
+      if (timer.name === name && timer.key === key) return void removeAt(timers, i);
+    }
+  }
+}
+
+/** Keeps the order. `splice` would allocate an array for each call. */
+export function removeAt<Item>(list: Item[], place: number): Item {
+  const item = list[place] as Item;
+  for (let i = place + 1; i < list.length; i++) list[i - 1] = list[i] as Item;
+  list.pop();
+  return item;
+}

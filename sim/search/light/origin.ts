@@ -1,0 +1,106 @@
+/** The engine's world in which light worlds begin, and what follows from it. */
+import { byAge, copierOf, EventKind, isEventual, leftOf } from '../../engine/index.ts';
+import type { AnyMessage, Copier, NodeRuntime, PendingEvent } from '../../engine/index.ts';
+import type { Watcher, World } from '../../engine/index.ts';
+import { clone, overdueBefore } from '../../engine/index.ts';
+import { isLeaderless } from '../bounds.ts';
+import type { Scope } from '../scope.ts';
+import { LightNode } from './node.ts';
+import type { Envelope, ScriptedCommand, Timer } from './plan.ts';
+
+/** A node may write again whenever a write completes, so one step gets only this many syncs. */
+export const MOST_SYNCS = 64;
+
+/**
+ * Whether light worlds can stand for this one. They delay any message, which a fault model or
+ * synchrony forbids, and they have neither a kernel nor a supervisor for foreign code.
+ */
+export function hasLightWorld({ protocol, config }: World, scope: Scope): boolean {
+  const isAsynchronous = protocol.assumesSynchrony !== true && scope.faults === undefined;
+  const isBare = protocol.kernel === undefined && protocol.takeSteps === undefined;
+  return isAsynchronous && isBare && config.pausable === undefined && config.startup === undefined;
+}
+
+export class Origin {
+  readonly world: World;
+  readonly scope: Scope;
+  /** The Byzantine nodes. */
+  readonly liars: readonly number[];
+  /** The requests that a search may send. The sender gives each `put` a value of its own. */
+  readonly commands: readonly ScriptedCommand[];
+  readonly isLeaderless: boolean;
+  readonly lastEpoch: number;
+  readonly copier: Copier;
+  readonly nodes: readonly LightNode[];
+  readonly messages: readonly Envelope[];
+  /** Those of safety. Liveness needs a fault-free phase in timed order. */
+  readonly watchers: readonly Watcher[];
+
+  /** It keeps the world and changes it, so pass a copy. */
+  constructor(world: World, scope: Scope) {
+    const { protocol, config } = world;
+    this.world = world;
+    this.scope = scope;
+    this.isLeaderless = isLeaderless(world);
+    completeWrites(world);
+    this.liars = [...world.nodes.keys()].filter((node) => world.isByzantine(node));
+    const hasPut = world.clients.length === 0 && (protocol.takesPuts ?? !this.isLeaderless);
+    this.commands = hasPut ? [{ type: 'put', key: 'x' }, ...scope.requests] : scope.requests;
+    this.lastEpoch = config.bounds?.epochs ?? Infinity;
+    this.copier = copierOf(protocol.durable);
+    this.nodes = world.nodes.map((one) => new LightNode(one, timersOf(one), one.disk.nextToken));
+    this.messages = pendingIn(world, ({ kind }) => kind === EventKind.message).map(envelopeOf);
+    const eventual = new Set(config.invariants.filter(isEventual).map(({ id }) => id));
+    this.watchers = world.watchers.filter(({ id }) => !eventual.has(id));
+  }
+
+  /** What the scope and the scenario's bounds allow in one run. */
+  budgets(): Budgets {
+    const { world, scope } = this;
+    const requests = this.commands.length === 0 ? 0 : scope.operations;
+    // The engine duplicates nothing on a FIFO link.
+    const repeats = world.keepsOrder ? 0 : scope.duplicates;
+    return {
+      crashes: Math.min(scope.crashes, leftOf(world, 'crashes')),
+      restarts: Math.min(scope.crashes + world.nodes.length, leftOf(world, 'restarts')),
+      requests: Math.min(requests, leftOf(world, 'requests')),
+      repeats: Math.min(repeats, leftOf(world, 'repeats')),
+      losses: scope.drops,
+    };
+  }
+}
+
+export type Budgets = Record<'crashes' | 'restarts' | 'requests' | 'repeats' | 'losses', number>;
+
+/** Oldest first. */
+export function pendingIn(world: World, isMeant: (event: PendingEvent) => boolean): PendingEvent[] {
+  const events: PendingEvent[] = [];
+  world.schedule.each((event) => {
+    if (isMeant(event)) events.push(event);
+  });
+  return events.sort(byAge);
+}
+
+/** Between the steps of a light world, no write is pending. */
+export function completeWrites(world: World): void {
+  const isWrite = ({ kind, actor }: PendingEvent): boolean =>
+    kind === EventKind.disk && world.nodes[actor]?.status === 'up';
+  for (let left = MOST_SYNCS * world.nodes.length; left > 0 && world.violation === null; left--) {
+    const [write] = pendingIn(world, isWrite);
+    if (write === undefined) return;
+    world.perform(overdueBefore(world, write) ?? write);
+  }
+}
+
+function timersOf({ timers, index: node }: NodeRuntime): Timer[] {
+  return [...timers.values()]
+    .filter(({ armed }) => armed)
+    .map(({ name, key, deadline: at, cause }) => {
+      return { kind: 'timer', node, name, key, at, cause, armed: true };
+    });
+}
+
+/** A handler may change the message, which the engine's other worlds share. */
+function envelopeOf({ from, actor: to, payload, at, cause }: PendingEvent): Envelope {
+  return { kind: 'message', from, to, message: clone(payload as AnyMessage), at, cause };
+}

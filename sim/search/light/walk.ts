@@ -1,0 +1,179 @@
+/** One random walk in a light world, with crashes, duplicates and scripted requests. */
+import type { Rng } from '../rng.ts';
+import { removeAt } from './node.ts';
+import type { Envelope, ScriptedCommand, Timer } from './plan.ts';
+import type { LightWorld } from './world.ts';
+
+interface Style {
+  /** Each pending event is equally likely. Otherwise each kind of event has a weight. */
+  readonly isUniform: boolean;
+  /** The range of the percentage of steps that deliver the newest message. */
+  readonly newest: Range;
+  /** The range of the percentage of steps that draw another quorum, the only nodes to act. */
+  readonly newQuorum: Range;
+}
+
+type Range = readonly [least: number, most: number];
+const NEVER: Range = [0, 0];
+
+const STYLES: readonly Style[] = [
+  // What a list of random choices does.
+  { isUniform: true, newest: NEVER, newQuorum: NEVER },
+  // Timeouts are rare, so that a protocol with many timers makes progress.
+  { isUniform: false, newest: NEVER, newQuorum: NEVER },
+  // One exchange runs to its end while older messages wait.
+  { isUniform: false, newest: [0, 90], newQuorum: NEVER },
+  // Quorums take turns, so safety rests on the nodes that they share.
+  { isUniform: false, newest: [30, 90], newQuorum: [10, 50] },
+];
+
+/** A round has about ten messages for each timeout. The few faults should last a whole walk. */
+const WEIGHTS = { delivery: 70, timer: 8, request: 10, crash: 2, messageFault: 2, uniform: 10 };
+
+/** A draw may pick an event that cannot happen, so a walk gets this many for each step. */
+const DRAWS_PER_STEP = 4;
+
+export class Walk {
+  private readonly world: LightWorld;
+  private readonly rng: Rng;
+  private readonly quorum: number;
+  private readonly isUniform: boolean;
+  private readonly newest: number;
+  private readonly newQuorum: number;
+  /** By node: whether it may act and be heard. */
+  private readonly isActive: boolean[];
+
+  constructor(world: LightWorld, rng: Rng, quorum: number) {
+    const style = STYLES[rng.below(STYLES.length)] as Style;
+    this.world = world;
+    this.rng = rng;
+    this.quorum = quorum;
+    this.isUniform = style.isUniform;
+    this.newest = this.within(style.newest);
+    this.newQuorum = this.within(style.newQuorum);
+    this.isActive = world.nodes.map(() => true);
+  }
+
+  /** Goes on to the horizon, or until the world is over or nothing is pending. */
+  run(): void {
+    const { world } = this;
+    const { horizon } = world.origin.scope;
+    if (this.newQuorum > 0) this.drawQuorum();
+    for (let draws = DRAWS_PER_STEP * horizon; draws > 0; draws--) {
+      if (world.isOver || world.length >= horizon) break;
+      if (this.percent(this.newQuorum)) this.drawQuorum();
+      if (this.percent(this.newest) && this.deliverNewest()) continue;
+      if (!this.drawStep()) break;
+    }
+    world.finish();
+  }
+
+  /** Returns false if nothing is pending. */
+  private drawStep(): boolean {
+    const { world, rng } = this;
+    const { messages, nodes, left } = world;
+    let timers = 0;
+    for (let node = 0; node < nodes.length; node++) timers += world.node(node).timers.length;
+    if (messages.length + timers + left.requests === 0) return false;
+    const messageFaults = world.origin.world.keepsOrder ? left.losses : left.repeats;
+    const toDelivery = this.weightOf(messages.length, WEIGHTS.delivery);
+    const toTimer = toDelivery + this.weightOf(timers, WEIGHTS.timer);
+    const toRequest = toTimer + (left.requests > 0 ? WEIGHTS.request : 0);
+    const toCrash = toRequest + (left.crashes > 0 ? WEIGHTS.crash : 0);
+    const total = toCrash + (messageFaults > 0 && toDelivery > 0 ? WEIGHTS.messageFault : 0);
+    const ticket = rng.below(total);
+    if (ticket < toDelivery) this.deliver(rng.below(messages.length));
+    else if (ticket < toTimer) this.fire(rng.below(timers));
+    else if (ticket < toRequest) this.request(rng.below(nodes.length));
+    else if (ticket < toCrash) this.crash(rng.below(nodes.length));
+    else this.disturb(rng.below(messages.length));
+    return true;
+  }
+
+  private weightOf(pending: number, ofKind: number): number {
+    if (this.isUniform) return WEIGHTS.uniform * pending;
+    return pending > 0 ? ofKind : 0;
+  }
+
+  private deliverNewest(): boolean {
+    for (let place = this.world.messages.length - 1; place >= 0; place--) {
+      if (this.deliver(place)) return true;
+    }
+    return false;
+  }
+
+  private deliver(place: number): boolean {
+    const { world, isActive } = this;
+    const { from, to } = world.messages[place] as Envelope;
+    if (isActive[from] !== true || isActive[to] !== true) return false;
+    world.deliver(this.take(place));
+    return true;
+  }
+
+  /** On a FIFO link, it takes the oldest message of that link instead. */
+  private take(place: number): Envelope {
+    const { messages, origin } = this.world;
+    return removeAt(messages, origin.world.keepsOrder ? oldestOnLink(messages, place) : place);
+  }
+
+  /** `place` counts the timers of all nodes. */
+  private fire(place: number): void {
+    const { world } = this;
+    let node = 0;
+    let rest = place;
+    while (rest >= world.node(node).timers.length) rest -= world.node(node++).timers.length;
+    if (this.isActive[node] !== true || this.hasLastEpoch(node)) return;
+    world.fire(world.node(node).timers[rest] as Timer);
+  }
+
+  /** See `Scope.maxEpoch`. The world itself keeps a bound that the scenario states. */
+  private hasLastEpoch(node: number): boolean {
+    const { scope, lastEpoch } = this.world.origin;
+    const seen = lastEpoch < Infinity ? null : this.world.observe(node);
+    return seen !== null && !seen.leads && seen.epoch >= scope.maxEpoch;
+  }
+
+  private request(node: number): void {
+    const { world, rng } = this;
+    const { commands, isLeaderless } = world.origin;
+    if (!isLeaderless && world.observe(node)?.leads !== true) return;
+    world.request(node, commands[rng.below(commands.length)] as ScriptedCommand);
+  }
+
+  /** A node that is down looks like a slow one, so it restarts at once if the bounds allow that. */
+  private crash(node: number): void {
+    this.world.crash(node);
+    this.world.restart(node);
+  }
+
+  /** A FIFO link can only lose a message. On any other, a loss is just a long delay. */
+  private disturb(place: number): void {
+    const { world } = this;
+    if (world.origin.world.keepsOrder) world.lose(this.take(place));
+    else world.repeat(world.messages[place] as Envelope);
+  }
+
+  /** Selection sampling (Knuth, TAOCP 2, §3.4.2). */
+  private drawQuorum(): void {
+    const { isActive, rng } = this;
+    let wanted = this.quorum;
+    for (let node = 0; node < isActive.length; node++) {
+      const isChosen = rng.below(isActive.length - node) < wanted;
+      isActive[node] = isChosen;
+      if (isChosen) wanted--;
+    }
+  }
+
+  private percent(share: number): boolean {
+    return share > 0 && this.rng.below(100) < share;
+  }
+
+  private within(range: Range): number {
+    return range[0] + this.rng.below(range[1] - range[0] + 1);
+  }
+}
+
+function oldestOnLink(messages: readonly Envelope[], place: number): number {
+  const { from, to } = messages[place] as Envelope;
+  return messages.findIndex((other) => other.from === from && other.to === to);
+}
