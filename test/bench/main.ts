@@ -39,9 +39,19 @@ const benches: Readonly<Record<string, Bench>> = {
     run: async () => (await import('./mutants.ts')).mutantsBench(),
   },
   strategies: {
-    what: 'what the default search loses without each of its strategies',
+    what: 'what the default search of programs loses without each of its strategies',
     onRequest: true,
     run: async () => (await import('./strategies/index.ts')).strategiesBench(values),
+  },
+  'leave-out': {
+    what: 'which bugs of protocols the default search misses without each of its strategies',
+    onRequest: true,
+    run: async () => (await import('./sampled/index.ts')).leaveOutBench(values),
+  },
+  'side-by-side': {
+    what: 'how many bugs of protocols this checkout and another find in equal processor time',
+    onRequest: true,
+    run: async () => (await import('./sampled/index.ts')).sideBySideBench(values),
   },
   'held-out': {
     what: 'how many known or fresh protocol bugs the default search finds',
@@ -203,6 +213,8 @@ const { values, positionals } = parseArgs({
     against: { type: 'string' },
     // For `strategies`, which also takes `only` and `seed`. `property-finds` also takes `columns`.
     work: { type: 'string' },
+    // For `leave-out` and `side-by-side`, which also take `only`, `seed`, `time` and `against`.
+    sample: { type: 'string' },
   },
   allowPositionals: true,
 });

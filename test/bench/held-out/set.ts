@@ -34,8 +34,8 @@ export function readSets(name = 'mutants'): MutantSet[] {
 }
 
 /** Null unless the text is there exactly once. A space stands for any white space. */
-export function patched({ file, find, replace }: Patch): Source | null {
-  const path = join(ROOT, 'protocols', file);
+export function patched({ file, find, replace }: Patch, root = ROOT): Source | null {
+  const path = join(root, 'protocols', file);
   if (!existsSync(path)) return null;
   const pattern = find.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&').replaceAll(' ', '\\s+');
   const parts = readFileSync(path, 'utf8').split(new RegExp(pattern));

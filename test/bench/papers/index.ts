@@ -61,7 +61,7 @@ export async function papersBench(selection: Selection): Promise<{ trials: Trial
 }
 
 /** The scenarios of a set or of one protocol, without `.yaml`. */
-function pathsOf(name: string): string[] {
+export function pathsOf(name: string): string[] {
   if (name === 'first') return FIRST_SET;
   if (name === 'second') return SECOND_SET.flatMap(pathsOf);
   if (FIRST_SET.includes(name)) return [name];

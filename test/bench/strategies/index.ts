@@ -1,12 +1,11 @@
 /**
  * `npm run bench -- strategies [--only REGEX] [--seed 1,2,3] [--work 300000]`: what the default
- * search loses without each strategy. Bugs are named `PROTOCOL/MUTANT` and `programs/PAIR`.
+ * search of programs loses without each strategy. `leave-out` does that for protocols.
  */
 import { join } from 'node:path';
 import { openPrograms } from '../../../sim/frontends/simulate/index.ts';
 import { searchFor, settlerOf } from '../../../sim/pipeline/target.ts';
 import { arms } from '../../../sim/search/index.ts';
-import { errors, benchSubject } from '../../helpers/mutant-trial.ts';
 import { testOf, type Pair } from '../bugs/pair.ts';
 import { pairs } from '../bugs/pairs.ts';
 import { trialOf, type Bug, type Trial } from './trial.ts';
@@ -21,20 +20,10 @@ type Named = Trial & { readonly bug: string };
 
 export async function strategiesBench(options: Options): Promise<object> {
   const { only = '', seed: seeds = '1,2,3', work = '300000' } = options;
-  const bugs = [
-    ...errors.map((mutant) => ({
-      bug: `${mutant.protocol}/${mutant.id}`,
-      open: (seed: string): Bug => ({ search: searchFor({ subject: benchSubject(mutant), seed }) }),
-    })),
-    ...pairs.map((pair) => ({
-      bug: `programs/${pair.name}`,
-      open: (seed: string) => bugOf(pair, seed),
-    })),
-  ];
   const trials: Named[] = [];
-  for (const { bug, open } of bugs.filter((one) => new RegExp(only).test(one.bug))) {
+  for (const pair of pairs.filter(({ name }) => new RegExp(only).test(name))) {
     for (const seed of seeds.split(',')) {
-      trials.push({ bug, ...(await trialOf(await open(seed), Number(work))) });
+      trials.push({ bug: pair.name, ...(await trialOf(await bugOf(pair, seed), Number(work))) });
       console.error(JSON.stringify({ seed, ...trials.at(-1) }));
     }
   }

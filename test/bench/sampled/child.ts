@@ -1,0 +1,71 @@
+/** The searches for one bug. `trial.ts` bundles this file with the sources of any checkout. */
+import { changed, subject, type ProtocolModule } from '../../../sim/load/run/index.ts';
+import { searchFor } from '../../../sim/pipeline/target.ts';
+import { earlyWarningsOf, setting } from '../../../sim/scenario/index.ts';
+import { runBatch, type Portfolio, type Search } from '../../../sim/search/index.ts';
+
+export interface Plan {
+  readonly seeds: readonly string[];
+  /** Processor time for each search. */
+  readonly limitMs: number;
+  /** Repeats each search without the strategy that found the bug. */
+  readonly leavesOut: boolean;
+}
+
+interface Searched {
+  /** Null: the time did not suffice. */
+  readonly finder: string | null;
+  readonly ms: number;
+  readonly runs: number;
+}
+
+export interface Trial extends Searched {
+  readonly withoutFinder?: Searched;
+}
+
+/** Early warnings are skipped, so only harm counts. */
+export function trialsOf(scenario: string, plan: Plan, module?: ProtocolModule): Trial[] {
+  const written = subject(scenario, module);
+  const skip = earlyWarningsOf(written.prepare('1').entry);
+  const harmOnly = skip.length === 0 ? written : changed(written, setting({ skip }));
+  const trials: Trial[] = [];
+  for (const seed of plan.seeds) {
+    const search = searchFor({ subject: harmOnly, seed });
+    const whole = timed(search, plan.limitMs);
+    if (plan.leavesOut && whole.finder !== null) {
+      const portfolio = without(search.portfolio, whole.finder);
+      trials.push({ ...whole, withoutFinder: timed({ ...search, portfolio }, plan.limitMs) });
+    } else {
+      trials.push(whole);
+      // A miss costs the most time, and says nothing about any strategy.
+      if (plan.leavesOut) break;
+    }
+  }
+  return trials;
+}
+
+function timed(search: Search, limitMs: number): Searched {
+  if (search.portfolio.arms.length === 0) return { finder: null, ms: limitMs, runs: 0 };
+  const since = process.cpuUsage();
+  const playing = runBatch(search, 0, Infinity);
+  for (let ms = 0; ;) {
+    const { done, value } = playing.next(ms < limitMs);
+    const { user, system } = process.cpuUsage(since);
+    ms = Math.round((user + system) / 1000);
+    if (done === true) return { finder: value.found?.arm ?? null, ms, runs: value.runs };
+  }
+}
+
+function without({ bySeed, ...portfolio }: Portfolio, name: string): Portfolio {
+  // The allotment gives the runs of `seeded-turns` to `turns`.
+  const names = [name, `seeded-${name}`];
+  const stays = ({ arm }: { arm: { name: string } }): boolean => !names.includes(arm.name);
+  const fields = Object.entries(portfolio).map(([field, rows]) => [
+    field,
+    Array.isArray(rows) ? rows.filter(stays) : rows,
+  ]);
+  return {
+    ...(Object.fromEntries(fields) as Portfolio),
+    ...(bySeed && stays(bySeed) && { bySeed }),
+  };
+}
