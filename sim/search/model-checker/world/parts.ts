@@ -139,8 +139,9 @@ export class Parts {
     place: (node: number) => number,
   ): number {
     const { hash } = this;
-    const { status, state, disk, timers } = runtime;
-    let h = hash.of(mixString(seed, status), state, names, lane);
+    const { status, incarnation, state, disk, timers } = runtime;
+    // Handlers can read the incarnation, and monitors notice a restart by it.
+    let h = hash.of(mix(mixString(seed, status), incarnation), state, names, lane);
     h = hash.of(h, disk.durable, names, lane);
     h = hash.of(h, disk.believed, names, lane);
     h = hash.of(h, disk.faults, names, lane);
