@@ -3,6 +3,9 @@ import type { World } from '../engine/index.ts';
 import type { FaultModel } from '../faults/index.ts';
 import type { Rng } from './rng.ts';
 
+/** Few protocols compare the clocks of two nodes, so most runs leave them alone. */
+const SKEW_ONE_IN = 4;
+
 /** A world or its configuration. */
 type Leaning = Pick<World, 'protocol' | 'options'>;
 
@@ -28,9 +31,9 @@ export function driftClocks(world: World, rng: Rng, model?: FaultModel): void {
 /** Longer than most runs, so that the other clocks do not catch up with a timestamp. */
 const SKEW_US = 5_000_000;
 
-/** In one run of four, sets one clock ahead, unless the protocol depends on clocks. */
+/** Sometimes sets one clock ahead, unless the protocol depends on clocks. */
 export function skewClocks(world: World, rng: Rng): void {
-  if (driftBoundOf(world) !== null || rng.below(4) > 0) return;
+  if (driftBoundOf(world) !== null || rng.below(SKEW_ONE_IN) > 0) return;
   const nodes = [world.nodeIds[rng.below(world.nodeIds.length)] as string];
   world.perform(world.scheduleFault(world.now, { kind: 'clock-step', nodes, byUs: SKEW_US }));
 }

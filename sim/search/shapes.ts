@@ -18,12 +18,15 @@ export interface Shape {
 }
 
 const usual = {};
-const [cut, held] = [{ pace: 'cut' }, { pace: 'held' }] as const;
-const [recovery, flapping] = [{ pace: 'recovery' }, { pace: 'flapping' }] as const;
+const cut = { pace: 'cut' } as const;
+const held = { pace: 'held' } as const;
+const recovery = { pace: 'recovery' } as const;
+const flapping = { pace: 'flapping' } as const;
 const short = { ...cut, isShort: true } as const;
 const outage = { sequel: 'outage', load: 'sparse' } as const;
 const repeats = { ...cut, sequel: 'repeats' } as const;
-const [oneKey, bursts] = [{ load: 'one-key' }, { load: 'bursts' }] as const;
+const oneKey = { load: 'one-key' } as const;
+const bursts = { load: 'bursts' } as const;
 
 /** A sequel costs about six usual runs. Half come early, so that a short search has them too. */
 // prettier-ignore

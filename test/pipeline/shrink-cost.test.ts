@@ -127,8 +127,8 @@ test.each([
   [1000, 12],
 ])(
   'with %d work to spend in vain, a pass that gains nothing makes %d tries',
-  async (vainWork, tries) => {
-    const replayer = Object.assign(new Replayer(Infinity, () => false), { vainWork });
+  async (maxFailedWork, tries) => {
+    const replayer = Object.assign(new Replayer(Infinity, () => false), { maxFailedWork });
     const items = Array.from({ length: 64 }, (_, i) => i);
     function* passes() {
       replayer.replays++;
@@ -136,6 +136,6 @@ test.each([
       yield;
     }
     expect(await drive(replayer.fewest(items, passes))).toEqual(items);
-    expect(replayer).toMatchObject({ replays: tries, hasGivenUp: vainWork < Infinity });
+    expect(replayer).toMatchObject({ replays: tries, hasGivenUp: maxFailedWork < Infinity });
   },
 );

@@ -17,7 +17,7 @@ const SEEDS = 8;
 /** All tries together have at most this many times the events of the run that was found. */
 const RUNS = 8;
 /** This many seeds are tried however costly their runs are. */
-const VAIN_SEEDS = 2;
+const MAX_FAILED_SEEDS = 2;
 
 /** Null if no other run is better. `longest` is the number of events that were found. */
 export function* searchAgain(
@@ -38,7 +38,7 @@ export function* searchAgain(
   const most = hasFaults ? longest : steps.length - 1;
   const last = replayer.events + RUNS * longest;
   const pinned = withMachine(subject, plan.linux === false ? plan : onLinux(plan));
-  const patience = new Patience(replayer, VAIN_SEEDS);
+  const patience = new Patience(replayer, MAX_FAILED_SEEDS);
   let tries = 0;
   for (let us = SHORTEST_US; us < 4 * timeline.durationUs; us *= 4) {
     const durationUs = Math.min(us, timeline.durationUs);

@@ -9,7 +9,7 @@ import { SLACK_US, type Replayer } from './replay.ts';
 /** A cheap run keeps the time that fits into this work, since a simpler one may fail later. */
 const AFFORDABLE_WORK = 20_000;
 /** A pass over a costly run may spend this many times `budgets.costlyRun` without a gain. */
-const VAIN_FACTOR = 8;
+const FAILED_WORK_FACTOR = 8;
 
 /** Also tells the replayer what the run costs, and what it consists of. */
 export function* cutAtViolation(found: Failure, replayer: Replayer): Work<Failure> {
@@ -19,7 +19,7 @@ export function* cutAtViolation(found: Failure, replayer: Replayer): Work<Failur
   const world = yield* replayer.fails(found, { isRequired: true });
   if (!world?.violation) return found;
   const work = workOf(world);
-  if (work > budgets.costlyRun) replayer.vainWork = VAIN_FACTOR * budgets.costlyRun;
+  if (work > budgets.costlyRun) replayer.maxFailedWork = FAILED_WORK_FACTOR * budgets.costlyRun;
   replayer.hasRemovableRequests = (removableRequests?.(world).length ?? 0) > 0;
   if (needsTime(found)) return found;
   const elapsedUs = Math.max(0, world.violation.at - world.readyAt);

@@ -38,7 +38,7 @@ const NAMED = 3;
 /** Moving faults costs one run per fault, so it is tried only up to this many faults. */
 const MOST_MOVED = 4;
 /** Each try with other occurrences starts the programs again, so few may be in vain. */
-const VAIN_TRIES = 4;
+const MAX_FAILED_TRIES = 4;
 
 /**
  * Returns the failure on a milder machine, or the same object if no milder one fails. It prefers
@@ -131,7 +131,7 @@ export function* shrinkMachine(
     yield* shrinkSites(distinct(sites.toReversed()), only('interruptions'), replayer);
   }
   if (byOccasion && (yield* isObserved())) {
-    const patience = new Patience(replayer, VAIN_TRIES);
+    const patience = new Patience(replayer, MAX_FAILED_TRIES);
     for (const name of remaining()) {
       if (patience.isOver()) break;
       if (yield* acceptsWithMovedFaults(without([name]))) patience.renew();
@@ -140,7 +140,7 @@ export function* shrinkMachine(
       const all = distinct(best.occasions).filter(({ behaviour }) => behaviour === name);
       const acceptsOnly = only(name);
       if (all.length === 0 || patience.isOver() || !(yield* acceptsOnly(all))) continue;
-      const kept = yield* replayer.fewest(all, acceptsOnly, { vainTries: VAIN_TRIES });
+      const kept = yield* replayer.fewest(all, acceptsOnly, { maxFailedTries: MAX_FAILED_TRIES });
       if (kept.length <= NAMED) patience.renew();
     }
     yield* preferLinux();

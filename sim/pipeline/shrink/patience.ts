@@ -5,7 +5,7 @@ import type { Work } from './play.ts';
 interface Replayer {
   readonly replays: number;
   readonly work: number;
-  readonly vainWork: number;
+  readonly maxFailedWork: number;
   hasGivenUp: boolean;
 }
 
@@ -24,7 +24,7 @@ export class Patience {
 
   renew(): void {
     this.lastTry = this.replayer.replays + this.leastTries;
-    this.lastWork = this.replayer.work + this.replayer.vainWork;
+    this.lastWork = this.replayer.work + this.replayer.maxFailedWork;
   }
 
   /** Does work that does not belong to the pass. */

@@ -22,7 +22,7 @@ export interface Attempt {
 export const SLACK_US = 500_000;
 
 /** The tries in a row that may remove nothing from a list, however costly they are. */
-const VAIN_REMOVALS = 12;
+const MAX_FAILED_REMOVALS = 12;
 
 /** Tests a part of a list. `next` has the parts that follow if the run with this one passes. */
 type ListTest<Item> = (some: Item[], next: Iterable<Item[]>) => Work<unknown>;
@@ -34,7 +34,7 @@ export class Replayer {
   /** True once a candidate was skipped or interrupted. Then minimality has not been shown. */
   wasCutShort = false;
   /** The work that a pass may spend without a gain; see `Patience`. */
-  vainWork = Infinity;
+  maxFailedWork = Infinity;
   /** True once a pass has ended for that reason. */
   hasGivenUp = false;
   /** A program has called `isRemoved` in the failing run. */
@@ -57,7 +57,7 @@ export class Replayer {
   }
 
   get isCostly(): boolean {
-    return this.vainWork < Infinity;
+    return this.maxFailedWork < Infinity;
   }
 
   /** Ask only with work left to do. A shrinker with a `share` leaves the rest to later ones. */
@@ -88,10 +88,10 @@ export class Replayer {
   *fewest<Item>(
     items: Item[],
     fails: ListTest<Item>,
-    { share = 1, vainTries = VAIN_REMOVALS } = {},
+    { share = 1, maxFailedTries = MAX_FAILED_REMOVALS } = {},
   ): Work<Item[]> {
     let kept = items;
-    const patience = new Patience(this, vainTries);
+    const patience = new Patience(this, maxFailedTries);
     const isOver = () => this.mustStop(share) || patience.isOver();
     const list = { length: () => kept.length, isOver, untilMinimal: true };
     /** The ranges of `kept` that are needed. The last round would try some of them again. */

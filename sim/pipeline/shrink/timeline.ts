@@ -23,7 +23,7 @@ interface Run {
 }
 
 /** The tries in a row that may move or shorten a fault without a gain, however costly they are. */
-const VAIN_MOVES = 4;
+const MAX_FAILED_MOVES = 4;
 /** A move counts as a gain if it leaves at most this share of the events. */
 const GAIN = 0.85;
 /** A shorter run is cheap to shrink as it is. */
@@ -73,7 +73,7 @@ export function* shrinkTimeline(
   const calm: Moment[] = [];
   const faultFree = { ...best.timeline, faults: [] };
   if (found.faults.length > 0) best = (yield* attempt(faultFree, calm)) ?? best;
-  const patience = new Patience(replayer, VAIN_MOVES);
+  const patience = new Patience(replayer, MAX_FAILED_MOVES);
   // A late failure mostly needs only its last faults. At the start of a run, each try is cheap.
   const isLate = !keepsDuration && !onlyRemoves && best.moments.length > LONG_EVENTS;
   for (const tail of isLate ? earlyTails(best.timeline.faults, best.moments, calm, 2) : []) {

@@ -5,6 +5,11 @@ import { liesAbout } from '../../faults/index.ts';
 import { observationOf } from '../strategies/liveness.ts';
 import type { Chooser } from './chooser.ts';
 
+/** Without a leader a request may go to any node, where it can start an election. */
+const ANY_NODE_PERCENT = 50;
+/** A burst leaves some nodes out, so that they fall an epoch behind. */
+const SPARED_ONE_IN = 3;
+
 /** Each timer name and request kind gets one of these probabilities per run, in percent. */
 const SHARES = [4, 25, 100, 100];
 /** One burst in `LONE_BURSTS` fires a single timer repeatedly, up to `LONGEST_BURST` times. */
@@ -19,11 +24,12 @@ export function operation(
   lacksLeader: boolean,
 ): number {
   const { choices, settings, salt } = chooser;
-  const toAnyone = chooser.percent(lacksLeader ? 50 : settings.misdirected);
+  const toAnyone = chooser.percent(lacksLeader ? ANY_NODE_PERCENT : settings.misdirected);
   const one = valueOf(salt, world.nodes.length);
   const focus = chooser.percent(settings.focus) && isPeer(observationOf(world, one)) ? one : -1;
   // The requests for one node are adjacent, ordered by kind.
-  let [last, kind] = [-1, 0];
+  let last = -1;
+  let kind = 0;
   return chooser.pick(ChoiceClass.client, (i) => {
     const event = choices.at(i);
     if (event !== null) return event.kind === EventKind.invoke ? 100 : 0;
@@ -48,7 +54,8 @@ export function clientTimer(chooser: Chooser): number {
   if (choice < 0) return -1;
   // A timeout sends nothing itself. The retry timer that follows does.
   const { choices, planned } = chooser;
-  const [client, deliveries] = [choices.actor(choice), choices.startOf(ChoiceClass.client)];
+  const client = choices.actor(choice);
+  const deliveries = choices.startOf(ChoiceClass.client);
   planned.push(() =>
     choices.startOf(ChoiceClass.client) > deliveries
       ? -1
@@ -58,12 +65,13 @@ export function clientTimer(chooser: Chooser): number {
 }
 
 /** Fires the latest timer of a node that is not isolated. It is usually the election timeout. */
-export function suspicion(chooser: Chooser, isolated: readonly number[]): number {
+export function electionTimeout(chooser: Chooser, isolated: readonly number[]): number {
   const { choices } = chooser;
   let last = chooser.pick(ChoiceClass.timer, (i) => !isolated.includes(choices.actor(i)));
   if (last < 0) return -1;
   for (let i = choices.startOf(ChoiceClass.timer); i < choices.startOf(ChoiceClass.restart); i++) {
-    const [one, other] = [choices.at(i), choices.at(last)] as [PendingEvent, PendingEvent];
+    const one = choices.at(i) as PendingEvent;
+    const other = choices.at(last) as PendingEvent;
     if (one.actor === other.actor && one.at > other.at) last = i;
   }
   return last;
@@ -88,7 +96,9 @@ export function timer(chooser: Chooser, world: World): number {
   const nodes =
     chooser.below(LONE_BURSTS) === 0
       ? Array<number>(chooser.below(LONGEST_BURST)).fill(actor)
-      : [...world.nodes.keys()].filter((node) => node !== actor && chooser.below(3) > 0);
+      : [...world.nodes.keys()].filter(
+          (node) => node !== actor && chooser.below(SPARED_ONE_IN) > 0,
+        );
   for (const node of nodes) {
     const isIt = (i: number) => timerAt(i).actor === node && timerAt(i).name === name;
     planned.push(() => chooser.pick(ChoiceClass.timer, isIt));

@@ -4,7 +4,16 @@ import { liesAbout } from '../../faults/index.ts';
 import type { Chooser } from './chooser.ts';
 import { lieFor, typeOf, type Filter } from './filter.ts';
 
-/** Half of all releases choose among this many latest messages. */
+/** A rare type of message has seldom been tested with a delay. */
+const HOLD_RARE_PERCENT = 50;
+/** A recent message is more likely to have an effect than an old one. */
+const RELEASE_LATEST_PERCENT = 50;
+/** It takes several late messages of one type to form a quorum. */
+const RELEASE_GROUP_PERCENT = 30;
+/** The newer message may follow the stale one, or stay held so that it repairs nothing. */
+const DELIVER_BOTH_PERCENT = 50;
+
+/** This many messages count as recent. */
 const LATEST = 4;
 const LONGEST_BACKLOG = 8;
 
@@ -58,7 +67,7 @@ export class Deliveries {
       if (choice < 0) continue;
       const isRare = chooser.isNovel(typeOf(event)) && this.world.eventIndex > this.usualUntil;
       const lie = this.lieAbout(event, isRare);
-      if (lie === null && isRare && chooser.percent(50)) continue;
+      if (lie === null && isRare && chooser.percent(HOLD_RARE_PERCENT)) continue;
       return (
         lie ??
         this.crossing(event) ??
@@ -74,7 +83,7 @@ export class Deliveries {
   /** A random matching message, held or not, or -1 if there is none. */
   release(isMeant: (event: PendingEvent) => boolean): number {
     const { chooser } = this;
-    const found = this.latest(chooser.percent(50) ? LATEST : Infinity, isMeant);
+    const found = this.latest(chooser.percent(RELEASE_LATEST_PERCENT) ? LATEST : Infinity, isMeant);
     return this.indexOf(found[chooser.below(found.length)]);
   }
 
@@ -82,7 +91,7 @@ export class Deliveries {
   releaseSome(): number {
     const { chooser } = this;
     const choice = this.release(() => true);
-    if (choice < 0 || !chooser.percent(30)) return choice;
+    if (choice < 0 || !chooser.percent(RELEASE_GROUP_PERCENT)) return choice;
     const first = chooser.choices.delivery(choice);
     const isLike = (event: PendingEvent) =>
       event.actor === first.actor && typeOf(event) === typeOf(first);
@@ -112,7 +121,7 @@ export class Deliveries {
     if (!chooser.percent(chooser.settings.swap)) return null;
     const choice = this.release((old) => isAhead(old, event) && typeOf(old) === typeOf(event));
     if (choice < 0) return null;
-    if (chooser.percent(50)) this.fresh.push(event);
+    if (chooser.percent(DELIVER_BOTH_PERCENT)) this.fresh.push(event);
     return choice;
   }
 

@@ -4,6 +4,14 @@ import type { AnyMessage, PendingEvent } from '../../engine/index.ts';
 import { liesAbout } from '../../faults/index.ts';
 import type { Settings } from './settings.ts';
 
+/** Most rules select receivers, because then only some nodes learn of a broadcast. */
+const BY_SENDER_ONE_IN = 4;
+/** A rule holds back a little more than half, so that a quorum is often just missed. */
+const HELD_OF_FIVE = 3;
+/** A lie to all tests validation, and a lie to some is equivocation. */
+const LIE_TO_ALL_ONE_IN = 2;
+const HEARS_LIE_ONE_IN = 2;
+
 export class Filter {
   readonly isolated: readonly number[];
   /** While set, only isolation holds messages back. */
@@ -29,8 +37,8 @@ export class Filter {
     if (kind === EventKind.request) return false;
     const rule = ruleFor(salt, event);
     if (valueOf(rule, 100) >= settings.byType) return false;
-    const isBySender = from >= 0 && from < nodes && valueOf(mix(rule, -1), 4) === 0;
-    return valueOf(mix(rule, isBySender ? from : actor), 5) < 3;
+    const isBySender = from >= 0 && from < nodes && valueOf(mix(rule, -1), BY_SENDER_ONE_IN) === 0;
+    return valueOf(mix(rule, isBySender ? from : actor), 5) < HELD_OF_FIVE;
   }
 }
 
@@ -41,8 +49,8 @@ export class Filter {
 export function lieFor({ lying }: Settings, salt: number, event: PendingEvent): number {
   const rule = ruleFor(salt, event);
   if (valueOf(rule, 100) >= lying) return -1;
-  const isForAll = valueOf(mix(rule, -1), 2) === 0;
-  const hears = isForAll || valueOf(mix(salt, event.actor), 2) === 0;
+  const isForAll = valueOf(mix(rule, -1), LIE_TO_ALL_ONE_IN) === 0;
+  const hears = isForAll || valueOf(mix(salt, event.actor), HEARS_LIE_ONE_IN) === 0;
   return hears ? valueOf(mix(rule, -2), liesAbout) : -1;
 }
 

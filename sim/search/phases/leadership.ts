@@ -12,15 +12,21 @@ export interface Leadership {
 }
 
 export function leadershipOf(world: World, isolated: readonly number[]): Leadership {
-  let [leader, epoch, decided] = [-1, -1, 0];
-  let [isNeeded, isThere] = [false, false];
+  let leader = -1;
+  let epoch = -1;
+  let decided = 0;
+  let isNeeded = false;
+  let isThere = false;
   for (const { index } of world.nodes) {
     const seen = observationOf(world, index);
     if (seen === null) continue;
     decided = Math.max(decided, seen.decided);
     isNeeded ||= seen.log !== null || seen.quorum !== undefined;
     isThere ||= seen.leads && !isolated.includes(index);
-    if (seen.leads && seen.epoch > epoch) [leader, epoch] = [index, seen.epoch];
+    if (seen.leads && seen.epoch > epoch) {
+      leader = index;
+      epoch = seen.epoch;
+    }
   }
   return { leader, lacksLeader: isNeeded && !isThere, progress: epoch + decided };
 }

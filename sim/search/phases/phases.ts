@@ -14,7 +14,7 @@ import {
   novelTimer,
   operation,
   settle,
-  suspicion,
+  electionTimeout,
   timer,
   twin,
 } from './actions.ts';
@@ -23,6 +23,18 @@ import { Deliveries } from './deliveries.ts';
 import { Filter } from './filter.ts';
 import { leadershipOf } from './leadership.ts';
 import { Restarts } from './restarts.ts';
+
+/** Most phases leave the choice of the minority to chance, so that logs can grow. */
+const ISOLATE_LEADER_PERCENT = 30;
+/** A node that is cut off right after a change knows something that the others do not. */
+const ISOLATE_CHANGED_PERCENT = 65;
+/** Little else can happen while no node leads. */
+const ELECTION_PERCENT = 85;
+/** Leaders change less often than all nodes together, so each change gets more faults. */
+const LEADER_CHANGE_FACTOR = 3;
+/** Old messages and a rival candidate each test what a restarted node has forgotten. */
+const RELEASE_AFTER_CRASH_PERCENT = 50;
+const ELECTION_AFTER_CRASH_PERCENT = 60;
 
 /** The weights of actions that are the same in all runs. */
 const RESTART = 20;
@@ -55,7 +67,7 @@ export class Phases implements Strategy {
   private settles = false;
   private progress = 0;
   /** Actions of this phase since the last progress. */
-  private fruitless = 0;
+  private actionsWithoutProgress = 0;
 
   /** The run must use the chooser's `choices`. */
   constructor(
@@ -95,7 +107,7 @@ export class Phases implements Strategy {
     const { choices, settings } = chooser;
     if (this.world.now > this.untilUs) return -1;
     const changed = this.changed();
-    if (changed >= 0) this.strike(changed);
+    if (changed >= 0) this.onChange(changed);
     if (this.last !== null) this.restarts?.after(this.last);
     let choice = chooser.nextPlanned();
     deliveries.collect();
@@ -114,20 +126,20 @@ export class Phases implements Strategy {
     const { chooser, world } = this;
     const { turn, patience, election } = chooser.settings;
     const { leader, progress } = leadershipOf(world, this.filter.isolated);
-    this.fruitless = progress === this.progress ? this.fruitless + 1 : 0;
+    this.actionsWithoutProgress = progress === this.progress ? this.actionsWithoutProgress + 1 : 0;
     this.progress = progress;
     if (this.restarts?.contest(leader) === true) {
       this.filter = new Filter(chooser.settings, chooser.bits(), world.nodes.length, []);
       return chooser.nextPlanned();
     }
-    if (this.fruitless > patience || (!this.lacksLeader && chooser.percent(turn))) {
-      this.filter = this.drawFilter(chooser.percent(30) ? leader : -1);
+    if (this.actionsWithoutProgress > patience || (!this.lacksLeader && chooser.percent(turn))) {
+      this.filter = this.drawFilter(chooser.percent(ISOLATE_LEADER_PERCENT) ? leader : -1);
     }
     const { isolated } = this.filter;
     this.lacksLeader = leadershipOf(world, isolated).lacksLeader;
-    this.filter.isLenient = this.lacksLeader && this.fruitless > 1;
-    const elects = this.lacksLeader && chooser.percent(leader < 0 ? 85 : election);
-    return elects ? suspicion(chooser, isolated) : novelTimer(chooser);
+    this.filter.isLenient = this.lacksLeader && this.actionsWithoutProgress > 1;
+    const elects = this.lacksLeader && chooser.percent(leader < 0 ? ELECTION_PERCENT : election);
+    return elects ? electionTimeout(chooser, isolated) : novelTimer(chooser);
   }
 
   private settle(): number {
@@ -181,16 +193,15 @@ export class Phases implements Strategy {
   }
 
   /** Reacts to a change at a node. */
-  private strike(node: number): void {
+  private onChange(node: number): void {
     const { chooser, deliveries } = this;
     const { choices, settings, planned } = chooser;
     this.filter.isLenient = false;
-    // Leaders change less often than all nodes together.
     const follows = (share: number) =>
-      chooser.percent(share * (settings.watches === 'all' ? 1 : 3));
+      chooser.percent(share * (settings.watches === 'all' ? 1 : LEADER_CHANGE_FACTOR));
     const isBusy = planned.length > 0;
     if (follows(settings.turnAtChange))
-      this.filter = this.drawFilter(chooser.percent(65) ? node : -1);
+      this.filter = this.drawFilter(chooser.percent(ISOLATE_CHANGED_PERCENT) ? node : -1);
     if (isBusy) return;
     if (follows(settings.operationAtChange)) planned.push(() => this.operations(node));
     const crashes = follows(deliveries.isWriting(node) ? UNSYNCED_CRASH : settings.crashAtChange);
@@ -198,12 +209,14 @@ export class Phases implements Strategy {
       planned.push(() => chooser.pick(fault, (i) => choices.actor(i) === node));
     }
     const release = () => deliveries.release(({ actor }) => actor === node);
-    if (crashes ? chooser.percent(50) : follows(settings.releaseAtChange)) {
+    if (
+      crashes ? chooser.percent(RELEASE_AFTER_CRASH_PERCENT) : follows(settings.releaseAtChange)
+    ) {
       planned.push(release, release, release);
     }
-    if (crashes && chooser.percent(60)) {
+    if (crashes && chooser.percent(ELECTION_AFTER_CRASH_PERCENT)) {
       // A rival starts an election before it learns what the crashed node has forgotten.
-      planned.push(() => suspicion(chooser, []), release);
+      planned.push(() => electionTimeout(chooser, []), release);
     }
     if (follows(settings.actionAtChange)) planned.push(() => this.action());
   }
@@ -212,7 +225,7 @@ export class Phases implements Strategy {
   private drawFilter(victim = -1): Filter {
     const { chooser, spare } = this;
     const nodes = this.world.nodes.length;
-    this.fruitless = 0;
+    this.actionsWithoutProgress = 0;
     if (chooser.percent(chooser.settings.twinAtTurn)) chooser.planned.push(() => twin(chooser));
     const isolates = chooser.percent(chooser.settings.isolation);
     const isolated = isolates

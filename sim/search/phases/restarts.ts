@@ -1,15 +1,24 @@
 /**
  * Restarts a node right after it has told others something, and then tempts it to say otherwise.
- * A run picks kinds of steps and strikes at each step of those kinds, because a quorum forgets a
+ * A run picks kinds of steps and restarts at each step of those kinds, because a quorum forgets a
  * promise only if several of its nodes do.
  */
 import { ChoiceClass, EventKind, isForkable, mixString, valueOf } from '../../engine/index.ts';
 import type { PendingEvent, World } from '../../engine/index.ts';
+import { pick } from '../../faults/index.ts';
 import { observationOf } from '../strategies/liveness.ts';
-import { clientTimer, suspicion } from './actions.ts';
+import { clientTimer, electionTimeout } from './actions.ts';
 import type { Chooser } from './chooser.ts';
 import type { Deliveries } from './deliveries.ts';
 import { typeOf } from './filter.ts';
+
+/** Each run draws one of each. Both slow down progress, so some runs do without. */
+const HOLDING_PERCENTS = [0, 40, 80];
+const RIVALRY_PERCENTS = [0, 15, 30];
+/** A client's retry may make the restarted node handle one request twice. */
+const CLIENT_RETRY_PERCENT = 30;
+/** The leader's next round makes followers promise again while campaigns are under way. */
+const LEADER_ROUND_PERCENT = 70;
 
 /** The share of kinds that a run picks, in percent. A single value is missing from the disk: */
 const UNSAVED_VALUE = 85;
@@ -31,8 +40,8 @@ export class Restarts {
     this.chooser = chooser;
     this.deliveries = deliveries;
     this.world = world;
-    this.holding = 40 * chooser.below(3);
-    this.rivalry = 15 * chooser.below(3);
+    this.holding = pick((bound) => chooser.below(bound), HOLDING_PERCENTS);
+    this.rivalry = pick((bound) => chooser.below(bound), RIVALRY_PERCENTS);
   }
 
   /** May plan a restart of the node at which `last` has just happened. */
@@ -52,7 +61,7 @@ export class Restarts {
       event.actor === node && event.from !== last.from && typeOf(event) === typeOf(last);
     const moves = [fault(ChoiceClass.crash), fault(ChoiceClass.restart)];
     moves.push(() => deliveries.release(isRival));
-    if (chooser.percent(30)) moves.push(() => clientTimer(chooser));
+    if (chooser.percent(CLIENT_RETRY_PERCENT)) moves.push(() => clientTimer(chooser));
     planned.unshift(...moves);
   }
 
@@ -65,7 +74,7 @@ export class Restarts {
     if (leader < 0 || !chooser.percent(this.rivalry)) return false;
     const nodes = [...world.nodes.keys()];
     const timeoutAt = (node: number) => () =>
-      suspicion(
+      electionTimeout(
         chooser,
         nodes.filter((other) => other !== node),
       );
@@ -74,7 +83,7 @@ export class Restarts {
       return -1;
     };
     for (const node of nodes) if (node !== leader) chooser.planned.push(timeoutAt(node), hold);
-    if (chooser.percent(70)) chooser.planned.push(timeoutAt(leader));
+    if (chooser.percent(LEADER_ROUND_PERCENT)) chooser.planned.push(timeoutAt(leader));
     return true;
   }
 
@@ -94,7 +103,8 @@ export class Restarts {
     const { state, durable } = world.nodes[node] as { state: Fields; durable: Fields };
     let share = seen.leader === null ? UNSETTLED : OTHER;
     for (const field of world.protocol.durable) {
-      const [held, saved] = [state?.[field], durable?.[field]];
+      const held = state?.[field];
+      const saved = durable?.[field];
       if (held === saved) continue;
       if (typeof held !== 'object' && durable !== null) return UNSAVED_VALUE;
       if (versionOf(held) !== versionOf(saved)) share = UNSETTLED;

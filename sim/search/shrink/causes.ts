@@ -36,7 +36,8 @@ function renumbered(world: World, move: Move): Move {
   if (typeof field !== 'string' || typeof value !== 'number') return move;
   const truthIn = (message: Pick<Move, 'payload'> | null): unknown =>
     Reflect.get(message?.payload ?? {}, field);
-  const [before, now] = [truthIn(move.target), truthIn(findMove(world, move.target))];
+  const before = truthIn(move.target);
+  const now = truthIn(findMove(world, move.target));
   if (typeof before !== 'number' || typeof now !== 'number') return move;
   return { ...move, payload: { ...fault, value: value + now - before } };
 }

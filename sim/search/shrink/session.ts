@@ -220,7 +220,8 @@ export class Session {
   perform(world: World, moves: readonly Move[], find: Find = findMove): readonly Move[] {
     const before = workOf(world);
     const performed: Move[] = [];
-    let [next, detours] = [0, 0];
+    let next = 0;
+    let detours = 0;
     takeSteps(world.protocol, () => {
       const move = moves[next++];
       if (move === undefined || world.violation !== null) return false;

@@ -76,7 +76,8 @@ function sentence(need: Need, steps: readonly ShrunkStep[], last: number): strin
 
 /** The words of a label that have changed, or the whole label if it is a different event. */
 function wordsOf(label: string, was: string): string {
-  const [now, old] = [label.split(' '), was.split(' ')];
+  const now = label.split(' ');
+  const old = was.split(' ');
   const news = now.slice(2).filter((word) => !old.includes(word));
   const isOther = now[0] !== old[0] || now[1] !== old[1] || news.length === 0;
   return isOther ? `is ${label}` : `has ${news.join(' ')}`;

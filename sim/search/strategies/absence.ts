@@ -8,6 +8,9 @@ import { Aimer, type Gap } from './aimer.ts';
 import type { Setting } from './setting.ts';
 import type { TimedRun } from './timed.ts';
 
+/** The busiest member is usually the leader. */
+const BUSIEST_ONE_IN = 2;
+
 /** Only a disk that hangs stops some threads and not the others, so it gets half of the runs. */
 const HOLDS = ['disk', 'disk', 'disk', 'partition', 'partition', 'pause'] as const;
 const ENDS = ['kill', 'crash'] as const;
@@ -34,7 +37,7 @@ export class Absence extends Aimer {
     this.dueUs = Math.floor(this.windowUs / 8) + this.upTo(this.windowUs / 4);
   }
 
-  protected strikesIn(world: World, { nowUs, nextUs }: Gap): boolean {
+  protected injectsIn(world: World, { nowUs, nextUs }: Gap): boolean {
     const atUs = Math.max(this.dueUs, nowUs + 1);
     if (atUs >= Math.min(nextUs, this.windowUs - 1000)) return false;
     if (this.absent === null) this.hold(world, atUs);
@@ -44,7 +47,8 @@ export class Absence extends Aimer {
   }
 
   protected perform(world: World, event: PendingEvent): void {
-    const [to = '', from = ''] = [world.nodeIds[event.actor], world.nodeIds[event.from]];
+    const to = world.nodeIds[event.actor] ?? '';
+    const from = world.nodeIds[event.from] ?? '';
     if (to !== from && programOf(to) === programOf(from))
       this.heard.set(to, (this.heard.get(to) ?? 0) + 1);
     world.perform(event);
@@ -54,7 +58,7 @@ export class Absence extends Aimer {
     const { draw, heard, kind, setting, windowUs } = this;
     const members = membersAmong(setting.model[kind]);
     const busiest = members.reduce((a, b) => ((heard.get(b) ?? 0) > (heard.get(a) ?? 0) ? b : a));
-    this.absent = draw(2) === 0 ? busiest : pick(draw, members);
+    this.absent = draw(BUSIEST_ONE_IN) === 0 ? busiest : pick(draw, members);
     // It returns early enough for a failpoint to hit it while it catches up.
     const forUs = 1000 * Math.ceil((0.9 * (windowUs - atUs)) / 1000);
     this.inject(world, { kind, who: 0, atUs, forUs, holds: true }, [this.absent]);

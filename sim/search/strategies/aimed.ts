@@ -12,6 +12,26 @@ import type { FaultName } from '../../faults/index.ts';
 import { Aimer, kindOf, type Gap } from './aimer.ts';
 import { timedStrategy, type TimedRun } from './timed.ts';
 
+/** Swarm testing: one kind of fault may hide the harm of another. */
+const FEWER_KINDS_ONE_IN = 3;
+/** Some windows are far from any event. */
+const UNAIMED_OF_FOUR = [0, 1, 3];
+/** At the start all kinds of events are new, and would get the faults of every run. */
+const FROM_START_ONE_IN = 3;
+const START_DIVISORS = [1, 2, 4];
+/** The node that an event depends on need not take part in it. */
+const ANY_NODE_ONE_IN = 5;
+/** One replica that stays up hides what the others lose. */
+const ALL_REPLICAS_ONE_IN = 3;
+/** Replication survives single faults. A typical pair is an isolated leader whose replicas crash. */
+const SECOND_FAULT_ONE_IN = 2;
+const SECOND_ENDS_PROCESS_ONE_IN = 2;
+const SECOND_AT_SAME_NODE_ONE_IN = 3;
+/** A restart does its harm at once, but other faults must outlast a timeout. */
+const LONG_RESTARTS_OF_EIGHT = 1;
+const LONG_OTHERS_OF_EIGHT = 5;
+const LENGTH_DIVISORS = [1, 2, 4, 8];
+
 export const aimed = timedStrategy(
   'aimed',
   'faults just before and after events (Schism), after Alagappan et al., PACE, OSDI 2016',
@@ -40,29 +60,31 @@ class AtAnyEvent extends Aimer {
     super(run);
     const { setting, draw } = run;
     const all = Object.keys(setting.model) as FaultName[];
-    this.kinds = draw(3) > 0 ? all : drawKinds(all, draw);
+    this.kinds = draw(FEWER_KINDS_ONE_IN) > 0 ? all : drawKinds(all, draw);
     this.left = this.kinds.length === 0 ? 0 : pick(draw, COUNTS);
     this.odds = pick(draw, ODDS);
-    this.unaimedOfFour = pick(draw, [0, 1, 3]);
-    this.fromUs = draw(3) === 0 ? 0 : this.upTo(this.windowUs / pick(draw, [1, 2, 4]));
+    this.unaimedOfFour = pick(draw, UNAIMED_OF_FOUR);
+    this.fromUs =
+      draw(FROM_START_ONE_IN) === 0 ? 0 : this.upTo(this.windowUs / pick(draw, START_DIVISORS));
   }
 
-  protected strikesIn(world: World, { nowUs, nextUs, next }: Gap): boolean {
+  protected injectsIn(world: World, { nowUs, nextUs, next }: Gap): boolean {
     const { last, fromUs, windowUs } = this;
     this.last = null;
     if (last !== null) {
-      if (this.followsRule(world) && this.strike(world, last.event, nowUs + 1)) return true;
+      if (this.followsRule(world) && this.aimAt(world, last.event, nowUs + 1)) return true;
       if (this.consider(world, last.event, last.kind, nowUs + 1)) return true;
     }
     const isDue = this.isUnaimed && nowUs < fromUs && fromUs < Math.min(nextUs, windowUs);
-    if (isDue && this.strike(world, null, fromUs)) return true;
+    if (isDue && this.aimAt(world, null, fromUs)) return true;
     const isAim = next !== null && nextUs < windowUs && next.kind !== EventKind.fault;
     return isAim && this.consider(world, next, kindOf(world, next), nextUs - 1);
   }
 
   protected perform(world: World, event: PendingEvent): void {
     const { counters } = world;
-    const [{ sent }, kind] = [counters, kindOf(world, event)];
+    const { sent } = counters;
+    const kind = kindOf(world, event);
     world.perform(event);
     if (event.kind === EventKind.fault) return;
     const isWriting = (world.nodes[event.actor]?.disk.writes.length ?? 0) > 0;
@@ -74,30 +96,34 @@ class AtAnyEvent extends Aimer {
     if (atUs < this.fromUs) return false;
     const times = (this.seen.get(moment) ?? 0) + 1;
     this.seen.set(moment, times);
-    return this.draw(this.odds * times) === 0 && this.strike(world, event, atUs);
+    return this.draw(this.odds * times) === 0 && this.aimAt(world, event, atUs);
   }
 
   /** Injects a fault, usually at a node involved in the event. False if no node may be hit. */
-  private strike(world: World, event: PendingEvent | null, atUs: number): boolean {
+  private aimAt(world: World, event: PendingEvent | null, atUs: number): boolean {
     const { draw, windowUs } = this;
     const kind = pick(draw, this.kinds);
     const targets = this.setting.model[kind] ?? [];
     const involved = [event?.actor, event?.from].map((i) => world.nodeIds[i ?? -1]);
     const near = involved.filter((one): one is string => targets.includes(one ?? ''));
-    const isAny = event === null || draw(5) === 0;
+    const isAny = event === null || draw(ANY_NODE_ONE_IN) === 0;
     if (!isAny && near.length === 0) return false;
     const node = pick(draw, isAny ? targets : near);
     const replicas = replicasOf(node, targets);
-    const isAlone = hitsOneNode(kind) || draw(3) > 0;
+    const isAlone = hitsOneNode(kind) || draw(ALL_REPLICAS_ONE_IN) > 0;
     let endUs = this.hit(world, kind, isAlone ? [node] : replicas, atUs);
     // A second, simultaneous fault hits the same node or its replicas.
     const otherKinds = this.kinds.filter((one) => one !== kind);
     const ending = otherKinds.filter(endsProcess);
-    if (otherKinds.length > 0 && draw(2) === 0) {
-      const second = pick(draw, ending.length > 0 && draw(2) === 0 ? ending : otherKinds);
+    if (otherKinds.length > 0 && draw(SECOND_FAULT_ONE_IN) === 0) {
+      const second = pick(
+        draw,
+        ending.length > 0 && draw(SECOND_ENDS_PROCESS_ONE_IN) === 0 ? ending : otherKinds,
+      );
       const allowed = this.setting.model[second] ?? [];
       const others = replicasOf(node, allowed).filter((other) => other !== node);
-      const isSame = hitsOneNode(second) || others.length === 0 || draw(3) === 0;
+      const isSame =
+        hitsOneNode(second) || others.length === 0 || draw(SECOND_AT_SAME_NODE_ONE_IN) === 0;
       const hit = isSame ? allowed.filter((one) => one === node) : others;
       endUs = Math.max(endUs, this.hit(world, second, hit, atUs));
     }
@@ -120,9 +146,9 @@ class AtAnyEvent extends Aimer {
   private lengthOf(kind: FaultName, restUs: number): number {
     const { draw } = this;
     const restMs = Math.max(1, Math.floor(restUs / 1000));
-    const isLong = draw(8) < (endsProcess(kind) ? 1 : 5);
+    const isLong = draw(8) < (endsProcess(kind) ? LONG_RESTARTS_OF_EIGHT : LONG_OTHERS_OF_EIGHT);
     const mostMs = isLong
-      ? Math.ceil(Math.min(restMs, this.windowUs / 1000 / pick(draw, [1, 2, 4, 8])))
+      ? Math.ceil(Math.min(restMs, this.windowUs / 1000 / pick(draw, LENGTH_DIVISORS)))
       : Math.min(restMs, 2 << draw(32 - Math.clz32(restMs)));
     return 1000 * (mostMs - draw(Math.ceil(mostMs / 2)));
   }

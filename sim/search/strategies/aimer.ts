@@ -8,6 +8,9 @@ import { UnderSearch, type Played } from '../search-strategy.ts';
 import type { Setting } from './setting.ts';
 import { inOrder, overtime, runUntil, takeSlice, type TimedRun } from './timed.ts';
 
+/** Some harm shows only long after its fault. */
+const FULL_LENGTH_ONE_IN = 4;
+
 /** Without an end-of-run rule, faults may occur until this fraction of the run. */
 const LATE_SHARE = 0.95;
 
@@ -26,7 +29,7 @@ export abstract class Aimer {
   /** The number of faults that may still come. */
   protected left = 0;
   private readonly run: TimedRun;
-  private hasStruck = false;
+  private hasInjected = false;
   private lastEndUs = 0;
   /** How often `sometimes` rules have become true. */
   private reached = 0;
@@ -34,13 +37,15 @@ export abstract class Aimer {
   private readonly usedLinks = new Set<number>();
 
   constructor(run: TimedRun) {
-    [this.run, this.setting, this.draw] = [run, run.setting, run.draw];
+    this.run = run;
+    this.setting = run.setting;
+    this.draw = run.draw;
     const { durationUs, needsEnd } = run.setting;
     this.windowUs = Math.floor(durationUs * (needsEnd ? FAULTY_SHARE : LATE_SHARE));
   }
 
   /** Whether it has injected a fault into the gap. */
-  protected abstract strikesIn(world: World, gap: Gap): boolean;
+  protected abstract injectsIn(world: World, gap: Gap): boolean;
   protected abstract perform(world: World, event: PendingEvent): void;
 
   *play(): Generator<void, Played, void> {
@@ -54,7 +59,7 @@ export abstract class Aimer {
     watch?.(world);
     while (world.counters.events < setting.maxEvents && this.aim(world)) yield;
     world.director = own;
-    if (this.hasStruck) {
+    if (this.hasInjected) {
       // An empty timeline tells liveness monitors that no more faults will come.
       const rest = new Timeline([]);
       rest.begin(world);
@@ -78,14 +83,16 @@ export abstract class Aimer {
 
   /** Returns the time at which the fault ends. */
   protected inject(world: World, draft: FaultDraft, hit: readonly string[]): number {
-    const [{ model, nodes }, { faults }, { kind, atUs, forUs }] = [this.setting, this.run, draft];
+    const { model, nodes } = this.setting;
+    const { faults } = this.run;
+    const { kind, atUs, forUs } = draft;
     const drawn = entriesAt(draft, hit, model[kind] ?? [], nodes, this.topologyOf(world));
     // Drops preparatory entries, such as a slow disk, that would start in the past.
     const all = drawn.filter((one) => one.atUs >= atUs);
     const entries = withOneLoss(all, faults);
     for (const entry of entries) scheduleTimed(world, entry);
     faults.push(...entries);
-    this.hasStruck ||= entries.length > 0;
+    this.hasInjected ||= entries.length > 0;
     const endUs = atUs + (entries.some((one) => 'forUs' in one) || endsProcess(kind) ? forUs : 0);
     this.lastEndUs = Math.max(this.lastEndUs, endUs);
     return endUs;
@@ -111,10 +118,11 @@ export abstract class Aimer {
   private step(world: World): boolean {
     if (this.left <= 0 || world.violation !== null) return false;
     const next = world.next();
-    const [nowUs, nextUs] = [world.now - world.readyAt, world.nextTime() - world.readyAt];
+    const nowUs = world.now - world.readyAt;
+    const nextUs = world.nextTime() - world.readyAt;
     // A fault never shares its time with an event, so a timeline repeats the order exactly.
     const hasRoom = nextUs > nowUs + 1 && nowUs + 1 < this.windowUs;
-    if (hasRoom && this.strikesIn(world, { nowUs, nextUs, next })) return true;
+    if (hasRoom && this.injectsIn(world, { nowUs, nextUs, next })) return true;
     if (next === null || nextUs >= this.windowUs) return false;
     if (next.from >= 0) this.usedLinks.add(linkOf(world, next.from, next.actor));
     this.perform(world, next);
@@ -124,7 +132,7 @@ export abstract class Aimer {
   /** When the run ends. Most bugs show soon after their faults, so most runs end early. */
   private endUs(): number {
     const { durationUs, needsEnd } = this.setting;
-    if (needsEnd || !this.hasStruck || this.draw(4) === 0) return durationUs;
+    if (needsEnd || !this.hasInjected || this.draw(FULL_LENGTH_ONE_IN) === 0) return durationUs;
     return Math.min(durationUs, this.lastEndUs + Math.ceil(durationUs / 5));
   }
 }

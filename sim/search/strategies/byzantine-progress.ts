@@ -7,6 +7,9 @@ import { needsWholePhase, pick } from '../../faults/index.ts';
 import type { BehaviourName, TimedFault } from '../../faults/index.ts';
 import { timedStrategy } from './timed.ts';
 
+/** A node misbehaves from the start, or after the cluster has done some work. */
+const LATEST_STARTS_MS = [1, 200];
+
 /** The behaviours that can block progress. The others only affect a receiver that has a bug. */
 const STALLING: readonly BehaviourName[] = [
   'silent',
@@ -28,7 +31,7 @@ export const byzantineProgress = timedStrategy(
   'byzantine-progress',
   'progress under permanent Byzantine faults; Clement et al., Aardvark, NSDI 2009',
   function* ({ context, setting, worldSeed, draw, watch, faults }) {
-    const atUs = 1000 * draw(pick(draw, [1, 200]));
+    const atUs = 1000 * draw(pick(draw, LATEST_STARTS_MS));
     const behaviours = [...new Set([pick(draw, STALLING), pick(draw, STALLING)])];
     const fault = { kind: 'byzantine', nodes: ['{liars}'], behaviours, ppm: 1_000_000 } as const;
     const entry: TimedFault = { atUs, fault };

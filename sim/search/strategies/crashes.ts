@@ -9,6 +9,13 @@ import { faultFreeAfter, UnderSearch, type SearchStrategy } from '../search-stra
 import { Rng } from '../rng.ts';
 import { stopMonitorsOfAllNodes } from './bare-quorum.ts';
 
+/** With a slow disk most crashes hit a write, because only then is something lost. */
+const UNAIMED_ONE_IN = 3;
+/** A node that stays down tests the failover, and one that returns tests the recovery. */
+const LAST_RESTARTS_ONE_IN = 2;
+/** If all nodes crash, only their disks remain. */
+const ALL_CRASH_ONE_IN = 2;
+
 /** The most events between two faults. */
 const MOST_EVENTS = 40;
 /** In one of this many runs, the nodes that crash stay down. */
@@ -28,7 +35,7 @@ export const crashes: SearchStrategy = {
       if (cascades) cascade(world, rng, count, horizon);
       const singles = cascades ? 0 : count;
       for (let i = 0; i < singles && world.violation === null; i++) {
-        if (world.config.disk.syncUs > 0 && rng.below(3) > 0) {
+        if (world.config.disk.syncUs > 0 && rng.below(UNAIMED_ONE_IN) > 0) {
           killWriter(world, rng, horizon);
           continue;
         }
@@ -36,7 +43,7 @@ export const crashes: SearchStrategy = {
         pass(world, rng.below(MOST_EVENTS));
         perform(world, { kind: 'crash', nodes: [node] });
         pass(world, rng.below(MOST_EVENTS));
-        const isBack = i + 1 < count || rng.below(2) === 0;
+        const isBack = i + 1 < count || rng.below(LAST_RESTARTS_ONE_IN) === 0;
         if (isBack) perform(world, { kind: 'restart', nodes: [node] });
       }
       const faultFree = faultFreeAfter(world.counters.events);
@@ -64,7 +71,7 @@ export const crashes: SearchStrategy = {
  */
 function cascade(world: World, rng: Rng, count: number, horizon: number): void {
   const { nodeIds } = world;
-  const isTotal = count >= nodeIds.length && rng.below(2) === 0;
+  const isTotal = count >= nodeIds.length && rng.below(ALL_CRASH_ONE_IN) === 0;
   const victims = shuffled(nodeIds.length, (bound) => rng.below(bound))
     .slice(0, isTotal ? count : Math.min(count, nodeIds.length - 1))
     .map((node) => nodeIds[node] as string);

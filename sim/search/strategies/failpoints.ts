@@ -8,6 +8,11 @@ import type { Draw, FaultModel, ReleasedFault, TimedFault } from '../../faults/i
 import type { Played, RunTimeline } from '../search-strategy.ts';
 import type { Setting } from './setting.ts';
 
+/** A full disk and one failing call take different error paths. */
+const FULL_DISK_ONE_IN = 2;
+/** A restart shows damage to files, but erases damage in memory. */
+const NO_RESTART_ONE_IN = 2;
+
 type Effect = keyof typeof kindOfEffect;
 
 interface Place extends FileCall {
@@ -21,10 +26,8 @@ const FEW_KINDS_IN_START = 8;
 const START_ODDS = 8;
 /** An earlier fault delays the call, and so may a change of the program. */
 const WITHIN_MS = 2000;
-const [DOWN_MS, STALL_MS] = [
-  [10, 100, 1000],
-  [500, 2000, 8000, 8000],
-];
+const DOWN_MS = [10, 100, 1000];
+const STALL_MS = [500, 2000, 8000, 8000];
 const ENDS = ['kill', 'crash'] as const;
 
 /** Null if the run has changed no file on a node that the model lets such a fault hit. */
@@ -42,17 +45,24 @@ export function withFailpoints(usual: Played, setting: Setting, draw: Draw): Run
     const mostMs = Math.min(pick(draw, effect === 'stall' ? STALL_MS : DOWN_MS), leftMs(atUs) - 1);
     const forMs = mostMs - draw(Math.ceil(mostMs / 2));
     const restMs = leftMs(atUs) - forMs;
-    const [nodes, nth, withinUs] = [[node], 1 + draw(calls), 1000 * Math.min(restMs, WITHIN_MS)];
+    const nodes = [node];
+    const nth = 1 + draw(calls);
+    const withinUs = 1000 * Math.min(restMs, WITHIN_MS);
     const fault: object = { kind: 'failpoint', nodes, before, file, nth, effect, withinUs };
     const length = effect !== 'fail' && { forUs: 1000 * forMs };
     const entry = { atUs: Math.max(0, atUs - 1), ...length, fault: fault as ReleasedFault };
     // Unlike one failing call, a full disk also refuses the retries, and spares a preallocated log.
-    if (setting.testsServer && before === 'create' && effects.includes('fail') && draw(2) === 0)
+    if (
+      setting.testsServer &&
+      before === 'create' &&
+      effects.includes('fail') &&
+      draw(FULL_DISK_ONE_IN) === 0
+    )
       return [
         { atUs: entry.atUs, forUs: 1000 * forMs, fault: { kind: 'disk', nodes, problem: 'full' } },
       ];
     const ends = ENDS.filter((kind) => model[kind]?.includes(node));
-    if (ends.length === 0 || draw(2) === 0) return [entry];
+    if (ends.length === 0 || draw(NO_RESTART_ONE_IN) === 0) return [entry];
     // What a fault has done to the files may show only at a later start.
     const laterUs = atUs + 1000 * (forMs + draw(restMs));
     return [entry, { atUs: laterUs, forUs: 1000, fault: { kind: pick(draw, ends), nodes } }];

@@ -12,6 +12,9 @@ import { observationOf } from './liveness.ts';
 import type { Setting } from './setting.ts';
 import { overtime, runUntil, takeSlice, timedStrategy } from './timed.ts';
 
+/** Most runs use partitions, after which the old leader still believes that it leads. */
+const RESTARTS_ONE_IN = 4;
+
 /** How many messages a server gets in its term before it is deposed. The first is often a vote. */
 const MESSAGES = [0, 0, 0, 0, 0, 1, 1, 2, 2, 2, 3, 4, 8];
 
@@ -53,7 +56,7 @@ class Plan {
   private losesTerms = false;
 
   constructor({ model: { partition, crash } }: Setting, draw: Draw, untilUs: number) {
-    this.restarts = partition === undefined || (crash !== undefined && draw(4) === 0);
+    this.restarts = partition === undefined || (crash !== undefined && draw(RESTARTS_ONE_IN) === 0);
     this.targets = (this.restarts ? crash : partition) ?? [];
     this.draw = draw;
     this.untilUs = untilUs;
@@ -84,7 +87,8 @@ class Plan {
 
   /** Whether to hit a server just before a message from another one arrives. */
   private isAim(world: World, node: number, from: number): boolean {
-    const [seen, sender] = [observationOf(world, node), observationOf(world, from)];
+    const seen = observationOf(world, node);
+    const sender = observationOf(world, from);
     if (seen === null || sender?.epoch !== seen.epoch || node === this.isolated) return false;
     if (!this.targets.includes(world.nodeIds[node] ?? '')) return false;
     if (this.losesTerms) return seen.leads && this.left-- <= 0;

@@ -26,6 +26,11 @@ import { driftBoundOf } from '../clocks.ts';
 import { needsAllNodes, stopMonitorsOfAllNodes } from './bare-quorum.ts';
 import { RandomWalk } from './random-walk.ts';
 
+/** A node that always times out first must not keep the others from electing a leader. */
+const FAST_CLOCK_ONE_IN = 3;
+/** Invariants that need all nodes share the checks with those that need a quorum. */
+const ALL_NODES_ONE_IN = 2;
+
 export interface LivenessOptions {
   /** The time to recover, and again to decide new requests, in virtual microseconds. */
   readonly boundUs: number;
@@ -95,7 +100,7 @@ export function withProgressCheck(
   const boundUs = isShort ? options.boundUs / SHORT_CHECKS : options.boundUs;
   // A deadline that the search does not know may assume healthy clocks.
   const mayDrift = driftBoundOf(world) === null && wholePhaseUs(world.config) === 0;
-  const isUneven = hasLog(world) && mayDrift && rng.below(3) === 0;
+  const isUneven = hasLog(world) && mayDrift && rng.below(FAST_CLOCK_ONE_IN) === 0;
   const fastNode = isUneven ? (core[rng.below(core.length)] as number) : -1;
   const violation = demandProgress(world, core, { ...options, boundUs, fastNode });
   return { events: world.counters.events, violation, world, worldSeed, ...faultFreeAfter(events) };
@@ -106,7 +111,7 @@ function keepsAllNodes(world: World, rng: Rng): boolean {
   const eventual = world.config.invariants.filter(isEventual);
   if (!eventual.some(needsAllNodes)) return false;
   const isQuorumAsked = takesProbes(world) || !eventual.every(needsAllNodes);
-  return !isQuorumAsked || rng.below(2) === 0;
+  return !isQuorumAsked || rng.below(ALL_NODES_ONE_IN) === 0;
 }
 
 /**

@@ -59,7 +59,8 @@ export class Moments {
   }
 
   before(world: World, event: PendingEvent): Moment {
-    const [asked, answered] = [this.requestIn(world, event), this.answeredBy(event)];
+    const asked = this.requestIn(world, event);
+    const answered = this.answeredBy(event);
     const { kind = 0, step = 0 } = asked ?? answered ?? {};
     const isDisk = event.kind === EventKind.disk;
     const input = isDisk ? (this.inputs.get(event.actor) ?? 0) : kind;
@@ -81,8 +82,10 @@ export class Moments {
   /** Call it just before the event is performed. */
   learn(world: World, event: PendingEvent): Moment {
     const moment = this.before(world, event);
-    [moment.times, moment.lastUs] = [moment.times + 1, event.at];
-    const [asked, answered] = [this.requestIn(world, event), this.answeredBy(event)];
+    moment.times = moment.times + 1;
+    moment.lastUs = event.at;
+    const asked = this.requestIn(world, event);
+    const answered = this.answeredBy(event);
     if (event.kind === EventKind.disk) this.syncs.set(event.actor, world.eventIndex + 1);
     else this.inputs.set(event.actor, kindOf(world, event));
     const key = messageOf(event)?.stream?.key ?? '';

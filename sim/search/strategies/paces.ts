@@ -13,7 +13,7 @@ export interface Pace {
   /** The chance of a fault before a kind of write is answered for the first time. */
   readonly novelty: number;
   /** How many idle times in four end in a recovery. */
-  readonly meetingsOfFour: number;
+  readonly beforeTimerOfFour: number;
   /** Times without a fault after each, in which its harm can show. */
   readonly restsMs: readonly number[];
   readonly lengthMs: (draw: Draw) => number;
@@ -35,7 +35,7 @@ export const paces: Readonly<Record<PaceName, Pace>> = {
     weights: { write: 16, written: 24, midway: 40, reply: 2, other: 1 },
     waitUs: 150_000,
     novelty: 0.15,
-    meetingsOfFour: 2,
+    beforeTimerOfFour: 2,
     restsMs: [10, 10, 150, 400, 700],
     lengthMs: briefMs,
   },
@@ -45,7 +45,7 @@ export const paces: Readonly<Record<PaceName, Pace>> = {
     weights: { write: 20, written: 16, midway: 120, reply: 8, other: 1 },
     waitUs: 400_000,
     novelty: 0.08,
-    meetingsOfFour: 0,
+    beforeTimerOfFour: 0,
     restsMs: [0, 50, 300],
     lengthMs: (draw) => pick(draw, TIMEOUTS_MS) + 100 + draw(1200),
   },
@@ -55,7 +55,7 @@ export const paces: Readonly<Record<PaceName, Pace>> = {
     weights: evenly,
     waitUs: 20_000,
     novelty: 0.12,
-    meetingsOfFour: 4,
+    beforeTimerOfFour: 4,
     restsMs: [0, 0, 0, 500],
     lengthMs: briefMs,
   },
@@ -65,7 +65,7 @@ export const paces: Readonly<Record<PaceName, Pace>> = {
     weights: { write: 8, written: 8, midway: 16, reply: 4, other: 1 },
     waitUs: 100_000,
     novelty: 0.15,
-    meetingsOfFour: 4,
+    beforeTimerOfFour: 4,
     restsMs: [10, 400],
     lengthMs: (draw) => 50 + draw(pick(draw, [300, 900])),
   },

@@ -13,6 +13,13 @@ import { withFailpoints } from './failpoints.ts';
 import type { Setting } from './setting.ts';
 import { Traffic } from './traffic.ts';
 
+/** Most faults hit servers, because that tests their callers' error paths. */
+const ANY_VICTIM_ONE_IN = 4;
+/** An outage begins early, because the run must outlast it. */
+const LATEST_OUTAGE_MS = 3000;
+/** Most outages begin at a write, which they leave half done. */
+const MAX_AIMED_OF_FOUR = 3;
+
 const SECOND = 1_000_000;
 /** Retry budgets and timeouts are mostly below one of these. */
 const OUTAGES_US = [35, 70, 70, 150, 320].map((seconds) => seconds * SECOND);
@@ -47,7 +54,9 @@ const REPEATS = 40;
 const REPEATS_US = 40 * SECOND;
 
 /** On average, a sequel costs at most this many usual runs, unless it has few events anyway. */
-const [SEQUEL_RUNS, CHEAP_EVENTS, MOST_EVENTS] = [2, 1500, 20_000];
+const SEQUEL_RUNS = 2;
+const CHEAP_EVENTS = 1500;
+const MOST_EVENTS = 20_000;
 /** Sparse calls of clients make the time after the usual duration this much cheaper. */
 const SPARSE_GAIN = 4;
 
@@ -145,7 +154,7 @@ function victimsOf(
   forServers: readonly FaultName[],
 ) {
   const aimed = forServers.filter((kind) => traffic.serversAmong(model[kind]).length > 0);
-  const areServers = aimed.length > 0 && draw(4) > 0;
+  const areServers = aimed.length > 0 && draw(ANY_VICTIM_ONE_IN) > 0;
   const kind = pick(draw, areServers ? aimed : kinds);
   const victims = areServers ? traffic.serversAmong(model[kind]) : (model[kind] ?? []);
   return { kind, victims, areServers };
@@ -160,8 +169,9 @@ function outage(player: Player, setting: Setting, { world: usual, traffic }: Pre
   // `finally` and the checks of services wait by themselves.
   const waitsForRule = usual.watchers.some(({ id }) => isEventually(id));
   const calmUs = (waitsForRule ? 30 : 10) * SECOND;
-  const anyUs = 1000 * (1 + draw(3000));
-  const [wanted, luck] = [pick(draw, OUTAGES_US), draw(100)];
+  const anyUs = 1000 * (1 + draw(LATEST_OUTAGE_MS));
+  const wanted = pick(draw, OUTAGES_US);
+  const luck = draw(100);
   const forUs = OUTAGES_US.findLast(
     (us) => us <= wanted && luck < percentOf(usual, anyUs + us + calmUs, setting, true),
   );
@@ -173,7 +183,7 @@ function outage(player: Player, setting: Setting, { world: usual, traffic }: Pre
   const hit = draw(areServers ? 4 : 2) === 0 ? [node] : group;
   const writes = traffic.writes.filter(({ between }) => between.includes(node));
   // The first writes of a run often only start its programs.
-  const isAimed = draw(4) < Math.min(3, writes.length);
+  const isAimed = draw(4) < Math.min(MAX_AIMED_OF_FOUR, writes.length);
   const atUs = isAimed ? Math.max(1, pick(draw, writes).atUs + pick(draw, [-1, 1])) : anyUs;
   // The first variant of a partition cuts a node off from all others.
   const who = areServers && kind === 'partition' ? 0 : draw(0x10_0000);

@@ -124,13 +124,17 @@ export class StaleLeader implements Strategy {
   private firstDue(enabled: Enabled): number {
     const deliveries = enabled.ends[ChoiceClass.deliver] as number;
     const timers = enabled.ends[ChoiceClass.timer] as number;
-    let [first, earliest] = [-1, Infinity];
+    let first = -1;
+    let earliest = Infinity;
     for (let i = 0; i < timers; i++) {
       const event = i < deliveries ? enabled.delivery(i) : enabled.at(i);
       // Operations start only as actions.
       if (event === null || event.at >= earliest || event.kind === EventKind.invoke) continue;
       const at = i < deliveries ? event.at + this.delayOf(event) : event.at;
-      if (at < earliest) [first, earliest] = [i, at];
+      if (at < earliest) {
+        first = i;
+        earliest = at;
+      }
     }
     return first;
   }

@@ -17,6 +17,11 @@ import type { SearchStrategy, UnderSearch } from '../search-strategy.ts';
 import { Rng } from '../rng.ts';
 import { driftBoundOf } from '../clocks.ts';
 
+/** Each kind of fault is in half of the runs, so all sets of kinds are equally likely. */
+const PART_ONE_IN = 2;
+/** More partitions would leave no time for progress between them. */
+const MAX_PARTITION_TENTHS = 5;
+
 /** When all faults of a run are over. */
 export const HEAL_AT_US = 4_000_000;
 /** Leaves time to check bounded liveness after the last fault. End-of-run checks may extend it. */
@@ -89,13 +94,16 @@ export function swarmPlan(
   isProcess = false,
 ): Omit<PlanConfig, 'faults'> & { readonly faults: readonly SwarmFault[] } {
   const rng = new Rng(seed);
-  const parts = planParts.filter(() => rng.below(2) === 0);
+  const parts = planParts.filter(() => rng.below(PART_ONE_IN) === 0);
   // Programs need no surviving majority, so even a single server may crash.
   const limit = isProcess ? nodes : undefined;
   const faults = ordinaryFaults(nodes, parts, 1 + rng.below(SLOWEST), limit);
-  const cuts = rng.below(2) === 0 ? [] : [randomPartitions((1 + rng.below(5)) / 10)];
+  const cuts =
+    rng.below(PART_ONE_IN) === 0
+      ? []
+      : [randomPartitions((1 + rng.below(MAX_PARTITION_TENTHS)) / 10)];
   const lies = isByzantine ? randomLies(1 + rng.below(SLOWEST)) : [];
-  const more = isProcess ? processParts.filter(() => rng.below(2) === 0) : [];
+  const more = isProcess ? processParts.filter(() => rng.below(PART_ONE_IN) === 0) : [];
   const ends = ordinaryFaults(nodes, more, 1 + rng.below(SLOWEST), limit);
   const tears = isProcess && parts.includes('disks') ? [tornWrites] : [];
   const all = [...faults, ...cuts, ...lies, ...ends, ...tears];

@@ -2,11 +2,11 @@
  * Replaces a leader as early as the protocol allows, and then asks the old one. A stale read needs
  * all of these steps within one lease or round of heartbeats, which chance rarely arranges:
  *
- * 1. `serving`: the request of one client, the writer, waits at a node, the heir. Another node
+ * 1. `serving`: the request of one client, the writer, waits at a node, the successor. Another node
  *    becomes leader and serves the other clients.
- * 2. `fading`: the leader's links fail one by one over some rounds of its timers. Replies that are
+ * 2. `isolating`: the leader's links fail one by one over some rounds of its timers. Replies that are
  *    held arrive rounds later. A follower may restart.
- * 3. `rivalry`: the heir's campaign reaches the others, and the writer works with the new leader.
+ * 3. `election`: the successor's campaign reaches the others, and the writer works with the new leader.
  * 4. `asking`: the other clients, who were idle, return to the old leader.
  *
  * Whatever is not held happens in the order in which it is due, so little time is wasted.
@@ -19,6 +19,18 @@ import { Rng } from '../rng.ts';
 import { forever, type SearchStrategy } from '../search-strategy.ts';
 import { observationOf } from './liveness.ts';
 import { staleLeader } from './stale-leader.ts';
+
+/** A restart may erase a promise to the leader. A quorum must forget, so few are spared. */
+const RESTARTS_ONE_IN = 3;
+const SPARED_ONE_IN = 4;
+/** A late reply may be counted for a newer round, or for a read that began after it. */
+const LATE_ROUND_ONE_IN = 3;
+const REPLIES_FOLLOW_ONE_IN = 2;
+/** Both use up time of the lease, so each is the rarer case. */
+const BUSY_ONE_IN = 3;
+const LATE_CAMPAIGN_ONE_IN = 3;
+/** A paused leader cannot step down, and a running one may renew its lease wrongly. */
+const PAUSE_ONE_IN = 2;
 
 export const takeover: SearchStrategy = {
   name: 'takeover',
@@ -43,15 +55,15 @@ export const takeover: SearchStrategy = {
   },
 };
 
-/** The most rounds of messages while the leader's links fail, and then until the heir acts. */
+/** The most rounds of messages while the leader's links fail, and then until the successor acts. */
 const ROUNDS = 4;
 /** The events for each node that the old leader gets to answer. */
 const LAST_EVENTS = 6;
 
 /** When a follower stops hearing the leader and when its replies stop arriving, in rounds. */
 interface Link {
-  readonly deafFrom: number;
-  readonly muteFrom: number;
+  readonly inboundCutFrom: number;
+  readonly outboundCutFrom: number;
   restarts: boolean;
 }
 
@@ -64,27 +76,27 @@ class Takeover implements Strategy {
   private readonly bounds: ScopedBounds;
   private readonly choices: Choices;
   private readonly links: readonly Link[];
-  /** The round in which the last link fails, and the one in which the heir acts. */
+  /** The round in which the last link fails, and the one in which the successor acts. */
   private readonly lastRound: number;
-  private readonly heirRound: number;
+  private readonly successorRound: number;
   /** Held replies arrive in this round, or else when the old leader is asked. */
   private readonly lateRound: number;
   private readonly repliesFollowRequest: boolean;
   /** A client keeps the leader busy while its links fail, which may start further rounds. */
   private readonly isBusy: boolean;
-  /** The heir stops hearing the leader so early that its campaign has already begun. */
-  private readonly isHeirReady: boolean;
-  /** The leader's timers stop when the heir acts, as in a pause. */
+  /** The successor stops hearing the leader so early that its campaign has already begun. */
+  private readonly isSuccessorReady: boolean;
+  /** The leader's timers stop when the successor acts, as in a pause. */
   private readonly pauses: boolean;
   /** For each round that has begun: the index of its first event. */
   private readonly rounds: number[] = [];
-  private stage: 'serving' | 'fading' | 'rivalry' | 'asking' = 'serving';
+  private stage: 'serving' | 'isolating' | 'election' | 'asking' = 'serving';
   /** Operations that may still begin in this stage. */
   private operations: number;
-  private heir = -1;
+  private successor = -1;
   private writer = -1;
-  /** The event from which a ready heir's links are held. */
-  private heirCutAt = Infinity;
+  /** The event from which a ready successor's links are held. */
+  private successorCutAt = Infinity;
   private hasCampaigned = false;
   private last: PendingEvent | null = null;
   private leader = -1;
@@ -105,18 +117,23 @@ class Takeover implements Strategy {
     const { nodes, clients } = this.world;
     this.operations = clients.length + rng.below(2);
     this.lastRound = 1 + rng.below(ROUNDS);
-    const restarts = rng.below(3) === 0;
+    const restarts = rng.below(RESTARTS_ONE_IN) === 0;
     this.links = nodes.map(() => {
-      const deafFrom = this.lastRound - this.some(this.lastRound);
-      const muteFrom = deafFrom - this.some(deafFrom);
-      return { deafFrom, muteFrom, restarts: restarts && rng.below(4) > 0 };
+      const inboundCutFrom = this.lastRound - this.some(this.lastRound);
+      const outboundCutFrom = inboundCutFrom - this.some(inboundCutFrom);
+      return {
+        inboundCutFrom,
+        outboundCutFrom,
+        restarts: restarts && rng.below(SPARED_ONE_IN) > 0,
+      };
     });
-    this.heirRound = this.lastRound + this.some(ROUNDS);
-    this.lateRound = rng.below(3) === 0 ? this.lastRound + rng.below(ROUNDS) : Infinity;
-    this.repliesFollowRequest = rng.below(2) === 0;
-    this.isBusy = rng.below(3) === 0;
-    this.isHeirReady = rng.below(3) > 0;
-    this.pauses = rng.below(2) === 0;
+    this.successorRound = this.lastRound + this.some(ROUNDS);
+    this.lateRound =
+      rng.below(LATE_ROUND_ONE_IN) === 0 ? this.lastRound + rng.below(ROUNDS) : Infinity;
+    this.repliesFollowRequest = rng.below(REPLIES_FOLLOW_ONE_IN) === 0;
+    this.isBusy = rng.below(BUSY_ONE_IN) === 0;
+    this.isSuccessorReady = rng.below(LATE_CAMPAIGN_ONE_IN) > 0;
+    this.pauses = rng.below(PAUSE_ONE_IN) === 0;
   }
 
   begin(): void {}
@@ -146,21 +163,24 @@ class Takeover implements Strategy {
     const sent = choice < 0 ? null : this.choices.delivery(choice);
     if (this.writer < 0 && sent?.kind === EventKind.request && !this.leads(sent.actor)) {
       const isRead = (sent.payload as Request).command.type === 'get';
-      if (!isRead) [this.writer, this.heir] = [actor, sent.actor];
+      if (!isRead) {
+        this.writer = actor;
+        this.successor = sent.actor;
+      }
     }
     if (kind === EventKind.request && actor === leader) this.wasAsked = stage === 'asking';
     if (kind !== EventKind.timer) return;
-    if (actor === this.heir) this.hasCampaigned ||= sent !== null;
+    if (actor === this.successor) this.hasCampaigned ||= sent !== null;
     else if (actor === leader) {
       if (stage !== 'serving' && sent !== null) this.rounds.push(world.eventIndex);
-    } else if (stage === 'fading' && this.rounds.length > this.lastRound) {
+    } else if (stage === 'isolating' && this.rounds.length > this.lastRound) {
       // The follower's promise may have run out.
-      this.beginRivalry();
+      this.beginElection();
     }
   }
 
-  private beginRivalry(): void {
-    this.stage = 'rivalry';
+  private beginElection(): void {
+    this.stage = 'election';
     this.operations = this.some(1);
   }
 
@@ -174,16 +194,16 @@ class Takeover implements Strategy {
         return client === writer || this.invocationOf(client) >= 0;
       });
       if (!isServed) return;
-      if (this.isHeirReady) {
-        this.heirCutAt = Math.min(this.heirCutAt, world.eventIndex + 1);
-        if (!this.hasCampaigned && this.hasTimer(this.heir)) return;
+      if (this.isSuccessorReady) {
+        this.successorCutAt = Math.min(this.successorCutAt, world.eventIndex + 1);
+        if (!this.hasCampaigned && this.hasTimer(this.successor)) return;
       }
-      this.stage = 'fading';
+      this.stage = 'isolating';
       this.rounds.push(world.eventIndex + 1);
       this.operations = this.isBusy ? 1 : 0;
-    } else if (stage === 'fading' && this.isOver(this.heirRound)) {
-      this.beginRivalry();
-    } else if (stage === 'rivalry' && this.operations === 0 && this.invocationOf(writer) >= 0) {
+    } else if (stage === 'isolating' && this.isOver(this.successorRound)) {
+      this.beginElection();
+    } else if (stage === 'election' && this.operations === 0 && this.invocationOf(writer) >= 0) {
       this.stage = 'asking';
       this.operations = 2 * world.clients.length;
       this.endsAt = world.eventIndex + LAST_EVENTS * world.nodes.length;
@@ -209,8 +229,8 @@ class Takeover implements Strategy {
     const down = this.find(ChoiceClass.restart, () => true);
     if (down >= 0 || this.stage === 'serving') return down;
     for (const [node, link] of this.links.entries()) {
-      const isFollower = node !== this.leader && node !== this.heir;
-      if (!link.restarts || !isFollower || !this.isOver(link.deafFrom)) continue;
+      const isFollower = node !== this.leader && node !== this.successor;
+      if (!link.restarts || !isFollower || !this.isOver(link.inboundCutFrom)) continue;
       link.restarts = false;
       return this.find(ChoiceClass.crash, (actor) => actor === node);
     }
@@ -220,11 +240,11 @@ class Takeover implements Strategy {
   private invocation(): number {
     const { writer, stage } = this;
     if (this.operations === 0) return -1;
-    if (stage === 'fading' && this.rounds.length <= this.lastRound) return -1;
+    if (stage === 'isolating' && this.rounds.length <= this.lastRound) return -1;
     const choice = this.find(
       ChoiceClass.client,
       (actor, event) =>
-        event?.kind === EventKind.invoke && (actor === writer) === (stage === 'rivalry'),
+        event?.kind === EventKind.invoke && (actor === writer) === (stage === 'election'),
     );
     if (choice >= 0) this.operations--;
     return choice;
@@ -232,35 +252,38 @@ class Takeover implements Strategy {
 
   private firstDue(): number {
     const { choices } = this;
-    let [first, earliest] = [-1, Infinity];
+    let first = -1;
+    let earliest = Infinity;
     for (let i = 0; i < choices.startOf(ChoiceClass.restart); i++) {
       const event = choices.at(i);
       if (event === null || event.at >= earliest || this.isHeld(event)) continue;
-      [first, earliest] = [i, event.at];
+      first = i;
+      earliest = event.at;
     }
     return first;
   }
 
   private isHeld(event: PendingEvent): boolean {
     const { kind, actor, from, cause } = event;
-    const { stage, leader, heir, writer, links, rounds } = this;
-    const isEarly = stage === 'serving' || stage === 'fading';
+    const { stage, leader, successor, writer, links, rounds } = this;
+    const isEarly = stage === 'serving' || stage === 'isolating';
     if (kind === EventKind.invoke) return true;
     if (kind === EventKind.timer) {
       if (!isEarly) return this.pauses && actor === leader;
-      return actor === heir && (this.hasCampaigned || this.heirCutAt === Infinity);
+      return actor === successor && (this.hasCampaigned || this.successorCutAt === Infinity);
     }
     if (from === writer || actor === writer) return isEarly || !this.hasRival();
     // A node that knows no leader would make the client back off.
     if (kind === EventKind.request && stage === 'serving')
       return observationOf(this.world, actor)?.leader === null;
-    const isCut = from === heir ? isEarly : from === leader && actor === heir;
-    if (isCut && cause >= this.heirCutAt) return true;
+    const isCut = from === successor ? isEarly : from === leader && actor === successor;
+    if (isCut && cause >= this.successorCutAt) return true;
     if (kind !== EventKind.message || stage === 'serving') return false;
-    if (from === leader) return cause >= (rounds[(links[actor]?.deafFrom ?? 0) + 1] ?? Infinity);
+    if (from === leader)
+      return cause >= (rounds[(links[actor]?.inboundCutFrom ?? 0) + 1] ?? Infinity);
     if (actor !== leader) return false;
     if (this.bounds.isNewsToLeader(event)) return true;
-    if (cause < (rounds[(links[from]?.muteFrom ?? 0) + 1] ?? Infinity)) return false;
+    if (cause < (rounds[(links[from]?.outboundCutFrom ?? 0) + 1] ?? Infinity)) return false;
     if (rounds.length > this.lateRound) return false;
     return stage !== 'asking' || (this.repliesFollowRequest && !this.wasAsked);
   }

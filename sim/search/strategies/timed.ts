@@ -72,7 +72,8 @@ export function timedStrategy(
       const inSlices = function* (number: number, watching?: Watch): ReturnType<Play> {
         const known = lastFailures.get(context);
         if (watching && known?.number === number) return yield* known.play(watching);
-        const [seed, worldSeed] = [context.seedOf(number), context.timedSeedOf(number)];
+        const seed = context.seedOf(number);
+        const worldSeed = context.timedSeedOf(number);
         const playing = (how: typeof play, setting: Setting, given: readonly TimedFault[] = []) =>
           function* (watch?: Watch) {
             const faults = [...given];
@@ -188,7 +189,8 @@ export function* overtime(
   // With a longer duration the clients would stop later, which would change the run.
   if (world.config.quietUs !== undefined) return durationUs;
   const wanted = () => waiting.map(({ monitor }) => monitor.overtimeUntil?.(world) ?? 0);
-  const [first, endedUs] = [wanted(), world.now];
+  const first = wanted();
+  const endedUs = world.now;
   const untilUs = world.violation === null ? Math.max(0, ...first) : 0;
   if (untilUs <= world.now) return durationUs;
   const isOpen = (us: number, i: number) => us > endedUs && us <= (first[i] ?? 0);

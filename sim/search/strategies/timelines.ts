@@ -2,6 +2,9 @@
 import { drawTimeline, FAULTY_SHARE } from '../../faults/index.ts';
 import { inOrder, playTimeline, timedStrategy } from './timed.ts';
 
+/** Short runs are cheaper, but some bugs need time. */
+const FULL_LENGTH_ONE_IN = 4;
+
 /** To save time, three runs in four have their faults within this fraction of the usual window. */
 const QUICK = 0.3;
 
@@ -12,7 +15,7 @@ export const timelines = timedStrategy(
     const { context, setting, worldSeed, draw, faults: drawn } = run;
     const { model, nodes, needsEnd } = setting;
     const own = context.scope.faultsOf?.(worldSeed);
-    const share = !own && Object.keys(model).length > 0 && draw(4) > 0 ? QUICK : 1;
+    const share = !own && Object.keys(model).length > 0 && draw(FULL_LENGTH_ONE_IN) > 0 ? QUICK : 1;
     const withinUs = setting.durationUs * FAULTY_SHARE * share;
     drawn.push(
       ...(own ?? drawTimeline(model, nodes, withinUs, draw, setting.topology)),

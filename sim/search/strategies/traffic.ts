@@ -15,7 +15,8 @@ export class Traffic {
       isUndisturbed &&= kind !== EventKind.fault;
       const message = kind === EventKind.message ? (payload as AnyMessage) : null;
       if (message?.stream?.up !== true) return;
-      const [caller = '', server = ''] = [world.nodeIds[from], world.nodeIds[actor]];
+      const caller = world.nodeIds[from] ?? '';
+      const server = world.nodeIds[actor] ?? '';
       this.callers.add(caller);
       if (isUndisturbed && !world.isStarting && isWrite?.(message) === true)
         this.writes.push({ atUs: at - world.readyAt, between: [caller, server] });

@@ -36,7 +36,8 @@ const decisions = (attempts: number): Pass => ({
 });
 
 /** A long run loses whole rounds before single events. A short one has none to spare. */
-const [SHORT, LONG] = [30, 100];
+const SHORT = 30;
+const LONG = 100;
 const rounds = (longest: number): Pass => ({
   name: 'rounds',
   run: (session) => removeRounds(session, longest),
