@@ -31,7 +31,9 @@ export function reportingTo(
 
 function report<T>(details: fc.RunDetails<T>, folder: string, options: VerdictOptions): void {
   const { numRuns, numSkips, runConfiguration, errorInstance: cause } = details;
-  const values = numRuns + numSkips - (runConfiguration.examples?.length ?? 0);
+  // fast-check generates a value before it looks at its time limit, and does not count that value.
+  const uncounted = details.interrupted && !details.failed ? 1 : 0;
+  const values = numRuns + numSkips + uncounted - (runConfiguration.examples?.length ?? 0);
   const groups = evidenceOfPlugin.get(details) ?? takeEvidence(values);
   if (!details.failed) return reportGaps(details, options, groups);
   throwCounterexample(details, folder);

@@ -60,9 +60,12 @@ export function reportIgnoredOption({ subject, requireAllRuns }: Source, random:
 }
 
 function versionSeenFrom(file: string): string | null {
+  const load = createRequire(file);
   try {
-    return (createRequire(file)('fast-check/package.json') as { version: string }).version;
-  } catch {
-    return null;
+    return (load('fast-check/package.json') as { version: string }).version;
+  } catch (error) {
+    // Early releases of version 3 do not export their manifest.
+    const isHidden = (error as { code?: string }).code === 'ERR_PACKAGE_PATH_NOT_EXPORTED';
+    return isHidden ? (load('fast-check') as typeof fc)['__version'] : null;
   }
 }

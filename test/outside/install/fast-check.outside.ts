@@ -19,6 +19,7 @@ test.each([
   expect(JSON.parse(project.read('results.json'))).toEqual({
     right: 'passed',
     idle: expect.stringMatching(/^inconclusive/),
+    late: expect.stringMatching(/time for only|interrupted after/),
     wrong: saved,
     kept: saved,
     keptUnbiased: saved,

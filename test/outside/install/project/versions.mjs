@@ -26,6 +26,12 @@ const long = { ...judged, numRuns: 1000 };
 const results = {
   right: await result(schedules(right, { strict: true }), judged),
   idle: await result(schedules(right, { ...idle, strict: true }), judged),
+  late: await result(
+    schedules(right, { strict: true }),
+    hasPlugins
+      ? { plugins: [plugin(), fc.interruptAfterTimeLimit(0)] }
+      : { reporter, interruptAfterTimeLimit: 0 },
+  ),
   wrong: await result(schedules(wrong, { regressions }), long),
   kept: await result(kept(), judged),
   keptUnbiased: await result(fc.noBias?.(kept()) ?? kept().noBias(), judged),
