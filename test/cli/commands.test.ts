@@ -205,7 +205,7 @@ test('no command that init writes or prints can download a package named schism'
   expect(fetching.map((line) => line.trim())).toEqual([
     'npx --no schism scenarios/lock.yaml',
     'To test your own programs: npx --no schism init --programs',
-    '- run: npx --no schism run --strict scenarios/leader-crash.yaml',
+    '- run: npx --no schism run --strict scenarios/leader-crash.yaml scenarios/lock.yaml',
   ]);
   expect(out).toContain(`npm install --save-dev --install-links ${quoted(process.cwd())} vitest`);
 });

@@ -24,6 +24,7 @@ jobs:
           restore-keys: campaigns-
       - name: Keep the last 14 campaigns
         run: ls -d out/campaigns/*/ 2>/dev/null | head -n -14 | xargs rm -rf
+      # Add each new scenario to this command.
       - run: >-
           npx --no schism campaign start ${scenarios.join(' ')} --time 1h --strict
           --out out/report.html --junit out/junit.xml
