@@ -15,5 +15,6 @@ test('one node at a time holds the lock, whatever network, disks and crashes do'
 test('a lease of which its holder does not know is found out', async () => {
   const leased = subject({ ...cluster, options: { lease: true } }, lock);
   const safe = fc.property(schedules(leased), (run) => run.holds());
-  await expect(async () => fc.assert(safe, { seed: 1 })).rejects.toThrow('hold the lock');
+  const check = async () => fc.assert(safe, { seed: 1, plugins: [plugin()] });
+  await expect(check).rejects.toThrow('hold the lock');
 });

@@ -38,4 +38,8 @@ test.each(nodes)('the five properties judge four Rafts on %s Node', async (node)
   for (const part of report.split('…\n')) expect(failed).toContain(part);
   expect(failed).toContain(replay);
   expect(await project.run(replay)).toContain('the same run');
+
+  // The guide to a whole protocol starts from these properties, which `init` makes strict.
+  await project.run('npx --no schism init --protocol');
+  expect(await project.run('npx --no vitest run lock.test')).toContain('2 passed (2)');
 });
