@@ -14,6 +14,7 @@ export type {
   Simulated,
   SimulateOptions,
 } from './frontends/simulate/index.ts';
+export type { CreateNode, Host, HostDisk, HostedNode } from './programs/classes/index.ts';
 export type {
   CounterAdapter,
   ListAppendAdapter,

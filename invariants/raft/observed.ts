@@ -25,6 +25,8 @@ export interface RaftSource {
   read(world: WorldView, node: number): ServerObservation | null;
   /** `read` looks at the server's state itself, and not at what the server has last reported. */
   readonly isCurrent?: boolean;
+  /** The server awaits a write, so a crash may take back what it shows. */
+  isWriting?(world: WorldView, node: number): boolean;
   /** The scenario does not name the invariants, so the code may not be a Raft. */
   readonly guess?: Guess;
 }
@@ -185,7 +187,9 @@ class Observed implements Monitor {
     this.hasLostTerm ||= before === UNSEEN && state.currentTerm < (this.terms[node] ?? 0);
     // A module cannot delay its observation until `persist()` ends, and has sent nothing since.
     const isUnsynced = isCurrent && world.nodes[node]?.waitsForDisk === true;
-    if (!isUnsynced) this.terms[node] = state.currentTerm;
+    if (!isUnsynced && this.source.isWriting?.(world, node) !== true) {
+      this.terms[node] = state.currentTerm;
+    }
     if (state.leads !== NONE) this.note('leader');
     if (state.lastIndex > 0) this.note('entry');
     if (state.commitIndex > 0) this.note('commit');

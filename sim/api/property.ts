@@ -15,6 +15,7 @@ export {
   Schedule,
   ScheduleArbitrary,
   schedules,
+  subject,
   type ClientOperations,
   type ClientOperationsOptions,
   type FaultPlan,
@@ -28,7 +29,6 @@ export {
   type SchedulesOptions,
 } from '../frontends/property/index.ts';
 export {
-  subject,
   type ProtocolModule,
   type Subject,
   type SubjectInput,

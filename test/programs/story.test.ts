@@ -73,7 +73,7 @@ test('HTTP/2 is shown as method, path and status', async () => {
 test('options that apply only to programs or only to protocols get a clear error', async () => {
   const raft = await cli(['replay', '--inspect', 'traces/raft/ack-before-fsync.msgpack']);
   expect(raft.err.replace(/^the trace was recorded by .*\n/, '')).toBe(
-    '--inspect: works only with programs; this trace is of the protocol raft\n',
+    '--inspect: works only with programs and classes; this trace is of the protocol raft\n',
   );
   expect(raft.code).toBe(2);
   const mutants = await cli(['mutants', '--protocol', 'programs']);

@@ -22,7 +22,7 @@ const nested = {
   support: 'io values threads package test-runner',
   trace: 'metrics',
   search: 'shrink model-checker',
-  programs: 'machine node linux stand-ins wire compose maelstrom cluster',
+  programs: 'machine node linux stand-ins wire compose maelstrom cluster classes',
   load: 'registry run advisor',
   report: 'story viewer',
   frontends: 'simulate property try campaign action',
@@ -109,6 +109,10 @@ export const layers: readonly Layer[] = [
     packages: ['zod'],
   },
   {
+    folder: 'sim/programs/classes',
+    may: [...sim('machine node engine'), 'invariants', 'protocols/common'],
+  },
+  {
     folder: 'sim/compiled',
     may: ['type sim/scenario', 'sim/engine', 'invariants', 'protocols/common'],
     packages: ['zod'],
@@ -122,6 +126,7 @@ export const layers: readonly Layer[] = [
     folder: 'sim/load/registry',
     may: [
       ...sim('scenario faults history engine cluster compose maelstrom compiled values io'),
+      'sim/programs/classes',
       'protocols',
       'invariants',
     ],
@@ -134,7 +139,7 @@ export const layers: readonly Layer[] = [
   },
   {
     folder: 'sim/load/run',
-    may: sim('advisor registry cluster compiled trace scenario faults history values engine io'),
+    may: [...sim('advisor registry cluster compiled trace scenario faults history values engine io'), 'type sim/programs/classes'],
   },
   {
     folder: 'sim/report/story',
@@ -173,6 +178,7 @@ export const layers: readonly Layer[] = [
     folder: 'sim/frontends/property',
     may: [
       ...sim('pipeline report shrink search run registry trace scenario faults history engine io'),
+      'sim/programs/classes',
       'invariants',
     ],
     packages: ['fast-check', 'vitest'],
@@ -214,7 +220,7 @@ export const layers: readonly Layer[] = [
   { folder: 'sim/api', may: everything },
   {
     folder: 'sim/index.ts',
-    may: [...sim('simulate cluster maelstrom node stand-ins'), 'invariants'],
+    may: [...sim('simulate classes cluster maelstrom node stand-ins'), 'invariants'],
   },
 ];
 

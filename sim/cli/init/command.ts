@@ -7,6 +7,7 @@ import { detectRunner, isInstalled, runnerNamed } from '../../support/test-runne
 import { importPath, testCommand, testPath, TIMEOUT } from '../../support/test-runner/index.ts';
 import { quoted, UsageError, writeWhole, type Session } from '../terminal/index.ts';
 import { nightlyWorkflow } from './campaign-workflow.ts';
+import { classExample } from './class.ts';
 import { DATABASE_SCENARIO, databaseExample } from './database.ts';
 import type { InitFlags } from './flags.ts';
 import { programsExample, shopTest } from './programs.ts';
@@ -30,8 +31,11 @@ const others = [
   { lock: 'yarn.lock', add: 'yarn add --dev', install: 'corepack yarn install' },
 ];
 
+/** fast-check 5 needs Node 22, which pnpm and Yarn do not consider when they choose a version. */
+const FOR_PROPERTIES = ['vitest', process.version.startsWith('v20.') ? 'fast-check@4' : 'fast-check'];
+
 export function initCommand(folder: string, flags: InitFlags, { io }: Session): void {
-  const given = (['raft', 'programs', 'database', 'protocol', 'campaign'] as const).filter(
+  const given = (['class', 'raft', 'programs', 'database', 'protocol', 'campaign'] as const).filter(
     (one) => flags[one],
   );
   if (given.length > 1 && given[0] !== 'protocol') {
@@ -50,7 +54,7 @@ export function initCommand(folder: string, flags: InitFlags, { io }: Session): 
     if (!isThere) writeWhole(path, text);
     io.print(`${isThere ? 'left as it is' : 'made'}  ${path}\n`);
   }
-  const missing = packages.filter((name) => !isInstalled(folder, name));
+  const missing = packages.filter((name) => !isInstalled(folder, name.replace(/@\d+$/, '')));
   if (!isInstalled(folder, 'schism')) missing.unshift(ownPath(manager === npm));
   const steps = [
     ...(folder === '.' ? [] : [`cd ${quoted(folder)}`]),
@@ -61,6 +65,7 @@ export function initCommand(folder: string, flags: InitFlags, { io }: Session): 
 }
 
 function starterFor(folder: string, flags: InitFlags, install: string): Starter {
+  if (flags.class === true) return withClass();
   if (flags.programs === true) return withPrograms(folder);
   if (flags.database === true) return withDatabase();
   if (flags.raft !== true) return withScenario(folder, flags, install);
@@ -78,6 +83,17 @@ function starterFor(folder: string, flags: InitFlags, install: string): Starter 
     packages: ['@types/node'],
     commands: ['node raft/grade.mjs'],
     nextSteps: `Stage 1 fails until ${edited} elects a leader. Start with raft/README.md.`,
+  };
+}
+
+function withClass(): Starter {
+  return {
+    files: { ...classExample(), 'election/tsconfig.json': compilerText },
+    packages: FOR_PROPERTIES,
+    commands: ['npx --no vitest run election'],
+    nextSteps:
+      'It passes. To see a failure, swap the two marked lines of election/election.ts.\n' +
+      'The guide is node_modules/schism/docs/your-class.md.',
   };
 }
 
@@ -133,10 +149,7 @@ function withScenario(folder: string, flags: InitFlags, install: string): Starte
         '.github/workflows/campaign.yml': nightlyWorkflow(install, written),
       }),
     },
-    // fast-check 5 needs Node 22, which pnpm and Yarn do not consider when they choose a version.
-    packages: protocol
-      ? ['vitest', process.version.startsWith('v20.') ? 'fast-check@4' : 'fast-check']
-      : [],
+    packages: protocol ? FOR_PROPERTIES : [],
     commands: [`npx --no schism ${protocol ? ownScenario : scenario}`, test],
     nextSteps:
       `Both pass. To see a failure, uncomment the last line of ${scenario}.\n` +

@@ -2,6 +2,7 @@
 import type { GlobalOptions } from '../terminal/index.ts';
 
 export interface InitFlags extends GlobalOptions {
+  readonly class?: boolean;
   readonly protocol?: boolean;
   readonly programs?: boolean;
   readonly database?: boolean;

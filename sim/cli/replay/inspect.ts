@@ -1,5 +1,6 @@
 /** `schism replay --inspect`: waits for a debugger, and pauses at the chosen event. */
 import type { Observer } from '../../engine/index.ts';
+import { isClassFile } from '../../load/registry/index.ts';
 import { PROGRAMS } from '../../scenario/index.ts';
 import { explain, labelOf, stateAt, type Trace } from '../../trace/index.ts';
 import { UsageError, type Session } from '../terminal/index.ts';
@@ -35,9 +36,9 @@ export async function inspect(
 /** The event at which to pause, and the node that handles it. */
 function placeIn(trace: Trace, { at: asked, lenient }: ReplayFlags) {
   const { header, events } = trace;
-  if (header.protocol !== PROGRAMS) {
+  if (header.protocol !== PROGRAMS && !isClassFile(header.protocol)) {
     throw new UsageError(
-      `--inspect: works only with programs; this trace is of the protocol ${header.protocol}`,
+      `--inspect: works only with programs and classes; this trace is of the protocol ${header.protocol}`,
     );
   }
   if (lenient === true) {

@@ -92,6 +92,12 @@ function unsupportedFeatures({ scenario, catalogue }: Subject): string[] {
         'exhaustive`',
     );
   }
+  if (protocol?.hasOpaqueState === true) {
+    problems.push(
+      'exhaustive search merges equal states, and cannot compare the objects of a class: remove ' +
+        '`--strategy exhaustive`, or write a protocol',
+    );
+  }
   if (scenario.state_machine !== undefined) {
     problems.push('exhaustive search sends only puts, not the commands of a state_machine');
   }

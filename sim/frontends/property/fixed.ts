@@ -1,5 +1,5 @@
 /** What a test from `schism trace export` calls. */
-import { subject as subjectFrom, type ProtocolModule, type Subject } from '../../load/run/index.ts';
+import type { ProtocolModule, Subject } from '../../load/run/index.ts';
 import {
   answerText,
   recheck,
@@ -11,6 +11,7 @@ import { causeText, keptText } from '../../report/index.ts';
 import { Draft } from '../../scenario/index.ts';
 import { maskedValue, maskSecrets, plainStyle, resolveSecrets } from '../../support/io/index.ts';
 import { GeneratedScenario } from './generated.ts';
+import { subject as subjectFrom } from './subject.ts';
 
 /**
  * Rejects if a run of this scenario, one near it, or one of a new search violates an invariant, and

@@ -4,13 +4,14 @@ import { unlessKnown } from '../../engine/index.ts';
 import type { Violation, World } from '../../engine/index.ts';
 import { historyOf, type ClientHistory } from '../../history/index.ts';
 import { catalogue } from '../../load/registry/index.ts';
-import { openScenario, subject } from '../../load/run/index.ts';
+import { openScenario,  } from '../../load/run/index.ts';
 import type { ProtocolModule, Subject, SubjectInput } from '../../load/run/index.ts';
 import { formatProblems } from '../../scenario/index.ts';
 import { runScenario, type ScenarioRun } from '../../trace/index.ts';
 import { recordWholeRun, type Recording } from '../../pipeline/index.ts';
 import { blamedIn, holdsIn, inquiryOf, openInquiry } from './holds.ts';
 import { withStoryOf } from './story.ts';
+import { subject } from './subject.ts';
 
 export class GeneratedScenario {
   readonly subject: Subject;

@@ -16,3 +16,4 @@ export { runMatchers } from './run-matchers.ts';
 export { scenarios, type ScenariosOptions } from './scenarios.ts';
 export { Schedule } from './schedule.ts';
 export { ScheduleArbitrary, schedules, type SchedulesOptions } from './schedules.ts';
+export { subject } from './subject.ts';

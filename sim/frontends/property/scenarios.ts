@@ -28,11 +28,12 @@ import { PROPERTY_OPTIONS, readOptions, warnOfUnknown, type PropertyOptions } fr
 import { KeptFailures } from './regressions.ts';
 import { withOptions, withTimeline, type Failure, type TestOptions } from '../../pipeline/index.ts';
 import {
-  subject,
+  
   type ProtocolModule,
   type Subject,
   type SubjectInput,
 } from '../../load/run/index.ts';
+import { subject } from './subject.ts';
 
 export interface ScenariosOptions extends PropertyOptions {
   /** The fields shared by all generated scenarios: protocol, options, mutants and expectations. */

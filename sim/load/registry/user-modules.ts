@@ -1,9 +1,7 @@
 /** Loads a user's protocol from the module that a scenario names. */
 import { dirname, resolve, sep } from 'node:path';
 import { z } from 'zod';
-import { coreEntry, isCore, loadCore } from '../../compiled/index.ts';
-import type { AnyProtocol, Invariant } from '../../engine/index.ts';
-import { guardedEntry, guardedProtocol } from './guard.ts';
+import { isCore, loadCore } from '../../compiled/index.ts';
 import { guardedInvariants } from './guard-invariants.ts';
 import {
   Draft,
@@ -20,9 +18,10 @@ import type { Cluster, Describe, TimedRules } from '../../programs/cluster/index
 import { recordedHistory } from '../../../invariants/history/index.ts';
 import { MODULE_PATH } from '../../support/values/index.ts';
 import { writtenPath } from '../../support/io/index.ts';
+import { isClassFile, isClassModule } from './class-module.ts';
 import { movedSetup, projectPathsIn } from './compose.ts';
-import { loadModule, type Module } from './load-module.ts';
-import { observesRaft, withRaft } from './own-raft.ts';
+import { loadModule } from './load-module.ts';
+import { classEntry, entryOf, isObject } from './module-entry.ts';
 import { withStateMachine } from './state-machine/entry.ts';
 import { watchCalls } from './watchdog.ts';
 
@@ -40,7 +39,7 @@ export async function catalogueFor(
   if (cluster !== null) return withPrograms(cluster, dirname(file), catalogue);
   const name = moduleNamedIn(text);
   if (name === null) return loadStateMachine(stateMachineIn(text), dirname(file), catalogue);
-  const found = await loadEntry(name, resolve(dirname(file), name), catalogue);
+  const found = await loadEntry(name, resolve(dirname(file), name), catalogue, text);
   if (typeof found === 'string') return { ...catalogue, failures: new Map([[name, found]]) };
   return withEntry(catalogue, found);
 }
@@ -214,119 +213,16 @@ async function loadEntry(
   name: string,
   path: string,
   known: Catalogue,
+  text: string,
 ): Promise<ProtocolEntry | string> {
   if (isCore(name)) return loadCore(name, path);
-  const module = await loadModule(name, path);
+  const module = isClassFile(path) ? null : await loadModule(name, path);
   if (typeof module === 'string') return module;
+  if (module === null || isClassModule(module)) {
+    const { loadClass } = await import('../../programs/classes/index.ts');
+    return classEntry(loadClass, name, path, Draft.of(text).source('').data);
+  }
   watchCalls(name);
   return entryOf(name, module, known);
 }
 
-/** Converts a module's exports to a catalogue entry, or returns an error message. */
-export function entryOf(name: string, module: Module, known: Catalogue): ProtocolEntry | string {
-  const { entry, protocol, wasm } = module;
-  // The viewer has no file system, so it passes the bytes of a WebAssembly module.
-  if (isCore(name)) return wasm instanceof ArrayBuffer ? coreEntry(name, wasm) : loadCore(name);
-  if (isObject(entry) && 'create' in entry && 'options' in entry) {
-    const missing = lacking(entry, entryParts);
-    if (missing !== null) return `the "entry" of the module ${name} has no ${missing}`;
-    return withRaft(guardedEntry(name, { ...(entry as unknown as ProtocolEntry), name }), false);
-  }
-  if (isObject(protocol) && 'onMessage' in protocol && 'start' in protocol) {
-    const missing = lacking(protocol, protocolParts);
-    if (missing !== null) return `the "protocol" of the module ${name} has no ${missing}`;
-    const { invariants = [] } = module;
-    const isWrong = !Array.isArray(invariants) || invariants.some((one) => !isInvariant(one));
-    if (isWrong) return `the module ${name}: "invariants" must be a list of { id, title, create }`;
-    const own = wrap(name, protocol as unknown as AnyProtocol, invariants as Invariant[], module);
-    const whole = 'defaultOptions' in module ? own : inheriting(own, known);
-    return withRaft(whole, observesRaft(protocol as unknown as AnyProtocol));
-  }
-  return `the module ${name} exports neither "protocol" (a Protocol) nor "entry" (a ProtocolEntry)`;
-}
-
-/** The required fields of an export, each with its check. */
-type Parts = Readonly<Record<string, (part: unknown) => boolean>>;
-
-const isFunction = (part: unknown) => typeof part === 'function';
-
-const protocolParts: Parts = {
-  'start (a function)': isFunction,
-  'observe (a function)': isFunction,
-  'onMessage (a table of handlers)': isObject,
-  'onTimer (a table of handlers)': isObject,
-};
-
-const entryParts: Parts = {
-  'create (a function)': isFunction,
-  'options (a function)': isFunction,
-  'optionsSchema (a zod object)': (part) => isObject(part) && isFunction(part['safeParse']),
-  'invariants (a list)': (part) => Array.isArray(part) && part.every(isInvariant),
-  'mutants (a list)': (part) => Array.isArray(part),
-};
-
-function lacking(whole: Record<string, unknown>, parts: Parts): string | null {
-  const missing = Object.keys(parts).filter((part) => {
-    const [field = ''] = part.split(' ');
-    return parts[part]?.(whole[field]) !== true;
-  });
-  return missing.length === 0 ? null : missing.join(', no ');
-}
-
-function isInvariant(value: unknown): boolean {
-  return isObject(value) && typeof value['id'] === 'string' && isFunction(value['create']);
-}
-
-/**
- * Builds an entry for a bare protocol. The scenario's options override `defaultOptions`, and each
- * must have the type of its default. An `entry` export has its own schema instead.
- */
-function wrap(
-  name: string,
-  protocol: AnyProtocol,
-  invariants: readonly Invariant[],
-  module: Module,
-): ProtocolEntry {
-  const defaults = isObject(module['defaultOptions']) ? module['defaultOptions'] : {};
-  const fields = Object.keys(defaults).map((field) => [field, like(defaults[field])] as const);
-  const guarded = guardedProtocol(name, protocol);
-  return {
-    name,
-    description: protocol.paper,
-    create: () => guarded,
-    optionsSchema: z.strictObject(Object.fromEntries(fields)),
-    options: (written) => ({ ...defaults, ...written }),
-    consistency: 'eventual',
-    invariants: guardedInvariants(name, invariants),
-    mutants: [],
-  };
-}
-
-/**
- * A modified built-in protocol inherits the original's options, clients and invariants. It does not
- * inherit the mutants or the assumptions of exhaustive search, which depend on the original's
- * rules.
- */
-function inheriting(own: ProtocolEntry, known: Catalogue): ProtocolEntry {
-  const protocol = own.create([]);
-  const original = known.protocols.get(protocol.name);
-  if (original === undefined || original.create([]).paper !== protocol.paper) return own;
-  const kept = original.invariants.filter(({ id }) => !own.invariants.some((one) => one.id === id));
-  const invariants = [...guardedInvariants(own.name, kept), ...own.invariants];
-  const entry = { ...original, name: own.name, create: () => protocol, invariants, mutants: [] };
-  delete entry.exhaustion;
-  return entry;
-}
-
-/**
- * The schema of an option: the type of its default, or any value if that is a list, object or null.
- */
-function like(value: unknown): z.ZodType {
-  if (typeof value === 'number') return z.number().optional();
-  if (typeof value === 'boolean') return z.boolean().optional();
-  return (typeof value === 'string' ? z.string() : z.unknown()).optional();
-}
-
-function isObject(value: unknown): value is Record<string, unknown> {
-  return typeof value === 'object' && value !== null;
-}

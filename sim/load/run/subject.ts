@@ -1,6 +1,9 @@
 /** A validated scenario that can be prepared for any number of runs. */
+import { resolve } from 'node:path';
 import { isCore } from '../../compiled/index.ts';
 import { catalogue, entryOf, withEntry, withStateMachine } from '../registry/index.ts';
+import { classEntry, isClassFile, isClassModule } from '../registry/index.ts';
+import type { LoadClass } from '../../programs/classes/index.ts';
 import { checkSource, Draft, formatProblems, pathAt, prepare } from '../../scenario/index.ts';
 import type {
   Catalogue,
@@ -45,20 +48,16 @@ type ContextInput = Partial<ScenarioInput> &
 /** The exports of a module with a protocol: `protocol`, `invariants`, `defaultOptions`. */
 export type ProtocolModule = Readonly<Record<string, unknown>>;
 
-/**
- * Creates a scenario for tests from an object or from YAML text. For your own protocol, set
- * `protocol` to the path of its module, relative to the working directory so that a replay finds
- * it. Pass its exports as `module`: `import * as lock from './lock.ts'`. A `state_machine` works
- * the same way. A WebAssembly module needs only its path. Throws an Error that lists all problems.
- */
+/** See sim/frontends/property/subject.ts. Throws an Error that lists all problems. */
 export function subject(
   source: SubjectInput | ContextInput | string,
   module?: ProtocolModule,
+  loadClass?: LoadClass,
 ): Subject {
   const protocol = typeof source === 'string' ? undefined : source.protocol;
   const written = Draft.of(typeof source === 'string' ? source : named(source));
   const file = `${fileName(protocol ?? 'scenario')}.yaml`;
-  const known = withModule(Draft.of(written.source(file).data ?? {}), module);
+  const known = withModule(Draft.of(written.source(file).data ?? {}), module, loadClass);
   const draft = completed(written, { file, catalogue: known });
   if (!(draft instanceof Draft)) throw unusable(draft);
   return subjectOf(draft, file, known);
@@ -118,15 +117,29 @@ function named({ name, ...rest }: SubjectInput | ContextInput): object {
   return { name: name ?? (rest.protocol && `a scenario of ${rest.protocol}`), ...rest };
 }
 
-function withModule(draft: Draft, module?: ProtocolModule): Catalogue {
+function withModule(draft: Draft, module?: ProtocolModule, loadClass?: LoadClass): Catalogue {
+  if (['programs', 'program', 'compose'].some((key) => draft.at(key) !== undefined)) {
+    throw new Error(
+      "subject takes a class or a protocol. To test programs, call simulate from 'schism' " +
+        '(docs/programs.md), or make a node of the class in them (docs/your-class.md)',
+    );
+  }
   const machine = pathAt(draft, 'state_machine');
   if (machine !== null) return module ? withStateMachine(catalogue, machine, module) : catalogue;
   const protocol = draft.at('protocol');
   const name = typeof protocol === 'string' ? protocol : '';
-  if (module === undefined && !isCore(name)) return catalogue;
-  const entry = entryOf(name, module ?? {}, catalogue);
+  const isClass = loadClass !== undefined && namesClass(name, module);
+  if (module === undefined && !isCore(name) && !isClass) return catalogue;
+  const entry = isClass
+    ? classEntry(loadClass, name, resolve(name), draft.source('').data, module)
+    : entryOf(name, module ?? {}, catalogue);
   if (typeof entry === 'string') throw new Error(entry);
   return withEntry(catalogue, entry);
+}
+
+function namesClass(name: string, module: ProtocolModule = {}): boolean {
+  if ('protocol' in module || 'entry' in module) return false;
+  return isClassModule(module) || isClassFile(name);
 }
 
 /** `lock` for `./test/examples/lock.ts`. */

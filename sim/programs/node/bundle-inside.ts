@@ -1,8 +1,9 @@
 /** Bundles the code of `inside/`, so that it can be evaluated in the realm. */
-import { build, type Plugin } from 'esbuild';
-import { resolve } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { cached } from './code/bundle-cache.ts';
+import { execFileSync } from 'node:child_process';
+import { createRequire } from 'node:module';
+import { pathToFileURL } from 'node:url';
+import { BUILDER_URL, buildInside, pathOf, type Built } from './build-inside.ts';
+import { cached, recall, store } from './code/bundle-cache.ts';
 
 /** CommonJS source, and the file name that its stack frames show. */
 export interface Bundle {
@@ -19,89 +20,36 @@ export interface InsideBundle extends Bundle {
   readonly parts: ReadonlyMap<string, Bundle>;
 }
 
-/** A checkout runs the TypeScript sources, and an installed package runs the compiled files. */
-const ending = import.meta.url.endsWith('.ts') ? 'ts' : 'js';
-const pathOf = (name: string) =>
-  fileURLToPath(new URL(`./inside/${name}.${ending}`, import.meta.url));
-
-/**
- * Keeps `runtime.ts` out of the bundle, because the host and the realm must share one instance.
- * Replaces undici's coarse timers with simulated ones.
- */
-const own: Plugin = {
-  name: 'own',
-  setup({ onResolve }) {
-    onResolve({ filter: /^(?:\.\.\/)+runtime\.[jt]s$/ }, ({ importer }) =>
-      /[\\/]sim[\\/]programs[\\/]node[\\/](?!.*node_modules)/.test(importer)
-        ? { path: 'schism:runtime', external: true }
-        : null,
-    );
-    onResolve({ filter: /\/engine\/simulator-bug\.[jt]s$/ }, () => ({
-      path: 'schism:runtime',
-      external: true,
-    }));
-    onResolve({ filter: /util\/timers(?:\.js)?$/ }, ({ importer }) =>
-      /[\\/]undici[\\/]/.test(importer) ? { path: pathOf('web/timers') } : null,
-    );
-  },
-};
-
-/** Makes readable-stream use Node's own stream classes and `nextTick` instead of its copies. */
-const realClasses: Plugin = {
-  name: 'real classes',
-  setup({ onResolve, onLoad }) {
-    const real: Readonly<Record<string, string>> = {
-      './duplex': "require('node:stream').Duplex",
-      './readable': "require('node:stream').Readable",
-      './writable': "require('node:stream').Writable",
-      './passthrough': "require('node:stream').PassThrough",
-      '../shims/process': 'process',
-      'abort-controller': 'globalThis',
-    };
-    onResolve({ filter: /(?:duplex|able|through|process|controller)$/ }, ({ path, importer }) =>
-      path in real && /[\\/]readable-stream[\\/]/.test(importer)
-        ? { path, namespace: 'real' }
-        : null,
-    );
-    onLoad({ filter: /.*/, namespace: 'real' }, ({ path }) => ({
-      contents: `module.exports = ${real[path]};`,
-    }));
-  },
-};
-
-async function bundleOne(name: string): Promise<Bundle> {
-  const code = await cached(pathOf(name), () => codeOf(name));
-  return { code, file: `schism:${name}` };
-}
-
-async function codeOf(name: string): Promise<{ value: string; files: readonly string[] }> {
-  const { outputFiles, metafile } = await build({
-    entryPoints: [pathOf(name)],
-    // The default is the working directory when esbuild was loaded, but `resolve` uses the current
-    // one.
-    absWorkingDir: process.cwd(),
-    bundle: true,
-    metafile: true,
-    write: false,
-    platform: 'node',
-    format: 'cjs',
-    target: 'node20',
-    plugins: [own, realClasses],
-    inject: name === 'web/streams' ? [pathOf('web/stream-errors')] : [],
-    logLevel: 'silent',
-    supported: { 'dynamic-import': false },
-  });
-  const files = Object.keys(metafile.inputs).map((path) => resolve(path));
-  files.push(fileURLToPath(import.meta.url));
-  return { value: outputFiles[0]?.text ?? '', files };
-}
+const NAMES = ['index', 'web/streams', 'web/fetch', 'math/library'];
 
 export async function bundleInside(): Promise<InsideBundle> {
-  const [inside, streams, fetch, math] = await Promise.all([
-    bundleOne('index'),
-    bundleOne('web/streams'),
-    bundleOne('web/fetch'),
-    bundleOne('math/library'),
-  ]);
-  return { ...inside, parts: new Map(Object.entries({ streams, fetch, math })) };
+  const codes = NAMES.map((name) => cached(pathOf(name), () => buildInside(name)));
+  return joined(await Promise.all(codes));
+}
+
+/** esbuild's synchronous calls take no plugins, so a child process fills an empty cache. */
+export function bundleInsideNow(): InsideBundle {
+  const known = NAMES.map((name) => recall(pathOf(name)));
+  if (known.every((code) => typeof code === 'string')) return joined(known);
+  const began = Date.now();
+  const script = `const { buildInside } = await import(${JSON.stringify(BUILDER_URL)});
+    console.log(JSON.stringify(await Promise.all(${JSON.stringify(NAMES)}.map(buildInside))));`;
+  const typeScript = BUILDER_URL.endsWith('.ts')
+    ? ['--import', pathToFileURL(createRequire(BUILDER_URL).resolve('tsx')).href]
+    : [];
+  const printed = execFileSync(process.execPath, [...typeScript, '--input-type=module'], {
+    input: script,
+    encoding: 'utf8',
+    maxBuffer: Infinity,
+    env: { ...process.env, NODE_OPTIONS: '' },
+  });
+  const built = JSON.parse(printed) as Built[];
+  for (const [i, name] of NAMES.entries()) store(pathOf(name), built[i] as Built, () => began);
+  return joined(built.map(({ value }) => value));
+}
+
+function joined(codes: readonly string[]): InsideBundle {
+  const bundleAt = (i: number): Bundle => ({ code: codes[i] ?? '', file: `schism:${NAMES[i]}` });
+  const parts = { streams: bundleAt(1), fetch: bundleAt(2), math: bundleAt(3) };
+  return { ...bundleAt(0), parts: new Map(Object.entries(parts)) };
 }

@@ -2,7 +2,7 @@
 import { basename } from 'node:path';
 import type { Step } from '../compose/index.ts';
 import { during, expectBlocking } from '../../support/io/index.ts';
-import { bundleInside } from './bundle-inside.ts';
+import { bundleInside, bundleInsideNow } from './bundle-inside.ts';
 import { codeOf, cwdIn, type Code, type Command } from './code/index.ts';
 import type { TickCache } from './history.ts';
 import { Incarnation } from './incarnation.ts';
@@ -12,10 +12,16 @@ import type { Executable, ProcessOptions } from '../machine/index.ts';
 import { silentWorld, Realm } from './realm.ts';
 import { alonePackages, EVERY_PACKAGE, noteShared, STATEFUL } from './sharing.ts';
 
-let realm: Promise<Realm> | null = null;
+let realm: Realm | null = null;
+let bundling: Promise<Realm> | null = null;
+
 export function getRealm(): Promise<Realm> {
-  realm ??= bundleInside().then((inside) => new Realm(inside));
-  return realm;
+  bundling ??= bundleInside().then((inside) => (realm ??= new Realm(inside)));
+  return bundling;
+}
+
+export function getRealmNow(): Realm {
+  return (realm ??= new Realm(bundleInsideNow()));
 }
 
 /** Only this runtime has packages that processes share. */

@@ -1,18 +1,22 @@
 /** The simulated Node.js: compiles a program, and runs its processes tick by tick. */
+export { beginTick, endTick } from './allocation.ts';
 export { findCallers, type Origin } from './callers.ts';
 export { layoutOf } from './code/command.ts';
+export { codeNow } from './code/index.ts';
 export { foldersOf } from './code/located.ts';
 export { resultCache, type ResultCache } from './code/results.ts';
 export { rulesModule, asExpression } from './code/rules-module.ts';
-export { takeStepsInTime } from './endless.ts';
+export { placeOfLoop, takeStepsInTime } from './endless.ts';
 export { findHoldings, type Holdings } from './held/index.ts';
 export { TickCache } from './history.ts';
-export { compileCommand, compileProgram, type CompiledProgram } from './host.ts';
+export { compileCommand, compileProgram, getRealmNow, type CompiledProgram } from './host.ts';
 export type { Incarnation } from './incarnation.ts';
+export type { Instance } from './inside/instance.ts';
 export { unknownHostText } from './inside/net/errors.ts';
 export type { ClientTools } from './inside/phases/client.ts';
 export { DATA_NOTE, type DataNote } from './inside/phases/data.ts';
-export type { Shared, StartOptions } from './inside/running.ts';
+export type { Shared, Source, StartOptions } from './inside/running.ts';
+export type { Timer, Timers } from './inside/timer-queue.ts';
 export { inspectPrograms } from './inspect.ts';
 export { isolated } from './patches/isolation.ts';
 export { derivedText, nodeOptionsFor } from './real/compile.ts';
@@ -23,7 +27,8 @@ export { watchReads, type Reads } from './served/reads.ts';
 export type { Route, Served } from './served/routers.ts';
 export { findRoutes } from './served/routes.ts';
 export { PROBED, type Sighting } from './real/names.ts';
-export { runtime } from './runtime.ts';
+export type { Realm } from './realm.ts';
+export { asHost, runtime } from './runtime.ts';
 export {
   alonePackages,
   EVERY_PACKAGE,

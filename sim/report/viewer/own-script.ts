@@ -3,6 +3,7 @@ import { createRequire } from 'node:module';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { isCore } from '../../compiled/index.ts';
+import { isClassFile } from '../../load/registry/index.ts';
 
 /**
  * The part of esbuild that is used. Schism does not depend on it, but most TypeScript projects do.
@@ -24,6 +25,7 @@ export interface OwnScript {
  */
 export async function ownScript(name: string): Promise<OwnScript> {
   const path = resolve(name);
+  if (isClassFile(path)) return without(`${name} needs Node.js`);
   const bundler = await findBundler(path);
   if (bundler === null) {
     return without(`esbuild is not installed beside ${name}`);

@@ -40,6 +40,13 @@ export async function codeOf(file: string, realm: Realm, command?: Command): Pro
   return code;
 }
 
+/** For a caller that cannot wait, and that shares no package. It resolves `external` itself. */
+export function codeNow(file: string, realm: Realm, external: readonly string[]): Code {
+  const code = new Code(realpathSync(file), realm);
+  code.prepareNow(external);
+  return code;
+}
+
 export class Code implements Sources {
   readonly folders: Folders;
   isClient = false;
@@ -127,10 +134,22 @@ export class Code implements Sources {
       else if (what.package !== null) this.needs.push([who.package, what.package]);
       if (LOADED_LATE.has(what.package) && who.package !== what.package) this.imported.add(what);
     }
-    for (const path of listed.keys()) {
+    this.compileOwn();
+  }
+
+  prepareNow(external: readonly string[]): void {
+    const [waiting] = this.discover(this.file, external);
+    if (waiting !== undefined) {
+      throw new BundleError(`${waiting} has a top-level await: move it into a function`);
+    }
+    this.compileOwn();
+  }
+
+  /** A debugger sets its breakpoints before anything runs. */
+  private compileOwn(): void {
+    for (const path of this.listed.keys()) {
       const source = this.sourceAt(path);
-      // A debugger sets its breakpoints before anything runs.
-      if (source.package === null && texts.has(path)) source.compiled();
+      if (source.package === null && this.texts.has(path)) source.compiled();
     }
   }
 

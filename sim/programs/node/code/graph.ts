@@ -23,7 +23,7 @@ const following = {
   bundle: true,
   metafile: true,
   format: 'esm',
-  alias: { schism: observePath, 'schism/observe': observePath },
+  alias: { schism: observePath, 'schism/observe': observePath, 'schism/engine': 'schism/engine' },
 } as const;
 
 const UNRESOLVED = /^Could not resolve "([^*]+)"$/;

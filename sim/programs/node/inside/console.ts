@@ -1,7 +1,7 @@
 /** `console`: one object for all programs, which forwards to a separate Node console for each. */
-import { Console } from 'node:console';
+import hostConsole, { Console } from 'node:console';
 import type { Writable } from 'node:stream';
-import { running } from '../runtime.ts';
+import { running, runtime } from '../runtime.ts';
 import { emitWarning } from './loop/warnings.ts';
 import { overlay, perProcess } from './overlay.ts';
 import type { Call } from './timer-queue.ts';
@@ -52,8 +52,9 @@ names.push('timeStamp', 'profile', 'profileEnd');
 const common: Record<string, unknown> = { Console };
 for (const name of names) {
   common[name] = (...given: unknown[]) => {
-    const own = perProcess('console', createConsole) as Record<string, Call | undefined>;
-    own[name]?.(...given);
+    // The invariants of a class run outside any process.
+    const own = runtime.current === null ? hostConsole : perProcess('console', createConsole);
+    (own as Record<string, Call | undefined>)[name]?.(...given);
   };
 }
 export const simulatedConsole = overlay(common);

@@ -70,8 +70,9 @@ export class Loader {
   }
   private load(name: string, how = ''): unknown {
     const module = name.startsWith('.') ? undefined : builtin(name);
-    if (module !== undefined) return guardDriver(name, module, this.place);
-    return load(this.find(name, how), this.place);
+    if (module === undefined) return load(this.find(name, how), this.place);
+    const guarded = runtime.current?.startOptions.guardModule?.(name, module);
+    return guarded ?? guardDriver(name, module, this.place);
   }
   at(place: string): Loader {
     return new Loader(place);

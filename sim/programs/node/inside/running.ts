@@ -88,6 +88,8 @@ export interface StartOptions extends Omit<ProcessOptions, 'runSeed' | 'start'> 
   readonly cwd?: string;
   /** The host folders that contain its code, starting with the program's own. */
   readonly folders: readonly string[];
+  /** Returns what the process gets in place of a built-in module. */
+  readonly guardModule?: (name: string, module: unknown) => unknown;
 }
 
 /** A file of a program or of one of its packages. */

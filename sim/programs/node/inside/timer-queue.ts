@@ -124,6 +124,10 @@ export class Timers {
   get next(): number {
     return this.heap[0]?.at ?? Infinity;
   }
+  /** The next timer comes first, and the others in no useful order. */
+  get all(): readonly Timer[] {
+    return this.heap;
+  }
   /** Whether any timer keeps the process alive. */
   get keepAlive(): boolean {
     return this.referenced > 0;

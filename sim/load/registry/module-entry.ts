@@ -1,0 +1,151 @@
+/** Makes a catalogue entry of a user's module. */
+import { z } from 'zod';
+import { coreEntry, isCore, loadCore } from '../../compiled/index.ts';
+import { isSimulatorBug, type AnyProtocol, type Invariant } from '../../engine/index.ts';
+import type { LoadClass } from '../../programs/classes/index.ts';
+import type { Catalogue, ProtocolEntry } from '../../scenario/index.ts';
+import { guardedEntry, guardedProtocol } from './guard.ts';
+import { guardedInvariants } from './guard-invariants.ts';
+import type { Module } from './load-module.ts';
+import { observesRaft, withRaft } from './own-raft.ts';
+
+/** Converts a module's exports to a catalogue entry, or returns an error message. */
+export function entryOf(name: string, module: Module, known: Catalogue): ProtocolEntry | string {
+  const { entry, protocol, wasm } = module;
+  // The viewer has no file system, so it passes the bytes of a WebAssembly module.
+  if (isCore(name)) return wasm instanceof ArrayBuffer ? coreEntry(name, wasm) : loadCore(name);
+  if (isObject(entry) && 'create' in entry && 'options' in entry) {
+    const missing = lacking(entry, entryParts);
+    if (missing !== null) return `the "entry" of the module ${name} has no ${missing}`;
+    return withRaft(guardedEntry(name, { ...(entry as unknown as ProtocolEntry), name }), false);
+  }
+  if (isObject(protocol) && 'onMessage' in protocol && 'start' in protocol) {
+    const missing = lacking(protocol, protocolParts);
+    if (missing !== null) return `the "protocol" of the module ${name} has no ${missing}`;
+    const own = wrap(name, guardedProtocol(name, protocol as unknown as AnyProtocol), module);
+    if (typeof own === 'string') return own;
+    const whole = 'defaultOptions' in module ? own : inheriting(own, known);
+    return withRaft(whole, observesRaft(protocol as unknown as AnyProtocol));
+  }
+  return `the module ${name} exports neither "protocol" (a Protocol) nor "entry" (a ProtocolEntry)`;
+}
+
+const USUAL_NODES = 3;
+const MOST_NODES = 1000;
+
+/** What the trial start of a class needs. The scenario's own check reports wrong values later. */
+function startIn(scenario: unknown): { readonly nodes: number; readonly options: object } {
+  const { cluster_config: cluster, options } = isObject(scenario) ? scenario : {};
+  const count = z.int().min(1).max(MOST_NODES).catch(USUAL_NODES);
+  const nodes = count.parse(isObject(cluster) ? cluster['nodes'] : undefined);
+  return { nodes, options: isObject(options) ? options : {} };
+}
+
+/** As `entryOf`, for a class. `given` has exports that a test passes beside the module's own. */
+export function classEntry(
+  load: LoadClass,
+  name: string,
+  path: string,
+  scenario: unknown,
+  given: Module = {},
+): ProtocolEntry | string {
+  try {
+    const { protocol, exported, invariants, unpromised } = load({ name, path, ...startIn(scenario) });
+    const own = wrap(name, protocol, { ...exported, ...given });
+    if (typeof own === 'string') return own;
+    const kept = invariants.filter(({ id }) => !own.invariants.some((one) => one.id === id));
+    const all = [...kept, ...own.invariants];
+    return { ...own, consistency: 'linearizable', invariants: all, unpromised };
+  } catch (error) {
+    if (isSimulatorBug(error) || !(error instanceof Error)) throw error;
+    if (error.name === 'ModuleError') return error.message;
+    return `the module ${name} cannot be loaded: ${error.message}`;
+  }
+}
+
+/** The required fields of an export, each with its check. */
+type Parts = Readonly<Record<string, (part: unknown) => boolean>>;
+
+const isFunction = (part: unknown) => typeof part === 'function';
+
+const protocolParts: Parts = {
+  'start (a function)': isFunction,
+  'observe (a function)': isFunction,
+  'onMessage (a table of handlers)': isObject,
+  'onTimer (a table of handlers)': isObject,
+};
+
+const entryParts: Parts = {
+  'create (a function)': isFunction,
+  'options (a function)': isFunction,
+  'optionsSchema (a zod object)': (part) => isObject(part) && isFunction(part['safeParse']),
+  'invariants (a list)': (part) => Array.isArray(part) && part.every(isInvariant),
+  'mutants (a list)': (part) => Array.isArray(part),
+};
+
+function lacking(whole: Record<string, unknown>, parts: Parts): string | null {
+  const missing = Object.keys(parts).filter((part) => {
+    const [field = ''] = part.split(' ');
+    return parts[part]?.(whole[field]) !== true;
+  });
+  return missing.length === 0 ? null : missing.join(', no ');
+}
+
+function isInvariant(value: unknown): boolean {
+  return isObject(value) && typeof value['id'] === 'string' && isFunction(value['create']);
+}
+
+/**
+ * Builds an entry for a bare protocol. The scenario's options override `defaultOptions`, and each
+ * must have the type of its default. An `entry` export has its own schema instead.
+ */
+function wrap(
+  name: string,
+  protocol: AnyProtocol,
+  module: Module,
+): ProtocolEntry | string {
+  const { invariants = [] } = module;
+  const isWrong = !Array.isArray(invariants) || invariants.some((one) => !isInvariant(one));
+  if (isWrong) return `the module ${name}: "invariants" must be a list of { id, title, create }`;
+  const defaults = isObject(module['defaultOptions']) ? module['defaultOptions'] : {};
+  const fields = Object.keys(defaults).map((field) => [field, like(defaults[field])] as const);
+  return {
+    name,
+    description: protocol.paper,
+    create: () => protocol,
+    optionsSchema: z.strictObject(Object.fromEntries(fields)),
+    options: (written) => ({ ...defaults, ...written }),
+    consistency: 'eventual',
+    invariants: guardedInvariants(name, invariants as Invariant[]),
+    mutants: [],
+  };
+}
+
+/**
+ * A modified built-in protocol inherits the original's options, clients and invariants. It does not
+ * inherit the mutants or the assumptions of exhaustive search, which depend on the original's
+ * rules.
+ */
+function inheriting(own: ProtocolEntry, known: Catalogue): ProtocolEntry {
+  const protocol = own.create([]);
+  const original = known.protocols.get(protocol.name);
+  if (original === undefined || original.create([]).paper !== protocol.paper) return own;
+  const kept = original.invariants.filter(({ id }) => !own.invariants.some((one) => one.id === id));
+  const invariants = [...guardedInvariants(own.name, kept), ...own.invariants];
+  const entry = { ...original, name: own.name, create: () => protocol, invariants, mutants: [] };
+  delete entry.exhaustion;
+  return entry;
+}
+
+/**
+ * The schema of an option: the type of its default, or any value if that is a list, object or null.
+ */
+function like(value: unknown): z.ZodType {
+  if (typeof value === 'number') return z.number().optional();
+  if (typeof value === 'boolean') return z.boolean().optional();
+  return (typeof value === 'string' ? z.string() : z.unknown()).optional();
+}
+
+export function isObject(value: unknown): value is Record<string, unknown> {
+  return typeof value === 'object' && value !== null;
+}

@@ -1,0 +1,58 @@
+/** Compiles the user's module for the realm of the simulated Node.js. */
+import { readFileSync } from 'node:fs';
+import { agreement } from '../../../invariants/index.ts';
+import * as engine from '../../engine/index.ts';
+import { codeNow, getRealmNow, type Realm, type Shared, type Source } from '../node/index.ts';
+import type { Builtins } from './values.ts';
+
+export interface ClassCode {
+  /** The module's path as the scenario has it. */
+  readonly name: string;
+  /** Its path in stack frames. */
+  readonly file: string;
+  readonly text: string;
+  readonly realm: Realm;
+  readonly builtins: Builtins;
+  /** It has no keeper, so each node evaluates all packages for itself. */
+  readonly shared: Shared;
+  readonly folders: readonly string[];
+  isCurrent(): boolean;
+}
+
+const ENGINE = 'schism/engine';
+const BUILTINS = 'return { Promise, Map, Set, Date, object: () => ({}), array: () => [] };';
+const engineExports = Object.freeze({ ...engine, agreement });
+
+/** The module's invariants import it. */
+const engineSource: Source = {
+  place: `/app/node_modules/${ENGINE}.js`,
+  package: null,
+  isOurs: true,
+  isModern: true,
+  compiled: () => (_exports, _require, module) =>
+    Object.assign(module as object, { exports: engineExports }),
+  callHasher: () => new Uint8Array(),
+};
+
+/** Throws a `BundleError` for code that does not compile. */
+export function compileClass(name: string, path: string): ClassCode {
+  const realm = getRealmNow();
+  const code = codeNow(path, realm, [ENGINE]);
+  const sources: Shared['sources'] = {
+    main: code.main,
+    read: code.read,
+    observingFiles: [],
+    resolve: (asked, from) => (asked === ENGINE ? engineSource : code.resolve(asked, from)),
+    fromText: (place, text) => code.fromText(place, text),
+  };
+  return {
+    name,
+    file: code.main.place.slice('/app/'.length),
+    text: readFileSync(path, 'utf8'),
+    realm,
+    builtins: realm.compile({ code: BUILTINS, file: 'schism:builtins' })() as Builtins,
+    shared: { sources, keeper: null, packages: new Set(), watch: null },
+    folders: code.folders,
+    isCurrent: () => code.isCurrent,
+  };
+}

@@ -1,0 +1,54 @@
+/** Decides whose fault an error is: that of the user's function, or of the class under test. */
+import { ModuleError, NotSimulatedError } from '../../engine/index.ts';
+import type { ClassCode } from './code.ts';
+
+export const CREATE = 'the default export';
+
+const FRAME = /^ +at (?:(.*) \()?(.+?):\d+:\d+\)?$/m;
+const SLIP = /^(?:TypeError|ReferenceError)\b/;
+
+/** A mistake in the user's function. Without a stack in `text`, it names the line of `what`. */
+export function mistake(code: ClassCode, what: string, text: string): ModuleError {
+  const place = FRAME.test(text) ? '' : `\n    at ${placeOf(code, what)}`;
+  return withoutFrames(new ModuleError(code.name, what, text + place));
+}
+
+/** `node.ts:12` */
+export function placeOf({ file, text }: ClassCode, what: string): string {
+  const lines = text.split('\n');
+  const member = new RegExp(`(?<![.\\w])${what}\\s*[:(=]`);
+  const own = lines.findLastIndex((line) => member.test(line));
+  const exported = lines.findIndex((line) => /\bexport\b.*\bdefault\b|module\.exports/.test(line));
+  return `${file}:${Math.max(0, own < 0 ? exported : own) + 1}`;
+}
+
+/** Whether it is an error of the language, which no library throws to refuse a command. */
+export function isSlip(stack: string): boolean {
+  return SLIP.test(stack);
+}
+
+/** For an error that would end the process. The engine makes a violation of a plain `Error`. */
+export function uncaught(code: ClassCode, stack: string): Error {
+  const [, name, file] = FRAME.exec(stack) ?? [];
+  const isOwn = file === code.file && (isSlip(stack) || name === 'receive');
+  if (isOwn) return mistake(code, name === 'receive' || name === 'submit' ? name : CREATE, stack);
+  return withoutFrames(new Error(stack.replace(/^Error: /, '')));
+}
+
+/** The frames of the user's code that are on the stack now. */
+export function currentFrames(): string {
+  return (new Error('here').stack ?? '').replace(/^.*/, '');
+}
+
+export function needsProgram(what: string, frames: string): NotSimulatedError {
+  return new NotSimulatedError(
+    `the code uses ${what}, but a class has no sockets or files: give it host.send and ` +
+      `host.disk instead, or test it as a program (docs/programs.md)${frames}`,
+  );
+}
+
+/** The message has the user's frames, and those of Schism would only mislead. */
+function withoutFrames<Kind extends Error>(error: Kind): Kind {
+  error.stack = `${error.name}: ${error.message.replaceAll('\n    at ', '\n    in ')}`;
+  return error;
+}

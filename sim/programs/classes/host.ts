@@ -1,0 +1,136 @@
+/** The `host` of one node: its messages, calls and writes. */
+import { contentHash, hex32, type Effects, type NodeId, type Plain } from '../../engine/index.ts';
+import { asHost, type Timer, type Timers } from '../node/index.ts';
+import { bodyOf, envelopeOf, type Envelope } from './messages.ts';
+import type { Output, Start } from './step.ts';
+import type { Host } from './types.ts';
+import { restored, stored, type Builtins } from './values.ts';
+
+const DEFAULT_TIMEOUT_MS = 1000;
+
+export type Signer = Pick<Effects<Envelope, string>, 'sign' | 'verify'>;
+
+/** The node, as its host needs it. */
+export interface Owner {
+  readonly builtins: Builtins;
+  readonly timers: Timers;
+  emit(output: Output): void;
+  /** The result of `make`, which a replay takes from the record. An error is the user's mistake. */
+  recorded<Result extends Plain>(what: string, make: (signer: Signer) => Result): Result;
+}
+
+interface Call {
+  readonly timer: Timer;
+  readonly resolve: (reply: never) => void;
+}
+
+export class HostPorts {
+  readonly host: Host;
+  private readonly owner: Owner;
+  private readonly start: Start;
+  private readonly calls = new Map<string, Call>();
+  /** How many calls with each receiver and content it has made. */
+  private readonly counts = new Map<string, number>();
+  /** What resumes each open write, in order. Null for a synchronous one. */
+  readonly writes: ((() => void) | null)[] = [];
+  private disk: Plain;
+
+  constructor(owner: Owner, start: Start) {
+    this.owner = owner;
+    this.start = start;
+    this.disk = start.disk;
+    const { builtins } = owner;
+    const peers = start.nodes.filter((node) => node !== start.id);
+    this.host = {
+      id: start.id,
+      peers: restored(peers, builtins) as string[],
+      nodes: restored(start.nodes, builtins) as string[],
+      options: restored(start.options, builtins) as object,
+      send: (to, message) => {
+        const envelope = owner.recorded('host.send', () => envelopeOf(this.bodyFor(to, message)));
+        owner.emit({ kind: 'send', to, envelope });
+      },
+      call: (to, message, timeoutMs = DEFAULT_TIMEOUT_MS) => this.call(to, message, timeoutMs),
+      disk: {
+        read: () => restored(this.disk, builtins),
+        write: (value) => new builtins.Promise((resolve) => this.write(value, resolve)),
+        writeSync: (value) => this.write(value, null),
+      },
+      sign: (payload) => ({
+        ...this.withSigner('host.sign', payload, (signer, plain) => signer.sign(plain)),
+      }),
+      verify: (signature, payload) =>
+        typeof signature?.signer === 'string' &&
+        this.withSigner('host.verify', payload, (signer, plain) => signer.verify(signature, plain)),
+    };
+  }
+
+  readonly onTimeout = (key: string, text: string, reject: (error: Error) => void): void => {
+    this.calls.delete(key);
+    // No code of the user is on the stack, and collecting one takes longer than the event.
+    const { stackTraceLimit } = Error;
+    Error.stackTraceLimit = 0;
+    reject(Object.assign(new Error(text), { code: 'ETIMEDOUT' }));
+    Error.stackTraceLimit = stackTraceLimit;
+  };
+
+  /** Ignores a reply that is late, repeated, or meant for an earlier incarnation. */
+  takeReply(from: NodeId, envelope: Envelope): void {
+    const key = `${from} ${envelope.$reply}`;
+    const call = this.calls.get(key);
+    if (call === undefined) return;
+    this.calls.delete(key);
+    call.timer.close();
+    call.resolve(restored(bodyOf(envelope), this.owner.builtins) as never);
+  }
+
+  private call(to: NodeId, message: unknown, timeoutMs: number): Promise<never> {
+    const { owner, counts } = this;
+    // A call is named by its content, so that it keeps its name when a shrink removes others.
+    const body = owner.recorded('host.call', () => {
+      if (!(timeoutMs > 0 && timeoutMs < Infinity)) {
+        throw new Error('the third argument must be a timeout in milliseconds');
+      }
+      return this.bodyFor(to, message);
+    });
+    const content = owner.recorded('host.call', () => hex32(contentHash([body])));
+    const count = (counts.get(to + content) ?? 0) + 1;
+    counts.set(to + content, count);
+    const envelope = owner.recorded('host.call', () =>
+      envelopeOf(body, `${content}.${this.start.incarnation}.${count}`),
+    );
+    owner.emit({ kind: 'send', to, envelope });
+    return new owner.builtins.Promise((resolve, reject) => {
+      const key = `${to} ${envelope.$call}`;
+      const text = `host.call: ${to} has not answered ${envelope.type} within ${timeoutMs} ms`;
+      const timer = owner.timers.set(this.onTimeout as () => void, timeoutMs, [key, text, reject]);
+      this.calls.set(key, { timer, resolve });
+    });
+  }
+
+  private bodyFor(to: NodeId, message: unknown): Plain {
+    const { nodes } = this.start;
+    if (!nodes.includes(to)) {
+      throw new Error(`there is no node ${JSON.stringify(to)}; the nodes are ${nodes.join(', ')}`);
+    }
+    if (message === undefined) throw new Error('the message is undefined');
+    return stored(message);
+  }
+
+  private write(value: unknown, resume: (() => void) | null): void {
+    this.disk = this.owner.recorded('host.disk.write', () => stored(value ?? null, this.disk));
+    this.writes.push(resume);
+    this.owner.emit({ kind: 'write', value: this.disk, barrier: resume === null });
+  }
+
+  private withSigner<Result extends Plain>(
+    what: string,
+    payload: unknown,
+    use: (signer: Signer, payload: Plain) => Result,
+  ): Result {
+    return this.owner.recorded(what, (signer) => {
+      const plain = stored(payload);
+      return asHost(() => use(signer, plain));
+    });
+  }
+}

@@ -1,0 +1,3 @@
+/** Makes a protocol of an ordinary class. */
+export { loadClass, type LoadClass } from './load.ts';
+export type { CreateNode, Host, HostDisk, HostedNode } from './types.ts';

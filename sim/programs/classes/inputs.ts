@@ -1,0 +1,114 @@
+/**
+ * A node as the list of its inputs. Its objects cannot be copied, so forks share them. A fork that
+ * finds that they have moved on builds its own, by a replay.
+ */
+import type { ServerObservation } from '../../../invariants/index.ts';
+import { exactText, finish, hashPlain, NotSimulatedError } from '../../engine/index.ts';
+import type { Forkable, Plain } from '../../engine/index.ts';
+import type { ClassCode } from './code.ts';
+import type { Signer } from './host.ts';
+import { LiveNode } from './live-node.ts';
+import type { Input, Output, Start, Step } from './step.ts';
+
+export class Inputs implements Forkable {
+  last: Step | null = null;
+  live: LiveNode | null = null;
+  /** What the last step has thrown. */
+  failure: Error | null = null;
+  isWriting = false;
+  /** The last observation in the engine's terms. */
+  observation: ServerObservation | null = null;
+  readonly code: ClassCode;
+  readonly start: Start;
+
+  constructor(code: ClassCode, start: Start) {
+    this.code = code;
+    this.start = start;
+  }
+
+  get version(): number {
+    return this.last?.number ?? 0;
+  }
+
+  fork(): Inputs {
+    const copy = new Inputs(this.code, this.start);
+    copy.last = this.last;
+    copy.live = this.live;
+    copy.failure = this.failure;
+    copy.isWriting = this.isWriting;
+    copy.observation = this.observation;
+    return copy;
+  }
+
+  hash(lane: number): number {
+    for (const step of stepsTo(this.last, ({ hashes }) => hashes !== null)) {
+      const hashOf = (one: 0 | 1) =>
+        finish(hashPlain(step.before?.hashes?.[one] ?? one, step.input, one));
+      step.hashes = [hashOf(0), hashOf(1)];
+    }
+    return this.last?.hashes?.[lane] ?? 0;
+  }
+
+  toPlain(): Plain {
+    return null;
+  }
+
+  take(input: Input, wall: number, steady: number, signer: Signer): readonly Output[] {
+    const { last: before } = this;
+    const live = this.live?.step === before ? this.live : this.replay(signer);
+    const number = this.version + 1;
+    const step: Step = { before, number, input, wall, steady, results: [], seen: null, hashes: null };
+    this.live = live;
+    const outputs = live.play(step, signer);
+    step.seen = live.seen;
+    this.last = step;
+    this.failure = live.process.failure;
+    this.isWriting = live.ports.writes.length > 0;
+    return outputs;
+  }
+
+  /** New objects in the state after the last input. */
+  replay(signer: Signer): LiveNode {
+    const live = new LiveNode(this.code, this.start);
+    for (const step of stepsTo(this.last, () => false)) {
+      const { length } = step.results;
+      live.play(step, signer);
+      if (live.seen === step.seen && live.used === length && !live.process.failure) continue;
+      const difference =
+        live.process.failure?.message ??
+        differenceOf(step.seen, live.seen, 'observe()') ??
+        'it has sent or written something else';
+      throw new NotSimulatedError(
+        `${this.code.name} is not deterministic: with the same inputs, ${this.start.id} first ` +
+          `differs after input ${step.number} (${inputText(step.input)}): ${difference}`,
+        'not-deterministic',
+      );
+    }
+    return live;
+  }
+}
+
+/** The steps after the latest known one, in order. */
+function stepsTo(last: Step | null, isKnown: (step: Step) => boolean): Step[] {
+  const steps: Step[] = [];
+  for (let step = last; step !== null && !isKnown(step); step = step.before) steps.push(step);
+  return steps.reverse();
+}
+
+export function inputText(input: Input): string {
+  if (input.kind === 'message') return `${input.envelope.type} from ${input.from}`;
+  if (input.kind === 'request') return `the command ${input.request.command.type}`;
+  if (input.kind === 'timer') return `the timer ${input.name}`;
+  return input.kind === 'start' ? 'its start' : 'the end of a write';
+}
+
+function differenceOf(first: unknown, second: unknown, place: string): string | null {
+  if (Object.is(first, second)) return null;
+  if (typeof first === 'object' && typeof second === 'object' && first && second) {
+    for (const key of Object.keys({ ...first, ...second })) {
+      const found = differenceOf(Reflect.get(first, key), Reflect.get(second, key), `${place}.${key}`);
+      if (found !== null) return found;
+    }
+  }
+  return `${place} was ${exactText(first ?? null)}, and is now ${exactText(second ?? null)}`;
+}

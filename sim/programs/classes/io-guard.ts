@@ -1,0 +1,30 @@
+/** Finds code that opens a socket or a file, which only a program can do. */
+
+const CONNECTS = /^(?:connect|create\w*(?:Connection|Server|Socket)|request|get)$/;
+const ANY_FUNCTION = /^[a-z]/;
+const REFUSED: ReadonlyMap<string, RegExp> = new Map([
+  ...['net', 'tls', 'dgram', 'http', 'https', 'http2'].map((name) => [name, CONNECTS] as const),
+  ['fs', ANY_FUNCTION],
+  ['fs/promises', ANY_FUNCTION],
+]);
+
+/** A view of a built-in module that calls `onUse` before each such function. */
+export function guardModule(given: string, module: unknown, onUse: (what: string) => void): unknown {
+  const name = given.replace(/^node:/, '');
+  const refused = REFUSED.get(name);
+  if (refused === undefined) return module;
+  return new Proxy(module as object, {
+    get(target, key): unknown {
+      const member: unknown = Reflect.get(target, key);
+      if (key === 'promises') return guardModule(`${name}/promises`, member, onUse);
+      if (typeof member !== 'function' || typeof key !== 'string') return member;
+      if (!refused.test(key) || key in Object.prototype) return member;
+      return new Proxy(member, {
+        apply(real, self, args: unknown[]): unknown {
+          onUse(`${name}.${key}`);
+          return Reflect.apply(real, self, args);
+        },
+      });
+    },
+  });
+}

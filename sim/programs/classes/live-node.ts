@@ -1,0 +1,244 @@
+/** The running objects of one node. It plays one step at a time. */
+import { inspect } from 'node:util';
+import type { NodeId, Plain, Request, Response } from '../../engine/index.ts';
+import type { Timer, Timers } from '../node/index.ts';
+import type { ClassCode } from './code.ts';
+import { CREATE, currentFrames, isSlip, mistake } from './errors.ts';
+import { HostPorts, type Owner, type Signer } from './host.ts';
+import { bodyOf, replyTo, type Envelope } from './messages.ts';
+import { ClassProcess } from './process.ts';
+import type { Input, Output, Start, Step } from './step.ts';
+import { TICKS, TimerSlots } from './timers.ts';
+import type { CreateNode, HostedNode } from './types.ts';
+import { isFields, restored, shown, stored, UncopyableError } from './values.ts';
+import type { Builtins, Fields } from './values.ts';
+
+/** Their answer is null, whatever `submit` returns. */
+const WRITES = new Set(['put', 'delete', 'append']);
+/** A node that was long overdue does not catch up with more timers than this in one event. */
+const MOST_TIMERS = 200;
+const MEMBERS = ['receive', 'submit', 'observe', 'deduplicates'];
+
+export class LiveNode implements Owner {
+  readonly builtins: Builtins;
+  readonly timers: Timers;
+  readonly process: ClassProcess;
+  readonly ports: HostPorts;
+  /** The step that it plays, or has played last. */
+  step!: Step;
+  /** Null until the user's function has returned it. */
+  node: HostedNode | null = null;
+  seen: Fields | null = null;
+  /** How many of the step's results it has used. */
+  used = 0;
+  private readonly code: ClassCode;
+  private readonly start: Start;
+  private readonly slots: TimerSlots;
+  /** The messages and requests that have arrived before the node was ready. */
+  private readonly early: Input[] = [];
+  private outputs: Output[] = [];
+  private hasActed = false;
+  private isObserving = false;
+  private signer!: Signer;
+  /** The realm flushes it after the last promise reaction of a tick. */
+  private readonly observer = { flush: (): void => this.observe() };
+
+  constructor(code: ClassCode, start: Start) {
+    this.code = code;
+    this.start = start;
+    this.builtins = code.builtins;
+    this.process = new ClassProcess(code, start.id, start.seed, (text) => this.print(text));
+    this.timers = this.process.instance.timers;
+    this.ports = new HostPorts(this, start);
+    this.slots = new TimerSlots(this.timers, this.ports.onTimeout);
+  }
+
+  play(step: Step, signer: Signer): readonly Output[] {
+    const { input } = step;
+    const isStarting = this.node === null;
+    this.step = step;
+    this.signer = signer;
+    this.outputs = [];
+    this.used = 0;
+    this.hasActed = false;
+    if (input.kind === 'written') {
+      const resume = this.ports.writes.shift();
+      if (resume) this.tick(step.steady, resume);
+    } else if (input.kind !== 'timer') this.tick(step.steady, () => this.deliver(input));
+    else if (input.name === TICKS) this.fireUntilAction();
+    else this.fireUpTo(this.slots.find(input.name, input.key));
+    const silent = input.kind === 'timer' && !this.hasActed ? input.name : null;
+    this.slots.update(this.outputs, isStarting, silent);
+    return this.outputs;
+  }
+
+  emit(output: Output): void {
+    this.hasActed = true;
+    this.outputs.push(output);
+  }
+
+  recorded<Result extends Plain>(what: string, make: (signer: Signer) => Result): Result {
+    const { results } = this.step;
+    try {
+      if (this.used === results.length) results.push(make(this.signer));
+      return results[this.used++] as Result;
+    } catch (error) {
+      this.blame(what, (error as Error).message + currentFrames());
+      throw error;
+    }
+  }
+
+  private print(text: string): void {
+    this.outputs.push({ kind: 'print', text });
+  }
+
+  private blame(what: string, text: string): void {
+    this.process.failure ??= mistake(this.code, what, text);
+  }
+
+  private tick(steady: number, act: () => void): void {
+    const { process, step } = this;
+    const wall = step.wall + (steady - step.steady);
+    process.instance.pendingOutput.push(this.observer);
+    process.run(wall, steady, act);
+    if (this.isObserving) process.run(wall, steady, () => {});
+    if (this.isObserving) this.blame('observe', 'it must not wait for a timer, message or write');
+  }
+
+  private fireUpTo(last: Timer | undefined): void {
+    if (last === undefined) return;
+    const { at, order } = last;
+    const now = Math.max(at, this.step.steady);
+    while (last.index >= 0 && last.order === order) this.fireNext(now);
+  }
+
+  /** Each timer fires at its own time, as if the network had been silent meanwhile. */
+  private fireUntilAction(): void {
+    const { timers, step, process } = this;
+    for (let count = 0; count < MOST_TIMERS && !this.hasActed; count++) {
+      if (timers.next > step.steady) return;
+      this.fireNext(Math.max(timers.next, process.instance.steady));
+    }
+  }
+
+  private fireNext(now: number): void {
+    const timer = this.timers.take(Infinity) as Timer;
+    this.tick(now, () => this.process.instance.fire(timer));
+  }
+
+  private deliver(input: Input): void {
+    const { node } = this;
+    if (input.kind === 'start') this.create();
+    else if (input.kind === 'message' && input.envelope.$reply !== undefined) {
+      this.ports.takeReply(input.from, input.envelope);
+    } else if (node === null) this.early.push(input);
+    else if (input.kind === 'message') this.receive(node, input.from, input.envelope);
+    else if (input.kind === 'request') this.submit(node, input.request);
+  }
+
+  private create(): void {
+    const create = () => (this.process.load()['default'] as CreateNode)(this.ports.host);
+    const accept = (node: unknown): void => {
+      const problem = shapeProblem(node);
+      if (problem !== null) return this.blame(CREATE, problem);
+      this.node = node as HostedNode;
+      for (const input of this.early.splice(0)) this.deliver(input);
+    };
+    // Only a recovery that fails is a finding.
+    this.attempt(create, accept, (error) =>
+      this.start.incarnation === 0 ? this.blame(CREATE, textOf(error)) : this.crash(error),
+    );
+  }
+
+  private receive(node: HostedNode, from: NodeId, request: Envelope): void {
+    const reply = (value: unknown): void => {
+      if (request.$call === undefined) return;
+      const envelope = this.recorded('receive', () => replyTo(request, stored(value)));
+      this.emit({ kind: 'send', to: from, envelope });
+    };
+    const message = restored(bodyOf(request), this.builtins);
+    this.attempt(() => node.receive(from, message), reply, this.crash);
+  }
+
+  private submit(node: HostedNode, request: Request): void {
+    const { client, sequence, command } = request;
+    if (node.submit === undefined) {
+      return this.blame(CREATE, 'the scenario sends commands, so it must return submit too');
+    }
+    const respond = (response: Response): void => this.emit({ kind: 'respond', request, response });
+    let returned: unknown;
+    const submit = (): unknown =>
+      (returned = node.submit?.(restored(command, this.builtins) as never, { client, sequence }));
+    const answer = (result: unknown): void => {
+      if (returned === undefined) return;
+      const value = WRITES.has(command.type) ? null : this.recorded('submit', () => shown(result));
+      respond({ type: 'ok', value });
+    };
+    this.attempt(submit, answer, (error) => {
+      const text = textOf(error);
+      if (isSlip(text) || text.startsWith('AssertionError')) return this.crash(error);
+      this.print(`submit rejected: ${text.split('\n', 1).join('')}`);
+      const isRefused = (error as Error | null)?.name === 'NoEffect';
+      respond({ type: 'error', code: isRefused ? 'LEADER_NOT_FOUND' : 'QUORUM_UNREACHABLE' });
+    });
+  }
+
+  private observe(): void {
+    const { node } = this;
+    if (node === null) return;
+    this.isObserving = true;
+    this.attempt(() => node.observe(), this.keepObserved, this.blameObserve);
+  }
+
+  private readonly keepObserved = (value: unknown): void => {
+    this.isObserving = false;
+    try {
+      // In a replay, an equal observation is then the recorded object itself.
+      const seen = shown(value, this.step.seen ?? this.seen);
+      if (isFields(seen)) this.seen = seen;
+      else this.blame('observe', `it returned ${inspect(value)}, expected an object`);
+    } catch (error) {
+      this.blameObserve(error);
+    }
+  };
+
+  private readonly blameObserve = (error: unknown): void => this.blame('observe', textOf(error));
+
+  private readonly crash = (error: unknown): void => this.process.instance.fail(error);
+
+  /** Calls a function of the user, which may or may not be `async`. */
+  private attempt(
+    call: () => unknown,
+    onValue: (value: unknown) => void,
+    onError: (error: unknown) => void,
+  ): void {
+    let result: unknown;
+    try {
+      result = call();
+    } catch (error) {
+      return onError(error);
+    }
+    if (typeof (result as PromiseLike<unknown> | null)?.then !== 'function') onValue(result);
+    else (result as PromiseLike<unknown>).then(onValue, onError);
+  }
+}
+
+function shapeProblem(node: unknown): string | null {
+  const expected = 'expected { receive, observe }, and optionally submit';
+  if (!isFields(node)) return `it returned ${inspect(node)}; ${expected}`;
+  const needed = ['receive', 'observe', ...(node['submit'] === undefined ? [] : ['submit'])];
+  const problems = needed
+    .filter((name) => typeof node[name] !== 'function')
+    .map((name) => `${name} is not a function`);
+  // An instance of a class has fields of its own.
+  if (node.constructor?.name === 'Object') {
+    const unknown = Object.keys(node).filter((name) => !MEMBERS.includes(name));
+    problems.push(...unknown.map((name) => `Schism would never use ${name}`));
+  }
+  return problems.length === 0 ? null : `in its result, ${problems.join(', and ')}; ${expected}`;
+}
+
+function textOf(error: unknown): string {
+  if (error instanceof UncopyableError) return error.message;
+  return error instanceof Error ? String(error.stack) : inspect(error);
+}

@@ -1,0 +1,49 @@
+/** Reads what `observe` returns. Its fields say which invariants apply. */
+import { readRaftState, type ServerObservation } from '../../../invariants/index.ts';
+import type { Plain } from '../../engine/index.ts';
+import { isFields, type Fields } from './values.ts';
+
+export type Shape = 'raft' | 'election' | 'other';
+
+export function shapeOf(seen: Fields): Shape {
+  if ('commitIndex' in seen) return 'raft';
+  if ('decisions' in seen || !('term' in seen)) return 'other';
+  if ('log' in seen) return 'raft';
+  return 'role' in seen ? 'election' : 'other';
+}
+
+/** The observation, or a sentence that says what is wrong. */
+export function observationOf(seen: Fields, shape: Shape): ServerObservation | string {
+  const { role = 'node', decisions = [] } = seen;
+  if (typeof decisions !== 'object' || decisions === null) {
+    return `decisions is ${JSON.stringify(decisions)}, expected an array, object or Map of values`;
+  }
+  if (shape === 'raft') return readRaftState(seen);
+  if (shape === 'election') {
+    const server = readRaftState({ ...seen, commitIndex: 0, log: [] });
+    return typeof server === 'string' ? server : { ...server, log: null };
+  }
+  const epoch = seen['epoch'] ?? seen['view'] ?? seen['term'] ?? 0;
+  if (typeof epoch !== 'number') return `the epoch is ${JSON.stringify(epoch)}, expected a number`;
+  if (typeof role !== 'string') return `role is ${JSON.stringify(role)}, expected a word`;
+  const values = Object.values(decisions);
+  const decided = values.filter((value) => value !== null).length;
+  const leads = /^(?:leader|primary)$/i.test(role);
+  return { role, epoch, leads, leader: null, decided, applied: decided, log: null };
+}
+
+/** What invariants see of a node that is still starting: the same fields, all empty. */
+export function blankLike(seen: Fields, shape: Shape): Fields {
+  const fields = Object.entries(seen).map(([name, value]) => [name, emptyLike(value)]);
+  const blank = Object.fromEntries(fields) as Record<string, Plain>;
+  if (shape !== 'other') {
+    for (const name of ['snapshot', 'electionTimeoutMs', 'electorates']) delete blank[name];
+  }
+  return { ...blank, role: 'starting' };
+}
+
+function emptyLike(value: Plain | undefined): Plain {
+  if (typeof value === 'number') return 0;
+  if (Array.isArray(value)) return Object.freeze([]);
+  return isFields(value) ? Object.freeze({}) : null;
+}

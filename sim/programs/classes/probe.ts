@@ -1,0 +1,62 @@
+/** Starts one node outside any run, to learn what the module exports and what a node observes. */
+import { nodeName, type Plain } from '../../engine/index.ts';
+import type { ClassCode } from './code.ts';
+import { CREATE, mistake } from './errors.ts';
+import type { Signer } from './host.ts';
+import { Inputs } from './inputs.ts';
+import { ClassProcess, type Exports } from './process.ts';
+import type { Input, Start } from './step.ts';
+import { supervised, takeInput } from './supervise.ts';
+import type { TimerChange } from './timers.ts';
+import type { Fields } from './values.ts';
+
+/** The writes and timers for which the user's function may wait. */
+const MOST_STEPS = 200;
+
+const signer: Signer = { sign: () => ({ signer: 'n1', tag: 0 }), verify: () => true };
+
+export interface Probed {
+  readonly seen: Fields;
+  readonly takesCommands: boolean;
+  readonly deduplicates: boolean;
+}
+
+export function exportsOf(code: ClassCode): Exports {
+  const process = new ClassProcess(code, 'n1', 1, () => {});
+  let exported: Exports = {};
+  supervised(() => process.run(0, 0, () => (exported = process.load())));
+  if (process.failure !== null) throw process.failure;
+  const create = exported['default'];
+  if (typeof create === 'function' && !/^class\b/.test(String(create))) return exported;
+  throw mistake(code, CREATE, 'expected a function (host) => ({ receive, submit, observe })');
+}
+
+export function probe(code: ClassCode, count: number, options: Plain): Probed {
+  const nodes = Array.from({ length: count }, (_, index) => nodeName(index));
+  const start: Start = { kind: 'start', id: 'n1', nodes, options, disk: null, incarnation: 0, seed: 1 };
+  const inputs = new Inputs(code, start);
+  const timers = new Map<string, TimerChange>();
+  let input: Input | undefined = start;
+  let now = 0;
+  while (input !== undefined && inputs.version < MOST_STEPS) {
+    for (const output of takeInput({ inputs, input, wall: now, steady: now, signer })) {
+      if (output.kind === 'timer') timers.set(`${output.name}/${output.key}`, output);
+    }
+    if (inputs.failure !== null) throw inputs.failure;
+    const { node, seen } = inputs.live ?? {};
+    if (node && seen) {
+      const takesCommands = node.submit !== undefined;
+      return { seen, takesCommands, deduplicates: node.deduplicates === true };
+    }
+    const armed = [...timers.values()].filter(({ at }) => at !== null);
+    const [next] = armed.toSorted((a, b) => Number(a.at) - Number(b.at));
+    input = inputs.isWriting ? { kind: 'written' } : next;
+    if (!inputs.isWriting) now = next?.at ?? now;
+  }
+  throw mistake(
+    code,
+    CREATE,
+    'its promise never settles. A node gets no message until then, so do not await a peer, an ' +
+      "election or the node's main loop",
+  );
+}

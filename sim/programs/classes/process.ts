@@ -1,0 +1,76 @@
+/** A process of the simulated Node.js that has no sockets or files, and never ends by itself. */
+import { NotSimulatedError } from '../../engine/index.ts';
+import { newDisk } from '../machine/disk/disk.ts';
+import { silentWorld } from '../machine/part.ts';
+import type { Instance } from '../node/index.ts';
+import type { ClassCode } from './code.ts';
+import { currentFrames, needsProgram, uncaught } from './errors.ts';
+import { guardModule } from './io-guard.ts';
+
+/** As for programs, the wall clock starts on 1 January 2026. */
+const EPOCH = Date.UTC(2026, 0, 1);
+const EMPTY_DISK = newDisk();
+const NO_HOSTS = { address: () => null, node: () => null };
+
+export type Exports = Readonly<Record<string, unknown>>;
+
+export class ClassProcess {
+  readonly instance: Instance;
+  /** What has ended it. It is kept here, because a library may catch what is thrown at it. */
+  failure: Error | null = null;
+  private readonly code: ClassCode;
+
+  constructor(code: ClassCode, id: string, seed: number, print: (text: string) => void) {
+    this.code = code;
+    const { realm, shared, folders } = code;
+    const { place: file } = shared.sources.main;
+    const onUse = (what: string): void => this.refuse(what);
+    this.instance = realm.create(
+      {
+        id,
+        seed,
+        shared,
+        folders,
+        file,
+        program() {},
+        hosts: NO_HOSTS,
+        env: {},
+        args: [],
+        disk: EMPTY_DISK,
+        guardModule: (name, module) => guardModule(name, module, onUse),
+      },
+      { ...silentWorld, print: (_stream, text) => print(text) },
+    );
+    this.instance.own.globals['fetch'] = () => onUse('fetch');
+    this.instance.holding.add({ holds: true });
+  }
+
+  /** Evaluates the module, within `run`. It is not the main file, as in a test. */
+  load(): Exports {
+    const { realm, shared } = this.code;
+    this.instance.start();
+    const exported = realm.inside.load(shared.sources.main, '/app/') as Exports;
+    if (typeof exported !== 'function') return exported ?? {};
+    return Object.assign({ default: exported }, exported);
+  }
+
+  /** Calls `act`, and all callbacks and promise reactions that follow at the same time. */
+  run(wall: number, steady: number, act: () => void): void {
+    const { instance, code } = this;
+    code.realm.run(instance, EPOCH + wall, steady, act);
+    const { end, own, sockets, servers, excess } = instance;
+    if (sockets.size + servers.size > 0) this.failure ??= needsProgram('a socket', '');
+    if (own.refusedInUse !== null) this.failure ??= new NotSimulatedError(own.refusedInUse);
+    if (excess !== null) {
+      this.failure ??= new NotSimulatedError(`${instance.id} prints without end`, 'limit');
+    }
+    if (end !== null) this.failure ??= uncaught(code, end.error ?? `process.exit(${end.code})`);
+  }
+
+  private refuse(what: string): void {
+    // Packages read their own package.json.
+    if (what.startsWith('fs') && this.instance.own.isLoadingPackage) return;
+    this.failure ??= needsProgram(what, currentFrames());
+    throw this.failure;
+  }
+}

@@ -1,0 +1,131 @@
+/** Makes a protocol of the user's function. Each event is one step of a node. */
+import type { ServerObservation } from '../../../invariants/index.ts';
+import { finish, mix, mixString } from '../../engine/index.ts';
+import type { ClientProtocol, Effects, Plain, Protocol } from '../../engine/index.ts';
+import { cautiousClient } from './client.ts';
+import type { ClassCode } from './code.ts';
+import { mistake } from './errors.ts';
+import { Inputs } from './inputs.ts';
+import { describeEnvelope, describeFields, type Envelope } from './messages.ts';
+import { blankLike, observationOf, shapeOf } from './observation.ts';
+import type { Probed } from './probe.ts';
+import type { Input, Output, Start } from './step.ts';
+import { takeInput, takeSteps } from './supervise.ts';
+import type { Fields } from './values.ts';
+
+/** The fields that `observe` has returned, for the user's invariants, and two of Schism's. */
+export interface ClassState extends Record<string, unknown> {
+  $disk: Plain;
+  readonly $inputs: Inputs;
+}
+
+type Actions = Effects<Envelope, string>;
+type ClassProtocol = Protocol<ClassState, Envelope, string, Plain, ServerObservation>;
+
+const SEEDS = 1 << 30;
+
+export function classProtocol(code: ClassCode, probed: Probed): ClassProtocol {
+  const shape = shapeOf(probed.seen);
+  const blank = blankLike(probed.seen, shape);
+  read(probed.seen);
+  const starting = read(blank);
+
+  function read(seen: Fields): ServerObservation {
+    const observation = observationOf(seen, shape);
+    if (typeof observation === 'string') throw mistake(code, 'observe', observation);
+    // Otherwise the invariants of these fields would be off in silence.
+    if (seen !== blank && (shapeOf(seen) !== shape || 'decisions' in seen !== 'decisions' in blank)) {
+      const fields = [probed.seen, seen].map((one) => `{ ${Object.keys(one).join(', ')} }`);
+      throw mistake(code, 'observe', `it returned ${fields.join(' at first, and later ')}`);
+    }
+    return observation;
+  }
+
+  function take(state: ClassState, input: Input, effects: Actions): void {
+    const { $inputs: inputs } = state;
+    // The run has gone on after an exception, as it does at a Byzantine node.
+    if (inputs.failure !== null) return effects.exit?.();
+    const before = inputs.last?.seen ?? blank;
+    const wall = effects.now();
+    const steady = effects.monotonic?.() ?? wall;
+    for (const output of takeInput({ inputs, input, wall, steady, signer: effects })) {
+      perform(output, state, effects, steady);
+    }
+    if (inputs.failure !== null) throw inputs.failure as Error;
+    const seen = inputs.last?.seen ?? blank;
+    if (seen === before) return;
+    inputs.observation = read(seen);
+    for (const name of Object.keys(before)) if (!(name in seen)) delete state[name];
+    Object.assign(state, seen);
+  }
+
+  function onMessage(state: ClassState, from: string, envelope: Envelope, effects: Actions): void {
+    take(state, { kind: 'message', from, envelope }, effects);
+  }
+
+  return {
+    name: code.name,
+    paper: 'a class',
+    durable: ['$disk'],
+    hasOpaqueState: true,
+    takesPuts: probed.takesCommands,
+    epochName: ['term', 'view'].find((name) => name in blank) ?? 'epoch',
+    ...(!probed.deduplicates && {
+      takesRequestsOnce: true,
+      client: cautiousClient as unknown as ClientProtocol,
+    }),
+    start(durable, options, effects) {
+      const { self: id, nodes, incarnation = 0 } = effects;
+      const disk = durable?.$disk ?? null;
+      // Random ids stay unique even if a shrink makes all draws equal.
+      const seed = finish(mixString(mix(effects.choose(SEEDS), incarnation), id));
+      const start: Start = { kind: 'start', id, nodes, options, disk, incarnation, seed };
+      const state = Object.assign({}, blank, { $disk: disk, $inputs: new Inputs(code, start) });
+      take(state, start, effects);
+      return state;
+    },
+    onMessage: tableOf(() => onMessage),
+    onTimer: tableOf((name) => (state, effects, key) => {
+      take(state, { kind: 'timer', name, key }, effects);
+    }),
+    onRequest: (state, request, effects) => take(state, { kind: 'request', request }, effects),
+    onPersisted: (state, _token, effects) => take(state, { kind: 'written' }, effects),
+    observe: ({ $inputs }) => $inputs.observation ?? starting,
+    describe: describeEnvelope,
+    ...(shape === 'other' && { summary: ({ $inputs }) => describeFields($inputs.last?.seen ?? {}) }),
+    takeSteps,
+  };
+}
+
+function perform(output: Output, state: ClassState, effects: Actions, steady: number): void {
+  switch (output.kind) {
+    case 'send':
+      return effects.send(output.to, output.envelope);
+    case 'respond':
+      return effects.respond(output.request, output.response);
+    case 'print':
+      return effects.log({ event: 'printed', context: { text: output.text } });
+    case 'write':
+      state.$disk = output.value;
+      effects.persist(output);
+      return;
+    case 'timer': {
+      if (output.at === null) return effects.cancelTimer(output.name, output.key);
+      const ms = Math.max(0, output.at - steady);
+      return effects.setTimer(output.name, ms, ms, output.key);
+    }
+  }
+}
+
+/** A table that has a handler for every name. */
+function tableOf<Handler>(handlerFor: (name: string) => Handler): Record<string, Handler> {
+  const get = (_: object, name: string | symbol) =>
+    typeof name === 'string' ? handlerFor(name) : undefined;
+  return new Proxy(
+    {},
+    {
+      get,
+      getOwnPropertyDescriptor: (table, name) => ({ value: get(table, name), configurable: true }),
+    },
+  );
+}

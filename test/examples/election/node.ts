@@ -1,0 +1,15 @@
+import type { Host, HostedNode } from 'schism';
+import { Election, type RequestVote, type Saved } from './election.ts';
+
+export default function createNode(host: Host<RequestVote, Saved>): HostedNode<RequestVote> {
+  const election = new Election({
+    id: host.id,
+    peers: host.peers,
+    transport: { request: host.call },
+    storage: { load: host.disk.read, save: host.disk.write },
+  });
+  return {
+    receive: (from, message) => election.onRequestVote(from, message),
+    observe: () => ({ role: election.role, term: election.term }),
+  };
+}
