@@ -22,7 +22,8 @@ const withoutNode = {
   name: 'without-node',
   enforce: 'pre',
   resolveId(id) {
-    if (/\/(?:(?:cluster|classes)\/index|maelstrom\/(?:adapter\/)?entry)\.ts$/.test(id)) return '\0programs';
+    if (/\/(?:(?:cluster|classes)\/index|maelstrom\/(?:adapter\/)?entry)\.ts$/.test(id))
+      return '\0programs';
     return id.startsWith('node:') ? `\0none:${id}` : null;
   },
   async load(id) {

@@ -28,8 +28,4 @@ export {
   type ScenariosOptions,
   type SchedulesOptions,
 } from '../frontends/property/index.ts';
-export {
-  type ProtocolModule,
-  type Subject,
-  type SubjectInput,
-} from '../load/run/index.ts';
+export { type ProtocolModule, type Subject, type SubjectInput } from '../load/run/index.ts';

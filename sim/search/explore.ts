@@ -235,7 +235,11 @@ class Batches {
       if (number > from && !(yield)) break;
       if (number % BLOCK === 0) [running, allotment] = [new Map(), allot()];
       const arm = allotment.strategyOf(number, this.runSeedOf(number));
-      const outcome = yield* performRun(this.runsOf(running, arm), this.runSeedOf(number));
+      const outcome = yield* performRun(
+        this.context,
+        this.runsOf(running, arm),
+        this.runSeedOf(number),
+      );
       if (outcome === null) break;
       const account = accountOf(arms, arm.name);
       account.runs++;
@@ -305,8 +309,12 @@ function workIn({ events, world }: Played): number {
 }
 
 /** Null when the caller ends a long run early. */
-function* performRun(runs: Runs, number: number): Generator<void, Played | null, boolean> {
-  if (runs.inSlices === undefined) return runs.run(number);
+function* performRun(
+  context: SearchContext,
+  runs: Runs,
+  number: number,
+): Generator<void, Played | null, boolean> {
+  if (runs.inSlices === undefined) return context.supervised(() => runs.run(number));
   const slices = runs.inSlices(number);
   for (;;) {
     const { done, value } = slices.next();

@@ -88,6 +88,8 @@ export class SearchContext {
   private readonly salt: number;
   private readonly pristine: (World | undefined)[] = [];
   private decisive = 0;
+  /** Known once a world has been made. */
+  private protocol: World['protocol'] | null = null;
 
   constructor(makeWorld: MakeWorld, scope: Scope, seed: string) {
     this.makeWorld = makeWorld;
@@ -118,8 +120,20 @@ export class SearchContext {
   /** Creates an initial world into which the search may inject faults. */
   make(worldSeed: string, strategy: Strategy = timed): World {
     const world = this.makeWorld(worldSeed, strategy);
+    this.protocol = world.protocol;
     world.director = new UnderSearch(world.director);
     return world;
+  }
+
+  /** Plays a whole run as one step, where the protocol would otherwise supervise each event. */
+  supervised(play: () => Played): Played {
+    if (this.protocol?.hasOpaqueState !== true || !this.protocol.takeSteps) return play();
+    let played!: Played;
+    this.protocol.takeSteps(() => {
+      played = play();
+      return false;
+    });
+    return played;
   }
 
   /** A world that has this timeline; the search adds no faults to it. */

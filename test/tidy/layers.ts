@@ -139,7 +139,10 @@ export const layers: readonly Layer[] = [
   },
   {
     folder: 'sim/load/run',
-    may: [...sim('advisor registry cluster compiled trace scenario faults history values engine io'), 'type sim/programs/classes'],
+    may: [
+      ...sim('advisor registry cluster compiled trace scenario faults history values engine io'),
+      'type sim/programs/classes',
+    ],
   },
   {
     folder: 'sim/report/story',

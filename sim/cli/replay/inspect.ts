@@ -38,7 +38,8 @@ function placeIn(trace: Trace, { at: asked, lenient }: ReplayFlags) {
   const { header, events } = trace;
   if (header.protocol !== PROGRAMS && !isClassFile(header.protocol)) {
     throw new UsageError(
-      `--inspect: works only with programs and classes; this trace is of the protocol ${header.protocol}`,
+      '--inspect: works only with programs and classes; ' +
+        `this trace is of the protocol ${header.protocol}`,
     );
   }
   if (lenient === true) {

@@ -4,7 +4,7 @@ import { unlessKnown } from '../../engine/index.ts';
 import type { Violation, World } from '../../engine/index.ts';
 import { historyOf, type ClientHistory } from '../../history/index.ts';
 import { catalogue } from '../../load/registry/index.ts';
-import { openScenario,  } from '../../load/run/index.ts';
+import { openScenario } from '../../load/run/index.ts';
 import type { ProtocolModule, Subject, SubjectInput } from '../../load/run/index.ts';
 import { formatProblems } from '../../scenario/index.ts';
 import { runScenario, type ScenarioRun } from '../../trace/index.ts';

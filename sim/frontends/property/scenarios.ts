@@ -27,12 +27,7 @@ import { inquiryOf } from './holds.ts';
 import { PROPERTY_OPTIONS, readOptions, warnOfUnknown, type PropertyOptions } from './options.ts';
 import { KeptFailures } from './regressions.ts';
 import { withOptions, withTimeline, type Failure, type TestOptions } from '../../pipeline/index.ts';
-import {
-  
-  type ProtocolModule,
-  type Subject,
-  type SubjectInput,
-} from '../../load/run/index.ts';
+import { type ProtocolModule, type Subject, type SubjectInput } from '../../load/run/index.ts';
 import { subject } from './subject.ts';
 
 export interface ScenariosOptions extends PropertyOptions {

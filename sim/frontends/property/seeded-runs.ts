@@ -59,7 +59,7 @@ export class SeededRuns {
     evidence: Evidence,
   ): Schedule {
     const context = this.contextOf(untuned);
-    const played = strategy.begin(context).run(runSeed);
+    const played = context.supervised(() => strategy.begin(context).run(runSeed));
     const { violation, world, worldSeed, faultFreeFrom = played.peaceFrom, timeline } = played;
     evidence.addRun(untuned, world);
     evidence.tally.searched = (evidence.tally.searched ?? 0) + 1;

@@ -6,7 +6,7 @@ import { loadClass } from '../../programs/classes/index.ts';
  * Creates a scenario for tests from an object or from YAML text. For your own code, set `protocol`
  * to the path of its module, relative to the working directory so that a replay finds it. A class
  * or a WebAssembly module needs only that path. For a protocol or a `state_machine`, also pass its
- * exports as `module`: `import * as lock from './lock.ts'`. Throws an Error that lists all problems.
+ * exports as `module`: `import * as lock from './lock.ts'`. Throws an Error with all problems.
  */
 export function subject(source: Parameters<typeof open>[0], module?: ProtocolModule): Subject {
   return open(source, module, loadClass);

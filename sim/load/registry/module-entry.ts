@@ -50,7 +50,11 @@ export function classEntry(
   given: Module = {},
 ): ProtocolEntry | string {
   try {
-    const { protocol, exported, invariants, unpromised } = load({ name, path, ...startIn(scenario) });
+    const { protocol, exported, invariants, unpromised } = load({
+      name,
+      path,
+      ...startIn(scenario),
+    });
     const own = wrap(name, protocol, { ...exported, ...given });
     if (typeof own === 'string') return own;
     const kept = invariants.filter(({ id }) => !own.invariants.some((one) => one.id === id));
@@ -99,11 +103,7 @@ function isInvariant(value: unknown): boolean {
  * Builds an entry for a bare protocol. The scenario's options override `defaultOptions`, and each
  * must have the type of its default. An `entry` export has its own schema instead.
  */
-function wrap(
-  name: string,
-  protocol: AnyProtocol,
-  module: Module,
-): ProtocolEntry | string {
+function wrap(name: string, protocol: AnyProtocol, module: Module): ProtocolEntry | string {
   const { invariants = [] } = module;
   const isWrong = !Array.isArray(invariants) || invariants.some((one) => !isInvariant(one));
   if (isWrong) return `the module ${name}: "invariants" must be a list of { id, title, create }`;

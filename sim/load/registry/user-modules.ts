@@ -225,4 +225,3 @@ async function loadEntry(
   watchCalls(name);
   return entryOf(name, module, known);
 }
-

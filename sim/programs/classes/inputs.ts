@@ -57,7 +57,16 @@ export class Inputs implements Forkable {
     const { last: before } = this;
     const live = this.live?.step === before ? this.live : this.replay(signer);
     const number = this.version + 1;
-    const step: Step = { before, number, input, wall, steady, results: [], seen: null, hashes: null };
+    const step: Step = {
+      before,
+      number,
+      input,
+      wall,
+      steady,
+      results: [],
+      seen: null,
+      hashes: null,
+    };
     this.live = live;
     const outputs = live.play(step, signer);
     step.seen = live.seen;
@@ -106,7 +115,11 @@ function differenceOf(first: unknown, second: unknown, place: string): string | 
   if (Object.is(first, second)) return null;
   if (typeof first === 'object' && typeof second === 'object' && first && second) {
     for (const key of Object.keys({ ...first, ...second })) {
-      const found = differenceOf(Reflect.get(first, key), Reflect.get(second, key), `${place}.${key}`);
+      const found = differenceOf(
+        Reflect.get(first, key),
+        Reflect.get(second, key),
+        `${place}.${key}`,
+      );
       if (found !== null) return found;
     }
   }

@@ -9,7 +9,11 @@ const REFUSED: ReadonlyMap<string, RegExp> = new Map([
 ]);
 
 /** A view of a built-in module that calls `onUse` before each such function. */
-export function guardModule(given: string, module: unknown, onUse: (what: string) => void): unknown {
+export function guardModule(
+  given: string,
+  module: unknown,
+  onUse: (what: string) => void,
+): unknown {
   const name = given.replace(/^node:/, '');
   const refused = REFUSED.get(name);
   if (refused === undefined) return module;

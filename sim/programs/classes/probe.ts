@@ -33,7 +33,15 @@ export function exportsOf(code: ClassCode): Exports {
 
 export function probe(code: ClassCode, count: number, options: Plain): Probed {
   const nodes = Array.from({ length: count }, (_, index) => nodeName(index));
-  const start: Start = { kind: 'start', id: 'n1', nodes, options, disk: null, incarnation: 0, seed: 1 };
+  const start: Start = {
+    kind: 'start',
+    id: 'n1',
+    nodes,
+    options,
+    disk: null,
+    incarnation: 0,
+    seed: 1,
+  };
   const inputs = new Inputs(code, start);
   const timers = new Map<string, TimerChange>();
   let input: Input | undefined = start;

@@ -42,6 +42,7 @@ export class ClassProcess {
       { ...silentWorld, print: (_stream, text) => print(text) },
     );
     this.instance.own.globals['fetch'] = () => onUse('fetch');
+    this.instance.own.isStrict = true;
     this.instance.holding.add({ holds: true });
   }
 

@@ -34,7 +34,10 @@ export function classProtocol(code: ClassCode, probed: Probed): ClassProtocol {
     const observation = observationOf(seen, shape);
     if (typeof observation === 'string') throw mistake(code, 'observe', observation);
     // Otherwise the invariants of these fields would be off in silence.
-    if (seen !== blank && (shapeOf(seen) !== shape || 'decisions' in seen !== 'decisions' in blank)) {
+    if (
+      seen !== blank &&
+      (shapeOf(seen) !== shape || 'decisions' in seen !== 'decisions' in blank)
+    ) {
       const fields = [probed.seen, seen].map((one) => `{ ${Object.keys(one).join(', ')} }`);
       throw mistake(code, 'observe', `it returned ${fields.join(' at first, and later ')}`);
     }
@@ -92,7 +95,9 @@ export function classProtocol(code: ClassCode, probed: Probed): ClassProtocol {
     onPersisted: (state, _token, effects) => take(state, { kind: 'written' }, effects),
     observe: ({ $inputs }) => $inputs.observation ?? starting,
     describe: describeEnvelope,
-    ...(shape === 'other' && { summary: ({ $inputs }) => describeFields($inputs.last?.seen ?? {}) }),
+    ...(shape === 'other' && {
+      summary: ({ $inputs }) => describeFields($inputs.last?.seen ?? {}),
+    }),
     takeSteps,
   };
 }

@@ -9,7 +9,7 @@ const LONGEST_MS = 7_000_000;
 /** The timeout of a call. */
 const TIMEOUT = 'call-timeout';
 /**
- * A library may count twenty ticks before it acts, and no strategy would choose one timer so often.
+ * A library may count twenty ticks before it acts, and no strategy would choose them all in a row.
  * This timer stands for all ticks up to the next action. Each tick postpones it, so it never fires
  * in the order of time.
  */

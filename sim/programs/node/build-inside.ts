@@ -81,4 +81,3 @@ export async function buildInside(name: string): Promise<Built> {
   files.push(fileURLToPath(import.meta.url));
   return { value: outputFiles[0]?.text ?? '', files };
 }
-

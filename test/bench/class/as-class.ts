@@ -1,7 +1,15 @@
 /** The benchmark's Raft as a class, with calls, awaited writes and timers. */
 import type { Host, HostedNode } from 'schism';
 import type { Command } from 'schism/engine';
-import { accept, appendFor, askFor, committed, ELECTION_MS, HEARTBEAT_MS, mayVote } from './bugs.ts';
+import {
+  accept,
+  appendFor,
+  askFor,
+  committed,
+  ELECTION_MS,
+  HEARTBEAT_MS,
+  mayVote,
+} from './bugs.ts';
 import type { Append, Appended, Ask, Bug, Entry, Saved, Vote } from './bugs.ts';
 
 export const defaultOptions = { bug: 'none' };
@@ -141,6 +149,11 @@ export default function createNode(host: Host<Ask | Append, Saved>): HostedNode<
   return {
     receive: (from, message) => raft.handle(from, message),
     submit: (command) => void raft.propose(command),
-    observe: () => ({ role: raft.role, term: raft.term, commitIndex: raft.commitIndex, log: raft.log }),
+    observe: () => ({
+      role: raft.role,
+      term: raft.term,
+      commitIndex: raft.commitIndex,
+      log: raft.log,
+    }),
   };
 }

@@ -1,6 +1,14 @@
 /** The benchmark's Raft as a protocol. */
 import type { Effects, Protocol, RaftObservation } from 'schism/engine';
-import { accept, appendFor, askFor, committed, ELECTION_MS, HEARTBEAT_MS, mayVote } from './bugs.ts';
+import {
+  accept,
+  appendFor,
+  askFor,
+  committed,
+  ELECTION_MS,
+  HEARTBEAT_MS,
+  mayVote,
+} from './bugs.ts';
 import type { Append, Appended, Ask, Bug, Saved, Vote } from './bugs.ts';
 
 export const defaultOptions = { bug: 'none' };
@@ -51,7 +59,17 @@ export const protocol: Protocol<State, Message, Timer, { bug: Bug }, RaftObserva
     resetTimer(effects);
     const { term = 0, log = [] } = durable ?? {};
     const votedFor = bug === 'vote-not-stored' ? null : (durable?.votedFor ?? null);
-    return { bug, role: 'follower', term, votedFor, log, commitIndex: 0, votes: [], next: {}, match: {} };
+    return {
+      bug,
+      role: 'follower',
+      term,
+      votedFor,
+      log,
+      commitIndex: 0,
+      votes: [],
+      next: {},
+      match: {},
+    };
   },
   onTimer: {
     beat,

@@ -42,7 +42,14 @@ export function askFor({ term, log }: Saved): Ask {
 export function appendFor({ term, log }: Saved, next: number, commit: number): Append {
   const prevIndex = next - 1;
   const entries = log.slice(prevIndex, next);
-  return { type: 'AppendEntries', term, prevIndex, prevTerm: termAt(log, prevIndex), entries, commit };
+  return {
+    type: 'AppendEntries',
+    term,
+    prevIndex,
+    prevTerm: termAt(log, prevIndex),
+    entries,
+    commit,
+  };
 }
 
 export function mayVote({ term, votedFor, log }: Saved, from: string, ask: Ask, bug: Bug): boolean {

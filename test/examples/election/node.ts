@@ -1,3 +1,4 @@
+/** Makes a node of the class. */
 import type { Host, HostedNode } from 'schism';
 import { Election, type RequestVote, type Saved } from './election.ts';
 

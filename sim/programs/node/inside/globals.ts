@@ -154,6 +154,7 @@ let commonNames: readonly string[] = [];
  * process that has just run. Those of shared packages stay, because all processes need them.
  */
 export function claimGlobals(it: Running): void {
+  if (it.own.isStrict === true) return;
   const names = Object.keys(runtime.context);
   if (names.length === commonNames.length) return;
   const isShared = it === it.startOptions.shared?.keeper;

@@ -206,7 +206,9 @@ export function evaluate(source: Source, parent: string | null): unknown {
   if (parent === null) own.main = module;
   own.files.set(source, module);
   const loader = new Loader(place);
-  const result = source.compiled()(module.exports, loader.require, module, place, path, loader);
+  const compiled = source.compiled();
+  own.isStrict &&= source.isModern;
+  const result = compiled(module.exports, loader.require, module, place, path, loader);
   module.loaded = true;
   removeKnownState(source, module);
   runtime.onEvaluate?.(source, module);

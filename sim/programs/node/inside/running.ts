@@ -165,6 +165,8 @@ export interface Builtins {
   readonly files: Map<Source, Module>;
   main: Module | undefined;
   isLoadingPackage: boolean;
+  /** If set, it has run only ES modules, which cannot assign to an undeclared variable. */
+  isStrict?: boolean;
   /** The message of the last "not simulated" error. */
   refused: string | null;
   refusals: number;
