@@ -29,6 +29,7 @@ export function summaryOf(
     seed: target.seed,
     runs: totals.runs,
     events: totals.events,
+    walks: totals.walks,
     states: totals.states.size,
     arms: Object.fromEntries(totals.arms),
     probes: Object.fromEntries(totals.probes),
@@ -77,7 +78,11 @@ function isValueOfItsSeed(target: Target, found: Found): boolean {
   const context = new SearchContext(makeWorld, scope, SHARED_SEED);
   try {
     const earlier = strategies.slice(0, place);
-    return earlier.every((strategy) => strategy.begin(context).run(runSeed).violation === null);
+    return earlier.every((strategy) => {
+      const runs = strategy.begin(context);
+      if (strategy === portfolio.scout) return !runs.scout?.(runSeed)?.failure;
+      return runs.run(runSeed).violation === null;
+    });
   } catch (error) {
     if (isSimulatorBug(error)) throw error;
     // The property would end with this error, which must not hide the search's own failure.

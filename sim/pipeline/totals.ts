@@ -5,6 +5,7 @@ import type { Account, Exploration, Found } from '../search/index.ts';
 export class SearchTotals {
   runs = 0;
   events = 0;
+  walks = 0;
   work = 0;
   found: Found | null = null;
   readonly arms = new Map<string, Account>();
@@ -24,6 +25,7 @@ export class SearchTotals {
     const { runs, events, arms, states, probes, found } = exploration;
     this.runs += runs;
     this.events += events;
+    this.walks += exploration.walks ?? 0;
     this.work += exploration.work ?? events;
     this.found ??= found;
     for (const [name, account] of arms) {

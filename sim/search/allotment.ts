@@ -12,6 +12,9 @@ import { seededTurns, turns } from './turns/index.ts';
 /** This many first runs follow from their seeds alone, like those of a fast-check property. */
 export const FIXED_RUNS = 256;
 
+/** After those, the scout follows one run in this many, because deep bugs need the others. */
+export const SCOUT_EVERY = 8;
+
 /** The yield of a strategy whose runs all end in new states. */
 const FULL = 1024;
 /** An abstract state hides much, such as leases, so no strategy's yield counts as less. */
@@ -59,6 +62,11 @@ export class Allotment {
     }
   }
 
+  /** The strategy that scouts after this run, if any. */
+  scoutOf(number: number): SearchStrategy | undefined {
+    return number < FIXED_RUNS || number % SCOUT_EVERY === 0 ? this.portfolio.scout : undefined;
+  }
+
   /** Notes the state in which a run of this strategy ended. */
   learn(arm: SearchStrategy, state: number): void {
     const before = this.yields.get(arm) ?? FULL;
@@ -79,16 +87,17 @@ const TURNS_ODDS = 4;
 
 /**
  * The strategies for a caller that has a run's seed but not its number, as a fast-check arbitrary
- * does. The first is the one that a search gives this seed in its first runs. Any others are those
- * that it may give the seed later, in a form that learns nothing from earlier runs.
+ * does. The first is the one that a search gives this seed in its first runs. Any others are its
+ * scout, and those that it may give the seed later, in a form that learns nothing from earlier runs.
  */
 export function strategiesOfSeed(
   portfolio: Portfolio,
   seed: string,
   runSeed: number,
 ): SearchStrategy[] {
-  const { arms, later = [], blocks } = portfolio;
+  const { arms, later = [], blocks, scout } = portfolio;
   const strategies = [randomStrategyOf(portfolio, seed, runSeed)];
+  if (scout !== undefined) strategies.push(scout);
   const rng = allotmentRng(seed, runSeed);
   const weights = [...arms, ...later].map(({ weight }) => weight);
   const sum = weights.reduce((total, weight) => total + weight, 0);

@@ -64,6 +64,8 @@ export interface Found {
 export interface Exploration {
   readonly runs: number;
   readonly events: number;
+  /** The walks in light worlds. `runs` and `events` count only what the engine has performed. */
+  readonly walks?: number;
   /** The cost of the runs, in events of a protocol. */
   readonly work?: number;
   readonly arms: ReadonlyMap<string, Account>;
@@ -167,6 +169,7 @@ export function merge(one: Exploration, other: Exploration): Exploration {
   return {
     runs: one.runs + other.runs,
     events: one.events + other.events,
+    walks: (one.walks ?? 0) + (other.walks ?? 0),
     work: (one.work ?? 0) + (other.work ?? 0),
     arms,
     states: new Set([...one.states, ...other.states]),
@@ -227,20 +230,26 @@ class Batches {
     const allot = () => new Allotment(this.search.portfolio, this.seed);
     let allotment = allot();
     const { batchWork = Infinity } = this.search;
-    let [events, work] = [0, 0];
+    let events = 0;
+    let work = 0;
+    let walks = 0;
     let number = from;
     let found: Found | null = null;
     for (; number < to && found === null; number++) {
       if (work >= batchWork && number - from >= SHAPE_CYCLE) break;
       if (number > from && !(yield)) break;
       if (number % BLOCK === 0) [running, allotment] = [new Map(), allot()];
-      const arm = allotment.strategyOf(number, this.runSeedOf(number));
-      const outcome = yield* performRun(
-        this.context,
-        this.runsOf(running, arm),
-        this.runSeedOf(number),
-      );
+      const runSeed = this.runSeedOf(number);
+      let arm = allotment.strategyOf(number, runSeed);
+      let outcome = yield* performRun(this.context, this.runsOf(running, arm), runSeed);
       if (outcome === null) break;
+      const scout = outcome.violation === null ? allotment.scoutOf(number) : undefined;
+      const scouted = scout && this.runsOf(running, scout).scout?.(runSeed);
+      walks += (outcome.light?.walks ?? 0) + (scouted?.light.walks ?? 0);
+      if (scout && scouted?.failure) {
+        arm = scout;
+        outcome = scouted.failure;
+      }
       const account = accountOf(arms, arm.name);
       account.runs++;
       account.events += outcome.events;
@@ -262,7 +271,8 @@ class Batches {
       }
     }
     const states = new Set(firstRuns.keys());
-    return { runs: number - from, events, work, arms, states, firstRuns, probes, tally, found };
+    const runs = number - from;
+    return { runs, events, walks, work, arms, states, firstRuns, probes, tally, found };
   }
 
   private runSeedOf(number: number): number {
@@ -303,9 +313,13 @@ class Batches {
   }
 }
 
+/** An event of the engine costs about as much as this many steps of a light world. */
+const LIGHT_STEPS_PER_EVENT = 4;
+
 /** A run may have played several worlds, or part of one. All its events cost as in the last. */
-function workIn({ events, world }: Played): number {
-  return Math.ceil((Math.max(1, events) * workOf(world)) / Math.max(1, world.counters.events));
+function workIn({ events, world, light }: Played): number {
+  const inEngine = (Math.max(1, events) * workOf(world)) / Math.max(1, world.counters.events);
+  return Math.ceil(inEngine + (light?.steps ?? 0) / LIGHT_STEPS_PER_EVENT);
 }
 
 /** Null when the caller ends a long run early. */

@@ -5,6 +5,7 @@
  */
 import type { SearchStrategy } from './search-strategy.ts';
 import { attack } from './attack/index.ts';
+import { walks } from './light/index.ts';
 import { aimed } from './strategies/aimed.ts';
 import { branch } from './strategies/branch.ts';
 import { byzantineProgress } from './strategies/byzantine-progress.ts';
@@ -49,6 +50,8 @@ export interface Portfolio {
   readonly later?: readonly (Portfolio['arms'][number] & { readonly every?: number })[];
   /** A strategy that gets the runs with certain seeds. Its weight says about how many they are. */
   readonly bySeed?: Portfolio['arms'][number] & { readonly takes: (runSeed: number) => boolean };
+  /** It looks for a failure with the seed of a run that has passed, and then takes its place. */
+  readonly scout?: SearchStrategy;
   /** Strategies that get every `every`th block from block `first` on. The first match wins. */
   readonly blocks: readonly {
     readonly arm: SearchStrategy;
@@ -95,9 +98,11 @@ export function portfolioFor(portfolio: Portfolio, about: AboutWorld): Portfolio
   const later: NonNullable<Portfolio['later']>[number][] = [];
   const blocks: Portfolio['blocks'][number][] = [];
   let bySeed: Portfolio['bySeed'];
+  let scout: Portfolio['scout'];
   for (const row of rows) {
     const { arm } = row;
     if ('blocks' in row) blocks.push({ arm, ...row.blocks });
+    else if ('scouts' in row) scout = arm;
     else if ('laterEvery' in row) later.push({ arm, weight: 0, every: row.laterEvery });
     else if ('later' in row) later.push({ arm, weight: row.later });
     else if ('seeds' in row) bySeed = { arm, weight: row.weight, takes: row.seeds(about) };
@@ -106,6 +111,7 @@ export function portfolioFor(portfolio: Portfolio, about: AboutWorld): Portfolio
   return {
     name: portfolio.name,
     arms: first,
+    ...(scout && { scout }),
     ...(bySeed && { bySeed }),
     ...(later.length > 0 && { later }),
     blocks,
@@ -133,6 +139,7 @@ export const arms: readonly SearchStrategy[] = [
   attack,
   turns,
   seededTurns,
+  walks,
 ];
 
 /** A portfolio that uses one strategy for all runs. */

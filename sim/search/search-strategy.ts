@@ -43,6 +43,20 @@ export interface Played {
   readonly peaceFrom?: number;
   /** Set if the world seed and this timeline are enough to reproduce the run. */
   readonly timeline?: RunTimeline;
+  /** What the strategy did in light worlds to plan this run. */
+  readonly light?: LightWork;
+}
+
+/** Walks in light worlds, and their steps. They are no evidence that a test has tested anything. */
+export interface LightWork {
+  readonly walks: number;
+  readonly steps: number;
+}
+
+export interface Scouted {
+  readonly light: LightWork;
+  /** The run in which the engine has confirmed a violation, if any. */
+  readonly failure: Played | null;
 }
 
 /** Sets `faultFreeFrom` and its released alias. */
@@ -66,6 +80,8 @@ export interface Runs {
   run(number: number, watch?: Watch): Played;
   /** Like `run`, but yields regularly, so that a long run can be abandoned. */
   inSlices?(number: number, watch?: Watch): Generator<void, Played, void>;
+  /** Finds what `run` finds, but otherwise leaves the engine out. Null if it skips this seed. */
+  scout?(number: number): Scouted | null;
 }
 
 /** The number of initial worlds, each with its own seed, that are cached for forking. */

@@ -4,6 +4,7 @@
  */
 import type { SearchStrategy } from './search-strategy.ts';
 import { attack } from './attack/index.ts';
+import { walks } from './light/index.ts';
 import { isPaced } from './shapes.ts';
 import { aimed } from './strategies/aimed.ts';
 import { branch } from './strategies/branch.ts';
@@ -41,6 +42,8 @@ type Share =
   | { readonly later: number }
   /** After those, one run in this many. */
   | { readonly laterEvery: number }
+  /** No runs of its own; see `Portfolio.scout`. */
+  | { readonly scouts: true }
   /** Whole blocks. Of two rows that want a block, the first gets it. */
   | { readonly blocks: { readonly first: number; readonly every: number } };
 
@@ -52,6 +55,7 @@ export type Row = Share & {
 
 const TABLE = {
   protocols: [
+    { arm: walks, scouts: true, unless: ['liars', 'faultModel'] },
     { arm: randomWalk, weight: 100, unless: ['livenessChecks'] },
     { arm: randomWalk, weight: 80, if: ['livenessChecks'] },
     { arm: liveness, weight: 20, if: ['livenessChecks'] },

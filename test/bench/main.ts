@@ -63,6 +63,11 @@ const benches: Readonly<Record<string, Bench>> = {
     onRequest: true,
     run: async () => (await import('./papers/index.ts')).papersBench(values),
   },
+  peers: {
+    what: 'CPU time to three bugs of one Paxos, beside plain fast-check and Spin',
+    onRequest: true,
+    run: async () => (await import('./peers/index.ts')).peersBench(values),
+  },
   bugs: {
     what: 'how soon `simulate` finds realistic bugs, beside runs of one shape and real kills',
     onRequest: true,

@@ -85,7 +85,8 @@ function explored({ totals, plan, saved }: SearchResult): string {
       `${count(totals.runs, 'run')}, ${number(totals.events)} events` +
         (nodeKindOf(plan.subject).showsRoles
           ? `, ${number(totals.states.size)} distinct final states (by roles, epochs and logs)`
-          : ''),
+          : '') +
+        (totals.walks === 0 ? '' : `; ${count(totals.walks, 'light walk')}`),
     ],
     ...(saved === null ? coveredRows : exitRows)(coveredIn(plan, totals)),
     ['Bounds', boundsText(plan.subject, searchFor(plan))],

@@ -52,6 +52,8 @@ export function createStreams(seed: string, actors: number, linkSeed = seed): St
 
 /** Streams share this many ordinal counters. A collision only makes two streams count together. */
 const COUNTERS = 64;
+/** A plain array, because V8 takes microseconds to copy a typed one of this size. */
+const NO_DRAWS: readonly number[] = Array.from({ length: COUNTERS }, () => -1);
 
 /**
  * Makes random draws through the strategy, keyed by stream, virtual time and ordinal. The ordinal
@@ -60,14 +62,14 @@ const COUNTERS = 64;
 export class Draws {
   readonly streams: Streams;
   readonly strategy: Strategy;
-  private readonly times: Float64Array;
-  private readonly ordinals: Int32Array;
+  private readonly times: number[];
+  private readonly ordinals: number[];
 
   constructor(
     streams: Streams,
     strategy: Strategy,
-    times = new Float64Array(COUNTERS).fill(-1),
-    ordinals = new Int32Array(COUNTERS),
+    times = NO_DRAWS.slice(),
+    ordinals = NO_DRAWS.slice(),
   ) {
     this.streams = streams;
     this.strategy = strategy;

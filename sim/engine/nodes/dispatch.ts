@@ -78,7 +78,7 @@ function receive(
 }
 
 /** Notes the attempt, unless it or a later one of its client has been delivered. */
-function admitRequest(world: World, { from, payload }: PendingEvent): boolean {
+export function admitRequest(world: World, { from, payload }: PendingEvent): boolean {
   if (from < world.nodes.length) return true;
   const client = world.ownClient(from - world.nodes.length);
   const request = payload as Request;

@@ -12,6 +12,8 @@ import type { Target } from './records.ts';
  * more weight.
  */
 const LEAST_WEIGHT = 25;
+/** A scout has no weight in a portfolio. This is that of a plain strategy of the engine. */
+const SCOUT_WEIGHT = 100;
 /** A timed run is roughly this many times longer than an untimed one. */
 const TIMED = 20;
 const timedArms = ['swarm', 'crashes', 'timelines', 'aimed', 'paced', 'leader-changes'];
@@ -23,7 +25,7 @@ export async function targetOf(
   strategy?: string,
 ): Promise<Target> {
   const search = searchFor({ subject, seed, ...(strategy !== undefined && { strategy }) });
-  const { arms, later = [], bySeed, blocks } = search.portfolio;
+  const { arms, later = [], bySeed, scout, blocks } = search.portfolio;
   return {
     file,
     name: subject.scenario.name,
@@ -34,6 +36,7 @@ export async function targetOf(
       // A short campaign reaches only the first strategies, and final reads need this one.
       ...(bySeed ? [bySeed] : []),
       ...arms.filter(({ arm }) => arm !== bySeed?.arm),
+      ...(scout ? [{ arm: scout, weight: SCOUT_WEIGHT }] : []),
       ...later,
       ...blocks.map(({ arm }) => ({ arm, weight: 0 })),
     ].map(({ arm, weight }) => ({

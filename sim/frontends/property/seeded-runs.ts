@@ -9,8 +9,8 @@ import {
   tuned,
   type RecordedRun,
 } from '../../pipeline/index.ts';
-import { SearchContext, SHARED_SEED, strategiesOfSeed } from '../../search/index.ts';
-import type { Portfolio, Scope, SearchStrategy } from '../../search/index.ts';
+import { SCOUT_EVERY, SearchContext, SHARED_SEED, strategiesOfSeed } from '../../search/index.ts';
+import type { Portfolio, Runs, Scope, SearchStrategy } from '../../search/index.ts';
 import { UsageError } from '../../support/io/index.ts';
 import type { Evidence } from './evidence.ts';
 import { belongingTo, inquiryOf } from './holds.ts';
@@ -26,6 +26,7 @@ export class SeededRuns {
   private readonly test: Subject;
   private readonly portfolio: Portfolio;
   private readonly contextOf: (subject: Subject) => SearchContext;
+  private scouting: Runs | undefined;
 
   constructor(test: Subject, { strategy, portfolio: own, scope = {} }: SearchChoice) {
     if (own !== undefined && strategy !== undefined) {
@@ -45,11 +46,20 @@ export class SeededRuns {
   }
 
   *of(runSeeds: readonly number[], evidence: Evidence): Generator<Schedule, void> {
-    for (const runSeed of runSeeds) {
+    for (const [place, runSeed] of runSeeds.entries()) {
+      // A batch has many seeds, so it scouts as seldom as the later runs of a search.
+      const mayScout = place % SCOUT_EVERY === 0;
       for (const strategy of strategiesOfSeed(this.portfolio, SHARED_SEED, runSeed)) {
+        const isScout = strategy === this.portfolio.scout;
+        if (isScout && !(mayScout && this.findsFailure(strategy, runSeed))) continue;
         yield this.play(this.test, strategy, runSeed, evidence);
       }
     }
+  }
+
+  private findsFailure(scout: SearchStrategy, runSeed: number): boolean {
+    this.scouting ??= scout.begin(this.contextOf(this.test));
+    return Boolean(this.scouting.scout?.(runSeed)?.failure);
   }
 
   private play(

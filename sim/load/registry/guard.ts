@@ -3,9 +3,9 @@
  * reported as an error in that module. An exception in a handler is different: the engine reports
  * it as a violation.
  */
-import { ModuleError, type AnyProtocol } from '../../engine/index.ts';
+import { ModuleError, noteUnchecked, uncheckedOf, type AnyProtocol } from '../../engine/index.ts';
 import type { ProtocolEntry } from '../../scenario/index.ts';
-import { attempt, enter, errorIn, leave } from './calls.ts';
+import { attempt, counted, enter, errorIn, leave } from './calls.ts';
 import { guardedInvariants } from './guard-invariants.ts';
 import { observationOf, shown } from './guard-observation.ts';
 import { observesRaft } from './own-raft.ts';
@@ -73,13 +73,27 @@ export function guardedProtocol(module: string, protocol: AnyProtocol): AnyProto
       }
     };
   }
-  return { ...protocol, ...own };
+  const guarded = { ...protocol, ...own };
+  noteUnchecked(guarded, { ...guarded, ...watchedHandlers(uncheckedOf(protocol)) });
+  return guarded;
 
   /** Each wrapper calls it by itself, because a shared wrapper needs a closure for each event. */
   function afterHandler(isOutermost: boolean, state: object, self: string, name: string): void {
     leave(isOutermost);
     if (!isPlainData(state)) expectPlain(module, `${name} at ${self}`, state, 'its state');
   }
+}
+
+/** Only the watchdog sees these calls. Checking a state takes longer than most handlers. */
+function watchedHandlers({ onMessage, onTimer }: AnyProtocol): Partial<AnyProtocol> {
+  return {
+    onMessage: tableOf(onMessage, (_name, handle) => (state, from, message, effects) => {
+      counted(() => handle(state, from, message, effects));
+    }),
+    onTimer: tableOf(onTimer, (_name, handle) => (state, effects, key) => {
+      counted(() => handle(state, effects, key));
+    }),
+  };
 }
 
 /** States are cloned, hashed and serialized, so anything that is not plain data would be lost. */

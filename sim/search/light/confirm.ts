@@ -3,10 +3,10 @@
  * impossible there, so any plan gives a run that the scenario allows.
  */
 import { EventKind, eventIdentity, keptContentHash, mayHappen } from '../../engine/index.ts';
-import { overdueBefore, timed, timerId } from '../../engine/index.ts';
+import { oddityIn, overdueBefore, timed, timerId } from '../../engine/index.ts';
 import type { AnyMessage, FaultAction, PendingEvent, Plain, World } from '../../engine/index.ts';
 import type { Played, SearchContext, Watch } from '../search-strategy.ts';
-import { completeWrites, pendingIn } from './origin.ts';
+import { completeWrites, pendingIn } from './pending.ts';
 import { stepsOf, type Envelope, type Plan, type PlanStep } from './plan.ts';
 
 /** A lease may renew itself whenever it ends, so only this many events come before a step. */
@@ -51,6 +51,8 @@ function performStep(world: World, step: PlanStep): void {
       if (timer?.armed === true) perform(world, world.schedule.timerEvent(timer));
       return;
     }
+    case 'client':
+      return perform(world, clientEventOf(world, step.event));
     case 'request': {
       const { kind, node, command } = step;
       const request = inject(world, { kind, node: nodeIds[node], command });
@@ -89,6 +91,18 @@ function perform(world: World, event: PendingEvent | undefined): void {
   }
 }
 
+function clientEventOf(world: World, planned: PendingEvent): PendingEvent | undefined {
+  const identity = eventIdentity(world, planned);
+  const equal = pendingIn(
+    world,
+    (event) =>
+      event.kind === planned.kind &&
+      mayHappen(world, event) &&
+      eventIdentity(world, event) === identity,
+  );
+  return equal.find(({ at }) => at === planned.at) ?? equal[0];
+}
+
 /** The same message, or else the most similar one on its link. */
 function eventOf(world: World, { from, to, message, at }: Envelope): PendingEvent | undefined {
   const similar = pendingIn(
@@ -99,8 +113,12 @@ function eventOf(world: World, { from, to, message, at }: Envelope): PendingEven
       event.actor === to &&
       (event.payload as AnyMessage).type === message.type,
   );
-  if (similar.length <= 1) return similar[0];
+  const punctual = similar.filter((event) => event.at === at);
+  const candidates = punctual.length > 0 ? punctual : similar;
+  // Nothing has checked the planned message, and a cyclic one has no hash.
+  if (candidates.length <= 1 || oddityIn(message, 'the message') !== null) return candidates[0];
   const hash = keptContentHash(message);
-  const equal = similar.filter(({ payload }) => keptContentHash(payload as object) === hash);
-  return equal.find((event) => event.at === at) ?? equal[0] ?? similar[0];
+  const isEqual = ({ payload }: PendingEvent): boolean =>
+    keptContentHash(payload as object) === hash;
+  return candidates.find(isEqual) ?? candidates[0];
 }

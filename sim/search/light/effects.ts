@@ -6,6 +6,8 @@
 import { clone, Disk, EventKind, mix, pick, signAs, valueOf } from '../../engine/index.ts';
 import type { AnyMessage, Clock, Draws, Effects, Network, Packet } from '../../engine/index.ts';
 import type { NodeRuntime, Plain, Signature, Write, WriteToken } from '../../engine/index.ts';
+import type { Outgoing, RequestId, Response } from '../../engine/index.ts';
+import type { LightClients } from './clients.ts';
 import type { LightNode } from './node.ts';
 import type { Origin } from './origin.ts';
 import type { Envelope } from './plan.ts';
@@ -18,6 +20,7 @@ interface Host {
   readonly length: number;
   readonly draws: Draws;
   readonly network: Network;
+  readonly clients: LightClients | null;
   readonly signed: Set<number> | null;
   isByzantine(node: number): boolean;
   post(envelope: Envelope): void;
@@ -72,7 +75,7 @@ export class LightEffects implements Effects<AnyMessage, string> {
     for (const { token, fields, outbox } of disk.takeSynced()) {
       this.node.durable = fields;
       this.written.push(token);
-      for (const { to, payload } of outbox ?? []) this.link.send(this.node.index, to, payload);
+      for (const outgoing of outbox ?? []) this.transmit(outgoing);
     }
     disk.syncing = disk.writes.length;
     this.node.waitsForDisk = disk.blocked;
@@ -174,10 +177,20 @@ export class LightEffects implements Effects<AnyMessage, string> {
     this.world.abandon();
   }
 
-  /** Scripted requests have no client to answer. */
-  respond(): void {}
+  respond({ client, sequence }: RequestId, response: Response): void {
+    const to = this.world.origin.world.actorIndex.get(client);
+    if (to === undefined || this.isLiar) return;
+    const outgoing = { kind: EventKind.response, to, payload: { sequence, response } };
+    if (this.node.waitsForDisk) this.disk?.hold(outgoing);
+    else this.transmit(outgoing);
+  }
 
   log(): void {}
+
+  private transmit({ kind, to, payload }: Outgoing): void {
+    if (kind === EventKind.message) this.link.send(this.node.index, to, payload);
+    else this.world.clients?.respond(this.node.index, to, payload);
+  }
 
   private get model(): NodeRuntime {
     return this.world.origin.world.nodes[this.node.index] as NodeRuntime;

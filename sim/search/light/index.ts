@@ -2,5 +2,5 @@
 export { confirm, performPlan } from './confirm.ts';
 export { hasLightWorld, Origin } from './origin.ts';
 export type { Envelope, Plan, Timer } from './plan.ts';
-export { tryOnCopy } from './trial.ts';
-export { LightWorld, type Hooks } from './world.ts';
+export { LightWorld } from './world.ts';
+export { walks } from './walks.ts';

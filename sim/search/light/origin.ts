@@ -1,22 +1,21 @@
 /** The engine's world in which light worlds begin, and what follows from it. */
-import { byAge, copierOf, EventKind, isEventual, leftOf } from '../../engine/index.ts';
+import { clone, copierOf, EventKind, isEventual, leftOf } from '../../engine/index.ts';
 import type { AnyMessage, Copier, NodeRuntime, PendingEvent } from '../../engine/index.ts';
 import type { Watcher, World } from '../../engine/index.ts';
-import { clone, overdueBefore } from '../../engine/index.ts';
 import { isLeaderless } from '../bounds.ts';
 import type { Scope } from '../scope.ts';
+import { clientsOf } from './clients.ts';
 import { LightNode } from './node.ts';
+import { completeWrites, pendingIn } from './pending.ts';
 import type { Envelope, ScriptedCommand, Timer } from './plan.ts';
-
-/** A node may write again whenever a write completes, so one step gets only this many syncs. */
-export const MOST_SYNCS = 64;
 
 /**
  * Whether light worlds can stand for this one. They delay any message, which a fault model or
- * synchrony forbids, and they have neither a kernel nor a supervisor for foreign code.
+ * synchrony forbids. They copy states, and have neither a kernel nor a supervisor for foreign code.
  */
 export function hasLightWorld({ protocol, config }: World, scope: Scope): boolean {
   const isAsynchronous = protocol.assumesSynchrony !== true && scope.faults === undefined;
+  if (protocol.hasOpaqueState === true) return false;
   const isBare = protocol.kernel === undefined && protocol.takeSteps === undefined;
   return isAsynchronous && isBare && config.pausable === undefined && config.startup === undefined;
 }
@@ -33,6 +32,7 @@ export class Origin {
   readonly copier: Copier;
   readonly nodes: readonly LightNode[];
   readonly messages: readonly Envelope[];
+  readonly clients: World | null;
   /** Those of safety. Liveness needs a fault-free phase in timed order. */
   readonly watchers: readonly Watcher[];
 
@@ -50,6 +50,7 @@ export class Origin {
     this.copier = copierOf(protocol.durable);
     this.nodes = world.nodes.map((one) => new LightNode(one, timersOf(one), one.disk.nextToken));
     this.messages = pendingIn(world, ({ kind }) => kind === EventKind.message).map(envelopeOf);
+    this.clients = world.clients.length === 0 ? null : clientsOf(world);
     const eventual = new Set(config.invariants.filter(isEventual).map(({ id }) => id));
     this.watchers = world.watchers.filter(({ id }) => !eventual.has(id));
   }
@@ -57,7 +58,7 @@ export class Origin {
   /** What the scope and the scenario's bounds allow in one run. */
   budgets(): Budgets {
     const { world, scope } = this;
-    const requests = this.commands.length === 0 ? 0 : scope.operations;
+    const requests = this.commands.length === 0 && this.clients === null ? 0 : scope.operations;
     // The engine duplicates nothing on a FIFO link.
     const repeats = world.keepsOrder ? 0 : scope.duplicates;
     return {
@@ -71,26 +72,6 @@ export class Origin {
 }
 
 export type Budgets = Record<'crashes' | 'restarts' | 'requests' | 'repeats' | 'losses', number>;
-
-/** Oldest first. */
-export function pendingIn(world: World, isMeant: (event: PendingEvent) => boolean): PendingEvent[] {
-  const events: PendingEvent[] = [];
-  world.schedule.each((event) => {
-    if (isMeant(event)) events.push(event);
-  });
-  return events.sort(byAge);
-}
-
-/** Between the steps of a light world, no write is pending. */
-export function completeWrites(world: World): void {
-  const isWrite = ({ kind, actor }: PendingEvent): boolean =>
-    kind === EventKind.disk && world.nodes[actor]?.status === 'up';
-  for (let left = MOST_SYNCS * world.nodes.length; left > 0 && world.violation === null; left--) {
-    const [write] = pendingIn(world, isWrite);
-    if (write === undefined) return;
-    world.perform(overdueBefore(world, write) ?? write);
-  }
-}
 
 function timersOf({ timers, index: node }: NodeRuntime): Timer[] {
   return [...timers.values()]

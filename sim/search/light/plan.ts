@@ -1,5 +1,5 @@
 /** What has happened in a light world, in a form that the engine can perform again. */
-import type { AnyMessage } from '../../engine/index.ts';
+import type { AnyMessage, PendingEvent } from '../../engine/index.ts';
 import type { RequestFault } from '../../faults/index.ts';
 
 export type ScriptedCommand = RequestFault['command'];
@@ -32,6 +32,7 @@ export interface Timer {
 export type PlanStep =
   | Envelope
   | Timer
+  | { readonly kind: 'client'; readonly event: PendingEvent }
   | { readonly kind: 'request'; readonly node: number; readonly command: ScriptedCommand }
   | { readonly kind: 'crash' | 'restart'; readonly node: number }
   | { readonly kind: 'repeat' | 'lose'; readonly envelope: Envelope };

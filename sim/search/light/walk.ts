@@ -1,5 +1,7 @@
-/** One random walk in a light world, with crashes, duplicates and scripted requests. */
+/** One random walk in a light world, with crashes, duplicates and requests. */
+import { EventKind, isSimulatorBug } from '../../engine/index.ts';
 import type { Rng } from '../rng.ts';
+import type { LightClients } from './clients.ts';
 import { removeAt } from './node.ts';
 import type { Envelope, ScriptedCommand, Timer } from './plan.ts';
 import type { LightWorld } from './world.ts';
@@ -28,7 +30,18 @@ const STYLES: readonly Style[] = [
 ];
 
 /** A round has about ten messages for each timeout. The few faults should last a whole walk. */
-const WEIGHTS = { delivery: 70, timer: 8, request: 10, crash: 2, messageFault: 2, uniform: 10 };
+const WEIGHTS = {
+  delivery: 70,
+  timer: 8,
+  request: 10,
+  client: 25,
+  crash: 2,
+  messageFault: 2,
+  uniform: 10,
+};
+
+/** The percentage of draws at which a client may time out. More would leave few answers. */
+const IMPATIENT = 15;
 
 /** A draw may pick an event that cannot happen, so a walk gets this many for each step. */
 const DRAWS_PER_STEP = 4;
@@ -56,6 +69,17 @@ export class Walk {
 
   /** Goes on to the horizon, or until the world is over or nothing is pending. */
   run(): void {
+    try {
+      this.takeSteps();
+    } catch (error) {
+      if (isSimulatorBug(error)) throw error;
+      // `observe` or a client has thrown. It counts only if it does so in the engine.
+      this.world.status = 'suspect';
+    }
+    this.world.finish();
+  }
+
+  private takeSteps(): void {
     const { world } = this;
     const { horizon } = world.origin.scope;
     if (this.newQuorum > 0) this.drawQuorum();
@@ -65,26 +89,28 @@ export class Walk {
       if (this.percent(this.newest) && this.deliverNewest()) continue;
       if (!this.drawStep()) break;
     }
-    world.finish();
   }
 
   /** Returns false if nothing is pending. */
   private drawStep(): boolean {
     const { world, rng } = this;
-    const { messages, nodes, left } = world;
+    const { messages, nodes, left, clients } = world;
+    const mayRequest = left.requests > 0 && world.origin.commands.length > 0;
     let timers = 0;
     for (let node = 0; node < nodes.length; node++) timers += world.node(node).timers.length;
-    if (messages.length + timers + left.requests === 0) return false;
+    if (messages.length + timers === 0 && !mayRequest && clients === null) return false;
     const messageFaults = world.origin.world.keepsOrder ? left.losses : left.repeats;
     const toDelivery = this.weightOf(messages.length, WEIGHTS.delivery);
     const toTimer = toDelivery + this.weightOf(timers, WEIGHTS.timer);
-    const toRequest = toTimer + (left.requests > 0 ? WEIGHTS.request : 0);
-    const toCrash = toRequest + (left.crashes > 0 ? WEIGHTS.crash : 0);
+    const toRequest = toTimer + (mayRequest ? WEIGHTS.request : 0);
+    const toClient = toRequest + (clients === null ? 0 : WEIGHTS.client);
+    const toCrash = toClient + (left.crashes > 0 ? WEIGHTS.crash : 0);
     const total = toCrash + (messageFaults > 0 && toDelivery > 0 ? WEIGHTS.messageFault : 0);
     const ticket = rng.below(total);
     if (ticket < toDelivery) this.deliver(rng.below(messages.length));
     else if (ticket < toTimer) this.fire(rng.below(timers));
     else if (ticket < toRequest) this.request(rng.below(nodes.length));
+    else if (ticket < toClient) this.serve(clients as LightClients);
     else if (ticket < toCrash) this.crash(rng.below(nodes.length));
     else this.disturb(rng.below(messages.length));
     return true;
@@ -138,6 +164,20 @@ export class Walk {
     const { commands, isLeaderless } = world.origin;
     if (!isLeaderless && world.observe(node)?.leads !== true) return;
     world.request(node, commands[rng.below(commands.length)] as ScriptedCommand);
+  }
+
+  private serve(clients: LightClients): void {
+    const { world, rng, isActive } = this;
+    const isImpatient = this.percent(IMPATIENT);
+    const events = clients.pending().filter(({ kind, actor }) => {
+      if (kind === EventKind.invoke) return world.left.requests > 0;
+      return kind === EventKind.clientTimer ? isImpatient : isActive[actor] !== false;
+    });
+    const event = events[rng.below(events.length)];
+    if (event === undefined) return;
+    const isOrdered = clients.world.keepsOrder && event.from >= 0;
+    const oldest = events.find(({ from, actor }) => from === event.from && actor === event.actor);
+    world.serve(isOrdered ? (oldest ?? event) : event);
   }
 
   /** A node that is down looks like a slow one, so it restarts at once if the bounds allow that. */

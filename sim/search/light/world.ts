@@ -1,27 +1,21 @@
 /**
- * A world for planning: a protocol's handlers and its safety monitors, without an event queue,
- * clients or tallies. Its caller picks each step. It gives no verdict; see `confirm.ts`.
+ * A world for planning: a protocol's handlers and its safety monitors, without an event queue
+ * or tallies. Its caller picks each step. It gives no verdict; see `confirm.ts`.
  */
-import { forkWatchers, signAs } from '../../engine/index.ts';
+import { dueAt, EventKind, forkWatchers, signAs, uncheckedOf } from '../../engine/index.ts';
 import type { AnyMessage, AnyProtocol, ClientsConfig, Draws, Network } from '../../engine/index.ts';
-import type { Observation, Request, Watcher, WorldView } from '../../engine/index.ts';
+import type { Observation, PendingEvent, Request, Watcher, WorldView } from '../../engine/index.ts';
+import { LightClients } from './clients.ts';
 import { LightEffects } from './effects.ts';
 import type { LightNode } from './node.ts';
-import { MOST_SYNCS, type Budgets, type Origin } from './origin.ts';
+import type { Budgets, Origin } from './origin.ts';
+import { MOST_SYNCS } from './pending.ts';
 import type { Envelope, Plan, PlanStep, ScriptedCommand, Timer } from './plan.ts';
 
 /** Exponential backoff would soon exceed the time span that the engine's queue can hold. */
 const LONGEST_US = 1_200_000_000;
 /** A protocol that floods the network must not fill the memory. */
 const MOST_MESSAGES = 20_000;
-
-/** Lets a planner learn from the steps of one world. */
-export interface Hooks {
-  /** Called for each receiver of a message. */
-  onSend?(envelope: Envelope): void;
-  /** What a handler gets in place of the state, such as a proxy that notes assignments. */
-  wrap?(state: object, node: number): object;
-}
 
 /** A step that is impossible, or that the budgets do not allow, does nothing. */
 export class LightWorld implements WorldView {
@@ -31,6 +25,7 @@ export class LightWorld implements WorldView {
   readonly nodeIds: readonly string[];
   readonly nodes: readonly LightNode[];
   readonly correctNodes: readonly LightNode[];
+  readonly clients: LightClients | null;
   readonly clientsConfig: ClientsConfig | null;
   readonly isSigned: WorldView['isSigned'];
   readonly faultsPending = 1;
@@ -52,26 +47,26 @@ export class LightWorld implements WorldView {
   length: number;
   /** `suspect`: a monitor has reported, or code has thrown. `abandoned`: it has left its bounds. */
   status: 'running' | 'suspect' | 'abandoned';
-  /** A fork has none. */
-  hooks: Hooks | null = null;
   private readonly watchers: readonly Watcher[];
   private readonly effects: LightEffects;
 
   constructor(origin: Origin, parent: LightWorld | null = null) {
     const { world, liars } = origin;
     const { now, lastFaultAt, eventIndex, draws, network } = parent ?? world;
-    const { nodes, messages, watchers } = parent?.parts() ?? origin;
+    const { nodes, messages } = parent ?? origin;
     this.origin = origin;
-    this.protocol = world.protocol;
+    this.protocol = uncheckedOf(world.protocol);
     this.options = world.options;
     this.nodeIds = world.nodeIds;
-    this.clientsConfig = world.clientsConfig;
     this.isSigned = world.isSigned;
     this.nodes = nodes.map((node) => node.fork());
     this.correctNodes =
       liars.length === 0 ? this.nodes : this.nodes.filter(({ index }) => !liars.includes(index));
     this.draws = draws.fork(draws.strategy);
     this.network = network.isPlain ? network : network.fork();
+    const clients = parent?.clients?.world ?? origin.clients;
+    this.clients = clients && new LightClients(clients, this);
+    this.clientsConfig = (this.clients?.world ?? world).clientsConfig;
     this.now = now;
     this.lastFaultAt = lastFaultAt;
     this.eventIndex = eventIndex;
@@ -81,7 +76,7 @@ export class LightWorld implements WorldView {
     this.plan = parent?.plan ?? null;
     this.length = parent?.length ?? 0;
     this.status = parent?.status ?? (world.violation === null ? 'running' : 'suspect');
-    this.watchers = forkWatchers(watchers);
+    this.watchers = forkWatchers(parent?.watchers ?? origin.watchers);
     this.effects = new LightEffects(this, this.node(0));
   }
 
@@ -148,6 +143,25 @@ export class LightWorld implements WorldView {
     return request;
   }
 
+  /** Performs one of the clients' pending events. */
+  serve(event: PendingEvent): void {
+    const { clients } = this;
+    const node = this.nodes[event.actor];
+    if (node !== undefined) this.expireLeases(node, event.at);
+    if (clients === null || this.isOver) return;
+    if (event.kind === EventKind.invoke && !this.spend('requests')) return;
+    const step = { kind: 'client', event } as const;
+    if (node !== undefined) {
+      if (node.state === null) return;
+      clients.world.schedule.remove(event);
+      return this.perform(node, step, event.at, event.payload as Request);
+    }
+    this.length++;
+    if (!this.advance(step, dueAt(clients.world, event))) return;
+    if (clients.perform(event)) this.ask('afterClient');
+    else this.status = 'suspect';
+  }
+
   /** The crashes and restarts of Byzantine nodes are free. */
   crash(index: number): void {
     const node = this.node(index);
@@ -179,26 +193,34 @@ export class LightWorld implements WorldView {
 
   /** Makes the checks that monitors leave until a run stops. */
   finish(): void {
-    if (this.isOver) return;
-    try {
-      if (this.watchers.some(({ monitor }) => monitor.atStop?.(this))) this.status = 'suspect';
-    } catch {
-      this.status = 'suspect';
-    }
+    if (!this.isOver) this.ask('atStop');
   }
 
   post(envelope: Envelope): void {
     if (this.messages.length >= MOST_MESSAGES) return this.abandon();
     this.messages.push(envelope);
-    this.hooks?.onSend?.(envelope);
   }
 
   abandon(): void {
     if (!this.isOver) this.status = 'abandoned';
   }
 
-  private parts(): Pick<Origin, 'nodes' | 'messages' | 'watchers'> {
-    return { nodes: this.nodes, messages: this.messages, watchers: this.watchers };
+  private ask(check: 'afterClient' | 'atStop'): void {
+    try {
+      if (this.watchers.some(({ monitor }) => monitor[check]?.(this))) this.status = 'suspect';
+    } catch {
+      this.status = 'suspect';
+    }
+  }
+
+  /** Makes the step the next event, unless it is too late. */
+  private advance(step: PlanStep, at: number): boolean {
+    if (at > LONGEST_US) this.abandon();
+    if (this.isOver) return false;
+    this.note(step);
+    this.eventIndex++;
+    if (at > this.now) this.now = at;
+    return true;
   }
 
   private spend(budget: keyof Budgets): boolean {
@@ -241,12 +263,7 @@ export class LightWorld implements WorldView {
   private perform(node: LightNode, step: PlanStep, at: number, request?: Request): void {
     const isCorrect = !this.isByzantine(node.index);
     this.length++;
-    if (isCorrect) {
-      if (at > LONGEST_US) return this.abandon();
-      this.note(step);
-      this.eventIndex++;
-      if (at > this.now) this.now = at;
-    }
+    if (isCorrect && !this.advance(step, at)) return;
     try {
       this.handle(node, step, request);
       this.reportWrites(node);
@@ -262,8 +279,8 @@ export class LightWorld implements WorldView {
     const { protocol } = this;
     const effects = this.effects.of(node);
     this.sender = -1;
-    if (node.state === null) return effects.start();
-    const state = this.hooks?.wrap?.(node.state, node.index) ?? node.state;
+    const { state } = node;
+    if (state === null) return effects.start();
     if (step.kind === 'message') {
       const handler = protocol.onMessage[step.message.type];
       if (handler === undefined) throw new Error(`no handler for ${step.message.type}`);
@@ -274,6 +291,7 @@ export class LightWorld implements WorldView {
       if (handler === undefined) throw new Error(`no handler for the timer ${step.name}`);
       handler(state, effects, step.key);
     } else if (request !== undefined) {
+      if (step.kind === 'client' && this.clients?.admits(step.event) === false) return;
       protocol.onRequest(state, request, effects);
     } else {
       node.state = null;

@@ -10,7 +10,12 @@ export function weightOf({ nodes, clients, schedule }: World, limit: number): nu
   // The messages of a broadcast share their payload.
   const payloads = new Set<unknown>();
   schedule.each(({ payload }) => payloads.add(payload));
-  const left = leftAfter([...roots, ...payloads], limit - schedule.size, 0);
+  return schedule.size + weightOfValue([...roots, ...payloads], limit - schedule.size);
+}
+
+/** The number of values within this one. Infinity if it exceeds `limit`. */
+export function weightOfValue(value: unknown, limit: number): number {
+  const left = leftAfter(value, limit, 0);
   return left < 0 ? Infinity : limit - left;
 }
 

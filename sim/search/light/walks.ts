@@ -1,0 +1,86 @@
+/** The `walks` strategy: many random walks in a light world, of which the engine repeats one. */
+import { timed, unlessKnown, type WorldView } from '../../engine/index.ts';
+import { Rng } from '../rng.ts';
+import type { Played, Scouted, SearchContext, SearchStrategy } from '../search-strategy.ts';
+import { crashes } from '../strategies/crashes.ts';
+import { timelines } from '../strategies/timelines.ts';
+import { randomWalk } from '../strategies/untimed.ts';
+import { weightOfValue } from '../turns/weight.ts';
+import { confirm } from './confirm.ts';
+import { hasLightWorld, Origin } from './origin.ts';
+import type { Plan } from './plan.ts';
+import { Walk } from './walk.ts';
+import { LightWorld } from './world.ts';
+
+/** The work of one run seed, in horizons of steps with small states. */
+const HORIZONS = 24;
+/** A state of up to this many values is small. */
+const SMALL_STATE = 12;
+/** A new light world, and an event of the engine, cost about as much as this many steps. */
+const STEPS_PER_WORLD = 4;
+const STEPS_PER_EVENT = 16;
+/**
+ * With clients, or with states that begin this many times as large as small ones, a walk costs
+ * nearly as much as a run of the engine. Then only one seed in `COSTLY_ODDS` scouts.
+ */
+const COSTLY_SIZE = 3;
+const COSTLY_ODDS = 8;
+
+export const walks: SearchStrategy = {
+  name: 'walks',
+  source: 'random walks that call only handlers and safety monitors; the engine confirms (Schism)',
+  begin(context) {
+    const world = context.copy(0, timed);
+    // Nothing here decides what a Byzantine node says.
+    if (!hasLightWorld(world, context.scope) || world.adversary !== null) {
+      if (context.scope.faults !== undefined) return timelines.begin(context);
+      return (world.protocol.assumesSynchrony === true ? crashes : randomWalk).begin(context);
+    }
+    const odds = world.clients.length > 0 || sizeOf(world) > COSTLY_SIZE ? COSTLY_ODDS : 1;
+    return {
+      run(number, watch) {
+        const { plan, light } = walkFrom(context, number);
+        return { ...confirm(context, number, plan, watch), light };
+      },
+      scout: (number) => (context.seedOf(number) % odds === 0 ? walkFrom(context, number) : null),
+    };
+  },
+};
+
+/** Walks until the engine confirms a violation, or the work is spent. `plan` is the last walk's. */
+function walkFrom(context: SearchContext, number: number): Scouted & { readonly plan: Plan } {
+  const { scope, quorum } = context;
+  const origin = new Origin(context.copy(number, timed), scope);
+  const rng = new Rng(~context.seedOf(number));
+  const light = { walks: 0, steps: 0 };
+  let plan: Plan = null;
+  let failure: Played | null = null;
+  let longest = -1;
+  let size = 1;
+  let steps = 0;
+  // The size counts twice: larger states make steps slower, and their bugs are too deep for walks.
+  while (failure === null && longest !== 0 && steps * size * size < HORIZONS * scope.horizon) {
+    const world = new LightWorld(origin);
+    new Walk(world, rng, quorum).run();
+    plan = world.plan;
+    light.walks++;
+    light.steps += world.length;
+    steps += STEPS_PER_WORLD + world.length;
+    if (world.length > longest) {
+      longest = world.length;
+      size = Math.max(size, sizeOf(world));
+    }
+    if (world.status !== 'suspect') continue;
+    const played = confirm(context, number, plan);
+    steps += STEPS_PER_EVENT * (STEPS_PER_WORLD + played.events);
+    if (unlessKnown(played.violation) !== null) failure = played;
+  }
+  return { light, failure, plan };
+}
+
+/** The mean size of the states, where a small one has 1. Infinity if they are huge or cyclic. */
+function sizeOf({ nodes }: WorldView): number {
+  const small = SMALL_STATE * nodes.length;
+  const states = nodes.map(({ state }) => state);
+  return weightOfValue(states, HORIZONS * small) / small;
+}
