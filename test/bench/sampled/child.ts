@@ -1,4 +1,4 @@
-/** The searches for one bug. `trial.ts` bundles this file with the sources of any checkout. */
+/** The searches for one bug. `bundle.ts` bundles this file with the sources of any checkout. */
 import { changed, subject, type ProtocolModule } from '../../../sim/load/run/index.ts';
 import { searchFor } from '../../../sim/pipeline/target.ts';
 import { earlyWarningsOf, setting } from '../../../sim/scenario/index.ts';

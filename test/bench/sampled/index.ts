@@ -27,7 +27,7 @@ type Named = Trial & { readonly bug: string };
 export async function leaveOutBench(options: Options): Promise<object> {
   const { bugs, plan } = read(options, true);
   const trials: Named[] = [];
-  for (const bug of bugs) trials.push(...(await logged(ROOT, bug, plan)));
+  for (const group of byProtocol(bugs)) trials.push(...(await logged(ROOT, group, plan)));
   const finders = new Set(trials.flatMap(({ finder }) => finder ?? []));
   const rows = [...finders].map((name) => {
     const found = trials.filter(({ finder }) => finder === name);
@@ -43,9 +43,9 @@ export async function sideBySideBench(options: Options): Promise<object> {
   const { bugs, plan } = read(options, false);
   const here: Named[] = [];
   const there: Named[] = [];
-  for (const bug of bugs) {
-    here.push(...(await logged(ROOT, bug, plan)));
-    there.push(...(await logged(resolve(options.against), bug, plan)));
+  for (const group of byProtocol(bugs)) {
+    here.push(...(await logged(ROOT, group, plan)));
+    there.push(...(await logged(resolve(options.against), group, plan)));
   }
   return { here: scoreOf(here), against: scoreOf(there) };
 }
@@ -60,10 +60,18 @@ function read(options: Options, leavesOut: boolean): { bugs: Bug[]; plan: Plan }
   };
 }
 
-async function logged(checkout: string, bug: Bug, plan: Plan): Promise<Named[]> {
-  const trials = await trialsIn(checkout, bug, plan);
-  console.error(checkout, bug.id, trials.length === 0 ? 'not searched' : JSON.stringify(trials));
-  return trials.map((trial) => ({ ...trial, bug: bug.id }));
+function byProtocol(bugs: readonly Bug[]): Bug[][] {
+  const protocolOf = ({ id }: Bug): string | undefined => id.split('/')[1];
+  const protocols = [...new Set(bugs.map(protocolOf))];
+  return protocols.map((protocol) => bugs.filter((bug) => protocolOf(bug) === protocol));
+}
+
+async function logged(checkout: string, bugs: readonly Bug[], plan: Plan): Promise<Named[]> {
+  const trials = await trialsIn(checkout, bugs, plan);
+  return bugs.flatMap(({ id }) => {
+    console.error(checkout, id, JSON.stringify(trials.get(id) ?? 'not searched'));
+    return (trials.get(id) ?? []).map((trial) => ({ ...trial, bug: id }));
+  });
 }
 
 function scoreOf(trials: readonly Named[]): object {
