@@ -2,7 +2,12 @@
 import { changed, subject, type ProtocolModule } from '../../../sim/load/run/index.ts';
 import { searchFor } from '../../../sim/pipeline/target.ts';
 import { earlyWarningsOf, setting } from '../../../sim/scenario/index.ts';
-import { runBatch, type Portfolio, type Search } from '../../../sim/search/index.ts';
+import {
+  runBatch,
+  type Portfolio,
+  type Search,
+  type SearchStrategy,
+} from '../../../sim/search/index.ts';
 
 export interface Plan {
   readonly seeds: readonly string[];
@@ -56,16 +61,17 @@ function timed(search: Search, limitMs: number): Searched {
   }
 }
 
-function without({ bySeed, ...portfolio }: Portfolio, name: string): Portfolio {
-  // The allotment gives the runs of `seeded-turns` to `turns`.
-  const names = [name, `seeded-${name}`];
-  const stays = ({ arm }: { arm: { name: string } }): boolean => !names.includes(arm.name);
-  const fields = Object.entries(portfolio).map(([field, rows]) => [
-    field,
-    Array.isArray(rows) ? rows.filter(stays) : rows,
-  ]);
+function without({ arms, later, blocks, bySeed, scout }: Portfolio, name: string): Portfolio {
+  // The allotment gives a strategy the runs of its seeded form, so the two leave together.
+  const familyOf = (one: string): string => one.replace(/^seeded-/, '');
+  const stays = ({ arm }: { arm: SearchStrategy }): boolean =>
+    familyOf(arm.name) !== familyOf(name);
   return {
-    ...(Object.fromEntries(fields) as Portfolio),
+    name: `without ${name}`,
+    arms: arms.filter(stays),
+    blocks: blocks.filter(stays),
+    ...(later && { later: later.filter(stays) }),
     ...(bySeed && stays(bySeed) && { bySeed }),
+    ...(scout && stays({ arm: scout }) && { scout }),
   };
 }
