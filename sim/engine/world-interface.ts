@@ -185,6 +185,11 @@ export interface Counters {
  * in flight (`sim/faults/byzantine`). Each world has its own adversary.
  */
 export interface Adversary {
+  /**
+   * Set to replay a trace of version 0.6.0 or earlier. Its lies were signed without asking the
+   * receiver, and voided the signatures of scripted requests.
+   */
+  signsByFields?: boolean;
   /** Chooses the Byzantine nodes. Called once, before any node starts. */
   begin(world: World): void;
   /** True from the moment a node is marked until the end of the run. */

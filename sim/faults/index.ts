@@ -1,10 +1,12 @@
 /** The kinds of faults, and the timelines and plans that inject them. */
-export { adversaryOf, createAdversary } from './byzantine/adversary.ts';
+export { adversaryOf, createAdversary, hasRandomLiars } from './byzantine/adversary.ts';
 export { behaviours, lieAbout, liesAbout } from './byzantine/behaviours.ts';
 export { agreeing, agrees, asOwn, forgeryAgainst, forgeryOf } from './byzantine/claims.ts';
 export { hasEvidence, movedTo, wordOf } from './byzantine/claims.ts';
 export { mentions, partsIn, SeenParts, signatureOf, type Part } from './byzantine/parts.ts';
 export { signedAs, withSignature, type Forger } from './byzantine/rewrite.ts';
+export { signedForReceiver } from './byzantine/signing.ts';
+export { receiverIn, Trial } from './byzantine/trial.ts';
 export { withForgedFields } from './byzantine/forged.ts';
 export type { OwnLieContext, OwnLies } from './byzantine/state.ts';
 export { leavesOf, valueAt } from './byzantine/structure.ts';

@@ -4,7 +4,7 @@
  */
 import { Choices, finish, mix, mixString, run as runWorld, timed } from '../engine/index.ts';
 import type { Director, RunResult, Strategy, Violation, World } from '../engine/index.ts';
-import { combine, decidersOf, type TimedFault } from '../faults/index.ts';
+import { combine, decidersOf, hasRandomLiars, type TimedFault } from '../faults/index.ts';
 import { ScopedBounds } from './bounds.ts';
 import { Rng } from './rng.ts';
 import { driftClocks } from './clocks.ts';
@@ -125,7 +125,13 @@ export class SearchContext {
   worldSeedOf(number: number): string {
     const drawn = finish(mix(~this.salt, number)) >>> 0;
     const isFresh = this.seed === SHARED_SEED && (drawn >>> 16) % FRESH_WORLDS === 0;
-    return `${this.seed}/${isFresh ? drawn : drawn % VARIANTS}`;
+    // The seed may choose the Byzantine nodes, and a few shared worlds would favour some.
+    const isShared = !isFresh && !hasRandomLiars(this.shared(drawn % VARIANTS));
+    return `${this.seed}/${isShared ? drawn % VARIANTS : drawn}`;
+  }
+
+  private shared(variant: number): World {
+    return (this.pristine[variant] ??= this.make(`${this.seed}/${variant}`));
   }
 
   /** The seed of a timed run, which always gets a new world. */
@@ -162,8 +168,7 @@ export class SearchContext {
     const worldSeed = this.worldSeedOf(number);
     const variant = Number(worldSeed.slice(this.seed.length + 1));
     if (variant >= VARIANTS) return this.make(worldSeed).fork(strategy);
-    const world = (this.pristine[variant] ??= this.make(worldSeed));
-    return world.fork(strategy);
+    return this.shared(variant).fork(strategy);
   }
 
   /**

@@ -44,6 +44,8 @@ export const headerSchema = z.object({
   clients: z.array(z.string()),
   /** False: the events have no `changes`, and the only snapshot is that of the beginning. */
   states: z.literal(false).optional(),
+  /** Lies are signed over what their receivers verify. Traces up to version 0.6.0 lack it. */
+  asksReceivers: z.literal(true).optional(),
 });
 
 /** A node at one moment; `state` is null while it is down. */

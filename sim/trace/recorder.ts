@@ -115,6 +115,7 @@ export class Recorder implements Observer {
       nodes: [...world.nodeIds],
       clients: world.clients.map(({ id }) => id),
       states: this.extent.states ? undefined : false,
+      ...(world.adversary?.signsByFields === false && { asksReceivers: true }),
     };
     const { sends, logs, draws } = this.parts;
     this.parts = noParts();

@@ -141,14 +141,17 @@ export function followPrepared(trace: Trace, prepared: Prepared): FollowedRun {
 
 /**
  * A recorded run has an end, so it is never stopped as a storm. Nor is it stopped by an early
- * warning that turns on by itself, which the release that recorded it may have lacked.
+ * warning that turns on by itself, which the release that recorded it may have lacked. Its lies
+ * are signed as that release signed them.
  */
-function recorded({ footer }: Trace, { world }: Prepared): Prepared['world'] {
+function recorded({ header, footer }: Trace, { world }: Prepared): Prepared['world'] {
   const invariants = world.invariants.filter(
     ({ id, isEarlyWarning, isOnDemand }) =>
       !(isEarlyWarning && isOnDemand) || footer?.verdicts.some((one) => one.id === id),
   );
-  return { ...world, invariants, maxEvents: undefined };
+  const adversary = world.adversary?.fork() ?? null;
+  if (adversary !== null) adversary.signsByFields = header.asksReceivers !== true;
+  return { ...world, invariants, adversary, maxEvents: undefined };
 }
 
 /** The script, one step at a time. */

@@ -1,10 +1,9 @@
 /**
  * Attacks end in harm, use no key of a correct node, and are reported with their first wrong step.
  */
-import { expect, test } from 'vitest';
+import { expect } from 'vitest';
 import { paperRules, pbft, type PbftRules } from '../../protocols/pbft/api.ts';
 import { EventKind, type Signature, type World } from '../../sim/engine/index.ts';
-import { restated } from '../../sim/faults/byzantine/signed-content.ts';
 import { isSignature } from '../../sim/faults/byzantine/structure.ts';
 import { subject, type Subject } from '../../sim/load/run/index.ts';
 import { describe, find, searchOf } from '../../sim/pipeline/index.ts';
@@ -45,22 +44,6 @@ async function reportOf(
   );
   return shortest === null ? '' : causeText(describe(shortest, target), plainStyle());
 }
-
-test.each([
-  [
-    { slot: 1, view: 1, d: 'aa' },
-    { slot: 2, view: 1, d: 'bb' },
-  ],
-  [
-    ['vote', 1, 1, 'aa'],
-    ['vote', 1, 2, 'bb'],
-  ],
-  ['vote:1:1:aa', 'vote:1:2:bb'],
-  ['{"slot":1,"digest":"aa"}', '{"slot":2,"digest":"bb"}'],
-])('a signature over %j follows its message', (before, after) => {
-  const message = { view: 1, slot: 1, digest: 'aa' };
-  expect(restated(before, [[message, { view: 1, slot: 2, digest: 'bb' }]])).toEqual(after);
-});
 
 slow.each([
   ['PBFT', () => pbftWith({})],

@@ -16,3 +16,9 @@ export function adversaryOf(world: World): ByzantineAdversary {
   world.adversary = created;
   return created;
 }
+
+/** Whether the world's seed has chosen any of its Byzantine nodes. */
+export function hasRandomLiars({ adversary }: World): boolean {
+  if (!(adversary instanceof ByzantineAdversary)) return false;
+  return adversary.members.length > adversary.config.named.length;
+}

@@ -1,7 +1,7 @@
 /**
  * What an attacker may claim instead of the truth. All of it follows from the shapes of messages.
  */
-import type { AnyMessage } from '../../engine/index.ts';
+import { signAs, type AnyMessage } from '../../engine/index.ts';
 import { adversaryOf } from './adversary.ts';
 import { damaged } from './invent.ts';
 import { holdsSignature, isPart, mentions, partsIn, signatureOf, type Part } from './parts.ts';
@@ -147,7 +147,7 @@ function definedLies({ seen, self }: Forger, message: Part): readonly AnyMessage
   const lies = config.own?.(message as unknown as AnyMessage, {
     self,
     nodes: seen.world.nodeIds,
-    sign: (signer, content) => (signer === self ? seen.sign(self, content) : null),
+    sign: (signer, content) => (signer === self ? signAs(seen.world, self, content) : null),
     seen: (type) => memory.ofType(type).map(({ payload }) => payload as AnyMessage),
   });
   return lies ?? [];

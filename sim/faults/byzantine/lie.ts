@@ -9,7 +9,8 @@ import { adversaryOf } from './adversary.ts';
 import { logForgery } from './forged.ts';
 import { delay, type ByzantineAdversary } from './state.ts';
 import { resigned } from './signatures.ts';
-import { isAlterable, isEqual, typeOf, valueAt, withValue } from './structure.ts';
+import { signedForReceiver, type Signer } from './signing.ts';
+import { isAlterable, isEqual, isSignature, typeOf, valueAt, withValue } from './structure.ts';
 
 /**
  * Marks the sender as Byzantine. Does nothing if the message is not in flight or would not change.
@@ -38,8 +39,9 @@ export function performLie(world: World, fault: LieFault): Performed {
     delay(world, event, byUs);
     return { done, undo: null };
   }
-  const said = saidInstead(world, adversary, event, fault);
-  if (said === null) return skipped(fault, 'it has no such field');
+  const altered = saidInstead(world, adversary, event, fault);
+  if (altered === null) return skipped(fault, 'it has no such field');
+  const said = altersSignature(event, fault) ? altered : signed(world, adversary, event, altered);
   if (isEqual(said, event.payload)) return skipped(fault, 'it says nothing else');
   adversary.mark(from);
   if (also !== true) world.schedule.remove(event);
@@ -77,6 +79,31 @@ function saidInstead(
   const next = add === undefined ? value : typeof was === 'number' ? was + add : undefined;
   if (next === undefined) return null;
   return resigned(world, signers, payload, withValue(payload, field, next), field);
+}
+
+/** Such a lie is meant to carry an invalid signature. */
+function altersSignature({ payload }: PendingEvent, { field }: LieFault): boolean {
+  const path = field?.split('.') ?? [];
+  return path.some((_, i) => isSignature(valueAt(payload, path.slice(0, i + 1).join('.'))));
+}
+
+function signed(
+  world: World,
+  adversary: ByzantineAdversary,
+  { from, actor }: PendingEvent,
+  altered: Payload,
+): Payload {
+  if (adversary.signsByFields) return altered;
+  const { memory } = adversary;
+  const owned = adversary.secretsOf(from).map((node) => world.nodeIds[node]);
+  const signer: Signer = {
+    from,
+    to: actor,
+    // A tag that the lie spells out itself stays as it is.
+    mayRenew: (one) => owned.includes(one.signer) && memory.signedBy(one) !== undefined,
+    onSigned: ({ signature, content }) => memory.signed(signature, content),
+  };
+  return signedForReceiver(world, signer, altered as AnyMessage);
 }
 
 function say(world: World, { kind, at, actor, from }: PendingEvent, payload: Payload): void {

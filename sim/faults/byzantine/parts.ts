@@ -1,6 +1,5 @@
 /** The parts of the messages that the adversary has seen, indexed by their shape. */
-import { isForkable, signAs, type Plain, type Signature, type World } from '../../engine/index.ts';
-import { adversaryOf } from './adversary.ts';
+import { isForkable, type Signature, type World } from '../../engine/index.ts';
 import { isEqual, isSignature } from './structure.ts';
 
 export type Part = Readonly<Record<string, unknown>>;
@@ -54,8 +53,7 @@ export class SeenParts {
   readonly world: World;
   private readonly known = new Set<object>();
   private readonly byShape = new Map<string, Part[]>();
-  /** Kept out of the world, so that a lie that is only considered cannot affect a replay. */
-  private readonly ownContents = new Map<number, Plain>();
+  private readonly byTag = new Map<number, Part>();
 
   constructor(world: World) {
     this.world = world;
@@ -66,6 +64,8 @@ export class SeenParts {
     for (const part of partsIn(message)) {
       if (this.known.has(part)) continue;
       this.known.add(part);
+      const tag = signatureOf(part)?.tag;
+      if (tag !== undefined && !this.byTag.has(tag)) this.byTag.set(tag, part);
       const shape = shapeOf(part);
       if (this.byShape.get(shape)?.push(part) === undefined) this.byShape.set(shape, [part]);
     }
@@ -83,15 +83,8 @@ export class SeenParts {
     return ([] as Part[]).concat(...fitting);
   }
 
-  contentOf(signature: Signature): Plain | undefined {
-    return (
-      this.ownContents.get(signature.tag) ?? adversaryOf(this.world).memory.signedBy(signature)
-    );
-  }
-
-  sign(attacker: string, content: Plain): Signature {
-    const signature = signAs(this.world, attacker, content);
-    this.ownContents.set(signature.tag, content);
-    return signature;
+  /** The part in which a signature first appeared, such as the vote behind a certificate. */
+  originOf({ tag }: Signature): Part | undefined {
+    return this.byTag.get(tag);
   }
 }

@@ -1,12 +1,11 @@
 /**
- * Changes what a message claims, throughout the message. The attacker signs its own parts anew. The
- * parts of others no longer fit: true evidence replaces them if there is any, and a flaw otherwise.
+ * Changes what a message claims, throughout the message. The parts of others no longer fit: true
+ * evidence replaces them if there is any, and a flaw otherwise. `signing.ts` signs the result.
  */
-import type { Plain, Signature } from '../../engine/index.ts';
+import type { Signature } from '../../engine/index.ts';
 import { holdsSignature, isPart, isRequest, signatureOf } from './parts.ts';
 import type { Part, SeenParts } from './parts.ts';
-import { itemsOf, restated, type Change } from './signed-content.ts';
-import { isEqual, isSignature } from './structure.ts';
+import { isEqual, isSeal, isSignature } from './structure.ts';
 
 /** Each gets past a receiver that omits one check, so a message has only one of them. */
 export const FLAWS = [
@@ -20,6 +19,9 @@ export const FLAWS = [
   'own-key-other-name',
 ] as const;
 type Flaw = (typeof FLAWS)[number];
+
+/** A record before and after a change. */
+type Change = readonly [before: Part, after: Part];
 
 export interface Claim {
   /** The new value of a field, or undefined to keep it. `around` is innermost first. */
@@ -37,26 +39,25 @@ export interface Forger {
   readonly draw: (bound: number) => number;
 }
 
-/** Returns the same object if the claim changes nothing. Only `self` signs. */
+/** Returns the same object if the claim changes nothing. */
 export function rewritten(forger: Forger, message: Part, claim: Claim): Part {
   return new Rewriter(forger, claim).record(message, []);
 }
 
 /** A part by `author` as the attacker's own, or under another name. The evidence in it stays. */
-export function signedAs({ seen, self }: Forger, part: Part, author: string, name = self): Part {
+export function signedAs({ self }: Forger, part: Part, author: string, name = self): Part {
+  if (isSignature(part)) return toBeSigned(self, part);
   const after: Record<string, unknown> = { ...part };
-  for (const key of Object.keys(part)) if (part[key] === author) after[key] = name;
-  const changes: Change[] = [
-    [part, after],
-    [{ author }, { author: name }],
-  ];
-  const sign = (signature: Signature): Part => {
-    const content = restated(seen.contentOf(signature) ?? null, changes);
-    return { ...seen.sign(self, content as Plain) };
-  };
-  if (isSignature(part)) return sign(part);
-  for (const [key, value] of Object.entries(part)) if (isSignature(value)) after[key] = sign(value);
+  for (const [key, value] of Object.entries(part)) {
+    if (value === author) after[key] = name;
+    else if (isSignature(value)) after[key] = toBeSigned(self, value);
+  }
   return after;
+}
+
+/** The attacker's own tag stays until then, because it may still be valid. */
+function toBeSigned(self: string, { signer, tag }: Signature): Signature {
+  return { signer: self, tag: signer === self ? tag : 0 };
 }
 
 /** The part with another signature. */
@@ -66,6 +67,18 @@ export function withSignature(part: Part, signature: Signature): Part {
 }
 
 const signerOf = (value: unknown): string | undefined => signatureOf(value)?.signer;
+
+/** Another node's signed part, which the claim would have to change. */
+interface Spoiled {
+  readonly was: Part;
+  readonly wanted: Part;
+  /** What it vouches for: itself, or the record around it if it is a bare signature. */
+  readonly statement: Change;
+}
+
+function spoiledPart(was: Part, wanted: Part, around: readonly Change[]): Spoiled {
+  return { was, wanted, statement: isSignature(was) ? (around[0] as Change) : [was, wanted] };
+}
 
 class Rewriter {
   private readonly forger: Forger;
@@ -109,18 +122,16 @@ class Rewriter {
     if (this.claim.hides === true && mayBeNull()) return null;
     if (!this.isSpoiled(was, now)) return this.seenInstead(was, now) ?? now;
     const flaw = draw(2) === 0 ? 'own' : this.claim.flaw;
-    return this.nearest(was, now as Part, [], 0) ?? this.flawed(flaw, was, now as Part, []) ?? was;
+    const spoiled = spoiledPart(was, now as Part, around);
+    return this.nearest(spoiled, [], 0) ?? this.flawed(flaw, spoiled, []) ?? was;
   }
 
   private value(was: unknown, around: readonly Change[]): unknown {
-    const { seen, self } = this.forger;
     if (Array.isArray(was)) return this.list(was, around);
     if (!isPart(was) || isRequest(was)) return was;
     if (isSignature(was)) {
-      if (!around.some(([, after]) => this.changed.has(after))) return was;
-      const content = seen.contentOf(was);
-      const now = content === undefined ? content : restated(content, around);
-      return isEqual(now, content) ? was : seen.sign(self, now as Plain);
+      const [, record] = around[0] as Change;
+      return this.changed.has(record) ? toBeSigned(this.forger.self, was) : was;
     }
     const isBySigner = Object.keys(was).every((key) => signerOf(was[key]) === key);
     if (!isBySigner) return this.record(was, around);
@@ -134,21 +145,21 @@ class Rewriter {
     if (wanted.every((item, i) => item === before[i])) return before;
     const { hides = false, flaw } = this.claim;
     const sound: unknown[] = [];
-    const spoiled: Change[] = [];
+    const spoiled: Spoiled[] = [];
     for (const [i, was] of before.entries()) {
-      if (this.isSpoiled(was, wanted[i])) spoiled.push([was, wanted[i] as Part]);
+      if (this.isSpoiled(was, wanted[i])) spoiled.push(spoiledPart(was, wanted[i] as Part, around));
       else if (!hides || wanted[i] === was || hasHidden(was, wanted[i])) sound.push(wanted[i]);
     }
-    const open = spoiled.filter(([was, now]) => {
-      const genuine = this.nearest(was, now, sound, 0);
+    const open = spoiled.filter((one) => {
+      const genuine = this.nearest(one, sound, 0);
       if (genuine !== undefined) sound.push(genuine);
       return genuine === undefined;
     });
     const { self, draw } = this.forger;
     // The attacker's own vote need not count, as when it has made the proposal.
     const votes = !sound.some((one) => signerOf(one) === self) && draw(2) === 0;
-    for (const [i, [was, now]] of open.entries()) {
-      const part = this.flawed(votes && i === 0 ? 'own' : flaw, was, now, sound);
+    for (const [i, one] of open.entries()) {
+      const part = this.flawed(votes && i === 0 ? 'own' : flaw, one, sound);
       if (part !== undefined) sound.push(part);
     }
     return sound;
@@ -175,7 +186,8 @@ class Rewriter {
     return was !== now && signerOf(was) !== signerOf(now);
   }
 
-  private flawed(flaw: Flaw, was: Part, wanted: Part, others: readonly unknown[]): unknown {
+  private flawed(flaw: Flaw, spoiled: Spoiled, others: readonly unknown[]): unknown {
+    const { was, wanted } = spoiled;
     const signature = signatureOf(was) as Signature;
     switch (flaw) {
       case 'missing':
@@ -183,7 +195,7 @@ class Rewriter {
       case 'doubled':
         return others.at(-1);
       case 'nearest':
-        return this.nearest(was, wanted, others, Infinity);
+        return this.nearest(spoiled, others, Infinity);
       case 'unchanged':
         return was;
       case 'bad-signature':
@@ -195,40 +207,38 @@ class Rewriter {
     }
   }
 
-  /** A part by a further signer, whose content is nearest to the wanted one, and within `most`. */
-  private nearest(
-    was: Part,
-    wanted: Part,
-    others: readonly unknown[],
-    most: number,
-  ): Part | undefined {
+  /** A part by a further signer, whose fields are nearest to the wanted ones, and within `most`. */
+  private nearest(spoiled: Spoiled, others: readonly unknown[], most: number): Part | undefined {
     const { seen, draw } = this.forger;
     // What is hidden has no true evidence.
     if (most === 0 && this.claim.hides === true) return undefined;
-    const names = isSignature(was) ? [] : Object.keys(was);
-    const goal = itemsOf(seen.contentOf(signatureOf(wanted) as Signature));
-    const [author, taken] = [signerOf(was), others.map(signerOf)];
-    const old = itemsOf(seen.contentOf(signatureOf(was) as Signature));
+    const { was } = spoiled;
+    const [before, after] = spoiled.statement;
+    const own = signatureOf(was) as Signature;
+    const origin = seen.originOf(own) ?? before;
+    const isStated = (name: string): boolean =>
+      name !== 'type' && name in origin && before[name] !== own.signer && !isSeal(before[name]);
+    const stated = Object.keys(before).filter(isStated);
     // Above all, the part must agree with what the claim has changed.
-    const costs = goal.map((one, i) =>
-      one === author ? 0 : isEqual(one, old[i]) ? 1 : goal.length,
-    );
-    let [best, least]: [Part[], number] = [[], most];
+    const costOf = (name: string): number => (before[name] === after[name] ? 1 : stated.length + 1);
+    const names = isSignature(was) ? stated : Object.keys(was);
+    const taken = others.map(signerOf);
+    let best: Part[] = [];
+    let least = most;
     for (const part of seen.having(names)) {
       const signature = signatureOf(part);
-      if (signature === undefined || taken.includes(signature.signer)) continue;
-      const items = itemsOf(seen.contentOf(signature));
-      if (items.length !== goal.length || isEqual(signature, signatureOf(was))) continue;
-      const distance = costs.reduce(
-        (sum, cost, i) => sum + (isEqual(goal[i], items[i]) ? 0 : cost),
-        0,
-      );
-      if (distance < least) [best, least] = [[], distance];
-      if (distance === least) best.push(part);
+      if (signature === undefined || signature.tag === own.tag) continue;
+      if (taken.includes(signature.signer)) continue;
+      let distance = Number(seen.originOf(signature)?.['type'] !== origin['type']);
+      for (const name of stated) if (!isEqual(after[name], part[name])) distance += costOf(name);
+      if (distance > least) continue;
+      if (distance < least) best = [];
+      least = distance;
+      best.push(part);
     }
     if (best.length === 0) return undefined;
     const part = best[draw(best.length)] as Part;
-    if (names.length === 0) return { ...signatureOf(part) };
+    if (isSignature(was)) return { ...signatureOf(part) };
     return Object.fromEntries(names.map((name) => [name, part[name]]));
   }
 }

@@ -1,6 +1,9 @@
 /**
  * Re-signs an altered message. A Byzantine node holds its own secret and its colluders', so those
  * signatures are renewed. All others are unchanged, and verify only if their content is too.
+ *
+ * This infers the signed content from the message's fields, which serves a receiver that verifies
+ * only later. `signing.ts` then corrects whatever the receiver would reject now.
  */
 import { finish, mix, signAs, type Plain, type World } from '../../engine/index.ts';
 import type { Memory } from './memory.ts';

@@ -72,6 +72,7 @@ export class ByzantineAdversary implements Adversary {
   active: readonly ActiveBehaviours[] = [];
   broadcast: Broadcast | null = null;
   memory = new Memory();
+  signsByFields = false;
   private groups: readonly (readonly number[])[] = [];
   private readonly propose: Proposer;
 
@@ -149,6 +150,7 @@ export class ByzantineAdversary implements Adversary {
     copy.active = this.active;
     copy.broadcast = this.broadcast;
     copy.memory = this.memory.fork();
+    copy.signsByFields = this.signsByFields;
     copy.groups = this.groups;
     return copy;
   }

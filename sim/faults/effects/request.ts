@@ -16,7 +16,9 @@ export function performRequest(world: World, fault: RequestFault): Performed {
   const { command } = fault;
   const request: Request = { client: CLIENT, sequence, command, attempt: 1 };
   if (world.protocol.signsRequests === true) {
-    const signature = signAs(world, CLIENT, { client: CLIENT, sequence, command });
+    const content = { client: CLIENT, sequence, command };
+    const signature = signAs(world, CLIENT, content);
+    if (world.adversary?.signsByFields !== true) world.adversary?.signed(signature, content);
     Object.assign(request, { signature });
   }
   world.schedule.add(EventKind.request, world.now, node, -1, request, '', '', sequence);

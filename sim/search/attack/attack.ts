@@ -7,6 +7,7 @@ import type { SearchContext } from '../search-strategy.ts';
 import { observationOf } from '../strategies/liveness.ts';
 import type { Driver } from './driver.ts';
 import { Attackers } from './attackers.ts';
+import { COUNTS, PERCENT } from './odds.ts';
 import { Stage } from './stage.ts';
 import { leftOf } from '../../engine/index.ts';
 
@@ -26,7 +27,8 @@ export class Attack {
     this.context = context;
     this.attackers = mayLie ? new Attackers(driver) : null;
     this.all = [...nodes.keys()];
-    this.crashes = driver.percent(mayLie ? 25 : 60) ? context.scope.crashes : 0;
+    const hasRestarts = driver.percent(mayLie ? PERCENT.restartsBesideLies : PERCENT.restarts);
+    this.crashes = hasRestarts ? context.scope.crashes : 0;
   }
 
   play(): void {
@@ -34,7 +36,8 @@ export class Attack {
     // A world that continues another run has its history already.
     if (driver.world.eventIndex < 0) this.warmUp();
     else this.takeOver();
-    if (driver.percent(attackers === null ? 50 : 10)) this.rivalLeaders();
+    const rivals = attackers === null ? PERCENT.rivalLeaders : PERCENT.rivalLeadersBesideLies;
+    if (driver.percent(rivals)) this.rivalLeaders();
     else this.loneDecisions();
   }
 
@@ -43,7 +46,7 @@ export class Attack {
    */
   private takeOver(): void {
     const { driver, attackers } = this;
-    const since = driver.world.eventIndex - driver.oneOf([0, 8, 32, Infinity]);
+    const since = driver.world.eventIndex - driver.oneOf(COUNTS.recentEvents);
     driver.holdAll();
     driver.fresh.push(...driver.held.filter(({ cause }) => cause >= since));
     if (attackers !== null) attackers.hasDeceived = true;
@@ -56,39 +59,40 @@ export class Attack {
     const { driver, all } = this;
     const { world } = driver;
     const stage = this.stageOf(all);
-    if (stage.leader() < 0) stage.depose();
-    for (let left = driver.percent(20) ? 1 + driver.below(4) : 0; left > 0; left--) stage.serve();
-    const wantsAttacker = this.attackers !== null && driver.percent(35);
+    if (stage.leader() < 0) stage.changeLeader();
+    const rounds = driver.percent(PERCENT.filledLog) ? driver.oneOf(COUNTS.earlierRounds) : 0;
+    for (let left = rounds; left > 0; left--) stage.serve();
+    const wantsAttacker = this.attackers !== null && driver.percent(PERCENT.attackerLeadsFirst);
     const changes = wantsAttacker ? all.length : driver.oneOf([0, driver.below(all.length)]);
     for (let i = 0; i < changes; i++) {
       if (wantsAttacker && world.isByzantine(stage.leader())) return;
       // The log stays short, and the new leader's first proposal falls into the next stage.
       const stale = new Set([null, world.nodeIds[stage.leader()]]);
       stage.isOver = () => all.every((node) => !stale.has(observationOf(world, node)?.leader));
-      stage.depose();
+      stage.changeLeader();
     }
   }
 
   /** One correct node decides alone. The next quorum avoids it, and mostly gets a new leader. */
   private loneDecisions(): void {
     const { driver, attackers, all } = this;
-    const hasTwins = driver.percent(25);
-    const stages = driver.oneOf([2, 2, 2, 3, 3, 4]);
+    const hasTwins = driver.percent(PERCENT.twins);
+    const stages = driver.oneOf(COUNTS.stages);
     for (let i = 0; i < stages && !driver.isOver; i++) {
       if (hasTwins) attackers?.switchTwins();
       const leader = i === 0 ? this.stageOf(all).leader() : -1;
-      const side = driver.percent(10) ? all : this.quorum(leader);
+      const side = driver.percent(PERCENT.wholeCluster) ? all : this.quorum(leader);
       const outside = all.filter((node) => !side.includes(node));
       attackers?.turnTo(
         driver.oneOf(i === 0 ? [[], outside, outside, all] : [side, side, side, all]),
       );
       const stage = this.stageOf(side);
       if (i > 0) this.restartSome(side);
-      // An attacker that leads needs a second value to equivocate.
-      if (driver.world.isByzantine(leader) && driver.percent(70)) stage.ask([leader]);
-      const isCut = i < stages - 1 && stages > 2 && driver.percent(40);
-      const deposes = driver.percent(stage.leader() < 0 ? 90 : i === 0 ? 0 : 75);
-      this.decide(stage, deposes, isCut ? driver.below(2 * all.length * all.length) : Infinity);
+      if (driver.world.isByzantine(leader) && driver.percent(PERCENT.secondRequest)) stage.ask([leader]);
+      const isCut = i < stages - 1 && stages > 2 && driver.percent(PERCENT.cutShort);
+      const withLeader = i === 0 ? 0 : PERCENT.leaderChange;
+      const changesLeader = driver.percent(stage.leader() < 0 ? PERCENT.election : withLeader);
+      this.decide(stage, changesLeader, isCut ? driver.below(2 * all.length * all.length) : Infinity);
     }
   }
 
@@ -98,7 +102,7 @@ export class Attack {
     const elect = (without: number): number => {
       const stage = this.stageOf(all.filter((node) => node !== without));
       stage.mutes = () => true;
-      stage.depose();
+      stage.changeLeader();
       return stage.leader();
     };
     const follow = (leader: number, rival: number): void => {
@@ -108,30 +112,30 @@ export class Attack {
       driver.fresh.push(...driver.held.filter(({ from }) => from === leader));
       this.decide(this.stageOf(side), false, Infinity);
     };
-    const older = driver.percent(50) ? elect(-1) : this.stageOf(all).leader();
+    const older = driver.percent(PERCENT.bothUnheard) ? elect(-1) : this.stageOf(all).leader();
     const newer = elect(older);
     follow(older, newer);
     follow(newer, -1);
   }
 
   /** Serves clients until a correct node is ahead of all earlier decisions, or for `events`. */
-  private decide(stage: Stage, deposes: boolean, events: number): void {
+  private decide(stage: Stage, changesLeader: boolean, events: number): void {
     const { driver, attackers } = this;
     const { world } = driver;
     const correct = world.correctNodes.map(({ index }) => index);
     const before = correct.map((node) => this.decidedBy(node));
-    const [most, lastEvent] = [Math.max(...before), world.eventIndex + events];
+    const most = Math.max(...before);
+    const lastEvent = world.eventIndex + events;
     const hasDecided = (): boolean => correct.some((node) => this.decidedBy(node) > most);
     stage.isOver = () => world.eventIndex > lastEvent || hasDecided();
-    if (driver.percent(10)) stage.release();
-    if (deposes && attackers !== null && driver.percent(40)) this.installAttacker(stage);
-    else if (deposes) stage.depose();
+    if (driver.percent(PERCENT.lateMessages)) stage.release();
+    if (changesLeader && attackers !== null && driver.percent(PERCENT.attackerLeadsNext)) this.installAttacker(stage);
+    else if (changesLeader) stage.changeLeader();
     stage.deliver();
     for (let left = 2; left > 0 && !stage.isOver(); left--) {
-      if (driver.percent(15)) attackers?.volunteer();
+      if (driver.percent(PERCENT.unpromptedLie)) attackers?.volunteer();
       stage.serve();
-      // Heartbeats and retransmissions let nodes catch up.
-      if (!stage.isOver() && driver.percent(25)) stage.fire(driver.oneOf(stage.side));
+      if (!stage.isOver() && driver.percent(PERCENT.timer)) stage.fire(driver.oneOf(stage.side));
     }
     if (hasDecided()) attackers?.contest();
     const isStill = correct.every((node, i) => this.decidedBy(node) === before[i]);
@@ -144,7 +148,7 @@ export class Attack {
     const { world } = this.driver;
     stage.mutes = (node) => !world.isByzantine(node);
     for (let left = this.all.length; left > 0; left--) {
-      stage.depose();
+      stage.changeLeader();
       if (world.isByzantine(stage.leader())) break;
     }
     stage.mutes = () => false;
@@ -153,7 +157,7 @@ export class Attack {
   /** The attackers and `leader`, and mostly the correct nodes that have decided least. */
   private quorum(leader: number, rival = -1): number[] {
     const { driver, all, context } = this;
-    const isAimed = driver.percent(85);
+    const isAimed = driver.percent(PERCENT.laggingQuorum);
     const rank = (node: number): number => {
       if (driver.world.isByzantine(node) || node === leader) return -1;
       return isAimed ? this.decidedBy(node) : 0;
@@ -169,7 +173,7 @@ export class Attack {
     for (const { id, index, status } of driver.world.correctNodes) {
       // A node that stays down is no more than a node outside the quorum.
       if (leftOf(driver.world, 'restarts') === 0) break;
-      const crashes = this.crashes > 0 && side.includes(index) && driver.percent(65);
+      const crashes = this.crashes > 0 && side.includes(index) && driver.percent(PERCENT.restartOfMember);
       if (crashes) driver.inject({ kind: 'crash', nodes: [id] });
       if (crashes || status === 'down') driver.inject({ kind: 'restart', nodes: [id] });
       this.crashes -= Number(crashes);

@@ -4,6 +4,7 @@
  */
 import {
   eventIdentity,
+  type AnyMessage,
   type PendingEvent,
   type Plain,
   type Signature,
@@ -11,14 +12,17 @@ import {
 import { adversaryOf, agreeing, agrees, asOwn, forgeryAgainst } from '../../faults/index.ts';
 import { forgeryOf, hasEvidence, mentions, movedTo, partsIn, wordOf } from '../../faults/index.ts';
 import { SeenParts, signatureOf, signedAs, withSignature } from '../../faults/index.ts';
+import { receiverIn, signedForReceiver, Trial } from '../../faults/index.ts';
 import type { BehaviourName, Forger, Part } from '../../faults/index.ts';
 import { observationOf } from '../strategies/liveness.ts';
 import type { Driver } from './driver.ts';
-import { Probe } from './probe.ts';
+import { LIE_PERCENT, LIE_SHARES } from './odds.ts';
 
-/** How many forgeries of a message are tried. */
+/** How many forgeries of a message are tried. Evidence can be forged in many more ways. */
+const TRIES = { withEvidence: 12, without: 4 };
+
 function triesFor(message: Part): number {
-  return hasEvidence(message) ? 12 : 4;
+  return hasEvidence(message) ? TRIES.withEvidence : TRIES.without;
 }
 
 function sortOf(message: Part): 'evidence' | 'values' | 'plain' {
@@ -40,7 +44,6 @@ export class Attackers {
   hasDeceived = false;
   private readonly driver: Driver;
   private readonly seen: SeenParts;
-  private readonly probe: Probe;
   /** The latest message of each type. */
   private readonly models = new Map<unknown, Part>();
   /** The messages of correct nodes that the attackers have not backed yet. */
@@ -66,8 +69,7 @@ export class Attackers {
     this.driver = driver;
     this.nodes = [...world.nodes.keys()].filter((node) => world.isByzantine(node));
     this.seen = new SeenParts(world);
-    this.probe = new Probe(world);
-    this.impersonates = driver.percent(10);
+    this.impersonates = driver.percent(LIE_PERCENT.impersonation);
     const { memory } = adversaryOf(world);
     for (const { from, payload } of memory.types.flatMap((type) => memory.ofType(type))) {
       this.saw(from, payload as Part);
@@ -83,12 +85,13 @@ export class Attackers {
   turnTo(audience: readonly number[]): void {
     const { driver } = this;
     this.audience = audience.filter((node) => !this.nodes.includes(node));
-    [this.unbacked, this.truths] = [[], []];
+    this.unbacked = [];
+    this.truths = [];
     this.aim = driver.oneOf(['hide', 'hide', 'replace', 'replace', 'none'] as const);
     this.shares = {
-      evidence: driver.oneOf([0, 100, 100, 100]),
-      values: driver.oneOf([0, 100, 100]),
-      plain: driver.oneOf([0, 0, 0, 50]),
+      evidence: driver.oneOf(LIE_SHARES.evidence),
+      values: driver.oneOf(LIE_SHARES.values),
+      plain: driver.oneOf(LIE_SHARES.plain),
     };
   }
 
@@ -121,10 +124,12 @@ export class Attackers {
       : this.accepted(from, actor, truth);
     if (forged === null) return;
     const how = hasEvidence(truth) ? 'stale-certificate' : 'equivocate';
-    const also = driver.percent(isAimed ? 10 : 35) && { also: true };
+    const sendsBoth = isAimed ? LIE_PERCENT.truthBesideAimed : LIE_PERCENT.truthBeside;
+    const also = driver.percent(sendsBoth) && { also: true };
     for (const event of heard) {
       if (!driver.mayPerform(event)) continue;
-      this.tell({ how, message: eventIdentity(driver.world, event), ...also }, forged);
+      const lie = { how, message: eventIdentity(driver.world, event), ...also } as const;
+      this.tell(lie, this.signed(from, event.actor, forged));
       this.impersonate(from, event.actor, forged);
     }
   }
@@ -190,7 +195,7 @@ export class Attackers {
   private accepted(attacker: number, to: number, truth: Part): Part | null {
     for (let left = triesFor(truth); left > 0; left--) {
       const forged = forgeryOf(this.forgerOf(attacker), truth);
-      if (forged !== truth && this.probe.answersTo(attacker, to, forged) !== null) return forged;
+      if (forged !== truth && this.answersTo(attacker, to, forged) !== null) return forged;
     }
     return null;
   }
@@ -203,7 +208,7 @@ export class Attackers {
     const forger = this.forgerOf(attacker);
     const word = wordOf(forger, contested);
     const works = (forged: Part): boolean => {
-      const answers = forged === truth ? null : this.probe.answersTo(attacker, to, forged);
+      const answers = forged === truth ? null : this.answersTo(attacker, to, forged);
       return answers !== null && (mentions(answers, word) === 0 || mentions(forged, word) === 0);
     };
     if (sortOf(truth) === 'plain' && !this.leads(attacker)) return null;
@@ -217,6 +222,23 @@ export class Attackers {
     return null;
   }
 
+  /** What the receiver would send once the message is signed, or null if it would ignore it. */
+  private answersTo(attacker: number, to: number, message: Part): readonly AnyMessage[] | null {
+    const { world } = this.driver;
+    const receiver = receiverIn(world, to);
+    if (receiver === null) return null;
+    const self = this.nameOf(attacker);
+    const accepts = (signature: Signature, content: Plain): boolean =>
+      signature.signer === self || world.isSigned(signature, content);
+    const trial = new Trial({ ...receiver, accepts }, self, message as unknown as AnyMessage);
+    return trial.hasThrown || trial.sent.length > 0 || trial.isNoted ? trial.sent : null;
+  }
+
+  private signed(from: number, to: number, message: Part): Part {
+    const mayRenew = ({ signer }: Signature): boolean => signer === this.nameOf(from);
+    return signedForReceiver(this.driver.world, { from, to, mayRenew }, message);
+  }
+
   private leads(node: number): boolean {
     return observationOf(this.driver.world, node)?.leads === true;
   }
@@ -224,8 +246,9 @@ export class Attackers {
   /** Sends a message that replaces none, unless the receiver would ignore it. */
   private offer(attacker: number, to: number, message: Part, how: BehaviourName): void {
     if (this.driver.isOver) return;
-    if (this.probe.answersTo(attacker, to, message) === null) return;
-    this.tell({ how, message: `${this.nameOf(to)}<-${this.nameOf(attacker)}` }, message);
+    if (this.answersTo(attacker, to, message) === null) return;
+    const link = `${this.nameOf(to)}<-${this.nameOf(attacker)}`;
+    this.tell({ how, message: link }, this.signed(attacker, to, message));
     if (how !== 'forge') this.impersonate(attacker, to, message);
   }
 
@@ -233,7 +256,7 @@ export class Attackers {
     const { driver } = this;
     for (const signer of this.impersonates ? driver.world.nodeIds : []) {
       const alias = signedAs(this.forgerOf(attacker), message, this.nameOf(attacker), signer);
-      const hasOwnKey = signatureOf(alias) === undefined || driver.percent(50);
+      const hasOwnKey = signatureOf(alias) === undefined || driver.percent(LIE_PERCENT.ownKey);
       this.offer(
         attacker,
         to,
@@ -253,10 +276,12 @@ export class Attackers {
   private tell(lie: { readonly how: BehaviourName; readonly message: string }, said: Part): void {
     const { driver } = this;
     const { length } = driver.fresh;
-    this.hasDeceived = this.isTelling = true;
+    this.hasDeceived = true;
+    this.isTelling = true;
     this.isImpersonating = lie.how === 'forge';
     driver.inject({ kind: 'lie', ...lie, instead: said as Plain });
-    this.isTelling = this.isImpersonating = false;
+    this.isTelling = false;
+    this.isImpersonating = false;
     driver.perform(driver.fresh.splice(length, 1)[0]);
   }
 

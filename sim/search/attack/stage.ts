@@ -5,6 +5,7 @@ import type { Scope } from '../scope.ts';
 import { observationOf } from '../strategies/liveness.ts';
 import type { Driver } from './driver.ts';
 import type { Attackers } from './attackers.ts';
+import { COUNTS, PERCENT } from './odds.ts';
 
 const ORDERS = ['oldest', 'oldest', 'any', 'attackers first', 'attackers first'] as const;
 
@@ -13,7 +14,7 @@ export class Stage {
   isOver: () => boolean = () => false;
   /** Whether a node's messages are held back once it is elected. */
   mutes: (node: number) => boolean = () => false;
-  private deposed = -1;
+  private oldLeader = -1;
   private readonly driver: Driver;
   private readonly attackers: Attackers | null;
   private readonly requests: Scope['requests'];
@@ -33,14 +34,15 @@ export class Stage {
   }
 
   /** Times out one node after another, until the side has a leader in a later epoch. */
-  depose(): void {
+  changeLeader(): void {
     const { driver, side } = this;
-    const old = (this.deposed = this.leader());
+    const old = this.leader();
+    this.oldLeader = old;
     const epoch = this.seen(old)?.epoch ?? -1;
     const others = side.filter((node) => node !== old);
     // Some protocols suspect a leader only while a request waits.
-    if (driver.percent(30)) for (const node of others) this.ask([node]);
-    else if (driver.percent(40) || others.some((node) => driver.timersOf(node).length === 0))
+    if (driver.percent(PERCENT.separateRequests)) for (const node of others) this.ask([node]);
+    else if (driver.percent(PERCENT.sharedRequest) || others.some((node) => driver.timersOf(node).length === 0))
       this.ask(others);
     driver.holdAll();
     for (const [i, node] of [...others, old, ...others].entries()) {
@@ -62,7 +64,7 @@ export class Stage {
 
   serve(): void {
     const leader = this.leader();
-    for (let left = this.driver.oneOf([1, 1, 1, 2]); left > 0; left--) {
+    for (let left = this.driver.oneOf(COUNTS.requests); left > 0; left--) {
       this.ask(leader < 0 ? this.side : [leader]);
     }
     this.deliver();
@@ -143,7 +145,7 @@ export class Stage {
   }
 
   private passes({ kind, from, actor }: PendingEvent): boolean {
-    if (this.mutes(from) && from !== this.deposed && this.seen(from)?.leads === true) return false;
+    if (this.mutes(from) && from !== this.oldLeader && this.seen(from)?.leads === true) return false;
     return this.side.includes(actor) && (kind === EventKind.request || this.side.includes(from));
   }
 

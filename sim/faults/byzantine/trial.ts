@@ -1,0 +1,155 @@
+/**
+ * Tries a message on a copy of its receiver: the adversary may know all that a node knows. The
+ * arguments of `verify` state what each signature must cover, even if that is a digest.
+ */
+import { clone, contentHash, isForkable, isSimulatorBug } from '../../engine/index.ts';
+import type { AnyMessage, AnyProtocol, Effects, Plain, Signature, World } from '../../engine/index.ts';
+
+export interface Receiver {
+  readonly protocol: AnyProtocol;
+  readonly nodes: readonly string[];
+  readonly id: string;
+  readonly state: object;
+  readonly nowMs: number;
+  /** The result of `verify`. Default: true. */
+  readonly accepts?: (signature: Signature, content: Plain) => boolean;
+}
+
+/** Null for a client, or a node that is down. */
+export function receiverIn(world: World, actor: number): Receiver | null {
+  const { protocol, nodeIds, now } = world;
+  const node = world.nodes[actor];
+  if (!node?.state) return null;
+  return { protocol, nodes: nodeIds, id: node.id, state: node.state, nowMs: now / 1000 };
+}
+
+/** One call of `verify`. */
+export interface Check {
+  readonly signature: Signature;
+  readonly content: Plain;
+}
+
+type Fields = Record<string, unknown>;
+
+export class Trial {
+  /** The handler has thrown. The real delivery would report that. */
+  readonly hasThrown: boolean = false;
+  private readonly receiver: Receiver;
+  private readonly effects: TrialEffects;
+  private readonly access = new CopyOnRead();
+  private readonly state: Fields;
+
+  constructor(receiver: Receiver, from: string, message: AnyMessage) {
+    const isWholeCopy = isForkable(receiver.state);
+    this.receiver = receiver;
+    this.effects = new TrialEffects(receiver);
+    this.state = (isWholeCopy ? clone(receiver.state) : { ...receiver.state }) as Fields;
+    const state = isWholeCopy ? this.state : new Proxy(this.state, this.access);
+    try {
+      receiver.protocol.onMessage[message.type]?.(state, from, message, this.effects);
+    } catch (error) {
+      if (isSimulatorBug(error)) throw error;
+      this.hasThrown = true;
+    }
+  }
+
+  get checks(): readonly Check[] {
+    return this.effects.checks;
+  }
+
+  get sent(): readonly AnyMessage[] {
+    return this.effects.sent;
+  }
+
+  /** The receiver's state has changed, if only by a vote in a table. */
+  get isNoted(): boolean {
+    return this.access.isAssigned || this.access.copied.some((field) => this.hasChanged(field));
+  }
+
+  /** The receiver has done more than to note the message, or to repeat an answer. */
+  get hasReacted(): boolean {
+    const { access, effects, receiver } = this;
+    if (access.isAssigned) return true;
+    if (effects.sent.length > 0) return this.isNoted;
+    return effects.hasWritten && receiver.protocol.durable.some((field) => this.hasChanged(field));
+  }
+
+  private hasChanged(field: string): boolean {
+    const before = (this.receiver.state as Fields)[field];
+    const after = this.state[field];
+    return before !== after && contentHash([before]) !== contentHash([after]);
+  }
+}
+
+/** Copies a state field by field, because a handler refuses most lies after reading very little. */
+class CopyOnRead implements ProxyHandler<Fields> {
+  readonly copied: string[] = [];
+  isAssigned = false;
+
+  get(state: Fields, field: string): unknown {
+    if (typeof state[field] === 'object' && !this.copied.includes(field)) {
+      this.copied.push(field);
+      state[field] = clone(state[field]);
+    }
+    return state[field];
+  }
+
+  set(state: Fields, field: string, value: unknown): boolean {
+    this.isAssigned ||= value !== state[field];
+    this.copied.push(field);
+    state[field] = value;
+    return true;
+  }
+}
+
+class TrialEffects implements Effects<AnyMessage, string> {
+  readonly self: string;
+  readonly nodes: readonly string[];
+  readonly checks: Check[] = [];
+  readonly sent: AnyMessage[] = [];
+  hasWritten = false;
+  private readonly nowMs: number;
+  private readonly accepts: Receiver['accepts'];
+
+  constructor({ id, nodes, nowMs, accepts }: Receiver) {
+    this.accepts = accepts;
+    this.self = id;
+    this.nodes = nodes;
+    this.nowMs = nowMs;
+  }
+
+  verify(signature: Signature, content: Plain): boolean {
+    this.checks.push({ signature, content });
+    return this.accepts?.(signature, content) ?? true;
+  }
+
+  sign(): Signature {
+    return { signer: this.self, tag: 0 };
+  }
+
+  send(_to: string, message: AnyMessage): void {
+    this.sent.push(message);
+  }
+
+  persist(): number {
+    this.hasWritten = true;
+    return 0;
+  }
+
+  now(): number {
+    return this.nowMs;
+  }
+
+  monotonic(): number {
+    return this.nowMs;
+  }
+
+  choose(): number {
+    return 0;
+  }
+
+  setTimer(): void {}
+  cancelTimer(): void {}
+  respond(): void {}
+  log(): void {}
+}

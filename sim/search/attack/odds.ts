@@ -1,0 +1,76 @@
+/** The odds of an attack, each with the reason for the choice that it makes. */
+
+/** Probabilities of the plan, in percent. */
+export const PERCENT = {
+  /** A run has restarts. Without lies, they are the main way to make a node break its word. */
+  restarts: 60,
+  restartsBesideLies: 25,
+  /** In such a run, each member of a quorum restarts. Often several must forget together. */
+  restartOfMember: 65,
+  /** The plan with two leaders, which needs no lie, and so is rare where nodes can lie. */
+  rivalLeaders: 50,
+  rivalLeadersBesideLies: 10,
+  /** The older of the two leaders has not been heard either, so its proposals are still open. */
+  bothUnheard: 50,
+  /** Earlier decisions give the attackers material, but make the run longer. */
+  filledLog: 20,
+  /** Only a leader can equivocate in the first stage, or ignore evidence in a later one. */
+  attackerLeadsFirst: 35,
+  attackerLeadsNext: 40,
+  /** An attacker that leads needs a second value to equivocate. */
+  secondRequest: 70,
+  /** Each quorum meets another instance of the attackers, which needs no forgery. */
+  twins: 25,
+  /** A stage has all nodes, as a fast path may require. */
+  wholeCluster: 10,
+  /** The quorum avoids the nodes that have decided most, which would tell it the decision. */
+  laggingQuorum: 85,
+  /** A stage ends before its decision, and so leaves votes and locks behind. */
+  cutShort: 40,
+  /** A quorum without a leader elects one, or it would seldom decide. */
+  election: 90,
+  /** A later quorum replaces its leader, who would remember its own proposal. */
+  leaderChange: 75,
+  /** Before a change of leader, each node gets a request of its own, or else all get the same. */
+  separateRequests: 30,
+  sharedRequest: 40,
+  /** Held messages reach one node. More often than not, they would repair the error. */
+  lateMessages: 10,
+  /** An attacker sends a message that its role never sends. Most receivers check the role. */
+  unpromptedLie: 15,
+  /** Heartbeats and retransmissions let nodes catch up. */
+  timer: 25,
+};
+
+/** The plan draws one entry of a list. */
+export const COUNTS = {
+  /** Two quorums suffice to disagree. More are needed to set an old lock against a new one. */
+  stages: [2, 2, 2, 3, 3, 4],
+  /** Rounds of requests that fill the log. A few reach the first checkpoint of a small interval. */
+  earlierRounds: [1, 2, 3, 4],
+  /** Requests in one round. With two, a leader has two positions open. */
+  requests: [1, 1, 1, 2],
+  /** When the plan continues another run, only messages of this many last events arrive. */
+  recentEvents: [0, 8, 32, Infinity],
+};
+
+/** Probabilities of lies, in percent. */
+export const LIE_PERCENT = {
+  /** A run repeats its lies under every name, which multiplies their cost. */
+  impersonation: 10,
+  /** A false name comes with the attacker's key, or else with a signature of the name's owner. */
+  ownKey: 50,
+  /** The true message is sent too, in case a receiver accepts both. That would undo an aimed lie. */
+  truthBeside: 35,
+  truthBesideAimed: 10,
+};
+
+/**
+ * The percentage of messages that are forged, by what they hold. A stage draws one entry of each
+ * list. A false plain vote mostly just keeps a quorum from forming.
+ */
+export const LIE_SHARES = {
+  evidence: [0, 100, 100, 100],
+  values: [0, 100, 100],
+  plain: [0, 0, 0, 50],
+};
