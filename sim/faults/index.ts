@@ -5,11 +5,13 @@ export { agreeing, agrees, asOwn, forgeryAgainst, forgeryOf } from './byzantine/
 export { hasEvidence, movedTo, wordOf } from './byzantine/claims.ts';
 export { mentions, partsIn, SeenParts, signatureOf, type Part } from './byzantine/parts.ts';
 export { signedAs, withSignature, type Forger } from './byzantine/rewrite.ts';
-export { signedForReceiver } from './byzantine/signing.ts';
-export { receiverIn, Trial } from './byzantine/trial.ts';
+export { INVALID_TAG } from './byzantine/signatures.ts';
+export { MOST_TRIALS, mutableCopy, placeOf, slotsIn } from './byzantine/signing.ts';
+export { signedForReceiver, type Slot } from './byzantine/signing.ts';
+export { receiverIn, Trial, type Receiver } from './byzantine/trial.ts';
 export { withForgedFields } from './byzantine/forged.ts';
 export type { OwnLieContext, OwnLies } from './byzantine/state.ts';
-export { leavesOf, valueAt } from './byzantine/structure.ts';
+export { isSignature, leavesOf, valueAt } from './byzantine/structure.ts';
 export { behaviourOf, byzantineFaultsEnd } from './byzantine/format.ts';
 export type { Topology } from './cluster-forms.ts';
 export { combine } from './combine.ts';

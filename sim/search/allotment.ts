@@ -3,6 +3,7 @@
  * that block, so any number of workers performs the same runs.
  */
 import { finish, mix, mixString } from '../engine/index.ts';
+import { adversary, seededAdversary } from './adversary/index.ts';
 import { BLOCK, type Portfolio } from './portfolio.ts';
 import { Rng, entryAt } from './rng.ts';
 import type { SearchStrategy } from './search-strategy.ts';
@@ -22,6 +23,16 @@ const LEAST = FULL / 4;
 /** The yield is a moving average over about this many runs of the strategy. */
 const MEMORY = 16;
 
+/** Strategies that learn during a block, each with a form that its run's seed alone repeats. */
+const LEARNERS = [
+  { learning: turns, seeded: seededTurns },
+  { learning: adversary, seeded: seededAdversary },
+];
+
+function formsOf(arm: SearchStrategy): (typeof LEARNERS)[number] | undefined {
+  return LEARNERS.find(({ learning, seeded }) => arm === learning || arm === seeded);
+}
+
 export class Allotment {
   private readonly portfolio: Portfolio;
   private readonly seed: string;
@@ -35,7 +46,7 @@ export class Allotment {
 
   /**
    * Each strategy's chance is its weight times its yield. Once runs may depend on earlier ones,
-   * `turns` gets those of `seeded-turns`.
+   * a strategy that learns gets those of its seeded form.
    */
   strategyOf(number: number, runSeed = number): SearchStrategy {
     const { portfolio, seed } = this;
@@ -56,9 +67,9 @@ export class Allotment {
       const arm = isFirst && place < arms.length ? drawn : (all[place]?.arm ?? drawn);
       const hasYield = rng.below(FULL) < Math.max(LEAST, this.yields.get(arm) ?? FULL);
       // It steers by what an abstract state hides, so it neither gains nor loses runs by yields.
-      const isTurns = arm === turns || arm === seededTurns;
-      if (isTurns && isFirst) return turns;
-      if (!isTurns && hasYield) return arm;
+      const learner = formsOf(arm)?.learning;
+      if (learner !== undefined && isFirst) return learner;
+      if (learner === undefined && hasYield) return arm;
     }
   }
 
@@ -108,7 +119,7 @@ export function strategiesOfSeed(
   if (hasCrashPoints && rng.below(CRASH_POINT_ODDS) === 0) strategies.push(crashPoints);
   const hasTurns = blocks.some(({ arm }) => arm === turns);
   if (hasTurns && rng.below(TURNS_ODDS) === 0) strategies.push(turns);
-  return [...new Set(strategies.map((one) => (one === turns ? seededTurns : one)))];
+  return [...new Set(strategies.map((one) => formsOf(one)?.seeded ?? one))];
 }
 
 /** The strategy that this run's number selects. With `later`, another may get the run. */

@@ -4,6 +4,7 @@
  * then moves runs between strategies.
  */
 import type { SearchStrategy } from './search-strategy.ts';
+import { adversary, seededAdversary } from './adversary/index.ts';
 import { attack } from './attack/index.ts';
 import { walks } from './light/index.ts';
 import { aimed } from './strategies/aimed.ts';
@@ -140,6 +141,8 @@ export const arms: readonly SearchStrategy[] = [
   turns,
   seededTurns,
   walks,
+  adversary,
+  seededAdversary,
 ];
 
 /** A portfolio that uses one strategy for all runs. */

@@ -4,6 +4,7 @@
  * which seed gets which strategy.
  */
 import type { SearchStrategy } from './search-strategy.ts';
+import { adversary, seededAdversary } from './adversary/index.ts';
 import { attack } from './attack/index.ts';
 import { walks } from './light/index.ts';
 import { isPaced } from './shapes.ts';
@@ -32,7 +33,7 @@ import {
   swarmWalks,
 } from './strategies/untimed.ts';
 import { TRAITS, type AboutWorld, type Trait } from './traits.ts';
-import { seededTurns, turns } from './turns/index.ts';
+import { turns } from './turns/index.ts';
 
 type Share =
   /** Its weight in the draw for each run. */
@@ -77,8 +78,10 @@ const TABLE = {
     { arm: staleLeader, weight: 1500, if: ['leases'] },
 
     // A consistent deception spans many messages, so it needs a planned or a timed strategy.
-    { arm: phases, weight: 600, if: ['liars'] },
-    { arm: seededTurns, weight: 350, if: ['liars'] },
+    { arm: phases, weight: 600, if: ['liars', 'clients'] },
+    { arm: phases, weight: 600, if: ['liars', 'faultModel'], unless: ['clients'] },
+    { arm: seededAdversary, weight: 600, if: ['liars'], unless: ['clients', 'faultModel'] },
+    { arm: seededAdversary, weight: 350, if: ['liars'] },
     { arm: swarm, weight: 3, if: ['liars'] },
     { arm: byzantineProgress, weight: 16, if: ['liars', 'toleratesLies', 'progress'] },
 
@@ -92,7 +95,9 @@ const TABLE = {
 
     // Without clients, as in a paper's model, independent runs soon repeat each other.
     { arm: turns, later: 270, unless: ['clients', 'liars'] },
-    { arm: turns, later: 500, if: ['liars'], unless: ['clients'] },
+    { arm: adversary, later: 500, if: ['liars'], unless: ['clients'] },
+    // The adversary checks no liveness.
+    { arm: turns, later: 500, if: ['liars', 'progress'], unless: ['clients'] },
     { arm: turns, blocks: { first: 7, every: 8 }, unless: ['clients'] },
     // With clients they do not, and a run of `turns` costs as much as about nine others.
     { arm: turns, laterEvery: 96, if: ['clients'] },

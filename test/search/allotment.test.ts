@@ -92,8 +92,9 @@ test('protocols get later strategies, within their fault model, and programs get
     'restarts',
     'takeover',
     'phases-liveness',
+    'adversary',
     'turns',
   ]);
-  expect(laterFor({ faults: { pause: ['n1'] } })).toEqual(['restarts', 'turns']);
+  expect(laterFor({ faults: { pause: ['n1'] } })).toEqual(['restarts', 'adversary', 'turns']);
   expect(laterFor({ runsPrograms: true })).toBeUndefined();
 });

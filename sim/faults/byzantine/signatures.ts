@@ -9,6 +9,9 @@ import { finish, mix, signAs, type Plain, type World } from '../../engine/index.
 import type { Memory } from './memory.ts';
 import { isEqual, isSeal, isSignature, valueAt } from './structure.ts';
 
+/** A tag that verifies nothing, and that a lie keeps as it is. */
+export const INVALID_TAG = -1;
+
 export interface Signers {
   readonly memory: Memory;
   /** The ids of the nodes whose secrets the sender holds. */
@@ -136,5 +139,6 @@ function isRecord(value: unknown): value is object {
 
 /** A tag cannot be guessed, so this replaces it with an invalid one. */
 function madeUp<S extends { tag: number }>(signature: S): S {
+  if (signature.tag === INVALID_TAG) return signature;
   return { ...signature, tag: finish(mix(0x666f7267, signature.tag)) };
 }

@@ -2,8 +2,15 @@
  * Tries a message on a copy of its receiver: the adversary may know all that a node knows. The
  * arguments of `verify` state what each signature must cover, even if that is a digest.
  */
-import { clone, contentHash, isForkable, isSimulatorBug } from '../../engine/index.ts';
-import type { AnyMessage, AnyProtocol, Effects, Plain, Signature, World } from '../../engine/index.ts';
+import { clone, DEEPEST, isForkable, isSimulatorBug, uncheckedOf } from '../../engine/index.ts';
+import type {
+  AnyMessage,
+  AnyProtocol,
+  Effects,
+  Plain,
+  Signature,
+  World,
+} from '../../engine/index.ts';
 
 export interface Receiver {
   readonly protocol: AnyProtocol;
@@ -12,12 +19,13 @@ export interface Receiver {
   readonly state: object;
   readonly nowMs: number;
   /** The result of `verify`. Default: true. */
-  readonly accepts?: (signature: Signature, content: Plain) => boolean;
+  readonly accepts?: ((signature: Signature, content: Plain) => boolean) | undefined;
 }
 
 /** Null for a client, or a node that is down. */
 export function receiverIn(world: World, actor: number): Receiver | null {
-  const { protocol, nodeIds, now } = world;
+  const { nodeIds, now } = world;
+  const protocol = uncheckedOf(world.protocol);
   const node = world.nodes[actor];
   if (!node?.state) return null;
   return { protocol, nodes: nodeIds, id: node.id, state: node.state, nowMs: now / 1000 };
@@ -77,8 +85,20 @@ export class Trial {
   private hasChanged(field: string): boolean {
     const before = (this.receiver.state as Fields)[field];
     const after = this.state[field];
-    return before !== after && contentHash([before]) !== contentHash([after]);
+    return !isSame(before, after, 0);
   }
+}
+
+/** Far faster than hashing both, because a copy shares most of a state. A cycle is a change. */
+function isSame(one: unknown, other: unknown, depth: number): boolean {
+  if (one === other) return true;
+  if (typeof one !== 'object' || typeof other !== 'object' || !one || !other) return false;
+  if (depth > DEEPEST) return false;
+  if (isForkable(one) && isForkable(other))
+    return isSame(one.toPlain(), other.toPlain(), depth + 1);
+  const keys = Object.keys(one);
+  if (keys.length !== Object.keys(other).length) return false;
+  return keys.every((key) => isSame((one as Fields)[key], (other as Fields)[key], depth + 1));
 }
 
 /** Copies a state field by field, because a handler refuses most lies after reading very little. */

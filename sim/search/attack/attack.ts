@@ -88,11 +88,16 @@ export class Attack {
       );
       const stage = this.stageOf(side);
       if (i > 0) this.restartSome(side);
-      if (driver.world.isByzantine(leader) && driver.percent(PERCENT.secondRequest)) stage.ask([leader]);
+      if (driver.world.isByzantine(leader) && driver.percent(PERCENT.secondRequest))
+        stage.ask([leader]);
       const isCut = i < stages - 1 && stages > 2 && driver.percent(PERCENT.cutShort);
       const withLeader = i === 0 ? 0 : PERCENT.leaderChange;
       const changesLeader = driver.percent(stage.leader() < 0 ? PERCENT.election : withLeader);
-      this.decide(stage, changesLeader, isCut ? driver.below(2 * all.length * all.length) : Infinity);
+      this.decide(
+        stage,
+        changesLeader,
+        isCut ? driver.below(2 * all.length * all.length) : Infinity,
+      );
     }
   }
 
@@ -129,7 +134,8 @@ export class Attack {
     const hasDecided = (): boolean => correct.some((node) => this.decidedBy(node) > most);
     stage.isOver = () => world.eventIndex > lastEvent || hasDecided();
     if (driver.percent(PERCENT.lateMessages)) stage.release();
-    if (changesLeader && attackers !== null && driver.percent(PERCENT.attackerLeadsNext)) this.installAttacker(stage);
+    if (changesLeader && attackers !== null && driver.percent(PERCENT.attackerLeadsNext))
+      this.installAttacker(stage);
     else if (changesLeader) stage.changeLeader();
     stage.deliver();
     for (let left = 2; left > 0 && !stage.isOver(); left--) {
@@ -173,7 +179,8 @@ export class Attack {
     for (const { id, index, status } of driver.world.correctNodes) {
       // A node that stays down is no more than a node outside the quorum.
       if (leftOf(driver.world, 'restarts') === 0) break;
-      const crashes = this.crashes > 0 && side.includes(index) && driver.percent(PERCENT.restartOfMember);
+      const crashes =
+        this.crashes > 0 && side.includes(index) && driver.percent(PERCENT.restartOfMember);
       if (crashes) driver.inject({ kind: 'crash', nodes: [id] });
       if (crashes || status === 'down') driver.inject({ kind: 'restart', nodes: [id] });
       this.crashes -= Number(crashes);

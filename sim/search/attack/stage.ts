@@ -42,7 +42,10 @@ export class Stage {
     const others = side.filter((node) => node !== old);
     // Some protocols suspect a leader only while a request waits.
     if (driver.percent(PERCENT.separateRequests)) for (const node of others) this.ask([node]);
-    else if (driver.percent(PERCENT.sharedRequest) || others.some((node) => driver.timersOf(node).length === 0))
+    else if (
+      driver.percent(PERCENT.sharedRequest) ||
+      others.some((node) => driver.timersOf(node).length === 0)
+    )
       this.ask(others);
     driver.holdAll();
     for (const [i, node] of [...others, old, ...others].entries()) {
@@ -145,7 +148,8 @@ export class Stage {
   }
 
   private passes({ kind, from, actor }: PendingEvent): boolean {
-    if (this.mutes(from) && from !== this.oldLeader && this.seen(from)?.leads === true) return false;
+    if (this.mutes(from) && from !== this.oldLeader && this.seen(from)?.leads === true)
+      return false;
     return this.side.includes(actor) && (kind === EventKind.request || this.side.includes(from));
   }
 

@@ -1,0 +1,223 @@
+/** Finds something for a Byzantine node to say: a true message of any attempt, edited and signed. */
+import { mix, mixString, type AnyMessage } from '../../engine/index.ts';
+import { isSignature, mutableCopy } from '../../faults/index.ts';
+import type { Dice } from './dice.ts';
+import { edit } from './edits.ts';
+import { FLAWS, rename, signedLie, type Draft, type SignedLie } from './forgery.ts';
+import type { Position } from './position.ts';
+
+/** The most drafts until one has an effect, and then in search of a rarer effect. */
+const TRIES = 8;
+const VARIANTS = 16;
+/** Where a draft comes from: what the receiver has just heard, other attempts, or this one. */
+const SOURCES = ['heard', 'library', 'library', 'said'] as const;
+/** Many a true message is a lie as it stands, in another attempt or from another node. */
+const EDITS = [0, 0, 1, 1, 2];
+const EDITS_OF_SAME = [1, 1, 2];
+/** A receiver mostly heeds messages of its own epoch or the next. */
+const EPOCH_OFFSETS = [0, 0, 0, 1, 1, -1];
+const RECENT_MESSAGES = 10;
+
+const PERCENT = {
+  /** A variant of a message starts from it, or else from the library, which changes more at once. */
+  fromSame: 40,
+  /** A draft must fit the moment, while old fields are what makes it a lie. */
+  recentDraft: 75,
+  recentDonor: 40,
+  /** Evidence of other attempts can seldom be signed, so most donors are of this one. */
+  libraryDonor: 25,
+  /** Another node's message keeps its signature, in case the receiver counts it for the sender. */
+  relay: 10,
+  /** It is enough that the receiver notes the lie. Most such lies never matter. */
+  silent: 10,
+  /** A quorum may lack the votes of several liars, and the first of these is only noted. */
+  silentWithAllies: 60,
+};
+
+/** A kind of draft is always tried while one in `hit` succeeds, and never less than one in `floor`. */
+const PATIENCE = { first: 4, hit: 8, floor: 32 };
+const MOST_TALLIES = 50_000;
+
+type Fields = Record<string, unknown>;
+type Source = (typeof SOURCES)[number] | 'truth';
+
+/** Who lies to whom. */
+interface Target extends Pick<Draft, 'from' | 'to' | 'mayBeSilent'> {
+  readonly position: Position;
+  /** That of the receiver. */
+  readonly epoch: number;
+}
+
+export interface Lie {
+  readonly message: AnyMessage;
+  readonly effect: number;
+}
+
+interface Tally {
+  tries: number;
+  hits: number;
+}
+
+export class Liar {
+  /** Most drafts are of no use to a given receiver at a given moment. These learn which. */
+  private readonly tallies = new Map<number, Tally>();
+
+  /** A message that has an effect on `to`, or null. With `truth`, it has the type of that. */
+  find(position: Position, from: number, to: number, truth?: AnyMessage): Lie | null {
+    const { knowledge } = position;
+    const silentShare = position.liarIds.length > 1 ? PERCENT.silentWithAllies : PERCENT.silent;
+    const mayBeSilent = knowledge.dice.percent(silentShare);
+    const target = { position, from, to, epoch: position.epochOf(to), mayBeSilent };
+    const first = this.firstLie(target, truth);
+    if (first === null) return null;
+    const lie = this.rarestVariant(target, first);
+    knowledge.countEffect(lie.effect);
+    position.newEffects.push(lie.effect);
+    return lie;
+  }
+
+  /** Delivers a lie. The other liars say the same in their own names, if the receiver notes it. */
+  tell(position: Position, first: number, to: number, lie: AnyMessage): void {
+    const { world } = position;
+    position.lie(first, to, lie);
+    for (const from of world.origin.liars) {
+      if (from === first || world.isOver) continue;
+      const message = mutableCopy(lie);
+      const signature = Object.values(message as unknown as Fields).find(isSignature) ?? {
+        signer: world.node(first).id,
+        tag: 0,
+      };
+      rename({ signature, member: message as unknown as Fields, group: null }, world.node(from).id);
+      const signed = signedLie(position, { from, to, message, flaw: 'missing', mayBeSilent: true });
+      if (signed !== null) position.lie(from, to, signed.message);
+    }
+  }
+
+  private firstLie(target: Target, truth?: AnyMessage): Lie | null {
+    const { position, from, to, epoch, mayBeSilent } = target;
+    const { dice } = position.knowledge;
+    for (let left = TRIES; left > 0; left--) {
+      const source = truth === undefined ? dice.oneOf(SOURCES) : 'truth';
+      const model = truth === undefined ? modelFrom(target, source) : modelLike(target, truth);
+      if (model === undefined) continue;
+      const type = mixString(mix(Number(mayBeSilent), Number(truth === undefined)), model.type);
+      const tallies = [
+        this.tallyOf(mix(mix(mix(type, from), to), epoch)),
+        this.tallyOf(mixString(mix(type, position.lastKinds[to] ?? 0), source)),
+      ];
+      if (!tallies.every((tally) => isWorthTrying(tally, dice))) continue;
+      const lie = lieFrom(target, model, dice.oneOf(model === truth ? EDITS_OF_SAME : EDITS));
+      for (const tally of tallies) count(tally, lie !== null);
+      if (lie !== null) return lie;
+    }
+    return null;
+  }
+
+  /** A receiver seldom heeds a liar, and the first lie that it heeds is mostly harmless. */
+  private rarestVariant(target: Target, first: Lie): Lie {
+    const { knowledge } = target.position;
+    const { dice } = knowledge;
+    const tally = this.tallyOf(first.effect);
+    let best = first;
+    for (let left = VARIANTS; left > 0; left--) {
+      if (!isWorthTrying(tally, dice)) continue;
+      const model = modelLike(target, best.message);
+      const lie = lieFrom(
+        target,
+        model,
+        dice.oneOf(model === best.message ? EDITS_OF_SAME : EDITS),
+      );
+      const isRarer =
+        lie !== null && knowledge.liesWith(lie.effect) < knowledge.liesWith(best.effect);
+      count(tally, lie !== null && lie.effect !== first.effect);
+      if (isRarer) best = lie;
+    }
+    return best;
+  }
+
+  private tallyOf(key: number): Tally {
+    let tally = this.tallies.get(key);
+    if (tally === undefined) {
+      tally = { tries: 0, hits: 0 };
+      if (this.tallies.size < MOST_TALLIES) this.tallies.set(key, tally);
+    }
+    return tally;
+  }
+}
+
+function isWorthTrying({ tries, hits }: Tally, dice: Dice): boolean {
+  return dice.below(tries + 1) <= PATIENCE.first + PATIENCE.hit * hits + tries / PATIENCE.floor;
+}
+
+function count(tally: Tally, isHit: boolean): void {
+  tally.tries++;
+  if (isHit) tally.hits++;
+}
+
+function lieFrom(target: Target, model: AnyMessage, edits: number): Lie | null {
+  const { position, from, to, mayBeSilent } = target;
+  const { dice, library } = position.knowledge;
+  const message = draftOf(target, model, edits);
+  const signed = signedLie(position, { from, to, message, flaw: dice.oneOf(FLAWS), mayBeSilent });
+  if (signed === null || (edits > 0 && !library.isWellFormed(signed.message))) return null;
+  return { message: signed.message, effect: effectOf(target, signed) };
+}
+
+/** A hash of how a lie and the answer to it depart from what the receiver keeps, and their types. */
+function effectOf({ position, to }: Target, { message, trial }: SignedLie): number {
+  const { world, knowledge } = position;
+  const state = world.node(to).state ?? {};
+  const [answer] = trial.sent;
+  if (answer === undefined) return mixString(0, message.type);
+  let hash = Number(world.correctNodes.some(({ index }) => position.decidedBy(index) > 0));
+  for (const one of [message, answer]) {
+    hash = mix(mixString(hash, one.type), knowledge.conflicts.departuresOf(one, state));
+  }
+  return hash;
+}
+
+function modelLike({ position, from, epoch }: Target, message: AnyMessage): AnyMessage {
+  if (position.knowledge.dice.percent(PERCENT.fromSame)) return message;
+  return ofAnyAttempt(position, from, epoch, message.type) ?? message;
+}
+
+function modelFrom({ position, from, to, epoch }: Target, source: Source): AnyMessage | undefined {
+  if (source === 'heard') return position.knowledge.dice.anyOf(position.heard[to] ?? []);
+  if (source === 'library') return ofAnyAttempt(position, from, epoch);
+  return ofThisAttempt(position, PERCENT.recentDraft);
+}
+
+function draftOf({ position, from, epoch }: Target, model: AnyMessage, edits: number): AnyMessage {
+  const { world } = position;
+  const { dice } = position.knowledge;
+  const message = mutableCopy(model);
+  const member = message as unknown as Fields;
+  for (const key in member) {
+    const signature = member[key];
+    if (!isSignature(signature) || dice.percent(PERCENT.relay)) continue;
+    rename({ signature, member, group: null }, world.node(from).id);
+  }
+  for (let left = edits; left > 0; left--) {
+    const donor = dice.percent(PERCENT.libraryDonor)
+      ? ofAnyAttempt(position, dice.below(world.nodes.length), epoch)
+      : ofThisAttempt(position, PERCENT.recentDonor);
+    edit(message, donor, dice);
+  }
+  return message;
+}
+
+function ofAnyAttempt(
+  position: Position,
+  node: number,
+  epoch: number,
+  type?: string,
+): AnyMessage | undefined {
+  const { library, dice } = position.knowledge;
+  return library.draw(node, epoch + dice.oneOf(EPOCH_OFFSETS), dice, type);
+}
+
+function ofThisAttempt({ said, knowledge }: Position, recentShare: number): AnyMessage | undefined {
+  const { dice } = knowledge;
+  const span = dice.percent(recentShare) ? Math.min(RECENT_MESSAGES, said.length) : said.length;
+  return said[said.length - 1 - dice.below(span)];
+}
