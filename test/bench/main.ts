@@ -18,6 +18,10 @@ const benches: Readonly<Record<string, Bench>> = {
     what: 'events per CPU second in timed runs and in the default search, on the same cluster',
     run: async () => (await import('./throughput.ts')).throughputBench(),
   },
+  class: {
+    what: 'one Raft as a class and as a protocol: runs per second, and the time to ten bugs',
+    run: async () => (await import('./class/measure.ts')).classBench(),
+  },
   'own-module': {
     what: "events per CPU second of Raft as a user's module, beside the built-in one (goal: 0.8)",
     run: async () => (await import('./own-module.ts')).ownModuleBench(),

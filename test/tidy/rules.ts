@@ -36,7 +36,7 @@ function checkPurpose({ path, text }: Source): Finding[] {
   return [{ path, line: first + 1, message: 'begin with a comment of one sentence: what for?' }];
 }
 
-/** One way to import a thing: by its name. oxlint and Vitest load default exports only. */
+/** One way to import a thing: by its name. Tools, and Schism for a class, load default exports. */
 function checkExports(file: Source): Finding[] {
   const loaded = [
     'scripts/lint',
@@ -44,6 +44,8 @@ function checkExports(file: Source): Finding[] {
     'scripts/ci-reporter.ts',
     'scripts/mutation/runner.ts',
     'scripts/mutation/vitest.config.ts',
+    'test/bench/class/as-class.ts',
+    'test/examples/election/node.ts',
     'test/helpers/tier-runner.ts',
   ];
   if (loaded.some((place) => isIn(file.path, place))) return [];

@@ -13,36 +13,40 @@ export interface ClassCode {
   readonly text: string;
   readonly realm: Realm;
   readonly builtins: Builtins;
-  /** It has no keeper, so each node evaluates all packages for itself. */
+  /** Each node evaluates all packages for itself, except the module's `sharedPackages`. */
   readonly shared: Shared;
   readonly folders: readonly string[];
+  /** What the code gets in place of some packages, by name. */
+  readonly replaced: Map<string, Source>;
   isCurrent(): boolean;
 }
 
 const ENGINE = 'schism/engine';
 const BUILTINS = 'return { Promise, Map, Set, Date, object: () => ({}), array: () => [] };';
-const engineExports = Object.freeze({ ...engine, agreement });
 
-/** The module's invariants import it. */
-const engineSource: Source = {
-  place: `/app/node_modules/${ENGINE}.js`,
-  package: null,
-  isOurs: true,
-  isModern: true,
-  compiled: () => (_exports, _require, module) =>
-    Object.assign(module as object, { exports: engineExports }),
-  callHasher: () => new Uint8Array(),
-};
+/** A package with these exports, and no file. */
+export function sourceWith(name: string, exports: object): Source {
+  return {
+    place: `/app/node_modules/${name}.js`,
+    package: null,
+    isOurs: true,
+    isModern: true,
+    compiled: () => (_exports, _require, module) => Object.assign(module as object, { exports }),
+    callHasher: () => new Uint8Array(),
+  };
+}
 
 /** Throws a `BundleError` for code that does not compile. */
 export function compileClass(name: string, path: string): ClassCode {
   const realm = getRealmNow();
   const code = codeNow(path, realm, [ENGINE]);
+  // The module's invariants import the engine.
+  const replaced = new Map([[ENGINE, sourceWith(ENGINE, Object.freeze({ ...engine, agreement }))]]);
   const sources: Shared['sources'] = {
     main: code.main,
     read: code.read,
     observingFiles: [],
-    resolve: (asked, from) => (asked === ENGINE ? engineSource : code.resolve(asked, from)),
+    resolve: (asked, from) => replaced.get(asked) ?? code.resolve(asked, from),
     fromText: (place, text) => code.fromText(place, text),
   };
   return {
@@ -52,6 +56,7 @@ export function compileClass(name: string, path: string): ClassCode {
     realm,
     builtins: realm.compile({ code: BUILTINS, file: 'schism:builtins' })() as Builtins,
     shared: { sources, keeper: null, packages: new Set(), watch: null },
+    replaced,
     folders: code.folders,
     isCurrent: () => code.isCurrent,
   };

@@ -9,6 +9,7 @@ import type { ClassCode } from './code.ts';
 import type { Signer } from './host.ts';
 import { LiveNode } from './live-node.ts';
 import type { Input, Output, Start, Step } from './step.ts';
+import { shown } from './values.ts';
 
 export class Inputs implements Forkable {
   last: Step | null = null;
@@ -82,6 +83,8 @@ export class Inputs implements Forkable {
     for (const step of stepsTo(this.last, () => false)) {
       const { length } = step.results;
       live.play(step, signer);
+      // An equal observation becomes the recorded object itself.
+      if (live.seen !== step.seen) live.seen = shown(live.seen, step.seen) as Step['seen'];
       if (live.seen === step.seen && live.used === length && !live.process.failure) continue;
       const difference =
         live.process.failure?.message ??

@@ -32,3 +32,20 @@ export function guardModule(
     },
   });
 }
+
+/** Takes the place of a package and of all its members, and calls `onUse` when one is called. */
+export function placeholder(onUse: () => void): object {
+  const use = (): object => {
+    onUse();
+    return self;
+  };
+  const self: object = new Proxy(class {}, {
+    get: (target, key): unknown =>
+      key === 'prototype' || key === 'then' || typeof key === 'symbol'
+        ? Reflect.get(target, key)
+        : self,
+    apply: use,
+    construct: use,
+  });
+  return self;
+}

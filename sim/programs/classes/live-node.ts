@@ -38,6 +38,8 @@ export class LiveNode implements Owner {
   private readonly early: Input[] = [];
   private outputs: Output[] = [];
   private hasActed = false;
+  /** The invariants must see each observation, so no further timer fires in this step. */
+  private hasChanged = false;
   private isObserving = false;
   private signer!: Signer;
   /** The realm flushes it after the last promise reaction of a tick. */
@@ -61,13 +63,14 @@ export class LiveNode implements Owner {
     this.outputs = [];
     this.used = 0;
     this.hasActed = false;
+    this.hasChanged = false;
     if (input.kind === 'written') {
       const resume = this.ports.writes.shift();
       if (resume) this.tick(step.steady, resume);
     } else if (input.kind !== 'timer') this.tick(step.steady, () => this.deliver(input));
     else if (input.name === TICKS) this.fireUntilAction();
     else this.fireUpTo(this.slots.find(input.name, input.key));
-    const silent = input.kind === 'timer' && !this.hasActed ? input.name : null;
+    const silent = input.kind === 'timer' && !this.hasActed && !this.hasChanged ? input.name : null;
     this.slots.update(this.outputs, isStarting, silent);
     return this.outputs;
   }
@@ -109,14 +112,15 @@ export class LiveNode implements Owner {
     if (last === undefined) return;
     const { at, order } = last;
     const now = Math.max(at, this.step.steady);
-    while (last.index >= 0 && last.order === order) this.fireNext(now);
+    while (last.index >= 0 && last.order === order && !this.hasChanged) this.fireNext(now);
+    this.slots.renew(last);
   }
 
   /** Each timer fires at its own time, as if the network had been silent meanwhile. */
   private fireUntilAction(): void {
     const { timers, step, process } = this;
     for (let count = 0; count < MOST_TIMERS && !this.hasActed; count++) {
-      if (timers.next > step.steady) return;
+      if (timers.next > step.steady || this.hasChanged) return;
       this.fireNext(Math.max(timers.next, process.instance.steady));
     }
   }
@@ -193,8 +197,8 @@ export class LiveNode implements Owner {
   private readonly keepObserved = (value: unknown): void => {
     this.isObserving = false;
     try {
-      // In a replay, an equal observation is then the recorded object itself.
-      const seen = shown(value, this.step.seen ?? this.seen);
+      const seen = shown(value, this.seen);
+      this.hasChanged ||= seen !== this.seen;
       if (isFields(seen)) this.seen = seen;
       else this.blame('observe', `it returned ${inspect(value)}, expected an object`);
     } catch (error) {

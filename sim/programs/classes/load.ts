@@ -2,9 +2,10 @@
 import { agreement, anyRaft, everyNode, type Decisions } from '../../../invariants/index.ts';
 import { erase, type AnyProtocol, type Invariant, type WorldView } from '../../engine/index.ts';
 import { compileClass, type ClassCode } from './code.ts';
+import { mistake } from './errors.ts';
 import { shapeOf } from './observation.ts';
 import { exportsOf, probe } from './probe.ts';
-import type { Exports } from './process.ts';
+import { ClassProcess, type Exports } from './process.ts';
 import { classProtocol, type ClassState } from './protocol.ts';
 import { stored, type Fields } from './values.ts';
 
@@ -35,11 +36,21 @@ export function loadClass({ name, path, nodes, options }: ClassRequest): LoadedC
   if (module?.code.isCurrent() !== true) {
     const code = compileClass(name, path);
     module = { code, exported: exportsOf(code) };
+    sharePackages(code, module.exported['sharedPackages']);
     compiled.set(key, module);
   }
   const { code, exported } = module;
   const probed = probe(code, nodes, stored({ ...(exported['defaultOptions'] ?? {}), ...options }));
   return { protocol: erase(classProtocol(code, probed)), exported, ...invariantsFor(probed.seen) };
+}
+
+function sharePackages(code: ClassCode, names: unknown): void {
+  if (names === undefined) return;
+  if (!Array.isArray(names) || !names.every((name) => typeof name === 'string')) {
+    throw mistake(code, 'sharedPackages', "expected the names of packages, such as ['lodash']");
+  }
+  code.shared.keeper = new ClassProcess(code, 'packages', 1, () => {}).instance;
+  for (const name of names) code.shared.packages.add(name);
 }
 
 function inputsAt({ nodes }: WorldView, node: number): ClassState['$inputs'] | undefined {

@@ -1,10 +1,11 @@
 /** Starts one node outside any run, to learn what the module exports and what a node observes. */
 import { nodeName, type Plain } from '../../engine/index.ts';
-import type { ClassCode } from './code.ts';
+import { sourceWith, type ClassCode } from './code.ts';
 import { CREATE, mistake } from './errors.ts';
 import type { Signer } from './host.ts';
 import { Inputs } from './inputs.ts';
-import { ClassProcess, type Exports } from './process.ts';
+import { placeholder } from './io-guard.ts';
+import { ClassProcess, refuse, type Exports } from './process.ts';
 import type { Input, Start } from './step.ts';
 import { supervised, takeInput } from './supervise.ts';
 import type { TimerChange } from './timers.ts';
@@ -25,6 +26,13 @@ export function exportsOf(code: ClassCode): Exports {
   const process = new ClassProcess(code, 'n1', 1, () => {});
   let exported: Exports = {};
   supervised(() => process.run(0, 0, () => (exported = process.load())));
+  const { refusedAddOn: addOn } = process.instance.own;
+  if (process.failure !== null && addOn !== undefined && !code.replaced.has(addOn)) {
+    // A library imports its default storage, such as SQLite, even if it gets another.
+    const unusable = placeholder(() => refuse(`the native add-on ${addOn}`, true));
+    code.replaced.set(addOn, sourceWith(addOn, unusable));
+    return exportsOf(code);
+  }
   if (process.failure !== null) throw process.failure;
   const create = exported['default'];
   if (typeof create === 'function' && !/^class\b/.test(String(create))) return exported;

@@ -2,7 +2,7 @@
 import { NotSimulatedError } from '../../engine/index.ts';
 import { newDisk } from '../machine/disk/disk.ts';
 import { silentWorld } from '../machine/part.ts';
-import type { Instance } from '../node/index.ts';
+import { runtime, type Instance } from '../node/index.ts';
 import type { ClassCode } from './code.ts';
 import { currentFrames, needsProgram, uncaught } from './errors.ts';
 import { guardModule } from './io-guard.ts';
@@ -14,6 +14,8 @@ const NO_HOSTS = { address: () => null, node: () => null };
 
 export type Exports = Readonly<Record<string, unknown>>;
 
+const processes = new WeakMap<object, ClassProcess>();
+
 export class ClassProcess {
   readonly instance: Instance;
   /** What has ended it. It is kept here, because a library may catch what is thrown at it. */
@@ -24,7 +26,6 @@ export class ClassProcess {
     this.code = code;
     const { realm, shared, folders } = code;
     const { place: file } = shared.sources.main;
-    const onUse = (what: string): void => this.refuse(what);
     this.instance = realm.create(
       {
         id,
@@ -37,11 +38,12 @@ export class ClassProcess {
         env: {},
         args: [],
         disk: EMPTY_DISK,
-        guardModule: (name, module) => guardModule(name, module, onUse),
+        guardModule: (name, module) => guardModule(name, module, refuse),
       },
       { ...silentWorld, print: (_stream, text) => print(text) },
     );
-    this.instance.own.globals['fetch'] = () => onUse('fetch');
+    this.instance.own.globals['fetch'] = () => refuse('fetch');
+    processes.set(this.instance, this);
     this.instance.own.isStrict = true;
     this.instance.holding.add({ holds: true });
   }
@@ -67,11 +69,15 @@ export class ClassProcess {
     }
     if (end !== null) this.failure ??= uncaught(code, end.error ?? `process.exit(${end.code})`);
   }
+}
 
-  private refuse(what: string): void {
-    // Packages read their own package.json.
-    if (what.startsWith('fs') && this.instance.own.isLoadingPackage) return;
-    this.failure ??= needsProgram(what, currentFrames());
-    throw this.failure;
-  }
+/** A shared package calls this for whichever node is running. */
+export function refuse(what: string, mayLoad = what.startsWith('fs')): void {
+  const { current } = runtime;
+  // Packages read their own package.json.
+  if (current === null || (mayLoad && current.own.isLoadingPackage)) return;
+  const error = needsProgram(what, currentFrames());
+  const process = processes.get(current);
+  if (process !== undefined) process.failure ??= error;
+  throw error;
 }

@@ -29,7 +29,7 @@ interface Slot {
   readonly key: string;
   readonly timer: Timer;
   /** The timer gets another `order` whenever it is scheduled again. */
-  readonly order: number;
+  order: number;
 }
 
 export class TimerSlots {
@@ -48,6 +48,12 @@ export class TimerSlots {
 
   find(name: string, key: string): Timer | undefined {
     return this.ids.get(`${name}/${key}`)?.timer;
+  }
+
+  /** The engine has fired it. If an earlier timer ran in its place, `update` sets it again. */
+  renew(timer: Timer): void {
+    const slot = this.slots.get(timer);
+    if (slot !== undefined) slot.order = -1;
   }
 
   /** Adds what the engine must change. `silent` names a timer that has just fired in vain. */

@@ -37,12 +37,12 @@ export interface EntryPoint {
 }
 
 const SCENARIO_FILES = {
-  takes: ['Raft', 'protocol', 'program'],
+  takes: ['Raft', 'protocol', 'class', 'program'],
   because: 'it needs a scenario file, and a service or node with one is a program',
 } as const;
 const MODULES = {
   frontend: 'property',
-  takes: ['Raft', 'protocol'],
+  takes: ['Raft', 'protocol', 'class'],
   because: '`subject` takes the exports of a module, and cannot load programs',
 } as const;
 

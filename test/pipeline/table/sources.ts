@@ -86,7 +86,36 @@ export const protocol = {
     { role: 'seller', epoch: 0, leads: false, leader: null, decided: 0, applied: 0, log: null }
   ),
 };
+${TICKET_INVARIANTS}`;
 
+export const ticketsClass = (behaviour: Behaviour): string => `
+const behaviour = '${behaviour}';
+
+class Seller {
+  sold = 0;
+  left = 3;
+  refunded = 0;
+
+  async run() {
+    for (;;) {
+      await new Promise((resume) => setTimeout(resume, 200 + 200 * Math.random()));
+      if (behaviour === 'throwing') throw new Error('no printer');
+      if (behaviour === 'never making progress') continue;
+      if (this.left === 0 && behaviour !== 'wrong') return;
+      this.sold++;
+      if (behaviour !== 'wrong behind an early warning') this.left--;
+    }
+  }
+}
+
+export default () => {
+  const seller = new Seller();
+  seller.run();
+  return { receive() {}, observe: () => seller };
+};
+${TICKET_INVARIANTS}`;
+
+const TICKET_INVARIANTS = `
 function invariant(name, holds, fields, monitorFields) {
   const monitor = {
     afterEvent(world, node) {

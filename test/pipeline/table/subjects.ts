@@ -2,9 +2,18 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Programs } from 'schism/programs';
-import { echoNode, raft, service, store, storeClient, tickets, type Behaviour } from './sources.ts';
+import {
+  echoNode,
+  raft,
+  service,
+  store,
+  storeClient,
+  tickets,
+  ticketsClass,
+  type Behaviour,
+} from './sources.ts';
 
-export const KINDS = ['Raft', 'protocol', 'program', 'service', 'Maelstrom node'] as const;
+export const KINDS = ['Raft', 'protocol', 'class', 'program', 'service', 'Maelstrom node'] as const;
 export type Kind = (typeof KINDS)[number];
 
 export interface Subject {
@@ -58,14 +67,23 @@ export function writeSubject(root: string, kind: Kind, behaviour: Behaviour): Su
       const runs = behaviour === 'wrong' ? 100 : 16;
       return { kind, folder, file, runs, scenario, invariants: FIGURE_3 };
     }
-    case 'protocol': {
+    case 'protocol':
+    case 'class': {
+      const source = kind === 'class' ? ticketsClass : tickets;
       const scenario = {
-        protocol: write('tickets.mjs', tickets(behaviour)),
+        protocol: write('tickets.mjs', source(behaviour)),
         cluster_config: { nodes: 3 },
         duration: '6s',
       };
       const invariants = ['tickets/limited', 'tickets/selling'];
-      return { kind, folder, file: writeScenario(scenario), runs: 100, scenario, invariants };
+      return {
+        kind,
+        folder,
+        file: writeScenario(scenario),
+        runs: kind === 'class' ? 16 : 100,
+        scenario,
+        invariants,
+      };
     }
     case 'program': {
       const shared = {

@@ -29,6 +29,18 @@ const NO_LEADER = warning('no-operation-confirmed nothing-decided');
 
 const NO_EARLY_WARNINGS = { impossible: 'the command has only its own checks, and all show harm' };
 
+const TICKETS: Record<Behaviour, Row> = {
+  right: { all: passed },
+  wrong: { all: failed('tickets/limited') },
+  'wrong behind an early warning': {
+    all: failed('tickets/limited after tickets/counted'),
+    'holds()': failed('tickets/counted'),
+  },
+  'never making progress': { all: failed('tickets/selling') },
+  'never exercised': { all: warning('never-exercised') },
+  throwing: { all: failed('protocol/handlers-do-not-throw') },
+};
+
 export const verdicts: Record<Kind, Record<Behaviour, Row>> = {
   Raft: {
     right: { all: passed },
@@ -56,17 +68,8 @@ export const verdicts: Record<Kind, Record<Behaviour, Row>> = {
     },
     throwing: { all: failed('protocol/handlers-do-not-throw') },
   },
-  protocol: {
-    right: { all: passed },
-    wrong: { all: failed('tickets/limited') },
-    'wrong behind an early warning': {
-      all: failed('tickets/limited after tickets/counted'),
-      'holds()': failed('tickets/counted'),
-    },
-    'never making progress': { all: failed('tickets/selling') },
-    'never exercised': { all: warning('never-exercised') },
-    throwing: { all: failed('protocol/handlers-do-not-throw') },
-  },
+  protocol: TICKETS,
+  class: TICKETS,
   program: {
     right: { all: passed },
     wrong: { all: failed('programs/linearizable') },

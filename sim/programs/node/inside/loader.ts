@@ -99,7 +99,9 @@ export class Loader {
       findAlias(name, this.place) ??
       findOnDisk(name, this.place);
     if ((source?.place ?? name).endsWith('.node')) {
-      throw refusal(addOnProblem(addOnName(source?.place ?? name, this.place)));
+      const addOn = addOnName(source?.place ?? name, this.place);
+      running().own.refusedAddOn = addOn;
+      throw refusal(addOnProblem(addOn));
     }
     if (source !== null) return source;
     const code = `${how === '' ? '' : 'ERR_'}MODULE_NOT_FOUND`;

@@ -170,6 +170,8 @@ export interface Builtins {
   /** The message of the last "not simulated" error. */
   refused: string | null;
   refusals: number;
+  /** The package of the last native add-on that it has tried to load. */
+  refusedAddOn?: string;
   /** The first such message outside the loading of a package, where errors only detect features. */
   refusedInUse: string | null;
   /** Its patches to Node's modules, and a counter of its changes to any overlaid object. */

@@ -1,0 +1,38 @@
+/** Values keep their types on the way through the engine's plain data. */
+import * as fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { oddityIn } from '../../sim/engine/index.ts';
+import { bodyOf, envelopeOf } from '../../sim/programs/classes/messages.ts';
+import { restored, shown, stored } from '../../sim/programs/classes/values.ts';
+
+const builtins = { Promise, Map, Set, Date, object: () => ({}), array: () => [] };
+const anything = fc.anything({
+  key: fc.constantFrom('type', 'stream', '$', '$body', '$call', 'value', 'stack', 'length', 'a'),
+  withBigInt: true,
+  withDate: true,
+  withMap: true,
+  withSet: true,
+  withTypedArray: true,
+  maxKeys: 4,
+});
+
+test('any message arrives as it was sent, whatever was stored before', async () => {
+  const property = fc.property(anything, anything, fc.boolean(), (value, old, isCall) => {
+    const envelope = envelopeOf(stored(value, stored(old)), isCall ? 'id' : undefined);
+    expect(oddityIn(envelope, 'it')).toBeNull();
+    expect(envelope.type).toMatch(/^[^\s#]+$/);
+    expect(envelope).not.toHaveProperty('stream');
+    expect(restored(bodyOf(envelope), builtins)).toEqual(value);
+    const seen = shown(value);
+    expect(shown(value, seen)).toBe(seen);
+  });
+  await Promise.resolve(fc.assert(property, { seed: 1, numRuns: 200 }));
+});
+
+test('an observation is simple data, and follows a change in place', () => {
+  const entry = { term: 1n, votes: new Set(['n1']), data: new Map([[7, Buffer.from('a')]]) };
+  const first = shown([entry]);
+  entry.votes.add('n2');
+  expect(first).toEqual([{ term: 1, votes: ['n1'], data: { 7: '61' } }]);
+  expect(shown([entry], first)).toMatchObject([{ votes: ['n1', 'n2'] }]);
+});

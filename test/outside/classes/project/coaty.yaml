@@ -1,0 +1,3 @@
+protocol: ./coaty.js
+cluster_config: { nodes: 3 }
+seed: 1

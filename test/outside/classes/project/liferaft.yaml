@@ -1,0 +1,5 @@
+protocol: ./liferaft.js
+cluster_config: { nodes: 5 }
+# It stores nothing.
+bounds: { restarts: 0 }
+seed: 1
