@@ -14,6 +14,27 @@ const later = (code: string): string => moduleWith(`setTimeout(async () => { ${c
 const cases: Record<string, readonly [source: string, code: number, text: string, line: number]> = {
   throws: [moduleWith("throw new Error('no config');"), 2, 'no config', 3],
   hangs: [moduleWith('await new Promise(() => {});'), 2, 'never settles', 2],
+  'hangs at n2': [
+    moduleWith("if (host.id === 'n2') await new Promise(() => setInterval(() => {}, 9));"),
+    2,
+    'at n2',
+    2,
+  ],
+  'passes an unbound method': [moduleWith(PING, 'receive() { this.term = 1; }'), 2, 'this.term', 2],
+  'observes private fields': [
+    later('decisions.push(new (class Block { #n; get n() { return this.#n; } })())'),
+    2,
+    'only private fields',
+    4,
+  ],
+  'counts from 0': [
+    moduleWith('', 'observe: () => ({ commitIndex: 0, log: [{ index: 0, term: 1 }] })'),
+    2,
+    'count from 1',
+    4,
+  ],
+  'constructs a socket': [later("new (await import('net')).Socket()"), 3, 'as a program', 3],
+  'ignores a timeout': [later("await host.call(host.peers[0], 'a', 1)"), 1, 'must catch', 3],
   'returns nothing': [moduleWith('return;'), 2, 'it returned undefined', 2],
   'misspells a member': [moduleWith('', 'sumbit() {}'), 2, 'never use sumbit', 2],
   'is a class': ['export default class {}', 2, 'expected a function', 1],
@@ -67,6 +88,22 @@ slow('a module that observes nothing to check does not pass', async () => {
   const { code, text } = await search(moduleWith(PING, 'observe: () => ({ decided: [1] })'));
   expect(text).toContain('nothing to check');
   expect(code).toBe(2);
+});
+
+slow('a client needs an answer', async () => {
+  const { code, text } = await run(moduleWith('', 'submit() {}'), { workload: { clients: 1 } });
+  expect(text).toContain('submit failed: it returned undefined');
+  expect(code).toBe(2);
+});
+
+slow('a decision that all nodes start with is no evidence', async () => {
+  const idle = moduleWith("decisions.push('genesis');", 'submit() {}');
+  expect(await run(idle, { strict: true })).toMatchObject({ code: 3 });
+});
+
+slow('decisions do not turn election safety off', async () => {
+  const source = moduleWith('', "observe: () => ({ role: 'leader', term: 1, decisions })");
+  expect((await run(source)).text).toContain('both elected leader');
 });
 
 slow('an exhaustive search is refused with the reason', async () => {

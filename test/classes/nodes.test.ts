@@ -1,7 +1,9 @@
 /** What a class can rely on, and what a search finds in one. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import * as fc from 'fast-check';
 import { expect, vi } from 'vitest';
+import { scenarios } from '../../sim/frontends/property/index.ts';
 import { LiveNode } from '../../sim/programs/classes/live-node.ts';
 import { cli } from '../cli/harness.ts';
 import { slow } from '../helpers/slow.ts';
@@ -115,8 +117,16 @@ slow('answers are checked as a history, and no command arrives twice', async () 
   const clients = { workload: { clients: 2, operations: 'counter' } };
   const repeating = { ...clients, network_assumptions: { duplicate: 0.3, loss: 0.05 } };
   expectPass(await search(store('writeSync'), repeating));
-  expectViolation(await search(store('write'), clients, UNTIL_FOUND), 'history/');
+  // This store forgets each sum.
+  expectViolation(await run(store('read'), clients), 'history/');
   expectViolation(await run(store('writeSync', 'deduplicates: true,'), repeating), 'history/');
+});
+
+slow('generated scenarios send a class only get and put', () => {
+  const protocol = join(folder, 'register.js');
+  writeFileSync(protocol, moduleWith('', 'observe: () => ({}), submit: () => null'));
+  const generated = fc.sample(scenarios({ base: { protocol } }), { seed: 1, numRuns: 8 });
+  for (const { subject } of generated) expect(subject.text).toContain('kind: register');
 });
 
 slow('a Byzantine node can lie, but cannot forge a signature', async () => {

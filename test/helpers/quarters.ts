@@ -4,7 +4,14 @@
  */
 export const quarters: readonly (readonly string[])[] = [
   ['services/services', 'help/examples', 'course/course', 'install/site', 'campaign/newcomer'],
-  ['guide/guide', 'try/try', 'sql/libraries', 'compiled/guide', 'real-node/real-node'],
+  [
+    'guide/guide',
+    'try/try',
+    'sql/libraries',
+    'compiled/guide',
+    'real-node/real-node',
+    'classes/classes',
+  ],
   [
     'install/first-minutes',
     'frameworks/frameworks',

@@ -1,6 +1,7 @@
 /** Exports a trace as a Vitest regression test, which asserts that the violated invariant holds. */
 import { dirname } from 'node:path';
 import { isCore } from '../../compiled/index.ts';
+import { isClassFile } from '../../load/registry/index.ts';
 import { draftOf } from '../../load/run/index.ts';
 import { moduleNamedIn, setting, stateMachineIn } from '../../scenario/index.ts';
 import { knownSecrets, maskSecrets, secretReferrer, writtenPath } from '../../support/io/index.ts';
@@ -29,7 +30,7 @@ export async function traceVitest(trace: Trace, out: string | null): Promise<str
   const { violation } = answer.failure;
   const { text } = replacedInDraft(draftOf(subject), refer).with(setting({ expect: 'holds' }));
   const named = moduleNamedIn(text) ?? stateMachineIn(text);
-  const module = named !== null && isCore(named) ? null : named;
+  const module = named !== null && (isCore(named) || isClassFile(named)) ? null : named;
   const given = ['scenario', 'failure', ...(module === null ? [] : ['protocol'])];
   const title = `${violation.invariant} holds: ${subject.scenario.name}`;
   return [

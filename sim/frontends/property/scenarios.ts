@@ -28,6 +28,7 @@ import { PROPERTY_OPTIONS, readOptions, warnOfUnknown, type PropertyOptions } fr
 import { KeptFailures } from './regressions.ts';
 import { withOptions, withTimeline, type Failure, type TestOptions } from '../../pipeline/index.ts';
 import { type ProtocolModule, type Subject, type SubjectInput } from '../../load/run/index.ts';
+import { isClassFile } from '../../load/registry/index.ts';
 import { subject } from './subject.ts';
 
 export interface ScenariosOptions extends PropertyOptions {
@@ -73,18 +74,19 @@ class ScenarioArbitrary extends Drafted<Draft, GeneratedScenario> {
   private readonly kept: KeptFailures<GeneratedScenario> | null = null;
 
   constructor(options: ScenariosOptions, shared: TestOptions) {
-    const { base, module, nodes: [least, most] = [3, 5], clients = {}, faults = {} } = options;
+    const { base, module, nodes: [least, most] = [3, 5], faults = {} } = options;
+    const { fewest, ...clients } = clientsFor(options, least);
     const open = (input: SubjectInput): Subject => withOptions(subject(input, module), shared);
     super({
       draw: (mrng) => ({
         nodes: mrng.nextInt(least, most),
         faults: drawFaults(mrng, faults),
-        operations: drawOperations(mrng, clients, 0),
+        operations: drawOperations(mrng, clients, fewest),
         latencyMs: mrng.nextInt(1, 50),
         seed: mrng.nextInt(0, 0x7fff_ffff),
       }),
       make: (draft) => new GeneratedScenario(open(inputOf(draft, options)), String(draft.seed)),
-      simpler: (draft) => simpler(draft, least),
+      simpler: (draft) => simpler(draft, least, fewest),
     });
     let fullest: Subject | undefined;
     this.source = {
@@ -96,7 +98,11 @@ class ScenarioArbitrary extends Drafted<Draft, GeneratedScenario> {
       requireAllRuns: shared.requireAllRuns === true,
     };
     if (shared.regressions !== undefined) {
-      const smallest = open({ ...base, cluster_config: { nodes: least } });
+      const smallest = open({
+        ...base,
+        ...(fewest > 0 && { workload: { clients: fewest } }),
+        cluster_config: { nodes: least },
+      });
       this.kept = new KeptFailures(shared.regressions, smallest, (one) => () => scenarioOf(one));
     }
   }
@@ -124,6 +130,27 @@ class ScenarioArbitrary extends Drafted<Draft, GeneratedScenario> {
   }
 }
 
+/** By default, a class gets only `get` and `put`, and no clients unless it has `submit`. */
+function clientsFor(
+  { base, module, clients }: ScenariosOptions,
+  nodes: number,
+): ClientOperationsOptions & { readonly fewest: number } {
+  if (!isClassFile(base.protocol ?? '')) return { ...clients, fewest: 0 };
+  const served = {
+    ...base,
+    cluster_config: { nodes },
+    workload: { clients: 1 },
+    beyond_tolerance: true,
+  };
+  const { takesPuts } = subject(served, module).prepare('0').world.protocol;
+  const chosen: ClientOperationsOptions = {
+    kinds: ['register'],
+    ...(!takesPuts && { clients: 0 }),
+    ...clients,
+  };
+  return { ...chosen, fewest: chosen.clients === 0 ? 0 : 1 };
+}
+
 /** A draft whose scenario checks every invariant that any generated one does. */
 function fullestDraft(nodes: number, options: ClientOperationsOptions): Draft {
   const { clients = 1, kinds = operationKinds } = options;
@@ -139,10 +166,10 @@ function scenarioOf({ subject: of, seed, timeline }: Failure): GeneratedScenario
   return run?.holds() === false ? run : null;
 }
 
-function* simpler(draft: Draft, least: number): Generator<Draft> {
+function* simpler(draft: Draft, least: number, fewestClients: number): Generator<Draft> {
   const { operations } = draft;
   for (const faults of fewer(draft.faults)) yield { ...draft, faults };
-  for (const clients of smaller(operations.clients, 0)) {
+  for (const clients of smaller(operations.clients, fewestClients)) {
     yield { ...draft, operations: { ...operations, clients } };
   }
   for (const fewerOperations of shorter(operations)) {

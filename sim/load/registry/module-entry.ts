@@ -30,6 +30,7 @@ export function entryOf(name: string, module: Module, known: Catalogue): Protoco
   return `the module ${name} exports neither "protocol" (a Protocol) nor "entry" (a ProtocolEntry)`;
 }
 
+const CLIENT_KEYS = ['workload', 'consistency_requirement'];
 const USUAL_NODES = 3;
 const MOST_NODES = 1000;
 
@@ -50,7 +51,7 @@ export function classEntry(
   given: Module = {},
 ): ProtocolEntry | string {
   try {
-    const { protocol, exported, invariants, unpromised } = load({
+    const { protocol, exported, fields, invariants, unpromised } = load({
       name,
       path,
       ...startIn(scenario),
@@ -59,6 +60,14 @@ export function classEntry(
     if (typeof own === 'string') return own;
     const kept = invariants.filter(({ id }) => !own.invariants.some((one) => one.id === id));
     const all = [...kept, ...own.invariants];
+    const hasClients = isObject(scenario) && CLIENT_KEYS.some((key) => scenario[key] !== undefined);
+    if (all.length === 0 && !hasClients && !('invariants' in exported)) {
+      return (
+        `nothing to check: observe of ${name} returns { ${fields.join(', ')} }. Return ` +
+        '{ role, term, commitIndex, log }, { role, term } or { decisions }, export `invariants`, ' +
+        'or add a workload'
+      );
+    }
     return { ...own, consistency: 'linearizable', invariants: all, unpromised };
   } catch (error) {
     if (isSimulatorBug(error) || !(error instanceof Error)) throw error;

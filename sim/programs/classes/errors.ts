@@ -5,7 +5,8 @@ import type { ClassCode } from './code.ts';
 export const CREATE = 'the default export';
 
 const FRAME = /^ +at (?:(.*) \()?(.+?):\d+:\d+\)?$/m;
-const SLIP = /^(?:TypeError|ReferenceError)\b/;
+const CLASS = /^\s*(?:export )?class \w/m;
+const SLIP = /^(?:TypeError|ReferenceError|SyntaxError)\b/;
 
 /** A mistake in the user's function. Without a stack in `text`, it names the line of `what`. */
 export function mistake(code: ClassCode, what: string, text: string): ModuleError {
@@ -30,7 +31,9 @@ export function isSlip(stack: string): boolean {
 /** For an error that would end the process. The engine makes a violation of a plain `Error`. */
 export function uncaught(code: ClassCode, stack: string): Error {
   const [, name, file] = FRAME.exec(stack) ?? [];
-  const isOwn = file === code.file && (isSlip(stack) || name === 'receive');
+  // A class in the same file may have a method of that name, and an assertion is a check.
+  const isReceive = name === 'receive' && !CLASS.test(code.text) && !stack.startsWith('Assertion');
+  const isOwn = file === code.file && (isSlip(stack) || isReceive);
   if (isOwn) return mistake(code, name === 'receive' || name === 'submit' ? name : CREATE, stack);
   return withoutFrames(new Error(stack.replace(/^Error: /, '')));
 }

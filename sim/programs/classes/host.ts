@@ -1,6 +1,7 @@
 /** The `host` of one node: its messages, calls and writes. */
 import { contentHash, hex32, type Effects, type NodeId, type Plain } from '../../engine/index.ts';
 import { asHost, type Timer, type Timers } from '../node/index.ts';
+import { currentFrames } from './errors.ts';
 import { bodyOf, envelopeOf, type Envelope } from './messages.ts';
 import type { Output, Start } from './step.ts';
 import type { Host } from './types.ts';
@@ -19,6 +20,8 @@ export interface Owner {
   recorded<Result extends Plain>(what: string, make: (signer: Signer) => Result): Result;
 }
 
+type Reject = (error: Error) => void;
+
 interface Call {
   readonly timer: Timer;
   readonly resolve: (reply: never) => void;
@@ -33,6 +36,9 @@ export class HostPorts {
   private readonly counts = new Map<string, number>();
   /** What resumes each open write, in order. Null for a synchronous one. */
   readonly writes: ((() => void) | null)[] = [];
+  hasTimedOut = false;
+  /** The stack of a call takes longer than the event, so only a replay of a failure collects it. */
+  keepsStacks = false;
   private disk: Plain;
 
   constructor(owner: Owner, start: Start) {
@@ -65,13 +71,15 @@ export class HostPorts {
     };
   }
 
-  readonly onTimeout = (key: string, text: string, reject: (error: Error) => void): void => {
+  readonly onTimeout = (key: string, text: string, frames: string, reject: Reject): void => {
     this.calls.delete(key);
-    // No code of the user is on the stack, and collecting one takes longer than the event.
+    this.hasTimedOut = true;
     const { stackTraceLimit } = Error;
     Error.stackTraceLimit = 0;
-    reject(Object.assign(new Error(text), { code: 'ETIMEDOUT' }));
+    const error = Object.assign(new Error(text), { code: 'ETIMEDOUT' });
     Error.stackTraceLimit = stackTraceLimit;
+    if (frames !== '') error.stack = `Error: ${text}, and the caller must catch that${frames}`;
+    reject(error);
   };
 
   /** Ignores a reply that is late, repeated, or meant for an earlier incarnation. */
@@ -103,7 +111,8 @@ export class HostPorts {
     return new owner.builtins.Promise((resolve, reject) => {
       const key = `${to} ${envelope.$call}`;
       const text = `host.call: ${to} has not answered ${envelope.type} within ${timeoutMs} ms`;
-      const timer = owner.timers.set(this.onTimeout as () => void, timeoutMs, [key, text, reject]);
+      const given = [key, text, this.keepsStacks ? currentFrames() : '', reject];
+      const timer = owner.timers.set(this.onTimeout as () => void, timeoutMs, given);
       this.calls.set(key, { timer, resolve });
     });
   }

@@ -71,15 +71,21 @@ export class Inputs implements Forkable {
     this.live = live;
     const outputs = live.play(step, signer);
     step.seen = live.seen;
-    this.last = step;
     this.failure = live.process.failure;
+    if (this.failure !== null && live.ports.hasTimedOut) {
+      const again = this.replay(signer, true);
+      again.play(step, signer);
+      this.failure = again.process.failure ?? this.failure;
+    }
+    this.last = step;
     this.isWriting = live.ports.writes.length > 0;
     return outputs;
   }
 
   /** New objects in the state after the last input. */
-  replay(signer: Signer): LiveNode {
+  replay(signer: Signer, keepsStacks = false): LiveNode {
     const live = new LiveNode(this.code, this.start);
+    live.ports.keepsStacks = keepsStacks;
     for (const step of stepsTo(this.last, () => false)) {
       const { length } = step.results;
       live.play(step, signer);

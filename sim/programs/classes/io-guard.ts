@@ -1,6 +1,6 @@
 /** Finds code that opens a socket or a file, which only a program can do. */
 
-const CONNECTS = /^(?:connect|create\w*(?:Connection|Server|Socket)|request|get)$/;
+const CONNECTS = /^(?:connect|create\w*(?:Connection|Server|Socket)|request|get|Socket|Server)$/;
 const ANY_FUNCTION = /^[a-z]/;
 const REFUSED: ReadonlyMap<string, RegExp> = new Map([
   ...['net', 'tls', 'dgram', 'http', 'https', 'http2'].map((name) => [name, CONNECTS] as const),
@@ -24,6 +24,10 @@ export function guardModule(
       if (typeof member !== 'function' || typeof key !== 'string') return member;
       if (!refused.test(key) || key in Object.prototype) return member;
       return new Proxy(member, {
+        construct(real, args, Subclass): object {
+          onUse(`${name}.${key}`);
+          return Reflect.construct(real, args, Subclass) as object;
+        },
         apply(real, self, args: unknown[]): unknown {
           onUse(`${name}.${key}`);
           return Reflect.apply(real, self, args);

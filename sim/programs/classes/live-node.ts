@@ -7,6 +7,7 @@ import { CREATE, currentFrames, isSlip, mistake } from './errors.ts';
 import { HostPorts, type Owner, type Signer } from './host.ts';
 import { bodyOf, replyTo, type Envelope } from './messages.ts';
 import { ClassProcess } from './process.ts';
+import { guardThis, saysFailure, shapeProblem } from './returned.ts';
 import type { Input, Output, Start, Step } from './step.ts';
 import { TICKS, TimerSlots } from './timers.ts';
 import type { CreateNode, HostedNode } from './types.ts';
@@ -17,7 +18,16 @@ import type { Builtins, Fields } from './values.ts';
 const WRITES = new Set(['put', 'delete', 'append']);
 /** A node that was long overdue does not catch up with more timers than this in one event. */
 const MOST_TIMERS = 200;
-const MEMBERS = ['receive', 'submit', 'observe', 'deduplicates'];
+/** The writes and timers for which the user's function may wait. */
+const MOST_WAITS = 200;
+/** The search and the timeline send commands too, and read no answer. */
+const CLIENT = /^c\d+$/;
+const NO_ANSWER =
+  'it returned undefined, but a client needs an answer: return the result or null, or else ' +
+  '`new Promise(() => {})` if the class does not tell it';
+const NEVER_READY =
+  'its promise never settles. A node gets no message until then, so do not await a peer, an ' +
+  "election or the node's main loop";
 
 export class LiveNode implements Owner {
   readonly builtins: Builtins;
@@ -70,6 +80,7 @@ export class LiveNode implements Owner {
     } else if (input.kind !== 'timer') this.tick(step.steady, () => this.deliver(input));
     else if (input.name === TICKS) this.fireUntilAction();
     else this.fireUpTo(this.slots.find(input.name, input.key));
+    if (this.node === null) this.expectProgress();
     const silent = input.kind === 'timer' && !this.hasActed && !this.hasChanged ? input.name : null;
     this.slots.update(this.outputs, isStarting, silent);
     return this.outputs;
@@ -89,6 +100,12 @@ export class LiveNode implements Owner {
       this.blame(what, (error as Error).message + currentFrames());
       throw error;
     }
+  }
+
+  private expectProgress(): void {
+    const canGoOn = this.ports.writes.length > 0 || this.timers.next < Infinity;
+    if (canGoOn && this.step.number - this.early.length < MOST_WAITS) return;
+    this.blame(CREATE, `at ${this.start.id}, ${NEVER_READY}`);
   }
 
   private print(text: string): void {
@@ -145,7 +162,7 @@ export class LiveNode implements Owner {
     const accept = (node: unknown): void => {
       const problem = shapeProblem(node);
       if (problem !== null) return this.blame(CREATE, problem);
-      this.node = node as HostedNode;
+      this.node = guardThis(node as HostedNode, (text) => this.blame(CREATE, text));
       for (const input of this.early.splice(0)) this.deliver(input);
     };
     // Only a recovery that fails is a finding.
@@ -174,7 +191,9 @@ export class LiveNode implements Owner {
     const submit = (): unknown =>
       (returned = node.submit?.(restored(command, this.builtins) as never, { client, sequence }));
     const answer = (result: unknown): void => {
-      if (returned === undefined) return;
+      if (!CLIENT.test(client)) return;
+      if (returned === undefined) return this.blame('submit', NO_ANSWER);
+      if (saysFailure(result)) return respond({ type: 'error', code: 'QUORUM_UNREACHABLE' });
       const value = WRITES.has(command.type) ? null : this.recorded('submit', () => shown(result));
       respond({ type: 'ok', value });
     };
@@ -225,21 +244,6 @@ export class LiveNode implements Owner {
     if (typeof (result as PromiseLike<unknown> | null)?.then !== 'function') onValue(result);
     else (result as PromiseLike<unknown>).then(onValue, onError);
   }
-}
-
-function shapeProblem(node: unknown): string | null {
-  const expected = 'expected { receive, observe }, and optionally submit';
-  if (!isFields(node)) return `it returned ${inspect(node)}; ${expected}`;
-  const needed = ['receive', 'observe', ...(node['submit'] === undefined ? [] : ['submit'])];
-  const problems = needed
-    .filter((name) => typeof node[name] !== 'function')
-    .map((name) => `${name} is not a function`);
-  // An instance of a class has fields of its own.
-  if (node.constructor?.name === 'Object') {
-    const unknown = Object.keys(node).filter((name) => !MEMBERS.includes(name));
-    problems.push(...unknown.map((name) => `Schism would never use ${name}`));
-  }
-  return problems.length === 0 ? null : `in its result, ${problems.join(', and ')}; ${expected}`;
 }
 
 function textOf(error: unknown): string {

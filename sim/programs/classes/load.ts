@@ -1,15 +1,14 @@
-/** Loads the user's module, and chooses the invariants that its observation allows. */
-import { agreement, anyRaft, everyNode, type Decisions } from '../../../invariants/index.ts';
-import { erase, type AnyProtocol, type Invariant, type WorldView } from '../../engine/index.ts';
+/** Loads the user's module. */
+import { erase, type AnyProtocol } from '../../engine/index.ts';
 import { compileClass, type ClassCode } from './code.ts';
 import { mistake } from './errors.ts';
-import { shapeOf } from './observation.ts';
+import { invariantsFor, type Checks } from './invariants.ts';
 import { exportsOf, probe } from './probe.ts';
 import { ClassProcess, type Exports } from './process.ts';
-import { classProtocol, type ClassState } from './protocol.ts';
-import { stored, type Fields } from './values.ts';
+import { classProtocol } from './protocol.ts';
+import { stored } from './values.ts';
 
-export interface ClassRequest {
+interface ClassRequest {
   /** The module's path as the scenario has it, and its absolute path. */
   readonly name: string;
   readonly path: string;
@@ -17,11 +16,11 @@ export interface ClassRequest {
   readonly options: object;
 }
 
-export interface LoadedClass {
+interface LoadedClass extends Checks {
   readonly protocol: AnyProtocol;
   readonly exported: Exports;
-  readonly invariants: readonly Invariant[];
-  readonly unpromised: readonly Invariant[];
+  /** The names of the observed fields. */
+  readonly fields: readonly string[];
 }
 
 export type LoadClass = (request: ClassRequest) => LoadedClass;
@@ -40,8 +39,17 @@ export function loadClass({ name, path, nodes, options }: ClassRequest): LoadedC
     compiled.set(key, module);
   }
   const { code, exported } = module;
-  const probed = probe(code, nodes, stored({ ...(exported['defaultOptions'] ?? {}), ...options }));
-  return { protocol: erase(classProtocol(code, probed)), exported, ...invariantsFor(probed.seen) };
+  const probed = probe(
+    code,
+    nodes,
+    stored({ ...(exported['defaultOptions'] as object), ...options }),
+  );
+  return {
+    protocol: erase(classProtocol(code, probed)),
+    exported,
+    fields: Object.keys(probed.seen),
+    ...invariantsFor(probed),
+  };
 }
 
 function sharePackages(code: ClassCode, names: unknown): void {
@@ -51,22 +59,4 @@ function sharePackages(code: ClassCode, names: unknown): void {
   }
   code.shared.keeper = new ClassProcess(code, 'packages', 1, () => {}).instance;
   for (const name of names) code.shared.packages.add(name);
-}
-
-function inputsAt({ nodes }: WorldView, node: number): ClassState['$inputs'] | undefined {
-  return (nodes[node]?.state as ClassState | null | undefined)?.$inputs;
-}
-
-function invariantsFor(seen: Fields): Pick<LoadedClass, 'invariants' | 'unpromised'> {
-  const shape = shapeOf(seen);
-  const decisionsOf = (state: ClassState) => state['decisions'] as Decisions;
-  const agreed = 'decisions' in seen ? [agreement(decisionsOf)] : [];
-  if (shape === 'other') return { invariants: agreed, unpromised: [] };
-  const { invariants, unpromised } = anyRaft(true, {
-    ...everyNode,
-    read: (world, node) => inputsAt(world, node)?.observation ?? null,
-    isWriting: (world, node) => inputsAt(world, node)?.isWriting === true,
-  });
-  const applies = ({ id }: Invariant) => shape === 'raft' || id === 'raft/election-safety';
-  return { invariants: [...invariants.filter(applies), ...agreed], unpromised };
 }

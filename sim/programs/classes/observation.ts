@@ -5,10 +5,13 @@ import { isFields, type Fields } from './values.ts';
 
 export type Shape = 'raft' | 'election' | 'other';
 
+const FROM_ZERO =
+  'log[0].index is 0, but entries count from 1: add 1 to each index and to commitIndex';
+
 export function shapeOf(seen: Fields): Shape {
   if ('commitIndex' in seen) return 'raft';
-  if ('decisions' in seen || !('term' in seen)) return 'other';
-  if ('log' in seen) return 'raft';
+  if (!('term' in seen)) return 'other';
+  if ('log' in seen && !('decisions' in seen)) return 'raft';
   return 'role' in seen ? 'election' : 'other';
 }
 
@@ -18,18 +21,25 @@ export function observationOf(seen: Fields, shape: Shape): ServerObservation | s
   if (typeof decisions !== 'object' || decisions === null) {
     return `decisions is ${JSON.stringify(decisions)}, expected an array, object or Map of values`;
   }
-  if (shape === 'raft') return readRaftState(seen);
+  if (shape === 'raft') return countsFromZero(seen) ? FROM_ZERO : readRaftState(seen);
+  const decided = Object.values(decisions).filter((value) => value !== null).length;
   if (shape === 'election') {
     const server = readRaftState({ ...seen, commitIndex: 0, log: [] });
-    return typeof server === 'string' ? server : { ...server, log: null };
+    return typeof server === 'string'
+      ? server
+      : { ...server, decided, applied: decided, log: null };
   }
   const epoch = seen['epoch'] ?? seen['view'] ?? seen['term'] ?? 0;
   if (typeof epoch !== 'number') return `the epoch is ${JSON.stringify(epoch)}, expected a number`;
   if (typeof role !== 'string') return `role is ${JSON.stringify(role)}, expected a word`;
-  const values = Object.values(decisions);
-  const decided = values.filter((value) => value !== null).length;
   const leads = /^(?:leader|primary)$/i.test(role);
   return { role, epoch, leads, leader: null, decided, applied: decided, log: null };
+}
+
+/** An entry with the index 0 would count as a placeholder, and never be compared. */
+function countsFromZero({ log }: Fields): boolean {
+  const first: unknown = Array.isArray(log) ? log[0] : null;
+  return isFields(first) && first['index'] === 0 && Number(first['term']) > 0;
 }
 
 /** What invariants see of a node that is still starting: the same fields, all empty. */

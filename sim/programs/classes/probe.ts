@@ -1,4 +1,4 @@
-/** Starts one node outside any run, to learn what the module exports and what a node observes. */
+/** Starts nodes outside any run, to learn what the module exports and what a node observes. */
 import { nodeName, type Plain } from '../../engine/index.ts';
 import { sourceWith, type ClassCode } from './code.ts';
 import { CREATE, mistake } from './errors.ts';
@@ -11,8 +11,7 @@ import { supervised, takeInput } from './supervise.ts';
 import type { TimerChange } from './timers.ts';
 import type { Fields } from './values.ts';
 
-/** The writes and timers for which the user's function may wait. */
-const MOST_STEPS = 200;
+const MOST_NODES = 7;
 
 const signer: Signer = { sign: () => ({ signer: 'n1', tag: 0 }), verify: () => true };
 
@@ -41,20 +40,20 @@ export function exportsOf(code: ClassCode): Exports {
 
 export function probe(code: ClassCode, count: number, options: Plain): Probed {
   const nodes = Array.from({ length: count }, (_, index) => nodeName(index));
-  const start: Start = {
-    kind: 'start',
-    id: 'n1',
-    nodes,
-    options,
-    disk: null,
-    incarnation: 0,
-    seed: 1,
-  };
+  const first = { kind: 'start', nodes, options, disk: null, incarnation: 0, seed: 1 } as const;
+  // Nodes may start differently, and a short run would not notice one that hangs.
+  const all = nodes
+    .slice(0, MOST_NODES)
+    .map((id) => supervised(() => probeOne(code, { ...first, id })));
+  return all[0] as Probed;
+}
+
+function probeOne(code: ClassCode, start: Start): Probed {
   const inputs = new Inputs(code, start);
   const timers = new Map<string, TimerChange>();
-  let input: Input | undefined = start;
+  let input: Input = start;
   let now = 0;
-  while (input !== undefined && inputs.version < MOST_STEPS) {
+  for (;;) {
     for (const output of takeInput({ inputs, input, wall: now, steady: now, signer })) {
       if (output.kind === 'timer') timers.set(`${output.name}/${output.key}`, output);
     }
@@ -64,15 +63,9 @@ export function probe(code: ClassCode, count: number, options: Plain): Probed {
       const takesCommands = node.submit !== undefined;
       return { seen, takesCommands, deduplicates: node.deduplicates === true };
     }
-    const armed = [...timers.values()].filter(({ at }) => at !== null);
+    const armed = inputs.isWriting ? [] : [...timers.values()].filter(({ at }) => at !== null);
     const [next] = armed.toSorted((a, b) => Number(a.at) - Number(b.at));
-    input = inputs.isWriting ? { kind: 'written' } : next;
-    if (!inputs.isWriting) now = next?.at ?? now;
+    input = next ?? { kind: 'written' };
+    now = next?.at ?? now;
   }
-  throw mistake(
-    code,
-    CREATE,
-    'its promise never settles. A node gets no message until then, so do not await a peer, an ' +
-      "election or the node's main loop",
-  );
 }

@@ -95,9 +95,10 @@ export function classProtocol(code: ClassCode, probed: Probed): ClassProtocol {
     onPersisted: (state, _token, effects) => take(state, { kind: 'written' }, effects),
     observe: ({ $inputs }) => $inputs.observation ?? starting,
     describe: describeEnvelope,
-    ...(shape === 'other' && {
-      summary: ({ $inputs }) => describeFields($inputs.last?.seen ?? {}),
-    }),
+    ...(shape === 'other' &&
+      Object.keys(probed.seen).length > 0 && {
+        summary: ({ $inputs }) => describeFields($inputs.last?.seen ?? {}),
+      }),
     takeSteps,
   };
 }

@@ -94,8 +94,9 @@ export class TimerSlots {
   }
 }
 
-const OWN_METHOD = /\b_?(?:this|self)\d?\.#?(\w+)\(/;
-const ANY_CALL = /\b(?!(?:function|async|if|for|while|switch|catch)\b)([A-Za-z_]\w*)\(/;
+const EVENT = /\.emit\(['"]([\w -]+)['"]/;
+const OWN_METHOD = /\b_?(?:this|self)\d?\.#?(?!emit\()(\w+)\(/;
+const ANY_CALL = /\b(?!(?:function|async|if|for|while|catch|forEach|map|call)\b)([A-Za-z_]\w*)\(/;
 const namesBySource = new Map<string, string>();
 
 /** `campaign` for `() => this.#campaign()`. Unlike a line, this name survives a fix of the code. */
@@ -105,7 +106,8 @@ function nameOf({ _onTimeout: callback }: Timer): string {
   const source = String(callback);
   let name = namesBySource.get(source);
   if (name === undefined) {
-    name = (OWN_METHOD.exec(source) ?? ANY_CALL.exec(source))?.[1] ?? 'timer';
+    const found = OWN_METHOD.exec(source) ?? EVENT.exec(source) ?? ANY_CALL.exec(source);
+    name = found?.[1]?.replaceAll(' ', '-') ?? 'timer';
     namesBySource.set(source, name);
   }
   return name;

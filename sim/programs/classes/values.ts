@@ -80,7 +80,9 @@ function copyFields(value: Fields, old: Plain | undefined, replace: Replace, dep
   // The copy begins at the first difference, because most of a log has none.
   let fields: Record<string, Plain> | undefined;
   let same = 0;
-  for (const name of Object.keys(value)) {
+  const names = Object.keys(value);
+  if (names.length === 0) expectNoPrivateFields(value);
+  for (const name of names) {
     const part: unknown = value[name];
     if (part === undefined || typeof part === 'function' || name === '__proto__') continue;
     const known = before?.[name];
@@ -90,6 +92,12 @@ function copyFields(value: Fields, old: Plain | undefined, replace: Replace, dep
   }
   if (fields === undefined && before !== undefined && same === oldNames.length) return before;
   return Object.freeze(fields ?? firstFields(before, oldNames, same));
+}
+
+/** All such objects would be equal, and so would always agree. */
+function expectNoPrivateFields({ constructor: Class }: object): void {
+  if (Class?.name === 'Object' || !/this\.#|PrivateField/.test(String(Class))) return;
+  throw new UncopyableError(`a ${Class.name} has only private fields: copy them, or add toJSON`);
 }
 
 function firstFields(from: Fields | undefined, names: readonly string[], count: number) {

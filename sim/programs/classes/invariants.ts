@@ -1,0 +1,50 @@
+/** Chooses the invariants that the observation of a node allows. */
+import { agreement, anyRaft, everyNode, type Decisions } from '../../../invariants/index.ts';
+import type { Invariant, Monitor, WorldView } from '../../engine/index.ts';
+import { shapeOf } from './observation.ts';
+import type { Probed } from './probe.ts';
+import type { ClassState } from './protocol.ts';
+
+export interface Checks {
+  readonly invariants: readonly Invariant[];
+  readonly unpromised: readonly Invariant[];
+}
+
+function inputsAt({ nodes }: WorldView, node: number): ClassState['$inputs'] | undefined {
+  return (nodes[node]?.state as ClassState | null | undefined)?.$inputs;
+}
+
+export function invariantsFor(probed: Probed): Checks {
+  const { seen } = probed;
+  const shape = shapeOf(seen);
+  const agreed = 'decisions' in seen ? [agreementFor(probed)] : [];
+  if (shape === 'other') return { invariants: agreed, unpromised: [] };
+  const { invariants, unpromised } = anyRaft(true, {
+    ...everyNode,
+    read: (world, node) => inputsAt(world, node)?.observation ?? null,
+    isWriting: (world, node) => inputsAt(world, node)?.isWriting === true,
+  });
+  const applies = ({ id }: Invariant) => shape === 'raft' || id === 'raft/election-safety';
+  return { invariants: [...invariants.filter(applies), ...agreed], unpromised };
+}
+
+/** A first block, which all nodes have from the start, does not show that they can agree. */
+function judgedAbove(initial: number, monitor: Monitor, hasMore = false): Monitor {
+  return {
+    afterEvent(world, node) {
+      hasMore ||= (inputsAt(world, node)?.observation?.decided ?? 0) > initial;
+      return monitor.afterEvent(world, node);
+    },
+    fork: () => judgedAbove(initial, monitor.fork(), hasMore),
+    get judged() {
+      return hasMore && monitor.judged === true;
+    },
+  };
+}
+
+function agreementFor({ seen, takesCommands }: Probed): Invariant {
+  const invariant = agreement((state: ClassState) => state['decisions'] as Decisions);
+  if (!takesCommands) return invariant;
+  const initial = Object.values(seen['decisions'] ?? []).filter((value) => value !== null).length;
+  return { ...invariant, create: (world) => judgedAbove(initial, invariant.create(world)) };
+}

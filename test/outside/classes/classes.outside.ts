@@ -1,0 +1,88 @@
+/** Follows docs/your-class.md with the packed package, and runs three consensus libraries. */
+import { spawn } from 'node:child_process';
+import { on, once } from 'node:events';
+import { cpSync } from 'node:fs';
+import { join } from 'node:path';
+import { WebSocket } from 'undici';
+import { expect, onTestFinished, test } from 'vitest';
+import { blocks, checkout, Project, tarball } from '../install/project.ts';
+import { copyLock } from '../locked.ts';
+
+const page = 'docs/your-class.md';
+const MAIN = 'dist/sim/cli/main.js';
+
+interface Notice {
+  readonly method?: string;
+  readonly params: { url: string; sourceMapURL: string; callFrames: { functionName: string }[] };
+}
+
+/** Attaches a debugger to a replay, and lets it run to a breakpoint in `onRequestVote`. */
+async function expectBreakpoint({ folder }: Project): Promise<void> {
+  const words = [`node_modules/schism/${MAIN}`, 'replay', 'out/node-1.msgpack', '--inspect'];
+  const replay = spawn(process.execPath, words, { cwd: folder });
+  onTestFinished(() => void replay.kill('SIGKILL'));
+  let address: string | undefined;
+  for await (const [chunk] of on(replay.stderr, 'data', { close: ['end'] })) {
+    address = /ws:\S+/.exec(String(chunk))?.[0];
+    if (address !== undefined) break;
+  }
+  const socket = new WebSocket(String(address));
+  await once(socket, 'open');
+  for (const [id, method] of ['Debugger.enable', 'Runtime.runIfWaitingForDebugger'].entries()) {
+    socket.send(JSON.stringify({ id, method }));
+  }
+  const mapped: string[] = [];
+  let stoppedIn: string | undefined;
+  for await (const [event] of on(socket, 'message', { close: ['close'] })) {
+    const { method, params } = JSON.parse((event as { data: string }).data) as Notice;
+    if (method === 'Debugger.scriptParsed' && params.sourceMapURL) mapped.push(params.url);
+    if (method !== 'Debugger.paused') continue;
+    stoppedIn = params.callFrames[0]?.functionName;
+    break;
+  }
+  expect(stoppedIn).toBe('onRequestVote');
+  expect(mapped.join()).toContain('election/election.ts');
+}
+
+test('the guide leads from a class to a failing property and its replay', async () => {
+  const [node = '', property = '', swapped = ''] = blocks(page, 'ts');
+  const [start = '', runTests = '', afterwards = ''] = blocks(page, 'sh');
+  const [replay = '', search = ''] = afterwards.split('\n');
+  const project = new Project();
+  await project.run(`npm install --save-dev "${tarball}"`);
+  for (const command of start.trim().split('\n')) await project.run(command);
+  for (const example of [node, property]) {
+    const end = example.indexOf('\n');
+    expect(project.read(example.slice('// '.length, end))).toContain(example.slice(end + 1));
+  }
+  expect(await project.run(runTests)).toContain('1 passed (1)');
+
+  const file = 'election/election.ts';
+  project.write(
+    file,
+    project.read(file).replace(/.*votedFor = from;\n.*\n/, `debugger; ${swapped}`),
+  );
+  const failed = await project.run(runTests, 1);
+  for (const part of ['were both elected leader', 'campaign', 'Reply granted=true', replay]) {
+    expect(failed).toContain(part);
+  }
+  expect(await project.run(replay)).toContain('the same run');
+  expect(project.read('out/node-1.html')).toContain('were both elected leader');
+  await expectBreakpoint(project);
+  expect(await project.run(`${search} --seed 1`, 1)).toContain('raft/election-safety');
+});
+
+test('two libraries pass, and liferaft counts a repeated vote twice', async () => {
+  const project = new Project();
+  const fixture = join(import.meta.dirname, 'project');
+  cpSync(fixture, project.folder, { recursive: true });
+  copyLock(fixture, project.folder);
+  await project.run('npm ci --ignore-scripts --omit=optional --no-audit --no-fund');
+  const schism = `node "${join(checkout.folder, MAIN)}"`;
+  await project.run(`${schism} search tinyraft.yaml --runs 30 --jobs 1`);
+  const ticking = await project.run(`${schism} search coaty.yaml --runs 30 --jobs 1`);
+  expect(ticking).toContain('the five invariants were on');
+  const found = await project.run(`${schism} run liferaft.yaml --runs 200 --jobs 1`, 1);
+  expect(found).toContain('raft/election-safety is violated');
+  expect(await project.run('node liferaft-repeat.js', 1)).toBe('a leads term 1\nb leads term 1\n');
+});
