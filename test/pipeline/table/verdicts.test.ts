@@ -11,7 +11,7 @@ import { KINDS, writeSubject, type Kind, type Subject } from './subjects.ts';
 import { verdicts } from './verdicts.ts';
 
 const root = temporaryFolder();
-const COSTLY: readonly Kind[] = ['Raft', 'program', 'service'];
+const COSTLY: readonly Kind[] = ['Raft', 'class', 'program', 'service'];
 const MODES = { lenient: {}, strict: { strict: true } } as const;
 
 describe.each(KINDS)('%s', (kind) => {
