@@ -52,6 +52,16 @@ slow.each([4, 7])('%i correct nodes withstand it', (nodes) => {
   expect(foundIn(notaries(nodes, 'none'), 10)).toBeNull();
 });
 
+slow('PBFT withstands it, because no liar poses as a client', () => {
+  const pbft = subject({
+    protocol: 'pbft',
+    cluster_config: { nodes: 4 },
+    network_assumptions: { byzantine: true },
+    workload: { clients: 2, operations: 'register' },
+  });
+  expect(foundIn(pbft, 24)).toBeNull();
+});
+
 slow('a seed repeats a run, whatever ran before it', () => {
   const context = contextOf(notaries(4, 'none'));
   const runs = seededAdversary.begin(context);

@@ -65,19 +65,24 @@ export class Trial {
     return this.effects.checks;
   }
 
+  /** The fields to which the handler has assigned another value. */
+  get assigned(): readonly string[] {
+    return this.access.assigned;
+  }
+
   get sent(): readonly AnyMessage[] {
     return this.effects.sent;
   }
 
   /** The receiver's state has changed, if only by a vote in a table. */
   get isNoted(): boolean {
-    return this.access.isAssigned || this.access.copied.some((field) => this.hasChanged(field));
+    return this.assigned.length > 0 || this.access.copied.some((field) => this.hasChanged(field));
   }
 
   /** The receiver has done more than to note the message, or to repeat an answer. */
   get hasReacted(): boolean {
     const { access, effects, receiver } = this;
-    if (access.isAssigned) return true;
+    if (access.assigned.length > 0) return true;
     if (effects.sent.length > 0) return this.isNoted;
     return effects.hasWritten && receiver.protocol.durable.some((field) => this.hasChanged(field));
   }
@@ -104,7 +109,7 @@ function isSame(one: unknown, other: unknown, depth: number): boolean {
 /** Copies a state field by field, because a handler refuses most lies after reading very little. */
 class CopyOnRead implements ProxyHandler<Fields> {
   readonly copied: string[] = [];
-  isAssigned = false;
+  readonly assigned: string[] = [];
 
   get(state: Fields, field: string): unknown {
     if (typeof state[field] === 'object' && !this.copied.includes(field)) {
@@ -115,7 +120,7 @@ class CopyOnRead implements ProxyHandler<Fields> {
   }
 
   set(state: Fields, field: string, value: unknown): boolean {
-    this.isAssigned ||= value !== state[field];
+    if (value !== state[field]) this.assigned.push(field);
     this.copied.push(field);
     state[field] = value;
     return true;

@@ -52,6 +52,7 @@ export function signedLie(position: Position, draft: Draft): SignedLie | null {
       if (!fill(position, slot, slots, check.content)) unmet.push(slot);
     }
     if (draft.flaw === 'own-key') {
+      if (!unmet.every(({ signature }) => position.isOfNode(signature))) return null;
       for (const { signature } of unmet) signature.signer = world.node(draft.from).id;
     } else if (draft.flaw !== 'invalid') {
       if (!unmet.every((slot) => leaveOut(slot, unmet, draft.flaw === 'doubled'))) return null;
@@ -96,7 +97,8 @@ function fill(position: Position, slot: Slot, slots: readonly Slot[], content: P
     group === null
       ? position.liarIds.includes(id)
       : !slots.some((other) => other.group === group && other.signature.signer === id);
-  for (const signer of [signature.signer, ...world.nodeIds.filter(isFree)]) {
+  const others = position.isOfNode(signature) ? world.nodeIds.filter(isFree) : [];
+  for (const signer of [signature.signer, ...others]) {
     const isNamed = slot.member !== signature && signer !== signature.signer;
     const said = isNamed ? withName(content, signature.signer, signer) : content;
     const wanted = signAs(world, signer, said);

@@ -87,6 +87,7 @@ export class Liar {
         signer: world.node(first).id,
         tag: 0,
       };
+      if (!position.isOfNode(signature)) continue;
       rename({ signature, member: message as unknown as Fields, group: null }, world.node(from).id);
       const signed = signedLie(position, { from, to, message, flaw: 'missing', mayBeSilent: true });
       if (signed !== null) position.lie(from, to, signed.message);
@@ -163,13 +164,14 @@ function lieFrom(target: Target, model: AnyMessage, edits: number): Lie | null {
   return { message: signed.message, effect: effectOf(target, signed) };
 }
 
-/** A hash of how a lie and the answer to it depart from what the receiver keeps, and their types. */
+/** A hash of what the receiver assigns, and of how the lie and its answer depart from its values. */
 function effectOf({ position, to }: Target, { message, trial }: SignedLie): number {
   const { world, knowledge } = position;
   const state = world.node(to).state ?? {};
   const [answer] = trial.sent;
   if (answer === undefined) return mixString(0, message.type);
   let hash = Number(world.correctNodes.some(({ index }) => position.decidedBy(index) > 0));
+  for (const field of trial.assigned) hash = mixString(hash, field);
   for (const one of [message, answer]) {
     hash = mix(mixString(hash, one.type), knowledge.conflicts.departuresOf(one, state));
   }
@@ -194,7 +196,8 @@ function draftOf({ position, from, epoch }: Target, model: AnyMessage, edits: nu
   const member = message as unknown as Fields;
   for (const key in member) {
     const signature = member[key];
-    if (!isSignature(signature) || dice.percent(PERCENT.relay)) continue;
+    if (!isSignature(signature) || !position.isOfNode(signature)) continue;
+    if (dice.percent(PERCENT.relay)) continue;
     rename({ signature, member, group: null }, world.node(from).id);
   }
   for (let left = edits; left > 0; left--) {

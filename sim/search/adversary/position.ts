@@ -7,7 +7,7 @@ import { assignments, type Knowledge } from './knowledge.ts';
 import { bytesOf, OBJECT_BYTES } from './size.ts';
 
 /** An attempt ends when its messages or its states exceed this size. */
-const MOST_BYTES = 4_000_000;
+const MOST_BYTES = 2_000_000;
 /** What a light world takes for each node, apart from its state, and for each step of its plan. */
 const NODE_BYTES = 1000;
 const STEP_BYTES = OBJECT_BYTES;
@@ -114,9 +114,14 @@ export class Position {
     return this.observe(node)?.decided ?? 0;
   }
 
-  /** The one rule that lies obey: no signature of a correct node that this node has not sent. */
+  /** A lie has no signature of a correct node that this node has not sent. */
   mayUse({ signer, tag }: Signature): boolean {
     return this.liarIds.includes(signer) || this.published.has(tag);
+  }
+
+  /** A liar never signs in a client's place. It would be a client whose writes no history has. */
+  isOfNode({ signer }: Signature): boolean {
+    return this.world.nodeIds.includes(signer);
   }
 
   /** On a FIFO link, the earlier messages arrive first. */

@@ -6,11 +6,11 @@ import type { Knowledge } from './knowledge.ts';
 import type { Position } from './position.ts';
 
 /** Forks share much of what counts here, so the real memory is less. */
-export const STORE_BYTES = 160_000_000;
+export const STORE_BYTES = 80_000_000;
 const CELLS_PER_TABLE = 2000;
 const KEPT_PER_CELL = 8;
-/** A pick takes the best of this many, so that common cells still get some attempts. */
-const CANDIDATES = 6;
+/** A pick takes the best of √(this × cells), so that common cells still get some attempts. */
+const CANDIDATES_FACTOR = 2;
 /** The shortest histories of a cell may all be dead ends, so a longer one sometimes replaces one. */
 const LONGER = { percent: 30, factor: 1.3 };
 
@@ -133,7 +133,7 @@ export class Store {
 
   private candidatesIn({ cells }: Table): Cell[] {
     const candidates: Cell[] = [];
-    while (cells.length > 0 && candidates.length < CANDIDATES) {
+    while (candidates.length * candidates.length < CANDIDATES_FACTOR * cells.length) {
       candidates.push(this.knowledge.dice.oneOf(cells));
     }
     return candidates;
