@@ -1,4 +1,6 @@
-/** The adversary finds flaws from a protocol alone, blames no correct one, and bounds its memory. */
+/**
+ * The adversary finds flaws from a protocol alone, blames no correct one, and bounds its memory.
+ */
 import { expect, test } from 'vitest';
 import { fingerprintText, timed, type Effects } from '../../sim/engine/index.ts';
 import { subject, type Subject } from '../../sim/load/run/index.ts';
@@ -36,7 +38,7 @@ slow('`attack` signs digests too', () => {
   expect(found?.violation.invariant).toBe('notary/agreement');
 });
 
-slow('two liars among seven complete a quorum together', () => {
+slow('two Byzantine nodes among seven complete a quorum together', () => {
   const found = foundIn(notaries(7, 'small quorum'), 200);
   const links = found?.steps.flatMap(({ fault }) => fault?.['message'] ?? []) as string[];
   expect(found?.violation.invariant).toBe('notary/agreement');
@@ -52,7 +54,7 @@ slow.each([4, 7])('%i correct nodes withstand it', (nodes) => {
   expect(foundIn(notaries(nodes, 'none'), 10)).toBeNull();
 });
 
-slow('PBFT withstands it, because no liar poses as a client', () => {
+slow('PBFT withstands it, because no Byzantine node poses as a client', () => {
   const pbft = subject({
     protocol: 'pbft',
     cluster_config: { nodes: 4 },

@@ -43,7 +43,7 @@ export function mutableCopy<T>(value: T): T {
   if (typeof value !== 'object' || value === null || isForkable(value)) return value;
   if (Array.isArray(value)) return value.map(mutableCopy) as T;
   const copy = { ...value } as Record<string, unknown>;
-  for (const key in copy) {
+  for (const key of Object.keys(copy)) {
     if (typeof copy[key] === 'object') copy[key] = mutableCopy(copy[key]);
   }
   return copy as T;

@@ -2,7 +2,8 @@
  * How near the correct nodes are to disagreement: which of their durable fields hold values that
  * conflict. A value is any text, such as a digest. It descends from the values in the message on
  * which a node first said it, so a block descends from its parent even if both are hashes. Two
- * values conflict if neither descends from the other, which tells a fork from a node that is behind.
+ * values conflict if neither descends from the other, which tells a fork from a node that is
+ * behind.
  */
 import { finish, isForkable, mix, mixString, type AnyMessage } from '../../engine/index.ts';
 import { isSignature } from '../../faults/index.ts';

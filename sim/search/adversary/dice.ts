@@ -1,3 +1,4 @@
+/** Random choices among items, and with odds in percent. */
 import { Rng } from '../rng.ts';
 
 export class Dice extends Rng {

@@ -4,7 +4,7 @@ import { confirm, Origin, type Plan } from '../light/index.ts';
 import type { Played, SearchContext, Watch } from '../search-strategy.ts';
 import type { Dice } from './dice.ts';
 import { Knowledge } from './knowledge.ts';
-import { Liar } from './liar.ts';
+import { LieFinder } from './lie-finder.ts';
 import { Position } from './position.ts';
 import { Store } from './store.ts';
 import { drawStyle } from './style.ts';
@@ -13,7 +13,10 @@ import { Turn } from './turn.ts';
 /** Some attempts are fresh and long, because the store may overlook what a flaw needs. */
 const FRESH_PERCENT = 20;
 const MOST_TURNS = { fresh: 10, continued: 4, kept: 11, inAll: 14 };
-/** Initial worlds differ in their liars and first draws. A new one costs as much as an attempt. */
+/**
+ * Initial worlds differ in their Byzantine nodes and first draws. A new one costs as much as an
+ * attempt.
+ */
 const MOST_ORIGINS = 64;
 const ORIGINS_BYTES = 16_000_000;
 /** Every change of leader may need a request at each node of a quorum. */
@@ -21,12 +24,14 @@ const REQUESTS_FACTOR = 6;
 /** Large states and messages count against a run's budget, as do the engine's slower events. */
 const BYTES_PER_STEP = 4000;
 const STEPS_PER_EVENT = 4;
+/** The forks of an attempt take time even if nothing is left to happen in its world. */
+const STEPS_PER_ATTEMPT = 12;
 
 export class Explorer {
   readonly knowledge: Knowledge;
   readonly store: Store;
   private readonly context: SearchContext;
-  private readonly liar = new Liar();
+  private readonly finder = new LieFinder();
   /** Each with the run seed of its world. */
   private readonly origins = new Map<Origin, number>();
   private originsBytes = 0;
@@ -47,8 +52,8 @@ export class Explorer {
     for (let attempts = 1; ; attempts++) {
       const { status, origin, plan } = this.attempt().world;
       const { steps, bytesRead } = knowledge;
-      // Attempts count too, because nothing may be left to happen in a world.
-      const spent = attempts + steps + bytesRead / BYTES_PER_STEP + events * STEPS_PER_EVENT;
+      const overhead = attempts * STEPS_PER_ATTEMPT + bytesRead / BYTES_PER_STEP;
+      const spent = steps + overhead + events * STEPS_PER_EVENT;
       if (status !== 'suspect' && spent < budget) continue;
       const played = this.perform(origin, plan);
       events += played.events;
@@ -67,7 +72,7 @@ export class Explorer {
     const turns = 1 + dice.below(kept === undefined ? MOST_TURNS.fresh : MOST_TURNS.continued);
     const lastTurn = Math.min(position.turns + turns, MOST_TURNS.inAll);
     while (position.turns < lastTurn && !world.isOver) {
-      new Turn(position, this.liar, style, this.context.quorum).play();
+      new Turn(position, this.finder, style, this.context.quorum).play();
       if (!world.isOver && position.turns <= MOST_TURNS.kept) this.store.offer(position);
     }
     world.finish();

@@ -1,6 +1,6 @@
 /**
- * Gives a lie the best signatures that the liars can get: their own, and those that correct nodes
- * have sent in this attempt. A trial of the receiver says what each must cover.
+ * Gives a lie the best signatures that the Byzantine nodes can get: their own, and those that
+ * correct nodes have sent in this attempt. A trial of the receiver says what each must cover.
  */
 import { signAs, type AnyMessage, type Plain } from '../../engine/index.ts';
 import { INVALID_TAG, MOST_TRIALS, mutableCopy, placeOf, slotsIn } from '../../faults/index.ts';
@@ -8,8 +8,9 @@ import { Trial, type Receiver, type Slot } from '../../faults/index.ts';
 import type { Position } from './position.ts';
 
 /**
- * What takes the place of a signature that the liars cannot get. Each gets past a receiver that
- * omits one check: of the count, of distinct signers, of the signer's name, or of every member.
+ * What takes the place of a signature that the Byzantine nodes cannot get. Each gets past a
+ * receiver that omits one check: of the count, of distinct signers, of the signer's name, or of
+ * every member.
  */
 export const FLAWS = ['missing', 'missing', 'doubled', 'doubled', 'own-key', 'invalid'] as const;
 

@@ -7,7 +7,7 @@ import { Dice } from './dice.ts';
 import { Explorer } from './explorer.ts';
 
 /** The store lasts for one block, so that its runs must fill it. */
-const STEPS_PER_RUN = 1600;
+const STEPS_PER_RUN = 2000;
 
 /** Most seeded runs make a few attempts. One in `odds` is long enough to learn. */
 const SEEDED = { steps: 400, deepSteps: 20_000, odds: 64 };

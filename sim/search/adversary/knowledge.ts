@@ -24,7 +24,7 @@ export class Knowledge {
   private readonly kinds = new Map<number, number>();
   /** By a later kind, then by an earlier one: how many attempts had both in this order. */
   private readonly pairVisits: Int32Array[] = [];
-  /** How many lies have had each effect; see `effectOf` in liar.ts. */
+  /** How many lies have had each effect; see `effectOf` in lie-finder.ts. */
   private readonly effects = new Map<number, number>();
 
   constructor({ nodeIds, protocol }: World) {

@@ -1,6 +1,6 @@
 /**
- * What each node has said in any attempt, by its epoch at the time and by type. A node is correct in
- * most attempts, so this is a sample of all that it can say truthfully.
+ * What each node has said in any attempt, by its epoch at the time and by type. A node is correct
+ * in most attempts, so this is a sample of all that it can say truthfully.
  */
 import { hashPlain, isForkable, mix, mixString, type AnyMessage } from '../../engine/index.ts';
 import { isSignature } from '../../faults/index.ts';

@@ -18,7 +18,7 @@ export interface Sent extends Envelope {
   readonly turn: number;
 }
 
-/** An earlier state of a liar's own code. Going back to it is a switch to a twin. */
+/** An earlier state of a Byzantine node's own code. Going back to it is a switch to a twin. */
 export interface Snapshot {
   readonly node: number;
   readonly state: object | null;
@@ -119,7 +119,10 @@ export class Position {
     return this.liarIds.includes(signer) || this.published.has(tag);
   }
 
-  /** A liar never signs in a client's place. It would be a client whose writes no history has. */
+  /**
+   * A Byzantine node never signs in a client's place. It would be a client whose writes no history
+   * has.
+   */
   isOfNode({ signer }: Signature): boolean {
     return this.world.nodeIds.includes(signer);
   }
@@ -161,7 +164,7 @@ export class Position {
     this.afterStep(request.actor, before, 'request', null);
   }
 
-  /** A liar also loses its disk. */
+  /** A Byzantine node also loses its disk. */
   restart(node: number): void {
     const { world } = this;
     world.crash(node);
@@ -212,7 +215,7 @@ export class Position {
     this.afterStep(to, before, message.type, message);
   }
 
-  /** Null for a liar, whose steps have no kind. */
+  /** Null for a Byzantine node, whose steps have no kind. */
   private fieldsOf(node: number): Fields | null {
     return this.world.isByzantine(node) ? null : { ...this.world.node(node).state };
   }

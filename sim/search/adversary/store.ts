@@ -11,7 +11,9 @@ const CELLS_PER_TABLE = 2000;
 const KEPT_PER_CELL = 8;
 /** A pick takes the best of √(this × cells), so that common cells still get some attempts. */
 const CANDIDATES_FACTOR = 2;
-/** The shortest histories of a cell may all be dead ends, so a longer one sometimes replaces one. */
+/**
+ * The shortest histories of a cell may all be dead ends, so a longer one sometimes replaces one.
+ */
 const LONGER = { percent: 30, factor: 1.3 };
 
 interface Kept {
@@ -92,7 +94,8 @@ export class Store {
 
   /**
    * The place that a position gets in a cell, or -1. The shortest ways to a cell mostly have the
-   * same liars, while a flaw may need others, so all liars get equal shares first.
+   * same Byzantine nodes, while a flaw may need others, so all Byzantine nodes get equal shares
+   * first.
    */
   private placeFor(position: Position, kept: readonly Kept[]): number {
     const { dice } = this.knowledge;

@@ -1,6 +1,6 @@
 /**
- * The odds of turns. Each attempt draws one value of each list, so that some attempts omit a kind of
- * move entirely and others repeat it (Groce et al., Swarm testing, ISSTA 2012).
+ * The odds of turns. Each attempt draws one value of each list, so that some attempts omit a kind
+ * of move entirely and others repeat it (Groce et al., Swarm testing, ISSTA 2012).
  */
 import type { Dice } from './dice.ts';
 
@@ -23,11 +23,14 @@ const STYLES = {
   stray: [0, 0, 10],
   /** A correct node restarts first. Few flaws need both that and a lie. */
   restart: [0, 0, 0, 0, 0, 0, 0, 40],
-  /** A liar's own code goes back to an earlier state, and so contradicts itself. */
+  /** A Byzantine node's own code goes back to an earlier state, and so contradicts itself. */
   rewind: [0, 20, 60],
   /** Its own code is not heard, because only a node's first vote may count. */
   mute: [0, 0, 30, 100],
-  /** A liar speaks when nothing else can happen, which completes a quorum that lacks one vote. */
+  /**
+   * A Byzantine node speaks when nothing else can happen, which completes a quorum that lacks one
+   * vote.
+   */
   lieWhenQuiet: [50, 100],
   /** It speaks before a wave, which mostly just disturbs the turn. */
   lieFirst: [0, 0, 10, 30],
@@ -47,7 +50,7 @@ export function drawStyle(dice: Dice): Style {
 export const PERCENT = {
   /** In a large cluster the side has a spare node, so that its members count different quorums. */
   spareNode: 50,
-  /** Nobody hears what the nodes send at their start, so the first epoch stays empty. */
+  /** No node hears what the nodes send at their start, so the first epoch stays empty. */
   silentStart: 10,
   /** A leader with nothing to do gets a request. Otherwise its epoch may end. */
   request: 50,
@@ -63,7 +66,7 @@ export const PERCENT = {
   anyTimer: 20,
   /** The last wave reaches one node, which is then alone with a lock or a decision. */
   loneReceiver: 50,
-  /** A liar keeps its state after a turn, to go back to it. */
+  /** A Byzantine node keeps its state after a turn, to go back to it. */
   snapshot: 40,
   /** It goes back to its initial state instead, and hears the messages of one turn again. */
   amnesia: 30,
@@ -73,7 +76,10 @@ export const PERCENT = {
 /** An effect is rare until this many lies have had it. */
 export const RARE_EFFECT = 64;
 
-/** The rest of a turn after such a lie: more waves, in which the liars only complete quorums. */
+/**
+ * The rest of a turn after such a lie: more waves, in which the Byzantine nodes only complete
+ * quorums.
+ */
 export const FOLLOW_UP = { waves: 10, stray: 0, lieWhenQuiet: 100, lieFirst: 0, lieInstead: 0 };
 
 /** How many epochs a timeout advances. Two skip a leader. */

@@ -1,11 +1,12 @@
 /**
- * One turn: the liars and a side of correct nodes, together mostly a quorum, hear each other wave by
- * wave. A wave is all that the one before has sent. The last wave reaches only some nodes.
+ * One turn: the Byzantine nodes and a side of correct nodes, together mostly a quorum, hear each
+ * other wave by wave. A wave is all that the one before has sent. The last wave reaches only some
+ * nodes.
  */
 import type { AnyMessage } from '../../engine/index.ts';
 import type { LightWorld, Timer } from '../light/index.ts';
 import type { Dice } from './dice.ts';
-import type { Liar, Lie } from './liar.ts';
+import type { LieFinder, Lie } from './lie-finder.ts';
 import type { Position, Sent } from './position.ts';
 import { answerClients, ask } from './requests.ts';
 import { EPOCH_STEPS, FOLLOW_UP, PERCENT, RARE_EFFECT, type Style } from './style.ts';
@@ -17,9 +18,9 @@ export class Turn {
   private readonly position: Position;
   private readonly world: LightWorld;
   private readonly dice: Dice;
-  private readonly liar: Liar;
+  private readonly finder: LieFinder;
   private readonly correct: readonly number[];
-  /** The liars whose own code takes part. */
+  /** The Byzantine nodes whose own code takes part. */
   private readonly running: readonly number[];
   /** The turn ends when a node has decided more than this. */
   private readonly mostDecided: number;
@@ -31,13 +32,13 @@ export class Turn {
   private isFollowingUp = false;
   private hasDecided = false;
 
-  constructor(position: Position, liar: Liar, style: Style, quorum: number) {
+  constructor(position: Position, finder: LieFinder, style: Style, quorum: number) {
     const { world } = position;
     const { dice } = position.knowledge;
     this.position = position;
     this.world = world;
     this.dice = dice;
-    this.liar = liar;
+    this.finder = finder;
     this.style = style;
     this.wavesLeft = dice.below(style.waves + 1);
     this.correct = world.correctNodes.map(({ index }) => index);
@@ -140,7 +141,7 @@ export class Turn {
     }
   }
 
-  /** Lies in place of one message of a liar's own code. Returns that message, or null. */
+  /** Lies in place of one message of a Byzantine node's own code. Returns that message, or null. */
   private replaceOne(wave: readonly Sent[], receivers: readonly number[]): AnyMessage | null {
     const truth = wave.find(({ from }) => this.world.isByzantine(from));
     if (truth === undefined) return null;
@@ -156,25 +157,25 @@ export class Turn {
   }
 
   private speak(from: number, receivers: readonly number[], truth?: AnyMessage): boolean {
-    const { position, dice, liar } = this;
+    const { position, dice, finder } = this;
     const told: number[] = [];
     let lie: Lie | null = null;
     let last: Lie | null = null;
     for (const to of receivers) {
       if (this.world.isOver) break;
       if (lie === null || dice.percent(PERCENT.otherLie))
-        lie = liar.find(position, from, to, truth);
+        lie = finder.find(position, from, to, truth);
       if (lie === null) continue;
-      liar.tell(position, from, to, lie.message);
+      finder.tell(position, from, to, lie.message);
       told.push(to);
       last = lie;
     }
     if (last === null) return false;
-    // The liars' own code then backs the lie, instead of voting for something else.
+    // The Byzantine nodes' own code then backs the lie, instead of voting for something else.
     for (const to of this.running) position.lie(from, to, last.message);
     if (this.mayFollowUp(last)) {
       for (const to of this.side)
-        if (!told.includes(to)) liar.tell(position, from, to, last.message);
+        if (!told.includes(to)) finder.tell(position, from, to, last.message);
     }
     return true;
   }

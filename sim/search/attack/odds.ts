@@ -60,7 +60,9 @@ export const LIE_PERCENT = {
   impersonation: 10,
   /** A false name comes with the attacker's key, or else with a signature of the name's owner. */
   ownKey: 50,
-  /** The true message is sent too, in case a receiver accepts both. That would undo an aimed lie. */
+  /**
+   * The true message is sent too, in case a receiver accepts both. That would undo an aimed lie.
+   */
   truthBeside: 35,
   truthBesideAimed: 10,
 };

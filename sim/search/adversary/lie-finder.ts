@@ -1,4 +1,6 @@
-/** Finds something for a Byzantine node to say: a true message of any attempt, edited and signed. */
+/**
+ * Finds something for a Byzantine node to say: a true message of any attempt, edited and signed.
+ */
 import { mix, mixString, type AnyMessage } from '../../engine/index.ts';
 import { isSignature, mutableCopy } from '../../faults/index.ts';
 import type { Dice } from './dice.ts';
@@ -19,7 +21,9 @@ const EPOCH_OFFSETS = [0, 0, 0, 1, 1, -1];
 const RECENT_MESSAGES = 10;
 
 const PERCENT = {
-  /** A variant of a message starts from it, or else from the library, which changes more at once. */
+  /**
+   * A variant of a message starts from it, or else from the library, which changes more at once.
+   */
   fromSame: 40,
   /** A draft must fit the moment, while old fields are what makes it a lie. */
   recentDraft: 75,
@@ -30,18 +34,22 @@ const PERCENT = {
   relay: 10,
   /** It is enough that the receiver notes the lie. Most such lies never matter. */
   silent: 10,
-  /** A quorum may lack the votes of several liars, and the first of these is only noted. */
+  /**
+   * A quorum may lack the votes of several Byzantine nodes, and the first of these is only noted.
+   */
   silentWithAllies: 60,
 };
 
-/** A kind of draft is always tried while one in `hit` succeeds, and never less than one in `floor`. */
+/**
+ * A kind of draft is always tried while one in `hit` succeeds, and never less than one in `floor`.
+ */
 const PATIENCE = { first: 4, hit: 8, floor: 32 };
 const MOST_TALLIES = 50_000;
 
 type Fields = Record<string, unknown>;
 type Source = (typeof SOURCES)[number] | 'truth';
 
-/** Who lies to whom. */
+/** The sender and receiver of a lie. */
 interface Target extends Pick<Draft, 'from' | 'to' | 'mayBeSilent'> {
   readonly position: Position;
   /** That of the receiver. */
@@ -58,7 +66,7 @@ interface Tally {
   hits: number;
 }
 
-export class Liar {
+export class LieFinder {
   /** Most drafts are of no use to a given receiver at a given moment. These learn which. */
   private readonly tallies = new Map<number, Tally>();
 
@@ -76,7 +84,10 @@ export class Liar {
     return lie;
   }
 
-  /** Delivers a lie. The other liars say the same in their own names, if the receiver notes it. */
+  /**
+   * Delivers a lie. The other Byzantine nodes say the same in their own names, if the receiver
+   * notes it.
+   */
   tell(position: Position, first: number, to: number, lie: AnyMessage): void {
     const { world } = position;
     position.lie(first, to, lie);
@@ -114,7 +125,9 @@ export class Liar {
     return null;
   }
 
-  /** A receiver seldom heeds a liar, and the first lie that it heeds is mostly harmless. */
+  /**
+   * A receiver seldom heeds a Byzantine node, and the first lie that it heeds is mostly harmless.
+   */
   private rarestVariant(target: Target, first: Lie): Lie {
     const { knowledge } = target.position;
     const { dice } = knowledge;
@@ -164,7 +177,9 @@ function lieFrom(target: Target, model: AnyMessage, edits: number): Lie | null {
   return { message: signed.message, effect: effectOf(target, signed) };
 }
 
-/** A hash of what the receiver assigns, and of how the lie and its answer depart from its values. */
+/**
+ * A hash of what the receiver assigns, and of how the lie and its answer depart from its values.
+ */
 function effectOf({ position, to }: Target, { message, trial }: SignedLie): number {
   const { world, knowledge } = position;
   const state = world.node(to).state ?? {};
