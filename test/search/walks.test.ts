@@ -121,9 +121,13 @@ test.each<[string, Tick]>([
   expect(calls).toBeGreaterThan(0);
 });
 
-test('a huge state gets one walk for each run', () => {
-  const tested = ticking((state) => void (state.data = 'x'.repeat(1_000_000)));
-  expect(searched(tested, 3, 'walks').walks).toBe(3);
+const huge = { type: 'Noise', text: 'x'.repeat(1_000_000) };
+
+test.each<[string, Tick]>([
+  ['states', (state) => void (state.data = huge)],
+  ['messages', (_state, effects) => effects.send('n1', huge)],
+])('huge %s get one walk for each run', (_name, tick) => {
+  expect(searched(ticking(tick, { bounds: { repeats: 0 } }), 3, 'walks').walks).toBe(3);
 });
 
 test('walks keep the bounds', () => {

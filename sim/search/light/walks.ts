@@ -8,14 +8,14 @@ import { randomWalk } from '../strategies/untimed.ts';
 import { weightOfValue } from '../turns/weight.ts';
 import { confirm } from './confirm.ts';
 import { hasLightWorld, Origin } from './origin.ts';
-import type { Plan } from './plan.ts';
+import { stepsOf, type Plan } from './plan.ts';
 import { Walk } from './walk.ts';
 import { LightWorld } from './world.ts';
 
 /** The work of one run seed, in horizons of steps with small states. */
 const HORIZONS = 24;
-/** A state of up to this many values is small. */
-const SMALL_STATE = 12;
+/** A state or message of up to this many values is small. */
+const SMALL_VALUES = 12;
 /** A new light world, and an event of the engine, cost about as much as this many steps. */
 const STEPS_PER_WORLD = 4;
 const STEPS_PER_EVENT = 16;
@@ -36,7 +36,7 @@ export const walks: SearchStrategy = {
       if (context.scope.faults !== undefined) return timelines.begin(context);
       return (world.protocol.assumesSynchrony === true ? crashes : randomWalk).begin(context);
     }
-    const odds = world.clients.length > 0 || sizeOf(world) > COSTLY_SIZE ? COSTLY_ODDS : 1;
+    const odds = world.clients.length > 0 || stateSize(world) > COSTLY_SIZE ? COSTLY_ODDS : 1;
     return {
       run(number, watch) {
         const { plan, light } = walkFrom(context, number);
@@ -68,7 +68,7 @@ function walkFrom(context: SearchContext, number: number): Scouted & { readonly 
     steps += STEPS_PER_WORLD + world.length;
     if (world.length > longest) {
       longest = world.length;
-      size = Math.max(size, sizeOf(world));
+      size = Math.max(size, stateSize(world), messageSize(world));
     }
     if (world.status !== 'suspect') continue;
     const played = confirm(context, number, plan);
@@ -78,9 +78,16 @@ function walkFrom(context: SearchContext, number: number): Scouted & { readonly 
   return { light, failure, plan };
 }
 
-/** The mean size of the states, where a small one has 1. Infinity if they are huge or cyclic. */
-function sizeOf({ nodes }: WorldView): number {
-  const small = SMALL_STATE * nodes.length;
-  const states = nodes.map(({ state }) => state);
-  return weightOfValue(states, HORIZONS * small) / small;
+function stateSize({ nodes }: WorldView): number {
+  return meanSize(nodes.map(({ state }) => state));
+}
+
+function messageSize({ plan }: LightWorld): number {
+  return meanSize(stepsOf(plan).flatMap((step) => (step.kind === 'message' ? [step.message] : [])));
+}
+
+/** A small state or message has the size 1. Infinity if they are huge or cyclic. */
+function meanSize(items: readonly unknown[]): number {
+  const small = SMALL_VALUES * Math.max(1, items.length);
+  return weightOfValue(items, HORIZONS * small) / small;
 }

@@ -66,7 +66,9 @@ function search({ nodes, proposers, bug }: Model, flags: readonly string[], out:
   process.env['BUG'] = String(bug);
   process.env['PROPOSERS'] = String(proposers);
   const file = join(import.meta.dirname, `paxos-${nodes}.yaml`);
-  return costOf([BUILT, 'search', file, '--json', '--out', out, ...flags], [0, 1]);
+  const cost = costOf([BUILT, 'search', file, '--json', '--out', out, ...flags], [0, 1]);
+  if (cost.out === '') throw new Error(`${BUILT} printed no result; run \`npm run build\` first`);
+  return cost;
 }
 
 function meanSeconds(costs: readonly Cost[]): number {
