@@ -28,7 +28,7 @@ export function confirm(context: SearchContext, number: number, plan: Plan, watc
 }
 
 /** The world must be like that from which the origin was made. */
-export function performPlan(world: World, plan: Plan): void {
+function performPlan(world: World, plan: Plan): void {
   completeWrites(world);
   for (const step of stepsOf(plan)) {
     if (world.violation !== null || world.isBeyondBounds) return;

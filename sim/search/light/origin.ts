@@ -1,5 +1,5 @@
 /** The engine's world in which light worlds begin, and what follows from it. */
-import { clone, copierOf, EventKind, isEventual, leftOf } from '../../engine/index.ts';
+import { clone, copierOf, EventKind, isEventual, isForkable, leftOf } from '../../engine/index.ts';
 import type { AnyMessage, Copier, NodeRuntime, PendingEvent } from '../../engine/index.ts';
 import type { Watcher, World } from '../../engine/index.ts';
 import { isLeaderless } from '../bounds.ts';
@@ -13,11 +13,21 @@ import type { Envelope, ScriptedCommand, Timer } from './plan.ts';
  * Whether light worlds can stand for this one. They delay any message, which a fault model or
  * synchrony forbids. They copy states, and have neither a kernel nor a supervisor for foreign code.
  */
-export function hasLightWorld({ protocol, config }: World, scope: Scope): boolean {
+export function hasLightWorld({ protocol, config, nodes }: World, scope: Scope): boolean {
   const isAsynchronous = protocol.assumesSynchrony !== true && scope.faults === undefined;
-  if (protocol.hasOpaqueState === true) return false;
+  if (protocol.hasOpaqueState === true || nodes.some(hasOwnMemory)) return false;
   const isBare = protocol.kernel === undefined && protocol.takeSteps === undefined;
   return isAsynchronous && isBare && config.pausable === undefined && config.startup === undefined;
+}
+
+/**
+ * A compiled node's memory shows only as a text, so nothing tells its size. Its handlers and copies
+ * cost far more than the engine, and a light world would save nothing.
+ */
+function hasOwnMemory({ state }: NodeRuntime): boolean {
+  return Object.values(state ?? {}).some(
+    (field) => field instanceof Object && isForkable(field) && typeof field.toPlain() === 'string',
+  );
 }
 
 export class Origin {

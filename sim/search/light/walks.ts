@@ -82,8 +82,9 @@ function stateSize({ nodes }: WorldView): number {
   return meanSize(nodes.map(({ state }) => state));
 }
 
-function messageSize({ plan }: LightWorld): number {
-  return meanSize(stepsOf(plan).flatMap((step) => (step.kind === 'message' ? [step.message] : [])));
+function messageSize({ plan, messages }: LightWorld): number {
+  const delivered = stepsOf(plan).filter((step) => step.kind === 'message');
+  return meanSize([...delivered, ...messages].map(({ message }) => message));
 }
 
 /** A small state or message has the size 1. Infinity if they are huge or cyclic. */

@@ -5,6 +5,7 @@
 import { dueAt, EventKind, forkWatchers, signAs, uncheckedOf } from '../../engine/index.ts';
 import type { AnyMessage, AnyProtocol, ClientsConfig, Draws, Network } from '../../engine/index.ts';
 import type { Observation, PendingEvent, Request, Watcher, WorldView } from '../../engine/index.ts';
+import { weightOfValue } from '../turns/weight.ts';
 import { LightClients } from './clients.ts';
 import { LightEffects } from './effects.ts';
 import type { LightNode } from './node.ts';
@@ -16,6 +17,9 @@ import type { Envelope, Plan, PlanStep, ScriptedCommand, Timer } from './plan.ts
 const LONGEST_US = 1_200_000_000;
 /** A protocol that floods the network must not fill the memory. */
 const MOST_MESSAGES = 20_000;
+/** Nor must huge messages, which the plan keeps. Those of one step in so many are weighed. */
+const MOST_VALUES = 20_000;
+const WEIGHED_EVERY = 8;
 
 /** A step that is impossible, or that the budgets do not allow, does nothing. */
 export class LightWorld implements WorldView {
@@ -197,7 +201,9 @@ export class LightWorld implements WorldView {
   }
 
   post(envelope: Envelope): void {
-    if (this.messages.length >= MOST_MESSAGES) return this.abandon();
+    const isWeighed = this.length % WEIGHED_EVERY === 0;
+    const isHuge = isWeighed && weightOfValue(envelope.message, MOST_VALUES) === Infinity;
+    if (isHuge || this.messages.length >= MOST_MESSAGES) return this.abandon();
     this.messages.push(envelope);
   }
 
