@@ -99,7 +99,7 @@ const TURNS_ODDS = 4;
 /**
  * The strategies for a caller that has a run's seed but not its number, as a fast-check arbitrary
  * does. The first is the one that a search gives this seed in its first runs. Any others are its
- * scout, and those that it may give the seed later, in a form that learns nothing from earlier runs.
+ * scout, and those that it may give the seed later, in a form that learns nothing from other runs.
  */
 export function strategiesOfSeed(
   portfolio: Portfolio,

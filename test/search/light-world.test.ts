@@ -60,8 +60,12 @@ slow.each(asynchronous)('a walk of %s ends as it does in the engine', (protocol)
 });
 
 slow('both report a violation at the same event', () => {
-  const mutants = ['dup-vote-count'];
-  const ends = expectAgreement({ protocol: 'raft', cluster_config: { nodes: 5 }, mutants }, 100);
+  const mutants = catalogue.protocols.get('raft')?.mutants ?? [];
+  const plain = mutants.filter(({ needs }) => needs.length === 0);
+  const ends = plain.flatMap(({ id, minNodes }) => {
+    const nodes = Math.max(3, minNodes);
+    return expectAgreement({ protocol: 'raft', cluster_config: { nodes }, mutants: [id] }, 12);
+  });
   expect(ends.map(({ status }) => status)).toContain('suspect');
 });
 

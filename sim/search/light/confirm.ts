@@ -61,7 +61,7 @@ function performStep(world: World, step: PlanStep): void {
     }
     case 'crash':
     case 'restart':
-      inject(world, { kind: step.kind, nodes: [nodeIds[step.node] as string] });
+      inject(world, { kind: step.kind, nodes: nodeIds.slice(step.node, step.node + 1) });
       return;
     case 'repeat':
     case 'lose': {

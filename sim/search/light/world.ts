@@ -2,7 +2,14 @@
  * A world for planning: a protocol's handlers and its safety monitors, without an event queue
  * or tallies. Its caller picks each step. It gives no verdict; see `confirm.ts`.
  */
-import { dueAt, EventKind, forkWatchers, signAs, uncheckedOf } from '../../engine/index.ts';
+import {
+  dueAt,
+  EventKind,
+  forkWatchers,
+  signAs,
+  signatureCheck,
+  uncheckedOf,
+} from '../../engine/index.ts';
 import type { AnyMessage, AnyProtocol, ClientsConfig, Draws, Network } from '../../engine/index.ts';
 import type { Observation, PendingEvent, Request, Watcher, WorldView } from '../../engine/index.ts';
 import { weightOfValue } from '../turns/weight.ts';
@@ -17,7 +24,7 @@ import type { Envelope, Plan, PlanStep, ScriptedCommand, Timer } from './plan.ts
 const LONGEST_US = 1_200_000_000;
 /** A protocol that floods the network must not fill the memory. */
 const MOST_MESSAGES = 20_000;
-/** Nor must huge messages, which the plan keeps. Those of one step in so many are weighed. */
+/** Nor must huge messages, which the plan keeps. Those of one step in this many are weighed. */
 const MOST_VALUES = 20_000;
 const WEIGHED_EVERY = 8;
 
@@ -62,7 +69,7 @@ export class LightWorld implements WorldView {
     this.protocol = uncheckedOf(world.protocol);
     this.options = world.options;
     this.nodeIds = world.nodeIds;
-    this.isSigned = world.isSigned;
+    this.isSigned = signatureCheck(world);
     this.nodes = nodes.map((node) => node.fork());
     this.correctNodes =
       liars.length === 0 ? this.nodes : this.nodes.filter(({ index }) => !liars.includes(index));
