@@ -61,7 +61,7 @@ slow('PBFT withstands it, because no Byzantine node poses as a client', () => {
     network_assumptions: { byzantine: true },
     workload: { clients: 2, operations: 'register' },
   });
-  expect(foundIn(pbft, 24)).toBeNull();
+  expect(foundIn(pbft, 64)).toBeNull();
 });
 
 slow('a seed repeats a run, whatever ran before it', () => {

@@ -26,6 +26,8 @@ const BYTES_PER_STEP = 4000;
 const STEPS_PER_EVENT = 4;
 /** The forks of an attempt take time even if nothing is left to happen in its world. */
 const STEPS_PER_ATTEMPT = 12;
+/** With clients a step costs more, and many bugs need the strategies that run in the engine. */
+const CLIENTS_FACTOR = 4;
 
 export class Explorer {
   readonly knowledge: Knowledge;
@@ -53,7 +55,8 @@ export class Explorer {
       const { status, origin, plan } = this.attempt().world;
       const { steps, bytesRead } = knowledge;
       const overhead = attempts * STEPS_PER_ATTEMPT + bytesRead / BYTES_PER_STEP;
-      const spent = steps + overhead + events * STEPS_PER_EVENT;
+      const work = steps + overhead + events * STEPS_PER_EVENT;
+      const spent = origin.clients === null ? work : work * CLIENTS_FACTOR;
       if (status !== 'suspect' && spent < budget) continue;
       const played = this.perform(origin, plan);
       events += played.events;
