@@ -1,4 +1,5 @@
 /** The search catches a replica at the step at which it accepts what the paper forbids. */
+import { isDeepStrictEqual } from 'node:util';
 import { expect, test } from 'vitest';
 import { pbftEntry } from '../../protocols/pbft/entry.ts';
 import { pbft } from '../../protocols/pbft/index.ts';
@@ -40,7 +41,8 @@ const bugs: Readonly<Record<string, readonly [invariant: string, rules: Partial<
     'new-view-justified',
     {
       checksNewView: ({ viewChanges }) =>
-        viewChanges.length < 3 || viewChanges.some((one) => one !== viewChanges[0]),
+        viewChanges.length < 3 ||
+        viewChanges.some((one) => !isDeepStrictEqual(one, viewChanges[0])),
     },
   ],
 };

@@ -114,7 +114,10 @@ function fill(position: Position, slot: Slot, slots: readonly Slot[], content: P
 /** Signed content often names its signer. The next trial shows whether this guess was right. */
 function withName(content: Plain, before: string, after: string): Plain {
   if (typeof content !== 'object' || content === null) return content;
-  const copy = (Array.isArray(content) ? content.slice() : { ...content }) as Record<string, Plain>;
+  const copy = (Array.isArray(content) ? content.slice() : { ...(content as object) }) as Record<
+    string,
+    Plain
+  >;
   for (const key in copy) if (copy[key] === before) copy[key] = after;
   return copy;
 }

@@ -94,12 +94,13 @@ export class LieFinder {
     for (const from of world.origin.liars) {
       if (from === first || world.isOver) continue;
       const message = mutableCopy(lie);
-      const signature = Object.values(message as unknown as Fields).find(isSignature) ?? {
+      const member = message as unknown as Fields;
+      const signature = Object.values(member).find(isSignature) ?? {
         signer: world.node(first).id,
         tag: 0,
       };
       if (!position.isOfNode(signature)) continue;
-      rename({ signature, member: message as unknown as Fields, group: null }, world.node(from).id);
+      rename({ signature, member, group: null }, world.node(from).id);
       const signed = signedLie(position, { from, to, message, flaw: 'missing', mayBeSilent: true });
       if (signed !== null) position.lie(from, to, signed.message);
     }
