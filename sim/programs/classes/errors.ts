@@ -15,7 +15,7 @@ export function mistake(code: ClassCode, what: string, text: string): ModuleErro
 }
 
 /** `node.ts:12` */
-export function placeOf({ file, text }: ClassCode, what: string): string {
+function placeOf({ file, text }: ClassCode, what: string): string {
   const lines = text.split('\n');
   const member = new RegExp(`(?<![.\\w])${what}\\s*[:(=]`);
   const own = lines.findLastIndex((line) => member.test(line));

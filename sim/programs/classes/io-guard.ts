@@ -43,7 +43,7 @@ export function placeholder(onUse: () => void): object {
     onUse();
     return self;
   };
-  const self: object = new Proxy(class {}, {
+  const self: object = new Proxy(function () {}, {
     get: (target, key): unknown =>
       key === 'prototype' || key === 'then' || typeof key === 'symbol'
         ? Reflect.get(target, key)

@@ -54,7 +54,7 @@ export function classProtocol(code: ClassCode, probed: Probed): ClassProtocol {
     for (const output of takeInput({ inputs, input, wall, steady, signer: effects })) {
       perform(output, state, effects, steady);
     }
-    if (inputs.failure !== null) throw inputs.failure as Error;
+    if (inputs.failure !== null) throw inputs.failure;
     const seen = inputs.last?.seen ?? blank;
     if (seen === before) return;
     inputs.observation = read(seen);

@@ -191,7 +191,7 @@ function untagged(tag: string, content: never, own: Builtins): unknown {
   if (tag === 'Object') return Object.assign(own.object(), Object.fromEntries(content));
   if (tag === 'Error') return Object.assign(new Error('remote'), Object.fromEntries(content));
   // A small Buffer lies in a pool that all nodes share.
-  const { buffer } = new Uint8Array(Buffer.from(content as string, 'hex'));
+  const { buffer } = new Uint8Array(Buffer.from(content, 'hex'));
   if (tag === 'ArrayBuffer') return buffer;
   if (tag === 'Buffer') return Buffer.from(buffer);
   if (!/^DataView$|\d(?:Clamped)?Array$/.test(tag)) return content;
