@@ -1,7 +1,7 @@
 /** Makes a protocol of the user's function. Each event is one step of a node. */
 import type { ServerObservation } from '../../../invariants/index.ts';
 import { finish, mix, mixString } from '../../engine/index.ts';
-import type { ClientProtocol, Effects, Plain, Protocol } from '../../engine/index.ts';
+import type { Effects, Plain, Protocol } from '../../engine/index.ts';
 import { cautiousClient } from './client.ts';
 import type { ClassCode } from './code.ts';
 import { mistake } from './errors.ts';
@@ -75,7 +75,7 @@ export function classProtocol(code: ClassCode, probed: Probed): ClassProtocol {
     epochName: ['term', 'view'].find((name) => name in blank) ?? 'epoch',
     ...(!probed.deduplicates && {
       takesRequestsOnce: true,
-      client: cautiousClient as unknown as ClientProtocol,
+      client: cautiousClient,
     }),
     start(durable, options, effects) {
       const { self: id, nodes, incarnation = 0 } = effects;
