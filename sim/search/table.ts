@@ -58,7 +58,9 @@ export type Row = Share & {
 const TABLE = {
   protocols: [
     { arm: walks, scouts: true, unless: ['liars', 'faultModel'] },
-    { arm: randomWalk, weight: 100 },
+    { arm: randomWalk, weight: 100, unless: ['livenessChecks'] },
+    { arm: randomWalk, weight: 80, if: ['livenessChecks'] },
+    { arm: liveness, weight: 20, if: ['livenessChecks'] },
     { arm: rounds, weight: 20 },
     { arm: follow, weight: 50 },
     { arm: phases, weight: 129 },
@@ -66,10 +68,10 @@ const TABLE = {
     { arm: swarm, weight: 1 },
     // A liveness check costs as much as one or two walks, which matters less in runs with clients.
     { arm: phases, weight: 400, unless: ['livenessChecks'] },
-    { arm: phases, weight: 330, if: ['livenessChecks'], unless: ['clients'] },
-    { arm: phasesLiveness, weight: 70, if: ['livenessChecks'], unless: ['clients'] },
-    { arm: phases, weight: 250, if: ['livenessChecks', 'clients'] },
-    { arm: phasesLiveness, weight: 150, if: ['livenessChecks', 'clients'] },
+    { arm: phases, weight: 350, if: ['livenessChecks'], unless: ['clients'] },
+    { arm: phasesLiveness, weight: 50, if: ['livenessChecks'], unless: ['clients'] },
+    { arm: phases, weight: 270, if: ['livenessChecks', 'clients'] },
+    { arm: phasesLiveness, weight: 130, if: ['livenessChecks', 'clients'] },
     { arm: attack, weight: 900, if: ['liars'] },
     { arm: timelines, weight: 1, if: ['longRuns'], unless: ['faultModel'] },
     // A liveness check cannot end the faults of a timeline, so a timed run outlasts them.

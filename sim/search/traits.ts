@@ -49,7 +49,7 @@ export const TRAITS = {
   raft: (world) => world.runsRaft,
   progress: (world) => world.promisesProgress,
   wholePhase: (world) => world.needsWholePhase,
-  /** Ordinary runs may end in a liveness check. Among liars, `byzantine-progress` does that. */
+  /** Ordinary runs may end in a liveness check. With lies, `byzantine-progress` does that. */
   livenessChecks: (world) => world.promisesProgress && (!world.mayLie || world.needsWholePhase),
   faultModel: ({ faults }) => faults !== undefined,
   leaderMayFail: ({ faults }) => (faults?.partition ?? faults?.crash) !== undefined,
@@ -59,8 +59,8 @@ export const TRAITS = {
 export type Trait = keyof typeof TRAITS;
 
 /**
- * An untimed run delays any event. A fault model allows that only for a protocol whose nodes may lie,
- * or may be paused at times that no timeline fixes.
+ * An untimed run delays any event. A fault model allows that only for a protocol whose nodes may
+ * lie, or may be paused at times that no timeline fixes.
  */
 function allowsUntimedRuns(world: AboutWorld): boolean {
   if (world.faults === undefined) return true;

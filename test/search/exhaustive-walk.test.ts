@@ -1,4 +1,4 @@
-/** Random walks reach states of the model checker's world that are too deep for a test to exhaust. */
+/** Random walks reach states of the model checker's world that are too deep to exhaust. */
 import { expect } from 'vitest';
 import { Rng } from '../../sim/search/index.ts';
 import { ActionKind, kindOf } from '../../sim/search/model-checker/world/actions.ts';

@@ -198,7 +198,7 @@ ${puts.join('')}  - run 1s
     expect(lengths()[0]).toBeLessThan(31);
   });
 
-  test('is checked after a few of the phases, and no other run changes', () => {
+  test('is checked after a few of the walks and phases, and no other run changes', () => {
     const about = {
       mayLie: false,
       leansOnClocks: false,
@@ -211,7 +211,7 @@ ${puts.join('')}  - run 1s
     for (let number = 0; number < 2 * BLOCK; number++) {
       const { name } = strategyOf(promising, 'seed', number);
       if (name.endsWith('liveness')) demands++;
-      const before = name === 'phases-liveness' ? 'phases' : name;
+      const before = { liveness: 'random-walk', 'phases-liveness': 'phases' }[name] ?? name;
       expect(strategyOf(silent, 'seed', number).name).toBe(before);
     }
     expect(demands).toBeGreaterThan(155);

@@ -17,7 +17,7 @@ const HOLDING_PERCENTS = [0, 40, 80];
 const RIVALRY_PERCENTS = [0, 15, 30];
 /** A client's retry may make the restarted node handle one request twice. */
 const CLIENT_RETRY_PERCENT = 30;
-/** The leader's next round makes followers promise again while campaigns are under way. */
+/** The leader's next round makes followers promise again while campaigns are in flight. */
 const LEADER_ROUND_PERCENT = 70;
 
 /** The share of kinds that a run picks, in percent. A single value is missing from the disk: */

@@ -23,7 +23,7 @@ const START_DIVISORS = [1, 2, 4];
 const ANY_NODE_ONE_IN = 5;
 /** One replica that stays up hides what the others lose. */
 const ALL_REPLICAS_ONE_IN = 3;
-/** Replication survives single faults. A typical pair is an isolated leader whose replicas crash. */
+/** Replication survives single faults. One pair is an isolated leader whose replicas crash. */
 const SECOND_FAULT_ONE_IN = 2;
 const SECOND_ENDS_PROCESS_ONE_IN = 2;
 const SECOND_AT_SAME_NODE_ONE_IN = 3;

@@ -4,9 +4,10 @@
  *
  * 1. `serving`: the request of one client, the writer, waits at a node, the successor. Another node
  *    becomes leader and serves the other clients.
- * 2. `isolating`: the leader's links fail one by one over some rounds of its timers. Replies that are
- *    held arrive rounds later. A follower may restart.
- * 3. `election`: the successor's campaign reaches the others, and the writer works with the new leader.
+ * 2. `isolating`: the leader's links fail one by one over some rounds of its timers. Replies that
+ *    are held arrive rounds later. A follower may restart.
+ * 3. `election`: the successor's campaign reaches the others, and the writer works with the new
+ *    leader.
  * 4. `asking`: the other clients, who were idle, return to the old leader.
  *
  * Whatever is not held happens in the order in which it is due, so little time is wasted.
