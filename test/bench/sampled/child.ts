@@ -28,7 +28,7 @@ export interface Trial extends Searched {
   readonly withoutFinder?: Searched;
 }
 
-/** Early warnings are skipped, so only harm counts. */
+/** @public The bundle calls this. Early warnings are skipped, so only harm counts. */
 export function trialsOf(scenario: string, plan: Plan, module?: ProtocolModule): Trial[] {
   const written = subject(scenario, module);
   const skip = earlyWarningsOf(written.prepare('1').entry);
