@@ -48,7 +48,7 @@ export interface Played {
 }
 
 /** Walks in light worlds, and their steps. They are no evidence that a test has tested anything. */
-export interface LightWork {
+interface LightWork {
   readonly walks: number;
   readonly steps: number;
 }

@@ -1,7 +1,7 @@
 /** Estimates of memory, by which the adversary bounds all that it keeps. */
 import { isForkable } from '../../engine/index.ts';
 
-export const POINTER_BYTES = 8;
+const POINTER_BYTES = 8;
 export const OBJECT_BYTES = 48;
 /** Anything deeper is taken to be cyclic. */
 const DEEPEST = 64;

@@ -1,6 +1,6 @@
 /** Projects on the oldest and the newest Node, whose installs ask the registry what is current. */
 import { spawnSync } from 'node:child_process';
-import { delimiter, dirname } from 'node:path';
+import { delimiter, dirname, resolve } from 'node:path';
 import { needs } from '../../helpers/needs.ts';
 import { Project } from './project.ts';
 
@@ -11,7 +11,7 @@ export function projectOn(node: (typeof nodes)[number]): Project {
   const project = new Project();
   project.env['npm_config_prefer_offline'] = 'false';
   if (node === 'this') return project;
-  const platform = (...args: string[]) => spawnSync('.ci/platform', ['newest', ...args]);
+  const platform = (...args: string[]) => spawnSync(resolve('.ci/platform'), ['newest', ...args]);
   needs('`.ci/platform newest install`', platform('installed').status === 0);
   const path = platform('node', '--print', 'process.execPath').stdout.toString();
   project.env['PATH'] = `${dirname(path)}${delimiter}${project.env['PATH']}`;
