@@ -50,7 +50,7 @@ const parts: readonly (readonly [name: string, create: () => object, shared: str
     'heldParts', 'usage', 'violation', 'known',
   ]],
   ['a node', () => new NodeRuntime('n1', 0, {}), ['hashes']],
-  ['a client', () => new ClientRuntime('c1', 0, {}), ['open']],
+  ['a client', () => new ClientRuntime('c1', 0, {}), ['open', 'delivered']],
   ['a disk', () => new Disk(), ['durable', 'believed', 'syncedAtStart', 'failpoints', 'fileCalls']],
   ['a clock', () => new Clock(), []],
   ['the network', () => new Network(defaultNetwork), ['config', 'dropped', 'moved']],
