@@ -37,6 +37,8 @@ const MOST_RUNS: Readonly<Record<LiveProtocol, number>> = {
 };
 const SHRINK_EVENTS = 200_000;
 const RUNS_A_SLICE = 32;
+/** A shrink cannot remove a detour that its run depends on, but another run may lack it. */
+const MOST_FINDS = 3;
 
 /** The lamps that turn red when a wrong value takes effect. The others warn before that. */
 const HARM = /\/(?:state-machine-safety|agreement|log-prefix|executed-once)$|^pbft\/validity$/;
@@ -48,6 +50,12 @@ export interface Failure {
   readonly isFound: boolean;
   readonly text: string | null;
   readonly seed: string;
+}
+
+interface Shortened {
+  readonly text: string;
+  readonly seed: string;
+  readonly events: number;
 }
 
 /** Searches in the smallest cluster that can show the bug. Yields the number of runs so far. */
@@ -115,15 +123,23 @@ function* searchOf(text: string, most: number): Generator<number, Failure, void>
     seed: '1',
   };
   let runs = 0;
-  const batch = runBatch(search, 0, most, (run) => (runs = run + 1) > 0);
-  let step = batch.next(true);
-  for (; step.done !== true; step = batch.next(true)) if (runs % RUNS_A_SLICE === 0) yield runs;
-  const { found } = step.value;
-  const shortest = found && shrunk(found);
-  if (found && shortest) return { runs, isFound: true, text: shortest, seed: found.worldSeed };
-  return { runs, isFound: false, text: null, seed: '1' };
+  let shortest: Shortened | null = null;
+  for (let finds = 0; finds < MOST_FINDS && runs < most; finds++) {
+    const found = yield* nextFind();
+    const next = found && shrunk(found);
+    if (next !== null && next.events < (shortest?.events ?? Infinity)) shortest = next;
+  }
+  if (shortest === null) return { runs, isFound: false, text: null, seed: '1' };
+  return { runs, isFound: true, text: shortest.text, seed: shortest.seed };
 
-  function shrunk({ steps, violation, worldSeed }: Found): string | null {
+  function* nextFind(): Generator<number, Found | null, void> {
+    const batch = runBatch(search, runs, most, (run) => (runs = run + 1) > 0);
+    let step = batch.next(true);
+    for (; step.done !== true; step = batch.next(true)) if (runs % RUNS_A_SLICE === 0) yield runs;
+    return step.value.found;
+  }
+
+  function shrunk({ steps, violation, worldSeed }: Found): Shortened | null {
     const config = configOf(worldSeed);
     const worlds = worldsOf(config, true);
     const makeWorld: typeof worlds = (variant, observer) => {
@@ -135,6 +151,8 @@ function* searchOf(text: string, most: number): Generator<number, Failure, void>
     const result = shrink({ makeWorld, variant, steps, violation, budget: SHRINK_EVENTS });
     const world = result && makeWorld(result.variant);
     const schedule = result && world && scheduleOf(world, result.steps);
-    return result && schedule && shrunkScenario(text, result, schedule, worldSeed);
+    if (result === null || schedule === null) return null;
+    const shortened = shrunkScenario(text, result, schedule, worldSeed);
+    return { text: shortened, seed: worldSeed, events: result.steps.length };
   }
 }

@@ -119,7 +119,7 @@ export async function showMe(): Promise<void> {
     if (answer.type !== 'searched') break;
     const runs = answer.runs.toLocaleString('en');
     const { isOver, isFound = false, shortest, correct } = answer;
-    const end = isFound ? `found a failure in run ${runs}` : `found no failure in ${runs} runs`;
+    const end = isFound ? `found a failure in ${runs} runs` : `found no failure in ${runs} runs`;
     remark.value = isOver ? `The search ${end}.` : `Searching: ${runs} runs …`;
     const what = isFound ? 'This is its shortest form.' : 'This one is stored with the bug.';
     if (shortest && correct) play(shortest, correct, `${remark.value} ${what}`);
