@@ -13,7 +13,8 @@ if (!canRun) console.warn('the guide to databases is skipped: apt-get install py
 const page = 'docs/test-your-database.md';
 const [begin = '', search = '', replay = ''] = blocks(page, 'sh');
 const [init = '', run = ''] = begin.split('\n');
-const [server = '', executable = ''] = blocks(page, 'python');
+const [server = ''] = blocks(page, 'python');
+const [executable = ''] = blocks('docs/adapters.md', 'python');
 const [scenario = ''] = blocks(page, 'yaml');
 
 describe.skipIf(!canRun)('the guide to databases', () => {
