@@ -76,6 +76,7 @@ export function searchOf(subject: Subject, options: SearchOptions): Search {
     leansOnClocks: driftBoundOf(world) !== null,
     assumesSynchrony: world.protocol.assumesSynchrony === true,
     runsPrograms,
+    runsClasses: world.protocol.hasOpaqueState === true,
     runsRaft:
       !showsRoles &&
       world.invariants.some(({ id, isOnDemand }) => id.startsWith('raft/') && !isOnDemand),

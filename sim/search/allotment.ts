@@ -50,7 +50,8 @@ export class Allotment {
    */
   strategyOf(number: number, runSeed = number): SearchStrategy {
     const { portfolio, seed } = this;
-    const { arms, later } = portfolio;
+    const { arms, later, firstRun } = portfolio;
+    if (number === 0 && firstRun !== undefined) return firstRun;
     const owner = blockStrategyOf(portfolio, number);
     if (owner !== undefined) return owner;
     const drawn = randomStrategyOf(portfolio, seed, runSeed);

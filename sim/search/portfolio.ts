@@ -51,6 +51,8 @@ export interface Portfolio {
   readonly later?: readonly (Portfolio['arms'][number] & { readonly every?: number })[];
   /** A strategy that gets the runs with certain seeds. Its weight says about how many they are. */
   readonly bySeed?: Portfolio['arms'][number] & { readonly takes: (runSeed: number) => boolean };
+  /** It gets the first run of a search, and an extra run with the first value of a property. */
+  readonly firstRun?: SearchStrategy;
   /** It looks for a failure with the seed of a run that has passed, and then takes its place. */
   readonly scout?: SearchStrategy;
   /** Strategies that get every `every`th block from block `first` on. The first match wins. */
@@ -100,10 +102,12 @@ export function portfolioFor(portfolio: Portfolio, about: AboutWorld): Portfolio
   const blocks: Portfolio['blocks'][number][] = [];
   let bySeed: Portfolio['bySeed'];
   let scout: Portfolio['scout'];
+  let firstRun: Portfolio['firstRun'];
   for (const row of rows) {
     const { arm } = row;
     if ('blocks' in row) blocks.push({ arm, ...row.blocks });
     else if ('scouts' in row) scout = arm;
+    else if ('firstRun' in row) firstRun = arm;
     else if ('laterEvery' in row) later.push({ arm, weight: 0, every: row.laterEvery });
     else if ('later' in row) later.push({ arm, weight: row.later });
     else if ('seeds' in row) bySeed = { arm, weight: row.weight, takes: row.seeds(about) };
@@ -113,6 +117,7 @@ export function portfolioFor(portfolio: Portfolio, about: AboutWorld): Portfolio
     name: portfolio.name,
     arms: first,
     ...(scout && { scout }),
+    ...(firstRun && { firstRun }),
     ...(bySeed && { bySeed }),
     ...(later.length > 0 && { later }),
     blocks,

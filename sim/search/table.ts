@@ -40,6 +40,8 @@ type Share =
   | { readonly weight: number }
   /** The runs with these seeds, without a draw. The weight says about how many they are. */
   | { readonly weight: number; readonly seeds: (world: AboutWorld) => (seed: number) => boolean }
+  /** The first run; see `Portfolio.firstRun`. */
+  | { readonly firstRun: true }
   /** Its weight after the first `FIXED_RUNS` runs. */
   | { readonly later: number }
   /** After those, one run in this many. */
@@ -61,6 +63,8 @@ const TABLE = {
     { arm: randomWalk, weight: 100, unless: ['livenessChecks'] },
     { arm: randomWalk, weight: 80, if: ['livenessChecks'] },
     { arm: liveness, weight: 20, if: ['livenessChecks'] },
+    // A slow class gets few runs, and the draw may give none of them a liveness check.
+    { arm: liveness, firstRun: true, if: ['livenessChecks', 'classes'] },
     { arm: rounds, weight: 20 },
     { arm: follow, weight: 50 },
     { arm: phases, weight: 129 },

@@ -18,6 +18,8 @@ export interface AboutWorld {
   readonly assumesSynchrony: boolean;
   /** Its nodes are ordinary programs, which read clocks and may be paused. */
   readonly runsPrograms?: boolean;
+  /** Its nodes are classes. */
+  readonly runsClasses?: boolean;
   /** The programs are checked as a Raft, so they report roles and terms. */
   readonly runsRaft?: boolean;
   /** The search chooses the length and the load of each run. */
@@ -46,6 +48,7 @@ export const TRAITS = {
   finalReads: (world) => world.hasFinalReads,
   longRuns: (world) => world.isLong,
   programs: (world) => world.runsPrograms,
+  classes: (world) => world.runsClasses,
   raft: (world) => world.runsRaft,
   progress: (world) => world.promisesProgress,
   wholePhase: (world) => world.needsWholePhase,

@@ -1,4 +1,4 @@
-/** What the runs of a property have tested. No generated value depends on it. */
+/** What the runs of a property have tested. No generated value depends on its content. */
 import type { World } from '../../engine/index.ts';
 import { messagesOf, perSubject, tallyRun } from '../../load/run/index.ts';
 import type { Reason, Subject, Tally } from '../../load/run/index.ts';

@@ -26,6 +26,8 @@ export class SeededRuns {
   private readonly test: Subject;
   private readonly portfolio: Portfolio;
   private readonly contextOf: (subject: Subject) => SearchContext;
+  /** The evidence of each property that has had the portfolio's `firstRun`. */
+  private readonly begun = new WeakSet<Evidence>();
   private scouting: Runs | undefined;
 
   constructor(test: Subject, { strategy, portfolio: own, scope = {} }: SearchChoice) {
@@ -54,7 +56,17 @@ export class SeededRuns {
         if (isScout && !(mayScout && this.findsFailure(strategy, runSeed))) continue;
         yield this.play(this.test, strategy, runSeed, evidence);
       }
+      yield* this.failedFirstRun(runSeed, evidence);
     }
+  }
+
+  /** If it passes it only adds evidence, so a passing value still follows from its seed alone. */
+  private failedFirstRun(runSeed: number, evidence: Evidence): Schedule[] {
+    const { firstRun } = this.portfolio;
+    if (firstRun === undefined || this.begun.has(evidence)) return [];
+    this.begun.add(evidence);
+    const run = this.play(this.test, firstRun, runSeed, evidence);
+    return run.violation === null ? [] : [run];
   }
 
   private findsFailure(scout: SearchStrategy, runSeed: number): boolean {
