@@ -8,7 +8,7 @@ import { quoted } from './paxos.ts';
 
 const folder = temporaryFolder();
 const store = quoted('store.mjs');
-const oneWrite = quoted('one-write.yaml', 'docs/scenarios.md');
+const oneWrite = quoted('one-write.yaml', 'docs/scenario-keys.md');
 
 function write(name: string, text: string): string {
   writeFileSync(join(folder, name), text);

@@ -17,7 +17,13 @@ const block = /```console\n\$ (?:npm run sim --|npx --no schism) ([^\n]+)\n([\s\
 /** A picture: the command that draws it is the last one in the sentence before. */
 const picture = /`npx --no schism (trace export [^`]+)` draws:\n\n```mermaid\n([\s\S]*?)```/g;
 /** In this order, for a command may read what an earlier one wrote. */
-const shown = ['docs/scenarios.md', 'docs/failures.md', 'docs/search.md'].flatMap((file) =>
+const withOutput = [
+  'docs/scenarios.md',
+  'docs/failures.md',
+  'docs/saved-failures.md',
+  'docs/search.md',
+];
+const shown = withOutput.flatMap((file) =>
   [...read(file).matchAll(block), ...read(file).matchAll(picture)].map(
     ([whole, command = '', output = '']) => ({ file, whole, command, output }),
   ),

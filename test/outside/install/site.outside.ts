@@ -46,7 +46,10 @@ test.skipIf(chromiumPath === null)('the site is readable, and asks no other host
   await page.waitForFunction("'__vue_app__' in document.querySelector('#app')");
   await page.setViewportSize({ width: 1366, height: 768 });
   expect(await page.evaluate(CLIPPED_CODE)).toEqual([]);
-  await page.click('.VPSidebar a[href*="failures"]');
+  await page.click('.VPSidebar a[href*="/failures"]');
+  await page.waitForSelector('main h2:has-text("A violation")');
+  expect(await page.evaluate(CLIPPED_CODE)).toEqual([]);
+  await page.click('.VPSidebar a[href*="saved-failures"]');
   await page.waitForSelector('.diagram svg:has-text("RequestVote")');
   expect(await page.evaluate(CLIPPED_CODE)).toEqual([]);
   await page.click('#local-search button');
