@@ -28,7 +28,11 @@ for (const [path, content] of pagesOf(root)) write(path, content);
 const reference = await referencePages();
 for (const { link, text, body } of reference) write(`${link}.md`, `# ${text}\n\n${body}\n`);
 const items = reference.map(({ text, link }) => ({ text, link }));
-const sidebar = [...sidebarOf(root), { text: 'From the code', items }];
+const sidebar = sidebarOf(root).map((part) =>
+  part.text === 'Reference'
+    ? { ...part, items: [...part.items, { text: 'From the code', items }] }
+    : part,
+);
 
 const played = [];
 for (const entry of await lessonsIn(join(root, 'scenarios'))) played.push(await play(entry));

@@ -52,14 +52,19 @@ function placeOf(path: string): string {
   return path.endsWith('.md') ? path.replace('README', 'index') : `public/${path}.txt`;
 }
 
-/** The README's table of pages: a group for each row. */
-export function sidebarOf(root: string): object[] {
-  const rows = readFileSync(join(root, 'README.md'), 'utf8').matchAll(/^\| (.*?) \| (\[.*)/gm);
-  return Array.from(rows, ([, topic, links = '']) => ({
-    text: topic,
-    items: Array.from(links.matchAll(/\[(.*?)\]\((.*?)\.md\)/g), ([, text, path]) => ({
+interface SidebarGroup {
+  readonly text: string;
+  readonly items: readonly { text: string; link: string }[];
+}
+
+/** A group for each part of the manual's first page, with the pages that it lists. */
+export function sidebarOf(root: string): SidebarGroup[] {
+  const parts = readFileSync(join(root, 'docs/README.md'), 'utf8').split(/^## /m).slice(1);
+  return parts.map((part) => ({
+    text: part.slice(0, part.indexOf('\n')).trim(),
+    items: Array.from(part.matchAll(/^- \[(.*?)\]\((.*?)\.md\)/gm), ([, text = '', path = '']) => ({
       text,
-      link: `/${path}`,
+      link: posix.join('/docs', path),
     })),
   }));
 }

@@ -1,4 +1,4 @@
-// `npm run api`: writes the names in docs/api.md, and fails if a released type has changed.
+// `npm run api`: writes the names in docs/exports.md, and fails if a released type has changed.
 // --check only compares the types. --freeze FILE stores the types of a new release.
 
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -31,7 +31,7 @@ function namesOf(path) {
 }
 
 function writeNames() {
-  const page = join(root, 'docs/api.md');
+  const page = join(root, 'docs/exports.md');
   const text = readFileSync(page, 'utf8').replaceAll(
     /^(## `(.*)`\n[^]*?\n### Names\n)[^]*?(?=^## |(?![^]))/gm,
     (_all, head, path) => `${head}\n${namesOf(path)}\n\n`,

@@ -1,4 +1,4 @@
-/** A user's own state machine, starting from the example in docs/own-protocol.md. */
+/** A user's own state machine, starting from the example in docs/state-machine.md. */
 import * as fc from 'fast-check';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -10,9 +10,9 @@ import { cli, temporaryFolder } from './harness.ts';
 import { slow } from '../helpers/slow.ts';
 
 const folder = temporaryFolder();
-const manual = readFileSync(join(import.meta.dirname, '../../docs/own-protocol.md'), 'utf8');
+const manual = readFileSync(join(import.meta.dirname, '../../docs/state-machine.md'), 'utf8');
 const [seats = '', yaml = ''] = Array.from(
-  manual.slice(manual.indexOf('## Your own state machine')).matchAll(/```\w+\n(.*?)```/gs),
+  manual.matchAll(/```\w+\n(.*?)```/gs),
   ([, code]) => code,
 );
 

@@ -42,10 +42,10 @@ test("Raft with one rule changed is caught by Raft's invariants", () => {
 });
 
 test.each(Object.keys(manifest.exports).filter((path) => !/json|protocols/.test(path)))(
-  'docs/api.md has an example and every name of the export %s (else run: npm run api)',
+  'docs/exports.md has an example and every name of the export %s (else run: npm run api)',
   async (subpath) => {
     const path = subpath.replace('.', manifest.name);
-    const sections = readFileSync('docs/api.md', 'utf8').split('\n## ');
+    const sections = readFileSync('docs/exports.md', 'utf8').split('\n## ');
     const section = sections.find((text) => text.startsWith(`\`${path}\``)) ?? '';
     expect(section).toContain(`from '${path}';`);
     const names = Object.keys((await import(path)) as object);

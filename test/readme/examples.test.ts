@@ -1,6 +1,4 @@
-/**
- * The guide quotes examples: each is a file of this repository, and prints what the guide says.
- */
+/** The examples of the manual and of `init` print what they should. */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
@@ -11,20 +9,6 @@ import { subject } from '../../sim/load/run/subject.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
 import * as lock from '../examples/lock.ts';
 import { slow } from '../helpers/slow.ts';
-
-const page = 'docs/own-protocol.md';
-const guide = readFileSync(page, 'utf8');
-
-/** A file without the sentence at its top. */
-function quotable(path: string): string {
-  return readFileSync(path, 'utf8').replace(/^\/\*\*.*\*\/\n/, '');
-}
-
-test('the test of a protocol of your own is quoted as it is, and has about 20 lines', () => {
-  const example = quotable('test/examples/lock.test.ts');
-  expect(guide).toContain(`\`\`\`ts\n${example}\`\`\``);
-  expect(example.trimEnd().split('\n').length).toBeLessThanOrEqual(20);
-});
 
 const scratch = temporaryFolder();
 
@@ -38,7 +22,7 @@ test('the history of the guide has a stale read', async () => {
   expect(code).toBe(1);
 });
 
-slow('a failed property prints what the guide shows', () => {
+slow('a failed property prints its story, its files and how to repeat it', () => {
   const folder = mkdtempSync(join(tmpdir(), 'schism-readme-'));
   const scenario = {
     protocol: './test/examples/lock.ts',
@@ -54,15 +38,9 @@ slow('a failed property prints what the guide shows', () => {
   } finally {
     rmSync(folder, { recursive: true });
   }
-  const block = /(?<=prints:\n\n```text\n)[\s\S]*?(?=```)/;
-  if (process.env['UPDATE_GOLDEN'] === '1') {
-    writeFileSync(
-      page,
-      guide.replace(block, () => `${said}\n`),
-    );
-    return;
-  }
-  expect(`${said}\n`).toBe(block.exec(guide)?.[0]);
+  const golden = 'test/readme/failed-property.txt';
+  if (process.env['UPDATE_GOLDEN'] === '1') writeFileSync(golden, `${said}\n`);
+  expect(`${said}\n`).toBe(readFileSync(golden, 'utf8'));
 });
 
 slow("the README's Raft property fails with the lines that the README shows", async () => {

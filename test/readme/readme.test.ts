@@ -56,8 +56,8 @@ describe('the README', () => {
     expect(screen).toContain('npm test');
   });
 
-  test('leads to every page of the docs', () => {
-    expect(pages.filter((page) => !text.includes(`](${page})`))).toEqual([]);
+  test('leads to the first page of the manual', () => {
+    expect(text).toContain('](docs/README.md)');
   });
 
   test('leads to a manual that needs no page beside the source', () => {

@@ -1,9 +1,9 @@
 /** The pages of the site, without building it. */
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { pagesOf } from '../../scripts/site/pages.ts';
+import { pagesOf, sidebarOf } from '../../scripts/site/pages.ts';
 
 test('a protocol that no page names is in the site, with its README or a list of its files', () => {
   const root = mkdtempSync(join(tmpdir(), 'schism-site-'));
@@ -27,4 +27,23 @@ test('the site describes the regression traces and has their files', () => {
   const pages = pagesOf('.');
   expect(pages.get('traces/index.md')).toMatch(/dup-vote-count.*election-safety.*akka-raft#45/);
   expect(pages.has('public/traces/raft/dup-vote-count.msgpack')).toBe(true);
+});
+
+test('the sidebar has the five parts, and every page of the manual once', () => {
+  const parts = sidebarOf('.');
+  const listed = parts.flatMap(({ items }) => items.map(({ link }) => `${link.slice(1)}.md`));
+  // A page that has moved stays only for the messages of earlier releases.
+  const pages = readdirSync('docs')
+    .filter((name) => name.endsWith('.md') && name !== 'README.md')
+    .map((name) => `docs/${name}`)
+    .filter((page) => !readFileSync(page, 'utf8').startsWith('# Moved'));
+  expect(parts.map(({ text }) => text)).toEqual([
+    'Start',
+    'Guides',
+    'Concepts',
+    'Reference',
+    'Project',
+  ]);
+  expect(new Set(listed)).toEqual(new Set([...pages, 'CHANGELOG.md', 'CONTRIBUTING.md']));
+  expect(listed).toHaveLength(new Set(listed).size);
 });

@@ -87,6 +87,25 @@ test.each([
   expect(found).toEqual([]);
 });
 
+/** Add to this list, and never remove: a page that moves leaves a link to its new place. */
+const printedByReleases = [
+  'docs/commands.md',
+  'docs/course-contract.md',
+  'docs/strategies.md',
+  'docs/teaching.md',
+  'docs/test-your-core.md',
+  'docs/test-your-database.md',
+  'docs/wasm.md',
+  'sim/search/README.md',
+  'docs/programs.md',
+  'docs/your-class.md',
+];
+
+test('every page that a message of a release names is still there', () => {
+  const links = printedByReleases.map((link) => `[page](${link})`).join(' ');
+  expect(brokenLinks('README.md', links)).toEqual([]);
+});
+
 test('a missing file, folder or heading is noticed', () => {
   const page = 'sim/engine/README.md';
   const links = '[a](run.ts) [b](gone.ts) [c](#the-engine) [d](#gone) [e](https://example.com)';
