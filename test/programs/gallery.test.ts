@@ -7,7 +7,7 @@ import { cli, temporaryFolder } from '../cli/harness.ts';
 import { slow } from '../helpers/slow.ts';
 
 const folder = temporaryFolder();
-const file = 'docs/gallery.md';
+const file = 'scenarios/programs/found/README.md';
 const stories = /(?<=```console\n\$ npx --no schism (\S+)\n)[\s\S]*?(?=```)/g;
 
 slow('each story of the gallery is what its scenario prints, and ends as expected', async () => {

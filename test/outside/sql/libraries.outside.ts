@@ -107,7 +107,8 @@ describe.skipIf(!hasServer)('database libraries', () => {
     expect(wrong.code, wrong.text).toBe(1);
     expect(wrong.text).toMatch(error);
     // Times, waits and the process that loses depend on the seed; the statements do not.
-    const shown = readFileSync('docs/gallery.md', 'utf8').split(file)[1]?.split('```')[0] ?? '';
+    const page = readFileSync('scenarios/programs/found/README.md', 'utf8');
+    const shown = page.split(file)[1]?.split('```')[0] ?? '';
     const statements = shown.match(/→ db .*?(?=: |$)/gm) ?? [];
     expect(statements.length).toBeGreaterThan(3);
     for (const statement of statements) expect(wrong.text).toContain(statement);
