@@ -22,9 +22,9 @@ const cases: Record<string, readonly [source: string, code: number, text: string
   ],
   'passes an unbound method': [moduleWith(PING, 'receive() { this.term = 1; }'), 2, 'this.term', 2],
   'observes private fields': [
-    later('decisions.push(new (class Block { #n; get n() { return this.#n; } })())'),
+    later('decisions.push(new (class Block { height = 1; #n; get n() { return this.#n; } })())'),
     2,
-    'only private fields',
+    'a Block has private fields',
     4,
   ],
   'counts from 0': [

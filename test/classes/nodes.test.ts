@@ -14,7 +14,7 @@ const UNTIL_FOUND = ['-n3000'];
 
 function expectPass({ code, text }: Outcome): void {
   expect(code, text).toBe(0);
-  expect(text).not.toContain('never exercised');
+  expect(text).not.toContain('no run exercised');
 }
 
 function expectViolation({ code, text }: Outcome, invariant: string): void {
@@ -63,7 +63,10 @@ slow("Node's modules, callbacks and values work in a CommonJS module", async () 
 slow('no timer overtakes an earlier one, or fires early', async () => {
   const body = `const began = Date.now();
     for (const ms of [30, 10, 20]) {
-      setTimeout(() => decisions.push([ms, Date.now() - began >= ms]), ms);
+      setTimeout(() => {
+        assert.equal(decisions.push(ms), ms / 10);
+        assert.ok(Date.now() - began >= ms);
+      }, ms);
     }`;
   expectPass(await search(moduleWith(body), {}, ['-n40', '--strategy', 'random-walk']));
 });
@@ -100,6 +103,19 @@ slow('nodes share no variable, and a shared package that has one is named', asyn
   );
   expect(text).toMatch(/is not deterministic.*input 1 \(its start\): observe\(\)\.n was \d+/);
   expect(code).not.toBe(0);
+});
+
+slow('a message that differs in a replay is named', async () => {
+  mkdirSync(join(folder, 'node_modules/ids'), { recursive: true });
+  writeFileSync(
+    join(folder, 'node_modules/ids/index.js'),
+    'let n = 0; module.exports = () => ++n;',
+  );
+  const imported = "import nextId from 'ids'; export const sharedPackages = ['ids'];";
+  const body = "host.send('n1', { id: nextId() }); setTimeout(() => decisions.push(1));";
+  const { code, text } = await search(moduleWith(body, '', imported));
+  expect(text).toMatch(/is not deterministic.*in host\.send, value\.id was \d+/);
+  expect(code).toBe(3);
 });
 
 slow('answers are checked as a history, and no command arrives twice', async () => {
@@ -163,6 +179,12 @@ slow('a leader that commits nothing violates liveness', async () => {
     "{ role: host.id === 'n1' ? 'leader' : 'follower', term: 1, commitIndex: 0, log: [] }";
   const idle = moduleWith('setInterval(() => {}, 1000);', `submit() {}, observe: () => (${state})`);
   expectViolation(await search(idle, {}, ['-n20', '--strategy', 'liveness']), 'liveness/');
+});
+
+slow('the first run of a search checks liveness', async () => {
+  const state = "{ role: 'follower', term: 1, commitIndex: 0, log: [] }";
+  const idle = moduleWith('setInterval(() => {}, 1000);', `observe: () => (${state})`);
+  expectViolation(await search(idle, { invariants: ['raft/liveness'] }, ['-n1']), 'raft/liveness');
 });
 
 slow('the steps of a run grow with its length, not faster', async () => {

@@ -36,3 +36,9 @@ test('an observation is simple data, and follows a change in place', () => {
   expect(first).toEqual([{ term: 1, votes: ['n1'], data: { 7: '61' } }]);
   expect(shown([entry], first)).toMatchObject([{ votes: ['n1', 'n2'] }]);
 });
+
+test('equal sets are equal decisions, and a set of decisions keeps its order', () => {
+  const set = new Set(['b', 'a']);
+  expect(shown({ decisions: [set] })).toEqual({ decisions: [['a', 'b']] });
+  expect(shown({ decisions: set })).toEqual({ decisions: ['b', 'a'] });
+});

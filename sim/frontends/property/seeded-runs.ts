@@ -26,7 +26,7 @@ export class SeededRuns {
   private readonly test: Subject;
   private readonly portfolio: Portfolio;
   private readonly contextOf: (subject: Subject) => SearchContext;
-  /** The evidence of each property that has had the portfolio's `firstRun`. */
+  /** What has had the portfolio's `firstRun`. Without the plugin, a property has several. */
   private readonly begun = new WeakSet<Evidence>();
   private scouting: Runs | undefined;
 

@@ -18,6 +18,8 @@ export interface Owner {
   emit(output: Output): void;
   /** The result of `make`, which a replay takes from the record. An error is the user's mistake. */
   recorded<Result extends Plain>(what: string, make: (signer: Signer) => Result): Result;
+  /** `stored(value, old)`, which a replay compares with the record. */
+  copied(what: string, value: unknown, old?: Plain): Plain;
 }
 
 type Reject = (error: Error) => void;
@@ -53,7 +55,7 @@ export class HostPorts {
       nodes: restored(start.nodes, builtins) as string[],
       options: restored(start.options, builtins) as object,
       send: (to, message) => {
-        const envelope = owner.recorded('host.send', () => envelopeOf(this.bodyFor(to, message)));
+        const envelope = envelopeOf(this.bodyFor('host.send', to, message));
         owner.emit({ kind: 'send', to, envelope });
       },
       call: (to, message, timeoutMs = DEFAULT_TIMEOUT_MS) => this.call(to, message, timeoutMs),
@@ -94,14 +96,14 @@ export class HostPorts {
 
   private call(to: NodeId, message: unknown, timeoutMs: number): Promise<never> {
     const { owner, counts } = this;
+    const body = this.bodyFor('host.call', to, message);
     // A call is named by its content, so that it keeps its name when a shrink removes others.
-    const body = owner.recorded('host.call', () => {
+    const content = owner.recorded('host.call', () => {
       if (!(timeoutMs > 0 && timeoutMs < Infinity)) {
         throw new Error('the third argument must be a timeout in milliseconds');
       }
-      return this.bodyFor(to, message);
+      return hex32(contentHash([body]));
     });
-    const content = owner.recorded('host.call', () => hex32(contentHash([body])));
     const count = (counts.get(to + content) ?? 0) + 1;
     counts.set(to + content, count);
     const envelope = owner.recorded('host.call', () =>
@@ -117,17 +119,22 @@ export class HostPorts {
     });
   }
 
-  private bodyFor(to: NodeId, message: unknown): Plain {
+  private bodyFor(what: string, to: NodeId, message: unknown): Plain {
     const { nodes } = this.start;
-    if (!nodes.includes(to)) {
-      throw new Error(`there is no node ${JSON.stringify(to)}; the nodes are ${nodes.join(', ')}`);
-    }
-    if (message === undefined) throw new Error('the message is undefined');
-    return stored(message);
+    this.owner.recorded(what, () => {
+      if (!nodes.includes(to)) {
+        throw new Error(
+          `there is no node ${JSON.stringify(to)}; the nodes are ${nodes.join(', ')}`,
+        );
+      }
+      if (message === undefined) throw new Error('the message is undefined');
+      return to;
+    });
+    return this.owner.copied(what, message);
   }
 
   private write(value: unknown, resume: (() => void) | null): void {
-    this.disk = this.owner.recorded('host.disk.write', () => stored(value ?? null, this.disk));
+    this.disk = this.owner.copied('host.disk.write', value ?? null, this.disk);
     this.writes.push(resume);
     this.owner.emit({ kind: 'write', value: this.disk, barrier: resume === null });
   }

@@ -91,10 +91,13 @@ export class Inputs implements Forkable {
       live.play(step, signer);
       // An equal observation becomes the recorded object itself.
       if (live.seen !== step.seen) live.seen = shown(live.seen, step.seen) as Step['seen'];
-      if (live.seen === step.seen && live.used === length && !live.process.failure) continue;
+      const { mismatch } = live;
+      const hasSameOutputs = live.used === length && mismatch === null;
+      if (live.seen === step.seen && hasSameOutputs && !live.process.failure) continue;
       const difference =
         live.process.failure?.message ??
         differenceOf(step.seen, live.seen, 'observe()') ??
+        (mismatch && differenceOf(mismatch.first, mismatch.second, `in ${mismatch.what}, value`)) ??
         'it has sent or written something else';
       throw new NotSimulatedError(
         `${this.code.name} is not deterministic: with the same inputs, ${this.start.id} first ` +

@@ -41,6 +41,8 @@ export class LiveNode implements Owner {
   seen: Fields | null = null;
   /** How many of the step's results it has used. */
   used = 0;
+  /** In a replay: the first value that it has sent or written, and that differs from the record. */
+  mismatch: { readonly what: string; readonly first: Plain; readonly second: Plain } | null = null;
   private readonly code: ClassCode;
   private readonly start: Start;
   private readonly slots: TimerSlots;
@@ -100,6 +102,14 @@ export class LiveNode implements Owner {
       this.blame(what, (error as Error).message + currentFrames());
       throw error;
     }
+  }
+
+  copied(what: string, value: unknown, old?: Plain): Plain {
+    const isReplay = this.used < this.step.results.length;
+    const first = this.recorded(what, () => stored(value, old));
+    const second = isReplay ? stored(value, first) : first;
+    if (!Object.is(first, second)) this.mismatch ??= { what, first, second };
+    return first;
   }
 
   private expectProgress(): void {
@@ -174,7 +184,7 @@ export class LiveNode implements Owner {
   private receive(node: HostedNode, from: NodeId, request: Envelope): void {
     const reply = (value: unknown): void => {
       if (request.$call === undefined) return;
-      const envelope = this.recorded('receive', () => replyTo(request, stored(value)));
+      const envelope = replyTo(request, this.copied('receive', value));
       this.emit({ kind: 'send', to: from, envelope });
     };
     const message = restored(bodyOf(request), this.builtins);

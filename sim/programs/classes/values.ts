@@ -16,6 +16,8 @@ export interface Builtins {
 
 /** Below the engine's limit, which also counts what contains the value. */
 const DEEPEST = 60;
+/** The depth of a field of the observation, such as `decisions`. Invariants compare what is deeper. */
+const FIELD_DEPTH = 1;
 
 export class UncopyableError extends Error {}
 
@@ -34,7 +36,7 @@ export function shown(value: unknown, old?: Plain): Plain {
 }
 
 /** Replaces a value that is not plain data. Returns the value itself to have its fields copied. */
-type Replace = (value: unknown) => unknown;
+type Replace = (value: unknown, depth: number) => unknown;
 
 function copy(value: unknown, old: Plain | undefined, replace: Replace, depth: number): Plain {
   if (typeof value === 'number' || typeof value === 'string') return value;
@@ -43,7 +45,7 @@ function copy(value: unknown, old: Plain | undefined, replace: Replace, depth: n
     throw new UncopyableError(`the value contains itself, or has more than ${DEEPEST} levels`);
   }
   if (Array.isArray(value)) return copyList(value, old, replace, depth + 1);
-  const other = isOrdinary(value) ? value : replace(value);
+  const other = isOrdinary(value) ? value : replace(value, depth);
   return isFields(other)
     ? copyFields(other, old, replace, depth + 1)
     : copy(other, old, replace, depth + 1);
@@ -81,7 +83,8 @@ function copyFields(value: Fields, old: Plain | undefined, replace: Replace, dep
   let fields: Record<string, Plain> | undefined;
   let same = 0;
   const names = Object.keys(value);
-  if (names.length === 0) expectNoPrivateFields(value);
+  const isCompared = replace === simplified && depth > FIELD_DEPTH;
+  if (isCompared || names.length === 0) expectNoPrivateFields(value);
   for (const name of names) {
     const part: unknown = value[name];
     if (part === undefined || typeof part === 'function' || name === '__proto__') continue;
@@ -94,10 +97,17 @@ function copyFields(value: Fields, old: Plain | undefined, replace: Replace, dep
   return Object.freeze(fields ?? firstFields(before, oldNames, same));
 }
 
-/** All such objects would be equal, and so would always agree. */
+const PRIVATE_FIELD = /this\.#\w+\b(?!\()|PrivateField/;
+const publicClasses = new WeakSet<object>();
+
+/** Objects that differ only in private fields would have equal copies, and so would agree. */
 function expectNoPrivateFields({ constructor: Class }: object): void {
-  if (Class?.name === 'Object' || !/this\.#|PrivateField/.test(String(Class))) return;
-  throw new UncopyableError(`a ${Class.name} has only private fields: copy them, or add toJSON`);
+  if (typeof Class !== 'function' || publicClasses.has(Class)) return;
+  for (let one: unknown = Class; typeof one === 'function'; one = Object.getPrototypeOf(one)) {
+    if (!PRIVATE_FIELD.test(String(one))) continue;
+    throw new UncopyableError(`a ${Class.name} has private fields: copy them, or add toJSON`);
+  }
+  publicClasses.add(Class);
 }
 
 function firstFields(from: Fields | undefined, names: readonly string[], count: number) {
@@ -119,17 +129,24 @@ function tagged(value: unknown): unknown {
   return isFields(data) && '$' in data ? { $: 'Object', value: Object.entries(data) } : data;
 }
 
-function simplified(value: unknown): unknown {
+function simplified(value: unknown, depth: number): unknown {
   if (value === undefined) return null;
   if (typeof value === 'symbol') return value.description ?? '';
   if (typeof value === 'bigint') {
     return Number.isSafeInteger(Number(value)) ? Number(value) : String(value);
   }
   if (isBinary(value)) return hexOf(value);
-  if (types.isSet(value)) return [...value];
+  if (types.isSet(value)) return depth > FIELD_DEPTH ? sortedMembers(value) : [...value];
   if (types.isNativeError(value)) return errorFields(value);
   if (!types.isMap(value)) return asData(value);
   return Object.fromEntries([...value].map(([key, item]) => [keyText(key), item]));
+}
+
+/** Equal sets must have equal copies, in whatever order the nodes have filled them. */
+function sortedMembers(set: ReadonlySet<unknown>): unknown[] {
+  const members = [...set].map((member) => ({ member, text: keyText(member) }));
+  members.sort((a, b) => Number(a.text > b.text) - Number(a.text < b.text));
+  return members.map(({ member }) => member);
 }
 
 function keyText(key: unknown): string {
