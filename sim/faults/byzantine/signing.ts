@@ -42,7 +42,8 @@ export function placeOf(slots: readonly Slot[], { signature }: Check): number {
 export function mutableCopy<T>(value: T): T {
   if (typeof value !== 'object' || value === null || isForkable(value)) return value;
   if (Array.isArray(value)) return value.map(mutableCopy) as T;
-  const copy = { ...value } as Record<string, unknown>;
+  // A spread would get a V8 shape of its own once it is frozen; see `merged`.
+  const copy = Object.assign({}, value) as Record<string, unknown>;
   for (const key of Object.keys(copy)) {
     if (typeof copy[key] === 'object') copy[key] = mutableCopy(copy[key]);
   }

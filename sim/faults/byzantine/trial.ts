@@ -44,17 +44,18 @@ export class Trial {
   readonly hasThrown: boolean = false;
   private readonly receiver: Receiver;
   private readonly effects: TrialEffects;
-  private readonly access = new CopyOnRead();
-  private readonly state: Fields;
+  private readonly state: Fields = {};
+  /** The fields of the copy before the handler has run. */
+  private readonly initial: Fields = {};
 
   constructor(receiver: Receiver, from: string, message: AnyMessage) {
-    const isWholeCopy = isForkable(receiver.state);
     this.receiver = receiver;
     this.effects = new TrialEffects(receiver);
-    this.state = (isWholeCopy ? clone(receiver.state) : { ...receiver.state }) as Fields;
-    const state = isWholeCopy ? this.state : new Proxy(this.state, this.access);
     try {
-      receiver.protocol.onMessage[message.type]?.(state, from, message, this.effects);
+      // A proxy could copy less, but V8 would then run the handlers more slowly in every world.
+      this.state = clone(receiver.state) as Fields;
+      this.initial = { ...this.state };
+      receiver.protocol.onMessage[message.type]?.(this.state, from, message, this.effects);
     } catch (error) {
       if (isSimulatorBug(error)) throw error;
       this.hasThrown = true;
@@ -67,7 +68,8 @@ export class Trial {
 
   /** The fields to which the handler has assigned another value. */
   get assigned(): readonly string[] {
-    return this.access.assigned;
+    const { state, initial } = this;
+    return Object.keys(state).filter((field) => !Object.is(state[field], initial[field]));
   }
 
   get sent(): readonly AnyMessage[] {
@@ -76,13 +78,13 @@ export class Trial {
 
   /** The receiver's state has changed, if only by a vote in a table. */
   get isNoted(): boolean {
-    return this.assigned.length > 0 || this.access.copied.some((field) => this.hasChanged(field));
+    return this.assigned.length > 0 || !isSame(this.receiver.state, this.state, 0);
   }
 
   /** The receiver has done more than to note the message, or to repeat an answer. */
   get hasReacted(): boolean {
-    const { access, effects, receiver } = this;
-    if (access.assigned.length > 0) return true;
+    const { effects, receiver } = this;
+    if (this.assigned.length > 0) return true;
     if (effects.sent.length > 0) return this.isNoted;
     return effects.hasWritten && receiver.protocol.durable.some((field) => this.hasChanged(field));
   }
@@ -96,35 +98,14 @@ export class Trial {
 
 /** Far faster than hashing both, because a copy shares most of a state. A cycle is a change. */
 function isSame(one: unknown, other: unknown, depth: number): boolean {
-  if (one === other) return true;
+  if (Object.is(one, other)) return true;
   if (typeof one !== 'object' || typeof other !== 'object' || !one || !other) return false;
   if (depth > DEEPEST) return false;
   if (isForkable(one) && isForkable(other))
-    return isSame(one.toPlain(), other.toPlain(), depth + 1);
+    return one.version === other.version || isSame(one.toPlain(), other.toPlain(), depth + 1);
   const keys = Object.keys(one);
   if (keys.length !== Object.keys(other).length) return false;
   return keys.every((key) => isSame((one as Fields)[key], (other as Fields)[key], depth + 1));
-}
-
-/** Copies a state field by field, because a handler refuses most lies after reading very little. */
-class CopyOnRead implements ProxyHandler<Fields> {
-  readonly copied: string[] = [];
-  readonly assigned: string[] = [];
-
-  get(state: Fields, field: string): unknown {
-    if (typeof state[field] === 'object' && !this.copied.includes(field)) {
-      this.copied.push(field);
-      state[field] = clone(state[field]);
-    }
-    return state[field];
-  }
-
-  set(state: Fields, field: string, value: unknown): boolean {
-    if (value !== state[field]) this.assigned.push(field);
-    this.copied.push(field);
-    state[field] = value;
-    return true;
-  }
 }
 
 class TrialEffects implements Effects<AnyMessage, string> {
