@@ -130,6 +130,16 @@ test.each<[string, Tick]>([
   expect(searched(ticking(tick, { bounds: { repeats: 0 } }), 3, 'walks').walks).toBe(3);
 });
 
+test('a walk ends at once if its first message is huge', () => {
+  let sent = 0;
+  const tested = ticking((_state, effects) => {
+    if (effects instanceof LightEffects) sent++;
+    effects.send('n1', huge);
+  });
+  searched(tested, 3, 'walks');
+  expect(sent).toBe(3);
+});
+
 test('walks keep the bounds', () => {
   const afterRestart: Tick = (state, effects) => void (state.isWrong = effects.incarnation !== 0);
   expect(searched(ticking(afterRestart), 1, 'walks').found).not.toBeNull();

@@ -5,6 +5,7 @@
 import {
   dueAt,
   EventKind,
+  finish,
   forkWatchers,
   signAs,
   signatureCheck,
@@ -24,7 +25,7 @@ import type { Envelope, Plan, PlanStep, ScriptedCommand, Timer } from './plan.ts
 const LONGEST_US = 1_200_000_000;
 /** A protocol that floods the network must not fill the memory. */
 const MOST_MESSAGES = 20_000;
-/** Nor must huge messages, which the plan keeps. Those of one step in this many are weighed. */
+/** Nor must huge messages, which the plan keeps. One in this many is weighed. */
 const MOST_VALUES = 20_000;
 const WEIGHED_EVERY = 8;
 
@@ -60,6 +61,7 @@ export class LightWorld implements WorldView {
   status: 'running' | 'suspect' | 'abandoned';
   private readonly watchers: readonly Watcher[];
   private readonly effects: LightEffects;
+  private posted = 0;
 
   constructor(origin: Origin, parent: LightWorld | null = null) {
     const { world, liars } = origin;
@@ -208,7 +210,8 @@ export class LightWorld implements WorldView {
   }
 
   post(envelope: Envelope): void {
-    const isWeighed = this.length % WEIGHED_EVERY === 0;
+    // A fixed stride would miss every huge message of a protocol that has the same period.
+    const isWeighed = finish(this.posted++) % WEIGHED_EVERY === 0;
     const isHuge = isWeighed && weightOfValue(envelope.message, MOST_VALUES) === Infinity;
     if (isHuge || this.messages.length >= MOST_MESSAGES) return this.abandon();
     this.messages.push(envelope);
