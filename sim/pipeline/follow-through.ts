@@ -99,7 +99,7 @@ export function pastWarnings(subject: Subject, mayBeRaft = true): Subject | null
 }
 
 /** Code that relies on a skipped rule may throw or never end, which must not hide the warning. */
-export function isAftermath(error: unknown): boolean {
+export function isErrorAfterViolation(error: unknown): boolean {
   if (isSimulatorBug(error)) return false;
   return [RunError, ModuleError, NotSimulatedError].some((kind) => error instanceof kind);
 }
@@ -121,7 +121,7 @@ export async function followRun(
     const later = unlessKnown(await repeat(subject));
     return { subject, harm: later !== null && harmIn(written)(later) ? later : null };
   } catch (error) {
-    if (!isAftermath(error)) throw error;
+    if (!isErrorAfterViolation(error)) throw error;
     return { subject, harm: null };
   }
 }
@@ -169,7 +169,7 @@ export async function followThrough(
     if (!isKept) harm = continued(target, first, isWanted);
     harm ??= await searchFrom(target, isKept ? 0 : first.run, limits);
   } catch (error) {
-    if (!isAftermath(error)) throw error;
+    if (!isErrorAfterViolation(error)) throw error;
   }
   if (harm === null) return { ...unchanged, runs };
   // The search is repeated by the run that has led here.
@@ -251,7 +251,7 @@ export function firstWrongStep(trace: Trace, ran: Subject, written: Subject): Wr
     if (violation === null || !invariants.includes(violation.invariant)) return null;
     return { ...violation, isEarlyWarning: warningsIn(written).includes(violation.invariant) };
   } catch (error) {
-    if (!isAftermath(error)) throw error;
+    if (!isErrorAfterViolation(error)) throw error;
     return null;
   }
 }

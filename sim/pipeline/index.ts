@@ -6,7 +6,7 @@ export {
   followRun,
   followThrough,
   goingPast,
-  isAftermath,
+  isErrorAfterViolation,
   pastWarnings,
   warningsIn,
 } from './follow-through.ts';

@@ -59,7 +59,7 @@ export type Row = Share & {
 
 const TABLE = {
   protocols: [
-    { arm: walks, scouts: true, unless: ['liars', 'faultModel'] },
+    { arm: walks, scouts: true, unless: ['byzantine', 'faultModel'] },
     { arm: randomWalk, weight: 100, unless: ['livenessChecks'] },
     { arm: randomWalk, weight: 80, if: ['livenessChecks'] },
     { arm: liveness, weight: 20, if: ['livenessChecks'] },
@@ -76,7 +76,7 @@ const TABLE = {
     { arm: phasesLiveness, weight: 50, if: ['livenessChecks'], unless: ['clients'] },
     { arm: phases, weight: 270, if: ['livenessChecks', 'clients'] },
     { arm: phasesLiveness, weight: 130, if: ['livenessChecks', 'clients'] },
-    { arm: attack, weight: 900, if: ['liars'] },
+    { arm: attack, weight: 900, if: ['byzantine'] },
     { arm: timelines, weight: 1, if: ['longRuns'], unless: ['faultModel'] },
     // A liveness check cannot end the faults of a timeline, so a timed run outlasts them.
     { arm: timelines, weight: 70, if: ['wholePhase'], unless: ['progress'] },
@@ -84,26 +84,26 @@ const TABLE = {
     { arm: staleLeader, weight: 1500, if: ['leases'] },
 
     // A consistent deception spans many messages, so it needs a planned or a timed strategy.
-    { arm: phases, weight: 600, if: ['liars', 'clients'] },
-    { arm: phases, weight: 600, if: ['liars', 'faultModel'], unless: ['clients'] },
-    { arm: seededAdversary, weight: 600, if: ['liars'], unless: ['clients', 'faultModel'] },
-    { arm: seededAdversary, weight: 350, if: ['liars'] },
-    { arm: swarm, weight: 3, if: ['liars'] },
-    { arm: byzantineProgress, weight: 16, if: ['liars', 'toleratesLies', 'progress'] },
+    { arm: phases, weight: 600, if: ['byzantine', 'clients'] },
+    { arm: phases, weight: 600, if: ['byzantine', 'faultModel'], unless: ['clients'] },
+    { arm: seededAdversary, weight: 600, if: ['byzantine'], unless: ['clients', 'faultModel'] },
+    { arm: seededAdversary, weight: 350, if: ['byzantine'] },
+    { arm: swarm, weight: 3, if: ['byzantine'] },
+    { arm: byzantineProgress, weight: 16, if: ['byzantine', 'toleratesLies', 'progress'] },
 
     // Each aims at one shape of bug, and is worth its runs once the shallow bugs are ruled out.
     { arm: restarts, later: 300 },
     { arm: takeover, later: 80, if: ['staleReads'], unless: ['leases'] },
     { arm: takeover, later: 1500, if: ['staleReads', 'leases'] },
     // Byzantine quorums share several nodes, which chance seldom makes fail together.
-    { arm: attack, later: 300, if: ['toleratesLies'], unless: ['liars'] },
-    { arm: phasesLiveness, later: 100, if: ['liars', 'toleratesLies', 'progress'] },
+    { arm: attack, later: 300, if: ['toleratesLies'], unless: ['byzantine'] },
+    { arm: phasesLiveness, later: 100, if: ['byzantine', 'toleratesLies', 'progress'] },
 
     // Without clients, as in a paper's model, independent runs soon repeat each other.
-    { arm: turns, later: 270, unless: ['clients', 'liars'] },
-    { arm: adversary, later: 500, if: ['liars'], unless: ['clients'] },
+    { arm: turns, later: 270, unless: ['clients', 'byzantine'] },
+    { arm: adversary, later: 500, if: ['byzantine'], unless: ['clients'] },
     // The adversary checks no liveness.
-    { arm: turns, later: 500, if: ['liars', 'progress'], unless: ['clients'] },
+    { arm: turns, later: 500, if: ['byzantine', 'progress'], unless: ['clients'] },
     { arm: turns, blocks: { first: 7, every: 8 }, unless: ['clients'] },
     // With clients they do not, and a run of `turns` costs as much as about nine others.
     { arm: turns, laterEvery: 96, if: ['clients'] },
@@ -140,10 +140,10 @@ const TABLE = {
     { arm: timelines, weight: 70, if: ['wholePhase'], unless: ['progress'] },
     { arm: timelines, weight: 230, seeds: everyFourth, if: ['finalReads'] },
     { arm: staleLeader, weight: 1500, if: ['leases'] },
-    { arm: phases, weight: 600, if: ['liars'] },
-    { arm: byzantineRounds, weight: 350, if: ['liars'] },
-    { arm: swarm, weight: 3, if: ['liars'] },
-    { arm: byzantineProgress, weight: 16, if: ['liars', 'toleratesLies', 'progress'] },
+    { arm: phases, weight: 600, if: ['byzantine'] },
+    { arm: byzantineRounds, weight: 350, if: ['byzantine'] },
+    { arm: swarm, weight: 3, if: ['byzantine'] },
+    { arm: byzantineProgress, weight: 16, if: ['byzantine', 'toleratesLies', 'progress'] },
     { arm: branch, blocks: { first: 7, every: 24 } },
     { arm: coverageGuided, blocks: { first: 11, every: 16 } },
     { arm: crashPoints, blocks: { first: 5, every: 2 }, if: ['slowWrites'] },

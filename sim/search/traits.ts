@@ -40,7 +40,7 @@ export interface AboutWorld {
 /** The conditions in the rows of the table. */
 export const TRAITS = {
   clients: (world) => world.hasClients,
-  liars: (world) => world.mayLie,
+  byzantine: (world) => world.mayLie,
   toleratesLies: (world) => world.toleratesLies,
   leases: (world) => world.leansOnClocks,
   staleReads: (world) => world.mayServeStale,

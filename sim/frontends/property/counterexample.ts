@@ -17,7 +17,7 @@ import { firstWrongStepText, shrinkText } from '../../report/index.ts';
 import { withStory } from '../../trace/index.ts';
 import { GeneratedScenario } from './generated.ts';
 import { InconclusiveError } from './evidence.ts';
-import { blamedIn, inquiryOf } from './holds.ts';
+import { blamedIn, runContextOf } from './holds.ts';
 import { keepRegression } from './regressions.ts';
 import { describeSchedule, Schedule } from './schedule.ts';
 
@@ -43,7 +43,7 @@ export function throwCounterexample<T>(details: fc.RunDetails<T>, folder: string
   const told = run instanceof Schedule ? scheduleText(run, place) : scenarioText(run, place);
   const said = messageOf(details);
   // `toHold` has the whole run in its message, and test runners print the cause of an error.
-  const addsNothing = said === RETURNED_FALSE || said === inquiryOf(run).matcherMessage;
+  const addsNothing = said === RETURNED_FALSE || said === runContextOf(run).matcherMessage;
   const own = said === RETURNED_FALSE ? 'The property returned false' : said.split('\n')[0];
   const others = values.filter((one) => one !== value).map((one) => fc.stringify(one));
   const rows = [
@@ -104,7 +104,7 @@ function scenarioText(run: GeneratedScenario, place: (kept: Recording) => Place)
   const paths = writeArtifacts(artifacts, place(kept), style);
   const story = storyData === null ? '' : `\n${formatStory(storyData, style)}`;
   const files = paths === null ? notes.join('') : keptText(paths, style);
-  const step = firstWrongStep(kept.trace, run.subject, inquiryOf(run).written);
+  const step = firstWrongStep(kept.trace, run.subject, runContextOf(run).written);
   const note = step === null ? '' : `\n${firstWrongStepText(step)}`;
   return { run: `${scenario}${rareText(rareNeeds(kept.trace))}${story}${note}`, files };
 }

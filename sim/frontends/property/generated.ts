@@ -9,7 +9,7 @@ import type { ProtocolModule, Subject, SubjectInput } from '../../load/run/index
 import { formatProblems } from '../../scenario/index.ts';
 import { runScenario, type ScenarioRun } from '../../trace/index.ts';
 import { recordWholeRun, type Recording } from '../../pipeline/index.ts';
-import { blamedIn, holdsIn, inquiryOf, openInquiry } from './holds.ts';
+import { blamedIn, holdsIn, runContextOf, createRunContext } from './holds.ts';
 import { withStoryOf } from './story.ts';
 import { subject } from './subject.ts';
 
@@ -22,7 +22,7 @@ export class GeneratedScenario {
   constructor(input: SubjectInput | Subject | string, seed: string, module?: ProtocolModule) {
     this.subject = typeof input === 'object' && 'prepare' in input ? input : subject(input, module);
     this.seed = seed;
-    openInquiry<GeneratedScenario>(this, (change) => {
+    createRunContext<GeneratedScenario>(this, (change) => {
       const changed = change(this.subject);
       return changed && new GeneratedScenario(changed, seed);
     });
@@ -42,7 +42,7 @@ export class GeneratedScenario {
   get run(): ScenarioRun {
     if (this.done === null) {
       this.done = runScenario(this.subject.prepare(this.seed));
-      inquiryOf(this).evidence?.addRun(this.subject, this.done.world);
+      runContextOf(this).evidence?.addRun(this.subject, this.done.world);
     }
     return this.done;
   }

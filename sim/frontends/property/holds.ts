@@ -10,7 +10,7 @@ import type { Reason, Subject } from '../../load/run/index.ts';
 import {
   checkingOnly,
   goingPast,
-  isAftermath,
+  isErrorAfterViolation,
   warningsIn,
   type Recording,
 } from '../../pipeline/index.ts';
@@ -28,7 +28,7 @@ export interface Run {
 type Change = (subject: Subject) => Subject | null;
 
 /** What a run needs in order to answer `holds`. It is kept apart from the public classes. */
-interface Inquiry<T extends Run> {
+interface RunContext<T extends Run> {
   /** The subject of the test. That of the run also skips the invariants that it has gone past. */
   written: Subject;
   /** Set if the values of the arbitrary differ in the invariants that they check. */
@@ -46,38 +46,38 @@ interface Inquiry<T extends Run> {
   matcherMessage?: string;
 }
 
-const inquiries = new WeakMap<Run, Inquiry<Run>>();
+const runContexts = new WeakMap<Run, RunContext<Run>>();
 
 /** The constructor of a run calls this. */
-export function openInquiry<T extends Run>(run: T, repeat: Inquiry<T>['repeat']): void {
-  inquiries.set(run, { written: run.subject, repeat });
+export function createRunContext<T extends Run>(run: T, repeat: RunContext<T>['repeat']): void {
+  runContexts.set(run, { written: run.subject, repeat });
 }
 
-export function inquiryOf<T extends Run>(run: T): Inquiry<T> {
-  return inquiries.get(run) as Inquiry<T>;
+export function runContextOf<T extends Run>(run: T): RunContext<T> {
+  return runContexts.get(run) as RunContext<T>;
 }
 
 /** Marks a run as one of the test that has the subject `written`. */
 export function belongingTo<T extends Run>(written: Subject, run: T): T {
-  inquiryOf(run).written = written;
+  runContextOf(run).written = written;
   return run;
 }
 
 /** The run to shrink, tell and save if a property fails for this value. */
 export function blamedIn<T extends Run>(value: T): T {
-  return inquiryOf(value).blamed ?? value;
+  return runContextOf(value).blamed ?? value;
 }
 
 export function holdsIn(value: Run, invariant: string | undefined): boolean {
   if (invariant === undefined && value.violation === null) return true;
   const failing = invariant === undefined ? value : failingRun(value, invariant);
-  if (failing !== null) inquiryOf(value).blamed = failing;
+  if (failing !== null) runContextOf(value).blamed = failing;
   return failing === null;
 }
 
 /** The first run of a value that violates the invariant, or in which a handler throws. */
 export function failingRun<T extends Run>(value: T, invariant: string): T | null {
-  const { written, source, others, evidence } = inquiryOf(value);
+  const { written, source, others, evidence } = runContextOf(value);
   if (value.violation?.invariant === invariant) return value;
   const test = source?.subject ?? written;
   if (!checkedIn(test).includes(invariant)) {
@@ -111,7 +111,7 @@ function followToEnd<T extends Run>(first: T, invariant: string): T | null {
     passed.add(ending);
     // Only generated runs count as evidence; the candidates of a shrink do not.
     if (run === null && invariant !== handlersDoNotThrow.id) {
-      inquiryOf(first).evidence?.addGap(endedEarly(invariant, ending));
+      runContextOf(first).evidence?.addGap(endedEarly(invariant, ending));
     }
   }
   return null;
@@ -122,9 +122,9 @@ function hasOnlyOtherWarnings(run: Run, asked: string): boolean {
   if (run.violation === null || run.subject.scenario.skip?.includes(asked)) return false;
   const warnings = warningsIn(run.subject);
   if (warnings.includes(asked) || !warnings.includes(run.violation.invariant)) return false;
-  const inquiry = inquiryOf(run);
-  inquiry.isHarmless ??= repeated(run, (one) => goingPast(one, warnings))?.violation === null;
-  return inquiry.isHarmless;
+  const runContext = runContextOf(run);
+  runContext.isHarmless ??= repeated(run, (one) => goingPast(one, warnings))?.violation === null;
+  return runContext.isHarmless;
 }
 
 function onwardFrom<T extends Run>(run: T, ending: string, asked: string): T | null {
@@ -134,18 +134,18 @@ function onwardFrom<T extends Run>(run: T, ending: string, asked: string): T | n
 }
 
 function repeated<T extends Run>(run: T, change: Change): T | null {
-  const inquiry = inquiryOf(run);
+  const runContext = runContextOf(run);
   try {
-    const again = inquiry.repeat(change);
+    const again = runContext.repeat(change);
     if (again === null) return null;
-    inquiryOf(again).evidence = inquiry.evidence;
+    runContextOf(again).evidence = runContext.evidence;
     // A run is performed on first access, which has to happen inside this block.
     void again.world;
-    return belongingTo(inquiry.written, again);
+    return belongingTo(runContext.written, again);
   } catch (error) {
     if (isSimulatorBug(error)) throw error;
     // Protocols and monitors may rely on the invariant that is now skipped.
-    if (isAftermath(error) || error instanceof AssertionError) return null;
+    if (isErrorAfterViolation(error) || error instanceof AssertionError) return null;
     throw error;
   }
 }

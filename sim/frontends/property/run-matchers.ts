@@ -3,7 +3,7 @@
  */
 import type { EndReason, Violation } from '../../engine/index.ts';
 import { GeneratedScenario } from './generated.ts';
-import { blamedIn, inquiryOf } from './holds.ts';
+import { blamedIn, runContextOf } from './holds.ts';
 import { Schedule } from './schedule.ts';
 
 type Verdicts = readonly { readonly id: string; readonly outcome: string }[];
@@ -48,7 +48,7 @@ export const runMatchers = {
       pass,
       message: () => {
         const message = failureMessage(run, `${invariant ?? 'every invariant'} ${to(pass)} hold`);
-        if (failing !== null && isOwn(failing)) inquiryOf(failing).matcherMessage = message;
+        if (failing !== null && isOwn(failing)) runContextOf(failing).matcherMessage = message;
         return message;
       },
     };

@@ -23,7 +23,7 @@ import { evidenceFor } from './assertion.ts';
 import type { Source } from './evidence.ts';
 import { forgetEvidence } from './value-log.ts';
 import type { Shrinks } from './versions.ts';
-import { inquiryOf } from './holds.ts';
+import { runContextOf } from './holds.ts';
 import { PROPERTY_OPTIONS, readOptions, warnOfUnknown, type PropertyOptions } from './options.ts';
 import { KeptFailures } from './regressions.ts';
 import { withOptions, withTimeline, type Failure, type TestOptions } from '../../pipeline/index.ts';
@@ -111,9 +111,9 @@ class ScenarioArbitrary extends Drafted<Draft, GeneratedScenario> {
     const evidence = evidenceFor(this.source, mrng, bias);
     const [first, ...others] = this.kept?.runsFor(mrng, bias, evidence) ?? [];
     const drawn = super.generate(mrng);
-    inquiryOf(drawn.value).evidence = evidence;
+    runContextOf(drawn.value).evidence = evidence;
     if (first === undefined) return this.adopt(drawn);
-    inquiryOf(first).others = () => [...others, drawn.value];
+    runContextOf(first).others = () => [...others, drawn.value];
     // A kept failure is shrunk already, and has no draft.
     return this.adopt(new fc.Value(first, null));
   }
@@ -124,7 +124,7 @@ class ScenarioArbitrary extends Drafted<Draft, GeneratedScenario> {
   }
 
   private adopt(generated: fc.Value<GeneratedScenario>): fc.Value<GeneratedScenario> {
-    inquiryOf(generated.value).source = this.source;
+    runContextOf(generated.value).source = this.source;
     this.kept?.own(generated.value);
     return generated;
   }

@@ -19,7 +19,7 @@ import type {
 import type { Subject } from '../../load/run/index.ts';
 import { variantOf, type Variant } from '../../search/shrink/index.ts';
 import { findOldest, followSteps, wantedOf, type Step } from '../../trace/index.ts';
-import { blamedIn, holdsIn, inquiryOf, openInquiry } from './holds.ts';
+import { blamedIn, holdsIn, runContextOf, createRunContext } from './holds.ts';
 import { withStoryOf } from './story.ts';
 
 /** The outcome of a run. Its events are recorded only on demand. */
@@ -63,7 +63,7 @@ export class Schedule {
     this.chosen = variant;
     this.given = 'steps' in from ? from.steps : null;
     this.known = 'outcome' in from ? from.outcome : null;
-    openInquiry<Schedule>(this, (change) => {
+    createRunContext<Schedule>(this, (change) => {
       const changed = change(subject);
       if (changed === null || variantWorld(changed, this.variant, seed, null) === null) return null;
       return new Schedule(changed, seed, { steps: this.given ?? this.steps }, this.variant);
@@ -158,7 +158,7 @@ export function describeSchedule(schedule: Schedule): SavedFailure | null {
   const failure = schedule.caught();
   if (failure === null) return null;
   const { variant, minimized } = schedule;
-  const { written } = inquiryOf(schedule);
+  const { written } = runContextOf(schedule);
   return describe(minimized ?? { failure: { ...failure, variant }, shrunk: null }, written);
 }
 

@@ -12,7 +12,7 @@ import { evidenceFor } from './assertion.ts';
 import { warn, type Source } from './evidence.ts';
 import { forgetEvidence } from './value-log.ts';
 import type { Shrinks } from './versions.ts';
-import { belongingTo, blamedIn, failingRun, inquiryOf } from './holds.ts';
+import { belongingTo, blamedIn, failingRun, runContextOf } from './holds.ts';
 import { PROPERTY_OPTIONS, readOptions, type PropertyOptions } from './options.ts';
 import { keepRegression, KeptFailures } from './regressions.ts';
 import { Schedule, scheduleOf } from './schedule.ts';
@@ -112,7 +112,7 @@ function firstFailing(kept: readonly Schedule[], fresh: Iterator<Schedule, void>
     value = next.value;
   }
   const failing = kept.slice(1);
-  inquiryOf(value).others = function* () {
+  runContextOf(value).others = function* () {
     yield* failing;
     for (let next = fresh.next(); next.done !== true; next = fresh.next()) {
       if (next.value.violation === null) continue;
@@ -128,7 +128,7 @@ function shortestOf(run: Schedule): Schedule | null {
   try {
     const failure = run.caught();
     const shortest = failure && scheduleOf(run.minimized ?? minimizeNow(failure));
-    return shortest && belongingTo(inquiryOf(run).written, shortest);
+    return shortest && belongingTo(runContextOf(run).written, shortest);
   } catch (error) {
     if (isSimulatorBug(error)) throw error;
     warn(`the shrinker failed with ${String(error)}`);
@@ -141,8 +141,8 @@ function* candidates(value: Schedule): Generator<fc.Value<Schedule>> {
   const shortest = shortestOf(run);
   if (shortest !== null) {
     // fast-check follows a `path` without calling the predicate, so the invariant is not known yet.
-    if (inquiryOf(value).blamed === undefined) {
-      inquiryOf(shortest).others = (invariant) => {
+    if (runContextOf(value).blamed === undefined) {
+      runContextOf(shortest).others = (invariant) => {
         const failing = failingRun(value, invariant);
         return failing === null ? [] : [shortestOf(failing) ?? failing];
       };
@@ -156,7 +156,7 @@ function* candidates(value: Schedule): Generator<fc.Value<Schedule>> {
     for (let end = steps.length; end > 0; end -= size) {
       const rest = [...steps.slice(0, Math.max(0, end - size)), ...steps.slice(end)];
       const candidate = new Schedule(run.subject, run.seed, { steps: rest }, run.variant);
-      yield new fc.Value(belongingTo(inquiryOf(run).written, candidate), undefined);
+      yield new fc.Value(belongingTo(runContextOf(run).written, candidate), undefined);
     }
   }
 }

@@ -13,7 +13,7 @@ import { SCOUT_EVERY, SearchContext, SHARED_SEED, strategiesOfSeed } from '../..
 import type { Portfolio, Runs, Scope, SearchStrategy } from '../../search/index.ts';
 import { UsageError } from '../../support/io/index.ts';
 import type { Evidence } from './evidence.ts';
-import { belongingTo, inquiryOf } from './holds.ts';
+import { belongingTo, runContextOf } from './holds.ts';
 import { Schedule } from './schedule.ts';
 
 interface SearchChoice {
@@ -99,10 +99,10 @@ export class SeededRuns {
       };
     };
     const schedule = new Schedule(subject, worldSeed, { outcome: { world, violation, tell } });
-    const inquiry = inquiryOf(schedule);
-    inquiry.evidence = evidence;
+    const runContext = runContextOf(schedule);
+    runContext.evidence = evidence;
     // The recorded steps end at the violation. Only the strategy knows how the run goes on.
-    inquiry.repeat = (change) => {
+    runContext.repeat = (change) => {
       const changed = change(untuned);
       return changed && this.play(changed, strategy, runSeed, evidence);
     };

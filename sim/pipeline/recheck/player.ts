@@ -5,7 +5,7 @@ import { nodeKindOf, type Prepared } from '../../scenario/index.ts';
 import { StepNotes } from '../../search/index.ts';
 import { runInSlices } from '../../trace/index.ts';
 import type { Failure } from '../failure.ts';
-import { goingPast, isAftermath, warningsIn } from '../follow-through.ts';
+import { goingPast, isErrorAfterViolation, warningsIn } from '../follow-through.ts';
 import { prepareWith } from '../notes.ts';
 import type { Work } from '../shrink/play.ts';
 
@@ -48,7 +48,7 @@ export class Player {
         subject = this.past(failure);
       }
     } catch (error) {
-      if (others.length === 0 || !isAftermath(error)) throw error;
+      if (others.length === 0 || !isErrorAfterViolation(error)) throw error;
     }
     const warnings = warningsIn(candidate.subject);
     const harm = others.find(({ violation }) => !warnings.includes(violation.invariant));

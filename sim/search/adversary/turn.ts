@@ -13,6 +13,8 @@ import { EPOCH_STEPS, FOLLOW_UP, PERCENT, RARE_EFFECT, type Style } from './styl
 
 /** A node that is behind times out at most this often to catch up. */
 const MOST_TIMEOUTS = 8;
+/** Old messages are more welcome to a quiet side, whose turn would otherwise end. */
+const QUIET_RELEASE_FACTOR = 2;
 
 export class Turn {
   private readonly position: Position;
@@ -116,7 +118,7 @@ export class Turn {
     if (dice.percent(style.lieWhenQuiet) && this.lieTo(receivers)) return true;
     this.mayAskLeaders();
     if (this.isQuiet) this.fireShortTimers();
-    if (this.isQuiet && dice.percent(2 * style.release)) this.resume();
+    if (this.isQuiet && dice.percent(QUIET_RELEASE_FACTOR * style.release)) this.resume();
     return !this.isQuiet;
   }
 
