@@ -209,12 +209,13 @@ export class LightWorld implements WorldView {
     if (!this.isOver) this.ask('atStop');
   }
 
+  /** A huge message stays in `messages`, so that the caller can tell what its walks cost. */
   post(envelope: Envelope): void {
+    if (this.messages.length >= MOST_MESSAGES) return this.abandon();
+    this.messages.push(envelope);
     // A fixed stride would miss every huge message of a protocol that has the same period.
     const isWeighed = finish(this.posted++) % WEIGHED_EVERY === 0;
-    const isHuge = isWeighed && weightOfValue(envelope.message, MOST_VALUES) === Infinity;
-    if (isHuge || this.messages.length >= MOST_MESSAGES) return this.abandon();
-    this.messages.push(envelope);
+    if (isWeighed && weightOfValue(envelope.message, MOST_VALUES) === Infinity) this.abandon();
   }
 
   abandon(): void {
