@@ -41,7 +41,7 @@ export function distinctText(all: readonly SavedFailure[], firstSeed?: number): 
     const message = printable(violation.message);
     const run = found?.run ?? 0;
     const details = [
-      `found in run ${run + 1}`,
+      `found in run ${found?.runsMade ?? run + 1}`,
       `${lengthOf(saved)} events`,
       shrunk?.isMinimal === false && 'partly shrunk',
       needsText(saved),

@@ -116,11 +116,12 @@ async function findNew(
     const least = Math.max(LEAST_SHRINK_EVENTS, LEAST_RUNS * next.found.steps.length);
     const budget = mayBeFirst ? {} : { budget: Math.max(least * workPerEvent, work / 2) };
     const shrink = { ...options.shrink, ...budget };
-    last = await minimizeFound(target, next.found, { ...options, shrink });
+    done += next.runs;
+    const found = { ...next.found, runsMade: done };
+    last = await minimizeFound(target, found, { ...options, shrink });
     const isReal = !(await disappearsWithHostMath(last.failure, options.signal));
     if (!isReal || !insert(failures, last))
       repeated.push({ ...seenOf(last), needs: [], fromUs: 0 });
-    done += next.runs;
   }
   const rank = (one: ShrunkFailure) => Number(!isOwnRule(violationOf(one).invariant));
   return { totals, failures: failures.toSorted((a, b) => rank(a) - rank(b)) };

@@ -127,7 +127,7 @@ export function shrinkText(reported: Reported): string {
   const lines = [
     shrunkLine(reported),
     reported.told && toldLine(reported.told),
-    found && `Found in run ${number(found.run + 1)} (strategy: ${found.arm})`,
+    found && `Found in run ${number(found.runsMade ?? found.run + 1)} (strategy: ${found.arm})`,
     lengths.length > 1 && `Lengths of ${lengths.length} violations: ${lengths.join(' ')}`,
     kept?.hasSchedule === false &&
       'No scenario saved: some steps of the trace cannot be written as a schedule',
@@ -174,8 +174,8 @@ export function keptText(paths: ArtifactPaths, { call }: Style): string {
 }
 
 const TWO_RUNS =
-  'The story and the .told files are of one run. The other files are of a different run, ' +
-  'in which every event is on time.';
+  'HTML, Markdown, Logs, Replay and Explain show the shortest run. ' +
+  'Trace, Scenario and Test have a run of the same failure in which no event is delayed.';
 
 /** Prefixes the rule's title, because a user's message may not name its rule. */
 function headline({ violation: { invariant, message }, title }: Reported): string {
@@ -195,7 +195,7 @@ const ROUGH = '; a shorter run may exist';
 
 function toldLine({ shrunk: { steps, isMinimal } }: Told): string {
   const result = isMinimal ? 'each event is needed' : STOPPED;
-  return `Told in ${count(steps.length, 'event')}, with slow nodes; ${result}`;
+  return `Shortest run: ${count(steps.length, 'event')}, if events may be delayed; ${result}`;
 }
 
 function shrunkLine(reported: Reported): string {

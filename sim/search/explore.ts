@@ -45,6 +45,8 @@ export interface Account {
 /** A run that violates an invariant. */
 export interface Found {
   readonly run: number;
+  /** The runs made up to this one, if the search has skipped numbers. Default: `run + 1`. */
+  readonly runsMade?: number;
   readonly arm: string;
   /** The seed that was passed to `makeWorld`, to recreate the world for a replay. */
   readonly worldSeed: string;

@@ -115,14 +115,12 @@ export function explainText(
   return `${lines.join('\n')}\n`;
 }
 
-/** The heading of the causal chain. The violating event itself is not counted. */
+/** The heading of the causal chain. */
 export function beforeText(trace: Trace, { violation, chain }: Explanation): string {
-  const moment = momentOf(trace, violation);
-  if (moment === 'start') return 'nothing happened before it';
-  const before = chain.filter((index) => moment === 'end' || index !== violation.event);
+  if (momentOf(trace, violation) === 'start') return 'nothing happened before it';
   const hasRequest = chain.some((index) => trace.events[index]?.fault?.kind === 'request');
   return (
-    `${before.length} of ${trace.events.length} events lead to the violation; ` +
+    `${chain.length} of ${trace.events.length} events lead to the violation; ` +
     `a<-b: a receives from b; the rest are ${hasRequest ? 'requests, ' : ''}` +
     'timers, disk writes and faults'
   );

@@ -86,10 +86,12 @@ export function noteLines({ shrunk }: Finding): string[] {
 }
 
 export function labelOf({ isExpected, novelty }: Reviewed): string {
-  return isExpected ? 'expected' : novelty;
+  if (isExpected) return 'expected';
+  // To the reader, `known` is the list of accepted failures.
+  return novelty === 'known' ? 'recurring' : novelty;
 }
 
-/** `3 findings (1 new, 2 known) from 812 failing runs; 1 gone` */
+/** `3 findings (1 new, 2 recurring) from 812 failing runs; 1 gone` */
 export function tallyText({ findings, gone, summary }: Review): string {
   const labels = findings.map(labelOf);
   const parts = [...new Set(labels)].map(

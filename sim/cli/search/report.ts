@@ -70,6 +70,8 @@ export function verdictLine(verdict: Verdict, session: Session): string {
   return verdictText(verdict, passed, session);
 }
 
+const ONLY_IN_TIMED_RUNS = 'pauses, clock faults, disk faults and realistic timing';
+
 /** What the search covered, and what it did not. */
 function explored({ totals, plan, saved }: SearchResult): string {
   const timed = ['swarm', 'timelines', 'aimed', 'paced', 'leader-changes'].reduce(
@@ -97,10 +99,12 @@ function explored({ totals, plan, saved }: SearchResult): string {
         : isInTime
           ? 'longer runs, more faults; late or lost messages, which the protocol assumes never ' +
             'occur'
-          : 'longer runs, more faults; pauses, clock faults, disk faults and realistic timing' +
-            (timed === 0 ? '' : ` (the last four were tried in only ${count(timed, 'run')})`),
+          : `longer runs, more faults${timed === 0 ? `; ${ONLY_IN_TIMED_RUNS}` : ''}`,
     ],
   ];
+  if (timed > 0 && !hasModel && !isInTime) {
+    rows.push(['Seldom', `${ONLY_IN_TIMED_RUNS}: in ${count(timed, 'run')}`]);
+  }
   const { world } = begin(plan.subject, plan.seed);
   const ending = endingIn(world);
   if (ending.length > 0 && !hasModel) {

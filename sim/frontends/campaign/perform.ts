@@ -62,7 +62,8 @@ function identityOf(violation: Violation): Pick<Failure, 'kind' | 'key' | 'legac
   };
 }
 
-const OTHER_RUN = '  The saved files are of a different run, in which every event is on time.\n';
+const OTHER_RUN =
+  '  The saved files have a run of the same failure in which no event is delayed.\n';
 
 export function shrunkRecord(shortest: ShrunkFailure, subject: Subject): Shrunk {
   const saved = describe(shortest, subject);

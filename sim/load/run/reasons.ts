@@ -84,7 +84,7 @@ export const MESSAGES = {
     'check that writes are stored, and let a client read the same keys later'],
   'liveness-untested': ['no run gave {invariants} enough time without faults;',
     'end the faults earlier, raise the duration, or allow more runs'],
-  'never-exercised': ['no run exercised {invariants}: `judged` stayed false;',
+  'never-exercised': ['no run exercised {invariants}: there was never anything to check;',
     'add the faults or requests that exercise it, or `skip` it'],
   'plugin-missing': [
     "a strict property ran under fast-check 5 without Schism's plugin, so it has no evidence;",
