@@ -5,9 +5,6 @@ import type { Signer } from './host.ts';
 import { inputText, type Inputs } from './inputs.ts';
 import type { Input, Output } from './step.ts';
 
-/** The profiler misses code that V8 has optimized before it began. */
-const PROFILES = 3;
-
 interface Taking {
   readonly inputs: Inputs;
   readonly input: Input;
@@ -62,17 +59,14 @@ function explainTimeout(): string {
   const slow = 'a run does not end in time: look for an infinite loop, or shorten the duration';
   if (current === null) return slow;
   const { inputs, input, wall, steady, signer } = current;
-  let place: string | null = null;
   let hasEnded = false;
   const takeAgain = (): void => {
     inputs.fork().take(input, wall, steady, signer);
     hasEnded = true;
   };
-  for (let tries = 0; place === null && tries < PROFILES; tries++) {
-    inputs.live = inputs.replay(signer);
-    place = placeOfLoop(takeAgain);
-    if (hasEnded) return slow;
-  }
+  inputs.live = inputs.replay(signer);
+  const place = placeOfLoop(takeAgain, true);
+  if (hasEnded) return slow;
   return (
     `${place ?? inputs.code.file}: ${inputs.start.id} does not return from ${inputText(input)}: ` +
     'is there an infinite loop?'

@@ -16,7 +16,7 @@ export interface Builtins {
 
 /** Below the engine's limit, which also counts what contains the value. */
 const DEEPEST = 60;
-/** The depth of a field of the observation, such as `decisions`. Invariants compare what is deeper. */
+/** The depth of an observed field, such as `decisions`. Invariants compare what is deeper. */
 const FIELD_DEPTH = 1;
 
 export class UncopyableError extends Error {}

@@ -95,12 +95,14 @@ function cutOff(explain: () => string): NotSimulatedError {
  * Profiles `work`, which never ends. Returns a place such as `worker.ts:12`, or null if none is in
  * the user's code.
  */
-export function placeOfLoop(work: () => void): string | null {
+export function placeOfLoop(work: () => void, deoptimizes: boolean): string | null {
   const session = new Session();
   session.connect();
   let profile: Profiler.Profile | null = null;
   try {
     session.post('Profiler.enable');
+    // The profiler misses a loop that V8 has already optimized. This call discards such code.
+    if (deoptimizes) session.post('Profiler.startPreciseCoverage', { callCount: true });
     session.post('Profiler.start');
     endsWithin(limits.profile, work);
     session.post('Profiler.stop', (_error, result) => {

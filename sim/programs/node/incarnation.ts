@@ -141,7 +141,7 @@ export class Incarnation extends RecordedProcess<Origin, Tick> implements Proces
     for (let tries = 0; place === null && tries < 3; tries++) {
       const it = realm.create(options, silentWorld);
       this.repeat(it);
-      place = placeOfLoop(() => runTick(this.origin, it, input, moment));
+      place = placeOfLoop(() => runTick(this.origin, it, input, moment), tries > 0);
     }
     const outputs = new Outputs(cache.nameOf);
     const where = place === null ? '' : `${place}: `;
