@@ -78,6 +78,14 @@ slow.each([
   expect(keysIn(worse)).toEqual(['order # is listed twice']);
 });
 
+slow('a further failure is numbered by the runs that were made', async () => {
+  const path = scenario(MAY_LOSE + DOUBLES);
+  const report = await cli(['search', path, ...budget, '--out', out]);
+  const runs = [...report.out.matchAll(/found in run (\d+)/g)].map(([, run]) => Number(run));
+  expect(new Set(runs).size).toBe(2);
+  expect(Math.max(...runs)).toBeLessThanOrEqual(12);
+});
+
 slow('the printed entry accepts its failure and its regression file', async () => {
   const text = scenarioText(MAY_LOSE, []);
   const path = file('yaml', text);
