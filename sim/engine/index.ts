@@ -124,3 +124,4 @@ export { leftOf, spend, type StatedBounds } from './stated-bounds.ts';
 export { noteOmittedDecisions, omitsDecisions } from './omitted-fields.ts';
 export { copierOf, type Copier } from './nodes/copier.ts';
 export type { Draws } from './choices/draws.ts';
+export type { ShownOperation } from './monitor.ts';

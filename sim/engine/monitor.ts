@@ -13,6 +13,20 @@ export interface Fact {
   readonly event?: number;
 }
 
+/** A client's operation, as the violation of a history shows it. Times are in microseconds. */
+export interface ShownOperation {
+  readonly client: string;
+  /** The request and its result, without the client: `read 4 → null`. */
+  readonly text: string;
+  readonly outcome: 'ok' | 'fail' | 'info';
+  readonly invokedAt: number;
+  /** Null while it is open, or if its outcome is unknown. */
+  readonly completedAt: number | null;
+  readonly invokeEvent?: number;
+  readonly completeEvent?: number;
+  readonly isInConflict: boolean;
+}
+
 /** A violation of an invariant, as plain data. */
 export interface Violation {
   /** The invariant's id, `raft/election-safety`. */
@@ -28,6 +42,10 @@ export interface Violation {
   readonly witness?: Plain;
   /** Tells the failures of one invariant apart. Traces up to version 0.5.0 lack it. */
   readonly key?: string;
+  /** The key that version 0.6.0 gave it, if that was another. Stored files still have that one. */
+  readonly formerKey?: string;
+  /** Of a history: the operations in conflict and the nearest on their keys, by invocation. */
+  readonly operations?: readonly ShownOperation[];
   /** Set if the scenario lists it under `known`. It has ended the run, but fails no test. */
   readonly isKnown?: true;
 }
@@ -42,6 +60,9 @@ export interface Finding {
   readonly witness?: Plain;
   /** The same for each run with this bug. Default: the message without its values. */
   readonly key?: string;
+  /** See `Violation`. */
+  readonly formerKey?: string;
+  readonly operations?: readonly ShownOperation[];
   /** Of a crash. The `message` of an entry of `known` may be a part of it. */
   readonly stack?: string;
   /** Further findings of the same moment. The first of all that is not known is reported. */

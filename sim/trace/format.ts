@@ -127,6 +127,21 @@ export const violationSchema = z.object({
   ),
   witness: plain.optional(),
   key: z.string().optional(),
+  formerKey: z.string().optional(),
+  operations: z
+    .array(
+      z.object({
+        client: z.string(),
+        text: z.string(),
+        outcome: z.enum(['ok', 'fail', 'info']),
+        invokedAt: z.number(),
+        completedAt: z.number().nullable(),
+        invokeEvent: z.int().optional(),
+        completeEvent: z.int().optional(),
+        isInConflict: z.boolean(),
+      }),
+    )
+    .optional(),
   isKnown: z.literal(true).optional(),
 });
 
