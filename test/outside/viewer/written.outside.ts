@@ -47,6 +47,19 @@ describe.skipIf(chromiumPath === null)('the page', () => {
     expect(complaints).toEqual([]);
   });
 
+  test("of a history's violation has bars, and room for a dozen events", async () => {
+    await cli(['scenarios/raft/stale-read.yaml', '--out', trace]);
+    const { page, complaints } = await view();
+    await page.setViewportSize({ width: 1366, height: 768 });
+    const bars = page.locator('.operations .in-conflict .bar');
+    const write = await bars.first().boundingBox();
+    const read = await bars.last().boundingBox();
+    expect(Number(write?.x) + Number(write?.width)).toBeLessThan(Number(read?.x));
+    const diagram = await page.locator('[role=grid]').boundingBox();
+    expect(768 - Number(diagram?.y)).toBeGreaterThanOrEqual(40 + 12 * 24);
+    expect(complaints).toEqual([]);
+  });
+
   test.each([
     { what: 'module', text: scenario, type: 'Grant' },
     { what: 'compiled core', text: compiled, type: 'Update' },

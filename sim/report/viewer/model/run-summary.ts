@@ -63,6 +63,8 @@ export class RunSummary {
   readonly marks: Mark[] = [];
   readonly faults: number[] = [];
   readonly operations: Operation[] = [];
+  /** The actors that have had an event, or that a message or a fault was meant for. */
+  readonly participants = new Set<number>();
   readonly sql = new SqlLog();
   /** For each Byzantine node, by name, the event from which it may lie. */
   readonly byzantineFrom = new Map<string, number>();
@@ -82,6 +84,7 @@ export class RunSummary {
   }
 
   add(event: TraceEvent): void {
+    this.addParticipants(event);
     if (event.changes !== undefined) this.addChanges(event);
     if (event.logs !== undefined) this.sql.add(event);
     if (event.kind === 'fault') this.addFault(event);
@@ -94,6 +97,14 @@ export class RunSummary {
       const value = completion.type === 'ok' ? completion.value : completion.error;
       operation.end = { index: event.index, at: event.at, type: completion.type, value };
     }
+  }
+
+  private addParticipants({ actor, from = -1, sends, changes }: TraceEvent): void {
+    const { participants } = this;
+    if (actor >= 0) participants.add(actor);
+    if (from >= 0) participants.add(from);
+    for (const { to } of sends ?? []) participants.add(to);
+    for (const { node } of changes ?? []) participants.add(node);
   }
 
   private addChanges(event: TraceEvent): void {

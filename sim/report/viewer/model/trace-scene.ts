@@ -5,7 +5,7 @@ import { identityOf, jsonTypeOf, nameOf, shownLabel, type Verdict } from '../../
 import { sentBy } from './arrows.ts';
 import type { Effects } from './causes.ts';
 import { carriedBy, lampIds, liveProtocols, MOST_MESSAGES } from './scene.ts';
-import type { SceneCut, SceneMessage } from './scene.ts';
+import type { Scene, SceneCut, SceneMessage } from './scene.ts';
 import type { Store } from './store.ts';
 
 /** How many events ahead an arrival is looked for, and how many back a held or dropped message. */
@@ -112,6 +112,22 @@ export function cutsAt(store: Store, step: number): SceneCut[] {
       nodes.flatMap((b, to) => (a !== b && severs(a, b) ? [{ from, to, flaps }] : [])),
     );
   });
+}
+
+/** The scene with only these nodes. The actors after a removed node get lower numbers. */
+export function withNodes(scene: Scene, nodes: readonly number[]): Scene {
+  if (nodes.length === scene.nodes.length) return scene;
+  const actors = [...nodes, ...scene.clients.map((_, i) => scene.nodes.length + i)];
+  const renumbered = <Link extends SceneCut | SceneMessage>(links: readonly Link[]) =>
+    links
+      .map((link) => ({ ...link, from: actors.indexOf(link.from), to: actors.indexOf(link.to) }))
+      .filter(({ from, to }) => from >= 0 && to >= 0);
+  return {
+    ...scene,
+    nodes: scene.nodes.filter((_, node) => nodes.includes(node)),
+    messages: renumbered(scene.messages),
+    cuts: renumbered(scene.cuts),
+  };
 }
 
 const MOST_LAMPS = 5;

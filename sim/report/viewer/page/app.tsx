@@ -12,7 +12,7 @@ import {
   source,
   speed,
 } from './app-state.ts';
-import { Banners } from './banner.tsx';
+import { Banners, Violation } from './banner.tsx';
 import { screenReaderText } from './describe-event.ts';
 import { Help } from './help.tsx';
 import { Inspector } from './inspector/inspector.tsx';
@@ -57,6 +57,7 @@ export function App() {
     <div class={`app ${lesson.value === null ? '' : 'teaching'} ${phase}`}>
       <Toolbar pane={current} />
       <main class="main">
+        <Violation pane={current} />
         <Runs pane={current} />
         <Inspector />
       </main>

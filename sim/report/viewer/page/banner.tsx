@@ -3,6 +3,7 @@ import { milliseconds } from '../../../trace/index.ts';
 import { divergence, go, problem, panes } from './app-state.ts';
 import { isNarrating } from './lesson-state.ts';
 import { toViolation } from './actions.ts';
+import { OperationBars } from './operation-bars.tsx';
 import type { TracePane } from './pane.ts';
 import { PartialBanners } from './partial.tsx';
 
@@ -37,17 +38,18 @@ export function Banners({ pane }: { pane: TracePane }) {
           )}
         </p>
       )}
-      <Violation pane={pane} />
     </>
   );
 }
 
-function Violation({ pane }: { pane: TracePane }) {
+export function Violation({ pane }: { pane: TracePane }) {
   const { violation } = pane.store;
   if (violation === null || violation.event > pane.horizon.value) return null;
   const { facts, message } = violation;
   const { mutants } = pane.store.header;
   const isSaid = facts.length === 1 && facts[0]?.text === message;
+  const operations = pane.store.footer?.story?.operations ?? [];
+  const isDrawn = operations.filter(({ isInConflict }) => isInConflict).length >= facts.length;
   return (
     <section class="banner violation" aria-label="violation">
       <h2>
@@ -63,7 +65,8 @@ function Violation({ pane }: { pane: TracePane }) {
           <span class="quiet"> (the protocol ran with the bug {mutants.join(', ')})</span>
         )}
       </p>
-      <ol class="facts" hidden={isSaid || isNarrating.value}>
+      {operations.length > 0 && <OperationBars operations={operations} />}
+      <ol class="facts" hidden={isSaid || isDrawn || isNarrating.value}>
         {facts.map(({ text, node, event }, i) => (
           <li key={i}>
             {node !== undefined && !text.includes(node) ? `${node}: ` : ''}

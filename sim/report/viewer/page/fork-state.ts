@@ -29,9 +29,14 @@ export function defaultContinuation({ store }: TracePane): Continuation {
 
 const runsPrograms = ({ store }: TracePane) => store.header.protocol === 'programs';
 
-/** A fork needs the beginning of the run, and for programs a server that runs them. */
+/** A scenario that names a module by its path. The page has no YAML parser. */
+const NAMES_MODULE = /^[^#\n]*\b(?:protocol|state_machine)"?:\s*["']?\.{0,2}\//m;
+
+/** A fork needs the beginning of the run, its code, and for programs a server that runs them. */
 export function canFork(pane: TracePane): boolean {
-  return pane.store.first === 0 && (!runsPrograms(pane) || source.value.forkToken !== undefined);
+  if (pane.store.first > 0) return false;
+  if (runsPrograms(pane)) return source.value.forkToken !== undefined;
+  return source.value.own !== undefined || !NAMES_MODULE.test(pane.store.header.scenario.text);
 }
 
 /** Forks the run after a step, and lets it continue by itself. */

@@ -3,6 +3,7 @@ import { computed, effect, signal, type Signal } from '@preact/signals';
 import { nameOf, type ClusterState, type TraceEvent } from '../../../trace/index.ts';
 import { Effects, whyViolated, type Why } from '../model/causes.ts';
 import { filterRows } from '../model/filter.ts';
+import { lanesOf } from '../model/lanes.ts';
 import { States } from '../model/states.ts';
 import type { Store } from '../model/store.ts';
 
@@ -28,6 +29,11 @@ export class TracePane {
   readonly effects = computed((): Effects => {
     void this.scanned.value;
     return new Effects(this.store);
+  });
+  /** The actors that have a lane. */
+  readonly lanes = computed((): readonly number[] => {
+    void this.isScanned.value;
+    return lanesOf(this.store);
   });
   /** The causal chain that leads to the violation, once the trace is scanned. */
   readonly why: Signal<Why | null> = signal(null);

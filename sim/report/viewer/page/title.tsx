@@ -1,5 +1,6 @@
 /** The scenario's name and verdict. During a lesson, only the lesson's title. */
 import type { TraceFooter } from '../../../trace/index.ts';
+import { membersOf } from '../model/lanes.ts';
 import { lesson, source } from './app-state.ts';
 import { isNarrating } from './lesson-state.ts';
 import type { TracePane } from './pane.ts';
@@ -27,7 +28,7 @@ export function Title({ pane }: { pane: TracePane }) {
       ) : (
         <>
           <span class="about">
-            {file} · {header.protocol} · {header.nodes.length} nodes · seed {header.seed}
+            {file} · {header.protocol} · {membersOf(pane.store).length} nodes · seed {header.seed}
           </span>
           <b class={`verdict ${violation === null ? 'good' : 'bad'}`}>{verdict}</b>
         </>

@@ -21,7 +21,7 @@ export function drawDiagram(
   const { store } = pane;
   const { events } = window;
   const names = store.header.nodes;
-  drawLanes(context, store.summary, names, store.header.clients.length, window, place, colours);
+  drawLanes(context, store.summary, names, pane.lanes.value, window, place, colours);
   const effects = pane.effects.value;
   const [first, last] = [events[0], events.at(-1)];
   if (first !== undefined && last !== undefined) {

@@ -26,20 +26,21 @@ export function drawLanes(
   context: CanvasRenderingContext2D,
   { spans, cuts }: RunSummary,
   names: readonly string[],
-  clients: number,
+  actors: readonly number[],
   window: Window,
   place: Geometry,
   colours: Colours,
 ): void {
-  drawCuts(context, cuts, names, window, place, colours);
-  for (let lane = 0; lane < names.length; lane++) {
+  const nodes = actors.filter((actor) => actor < names.length);
+  drawCuts(context, cuts, names, nodes, window, place, colours);
+  for (const lane of nodes) {
     drawNode(context, spans[lane] ?? [], lane, window, place, colours);
   }
   context.strokeStyle = colours.line;
   context.lineWidth = 1;
   context.setLineDash([2, 4]);
-  for (let client = 0; client < clients; client++) {
-    const x = place.x(names.length + client);
+  for (const client of actors.slice(nodes.length)) {
+    const x = place.x(client);
     stroke(context, x, 0, x, place.height);
   }
   context.setLineDash([]);
@@ -74,6 +75,7 @@ function drawCuts(
   context: CanvasRenderingContext2D,
   cuts: readonly Cut[],
   names: readonly string[],
+  shown: readonly number[],
   { firstRow, events }: Window,
   place: Geometry,
   colours: Colours,
@@ -85,12 +87,12 @@ function drawCuts(
     const to = events.findLastIndex(inside);
     const top = place.y(firstRow + from) - place.rowHeight / 2;
     const height = (to - from + 1) * place.rowHeight;
-    for (const [lane, name] of names.entries()) {
-      const side = cut.sides.findIndex((nodes) => nodes.includes(name));
+    for (const [i, lane] of shown.entries()) {
+      const side = cut.sides.findIndex((nodes) => nodes.includes(names[lane] ?? ''));
       if (side < 0) continue;
       context.fillStyle = colours.cut[side % colours.cut.length] as string;
       context.fillRect(place.x(lane) - place.laneWidth / 2, top, place.laneWidth, height);
-      const next = cut.sides.findIndex((nodes) => nodes.includes(names[lane + 1] ?? ''));
+      const next = cut.sides.findIndex((nodes) => nodes.includes(names[shown[i + 1] ?? -1] ?? ''));
       if (next < 0 || next === side) continue;
       context.strokeStyle = colours.bad;
       context.lineWidth = 1.5;

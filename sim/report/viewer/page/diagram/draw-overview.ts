@@ -1,4 +1,5 @@
 /** Draws the overview strip: virtual time from left to right, a lane for each node. */
+import { lanesOf } from '../../model/lanes.ts';
 import type { Store } from '../../model/store.ts';
 import { inkOn, termColour } from '../../model/palette.ts';
 import type { Colours } from './colours.ts';
@@ -12,9 +13,12 @@ export interface Size {
   readonly axis: number;
 }
 
+const nodesIn = (store: Store) =>
+  lanesOf(store).filter((actor) => actor < store.header.nodes.length);
+
 /** One lane per node, and one for the clients' operations. */
-export function laneCount({ header }: Store): number {
-  return header.nodes.length + (header.clients.length > 0 ? 1 : 0);
+export function laneCount(store: Store): number {
+  return nodesIn(store).length + (store.header.clients.length > 0 ? 1 : 0);
 }
 
 /** Pixels for the names at the left; longer names are squeezed. */
@@ -36,12 +40,14 @@ export function drawRun(
   context.clearRect(0, 0, width, height);
   const x = scaleOf(store, width);
   const names = namesWidth(store);
+  const actors = nodesIn(store);
+  const shown = actors.map((node) => header.nodes[node] as string);
   const bottom = axis + lane * laneCount(store);
   drawDensity(context, store, width, axis, colours);
   for (const cut of summary.cuts) {
     const from = x(cut.at);
     const to = cut.to === null ? width : x(cut.to.at);
-    for (const [i, name] of header.nodes.entries()) {
+    for (const [i, name] of shown.entries()) {
       const group = cut.sides.findIndex((nodes) => nodes.includes(name));
       if (group < 0) continue;
       context.fillStyle = colours.cut[group % colours.cut.length] as string;
@@ -54,16 +60,16 @@ export function drawRun(
   }
   context.font = '11px system-ui, sans-serif';
   context.textBaseline = 'middle';
-  for (const [i, name] of header.nodes.entries()) {
+  for (const [i, name] of shown.entries()) {
     const y = axis + (i + 0.5) * lane;
     context.fillStyle = colours.ink;
     context.fillText(name, 4, y, names - 8);
-    drawNode(context, store, i, y, x, width, colours);
+    drawNode(context, store, actors[i] as number, y, x, width, colours);
   }
   if (header.clients.length > 0) drawClients(context, store, bottom - lane, x, width, colours);
   for (const { at, nodes, kind } of summary.marks) {
     context.fillStyle = colours.warn;
-    const lanes = nodes.map((name) => header.nodes.indexOf(name)).filter((i) => i >= 0);
+    const lanes = nodes.map((name) => shown.indexOf(name)).filter((i) => i >= 0);
     for (const i of lanes.length > 0 ? lanes : [0]) {
       context.fillText(GLYPHS[kind] ?? '■', x(at) - 4, axis + (i + 0.5) * lane);
     }

@@ -23,8 +23,8 @@ const NAME = 60;
 
 export function SpaceTime({ pane, number }: { pane: TracePane; number: number }) {
   const canvas = useRef<HTMLCanvasElement>(null);
-  const { header } = pane.store;
-  const lanes = header.nodes.length + header.clients.length;
+  const actors = pane.lanes.value;
+  const lanes = actors.length;
   const high = rowHeight.value;
   const { box, room, height, onScroll } = useScrolling(pane, high);
   const place = columnsIn(room, lanes);
@@ -58,8 +58,9 @@ export function SpaceTime({ pane, number }: { pane: TracePane; number: number })
     context.clearRect(0, 0, wide, deep);
     context.save();
     context.setTransform(ratio, 0, 0, ratio, 0, 0);
+    const laneOf = new Map(actors.map((actor, lane) => [actor, lane]));
     const geometry: Geometry = {
-      x: (lane) => 8 + laneWidth * (lane + 0.5),
+      x: (actor) => 8 + laneWidth * ((laneOf.get(actor) ?? 0) + 0.5),
       y: (row) => (row - first + 0.5) * high,
       laneWidth,
       rowHeight: high,
@@ -90,20 +91,20 @@ export function SpaceTime({ pane, number }: { pane: TracePane; number: number })
         <span role="columnheader">step</span>
         <span role="columnheader">time</span>
         <span role="columnheader" class="names">
-          {[...header.nodes, ...header.clients].map(
-            (name, i) =>
-              (!isSqueezed || i === chosenLane) && (
+          {actors.map(
+            (actor, i) =>
+              (!isSqueezed || actor === chosenLane) && (
                 <span
-                  key={name}
-                  class={focused.value.has(name) ? 'focused' : ''}
+                  key={actor}
+                  class={focused.value.has(pane.nameOf(actor)) ? 'focused' : ''}
                   style={{
                     left: `${8 + laneWidth * i + (laneWidth - nameWidth) / 2}px`,
                     width: `${nameWidth}px`,
                   }}
                 >
-                  {name}
-                  {isByzantine(pane, i) && <abbr title="Byzantine">⚑</abbr>}
-                  <LaneStatus pane={pane} lane={i} isNarrow={nameWidth < 36} />
+                  {pane.nameOf(actor)}
+                  {isByzantine(pane, actor) && <abbr title="Byzantine">⚑</abbr>}
+                  <LaneStatus pane={pane} lane={actor} isNarrow={nameWidth < 36} />
                 </span>
               ),
           )}

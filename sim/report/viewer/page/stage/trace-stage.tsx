@@ -3,10 +3,11 @@ import { useEffect } from 'preact/hooks';
 import { milliseconds } from '../../../../trace/index.ts';
 import type { Edit } from '../../fork/edit.ts';
 import { conflictOf } from '../../model/conflict.ts';
+import { membersOf } from '../../model/lanes.ts';
 import { sentencesAt } from '../../model/sentences.ts';
 import { stateOnDisk } from '../../model/grid.ts';
 import { isElectionTimer, nodesOf, type Scene, type SceneNode } from '../../model/scene.ts';
-import { cutsAt, lampsAt, messagesAt } from '../../model/trace-scene.ts';
+import { cutsAt, lampsAt, messagesAt, withNodes } from '../../model/trace-scene.ts';
 import { active, go, isPlaying, lesson, notice, show, source } from '../app-state.ts';
 import { describeEvent } from '../describe-event.ts';
 import { canFork, forget, forkProblem, forkWith, isRunning } from '../fork-state.ts';
@@ -78,7 +79,7 @@ export function TraceStage({ pane }: { pane: TracePane }) {
   const isReplayed = replayProblem(pane) !== null || replayed(pane)?.step === step;
   return (
     <Stage
-      scene={sceneOf(pane, step)}
+      scene={withNodes(sceneOf(pane, step), membersOf(pane.store))}
       clock={clock}
       controls={canFork(pane) && !isAsking.value ? controls : null}
       focus={focused.value}
