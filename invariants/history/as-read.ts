@@ -1,4 +1,6 @@
 /** Checks a history by its format's conventions: separate keys, and ambiguous reads of null. */
+import { firstOf, inWholeHistory, type Anomaly, type Question } from './names/anomaly.ts';
+import { anomalyOf } from './names/name.ts';
 import type { CheckResult } from './result.ts';
 import type { TransactionResult } from './transactions/check-list-append.ts';
 import { levels } from './transactions/levels.ts';
@@ -37,8 +39,19 @@ function isUnsure(operation: Operation | undefined): boolean {
   return type === 'read' && operation?.outcome === 'ok' && operation.output === null;
 }
 
-/** Checks each key separately and returns the worst result. */
-function checkKeys(history: History, judge: Judge): CheckResult {
+/** The anomaly behind an invalid result of `checkAsRead`. */
+export function anomalyAsRead(read: ReadHistory, result: CheckResult, question: Question): Anomaly {
+  if (!read.isKeyed) return anomalyOf(result, question);
+  const all = [...positionsByKey(read.history)].flatMap(([key, indices]) => {
+    const history = indices.flatMap((index) => read.history[index] ?? []);
+    const ofKey = question.judge(history);
+    if (ofKey.verdict !== 'invalid') return [];
+    return inWholeHistory(anomalyOf(named(ofKey, key), { ...question, history }), indices);
+  });
+  return firstOf(all) as Anomaly;
+}
+
+function positionsByKey(history: History): Map<string, number[]> {
   const byKey = new Map<string, number[]>();
   for (const [index, { input }] of history.entries()) {
     const { key = '' } = input as { readonly key?: string };
@@ -46,9 +59,14 @@ function checkKeys(history: History, judge: Judge): CheckResult {
     if (indices === undefined) byKey.set(key, [index]);
     else indices.push(index);
   }
+  return byKey;
+}
+
+/** Checks each key separately and returns the worst result. */
+function checkKeys(history: History, judge: Judge): CheckResult {
   let worst: CheckResult | null = null;
   let configurations = 0;
-  for (const [key, indices] of byKey) {
+  for (const [key, indices] of positionsByKey(history)) {
     const result = checkPart(history, indices, judge);
     configurations += result.configurations;
     if (worst === null || badness(result) > badness(worst)) worst = named(result, key);
@@ -61,8 +79,8 @@ function named(result: CheckResult, key: string): CheckResult {
   const { counterexample } = result;
   if (counterexample === undefined) return result;
   const because = [
-    `These operations are on the key ${key}, which is checked separately.`,
     ...counterexample.because,
+    `These operations are on the key ${key}, which is checked separately.`,
   ];
   return { ...result, counterexample: { ...counterexample, because } };
 }

@@ -5,6 +5,8 @@ import { checkConvergence } from './convergence.ts';
 import { checkLinearizable } from './linearizable/check.ts';
 import { checkFinalValues, hasFinalValue } from './eventual/index.ts';
 import type { Model } from './model.ts';
+import type { Question } from './names/anomaly.ts';
+import { withName } from './names/name.ts';
 import type { CheckOptions, CheckResult } from './result.ts';
 import { checkSequential } from './sequential/check.ts';
 import { checkSession, sessionGuarantees, type SessionGuarantee } from './session.ts';
@@ -90,6 +92,28 @@ export function check<State, Input, Output>(
     throw new ConsistencyError(`${consistency}: expected one of ${consistencies.join(', ')}`);
   }
   return checkSession(history, any, [consistency as SessionGuarantee], request);
+}
+
+/** Like `check`, for a history that has ended. Its counterexample begins with its name. */
+export function checkAndName(
+  history: History,
+  model: Model | TransactionModel,
+  request: CheckRequest,
+): CheckResult {
+  const question = questionOf(history, model, request);
+  return withName(question.judge(history), {
+    ...question,
+    finalReads: request.quiescentAt ?? 'inferred',
+  });
+}
+
+export function questionOf(
+  history: History,
+  model: Model | TransactionModel,
+  request: CheckRequest = {},
+): Question {
+  const isLinearizable = consistencyNamed(request.consistency ?? 'linearizable') === 'linearizable';
+  return { history, model, isLinearizable, judge: (some) => check(some, model, request) };
 }
 
 /** The equivalent isolation levels of the consistency levels for single operations. */

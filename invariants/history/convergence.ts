@@ -5,6 +5,7 @@ import { evidenceOf } from './evidence.ts';
 import { label } from './explain.ts';
 import { shrink } from './minimize.ts';
 import { type Model, canonical, valueKey } from './model.ts';
+import { DIRTY_READ, DIVERGENCE, INVENTED_VALUE } from './names/anomaly.ts';
 import { type CheckOptions, type CheckResult, type Verdict, budgetOf } from './result.ts';
 import { weakenFor } from './weaken.ts';
 
@@ -83,7 +84,10 @@ export function checkConvergence(
     reads.length === 1
       ? [`${said} returned a value that no one wrote.`]
       : [`${said} disagree, though all updates had finished.`];
-  return { ...base, verdict, counterexample: { ...found, because } };
+  const hasFailedWrite = found.history.some(({ outcome }) => outcome === 'fail');
+  const ofOneRead = hasFailedWrite ? DIRTY_READ : INVENTED_VALUE;
+  const name = reads.length === 1 ? ofOneRead : DIVERGENCE;
+  return { ...base, verdict, counterexample: { ...found, name, because } };
 }
 
 function judge(history: History, model: Model, quiescentAt: number): Verdict {

@@ -1,6 +1,7 @@
 /** Exactly once: no request takes effect twice, however often it was sent. */
 import type { Command } from '../../sim/engine/index.ts';
 import type { ClientHistory } from '../../sim/history/index.ts';
+import { APPLIED_TWICE, SUM_TOO_HIGH } from './names/anomaly.ts';
 import type { CheckResult } from './result.ts';
 import type { OperationsKind } from './requirements.ts';
 
@@ -27,6 +28,7 @@ export function checkExactlyOnce(history: ClientHistory, kind: OperationsKind): 
     const conflict = positions;
     const minimal = true;
     const counterexample = {
+      name: kind === 'counter' ? SUM_TOO_HIGH : APPLIED_TWICE,
       because: [found.because],
       history: involved,
       positions,

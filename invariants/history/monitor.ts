@@ -1,5 +1,5 @@
 /** History checkers as invariants of a run. */
-import type { Fact, Finding, Invariant, Monitor, WorldView } from '../../sim/engine/index.ts';
+import type { Finding, Invariant, Monitor, WorldView } from '../../sim/engine/index.ts';
 import type { TallyKey, World } from '../../sim/engine/index.ts';
 import {
   dated,
@@ -12,7 +12,9 @@ import {
 import { isRead } from './eventual/final-reads.ts';
 import { checkExactlyOnce } from './exactly-once.ts';
 import { findMalformedAnswer } from './answers.ts';
-import { label } from './explain.ts';
+import { describeOperation } from './explain.ts';
+import { acceptsFailures, findingOfAnomaly } from './names/finding.ts';
+import { anomalyOf } from './names/name.ts';
 import {
   causal,
   eventual,
@@ -26,7 +28,6 @@ import {
   type Settling,
 } from './requirements.ts';
 import { lastFaultIn, NO_FAULT, readMarks } from './read-after-fault.ts';
-import type { CheckResult } from './result.ts';
 import { writeMarks } from './written-value.ts';
 
 /**
@@ -42,7 +43,7 @@ interface About {
 
 /** Wraps a check as an invariant. Without a client history, the invariant stays untested. */
 function invariantOf(about: About, check: Requirement): Invariant {
-  return { ...about, create: () => new HistoryMonitor(check) };
+  return { ...about, canContinue: true, create: () => new HistoryMonitor(check) };
 }
 
 export const historyInvariants: readonly Invariant[] = [
@@ -161,12 +162,12 @@ class HistoryMonitor implements Monitor {
     const recorder = recorderOf(world);
     if (recorder === null || recorder.answers === this.seen) return null;
     this.seen = recorder.answers;
-    return recorder.answers > WINDOW ? null : this.judge(world, recorder);
+    return recorder.answers > WINDOW ? null : this.judge(world, recorder, false);
   }
 
   atStop(world: WorldView): Finding | null {
     const recorder = recorderOf(world);
-    return recorder === null ? null : this.judge(world, recorder);
+    return recorder === null ? null : this.judge(world, recorder, acceptsFailures(world));
   }
 
   tallied(world: WorldView): readonly TallyKey[] {
@@ -186,7 +187,7 @@ class HistoryMonitor implements Monitor {
     return copy;
   }
 
-  private judge(world: WorldView, recorder: Recorder): Finding | null {
+  private judge(world: WorldView, recorder: Recorder, withOthers: boolean): Finding | null {
     const kind = world.clientsConfig?.workload.kind as OperationsKind | undefined;
     if (kind === undefined) return null;
     const history = recorder.history();
@@ -206,7 +207,21 @@ class HistoryMonitor implements Monitor {
     this.isJudged = result.verdict !== 'unknown' && isTelling(world, history, kind);
     this.marks = readMarks(history, this.isJudged, this.lastFault);
     if (result.verdict !== 'invalid') return null;
-    const finding = findingOf(result, history, kind);
+    const model = modelOf(kind) ?? undefined;
+    const operations = toModelOperations(history, kind);
+    const anomaly = anomalyOf(result, {
+      history: operations,
+      model: model ?? 'list-append',
+      // Translating the operations again leaves them as they are.
+      judge: (some) => check(some as ClientHistory),
+      isLinearizable: this.check === linearizable,
+    });
+    const finding = findingOfAnomaly(anomaly, {
+      history: operations,
+      witness: kind,
+      textOf: (one) => describeOperation(one, model),
+      withOthers,
+    });
     if (this.check === eventual) return finding;
     return dated(finding, history, world, (earlier) => check(earlier).verdict === 'invalid');
   }
@@ -227,21 +242,4 @@ function settlingOf(world: WorldView): Settling {
   const forUs = final?.spreadUs ?? 1000 * (protocol.settlesMs?.(options) ?? 0);
   if (forUs === 0) return { since: 0, forUs };
   return { since: faultsPending > 0 ? Infinity : lastFaultAt, forUs, isFinal: final !== undefined };
-}
-
-function findingOf(
-  { counterexample }: CheckResult,
-  history: ClientHistory,
-  kind: OperationsKind,
-): Finding {
-  const model = modelOf(kind) ?? undefined;
-  const facts = (counterexample?.positions ?? []).map((position, index): Fact => {
-    const shown = counterexample?.history[index];
-    const { invokeEvent, completeEvent } = history[position] ?? {};
-    const event = completeEvent ?? invokeEvent;
-    const text = shown === undefined ? 'an operation' : label(shown, model);
-    return event === undefined ? { text } : { text, event };
-  });
-  const message = counterexample?.because.join(' ') ?? 'no order explains what the clients saw';
-  return { message, facts, witness: kind };
 }

@@ -1,21 +1,15 @@
 /** Checks the history that programs record with `operation`. */
 import { ModuleError } from '../../sim/engine/index.ts';
-import type {
-  Fact,
-  Finding,
-  Invariant,
-  Monitor,
-  World,
-  WorldView,
-} from '../../sim/engine/index.ts';
+import type { Finding, Invariant, Monitor, World, WorldView } from '../../sim/engine/index.ts';
 import { readJsonLines, writeJsonLines } from '../../sim/history/formats/index.ts';
 import { dated, type History, type Operation } from '../../sim/history/index.ts';
-import { checkAsRead } from './as-read.ts';
-import { label } from './explain.ts';
+import { anomalyAsRead, checkAsRead } from './as-read.ts';
+import { describeOperation } from './explain.ts';
+import { acceptsFailures, findingOfAnomaly } from './names/finding.ts';
 import { BLIND_WRITES, lastFaultIn, NO_FAULT, readMarks } from './read-after-fault.ts';
 import type { CheckResult } from './result.ts';
 import { writeMarks } from './written-value.ts';
-import { check, ConsistencyError } from './check.ts';
+import { check, ConsistencyError, questionOf } from './check.ts';
 import { models } from './models/index.ts';
 import { type Model, show } from './model.ts';
 
@@ -118,7 +112,7 @@ class Recorded implements Monitor {
   }
 
   atStop(world: WorldView): Finding | null {
-    const finding = this.judge(this.operations);
+    const finding = this.judge(this.operations, acceptsFailures(world));
     return finding && dated(finding, this.operations, world, (earlier) => this.isInvalid(earlier));
   }
 
@@ -132,7 +126,7 @@ class Recorded implements Monitor {
     }
   }
 
-  private judge(operations: History): Finding | null {
+  private judge(operations: History, withOthers = false): Finding | null {
     const history = normalized(asWritten(operations));
     if (isTooEarly(history)) return null;
     const read = readJsonLines(writeJsonLines(history));
@@ -157,19 +151,14 @@ class Recorded implements Monitor {
     }
     this.judged = result.verdict !== 'unknown' && history.some(({ outcome }) => outcome === 'ok');
     this.writeMarks = writeMarks(read.history);
-    const { counterexample } = result;
     if (result.verdict !== 'invalid') return null;
-    const facts = (counterexample?.positions ?? []).map((position): Fact => {
-      const one = history[position];
-      const event = one?.completeEvent ?? one?.invokeEvent;
-      const text =
-        one === undefined
-          ? 'an operation'
-          : label(one, isTransactions ? undefined : (model as Model));
-      return event === undefined ? { text } : { text, event };
+    const question = questionOf(read.history, model, { consistency });
+    return findingOfAnomaly(anomalyAsRead(read, result, { ...question, finalReads: 'inferred' }), {
+      history,
+      witness: object,
+      textOf: (one) => describeOperation(one, isTransactions ? undefined : (model as Model)),
+      withOthers,
     });
-    const message = counterexample?.because.join(' ') ?? 'no order explains what the clients saw';
-    return { message, facts, witness: object };
   }
 
   tallied(): string[] {
@@ -243,6 +232,7 @@ export function recordedHistory(consistency: string): Invariant {
     id: `programs/${consistency}`,
     title: `the history that programs record is ${consistency}`,
     source: 'the operations that programs record',
+    canContinue: true,
     create: () => new Recorded(consistency),
   };
 }

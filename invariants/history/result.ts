@@ -22,6 +22,8 @@ export interface CheckResult {
 
 /** A part of the history that is invalid on its own, and the reason. */
 export interface Counterexample {
+  /** The name of the anomaly, such as `lost write`, if it has been determined. */
+  readonly name?: string;
   /** The explanation, as sentences that are true of the checked history. */
   readonly because: readonly string[];
   /** The operations in conflict, and those whose effects they saw. */

@@ -1,7 +1,7 @@
 /** When a world's monitors are called, and which node a violation names. */
 import { FINAL_CHECK } from './bounds.ts';
 import { failureKey } from './identity.ts';
-import { accepts, noKnownFailures } from './known.ts';
+import { accepts, continuesAfter, noKnownFailures, struckUntil, type KnownEntry } from './known.ts';
 import { EventKind, type PendingEvent } from './event.ts';
 import {
   handlersDoNotThrow,
@@ -132,7 +132,7 @@ export function violationFrom(
   actor: number,
   finding: Finding,
 ): Violation | null {
-  const { happened, stack: _stack, others: _others, ...found } = finding;
+  const { happened, stack: _stack, others: _others, anomaly: _anomaly, ...found } = finding;
   const isEarlier = happened !== undefined && happened.event < world.eventIndex;
   const place = isEarlier
     ? { event: happened.event, at: Math.min(happened.at, world.now), node: null }
@@ -141,14 +141,17 @@ export function violationFrom(
   // A finding that names its invariant overrides the watcher's.
   const violation: Violation = { invariant: watcher, ...place, ...found, key };
   const listed = world.config.known ?? [];
+  const struck = struckUntil(world.struck, place.at);
   const matching = [...listed.entries()]
-    .filter(([, entry]) => accepts(entry, violation.invariant, { ...finding, key }))
+    .filter(([, entry]) =>
+      accepts(entry, violation.invariant, { ...finding, key }, undefined, struck),
+    )
     .map(([index]) => index);
   const [first] = matching;
   if (first === undefined) return violation;
   const before = world.known ?? noKnownFailures;
   world.known = { ...before, entries: [...new Set([...before.entries, ...matching])] };
-  if (listed[first]?.continue === true) return null;
+  if (continuesAfter(listed[first] as KnownEntry, finding)) return null;
   const spent = [...before.spent, watcher];
   world.known = { ...world.known, ending: before.ending ?? first, spent };
   return { ...violation, isKnown: true };

@@ -1,6 +1,9 @@
 /** The failures that a scenario accepts, and those of them that a run has had. */
 import { failureKey } from './identity.ts';
 import type { Finding, Violation } from './monitor.ts';
+import type { World } from './world-interface.ts';
+
+type Struck = NonNullable<World['struck']>;
 
 /** An entry of `known`. It needs `key` or `message`; with both, both must match. */
 export interface KnownFailure {
@@ -11,13 +14,17 @@ export interface KnownFailure {
   readonly message?: string | undefined;
   /** Why it is accepted, such as a link to the bug report. */
   readonly note?: string | undefined;
-  /** The run goes on after it. Default: false, because what follows may be its consequence. */
+  /** It is accepted only after a fault of one of these kinds, such as `partition`. */
+  readonly faults?: readonly string[] | undefined;
+  /** The run goes on after it. Default: only after the named anomaly of a history. */
   readonly continue?: boolean | undefined;
 }
 
 export interface KnownEntry extends KnownFailure {
   /** Set for an entry of `under_test.known`, which is about the exits of this program only. */
   readonly program?: string;
+  /** Whether a performed fault is one of `faults`. */
+  readonly isListedFault?: (done: Struck['done']) => boolean;
   /** With it, a mask in `key` matches a secret, and no other text. */
   readonly maskSecrets?: ((text: string) => string) | undefined;
 }
@@ -44,17 +51,43 @@ function matchesKey({ key: listed, maskSecrets }: KnownEntry, key: string): bool
   return maskSecrets(listed) === maskSecrets(key);
 }
 
+/** `struck`: the faults before the failure. */
 export function accepts(
   entry: KnownEntry,
   invariant: string,
   finding: Finding,
   program?: string,
+  struck: Struck | null = null,
 ): boolean {
   if (entry.invariant !== invariant) return false;
   if (entry.program !== undefined && entry.program !== program) return false;
-  if (!matchesKey(entry, failureKey(finding))) return false;
-  const { message: part = '' } = entry;
-  return finding.message.includes(part) || finding.stack?.includes(part) === true;
+  const { formerKey, anomaly, message, stack } = finding;
+  const keys = [failureKey(finding), formerKey ?? [], anomaly?.mayBe ?? []].flat();
+  if (!keys.some((key) => matchesKey(entry, key))) return false;
+  if (entry.faults !== undefined && !hasListedFault(entry, struck)) return false;
+  return [message, stack, anomaly?.formerMessage].some((text) =>
+    text?.includes(entry.message ?? ''),
+  );
+}
+
+function hasListedFault({ isListedFault }: KnownEntry, last: Struck | null): boolean {
+  for (let struck = last; struck !== null; struck = struck.before) {
+    if (isListedFault?.(struck.done) === true) return true;
+  }
+  return false;
+}
+
+/** The faults up to a time. */
+export function struckUntil(last: Struck | null, at: number): Struck | null {
+  let struck = last;
+  while (struck !== null && (struck.at ?? 0) > at) struck = struck.before;
+  return struck;
+}
+
+/** An entry of version 0.6.0 still ends its run, or a consequence might now fail the test. */
+export function continuesAfter(entry: KnownEntry, { anomaly, formerKey }: Finding): boolean {
+  const isByName = anomaly !== undefined && entry.key !== undefined && entry.key !== formerKey;
+  return entry.continue ?? isByName;
 }
 
 /** The violation, if it fails a test. */

@@ -63,6 +63,8 @@ export interface Finding {
   /** See `Violation`. */
   readonly formerKey?: string;
   readonly operations?: readonly ShownOperation[];
+  /** Of a history: its message in version 0.6.0, and further keys that it does not rule out. */
+  readonly anomaly?: { readonly formerMessage: string; readonly mayBe: readonly string[] };
   /** Of a crash. The `message` of an entry of `known` may be a part of it. */
   readonly stack?: string;
   /** Further findings of the same moment. The first of all that is not known is reported. */

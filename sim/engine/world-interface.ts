@@ -168,6 +168,7 @@ interface Struck {
   readonly action: FaultAction;
   /** What it did, with placeholders resolved: it may have hit no node. */
   readonly done: FaultAction;
+  readonly at?: number;
   readonly before: Struck | null;
 }
 

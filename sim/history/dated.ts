@@ -9,6 +9,11 @@ export function dated<Input, Output>(
   world: WorldView,
   isInvalid: (earlier: History<Input, Output>) => boolean,
 ): Finding {
+  const { others, ...first } = finding;
+  if (others !== undefined) {
+    const date = (one: Finding): Finding => dated(one, history, world, isInvalid);
+    return { ...date(first), others: others.map(date) };
+  }
   const event = finding.facts.reduce((last, fact) => Math.max(last, fact.event ?? -1), -1);
   const at = history.find(({ completeEvent }) => completeEvent === event)?.completedAt ?? null;
   if (at === null || event >= world.eventIndex || !isInvalid(upTo(history, event))) return finding;

@@ -1,20 +1,28 @@
 /** The entry of `known` that would accept a failure, for the user to copy. */
-import { failureKey, type Violation } from '../engine/index.ts';
+import { failureKey, isWideEntry, type Violation } from '../engine/index.ts';
 import { printable } from './story-text.ts';
 
 type Failure = Pick<Violation, 'invariant' | 'message' | 'key'>;
 
-/** The text is valid both in a scenario and in the options of a test. */
-export function knownEntryText(failure: Failure): string {
-  const invariant = JSON.stringify(failure.invariant);
-  return printable(`{ invariant: ${invariant}, key: ${JSON.stringify(failureKey(failure))} }`);
+const TOO_WIDE =
+  '  A failure without a named cause gets no entry for `known`, because its key would accept ' +
+  'others too.\n';
+
+/** Valid both in a scenario and in the options of a test. Null if it would accept too much. */
+export function knownEntryText(failure: Failure): string | null {
+  const { invariant } = failure;
+  const key = failureKey(failure);
+  if (isWideEntry({ invariant, key })) return null;
+  return printable(`{ invariant: ${JSON.stringify(invariant)}, key: ${JSON.stringify(key)} }`);
 }
 
 /** Empty without a failure. */
 export function acceptText(failures: readonly Failure[]): string {
-  const entries = [...new Set(failures.map(knownEntryText))];
-  if (entries.length === 0) return '';
+  const texts = new Set(failures.map(knownEntryText));
+  const entries = [...texts].filter((text) => text !== null);
+  const notice = texts.has(null) ? TOO_WIDE : '';
+  if (entries.length === 0) return notice;
   const lines = entries.map((entry) => `    - ${entry}\n`).join('');
   const which = entries.length === 1 ? 'it' : 'them';
-  return `  To accept ${which} until a fix, add to \`known\`:\n${lines}`;
+  return `  To accept ${which} until a fix, add to \`known\`:\n${lines}${notice}`;
 }

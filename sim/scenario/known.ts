@@ -1,5 +1,6 @@
 /** All failures that a scenario accepts. */
-import type { KnownEntry } from '../engine/index.ts';
+import type { FaultAction, KnownEntry } from '../engine/index.ts';
+import { familyOf, isMiss, kindOfEffect, type Fault } from '../faults/index.ts';
 import type { Scenario } from './schema/scenario.ts';
 
 /** The entries of `known`, and then those for which `under_test.known` is short. */
@@ -12,5 +13,23 @@ export function knownEntriesOf({ known = [], programs = {} }: Scenario): KnownEn
       program,
     })),
   );
-  return [...known, ...ofPrograms];
+  return [...known.map(withFaultTest), ...ofPrograms];
+}
+
+function withFaultTest(entry: KnownEntry): KnownEntry {
+  const { faults } = entry;
+  if (faults === undefined) return entry;
+  return { ...entry, isListedFault: (done) => namesOf(done).some((name) => faults.includes(name)) };
+}
+
+/** The names in a fault model under which a search may inject this fault. */
+function namesOf(done: FaultAction): string[] {
+  const fault = done as Fault;
+  if (isMiss(done)) return [];
+  if (fault.kind === 'failpoint') return [kindOfEffect[fault.effect]];
+  if (fault.kind === 'clock-step') return ['clock', 'clock-bump', 'clock-strobe'];
+  if (fault.kind === 'disk') return ['disk', 'torn-write'];
+  if (fault.kind === 'lose') return ['loss'];
+  if (fault.kind === 'repeat') return ['duplicate'];
+  return familyOf(fault.kind) === 'partitions' ? ['partition', fault.kind] : [fault.kind];
 }

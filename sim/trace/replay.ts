@@ -1,5 +1,11 @@
 /** Replays a trace event by event, and finds the first event that differs. */
-import { eventLabel, type FaultAction, type Observer, type World } from '../engine/index.ts';
+import {
+  checkAtStop,
+  eventLabel,
+  type FaultAction,
+  type Observer,
+  type World,
+} from '../engine/index.ts';
 import type { SendRecord, Strategy, Violation } from '../engine/index.ts';
 import { describeDifferences, differences } from './difference.ts';
 import { Digest } from './digest.ts';
@@ -58,17 +64,28 @@ export function replayTrace(trace: Trace, makeWorld: MakeWorld): ReplayReport {
   return {
     events: divergence === null ? trace.events.length : Math.max(0, divergence.index),
     hash: watch.value,
-    violation: asRecorded(world.violation, trace),
+    violation: asRecorded(world.violation, trace, divergence === null),
     notAsked: ruleElsewhere(trace, world),
     divergence,
   };
 }
 
 /** A test may compare the violation with that of its trace, which has no key up to 0.5.0. */
-function asRecorded(violation: Violation | null, { footer }: Trace): Violation | null {
+function asRecorded(
+  violation: Violation | null,
+  { footer }: Trace,
+  isSameRun: boolean,
+): Violation | null {
+  if (isSameRun && isRenamed(violation, footer?.violation)) return footer?.violation as Violation;
   if (violation === null || !footer?.violation || 'key' in footer.violation) return violation;
-  const { key: _key, ...recorded } = violation;
+  const { key: _key, formerKey: _formerKey, ...recorded } = violation;
   return recorded;
+}
+
+/** Up to version 0.6.0, the violation of a history had no name, and may show other operations. */
+function isRenamed(actual: Violation | null, recorded?: TracedViolation | null): boolean {
+  if (actual?.operations === undefined || !recorded || recorded.operations) return false;
+  return actual.invariant === recorded.invariant;
 }
 
 /** A digest that also remembers what the last event sent and did. */
@@ -246,7 +263,9 @@ export function endLike({ events, footer }: Trace, world: World): void {
   if (footer === null || world.violation !== null) return;
   const { reason, violation, counters } = footer;
   const wasAsked = reason === 'time' || reason === 'quiet' || violation !== null;
-  if (!wasAsked || events.at(-1)?.violation !== undefined) return;
+  if (!wasAsked) return;
+  // Version 0.6.0 ended the run at a wrong read, where a monitor now waits for the final reads.
+  if (events.at(-1)?.violation !== undefined) return checkAtStop(world);
   world.now = Math.max(world.now, counters.virtualUs);
   world.finish(reason !== 'quiet');
 }
@@ -267,6 +286,7 @@ function compareEnd(trace: Trace, world: World): Divergence | null {
   endLike(trace, world);
   const actual = own(world.violation);
   if (same(withoutWording(world.violation), withoutWording(footer.violation))) return null;
+  if (isRenamed(world.violation, footer.violation)) return null;
   // Earlier releases dated the violation of a history by the event at which they noticed it.
   const noticed = world.violation && { ...world.violation, event: world.eventIndex, at: world.now };
   if (same(withoutWording(noticed), withoutWording(footer.violation))) return null;

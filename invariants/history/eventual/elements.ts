@@ -3,7 +3,10 @@ import type { History, Operation, Value } from '../../../sim/history/index.ts';
 import { item } from '../arrays.ts';
 import { label } from '../explain.ts';
 import { type Model, show, valueKey } from '../model.ts';
-import type { Finding } from './finding.ts';
+import { DIRTY_READ, DIVERGENCE, INVENTED_VALUE, LOST_WRITE } from '../names/anomaly.ts';
+import type { Finding, Wrong } from './finding.ts';
+
+type Named = Required<Wrong>;
 
 /** An element, and the operation that first showed it (-1 for an initial element). */
 interface Known {
@@ -13,22 +16,36 @@ interface Known {
 
 const typeOf = ({ input }: Operation): string => (input as { readonly type: string }).type;
 
+export function findLostElement(history: History, model: Model): Finding {
+  const all = wrongElements(history, model);
+  return typeof all === 'string' ? all : (all[0] ?? null);
+}
+
 /**
- * The last read must hold every element that was acknowledged or seen before it began. The finding
- * calls that read `name`.
+ * The last read must hold every element that was acknowledged or seen before it began. Returns the
+ * first violation of each name, or why there is no verdict. `reader` is what they call that read,
+ * and `elsewhere` has the elements of the other final reads.
  */
-export function findLostElement(history: History, model: Model, name = 'the last read'): Finding {
+export function wrongElements(
+  history: History,
+  model: Model,
+  reader = 'the last read',
+  elsewhere: ReadonlySet<unknown> = new Set(),
+): Named[] | string {
   const other = history.map(typeOf).find((type) => type !== 'add' && type !== 'read');
   if (other !== undefined) return `the check for convergent sets does not support ${other}`;
   const last = history.findLastIndex((each) => typeOf(each) === 'read' && each.outcome === 'ok');
   if (last < 0) return 'the history has no read';
-  return findUnexpected(history, model) ?? findMissing(history, model, last, name);
+  return [
+    ...unexpectedElements(history, model),
+    ...missingElements(history, model, last, reader, elsewhere),
+  ];
 }
 
 /** Every element must be dequeued at least once. This is decidable once the queue was empty. */
 export function findUndelivered(history: History, model: Model): Finding {
-  const unexpected = findUnexpected(history, model);
-  if (unexpected !== null) return unexpected;
+  const [unexpected] = unexpectedElements(history, model);
+  if (unexpected !== undefined) return unexpected;
   const taken = seenBy(history, model);
   const left = knownIn(history, model).filter(({ value }) => !taken.has(valueKey(value)));
   if (left.length === 0) return null;
@@ -42,6 +59,7 @@ export function findUndelivered(history: History, model: Model): Finding {
   const names = lost.slice(0, mostNamed).map(({ value }) => show(value));
   const more = lost.length > mostNamed ? ` and ${lost.length - mostNamed} more` : '';
   return {
+    name: LOST_WRITE,
     positions: [...lost.flatMap(({ by }) => (by < 0 ? [] : by)), history.indexOf(empty)],
     because: [
       `${names.join(', ')}${more} had been enqueued before ${label(empty, model)} ` +
@@ -52,40 +70,69 @@ export function findUndelivered(history: History, model: Model): Finding {
 
 const mostNamed = 5;
 
-function findMissing(history: History, model: Model, last: number, name: string): Finding {
+function missingElements(
+  history: History,
+  model: Model,
+  last: number,
+  reader: string,
+  elsewhere: ReadonlySet<unknown>,
+): Named[] {
+  const found = new Map<string, Named>();
+  const confirmed = addedBy(
+    history.filter(({ outcome }) => outcome === 'ok'),
+    model,
+  );
+  const possible = addedBy(history, model);
   const final = item(history, last);
   const held = seenBy([final], model);
   for (const { value, by } of knownIn(history, model)) {
     if (held.has(valueKey(value)) || endOf(history, by) >= final.invokedAt) continue;
+    const ifGone = confirmed.has(valueKey(value)) ? LOST_WRITE : DIRTY_READ;
+    const name = elsewhere.has(value) ? DIVERGENCE : ifGone;
+    if (found.has(name) || (name === DIRTY_READ && !possible.has(valueKey(value)))) continue;
     const witness = history[by];
     const how =
       witness === undefined
         ? 'was there at first'
         : `${typeOf(witness) === 'add' ? 'was added' : 'had been read'} by ${witness.client}`;
-    const because = [`${show(value)} ${how}, and ${name} lacks it.`];
-    return { positions: by < 0 ? [last] : [by, last], because };
+    const because = [`${show(value)} ${how}, and ${reader} lacks it.`];
+    found.set(name, { name, positions: by < 0 ? [last] : [by, last], because });
   }
-  return null;
+  return [...found.values()];
 }
 
-/** Finds a result with an element that was never added, or only by a failed operation. */
-function findUnexpected(history: History, model: Model): Finding {
-  const put = history.flatMap((each) =>
+/** The first result with an element that no one added, and the first with one whose add failed. */
+export function unexpectedElements(history: History, model: Model): Named[] {
+  const expected = addedBy(history, model);
+  const failed = new Map<unknown, number>();
+  for (const [index, each] of history.entries()) {
+    if (each.outcome !== 'fail') continue;
+    for (const value of valuesOf(each, model).left) failed.set(valueKey(value), index);
+  }
+  const found = new Map<string, Named>();
+  for (const [index, read] of history.entries()) {
+    for (const value of valuesOf(read, model).saw) {
+      if (expected.has(valueKey(value))) continue;
+      const add = failed.get(valueKey(value));
+      const name = add === undefined ? INVENTED_VALUE : DIRTY_READ;
+      if (found.has(name)) continue;
+      const why =
+        add === undefined
+          ? 'which no one added'
+          : `though ${label(item(history, add), model)} failed`;
+      const because = [`${read.client} got ${show(value)}, ${why}.`];
+      found.set(name, { name, positions: add === undefined ? [index] : [add, index], because });
+    }
+  }
+  return [...found.values()];
+}
+
+/** The initial elements, and those of the adds that did not fail. */
+function addedBy(operations: History, model: Model): ReadonlySet<unknown> {
+  const put = operations.flatMap((each) =>
     each.outcome === 'fail' ? [] : valuesOf(each, model).left,
   );
-  const expected = new Set([...initialOf(model), ...put].map(valueKey));
-  for (const [index, read] of history.entries()) {
-    const value = valuesOf(read, model).saw.find((each) => !expected.has(valueKey(each)));
-    if (value === undefined) continue;
-    const failed = history.findIndex((each) =>
-      valuesOf(each, model).left.some((other) => valueKey(other) === valueKey(value)),
-    );
-    const found = `${read.client} got ${show(value)}`;
-    if (failed < 0) return { positions: [index], because: [`${found}, which no one added.`] };
-    const because = [`${found}, though ${label(item(history, failed), model)} failed.`];
-    return { positions: [failed, index], because };
-  }
-  return null;
+  return new Set([...initialOf(model), ...put].map(valueKey));
 }
 
 function knownIn(history: History, model: Model): Known[] {

@@ -2,6 +2,7 @@
 import type { History, Operation, Value } from '../../../sim/history/index.ts';
 import { item } from '../arrays.ts';
 import { show, valueKey } from '../model.ts';
+import { DIVERGENCE } from '../names/anomaly.ts';
 import type { Finding } from './finding.ts';
 
 type Step = readonly [kind: string, key: string, value: Value];
@@ -26,7 +27,7 @@ export function findDisagreement(history: History, quiescentAt: number): Finding
       const one = `${item(history, earlier.position).client} read ${key} as ${show(earlier.value)}`;
       const both = `${one} and ${read.client} as ${show(value)}`;
       const because = `${both}, though all updates had finished.`;
-      return { positions: [earlier.position, position], because: [because] };
+      return { name: DIVERGENCE, positions: [earlier.position, position], because: [because] };
     }
   }
   return isCompared ? null : 'no key was read twice after quiescence';

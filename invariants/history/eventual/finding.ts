@@ -3,7 +3,8 @@ import type { History } from '../../../sim/history/index.ts';
 import type { Model } from '../model.ts';
 
 /** Operations in conflict, as indices into the history, and the reason. */
-interface Wrong {
+export interface Wrong {
+  readonly name?: string;
   readonly positions: readonly number[];
   readonly because: readonly string[];
 }

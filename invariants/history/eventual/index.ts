@@ -9,15 +9,13 @@ import { findLostElement, findUndelivered } from './elements.ts';
 import type { Finder, Finding } from './finding.ts';
 import { findWrongSum, findWrongTotal } from './sums.ts';
 
-export { findLostElement };
-
 interface FinalValueOptions extends CheckOptions {
   /** For counters: the time after which no update was in flight. Default: unknown. */
   readonly quiescentAt?: number;
 }
 
 const finders: Readonly<Record<string, Finder>> = {
-  set: (history, model) => findLostElement(history, model),
+  set: findLostElement,
   queue: findUndelivered,
   'unordered-queue': findUndelivered,
   counter: findWrongSum,
@@ -50,6 +48,6 @@ export function resultOf(found: Finding, history: History, counterexample = true
   return {
     ...base,
     verdict: 'invalid',
-    counterexample: { ...shown, because: found.because, minimal: part.length === 1 },
+    counterexample: { ...found, ...shown, minimal: part.length === 1 },
   };
 }

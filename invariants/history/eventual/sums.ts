@@ -4,6 +4,7 @@ import { item } from '../arrays.ts';
 import { label } from '../explain.ts';
 import type { Model } from '../model.ts';
 import { type Whole, plus } from '../models/whole.ts';
+import { DIVERGENCE, LOST_WRITE, SUM_TOO_HIGH, WRONG_TOTAL } from '../names/anomaly.ts';
 import { type Total, findLostMoney } from '../rules/total.ts';
 import type { Finding } from './finding.ts';
 
@@ -35,7 +36,23 @@ export function findWrongSum(history: History, model: Model, quiescentAt?: numbe
     `${label(item(history, wrong), model)}, but the acknowledged adds sum to ${confirmed}.`,
     ...(open.size > 1 ? ['No subset of the unacknowledged adds explains the difference.'] : []),
   ];
-  return { positions: [...adds, wrong], because };
+  const finals = reads.map((index) => item(history, index).output as Whole);
+  const onlyGrows = adds.every((index) => (item(history, index).input as { by: Whole }).by >= 0);
+  const name = nameOfSums(finals, [...sums] as Whole[], onlyGrows);
+  return { name, positions: [...adds, wrong], because };
+}
+
+/** If adds may be negative, a lost one looks like a repeated one. */
+function nameOfSums(
+  finals: readonly Whole[],
+  possible: readonly Whole[],
+  onlyGrows: boolean,
+): string {
+  const isTooHigh = (sum: Whole): boolean => possible.every((other) => sum > other);
+  const isTooLow = (sum: Whole): boolean => possible.every((other) => sum < other);
+  if (onlyGrows && finals.some(isTooHigh)) return SUM_TOO_HIGH;
+  if (new Set(finals).size > 1) return DIVERGENCE;
+  return onlyGrows && finals.every(isTooLow) ? LOST_WRITE : 'wrong sum';
 }
 
 /** All reads of all accounts must have the same total, whichever transfers they include. */
@@ -65,5 +82,5 @@ export function findWrongTotal(history: History, model: Model): Finding {
   }
   const lost = findLostMoney(totals);
   const because = lost?.because?.((index) => label(item(history, index), model)) ?? [];
-  return lost === null ? null : { positions: lost.conflict, because };
+  return lost === null ? null : { name: WRONG_TOTAL, positions: lost.conflict, because };
 }

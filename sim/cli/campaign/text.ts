@@ -53,9 +53,8 @@ export function reviewText(
       factsText(finding),
       replay,
     ];
-    if (key !== undefined && !isExpected) {
-      lines.push(`to accept it, add to \`known\`: ${knownEntryText({ ...finding, key })}`);
-    }
+    const entry = key === undefined || isExpected ? null : knownEntryText({ ...finding, key });
+    if (entry !== null) lines.push(`to accept it, add to \`known\`: ${entry}`);
     return `  ${label} ${lines.join(`\n${' '.repeat(12)}`)}\n`;
   });
   const shown = reasons.slice(0, SHOWN).map(reasonText);

@@ -1,7 +1,7 @@
 /** Reads histories, checks them and reports. */
 import { closest } from 'fastest-levenshtein';
 import {
-  check,
+  checkAndName,
   ConsistencyError,
   checkAsRead,
   models,
@@ -89,7 +89,9 @@ function checkOne({ file, read }: NamedHistory, flags: CheckFlags): Checked {
     const seconds = flags.seconds ?? secondsForVerdict;
     const before = process.cpuUsage();
     const checkWith = (options: CheckRequest): CheckResult =>
-      checkAsRead(read, flags.initial !== undefined, (history) => check(history, model, options));
+      checkAsRead(read, flags.initial !== undefined, (history) =>
+        checkAndName(history, model, options),
+      );
     const quick = checkWith({ ...request, counterexample: false, mayContinue: within(seconds) });
     const cpuMs = cpuMsSince(before);
     const mayContinue = within(cpuMs / 1000 + secondsForCounterexample);

@@ -27,6 +27,7 @@ export function jsonOf(checked: Checked): object {
       counterexample === undefined
         ? null
         : {
+            name: counterexample.name,
             because: counterexample.because,
             minimal: counterexample.minimal,
             operations: counterexample.history.map((operation, place) => ({
@@ -88,8 +89,9 @@ function conflictLines(
     ...last(inConflict, mostInConflict),
     ...(beside.length === 0 ? [] : ['  related operations:', ...last(beside, mostBeside)]),
     '',
+    ...because.slice(0, 1).map((sentence) => `  ${sentence}`),
     ...last(
-      because.map((sentence) => `  ${sentence}`),
+      because.slice(1).map((sentence) => `  ${sentence}`),
       mostInConflict,
     ),
   ];

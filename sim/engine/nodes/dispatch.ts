@@ -20,7 +20,7 @@ export function dispatch(
     world.lastFaultAt = world.now;
     const action = (world.lastFault = event.payload as FaultAction);
     const done = world.config.performFault(world, action);
-    world.struck = { action, done, before: world.struck };
+    world.struck = { action, done, at: world.now, before: world.struck };
     world.observer?.onFault?.(done);
     return;
   }

@@ -20,6 +20,8 @@ export interface Finding {
   readonly key: string | undefined;
   /** How such a journal names `violation` and `warnings`. */
   readonly legacy: Names;
+  /** Its key in a journal of version 0.6.0, if that was another. */
+  readonly formerKey?: string | undefined;
   readonly isExpected: boolean;
   readonly message: string;
   /** The number of runs with this violation or its warnings, in any shape: few are shrunk. */
@@ -78,7 +80,7 @@ export class Findings {
   }
 
   private offer(job: Job, run: Failure | Shrunk, shrunk: Shrunk | null): string {
-    const { invariant, isExpected, key, legacyKind } = run;
+    const { invariant, isExpected, key, formerKey, legacyKind } = run;
     const message = printable(run.message);
     const first = job.shrink?.kind ?? invariant;
     const kind = shrunk?.kind ?? first;
@@ -97,6 +99,7 @@ export class Findings {
       kind,
       title,
       key,
+      formerKey,
       isExpected,
       message,
       job,
@@ -118,7 +121,9 @@ function isBetter(one: Example, other: Example): boolean {
 /** The names under which two findings can be compared. */
 function namesOf(one: Finding, other: Finding): readonly [Names, Names] {
   const haveKeys = one.key !== undefined && other.key !== undefined;
-  return haveKeys ? [one, other] : [one.legacy, other.legacy];
+  const isRenamed =
+    one.key !== other.key && (one.formerKey === other.key || other.formerKey === one.key);
+  return haveKeys && !isRenamed ? [one, other] : [one.legacy, other.legacy];
 }
 
 function sharesName(one: Names, other: Names): boolean {

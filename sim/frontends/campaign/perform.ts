@@ -53,11 +53,14 @@ function onlyRun(wanted: number, onRun: () => void): (run: number) => boolean {
   };
 }
 
-function identityOf(violation: Violation): Pick<Failure, 'kind' | 'key' | 'legacyKind'> {
+function identityOf(
+  violation: Violation,
+): Pick<Failure, 'kind' | 'key' | 'formerKey' | 'legacyKind'> {
   return {
     kind: failureId(violation),
-    // Reports show the key, and only compare the other two.
+    // Reports show the key, and only compare the others.
     key: maskSecrets(failureKey(violation)),
+    ...(violation.formerKey !== undefined && { formerKey: maskSecrets(violation.formerKey) }),
     legacyKind: legacyKindOf(violation),
   };
 }

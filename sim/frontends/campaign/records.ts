@@ -87,7 +87,11 @@ export const jobSchema = z.object({
 });
 
 /** Journals up to version 0.5.0 lack both, and have the legacy kind as their `kind`. */
-const identity = { key: text.exactOptional(), legacyKind: text.exactOptional() };
+const identity = {
+  key: text.exactOptional(),
+  formerKey: text.exactOptional(),
+  legacyKind: text.exactOptional(),
+};
 
 /** The runs of a batch that fail in the same way. */
 const failure = z.object({

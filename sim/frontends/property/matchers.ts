@@ -1,5 +1,5 @@
 /** Vitest matchers for histories, such as `expect(history).toBeLinearizable(casRegister())`. */
-import { check } from '../../../invariants/history/index.ts';
+import { checkAndName } from '../../../invariants/history/index.ts';
 import type { CheckResult, Model, TransactionModel } from '../../../invariants/history/index.ts';
 import type { History } from '../../history/index.ts';
 
@@ -49,7 +49,7 @@ export const historyMatchers = {
 };
 
 function checkHistory(history: History, model: Checked, consistency: string): MatcherResult {
-  const result = check(history, model, { consistency });
+  const result = checkAndName(history, model, { consistency });
   if (result.verdict === 'unknown') {
     // Neither the assertion nor its negation may pass on an unknown verdict.
     throw new Error(`It is unknown whether the history is ${consistency}: ${result.exhausted}.`);

@@ -1,5 +1,5 @@
 /** What a result says about the scenario's known failures. */
-import type { KnownEntry } from '../../engine/index.ts';
+import { isWideEntry, type KnownEntry } from '../../engine/index.ts';
 import { knownEntriesOf, type Scenario } from '../../scenario/index.ts';
 import { printable } from '../../support/values/index.ts';
 import { described, reason, type Reason } from './reasons.ts';
@@ -26,7 +26,7 @@ export function knownWarnings(
   hasFinished: boolean,
 ): Reason[] {
   const total = `${tally.runs} ${tally.runs === 1 ? 'run' : 'runs'}`;
-  return knownEntriesOf(scenario).flatMap((entry, index) => {
+  const counted = knownEntriesOf(scenario).flatMap((entry, index) => {
     const runs = tally[`coded known ${index}`] ?? 0;
     const endedEarly = tally[`coded known ending ${index}`] ?? 0;
     const counts = { runs, endedEarly };
@@ -37,6 +37,16 @@ export function knownWarnings(
     if (!hasFinished || isSingleRun(tally)) return [];
     return [about(entry, 'known-not-seen', `did not occur in ${total}; ${IF_FIXED}`, counts)];
   });
+  return [...counted, ...wideWarnings(scenario)];
+}
+
+function wideWarnings(scenario: Scenario): Reason[] {
+  const what =
+    'accepts such failures whatever their cause; remove the entry, and copy the one that the ' +
+    'report then prints, or add a message';
+  return knownEntriesOf(scenario)
+    .filter(isWideEntry)
+    .map((entry) => about(entry, 'known-too-wide', what));
 }
 
 const IF_FIXED = 'if it is fixed, remove its entry';

@@ -14,6 +14,7 @@ const REMARKS: ReadonlySet<Reason['code']> = new Set([
   'calls-refused',
   'known-failure',
   'known-not-seen',
+  'known-too-wide',
   'no-traps',
   'outages-unused',
   'problem-type-unused',

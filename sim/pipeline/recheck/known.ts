@@ -51,7 +51,8 @@ export function isSameFailure(
   violation: Violation,
 ): boolean {
   if (violation.invariant !== invariant) return false;
-  if (key !== undefined) return matchesHidden(key, failureKey(violation));
+  const keys = [failureKey(violation), violation.formerKey ?? []].flat();
+  if (key !== undefined) return keys.some((one) => matchesHidden(key, one));
   return kind === undefined || matchesHidden(kind, legacyKindOf(violation));
 }
 

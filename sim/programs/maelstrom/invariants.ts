@@ -1,6 +1,7 @@
 /** A Maelstrom test checks for well-formed messages, a valid history, and enough successes. */
+import { acceptsFailures, findingOfAnomaly } from '../../../invariants/history/index.ts';
 import { lastFaultIn, NO_FAULT, readMarks } from '../../../invariants/history/index.ts';
-import type { Finding, Invariant, Monitor, World, WorldView } from '../../engine/index.ts';
+import type { Fact, Finding, Invariant, Monitor, World, WorldView } from '../../engine/index.ts';
 import { dated, historyOf, recorderOf, type ClientHistory } from '../../history/index.ts';
 import { maelstromServices, RECOVERY_US, type MaelstromConfig } from '../../scenario/index.ts';
 import { finalUs } from './clients.ts';
@@ -9,8 +10,9 @@ import { bodyText } from './format.ts';
 import type { NodeState } from './protocol.ts';
 import { nodeOf } from './topology.ts';
 import { WellFormed } from './well-formed.ts';
+import { isAnomaly } from './workloads/checked.ts';
 import { workloads } from './workloads/index.ts';
-import type { Anomaly, Body, Verdict } from './workloads/workload.ts';
+import type { Body, Verdict } from './workloads/workload.ts';
 
 const source = 'the documentation of Maelstrom';
 
@@ -34,6 +36,7 @@ export function invariantsFor(config: MaelstromConfig): Invariant[] {
       needsOnlyQuorum: true,
       title,
       source,
+      canContinue: true,
       create: () => new HistoryMonitor(config),
     },
   ];
@@ -66,10 +69,14 @@ class HistoryMonitor implements Monitor {
     const answers = recorderOf(world)?.answers ?? 0;
     if (answers < this.checkAt || workloads[this.config.workload].isEventual) return null;
     this.checkAt = answers < WINDOW ? answers + 1 : 2 * answers;
-    return this.atStop(world);
+    return this.judge(world, false);
   }
 
   atStop(world: WorldView): Finding | null {
+    return this.judge(world, acceptsFailures(world));
+  }
+
+  private judge(world: WorldView, withOthers: boolean): Finding | null {
     const { config } = this;
     const workload = workloads[config.workload];
     const history = historyOf(world);
@@ -81,7 +88,14 @@ class HistoryMonitor implements Monitor {
     this.whyUndecided = typeof verdict === 'string' ? verdict : null;
     this.judged = this.whyUndecided === null && whyNoSuccess(history, config) === undefined;
     if (!isAnomaly(verdict)) return null;
-    const finding = findingOf(verdict, history, config);
+    const finding = findingOfAnomaly(verdict, {
+      history,
+      witness: config.workload,
+      textOf,
+      factOf: (one) => factOf(one, config),
+      mostFacts: MOST_FACTS,
+      withOthers,
+    });
     if (workload.isEventual) return finding;
     return dated(finding, history, world, (earlier) =>
       isAnomaly(workload.check(earlier, config, finalUs(config))),
@@ -109,9 +123,6 @@ class HistoryMonitor implements Monitor {
     return Object.assign(new HistoryMonitor(this.config), this);
   }
 }
-
-const isAnomaly = (verdict: Verdict): verdict is Anomaly =>
-  verdict !== null && typeof verdict !== 'string';
 
 function whyNotReady(world: WorldView): string | undefined {
   for (const { id, index, state } of world.nodes) {
@@ -155,20 +166,14 @@ function whyNoSuccess(history: ClientHistory, config: MaelstromConfig): string |
 /** Without a limit, a counter's anomaly would list all its additions. */
 const MOST_FACTS = 12;
 
-function findingOf(anomaly: Anomaly, history: ClientHistory, config: MaelstromConfig): Finding {
-  const facts = anomaly.positions.slice(-MOST_FACTS).map((position) => {
-    const operation = history[position] as ClientHistory[number];
-    const { client, input, output, error = 'no reply yet' } = operation;
-    const reply = output === undefined ? error : bodyText(output as Body);
-    const text = `${client} → n${nodeOf(client, config)} ${bodyText(input)}: ${reply}`;
-    return { text, event: operation.completeEvent ?? operation.invokeEvent ?? 0 };
-  });
-  return {
-    message: anomaly.message,
-    ...(anomaly.key && { key: anomaly.key }),
-    facts,
-    witness: config.workload,
-  };
+function textOf({ input, output, error = 'no reply yet' }: ClientHistory[number]): string {
+  return `${bodyText(input)}: ${output === undefined ? error : bodyText(output as Body)}`;
+}
+
+function factOf(operation: ClientHistory[number], config: MaelstromConfig): Fact {
+  const { client, completeEvent, invokeEvent = 0 } = operation;
+  const text = `${client} → n${nodeOf(client, config)} ${textOf(operation)}`;
+  return { text, event: completeEvent ?? invokeEvent };
 }
 
 function available(least: number, config: MaelstromConfig): Invariant {
@@ -180,13 +185,14 @@ function available(least: number, config: MaelstromConfig): Invariant {
     atEnd(world) {
       // Pending requests have had no time to succeed.
       const history = historyOf(world).filter(({ completeEvent }) => completeEvent !== undefined);
-      const positions = [...history.keys()].filter((i) => history[i]?.outcome !== 'ok');
-      const ok = history.length - positions.length;
+      const failed = history.filter(({ outcome }) => outcome !== 'ok');
+      const ok = history.length - failed.length;
       judged = history.length > 0;
       if (ok >= least * history.length) return null;
       const percent = Number((100 * least).toFixed(4));
       const message = `${ok} of ${history.length} requests succeeded; expected ${percent} %`;
-      return findingOf({ message, positions }, history, config);
+      const facts = failed.slice(-MOST_FACTS).map((one) => factOf(one, config));
+      return { message, facts, witness: config.workload };
     },
     fork: () => create(judged),
   });

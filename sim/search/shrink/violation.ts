@@ -6,5 +6,9 @@ export function isSameKind(a: Violation, b: Violation): boolean {
   if (a.invariant !== b.invariant || a.isKnown !== b.isKnown) return false;
   // A violation without a key comes from the trace of an earlier release.
   if (a.key === undefined || b.key === undefined) return legacyKindOf(a) === legacyKindOf(b);
-  return a.key === b.key;
+  return a.key === b.key || isFormer(a, b) || isFormer(b, a);
+}
+
+function isFormer(stored: Violation, present: Violation): boolean {
+  return stored.formerKey === undefined && stored.key === present.formerKey;
 }

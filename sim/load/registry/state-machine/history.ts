@@ -1,5 +1,10 @@
 /** Checks client histories against a user's state machine or its specification. */
 import { checkLinearizable, checkSequential } from '../../../../invariants/history/index.ts';
+import {
+  acceptsFailures,
+  anomalyOf,
+  findingOfAnomaly,
+} from '../../../../invariants/history/index.ts';
 import { canonical, describeOperation, type Model } from '../../../../invariants/history/index.ts';
 import type {
   Command,
@@ -107,16 +112,20 @@ class HistoryMonitor implements Monitor {
     const result = this.isErratic || history.length === 0 ? null : this.checkHistory(history);
     this.judged = result !== null && result.verdict !== 'unknown';
     if (result?.verdict !== 'invalid') return null;
-    const { because = [], positions = [] } = result.counterexample ?? {};
-    const facts = positions
-      .flatMap((position) => history[position] ?? [])
-      .map((operation) => ({
-        text: `${operation.client}'s ${describeOperation(operation, this.model)}`,
-        event: operation.completeEvent ?? operation.invokeEvent ?? 0,
-      }));
-    const message = because.join(' ') || 'no order explains what the clients saw';
+    const { model } = this;
+    const anomaly = anomalyOf(result, {
+      history,
+      model,
+      judge: (some) => this.checkHistory(some),
+      isLinearizable: this.check === checkLinearizable,
+    });
+    const finding = findingOfAnomaly(anomaly, {
+      history,
+      textOf: (one) => describeOperation(one, model),
+      withOthers: acceptsFailures(world),
+    });
     const isInvalid = (earlier: History) => this.checkHistory(earlier).verdict === 'invalid';
-    return dated({ message, facts }, history, world, isInvalid);
+    return dated(finding, history, world, isInvalid);
   }
 
   /** Each step calls the user's `apply`, which is slow, so the number of steps is limited. */

@@ -1,6 +1,7 @@
 /** Checks that a round of final reads has all confirmed data, on every node. */
-import { findLostElement, set } from '../../../../invariants/history/index.ts';
+import { anomalyOfSet, firstOf, inWholeHistory } from '../../../../invariants/history/index.ts';
 import type { ClientHistory, Operation } from '../../../history/index.ts';
+import { isAnomaly } from '../workloads/checked.ts';
 import type { Anomaly, Body, Verdict } from '../workloads/workload.ts';
 import type { Item } from './kinds.ts';
 import { hostOf, type Test } from './test.ts';
@@ -14,21 +15,25 @@ export function checkRound(
 ): Verdict {
   const { converges } = test.kind;
   if (converges === null) return null;
-  for (const reader of readers) {
+  /** Checks the history with only the final reads of these clients. */
+  const checkWith = (clients: readonly string[], check: (part: ClientHistory) => Verdict) => {
     const positions = [...history.keys()].filter((position) => {
       const { client, invokedAt, outcome } = history[position] as Operation;
-      return invokedAt < roundUs || (client === reader && outcome === 'ok');
+      return invokedAt < roundUs || (clients.includes(client) && outcome === 'ok');
     });
-    const part = positions.map((position) => history[position] as ClientHistory[number]);
-    const verdict =
-      converges === 'sum'
-        ? test.workload.check(part, test.settings, roundUs)
-        : findLost(test, part, hostOf(test, reader), roundUs);
-    if (typeof verdict === 'string') return verdict;
-    if (verdict === null) continue;
-    return { ...verdict, positions: verdict.positions.map((i) => positions[i] as number) };
+    const verdict = check(positions.map((position) => history[position] as ClientHistory[number]));
+    return isAnomaly(verdict) ? inWholeHistory(verdict, positions) : verdict;
+  };
+  if (converges === 'sum') {
+    return checkWith(readers, (part) => test.workload.check(part, test.settings, roundUs));
   }
-  return null;
+  const held = history.flatMap(({ input, output, invokedAt }) =>
+    invokedAt >= roundUs && output !== undefined ? test.kind.shownBy(input, output as Body) : [],
+  );
+  const verdicts = readers.map((reader) =>
+    checkWith([reader], (part) => findLost(test, part, hostOf(test, reader), roundUs, held)),
+  );
+  return firstOf(verdicts.filter(isAnomaly));
 }
 
 /** The keys that any operation has tried to write, in ascending order. */
@@ -39,23 +44,25 @@ export function writtenKeys({ kind }: Test, history: ClientHistory): number[] {
 
 type SetOperation = Operation & { readonly position: number };
 
-/** Each log or list is also a growing set. */
+/** Each log or list is also a growing set. `held`: what any node has in this round. */
 function findLost(
   test: Test,
   history: ClientHistory,
   host: string,
   roundUs: number,
+  held: readonly Item[],
 ): Anomaly | null {
+  const all: Anomaly[] = [];
   const { hasKeys } = test.kind;
   for (const key of hasKeys ? writtenKeys(test, history) : [0]) {
     const operations = asSet(test, history, key, roundUs);
     const name = `the final read${hasKeys ? ` of key ${key}` : ''} through ${host}`;
-    const found = findLostElement(operations, set(), name);
-    if (found === null || typeof found === 'string') continue;
-    const positions = found.positions.map((i) => (operations[i] as SetOperation).position);
-    return { message: found.because.join(' '), positions };
+    const elsewhere = new Set(held.filter(([own]) => own === key).map(([, value]) => value));
+    const found = anomalyOfSet(operations, name, elsewhere);
+    const positions = operations.map(({ position }) => position);
+    if (isAnomaly(found)) all.push(inWholeHistory(found, positions));
   }
-  return null;
+  return firstOf(all);
 }
 
 /** The pages of the final read become one last read. */

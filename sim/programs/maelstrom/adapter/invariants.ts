@@ -1,9 +1,11 @@
 /** What a workload over an adapter checks: the history, and that every node answers in the end. */
+import { acceptsFailures, findingOfAnomaly } from '../../../../invariants/history/index.ts';
 import type { Fact, Finding, Invariant, Monitor, TallyKey, World } from '../../../engine/index.ts';
 import { dated, type ClientHistory } from '../../../history/index.ts';
 import { formatDuration } from '../../../support/values/index.ts';
 import { isCalm, recoveryUs } from '../../cluster/index.ts';
 import { bodyText } from '../format.ts';
+import { isAnomaly } from '../workloads/checked.ts';
 import type { Anomaly, Body } from '../workloads/workload.ts';
 import { UNUSED_KEY, WorkloadDriver } from './driver.ts';
 import { mayHaveLeft } from './excuses.ts';
@@ -24,7 +26,13 @@ function driverOf({ driver }: World): WorkloadDriver | null {
 
 export function invariantsOf({ config, kind }: Test): Invariant[] {
   return [
-    { id: `workload/${config.kind}`, title: kind.title, source, create: () => new HistoryCheck() },
+    {
+      id: `workload/${config.kind}`,
+      title: kind.title,
+      source,
+      canContinue: true,
+      create: () => new HistoryCheck(),
+    },
     {
       id: 'workload/nodes-answer',
       title: 'every node answers reads once the faults are over',
@@ -46,30 +54,24 @@ class HistoryCheck implements Monitor {
     this.hasSeenEnd = driver.phase === 'done';
     if (driver.recorder.answers < this.checkAt && !this.hasSeenEnd) return null;
     this.checkAt = GROWTH * driver.recorder.answers;
-    return this.atStop(world);
+    if (this.hasSeenEnd) return this.atStop(world);
+    const finding = orderOf(world, driver, false);
+    return typeof finding === 'string' || mustWait(world, driver, finding) ? null : finding;
   }
 
   atStop(world: World): Finding | null {
     const driver = driverOf(world);
     if (driver === null) return null;
-    const { test, verdict: final } = driver;
-    const { workload, settings } = test;
-    const history = driver.operations();
-    const order = workload.isEventual ? null : workload.check(history, settings, Infinity);
-    if (order !== null && typeof order !== 'string') {
-      return dated(findingOf(test, history, order, 'order'), history, world, (earlier) => {
-        const verdict = workload.check(earlier, settings, Infinity);
-        return verdict !== null && typeof verdict !== 'string';
-      });
-    }
-    if (final === null || typeof final === 'string') this.whyUndecided = final ?? order;
-    else if (!isCalm(world)) this.whyUndecided = 'a fault never ended, so data could not spread';
-    else {
-      const message = `${final.message} The nodes had ${recoveryText(world)} without faults.`;
-      return findingOf(test, history, { ...final, message }, 'final reads');
-    }
+    const withOthers = acceptsFailures(world);
+    const order = orderOf(world, driver, withOthers);
+    const final = convergenceOf(world, driver, withOthers);
+    this.whyUndecided = [final, order].find((one) => typeof one === 'string') ?? null;
     this.judged = this.whyUndecided === null;
-    return null;
+    const findings = [order, final].filter((one) => one !== null && typeof one !== 'string');
+    // The final reads may prove what a wrong read has only suggested.
+    if (findings[0]?.anomaly?.mayBe.includes(findings[1]?.key ?? '')) findings.reverse();
+    const [first, ...others] = findings.flatMap((one) => [one, ...(one.others ?? [])]);
+    return first === undefined ? null : { ...first, others };
   }
 
   tallied(world: World): TallyKey[] {
@@ -86,6 +88,39 @@ class HistoryCheck implements Monitor {
   fork(): HistoryCheck {
     return Object.assign(new HistoryCheck(), this);
   }
+}
+
+/** A finding, the reason why there is no verdict, or null. */
+type Judgement = Finding | string | null;
+
+function orderOf(world: World, driver: WorkloadDriver, withOthers: boolean): Judgement {
+  const { workload, settings } = driver.test;
+  if (workload.isEventual) return null;
+  const history = driver.operations();
+  // While a fault lasts, the only node that has a write may be out of reach.
+  const hasFinalReads = typeof driver.verdict !== 'string' && isCalm(world);
+  const verdict = workload.check(history, settings, hasFinalReads ? driver.finalUs : Infinity);
+  if (!isAnomaly(verdict)) return verdict;
+  return dated(findingOf(driver, verdict, 'order', withOthers), history, world, (earlier) =>
+    isAnomaly(workload.check(earlier, settings, Infinity)),
+  );
+}
+
+function convergenceOf(world: World, driver: WorkloadDriver, withOthers: boolean): Judgement {
+  const { verdict } = driver;
+  if (!isAnomaly(verdict)) return verdict;
+  if (!isCalm(world)) return 'a fault never ended, so data could not spread';
+  const message = `${verdict.message} The nodes had ${recoveryText(world)} without faults.`;
+  return findingOf(driver, { ...verdict, message }, 'final reads', withOthers);
+}
+
+/** Whether the final reads may still change the name of a finding, or whether it is accepted. */
+function mustWait({ config }: World, { test }: WorkloadDriver, finding: Finding | null): boolean {
+  const id = `workload/${test.config.kind}`;
+  const entries = config.known?.filter(({ invariant }) => invariant === id) ?? [];
+  if (entries.length === 0) return (finding?.anomaly?.mayBe.length ?? 0) > 0;
+  // An entry of version 0.6.0 ends the run at once.
+  return entries.every(({ key }) => key !== undefined && key !== finding?.formerKey);
 }
 
 const OUTCOMES = { ok: 'ok', fail: 'failed', info: 'unknown' };
@@ -108,18 +143,30 @@ function outcomeMarks(driver: WorkloadDriver): TallyKey[] {
 
 const recoveryText = (world: World): string => formatDuration(recoveryUs(world));
 
-function findingOf(test: Test, history: ClientHistory, anomaly: Anomaly, witness: string): Finding {
-  const facts = anomaly.positions
-    .slice(-MOST_FACTS)
-    .map((position) => factOf(test, history[position] as ClientHistory[number]));
-  return { message: anomaly.message, ...(anomaly.key && { key: anomaly.key }), facts, witness };
+function findingOf(
+  driver: WorkloadDriver,
+  anomaly: Anomaly,
+  witness: string,
+  withOthers: boolean,
+): Finding {
+  return findingOfAnomaly(anomaly, {
+    history: driver.operations(),
+    witness,
+    textOf,
+    factOf: (one) => factOf(driver.test, one),
+    mostFacts: MOST_FACTS,
+    withOthers,
+  });
+}
+
+function textOf({ input, output, error = 'no reply yet' }: ClientHistory[number]): string {
+  return `${bodyText(input)}: ${output === undefined ? error : replyText(input, output as Body)}`;
 }
 
 function factOf(test: Test, operation: ClientHistory[number]): Fact {
-  const { client, input, output, error = 'no reply yet' } = operation;
-  const reply = output === undefined ? error : replyText(input, output as Body);
+  const { client } = operation;
   return {
-    text: `${client} → ${hostOf(test, client)} ${bodyText(input)}: ${reply}`,
+    text: `${client} → ${hostOf(test, client)} ${textOf(operation)}`,
     node: client,
     event: operation.completeEvent ?? operation.invokeEvent ?? 0,
   };

@@ -1,8 +1,8 @@
 /** Converts histories of messages to the input of the history checkers. */
 import { z } from 'zod';
-import type { CheckResult } from '../../../../invariants/history/index.ts';
+import { anomalyOf, type Question } from '../../../../invariants/history/index.ts';
 import type { ClientHistory, History } from '../../../history/index.ts';
-import type { Body, Verdict } from './workload.ts';
+import type { Anomaly, Body, Verdict } from './workload.ts';
 
 export const anything = z
   .unknown()
@@ -25,9 +25,13 @@ export function translated(
   });
 }
 
-export function verdictOf({ verdict, counterexample, exhausted }: CheckResult): Verdict {
-  if (verdict === 'valid') return null;
-  if (verdict === 'unknown') return `the checker could not decide: ${exhausted}`;
-  const { because = [], positions = [] } = counterexample ?? {};
-  return { message: because.join(' ') || 'no order explains what the clients saw', positions };
+export function verdictOf(question: Question): Verdict {
+  const result = question.judge(question.history);
+  if (result.verdict === 'valid') return null;
+  if (result.verdict === 'unknown') return `the checker could not decide: ${result.exhausted}`;
+  return anomalyOf(result, question);
+}
+
+export function isAnomaly(verdict: Verdict): verdict is Anomaly {
+  return verdict !== null && typeof verdict !== 'string';
 }

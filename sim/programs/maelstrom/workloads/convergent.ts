@@ -1,6 +1,6 @@
 /** broadcast, g-set, g-counter and pn-counter: eventually every node has every update. */
 import { z } from 'zod';
-import { check, counter, findLostElement, set } from '../../../../invariants/history/index.ts';
+import { anomalyOfSet, counter, questionOf } from '../../../../invariants/history/index.ts';
 import type { ClientHistory, History } from '../../../history/index.ts';
 import { list, replyOf } from '../messages.ts';
 import { nodeOf } from '../topology.ts';
@@ -49,10 +49,8 @@ function growingSet(name: string, title: string): Workload {
       const upTo = operations.slice(0, worst + 1);
       if (worst < 0) return 'no final read succeeded';
       const reader = `the final read of n${nodeOf(history[worst]?.client ?? '', config)}`;
-      const found = findLostElement(upTo, set(), reader);
-      if (found === null || typeof found === 'string') return found;
-      const positions = found.positions.toSorted((a, b) => a - b);
-      return { message: found.because.join(' '), positions };
+      const finals = operations.filter(({ invokedAt }) => invokedAt >= finalUs);
+      return anomalyOfSet(upTo, reader, new Set(finals.flatMap(({ output }) => output ?? [])));
     },
   };
 }
@@ -87,7 +85,7 @@ function sum(leastDelta: number): Workload {
         (request, reply) => (request.type === 'read' ? reply['value'] : null),
       );
       const request = { consistency: 'eventual', quiescentAt: finalUs };
-      return verdictOf(check(operations, counter(), request));
+      return verdictOf(questionOf(operations, counter(), request));
     },
   };
 }

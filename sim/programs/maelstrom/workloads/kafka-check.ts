@@ -2,6 +2,8 @@
  * The checker of the kafka workload. Offsets may be sparse and polls may be late, but every reply
  * has to fit one log for each key.
  */
+import { APPLIED_TWICE, DIRTY_READ, firstOf } from '../../../../invariants/history/index.ts';
+import { INVENTED_VALUE, LOST_WRITE, named } from '../../../../invariants/history/index.ts';
 import { withoutValues } from '../../../engine/index.ts';
 import type { Plain } from '../../../engine/index.ts';
 import type { ClientHistory } from '../../../history/index.ts';
@@ -24,12 +26,13 @@ type Logs = Map<string, Map<number, Entry>>;
 export function checkLogs(history: ClientHistory): Verdict {
   const entries = history.flatMap(entriesOf);
   const logs: Logs = new Map();
-  const anomaly =
-    findConflict(entries, logs) ??
-    findUnsent(history, entries) ??
-    findSendOutOfOrder(history, entries) ??
-    findWrongPoll(history, logs) ??
-    findCommitAhead(history, logs);
+  const anomaly = firstOf([
+    ...findConflict(entries, logs),
+    ...findUnsent(history, entries),
+    ...findSendOutOfOrder(history, entries),
+    ...findWrongPoll(history, entries, logs),
+    ...findCommitAhead(history, logs),
+  ]);
   const isPolled = entries.some(({ position }) => history[position]?.input.type === 'poll');
   return anomaly ?? (isPolled ? null : 'no poll returned a message');
 }
@@ -44,16 +47,29 @@ function entriesOf({ input, output }: ClientHistory[number], position: number): 
   );
 }
 
-function anomalyOf(message: string, ...positions: number[]): Anomaly {
+const COMMIT_AHEAD = 'uncommitted offset';
+const SKIPPED = 'skipped message';
+
+/** How messages, and so keys, began in version 0.6.0, if not with the name. */
+const formerStarts: Readonly<Record<string, string>> = {
+  [APPLIED_TWICE]: 'duplicate: ',
+  [DIRTY_READ]: 'aborted read: ',
+  [SKIPPED]: 'lost write: ',
+  [INVENTED_VALUE]: '',
+  [COMMIT_AHEAD]: '',
+};
+
+function anomalyOf(name: string, text: string, ...positions: number[]): Anomaly {
+  const formerMessage = (formerStarts[name] ?? `${name}: `) + text;
   return {
-    message,
-    key: withoutValues(message),
-    positions: [...new Set(positions)].sort((a, b) => a - b),
+    ...named(name, text, positions),
+    formerMessage,
+    formerKey: withoutValues(formerMessage),
   };
 }
 
 /** Fills `logs`. */
-function findConflict(entries: readonly Entry[], logs: Logs): Anomaly | null {
+function* findConflict(entries: readonly Entry[], logs: Logs): Generator<Anomaly> {
   const places = new Map<string, Entry>();
   for (const entry of entries) {
     const { key, offset, message, position } = entry;
@@ -61,19 +77,18 @@ function findConflict(entries: readonly Entry[], logs: Logs): Anomaly | null {
     const [rival, copy] = [log.get(offset) ?? entry, places.get(`${key} ${message}`) ?? entry];
     if (rival.message !== message) {
       const text = `offset ${offset} of key ${key} holds both ${rival.message} and ${message}`;
-      return anomalyOf(`inconsistent offsets: ${text}`, rival.position, position);
+      yield anomalyOf('inconsistent offsets', text, rival.position, position);
     }
     if (copy.offset !== offset) {
       const text = `${message} is at offsets ${copy.offset} and ${offset} of key ${key}`;
-      return anomalyOf(`duplicate: ${text}`, copy.position, position);
+      yield anomalyOf(APPLIED_TWICE, text, copy.position, position);
     }
     logs.set(key, log.set(offset, rival));
     places.set(`${key} ${message}`, copy);
   }
-  return null;
 }
 
-function findUnsent(history: ClientHistory, entries: readonly Entry[]): Anomaly | null {
+function* findUnsent(history: ClientHistory, entries: readonly Entry[]): Generator<Anomaly> {
   const sends = new Map<string, number>();
   for (const [position, { input }] of history.entries()) {
     if (input.type !== 'send') continue;
@@ -82,14 +97,17 @@ function findUnsent(history: ClientHistory, entries: readonly Entry[]): Anomaly 
   for (const { key, message, position } of entries) {
     const send = sends.get(`${key} ${message}`);
     const text = `a poll of key ${key} returned ${message}`;
-    if (send === undefined) return anomalyOf(`${text}, which no client sent`, position);
-    if (history[send]?.outcome !== 'fail') continue;
-    return anomalyOf(`aborted read: ${text}, whose send had failed`, send, position);
+    if (send === undefined)
+      yield anomalyOf(INVENTED_VALUE, `${text}, which no client sent`, position);
+    if (send === undefined || history[send]?.outcome !== 'fail') continue;
+    yield anomalyOf(DIRTY_READ, `${text}, whose send had failed`, send, position);
   }
-  return null;
 }
 
-function findSendOutOfOrder(history: ClientHistory, entries: readonly Entry[]): Anomaly | null {
+function* findSendOutOfOrder(
+  history: ClientHistory,
+  entries: readonly Entry[],
+): Generator<Anomaly> {
   const latest = new Map<string, Entry>();
   for (const entry of entries) {
     const { client, input } = history[entry.position] as ClientHistory[number];
@@ -98,9 +116,8 @@ function findSendOutOfOrder(history: ClientHistory, entries: readonly Entry[]): 
     latest.set(`${client} ${entry.key}`, entry);
     if (before === undefined || before.offset < entry.offset) continue;
     const text = `${client} got offset ${before.offset} of key ${entry.key}, then ${entry.offset}`;
-    return anomalyOf(`nonmonotonic send: ${text}`, before.position, entry.position);
+    yield anomalyOf('nonmonotonic send', text, before.position, entry.position);
   }
-  return null;
 }
 
 /** A message at an offset in [from, to). */
@@ -110,7 +127,12 @@ function entryWithin(logs: Logs, key: string, from: number, to: number): Entry |
 }
 
 /** A poll returns consecutive messages from the offset that it asked for. */
-function findWrongPoll(history: ClientHistory, logs: Logs): Anomaly | null {
+function* findWrongPoll(
+  history: ClientHistory,
+  entries: readonly Entry[],
+  logs: Logs,
+): Generator<Anomaly> {
+  const lastShown = new Map(entries.map((one) => [`${one.key} ${one.message}`, one.position]));
   for (const [position, { input, output }] of history.entries()) {
     if (input.type !== 'poll' || output === undefined) continue;
     for (const [key, pairs] of Object.entries((output as Body)['msgs'] as Polled)) {
@@ -119,25 +141,32 @@ function findWrongPoll(history: ClientHistory, logs: Logs): Anomaly | null {
       for (const [offset] of pairs) {
         const text = `a poll of key ${key} returned offset ${offset}`;
         if (offset < next) {
-          return anomalyOf(
-            `nonmonotonic poll: ${text} where ${next} or more was expected`,
+          yield anomalyOf(
+            'nonmonotonic poll',
+            `${text} where ${next} or more was expected`,
             position,
           );
         }
         const skipped = entryWithin(logs, key, next, offset);
         if (skipped !== undefined) {
           const lost = `${skipped.message} at offset ${skipped.offset}`;
-          return anomalyOf(`lost write: ${text} and skipped ${lost}`, skipped.position, position);
+          const anomaly = anomalyOf(
+            SKIPPED,
+            `${text} and skipped ${lost}`,
+            skipped.position,
+            position,
+          );
+          const isSeenAgain = (lastShown.get(`${key} ${skipped.message}`) ?? -1) > position;
+          yield isSeenAgain ? anomaly : { ...anomaly, mayBe: [LOST_WRITE] };
         }
-        next = offset + 1;
+        next = Math.max(next, offset + 1);
       }
     }
   }
-  return null;
 }
 
 /** A consumer that resumes at a listed offset must not skip an uncommitted message. */
-function findCommitAhead(history: ClientHistory, logs: Logs): Anomaly | null {
+function* findCommitAhead(history: ClientHistory, logs: Logs): Generator<Anomaly> {
   const commits = history.filter(
     ({ input, outcome }) => input.type === 'commit_offsets' && outcome !== 'fail',
   );
@@ -153,8 +182,7 @@ function findCommitAhead(history: ClientHistory, logs: Logs): Anomaly | null {
       if (skipped === undefined) continue;
       const text = `key ${key} is listed as committed up to ${listed}`;
       const lost = `no client has committed ${skipped.message} at offset ${skipped.offset}`;
-      return anomalyOf(`${text}, but ${lost}`, skipped.position, position);
+      yield anomalyOf(COMMIT_AHEAD, `${text}, but ${lost}`, skipped.position, position);
     }
   }
-  return null;
 }

@@ -1,5 +1,5 @@
 /** echo and unique-ids. */
-import { check, models, type Model } from '../../../../invariants/history/index.ts';
+import { models, named, questionOf, type Model } from '../../../../invariants/history/index.ts';
 import { asSent, exactJson } from '../../../support/values/index.ts';
 import { replyOf } from '../messages.ts';
 import { anything, shape, translated, verdictOf } from './checked.ts';
@@ -15,7 +15,7 @@ export const echo: Workload = {
       if (output === undefined) continue;
       const [sent, got] = [input, output as Body].map((body) => JSON.stringify(body['echo']));
       if (sent === got) continue;
-      return { message: `${client} sent ${sent} and got ${got} back`, positions: [position] };
+      return named('wrong echo', `${client} sent ${sent} and got ${got} back`, [position]);
     }
     return null;
   },
@@ -32,7 +32,7 @@ export const uniqueIds: Workload = {
       (_, reply) => ({ type: 'generate', id: reply?.['id'] }),
       (_, reply) => reply['id'],
     );
-    const verdict = verdictOf(check(ids, models['unique-ids']?.() as Model));
+    const verdict = verdictOf(questionOf(ids, models['unique-ids']?.() as Model));
     if (verdict === null || typeof verdict === 'string') return verdict;
     const id = exactJson(
       asSent((history[verdict.positions.at(-1) ?? 0]?.output ?? {}) as Body)['id'],
@@ -41,6 +41,6 @@ export const uniqueIds: Workload = {
       Math.abs(Number(id)) > Number.MAX_SAFE_INTEGER
         ? '; it exceeds 2^53, so a double in the node may have rounded it'
         : '';
-    return { ...verdict, message: `the id ${id} was generated twice${hint}` };
+    return named('duplicate id', `the id ${id} was generated twice${hint}`, verdict.positions);
   },
 };

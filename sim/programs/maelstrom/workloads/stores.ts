@@ -1,10 +1,15 @@
 /** lin-kv, txn-list-append and txn-rw-register. */
 import { z } from 'zod';
-import { check, map, type TransactionModel } from '../../../../invariants/history/index.ts';
+import {
+  firstOf,
+  map,
+  questionOf,
+  type TransactionModel,
+} from '../../../../invariants/history/index.ts';
 import type { Plain } from '../../../engine/index.ts';
 import type { ClientHistory } from '../../../history/index.ts';
 import { list, replyOf } from '../messages.ts';
-import { anything, shape, translated, verdictOf } from './checked.ts';
+import { anything, isAnomaly, shape, translated, verdictOf } from './checked.ts';
 import { Keys } from './keys.ts';
 import type { Anomaly, Body, Workload } from './workload.ts';
 
@@ -31,7 +36,7 @@ export const linKv: Workload = {
       };
     };
   },
-  check(history) {
+  check(history, _, finalUs) {
     const operations = translated(
       history,
       (request) => ({ ...request, key: JSON.stringify(request['key']) }),
@@ -40,7 +45,15 @@ export const linKv: Workload = {
         return reply.type === 'read_ok' ? (reply['value'] ?? null) : null;
       },
     );
-    return verdictOf(check(operations, map()));
+    const question = questionOf(operations, map());
+    if (history.some(({ invokedAt }) => invokedAt >= finalUs)) {
+      return verdictOf({ ...question, finalReads: finalUs });
+    }
+    const verdict = verdictOf(question);
+    if (!isAnomaly(verdict) || finalUs === Infinity) return verdict;
+    // Maelstrom makes no final reads. Others matter only once a run is over, when last reads exist.
+    const atEnd = () => verdictOf({ ...question, finalReads: 'inferred' }) as Anomaly;
+    return { ...verdict, others: () => atEnd().others?.() ?? [] };
   },
 };
 
@@ -83,9 +96,9 @@ function transactions(model: TransactionModel, write: string): Workload {
         (_, reply) => withTextKeys(reply, writesZero ? null : 0),
       );
       const verdicts = levels.map((consistency) =>
-        verdictOf(check(operations, model, { consistency })),
+        verdictOf(questionOf(operations, model, { consistency })),
       );
-      const anomaly = verdicts.find((one) => typeof one === 'object' && one !== null);
+      const anomaly = firstOf(verdicts.filter(isAnomaly));
       return anomaly ?? verdicts.find((one) => one !== null) ?? null;
     },
   };
@@ -103,7 +116,8 @@ function findAltered(history: ClientHistory): Anomaly | null {
     ({ input, output }) => output !== undefined && isAltered(input, output as Body),
   );
   const message = 'a reply is not its transaction with the reads filled in';
-  return position < 0 ? null : { message, key: 'malformed reply', positions: [position] };
+  const key = 'malformed reply';
+  return position < 0 ? null : { message, key, formerKey: key, positions: [position] };
 }
 
 export const txnListAppend = transactions('list-append', 'append');

@@ -1,5 +1,6 @@
 /** The interface of a workload. */
 import type { ZodType } from 'zod';
+import type { Anomaly } from '../../../../invariants/history/index.ts';
 import type { Command, Completion, Plain } from '../../../engine/index.ts';
 import type { Draw } from '../../../faults/index.ts';
 import type { ClientHistory } from '../../../history/index.ts';
@@ -8,13 +9,7 @@ import type { MaelstromConfig } from '../../../scenario/index.ts';
 /** The body of a message. */
 export type Body = Command;
 
-/** Operations that contradict each other, by their positions in the history. */
-export interface Anomaly {
-  readonly message: string;
-  /** Set if the workload has several kinds of anomalies. */
-  readonly key?: string;
-  readonly positions: readonly number[];
-}
+export type { Anomaly };
 
 /** An anomaly, the reason why there is no verdict, or null for a valid history. */
 export type Verdict = Anomaly | string | null;

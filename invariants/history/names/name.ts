@@ -1,0 +1,127 @@
+/** Gives the violation of a history the name that the history proves. */
+import { NO_VALID_ORDER } from '../../../sim/engine/index.ts';
+import type { History, RegisterInput } from '../../../sim/history/index.ts';
+import { item } from '../arrays.ts';
+import { wrongElements } from '../eventual/elements.ts';
+import { asInfo } from '../minimize.ts';
+import type { Model } from '../model.ts';
+import { set } from '../models/set.ts';
+import type { CheckResult, Counterexample } from '../result.ts';
+import { LOST_WRITE, firstOf, named, type Anomaly, type Question } from './anomaly.ts';
+import { nameAnswer } from './objects.ts';
+import { registerAnomalies } from './registers.ts';
+import { nameTransactions } from './transactions.ts';
+
+const UNEXPLAINED = 'no order explains what the clients saw';
+const REGISTERS: readonly string[] = ['register', 'cas-register', 'map'];
+
+/** The anomaly behind an invalid result. */
+export function anomalyOf(result: CheckResult, question: Question): Anomaly {
+  const found = result.counterexample;
+  if (found === undefined) return named(NO_VALID_ORDER, UNEXPLAINED, []);
+  const reads = wrongReadsOf(found, question);
+  const first = firstAnomaly(found, question, reads);
+  // A lost write explains the stale reads before it, also if later writes hide some of the loss.
+  const lost = [...reads.values()].find(({ key }) => key === LOST_WRITE);
+  return {
+    ...(lost !== undefined && first.mayBe?.includes(LOST_WRITE) ? lost : first),
+    formerMessage: found.because.join(' ') || UNEXPLAINED,
+    others: () => [...reads.values(), ...remaining(result, question, reads)],
+  };
+}
+
+/** Adds the name to a counterexample, and states it in the first sentence. */
+export function withName(result: CheckResult, question: Question): CheckResult {
+  const found = result.counterexample;
+  if (found === undefined) return result;
+  const own = readIn(found, question, wrongReadsOf(found, question)) ?? proven(found, question);
+  const name = own?.key ?? found.name ?? NO_VALID_ORDER;
+  const [first = UNEXPLAINED, ...rest] = found.because;
+  const because = own ? [own.message, ...found.because] : [named(name, first, []).message, ...rest];
+  return { ...result, counterexample: { ...found, name, because } };
+}
+
+/** The anomalies of a growing set, or why there is no verdict. See `wrongElements`. */
+export function anomalyOfSet(
+  history: History,
+  reader?: string,
+  elsewhere?: ReadonlySet<unknown>,
+): Anomaly | string | null {
+  const all = wrongElements(history, set(), reader, elsewhere);
+  if (typeof all === 'string') return all;
+  return firstOf(all.map((one) => named(one.name, one.because.join(' '), one.positions)));
+}
+
+type WrongReads = ReadonlyMap<number, Anomaly>;
+
+function wrongReadsOf(found: Counterexample, question: Question): WrongReads {
+  const { model } = question;
+  const isRegister = typeof model !== 'string' && REGISTERS.includes(model.name);
+  return isRegister && found.name === undefined ? registerAnomalies(question, model) : new Map();
+}
+
+/** The confirmed operations in conflict, beginning with the last reply. */
+function answersIn({ conflict }: Counterexample, { history }: Question): number[] {
+  const endOf = (position: number): number => item(history, position).completedAt ?? 0;
+  return conflict
+    .filter((position) => item(history, position).outcome === 'ok')
+    .toSorted((a, b) => endOf(b) - endOf(a) || b - a);
+}
+
+function readIn(found: Counterexample, question: Question, reads: WrongReads): Anomaly | undefined {
+  return answersIn(found, question).flatMap((position) => reads.get(position) ?? [])[0];
+}
+
+function firstAnomaly(found: Counterexample, question: Question, reads: WrongReads): Anomaly {
+  const { positions, conflict, name = NO_VALID_ORDER } = found;
+  const read = readIn(found, question, reads);
+  if (read !== undefined) return { conflict: read.positions, ...read, positions };
+  const because = found.because.join(' ') || UNEXPLAINED;
+  const own = proven(found, question);
+  if (own !== null) return { ...own, message: `${own.message} ${because}`, positions, conflict };
+  const [otherRead] = reads.values();
+  return otherRead ?? { ...named(name, because, positions), conflict };
+}
+
+/** Null if no rule proves a name, or if the checker has given one. */
+function proven(found: Counterexample, question: Question): Anomaly | null {
+  const { model, judge } = question;
+  const [answer] = answersIn(found, question);
+  if (found.name !== undefined || answer === undefined) return null;
+  if (typeof model !== 'string') return nameAnswer({ ...question, model, answer, found });
+  const [term] = judge(found.core).anomalies ?? [];
+  return term === undefined ? null : nameTransactions(term, found);
+}
+
+/** Leaves out one wrong answer after another, until the rest is valid or has no name. */
+function remaining(result: CheckResult, question: Question, reads: WrongReads): Anomaly[] {
+  const { model, judge } = question;
+  // Without its final read, an earlier read would count as the final one.
+  if (result.algorithm === 'final values') {
+    const ofSet = (model as Model).name === 'set' ? anomalyOfSet(question.history) : null;
+    return typeof ofSet === 'string' ? [] : [...(ofSet?.others?.() ?? [])];
+  }
+  const all: Anomaly[] = [];
+  let history = withoutReads(question.history, reads);
+  for (let found = judge(history).counterexample; found; found = judge(history).counterexample) {
+    const rest = { ...question, history, finalReads: undefined };
+    const anomaly = firstAnomaly(found, rest, new Map());
+    const [answer] = answersIn(found, rest);
+    all.push(anomaly);
+    if (answer === undefined || anomaly.key === NO_VALID_ORDER) break;
+    history = history.with(answer, asInfo(item(history, answer)));
+  }
+  return all;
+}
+
+/** A swap that has misread its register has still written it. */
+function withoutReads(history: History, reads: WrongReads): History {
+  return history.map((operation, position) => {
+    if (!reads.has(position)) return operation;
+    const input = operation.input as RegisterInput;
+    const output = operation.output as { readonly swapped?: boolean } | null;
+    if (input.type !== 'cas') return asInfo(operation);
+    if (output?.swapped === false) return { ...asInfo(operation), outcome: 'fail' };
+    return asInfo({ ...operation, input: { type: 'write', key: input.key, value: input.to } });
+  });
+}

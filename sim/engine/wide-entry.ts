@@ -1,0 +1,26 @@
+/** The entries of `known` that would switch off a check. */
+import type { KnownFailure } from './known.ts';
+
+/** The key of an invalid history that proves no particular anomaly. */
+export const NO_VALID_ORDER = 'no valid order';
+
+const HISTORY_INVARIANT = /^(?:history|programs|workload|maelstrom)\//;
+
+/** In version 0.6.0, the key of a history was the name of its check, object or workload. */
+// prettier-ignore
+const FORMER_KEYS: ReadonlySet<string> = new Set([
+  'order', 'final reads', 'register', 'cas-register', 'map', 'append', 'append-string', 'counter',
+  'set', 'queue', 'unordered-queue', 'bank', 'accounts', 'mutex', 'fenced-lock', 'list-append',
+  'rw-register', 'lin-kv', 'broadcast', 'g-set', 'g-counter', 'pn-counter', 'txn-list-append',
+  'txn-rw-register',
+]);
+
+const EXIT_WITHOUT_REASON = /^[^:]+: (?:was killed by (?:SIG\w+|signal \d+)|exited with code \d+)$/;
+
+/** Whether it accepts crashes or invalid histories, whatever their cause. */
+export function isWideEntry({ invariant, key, message }: KnownFailure): boolean {
+  if (key === undefined || message !== undefined) return false;
+  if (EXIT_WITHOUT_REASON.test(key)) return true;
+  if (invariant === 'maelstrom/availability' || !HISTORY_INVARIANT.test(invariant)) return false;
+  return key === NO_VALID_ORDER || FORMER_KEYS.has(key);
+}
