@@ -118,7 +118,7 @@ function namesThatFit(history: History, wrong: Operation): string[] {
   const finals = history.filter(({ invokedAt }) => invokedAt >= FINAL_AT);
   const isGone = (one: Operation) => finals.every(({ output }) => isOlder(output, one));
   const vanishes = (one: Operation) =>
-    isGone(one) || !showing(written(one)).some((later) => precedes(wrong, later));
+    !showing(written(one)).some((later) => precedes(wrong, later));
   const definitions = {
     'invented value': own === undefined && wrong.output !== null,
     'future read': own !== undefined && precedes(wrong, own),

@@ -13,8 +13,8 @@ const workloads = [
   ['g-counter', 'counter', 'no-cas', 'the acknowledged adds sum to'],
   ['pn-counter', 'counter', 'largest-wins', 'the acknowledged adds sum to'],
   ['lin-kv', 'raft', 'local-reads', 'no order'],
-  ['kafka', 'stored', 'no-cas', 'inconsistent offsets'],
-  ['kafka', 'stored', 'skips', 'lost write'],
+  ['kafka', 'stored', 'no-cas', 'Inconsistent offsets'],
+  ['kafka', 'stored', 'skips', 'Skipped message'],
   ['txn-list-append', 'stored', 'no-cas', 'strict-serializable forbids'],
   ['txn-rw-register', 'stored', 'no-cas', 'comes before'],
 ] as const;

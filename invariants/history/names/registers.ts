@@ -147,7 +147,7 @@ function nameOutdated(
       ? `${seen}, although ${writeText(use)} was confirmed before.`
       : `${seen}, although ${use.client} had read the newer ${show(value)} before.`;
   const mayRepeat = own !== null && own.reads === undefined && own.end >= use.start;
-  if (mayRepeat && firstRead !== undefined && use === write && (isGone || !isSeenAgain)) {
+  if (mayRepeat && firstRead !== undefined && use === write && !isSeenAgain) {
     const text =
       `${writeText(own)} was seen by ${firstRead.client} and overwritten by ${writeText(use)}, ` +
       `and then ${seen}. The first write had no reply yet, so a client or its driver may have ` +
@@ -159,7 +159,7 @@ function nameOutdated(
     const text = `${seen}, although ${writeText(use)} had replaced that value.`;
     return as(LOST_UPDATE, text, isSeenAgain ? [] : [LOST_WRITE]);
   }
-  if (isSeenAgain && !isGone) return as(STALE_READ, `${missed} A later read returns it.`);
+  if (isSeenAgain) return as(STALE_READ, `${missed} A later read returns it.`);
   if (write?.end === Infinity && hasEnded) {
     const text =
       `${readText(use, register)}, but ${writeText(write)} was never confirmed, and then ` +

@@ -80,7 +80,8 @@ type Excuse = 'known' | 'expected' | 'disk error' | 'damaged disk';
 /** The entries of `known` that let the run go on after this exit, by index. */
 function entriesFor({ config }: World, logged: Logged): number[] {
   return (config.known ?? []).flatMap((entry, index) =>
-    entry.continue === true && accepts(entry, noCrash.id, findingOf(logged), logged.exit.program)
+    entry.continue === true &&
+    accepts(entry, noCrash.id, findingOf(logged), logged.exit.program, logged.struck)
       ? [index]
       : [],
   );
