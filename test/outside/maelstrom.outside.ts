@@ -12,7 +12,7 @@ const workloads = [
   ['g-set', 'sets', 'no-retry', 'lacks it'],
   ['g-counter', 'counter', 'no-cas', 'the acknowledged adds sum to'],
   ['pn-counter', 'counter', 'largest-wins', 'the acknowledged adds sum to'],
-  ['lin-kv', 'raft', 'local-reads', 'no order'],
+  ['lin-kv', 'raft', 'local-reads', 'Stale read'],
   ['kafka', 'stored', 'no-cas', 'Inconsistent offsets'],
   ['kafka', 'stored', 'skips', 'Skipped message'],
   ['txn-list-append', 'stored', 'no-cas', 'strict-serializable forbids'],
