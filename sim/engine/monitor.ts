@@ -144,6 +144,8 @@ export interface Invariant {
   readonly needsOnlyQuorum?: boolean;
   /** It waits for reports that the code may never make, so results omit it while it is untested. */
   readonly isOnDemand?: boolean;
+  /** A run makes more requests for it, so a trace that does not list it replays without it. */
+  readonly extendsRun?: boolean;
   /** The property, as one sentence. */
   readonly title: string;
   /** Paper and section. */

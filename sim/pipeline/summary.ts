@@ -57,8 +57,9 @@ export function summaryOf(
 }
 
 export function coveredIn({ subject }: Target, { runs, tally, lastNewAt }: SearchTotals): Covered {
-  const hasStates =
-    nodeKindOf(subject).showsRoles || Object.keys(countsOf(tally, 'shown')).length > 0;
+  // An observed field is `program.field`. The other marks are about operations.
+  const hasFields = Object.keys(countsOf(tally, 'shown')).some((name) => name.includes('.'));
+  const hasStates = nodeKindOf(subject).showsRoles || hasFields;
   return coveredBy(tally, hasStates ? lastNewAt > 0.9 * runs : null);
 }
 

@@ -146,8 +146,9 @@ export function followPrepared(trace: Trace, prepared: Prepared): FollowedRun {
  */
 function recorded({ header, footer }: Trace, { world }: Prepared): Prepared['world'] {
   const invariants = world.invariants.filter(
-    ({ id, isEarlyWarning, isOnDemand }) =>
-      !(isEarlyWarning && isOnDemand) || footer?.verdicts.some((one) => one.id === id),
+    ({ id, isEarlyWarning, isOnDemand, extendsRun }) =>
+      !((isEarlyWarning && isOnDemand) || (extendsRun && footer)) ||
+      footer?.verdicts.some((one) => one.id === id),
   );
   const adversary = world.adversary?.fork() ?? null;
   if (adversary !== null) adversary.signsByFields = header.asksReceivers !== true;

@@ -57,6 +57,22 @@ slow('a node must answer again, unless its fault lasts', async () => {
   expect(await project.run({ faults: [{ at: '1s', kill: 'db-2' }] })).toEqual(passed);
 });
 
+slow('a write must succeed after the faults, unless the disk has failed', async () => {
+  const given = { env: { BUG: 'read-only' }, faults: lateKill };
+  expect(await project.run(given)).toEqual(violates('workload/writes-resume'));
+  expect(await project.run({ ...given, skip: ['workload/writes-resume'] })).toEqual(passed);
+  const full = { at: '1900ms', disk: { nodes: 'db-1', problem: 'full' }, for: '10ms' };
+  expect(await project.run({ ...given, faults: [full, ...lateKill] })).toEqual(passed);
+});
+
+slow.each(['register', 'set', 'counter', 'log', 'list-append'])(
+  'the write after the faults is read back from a %s',
+  async (kind) => {
+    const given = { kind, env: { BUG: 'drops' }, faults: lateKill };
+    expect(await project.run(given)).toEqual(violates(`workload/${kind}`));
+  },
+);
+
 slow("operators' commands are run", async () => {
   const workload = { commands: ['compact'], rate: 6, cas: false };
   const wrong = await project.run({ workload, duration: '5s', env: { BUG: 'compacts-too-much' } });
@@ -99,4 +115,5 @@ slow('simulate takes a workload', async () => {
     seed: 1,
   });
   expect(covered.operations?.ok).toBeGreaterThan(20);
+  expect(covered.newStates).toBeNull();
 });

@@ -1,4 +1,7 @@
-/** Leads the clients of one run through its phases: first reads, the load, and final reads. */
+/**
+ * Leads the clients of one run through its phases: first reads, the load, and final reads. Those
+ * end with one write, which is read back. An earlier write could repair what they look for.
+ */
 import { NotSimulatedError } from '../../../engine/index.ts';
 import type { Completion, PendingEvent, World } from '../../../engine/index.ts';
 import { Recorder, type ClientHistory } from '../../../history/index.ts';
@@ -8,7 +11,8 @@ import { bodyText } from '../format.ts';
 import type { Body, Verdict } from '../workloads/workload.ts';
 import { Client, type Task } from './client.ts';
 import { checkRound, writtenKeys } from './convergence.ts';
-import { isImpaired, mayHaveLeft } from './excuses.ts';
+import { isImpaired, mayBeReadOnly, mayHaveLeft } from './excuses.ts';
+import { planFinalWrite, WRITES_RESUME, type FinalWrite } from './final-write.ts';
 import { requestsOf } from './plan.ts';
 import { mistakeIn } from './replies.ts';
 import type { Test } from './test.ts';
@@ -47,10 +51,15 @@ export class WorkloadDriver implements Driver {
   /** Of the last round of final reads; its positions refer to `operations()`. */
   verdict: Verdict = 'the run ended before its final reads';
   silence: Silence | null = null;
+  finalWrite: FinalWrite | null = null;
   /** Whether a first read has shown that the adapter works. */
   hasAnswered = false;
   /** When the final reads began. */
   finalUs = Infinity;
+  /** What the final reads have found before the final write. */
+  private loss: Verdict = null;
+  /** Since when the data that the final reads expect has had time to spread. */
+  private spreadsSinceUs = 0;
   private roundUs = 0;
   /** The clients that have given up their reads in this round. */
   private excused: readonly string[] = [];
@@ -93,6 +102,7 @@ export class WorkloadDriver implements Driver {
     else if (this.phase === 'load' && world.now >= loadEndUs(world) && world.faultsPending === 0) {
       this.phase = 'final reads';
       this.finalUs = world.now + (world.config.quietUs ?? 0);
+      this.spreadsSinceUs = this.finalUs;
       this.beginRound(world, this.finalUs);
     }
   }
@@ -146,6 +156,7 @@ export class WorkloadDriver implements Driver {
     if (isRecorded) this.recorder.completed(client.index, 0, outcome, now, eventIndex);
     if (this.phase === 'done') return;
     if (this.phase === 'load') this.afterRequest(world, client, outcome);
+    else if (this.finalWrite?.status === 'trying') this.afterWrite(world, client, outcome);
     else if (outcome.type === 'ok') this.afterRead(world, client, outcome.value as Body);
     else this.afterFailedRead(world, client);
   }
@@ -245,28 +256,78 @@ export class WorkloadDriver implements Driver {
     const keys = test.kind.hasKeys ? [UNUSED_KEY, ...writtenKeys(test, this.operations())] : [0];
     this.roundUs = at;
     this.excused = [];
-    this.beginReads(world, keys, at);
+    // The other registers have just been read.
+    const isOneKey = test.kind.converges === null && this.finalWrite !== null;
+    this.beginReads(world, isOneKey ? keys.slice(-1) : keys, at);
   }
 
   /** Data may still be spreading, so a loss counts only after the recovery time. */
   private endRound(world: World): void {
     const history = this.history();
-    const readers = this.readers()
-      .filter(({ name, host }) => !this.excused.includes(name) && !mayHaveLeft(history, host))
-      .map(({ name }) => name);
+    const clients = this.readers().filter(
+      ({ name, host }) => !this.excused.includes(name) && !mayHaveLeft(history, host),
+    );
+    const readers = clients.map(({ name }) => name);
     const verdict =
       readers.length === 0
         ? 'no node answered its final reads, because a fault has lasting effects'
         : checkRound(this.test, this.operations(), readers, this.roundUs);
     const isWrong = verdict !== null && typeof verdict !== 'string';
-    const lastUs = Math.max(this.finalUs, world.lastFaultAt) + recoveryUs(world);
-    if (isWrong && this.roundUs < lastUs) {
-      const gapUs = Math.min(world.now - this.finalUs, lastUs - world.now);
+    const lastUs = Math.max(this.spreadsSinceUs, world.lastFaultAt) + recoveryUs(world);
+    if (isWrong && this.loss === null && this.roundUs < lastUs) {
+      const gapUs = Math.min(world.now - this.spreadsSinceUs, lastUs - world.now);
       return this.beginRound(world, world.now + Math.max(gapUs, LEAST_ROUND_GAP_US));
     }
-    this.verdict = verdict;
+    if (this.finalWrite === null && needsWrite(world, isWrong)) {
+      const writers = clients.map(({ index }) => index);
+      const write = planFinalWrite(this.test, this.operations(), writers, world.now);
+      this.loss = verdict;
+      if (write !== null) return this.tryWrite(world, write);
+    }
+    this.verdict = this.loss ?? verdict;
     this.phase = 'done';
   }
+
+  private tryWrite(world: World, write: FinalWrite): void {
+    const { writers, failures, key, firstValue } = write;
+    const client = this.clients[writers[failures % writers.length] as number] as Client;
+    const turns = Math.floor(failures / writers.length);
+    const at = world.now + Math.min(turns * turns, MOST_PAUSES) * AFTER_ERROR_US;
+    const patienceUs = mayBeReadOnly(world) ? 0 : recoveryUs(world);
+    const isLate = at >= Math.max(write.beganUs, world.lastFaultAt) + patienceUs;
+    this.finalWrite = { ...write, lateAttempts: isLate ? write.lateAttempts + 1 : 0 };
+    client.tasks = [{ at, body: this.test.kind.writeOf(key, firstValue + failures) }];
+    // A longer timeout must not let a test pass whose load has never written.
+    client.failures = write.hasWorked ? turns : 0;
+    this.proceed(world, client, 0);
+  }
+
+  private afterWrite(world: World, client: Client, outcome: Completion): void {
+    const write = this.finalWrite as FinalWrite;
+    client.tasks = [];
+    client.failures = 0;
+    if (outcome.type === 'ok') {
+      this.finalWrite = { ...write, status: 'confirmed' };
+      this.spreadsSinceUs = world.now;
+      this.beginRound(world, world.now + 1);
+    } else if (write.lateAttempts < write.writers.length) {
+      client.reset(world);
+      this.tryWrite(world, { ...write, failures: write.failures + 1 });
+    } else {
+      const isExcused = mayBeReadOnly(world) || hasCrashLoop(world);
+      this.finalWrite = { ...write, status: isExcused ? 'excused' : 'refused' };
+      this.verdict = this.loss;
+      this.phase = 'done';
+    }
+  }
+}
+
+/** After a loss, the run goes on only if the scenario may accept that. */
+function needsWrite({ config }: World, hasLoss: boolean): boolean {
+  if (!config.invariants.some(({ id }) => id === WRITES_RESUME)) return false;
+  return (
+    !hasLoss || (config.known ?? []).some(({ invariant }) => invariant.startsWith('workload/'))
+  );
 }
 
 function loadEndUs({ readyAt, config }: World): number {

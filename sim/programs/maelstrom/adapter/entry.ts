@@ -19,6 +19,7 @@ import { plannedRequests } from './plan.ts';
 import { outputReader, withAdapters } from './process.ts';
 import { AdapterSource } from './source.ts';
 import { testOf, type Test } from './test.ts';
+import { writesResume } from './writes-resume.ts';
 
 /** Throws a `BundleError` if a program, the adapter or the workload is invalid. */
 export async function adapterEntry(
@@ -55,7 +56,7 @@ export async function adapterEntry(
     ...entry,
     nodeKind: { ...(entry.nodeKind as NodeKind), requests: plannedRequests(testIn) },
     create: () => protocol,
-    invariants: [...ofPrograms, ...invariantsOf(test)],
+    invariants: [...ofPrograms, ...invariantsOf(test), writesResume],
     configure(given, scenario) {
       const configured = entry.configure?.(given, scenario) ?? given;
       const startup = (world: World): boolean =>

@@ -28,3 +28,21 @@ export function isImpaired(world: World): boolean {
     .map((exit) => excuseOf(world, exit))
     .some((excuse) => excuse === 'known' || excuse === 'damaged disk');
 }
+
+const DISK_FAULTS = new Set<unknown>([
+  'full',
+  'failing',
+  'fail',
+  'corrupt',
+  'corrupt-entry',
+  'lying-fsync',
+]);
+
+/** After an error of its disk, a correct database may refuse writes until an operator comes. */
+export function mayBeReadOnly(world: World): boolean {
+  for (let link = world.struck; link !== null; link = link.before) {
+    const { kind, problem, effect } = link.done;
+    if (DISK_FAULTS.has(problem ?? effect ?? kind)) return true;
+  }
+  return isImpaired(world);
+}

@@ -30,6 +30,7 @@ export interface Kind {
   /** What the final reads must eventually show, beyond what the checker demands at any time. */
   readonly converges: 'elements' | 'sum' | null;
   readOf(key: number): Body;
+  writeOf(key: number, value: number): Body;
   /** The read that continues a reply, if a database may answer in pages. */
   nextPage?(request: Body, reply: Body): Body | null;
   writtenBy(request: Body): Item[];
@@ -56,6 +57,7 @@ const register: Kind = {
   checksFreshness: true,
   converges: null,
   readOf: (key) => ({ type: 'read', key }),
+  writeOf: (key, value) => ({ type: 'write', key, value }),
   writtenBy: (request) =>
     request.type === 'read' ? [] : [[keyOf(request), request['value'] ?? request['to'] ?? null]],
   shownBy: (request, { value = null }) => (value === null ? [] : [[keyOf(request), value]]),
@@ -72,6 +74,7 @@ const set: Kind = {
   hasKeys: false,
   converges: 'elements',
   readOf: () => ({ type: 'read' }),
+  writeOf: (_, element) => ({ type: 'add', element }),
   writtenBy: ({ element }) => (element === undefined ? [] : [[0, element]]),
   shownBy: (_, { value = [] }) => (value as number[]).map((element) => [0, element]),
 };
@@ -84,6 +87,7 @@ const counter: Kind = {
   hasKeys: false,
   converges: 'sum',
   readOf: () => ({ type: 'read' }),
+  writeOf: (_, delta) => ({ type: 'add', delta }),
   writtenBy: ({ delta }) => (delta === undefined ? [] : [[0, delta]]),
   shownBy: (_, { value = 0 }) => (value === 0 ? [] : [[0, value]]),
 };
@@ -103,6 +107,7 @@ const log: Kind = {
   hasKeys: true,
   converges: 'elements',
   readOf: (key) => ({ type: 'poll', offsets: { [key]: 0 } }),
+  writeOf: (key, msg) => ({ type: 'send', key: String(key), msg }),
   nextPage(request, reply) {
     const [key = '', asked = 0] = Object.entries(request['offsets'] as Offsets)[0] ?? [];
     const last = (reply['msgs'] as Polled)[key]?.at(-1)?.[0] ?? -1;
@@ -136,6 +141,7 @@ const listAppend: Kind = {
   hasKeys: true,
   converges: 'elements',
   readOf: (key) => ({ type: 'txn', txn: [['r', key, null]] }),
+  writeOf: (key, element) => ({ type: 'txn', txn: [['append', key, element]] }),
   writtenBy: (request) =>
     stepsOf(request)
       .filter(([kind]) => kind === 'append')
