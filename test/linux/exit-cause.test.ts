@@ -1,6 +1,7 @@
 /** The cause of a server's exit, from what runtimes and loggers print. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { abortIn } from '../../sim/programs/cluster/servers/abort-reason.ts';
 import { causeOf } from '../../sim/programs/cluster/servers/cause.ts';
 
 const FULL = '{"level":"panic","msg":"cannot commit","error":"write db: no space left on device"}';
@@ -40,4 +41,35 @@ test('no log excuses a fatal signal on a working disk (seed 1)', () => {
     return ['fault', 'abort'].includes(kind) && !isOnDiskError;
   };
   expect(fc.check(fc.property(logs, isBlamed), { seed: 1 }).counterexample).toBe(null);
+});
+
+test.each<[string[][], string | undefined]>([
+  [
+    [
+      ['=== PANIC ===', 'panicked at a.rs:2:4:'],
+      ['no key', 'Please report this error'],
+    ],
+    'panicked at a.rs:2:4: no key',
+  ],
+  [
+    [['I raft.cc:3] elected', 'F log.cc:9] Check failed: n > 0']],
+    'F log.cc:9] Check failed: n > 0',
+  ],
+  [[['dial failed'], ['store.c:25: the identity is gone']], 'store.c:25: the identity is gone'],
+  [[['free(): invalid pointer']], 'free(): invalid pointer'],
+  [[['{"level":"fatal","msg":"no quorum"}']], 'no quorum'],
+  [[['dial failed'], ['elected']], undefined],
+  [[['=== PANIC ===', '  0: std::panic at a.rs:1', 'Aborting.']], undefined],
+])('the reason of an abort after %j is %s', (ticks, reason) => {
+  expect(abortIn(ticks).reason).toBe(reason);
+});
+
+test('the shortened output of an abort has its reason and its end (seed 1)', () => {
+  const noise = fc.array(fc.string(), { maxLength: 80, size: 'max' });
+  const property = fc.property(noise, noise, (before, after) => {
+    const { printed } = abortIn([before, ['fatal: no key', ...after, 'the end']]);
+    expect(printed).toEqual(expect.arrayContaining(['fatal: no key', 'the end']));
+    expect(printed.length).toBeLessThan(40);
+  });
+  fc.assert(property, { seed: 1, numRuns: 30 });
 });

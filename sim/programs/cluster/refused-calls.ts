@@ -2,6 +2,7 @@
 import { isEventual, NotSimulatedError, OPERATIONS_END } from '../../engine/index.ts';
 import type { Invariant, Monitor, Violation, World } from '../../engine/index.ts';
 import { SERVICE_CHECKS } from '../../scenario/index.ts';
+import type { Act, Outputs } from '../machine/index.ts';
 import { noUncaughtError } from './checks/built-in.ts';
 import { comesBack } from './checks/comes-back.ts';
 import { stopsInTime } from './checks/hangs.ts';
@@ -12,6 +13,8 @@ import { excuseOf, exitsIn, noCrash } from './servers/exits.ts';
 
 const NOTHING_REFUSED = 'programs/nothing-refused';
 const TALLY_PREFIX = 'lacks call ';
+/** With a program, and a refused call after which it has served no request. */
+const SUSPECT_PREFIX = 'lacks service ';
 
 /**
  * No real Node.js lacks the API, so a program that catches the error takes a path that it would not
@@ -38,8 +41,8 @@ function failureOf(world: World, index: number, state: ProgramState): string | n
 
 /** A thread that has given up after an error looks like a node that makes no progress. */
 function isAboutProgress({ config }: World, id: string): boolean {
-  if ([comesBack.id, stopsInTime.id, OPERATIONS_END, 'workload/nodes-answer'].includes(id))
-    return true;
+  if ([comesBack.id, stopsInTime.id, OPERATIONS_END].includes(id)) return true;
+  if (['workload/nodes-answer', 'workload/writes-resume'].includes(id)) return true;
   if (SERVICE_CHECKS.some((name) => id === `service/${name}`)) return true;
   return config.invariants.some((one) => one.id === id && isEventual(one));
 }
@@ -50,9 +53,48 @@ function undecided(failure: string, calls: readonly string[]): NotSimulatedError
   return new NotSimulatedError(message, 'not-simulated', { calls });
 }
 
+/** Data on a connection that the process has accepted, or a reply in Maelstrom's protocol. */
+function isReply(act: Act): boolean {
+  if (act.kind === 'stdout') return /"(?!init_ok)\w+_ok"/.test(act.text);
+  if (act.kind !== 'part' || act.message.stream.up) return false;
+  return act.message.items.some((item) => typeof item === 'string');
+}
+
+interface Refusal {
+  readonly program: string;
+  readonly call: string;
+  /** By node, the tick in which it was first seen there. */
+  readonly ticks: Readonly<Record<number, Outputs>>;
+  /** A process of this program has served a request after it, and so works without the call. */
+  readonly isHarmless: boolean;
+}
+
+/** Whether a refusal may explain the failure of this process. `marks`: those of the monitor. */
+function isSuspect({ program, life }: ProgramState, marks: readonly string[]): boolean {
+  const { refusedCalls = [] } = life.lastTick;
+  return refusedCalls.some((call) => marks.includes(`${SUSPECT_PREFIX}${program} ${call}`));
+}
+
 class RefusedCalls implements Monitor {
-  /** The system calls that were refused in this run, also before a restart. */
-  private calls: readonly string[] = [];
+  /** Those of this run, also before a restart. Replaced, never changed: forks share it. */
+  private refusals: readonly Refusal[] = [];
+
+  private get calls(): string[] {
+    return [...new Set(this.refusals.map(({ call }) => call))];
+  }
+
+  private note({ program, life }: ProgramState, index: number, call: string): void {
+    const tick = life.lastTick;
+    const known = this.refusals.find((one) => one.program === program && one.call === call);
+    if (known?.isHarmless) return;
+    const first = known?.ticks[index] ?? tick;
+    // A reply in the tick of the refusal or of the exit may only report the error.
+    const isHarmless = first !== tick && tick.end === null && tick.acts.some(isReply);
+    const next = { program, call, ticks: { ...known?.ticks, [index]: first }, isHarmless };
+    this.refusals = known
+      ? this.refusals.with(this.refusals.indexOf(known), next)
+      : [...this.refusals, next];
+  }
 
   afterEvent(world: World, index: number): null {
     const state = programOn(world.nodes[index]);
@@ -61,16 +103,19 @@ class RefusedCalls implements Monitor {
     checkNodeApis(state, node);
     const { refusedCalls } = state.life.lastTick;
     if (refusedCalls === undefined) return null;
-    for (const call of refusedCalls) {
-      if (!this.calls.includes(call)) this.calls = [...this.calls, call];
-    }
+    for (const call of refusedCalls) this.note(state, index, call);
     const failure = failureOf(world, index, state);
-    if (failure !== null) throw undecided(`${node} ${failure}`, this.calls);
+    if (failure !== null && isSuspect(state, this.tallied()))
+      throw undecided(`${node} ${failure}`, this.calls);
     return null;
   }
 
   tallied(): string[] {
-    return this.calls.map((call) => TALLY_PREFIX + call);
+    const suspects = this.refusals.filter(({ isHarmless }) => !isHarmless);
+    return [
+      ...this.calls.map((call) => TALLY_PREFIX + call),
+      ...suspects.map(({ program, call }) => `${SUSPECT_PREFIX}${program} ${call}`),
+    ];
   }
 
   fork(): RefusedCalls {
@@ -81,14 +126,18 @@ class RefusedCalls implements Monitor {
 /** The engine calls it before it records any violation. */
 function review(world: World, violation: Violation): Violation {
   const watcher = world.watchers.find(({ id }) => id === NOTHING_REFUSED);
-  const calls =
-    watcher?.monitor.tallied?.(world).map((key) => key.slice(TALLY_PREFIX.length)) ?? [];
+  const marks = watcher?.monitor.tallied?.(world) ?? [];
+  const calls = marks
+    .filter((key) => key.startsWith(TALLY_PREFIX))
+    .map((key) => key.slice(TALLY_PREFIX.length));
   if (calls.length === 0) return violation;
   const { invariant, node, message, facts } = violation;
   const state = programOn(world.nodes.find(({ id }) => id === node));
   const isExit = invariant === noUncaughtError.id || invariant === noCrash.id;
-  const wasRefused = state?.life.lastTick.refusedCalls !== undefined;
-  if ((isExit && wasRefused) || isAboutProgress(world, invariant)) throw undecided(message, calls);
+  const isInDoubt = isExit
+    ? state !== null && isSuspect(state, marks)
+    : isAboutProgress(world, invariant) && marks.some((key) => key.startsWith(SUSPECT_PREFIX));
+  if (isInDoubt) throw undecided(message, calls);
   return { ...violation, facts: [...facts, { text: refusalText(calls) }] };
 }
 

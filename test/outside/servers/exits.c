@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/inotify.h>
 #include <unistd.h>
 
 #define IS(mode) (strstr(argv[1], mode) != NULL)
@@ -16,6 +17,8 @@ int main(int argc, char **argv) {
   int is_restart = access("/data/log", F_OK) == 0;
   int log = open("/data/log", O_CREAT | O_WRONLY | O_APPEND, 0644);
   printf("this is %s\n", strrchr(argv[0], '/') + 1), fflush(stdout);
+  if (IS("watches")) inotify_init1(0);
+  if (is_restart && IS("panics")) fputs("== PANIC ==\nthe key is gone\n9\n8\n7\n6\n5\n4\n3\n2\n1\n", stderr), abort();
   if (is_restart && IS("refuses")) return puts("cannot read the log"), 1;
   if (is_restart && IS("removed")) return puts("this member was removed"), 1;
   if (is_restart && IS("lingers")) return puts("this member was removed\n8\n7\n6\n5\n4\n3\n2\n1\nstopped"), 1;

@@ -58,6 +58,10 @@ describe.skipIf(isSkipped('the exits of servers', missingC))('the exits of a ser
     ['asserts', [], { under_test: false }, 0, /Exits +1 × s was killed by SIGABRT: .*served </],
     ['asserts', [], {}, 1, /no-crash[^]*served < 3[^]*main/],
     ['asserts', [], known, 0, /Exits .*\(known\)/],
+    ['watches asserts', [], {}, 1, /no-crash[^]*inotify_init1/],
+    ['watches asserts mute', [], {}, 3, /inotify_init1/],
+    ['watches panics', once('kill'), {}, 1, /SIGABRT.*: the key is gone/],
+    ['watches refuses', once('kill'), {}, 1, /crash loop[^]*inotify_init1/],
     ['asserts null', [], known, 1, /SIGSEGV in follow_null/],
     ['shutdown', once('stop'), {}, 1, /SIGSEGV in follow_null/],
     [

@@ -23,7 +23,11 @@ export interface Cause {
   /** The stack of the thread that has failed, or else the last lines. */
   readonly details: readonly string[];
   readonly isOnDiskError: boolean;
+  /** The function that has failed, if `text` names it. */
+  readonly place?: string | undefined;
 }
+
+export const STACK_HEADING = 'has on its stack:';
 
 const GO = /^(?:panic|fatal error|SIG[A-Z]+): /;
 const RUST = /^thread '.*' (?:\(\d+\) )?(?:panicked|has overflowed)/;
@@ -68,7 +72,7 @@ export function causeOf({ end, lines, diskError, isEarly }: LastMoments): Cause 
   const printed = at < 0 ? [] : firstThreadOf(lines.slice(at, at + MOST_LINES));
   const [head = '', second = ''] = printed;
   const message = RUST.test(head) && head.endsWith(':') ? `${head} ${second}` : head;
-  const stackAt = recorded.findIndex((line) => line.endsWith('has on its stack:'));
+  const stackAt = recorded.findIndex((line) => line.endsWith(STACK_HEADING));
   const stack = stackAt < 0 ? [] : recorded.slice(stackAt);
   const isFault = at < 0 ? code !== SIGABRT : RUNTIME_FAULT.test(head);
   // All nil pointers have one message, so only the function tells two bugs apart.
@@ -78,6 +82,7 @@ export function causeOf({ end, lines, diskError, isEarly }: LastMoments): Cause 
   return {
     kind: isFault ? 'fault' : 'abort',
     text: saying(message) + (place === undefined ? '' : ` in ${place}`),
+    place,
     details: at < 0 && stack.length === 0 ? last : [...printed, ...stack],
     isOnDiskError: !isFault && blamesDisk(at < 0 ? last : [message, ...logged]),
   };

@@ -1,11 +1,12 @@
 /** The exits that real servers make by themselves, and which of them are held against a server. */
-import { accepts, type Finding } from '../../../engine/index.ts';
+import { accepts, withoutValues, type Finding } from '../../../engine/index.ts';
 import { crashKey } from '../checks/crash-key.ts';
 import type { ExitEffects, ExitLog } from '../../../engine/index.ts';
 import type { Invariant, Monitor, TallyKey, World } from '../../../engine/index.ts';
 import type { End, Process } from '../../machine/index.ts';
 import type { PhaseState } from '../phases/state.ts';
-import { causeOf, type Cause, type LastMoments } from './cause.ts';
+import { abortIn } from './abort-reason.ts';
+import { causeOf, STACK_HEADING, type Cause, type LastMoments } from './cause.ts';
 import { probesOf, hasHadFault, type RunningServer } from './running.ts';
 
 interface ServerExit extends Cause {
@@ -13,6 +14,8 @@ interface ServerExit extends Cause {
   readonly server: RunningServer;
   readonly isExpected: boolean;
   readonly key: string;
+  /** What version 0.6.0 said, if that lacked the reason. Stored entries still match it. */
+  readonly former?: Pick<ServerExit, 'key' | 'text'>;
 }
 type Logged = ExitLog<ServerExit>;
 
@@ -23,6 +26,8 @@ const LAST_TICKS = 1000;
 /** A server may log a stack and its shutdown after the reason for its exit. */
 const REASON_LINES = 30;
 const SIGTERM = 143;
+/** SIGILL, SIGTRAP and SIGABRT, with which code ends itself. */
+const ABORTS = [132, 133, 134];
 
 export function noteExit(
   { life, program, isStopping }: { life: Process; program: string; isStopping?: true },
@@ -49,7 +54,33 @@ export function noteExit(
   // Without a report of its runtime, what a server has logged before a signal says nothing.
   const isSilent = cause.kind !== 'error' && !cause.text.includes(': ');
   const key = `${program}: ${crashKey(isSilent ? [] : printed, cause.text)}`;
-  effects.noteExit?.({ ...cause, program, server, isExpected, key });
+  const exit = { ...cause, program, server, isExpected, key };
+  const sinceMs = (ticks.at(-1)?.moment.steady ?? 0) - JUST_NOW_MS;
+  const lastWords = ticks
+    .filter(({ moment }) => moment.steady >= sinceMs)
+    .map(({ outputs }) => outputs.said.filter((line) => line.trim() !== ''))
+    .filter(({ length }) => length > 0);
+  const lacksReason = isSilent && cause.kind !== 'success' && lastWords.length > 0;
+  effects.noteExit?.(lacksReason ? withLastWords(exit, end, lastWords) : exit);
+}
+
+/** For a fatal signal that no known runtime has reported. */
+function withLastWords(exit: ServerExit, end: End, ticks: readonly string[][]): ServerExit {
+  const { program, key, text, details, place, server } = exit;
+  const { reason, printed } = abortIn(ticks);
+  const hasStack = details[0]?.endsWith(STACK_HEADING) === true;
+  const longer = printed.length > details.length ? printed : details;
+  const shown = { ...exit, details: hasStack ? [...printed, ...details] : longer };
+  if (reason === undefined || !ABORTS.includes(end.code)) return shown;
+  const where = place === undefined ? '' : ` in ${place}`;
+  const { expectedExit } = server.definition;
+  return {
+    ...shown,
+    text: `${text}: ${reason}`,
+    key: `${program}: ${withoutValues(reason)}${where}`,
+    isExpected: exit.isExpected || (expectedExit !== undefined && reason.search(expectedExit) >= 0),
+    former: { key, text },
+  };
 }
 
 /** The latest first. */
@@ -109,10 +140,11 @@ export function exitCounts(world: World): (readonly [TallyKey, number])[] {
 }
 
 export function evidenceOf({ exit, event }: Logged): Omit<Finding, 'message'> {
-  const { text, details, server, key } = exit;
+  const { text, details, server, key, former } = exit;
   const facts = [{ text: details.join('\n') || text, node: server.node.host, event }];
-  const witness = withoutNumbers(text);
-  return { facts, witness, key, stack: [text, witness, ...details].join('\n') };
+  const witness = withoutNumbers(former?.text ?? text);
+  const stack = [text, withoutNumbers(text), ...details].join('\n');
+  return { facts, witness, key, stack, ...(former && { formerKey: former.key }) };
 }
 
 function findingOf(logged: Logged): Finding {
