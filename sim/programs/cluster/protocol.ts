@@ -18,8 +18,9 @@ import { advancePhase, firstPhase, healthUrlOf } from './phases/state.ts';
 import type { PhaseState, Role } from './phases/state.ts';
 import { readReports, type Reporter } from './reports/index.ts';
 import { noteExit } from './servers/exits.ts';
+import { commandOf, endCommand, formingFrom } from './servers/form.ts';
 import { addressed, localSegments, receiveLocal } from './servers/local.ts';
-import { probesOf, readLog } from './servers/running.ts';
+import { probesOf, readLog, type RunningServer } from './servers/running.ts';
 import { beforeSync, plainObservation, serverObservation, type BeforeSync } from './checks/raft.ts';
 import { workOfStep } from './work.ts';
 
@@ -152,6 +153,7 @@ export function programsProtocol(specs: readonly NodeSpec[]): AnyProtocol {
       wake: (state: ProgramState, effects: Actions) => take(state, { kind: 'wake' }, effects),
       restart: (state: ProgramState, effects: Actions) => replace(state, effects),
       probe,
+      form,
       resumed: (state: ProgramState, effects: Actions) =>
         take(state, { kind: 'signal', name: 'SIGCONT' }, effects),
       begin(state: ProgramState, effects: Actions): void {
@@ -240,13 +242,26 @@ function startInput(effects: Actions): Input {
 function launch(state: ProgramState, { role }: NodeSpec, effects: Actions): void {
   const isLast = stepAfter(state.life, { code: 0 }) === null;
   take(state, startInput(effects), effects);
+  // The setup leaves the disks of a cluster that is formed.
+  if (isLast && role?.server?.form && state.phase === 'starting' && !role.prepared?.disk) {
+    state.forming = formingFrom(role.server, 0);
+    return;
+  }
   if (isLast && probesOf(role?.server)) return probe(state, effects);
   const url = isLast ? healthUrlOf(role) : null;
   if (state.phase === 'starting' && url !== null) take(state, { kind: 'health', url }, effects);
 }
 
+/** Runs the host's next command. After the last one, its probes begin. */
+function form(state: ProgramState, effects: Actions): void {
+  const command = commandOf(state, serverOf(state.life) as RunningServer);
+  if (command !== null) return take(state, command, effects);
+  delete state.forming;
+  probe(state, effects);
+}
+
 function probe(state: ProgramState, effects: Actions): void {
-  for (const part of localSegments(state, serverOf(state.life)?.probes ?? [], effects))
+  for (const part of localSegments(state, serverOf(state.life) ?? {}, effects))
     take(state, { kind: 'part', from: effects.self, part: addressed(part, state.life) }, effects);
 }
 
@@ -321,6 +336,7 @@ function take(state: ProgramState, input: Input, effects: Actions): void {
   }
   if (shown !== null) state.shown = shown;
   checkSimulated(state, end, effects.self);
+  if (server && outputs.commandEnd) endCommand(state, server, outputs.commandEnd);
   if (end !== null) {
     const next = stepAfter(state.life, end);
     const mayGoOn = input.kind !== 'hang up' && state.isStopping !== true;

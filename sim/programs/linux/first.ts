@@ -37,9 +37,10 @@ export function firstDisk(program: Located, given: Disk): Disk {
 
 export function firstCall(
   program: Located,
+  args: readonly string[],
   { disk, options }: Kernel,
 ): Invocation & { readonly cwd: string } {
-  const { id, args, env } = options;
+  const { id, env } = options;
   const path = pathOn(disk, program.path);
   const variables = { ...ENVIRONMENT, ...program.env, HOSTNAME: id, ...env };
   return {

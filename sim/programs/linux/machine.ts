@@ -3,20 +3,20 @@ import { mix, mixNumber, mixString, type StopCode } from '../../engine/index.ts'
 import type { End, Input, Moment } from '../machine/index.ts';
 import type { Outputs, ProcessOptions } from '../machine/index.ts';
 import { MILLISECOND, SECOND, SIG, SIGNALS } from './abi.ts';
-import { addThread, endProcess, execute, firstSettings } from './calls/processes.ts';
+import { endProcess } from './calls/processes.ts';
 import { interruptAfterPause, raiseInProcess, sentBy } from './calls/signals.ts';
 import { Pauses } from './interruptions/state.ts';
 import { drawUptime } from './choices.ts';
 import { shareCore } from './core.ts';
 import { deadlockOf, endOf, isDeadlocked, missingPartIn, stackOf } from './ending.ts';
-import { CallError, LimitReached, NotModelled, notModelled } from './errors.ts';
+import { LimitReached, NotModelled } from './errors.ts';
 import { endSync } from './files/disk-file.ts';
 import { collectStores } from './files/mappings.ts';
-import { addDescriptor } from './files/open-file.ts';
 import { Output } from './files/output.ts';
 import { PipeReader } from './files/pipe.ts';
-import { firstCall, firstDisk, type Located } from './first.ts';
+import { firstDisk, type Located } from './first.ts';
 import { draw, type Kernel, type Process } from './kernel.ts';
+import { launchProcess } from './launch-process.ts';
 import { HealthCheck } from './net/health.ts';
 import { Network, networkOf } from './net/network.ts';
 import { Refusals } from './refusals.ts';
@@ -60,6 +60,7 @@ export class Machine {
   stop: Stop | null = null;
   private readonly stdin = new PipeReader();
   private readonly stderr = new Output('stderr');
+  private command: { readonly process: Process; readonly output: Output } | null = null;
   private wakeAt = Infinity;
   private lastStepMs = NaN;
   private isOver = false;
@@ -102,6 +103,7 @@ export class Machine {
       isFilling: false,
       isUnsorted: new Map(),
       openInodes: new Map(),
+      segments: [],
       bytesWritten: 0,
       locks: [],
       world,
@@ -198,6 +200,7 @@ export class Machine {
     else if (input.kind === 'datagram')
       networkOf(kernel).receiveDatagram(input.from, input.datagram);
     else if (input.kind === 'health') new HealthCheck(networkOf(kernel), input.url).poll();
+    else if (input.kind === 'ask') this.startCommand(input.name, input.given.map(String));
     else if (input.kind === 'stdin') this.stdin.push(kernel, Buffer.from(input.text));
     else if (input.kind === 'signal' && input.name === 'SIGCONT') interruptAfterPause(kernel);
     else if (input.kind === 'signal')
@@ -208,44 +211,32 @@ export class Machine {
       if (this.wakeAt - kernel.now < MILLISECOND / 100)
         kernel.now = Math.max(kernel.now, this.wakeAt);
       this.wakeAt = NaN;
-    } else if (input.kind === 'synced') endSync(kernel);
-    else notModelled(`the input "${input.kind}" of a Linux executable`);
+    } else endSync(kernel);
   }
 
   private start(): void {
     const { kernel, program } = this;
     const { args, isPiped } = kernel.options;
-    const call = firstCall(program, kernel);
-    const process: Process = {
-      pid: ++kernel.lastId,
-      parent: null,
-      memory: program.empty.fork(),
-      status: null,
-      descriptors: new Map(),
-      actions: [],
-      pending: [],
-      cwd: call.cwd,
-      umask: 0o022,
-      executable: program.path,
-      args,
-      heapEnd: 0,
-      nextMapping: 0,
-      imageBase: 0,
-      hasSharedMemory: false,
-      ...firstSettings(kernel.lastId),
-    };
     drawUptime(kernel);
-    kernel.processes.push(process);
-    shareCore(program.empty, kernel.processes);
-    for (const file of [this.stdin, new Output('stdout'), this.stderr])
-      addDescriptor(process, file);
     this.stdin.writer.isClosed = isPiped !== true;
-    try {
-      execute(addThread(kernel, process, process.pid), call);
-    } catch (error) {
-      if (!(error instanceof CallError)) throw error;
-      notModelled(`starting ${program.path}, which fails with ${error.message}`);
-    }
+    launchProcess(kernel, program, args, [this.stdin, new Output('stdout'), this.stderr]);
+  }
+
+  /** As with `docker exec`, it has the folder and the variables of the node's program. */
+  private startCommand(path: string, args: readonly string[]): void {
+    const stdin = new PipeReader();
+    stdin.writer.isClosed = true;
+    const output = new Output('stdout');
+    const streams = [stdin, output, output];
+    const process = launchProcess(this.kernel, { ...this.program, path }, args, streams);
+    this.command = { process, output };
+  }
+
+  private reportCommand(outputs: Outputs): void {
+    if (this.command === null || this.command.process.status === null) return;
+    const { code } = endOf(this.command.process.status, [], []);
+    outputs.commandEnd = { code, lines: [...this.command.output.recent] };
+    this.command = null;
   }
 
   private run(input: Input, outputs: Outputs): void {
@@ -254,6 +245,7 @@ export class Machine {
     const due = runThreads(kernel, input.kind === 'start' ? FIRST_SLICE : SLICE);
     const { status } = kernel.processes[0] as Process;
     if (status !== null) return this.exit(status);
+    this.reportCommand(outputs);
     if (due === Infinity && isDeadlocked(kernel)) return this.end(this.describeDeadlock());
     if (due !== this.wakeAt) outputs.wake((due - kernel.bootTime) / MILLISECOND);
     this.wakeAt = due;

@@ -25,6 +25,7 @@ export type Input =
   | { readonly kind: 'datagram'; readonly from: NodeId; readonly datagram: Datagram }
   | { readonly kind: 'stdin'; readonly text: string }
   | { readonly kind: 'health'; readonly url: string }
+  /** On Linux, `name` is the path of a command that runs beside the program. */
   | { readonly kind: 'ask'; readonly name: string; readonly given: readonly Plain[] }
   | { readonly kind: 'signal'; readonly name: string };
 
@@ -112,6 +113,8 @@ export class Outputs implements World {
   swallowed: string | undefined;
   /** See `failAssertion`. It is not in `end`, which stored traces compare. */
   failedAssertion?: string;
+  /** How the command of an `ask` has ended, if it has in this tick. */
+  commandEnd?: { readonly code: number; readonly lines: readonly string[] };
   readonly harsh: HarshReport[] = [];
   readonly logs: LogEvent[] = [];
   /** Those of a Linux process, except in a start that runs share. Only budgets read this. */

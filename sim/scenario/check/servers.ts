@@ -19,6 +19,10 @@ export function serverProblems(programs: ProgramsConfig): Located[] {
 
 function* problemsOf(config: ProgramConfig): Generator<Problem> {
   const { run, server, start, ready, runtime, options } = config;
+  for (const key of ['form', 'warm_up'] as const) {
+    if (start?.[key] !== undefined && !start.ready?.length)
+      yield [['start', key], `${key} needs a probe beside it: add ready: [{ port: 7000 }]`];
+  }
   if (server && start) yield [['start'], 'the module says how it starts: remove server or start'];
   if (!isWrittenServer(config)) return;
   if (isCommand(run)) {

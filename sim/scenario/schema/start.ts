@@ -1,5 +1,6 @@
 /** The schema of a program's `start`: how each host of a server starts. */
 import { z } from 'zod';
+import { duration } from '../../support/values/index.ts';
 import { templateProblem } from '../template.ts';
 
 /** A new folder anywhere else would hide the host's folder of that name. */
@@ -37,6 +38,24 @@ const probe = z.strictObject({
     .describe('A regular expression for the reply. Default: the server accepts the connection.'),
 });
 
+const command = z
+  .array(template, { error: 'expected a command as a list: [mkdir, /data/db]' })
+  .min(1);
+
+const placedCommand = z
+  .strictObject({
+    on: z.enum(['first', 'rest', 'all']).describe('The hosts that run it, one after another.'),
+    run: command.describe('The command.'),
+  })
+  .describe('A command for other hosts than the first.');
+
+const formCommand = z.union([command, placedCommand], {
+  error: 'expected a command as a list, [dbctl, init], or { on: rest, run: [dbctl, join] }',
+});
+
+/** The whole start-up may take three minutes. */
+const LONGEST_WARM_UP_US = 120_000_000;
+
 export const startConfig = z
   .strictObject({
     install: z.string().optional().describe('The command that installs the executable.'),
@@ -55,9 +74,17 @@ export const startConfig = z
       .optional()
       .describe('The files on a new disk, by path. A final slash makes a folder.'),
     init: z
-      .array(z.array(template, { error: 'expected a command as a list: [mkdir, /data/db]' }).min(1))
+      .array(command)
       .optional()
       .describe('Commands that run once on a new disk, before the server.'),
+    form: z
+      .array(formCommand)
+      .optional()
+      .describe('Commands that form the cluster. They run on the first host, when all listen.'),
+    warm_up: duration
+      .refine((us) => us <= LONGEST_WARM_UP_US, { error: 'expected at most 2m' })
+      .optional()
+      .describe('How long it runs after its probes have passed, before the test begins.'),
     ready: z
       .array(probe, { error: 'expected a list of probes: [{ port: 7000 }]' })
       .optional()

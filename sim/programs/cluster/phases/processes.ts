@@ -56,9 +56,15 @@ export const meetsKernel = ({ versions }: NodeSpec): boolean =>
 export const noticesPause = ({ life }: { readonly life: Process }): boolean =>
   life.harsh.interrupted_waits !== undefined && life.isUserCode && meetsKernel(placeOf(life).spec);
 
-/** Whether a failpoint may hit it in the start-up. Stand-ins and jobs only prepare the run. */
+/**
+ * Whether a failpoint may hit it in the start-up. Stand-ins and jobs only prepare the run, and a
+ * cluster that its tool has half formed needs an operator.
+ */
 export const isStartUnderTest = ({ life, phase }: { life: Process; phase?: string }): boolean =>
-  life.isUserCode && phase === 'starting' && placeOf(life).spec.role?.ready !== 'exit';
+  life.isUserCode &&
+  phase === 'starting' &&
+  placeOf(life).spec.role?.ready !== 'exit' &&
+  serverOf(life)?.form === undefined;
 
 /** More than the first process ids of a cluster span, so that a restart takes an unused one. */
 const PIDS_PER_RESTART = 20_000;

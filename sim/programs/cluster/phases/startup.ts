@@ -4,6 +4,7 @@ import type { PendingEvent, World } from '../../../engine/index.ts';
 import { formatDuration } from '../../../support/values/index.ts';
 import type { ProgramState, NodeSpec } from '../protocol.ts';
 import { notStarted } from '../refusal-text.ts';
+import { awaitsTurn, formingText, RETRY_US, type Forming } from '../servers/form.ts';
 import { probeText } from '../servers/local.ts';
 import { probesOf, failedStart, hasHadFault, logText } from '../servers/running.ts';
 import { isService } from './shared-start.ts';
@@ -38,6 +39,9 @@ export class Startup {
   advance(world: World): boolean {
     const unready = this.unready(world);
     for (const index of unready) this.checkStart(world, index);
+    const forming = unready.filter((index) => stateAt(world, index)?.forming);
+    for (const program of new Set(forming.map((index) => this.specs[index]?.program)))
+      this.form(world, program);
     const isReady = unready.length === 0;
     const { lastsUs = 0, quietUs } = world.config;
     for (const { index, timers } of world.nodes) {
@@ -50,6 +54,25 @@ export class Startup {
     }
     if (isReady) finished.set(world, this.exitedLoad(world));
     return isReady;
+  }
+
+  /** Gives the turn to the host with the earliest command, or to all when none is left. */
+  private form(world: World, program: string | undefined): void {
+    const hosts = [...this.specs.keys()].filter((index) => this.specs[index]?.program === program);
+    const isWaiting = (index: number): boolean => {
+      const state = stateAt(world, index);
+      const { server } = this.roleAt(index);
+      return Boolean(state && server && awaitsTurn(state, server));
+    };
+    if (!hosts.every(isWaiting)) return;
+    const steps = hosts.map((index) => stateAt(world, index)?.forming?.step ?? 0);
+    const step = Math.min(...steps);
+    const next = hosts[steps.indexOf(step)] as number;
+    for (const index of step === this.roleAt(next).server?.form?.length ? hosts : [next]) {
+      const state = world.own(index).state as { forming: Forming };
+      state.forming = { ...state.forming, isBusy: true };
+      arm(world, index, 'form', state.forming.failures === 0 ? 0 : RETRY_US);
+    }
   }
 
   /** Unless a failpoint may have caused a server's exit, a restart would only repeat it. */
@@ -170,8 +193,9 @@ function whyNotReady({ id, role }: NodeSpec, state: ProgramState, world: World):
   const never = ready === 'exit' ? 'does not succeed' : 'never becomes ready';
   const when = isFinal ? never : `is not ready after ${waited}`;
   if (server !== undefined) {
-    const cause = (probesOf(server) ? probeText(state, server.probes) : why) + logText(state, null);
-    return `${id}, ${server.title}, ${when}: ${cause}`;
+    const cause =
+      formingText(state, server) ?? (probesOf(server) ? probeText(state, server.probes) : why);
+    return `${id}, ${server.title}, ${when}: ${cause}${logText(state, null)}`;
   }
   return `${id} ${when}: ${why}${lastLine === undefined ? '' : `. It last printed: ${lastLine}`}`;
 }

@@ -3,6 +3,7 @@ import { CLIENT, type ProgramConfig } from '../../../scenario/index.ts';
 import { Operations, type StoredDisk, type Outputs, type End } from '../../machine/index.ts';
 import type { Report } from '../../machine/index.ts';
 import type { StartOptions } from '../../node/index.ts';
+import type { Forming } from '../servers/form.ts';
 import type { LocalState } from '../servers/local.ts';
 import { probesOf, type RunningServer, type ServerLog } from '../servers/running.ts';
 
@@ -30,6 +31,8 @@ export interface Prepared {
 /** These fields are absent in a scenario without phases, so its traces stay the same. */
 export interface PhaseState extends LocalState, ServerLog {
   phase?: 'waiting' | 'starting' | 'ready';
+  /** Set until the commands that form its cluster have ended. */
+  forming?: Forming;
   readonly reports?: Operations<Report>;
   /** The last line that it printed while it was starting. */
   lastLine?: string;

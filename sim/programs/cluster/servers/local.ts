@@ -27,6 +27,7 @@ export interface LocalState {
   local?: Local;
   /** How many probes have passed. */
   probed?: number;
+  hasBegunWarmUp?: true;
 }
 
 const POLL_MS = 25;
@@ -96,12 +97,16 @@ export function receiveLocal(state: LocalState, act: Act): boolean {
 /** The `probe` timer: polls a server that is starting, and returns the segments that are due. */
 export function localSegments(
   state: LocalState & { phase?: string },
-  probes: readonly Probe[],
+  { probes = [], warmUpMs = 0 }: { probes?: readonly Probe[]; warmUpMs?: number },
   effects: Pick<Effects<AnyMessage, 'probe'>, 'setTimer'>,
 ): readonly Segment[] {
   if (state.phase === 'starting') {
-    if (poll(state, probes)) state.phase = 'ready';
-    else effects.setTimer('probe', POLL_MS, POLL_MS);
+    if (!poll(state, probes)) effects.setTimer('probe', POLL_MS, POLL_MS);
+    else if (warmUpMs === 0 || state.hasBegunWarmUp) state.phase = 'ready';
+    else {
+      state.hasBegunWarmUp = true;
+      effects.setTimer('probe', warmUpMs, warmUpMs);
+    }
   }
   const { local } = state;
   if (local !== undefined) state.local = { ...local, outbox: [] };
@@ -145,6 +150,7 @@ function passes({ expect, port }: Probe, reply: string): boolean {
 /** Why the current probe has not passed. */
 export function probeText({ local, probed = 0 }: LocalState, probes: readonly Probe[]): string {
   const port = probes[probed]?.port;
+  if (port === undefined) return 'its warm-up has not ended; shorten it';
   if (local?.isMute)
     return `it accepts connections on port ${port}, but closes them without a reply`;
   if (!local || local.status === 'connecting' || (!local.hasAsked && isRefused(local)))

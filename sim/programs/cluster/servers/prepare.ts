@@ -69,6 +69,8 @@ const launchShape = z.strictObject({
     })
     .optional(),
   init: z.array(z.tuple([z.string().min(1)], z.string())).optional(),
+  form: z.array(z.array(z.string())).optional(),
+  warmUpMs: z.number().min(0).optional(),
   after: z.array(z.string()).optional(),
   ready: z.array(
     z.strictObject({
@@ -157,17 +159,27 @@ async function specsOfBuild(
   const ids = hostNames({ [program]: config });
   const addressOf = (host: string) => hosts.address(host.toLowerCase()) ?? host;
   const specs: NodeSpec[] = [];
-  for (const host of ids) {
+  const launches = ids.map((host) => {
     const node: ServerNode<unknown> = { host, hosts: ids, addressOf, options, executable, version };
     const launch: Launch = attempt(`start() of ${run}`, () => {
       const made = definition.start(node);
       launchShape.parse(made);
       return made;
     });
+    return { host, node, launch };
+  });
+  const turns = Math.max(...launches.map(({ launch }) => launch.form?.length ?? 0));
+  for (const { host, node, launch } of launches) {
+    const form = Array.from({ length: turns }, (_, turn) => {
+      const [command, ...args] = launch.form?.[turn] ?? [];
+      return command === undefined
+        ? []
+        : [pathOf(program, 'form', command, cwd ?? folder), ...args];
+    });
     const env = { ...launch.env, ...config.env };
     const before = [];
     for (const [command = '', ...args] of launch.init ?? []) {
-      const path = initCommand(program, command, cwd ?? folder);
+      const path = pathOf(program, 'init', command, cwd ?? folder);
       const step = asService(await linuxExecutable(path, path, env, place), path, { env, args });
       before.push({ ...step, ...NOT_TESTED, onFailure: undefined });
     }
@@ -181,6 +193,8 @@ async function specsOfBuild(
       node,
       probes: hasProbes ? launch.ready : [],
       isReadyAsProgram: !hasProbes,
+      ...(turns > 0 && { form }),
+      warmUpMs: launch.warmUpMs ?? 0,
       isUnderTest: underTest !== false,
       known: typeof underTest === 'object' ? underTest.known : [],
     };
@@ -261,11 +275,11 @@ function executableOf(program: string, server: Server<unknown>, bin: unknown, fo
   );
 }
 
-function initCommand(program: string, command: string, folder: string): string {
+function pathOf(program: string, key: 'init' | 'form', command: string, folder: string): string {
   const path = installedCommand(command, folder);
   if (path !== undefined) return realCommand(path, folder);
   throw new BundleError(
-    `programs.${program}: init needs "${command}", which is not an executable here or on the ` +
+    `programs.${program}: ${key} needs "${command}", which is not an executable here or on the ` +
       'PATH: install it, or correct the first word of that command',
   );
 }

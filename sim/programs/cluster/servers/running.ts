@@ -19,6 +19,9 @@ export interface RunningServer {
   readonly probes: readonly Probe[];
   /** The `ready` of its program decides in place of `probes`, as for any other program. */
   readonly isReadyAsProgram?: boolean;
+  /** Set if its cluster has such commands, with their paths. Those of other hosts are empty. */
+  readonly form?: readonly (readonly string[])[];
+  readonly warmUpMs?: number;
   readonly isUnderTest: boolean;
   /** The texts of `under_test.known`. A released field: the checks read the world's `known`. */
   readonly known: readonly string[];

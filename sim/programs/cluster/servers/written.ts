@@ -23,6 +23,16 @@ export function writtenServer(run: string, start: Start): Server<unknown> {
   };
 }
 
+/** Empty if it is for other hosts. */
+function formCommandOf(
+  command: NonNullable<Start['form']>[number],
+  node: ServerNode<unknown>,
+): string[] {
+  const { on, run } = Array.isArray(command) ? { on: 'first', run: command } : command;
+  const place = node.host === node.hosts[0] ? 'first' : 'rest';
+  return on === 'all' || on === place ? fillArguments(run, node) : [];
+}
+
 function launchOf(start: Start, node: ServerNode<unknown>): Launch {
   const { args = [], env = {}, files = {}, init = [], ready = [] } = start;
   const filled = (texts: Texts): Texts =>
@@ -33,6 +43,8 @@ function launchOf(start: Start, node: ServerNode<unknown>): Launch {
     files: filled(files),
     // A block such as {{#first}} leaves no command for the other hosts.
     init: init.map((words) => fillArguments(words, node)).filter(({ length }) => length > 0),
+    form: (start.form ?? []).map((command) => formCommandOf(command, node)),
+    warmUpMs: (start.warm_up ?? 0) / 1000,
     ready: ready.map(({ port, send = '', expect }) => ({
       port,
       send: fillText(send, node),

@@ -15,6 +15,7 @@ import { messageCalls } from './messages.ts';
 import { nameCalls } from './names.ts';
 import { pollCalls } from './poll.ts';
 import { processCalls } from './processes.ts';
+import { segmentCalls } from './segments.ts';
 import { signalCalls } from './signal-calls.ts';
 import { socketOptionCalls } from './socket-options.ts';
 import { socketCalls } from './sockets.ts';
@@ -29,7 +30,7 @@ import { userCalls } from './users.ts';
 export const implemented = Object.assign({},
   childCalls, counterCalls, descriptorCalls, fileCalls, futexCalls, lockCalls, memoryCalls,
   nameCalls, pollCalls, processCalls, signalCalls, socketCalls, statusCalls, systemCalls, timeCalls,
-  timerCalls, messageCalls, socketOptionCalls, aioCalls, userCalls,
+  timerCalls, messageCalls, socketOptionCalls, aioCalls, userCalls, segmentCalls,
 ) as Calls;
 
 function absent(name: string): Handler {

@@ -74,7 +74,7 @@ function mapZeros(process: Process, request: Request): number {
 }
 
 /** `wanted` lacks its addresses. */
-function mapShared({ kernel, process }: Thread, wanted: Mapping, request: Request): number {
+export function mapShared({ kernel, process }: Thread, wanted: Mapping, request: Request): number {
   const [hint, length, , flags] = request;
   const fixed = flags & (MAP.FIXED | MAP.FIXED_NOREPLACE);
   const mapAt = (address: number, how: number) =>
@@ -145,7 +145,7 @@ function mapFile(thread: Thread, descriptor: number, request: Request): number {
   return from;
 }
 
-function unmap({ kernel, process }: Thread, address: number, length: number): number {
+export function unmap({ kernel, process }: Thread, address: number, length: number): number {
   collectStores(kernel);
   const result = process.memory.call(MUNMAP, address, length);
   if (result === 0) replaceMappings(kernel, process, [address, address + roundUp(length, PAGE)]);

@@ -26,6 +26,9 @@ const CAVEATS = {
       'a store to a page that is mapped twice',
     mremap: 'refused: `MREMAP_DONTUNMAP`. Inconclusive: uncommon changes to the mapping of a file',
     madvise: 'inconclusive: `MADV_REMOVE` on a file. Hints and `MADV_DONTFORK` have no effect',
+    'shmget shmat shmdt shmctl':
+      'refused: a given address; `SHM_EXEC`; commands but `IPC_STAT` and `IPC_RMID`. A segment ' +
+      "has no times or last process, its mode forbids nothing, and it ends with the node's program",
     pipe2: 'refused: a pipe of packets',
     clone: 'refused: namespaces; processes that share memory, descriptors or signal handlers',
     execve: 'inconclusive: an executable that the node has written',

@@ -8,6 +8,16 @@ interface Sync<Thread> {
   completion?: { post(kernel: DiskState<Thread>): void };
 }
 
+/** System V shared memory. */
+interface Segment {
+  key: number;
+  readonly size: number;
+  readonly mode: number;
+  readonly inode: number;
+  readonly creator: number;
+  isRemoved: boolean;
+}
+
 export interface DiskState<Thread> {
   readonly disk: Disk;
   diskError: Moment['diskError'];
@@ -22,5 +32,7 @@ export interface DiskState<Thread> {
   readonly isUnsorted: Map<string, boolean>;
   /** How often each inode is open. */
   readonly openInodes: Map<number, number>;
+  /** By their ids. */
+  readonly segments: Segment[];
   bytesWritten: number;
 }

@@ -30,6 +30,13 @@ export interface Launch {
   readonly files?: Readonly<Record<string, string | Uint8Array>>;
   /** Commands that run once, before its first start. Names are looked up on the `PATH`. */
   readonly init?: readonly (readonly string[])[];
+  /**
+   * Commands that run once beside the server, when all hosts listen. All hosts finish their first
+   * command before any begins its second, and an empty command skips a turn.
+   */
+  readonly form?: readonly (readonly string[])[];
+  /** How long it runs after its probes have passed, before it counts as ready. */
+  readonly warmUpMs?: number;
   /** It starts when these hosts are ready. */
   readonly after?: readonly string[];
   /** It is ready when these have passed, in this order. Each is repeated until it passes. */

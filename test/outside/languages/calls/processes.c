@@ -5,6 +5,7 @@
 #include <sched.h>
 #include <semaphore.h>
 #include <sys/prctl.h>
+#include <sys/shm.h>
 #include <sys/sysinfo.h>
 #include <sys/utsname.h>
 
@@ -94,7 +95,24 @@ void processes(void) {
 
 #define MAP(address, size, flags) TRY(mmap, address, size, PROT_READ | PROT_WRITE, MAP_ANONYMOUS | (flags), -1, 0)
 
+static void segments(void) {
+  struct shmid_ds about;
+  int key = 0x5c000000 + getpid();
+  CALL(shmget, key, 56, 0), CALL(shmget, key, 0, IPC_CREAT | 0600);
+  int id = TRY(shmget, key, 56, IPC_CREAT | IPC_EXCL | 0600);
+  CALL(shmget, key, 56, IPC_CREAT | IPC_EXCL | 0600), CALL(shmget, key, 57, 0), SHOW(TRY(shmget, key, 0, 0) == id);
+  char *area = (char *)TRY(shmat, id, 0, 0);
+  SHOW(area[4095]), CHILD(area[4095] = 7, shmctl(id, IPC_STAT, &about), SHOW(about.shm_nattch)), SHOW(area[4095]);
+  CALL(shmctl, id, IPC_STAT, &about), SHOW(about.shm_nattch), SHOW(about.shm_segsz), SHOW(about.shm_cpid == getpid());
+  *area = 3, CALL(shmdt, area + 1), CALL(shmdt, area), CALL(shmdt, area), CALL(shmctl, id, IPC_STAT, BAD);
+  area = (char *)TRY(shmat, id, 0, SHM_RDONLY), SHOW(*area), CHILD(*area = 1);
+  CALL(shmctl, id, IPC_RMID, 0), CALL(shmget, key, 0, 0), SHOW(*area);
+  CALL(shmctl, id, IPC_STAT, &about), SHOW(about.shm_perm.mode), SHOW(about.shm_perm.__key), SHOW(about.shm_perm.uid == getuid());
+  CALL(shmdt, area), CALL(shmctl, id, IPC_STAT, &about), TRY(shmat, id, 0, 0), TRY(shmat, -1, 0, 0);
+}
+
 void memory(void) {
+  segments();
   char *area = (char *)MAP(0, 3 * 4096, MAP_PRIVATE);
   MAP(0, 0, MAP_PRIVATE), MAP(0, 4096, 0), MAP(area + 1, 4096, MAP_PRIVATE | MAP_FIXED), MAP(area, 4096, MAP_PRIVATE | MAP_FIXED_NOREPLACE);
   area[0] = area[4096] = area[8192] = 1, MAP(area, 4096, MAP_PRIVATE | MAP_FIXED), SHOW(area[0]);

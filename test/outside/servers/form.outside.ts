@@ -1,0 +1,57 @@
+/** A cluster is formed by its own tool. */
+import { spawnSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { parse } from 'yaml';
+import { cli, temporaryFolder } from '../../cli/harness.ts';
+import { blocks } from '../install/project.ts';
+import { isSkipped, missingC } from '../languages/nodes.ts';
+
+const folder = temporaryFolder();
+const hasRedis = spawnSync('redis-server', ['--version']).status === 0;
+const missing = missingC ?? (hasRedis ? null : 'apt-get install redis-server');
+const example = blocks('docs/real-servers.md', 'text').find((text) => text.includes('form:'));
+const documented = parse(example ?? '') as { start: object };
+const trace = join(folder, 'run.msgpack');
+
+async function run(start: object, rest: object = {}): Promise<[number, string]> {
+  const file = join(folder, 'cluster.yaml');
+  const db = { ...documented, start: { ...documented.start, ...start } };
+  writeFileSync(file, JSON.stringify({ programs: { db }, duration: '1s', ...rest }));
+  const { code, out, err } = await cli([file, '--seed', '1', '--no-html', '-o', trace]);
+  return [code, out + err];
+}
+
+describe.skipIf(isSkipped('forming a cluster', missing))('the commands of form', () => {
+  test("form the manual's Redis Cluster once, and the run replays", async () => {
+    const faults = [{ at: '100ms', kill: 'db-1', for: '100ms' }];
+    const result = await run({ warm_up: '10s' }, { faults });
+    expect(result).toEqual([0, expect.stringMatching(/\b1\d{4} ms +All programs are ready/)]);
+    expect((await cli(['replay', trace])).out).toContain('the same run');
+  });
+
+  test('run in order, on the hosts that they name', async () => {
+    const append = ['redis-cli', '-h', '{{first_host}}', 'append', 'order', '{{index}}'];
+    const copy = ['sh', '-c', 'redis-cli set order $(redis-cli -h db-1 get order)'];
+    const [code, text] = await run({
+      args: ['--protected-mode', 'no'],
+      form: [
+        { on: 'rest', run: append },
+        append,
+        { on: 'all', run: append },
+        { on: 'rest', run: copy },
+      ],
+      ready: [{ port: 6379, send: 'GET order\r\n', expect: '\n231123\r' }],
+    });
+    expect(code, text).toBe(0);
+  });
+
+  test.each([
+    [{ form: [['sh', '-c', 'echo no $HOSTNAME; exit 4']] }, 3, /does not form[^]*code 4\s+no db-1/],
+    [{ form: [['no-such-tool']] }, 2, /form needs "no-such-tool"/],
+    [{ ready: undefined }, 2, /form needs a probe/],
+  ])('say what is wrong with %j', async (start, code, text) => {
+    expect(await run(start)).toEqual([code, expect.stringMatching(text)]);
+  });
+});
