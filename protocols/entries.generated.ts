@@ -6,6 +6,7 @@ import * as _consistent_cut from './consistent-cut/entry.ts';
 import * as _multi_paxos from './multi-paxos/entry.ts';
 import * as _overload from './overload/entry.ts';
 import * as _partitioning_ranges from './partitioning/ranges/entry.ts';
+import * as _partitioning_replicated from './partitioning/replicated/entry.ts';
 import * as _partitioning_ring_store from './partitioning/ring-store/entry.ts';
 import * as _pbft from './pbft/entry.ts';
 import * as _quorum_register from './quorum-register/entry.ts';
@@ -26,6 +27,7 @@ export const entryModules = [
   _multi_paxos,
   _overload,
   _partitioning_ranges,
+  _partitioning_replicated,
   _partitioning_ring_store,
   _pbft,
   _quorum_register,

@@ -7,7 +7,7 @@ export type { Group, HostEffects, HostMessage, HostState, HostTimer } from './gr
 export { leaderless } from './leaderless.ts';
 export { logPanel, requestText } from './log-panel.ts';
 export { Log, type LogCursor, type LogEntry } from './log.ts';
-export { withLoopback } from './loopback.ts';
+export { LoopbackEffects, withLoopback } from './loopback.ts';
 export { mutantsById, withMutants, type RuleMutant, type RulesOf } from './mutant.ts';
 export { FEW_NODES, placeIn } from './places.ts';
 export { nthLargest } from './quorum.ts';
@@ -15,5 +15,6 @@ export { noteReached, reachedBy } from './ranking.ts';
 export { defaultRetry, idempotencyKey, retryDelayMs, type RetryConfig } from './retry.ts';
 export type { LoggedCommand } from './sessions.ts';
 export { executingWith, Machine, type Execute, type MachineSnapshot } from './state-machine.ts';
+export { execute as keyValueStore } from './commands.ts';
 export { Table } from './table.ts';
 export type { Holdings } from './holdings.ts';

@@ -57,7 +57,7 @@ export function withLoopback<State, Message extends Tagged, Timer extends string
 }
 
 /** The effects of one handler call, with a queue for the node's messages to itself. */
-class LoopbackEffects<Message extends Tagged, Timer extends string> implements Effects<
+export class LoopbackEffects<Message extends Tagged, Timer extends string> implements Effects<
   Message,
   Timer
 > {

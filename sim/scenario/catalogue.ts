@@ -108,7 +108,11 @@ export interface ProtocolEntry {
   /** What an exhaustive search may assume with these options. If absent, it assumes nothing. */
   exhaustion?(written: Readonly<Record<string, unknown>>): ModelChecking;
   /** Validates a command that a scenario sends directly to a node. Null means it is valid. */
-  requestProblem?(command: ScriptCommand, nodes: readonly NodeId[]): string | null;
+  requestProblem?(
+    command: ScriptCommand,
+    nodes: readonly NodeId[],
+    written?: Readonly<Record<string, unknown>>,
+  ): string | null;
   /**
    * Returns a client for these options, with the bugs of these mutants. Undefined selects the
    * protocol's own client, or else the default one.

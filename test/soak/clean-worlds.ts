@@ -85,6 +85,10 @@ const variations: Readonly<Record<string, readonly Words[]>> = {
     { options: { balance: true, balance_ms: 50, split_operations: 1, split_keys: 1 } },
     { nodes: 5, options: { boundaries: ['k4', 'k7'], directory: ['n1'] } },
   ],
+  'replicated-ranges': [
+    { options: { balance: true, balance_ms: 50, split_operations: 1, split_keys: 1 } },
+    { nodes: 5, options: { boundaries: ['k4', 'k7'], raft: { snapshot_threshold: 3 } } },
+  ],
   'consistent-hashing': [{ nodes: 5, options: { members: ['n1', 'n2'], copies: 2 } }],
   broadcast: ['none', 'fifo', 'causal', 'total'].flatMap((order) =>
     ['direct', 'flood', 'tree'].map((spread) => ({ nodes: 4, options: { order, spread } })),

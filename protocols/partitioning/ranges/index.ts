@@ -24,7 +24,10 @@ import { firstHeld, groupsOf, ensureTickTimer, type RangeState } from './state.t
 export type RangePartitioning = Protocol<RangeState, RangeMessage, RangeTimer, RangeOptions>;
 
 /** How long to wait for a directory member before trying the next one. */
-const ASK_AGAIN_MS = 200;
+export const ASK_AGAIN_MS = 200;
+
+/** Any node can route. Sessions move with a range, so retries are always recognized. */
+export const rangeClient = clientOf({ begins: 'anywhere', mayMove: () => true });
 
 /** `inner` is the protocol that replicates the directory's key-value store. */
 export function rangePartitioning(
@@ -78,8 +81,7 @@ export function rangePartitioning(
     },
     onPersisted: (state, token, effects) =>
       host.onPersisted(state, token, groupsOf(state.options), effects),
-    // Any node can route. Sessions move with a range, so retries are always recognized.
-    client: clientOf({ begins: 'anywhere', mayMove: () => true }),
+    client: rangeClient,
     observe: leaderless('node'),
     ledGroup: (state) => host.ledGroup(state, groupsOf(state.options)),
     describe: (message) => describeMessage(host, message),

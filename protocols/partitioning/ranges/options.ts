@@ -1,5 +1,6 @@
 /** The options of range partitioning. Durations are in milliseconds. */
 import type { NodeId } from '../../../sim/engine/index.ts';
+import type { Group } from '../../common/index.ts';
 
 /** A type alias, not an interface, so that it type-checks as plain data. */
 export type RangeOptions = {
@@ -7,6 +8,8 @@ export type RangeOptions = {
   readonly directory: readonly NodeId[];
   /** The inner protocol's options. */
   readonly inner: unknown;
+  /** The embedded groups besides the directory, if groups own the ranges. */
+  readonly groups?: readonly Group[];
   /** The start keys of the initial ranges, except the first, which starts at ''. */
   readonly boundaries: readonly string[];
   /** The initial owners, assigned round-robin, or null for all nodes. */

@@ -58,7 +58,7 @@ export function lookUp(host: Host, state: RangeState, effects: RangeEffects): vo
   if (state.looksUp) return;
   state.looksUp = true;
   const [group] = groupsOf(state.options);
-  host.ask(state, group, { type: 'get', key: KEY }, { why: 'routes' }, effects);
+  host.ask(state, group, Object.freeze({ type: 'get', key: KEY }), { why: 'routes' }, effects);
 }
 
 /** Stores the routes. If the directory is empty, the first reader writes the initial routes. */
@@ -74,7 +74,7 @@ export function onRoutes(
     const [group] = groupsOf(state.options);
     const to = firstRoutes(state.options, state.nodes);
     state.looksUp = true;
-    const command = { type: 'cas', key: KEY, from: null, to };
+    const command = Object.freeze({ type: 'cas', key: KEY, from: null, to });
     host.ask(state, group, command, { why: 'begin' }, effects);
     return false;
   }

@@ -59,9 +59,13 @@ export interface RangeState extends HostState {
 
 const DIRECTORY = 'directory';
 
-/** The directory is the only embedded group. */
-export function groupsOf({ directory, inner }: RangeOptions): readonly [Group] {
-  return [{ name: DIRECTORY, members: directory, options: inner }];
+/** The directory is the first embedded group. */
+export function groupsOf({
+  directory,
+  inner,
+  groups = [],
+}: RangeOptions): readonly [Group, ...Group[]] {
+  return [{ name: DIRECTORY, members: directory, options: inner }, ...groups];
 }
 
 export function firstRoutes(
@@ -72,7 +76,10 @@ export function firstRoutes(
 }
 
 /** A node's initial ranges. */
-export function firstHeld(options: RangeOptions, effects: RangeEffects): Held[] {
+export function firstHeld(
+  options: RangeOptions,
+  effects: Pick<RangeEffects, 'self' | 'nodes'>,
+): Held[] {
   const routes = firstRoutes(options, effects.nodes);
   const { deduplicate, dedupWindowMs } = options;
   return routes

@@ -8,8 +8,9 @@ import { entryModules } from '../../../protocols/entries.generated.ts';
 
 /** These protocols are listed first. The others follow in folder order. */
 const first = `raft two-phase-commit three-phase-commit commit-over-raft percolator saga
-  range-partitioning consistent-hashing multi-paxos pbft quorum-register replication
-  chain-replication conflict-resolution broadcast consistent-cut two-generals`.split(/\s+/);
+  range-partitioning replicated-ranges consistent-hashing multi-paxos pbft quorum-register
+  replication chain-replication conflict-resolution broadcast consistent-cut
+  two-generals`.split(/\s+/);
 
 const rankOf = ({ name }: ProtocolEntry) =>
   first.includes(name) ? first.indexOf(name) : first.length;

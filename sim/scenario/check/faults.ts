@@ -62,10 +62,11 @@ export function checkRequests(
   },
   entry: ProtocolEntry | undefined,
   names: Names,
+  options: Readonly<Record<string, unknown>> | undefined,
 ): Located[] {
   const nodes = Array.from({ length: names.nodes }, (_, i) => nodeName(i));
   const problemAt = (path: Path, command: ScriptCommand | null): Located[] => {
-    const message = command && (entry?.requestProblem?.(command, nodes) ?? null);
+    const message = command && (entry?.requestProblem?.(command, nodes, options) ?? null);
     return message === null ? [] : [{ path, at: 'value', message }];
   };
   return [

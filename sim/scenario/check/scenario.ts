@@ -68,7 +68,7 @@ export function checkMeaning(
     checkFaults(raw, parts.faults, names, sections.duration),
     checkFaultModel(sections, cluster.nodes, entry),
     checkSteps(raw, parts.schedule, names),
-    checkRequests(parts, entry, names),
+    checkRequests(parts, entry, names, sections.options),
     checkUpgrades(parts, entry, sections.random_faults?.kinds ?? []),
     checkLesson(raw['lesson'], parts.beats, names),
   );

@@ -1,0 +1,126 @@
+/** Registers replicated ranges for scenarios, with Raft as the protocol of every group. */
+import { z } from 'zod';
+import { erase, nodeName } from '../../../sim/engine/index.ts';
+import type {
+  ClusterFacts,
+  OptionProblem,
+  ProtocolEntry,
+  ScriptCommand,
+} from '../../../sim/scenario/index.ts';
+import { mutantEntry } from '../../common/entry.ts';
+import { withMutants } from '../../common/index.ts';
+import { raftEntry } from '../../raft/entry.ts';
+import { raft } from '../../raft/index.ts';
+import { rangePartitioningEntry as ranges } from '../ranges/entry.ts';
+import type { RangeOptions } from '../ranges/options.ts';
+import { firstHeld } from '../ranges/state.ts';
+import { rangesOverGroups } from './index.ts';
+import { amongOwners, inEachGroup } from './invariants/groups.ts';
+import { replicatedMutants } from './mutants.ts';
+import { paperRules } from './rules.ts';
+import { sessionsMove } from './invariants/sessions-move.ts';
+import type { ReplicatedOptions } from './state.ts';
+
+const GROUP_NAME = /^g\d+$/;
+const DEFAULT_GROUP_SIZE = 3;
+
+const ownSchema = z.object({
+  groups: z
+    .record(z.string(), z.array(z.string()).min(1))
+    .optional()
+    .describe(
+      'The Raft groups, which get the initial ranges round-robin: { g1: [n1, n2, n3], g2: [n3, ' +
+        'n4, n5] }. Default: the first three nodes and the last three.',
+    ),
+  raft: raftEntry.optionsSchema
+    .omit({ members: true, reads: true })
+    .optional()
+    .describe('The Raft options of the directory and the groups.'),
+});
+
+type Written = Readonly<Record<string, unknown>>;
+
+export const replicatedRangesEntry: ProtocolEntry = {
+  name: 'replicated-ranges',
+  description: 'Key ranges that split, merge and move between Raft groups.',
+  create: (mutants) =>
+    erase(rangesOverGroups(erase(raft()), withMutants(paperRules, replicatedMutants, mutants))),
+  optionsSchema: ranges.optionsSchema
+    .omit({ owners: true })
+    .extend(ownSchema.shape)
+    .describe('Options of replicated ranges.'),
+  options,
+  optionProblems,
+  consistency: 'linearizable',
+  invariants: [
+    ...amongOwners([...ranges.invariants, sessionsMove], firstHeld),
+    ...inEachGroup(raftEntry.invariants),
+  ],
+  internal: raftEntry.internal ?? [],
+  operations: 'map',
+  mutants: replicatedMutants.map((mutant) => mutantEntry('replicated-ranges', mutant)),
+  searchOptions: () => ({ directory: ['n1'] }),
+  searchRequests: (written, nodes) =>
+    groupsIn(written, nodes.length).map(([to]) => ({ type: 'move-range', key: 'k1', to })),
+  requestProblem,
+};
+
+function namesOf(nodes: number): string[] {
+  return Array.from({ length: nodes }, (_, i) => nodeName(i));
+}
+
+function groupsIn(written: Written, nodes: number): [name: string, members: string[]][] {
+  const all = namesOf(nodes);
+  const usual = { g1: all.slice(0, DEFAULT_GROUP_SIZE), g2: all.slice(-DEFAULT_GROUP_SIZE) };
+  return Object.entries(ownSchema.parse(written).groups ?? usual);
+}
+
+function withoutGroups({ groups: _groups, ...shared }: Written): Written {
+  return shared;
+}
+
+function options(written: Written, facts: ClusterFacts): ReplicatedOptions {
+  const { raft: inner = {} } = ownSchema.parse(written);
+  const groups = groupsIn(written, facts.nodes).map(([name, members]) => {
+    // Each range has its own sessions, so the log needs none.
+    const groupFacts = { ...facts, nodes: members.length, deduplicate: false };
+    const options = raftEntry.options(inner, groupFacts, []);
+    return Object.freeze({ name, members: Object.freeze(members), options });
+  });
+  const owners = groups.map(({ name }) => name);
+  const owner = ranges.options({ ...withoutGroups(written), owners }, facts, []) as RangeOptions;
+  return Object.freeze({ ...owner, balance: false, groups: Object.freeze(groups), owner });
+}
+
+function optionProblems(written: Written, nodes: number): OptionProblem[] {
+  const names = namesOf(nodes);
+  const groups = groupsIn(written, nodes);
+  const messages = groups.length === 0 ? ['expected at least one group'] : [];
+  for (const [name, members] of groups) {
+    if (!GROUP_NAME.test(name)) messages.push(`expected a name such as g1, found "${name}"`);
+    for (const [i, member] of members.entries()) {
+      if (!names.includes(member))
+        messages.push(`expected one of n1 to n${nodes}, found "${member}"`);
+      else if (members.indexOf(member) < i) messages.push(`${member} is listed twice in ${name}`);
+    }
+  }
+  return [
+    ...(ranges.optionProblems?.(withoutGroups(written), nodes, false) ?? []),
+    ...messages.map((message) => ({ option: 'groups', message })),
+  ];
+}
+
+function requestProblem(
+  command: ScriptCommand,
+  nodes: readonly string[],
+  written: Written = {},
+): string | null {
+  // Malformed options are reported at their own place.
+  if (!ownSchema.safeParse(written).success) return null;
+  const names = groupsIn(written, nodes.length).map(([name]) => name);
+  const { type, to } = command;
+  if (type === 'move-range' && to !== undefined && !names.includes(String(to))) {
+    return `there is no group ${String(to)} (there are: ${names.join(', ')})`;
+  }
+  return ranges.requestProblem?.(command, names) ?? null;
+}
