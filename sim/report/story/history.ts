@@ -34,6 +34,9 @@ export function operationsOf(world: World): StoryOperation[] {
   return nearest(related, named).map((one) => described(one, named.has(one)));
 }
 
+export const conflictOf = (world: World): StoryOperation[] =>
+  operationsOf(world).filter(({ isInConflict }) => isInConflict);
+
 function historyIn(world: World, invariant: string): History {
   const monitor = world.watchers.find(({ id }) => id === invariant)?.monitor ?? {};
   // Programs that report their own operations do so to the monitor.

@@ -3,7 +3,6 @@ import type { Answer, Request, SendRecord, Violation } from '../../engine/index.
 import type { Command, World } from '../../engine/index.ts';
 import { asSent, jsonMessage, jsonMessageText, parseExactly } from '../../support/values/index.ts';
 import type { Line, Timeline } from './timeline.ts';
-import { groupBy } from './words.ts';
 
 /** Up to this many client requests and replies are all shown. */
 const FEW = 24;
@@ -98,19 +97,6 @@ export class JsonMessages {
     const all = this.ofClients.map(({ line }) => line);
     const named = this.ofClients.filter(({ id }) => ids.has(id)).map(({ line }) => line);
     return { named, others: all.length <= FEW ? all : [] };
-  }
-
-  /** On each link, the first message that carries the fields of a client's request further. */
-  carriersOf({ said = '', nodes: [from = 0] }: Line): Line[] {
-    const fields = said.match(/\S+=[^\s\]}]+/g) ?? [];
-    if (from < this.world.nodes.length || fields.length < 2) return [];
-    const carrying = [...this.sent.values()].filter((line) => {
-      const own = new Set(line.said?.split(/[\s,{}]+/));
-      return line.inputs.length > 0 && fields.every((field) => own.has(field));
-    });
-    return [...groupBy(carrying, ({ nodes }) => [nodes.join()]).values()].flatMap(
-      ([one]) => one ?? [],
-    );
   }
 }
 

@@ -2,23 +2,29 @@
 import { list, ms } from '../../faults/index.ts';
 import { count, some } from './format.ts';
 import type { Line } from './timeline.ts';
+import { isUndecoded } from './undecoded.ts';
 import { groupBy } from './words.ts';
 
 /** Each in the singular and the plural. */
 const NAMES = {
   fault: ['fault', 'faults'],
   process: ['start or exit', 'starts and exits'],
+  operation: ['start or end of an operation', 'starts and ends of operations'],
   state: ['change of state', 'changes of state'],
   statement: ['SQL statement', 'SQL statements'],
   message: ['message', 'messages'],
   unreceived: ['message that never arrived', 'messages that never arrived'],
+  undecoded: ['binary message', 'binary messages'],
   connection: ['change of a connection', 'changes of connections'],
   disk: ['file write', 'file writes'],
   log: ['log line', 'log lines'],
 } as const;
 
-const kindOf = ({ kind, transaction, isUnreceived }: Line): keyof typeof NAMES =>
-  isUnreceived === true ? 'unreceived' : transaction === undefined ? kind : 'statement';
+function kindOf(line: Line): keyof typeof NAMES {
+  if (line.isUnreceived === true) return 'unreceived';
+  if (isUndecoded(line)) return 'undecoded';
+  return line.transaction === undefined ? line.kind : 'statement';
+}
 
 /**
  * `… 21 other lines omitted: 12 messages and 9 file writes`. `lines`: all of the run, except the

@@ -7,7 +7,7 @@ import { EventKind, type SendRecord, type Violation, type World } from '../../en
 import { faultText, list, ms, verb } from '../../faults/index.ts';
 import { describeOf, launchesOf, programOn, programStates } from '../../programs/cluster/index.ts';
 import type { HostLaunch, ProgramState } from '../../programs/cluster/index.ts';
-import type { Scenario } from '../../scenario/index.ts';
+import { maelstromServices, type Scenario } from '../../scenario/index.ts';
 import { briefLog, type RunObserver } from '../../trace/index.ts';
 import { transcriptOf, type Appendix, type FullStory } from './appendix.ts';
 import { Describer, Descriptions } from './describer.ts';
@@ -17,16 +17,18 @@ import { settingsTexts } from './settings.ts';
 import { finalState, isHang, isRoutineEnd, stalls, startsAtOnce } from './final-state.ts';
 import { fold, joinBroadcasts } from './fold.ts';
 import { Held } from './held/index.ts';
+import { conflictOf } from './history.ts';
 import { NodeLog } from './logs.ts';
 import { Losses } from './losses.ts';
 import { JsonMessages } from './messages.ts';
 import { omittedText } from './omitted.ts';
+import { addOperationLines } from './operation-lines.ts';
 import { endText, waitTexts } from './places.ts';
 import { RAFT_FIELDS, RaftLines } from './raft-lines.ts';
 import { linkRequests } from './requests.ts';
 import { overview, selectLines } from './select.ts';
 import { shortener } from './shorten.ts';
-import { isPartitionChange, overlapText } from './sides.ts';
+import { isPartitionChange, overlapText, withoutClientBridge } from './sides.ts';
 import { Sources } from './sources.ts';
 import { shownText, unchangedText, type View } from './state-changes.ts';
 import { Issuers } from './sql/issuers.ts';
@@ -34,6 +36,7 @@ import { SqlLines } from './sql/lines.ts';
 import { tallyLines, type Tally } from './tally.ts';
 import { Timeline, type Line } from './timeline.ts';
 import { Traffic } from './traffic.ts';
+import { hidesBytes, withoutBytes } from './undecoded.ts';
 import { namedBy } from './words.ts';
 import { markWrites } from './writes.ts';
 import { Teller } from './teller.ts';
@@ -113,7 +116,9 @@ export class ProgramStory extends Teller implements RunObserver {
     this.logs = nodes.map((_, node) => new NodeLog(this.timeline, node));
     this.losses = nodes.map(() => []);
     this.launches = launchesOf(world, this.scenario);
-    const first = nodeIds.filter((_, i) => startsAtOnce(programOn(nodes[i])));
+    const first = nodeIds.filter(
+      (id, i) => startsAtOnce(programOn(nodes[i])) && !maelstromServices.includes(id),
+    );
     const names = first.length > 9 ? `${first.length} nodes` : list(first);
     this.timeline.add('process', [], `${names} ${verb(first.length, 'starts', 'start')}`);
     this.isStarting = world.isStarting;
@@ -141,8 +146,7 @@ export class ProgramStory extends Teller implements RunObserver {
 
   afterEvent(_world: unknown, record: EventRecord): void {
     const { kind, actor, name, payload } = record.event;
-    this.timeline.now = this.world.now;
-    this.timeline.event = record.index;
+    this.timeline.beginEvent(record.index, this.world.now);
     this.sources.seeEvent(record);
     this.messages.arrive(payload, actor);
     if (kind === EventKind.message) {
@@ -176,6 +180,7 @@ export class ProgramStory extends Teller implements RunObserver {
       markWrites(connections.values(), this.programs);
     }
     for (const losses of this.losses.flat()) losses.write();
+    addOperationLines(world, timeline, conflictOf(world));
     const flooded = this.logs.reduce((sum, log) => sum + log.finish(), 0);
     // A history is checked later than the reply that violates it.
     const lines = joinBroadcasts(timeline).filter(({ at }) => at <= (violation?.at ?? now));
@@ -187,7 +192,8 @@ export class ProgramStory extends Teller implements RunObserver {
         : this.explain(lines, violation, connections, details.length);
     if (violation === null) this.issuers.write(connections, kept);
     const shorten = shortener(lines, violation === null ? new Set() : namedBy(violation));
-    const { moments, omitted } = fold(violation === null ? [...kept] : lines, kept, shorten);
+    const textOf = hidesBytes(world) ? (line: Line) => withoutBytes(shorten(line)) : shorten;
+    const { moments, omitted } = fold(violation === null ? [...kept] : lines, kept, textOf);
     if (violation === null) {
       const exchanges = [...connections.values()].flatMap((connection) => connection.exchanges);
       // The tally counts connections, which Maelstrom's nodes do not have.
@@ -334,7 +340,7 @@ export class ProgramStory extends Teller implements RunObserver {
     const { nodeIds } = this.world;
     const names = Array.isArray(fault['nodes']) ? (fault['nodes'] as string[]) : [];
     const nodes = names.map((name) => nodeIds.indexOf(name));
-    const own = faultText(fault, nodeIds.length);
+    const own = faultText(withoutClientBridge(this.world, fault), nodeIds.length);
     if (own === null) return;
     const text = (isPartitionChange(fault) && overlapText(this.world, fault)) || own;
     if (fault.kind === 'restart') this.restart('fault', nodes);

@@ -8,6 +8,7 @@ export type Rate = (line: Line | undefined, score: number) => void;
 interface Step {
   readonly at: number;
   readonly kind: number;
+  readonly actor: number;
   readonly cause: number;
   /** The previous event of the same node, or -1. */
   readonly previous: number;
@@ -26,8 +27,25 @@ export class Provenance {
   private readonly latest = new Map<number, number>();
 
   see({ index, at, event: { kind, actor, cause } }: EventRecord): void {
-    this.steps[index] = { at, kind, cause, previous: this.latest.get(actor) ?? -1 };
+    this.steps[index] = { at, kind, actor, cause, previous: this.latest.get(actor) ?? -1 };
     this.latest.set(actor, index);
+  }
+
+  actorOf(event: number): number {
+    return this.steps[event]?.actor ?? -1;
+  }
+
+  /** An event, the one that caused it, and so on back to `first`. */
+  pathTo(last: number, first: number): number[] {
+    const path: number[] = [];
+    for (let event = last; event >= first;) {
+      const step = this.steps[event];
+      if (step === undefined) break;
+      path.push(event);
+      // A program has one timer for all its work, so its cause says little.
+      event = step.kind === EventKind.timer ? step.previous : step.cause;
+    }
+    return path;
   }
 
   /**

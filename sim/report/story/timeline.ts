@@ -14,7 +14,15 @@ export interface Line {
   readonly event: number;
   /** The events in which its message, and then the reply, arrived. */
   readonly inputs: number[];
-  readonly kind: 'fault' | 'process' | 'message' | 'connection' | 'log' | 'state' | 'disk';
+  readonly kind:
+    | 'fault'
+    | 'process'
+    | 'message'
+    | 'connection'
+    | 'log'
+    | 'state'
+    | 'disk'
+    | 'operation';
   /** The nodes that it is about, the acting one first. */
   readonly nodes: readonly number[];
   /** An empty line is not shown. */
@@ -65,6 +73,8 @@ export class Timeline {
   /** The events that changed the observed state of a node. */
   readonly changes = new Set<number>();
   private orders = 0;
+  /** For each event: its time, and the last order before it. */
+  private readonly starts: { readonly at: number; readonly order: number }[] = [];
   /** For each node, the order of the latest line about something that it did or received. */
   private readonly latest: number[] = [];
   /** For each node, the last event that changed its observed state. */
@@ -73,6 +83,20 @@ export class Timeline {
   constructor(names: readonly string[], hasSlowNodes = false) {
     this.hasSlowNodes = hasSlowNodes;
     this.names = names;
+  }
+
+  beginEvent(event: number, at: number): void {
+    this.now = at;
+    this.event = event;
+    this.starts[event] = { at, order: this.orders };
+  }
+
+  /** Adds a line to a past event: after the message that it received, and before what it did. */
+  addOperation(event: number, node: number, text: string): void {
+    const { at = 0, order = 1 } = this.starts[event] ?? {};
+    const input = this.lines.findLast(({ inputs }) => inputs.at(-1) === event);
+    const between = Math.max(order, input?.order ?? 0) + 0.5;
+    this.lines.push({ ...this.draft('operation', [node], text), at, event, order: between });
   }
 
   name(node: number): string {

@@ -20,6 +20,9 @@ export function wordsIn(text: string): string[] {
   return [...new Set(words.filter(isTelling))];
 }
 
+/** How a message begins: `AppendEntries`, `POST /vote`. */
+export const typeOf = (said: string): string => /^(?:[a-z]+ \/)?[a-z_./-]*/i.exec(said)?.[0] ?? '';
+
 /** What a violation names, in its message and its facts. */
 export const namedBy = ({ message, facts }: Violation): Set<string> =>
   new Set([message, ...facts.map(({ text }) => text)].flatMap(wordsIn));

@@ -115,6 +115,8 @@ function goalsOf(all: readonly Examined[]): Row[] {
     ...score('short and long pairs', ['short', 'long'], 95),
     ...score('long pairs', ['long'], 95),
     ...score('further pairs', ['further'], 80),
+    ...score('histories', ['histories'], 90),
+    ...score('further histories', ['further-histories'], 90),
     ...score('Multi-Paxos', ['multi-paxos'], 90),
     ...score('PBFT', ['pbft'], 90),
     none('told runs that the fixed program fails', all, ({ fixedPasses }) => !fixedPasses),

@@ -19,8 +19,15 @@ export interface Failed {
 
 export interface Pair {
   readonly name: string;
-  /** `further` pairs were written after the reports, which were not tuned on them. */
-  readonly set: 'short' | 'long' | 'further' | 'multi-paxos' | 'pbft';
+  /** The reports were not tuned on `further` and `further-histories`. */
+  readonly set:
+    | 'short'
+    | 'long'
+    | 'further'
+    | 'histories'
+    | 'further-histories'
+    | 'multi-paxos'
+    | 'pbft';
   readonly cause: string;
   /** The JSON fields, result columns and SQL parameters (`$1`) of its input that the fix reads. */
   readonly reads: readonly string[];

@@ -1,6 +1,7 @@
 /** All pairs of the measure. They are model-written, after well-known kinds of mistakes. */
 import { further } from './further.ts';
 import { goRafts } from './go-rafts.ts';
+import { histories } from './histories.ts';
 import type { Pair } from './pair.ts';
 import { protocolPairs } from './protocols.ts';
 import { rafts } from './rafts.ts';
@@ -13,5 +14,6 @@ export const pairs: readonly Pair[] = [
   ...goRafts,
   ...services,
   ...further,
+  ...histories,
   ...protocolPairs,
 ];

@@ -1,0 +1,40 @@
+/** Recognizes the lines of a backtrace that a program prints one by one. */
+
+/** Of Rust, Go, Python and Java: headings, and the names of functions without a place. */
+const WITHOUT_PLACE = [
+  /^stack backtrace:$|^note: .*RUST_BACKTRACE/,
+  /^\d+: +(?:0x[\da-f]+ - |<.+>|\S+::|_\w+$|rust_begin_unwind$)/,
+  /^goroutine \d+ \[.*\]:$|^created by \S+\.\S+ in goroutine/,
+  /^Traceback \(most recent call last\):$/,
+  /^\.\.\. \d+ more$/,
+];
+/** A call in Go, or a line of source in Python. They count only within a backtrace. */
+const CALL = /^[\w./*()[\]-]+\(.*\)$|^ {4}/;
+/** Each captures a file and a line. */
+const WITH_PLACE = [
+  /^at (?:.*\()?(\S+?\.[a-z]+|node:\S+?):(\d+)(?::\d+)?\)?$/,
+  /^(\S+\.(?:go|s)):(\d+)(?: \+0x.*)?$/,
+  /^File "(.+)", line (\d+)/,
+  /^#\d+ +0x.* (\S+?):(\d+)(?::\d+)?$/,
+];
+const LIBRARY =
+  /\/rustc\/|\.cargo\/|\/rustlib\/|node:|node_modules|\/lib\/python|(?:^|src\/)(?:runtime|net|reflect)\/|\/pkg\/mod\/|^at (?:java|jdk)\./;
+const LONGEST_FRAME = 500;
+
+interface Frame {
+  /** `raft.py:12`, if it is in the user's code. */
+  readonly place: string | null;
+}
+
+/** Null for any other line. `isWithin`: the line before it was part of a backtrace. */
+export function frameIn(line: string, isWithin: boolean): Frame | null {
+  const text = line.trim();
+  if (text.length > LONGEST_FRAME) return null;
+  for (const form of WITH_PLACE) {
+    const [, file, number] = form.exec(text) ?? [];
+    if (file === undefined) continue;
+    return { place: LIBRARY.test(text) ? null : `${file.split('/').at(-1)}:${number}` };
+  }
+  const isPart = WITHOUT_PLACE.some((form) => form.test(text)) || (isWithin && CALL.test(line));
+  return isPart ? { place: null } : null;
+}
