@@ -201,27 +201,12 @@ export const storyLineSchema = z.object({
   statement: z.string().exactOptional(),
 });
 
-const instantSchema = z.object({ at: z.number(), event: z.number() });
-
-const storyOperationSchema = z.object({
-  client: z.string(),
-  request: z.string(),
-  result: z.string(),
-  outcome: z.enum(['ok', 'fail', 'info']),
-  start: instantSchema,
-  /** Null if it may still take effect. */
-  end: instantSchema.nullable(),
-  isInConflict: z.boolean(),
-});
-
 const storySchema = z.object({
   moments: z.array(storyLineSchema).readonly(),
   /** The final state. */
   ending: storyLineSchema,
   /** Names that are not capitalized at the start of a line. */
   nodeIds: z.array(z.string()).readonly(),
-  /** For a history's violation: the operations on its keys. */
-  operations: z.array(storyOperationSchema).readonly().exactOptional(),
 });
 
 export const footerSchema = z.object({
@@ -257,7 +242,6 @@ export const footerSchema = z.object({
 });
 
 export type StoryLine = Readonly<z.infer<typeof storyLineSchema>>;
-export type StoryOperation = Readonly<z.infer<typeof storyOperationSchema>>;
 export type StoryData = Readonly<z.infer<typeof storySchema>>;
 export type TraceHeader = z.infer<typeof headerSchema>;
 export type TraceStart = z.infer<typeof startSchema>;

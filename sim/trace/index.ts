@@ -46,7 +46,7 @@ export type {
   TraceStart,
   Verdict,
 } from './format.ts';
-export type { StoryData, StoryLine, StoryOperation } from './format.ts';
+export type { StoryData, StoryLine } from './format.ts';
 export { expandSnapshot } from './file/shared-fields.ts';
 export { stateHash } from './node-states.ts';
 export { omittedText } from './omitted.ts';

@@ -1,6 +1,7 @@
 /** Follows the answers of a history's violation back, through servers that may report no state. */
-import type { StoryOperation } from '../../trace/index.ts';
+import type { ShownOperation } from '../../engine/index.ts';
 import { patternsOf } from './fold.ts';
+import { requestOf } from './history.ts';
 import { newsAmong, type Provenance, type Rate } from './provenance.ts';
 import type { Line } from './timeline.ts';
 import { isUndecoded } from './undecoded.ts';
@@ -25,6 +26,7 @@ const TOO_EARLY = 50;
 const RARE_SHARE = 0.1;
 const LONGEST_PATH = 10;
 const MOST_LEADERSHIP_LINES = 6;
+const YES_OR_NO = /\b\w+"?[=:](?:true|false)/gi;
 /** A server's log about who leads. */
 const LEADERSHIP =
   /\b(?:elect(?:ed|ion)|failover|promot|demot|(?:new|bec[ao]m\w+) (?:leader|primary|master))/i;
@@ -39,11 +41,17 @@ interface Run {
 }
 
 /** `operations`: those in conflict. */
-export function followAnswers(operations: readonly StoryOperation[], run: Run, rate: Rate): void {
+export function followAnswers(operations: readonly ShownOperation[], run: Run, rate: Rate): void {
   const { lines, provenance, isServer, trace } = run;
   const inputs = groupBy(lines, (line) => line.inputs);
+  // `follow.ts` chooses among the calls to a database.
   const between = lines.filter(
-    (line) => line.said !== undefined && line.nodes.every(isServer) && !isUndecoded(line),
+    (line) =>
+      line.said !== undefined &&
+      !line.touch &&
+      !line.transaction &&
+      line.nodes.every(isServer) &&
+      !isUndecoded(line),
   );
   const outputs = groupBy(between, ({ event }) => [event]);
   const repliesTo = ({ inputs: arrivals, nodes: [from = -1] }: Line) =>
@@ -51,8 +59,8 @@ export function followAnswers(operations: readonly StoryOperation[], run: Run, r
 
   for (const line of lines) if (line.kind === 'operation') rate(line, SCORE.operation);
   for (const operation of operations) {
-    const { start, end } = operation;
-    const path = end === null ? [] : provenance.pathTo(end.event, start.event);
+    const { invokeEvent = 0, completeEvent = -1 } = operation;
+    const path = provenance.pathTo(completeEvent, invokeEvent);
     const steps = [...new Set(path.flatMap((event) => inputs.get(event) ?? []))];
     steps.slice(0, LONGEST_PATH).forEach((line, i) => rate(line, SCORE.path - STEP * i));
     trace(path.find((event) => isServer(provenance.actorOf(event))) ?? -1, SCORE.earlier);
@@ -62,22 +70,28 @@ export function followAnswers(operations: readonly StoryOperation[], run: Run, r
     }
   }
 
-  const since = Math.min(...operations.map(({ start }) => start.at));
+  const since = Math.min(...operations.map(({ invokedAt }) => invokedAt));
+  const calmUntil = Math.min(since, lines.find(({ kind }) => kind === 'fault')?.at ?? since);
+  // At the start every message is the first of its kind, so only decisions count there.
+  const counts = ({ at, said = '' }: Line) => at >= calmUntil || said.match(YES_OR_NO) !== null;
   for (const same of turnsAmong(between)) {
-    same.toReversed().forEach((line, age) => {
-      const score = SCORE.turn - PER_REPEAT * age - (line.at < since ? TOO_EARLY : 0);
-      rate(line, score);
-      for (const cause of inputs.get(line.event) ?? []) rate(cause, score);
-    });
+    same
+      .filter(counts)
+      .toReversed()
+      .forEach((line, age) => {
+        const score = SCORE.turn - PER_REPEAT * age - (line.at < since ? TOO_EARLY : 0);
+        rate(line, score);
+        for (const cause of inputs.get(line.event) ?? []) rate(cause, score);
+      });
   }
   for (const line of leadershipIn(lines)) rate(line, SCORE.leadership);
 }
 
 /** On each link, the first message with the values of a write that arrives, and the first lost. */
-function carriersOf({ request, start }: StoryOperation, between: readonly Line[]): Line[] {
-  const fields = request.match(/\w+=[^\s\]}]+/g) ?? [];
+function carriersOf(operation: ShownOperation, between: readonly Line[]): Line[] {
+  const fields = requestOf(operation).match(/\w+=[^\s\]}]+/g) ?? [];
   if (fields.every((field) => field.startsWith('key='))) return [];
-  const later = between.filter(({ event }) => event >= start.event);
+  const later = between.filter(({ event }) => event >= (operation.invokeEvent ?? 0));
   const having = (words: readonly string[], separator: RegExp) =>
     later.filter(({ said = '' }) => {
       const own = said.split(separator).join(' ');
@@ -98,7 +112,7 @@ function carriersOf({ request, start }: StoryOperation, between: readonly Line[]
 
 /** The type of a message with its yes and no: `vote granted=false`. */
 function kindOf({ said = '' }: Line): string {
-  return [typeOf(said), ...new Set(said.match(/\w+"?[=:](?:true|false)/gi))].join(' ');
+  return [typeOf(said), ...new Set(said.match(YES_OR_NO))].join(' ');
 }
 
 /**

@@ -22,8 +22,8 @@ export interface Appendix {
 /** Only the story of programs has an appendix. */
 export type FullStory = StoryData & { readonly appendix?: Appendix };
 
-export function withoutAppendix({ appendix: _, ...story }: FullStory): StoryData {
-  return story;
+export function withoutAppendix({ moments, ending, nodeIds }: FullStory): StoryData {
+  return { moments, ending, nodeIds };
 }
 
 /** `names` and `programs` are indexed by node. */

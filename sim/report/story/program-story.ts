@@ -56,6 +56,7 @@ interface Seen {
 const DOWN: Seen = { process: null, shown: {}, ended: null };
 
 export class ProgramStory extends Teller implements RunObserver {
+  private world!: World;
   private timeline!: Timeline;
   private traffic!: Traffic;
   private raft!: RaftLines;

@@ -34,6 +34,7 @@ import { Teller } from './teller.ts';
 
 export class Story extends Teller implements RunObserver {
   private readonly moments: Draft[] = [];
+  private world!: World; // `begin` sets it before the first event.
   private seen: Seen[] = [];
   private entries = new Entries(0);
   private elections!: Elections;

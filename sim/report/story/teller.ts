@@ -1,14 +1,10 @@
 /** What the stories of protocols and of programs share. */
-import type { World } from '../../engine/index.ts';
 import { maskedValue } from '../../support/io/index.ts';
 import type { StoryData } from '../../trace/index.ts';
 import { withoutAppendix, type FullStory } from './appendix.ts';
-import { operationsOf } from './history.ts';
 import { LongIntegers } from './long-integers.ts';
 
 export abstract class Teller {
-  /** `begin` sets it before the first event. */
-  protected world!: World;
   protected readonly integers = new LongIntegers();
   private saved: FullStory | undefined;
   /** It completes the collected lines in place, so it cannot be repeated. */
@@ -16,10 +12,7 @@ export abstract class Teller {
 
   /** Call it after the run. */
   finish(): FullStory {
-    if (this.saved !== undefined) return this.saved;
-    const story = this.integers.unquotedIn(this.tell());
-    const operations = operationsOf(this.world);
-    return operations.length === 0 ? story : { ...story, operations };
+    return this.saved ?? this.integers.unquotedIn(this.tell());
   }
   /** `explain` does not know the secrets of the run, so they are masked here. */
   storyToSave(): StoryData {

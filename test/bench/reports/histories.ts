@@ -10,6 +10,8 @@ const FILES = ['node', 'arguments', 'server', 'adapter'].map((name) => `stores/$
 
 interface Mistake extends Pick<Pair, 'name' | 'cause' | 'reads'> {
   readonly store: 'raft' | 'quorum' | 'sequencer';
+  /** Between servers over sockets. Default: UDP, since most mistakes need a lost message. */
+  readonly transport?: 'tcp' | 'udp';
 }
 
 /** Three clients take turns on four keys, and two of five requests write. */
@@ -40,8 +42,8 @@ const underMaelstrom = ({ store }: Mistake) => ({
   faults: faultsOf(['n0', 'n1', 'n2']),
 });
 
-function overSockets({ store }: Mistake) {
-  const env = { STORE: store, TRANSPORT: store === 'raft' ? 'tcp' : 'udp' };
+function overSockets({ store, transport = 'udp' }: Mistake) {
+  const env = { STORE: store, TRANSPORT: transport };
   return {
     programs: { db: { run: './stores/server.mjs', count: 3, env } },
     workload: { kind: 'register', adapter: './stores/adapter.mjs', cas: false, requests: REQUESTS },
@@ -77,7 +79,7 @@ function pairsOf(set: Pair['set'], mistake: Mistake): Pair[] {
     set,
     cause,
     reads,
-    seconds: 10,
+    seconds: 5,
     writeWrong: (folder) => copyWrong(FILES, SOURCES, folder, name),
     fail: (_folder, seconds) => failScenario({ name: 'a store', ...of(mistake) }, 1, seconds),
     opened: (_folder, text) => edited(text, []),
@@ -89,6 +91,7 @@ function pairsOf(set: Pair['set'], mistake: Mistake): Pair[] {
 const tuned: readonly Mistake[] = [
   {
     name: 'shorter-log-wins',
+    transport: 'tcp',
     store: 'raft',
     cause: 'A voter compares the last terms of the logs, but not their lengths.',
     reads: ['lastIndex'],
@@ -122,6 +125,7 @@ const tuned: readonly Mistake[] = [
 const untuned: readonly Mistake[] = [
   {
     name: 'refused-vote-counts',
+    transport: 'tcp',
     store: 'raft',
     cause: 'A candidate counts a vote that was refused.',
     reads: ['granted'],

@@ -48,8 +48,9 @@ export function Violation({ pane }: { pane: TracePane }) {
   const { facts, message } = violation;
   const { mutants } = pane.store.header;
   const isSaid = facts.length === 1 && facts[0]?.text === message;
-  const operations = pane.store.footer?.story?.operations ?? [];
-  const isDrawn = operations.filter(({ isInConflict }) => isInConflict).length >= facts.length;
+  const operations = violation.operations ?? [];
+  const drawn = new Set(operations.map((one) => one.completeEvent ?? one.invokeEvent));
+  const isDrawn = facts.every(({ event }) => drawn.has(event));
   return (
     <section class="banner violation" aria-label="violation">
       <h2>
