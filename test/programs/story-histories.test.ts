@@ -1,8 +1,12 @@
 /** The story of a history's violation, with servers that report no state. Every run has seed 1. */
 import { expect, test } from 'vitest';
+import { catalogue } from '../../sim/load/registry/index.ts';
+import { openScenario } from '../../sim/load/run/index.ts';
 import { NodeLog } from '../../sim/report/story/logs.ts';
 import { Timeline } from '../../sim/report/story/timeline.ts';
+import { runScenario } from '../../sim/trace/index.ts';
 import { slow } from '../helpers/slow.ts';
+import { nodeWith } from '../maelstrom/harness.ts';
 import { Project } from './adapter/project.ts';
 
 const project = new Project();
@@ -64,6 +68,25 @@ slow('over sockets, it has the operations and the reply behind them, but no rout
   expect(story).not.toMatch(/bytes|appends to/);
   expect(story.match(/db-1 → db-2 beat \(not received/g)).toHaveLength(1);
   expect(text).toMatch(/omitted: .*\d binary messages/);
+});
+
+slow("a Maelstrom node's violation keeps its operations and its former key", async () => {
+  const bin = nodeWith(
+    'forgets',
+    "reply(body.type === 'write' ? {} : { type: 'error', code: 20 });",
+  );
+  const operations = [
+    { at: '100ms', client: 'c1', body: { type: 'write', key: 1, value: 7 } },
+    { at: '200ms', client: 'c1', body: { type: 'read', key: 1 } },
+  ];
+  const text = JSON.stringify({
+    maelstrom: { bin: './forgets.cjs', workload: 'lin-kv', node_count: 1, operations },
+  });
+  const opened = await openScenario(text, `${bin}.yaml`, catalogue);
+  expect(opened.ok && runScenario(opened.open.prepare('1')).violation).toMatchObject({
+    formerKey: 'lin-kv',
+    operations: [{ isInConflict: true }, { isInConflict: true }],
+  });
 });
 
 test.each([

@@ -122,6 +122,9 @@ function verdictOf(found: Finding | null): Finding | null {
     throw new Error('expected it to return null or { message, facts }');
   }
   const { invariant, message, witness, happened, key, stack, others } = found;
+  const { formerKey, anomaly, operations } = found;
+  // Built-in checks of histories pass through here too. A user's `operations` may be anything.
+  const isOfHistory = typeof anomaly?.formerMessage === 'string' && operations !== undefined;
   const isDated =
     happened && [happened.event, happened.at].every((n) => Number.isInteger(n) && n >= 0);
   const facts = (found.facts as readonly Partial<Fact>[]).map(({ text, node, event }) => {
@@ -138,6 +141,8 @@ function verdictOf(found: Finding | null): Finding | null {
     facts,
     ...(witness === undefined ? {} : { witness }),
     ...(typeof key === 'string' && key !== '' && { key }),
+    ...(typeof formerKey === 'string' && { formerKey }),
+    ...(isOfHistory && { anomaly, operations }),
     ...(typeof stack === 'string' && { stack }),
     ...(Array.isArray(others) && {
       others: others.flatMap((other: Finding) => verdictOf(other) ?? []),

@@ -10,9 +10,13 @@ export function adapterDriverOf({ driver }: World): WorkloadDriver | null {
   return driver !== undefined && 'operations' in driver ? (driver as WorkloadDriver) : null;
 }
 
-/** The operations in conflict. Of many, the first and the last ones. */
+/** The operations in conflict, and those among the facts. Of many, the first and the last ones. */
 export function conflictOf({ violation }: World): ShownOperation[] {
-  const all = violation?.operations?.filter(({ isInConflict }) => isInConflict) ?? [];
+  const { facts = [], operations = [] } = violation ?? {};
+  const events = new Set(facts.map(({ event }) => event));
+  const all = operations.filter(
+    (one) => one.isInConflict || events.has(one.completeEvent ?? one.invokeEvent),
+  );
   return all.filter((_, i) => i === 0 || i > all.length - MOST_FOLLOWED);
 }
 
