@@ -48,6 +48,7 @@ test.each<[string, Question['model'], Step[], string?]>([
   ['sum too high', counter(), [add(1), read(2)]],
   ['no valid order', counter(), [add(2), add(2), read(3)]],
   ['duplicate delivery', queue(), [[{ type: 'enqueue', value: 1 }], dequeue, dequeue]],
+  ['stale read', 'rw-register', [txn(['w', 'x', 1]), txn(['w', 'x', 2]), txn(['r', 'x', 1])]],
   ['applied twice', 'list-append', [txn(['append', 'x', 1]), txn(['r', 'x', [1, 1]])]],
   ['stale read', 'list-append', [txn(['append', 'x', 1]), txn(['r', 'x', []])]],
   [

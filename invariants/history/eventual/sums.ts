@@ -51,8 +51,10 @@ function nameOfSums(
   const isTooHigh = (sum: Whole): boolean => possible.every((other) => sum > other);
   const isTooLow = (sum: Whole): boolean => possible.every((other) => sum < other);
   if (onlyGrows && finals.some(isTooHigh)) return SUM_TOO_HIGH;
-  if (new Set(finals).size > 1) return DIVERGENCE;
-  return onlyGrows && finals.every(isTooLow) ? LOST_WRITE : 'wrong sum';
+  const agree = new Set(finals).size === 1;
+  // If the nodes differ, each add may still be at one of them.
+  if (onlyGrows && finals.every(isTooLow)) return agree ? LOST_WRITE : 'sum too low';
+  return agree ? 'wrong sum' : DIVERGENCE;
 }
 
 /** All reads of all accounts must have the same total, whichever transfers they include. */

@@ -10,7 +10,7 @@ import type { CheckResult, Counterexample } from '../result.ts';
 import { LOST_WRITE, firstOf, named, type Anomaly, type Question } from './anomaly.ts';
 import { nameAnswer } from './objects.ts';
 import { registerAnomalies } from './registers.ts';
-import { nameTransactions } from './transactions.ts';
+import { nameTransactions, staleRegister } from './transactions.ts';
 
 const UNEXPLAINED = 'no order explains what the clients saw';
 const REGISTERS: readonly string[] = ['register', 'cas-register', 'map'];
@@ -90,7 +90,8 @@ function proven(found: Counterexample, question: Question): Anomaly | null {
   if (found.name !== undefined || answer === undefined) return null;
   if (typeof model !== 'string') return nameAnswer({ ...question, model, answer, found });
   const [term] = judge(found.core).anomalies ?? [];
-  return term === undefined ? null : nameTransactions(term, found);
+  if (term !== undefined) return nameTransactions(term, found);
+  return model === 'rw-register' ? staleRegister(question, answer, found) : null;
 }
 
 /** Leaves out one wrong answer after another, until the rest is valid or has no name. */

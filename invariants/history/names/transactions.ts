@@ -1,8 +1,18 @@
 /** Plain names for the anomalies of Adya and Elle. */
+import type { MicroOperation, Operation, TransactionInput } from '../../../sim/history/index.ts';
+import { item } from '../arrays.ts';
 import { label } from '../explain.ts';
+import { canonical, show } from '../model.ts';
 import type { Counterexample } from '../result.ts';
 import { APPLIED_TWICE, DIRTY_READ, FUTURE_READ, INVENTED_VALUE } from './anomaly.ts';
-import { LOST_UPDATE, LOST_WRITE, STALE_READ, named, type Anomaly } from './anomaly.ts';
+import {
+  LOST_UPDATE,
+  LOST_WRITE,
+  STALE_READ,
+  named,
+  type Anomaly,
+  type Question,
+} from './anomaly.ts';
 
 type Words = readonly [name: string, what: string];
 
@@ -44,4 +54,49 @@ export function nameTransactions(term: string, found: Counterexample): Anomaly {
   if (involved.length > MOST_NAMED) labels.push(`${involved.length - MOST_NAMED} more`);
   const anomaly = named(name, `${what} (${labels.join(' and ')}).`, positions);
   return name === STALE_READ ? { ...anomaly, mayBe: [LOST_WRITE] } : anomaly;
+}
+
+/** Reads of registers reveal no order of the writes, and so no cycle. Real time may reveal it. */
+export function staleRegister(
+  { history, judge }: Question,
+  answer: number,
+  found: Counterexample,
+): Anomaly | null {
+  const reader = item(history, answer);
+  for (const [kind, key, value] of reader.output as readonly MicroOperation[]) {
+    if (kind !== 'r') continue;
+    const [source, rival] = history.filter((one) => writesOf(one, key).includes(canonical(value)));
+    if (source === undefined || rival !== undefined) continue;
+    const newer = found.history.find(
+      (one) => writesOf(one, key).length > 0 && precedes(source, one) && precedes(one, reader),
+    );
+    if (newer === undefined) continue;
+    const alone = [
+      withStep(source, ['w', key, 'old']),
+      withStep(newer, ['w', key, 'new']),
+      withStep(reader, ['r', key, 'old']),
+    ];
+    // The level may allow it.
+    if (judge(alone).verdict !== 'invalid') continue;
+    const text =
+      `${reader.client} read ${show(value)} from key ${key}, although ${label(newer)} was ` +
+      'confirmed before.';
+    return { ...named(STALE_READ, text, found.positions), mayBe: [LOST_WRITE] };
+  }
+  return null;
+}
+
+function writesOf({ input }: Operation, key: string): string[] {
+  const steps = (input as TransactionInput).ops.filter(
+    (step) => step[0] === 'w' && step[1] === key,
+  );
+  return steps.map(([, , value]) => canonical(value));
+}
+
+function precedes(first: Operation, second: Operation): boolean {
+  return first.outcome === 'ok' && (first.completedAt ?? Infinity) < second.invokedAt;
+}
+
+function withStep(transaction: Operation, step: MicroOperation): Operation {
+  return { ...transaction, input: { type: 'txn', ops: [step] }, output: [step] };
 }
