@@ -118,3 +118,12 @@ export interface HeldPart {
 export function byAge(a: PendingEvent, b: PendingEvent): number {
   return a.id - b.id;
 }
+
+/** The faults that have happened, the latest first; forks share the earlier ones. */
+export interface Struck {
+  readonly action: FaultAction;
+  /** What it did, with placeholders resolved: it may have hit no node. */
+  readonly done: FaultAction;
+  readonly at?: number;
+  readonly before: Struck | null;
+}

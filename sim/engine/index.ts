@@ -27,7 +27,6 @@ export { MOST_PENDING } from './event-queue.ts';
 export { fingerprint, fingerprintText } from './fingerprint.ts';
 export { finish, hashPlain, hex32, mix, mixNumber, mixString } from './hash.ts';
 export { failureId, failureKey, legacyKindOf, withoutValues } from './identity.ts';
-export { isWideEntry, NO_VALID_ORDER } from './wide-entry.ts';
 export { accepts, unlessKnown, type KnownEntry, type KnownFailure } from './known.ts';
 export type { AnyMessage, StreamPart } from './message.ts';
 export { createWatchers, forkWatchers, handlersDoNotThrow, isEventual } from './monitor.ts';

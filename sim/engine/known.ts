@@ -1,9 +1,7 @@
 /** The failures that a scenario accepts, and those of them that a run has had. */
 import { failureKey } from './identity.ts';
 import type { Finding, Violation } from './monitor.ts';
-import type { World } from './world-interface.ts';
-
-type Struck = NonNullable<World['struck']>;
+import type { FaultAction, Struck } from './event.ts';
 
 /** An entry of `known`. It needs `key` or `message`; with both, both must match. */
 export interface KnownFailure {
@@ -24,7 +22,7 @@ export interface KnownEntry extends KnownFailure {
   /** Set for an entry of `under_test.known`, which is about the exits of this program only. */
   readonly program?: string;
   /** Whether a performed fault is one of `faults`. */
-  readonly isListedFault?: (done: Struck['done']) => boolean;
+  readonly isListedFault?: (done: FaultAction) => boolean;
   /** With it, a mask in `key` matches a secret, and no other text. */
   readonly maskSecrets?: ((text: string) => string) | undefined;
 }

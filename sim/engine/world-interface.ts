@@ -2,7 +2,7 @@
 import type { KnownEntry, KnownInRun } from './known.ts';
 import type { ClientsConfig } from './nodes/clients.ts';
 import type { DiskConfig } from './nodes/disk.ts';
-import type { EventKind, FaultAction, HeldPart, Payload, PendingEvent } from './event.ts';
+import type { EventKind, FaultAction, HeldPart, Payload, PendingEvent, Struck } from './event.ts';
 import type { Invariant, Violation, Watcher } from './monitor.ts';
 import type { Network, NetworkConfig } from './network/network.ts';
 import type { AnyProtocol, LogEvent, NodeId, Plain, Signature } from './protocol.ts';
@@ -161,15 +161,6 @@ export interface WorldConfig {
   readonly initialDurable: readonly (object | null)[] | null;
   /** Freezes every message in flight, so that a handler that mutates one throws. */
   readonly careful: boolean;
-}
-
-/** The faults that have happened, the latest first; forks share the earlier ones. */
-interface Struck {
-  readonly action: FaultAction;
-  /** What it did, with placeholders resolved: it may have hit no node. */
-  readonly done: FaultAction;
-  readonly at?: number;
-  readonly before: Struck | null;
 }
 
 export interface Counters {

@@ -1,7 +1,7 @@
 /** Client workloads, and the histories of their operations. */
 export type { ArrivalsConfig } from './arrivals.ts';
 export { dated } from './dated.ts';
-export type { History, Operation } from './operation.ts';
+export { NO_VALID_ORDER, type History, type Operation } from './operation.ts';
 export { historyOf, Recorder, recorderOf, type Confirmed, type ClientHistory } from './recorder.ts';
 export { toJson } from './to-json.ts';
 export { toModelOperations } from './translate.ts';

@@ -28,3 +28,6 @@ export interface Operation<Input = unknown, Output = unknown> {
 
 /** Operations in the order of their invocation. */
 export type History<Input = unknown, Output = unknown> = readonly Operation<Input, Output>[];
+
+/** The key of an invalid history that proves no particular anomaly. */
+export const NO_VALID_ORDER = 'no valid order';

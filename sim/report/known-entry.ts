@@ -1,5 +1,6 @@
 /** The entry of `known` that would accept a failure, for the user to copy. */
-import { failureKey, isWideEntry, type Violation } from '../engine/index.ts';
+import { failureKey, type Violation } from '../engine/index.ts';
+import { isWideEntry } from '../scenario/index.ts';
 import { printable } from './story-text.ts';
 
 type Failure = Pick<Violation, 'invariant' | 'message' | 'key'>;

@@ -1,5 +1,4 @@
 /** An anomaly as the finding of a run. */
-import { withoutValues } from '../../../sim/engine/index.ts';
 import type { Fact, Finding, ShownOperation, World, WorldView } from '../../../sim/engine/index.ts';
 import type { History, Operation } from '../../../sim/history/index.ts';
 import { item } from '../arrays.ts';
@@ -31,8 +30,7 @@ export function findingOfAnomaly<Input, Output>(
 ): Finding {
   const { history, witness, textOf, factOf, mostFacts = Infinity } = display;
   const { formerMessage = anomaly.message } = anomaly;
-  // A shrink of a protocol gives requests to the client `script`, which was masked in that key.
-  const formerKey = withoutValues(witness ?? formerMessage.replaceAll(/\bscript\b/g, '#'));
+  const formerKey = witness ?? anomaly.formerKey ?? anomaly.key;
   const findingOf = (one: Anomaly): Finding => ({
     message: one.message,
     key: one.key,

@@ -1,6 +1,5 @@
 /** Gives the violation of a history the name that the history proves. */
-import { NO_VALID_ORDER } from '../../../sim/engine/index.ts';
-import type { History, RegisterInput } from '../../../sim/history/index.ts';
+import { NO_VALID_ORDER, type History, type RegisterInput } from '../../../sim/history/index.ts';
 import { item } from '../arrays.ts';
 import { wrongElements } from '../eventual/elements.ts';
 import { asInfo } from '../minimize.ts';

@@ -1,6 +1,6 @@
 /** What a result says about the scenario's known failures. */
-import { isWideEntry, type KnownEntry } from '../../engine/index.ts';
-import { knownEntriesOf, type Scenario } from '../../scenario/index.ts';
+import type { KnownEntry } from '../../engine/index.ts';
+import { isWideEntry, knownEntriesOf, type Scenario } from '../../scenario/index.ts';
 import { printable } from '../../support/values/index.ts';
 import { described, reason, type Reason } from './reasons.ts';
 import type { Tally } from './tally.ts';

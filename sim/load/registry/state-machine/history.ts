@@ -14,6 +14,7 @@ import type {
   Plain,
   WorldView,
 } from '../../../engine/index.ts';
+import { withoutValues } from '../../../engine/index.ts';
 import { dated, historyOf, recorderOf, type History } from '../../../history/index.ts';
 import { commandText } from './invariants.ts';
 import type { OwnMachine, Transition, Value } from './machine.ts';
@@ -119,7 +120,10 @@ class HistoryMonitor implements Monitor {
       judge: (some) => this.checkHistory(some),
       isLinearizable: this.check === checkLinearizable,
     });
-    const finding = findingOfAnomaly(anomaly, {
+    // In version 0.6.0 the key was the message, in which the client `script` counted as a value.
+    const formerKey = withoutValues(anomaly.formerMessage?.replaceAll(/\bscript\b/g, '#') ?? '');
+    const keyed = { ...anomaly, formerKey };
+    const finding = findingOfAnomaly(keyed, {
       history,
       textOf: (one) => describeOperation(one, model),
       withOthers: acceptsFailures(world),

@@ -1,8 +1,6 @@
 /** The entries of `known` that would switch off a check. */
-import type { KnownFailure } from './known.ts';
-
-/** The key of an invalid history that proves no particular anomaly. */
-export const NO_VALID_ORDER = 'no valid order';
+import type { KnownFailure } from '../engine/index.ts';
+import { NO_VALID_ORDER } from '../history/index.ts';
 
 const HISTORY_INVARIANT = /^(?:history|programs|workload|maelstrom)\//;
 
