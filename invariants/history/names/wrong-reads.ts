@@ -33,7 +33,7 @@ export interface Sighting {
   readonly write: Use | null;
 }
 
-export interface WrongRead {
+interface WrongRead {
   readonly read: Use;
   /** Null if no write of its value had begun. */
   readonly outdated: { readonly origin: Origin; readonly newer: Sighting } | null;
