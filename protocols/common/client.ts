@@ -23,6 +23,8 @@ export type ClientOptions = {
    * never takes effect, because the node may accept the second copy.
    */
   readonly requestsMayDuplicate: boolean;
+  /** How long a client avoids a node that does not answer. Default: it avoids none. */
+  readonly avoidMs?: number;
 };
 
 export const defaultClientOptions: ClientOptions = Object.freeze({
@@ -47,6 +49,9 @@ const refusals: readonly string[] = [
   'PERMANENT_FAILURE',
 ];
 
+/** One timeout may be a lost message, so a request that cannot move is sent once more. */
+const ATTEMPTS_BEFORE_LEAVING = 2;
+
 export type ClientState = {
   readonly options: ClientOptions;
   /** The index of the node that received the latest attempt: the presumed leader. */
@@ -63,6 +68,8 @@ export type ClientState = {
   unrefused: number[];
   /** The error code of the latest attempt. */
   lastCode: string;
+  /** The nodes that did not answer. Absent until there is one. */
+  avoided?: { readonly node: number; readonly untilMs: number }[];
 };
 
 /** The client for leader-based protocols. */
@@ -85,7 +92,9 @@ export function clientOf(policy: ClientPolicy): ClientProtocol<ClientState> {
     },
 
     onOperation(state, request, effects) {
-      if (policy.begins === 'anywhere') state.target = effects.choose(effects.nodes.length);
+      // Other nodes may be down too, and finding each would cost a timeout.
+      const stays = policy.begins !== 'anywhere' || avoidedNodes(state, effects).length > 0;
+      if (!stays) state.target = effects.choose(effects.nodes.length);
       state.request = request;
       state.redirected = false;
       state.silent = -1;
@@ -142,14 +151,23 @@ function afterError(
   const { retry } = state.options;
   const { attempt } = request;
   state.lastCode = code;
-  if (!retry.retryOn.includes(code) || retry.abortOn.includes(code)) {
+  const isUnreachable = state.silent === state.target || code === 'QUORUM_UNREACHABLE';
+  const mayMove = policy.mayMove(request);
+  // A session that is bound to its node would lose its guarantees at another.
+  const isBound = !mayMove && policy.begins !== 'anywhere';
+  const leaves = state.options.avoidMs !== undefined && isUnreachable && !isBound;
+  if (leaves) avoidTarget(state, effects);
+  const isAbandoned =
+    leaves && !mayMove && attempt >= Math.min(ATTEMPTS_BEFORE_LEAVING, retry.maxAttempts);
+  if (isAbandoned || !retry.retryOn.includes(code) || retry.abortOn.includes(code)) {
+    if (leaves) state.target = nextNode(state, effects);
     giveUp(state, effects);
     return;
   }
   const hinted = nodeNamed(hint, effects);
   const isRedirect = hinted >= 0 && hinted !== state.target && hinted !== state.silent;
   if (isRedirect) state.target = hinted;
-  else if (policy.mayMove(request)) state.target = (state.target + 1) % effects.nodes.length;
+  else if (mayMove) state.target = nextNode(state, effects, hinted);
   // The next operation starts at the node that this one would have tried next.
   if (attempt >= retry.maxAttempts) {
     giveUp(state, effects);
@@ -163,6 +181,30 @@ function afterError(
   state.redirected = false;
   const delayMs = retryDelayMs(retry, attempt, (bound) => effects.choose(bound));
   effects.setTimer('retry', delayMs, delayMs);
+}
+
+function avoidTarget(state: ClientState, effects: ClientEffects): void {
+  const { target, options, avoided = [] } = state;
+  const untilMs = effects.now() + (options.avoidMs ?? 0);
+  state.avoided = [...avoided.filter(({ node }) => node !== target), { node: target, untilMs }];
+}
+
+function avoidedNodes({ avoided = [] }: ClientState, effects: ClientEffects): number[] {
+  return avoided.filter(({ untilMs }) => untilMs > effects.now()).map(({ node }) => node);
+}
+
+/**
+ * The next node that the client does not avoid, or else simply the next. It does not skip the
+ * `hinted` one, which may be a leader whose answer was lost.
+ */
+function nextNode(state: ClientState, effects: ClientEffects, hinted = -1): number {
+  const { length } = effects.nodes;
+  const avoided = avoidedNodes(state, effects);
+  for (let step = 1; step < length; step++) {
+    const node = (state.target + step) % length;
+    if (node === hinted || !avoided.includes(node)) return node;
+  }
+  return (state.target + 1) % length;
 }
 
 function nextAttempt(request: Request): Request {

@@ -29,3 +29,4 @@ export type {
   Value,
 } from './vocabulary.ts';
 export { createWorkload, type OperationsConfig } from './workload.ts';
+export { serviceRates } from './service.ts';

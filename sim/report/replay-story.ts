@@ -21,7 +21,10 @@ export function storyFor(scenario: Scenario): Story | ProgramStory {
   const { protocol } = scenario;
   if (protocol === PROGRAMS) return new ProgramStory(scenario);
   // The state of a WebAssembly module is its memory, which has no fields.
-  return new Story({ isUsers: !shipped.protocols.has(protocol) && !protocol.endsWith('.wasm') });
+  return new Story({
+    isUsers: !shipped.protocols.has(protocol) && !protocol.endsWith('.wasm'),
+    isAdvised: scenario.advised !== undefined,
+  });
 }
 
 /** Null if the trace is damaged or too long, or if its scenario now produces a different run. */

@@ -26,6 +26,8 @@ interface Implying extends Advised {
 /** What the advice adds to a file that states only a problem. */
 export interface Advised {
   readonly outages?: Outages;
+  /** The advised fields of `retry`, for the latency and disk of the whole scenario. */
+  readonly retryFor?: (latencyMs: number, syncMs: number) => Readonly<Record<string, number>>;
   /** What default clients do, in place of the protocol's usual operations. */
   readonly operations?: NonNullable<ScenarioInput['workload']>['operations'];
 }
@@ -46,7 +48,12 @@ export function impliedEdits(scenario: Scenario, implying: Implying): Edit[] {
   const { edits: outages, durationUs } = implying.outages
     ? scheduleOutages(scenario, implying.outages, { plainUs, mostUs: Math.max(plainUs, roomUs) })
     : { edits: [], durationUs: plainUs };
-  const added = [...clients, ...pacing(scenario, implying), ...outages];
+  const added = [
+    ...clients,
+    ...pacing(scenario, implying),
+    ...retries(scenario, implying),
+    ...outages,
+  ];
   const lasting = (us: number) =>
     us === scenario.duration ? [] : [{ path: ['duration'], value: formatDuration(us) }];
   if (!needsFinalReads) return [...added, ...lasting(durationUs)];
@@ -57,6 +64,14 @@ export function impliedEdits(scenario: Scenario, implying: Implying): Edit[] {
     // The time to spread counts from the last write, which a client may be retrying for long.
     ...lasting(Math.min(durationUs + spreadUs + usualUs, LONGEST_US)),
   ];
+}
+
+/** What the file states has priority. */
+function retries(scenario: Scenario, { retryFor }: Implying): Edit[] {
+  const advised = retryFor?.(largestLatencyMs(scenario), scenario.disk.sync_ms) ?? {};
+  return Object.entries(advised)
+    .filter(([key]) => !(key in scenario.retry))
+    .map(([key, value]) => ({ path: ['retry', key], value }));
 }
 
 /** An operation may cost a few events at every node, and takes about four latencies. */

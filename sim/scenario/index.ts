@@ -96,7 +96,7 @@ export { SERVICE_CHECKS, serviceChecks, type ServiceCheck } from './schema/progr
 export { schemaPathOf, setupProgram, type SetupProgram } from './phases.ts';
 export { isMapping, type Mapping } from './check/unwrap.ts';
 export { impliedEdits, SLOWEST_MS, type Advised } from './implied.ts';
-export { hasOnlyOutages, removingOutages, type Outages } from './outages.ts';
+export { hasOnlyOutages, outageMs, removingOutages, type Outages } from './outages.ts';
 export { EVERY_VISIT } from './schema/machine.ts';
 export { boundNames, largestBound, statedBounds } from './schema/bounds.ts';
 export { databaseOf, withAdapterClients } from './adapter.ts';
@@ -105,3 +105,4 @@ export { isWideEntry } from './wide-entry.ts';
 export { knownEntriesOf } from './known.ts';
 export { knownFailures } from './schema/known.ts';
 export { cutMessagesIn } from './check/cut-messages.ts';
+export { defaultAttemptMs } from './prepare/clients.ts';

@@ -20,6 +20,11 @@ const START = 3;
 const DOWN = 5;
 const RECOVERY = 2;
 
+/** How long an outage lasts. The service must have recovered after half of it. */
+export function outageMs(timeoutMs: number, attemptMs: number): number {
+  return DOWN * Math.max(timeoutMs, attemptMs);
+}
+
 interface Lengths {
   /** The duration without outages. */
   readonly plainUs: number;

@@ -5,7 +5,7 @@ import { advise, contextSchema, simulateAdvice, verdictOf } from '../../sim/load
 import type { Advice, AdviceSimulation } from '../../sim/load/advisor/index.ts';
 import { scaleDown } from '../../sim/load/advisor/simulation/scale-down.ts';
 import { faultyScenario, steadyScenario } from '../../sim/load/advisor/simulation/scenarios.ts';
-import { defaultSetup, setupFor } from '../../sim/load/advisor/simulation/setups.ts';
+import { defaultSetup } from '../../sim/load/advisor/simulation/setups.ts';
 import { catalogue } from '../../sim/load/registry/catalogue.ts';
 import { loadScenario } from '../../sim/scenario/index.ts';
 import { contexts } from '../helpers/contexts.ts';
@@ -99,7 +99,7 @@ test('service during a predicted outage fails the simulation', () => {
 });
 
 slow.each([
-  ['replication', 'the old primary returns and still acts as primary (split-brain)'],
+  ['replication', 'the primary crashes'],
   ['conflict_resolution', 'a replica crashes'],
 ] as const)('the prediction for %s on two nodes holds when %s', (problem, scenario) => {
   const advice = adviceOn({ problem_type: problem, cluster_config: { nodes: 2 } });
@@ -108,17 +108,15 @@ slow.each([
   expect(simulation.failures).toMatchObject([{ scenario, recovered: true }]);
 });
 
-slow.each(['s23', 's198'])(
-  'one crash among three nodes may block all clients (seed %s)',
-  (seed) => {
-    const advice = adviceOn({ problem_type: 'transaction', cluster_config: { nodes: 3 } });
-    const { failures } = simulateAdvice(advice, { seed, runs: 1 });
-    expect(failures).toMatchObject([
-      { recovered: true },
-      { promise: 'comes back', recovered: true },
-    ]);
-  },
-);
+slow.each(['s23', 's198'])('clients leave the crashed coordinator of a saga (seed %s)', (seed) => {
+  const advice = adviceOn({ problem_type: 'transaction', cluster_config: { nodes: 3 } });
+  const { failures } = simulateAdvice(advice, { seed, runs: 1 });
+  expect(failures).toMatchObject([
+    { recovered: true },
+    { promise: 'goes on', recovered: true },
+    { promise: 'comes back', recovered: true },
+  ]);
+});
 
 slow('a fault lasts long enough for transactions to be served in it, among nine nodes, too', () => {
   const advice = adviceOn({
@@ -136,7 +134,8 @@ test.each([
   ['transaction', 'linearizable', 6, 'commit-over-raft'],
   ['transaction', 'causal', 2, 'percolator'],
   ['transaction', 'eventual', 6, 'saga'],
-  ['partitioning', 'sequential', 6, 'range-partitioning'],
+  ['partitioning', 'sequential', 6, 'replicated-ranges'],
+  ['partitioning', 'sequential', 2, 'range-partitioning'],
   ['partitioning', 'eventual', 6, 'consistent-hashing'],
   ['replication', 'linearizable', 2, 'replication'],
   ['replication', 'linearizable', 3, 'quorum-register'],
@@ -165,7 +164,7 @@ slow('a range survives one crash, and recovers after two of its three nodes cras
     { scenario: 'a range loses 1 of its 3 nodes', promise: 'goes on', recovered: true },
     { scenario: 'a range loses 2 of its 3 nodes', promise: 'comes back', recovered: true },
   ]);
-  expect(simulation.remarks).toEqual([expect.stringContaining('with fixed routes')]);
+  expect(simulation.remarks).toEqual([]);
 });
 
 test('a thousand nodes are scaled down, with a remark', () => {
@@ -202,9 +201,7 @@ slow('every generated scenario is valid, however slow the network (seed 5)', () 
     fc.property(contexts, (context) => {
       const { advice } = scaleDown(adviceOn(context));
       const own = defaultSetup(advice);
-      const faulty = advice.failures.map(
-        ({ trial }) => faultyScenario(advice, setupFor(own, trial), trial).input,
-      );
+      const faulty = advice.failures.map(({ trial }) => faultyScenario(advice, own, trial).input);
       for (const input of [steadyScenario(advice, own), ...faulty]) {
         const loaded = loadScenario(JSON.stringify(input), { file: 'simulation', catalogue });
         expect(loaded.ok ? [] : loaded.problems).toEqual([]);

@@ -33,8 +33,43 @@ slow('two nodes with the leader crash, then a region, and clients are served', a
   const { code, out } = await run(problem({ regions: ['east', 'west', 'south'] }), '--strict');
   expect(code).toBe(0);
   expect(out).toMatch(/n\d and n\d crash \(n\d led term 1\)[^]*n1 and n4 crash/);
-  expect(out.match(/meanwhile clients were served: \d\d+ new operations/g)).toHaveLength(2);
+  expect(out.match(/a second: 1\d in the second half of the outage, 1\d before/g)).toHaveLength(2);
+  expect(out).toContain('the region east is lost');
   expect(out).not.toContain('warning');
+});
+
+slow.each([
+  ['replication', 'linearizable'],
+  ['partitioning', 'linearizable'],
+  ['partitioning', 'eventual'],
+  ['conflict_resolution', 'eventual'],
+])('%s, %s keeps half its rate in the outage', (type, level) => {
+  const more = { problem_type: type, consistency_requirement: level };
+  const verdict = verdictOf(problem({ nodes: 7 }, more));
+  expect(verdict).toEqual({ outcome: 'passed', failures: [], reasons: [] });
+});
+
+slow.each([
+  ['unavailable-in-outage', { problem_type: 'replication', retry: { avoid_ms: 1 } }],
+  ['unavailable-by-design', { problem_type: 'transaction', consistency_requirement: 'eventual' }],
+])('a run warns of %s, and passes even with strict', (code, more) => {
+  const verdict = verdictOf(problem({}, { ...more, strict: true }));
+  expect(verdict).toMatchObject({ outcome: 'passed', warnings: [{ code }] });
+});
+
+test.each([{ protocol: 'raft' }, { faults: [] }])('a file with %j keeps its clients', (more) => {
+  expect(subject(problem({}, more)).scenario.retry.avoid_ms).toBeUndefined();
+});
+
+slow('the story tells the lies of one kind once, with their count', async () => {
+  const network_assumptions = { latency_ms: 50, byzantine: true };
+  const cluster = { nodes: 4, failure_tolerance: 1 };
+  const { out } = await run(problem(cluster, { network_assumptions, duration: '5s' }));
+  const lines = [...out.matchAll(/(\d+) lies? by n\d from now on \((.+)\)/g)];
+  const total = lines.reduce((sum, [, times]) => sum + Number(times), 0);
+  expect(new Set(lines.map(([, , how]) => how)).size).toBe(lines.length);
+  expect(out).toContain(` ${total} lie,`);
+  expect(out).not.toContain('digest is');
 });
 
 slow('the story says when no client was served', async () => {
@@ -44,7 +79,9 @@ slow('the story says when no client was served', async () => {
 });
 
 slow('the outage finds a bug that a run without faults misses', () => {
-  const right = { problem_type: 'replication' };
+  // Among many keys, a restarted replica stays behind until clients return to it.
+  const workload = { clients: 10, operations: { kind: 'map', keys: 100, hot: 0 } };
+  const right = { problem_type: 'replication', workload };
   const wrong = { ...right, mutants: ['abd-first-answer'] };
   expect(verdictOf(problem({}, right)).outcome).toBe('passed');
   expect(verdictOf(problem({}, { ...wrong, faults: [] })).outcome).toBe('passed');

@@ -1,4 +1,5 @@
 /** Turns the user's requirements (a context) into a recommendation. */
+import { availabilityReasons } from './availability.ts';
 import { choose } from './choose.ts';
 import { configure, type Configuration } from './configure.ts';
 import type { Context } from './context.ts';
@@ -61,6 +62,7 @@ function adviceFor(situation: Situation, reasons: readonly Reason[] = []): Advic
     rationale: [
       ...reasons,
       ...chosen.reasons,
+      ...availabilityReasons(protocol, participants, configuration),
       ...spareNodes(situation, participants),
       ...configured.reasons,
       ...manyVoters(protocol, participants),

@@ -3,7 +3,6 @@ import type { Configuration } from './configure.ts';
 import { directoryFailures } from './directory-failures.ts';
 import type { ProtocolName } from './protocols.ts';
 import type { Situation } from './situation.ts';
-import { partialLossEffect } from './survivors.ts';
 import { firstNodes, trialOf, type FailureScenario, type Trial } from './trial.ts';
 
 type FailureList = (
@@ -27,9 +26,7 @@ const byProtocol: Readonly<Partial<Record<ProtocolName, FailureList>>> = {
           {
             scenario: lostNodes(situation.failures),
             behavior: `each acknowledged write is on ${quorum} nodes, so a copy survives`,
-            recovery:
-              'a restarted node receives the writes that it missed. If a node stays down, ' +
-              'remove it from the ring: its successors take over, and about k/n of the keys move',
+            recovery: 'a restarted node receives the writes that it missed',
             trial: trialOf('goes on', { crash: firstNodes(situation.failures) }),
           },
         ]),
@@ -44,12 +41,8 @@ const byProtocol: Readonly<Partial<Record<ProtocolName, FailureList>>> = {
       : [
           {
             scenario: 'a node leaves the ring while clients write',
-            behavior:
-              'nodes disagree about the ring for a while, and both old and new owners accept ' +
-              'writes',
-            recovery:
-              'the old owner keeps its keys until all new owners have them; conflicts are ' +
-              'resolved by last-writer-wins',
+            behavior: 'nodes disagree about the ring for a while, and writes continue',
+            recovery: 'the old owner keeps its keys until all new owners have them',
             trial: trialOf('goes on', {
               request: { node: `n${situation.nodes}`, type: 'leave-ring' },
             }),
@@ -57,7 +50,7 @@ const byProtocol: Readonly<Partial<Record<ProtocolName, FailureList>>> = {
         ]),
   ],
   'replicated-directory': directoryFailures,
-  'two-phase-commit': (situation, { quorum_size: quorum, timeout_ms: timeout }) => [
+  'two-phase-commit': (situation, { quorum_size: quorum }) => [
     ...(situation.failures === 0
       ? []
       : [
@@ -74,15 +67,13 @@ const byProtocol: Readonly<Partial<Record<ProtocolName, FailureList>>> = {
     {
       scenario: 'more than f nodes of the shards are down',
       behavior: 'no transaction can prepare or commit; earlier decisions are not lost',
-      recovery:
-        `once ${quorum} nodes of each shard are up, they elect a leader after ${timeout} to ` +
-        `${2 * timeout} ms, and transactions resume`,
+      recovery: `once ${quorum} nodes of each shard are up and have a leader, transactions resume`,
       trial: trialOf('stops', { crash: allBut(situation, situation.failures) }),
     },
     {
       scenario: "two transactions need each other's locks (deadlock)",
-      behavior: 'if both waited, neither would make progress',
-      recovery: 'one releases its locks and retries with exponential backoff',
+      behavior: 'a transaction that is refused a lock does not wait for it',
+      recovery: 'it releases its other locks, and retries after a delay',
       trial: trialOf('goes on'),
     },
   ],
@@ -91,7 +82,7 @@ const byProtocol: Readonly<Partial<Record<ProtocolName, FailureList>>> = {
       ? []
       : [
           {
-            scenario: 'a client crashes in the middle of its commit',
+            scenario: 'a coordinator crashes in the middle of its commit',
             behavior: 'its locks remain; a transaction that finds one checks the primary lock',
             recovery:
               'roll forward if the primary lock was committed; otherwise roll back once the ' +
@@ -109,8 +100,7 @@ const byProtocol: Readonly<Partial<Record<ProtocolName, FailureList>>> = {
     {
       scenario: 'two transactions each read what the other writes (write skew)',
       behavior: 'both commit, although no serial order gives this result',
-      recovery:
-        'lock the rows that are read (SELECT FOR UPDATE), or require sequential consistency',
+      recovery: 'require sequential consistency, which gets serializable transactions',
       trial: trialOf('goes on'),
     },
   ],
@@ -118,9 +108,7 @@ const byProtocol: Readonly<Partial<Record<ProtocolName, FailureList>>> = {
     {
       scenario: 'a step fails',
       behavior: 'the earlier steps have taken effect and are visible to other clients',
-      recovery:
-        'their compensations run in reverse order; compensations must be idempotent and must ' +
-        'not fail',
+      recovery: 'their compensations run in reverse order, each once',
       trial: trialOf('goes on'),
     },
     {
@@ -129,33 +117,43 @@ const byProtocol: Readonly<Partial<Record<ProtocolName, FailureList>>> = {
       recovery:
         'the restarted coordinator resumes from its log, and resends steps that are unanswered ' +
         `after ${timeout} ms`,
-      trial: trialOf(nodes === 1 ? 'stops' : partialLossEffect(nodes, 1), { crash: `n${nodes}` }),
+      trial: trialOf(nodes === 1 ? 'stops' : 'goes on', { crash: `n${nodes}` }),
     },
+    ...(nodes === 1 ? [] : [stepNodeDown]),
   ],
   'version-vectors': (situation) => [
     {
       scenario: 'two clients write one key at the same time',
       behavior: 'both versions are kept as siblings',
-      recovery:
-        'the next client that reads the key merges the siblings, and its write replaces both',
+      recovery: 'a client that reads the key gets the siblings, and its next write replaces them',
       trial: trialOf('goes on'),
     },
     ...leaderlessFailures(situation, stickySessions),
   ],
-  crdt: (situation, { heartbeat_ms: gossip }) => [
-    {
-      scenario: 'two replicas accept updates at the same time',
-      behavior: 'the replicas diverge until they exchange their states',
-      recovery: `replicas gossip every ${gossip} ms; merging gives the same result in any order`,
-      trial: trialOf('goes on'),
-    },
-    ...leaderlessFailures(situation, {
-      behavior:
-        'clients switch to other replicas, which lack the updates that it had acknowledged but ' +
-        'not yet gossiped',
-      promise: partialLossEffect(situation.nodes, 1),
-    }),
-  ],
+  crdt: (situation, { heartbeat_ms: gossip }) =>
+    situation.nodes === 1
+      ? [onlyNodeDown()]
+      : [
+          {
+            scenario: 'two replicas accept updates at the same time',
+            behavior: 'the replicas diverge until they exchange their states',
+            recovery: `replicas gossip every ${gossip} ms, and merge in any order`,
+            trial: trialOf('goes on'),
+          },
+          ...leaderlessFailures(situation, {
+            behavior:
+              'clients switch to other replicas, which lack the updates that it had ' +
+              'acknowledged but not yet gossiped',
+            promise: 'goes on',
+          }),
+        ],
+};
+
+const stepNodeDown: FailureScenario = {
+  scenario: 'the node of a step crashes',
+  behavior: 'every saga that needs its keys stalls, because they have no other replica',
+  recovery: 'restart the node with its disk intact; the stalled sagas then finish',
+  trial: trialOf('comes back', { crash: 'n1' }),
 };
 
 function onlyNodeDown(): FailureScenario {
@@ -189,9 +187,7 @@ function leaderlessFailures(
     {
       scenario: 'a replica crashes',
       behavior,
-      recovery:
-        'after a restart, the replica gossips its remaining updates. If its disk is lost, so ' +
-        'are those updates, and a new replica copies the state of another',
+      recovery: 'after a restart with its disk intact, the replica gossips its remaining updates',
       trial: trialOf(promise, { crash: 'n1' }),
     },
   ];

@@ -2,7 +2,7 @@
 import type { Configuration } from './configure.ts';
 import { replicasPerKey } from './groups.ts';
 import type { Situation } from './situation.ts';
-import { firstNodes, trialOf, type FailureScenario } from './trial.ts';
+import { trialOf, type FailureScenario } from './trial.ts';
 
 export function directoryFailures(
   situation: Situation,
@@ -12,18 +12,24 @@ export function directoryFailures(
   const { quorum_size: quorum, timeout_ms: timeout } = configuration;
   const delay = `${timeout} to ${2 * timeout} ms`;
   const elected = `${quorum} of the group's nodes elect a new leader after ${delay}`;
+  const otherOwner = nodes > 2 ? 'n3' : 'n1';
   return [
     {
-      scenario: 'a range moves, and clients have a stale route',
+      scenario: 'a range moves, and nodes have a stale route',
       behavior: 'the former owner rejects the request, because the route has an old epoch',
-      recovery: 'the client fetches the route from the directory again and retries',
+      recovery: 'the node fetches the route from the directory again and retries',
       trial: trialOf('goes on', {
-        request: { node: 'n2', type: 'move-range', key: 'k1', to: nodes > 2 ? 'n3' : 'n1' },
+        request: {
+          node: 'n2',
+          type: 'move-range',
+          key: 'k1',
+          to: failures > 0 ? 'g2' : otherOwner,
+        },
       }),
     },
     {
       scenario: "the directory's leader crashes",
-      behavior: 'clients keep using their cached routes; ranges cannot move',
+      behavior: 'nodes keep using their cached routes; other lookups wait',
       recovery:
         failures === 0
           ? 'restart the node with its disk intact; the directory has no other replica'
@@ -47,7 +53,6 @@ const ownerLost: FailureScenario = {
 function nodesOfARangeLost(situation: Situation, elected: string): FailureScenario[] {
   const { failures } = situation;
   const size = replicasPerKey(situation);
-  const where = 'groups';
   return [
     {
       scenario: `a range loses ${failures} of its ${size} nodes`,
@@ -55,13 +60,14 @@ function nodesOfARangeLost(situation: Situation, elected: string): FailureScenar
         'no acknowledged write is lost; if the leader crashed, the range is unavailable until ' +
         'an election',
       recovery: `${elected}; restarted nodes catch up`,
-      trial: { ...trialOf('goes on', { crash: firstNodes(failures) }), where },
+      trial: trialOf('goes on', { crash: `{nodes:${failures}}` }),
     },
     {
       scenario: `a range loses ${failures + 1} of its ${size} nodes`,
-      behavior: 'the range is unavailable; other ranges are unaffected',
+      behavior:
+        'the range is unavailable, and so is every group that has lost its majority with it',
       recovery: 'restart the nodes with their disks intact; no acknowledged write is lost',
-      trial: { ...trialOf('comes back', { crash: firstNodes(failures + 1) }), where },
+      trial: trialOf('comes back', { crash: `{nodes:${failures + 1}}` }),
     },
   ];
 }

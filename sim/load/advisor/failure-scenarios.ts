@@ -75,7 +75,7 @@ function ledByMajority(situation: Situation, quorum: number, timeout: number): F
       trial: { faults: [{ partition: [['{minority}'], ['{majority}']] }], promise: 'goes on' },
     });
   }
-  scenarios.push(majorityLost(situation, quorum, 'they elect a leader'));
+  scenarios.push(majorityLost(situation, quorum, 'they elect a leader if they have none'));
   return scenarios;
 }
 
@@ -104,7 +104,7 @@ function withoutLeader(situation: Situation, quorum: number, timeout: number): F
       },
     );
   }
-  scenarios.push(majorityLost(situation, quorum, 'operations resume immediately'));
+  scenarios.push(majorityLost(situation, quorum, 'retries succeed'));
   return scenarios;
 }
 
@@ -138,7 +138,7 @@ function withByzantineStrategies(
       {
         scenario: failures === 1 ? 'a backup is Byzantine' : `${failures} backups are Byzantine`,
         behavior: `${quorum} correct nodes still agree; clients wait for f+1 matching replies`,
-        recovery: 'none is needed; a node that falls behind fetches a stable checkpoint',
+        recovery: 'none is needed',
         trial: {
           faults: [{ byzantine: lastNodes(group, failures) }],
           promise: 'goes on',

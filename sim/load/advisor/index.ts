@@ -1,5 +1,6 @@
 /** The advisor's interface: recommendations, their simulation, and the doctor. */
 export { advise, outputOf, type Advice, type AdviceOutput } from './advise.ts';
+export { availabilityLimits } from './availability.ts';
 export { calculateQuorum, validateCluster } from './cluster.ts';
 export type { ClusterAnswer, ClusterQuestion } from './cluster.ts';
 export { isMadeFor, scenarioFor } from './scenario.ts';

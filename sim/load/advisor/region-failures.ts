@@ -2,7 +2,7 @@
 import type { Configuration } from './configure.ts';
 import type { Participants } from './groups.ts';
 import { familyOf, type ProtocolName } from './protocols.ts';
-import { partialLossEffect, replicasNeeded } from './survivors.ts';
+import { replicasNeeded } from './survivors.ts';
 import { isMultiRegion, nodesOfFirstRegion } from './situation.ts';
 import { trialOf, type FailureScenario } from './trial.ts';
 
@@ -28,12 +28,7 @@ export function regionLost(
       scenario: `the region ${region} is lost (${lost} of ${participants.nodes} nodes)`,
       behavior,
       recovery,
-      trial: {
-        ...trialOf(promise, fault),
-        ...(participants.failures > 0 && familyOf(protocol) === 'directory'
-          ? { where: 'groups' }
-          : {}),
-      },
+      trial: trialOf(promise, fault),
     },
   ];
 }
@@ -63,12 +58,14 @@ function lossOf(
         recovery: 'wait for the region to return; with f = 0 the oracle has no replica',
       };
     case 'saga':
+      return {
+        promise: 'comes back',
+        behavior: 'every saga with its coordinator or a step in the region stalls',
+        recovery: 'when the region returns, the stalled sagas finish',
+      };
     case 'everywhere':
       return {
-        promise:
-          protocol === 'version-vectors'
-            ? 'comes back'
-            : partialLossEffect(participants.nodes, lost),
+        promise: protocol === 'version-vectors' ? 'comes back' : 'goes on',
         behavior:
           'the other regions keep serving their clients; data stored only in the lost region is ' +
           'unavailable',
@@ -137,8 +134,6 @@ function ofKeys({ group, failures }: Participants, lost: number): Loss {
     behavior:
       `keys with more than ${failures} of their ${group} replicas in the region ` +
       'are unavailable',
-    recovery:
-      'wait for the region to return; region-aware replica placement would lose fewer replicas ' +
-      'of each key',
+    recovery: 'wait for the region to return',
   };
 }

@@ -2,7 +2,7 @@
 import type { Configuration } from './configure.ts';
 import type { ProtocolName } from './protocols.ts';
 import type { Situation } from './situation.ts';
-import { replicasNeeded } from './survivors.ts';
+import { electorsNeeded, replicasNeeded } from './survivors.ts';
 import { firstNodes, trialOf, type FailureScenario } from './trial.ts';
 
 export function replicationFailures(
@@ -20,9 +20,7 @@ export function replicationFailures(
           behavior:
             'writes block, because they wait for every replica; so do reads that go through the ' +
             'log',
-          recovery:
-            'restart the replica, or remove it from the replica set and let it rejoin with a ' +
-            'full copy',
+          recovery: 'restart the replica with its disk intact',
         }),
         promoted(
           'no acknowledged write is lost, because every replica has it; writes block until all ' +
@@ -37,10 +35,8 @@ export function replicationFailures(
         ...backupsLost(situation, nodes - quorum + 1, {
           scenario:
             quorum > 2 ? `fewer than ${quorum - 1} replicas respond` : 'no replica responds',
-          behavior: 'writes block (PostgreSQL) or, if so configured, become asynchronous (MySQL)',
-          recovery:
-            'restart a replica; decide in advance whether to block or to fall back to ' +
-            'asynchronous replication',
+          behavior: 'writes block',
+          recovery: 'restart a replica with its disk intact',
         }),
         promoted(
           'some replica has every acknowledged write, provided that at most ' +
@@ -89,20 +85,23 @@ function promoted(
     scenario: 'the primary crashes',
     behavior: `no node accepts writes; ${what}`,
     recovery:
-      `after ${timeout} to ${2 * timeout} ms, the most up-to-date replica is promoted and gets ` +
-      'a higher fencing token',
+      situation.nodes <= electorsNeeded(situation, configuration)
+        ? 'restart the primary with its disk intact; too few nodes remain to promote a replica'
+        : `after ${timeout} to ${2 * timeout} ms, the replicas promote the most up-to-date ` +
+          'voter, with a higher fencing token',
     trial: trialOf(withoutOne(situation, configuration), { crash: '{leader}' }),
   };
 }
 
 function fenced(situation: Situation, configuration: Configuration): FailureScenario[] {
-  if (situation.nodes === 1) return [];
+  // Without a successor there is no old primary.
+  if (situation.nodes <= electorsNeeded(situation, configuration)) return [];
   // A primary that waits for no replica keeps serving its clients until it learns of its successor.
   const isAlone = configuration.quorum_size === 1;
   return [
     {
       scenario: 'the old primary returns and still acts as primary (split-brain)',
-      behavior: 'replicas and storage reject its stale fencing token',
+      behavior: 'replicas that know a newer primary reject its stale fencing token',
       recovery: 'the old primary becomes a replica and discards its unreplicated writes',
       trial: trialOf(isAlone ? 'goes on' : withoutOne(situation, configuration), {
         isolate: '{leader}',
@@ -120,8 +119,8 @@ function lagging(situation: Situation, configuration: Configuration): FailureSce
   return [
     {
       scenario: 'a replica lags behind',
-      behavior: 'reads at the replica are stale',
-      recovery: 'route reads that must be fresh to the primary, or use read repair',
+      behavior: 'its copy is stale, but clients read at the primary',
+      recovery: 'the replica catches up when its messages arrive in time again',
       trial: trialOf(isNeeded ? 'comes back' : 'goes on', { delay }),
     },
   ];

@@ -2,11 +2,12 @@
 import { catalogue } from '../registry/index.ts';
 import { isMapping, type Advised, type Mapping } from '../../scenario/index.ts';
 import { advise, type Advice } from './advise.ts';
+import { retryOf } from './availability.ts';
 import { configure } from './configure.ts';
 import type { Context } from './context.ts';
 import { outagesOf } from './outages.ts';
 import { familyOf } from './protocols.ts';
-import { defaultSetup } from './simulation/setups.ts';
+import { defaultSetup, type Setup } from './simulation/setups.ts';
 
 interface ContextScenario extends Advised {
   readonly data: Mapping;
@@ -21,6 +22,24 @@ function statesOnlyProblem(written: Mapping): boolean {
   const { workload } = written;
   if (isMapping(workload) && OWN_END.some((key) => key in workload)) return false;
   return !OWN_RUN.some((key) => key in written);
+}
+
+/** These describe one particular run, which must stay the same in every version. */
+function dependsOnItsRun(written: Mapping): boolean {
+  const { expect = 'holds' } = written;
+  return (
+    expect !== 'holds' ||
+    ['faults', 'schedule', 'initial', 'max_events'].some((key) => key in written)
+  );
+}
+
+/** These may name the owners, mutants or invariants of ranges that each have one node. */
+const OF_ONE_PROTOCOL = ['options', 'mutants', 'invariants', 'skip'];
+
+function setupOf(advice: Advice, written: Mapping): Setup {
+  const keepsOwners = dependsOnItsRun(written) || OF_ONE_PROTOCOL.some((key) => key in written);
+  if (!keepsOwners) return defaultSetup(advice);
+  return defaultSetup({ ...advice, participants: { ...advice.participants, failures: 0 } });
 }
 
 /** Adds what a context implies to the fields of its file. What the file states has priority. */
@@ -41,15 +60,18 @@ export function scenarioFor(context: Context, written: Mapping): ContextScenario
     participants.nodes === nodes ? participants : { ...situation, nodes, regions, group: nodes };
   const { quorum_size } = configure(protocol, all).configuration;
   const configuration = { ...advice.configuration, quorum_size };
-  const setup = defaultSetup(advice);
+  const setup = setupOf(advice, written);
   const onAll = { ...advice, participants: all, configuration };
   const advised = setup.options('faults' in written ? withFullGossip(onAll) : onAll);
   const tolerance = context.cluster_config?.failure_tolerance ?? 0;
   const { options = {}, skip = [] } = written;
   const { without = [], operations } = setup;
   const waived = without.filter((id) => !id.startsWith('history/'));
+  const retryFor: Advised['retryFor'] = (latencyMs, syncMs) =>
+    retryOf(protocol, { ...all, latencyMs, syncMs }, configuration);
   return {
     operations,
+    ...(!dependsOnItsRun(written) && { retryFor }),
     ...(statesOnlyProblem(written) && { outages: outagesOf(onAll, tolerance) }),
     data: {
       protocol: setup.protocol,
@@ -80,7 +102,7 @@ const logs = ['raft', 'multi-paxos', 'pbft'];
 const madeFor: Readonly<Record<Context['problem_type'], readonly string[]>> = {
   consensus: [...logs, 'two-generals'],
   replication: [...logs, 'replication', 'chain-replication', 'quorum-register'],
-  partitioning: ['range-partitioning', 'consistent-hashing'],
+  partitioning: ['range-partitioning', 'replicated-ranges', 'consistent-hashing'],
   transaction: ['two-phase-commit', 'three-phase-commit', 'commit-over-raft', 'percolator', 'saga'],
   conflict_resolution: ['conflict-resolution'],
 };

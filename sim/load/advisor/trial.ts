@@ -19,7 +19,7 @@ export interface Trial {
    * time.
    */
   readonly lies?: boolean;
-  /** `groups`: simulate with replicated groups, which the protocol's default `Setup` lacks. */
+  /** @deprecated Never set: every failure is simulated with the advised protocol. */
   readonly where?: 'groups';
 }
 

@@ -58,6 +58,11 @@ export const MESSAGES = {
     'the cluster cannot lose {regions}: such a region holds more nodes than may fail at once;',
     'use more regions, or raise failure_tolerance'],
   'outages-unused': ['no run reached the crash of {groups};', 'allow more runs'],
+  'unavailable-by-design': ['the service may stop while the tolerated nodes are down: {cause};',
+    'to keep serving, {alternative}'],
+  'unavailable-in-outage': [
+    'clients got less than half their earlier rate in the second half of the outage of {groups};',
+    'look in the story for repeated elections, and compare `retry` and `options` with the advice'],
   'problem-type-unused': [
     'problem_type: {problem} changes nothing here, and {protocol} is made for another problem;',
     'remove `protocol` to get the advised one'],

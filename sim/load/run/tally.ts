@@ -3,6 +3,7 @@ import type { FaultAction, TallyGroup, TallyKey, TallyName, World } from '../../
 import { familyOf, isArming, isMiss, isUnreached } from '../../faults/index.ts';
 import { recorderOf } from '../../history/index.ts';
 import { entryIn, faultOf, nodeKindOf, requiredId, type WithNodes } from '../../scenario/index.ts';
+import { availabilityMarks } from './availability.ts';
 import { protocolMarks } from './evidence.ts';
 
 export type Tally = { [Name in TallyName]?: number } & Record<`${TallyGroup} ${string}`, number>;
@@ -68,6 +69,7 @@ export function tallyRun(of: WithNodes, world: World, tally: Tally = {}): Tally 
   const onDemand = world.config.invariants.filter((one) => one.isOnDemand).map(({ id }) => id);
   for (const id of world.unjudged) if (!onDemand.includes(id)) add(tally, `open ${id}`);
   if (nodeKindOf(of).runsPrograms !== true) {
+    for (const mark of availabilityMarks(scenario, world)) add(tally, mark);
     for (const mark of protocolMarks(scenario, world)) add(tally, mark);
   }
   for (const { monitor } of world.watchers) {

@@ -1,5 +1,5 @@
 /** Warns of each stated setting that had no effect on the runs. */
-import { isMadeFor } from '../advisor/index.ts';
+import { availabilityLimits, isMadeFor } from '../advisor/index.ts';
 import { familyOf } from '../../faults/index.ts';
 import { hasOnlyOutages, networkAssumptions, type Scenario } from '../../scenario/index.ts';
 import { printable } from '../../support/values/index.ts';
@@ -25,7 +25,8 @@ export function unusedSettings(scenario: Scenario, tally?: Readonly<Tally>): Rea
   if (problem !== undefined && advised === undefined && !isMadeFor(protocol, problem))
     found.push(reason('problem-type-unused', { problem, protocol }));
   const uncovered = scenario.outages?.uncovered_regions ?? [];
-  if (tally !== undefined) found.push(...unusedOutages(scenario, tally));
+  if (tally !== undefined)
+    found.push(...unusedOutages(scenario, tally), ...unmetTolerance(scenario, tally));
   if (uncovered.length > 0)
     found.push(reason('region-not-tolerated', { regions: uncovered.map(printable) }));
   else if (cluster.regions !== undefined && !usesRegions(scenario))
@@ -47,6 +48,24 @@ function unusedOutages(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
     `entry ${i}` in tally ? [] : crash,
   );
   return groups.length === 0 ? [] : [reason('outages-unused', { groups: groups.map(printable) })];
+}
+
+function unmetTolerance(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
+  if (!hasOnlyOutages(scenario)) return [];
+  // Whether such a design keeps serving depends on which nodes the outage happens to hit.
+  const limit = availabilityLimits.get(scenario.advised ?? '');
+  if (limit !== undefined) {
+    const { cause, alternative } = limit;
+    return [reason('unavailable-by-design', { cause, alternative })];
+  }
+  // A search adds faults and delays, so its rates say nothing about the outages.
+  if (tally.searched !== undefined) return [];
+  const groups = scenario.faults.flatMap(({ crash = [] }, i) =>
+    `lacks service ${i}` in tally ? crash : [],
+  );
+  return groups.length === 0
+    ? []
+    : [reason('unavailable-in-outage', { groups: groups.map(printable) })];
 }
 
 function usesRegions({ network_assumptions: network, faults, schedule }: Scenario): boolean {

@@ -26,6 +26,8 @@ const REMARKS: ReadonlySet<Reason['code']> = new Set([
   'regions-unused',
   'requirement-skipped',
   'spread-unused',
+  'unavailable-by-design',
+  'unavailable-in-outage',
   'unhandled-exception',
   'violated-beyond-bounds',
 ]);

@@ -41,7 +41,7 @@ export class Story extends Teller implements RunObserver {
   private partitions!: Partitions;
   private steps!: Steps;
   private readonly answers = new Answers();
-  private readonly byzantine = new ByzantineLines();
+  private readonly byzantine: ByzantineLines;
   private readonly outage = new Outage();
   private readonly summaries = new Summaries();
   private readonly repeats = new Repeats((text) => this.addLine(this.world.now, text));
@@ -55,9 +55,10 @@ export class Story extends Teller implements RunObserver {
   private readonly isUsers: boolean;
 
   /** `isUsers`: the protocol is a user's module, so a failure is told by its state's fields. */
-  constructor({ isUsers = false } = {}) {
+  constructor({ isUsers = false, isAdvised = false } = {}) {
     super();
     this.isUsers = isUsers;
+    this.byzantine = new ByzantineLines(isAdvised);
   }
 
   begin(world: World): void {
@@ -107,7 +108,7 @@ export class Story extends Teller implements RunObserver {
     this.addLine(world.now, this.elections.failed());
     const { violation, nodeIds } = world;
     if (violation !== null) this.addViolation(violation);
-    const counts = [this.byzantine.summary(), this.retriesText(), this.operations()];
+    const counts = [this.byzantine.summary(world), this.retriesText(), this.operations()];
     const details = [...this.summaries.ending(world), ...counts].filter((line) => line !== null);
     const ending = {
       at: world.now,
@@ -154,7 +155,8 @@ export class Story extends Teller implements RunObserver {
       ? this.partitions.changed(fault, about, seen, this.elections.leaders)
       : { text: about, details: [] };
     const service = this.outage.afterFault(this.world, fault);
-    this.addLine(this.world.now, `${text}${this.leaderSuffix(fault)}`, [...details, ...service]);
+    const line = this.byzantine.line(this.world, fault, `${text}${this.leaderSuffix(fault)}`);
+    this.addLine(this.world.now, line, [...details, ...service]);
     if (messageKinds.includes(fault.kind)) return;
     this.repeats.restart();
     if (fault.kind === 'wipe') {

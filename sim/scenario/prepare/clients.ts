@@ -45,11 +45,16 @@ function clientOptions(scenario: Scenario): Plain {
       abortOn: retry.abort_on,
     },
     requestsMayDuplicate: network.duplicate > 0 || duplicatesRequests(scenario),
+    ...(retry.avoid_ms !== undefined && { avoidMs: retry.avoid_ms }),
   };
 }
 
 export function attemptTimeoutMs(scenario: Scenario): number {
-  return scenario.retry.attempt_timeout_ms ?? Math.max(1000, 20 * largestLatencyMs(scenario));
+  return scenario.retry.attempt_timeout_ms ?? defaultAttemptMs(largestLatencyMs(scenario));
+}
+
+export function defaultAttemptMs(latencyMs: number): number {
+  return Math.max(1000, 20 * latencyMs);
 }
 
 /** Whether a fault or a step of the schedule may duplicate a request. */

@@ -45,6 +45,14 @@ export const retryConfig = z
         'How long a client waits for a response before the attempt counts as TIMEOUT, in ' +
           'milliseconds. Default: derived from the latency.',
       ),
+    avoid_ms: z
+      .int()
+      .min(1)
+      .optional()
+      .describe(
+        'A client leaves a node that does not answer, and avoids it for this many milliseconds. ' +
+          'Default: it avoids no node, unless `advise` chose the protocol.',
+      ),
     idempotency: z
       .strictObject({
         required: z

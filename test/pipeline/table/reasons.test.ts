@@ -118,7 +118,8 @@ const exempt = {
   'it is a warning: test/outside/languages/threads.outside.ts': 'no-traps',
   'it is a warning: test/outside/languages/refused.outside.ts': 'calls-refused',
   'it is a warning: test/simulate/outages.test.ts': 'exited-before-faults',
-  'it is in test/spec/outages.test.ts': 'region-not-tolerated outages-unused',
+  'it is in test/spec/outages.test.ts':
+    'region-not-tolerated outages-unused unavailable-by-design unavailable-in-outage',
   'it is in test/spec/files.test.ts':
     'requirement-no-clients requirement-no-reads requirement-undecided requirement-skipped ' +
     'requirement-no-operations problem-type-unused regions-unused tolerance-unused ' +

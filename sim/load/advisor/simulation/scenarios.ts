@@ -2,6 +2,7 @@
 import { catalogue } from '../../registry/index.ts';
 import type { ScenarioInput } from '../../../scenario/index.ts';
 import type { Advice } from '../advise.ts';
+import { retryOf } from '../availability.ts';
 import type { Trial } from '../trial.ts';
 import { roundTripMs } from '../situation.ts';
 import type { Setup } from './setups.ts';
@@ -96,11 +97,12 @@ function baseScenario(advice: Advice, setup: Setup, durationMs: number): Scenari
       },
     },
     retry: {
+      ...retryOf(advice.protocol, advice.participants, advice.configuration),
       attempt_timeout_ms: (setup.timeoutFactor ?? 1) * clientTimeoutMs(advice),
       // A long backoff would delay the client beyond the recovery that is being measured.
       max_delay_ms: Math.ceil(unit / 3),
       // A new operation would start again at the isolated leader.
-      max_attempts: setup.attempts ?? Math.max(10, 2 + nodes),
+      max_attempts: Math.max(10, 2 + nodes),
     },
     duration: `${durationMs}ms`,
   };

@@ -3,7 +3,7 @@ import type { ScenarioInput } from '../../../scenario/index.ts';
 import type { Advice } from '../advise.ts';
 import type { ProtocolName } from '../protocols.ts';
 import { needsBoundedGossip } from '../timeouts.ts';
-import { firstNodes, type Trial } from '../trial.ts';
+import { firstNodes } from '../trial.ts';
 
 type Workload = NonNullable<ScenarioInput['workload']>;
 
@@ -27,8 +27,6 @@ export interface Setup {
    * checker.
    */
   readonly proof?: readonly string[];
-  /** A client's attempts per operation. Default: 10, or more in a large cluster. */
-  readonly attempts?: number;
   /**
    * Multiplies the client timeout. A client that retries elsewhere while its transaction is in
    * flight makes two coordinators compete for it.
@@ -42,33 +40,31 @@ export interface Setup {
  * For protocols in which a request stays with the node that received it. Clients must give up on
  * that node, and a crash must last until several of them have.
  */
-const stickyRequests = { attempts: 2, durationFactor: 2 };
+const stickyRequests = { durationFactor: 2 };
 
-/** Shards or ranges that are each a Raft group. */
-const replicatedGroups: Setup = {
-  protocol: 'commit-over-raft',
-  options: (advice) => ({ groups: groupsOf(advice), raft: electionOf(advice) }),
+const BOUNDARIES = ['k3', 'k6'];
+
+/** Each range is stored by a Raft group. More groups than ranges would only send heartbeats. */
+const replicatedRanges: Setup = {
+  protocol: 'replicated-ranges',
+  options: (advice) => ({
+    directory: directoryOf(advice),
+    groups: groupsOf(advice, BOUNDARIES.length + 1),
+    boundaries: BOUNDARIES,
+    raft: { ...electionOf(advice), priorities: { n1: 1 } },
+  }),
+  operations: { kind: 'map', keys: 9 },
   timeoutFactor: 5,
   durationFactor: 2,
 };
 
-/** The same groups with single-key operations, because ranges have no transactions. */
-const replicatedRanges: Setup = {
-  ...replicatedGroups,
-  operations: { kind: 'list-append', keys: 30, max_steps: 1 },
-};
-
 /** The protocol's default setup. Raft gets a transactional workload for a transaction problem. */
-export function defaultSetup({ protocol, participants: { problem } }: Advice): Setup {
+export function defaultSetup({ protocol, participants: { problem, failures } }: Advice): Setup {
+  if (protocol === 'replicated-directory' && failures > 0) return replicatedRanges;
   const setup = setups[protocol];
   return protocol === 'raft' && problem === 'transaction'
     ? { ...setup, operations: 'list-append' }
     : setup;
-}
-
-/** The setup in which a failure is simulated. */
-export function setupFor(own: Setup, { where }: Pick<Trial, 'where'>): Setup {
-  return where === 'groups' ? replicatedRanges : own;
 }
 
 const setups: Readonly<Record<ProtocolName, Setup>> = {
@@ -130,13 +126,16 @@ const setups: Readonly<Record<ProtocolName, Setup>> = {
     options: (advice) => ({
       directory: directoryOf(advice),
       owners: ownersOf(advice),
-      boundaries: ['k3', 'k6'],
+      boundaries: BOUNDARIES,
       raft: { ...electionOf(advice), priorities: { n1: 1 } },
     }),
     operations: { kind: 'map', keys: 9 },
   },
   'two-phase-commit': {
-    ...replicatedGroups,
+    protocol: 'commit-over-raft',
+    options: (advice) => ({ groups: groupsOf(advice), raft: electionOf(advice) }),
+    timeoutFactor: 5,
+    durationFactor: 2,
     operations: { kind: 'list-append', keys: 30, max_steps: 3 },
   },
   'snapshot-isolation': {
@@ -202,9 +201,12 @@ function directoryOf({ participants: { group } }: Advice): string[] {
 }
 
 /** Consecutive nodes form a group. The last group always consists of the last nodes. */
-function groupsOf({ participants: { nodes, group } }: Advice): Readonly<Record<string, string[]>> {
+function groupsOf(
+  { participants: { nodes, group } }: Advice,
+  most = Infinity,
+): Readonly<Record<string, string[]>> {
   const all = firstNodes(nodes);
-  const count = Math.max(2, Math.floor(nodes / group));
+  const count = Math.max(2, Math.min(most, Math.floor(nodes / group)));
   const groups = Array.from({ length: count }, (_, i) => {
     const from = i === count - 1 ? nodes - group : i * group;
     return [`g${i + 1}`, all.slice(from, from + group)] as const;

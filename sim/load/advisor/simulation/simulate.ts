@@ -8,7 +8,7 @@ import type { Trial } from '../trial.ts';
 import { measure, type Measured } from './measure.ts';
 import { scaleDown } from './scale-down.ts';
 import { faultyScenario, steadyScenario, type Times } from './scenarios.ts';
-import { defaultSetup, setupFor, type Setup } from './setups.ts';
+import { defaultSetup } from './setups.ts';
 import { consistencyOf, figuresOf, recoveryOf } from './summary.ts';
 import type { Consistency, Figures, Recovery } from './summary.ts';
 
@@ -78,12 +78,10 @@ export function* simulationSteps(
 ): Generator<SimulationProgress, AdviceSimulation> {
   const { advice, isExact, remarks } = scaleDown(asked);
   const { failures, participants } = advice;
-  const own = defaultSetup(advice);
-  // If failures are simulated with replicated groups, normal operation is measured with them too.
-  const usual = setupFor(own, failures.find(({ trial }) => trial.where !== undefined)?.trial ?? {});
+  const setup = defaultSetup(advice);
   let done = 0;
-  function* runAll(setup: Setup, input: ScenarioInput): Generator<SimulationProgress, Measured[]> {
-    const scenario = opened({ ...input, mutants: setup === own ? [...mutants] : [] });
+  function* runAll(input: ScenarioInput): Generator<SimulationProgress, Measured[]> {
+    const scenario = opened({ ...input, mutants: [...mutants] });
     const measured: Measured[] = [];
     for (let i = 1; i <= runs; i++) {
       yield { done: done++, of: runs * (1 + failures.length) };
@@ -91,12 +89,11 @@ export function* simulationSteps(
     }
     return measured;
   }
-  const steady = yield* runAll(usual, steadyScenario(advice, usual));
+  const steady = yield* runAll(steadyScenario(advice, setup));
   const results: FailureResult[] = [];
   for (const { scenario, trial } of failures) {
-    const setup = setupFor(own, trial);
     const { input, times } = faultyScenario(advice, setup, trial);
-    const measured = yield* runAll(setup, input);
+    const measured = yield* runAll(input);
     results.push({
       scenario,
       promise: trial.promise,
@@ -110,19 +107,18 @@ export function* simulationSteps(
     });
   }
   return {
-    protocol: own.protocol,
+    protocol: setup.protocol,
     nodes: participants.nodes,
     isExact,
     remarks: [
       ...remarks,
-      ...(usual === own ? [] : [inTwoParts(own, usual)]),
       ...(mutants.length === 0 ? [] : [`injected bugs: ${mutants.join(', ')}`]),
     ],
     runs,
     seed,
     steady: {
       ...figuresOf(steady, advice),
-      consistency: consistencyOf(steady, usual),
+      consistency: consistencyOf(steady, setup),
       sample: { measured: steady[0] as Measured },
     },
     failures: results,
@@ -153,11 +149,4 @@ function opened(input: ScenarioInput): Scenario {
 
 function load(input: ScenarioInput) {
   return checkSource(Draft.of(input).source('simulation'), { file: 'simulation', catalogue });
-}
-
-function inTwoParts(own: Setup, usual: Setup): string {
-  return (
-    `routing is simulated with ${own.protocol}, with each range on one node; replicated ranges ` +
-    `are simulated with ${usual.protocol}, with fixed routes`
-  );
 }
