@@ -111,6 +111,19 @@ describe.skipIf(isSkipped('the exits of servers', missingC))('the exits of a ser
     expect([code, out]).toEqual([0, expect.stringMatching(/Exits .*\(known\)/)]);
   });
 
+  test('an entry of 0.6.0, which lacks the reason of an abort, still matches', async () => {
+    const scenario = {
+      programs: programsOf('panics', {}),
+      faults: once('kill'),
+      known: [{ invariant: 'servers/no-crash', key: 's: was killed by SIGABRT in main' }],
+      duration: '1s',
+    };
+    writeFileSync(at('former.yaml'), JSON.stringify(scenario));
+    const { out } = await cli([at('former.yaml'), '--seed', '1', '-o', at('/')]);
+    expect(out).toContain('the key is gone');
+    expect(out).not.toContain('failed: servers/no-crash');
+  });
+
   test('a search waits for a server that hangs in its restart', async () => {
     const outcome = await outcomeOf(['search', '--runs=10', '--jobs=1'], 'hangs', ['kill']);
     expect(outcome).toEqual([1, expect.stringContaining('s hangs in its restart')]);
