@@ -23,7 +23,7 @@ export interface Reported {
   readonly firstWrongStep?: WrongStep | null;
   readonly failsBy: 'events' | 'faults';
   /** Null when the run came from a trace. */
-  readonly found: { readonly run: number; readonly arm: string } | null;
+  readonly found: { readonly run: number; readonly runsMade?: number; readonly arm: string } | null;
   /** Null when the run could not be repeated for shrinking. */
   readonly shrunk: Shrunk | null;
   /** The message of an error that has ended the shrink. */
