@@ -4,6 +4,7 @@ import { applyAttempt, type Attempt, type PlayedLesson } from '../model/lesson.t
 import { active, lesson, panes, source } from './app-state.ts';
 import { forkProblem, isRunning, runScenarioText } from './fork-state.ts';
 import { beat, guess, isAsking, toBeat, tried } from './lesson-state.ts';
+import { ChallengeOffers } from './stage/challenge.tsx';
 
 const isHintShown = signal(false);
 
@@ -51,6 +52,7 @@ export function LessonBar() {
           </button>
         )}
         {!isEnd && <span class="quiet">{`${at + 1} of ${beats.length}`}</span>}
+        {isEnd && <ChallengeOffers />}
         {isEnd && source.value.next !== undefined && (
           <a class="next" href={source.value.next.href}>
             next lesson: {source.value.next.title} →

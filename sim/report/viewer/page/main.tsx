@@ -13,7 +13,7 @@ import {
 } from './app-state.ts';
 import { begin } from './lesson-state.ts';
 import type { TracePane } from './pane.ts';
-import { usualSize } from './stage/live-stage.tsx';
+import { usualSize } from './stage/live-setup.tsx';
 import { begin as beginLive } from './stage/live-state.ts';
 import { openStage } from './stage/playhead.ts';
 import { story } from './story.tsx';

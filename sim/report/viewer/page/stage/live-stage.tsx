@@ -1,20 +1,16 @@
-/** A live cluster on the stage: its setup, "break it", the timeline and saving. */
+/** A live cluster on the stage: its advice, the timeline and saving. */
 import { computed } from '@preact/signals';
 import type { Moment } from '../../live/request.ts';
-import { liveProtocols, type LiveProtocol } from '../../model/scene.ts';
 import { save } from '../actions.ts';
 import { Keyed } from './action-bar.tsx';
-import { act, begin, breakable, isFrozen, isSearching, liveClock, moment } from './live-state.ts';
-import { pace, recorded, remark, seek, setup, showMe, slowdowns, waiting } from './live-state.ts';
+import { challengeParts } from './challenge.tsx';
+import { LiveSetup } from './live-setup.tsx';
+import { act, breakable, isFrozen, isSearching, liveClock, moment } from './live-state.ts';
+import { pace, recorded, remark, seek, setup, slowdowns, waiting } from './live-state.ts';
+import { SaveLesson } from './save-lesson.tsx';
 import type { Controls } from './selection.ts';
 import { Stage } from './stage.tsx';
 
-const NAMES: Readonly<Record<LiveProtocol, string>> = {
-  raft: 'Raft',
-  'multi-paxos': 'Multi-Paxos',
-  pbft: 'PBFT',
-};
-const SIZES = [3, 4, 5, 6, 7];
 const NO_FOCUS = new Set<string>();
 /** How far the left arrow goes back, in seconds as the class sees them. */
 const BACK_S = 2;
@@ -26,22 +22,23 @@ const controls: Controls = {
   takesRequests: true,
 };
 
-/** PBFT tolerates one Byzantine node from four nodes on. */
-export const usualSize = (protocol: LiveProtocol): number => (protocol === 'pbft' ? 4 : 5);
-
 const isSettled = computed(() => isFrozen.value && waiting.value === 0 && !isSearching.value);
 
 export function LiveStage() {
   const shown = moment.value;
   if (shown === null) return <p class="empty">{remark.value}</p>;
+  const challenge = challengeParts();
+  const advice = challenge === null ? adviceFor(shown) : null;
   return (
     <Stage
       scene={shown.scene}
       clock={liveClock}
       controls={controls}
       focus={NO_FOCUS}
-      header={<Header />}
-      caption={remark.value === '' ? adviceFor(shown) : remark.value}
+      header={challenge?.header ?? <LiveSetup />}
+      menu={<Saving />}
+      narration={challenge?.narration}
+      caption={remark.value === '' ? advice : remark.value}
       timeline={<Timeline shown={shown} />}
       isSettled={isSettled.value}
     />
@@ -56,68 +53,6 @@ function adviceFor({ scene, nowUs, endUs }: Moment): string {
   return 'Click a node, a link or a message, or drag a partition. The keys 1 to 7 select a node.';
 }
 
-function Header() {
-  const { protocol, nodes, mutant, hasClient } = setup.value;
-  const leastFor = (id: string | null) =>
-    breakable.value.find((one) => one.id === id)?.minNodes ?? 0;
-  const chooseProtocol = (name: LiveProtocol) =>
-    void begin({ protocol: name, nodes: usualSize(name), mutant: null });
-  const chooseRule = (id: string) =>
-    void begin({ mutant: id === '' ? null : id, nodes: Math.max(nodes, leastFor(id)) });
-  const stop = () => void ([isSearching.value, remark.value] = [false, '']);
-  return (
-    <>
-      <h1 class="sr">A live cluster</h1>
-      <select
-        aria-label="protocol"
-        value={protocol}
-        onChange={({ currentTarget }) => chooseProtocol(currentTarget.value as LiveProtocol)}
-      >
-        {liveProtocols.map((name) => (
-          <option key={name} value={name}>
-            {NAMES[name]}
-          </option>
-        ))}
-      </select>
-      <select
-        aria-label="nodes"
-        value={nodes}
-        onChange={({ currentTarget }) => void begin({ nodes: Number(currentTarget.value) })}
-      >
-        {SIZES.filter((size) => size >= leastFor(mutant)).map((size) => (
-          <option key={size} value={size}>
-            {size} nodes
-          </option>
-        ))}
-      </select>
-      <label>
-        <input
-          type="checkbox"
-          checked={hasClient}
-          onChange={() => void begin({ hasClient: !hasClient })}
-        />{' '}
-        a client
-      </label>
-      <select
-        class="rule"
-        aria-label="break it"
-        value={mutant ?? ''}
-        onChange={({ currentTarget }) => chooseRule(currentTarget.value)}
-      >
-        <option value="">Break it: switch off a rule of the paper …</option>
-        {breakable.value.map(({ id, description }) => (
-          <option key={id} value={id}>
-            {description}
-          </option>
-        ))}
-      </select>
-      <Keyed keyName="f" run={isSearching.value ? stop : showMe} isOff={mutant === null}>
-        {isSearching.value ? 'stop' : 'show me'}
-      </Keyed>
-    </>
-  );
-}
-
 async function download(kind: 'trace' | 'scenario'): Promise<void> {
   const done = await recorded();
   if (done === null) return;
@@ -125,6 +60,21 @@ async function download(kind: 'trace' | 'scenario'): Promise<void> {
   save(name, kind === 'trace' ? done.bytes : (done.yaml ?? ''));
   const command = kind === 'trace' ? 'replay' : 'run';
   remark.value = `Saved ${done.events} events, hash ${done.hash}: schism ${command} ${name}`;
+}
+
+function Saving() {
+  return (
+    <>
+      {' '}
+      <Keyed keyName="t" run={() => void download('trace')}>
+        save trace
+      </Keyed>
+      <Keyed keyName="y" run={() => void download('scenario')}>
+        save scenario
+      </Keyed>
+      <SaveLesson pane={null} />
+    </>
+  );
 }
 
 /** Hundredths of a second change seldom enough to be read. */
@@ -171,12 +121,6 @@ function Timeline({ shown }: { shown: Moment }) {
         />
       </span>
       <span class="time">{timeText}</span>
-      <Keyed keyName="t" run={() => void download('trace')}>
-        save trace
-      </Keyed>
-      <Keyed keyName="y" run={() => void download('scenario')}>
-        scenario
-      </Keyed>
     </div>
   );
 }

@@ -3,6 +3,7 @@ import type { ComponentChildren } from 'preact';
 import type { Conflict, Scene } from '../../model/scene.ts';
 import { nextTheme, theme } from '../theme.ts';
 import { ActionBar } from './action-bar.tsx';
+import { CopyLink } from './copy-link.tsx';
 import { Legend } from './legend.tsx';
 import { Logs } from './logs.tsx';
 import { messageText } from './messages.tsx';
@@ -11,6 +12,8 @@ import { selectedIn } from './selection.ts';
 
 interface Props extends RingProps {
   readonly header: ComponentChildren;
+  /** Buttons that are seldom needed. */
+  readonly menu: ComponentChildren;
   /** What is happening, in a sentence or two. A selected message replaces it. */
   readonly caption: ComponentChildren;
   /** A lesson's text and buttons. */
@@ -20,13 +23,15 @@ interface Props extends RingProps {
   readonly isSettled: boolean;
 }
 
-export function Stage({ header, caption, narration, timeline, isSettled, ...ring }: Props) {
+export function Stage({ header, menu, caption, narration, timeline, isSettled, ...ring }: Props) {
   const { scene, controls, focus } = ring;
   const message = selectedIn(scene);
   return (
     <main class="stage" data-settled={isSettled} onMouseDown={keepKeys}>
       <header class="bar">
         {header}
+        {menu}
+        <CopyLink />
         <button type="button" aria-label={`colours: ${theme.value}`} onClick={nextTheme}>
           ◐
         </button>

@@ -20,6 +20,7 @@ import { Keyed } from './action-bar.tsx';
 import { shortened } from './messages.tsx';
 import { narrated, Narration } from './narration.tsx';
 import { clock, isAtRest, isStageOpen, jumpTo, shownStep } from './playhead.ts';
+import { SaveLesson } from './save-lesson.tsx';
 import type { Controls } from './selection.ts';
 import { Stage } from './stage.tsx';
 
@@ -84,6 +85,7 @@ export function TraceStage({ pane }: { pane: TracePane }) {
       controls={canFork(pane) && !isAsking.value ? controls : null}
       focus={focused.value}
       header={<Header pane={pane} />}
+      menu={<SaveLesson pane={pane} />}
       narration={narrated.value === null ? <LessonBar /> : <Narration step={step} />}
       caption={isAsking.value ? null : <Caption pane={pane} step={step} />}
       timeline={!isAsking.value && <Timeline pane={pane} />}
