@@ -17,8 +17,10 @@ const WITH_PLACE = [
   /^File "(.+)", line (\d+)/,
   /^#\d+ +0x.* (\S+?):(\d+)(?::\d+)?$/,
 ];
-const LIBRARY =
-  /\/rustc\/|\.cargo\/|\/rustlib\/|node:|node_modules|\/lib\/python|(?:^|src\/)(?:runtime|net|reflect)\/|\/pkg\/mod\/|^at (?:java|jdk)\./;
+const LIBRARIES = [
+  /\/rustc\/|\.cargo\/|\/rustlib\/|node:|node_modules|\/lib\/python/,
+  /(?:^|src\/)(?:runtime|net|reflect)\/|\/pkg\/mod\/|^at (?:java|jdk)\./,
+];
 const LONGEST_FRAME = 500;
 
 interface Frame {
@@ -33,7 +35,8 @@ export function frameIn(line: string, isWithin: boolean): Frame | null {
   for (const form of WITH_PLACE) {
     const [, file, number] = form.exec(text) ?? [];
     if (file === undefined) continue;
-    return { place: LIBRARY.test(text) ? null : `${file.split('/').at(-1)}:${number}` };
+    const isLibrary = LIBRARIES.some((library) => library.test(text));
+    return { place: isLibrary ? null : `${file.split('/').at(-1)}:${number}` };
   }
   const isPart = WITHOUT_PLACE.some((form) => form.test(text)) || (isWithin && CALL.test(line));
   return isPart ? { place: null } : null;

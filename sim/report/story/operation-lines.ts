@@ -16,7 +16,8 @@ export function addOperationLines(
     // The requests and replies of Maelstrom's clients are messages, and have their lines.
     if (node < 0) continue;
     const host = clients.find(({ name }) => name === client)?.host;
-    const begins = `${client} begins ${requestOf(operation)}${host === undefined ? '' : ` at ${host}`}`;
+    const where = host === undefined ? '' : ` at ${host}`;
+    const begins = `${client} begins ${requestOf(operation)}${where}`;
     const outcome = completedAt === null ? ', and never learns the outcome' : '';
     timeline.addOperation(invokeEvent, node, begins + outcome);
     if (completedAt !== null) timeline.addOperation(completeEvent, node, `${client} ends ${text}`);

@@ -1,5 +1,6 @@
 // A store as a node of Maelstrom.
 import { createInterface } from 'node:readline';
+// oxlint-disable-next-line import/no-unassigned-import -- It sets the environment.
 import './arguments.mjs';
 import { Store } from './store.mjs';
 
