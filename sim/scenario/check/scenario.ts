@@ -2,6 +2,7 @@
 import { handlersDoNotThrow, type Invariant } from '../../engine/index.ts';
 import type { Catalogue, ProtocolEntry } from '../catalogue.ts';
 import { checkFaults, checkRequests, checkSteps, checkUpgrades } from './faults.ts';
+import { checkChallenge } from './challenge.ts';
 import { brokenRules } from './cluster-rules.ts';
 import { shapeProblems, type Located, type Path } from './issues.ts';
 import { resolveFaults } from '../fault-model.ts';
@@ -71,6 +72,7 @@ export function checkMeaning(
     checkRequests(parts, entry, names, sections.options),
     checkUpgrades(parts, entry, sections.random_faults?.kinds ?? []),
     checkLesson(raw['lesson'], parts.beats, names),
+    checkChallenge(raw['lesson'], cluster.nodes, entry, catalogue),
   );
 }
 

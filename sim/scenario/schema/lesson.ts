@@ -6,7 +6,7 @@ import { duration, nodeRef, prose } from '../../support/values/index.ts';
 export const beat = z
   .strictObject({
     when: condition.describe('The condition at which the beat is shown.'),
-    say: prose.describe('The text to show: two sentences at most.'),
+    say: z.string().describe('The text to show: two sentences at most. It may be empty.'),
     focus: z.array(nodeRef).optional().describe('The nodes to highlight.'),
     pause: z.boolean().default(false).describe('Whether playback stops at this beat.'),
     ask: z.boolean().optional().describe('Whether the question follows this beat.'),
@@ -21,6 +21,18 @@ const attempt = z
     shows: prose.optional().describe('The explanation that is shown after the run.'),
   })
   .describe('A change to try. Without `replace`, the learner makes it by hand.');
+
+export const challenge = z
+  .strictObject({
+    say: prose.describe('The task, such as "Make two leaders in one term."'),
+    mutant: prose.optional().describe('The broken rule. Default: none.'),
+    goal: prose.describe('The invariant that a solution violates.'),
+    max_actions: z.int().min(1).max(100).describe('The most actions that a solution may take.'),
+    nodes: z.int().min(1).max(9).optional().describe('Default: as many as the scenario has.'),
+    byzantine: z.int().min(0).default(0).describe('How many nodes the learner may make Byzantine.'),
+    hint: prose.optional().describe('A hint for the challenge.'),
+  })
+  .describe('A task that the learner solves by hand, in a new live cluster.');
 
 export const lesson = z
   .strictObject({
@@ -43,6 +55,7 @@ export const lesson = z
       .array(attempt)
       .default([])
       .describe('Changes for the learner to make, each with a different outcome.'),
+    challenge: challenge.optional(),
     source: z.array(prose).default([]).describe('The papers and chapters it is based on.'),
   })
   .describe('How to teach with this scenario.');
