@@ -76,7 +76,7 @@ export function rangesOverGroups(
     name: 'replicated-ranges',
     paper: 'Corbett et al., Spanner, OSDI 2012, §2; moving shards: MIT 6.5840, lab 5',
     durable: ['disks', 'life'],
-    start: (durable, options, effects) =>
+    start: (durable, options, effects: ReplicatedEffects) =>
       merged(ranges.start(durable, options, effects), { armed: [], options }),
     onMessage: {
       ToGroup: onMessage,
