@@ -6,6 +6,8 @@ import type {
   LogView,
   Monitor,
   TallyKey,
+  Warning,
+  WarningSource,
   World,
   WorldView,
 } from '../../sim/engine/index.ts';
@@ -96,7 +98,7 @@ function describe(entry: Entry): string {
   return `term ${entry.term}, ${text.length > 100 ? `${text.slice(0, 100)}…` : text}`;
 }
 
-class Observed implements Monitor {
+class Observed implements Monitor, WarningSource {
   private readonly source: RaftSource;
   private readonly properties: readonly Property[];
   private readonly rules: readonly StepRule[];
@@ -106,9 +108,10 @@ class Observed implements Monitor {
   private seen: readonly Property['needs'][];
   /** The first observation that did not fit. It turns the invariants off for this run. */
   private misfit: string | null = null;
+  private misfitNode = 0;
   /** By node, its last term, also while it is down. */
   private terms: number[] = [];
-  private hasLostTerm = false;
+  private lostTerm: Warning | null = null;
   private heardAt: number[] = [];
   /** The rules whose optional field no server has reported. Replaced, never mutated. */
   private lackingField: readonly StepRule[];
@@ -160,11 +163,21 @@ class Observed implements Monitor {
       Object.keys(steps.suspicions),
     );
     for (const suspicion of new Set(suspicions)) keys.push(`lacks proof ${suspicion}`);
-    return this.hasLostTerm ? [...keys, 'lacks raft term'] : keys;
+    return this.lostTerm ? [...keys, 'lacks raft term'] : keys;
+  }
+
+  warningsSoFar(world: WorldView): readonly Warning[] {
+    if (this.misfit !== null) {
+      const message = `at ${nodeIdOf(world, this.misfitNode)}: ${this.misfit}`;
+      return [{ id: 'raft-other-shape', message, facts: [] }];
+    }
+    const ofSteps = [...this.clusters.values()].flatMap(({ steps }) => steps.warnings);
+    return this.lostTerm ? [...ofSteps, this.lostTerm] : ofSteps;
   }
 
   afterEvent(world: WorldView, node: number): Finding | null {
     const { guess, isCurrent = false } = this.source;
+    if (this.misfit === null) this.misfitNode = node;
     this.misfit ??= guess?.misfit(world, node) ?? null;
     if (this.misfit !== null) return null;
     const observation = this.source.read(world, node);
@@ -184,7 +197,12 @@ class Observed implements Monitor {
     const name = nodeIdOf(world, node);
     const state = copyOf(observation, before, incarnation, name);
     this.copies[node] = state;
-    this.hasLostTerm ||= before === UNSEEN && state.currentTerm < (this.terms[node] ?? 0);
+    const lastTerm = this.terms[node] ?? 0;
+    if (before === UNSEEN && state.currentTerm < lastTerm) {
+      const message = `${name} was in term ${lastTerm}, and came back in term ${state.currentTerm}`;
+      const facts = [{ text: message, node: name, event: world.eventIndex }];
+      this.lostTerm ??= { id: 'raft-term-lost', message, facts };
+    }
     // A module cannot delay its observation until `persist()` ends, and has sent nothing since.
     const isUnsynced = isCurrent && world.nodes[node]?.waitsForDisk === true;
     if (!isUnsynced && this.source.isWriting?.(world, node) !== true) {
@@ -220,9 +238,10 @@ class Observed implements Monitor {
     );
     copy.lackingField = this.lackingField;
     copy.misfit = this.misfit;
+    copy.misfitNode = this.misfitNode;
     copy.terms = this.terms.slice();
     copy.heardAt = this.heardAt.slice();
-    copy.hasLostTerm = this.hasLostTerm;
+    copy.lostTerm = this.lostTerm;
     return copy;
   }
 

@@ -13,6 +13,7 @@ import {
 } from './monitor.ts';
 import type { NodeView } from './view.ts';
 import type { World } from './world-interface.ts';
+import { BEYOND_BOUNDS, checkWarnings, stopIfAsked } from './warnings.ts';
 
 /**
  * Calls the monitors after an event at `actor` (-1: at no single node). If the handler threw, that
@@ -28,11 +29,13 @@ export function checkAfterEvent(
   else if (kind === EventKind.fault) checkAllNodes(world, actor);
   else if (actor < world.nodes.length) checkNode(world, actor, actor);
   else checkClients(world);
+  checkWarnings(world, actor);
   if (world.violation !== null) endEarlyIfKnown(world);
 }
 
 export function checkAtStart(world: World): void {
   checkAllNodes(world, -1);
+  checkWarnings(world, -1);
   endEarlyIfKnown(world);
 }
 
@@ -103,7 +106,9 @@ function report(world: World, watcher: string, actor: number, finding: Finding |
   if (finding === null) return;
   for (const one of [finding, ...(finding.others ?? [])]) {
     if (isDecided(world)) return;
-    if (world.isBeyondBounds && ignores(world, one.invariant ?? watcher)) return;
+    if (world.isBeyondBounds && ignores(world, one.invariant ?? watcher)) {
+      return stopIfAsked(world, actor, { ...one, id: BEYOND_BOUNDS });
+    }
     const violation = violationFrom(world, watcher, actor, one);
     if (violation === null) continue;
     if (violation.isKnown === true) world.violation ??= violation;

@@ -126,6 +126,8 @@ export interface WorldConfig {
   readonly disk: DiskConfig;
   readonly invariants: readonly Invariant[];
   readonly known?: readonly KnownEntry[];
+  /** The id or the code of a warning that ends the run as a violation. */
+  readonly stopsAtWarning?: string;
   readonly bounds?: StatedBounds;
   /**
    * The duration in microseconds. A run has ended when no event is due before then. Default: the

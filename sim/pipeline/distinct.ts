@@ -68,6 +68,7 @@ async function findNew(
   const { totals, shortest } = await find(given, {
     ...options,
     followsThrough: true,
+    triesShorterRun: true,
     async onFound(failure, run) {
       await confirmWithHostMath(failure, options);
       await confirmCrash(given.subject, failure.violation, options);

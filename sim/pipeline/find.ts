@@ -1,12 +1,14 @@
 /** Searches for a failure, shrinks it, and optionally tries further failures. */
 import { failureId, isSimulatorBug } from '../engine/index.ts';
 import { BLOCK, type Found } from '../search/index.ts';
+import { during } from '../support/io/index.ts';
 import { failureOf, type Failure } from './failure.ts';
 import { followThrough } from './follow-through.ts';
 import { outageOf } from './outage.ts';
 import type { SearchTotals } from './totals.ts';
 import { lengthOf, minimize, type ShrunkFailure, type MinimizeOptions } from './shrink/minimize.ts';
 import { search, type SearchOptions } from './search.ts';
+import { shorterRun, toldIn, workOfUnfinished } from './shorter-run.ts';
 import type { Target } from './target.ts';
 
 export interface FindOptions extends SearchOptions {
@@ -16,6 +18,8 @@ export interface FindOptions extends SearchOptions {
   readonly shrink?: Pick<MinimizeOptions, 'budget' | 'isOutOfTime' | 'until' | 'onShrink'>;
   /** After an early warning, look for its harm and report that instead. */
   readonly followsThrough?: boolean;
+  /** If the shrink stops early, look for a shorter run with the same failure. */
+  readonly triesShorterRun?: boolean;
   /** Called between the search and the shrink. */
   readonly onSearched?: (totals: SearchTotals) => void;
   /** Called with an early warning before the search for its harm. */
@@ -44,8 +48,43 @@ export async function find(
   await options.onFound?.(failureOf(target.subject, found), found.run);
   const first = await minimizeFound(target, found, options);
   const next = Math.floor(found.run / BLOCK) + 1;
-  const best = await improve(first, target, next, options);
+  const improved = await improve(first, target, next, options);
+  const best = options.triesShorterRun
+    ? await orShorter(improved, target, totals, options)
+    : improved;
   return { totals, shortest: runs === 0 ? best : { ...best, furtherRuns: runs } };
+}
+
+/** Each stage of the further shrink gets this share of the work of the one that stopped early. */
+const SHRINK_SHARE = 0.5;
+
+async function orShorter(
+  first: ShrunkFailure,
+  target: Target,
+  totals: SearchTotals,
+  options: FindOptions,
+): Promise<ShrunkFailure> {
+  const { found } = first;
+  const work = { ofShrink: workOfUnfinished(first), ofRun: totals.work / totals.runs };
+  if (!found || work.ofShrink === 0) return first;
+  const isOver = (): boolean =>
+    options.signal?.aborted === true || options.isOutOfTime?.() === true;
+  const sooner = await during('looking for a shorter failing run', () =>
+    shorterRun(target, found, work, isOver),
+  );
+  if (sooner === null) return first;
+  const shrink = { ...options.shrink, budget: SHRINK_SHARE * work.ofShrink };
+  // The search is repeated by the run that has led here.
+  const other = await minimizeFound(
+    target,
+    { ...sooner, run: found.run, arm: found.arm },
+    { ...options, shrink },
+  );
+  return isBetter(other, first, toldLength) ? other : first;
+}
+
+function toldLength(one: ShrunkFailure): number {
+  return toldIn(one)?.steps.length ?? Infinity;
 }
 
 /**
@@ -79,9 +118,9 @@ export async function improve(
 }
 
 /** A run that needs nothing rare comes before a shorter one. */
-function isBetter(one: ShrunkFailure, other: ShrunkFailure): boolean {
+function isBetter(one: ShrunkFailure, other: ShrunkFailure, length = lengthOf): boolean {
   const [isRare, isOtherRare] = [one, other].map(({ failure }) => failure.hasRare === true);
-  return isRare === isOtherRare ? lengthOf(one) < lengthOf(other) : isRare === false;
+  return isRare === isOtherRare ? length(one) < length(other) : isRare === false;
 }
 
 export function minimizeFound(

@@ -46,7 +46,7 @@ export {
   type SavedFailure,
 } from './save.ts';
 export { budgetOf, cutOf, moreTimeText, type SearchBudget, type TimeLimit } from './budget.ts';
-export { saveFound } from './save-found.ts';
+export { recordFound, saveFound } from './save-found.ts';
 export { search } from './search.ts';
 export { checkStrategy, EXHAUSTIVE, portfolioNamed, strategiesWithinModel } from './strategies.ts';
 export { expectsViolation, searchFor, searchOf, unsearchable, type Target } from './target.ts';
@@ -73,7 +73,13 @@ export { Regressions } from './recheck/folder.ts';
 export { knownIn, publicNames, type PastFailure, type Regression } from './recheck/known.ts';
 export { replacedInChanges, replacedInDraft } from './recheck/secrets.ts';
 export { openOrigin, withOrigin } from './recheck/origin.ts';
-export { answerText, isRepeated, recheck, type Answer } from './recheck/recheck.ts';
+export {
+  answerText,
+  isRepeated,
+  recheck,
+  SAVED_RUN_PASSES,
+  type Answer,
+} from './recheck/recheck.ts';
 export { isSameFailure } from './recheck/known.ts';
 export {
   confirmWithHostMath,
@@ -82,3 +88,5 @@ export {
   REPEATS_WITH_HOST_MATH,
   withHostDetails,
 } from './host-math.ts';
+export { saveWarning, saveWarningOfSeed, stoppingAt, warningInSearch } from './warning-runs.ts';
+export { warningPlace, withWarningRuns, type WarningRun } from './warning-runs.ts';

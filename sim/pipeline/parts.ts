@@ -30,6 +30,11 @@ export function partAt(index: number, division: Division, portfolio: Portfolio):
   return { from, to: from % BLOCK === 0 ? Math.min(from + BLOCK, runs) : from };
 }
 
+/** The first run that has to be repeated for this one to be the same. */
+export function firstRunFor(run: number, portfolio: Portfolio): number {
+  return learnsAt(run, portfolio) ? run - (run % BLOCK) : run;
+}
+
 /** Without `later`, such a strategy has a block or the whole search, whatever the seed. */
 function learnsAt(run: number, portfolio: Portfolio): boolean {
   return portfolio.later !== undefined || LEARNING.includes(strategyOf(portfolio, '', run).name);

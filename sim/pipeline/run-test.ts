@@ -3,19 +3,21 @@ import type { Violation } from '../engine/index.ts';
 import type { Reason, Subject, Tally } from '../load/run/index.ts';
 import type { StoryData } from '../report/story/index.ts';
 import { nodeKindOf } from '../scenario/index.ts';
-import { RunError, type Style } from '../support/io/index.ts';
+import { during, RunError, type Style } from '../support/io/index.ts';
 import type { Jobs } from '../support/threads/index.ts';
 import { budgetOf, cutOf, type SearchBudget, type TimeLimit } from './budget.ts';
 import { findDistinct } from './distinct.ts';
 import type { Failure } from './failure.ts';
 import type { FindOptions } from './find.ts';
 import type { TestOptions } from './options.ts';
-import { addStory, saveFound } from './save-found.ts';
+import { addStory, recordFound, saveFound } from './save-found.ts';
 import { save, stemOf, throwWithTrace, type Place, type SavedFailure } from './save.ts';
 import type { MinimizeOptions, ShrunkFailure } from './shrink/minimize.ts';
 import type { Target } from './target.ts';
 import type { SearchTotals } from './totals.ts';
 import { searchVerdict, type Verdict } from './verdict.ts';
+import { saveWarning, warningIdsOf, warningInSearch, withWarningRuns } from './warning-runs.ts';
+import type { WarningRun } from './warning-runs.ts';
 
 export interface Test {
   /** Its subject has been through `withOptions`. */
@@ -69,6 +71,9 @@ export interface TestResult {
 
 /** A test that has shrunk its first failure within this time will soon have its whole report. */
 const QUICK_MS = 3000;
+
+/** How long after the search's time limit the runs of warnings may still be repeated. */
+const WARNING_GRACE_MS = { flag: 10_000, option: 3000, timeout: 300, assumed: 300 };
 
 /** `time` without `runs` asks for as many runs as fit. */
 export function testBudget({
@@ -146,7 +151,30 @@ export async function runTest(test: Test, listener: TestListener): Promise<TestR
     { ...target, subject: test.asked ?? target.subject },
     { totals, saved, others, cut, limit, requireAllRuns, reasons, isInterrupted },
   );
-  return { verdict, totals, failures, reached };
+  const lastMs = searchMs + (limit === null ? 0 : WARNING_GRACE_MS[limit.kind]);
+  const isOver = (): boolean => signal?.aborted === true || clock() - began >= lastMs;
+  return { verdict: await saveWarnings(verdict, totals, test, isOver), totals, failures, reached };
+}
+
+async function saveWarnings(
+  verdict: Verdict,
+  { warnedIn }: SearchTotals,
+  test: Test,
+  isOver: () => boolean,
+): Promise<Verdict> {
+  const saved = new Map<string, WarningRun | null>();
+  for (const id of warningIdsOf(verdict)) {
+    const run = warnedIn.get(id);
+    if (run === undefined) continue;
+    const found = await during(`repeating run ${run + 1} for its warning`, () =>
+      warningInSearch(test.target, id, run, isOver),
+    );
+    if (found === null) continue;
+    const place = test.placeOf(run);
+    const failure = await standalone(found, place, test);
+    saved.set(id, saveWarning(recordFound(failure), failure.subject, { place, style: test.style }));
+  }
+  return withWarningRuns(verdict, (id) => saved.get(id) ?? null);
 }
 
 /** The number of the run that threw, or 0 if its seed does not tell. */

@@ -4,9 +4,9 @@ import type { StoryData } from '../report/story/index.ts';
 import { recordSteps } from '../search/shrink/index.ts';
 import { maskedValue, writeWhole } from '../support/io/index.ts';
 import { packageVersion } from '../support/package/index.ts';
-import { withStory } from '../trace/index.ts';
+import { readTrace, withStory } from '../trace/index.ts';
 import type { Failure } from './failure.ts';
-import { recordFailure } from './record.ts';
+import { recordFailure, type Recording } from './record.ts';
 import { stemOf, type Place } from './save.ts';
 
 export interface FoundTrace {
@@ -40,14 +40,24 @@ export function addStory(failure: Failure, { path, bytes }: FoundTrace): StoryDa
   }
 }
 
+/** Records a run that is not shrunk. Its scenario repeats it, if a scenario can. */
+export function recordFound(failure: Failure): Recording | null {
+  const scheduled = recordFailure({ failure, shrunk: null });
+  const bytes = scheduled === null ? traceOfSteps(failure) : undefined;
+  const trace = bytes && readTrace(bytes).trace;
+  return trace ? { text: failure.subject.text, hasSchedule: false, bytes, trace } : scheduled;
+}
+
 function traceOf(failure: Failure): Uint8Array | undefined {
+  // The steps take one run, and writing them as a schedule takes several.
+  return traceOfSteps(failure) ?? recordFailure({ failure, shrunk: null })?.bytes;
+}
+
+function traceOfSteps(failure: Failure): Uint8Array | undefined {
   const { subject, seed, steps, timeline, violation } = failure;
-  if (timeline === undefined) {
-    // This takes one run, and writing the steps as a schedule takes several.
-    const { file, text, scenario } = subject;
-    const about = { engine: packageVersion(), file, text, mutants: scenario.mutants };
-    const { bytes, world } = recordSteps(subject.prepare(seed).world, steps, about);
-    if (world.violation?.invariant === violation.invariant) return bytes;
-  }
-  return recordFailure({ failure, shrunk: null })?.bytes;
+  if (timeline !== undefined) return undefined;
+  const { file, text, scenario } = subject;
+  const about = { engine: packageVersion(), file, text, mutants: scenario.mutants };
+  const { bytes, world } = recordSteps(subject.prepare(seed).world, steps, about);
+  return world.violation?.invariant === violation.invariant ? bytes : undefined;
 }

@@ -1,14 +1,14 @@
 /** Runs the parts of a search, on several threads if asked, until a run fails. */
-import type { World } from '../engine/index.ts';
+import { warningIdsIn, type Violation, type World } from '../engine/index.ts';
 import { RunError, UsageError } from '../support/io/index.ts';
 import { nodeKindOf } from '../scenario/index.ts';
 import { BLOCK, runBatch, SHAPE_CYCLE } from '../search/index.ts';
-import type { Exploration, IsWanted, Probe, Search } from '../search/index.ts';
+import type { Found, IsWanted, Probe, Search } from '../search/index.ts';
 import { inOrder, type Jobs, type Perform, type Task } from '../support/threads/index.ts';
 import { drive } from './drive.ts';
 import { isRepeatOf, type SeenFailure } from './grouping.ts';
-import { countParts, partAt, type Division } from './parts.ts';
-import { SearchTotals } from './totals.ts';
+import { countParts, firstRunFor, partAt, type Division } from './parts.ts';
+import { SearchTotals, type PartResult } from './totals.ts';
 import { reopen, sourceOf, type SubjectSource } from './reopen.ts';
 import { withSharedStarts } from './run-seeds.ts';
 import { searchFor, settlerOf, type Target } from './target.ts';
@@ -92,8 +92,21 @@ export async function search(target: Target, options: SearchOptions): Promise<Se
   return totals;
 }
 
+/** Performs one run of a search again. Null if it has no wanted violation. */
+export async function repeatRun(
+  target: Target,
+  run: number,
+  isWanted: (violation: Violation | null) => boolean,
+  isOver: () => boolean,
+): Promise<Found | null> {
+  const own = withSharedStarts(target, searchFor(target));
+  const from = firstRunFor(run, own.portfolio);
+  const playing = runBatch(own, from, run + 1, (_, violation) => isWanted(violation));
+  return (await drive({ next: () => playing.next(!isOver()) }, settlerOf(target.subject))).found;
+}
+
 /** @public The worker task. */
-export const task: Task<Input, Exploration> = {
+export const task: Task<Input, PartResult> = {
   module: 'sim/pipeline/search.ts',
   async open(input) {
     const target = { ...input, subject: await reopen(input.subject) };
@@ -112,8 +125,9 @@ function partRunner(
   search: Search,
   input: Input,
   { mustStop = () => false, isWanted = () => true, settle, onWorld }: Hooks,
-): Perform<Exploration> {
+): Perform<PartResult> {
   let next = 0;
+  let warnedIn = new Map<string, number>();
   let latest: [world: World, run: number] | undefined;
   const watched: Search = {
     ...search,
@@ -125,6 +139,7 @@ function partRunner(
     count(world, tally) {
       latest = [world, next - 1];
       search.count?.(world, tally);
+      for (const id of warningIdsIn(world)) if (!warnedIn.has(id)) warnedIn.set(id, next - 1);
     },
   };
   const afterRun: IsWanted = (run, violation, timeline) => {
@@ -139,13 +154,14 @@ function partRunner(
   return async (index, tick) => {
     const { from, to } = partAt(index, input, search.portfolio);
     next = from;
+    warnedIn = new Map();
     // After an interruption, this thread receives the parts that workers did not finish.
     const end = index > 0 && mustStop(from) ? from : to;
     const playing = runBatch(watched, from, end, afterRun);
     try {
       const part = await drive({ next: () => playing.next(!mustStop(next)) }, between, tick);
       await between();
-      return part;
+      return { ...part, warnedIn };
     } catch (error) {
       if (error instanceof UsageError) throw error;
       const { subject, seed, hasConsecutiveSeeds } = input;

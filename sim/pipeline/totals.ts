@@ -2,6 +2,11 @@
 import { addTally, type Reason, type Tally } from '../load/run/index.ts';
 import type { Account, Exploration, Found } from '../search/index.ts';
 
+export interface PartResult extends Exploration {
+  /** By the id of a warning, the number of the first run that had it. */
+  readonly warnedIn?: ReadonlyMap<string, number>;
+}
+
 export class SearchTotals {
   runs = 0;
   events = 0;
@@ -13,6 +18,8 @@ export class SearchTotals {
   /** For each probe id, the number of runs at whose end the probe held. */
   readonly probes = new Map<string, number>();
   readonly tally: Tally = {};
+  /** See `PartResult`. */
+  readonly warnedIn = new Map<string, number>();
   /** The number of runs after which the most recent new state was reached. */
   lastNewAt = 0;
   /** The regression files that could not be tried before the search, or gave no answer. */
@@ -21,7 +28,7 @@ export class SearchTotals {
   warnings: readonly Reason[] = [];
 
   /** Adds a block. Blocks must be added in order. */
-  take(exploration: Exploration): void {
+  take(exploration: PartResult): void {
     const { runs, events, arms, states, probes, found } = exploration;
     this.runs += runs;
     this.events += events;
@@ -39,6 +46,9 @@ export class SearchTotals {
       if (this.states.has(state)) continue;
       this.states.add(state);
       this.lastNewAt = 1 + (exploration.firstRuns?.get(state) ?? this.runs);
+    }
+    for (const [id, run] of exploration.warnedIn ?? []) {
+      if (!this.warnedIn.has(id)) this.warnedIn.set(id, run);
     }
     addTally(this.tally, exploration.tally ?? {});
     for (const [id, held] of probes) this.probes.set(id, (this.probes.get(id) ?? 0) + held);

@@ -106,3 +106,4 @@ export { knownEntriesOf } from './known.ts';
 export { knownFailures } from './schema/known.ts';
 export { cutMessagesIn } from './check/cut-messages.ts';
 export { defaultAttemptMs } from './prepare/clients.ts';
+export { STEP_WARNINGS } from './schema/warnings.ts';

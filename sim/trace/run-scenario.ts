@@ -147,6 +147,8 @@ export function followPrepared(trace: Trace, prepared: Prepared): FollowedRun {
 function recorded({ header, footer }: Trace, { world }: Prepared): Prepared['world'] {
   const invariants = world.invariants.filter(
     ({ id, isEarlyWarning, isOnDemand, extendsRun }) =>
+      // Even an untested one may have the warning at which the run stops.
+      world.stopsAtWarning !== undefined ||
       !((isEarlyWarning && isOnDemand) || (extendsRun && footer)) ||
       footer?.verdicts.some((one) => one.id === id),
   );

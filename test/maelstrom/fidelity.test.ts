@@ -49,7 +49,7 @@ const cases: [name: string, flags: string, code: string, exit: number, text: str
     `${broadcast} --time-limit 20`,
     first + single('(all.length ? { messages: all } : {})'),
     0,
-    'some replies were malformed',
+    '.malformed-reply.msgpack',
   ],
   ['repeats-elements', broadcast, single('{ messages: [...all, ...all] }'), 0, '--test-count 100'],
   ['starts-at-0', 'txn-rw-register --node-count 1', registers(0), 0, '20 ok'],

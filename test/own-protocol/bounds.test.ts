@@ -81,6 +81,7 @@ slow('a run says what its bounds have hidden', async () => {
   const flags = ['--bounds', 'epochs=0,crashes=0', '--json', '--no-trace', '--no-html'];
   const { out: json } = await cli(['run', file, ...flags]);
   expect(json).toContain('violated-beyond-bounds');
+  expect(json).toMatch(/"example":"[^"]*n\d/);
   expect(json).toContain('fault-beyond-bounds');
 });
 

@@ -2,7 +2,7 @@
  * A leader commits only what a majority holds. Logs do not show who votes, so only a leader that
  * reports its `electorates` can be proven wrong.
  */
-import type { Finding } from '../../../sim/engine/index.ts';
+import type { Fact, Finding } from '../../../sim/engine/index.ts';
 import { aboutEntry } from '../facts.ts';
 import { leaderCompleteness } from '../leader-completeness.ts';
 import { isSameData, NONE } from '../server.ts';
@@ -69,8 +69,11 @@ class CommitOnMajority implements StepChecker {
     }
     if (this.awaited !== null) this.awaitReports(this.awaited.commit, this.awaited.servers, step);
     const commit = commitIn(step, this.configurations[node]);
+    const { latest } = this;
     if (commit !== null) this.onCommit(commit, step);
-    else if (this.latest !== null && isLostIn(step, this.latest)) step.suspect('entry-lost');
+    else if (latest !== null && isLostIn(step, latest)) {
+      step.suspect('entry-lost', () => lossOf(latest, step));
+    }
     if (this.doubts.length === 0) return null;
     this.doubts = this.doubts
       .map((doubt) => withReport(doubt, step))
@@ -97,8 +100,9 @@ class CommitOnMajority implements StepChecker {
   private awaitReports(commit: Commit, from: readonly Report[], step: Step): void {
     const servers = from.filter(({ node }) => node !== step.report.node);
     this.awaited = null;
-    if (canBeOutvoted(commit, step, servers)) step.suspect('commit-on-minority');
-    else if (canBeOutvoted(commit, step)) this.awaited = { commit, servers };
+    if (canBeOutvoted(commit, step, servers)) {
+      step.suspect('commit-on-minority', () => minorityOf(commit, step));
+    } else if (canBeOutvoted(commit, step)) this.awaited = { commit, servers };
   }
 
   private onCommit(commit: Commit, step: Step): void {
@@ -180,24 +184,52 @@ function showsLog({ report: { state }, previous, isSameProcess }: Step): boolean
   return state.lastIndex > before.lastIndex || state.currentTerm > before.currentTerm;
 }
 
-function findingOf({ index, term, by, voters, lacking }: Doubt): Finding {
+function lossOf(commit: Commit, step: Step): Finding {
+  const { index, term, by } = commit;
+  return {
+    message: `${step.report.name} lost index ${index}, which ${by.name} committed in term ${term}`,
+    facts: factsOf(commit, lackingIn(step, commit)),
+  };
+}
+
+function minorityOf(commit: Commit, step: Step): Finding {
+  const { index, term, by, electorates } = commit;
+  const lacking = lackingIn(step, commit);
+  const names = lacking.map(({ name }) => name).join(', ');
+  const voters =
+    electorates === undefined
+      ? 'report `electorates`, so that such a commit can fail the test'
+      : `the voters are ${electorates.map((group) => group.join(', ')).join(' and ')}`;
+  const what = `${by.name}, leader of term ${term}, committed index ${index}`;
+  return {
+    message: `${what}, which ${names} had not reported; ${voters}`,
+    facts: factsOf(commit, lacking),
+  };
+}
+
+function findingOf(doubt: Doubt): Finding {
+  const { index, term, by, voters, lacking } = doubt;
   const share = `${lacking.length} of ${voters.length} voters`;
   return {
     message: `${by.name}, leader of term ${term}, committed index ${index}, which ${share} lacked`,
-    facts: aboutEntry(index, [
-      {
-        text: `${by.name} committed index ${index} (term ${term})`,
-        node: by.name,
-        event: by.event,
-      },
-      ...lacking.map(({ name, event, state: { log } }) => ({
-        text:
-          index > log.lastIndex
-            ? `${name} had a log that ends at index ${log.lastIndex}`
-            : `${name} had index ${index} (term ${log.termAt(index)})`,
-        node: name,
-        event,
-      })),
-    ]),
+    facts: factsOf(doubt, lacking),
   };
+}
+
+function factsOf({ index, term, by }: Commit, lacking: readonly Report[]): Fact[] {
+  return aboutEntry(index, [
+    {
+      text: `${by.name} committed index ${index} (term ${term})`,
+      node: by.name,
+      event: by.event,
+    },
+    ...lacking.map(({ name, event, state: { log } }) => ({
+      text:
+        index > log.lastIndex
+          ? `${name} had a log that ends at index ${log.lastIndex}`
+          : `${name} had index ${index} (term ${log.termAt(index)})`,
+      node: name,
+      event,
+    })),
+  ]);
 }

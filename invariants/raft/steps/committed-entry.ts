@@ -40,7 +40,7 @@ class CommittedEntryStays implements StepChecker {
       // A server that installs a snapshot may report its empty log first.
       this.unproven[node] = erasure;
     }
-    step.suspect('entry-lost');
+    step.suspect('entry-lost', () => findingOf(erasure, step));
     return null;
   }
 

@@ -79,7 +79,9 @@ class OneVotePerTerm implements StepChecker {
     this.elections = [...others, election].slice(-REMEMBERED);
 
     const isWithdrawn = first !== undefined && hasChanged && isForCandidate(first, election);
-    if (isWithdrawn && votedFor !== election.winner) step.suspect('vote-changed');
+    if (isWithdrawn && votedFor !== election.winner) {
+      step.suspect('vote-changed', () => withdrawalOf(first, report));
+    }
     const proven = election.doubleVotes.find((one) => isProven(one, election, step));
     return proven === undefined ? null : findingOf(proven, term);
   }
@@ -123,5 +125,17 @@ function findingOf({ first, second }: DoubleVote, term: number): Finding {
       node: name,
       event: by.event,
     })),
+  };
+}
+
+function withdrawalOf({ candidate, by }: Vote, { name, event, observation }: Report): Finding {
+  const vote = `${name} voted for ${candidate} in term ${observation.epoch}`;
+  const later = observation.votedFor === undefined ? 'no vote' : `votedFor ${observation.votedFor}`;
+  return {
+    message: `${vote}, and then reported ${later}`,
+    facts: [
+      { text: vote, node: name, event: by.event },
+      { text: `${name} then reported ${later}`, node: name, event },
+    ],
   };
 }

@@ -27,7 +27,8 @@ export interface Step {
   /** By node, the last event at which a message from another node arrived there. */
   readonly heardAt: readonly (number | undefined)[];
   describe(this: void, entry: Entry): string;
-  suspect(suspicion: Suspicion): void;
+  /** `explain` is called only the first time in a run. */
+  suspect(suspicion: Suspicion, explain: () => Finding): void;
 }
 
 export interface StepChecker {

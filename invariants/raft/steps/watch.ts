@@ -1,5 +1,5 @@
 /** Shows the reports of one cluster to the early warnings, and collects what they only suspect. */
-import type { Finding, Invariant } from '../../../sim/engine/index.ts';
+import type { Finding, Invariant, Warning } from '../../../sim/engine/index.ts';
 import { commitOnMajority } from './commit-majority.ts';
 import { committedEntryStays } from './committed-entry.ts';
 import { oneVotePerTerm } from './one-vote.ts';
@@ -27,6 +27,8 @@ export function stepRulesAmong(invariants: readonly Invariant[]): StepRule[] {
 export class StepWatch {
   /** The term in which each suspicion last arose. Replaced, never changed. */
   suspicions: Readonly<Partial<Record<Suspicion, number>>> = {};
+  /** The first step of each suspicion. Replaced, never changed. */
+  warnings: readonly Warning[] = [];
   /** Counts each suspicion once in a term, so that late reports do not attract every fault. */
   reached = 0;
   private readonly checkers: readonly { readonly id: string; readonly checker: StepChecker }[];
@@ -48,7 +50,8 @@ export class StepWatch {
     const { reports } = this;
     const previous = reports[report.node];
     reports[report.node] = report;
-    const suspect = (suspicion: Suspicion): void => this.note(suspicion, report.state.currentTerm);
+    const suspect: Step['suspect'] = (suspicion, explain) =>
+      this.note(suspicion, report.state.currentTerm, explain);
     const step = { report, previous, isSameProcess, reports, suspect, ...reader };
     for (const { id, checker } of this.checkers) {
       const finding = checker.onReport(step);
@@ -64,8 +67,11 @@ export class StepWatch {
     return copy;
   }
 
-  private note(suspicion: Suspicion, term: number): void {
+  private note(suspicion: Suspicion, term: number, explain: () => Finding): void {
     if (this.suspicions[suspicion] === term) return;
+    if (this.suspicions[suspicion] === undefined) {
+      this.warnings = [...this.warnings, { ...explain(), id: `raft-${suspicion}` }];
+    }
     this.suspicions = { ...this.suspicions, [suspicion]: term };
     this.reached++;
   }

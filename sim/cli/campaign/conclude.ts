@@ -40,6 +40,7 @@ export function conclude(review: Review, flags: CampaignFlags, session: Session)
   const write = (path: string, text: string) =>
     attempts(problems)(() => writeWhole(path, text)) !== null;
   for (const finding of review.summary.findings.all) review.keep(finding);
+  review.keepWarnings();
   const isWritten = write(out, reportPage(review, dirname(out)));
   if (junit !== undefined) write(junit, junitOf(review));
   if (sarif !== undefined) write(sarif, sarifOf(review));

@@ -8,6 +8,7 @@ import {
   recheck,
   recordFailure,
   isSameFailure,
+  SAVED_RUN_PASSES,
 } from '../../pipeline/index.ts';
 import { artifactsOf, openTrace, recordWholeRun, writeArtifacts } from '../../pipeline/index.ts';
 import { isRepeated, openOrigin, withOrigin } from '../../pipeline/index.ts';
@@ -106,7 +107,11 @@ async function watch(
 async function searchNear(known: Regression, { io }: Session): Promise<Answer> {
   const interruption = new Interruption(io, 'finishing the current run');
   try {
-    return await recheck(known, () => interruption.isOn);
+    return await recheck(
+      known,
+      () => interruption.isOn,
+      () => io.note(`${SAVED_RUN_PASSES}\n`),
+    );
   } finally {
     interruption.ignore();
   }

@@ -1,6 +1,11 @@
 /** `schism run`: validates all scenario files, then runs them one by one. */
 import { described, obstacleWarning } from '../../load/run/index.ts';
-import { verdictOf, type TestOptions } from '../../pipeline/index.ts';
+import {
+  saveWarningOfSeed,
+  verdictOf,
+  withWarningRuns,
+  type TestOptions,
+} from '../../pipeline/index.ts';
 import { basename, dirname, join } from 'node:path';
 import {
   annotate,
@@ -79,7 +84,7 @@ export async function runCommand(
       if (flags.verbose > 0) for (const remark of plan.open.remarks ?? []) io.note(`${remark}\n`);
       const report = await runToHarm(plan, planned.open, flags, session, isOver);
       const isCut = report.outcome === 'interrupted' && !isInterrupted;
-      const outcome = asked.conclude(isCut ? outOfTime(report) : report);
+      const outcome = asked.conclude(isCut ? outOfTime(report) : saveWarnings(report, session));
       writeVerdict(io, outcome.verdict);
       cases.push(caseOf(outcome));
       printResult(outcome, flags, session);
@@ -107,6 +112,16 @@ export async function runCommand(
   return worst(outcomes);
 }
 
+function saveWarnings(report: RunReport, style: Session): RunReport {
+  if (report.outcome === 'interrupted') return report;
+  const { open, seed, trace } = report.plan;
+  const place = trace !== null && isFile(trace.path) ? { name: '', out: trace.path } : null;
+  const verdict = withWarningRuns(report.verdict, (id) =>
+    saveWarningOfSeed(open, id, seed, { place, style }),
+  );
+  return { ...report, verdict };
+}
+
 function outOfTime(report: RunReport): RunReport {
   const message = 'the time limit ended the run before its duration; raise --time';
   const verdict = verdictOf({
@@ -123,7 +138,7 @@ function remarkOf(outcome: RunReport): UserProblem {
   return { file: outcome.plan.file, message: reasonOf(outcome) };
 }
 
-/** --runs saves only failing runs, and only with --out. The user repeats any other by its seed. */
+/** --runs saves the runs of warnings, and with --out failing ones. A seed repeats any other. */
 async function many(
   files: readonly string[],
   asked: string,

@@ -17,7 +17,7 @@ import {
 import { firstWrongStepLine, rareText, storyFor, acceptText } from '../../report/index.ts';
 import { nodeKindOf, setting, type Prepared } from '../../scenario/index.ts';
 import { runInSlices, type ScenarioRun } from '../../trace/index.ts';
-import { failureId, unlessKnown, type Violation } from '../../engine/index.ts';
+import { failureId, unlessKnown, warningIdsIn, type Violation } from '../../engine/index.ts';
 import {
   chooseSeed,
   Interruption,
@@ -43,6 +43,8 @@ import {
   pastWarnings,
   recordWholeRun,
   Regressions,
+  saveWarningOfSeed,
+  withWarningRuns,
 } from '../../pipeline/index.ts';
 import { artifactsOf, checkPlace, placeOf, writeArtifacts } from '../../pipeline/index.ts';
 import { verdictOf, violatedBy, warningsText, withWrongStep } from '../../pipeline/index.ts';
@@ -121,6 +123,8 @@ export async function runMany(
   });
   let done = 0;
   const tally: Tally = {};
+  /** By the id of a warning, its first seed. */
+  const warnedIn = new Map<string, string>();
   for await (const ending of endings) {
     const seed = seedAfter(first, done + unfinished.length);
     if (ending === null) {
@@ -129,6 +133,7 @@ export async function runMany(
     }
     const { failure, isOpen } = ending;
     addTally(tally, ending.tally);
+    for (const id of ending.warningIds) if (!warnedIn.has(id)) warnedIn.set(id, seed);
     if (isOpen) cutShort.push(seed);
     if (failure !== null) {
       const { invariant, expected } = failure;
@@ -164,13 +169,19 @@ export async function runMany(
       options.requireAllRuns === true || open.scenario.strict === true ? reasons : warnings;
     gaps.push(described('search-cut', message, { runs: done, wanted: runs }));
   }
-  const verdict = verdictOf({
+  const judged = verdictOf({
     runs: { scenario: open.scenario, tally },
     expectsViolation: wantsViolation(expectation),
     failures,
     reasons,
     warnings,
     isInterrupted: interruption.isOn,
+  });
+  const verdict = withWarningRuns(judged, (id) => {
+    const seed = warnedIn.get(id);
+    if (seed === undefined || interruption.isOn) return null;
+    const place = flags.trace ? placeOf(file, seed, out) : null;
+    return saveWarningOfSeed(open, id, seed, { place, style: session });
   });
   const covered = coveredBy(tally);
   if (flags.json === true) {
@@ -233,6 +244,7 @@ interface Ending {
   /** The run left open what it had to decide. Other runs may cover what else it lacks. */
   readonly isOpen: boolean;
   readonly tally: Tally;
+  readonly warningIds: readonly string[];
 }
 
 interface Input {
@@ -293,6 +305,7 @@ async function runSeed(
       failure: harm ?? (violation && violatedBy(violation, expectation)),
       isOpen: run.violation === null && isUndecided,
       tally: tallyRun(prepared, run.world),
+      warningIds: warningIdsIn(run.world),
     };
   } catch (error) {
     if (error instanceof UsageError) throw error;

@@ -1,5 +1,5 @@
 /**
- * Performs one job: either runs a batch, or shrinks one of its failing runs and writes the story.
+ * Performs one job: runs a batch, shrinks one of its failing runs, or records a warning's run.
  */
 import { failureId, failureKey, legacyKindOf, type Violation } from '../../engine/index.ts';
 import { maskedValue, maskSecrets, plainStyle } from '../../support/io/index.ts';
@@ -12,7 +12,7 @@ import {
   type ShrunkFailure,
 } from '../../pipeline/index.ts';
 import { nodeKindOf } from '../../scenario/index.ts';
-import { shrunkArtifacts } from '../../pipeline/index.ts';
+import { shrunkArtifacts, warningInSearch } from '../../pipeline/index.ts';
 import { causeText, withoutAppendix } from '../../report/index.ts';
 import { mayViolate, type Subject } from '../../load/run/index.ts';
 import type { Failure, Job, JobResult, BatchResult, Shrunk } from './records.ts';
@@ -23,22 +23,29 @@ export const SHRINK_WORK = 3_600_000;
 
 /** `onRun` is called after each run, and before each shrink attempt. */
 export async function perform(job: Job, subject: Subject, onRun: () => void): Promise<JobResult> {
-  if (job.shrink === undefined) return runBatch(job, subject, onRun);
-  const { run } = job.shrink;
   const isOutOfTime = () => {
     onRun();
     return Date.now() >= (job.until ?? Infinity);
   };
+  const target = { subject, seed: job.seed, strategy: job.arm };
+  if (job.warning !== undefined) {
+    // Unlike a shrink it has no result so far, so it uses the campaign's overtime.
+    const failure = await warningInSearch(target, job.warning.id, job.warning.run, () => {
+      onRun();
+      return false;
+    });
+    if (failure !== null) return shrunkRecord({ failure, shrunk: null }, failure.subject);
+    return { type: 'lost', why: 'the run of a warning was not repeated', isOurs: false };
+  }
+  if (job.shrink === undefined) return runBatch(job, subject, onRun);
+  const { run } = job.shrink;
   // Repeat the batch from its first run, because a strategy may learn from earlier runs.
-  const { shortest } = await find(
-    { subject, seed: job.seed, strategy: job.arm },
-    {
-      runs: run + 1,
-      followsThrough: true,
-      isWanted: onlyRun(run, onRun),
-      shrink: { budget: SHRINK_WORK, isOutOfTime },
-    },
-  );
+  const { shortest } = await find(target, {
+    runs: run + 1,
+    followsThrough: true,
+    isWanted: onlyRun(run, onRun),
+    shrink: { budget: SHRINK_WORK, isOutOfTime },
+  });
   if (shortest === null) {
     const why = 'the failure does not reproduce: the code under test is not deterministic';
     return { type: 'lost', why, isOurs: false };
@@ -103,7 +110,7 @@ async function runBatch(job: Job, subject: Subject, onRun: () => void): Promise<
   const { expectation } = subject.prepare(job.seed);
   const failures = new Map<string, Failure>();
   const target = { subject, seed: job.seed, strategy: job.arm };
-  const { events, states, probes, tally } = await search(target, {
+  const { events, states, probes, tally, warnedIn } = await search(target, {
     runs: job.runs,
     isWanted(run, violation) {
       onRun();
@@ -137,6 +144,7 @@ async function runBatch(job: Job, subject: Subject, onRun: () => void): Promise<
     probes: Object.fromEntries([...probes].filter(([, runs]) => runs > 0)),
     tally,
     failures: [...failures.values()],
+    ...(warnedIn.size > 0 && { warnings: [...warnedIn].map(([id, run]) => ({ id, run })) }),
     cpuMs: Math.round((user + system) / 1000),
   };
 }

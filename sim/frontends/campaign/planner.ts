@@ -28,6 +28,8 @@ interface TargetPlan {
   readonly probes: Set<string>;
   /** For each kind of failure, the number of batches in which it occurred. */
   readonly kinds: Map<string, number>;
+  /** The ids of the warnings whose run has a job. */
+  readonly warnings: Set<string>;
   batches: number;
   lostInRow: number;
 }
@@ -47,6 +49,8 @@ const MIN_RUN_EVENTS = 50;
 const MIN_BATCHES = 16;
 /** A scenario is dropped after this many consecutive batches are abandoned. */
 const MAX_LOST = 3;
+/** The text of an exception may differ in every run. */
+const MAX_WARNINGS = 32;
 
 export class Planner {
   private readonly manifest: Manifest;
@@ -118,6 +122,7 @@ function planOf(target: Target): TargetPlan {
     states: new StateSample(),
     probes: new Set(),
     kinds: new Map(),
+    warnings: new Set(),
     batches: 0,
     lostInRow: 0,
   };
@@ -150,6 +155,11 @@ function learn({ job, plan, arm }: Batch, played: BatchResult): Action[] {
     if (failure.isExpected ? seen > 1 : (seen & (seen - 1)) !== 0) return [];
     return [{ type: 'submit', job: shrinkJob(job, failure), isUrgent: seen === 1 }];
   });
+  for (const warning of played.warnings ?? []) {
+    if (plan.warnings.has(warning.id) || plan.warnings.size >= MAX_WARNINGS) continue;
+    plan.warnings.add(warning.id);
+    actions.push({ type: 'submit', job: { ...job, warning }, isUrgent: true });
+  }
   const ofStates = states.take(played.states, job.level) / 2;
   const novelty = kinds.size + probes.size > known ? 1 : ofStates;
   plan.share.reward(novelty);

@@ -73,6 +73,9 @@ export const manifestSchema = z.object({
   merged: z.object({ ids: z.array(text), missingShards: z.array(text) }).nullable(),
 });
 
+/** The first run of a batch that had the warning with this id. */
+const warned = z.object({ id: text, run: whole });
+
 export const jobSchema = z.object({
   file: text,
   arm: text,
@@ -82,6 +85,8 @@ export const jobSchema = z.object({
   level: whole,
   /** If present, the job shrinks this run of the batch. Otherwise it runs the batch. */
   shrink: z.object({ run: whole, kind: text }).optional(),
+  /** If present, the job records this run of the batch up to its warning. */
+  warning: warned.optional(),
   /** The `Date.now()` at which a shrink ends with its best run so far. It is never stored. */
   until: z.number().optional(),
 });
@@ -113,6 +118,7 @@ const played = z.object({
   probes: z.record(text, whole),
   tally: z.record(text, z.number()).optional(),
   failures: z.array(failure),
+  warnings: z.array(warned).exactOptional(),
   cpuMs: z.number(),
 });
 
@@ -213,8 +219,8 @@ export type Entry = z.infer<typeof entrySchema>;
 export class CampaignError extends Error {}
 
 /** Equal jobs have equal ids. BullMQ rejects ids that are numbers or contain a colon. */
-export function idOf({ file, arm, seed, runs, shrink }: Job): string {
-  return `job-${digest(JSON.stringify([file, arm, seed, runs, shrink?.run]))}`;
+export function idOf({ file, arm, seed, runs, shrink, warning }: Job): string {
+  return `job-${digest(JSON.stringify([file, arm, seed, runs, warning?.id ?? shrink?.run]))}`;
 }
 
 export function shrinkJob(batch: Job, { run, kind }: Failure): Job {

@@ -3,11 +3,17 @@ import { existsSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { ExitCode, quoted, VERDICT_CODES, type Style } from '../../support/io/index.ts';
 import {
+  placeOf,
+  stemOf,
   verdictOf,
+  warningPlace,
+  withWarningRuns,
   withWrongStep,
   writeArtifacts,
+  type Place,
   type Verdict,
   type ViolationSummary,
+  type WarningRun,
 } from '../../pipeline/index.ts';
 import { replayStory, writeUpPaths, type ArtifactPaths } from '../../report/index.ts';
 import { described, type Reason } from '../../load/run/index.ts';
@@ -18,7 +24,7 @@ import { goneFindings, noveltyOf, type Finding, type Novelty } from './findings.
 import { traceOf } from './finding-trace.ts';
 import { lockHolder } from './lock.ts';
 import { searchFlags } from './options.ts';
-import type { Manifest } from './records.ts';
+import { digest, type Manifest } from './records.ts';
 import type { Summary } from './summary.ts';
 
 /** For each scenario, the earlier campaigns whose findings count as known. */
@@ -106,7 +112,7 @@ export class Review {
     const ofScenarios = [...scenarios].flatMap(([scenario, coverage]): readonly Reason[] => {
       const { isRetired, runs, target, happened, regressions } = coverage;
       if (isRetired) return [described('batch-abandoned', RETIRED, { scenario })];
-      const { reasons, warnings: own = [] } = verdictOf({
+      const judged = verdictOf({
         // Journals written by earlier versions have neither the scenario nor its counts.
         runs: { scenario: target.scenario, tally: { runs, ...happened } },
         reasons: regressions.flatMap((tried) => tried.reasons),
@@ -114,6 +120,9 @@ export class Review {
         expectsViolation: target.expectsViolation,
         failures: findings.filter(({ job }) => job.file === scenario).map(violatedOf),
       });
+      const { reasons, warnings: own = [] } = withWarningRuns(judged, (id) =>
+        this.warningRun(scenario, id),
+      );
       const named = (one: Reason) => ({ ...one, data: { ...one.data, scenario } });
       warnings.push(...own.map(named));
       return reasons.map(named);
@@ -156,6 +165,33 @@ export class Review {
       writeArtifacts({ ...kept, bytes, storyData, writeUp }, place, this.style);
     }
     return this.reviewed(finding);
+  }
+
+  /** Writes the files of each warning's run from the journal. */
+  keepWarnings(): void {
+    for (const [file, { warningRuns }] of this.summary.scenarios) {
+      for (const [id, { kept }] of warningRuns) {
+        if (kept === null) continue;
+        const { tale: storyData = null, writeUp = null } = kept;
+        const artifacts = { ...kept, bytes: Buffer.from(kept.trace, 'base64'), storyData, writeUp };
+        writeArtifacts(artifacts, this.placeOfWarning(file, id), this.style);
+      }
+    }
+  }
+
+  private warningRun(file: string, id: string): WarningRun | null {
+    const run = this.summary.scenarios.get(file)?.warningRuns.get(id);
+    if (run === undefined) return null;
+    const trace = `${stemOf(this.placeOfWarning(file, id))}.msgpack`;
+    return {
+      message: run.message,
+      paths: existsSync(trace) ? { trace, ...writeUpPaths(trace) } : null,
+    };
+  }
+
+  /** Scenarios in different folders may have the same name. */
+  private placeOfWarning(file: string, id: string): Place {
+    return warningPlace(placeOf(file, digest(file), join(this.folder, 'warnings/')), id);
   }
 
   private reviewed(finding: Finding): Reviewed {

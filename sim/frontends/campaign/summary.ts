@@ -7,6 +7,7 @@ import type {
   Lost,
   Manifest,
   BatchResult,
+  Shrunk,
   Target,
   TriedRegressions,
 } from './records.ts';
@@ -30,6 +31,8 @@ export interface Coverage extends Tally {
   readonly happened: Record<string, number>;
   /** A merged campaign may have several. */
   readonly regressions: TriedRegressions[];
+  /** By the id of a warning, its run. */
+  readonly warningRuns: Map<string, Shrunk>;
   isRetired: boolean;
 }
 
@@ -72,6 +75,7 @@ export class Summary {
         ...sets,
         target,
         regressions: [],
+        warningRuns: new Map(),
         isRetired: false,
       });
     }
@@ -118,7 +122,11 @@ export class Summary {
     if (coverage === undefined) return;
     if (entry.type === 'retired') coverage.isRetired = true;
     else if (entry.type === 'regressions') coverage.regressions.push(entry);
-    else if (entry.outcome.type === 'played') this.count(coverage, entry.job, entry.outcome);
+    else if (entry.job.warning !== undefined) {
+      // Without its run, the warning is still reported, and nothing is left untested.
+      if (entry.outcome.type === 'shrunk')
+        coverage.warningRuns.set(entry.job.warning.id, entry.outcome);
+    } else if (entry.outcome.type === 'played') this.count(coverage, entry.job, entry.outcome);
     else if (entry.outcome.type === 'shrunk') this.findings.takeShrunk(entry.job, entry.outcome);
     else this.lost.push({ ...entry.outcome, job: entry.job });
   }

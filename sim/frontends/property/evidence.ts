@@ -1,14 +1,21 @@
 /** What the runs of a property have tested. No generated value depends on its content. */
-import type { World } from '../../engine/index.ts';
+import { warningIdsIn, type World } from '../../engine/index.ts';
 import { messagesOf, perSubject, tallyRun } from '../../load/run/index.ts';
 import type { Reason, Subject, Tally } from '../../load/run/index.ts';
-import { verdictOf, withOptions, type Verdict } from '../../pipeline/index.ts';
+import { verdictOf, withOptions, type Recording, type Verdict } from '../../pipeline/index.ts';
 import { maskSecrets } from '../../support/io/index.ts';
 
 /** The settings of one arbitrary. */
 export interface Source {
   readonly subject: Subject;
   readonly requireAllRuns: boolean;
+}
+
+interface RepeatableRun {
+  readonly subject: Subject;
+  readonly seed: string;
+  /** Records the same run of a changed subject. */
+  record(changed: Subject): Recording | null;
 }
 
 const madeStrict = perSubject((subject) => withOptions(subject, { strict: true }));
@@ -23,6 +30,8 @@ export class Evidence {
   readonly tested = new Set<string>();
   /** The gaps that the tally does not show, by message. */
   readonly gaps = new Map<string, Reason>();
+  /** By the id of a warning, the first run that had it. */
+  readonly warnedIn = new Map<string, RepeatableRun>();
   /** Whether the plugin makes the test strict, whatever the arbitrary's options are. */
   private readonly isMadeStrict: boolean;
 
@@ -36,8 +45,9 @@ export class Evidence {
     return this.isMadeStrict ? madeStrict(subject) : subject;
   }
 
-  addRun(subject: Subject, world: World): void {
-    tallyRun(this.asJudged(subject), world, this.tally);
+  addRun(run: RepeatableRun, world: World): void {
+    tallyRun(this.asJudged(run.subject), world, this.tally);
+    for (const id of warningIdsIn(world)) if (!this.warnedIn.has(id)) this.warnedIn.set(id, run);
     const { unjudged } = world;
     for (const { id } of world.config.invariants) {
       if (!unjudged.includes(id)) this.tested.add(id);

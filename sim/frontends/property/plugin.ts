@@ -8,7 +8,7 @@ import { reportGaps } from './verdict.ts';
 import { notePlugin } from './versions.ts';
 
 export interface PluginOptions {
-  /** The folder for the files of a failure. Default `out`. */
+  /** The folder for the files of a failure or a warning. Default `out`. */
   readonly out?: string;
   /** A property whose runs have left any check untested is inconclusive. */
   readonly strict?: boolean;
@@ -49,7 +49,7 @@ export function plugin(options: PluginOptions = {}): <T>() => PluginInstance<T> 
         evidenceOfPlugin.set(details, groups);
         // As a global plugin, it also sees properties without a run. Those are left to fast-check.
         if (details.failed) throwCounterexample(details, read.out ?? 'out');
-        else if (groups.length > 0) reportGaps(details, read, groups);
+        else if (groups.length > 0) reportGaps(details, read, groups, read.out ?? 'out');
       },
     };
   };

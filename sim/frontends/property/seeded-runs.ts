@@ -4,15 +4,17 @@ import { perSubject, type Subject } from '../../load/run/index.ts';
 import {
   begin,
   Notes,
+  recordFound,
   searchFor,
   searchOf,
   tuned,
   type RecordedRun,
+  type Recording,
 } from '../../pipeline/index.ts';
 import { SCOUT_EVERY, SearchContext, SHARED_SEED, strategiesOfSeed } from '../../search/index.ts';
 import type { Portfolio, Runs, Scope, SearchStrategy } from '../../search/index.ts';
 import { UsageError } from '../../support/io/index.ts';
-import type { Evidence } from './evidence.ts';
+import { Evidence } from './evidence.ts';
 import { belongingTo, runContextOf } from './holds.ts';
 import { Schedule } from './schedule.ts';
 
@@ -83,7 +85,11 @@ export class SeededRuns {
     const context = this.contextOf(untuned);
     const played = context.supervised(() => strategy.begin(context).run(runSeed));
     const { violation, world, worldSeed, faultFreeFrom = played.peaceFrom, timeline } = played;
-    evidence.addRun(untuned, world);
+    const record = (changed: Subject): Recording | null => {
+      const failure = this.play(changed, strategy, runSeed, new Evidence(evidence.source)).caught();
+      return failure && recordFound(failure);
+    };
+    evidence.addRun({ subject: untuned, seed: String(runSeed), record }, world);
     evidence.tally.searched = (evidence.tally.searched ?? 0) + 1;
     const subject = tuned(untuned, worldSeed);
     const tell = (): RecordedRun => {

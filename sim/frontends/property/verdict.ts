@@ -3,7 +3,9 @@ import type * as fc from 'fast-check';
 import { handlersDoNotThrow } from '../../engine/index.ts';
 import { addTally, described, messagesOf, missingFieldReason } from '../../load/run/index.ts';
 import type { Reason, Tally } from '../../load/run/index.ts';
-import { verdictOf, type TestOptions } from '../../pipeline/index.ts';
+import { saveWarning, stoppingAt, verdictOf, withWarningRuns } from '../../pipeline/index.ts';
+import type { TestOptions, WarningRun } from '../../pipeline/index.ts';
+import { plainStyle } from '../../support/io/index.ts';
 import { InconclusiveError, warn, type Evidence } from './evidence.ts';
 
 export type VerdictOptions = Pick<TestOptions, 'strict' | 'requireAllRuns'>;
@@ -16,6 +18,7 @@ export function reportGaps<T>(
   details: fc.RunDetails<T>,
   options: VerdictOptions,
   groups: readonly Evidence[][],
+  folder: string,
 ): void {
   const reasons: Reason[] = [];
   const warnings: Reason[] = [];
@@ -30,7 +33,9 @@ export function reportGaps<T>(
     for (const evidence of group) addTally(tally, evidence.tally);
     // A predicate may use a generated scenario without running it.
     if (tally.runs === undefined) continue;
-    const verdict = verdictOf({ runs: { scenario, tally }, isStrict });
+    const verdict = withWarningRuns(verdictOf({ runs: { scenario, tally }, isStrict }), (id) =>
+      saveFirstRun(id, group, folder),
+    );
     const gaps = [...verdict.reasons];
     if (gaps.length === 0) gaps.push(...askedButUntested(group, tally, verdict.warnings ?? []));
     warnings.push(...(verdict.warnings ?? []));
@@ -43,6 +48,14 @@ export function reportGaps<T>(
   if (details.interrupted) (requireAllRuns ? reasons : warnings).push(timeWasShort(details));
   for (const message of new Set(messagesOf(warnings))) warn(message);
   if (reasons.length > 0) throw new InconclusiveError(reasons);
+}
+
+function saveFirstRun(id: string, group: readonly Evidence[], folder: string): WarningRun | null {
+  const [run] = group.flatMap(({ warnedIn }) => warnedIn.get(id) ?? []);
+  const subject = run && stoppingAt(run.subject, id);
+  if (!subject) return null;
+  const place = { name: `${subject.scenario.name}-${run.seed}`, out: `${folder}/` };
+  return saveWarning(run.record(subject), subject, { place, style: plainStyle() });
 }
 
 function askedButUntested(

@@ -1,5 +1,6 @@
 /** Wraps a user's invariants, so that an exception or an invalid finding names its invariant. */
 import type { Fact, Finding, Invariant, Monitor, WorldView } from '../../engine/index.ts';
+import { warningsOfMonitor, type Warning } from '../../engine/index.ts';
 import { needsWholePhase } from '../../faults/index.ts';
 import { attempt, enter, errorIn, leave } from './calls.ts';
 
@@ -78,6 +79,10 @@ class GuardedMonitor implements Monitor {
     } finally {
       leave(isOutermost);
     }
+  }
+
+  warningsSoFar(world: WorldView): readonly Warning[] {
+    return warningsOfMonitor(this.monitor, world);
   }
 
   fork(): Monitor {

@@ -13,7 +13,7 @@ export { changed, draftOf, tryChanged, withDraft, withFields } from './subject.t
 export type { ProtocolModule, Subject, SubjectInput } from './subject.ts';
 export { requestsText } from './covered.ts';
 export { suspiciousSteps } from './suspicious-steps.ts';
-export { isGap, refusalWarnings, warningsOf } from './warnings.ts';
+export { isGap, refusalWarnings, warningIdOf, warningsOf } from './warnings.ts';
 export { unusedSettings } from './unused-settings.ts';
 export { missingFieldReason, requirementReasons } from './untested.ts';
 export { protocolText } from './complete.ts';

@@ -1,6 +1,6 @@
 /** What a pass did not test, although the test may well be right as it is. */
 import { entriesOf, type FaultName } from '../../faults/index.ts';
-import { faultModelOf, type Scenario } from '../../scenario/index.ts';
+import { faultModelOf, STEP_WARNINGS, type Scenario } from '../../scenario/index.ts';
 import { faultsIn } from './covered.ts';
 import { catalogue } from '../registry/index.ts';
 import { raftReasons } from './raft-inconclusive.ts';
@@ -35,6 +35,12 @@ const REMARKS: ReadonlySet<Reason['code']> = new Set([
 /** Whether `strict` makes a result with this warning inconclusive. */
 export function isGap({ code }: Reason): boolean {
   return !REMARKS.has(code);
+}
+
+/** The id of the engine's `Warning`. Null if the reason is about no step of the code under test. */
+export function warningIdOf({ code, data }: Reason): string | null {
+  if (code !== 'unhandled-exception') return STEP_WARNINGS.includes(code) ? code : null;
+  return `${code}: ${String(data['program'])} ${String(data['exception'])}`;
 }
 
 export function warningsOf(scenario: Scenario, tally: Readonly<Tally>): Reason[] {

@@ -1,12 +1,14 @@
 /** A new search for past failures. After a change of the code, nearby runs prove little. */
 import type { Violation } from '../../engine/index.ts';
 import { knownReasons, type Subject, type Tally } from '../../load/run/index.ts';
-import { defaultPortfolio } from '../../search/index.ts';
+import { defaultPortfolio, type IsWanted } from '../../search/index.ts';
+import { Activity } from '../../support/io/index.ts';
 import { failureOf, type Failure } from '../failure.ts';
 import { goingPast, warningsIn } from '../follow-through.ts';
 import { search, type SearchOptions } from '../search.ts';
 import { randomStrategies, strategiesWithinModel } from '../strategies.ts';
-import { unsearchable } from '../target.ts';
+import { unsearchable, type Target } from '../target.ts';
+import type { SearchTotals } from '../totals.ts';
 import { isSameFailure, type PastFailure } from './known.ts';
 
 /** An equal search with k times the runs of the first misses the failure once in k + 1 cases. */
@@ -63,11 +65,13 @@ export async function searchAnew(
       runs: Math.ceil((wanted - runs) / (strategies.length - i)),
       isOutOfTime: isOver,
     };
-    let totals = await search(target, { ...limits, ...(jobs && { jobs }) });
+    const progress = { done: runs, wanted };
+    let totals = await countedSearch(target, { ...limits, ...(jobs && { jobs }) }, progress);
     if (totals.found !== null && !isSought(totals.found.violation)) {
       other ??= failureOf(subject, totals.found);
       // Only this thread can tell the failures apart.
-      totals = await search(target, { ...limits, isWanted: (_, found) => isSought(found) });
+      const isWanted: IsWanted = (_, found) => isSought(found);
+      totals = await countedSearch(target, { ...limits, isWanted }, progress);
     }
     runs += totals.runs;
     work += totals.work;
@@ -76,6 +80,27 @@ export async function searchAnew(
       return { failure: failureOf(subject, totals.found), runs, work, isCut: false, tested };
   }
   return { failure: other, runs, work, isCut: runs < wanted, tested };
+}
+
+/** Shows the number of the current run. `done` runs came before this search. */
+function countedSearch(
+  target: Target,
+  options: SearchOptions,
+  { done, wanted }: { readonly done: number; readonly wanted: number },
+): Promise<SearchTotals> {
+  const activity = new Activity();
+  let shown = 0;
+  const show = (run: number): void => {
+    if (run <= shown) return;
+    shown = run;
+    activity.show(`new search: run ${done + run} of ${wanted}`);
+  };
+  show(1);
+  return search(target, {
+    ...options,
+    onWorld: (_, run) => show(run + 1),
+    onProgress: ({ runs }) => show(runs),
+  }).finally(() => activity.clear());
 }
 
 function hasTested(tally: Readonly<Tally>, invariant: string): boolean {

@@ -31,6 +31,7 @@ import {
   needsSearch,
   recheckNear,
   recheckNow,
+  SAVED_RUN_PASSES,
   whyOpen,
   type Answer,
 } from './recheck.ts';
@@ -92,7 +93,9 @@ export class Regressions {
         continue;
       }
       const known = { ...read, subject };
-      const answer = await recheckNear(known, isOver);
+      const answer = await recheckNear(known, isOver, () =>
+        this.tell(`${path}: ${SAVED_RUN_PASSES}`),
+      );
       if (needsSearch(known, answer)) this.waiting.push({ path, known, answer });
       else answers.push(this.take(path, known, answer));
     }

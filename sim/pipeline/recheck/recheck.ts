@@ -1,6 +1,8 @@
 /** Asks whether a past failure is still there. Every entry point asks through this file. */
+import { WARNING_GROUP } from '../../engine/index.ts';
 import { missingRules } from '../../load/run/index.ts';
 import { count } from '../../report/story/index.ts';
+import { Activity } from '../../support/io/index.ts';
 import { drive } from '../drive.ts';
 import type { Failure } from '../failure.ts';
 import type { Work } from '../shrink/play.ts';
@@ -30,9 +32,22 @@ export interface Answer {
 const [LEAST_RUNS, MOST_RUNS] = [40, 400];
 const WORK = 200_000;
 
+interface Listener {
+  /** Called at once if the saved run has no violation. */
+  readonly onSavedRunPassed?: (() => void) | undefined;
+  /** Called before each run near the saved one, with the most that there may be. */
+  readonly onRun?: (run: number, most: number) => void;
+}
+
+export const SAVED_RUN_PASSES = 'the saved run no longer fails; trying further runs';
+
 /** Tries runs near the saved one, and if none fails, searches anew. */
-export async function recheck(known: Regression, isOver = () => false): Promise<Answer> {
-  const near = await recheckNear(known, isOver);
+export async function recheck(
+  known: Regression,
+  isOver = () => false,
+  onSavedRunPassed?: () => void,
+): Promise<Answer> {
+  const near = await recheckNear(known, isOver, onSavedRunPassed);
   const origin = needsSearch(known, near) ? await openOrigin(known.search, known.subject) : null;
   const searched = origin && (await searchAnew(origin.test, [known], { isOver }));
   const answer = afterSearch(known, near, searched);
@@ -62,8 +77,16 @@ export function afterSearch(known: Regression, near: Answer, searched: Searched 
   };
 }
 
-export function recheckNear(known: Regression, isOver = () => false): Promise<Answer> {
-  return drive(asking(known, isOver), settlerOf(known.subject));
+export function recheckNear(
+  known: Regression,
+  isOver = () => false,
+  onSavedRunPassed?: () => void,
+): Promise<Answer> {
+  const activity = new Activity();
+  const onRun = (run: number, most: number): void =>
+    activity.show(`near the saved run: run ${run} of at most ${most}`);
+  const work = asking(known, isOver, { onSavedRunPassed, onRun });
+  return drive(work, settlerOf(known.subject)).finally(() => activity.clear());
 }
 
 /** Like `recheckNear`, but synchronous, as fast-check requires. */
@@ -74,7 +97,7 @@ export function recheckNow(known: Regression): Answer {
   }
 }
 
-function* asking(known: Regression, isOver: () => boolean): Work<Answer> {
+function* asking(known: Regression, isOver: () => boolean, listener: Listener = {}): Work<Answer> {
   const { subject, seed, invariant, course } = known;
   const near = subject.scenario.schedule.length > 0 ? nearSchedule : nearTimeline;
   const player = new Player(invariant, isOver);
@@ -85,9 +108,14 @@ function* asking(known: Regression, isOver: () => boolean): Work<Answer> {
     return { outcome, failure, runs, work: player.work };
   };
   const isListed = subject.prepare(seed).world.invariants.some(({ id }) => id === invariant);
-  const hasRule = isListed || invariant.startsWith('protocol/');
-  while (!isOver() && runs < (player.work < WORK ? MOST_RUNS : LEAST_RUNS)) {
+  const hasRule =
+    isListed || invariant.startsWith('protocol/') || invariant.startsWith(WARNING_GROUP);
+  const mostRuns = (): number => (player.work < WORK ? MOST_RUNS : LEAST_RUNS);
+  while (!isOver() && runs < mostRuns()) {
+    listener.onRun?.(runs + 1, mostRuns());
     const failure = yield* near(known, runs++, player);
+    const isSavedRun = runs === 1 && hasRule && !known.isLost;
+    if (isSavedRun && failure === null && !isOver()) listener.onSavedRunPassed?.();
     if (failure === null) continue;
     const isSame = isSameFailure(known, failure.violation);
     if (failure.violation.isKnown === true) {

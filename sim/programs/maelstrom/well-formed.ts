@@ -1,5 +1,6 @@
 /** `maelstrom/protocol`: nodes keep running, and write messages that Maelstrom accepts. */
 import type { Finding, Monitor, TallyKey, World, WorldView } from '../../engine/index.ts';
+import type { Warning, WarningSource } from '../../engine/index.ts';
 import { historyOf } from '../../history/index.ts';
 import type { MaelstromConfig } from '../../scenario/index.ts';
 import { finalUs, MALFORMED, type ClientState } from './clients.ts';
@@ -19,7 +20,7 @@ const counted = new WeakMap<WorldView, number>();
 /** The messages of a run until Maelstrom would have ended it, which is at the last reply. */
 export const messagesIn = (world: World): number => counted.get(world) ?? world.counters.sent;
 
-export class WellFormed implements Monitor {
+export class WellFormed implements Monitor, WarningSource {
   private sent = 0;
   private isAwaited = false;
   private readonly lastRequestUs: number;
@@ -73,6 +74,15 @@ export class WellFormed implements Monitor {
     return malformedIn(world)
       .slice(0, 1)
       .map(([, message]) => `malformed ${message}` as const);
+  }
+
+  warningsSoFar(world: WorldView): Warning[] {
+    return malformedIn(world)
+      .slice(0, 1)
+      .map(([, message]) => {
+        const event = historyOf(world).find(({ error }) => error === MALFORMED)?.completeEvent ?? 0;
+        return { id: 'malformed-reply', message, facts: [{ text: message, event }] };
+      });
   }
 
   fork(): WellFormed {

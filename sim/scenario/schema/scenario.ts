@@ -30,6 +30,7 @@ import {
 } from './programs.ts';
 import { initial, schedule } from './schedule.ts';
 import { statedBounds } from './bounds.ts';
+import { stopAtWarning } from './warnings.ts';
 
 const outcome = z
   .enum(['holds', 'violates'])
@@ -184,6 +185,7 @@ export const scenarioSchema = z
         'Ids of invariants that check a step and not its result. After a violation of one, the ' +
           'run goes on to look for harm. Without harm, that violation is the failure.',
       ),
+    stop_at_warning: stopAtWarning.optional(),
     independent_of_time: z
       .array(z.string())
       .optional()

@@ -48,7 +48,7 @@ export function shrunkEdits(
   ];
 }
 
-/** A scenario cannot name the built-in `protocol/` invariants. */
+/** A scenario cannot name the built-in `protocol/` invariants, or a warning. */
 function expectation(invariant: string): unknown {
-  return invariant.startsWith('protocol/') ? 'violates' : { [invariant]: 'violates' };
+  return /^(?:protocol|warning)\//.test(invariant) ? 'violates' : { [invariant]: 'violates' };
 }

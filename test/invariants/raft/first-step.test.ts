@@ -5,7 +5,7 @@ import { describe, expect } from 'vitest';
 import { cli, temporaryFolder } from '../../cli/harness.ts';
 import { amount } from '../../helpers/amount.ts';
 import { slow } from '../../helpers/slow.ts';
-import { brief, verdictIn } from '../../pipeline/evidence/verdict-of.ts';
+import { brief, examplesIn, verdictIn } from '../../pipeline/evidence/verdict-of.ts';
 
 const folder = temporaryFolder();
 copyFileSync(join(import.meta.dirname, 'small-raft.mjs'), join(folder, 'raft.mjs'));
@@ -140,10 +140,15 @@ slow('without proof there are warnings, and a strict test passes', async () => {
     faults: {},
     strict: true,
   };
-  expect(brief(await verdictIn(folder, alone))).toBe('passed (raft-commit-on-minority)');
+  const early = await verdictIn(folder, alone);
+  expect(brief(early)).toBe('passed (raft-commit-on-minority)');
+  expect(await examplesIn(early)).toMatch(
+    /^n\d, leader .* index 1, which n\d, n\d had not reported/,
+  );
   const faults = [{ at: '1400ms', crash: ['n1', 'n2', 'n3'], for: '10ms' }];
   const verdict = await verdictIn(folder, { ...asProgram('forgets'), faults, strict: true });
   expect(brief(verdict)).toBe('passed (raft-entry-lost) (raft-vote-changed)');
+  expect(await examplesIn(verdict)).toMatch(/^n\d lost index \d.*\nn\d voted for n\d in term 1/);
 });
 
 slow('a trace that 0.5.0 recorded past a wrong step still replays', async () => {

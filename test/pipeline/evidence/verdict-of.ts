@@ -1,6 +1,7 @@
 /** Runs a command on a scenario in a folder, and gives its verdict in a few words. */
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { expect } from 'vitest';
 import type { Verdict } from '../../../sim/pipeline/index.ts';
 import { cli } from '../../cli/harness.ts';
 
@@ -24,4 +25,16 @@ export function brief({ outcome, failures, reasons, warnings = [] }: Verdict): s
     ...reasons.map(({ code }) => code),
     ...warnings.map(({ code }) => `(${code})`),
   ].join(' ');
+}
+
+/** The examples of the warnings, a line each. Each must have a story, and a trace that replays. */
+export async function examplesIn({ warnings = [] }: Verdict): Promise<string> {
+  const shown = warnings.filter(({ data }) => 'example' in data);
+  for (const { code, data } of shown) {
+    const { out } = await cli(['replay', String(data['trace']), '--json', '--allow-outside']);
+    const violation = { invariant: `warning/${code}`, message: data['example'] };
+    expect(JSON.parse(out)).toMatchObject({ violation });
+    expect(readFileSync(String(data['story']), 'utf8')).toMatch(/\d ms /);
+  }
+  return shown.map(({ data }) => String(data['example'])).join('\n');
 }

@@ -1,5 +1,6 @@
 /** Notices an exception that ends a thread, a task or a callback, and leaves its process alive. */
 import type { Finding, Invariant, Monitor, TallyKey, WorldView } from '../../../engine/index.ts';
+import type { Warning, WarningSource } from '../../../engine/index.ts';
 import { maskSecrets } from '../../../support/io/index.ts';
 import type { ProgramState } from '../protocol.ts';
 import { buriedExceptionIn, exceptionIn, exceptionOfStack, isHeading } from './exception-lines.ts';
@@ -20,11 +21,11 @@ interface Printed {
   readonly open: readonly string[];
 }
 
-class Exceptions implements Monitor {
+class Exceptions implements Monitor, WarningSource {
   /** Whether an exception is a violation. Otherwise it is only tallied, for a warning. */
   readonly judged: boolean;
   private printed: (Printed | undefined)[] = [];
-  private keys: readonly TallyKey[] = [];
+  private seen: readonly (Warning & { readonly key: string })[] = [];
   private headings = 0;
 
   constructor(isNamed: boolean) {
@@ -40,21 +41,28 @@ class Exceptions implements Monitor {
     }
     const { swallowed } = state.life.lastTick;
     if (state.said.length === 0 && swallowed === undefined) return null;
-    if (this.keys.length >= MOST_EXCEPTIONS) return null;
+    if (this.seen.length >= MOST_EXCEPTIONS) return null;
     const found =
       swallowed === undefined ? this.read(node, state.said) : [exceptionOfStack(swallowed)];
     for (const exception of found) {
-      if (this.judged) return findingOf(exception, String(nodeIds[node]), eventIndex);
+      const finding = findingOf(exception, String(nodeIds[node]), eventIndex);
+      if (this.judged) return finding;
       // Indexes, ports and times differ from run to run.
       const error = printable(exception.error).replaceAll(/\b(?:0x[\da-f]+|\d+)\b/g, '#');
-      const key: TallyKey = `lacks handler ${state.program} ${error}${placeText(exception)}`;
-      if (!this.keys.includes(key)) this.keys = [...this.keys, key].slice(0, MOST_EXCEPTIONS);
+      const key = `${state.program} ${error}${placeText(exception)}`;
+      if (this.seen.some((one) => one.key === key)) continue;
+      const warning = { ...finding, key, id: `unhandled-exception: ${key}` };
+      this.seen = [...this.seen, warning].slice(0, MOST_EXCEPTIONS);
     }
     return null;
   }
 
   tallied(): readonly TallyKey[] {
-    return this.keys;
+    return this.seen.map(({ key }): TallyKey => `lacks handler ${key}`);
+  }
+
+  warningsSoFar(): readonly Warning[] {
+    return this.seen;
   }
 
   fork(): Monitor {

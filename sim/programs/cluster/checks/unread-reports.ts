@@ -1,23 +1,36 @@
 /** Notices a printed line that looks like a report, but was not read as one. */
 import type { Invariant, Monitor, TallyKey, WorldView } from '../../../engine/index.ts';
+import type { Warning, WarningSource } from '../../../engine/index.ts';
+import { maskSecrets } from '../../../support/io/index.ts';
 import type { ProgramState } from '../protocol.ts';
 import { isUnreadReport } from '../reports/scan.ts';
 
-class UnreadReports implements Monitor {
+const LONGEST_TEXT = 200;
+
+class UnreadReports implements Monitor, WarningSource {
   readonly judged = false;
   /** The programs that have printed such a line. Replaced, never changed: forks share it. */
   private programs: readonly string[] = [];
+  private first: Warning | null = null;
 
-  afterEvent({ nodes }: WorldView, node: number): null {
+  afterEvent({ nodes, nodeIds, eventIndex }: WorldView, node: number): null {
     const state = nodes[node]?.state as ProgramState | null | undefined;
-    if (state?.said.some(isUnreadReport) && !this.programs.includes(state.program)) {
-      this.programs = [...this.programs, state.program];
-    }
+    const line = state?.said.find(isUnreadReport);
+    if (!state || line === undefined || this.programs.includes(state.program)) return null;
+    this.programs = [...this.programs, state.program];
+    const name = String(nodeIds[node]);
+    const message = `${name} printed ${maskSecrets(line).slice(0, LONGEST_TEXT)}`;
+    const facts = [{ text: message, node: name, event: eventIndex }];
+    this.first ??= { id: 'report-unread', message, facts };
     return null;
   }
 
   tallied(): TallyKey[] {
     return this.programs.map((program): TallyKey => `lacks report ${program}`);
+  }
+
+  warningsSoFar(): readonly Warning[] {
+    return this.first ? [this.first] : [];
   }
 
   fork(): UnreadReports {

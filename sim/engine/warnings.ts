@@ -1,0 +1,49 @@
+/** Steps of the code under test that look wrong, but fail no test. */
+import type { Finding, Monitor } from './monitor.ts';
+import type { WorldView } from './view.ts';
+import type { World } from './world-interface.ts';
+
+export interface Warning extends Pick<Finding, 'message' | 'facts'> {
+  /** The code of its reason. If a result may have several of that code, `: ` and a key follow. */
+  readonly id: string;
+}
+
+/** A monitor that also has warnings. */
+export interface WarningSource {
+  warningsSoFar(world: WorldView): readonly Warning[];
+}
+
+/** A run that stops at a warning has a violation whose id is this and the warning's code. */
+export const WARNING_GROUP = 'warning/';
+
+/** The only warning that the engine itself notices. */
+export const BEYOND_BOUNDS = 'violated-beyond-bounds';
+
+export function warningsOfMonitor(monitor: Monitor, world: WorldView): readonly Warning[] {
+  return (monitor as Partial<WarningSource>).warningsSoFar?.(world) ?? [];
+}
+
+export function warningIdsIn(world: World): string[] {
+  const ids = world.usage.ignored === null ? [] : [BEYOND_BOUNDS];
+  for (const { monitor } of world.watchers) {
+    for (const { id } of warningsOfMonitor(monitor, world)) ids.push(id);
+  }
+  return ids;
+}
+
+/** Ends the run if a monitor has the warning at which the scenario stops. */
+export function checkWarnings(world: World, actor: number): void {
+  if (world.config.stopsAtWarning === undefined) return;
+  for (const { monitor } of world.watchers) {
+    for (const warning of warningsOfMonitor(monitor, world)) stopIfAsked(world, actor, warning);
+  }
+}
+
+/** The warning replaces a violation of the same event, which has its own report. */
+export function stopIfAsked(world: World, actor: number, { id, message, facts }: Warning): void {
+  const [code = id] = id.split(':', 1);
+  const { stopsAtWarning } = world.config;
+  if (stopsAtWarning !== id && stopsAtWarning !== code) return;
+  const place = { event: world.eventIndex, at: world.now, node: world.nodeIds[actor] ?? null };
+  world.violation = { invariant: WARNING_GROUP + code, ...place, message, facts, key: id };
+}

@@ -1,0 +1,41 @@
+/** A shrink that stops early gives way to a run that fails sooner. */
+import { subject } from 'schism/property';
+import { expect } from 'vitest';
+import { leaderless } from '../../protocols/common/index.ts';
+import type { Protocol } from '../../sim/engine/index.ts';
+import { find, lengthOf } from '../../sim/pipeline/index.ts';
+import { slow } from '../helpers/slow.ts';
+
+/** It throws after a random number of ticks, so no shrink can remove one. */
+const protocol: Protocol<{ left: number }, never, 'tick', object> = {
+  name: 'countdown',
+  paper: 'none',
+  durable: [],
+  start(_durable, _options, effects) {
+    effects.setTimer('tick', 1, 1);
+    return { left: 60 + effects.choose(200) };
+  },
+  onTimer: {
+    tick(state, effects) {
+      if (--state.left === 0) throw new Error('zero');
+      effects.setTimer('tick', 1, 1);
+    },
+  },
+  onMessage: {},
+  onRequest() {},
+  observe: leaderless('member'),
+};
+
+async function lengthWith(budget: number, triesShorterRun: boolean): Promise<number> {
+  const scenario = { protocol: './countdown.ts', cluster_config: { nodes: 1 } };
+  const target = { subject: subject(scenario, { protocol }), seed: '1', strategy: 'swarm' };
+  const { shortest } = await find(target, { runs: 30, triesShorterRun, shrink: { budget } });
+  if (shortest === null) throw new Error('nothing was found');
+  return lengthOf(shortest);
+}
+
+slow('only a shrink that stops early gives way to a shorter run (seed 1)', async () => {
+  const first = await lengthWith(5000, false);
+  expect(await lengthWith(5000, true)).toBeLessThan(first);
+  expect(await lengthWith(Infinity, true)).toBe(first);
+});
