@@ -75,6 +75,7 @@ export function writeArtifacts(
   { text, hasSchedule, bytes, storyData, writeUp: texts }: Artifacts,
   place: Place,
   style: Style,
+  hasPage = true,
 ): ArtifactPaths | null {
   const { trace, scenario: beside } = artifactPaths(place);
   const scenario = hasSchedule ? beside : null;
@@ -87,7 +88,7 @@ export function writeArtifacts(
     style.io.note(`${error.message}\n`);
     return null;
   }
-  const page = writeHtmlReport(trace, story, style);
+  const page = hasPage ? writeHtmlReport(trace, story, style) : null;
   return { scenario, trace, page, ...(texts && saveWriteUp(trace, texts, style)) };
 }
 

@@ -29,6 +29,8 @@ export interface WarningRun {
 interface Destination {
   readonly place: Place | null;
   readonly style: Style;
+  /** Whether to write the HTML report. Default: true. */
+  readonly hasPage?: boolean;
 }
 
 const HASH_DIGITS = 6;
@@ -92,12 +94,12 @@ export function warningPlace(place: Place, id: string): Place {
 export function saveWarning(
   kept: Recording | null,
   subject: Subject,
-  { place, style }: Destination,
+  { place, style, hasPage }: Destination,
 ): WarningRun | null {
   const violation = kept && violationOf(kept.trace);
   if (kept === null || !isWarning(violation)) return null;
   const beside = place && warningPlace(place, subject.scenario.stop_at_warning ?? '');
-  const paths = beside && writeArtifacts(artifactsOf(kept, subject), beside, style);
+  const paths = beside && writeArtifacts(artifactsOf(kept, subject), beside, style, hasPage);
   return { message: violation.message, paths };
 }
 

@@ -84,7 +84,9 @@ export async function runCommand(
       if (flags.verbose > 0) for (const remark of plan.open.remarks ?? []) io.note(`${remark}\n`);
       const report = await runToHarm(plan, planned.open, flags, session, isOver);
       const isCut = report.outcome === 'interrupted' && !isInterrupted;
-      const outcome = asked.conclude(isCut ? outOfTime(report) : saveWarnings(report, session));
+      const outcome = asked.conclude(
+        isCut ? outOfTime(report) : saveWarnings(report, flags, session),
+      );
       writeVerdict(io, outcome.verdict);
       cases.push(caseOf(outcome));
       printResult(outcome, flags, session);
@@ -112,12 +114,12 @@ export async function runCommand(
   return worst(outcomes);
 }
 
-function saveWarnings(report: RunReport, style: Session): RunReport {
+function saveWarnings(report: RunReport, flags: RunFlags, style: Session): RunReport {
   if (report.outcome === 'interrupted') return report;
   const { open, seed, trace } = report.plan;
   const place = trace !== null && isFile(trace.path) ? { name: '', out: trace.path } : null;
   const verdict = withWarningRuns(report.verdict, (id) =>
-    saveWarningOfSeed(open, id, seed, { place, style }),
+    saveWarningOfSeed(open, id, seed, { place, style, hasPage: flags.html }),
   );
   return { ...report, verdict };
 }

@@ -181,7 +181,7 @@ export async function runMany(
     const seed = warnedIn.get(id);
     if (seed === undefined || interruption.isOn) return null;
     const place = flags.trace ? placeOf(file, seed, out) : null;
-    return saveWarningOfSeed(open, id, seed, { place, style: session });
+    return saveWarningOfSeed(open, id, seed, { place, style: session, hasPage: flags.html });
   });
   const covered = coveredBy(tally);
   if (flags.json === true) {
