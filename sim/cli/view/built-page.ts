@@ -8,17 +8,18 @@ export function requirePage(): void {
   throw new UsageError('the viewer is not built; run: npm run viewer:build');
 }
 
-/** For a page that needs nothing but itself. */
+/** For a page that needs nothing but itself. It never overwrites one of `inputs`. */
 export async function deliverPage(
   page: string,
   flags: ViewFlags,
   session: Session,
+  inputs: readonly string[] = [],
 ): Promise<ExitCode> {
   if (flags.html === undefined) {
-    const { servePage } = await import('./server.ts');
-    return servePage(page, flags, session);
+    const { servePages } = await import('./server.ts');
+    return servePages([{ path: 'index.html', text: page }], flags, session);
   }
-  writeWhole(flags.html, page);
+  writeWhole(flags.html, page, inputs);
   session.io.print(`${flags.html}\n`);
   return ExitCode.ok;
 }

@@ -2,14 +2,14 @@
 import { resolve } from 'node:path';
 import { foreignFiles, commandFilesIn } from '../../load/registry/index.ts';
 import { printable } from '../../support/values/index.ts';
-import { hint, moduleNamedIn, stateMachineIn } from '../../scenario/index.ts';
-import { embedded, liveProtocols, openStore, pageOf } from '../../report/viewer/index.ts';
+import { moduleNamedIn, stateMachineIn } from '../../scenario/index.ts';
+import { embedded, openStore, pageOf } from '../../report/viewer/index.ts';
 import { ExitCode, isFile, quoted, readBytes, UsageError, writeWhole } from '../terminal/index.ts';
 import type { Session } from '../terminal/index.ts';
 import { catalogueOf, replayStory, pageStory } from '../../report/index.ts';
 import { restorer } from './restorer.ts';
 import type { ViewFlags } from './flags.ts';
-import { deliverPage, requirePage } from './built-page.ts';
+import { requirePage } from './built-page.ts';
 import { authorizeCode, readTraceBytes, unusableTrace } from '../input/index.ts';
 
 /** Resolves to the exit code once the file is written or the server is stopped. */
@@ -19,7 +19,10 @@ export async function viewCommand(
   session: Session,
 ): Promise<ExitCode> {
   rejectConflictingFlags(paths, flags);
-  if (flags.live !== undefined) return liveCommand(flags, session);
+  if (flags.live !== undefined) {
+    const { liveCommand } = await import('./live.ts');
+    return liveCommand(flags, session);
+  }
   if (flags.lessons !== undefined && flags.lessons !== false) {
     const { lessonCommand } = await import('./lessons.ts');
     return lessonCommand(flags, session);
@@ -66,17 +69,6 @@ export async function viewCommand(
   writeWhole(flags.html, pageOf({ traces, ...source, story: story() }), paths);
   session.io.print(`${flags.html}\n`);
   return ExitCode.ok;
-}
-
-function liveCommand(flags: ViewFlags, session: Session): Promise<ExitCode> {
-  const wanted = typeof flags.live === 'string' ? flags.live : 'raft';
-  const live = liveProtocols.find((name) => name === wanted);
-  if (live === undefined) {
-    const advice = hint(wanted, liveProtocols, 'the protocols are');
-    throw new UsageError(`--live: "${printable(wanted)}" does not run live${advice}`);
-  }
-  requirePage();
-  return deliverPage(pageOf({ traces: [], live }), flags, session);
 }
 
 /**

@@ -8,8 +8,8 @@ export interface ViewFlags extends TrustOptions {
   /** False with --no-open. */
   readonly open: boolean;
   readonly port?: string;
-  /** True runs Raft; a name, that protocol. */
+  /** True runs Raft; a name or a module's path, that protocol. */
   readonly live?: true | string;
-  /** True lists the lessons; an id opens one. */
+  /** True lists the lessons; an id, a file or a folder opens them. */
   readonly lessons?: boolean | string;
 }

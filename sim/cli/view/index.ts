@@ -13,13 +13,16 @@ export function registerView(program: Command, io: Io): void {
         'messages and faults.',
     )
     .argument('[traces...]', 'one or two trace files (.msgpack)')
-    .option('--html <path>', 'write a self-contained HTML file instead of starting a server')
+    .option('--html <path>', 'write self-contained HTML instead of starting a server')
     .option('--port <number>', 'serve on this port (default: a free one)')
     .option('--story', 'also show the story of your own protocol or programs; this runs their code')
     .option(...allowOutsideOption)
     .option('--no-open', 'do not open the browser')
-    .option('--lessons [id]', 'list the lessons, or open the one with this id')
-    .option('--live [protocol]', 'run a live cluster: raft (default), multi-paxos or pbft')
+    .option('--lessons [id]', 'list the lessons, or open one by its id, or your own file or folder')
+    .option(
+      '--live [protocol]',
+      'run a live cluster: raft (default), multi-paxos, pbft or your module',
+    )
     .addHelpText('after', help)
     .action(async (paths: string[], _flags: object, command: Command) => {
       const flags = command.optsWithGlobals<ViewFlags>();
@@ -46,6 +49,6 @@ const help = helpAfterOptions({
   ],
   exitCodes: {
     0: 'the file was written, or the server was stopped',
-    2: 'a trace is unreadable, or the options are invalid',
+    2: 'a trace or lesson is unusable, or the options are invalid',
   },
 });

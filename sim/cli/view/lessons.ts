@@ -1,35 +1,66 @@
-/** `schism view --lessons`: lists the shipped lessons, or opens one. */
-import { fileURLToPath } from 'node:url';
-import { packageRoot } from '../../support/package/index.ts';
-import { hint } from '../../scenario/index.ts';
-import { lessonPage, lessonsIn, play } from '../../report/viewer/index.ts';
-import { ExitCode, UsageError, type Session } from '../terminal/index.ts';
+/** `schism view --lessons`: lists the shipped lessons, or opens a lesson or a folder of them. */
+import { join } from 'node:path';
+import { lessonPage, pageName, play, siteOf, type Played } from '../../report/viewer/index.ts';
+import { printable } from '../../support/values/index.ts';
+import { InputError } from '../input/index.ts';
+import { ExitCode, UsageError, writeWhole, type Session } from '../terminal/index.ts';
 import { deliverPage, requirePage } from './built-page.ts';
+import { findLessons, shippedLessons } from './find-lessons.ts';
 import type { ViewFlags } from './flags.ts';
+import { lessonProblems } from './lesson-problems.ts';
 
 /** Returns the exit code. */
 export async function lessonCommand(flags: ViewFlags, session: Session): Promise<ExitCode> {
-  const { io, call, paint } = session;
-  const all = await lessonsIn(fileURLToPath(new URL('scenarios', packageRoot())));
-  const wanted = flags.lessons;
-  if (typeof wanted !== 'string') {
-    const width = Math.max(...all.map(({ id }) => id.length));
-    for (const { id, lesson } of all) {
-      io.print(`${id.padEnd(width)}  ${lesson.level.padEnd(5)}  ${paint.bold(lesson.title)}\n`);
-    }
-    io.print(`\n${all.length} lessons; to open one: ${call} view --lessons ${all[0]?.id ?? ''}\n`);
-    return ExitCode.ok;
-  }
-  // A lesson may have moved to another folder.
-  const name = wanted.slice(wanted.lastIndexOf('/') + 1);
-  const entry =
-    all.find(({ id }) => id === wanted) ?? all.find(({ id }) => id.endsWith(`/${name}`));
-  if (entry === undefined) {
-    const ids = all.map(({ id }) => id);
-    // The folder is optional in an id, so suggestions must work without it too.
-    const known = wanted.includes('/') ? ids : ids.map((id) => id.slice(id.lastIndexOf('/') + 1));
-    throw new UsageError(`there is no lesson "${wanted}"${hint(wanted, known, 'lessons are')}`);
-  }
+  if (typeof flags.lessons !== 'string') return listLessons(session);
+  const { entries, folder } = await findLessons(flags.lessons, session);
+  const all: Played[] = [];
+  for (const entry of entries) all.push(await play(entry));
+  const problems = all.flatMap((played) => lessonProblems(played, session));
+  const clashes = pageClashes(all);
+  if (problems.length + clashes.length > 0) throw new InputError(problems, clashes);
   requirePage();
-  return deliverPage(lessonPage(await play(entry)), flags, session);
+  for (const { own } of all) if (own?.script === null) session.io.note(`${own.note}\n`);
+  if (folder !== null) return deliverSite(all, folder, flags, session);
+  const played = all[0] as Played;
+  return deliverPage(lessonPage(played), flags, session, [played.entry.file]);
+}
+
+async function listLessons({ io, call, paint }: Session): Promise<ExitCode> {
+  const all = await shippedLessons();
+  const width = Math.max(...all.map(({ id }) => id.length));
+  for (const { id, lesson } of all) {
+    io.print(`${id.padEnd(width)}  ${lesson.level.padEnd(5)}  ${paint.bold(lesson.title)}\n`);
+  }
+  io.print(`\n${all.length} lessons; to open one: ${call} view --lessons ${all[0]?.id ?? ''}\n`);
+  return ExitCode.ok;
+}
+
+/** Some file systems ignore case. */
+function pageClashes(all: readonly Played[]): string[] {
+  const names = all.map((played) => pageName(played).toLowerCase());
+  return all.flatMap((played, i) => {
+    const first = all[names.indexOf(names[i] as string)] as Played;
+    if (first === played) return [];
+    const files = `${first.entry.file} and ${played.entry.file}`;
+    return [printable(`${files} would both become ${pageName(played)}; rename one of them`)];
+  });
+}
+
+async function deliverSite(
+  all: readonly Played[],
+  title: string,
+  flags: ViewFlags,
+  session: Session,
+): Promise<ExitCode> {
+  const { html } = flags;
+  if (html === undefined) {
+    const { servePages } = await import('./server.ts');
+    return servePages(siteOf(all, title), flags, session);
+  }
+  if (/\.html?$/i.test(html)) {
+    throw new UsageError('--html: a folder of lessons becomes several pages; name a folder');
+  }
+  for (const { path, text } of siteOf(all, title)) writeWhole(join(html, path), text);
+  session.io.print(`${join(html, 'index.html')}\n`);
+  return ExitCode.ok;
 }

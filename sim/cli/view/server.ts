@@ -3,7 +3,7 @@ import { createReadStream, statSync, unwatchFile, watchFile } from 'node:fs';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import { spawn } from 'node:child_process';
 import { basename } from 'node:path';
-import { pageOf, type PageSource } from '../../report/viewer/index.ts';
+import { pageOf, type PageSource, type SiteFile } from '../../report/viewer/index.ts';
 import { ExitCode, UsageError, type Session } from '../terminal/index.ts';
 import type { ViewFlags } from './flags.ts';
 import type { Forks } from './forks.ts';
@@ -48,11 +48,17 @@ export function serve(
   });
 }
 
-/** Serves a single static page. */
-export function servePage(page: string, flags: ViewFlags, session: Session): Promise<ExitCode> {
+/** Serves static pages, of which `index.html` is the first to open. */
+export function servePages(
+  pages: readonly SiteFile[],
+  flags: ViewFlags,
+  session: Session,
+): Promise<ExitCode> {
   return listen(flags, session, ({ url }, response) => {
-    if (url === '/') sendPage(page, response);
-    else refuse(response, 404);
+    const wanted = url === '/' ? '/index.html' : url;
+    const page = pages.find(({ path }) => `/${encodeURIComponent(path)}` === wanted);
+    if (page === undefined) refuse(response, 404);
+    else sendPage(page.text, response);
   });
 }
 

@@ -2,10 +2,12 @@
 export { answer } from './fork/fork.ts';
 export type { ForkRequest, WorkerAnswer } from './fork/request.ts';
 export { embedded, isBuilt, pageOf } from './html.ts';
-export { lessonsIn, play } from './lessons.ts';
+export { lessonEntry, lessonsIn, play, type LessonEntry, type Played } from './lessons.ts';
+export { isPaperProtocol } from './live/protocols.ts';
+export { applyAttempt } from './model/lesson.ts';
 export { liveProtocols } from './model/scene.ts';
 export type { PageSource } from './model/source.ts';
 export { openStore } from './model/store.ts';
 export { ownScript } from './own-script.ts';
 export { withStates } from './with-states.ts';
-export { lessonPage } from './site.ts';
+export { lessonPage, pageName, siteOf, type SiteFile } from './site.ts';

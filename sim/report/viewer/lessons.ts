@@ -1,18 +1,23 @@
 /** Lessons are scenarios that teach. Running one finds the event of each of its beats. */
+import { basename, join } from 'node:path';
 import type { World, WorldView } from '../../engine/index.ts';
 import { awaitCondition, holds, type Condition, type Wait } from '../../faults/index.ts';
 import { catalogue, scenarioFiles } from '../../load/registry/index.ts';
-import { openScenario } from '../../load/run/index.ts';
+import { openScenario, type Subject } from '../../load/run/index.ts';
 import { packageVersion } from '../../support/package/index.ts';
 import { formatProblems, parseCondition, type Scenario } from '../../scenario/index.ts';
+import { moduleNamedIn, stateMachineIn } from '../../scenario/index.ts';
 import { joinParts, runScenario, type RunObserver } from '../../trace/index.ts';
 import type { PlayedLesson } from './model/lesson.ts';
+import { ownScript, type OwnScript } from './own-script.ts';
 
 type Lesson = NonNullable<Scenario['lesson']>;
 
 export interface LessonEntry {
-  /** The scenario's id, such as `raft/figure-8`. */
+  /** The scenario's id, such as `lessons/figure-8`. A teacher's begins with its folder. */
   readonly id: string;
+  readonly file: string;
+  readonly subject: Subject;
   readonly text: string;
   readonly name: string;
   readonly protocol: string;
@@ -25,6 +30,10 @@ export interface Played {
   /** The trace. */
   readonly bytes: Uint8Array;
   readonly events: number;
+  /** The step of the schedule that was not possible, if any. */
+  readonly script: ReturnType<typeof runScenario>['script'];
+  /** Null unless the scenario names a user's module. */
+  readonly own: OwnScript | null;
 }
 
 const levels = ['intro', 'core', 'deep'] as const;
@@ -37,15 +46,24 @@ export function lectureOf({ id, protocol }: LessonEntry): Lecture {
   return lectures.find((lecture) => lecture === protocol) ?? 'others';
 }
 
+/** Null if the scenario has no lesson. */
+export function lessonEntry(id: string, file: string, subject: Subject): LessonEntry | null {
+  const { lesson, name, protocol } = subject.scenario;
+  if (lesson === undefined) return null;
+  // YAML reads every line break in the `replace` of a change as \n.
+  const text = subject.text.replaceAll('\r\n', '\n');
+  return { id, file, subject, text, name, protocol, lesson };
+}
+
 /** All lessons in a folder, by lecture and from intro to deep, each after its prerequisites. */
 export async function lessonsIn(folder: string): Promise<LessonEntry[]> {
   const found: LessonEntry[] = [];
-  for (const { id, text } of scenarioFiles(folder)) {
+  for (const { id, path, text } of scenarioFiles(folder)) {
     if (!/^lesson:/m.test(text)) continue;
     const opened = await openScenario(text, `${id}.yaml`, catalogue);
     if (!opened.ok) throw new Error(formatProblems(opened.problems));
-    const { lesson, name, protocol } = opened.open.scenario;
-    if (lesson !== undefined) found.push({ id, text, name, protocol, lesson });
+    const entry = lessonEntry(id, join(folder, path), opened.open);
+    if (entry !== null) found.push(entry);
   }
   return lectures.flatMap((lecture) => {
     const own = found.filter((entry) => lectureOf(entry) === lecture);
@@ -69,16 +87,13 @@ function inOrder(lessons: readonly LessonEntry[]): LessonEntry[] {
 
 /** Runs a lesson's scenario with its own seed, and finds the event of each beat. */
 export async function play(entry: LessonEntry): Promise<Played> {
-  const { id, text, lesson } = entry;
-  const file = `${id.replace(/^.*\//, '')}.yaml`;
-  const opened = await openScenario(text, file, catalogue);
-  if (!opened.ok) throw new Error(formatProblems(opened.problems));
-  const { open } = opened;
-  const { scenario } = open;
+  const { id, text, lesson, subject } = entry;
+  const file = basename(entry.file);
+  const { scenario } = subject;
   const binding = new Binding(lesson.beats.map(({ when }) => conditionOf(when)));
   const parts: Uint8Array[] = [];
   const about = { engine: packageVersion(), file, text, mutants: scenario.mutants };
-  const run = runScenario(open.prepare(String(scenario.seed ?? 1)), {
+  const run = runScenario(subject.prepare(String(scenario.seed ?? 1)), {
     observers: [binding],
     record: { about, sink: (part) => void parts.push(part) },
   });
@@ -115,7 +130,16 @@ export async function play(entry: LessonEntry): Promise<Played> {
     }),
     source: lesson.source,
   };
-  return { entry, lesson: played, bytes: joinParts(parts), events: run.events };
+  const module = moduleNamedIn(text) ?? stateMachineIn(text);
+  const own = module === null ? null : await ownScript(module);
+  return {
+    entry,
+    lesson: played,
+    bytes: joinParts(parts),
+    events: run.events,
+    script: run.script,
+    own,
+  };
 }
 
 /** Waits for the conditions in order, each from the event at which the previous one held. */

@@ -16,6 +16,8 @@ export interface OwnScript {
   /** Null if the protocol could not be bundled. */
   readonly script: string | null;
   /** Why `script` is null; otherwise empty. */
+  readonly problem: string;
+  /** The problem, and what it means for a page with a trace. */
   readonly note: string;
 }
 
@@ -48,7 +50,7 @@ export async function ownScript(name: string): Promise<OwnScript> {
       target: 'es2022',
       logLevel: 'silent',
     });
-    return { script: outputFiles[0]?.text ?? null, note: '' };
+    return { script: outputFiles[0]?.text ?? null, problem: '', note: '' };
   } catch (error) {
     const [line] = (error instanceof Error ? error.message : String(error)).split('\n').slice(-1);
     return without(`${name} cannot be bundled: ${line}`);
@@ -56,7 +58,11 @@ export async function ownScript(name: string): Promise<OwnScript> {
 }
 
 function without(why: string): OwnScript {
-  return { script: null, note: `${why}: the viewer shows its runs, but cannot fork them` };
+  return {
+    script: null,
+    problem: why,
+    note: `${why}: the viewer shows its runs, but cannot fork them`,
+  };
 }
 
 /** Looks for esbuild in the user's project, then beside Schism. */

@@ -1,4 +1,4 @@
-/** The static site of all lessons. It works from any web server and from disk. */
+/** The static site of the shipped lessons, or of a teacher's. It needs no server. */
 import { escapeHtml } from '../../engine/index.ts';
 import { embedded, pageOf } from './html.ts';
 import { lectureOf, lectures, type Lecture, type Played } from './lessons.ts';
@@ -14,27 +14,31 @@ export interface SiteFile {
 
 /** The page of one lesson. `around` links to the list of lessons and to the next lesson. */
 export function lessonPage(
-  { entry, lesson, bytes }: Played,
+  { entry, lesson, bytes, own }: Played,
   around: Pick<PageSource, 'index' | 'next'> = {},
 ): string {
   const name = `${entry.id.replaceAll('/', '-')}.msgpack`;
-  return pageOf({ traces: [embedded(name, bytes)], lesson, ...around });
+  const module = own?.script ? { own: own.script } : {};
+  return pageOf({ traces: [embedded(name, bytes)], lesson, ...module, ...around });
 }
 
-/** An index, and a page for each lesson. */
-export function siteOf(all: readonly Played[]): SiteFile[] {
+/** An index, and a page for each lesson. A teacher's lessons have a `title`. */
+export function siteOf(all: readonly Played[], title?: string): SiteFile[] {
   const pages = all.map((played, i) => {
     const after = all[i + 1];
-    const next = after && { title: after.lesson.title, href: pathOf(after) };
+    const next = after && { title: after.lesson.title, href: hrefOf(after) };
     const around = { index: 'index.html', ...(next && { next }) };
-    return { path: pathOf(played), text: lessonPage(played, around) };
+    return { path: pageName(played), text: lessonPage(played, around) };
   });
-  return [{ path: 'index.html', text: indexPage(all) }, ...pages];
+  const index = title === undefined ? shippedIndex(all) : teachersIndex(all, title);
+  return [{ path: 'index.html', text: index }, ...pages];
 }
 
-function pathOf({ entry }: Played): string {
+export function pageName({ entry }: Played): string {
   return `${entry.id.replaceAll('/', '-')}.html`;
 }
+
+const hrefOf = (played: Played): string => encodeURIComponent(pageName(played));
 
 const LECTURES: Readonly<Record<Lecture, readonly [string, string]>> = {
   intro: ['Introduction', 'Start here. It assumes nothing, and any lecture can follow it.'],
@@ -44,7 +48,7 @@ const LECTURES: Readonly<Record<Lecture, readonly [string, string]>> = {
   others: ['Beyond consensus', 'Transactions, clocks, broadcast and weaker guarantees.'],
 };
 
-function indexPage(all: readonly Played[]): string {
+function shippedIndex(all: readonly Played[]): string {
   const sections = lectures.map((lecture) => {
     const [title, text] = LECTURES[lecture];
     const cards = all.flatMap((played, i) =>
@@ -54,25 +58,40 @@ function indexPage(all: readonly Played[]): string {
     return cards.length === 0 ? '' : `<h2>${title}</h2>\n<p>${text}</p>\n${list}`;
   });
   const [first] = all;
+  const body = `<header>
+<h1>Watch protocols break</h1>
+<p class="lead">${all.length} short runs of distributed protocols. You guess what will happen; then
+you follow every message, and see the state of every node; then you change a rule, and watch
+another outcome.</p>
+${first === undefined ? '' : `<a class="begin" href="${hrefOf(first)}">Start with lesson 1 →</a>`}
+</header>
+${sections.join('\n')}`;
+  return indexPage(`Schism: ${all.length} lessons on distributed protocols`, body);
+}
+
+/** Each subfolder is a section. */
+function teachersIndex(all: readonly Played[], title: string): string {
+  const folders = all.map(({ entry }) => entry.id.split('/').slice(1, -1).join(' / '));
+  const sections = [...new Set(folders)].map((folder) => {
+    const cards = all.flatMap((played, i) => (folders[i] === folder ? [card(played, i + 1)] : []));
+    return `<h2 dir="auto">${escapeHtml(folder || 'Lessons')}</h2>\n<ul>${cards.join('\n')}</ul>`;
+  });
+  return indexPage(title, `<h1 dir="auto">${escapeHtml(title)}</h1>\n${sections.join('\n')}`);
+}
+
+function indexPage(title: string, body: string): string {
   return `<!doctype html>
 <html lang="en">
 <head>
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <link rel="icon" href="data:,">
-<title>Schism: ${all.length} lessons on distributed protocols</title>
+<title>${escapeHtml(title)}</title>
 <style>${STYLE}</style>
 </head>
 <body>
 <main>
-<header>
-<h1>Watch protocols break</h1>
-<p class="lead">${all.length} short runs of distributed protocols. You guess what will happen; then
-you follow every message, and see the state of every node; then you change a rule, and watch
-another outcome.</p>
-${first === undefined ? '' : `<a class="begin" href="${pathOf(first)}">Start with lesson 1 →</a>`}
-</header>
-${sections.join('\n')}
+${body}
 <footer>
 <p>Made with Schism, a deterministic simulator: the same seed gives the same run everywhere. Each
 page runs by itself: no account, no server.</p>
@@ -91,10 +110,10 @@ function card(played: Played, number: number): string {
   const facts = ` · ${lesson.level}${minutes}`;
   const { store } = openStore(played.bytes);
   store?.scan();
-  return `<li><a href="${pathOf(played)}" data-lesson="${escapeHtml(entry.id)}">
+  return `<li><a href="${hrefOf(played)}" data-lesson="${escapeHtml(entry.id)}">
 ${store === null ? '' : thumbnail(store)}
-<h3><span>${number}</span> ${escapeHtml(lesson.title)}</h3>
-<p>${escapeHtml(lesson.question ?? entry.name)}</p>
+<h3 dir="auto"><span>${number}</span> ${escapeHtml(lesson.title)}</h3>
+<p dir="auto">${escapeHtml(lesson.question ?? entry.name)}</p>
 <p class="facts">${escapeHtml(entry.protocol)}${facts}<b hidden> · ✓ done</b></p>
 </a></li>`;
 }

@@ -29,7 +29,7 @@ export function prepareText(
 }
 
 /** The catalogue, including the user's own protocol if the page was built with it. */
-function catalogueIn(text: string): Catalogue | string {
+export function catalogueIn(text: string): Catalogue | string {
   const machine = stateMachineIn(text);
   const name = moduleNamedIn(text) ?? machine;
   if (name === null) return catalogue;

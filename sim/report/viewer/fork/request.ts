@@ -1,5 +1,6 @@
 /** The messages between the page and its worker: plain data that can be posted. */
 import type { TraceEvent, TraceHeader, TraceStart } from '../../../trace/index.ts';
+import type { OutlineBeat } from '../model/outline.ts';
 import type { SceneCut } from '../model/scene.ts';
 import type { Edit, Continuation } from './edit.ts';
 
@@ -75,6 +76,17 @@ export interface Probed {
   readonly cuts: readonly SceneCut[];
 }
 
+/** Asks for the file of a new lesson. */
+export interface LessonRequest {
+  readonly type: 'lesson';
+  readonly text: string;
+  readonly seed: string;
+  readonly beats: readonly OutlineBeat[];
+  /** How the scenario's run must end. Null if the page lacks the code to run it. */
+  readonly ending: { readonly events: number; readonly invariant: string | undefined } | null;
+}
+
+export type LessonAnswer = { readonly type: 'lesson'; readonly text: string } | ForkFailed;
 export type ProbeAnswer = Probed | ForkFailed;
 export type WorkerRequest = ForkRequest | RunRequest;
 export type WorkerAnswer = ForkDone | ForkFailed;

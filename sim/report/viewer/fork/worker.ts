@@ -2,13 +2,14 @@
 import { answerLive } from '../live/answer.ts';
 import type { LiveRequest } from '../live/request.ts';
 import { answer } from './fork.ts';
+import { lessonFile } from './lesson-file.ts';
 import { probe } from './probe.ts';
-import type { ProbeRequest, WorkerRequest } from './request.ts';
+import type { LessonRequest, ProbeRequest, WorkerRequest } from './request.ts';
 
 /** Defined by scripts/build-viewer.mjs. */
 declare const SCHISM_VERSION: string;
 
-type Request = WorkerRequest | ProbeRequest | LiveRequest;
+type Request = WorkerRequest | ProbeRequest | LiveRequest | LessonRequest;
 
 interface Question {
   readonly data: { readonly id: number; readonly request: Request };
@@ -25,6 +26,7 @@ scope.addEventListener('message', ({ data: { id, request } }) => {
 });
 
 function answerTo(request: Request): unknown {
+  if (request.type === 'lesson') return lessonFile(request);
   if (request.type === 'probe') return probe(request);
   if (request.type === 'fork' || request.type === 'run') return answer(request, SCHISM_VERSION);
   return answerLive(request, SCHISM_VERSION);

@@ -1,10 +1,11 @@
 /** The messages between the live page and its worker: plain data that can be posted. */
 import type { Edit } from '../fork/edit.ts';
 import type { ForkDone, ForkFailed } from '../fork/request.ts';
-import type { LiveProtocol, Scene } from '../model/scene.ts';
+import type { Scene } from '../model/scene.ts';
 
 export interface Setup {
-  readonly protocol: LiveProtocol;
+  /** A built-in name, or the path of the user's module. */
+  readonly protocol: string;
   readonly nodes: number;
   /** The rule that is switched off. */
   readonly mutant: string | null;

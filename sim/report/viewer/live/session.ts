@@ -4,11 +4,11 @@
  */
 import { findPending, LONGEST_US, timed, World, type PrefixStep } from '../../../engine/index.ts';
 import type { WrittenStep } from '../../../faults/index.ts';
-import { catalogue } from '../../../load/registry/index.ts';
+import type { Catalogue } from '../../../scenario/index.ts';
 import { loadScenario, prepare, writeYaml, type Prepared } from '../../../scenario/index.ts';
 import { editText } from '../fork/edit.ts';
 import type { Action, Moment, Setup } from './request.ts';
-import { fieldsOf } from './setup.ts';
+import { catalogueOf, fieldsOf } from './setup.ts';
 import { Watch } from './watch.ts';
 
 /** When there are more saved worlds than this, every second one is discarded. */
@@ -31,6 +31,7 @@ interface Saved {
 
 export class Session {
   private readonly setup: Setup;
+  private readonly catalogue: Catalogue;
   private actions: readonly Done[] = [];
   private watch!: Watch; // `restart` sets it.
   private done = 0;
@@ -39,7 +40,8 @@ export class Session {
   private endUs = 0;
 
   /** Throws if the setup is not a valid scenario. */
-  constructor(setup: Setup) {
+  constructor(setup: Setup, catalogue = catalogueOf(setup.protocol)) {
+    this.catalogue = catalogue;
     this.setup = setup;
     this.restart();
   }
@@ -117,7 +119,7 @@ export class Session {
     const actions = this.actions.slice(0, this.done);
     const schedule: WrittenStep[] = [];
     // Releasing a message before it is due moves the clock, so the times come from a replay.
-    const replay = new Session(this.setup);
+    const replay = new Session(this.setup, this.catalogue);
     replay.actions = actions;
     replay.restart();
     const runTo = (toUs: number) => {
@@ -132,7 +134,7 @@ export class Session {
     const endUs = violation === null ? now : now + 1;
     if (endUs > replay.world.now) schedule.push(`run ${endUs - replay.world.now}us`);
     const expect = violation === null ? 'standstill' : 'violates';
-    const fields = fieldsOf(this.setup, byzantineIn(actions));
+    const fields = fieldsOf(this.setup, byzantineIn(actions), this.catalogue);
     return writeYaml({ ...fields, schedule, after_schedule: 'stop', expect });
   }
 
@@ -144,7 +146,8 @@ export class Session {
   }
 
   private prepared(byzantine: readonly string[], schedule: readonly WrittenStep[]): Prepared {
-    const text = writeYaml({ ...fieldsOf(this.setup, byzantine), schedule });
+    const { catalogue } = this;
+    const text = writeYaml({ ...fieldsOf(this.setup, byzantine, catalogue), schedule });
     const loaded = loadScenario(text, { file: 'live.yaml', catalogue });
     if (!loaded.ok) throw new Error(loaded.problems.map(({ message }) => message).join('; '));
     // A history would grow without end, and no lamp reads it.

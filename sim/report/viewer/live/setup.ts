@@ -1,25 +1,54 @@
 /** The scenario of a live cluster, and the rules that a teacher can switch off in it. */
+import { isEventual } from '../../../engine/index.ts';
 import { catalogue } from '../../../load/registry/index.ts';
-import type { MutantEntry } from '../../../scenario/index.ts';
-import { lampIds, type LiveProtocol } from '../model/scene.ts';
+import { writeYaml, type Catalogue, type MutantEntry } from '../../../scenario/index.ts';
+import { catalogueIn } from '../fork/engine.ts';
+import { lampIds, liveProtocols } from '../model/scene.ts';
+import { isPaperProtocol } from './protocols.ts';
 import type { Breakable, Setup } from './request.ts';
 
 export const LATENCY_MS = 15;
 
 /** Short timeouts keep a class from waiting, and snapshots keep the memory level. */
-const options: Readonly<Record<LiveProtocol, object>> = {
+const options: Readonly<Record<string, object>> = {
   raft: { election_timeout_ms: [120, 240], heartbeat_ms: 60, snapshot_threshold: 32 },
   'multi-paxos': { election_timeout_ms: [120, 240], heartbeat_ms: 60, snapshot_threshold: 32 },
-  pbft: {},
 };
+
+/** With the user's module that `protocol` names, if any. Throws if the page lacks it. */
+export function catalogueOf(protocol: string): Catalogue {
+  const known = catalogueIn(writeYaml({ protocol }));
+  if (typeof known === 'string') throw new Error(known);
+  return known;
+}
+
+/**
+ * The safety invariants. Of those that a user's module inherits from a built-in protocol, only the
+ * paper's have a lamp.
+ */
+export function lampsOf(protocol: string, known = catalogueOf(protocol)): string[] {
+  if (isPaperProtocol(protocol)) return lampIds(protocol);
+  const entry = known.protocols.get(protocol);
+  const stated = liveProtocols.flatMap(lampIds);
+  const auxiliary = liveProtocols
+    .flatMap((name) => catalogue.protocols.get(name)?.invariants ?? [])
+    .map(({ id }) => id)
+    .filter((id) => !stated.includes(id));
+  const omitted = new Set([...auxiliary, ...(entry?.waives?.({}) ?? [])]);
+  return (entry?.invariants ?? [])
+    .filter((one) => !isEventual(one) && !omitted.has(one.id))
+    .map(({ id }) => id);
+}
 
 /** The fields of the scenario, without a schedule. */
 export function fieldsOf(
   { protocol, nodes, mutant, hasClient }: Setup,
   byzantine: readonly string[],
+  known: Catalogue,
 ): Record<string, unknown> {
   const arrivals = { kind: 'closed', pause_min: '100ms', pause_max: '200ms' };
-  const workload = { clients: 1, operations: { kind: 'register', reads: 0 }, arrivals };
+  const operations = known.protocols.get(protocol)?.operations ?? { kind: 'register', reads: 0 };
+  const workload = { clients: 1, operations, arrivals };
   // A full batch would carry the new leader's entry too, and hide bugs such as Figure 8.
   const single = protocol === 'raft' && mutant !== null ? { max_entries: 1 } : {};
   return {
@@ -35,7 +64,7 @@ export function fieldsOf(
     max_events: 1_000_000_000,
     seed: 1,
     mutants: mutant === null ? [] : [mutant],
-    invariants: lampIds(protocol),
+    invariants: lampsOf(protocol, known),
   };
 }
 
@@ -43,9 +72,9 @@ export function fieldsOf(
 const BY_HAND = new Set(['crash', 'reorder', 'partition', 'loss', 'duplicate', 'liar', 'backup']);
 
 /** The mutants that the stage's controls can expose to one of its lamps. */
-export function mutantsOf(protocol: LiveProtocol): MutantEntry[] {
-  const lamps = lampIds(protocol);
-  return (catalogue.protocols.get(protocol)?.mutants ?? []).filter(
+export function mutantsOf(protocol: string): MutantEntry[] {
+  const lamps = lampsOf(protocol);
+  return (catalogueOf(protocol).protocols.get(protocol)?.mutants ?? []).filter(
     ({ control, needs, violates }) =>
       !control &&
       needs.every((need) => BY_HAND.has(need)) &&
@@ -53,5 +82,5 @@ export function mutantsOf(protocol: LiveProtocol): MutantEntry[] {
   );
 }
 
-export const breakableIn = (protocol: LiveProtocol): Breakable[] =>
+export const breakableIn = (protocol: string): Breakable[] =>
   mutantsOf(protocol).map(({ id, description, minNodes }) => ({ id, description, minNodes }));

@@ -1,11 +1,12 @@
 /** "Show me": searches for a run in which a mutant turns a lamp red, and shrinks it. */
 import { runPrefix, timed, World } from '../../../engine/index.ts';
-import { catalogue, mutantScenario, scriptScenario } from '../../../load/registry/index.ts';
+import { mutantScenario, scriptScenario } from '../../../load/registry/index.ts';
 import {
   loadScenario,
   mayLie,
   prepare,
   writeYaml,
+  type Catalogue,
   type MutantEntry,
   type Scenario,
 } from '../../../scenario/index.ts';
@@ -24,17 +25,12 @@ import {
   variantOf,
   worldsOf,
 } from '../../../search/shrink/index.ts';
-import { lampIds, type LiveProtocol } from '../model/scene.ts';
 import type { Setup } from './request.ts';
-import { mutantsOf } from './setup.ts';
+import { catalogueOf, lampsOf, mutantsOf } from './setup.ts';
 import { storedHarm } from './stored.ts';
 
 /** A class does not wait for longer than these take: some seconds each. */
-const MOST_RUNS: Readonly<Record<LiveProtocol, number>> = {
-  raft: 4 * BLOCK,
-  'multi-paxos': 4 * BLOCK,
-  pbft: BLOCK / 4,
-};
+const mostRuns = (protocol: string): number => (protocol === 'pbft' ? BLOCK / 4 : 4 * BLOCK);
 const SHRINK_EVENTS = 200_000;
 const RUNS_A_SLICE = 32;
 /** A shrink cannot remove a detour that its run depends on, but another run may lack it. */
@@ -61,18 +57,23 @@ interface Shortened {
 /** Searches in the smallest cluster that can show the bug. Yields the number of runs so far. */
 export function* failureOf({ protocol, mutant: id }: Setup): Generator<number, Failure, void> {
   const mutant = mutantsOf(protocol).find((one) => one.id === id);
+  const catalogue = catalogueOf(protocol);
   const entry = catalogue.protocols.get(protocol);
   if (mutant === undefined || entry === undefined) throw new Error('No rule is switched off.');
   const text = writeYaml({
     ...mutantScenario(mutant, entry),
     ...expecting(mutant, harmIn(protocol)),
   });
-  const searched = yield* searchOf(text, MOST_RUNS[protocol]);
+  const searched = yield* searchOf(text, mostRuns(protocol), catalogue);
   return searched.isFound ? searched : { ...searched, ...storedFailureOf(protocol, mutant) };
 }
 
-const harmIn = (protocol: LiveProtocol): string[] =>
-  lampIds(protocol).filter((id) => HARM.test(id));
+/** If a user's protocol has none of these lamps, any of its own counts. */
+function harmIn(protocol: string): string[] {
+  const lamps = lampsOf(protocol);
+  const harm = lamps.filter((id) => HARM.test(id));
+  return harm.length > 0 ? harm : lamps;
+}
 
 const expecting = ({ description }: MutantEntry, invariants: readonly string[]): object => ({
   name: description,
@@ -82,33 +83,40 @@ const expecting = ({ description }: MutantEntry, invariants: readonly string[]):
 
 /** It runs on to the harm if its schedule does, and otherwise ends at the first red lamp. */
 export function storedFailureOf(
-  protocol: LiveProtocol,
+  protocol: string,
   mutant: MutantEntry,
 ): Pick<Failure, 'text' | 'seed'> {
   const script = storedHarm[mutant.id] ?? mutant.script;
   const seed = String(script?.seed ?? 1);
   if (script === undefined) return { text: null, seed };
-  const texts = [harmIn(protocol), lampIds(protocol)].map((invariants) =>
-    writeYaml({ ...scriptScenario({ ...mutant, script }), ...expecting(mutant, invariants) }),
+  const texts = [harmIn(protocol), lampsOf(protocol)].map((invariants) =>
+    writeYaml({
+      ...scriptScenario({ ...mutant, protocol, script }),
+      ...expecting(mutant, invariants),
+    }),
   );
-  return { text: texts.find((text) => fails(text, seed)) ?? null, seed };
+  return { text: texts.find((text) => fails(text, seed, catalogueOf(protocol))) ?? null, seed };
 }
 
-function scenarioOf(text: string): Scenario {
+function scenarioOf(text: string, catalogue: Catalogue): Scenario {
   const loaded = loadScenario(text, { file: 'show-me.yaml', catalogue });
   if (!loaded.ok) throw new Error(loaded.problems.map(({ message }) => message).join('; '));
   return loaded.scenario;
 }
 
-function fails(text: string, seed: string): boolean {
-  const { world: config, prefix } = prepare(scenarioOf(text), { seed, catalogue });
+function fails(text: string, seed: string, catalogue: Catalogue): boolean {
+  const { world: config, prefix } = prepare(scenarioOf(text, catalogue), { seed, catalogue });
   const world = new World(config, timed);
   runPrefix(world, prefix);
   return world.violation !== null;
 }
 
-function* searchOf(text: string, most: number): Generator<number, Failure, void> {
-  const scenario = scenarioOf(text);
+function* searchOf(
+  text: string,
+  most: number,
+  catalogue: Catalogue,
+): Generator<number, Failure, void> {
+  const scenario = scenarioOf(text, catalogue);
   const configOf = (seed: string) => prepare(scenario, { seed, catalogue }).world;
   const search: Search = {
     makeWorld: (seed, strategy) => new World(configOf(seed), strategy ?? timed),

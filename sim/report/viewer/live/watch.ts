@@ -1,10 +1,11 @@
 /** Reads scenes from a running world. It remembers what the world does not: when things left. */
 import { contentWords, eventIdentity, EventKind, eventStem } from '../../../engine/index.ts';
+import type { Panel } from '../../../engine/index.ts';
 import type { LogEvent, Observer, PendingEvent, SendRecord, World } from '../../../engine/index.ts';
 import { own, verdictsOf, type TracedNode } from '../../../trace/index.ts';
 import { cutsOf } from '../fork/probe.ts';
 import { stateOnDisk } from '../model/grid.ts';
-import { panelOf } from '../model/panels.ts';
+import { panelFor } from '../model/panel.ts';
 import { valueAt } from '../model/projection.ts';
 import { carriedBy, isElectionTimer, MOST_MESSAGES, nodesOf } from '../model/scene.ts';
 import type { Scene, SceneMessage, SceneNode } from '../model/scene.ts';
@@ -28,10 +29,12 @@ export class Watch implements Observer {
   private forgery: string | null = null;
   /** Plain copies of the nodes that have not changed since the last scene. */
   private readonly copies = new Map<number, TracedNode>();
+  private readonly panel: Panel;
   private readonly initial: readonly unknown[];
 
   constructor(world: World, initial: unknown[] = world.nodes.map(({ state }) => own(state))) {
     this.world = world;
+    this.panel = panelFor(world.protocol.name);
     this.initial = initial;
     world.observer = this;
   }
@@ -77,8 +80,7 @@ export class Watch implements Observer {
   }
 
   scene(byzantine: readonly string[]): Scene {
-    const { world } = this;
-    const panel = panelOf(world.protocol.name);
+    const { world, panel } = this;
     const cluster = world.nodes.map(({ index, status, incarnation, state, disk }) => {
       const read = () =>
         status === 'down' ? stateOnDisk(panel, this.initial[index], own(disk.content)) : own(state);
@@ -134,10 +136,14 @@ export class Watch implements Observer {
     };
   }
 
+  /** The election timer. For a protocol that has none, the timer that is due first. */
   private timer(node: number): SceneNode['timer'] {
-    const { nodes, now } = this.world;
+    const { nodes, now, protocol } = this.world;
+    const elects = Object.keys(protocol.onTimer).some((name) => isElectionTimer({ name }));
     const timers = [...(nodes[node]?.timers.values() ?? [])];
-    const timer = timers.find((one) => one.armed && isElectionTimer(one));
+    const [timer] = timers
+      .filter((one) => one.armed && (!elects || isElectionTimer(one)))
+      .toSorted((a, b) => a.deadline - b.deadline);
     if (timer === undefined) return null;
     const rate = 1 / Math.max(1, timer.deadline - (this.causes.get(timer.cause)?.at ?? 0));
     return { name: timer.name, left: (timer.deadline - now) * rate, rate };

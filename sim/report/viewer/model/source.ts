@@ -1,6 +1,5 @@
 /** The data that a page shows. It is embedded by the command line or fetched from the server. */
 import type { PlayedLesson } from './lesson.ts';
-import type { LiveProtocol } from './scene.ts';
 
 export interface PageTrace {
   /** The file's name without folders. */
@@ -38,8 +37,8 @@ export interface PageSource {
   readonly replay?: string;
   /** The URL of the server-sent events that announce changed files. */
   readonly events?: string;
-  /** The page runs a live cluster of this protocol. */
-  readonly live?: LiveProtocol;
+  /** The page runs a live cluster of this protocol, or of the module in `own`. */
+  readonly live?: string;
   /** The secret with which the page may ask its server to fork a run of programs. */
   readonly forkToken?: string;
   readonly lesson?: PlayedLesson;

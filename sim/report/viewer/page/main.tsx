@@ -13,7 +13,7 @@ import {
 } from './app-state.ts';
 import { begin } from './lesson-state.ts';
 import type { TracePane } from './pane.ts';
-import { usualSize } from './stage/live-setup.tsx';
+import { usualSetup } from '../live/protocols.ts';
 import { begin as beginLive } from './stage/live-state.ts';
 import { openStage } from './stage/playhead.ts';
 import { story } from './story.tsx';
@@ -84,8 +84,7 @@ await load(given);
 if (given.lesson === undefined) restoreFromUrl();
 else begin(given.lesson);
 if (given.lesson !== undefined) openStage();
-if (given.live !== undefined)
-  await beginLive({ protocol: given.live, nodes: usualSize(given.live) });
+if (given.live !== undefined) await beginLive(usualSetup(given.live));
 keepUrlUpdated();
 const root = document.getElementById('app');
 if (root !== null) render(<App />, root);

@@ -7,6 +7,8 @@ import { source } from './app-state.ts';
 import type {
   ProbeAnswer,
   ForkRequest,
+  LessonAnswer,
+  LessonRequest,
   ProbeRequest,
   WorkerAnswer,
   WorkerRequest,
@@ -15,7 +17,7 @@ import type {
 /** The worker's script; defined by scripts/build-viewer.mjs. */
 declare const SCHISM_WORKER: string;
 
-type Answer = WorkerAnswer | ProbeAnswer | LiveAnswer;
+type Answer = WorkerAnswer | ProbeAnswer | LiveAnswer | LessonAnswer;
 
 let worker: Worker | null = null;
 let next = 0;
@@ -24,7 +26,10 @@ const waiting = new Map<number, (answer: Answer) => void>();
 export function ask(request: WorkerRequest): Promise<WorkerAnswer>;
 export function ask(request: ProbeRequest): Promise<ProbeAnswer>;
 export function ask(request: LiveRequest): Promise<LiveAnswer>;
-export function ask(request: WorkerRequest | ProbeRequest | LiveRequest): Promise<Answer> {
+export function ask(request: LessonRequest): Promise<LessonAnswer>;
+export function ask(
+  request: WorkerRequest | ProbeRequest | LiveRequest | LessonRequest,
+): Promise<Answer> {
   worker ??= start();
   const id = next++;
   return new Promise((resolve) => {

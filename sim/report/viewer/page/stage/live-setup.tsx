@@ -1,24 +1,23 @@
 /** The setup of a live cluster: its protocol, its size, and the rule that is switched off. */
-import { liveProtocols, type LiveProtocol } from '../../model/scene.ts';
+import { usualSetup } from '../../live/protocols.ts';
+import { liveProtocols } from '../../model/scene.ts';
+import { source } from '../app-state.ts';
 import { Keyed } from './action-bar.tsx';
 import { begin, breakable, isSearching, remark, setup, showMe } from './live-state.ts';
 
-const NAMES: Readonly<Record<LiveProtocol, string>> = {
+const NAMES: Readonly<Record<string, string>> = {
   raft: 'Raft',
   'multi-paxos': 'Multi-Paxos',
   pbft: 'PBFT',
 };
 const SIZES = [3, 4, 5, 6, 7];
 
-/** PBFT tolerates one Byzantine node from four nodes on. */
-export const usualSize = (protocol: LiveProtocol): number => (protocol === 'pbft' ? 4 : 5);
-
 export function LiveSetup() {
   const { protocol, nodes, mutant, hasClient } = setup.value;
   const leastFor = (id: string | null) =>
     breakable.value.find((one) => one.id === id)?.minNodes ?? 0;
-  const chooseProtocol = (name: LiveProtocol) =>
-    void begin({ protocol: name, nodes: usualSize(name), mutant: null });
+  const protocols = new Set([...liveProtocols, source.value.live ?? protocol]);
+  const chooseProtocol = (name: string) => void begin({ ...usualSetup(name), hasClient });
   const chooseRule = (id: string) =>
     void begin({ mutant: id === '' ? null : id, nodes: Math.max(nodes, leastFor(id)) });
   const stop = () => void ([isSearching.value, remark.value] = [false, '']);
@@ -28,11 +27,11 @@ export function LiveSetup() {
       <select
         aria-label="protocol"
         value={protocol}
-        onChange={({ currentTarget }) => chooseProtocol(currentTarget.value as LiveProtocol)}
+        onChange={({ currentTarget }) => chooseProtocol(currentTarget.value)}
       >
-        {liveProtocols.map((name) => (
+        {[...protocols].map((name) => (
           <option key={name} value={name}>
-            {NAMES[name]}
+            {NAMES[name] ?? name.slice(name.lastIndexOf('/') + 1)}
           </option>
         ))}
       </select>
@@ -55,22 +54,26 @@ export function LiveSetup() {
         />{' '}
         a client
       </label>
-      <select
-        class="rule"
-        aria-label="break it"
-        value={mutant ?? ''}
-        onChange={({ currentTarget }) => chooseRule(currentTarget.value)}
-      >
-        <option value="">Break it: switch off a rule …</option>
-        {breakable.value.map(({ id, description }) => (
-          <option key={id} value={id}>
-            {description}
-          </option>
-        ))}
-      </select>
-      <Keyed keyName="f" run={isSearching.value ? stop : showMe} isOff={mutant === null}>
-        {isSearching.value ? 'stop' : 'show me'}
-      </Keyed>
+      {breakable.value.length > 0 && (
+        <>
+          <select
+            class="rule"
+            aria-label="break it"
+            value={mutant ?? ''}
+            onChange={({ currentTarget }) => chooseRule(currentTarget.value)}
+          >
+            <option value="">Break it: switch off a rule …</option>
+            {breakable.value.map(({ id, description }) => (
+              <option key={id} value={id}>
+                {description}
+              </option>
+            ))}
+          </select>
+          <Keyed keyName="f" run={isSearching.value ? stop : showMe} isOff={mutant === null}>
+            {isSearching.value ? 'stop' : 'show me'}
+          </Keyed>
+        </>
+      )}
     </>
   );
 }

@@ -1,0 +1,99 @@
+/** Finds the lessons that `--lessons` names: a teacher's file or folder, or a shipped lesson. */
+import { readdirSync } from 'node:fs';
+import { basename, dirname, join, relative, resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { lessonEntry, lessonsIn, type LessonEntry } from '../../report/viewer/index.ts';
+import { hint } from '../../scenario/index.ts';
+import { packageRoot } from '../../support/package/index.ts';
+import { printable } from '../../support/values/index.ts';
+import { inputErrorOf, openEach, scenarioText, type Attempt } from '../input/index.ts';
+import { codeOf, isFile, isFolder, UsageError, type Session } from '../terminal/index.ts';
+
+export interface FoundLessons {
+  readonly entries: readonly LessonEntry[];
+  /** The name of the folder; null for a single lesson. */
+  readonly folder: string | null;
+}
+
+const ENDINGS = ['', '.yaml', '.yml'];
+const YAML = /\.ya?ml$/i;
+/** A file with a syntax error must be reported too, so this does not parse it. */
+const LESSON_KEY = /^(?:[^#\n]*[{,])?[ \t]*["']?lesson["']? *:/m;
+const FORMER_IDS = new Map([['raft/figure-8', 'lessons/figure-8']]);
+
+export const shippedLessons = (): Promise<LessonEntry[]> =>
+  lessonsIn(fileURLToPath(new URL('scenarios', packageRoot())));
+
+/** What is on the disk comes before a shipped lesson of the same name. */
+export async function findLessons(name: string, session: Session): Promise<FoundLessons> {
+  if (isFolder(name)) {
+    const entries = await openLessons(lessonFiles(name, session), name, session);
+    return { entries, folder: basename(resolve(name)) };
+  }
+  const file = ENDINGS.map((ending) => name + ending).find((path) => isFile(path));
+  if (file === undefined) return { entries: [await shippedLesson(name)], folder: null };
+  return { entries: await openLessons([file], dirname(file), session), folder: null };
+}
+
+async function shippedLesson(name: string): Promise<LessonEntry> {
+  const all = await shippedLessons();
+  // The folder of an id is optional.
+  const ids = all.map(({ id }) => (name.includes('/') ? id : basename(id)));
+  const entry = all[ids.indexOf(FORMER_IDS.get(name) ?? name)];
+  if (entry !== undefined) return entry;
+  const advice = YAML.test(name) ? '' : hint(name, ids, 'the shipped lessons are');
+  throw new UsageError(
+    `there is no lesson "${printable(name)}", and no such file or folder${advice}`,
+  );
+}
+
+function lessonFiles(folder: string, session: Session): string[] {
+  const all = yamlFiles(folder);
+  const files = all.filter((file) => LESSON_KEY.test(scenarioText(file, session)));
+  if (files.length === 0) {
+    throw new UsageError(`${printable(folder)}: no .yaml file in this folder has a "lesson"`);
+  }
+  for (const file of all) {
+    if (!files.includes(file)) session.io.note(`${printable(file)}: skipped, it has no "lesson"\n`);
+  }
+  return files;
+}
+
+/** In the order of their names, with 2 before 10. */
+function yamlFiles(folder: string): string[] {
+  return itemsIn(folder)
+    .filter(({ name }) => !name.startsWith('.') && name !== 'node_modules')
+    .toSorted((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }))
+    .flatMap((item) => {
+      const path = join(folder, item.name);
+      if (item.isDirectory()) return yamlFiles(path);
+      return YAML.test(path) ? [path] : [];
+    });
+}
+
+function itemsIn(folder: string) {
+  try {
+    return readdirSync(folder, { withFileTypes: true });
+  } catch (error) {
+    throw new UsageError(`cannot read the folder ${printable(folder)}: ${codeOf(error)}`);
+  }
+}
+
+async function openLessons(files: readonly string[], folder: string, session: Session) {
+  const entries: LessonEntry[] = [];
+  const failed: Attempt[] = [];
+  for (const attempt of await openEach(files, session)) {
+    if (!('open' in attempt)) {
+      failed.push(attempt);
+      continue;
+    }
+    const { file, open } = attempt;
+    const path = relative(dirname(resolve(folder)), file).replaceAll('\\', '/');
+    const entry = lessonEntry(path.replace(YAML, ''), file, open);
+    const refusal = `${printable(file)}: it has no "lesson"; add one with title, level and beats`;
+    if (entry === null) failed.push({ file, refusal });
+    else entries.push(entry);
+  }
+  if (failed.length > 0) throw inputErrorOf(failed);
+  return entries;
+}

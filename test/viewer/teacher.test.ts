@@ -1,0 +1,57 @@
+/** `view` with a teacher's files: it opens the one that is named, and reports its mistakes. */
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { lessonFile } from '../../sim/report/viewer/fork/lesson-file.ts';
+import { cli } from '../cli/harness.ts';
+import { slow } from '../helpers/slow.ts';
+import { election, writeFiles } from './teacher.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'schism-teacher-'));
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+const at = (name: string) => join(folder, name);
+const view = (name: string, html: string) => cli(['view', '--lessons', name, '--html', at(html)]);
+
+slow('a path never means a shipped lesson, and former ids still do', async () => {
+  writeFiles(folder, { 'mine/split-vote.yaml': election });
+  expect((await view(at('mine/split-vote'), 'own.html')).code).toBe(0);
+  expect(readFileSync(at('own.html'), 'utf8').includes('Die erste Wahl')).toBe(true);
+  expect((await view('mine/figure-8', 'none.html')).err).toContain('no such file or folder');
+  expect((await view('raft/figure-8', 'ours.html')).code).toBe(0);
+  expect((await view(at('mine/split-vote'), 'mine/split-vote.yaml')).err).toContain('reads it');
+  expect((await view(at('mine'), 'one.html')).err).toContain('name a folder');
+});
+
+slow('the mistakes of all lessons are reported at once, and nothing is written', async () => {
+  writeFiles(folder, {
+    'wrong/a-b.yaml': election.replace('event 0', 'event 99'),
+    'wrong/a/b.yaml': election.replace('n1<-n2', 'n1<-n3'),
+    'wrong/c.yml': `${election}  try: [{ say: more, replace: 'nodes: 4' }]\n`,
+  });
+  const { code, err } = await view(at('wrong'), 'pages');
+  expect([code, existsSync(at('pages'))]).toEqual([2, false]);
+  expect(err).toMatch(/a-b\.yaml:15:.*this never happens/);
+  expect(err).toContain('a/b.yaml:9:');
+  expect(err).toMatch(/c\.yml:20:.*does not contain this text/);
+  expect(err).toContain('would both become wrong-a-b.html');
+});
+
+slow('a module that cannot run live is refused', async () => {
+  writeFiles(folder, { 'empty.mjs': 'export const one = 1;' });
+  const { code, err } = await cli(['view', '--live', at('empty.mjs'), '--html', at('live.html')]);
+  expect([code, err]).toEqual([2, expect.stringContaining('exports neither "protocol"')]);
+});
+
+test('a run that its scenario does not repeat is not saved as a lesson', () => {
+  const saved = (events: number) =>
+    lessonFile({
+      type: 'lesson',
+      text: election,
+      seed: '1',
+      beats: [],
+      ending: { events, invariant: undefined },
+    });
+  expect([saved(3).type, saved(4).type]).toEqual(['lesson', 'failed']);
+});
