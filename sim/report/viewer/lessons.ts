@@ -8,6 +8,7 @@ import { packageVersion } from '../../support/package/index.ts';
 import { formatProblems, parseCondition, type Scenario } from '../../scenario/index.ts';
 import { moduleNamedIn, stateMachineIn } from '../../scenario/index.ts';
 import { joinParts, runScenario, type RunObserver } from '../../trace/index.ts';
+import { challengeOf } from './model/challenge.ts';
 import type { PlayedLesson } from './model/lesson.ts';
 import { ownScript, type OwnScript } from './own-script.ts';
 
@@ -128,6 +129,8 @@ export async function play(entry: LessonEntry): Promise<Played> {
     try: lesson.try.map(({ say, replace = null, by = '', shows = null }) => {
       return { say, replace, by, shows };
     }),
+    challenge: challengeOf(scenario),
+    diagram: lesson.diagram === true,
     source: lesson.source,
   };
   const module = moduleNamedIn(text) ?? stateMachineIn(text);

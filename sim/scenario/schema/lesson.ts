@@ -50,6 +50,7 @@ export const lesson = z
       .optional()
       .describe('Which choice is right, counted from 1; needs `choices`.'),
     hint: prose.optional().describe('A hint for the question.'),
+    diagram: z.boolean().optional().describe('Whether the message diagram stands beside the ring.'),
     beats: z.array(beat).default([]).describe('The narration, in order.'),
     try: z
       .array(attempt)

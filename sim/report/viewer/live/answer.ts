@@ -1,7 +1,9 @@
 /** The worker's side of the live page. It holds one session. */
 import { rewritten } from '../fork/engine.ts';
 import { answer } from '../fork/fork.ts';
-import type { LiveAnswer, LiveRequest } from './request.ts';
+import { parseLink } from './parse-link.ts';
+import { replay } from './replay.ts';
+import { seedOf, type LiveAnswer, type LiveRequest } from './request.ts';
 import { Session } from './session.ts';
 import { breakableIn } from './setup.ts';
 import { failureOf } from './show-me.ts';
@@ -36,13 +38,19 @@ function perform(request: LiveRequest, version: string): LiveAnswer {
     if (shortest.type === 'failed') return shortest;
     return correct.type === 'failed' ? correct : { ...searched, shortest, correct };
   }
+  if (request.type === 'parse') {
+    const link = parseLink(request.address);
+    return typeof link === 'string' ? { type: 'failed', problem: link } : { type: 'link', link };
+  }
   if (request.type === 'begin') {
-    session = new Session(request.setup);
-    session.skipFirstWait();
+    const begun = new Session(request.setup);
+    if (request.recording === undefined) begun.skipFirstWait();
+    else replay(begun, request.recording);
+    session = begun;
     return { ...session.moment(), breakable: breakableIn(request.setup.protocol) };
   }
   if (session === null) throw new Error('No cluster is running.');
-  if (request.type === 'save') return run(session.scenario(), 'live.yaml', '1');
+  if (request.type === 'save') return run(session.scenario(), 'live.yaml', seedOf(session.setup));
   if (request.type === 'go') session.go(request.toUs);
   else for (const action of request.actions) session.act(action);
   return session.moment();

@@ -1,7 +1,9 @@
 /** The messages between the live page and its worker: plain data that can be posted. */
 import type { Edit } from '../fork/edit.ts';
 import type { ForkDone, ForkFailed } from '../fork/request.ts';
+import type { Recording, TimedAction } from '../model/challenge.ts';
 import type { Scene } from '../model/scene.ts';
+import type { Link } from './link.ts';
 
 export interface Setup {
   /** A built-in name, or the path of the user's module. */
@@ -11,7 +13,12 @@ export interface Setup {
   readonly mutant: string | null;
   /** Whether a client keeps writing. */
   readonly hasClient: boolean;
+  readonly seed?: string;
+  /** If set, this is the only invariant. */
+  readonly goal?: string;
 }
+
+export const seedOf = ({ seed = '1' }: Setup): string => seed;
 
 export interface Breakable {
   readonly id: string;
@@ -26,7 +33,8 @@ export type Action =
   | { readonly type: 'byzantine'; readonly node: string };
 
 export type LiveRequest =
-  | { readonly type: 'begin'; readonly setup: Setup }
+  | { readonly type: 'begin'; readonly setup: Setup; readonly recording?: Recording }
+  | { readonly type: 'parse'; readonly address: string }
   /** Goes forwards or back to a time, in microseconds. */
   | { readonly type: 'go'; readonly toUs: number }
   | { readonly type: 'act'; readonly actions: readonly Action[] }
@@ -43,6 +51,8 @@ export interface Moment {
   readonly endUs: number;
   /** The times of the latest actions. */
   readonly marks: readonly number[];
+  /** The actions up to now. */
+  readonly past: readonly TimedAction[];
   /** Only in the answer to `begin`. */
   readonly breakable?: readonly Breakable[];
 }
@@ -58,4 +68,9 @@ interface Searched {
   readonly isFound?: boolean;
 }
 
-export type LiveAnswer = Moment | Searched | ForkDone | ForkFailed;
+interface Parsed {
+  readonly type: 'link';
+  readonly link: Link;
+}
+
+export type LiveAnswer = Moment | Parsed | Searched | ForkDone | ForkFailed;

@@ -7,7 +7,7 @@ import type { WrittenStep } from '../../../faults/index.ts';
 import type { Catalogue } from '../../../scenario/index.ts';
 import { loadScenario, prepare, writeYaml, type Prepared } from '../../../scenario/index.ts';
 import { editText } from '../fork/edit.ts';
-import type { Action, Moment, Setup } from './request.ts';
+import { seedOf, type Action, type Moment, type Setup } from './request.ts';
 import { catalogueOf, fieldsOf } from './setup.ts';
 import { Watch } from './watch.ts';
 
@@ -30,7 +30,7 @@ interface Saved {
 }
 
 export class Session {
-  private readonly setup: Setup;
+  readonly setup: Setup;
   private readonly catalogue: Catalogue;
   private actions: readonly Done[] = [];
   private watch!: Watch; // `restart` sets it.
@@ -109,6 +109,7 @@ export class Session {
       nextUs: Math.min(world.nextTime(), actions[done]?.atUs ?? Infinity),
       endUs,
       marks: actions.slice(-MOST_MARKS).map(({ atUs }) => atUs),
+      past: actions.slice(0, done).map(({ atUs, action }) => ({ atUs, action })),
     };
   }
 
@@ -151,7 +152,7 @@ export class Session {
     const loaded = loadScenario(text, { file: 'live.yaml', catalogue });
     if (!loaded.ok) throw new Error(loaded.problems.map(({ message }) => message).join('; '));
     // A history would grow without end, and no lamp reads it.
-    return prepare(loaded.scenario, { seed: '1', catalogue, history: null });
+    return prepare(loaded.scenario, { seed: seedOf(this.setup), catalogue, history: null });
   }
 
   /** A schedule names a message by its content, and means the oldest of equal ones. */

@@ -42,7 +42,7 @@ export function lampsOf(protocol: string, known = catalogueOf(protocol)): string
 
 /** The fields of the scenario, without a schedule. */
 export function fieldsOf(
-  { protocol, nodes, mutant, hasClient }: Setup,
+  { protocol, nodes, mutant, hasClient, seed, goal }: Setup,
   byzantine: readonly string[],
   known: Catalogue,
 ): Record<string, unknown> {
@@ -62,9 +62,9 @@ export function fieldsOf(
     ...(hasClient && { workload }),
     duration: '2h',
     max_events: 1_000_000_000,
-    seed: 1,
+    seed: seed ?? 1,
     mutants: mutant === null ? [] : [mutant],
-    invariants: lampsOf(protocol, known),
+    invariants: goal ? [goal] : lampsOf(protocol, known),
   };
 }
 

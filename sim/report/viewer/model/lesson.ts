@@ -1,4 +1,5 @@
 /** A lesson as the page plays it, with the event of each beat already resolved. */
+import type { Challenge } from './challenge.ts';
 
 interface PlayedBeat {
   /** The event at which the beat's condition first holds, or null if it never does. */
@@ -32,6 +33,9 @@ export interface PlayedLesson {
   readonly hint: string | null;
   readonly beats: readonly PlayedBeat[];
   readonly try: readonly Attempt[];
+  readonly challenge: Challenge | null;
+  /** Whether the message diagram stands beside the ring. */
+  readonly diagram: boolean;
   readonly source: readonly string[];
 }
 

@@ -1,6 +1,8 @@
 /** The view's position, stored in the URL fragment: `#step=61&node=n1&slice=1&q=…`. */
 
 export interface Place {
+  /** The beat of a lesson, from 1. Several beats can share a step. */
+  readonly beat?: number;
   readonly step?: number;
   readonly node?: string;
   /** Events that did not cause the violation are dimmed (1) or hidden (2). */
@@ -14,6 +16,8 @@ export function parseHash(hash: string): Place {
   const step = fields.get('step');
   const place: { -readonly [K in keyof Place]: Place[K] } = {};
   if (step !== null && /^-?\d+$/.test(step)) place.step = Number(step);
+  const beat = fields.get('beat');
+  if (beat !== null && /^\d+$/.test(beat)) place.beat = Number(beat);
   const node = fields.get('node');
   if (node !== null) place.node = node;
   const slice = fields.get('slice');
@@ -25,8 +29,9 @@ export function parseHash(hash: string): Place {
   return place;
 }
 
-export function formatHash({ step, node, slice, filter, tab }: Place): string {
+export function formatHash({ beat, step, node, slice, filter, tab }: Place): string {
   const fields = new URLSearchParams();
+  if (beat !== undefined) fields.set('beat', String(beat));
   if (step !== undefined) fields.set('step', String(step));
   if (node !== undefined && node !== '') fields.set('node', node);
   if (slice !== undefined && slice > 0) fields.set('slice', String(slice));

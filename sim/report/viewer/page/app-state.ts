@@ -2,10 +2,9 @@
 import { batch, computed, effect, signal, untracked, type Signal } from '@preact/signals';
 import { align, follow, type Alignment } from '../model/align.ts';
 import type { PlayedLesson } from '../model/lesson.ts';
-import { formatHash, parseHash } from '../model/permalink.ts';
 import type { PageSource, PageTrace } from '../model/source.ts';
 import { openStore } from '../model/store.ts';
-import { filterText, TracePane, unrelatedEvents } from './pane.ts';
+import { TracePane } from './pane.ts';
 import { reducedMotion } from './theme.ts';
 
 export const tabs = ['step', 'state', 'why', 'pending', 'clients', 'fork', 'scenario'] as const;
@@ -143,38 +142,4 @@ export function goRows(rows: number): void {
 
 export function showNotice(text: string): void {
   notice.value = text;
-}
-
-/** Restores the view from the URL fragment. */
-export function restoreFromUrl(): void {
-  const place = parseHash(location.hash);
-  batch(() => {
-    if (place.filter !== undefined) filterText.value = place.filter;
-    if (place.slice !== undefined) unrelatedEvents.value = place.slice;
-    if (place.node !== undefined) node.value = place.node;
-    const named = tabs.find((one) => one === place.tab);
-    if (named !== undefined) tab.value = named;
-    if (place.step !== undefined) go(place.step);
-  });
-}
-
-/** The debounce delay for URL updates, which are slow and which browsers rate-limit. */
-const URL_DEBOUNCE_MS = 200;
-
-/** Keeps the URL up to date, so that it is a link to the current view. */
-export function keepUrlUpdated(): void {
-  let timer = 0;
-  effect(() => {
-    const step = panes.value[0]?.step.value;
-    if (step === undefined) return;
-    const place = {
-      step,
-      node: node.value,
-      slice: unrelatedEvents.value,
-      filter: filterText.value,
-      tab: tab.value === 'step' ? '' : tab.value,
-    };
-    clearTimeout(timer);
-    timer = setTimeout(() => history.replaceState(null, '', formatHash(place)), URL_DEBOUNCE_MS);
-  });
 }

@@ -9,7 +9,6 @@ import {
   problem,
   pane,
   panes,
-  source,
   speed,
 } from './app-state.ts';
 import { Banners, Violation } from './banner.tsx';
@@ -24,6 +23,7 @@ import type { TracePane } from './pane.ts';
 import { SpaceTime } from './diagram/space-time.tsx';
 import { SqlLanes } from './sql-lanes.tsx';
 import { LiveStage } from './stage/live-stage.tsx';
+import { isLive } from './stage/live-state.ts';
 import { narrationMs } from './stage/narration.tsx';
 import { isStageOpen } from './stage/playhead.ts';
 import { TraceStage } from './stage/trace-stage.tsx';
@@ -38,7 +38,7 @@ export function App() {
   usePlaying();
 
   const current = pane.value;
-  if (current === null && source.value.live !== undefined) return <LiveStage />;
+  if (current === null && isLive.value) return <LiveStage />;
   if (current === null) {
     return (
       <main class="empty">

@@ -1,19 +1,13 @@
 /** The page's entry point. Loads the embedded traces, or fetches them from the server. */
 import { render } from 'preact';
+import { usualSetup } from '../live/protocols.ts';
 import type { PageSource, PageTrace } from '../model/source.ts';
+import { keepUrlUpdated, restoreFromUrl } from './address.ts';
 import { App } from './app.tsx';
-import {
-  openPane,
-  problem,
-  restoreFromUrl,
-  show,
-  panes,
-  source,
-  keepUrlUpdated,
-} from './app-state.ts';
+import { openPane, problem, show, panes, source } from './app-state.ts';
 import { begin } from './lesson-state.ts';
 import type { TracePane } from './pane.ts';
-import { usualSetup } from '../live/protocols.ts';
+import { LinkNotice } from './stage/copy-link.tsx';
 import { begin as beginLive } from './stage/live-state.ts';
 import { openStage } from './stage/playhead.ts';
 import { story } from './story.tsx';
@@ -80,15 +74,24 @@ source.value = given;
 if (given.own !== undefined) run(given.own);
 watchSystem();
 await load(given);
-// A lesson always starts with its first beat, regardless of the URL.
-if (given.lesson === undefined) restoreFromUrl();
-else begin(given.lesson);
-if (given.lesson !== undefined) openStage();
+if (given.lesson !== undefined) {
+  begin(given.lesson);
+  openStage();
+}
 if (given.live !== undefined) await beginLive(usualSetup(given.live));
+await restoreFromUrl();
 keepUrlUpdated();
 const root = document.getElementById('app');
-if (root !== null) render(<App />, root);
-addEventListener('hashchange', restoreFromUrl);
+if (root !== null) {
+  render(
+    <>
+      <App />
+      <LinkNotice />
+    </>,
+    root,
+  );
+}
+addEventListener('hashchange', () => void restoreFromUrl());
 if (given.events !== undefined) {
   new EventSource(given.events).addEventListener('message', () => {
     problem.value = null;

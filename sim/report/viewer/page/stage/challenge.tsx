@@ -1,14 +1,90 @@
 /** A challenge's parts of the stage. */
+import { signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
+import type { Moment } from '../../live/request.ts';
+import { countOf, exceededLimit, isGoalReached, type Challenge } from '../../model/challenge.ts';
+import { lesson } from '../app-state.ts';
+import { leaveChallenge, openChallenge, undo } from '../challenge-state.ts';
+import { forkProblem } from '../fork-state.ts';
+import { Keyed } from './action-bar.tsx';
+import { CopyLink, saveSolution } from './copy-link.tsx';
+import { breakable, challenge, moment } from './live-state.ts';
+
+const isHintShown = signal(false);
 
 /** Null unless a challenge is open. */
 export function challengeParts(): {
   header: ComponentChildren;
   narration: ComponentChildren;
 } | null {
-  return null;
+  if (challenge.value === null || moment.value === null) return null;
+  return { header: <Header />, narration: <Task task={challenge.value} shown={moment.value} /> };
+}
+
+function Header() {
+  return (
+    <>
+      <button type="button" onClick={leaveChallenge}>
+        ← the lesson
+      </button>
+      <h1 dir="auto">{lesson.value?.title}</h1>
+    </>
+  );
+}
+
+function ruleOf({ setup: { mutant } }: Challenge): string {
+  if (mutant === null) return 'No rule is broken.';
+  return `The bug: ${breakable.value.find(({ id }) => id === mutant)?.description ?? mutant}`;
+}
+
+function Task({ task, shown: { scene, past } }: { task: Challenge; shown: Moment }) {
+  const isSolved = isGoalReached(task, scene) && exceededLimit(task, past) === null;
+  return (
+    <section class="lesson challenge" aria-label="challenge">
+      <div aria-live="polite" id="lesson-text">
+        <p class="say" dir="auto">
+          {isSolved && <b class="good">✓ Solved: </b>}
+          {task.say}
+        </p>
+        <p>
+          <b id="actions-used">{`Actions: ${countOf(past)} of ${task.maxActions}. `}</b>
+          <span dir="auto">{isHintShown.value && !isSolved ? task.hint : ruleOf(task)}</span>
+        </p>
+      </div>
+      <div class="buttons">
+        {!isSolved && task.hint !== null && (
+          <button type="button" onClick={() => (isHintShown.value = !isHintShown.value)}>
+            {isHintShown.value ? 'hide the hint' : 'a hint'}
+          </button>
+        )}
+        {!isSolved && (
+          <Keyed keyName="z" run={() => undo(task)} isOff={past.length === 0}>
+            undo
+          </Keyed>
+        )}
+        <button type="button" onClick={() => void openChallenge(task)}>
+          start again
+        </button>
+        {isSolved && <CopyLink />}
+        {isSolved && (
+          <button type="button" class="primary" onClick={saveSolution}>
+            save solution
+          </button>
+        )}
+      </div>
+    </section>
+  );
 }
 
 export function ChallengeOffers() {
-  return null;
+  const task = lesson.value?.challenge;
+  if (!task) return null;
+  const start = async () => {
+    forkProblem.value = await openChallenge(task);
+  };
+  return (
+    <button type="button" id="start-challenge" class="primary" onClick={() => void start()}>
+      challenge →
+    </button>
+  );
 }

@@ -1,8 +1,9 @@
 /** The page's side of a live session: its clock, and its requests to the worker. */
-import { batch, effect, signal } from '@preact/signals';
+import { batch, computed, effect, signal } from '@preact/signals';
 import type { ForkDone } from '../../fork/request.ts';
 import type { Action, Breakable, LiveRequest, Moment, Setup } from '../../live/request.ts';
-import { isPlaying, openPane, pane, show } from '../app-state.ts';
+import { exceededLimit, type Challenge, type Recording } from '../../model/challenge.ts';
+import { isPlaying, openPane, pane, show, source } from '../app-state.ts';
 import { reducedMotion } from '../theme.ts';
 import { ask } from '../worker-client.ts';
 import { shownFailure } from './narration.tsx';
@@ -24,6 +25,9 @@ export const remark = signal('');
 /** The number of requests that the worker has not answered. */
 export const waiting = signal(0);
 export const isSearching = signal(false);
+/** The challenge that is open. */
+export const challenge = signal<Challenge | null>(null);
+export const isLive = computed(() => source.value.live !== undefined || challenge.value !== null);
 
 async function request(question: LiveRequest) {
   waiting.value++;
@@ -53,7 +57,33 @@ export async function begin(change: Partial<Setup>): Promise<void> {
   if (hasEnded) isFrozen.value = reducedMotion.matches;
 }
 
+/** Opens a session, frozen. If that fails, it returns the reason and keeps the former session. */
+export async function restore(wanted: Setup, recording?: Recording): Promise<string | null> {
+  isFrozen.value = true;
+  isSearching.value = false;
+  const answer = await request({ type: 'begin', setup: wanted, ...(recording && { recording }) });
+  remark.value = '';
+  if (answer.type === 'failed') return answer.problem;
+  batch(() => {
+    setup.value = wanted;
+    chosenNode.value = 0;
+    chosenMessage.value = null;
+    isPlaying.value = false;
+    show([]);
+  });
+  return null;
+}
+
 export function act(...actions: Action[]): void {
+  const planned = [
+    ...(moment.value?.past ?? []),
+    ...actions.map((action) => ({ atUs: now(), action })),
+  ];
+  const refusal = challenge.value && exceededLimit(challenge.value, planned);
+  if (refusal !== null) {
+    remark.value = `Not done. ${refusal}`;
+    return;
+  }
   const [first] = actions;
   const target = first?.type === 'request' ? first.node : '';
   const isLeader = moment.value?.scene.nodes.find(({ name }) => name === target)?.leads;

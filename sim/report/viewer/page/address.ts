@@ -1,0 +1,132 @@
+/** The page's address is a link to what it shows: a step, a beat, or a live session. */
+import { batch, computed, effect, signal } from '@preact/signals';
+import { formatLink, LIVE_PREFIX } from '../live/link.ts';
+import { seedOf } from '../live/request.ts';
+import { beatAt, stepOf, type PlayedLesson } from '../model/lesson.ts';
+import { formatHash, parseHash, type Place } from '../model/permalink.ts';
+import { go, lesson, node, panes, source, tab, tabs } from './app-state.ts';
+import { leaveChallenge, lessonRun, openChallenge } from './challenge-state.ts';
+import { beat, toBeat } from './lesson-state.ts';
+import { filterText, unrelatedEvents } from './pane.ts';
+import {
+  challenge,
+  isFrozen,
+  isLive,
+  liveClock,
+  moment,
+  restore,
+  setup,
+} from './stage/live-state.ts';
+import { jumpTo } from './stage/playhead.ts';
+import { ask } from './worker-client.ts';
+
+/** Why a link was refused, or what became of copying one. */
+export const linkNotice = signal('');
+
+const CHALLENGE = '#challenge';
+/** Updates of the address are slow, and browsers limit their rate. */
+const DEBOUNCE_MS = 200;
+let timer = 0;
+
+/** Shows what the address names. A refused link changes nothing. */
+export async function restoreFromUrl(): Promise<void> {
+  clearTimeout(timer);
+  const problem = await open(location.hash);
+  linkNotice.value = problem === null ? '' : `This link was not opened. ${problem}`;
+}
+
+async function open(hash: string): Promise<string | null> {
+  const playing = lesson.value;
+  if (hash === '') return null;
+  if (hash === CHALLENGE) {
+    return playing?.challenge ? openChallenge(playing.challenge) : 'This page has no challenge.';
+  }
+  if (hash.startsWith(LIVE_PREFIX) || source.value.live !== undefined) return openSession(hash);
+  const place = parseHash(hash);
+  const problem = playing && openBeat(playing, place);
+  if (problem === null) openPlace(place);
+  return problem;
+}
+
+async function openSession(address: string): Promise<string | null> {
+  const answer = await ask({ type: 'parse', address });
+  if (answer.type !== 'link') return answer.type === 'failed' ? answer.problem : null;
+  const { link } = answer;
+  if (link.setup !== undefined) {
+    const isLivePage = source.value.live !== undefined;
+    return isLivePage ? restore(link.setup, link) : 'It belongs to the live page.';
+  }
+  const task = lesson.value?.challenge;
+  return task ? openChallenge(task, link) : 'It belongs to the page of a challenge.';
+}
+
+function openBeat(playing: PlayedLesson, place: Place): string | null {
+  if (place.beat === undefined && place.step === undefined) return 'It names no step.';
+  const at = place.beat === undefined ? beatAt(playing, place.step ?? 0) : place.beat - 1;
+  const step = place.step ?? stepOf(playing, at);
+  const run = lessonRun();
+  if (run === undefined) return null;
+  const isStep = step >= run.store.first - 1 && step < run.store.count;
+  if (!isStep || at < 0 || at > playing.beats.length) return 'This lesson has no such step.';
+  batch(() => {
+    leaveChallenge();
+    toBeat(playing, at);
+    run.horizon.value = Math.max(run.horizon.value, step);
+    go(step);
+    jumpTo(step);
+  });
+  return null;
+}
+
+function openPlace(place: Place): void {
+  batch(() => {
+    if (place.filter !== undefined) filterText.value = place.filter;
+    if (place.slice !== undefined) unrelatedEvents.value = place.slice;
+    if (place.node !== undefined) node.value = place.node;
+    const named = tabs.find((one) => one === place.tab);
+    if (named !== undefined) tab.value = named;
+    if (place.step !== undefined) go(place.step);
+  });
+}
+
+const actionCount = computed(() => moment.value?.past.length);
+
+/** While the clock runs, only an action or a new setup changes it. */
+function sessionFragment(): string | null {
+  const past = actionCount.value === 0 ? [] : (moment.peek()?.past ?? []);
+  const nowUs = Math.floor(isFrozen.value ? liveClock.value : liveClock.peek());
+  if (challenge.value !== null) return formatLink({ past, nowUs });
+  return formatLink({ setup: { ...setup.value, seed: seedOf(setup.value) }, past, nowUs });
+}
+
+function placeFragment(): string | null {
+  const step = panes.value[0]?.step.value;
+  if (step === undefined) return null;
+  return formatHash({
+    ...(lesson.value !== null && { beat: beat.value + 1 }),
+    step,
+    node: node.value,
+    slice: unrelatedEvents.value,
+    filter: filterText.value,
+    tab: tab.value === 'step' ? '' : tab.value,
+  });
+}
+
+const pageAddress = (): string => location.href.replace(/#.*/, '');
+
+/** Null if a session is too long for a link. */
+export function currentLink(): string | null {
+  const fragment = isLive.value ? sessionFragment() : placeFragment();
+  return fragment === null ? null : pageAddress() + fragment;
+}
+
+export function keepUrlUpdated(): void {
+  // An untouched live page keeps its address, so that it runs again after a reload.
+  let isUntouched = isLive.value;
+  effect(() => {
+    const link = currentLink() ?? pageAddress();
+    clearTimeout(timer);
+    if (!isUntouched) timer = setTimeout(() => history.replaceState(null, '', link), DEBOUNCE_MS);
+    isUntouched = false;
+  });
+}

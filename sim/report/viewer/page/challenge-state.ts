@@ -1,0 +1,41 @@
+/** Moves between a lesson and its challenge. */
+import { batch } from '@preact/signals';
+import { countOf, exceededLimit, type Challenge, type Recording } from '../model/challenge.ts';
+import { panes, show } from './app-state.ts';
+import type { TracePane } from './pane.ts';
+import { challenge, moment, restore } from './stage/live-state.ts';
+
+let hiddenRun: TracePane | undefined;
+
+/** The lesson's own run, also while its challenge is shown. */
+export const lessonRun = (): TracePane | undefined => panes.value[0] ?? hiddenRun;
+
+/** Starts it, or continues from a recording. Returns the reason if that fails. */
+export async function openChallenge(
+  wanted: Challenge,
+  recording?: Recording,
+): Promise<string | null> {
+  hiddenRun = lessonRun();
+  const before = challenge.value;
+  challenge.value = wanted;
+  const problem =
+    exceededLimit(wanted, recording?.past ?? []) ?? (await restore(wanted.setup, recording));
+  if (problem !== null) challenge.value = before;
+  return problem;
+}
+
+export function leaveChallenge(): void {
+  batch(() => {
+    if (challenge.value !== null && hiddenRun !== undefined) show([hiddenRun]);
+    challenge.value = null;
+  });
+}
+
+/** Goes back to just before the latest action, and forgets it. */
+export function undo(open: Challenge): void {
+  const past = moment.value?.past ?? [];
+  const kept = past.findLastIndex((_, i) => countOf(past.slice(0, i)) < countOf(past));
+  const undone = past[kept];
+  if (undone === undefined) return;
+  void openChallenge(open, { past: past.slice(0, kept), nowUs: undone.atUs });
+}
