@@ -20,5 +20,5 @@ slow('the scenario breaks the rule of the page (seed 7)', async () => {
 
 test('the operations find a store that keeps nothing', async () => {
   const store = "require('http').createServer((_, answer) => answer.end()).listen(80);";
-  expect((await runPrograms({ store, client })).violation).toContain('read x');
+  expect((await runPrograms({ store, client })).violation).toContain('read nothing from key x');
 });

@@ -45,7 +45,7 @@ const alone = (text: string, rest = {}) =>
 test('a result that is not plain data is an error for a read, but not for a write', async () => {
   const write = "await operation('write', 'x', 1, () => ({ method() {} })).catch(() => {});";
   expect((await alone(`${write} operation('read', 'x', () => null)`)).violation).toContain(
-    'read x',
+    'read nothing from key x',
   );
   await expect(alone("operation('read', 'x', () => ({ method() {} }))")).rejects.toThrow(
     'the answer.method is a function',
@@ -68,5 +68,5 @@ test('an operation has not completed if a crash interrupts its sync', async () =
   const faults = (kind: string) => [{ at: '50ms', [kind]: 'one', for: '1s' }];
   const met = await alone(text, { disk: { sync_ms: 100 }, faults: faults('crash') });
   expect(met.violation).toBe(null);
-  expect((await alone(text, { faults: faults('wipe') })).violation).toContain('read x');
+  expect((await alone(text, { faults: faults('wipe') })).violation).toContain('read nothing from key x');
 });

@@ -132,6 +132,7 @@ const exempt = {
     'nothing-decided report-unread history-writes-unread',
   'it is a warning: test/own-protocol/bounds.test.ts': 'violated-beyond-bounds fault-beyond-bounds',
   'it is in test/pipeline/known.test.ts': 'known-ends-runs known-failure known-not-seen',
+  'it is in test/maelstrom/known-anomalies.test.ts': 'known-too-wide',
   'it takes many runs': 'fault-kinds-unused named-untested',
   'a search extends the run until it can decide': 'check-no-answer check-no-answer-after-fault',
   'a search adds what the scenario lacks': 'no-byzantine-fault',
