@@ -45,7 +45,7 @@ lesson:
       focus: [n1]
     - when: event 5
       say: >
-        Elections are numbered, and the number is called the term: t1. Each server votes once in a
+        Elections are numbered, and the number is called the term. Each server votes once in a
         term, and a majority wins. n1 leads term 1. It starts its list of writes, the log, with an
         empty entry: a "no-op".
       focus: [n1]

@@ -62,7 +62,7 @@ lesson:
     - when: event 14
       say: >
         Phase 2: clients give x=1 to n1 and x=2 to n3. Each accepts its own value for the first
-        place in the log, slot 1, and sends Accept. "a1/2" counts one acceptance of the two that are
+        place in the log, slot 1, and sends Accept. The dots count one acceptance of the two that are
         needed.
       focus: [n1, n3]
       ask: true

@@ -82,6 +82,6 @@ lesson:
       replace: 'mutants: [pbft-execute-on-prepared]'
       by: 'mutants: []'
       shows: >-
-        Nothing: it stays at C1/3. It lags behind the others, but does not contradict them.
+        Nothing: it has one Commit of three. It lags behind, but does not contradict the others.
   source:
     - 'Castro, Liskov: Practical Byzantine Fault Tolerance (1999), §4.2'

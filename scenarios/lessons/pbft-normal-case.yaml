@@ -44,14 +44,14 @@ lesson:
     - when: event 4
       say: >
         The primary might have told each backup something else. So in phase 2 they compare: each
-        sends what it got to all, in a Prepare. "P2/3" counts two of three needed votes: the
+        sends what it got to all, in a Prepare. The dots count two of three needed votes: the
         primary's and its own.
       focus: [n2, n3, n4]
     - when: event 13
       say: >
         With three matching votes a replica is prepared: no other request can get number 1 in this
         view. It does not know yet whether the others got that far. So in phase 3 it tells them, in
-        a Commit. "C1/3" is its own.
+        a Commit. The first dot is its own.
     - when: event 25
       say: >
         With three Commits, a replica executes the request (✓) and answers the client. The client
@@ -66,6 +66,6 @@ lesson:
       replace: '  - request n1'
       by: "  - crash n3 n4\n  - request n1"
       shows: >-
-        No. It stays at P2/3, and the client waits.
+        No. It stays at two votes of three, and the client waits.
   source:
     - 'Castro, Liskov: Practical Byzantine Fault Tolerance (1999), §4.2'

@@ -49,7 +49,7 @@ lesson:
     - when: event 16
       say: >
         The primary n1 gets three Commits and executes x=1. Its own Commits are lost, so n3 and n4
-        stay at C2/3. Then n1 is cut off, and n2 is back.
+        stay at two of three. Then n1 is cut off, and n2 is back.
       focus: [n1]
     - when: event 22
       say: >

@@ -7,6 +7,7 @@ import type { Panel, PanelRow } from '../../../engine/index.ts';
 import type { TracedNode, Verdict } from '../../../trace/index.ts';
 import { gridOf, type GridCell, type Progress } from './grid.ts';
 import { isFields, projectionOf, valueAt, type Projection } from './projection.ts';
+import type { Vote } from './votes.ts';
 
 export interface SceneNode extends Projection {
   readonly name: string;
@@ -33,6 +34,7 @@ export interface SceneMessage {
   readonly type: string;
   /** The entry or answer in it: `x=1`, `✓`. */
   readonly carries: string;
+  readonly vote?: Vote | null;
   readonly details: string;
   readonly forgery: string | null;
   readonly leaves: number;

@@ -7,6 +7,7 @@ import type { Effects } from './causes.ts';
 import { carriedBy, lampIds, liveProtocols, MOST_MESSAGES } from './scene.ts';
 import type { Scene, SceneCut, SceneMessage } from './scene.ts';
 import type { Store } from './store.ts';
+import { voteIn } from './votes.ts';
 
 /** How many events ahead an arrival is looked for, and how many back a held or dropped message. */
 const AHEAD = 3000;
@@ -48,6 +49,7 @@ function arriving(store: Store, index: number, cause: number): SceneMessage {
     type: jsonTypeOf(event) ?? (/^\w+$/.test(type) ? type : (event.stem.split(' ')[1] ?? '')),
     carries:
       event.kind === 'response' ? words.slice(1).join(' ') : carriedBy(event.payload, details),
+    vote: voteIn(event.payload),
     details,
     forgery: forgeryOf(store, cause),
     leaves: cause,
@@ -76,7 +78,13 @@ function neverArriving(
     if (isLeftOver && !isHeld && droppedAt === undefined) return [];
     // It is half-way when it disappears.
     const arrives = sender + 2 * ((droppedAt ?? sender + 1) - sender);
-    const common = { identity, from, to, type, carries: '', details: '', forgery: null };
+    // A trace has the payloads only of arrivals, but another copy of a broadcast may arrive.
+    const { payload } =
+      [...effects.of(sender)]
+        .map((child) => store.event(child))
+        .find((child) => child.content === content) ?? {};
+    const carried = { carries: carriedBy(payload, ''), vote: voteIn(payload) };
+    const common = { identity, from, to, type, ...carried, details: '', forgery: null };
     const place = { leaves: sender, arrives, ...(isHeld && { heldAt: 0.5 }) };
     return [{ key: `${sender} ${i}`, ...common, ...place }];
   });

@@ -1,10 +1,12 @@
 /** A lesson: its beats one by one, among them a question, then changes to try. */
 import { signal } from '@preact/signals';
 import { applyAttempt, type Attempt, type PlayedLesson } from '../model/lesson.ts';
+import { sentencesAt } from '../model/sentences.ts';
 import { active, lesson, panes, source } from './app-state.ts';
 import { forkProblem, isRunning, runScenarioText } from './fork-state.ts';
 import { beat, guess, isAsking, toBeat, tried } from './lesson-state.ts';
 import { ChallengeOffers } from './stage/challenge.tsx';
+import { areFaultsOpen, chosenMessage } from './stage/selection.ts';
 
 const isHintShown = signal(false);
 
@@ -14,16 +16,23 @@ export function LessonBar() {
   const { beats } = playing;
   const at = beat.value;
   const isEnd = at >= beats.length;
+  const turnTo = (to: number) => {
+    areFaultsOpen.value = false;
+    chosenMessage.value = null;
+    toBeat(playing, to);
+  };
   if (!isEnd && active.value === 1) {
     return (
       <section class="lesson" aria-label="lesson">
-        <p class="say">You have changed the run. Play it, or go back to the first run.</p>
+        <div id="lesson-text">
+          <p class="say">You have changed the run. Play it, or go back to the first run.</p>
+        </div>
       </section>
     );
   }
   return (
     <section class="lesson" aria-label="lesson">
-      <div aria-live="polite" id="lesson-text">
+      <div aria-live="polite" id="lesson-text" dir="auto">
         {isAsking.value && <Question playing={playing} />}
         {!isAsking.value && !isEnd && <BeatText playing={playing} at={at} />}
         {isEnd && <End playing={playing} />}
@@ -34,7 +43,7 @@ export function LessonBar() {
             type="button"
             id="lesson-back"
             data-key="ArrowLeft"
-            onClick={() => toBeat(playing, at - 1)}
+            onClick={() => turnTo(at - 1)}
           >
             ← back
           </button>
@@ -46,16 +55,16 @@ export function LessonBar() {
             data-key="ArrowRight"
             class="primary"
             disabled={isAsking.value && mustAnswer(playing)}
-            onClick={() => toBeat(playing, at + 1)}
+            onClick={() => turnTo(at + 1)}
           >
             {isAsking.value ? 'show me →' : 'next →'}
           </button>
         )}
-        {!isEnd && <span class="quiet">{`${at + 1} of ${beats.length}`}</span>}
+        {!isEnd && <span class="quiet">{`${at + 1}/${beats.length}`}</span>}
         {isEnd && <ChallengeOffers />}
         {isEnd && source.value.next !== undefined && (
-          <a class="next" href={source.value.next.href}>
-            next lesson: {source.value.next.title} →
+          <a class="next" href={source.value.next.href} title={source.value.next.title}>
+            next lesson →
           </a>
         )}
       </div>
@@ -102,9 +111,12 @@ function Question({ playing }: { playing: PlayedLesson }) {
 /** The text of a beat. The last beat also answers the question. */
 function BeatText({ playing, at }: { playing: PlayedLesson; at: number }) {
   const { beats } = playing;
+  const [run] = panes.value;
+  const { say = '', event = null } = beats[at] ?? {};
+  const isUnwritten = say === '' && run !== undefined && event !== null;
   return (
     <>
-      <p class="say">{beats[at]?.say}</p>
+      <p class="say">{isUnwritten ? sentencesAt(run, event) : say}</p>
       {at === beats.length - 1 && <Answer playing={playing} />}
     </>
   );
@@ -138,9 +150,13 @@ function Answer({ playing }: { playing: PlayedLesson }) {
 function End({ playing }: { playing: PlayedLesson }) {
   return (
     <>
-      <p>
-        <b>Your turn.</b> Guess first, then run it:
-      </p>
+      {playing.try.length === 0 ? (
+        <p class="say">The end.</p>
+      ) : (
+        <p>
+          <b>Your turn.</b> Guess first, then run it:
+        </p>
+      )}
       <ul class="attempts">
         {playing.try.map((one) => (
           <li key={one.say}>

@@ -4,7 +4,7 @@ import type { ComponentChildren } from 'preact';
 import { splitVote, timeOut } from '../../live/timeouts.ts';
 import type { Scene, SceneMessage, SceneNode } from '../../model/scene.ts';
 import { chosenMessage, chosenNode, heal, isPickingLink, movedAcross } from './selection.ts';
-import { selectedIn, type Controls } from './selection.ts';
+import { areFaultsOpen, selectedIn, type Controls } from './selection.ts';
 
 const command = signal('put x 1');
 
@@ -32,6 +32,7 @@ export function Keyed({ keyName, run, isOff = false, isPrimary, id, children }: 
       id={id}
       class={isPrimary === true ? 'primary' : ''}
       data-key={keyName}
+      title={`key: ${KEY_LABELS[keyName] ?? keyName}`}
       aria-disabled={isOff}
       onClick={() => isOff || run()}
     >
@@ -45,7 +46,7 @@ interface Props {
   readonly controls: Controls;
 }
 
-export function ActionBar({ scene, controls }: Props) {
+export function ActionBar({ scene, controls, isShown }: Props & { isShown: boolean }) {
   const message = selectedIn(scene);
   const flying = scene.messages.filter(({ identity }) => identity !== null);
   const next = () => {
@@ -54,7 +55,13 @@ export function ActionBar({ scene, controls }: Props) {
     chosenMessage.value = flying[(at + 1) % flying.length]?.key ?? null;
   };
   return (
-    <div class="bar" role="group" aria-label="actions">
+    <div
+      class="bar actions"
+      role="group"
+      aria-label="actions"
+      hidden={!isShown}
+      onClick={() => (areFaultsOpen.value = true)}
+    >
       {message === undefined ? (
         <ForNode scene={scene} controls={controls} />
       ) : (
@@ -82,7 +89,7 @@ function ForNode({ scene, controls }: Props) {
   };
   return (
     <>
-      <b class="subject">◌ {node}</b>
+      <b class="subject">{node}</b>
       <Keyed keyName="c" run={() => controls.act({ type: power, node })}>
         {power}
       </Keyed>

@@ -1,66 +1,53 @@
-/** Explains the symbols that are on the stage. */
+/** Explains each symbol when it first appears, and all of them on request. */
 import { useMemo } from 'preact/hooks';
 import type { Scene } from '../../model/scene.ts';
-import { foldedWord } from './logs.tsx';
-import { abbreviated } from './messages.tsx';
+import { symbolsOf } from './symbols.ts';
 
-type Entry = readonly [symbol: string, meaning: string];
-
-/** Symbols that have left the stage stay for a while, so that the legend is calm. */
-const REMEMBERED = 4;
-
-function ofMessages(scene: Scene): Entry[] {
-  return scene.messages.flatMap(({ type, to, carries, heldAt }) => {
-    const short = abbreviated(scene, type);
-    return present([
-      [short.length === 1 || !type.startsWith(short), short, type.replace(/Reply$/, '')],
-      [type.endsWith('Reply') || to >= scene.nodes.length, 'hollow label', 'a reply'],
-      [carries === '✓' || carries === '✗', '✓ ✗', 'yes, no'],
-      [/ \+\d+$/.test(carries), '+1', 'one more entry'],
-      [heldAt !== undefined, '‖', 'held'],
-    ]);
-  });
+interface Seen {
+  readonly symbol: string;
+  readonly meaning: string;
+  /** The beat or the time at which it appeared. */
+  readonly since: number;
 }
 
-function ofCluster({ nodes, messages, cuts, lamps, progress, protocol }: Scene): Entry[] {
-  const cells = nodes.flatMap((node) => [...node.cells.values()]);
-  const noOp = cells.find(({ text }) => text.startsWith('no-op'))?.text;
-  const support = nodes.find((node) => node.support !== null)?.support;
-  return present([
-    [nodes.some(({ leads }) => leads), '★', 'leads'],
-    [nodes.some(({ timer }) => timer !== null), 'arc', 'time to timeout'],
-    [support !== undefined, '●○', `${support?.word} received`],
-    [noOp !== undefined, noOp ?? '', 'empty entry'],
-    [progress.length > 0, 'match', 'copied up to'],
-    [progress.length > 0, 'next', 'to be sent'],
-    [nodes.some(({ folded }) => folded > 0), foldedWord(protocol), 'replaced by saved data'],
-    [cells.some(({ conflicts }) => conflicts), '≠', 'copies differ'],
-    [nodes.some(({ isByzantine }) => isByzantine), '⚑', 'Byzantine or forged'],
-    [cuts.length > 0 || messages.some(({ identity }) => identity === null), '✕', 'cut or lost'],
-    [lamps.some(({ outcome }) => outcome === 'unknown'), '○ lamp', 'not tested yet'],
-  ]);
+/** Without beats, a symbol is explained until this many newer ones have appeared. */
+const REMEMBERED = 3;
+/** These name a shape, which the style sheet draws. */
+const DRAWN = new Set(['dashed', 'dotted', 'arc', 'hollow']);
+
+interface Props {
+  readonly scene: Scene;
+  readonly beat: number | undefined;
+  readonly showsNew: boolean;
 }
 
-const present = (all: readonly (readonly [boolean, ...Entry])[]): Entry[] =>
-  all.flatMap(([isShown, ...entry]) => (isShown ? [entry] : []));
-
-export function Legend({ scene }: { scene: Scene }) {
-  const seen = useMemo(() => new Map<string, string>(), [scene.protocol, scene.nodes.length]);
-  const flying = new Map(ofMessages(scene));
-  for (const [symbol, meaning] of flying) seen.set(symbol, meaning);
-  for (const symbol of seen.keys())
-    if (seen.size > REMEMBERED && !flying.has(symbol)) seen.delete(symbol);
-  const isBlank = scene.columns.length === 0 && scene.nodes.every(({ epoch }) => epoch < 0);
-  const { symbols, legend } = isBlank ? { symbols: {}, legend: '' } : scene.panel;
-  const entries = [...Object.entries(symbols ?? {}), ...ofCluster(scene), ...seen];
+export function Legend({ scene, beat, showsNew }: Props) {
+  const seen = useMemo(() => new Map<string, Seen>(), [scene.protocol, scene.nodes.length]);
+  for (const [symbol, meaning] of symbolsOf(scene))
+    if (!seen.has(symbol)) seen.set(symbol, { symbol, meaning, since: beat ?? scene.at });
+  const all = [...seen.values()];
+  const recent = beat === undefined ? all.slice(-REMEMBERED).map(({ since }) => since) : [beat];
   return (
-    <p class="legend">
-      {symbols === undefined && <span>{legend}</span>}
-      {entries.map(([symbol, meaning]) => (
-        <span key={symbol}>
-          <b>{symbol}</b> {meaning}
-        </span>
-      ))}
-    </p>
+    <>
+      <p class="new-symbols" hidden={!showsNew}>
+        {all.filter(({ since }) => recent.includes(since)).map(explanation)}
+      </p>
+      <div id="legend" class="legend" popover="auto">
+        {all.length === 0 ? 'No symbol has appeared yet.' : all.map(explanation)}
+      </div>
+    </>
+  );
+}
+
+function explanation({ symbol, meaning }: Seen) {
+  return (
+    <span key={symbol}>
+      {DRAWN.has(symbol) ? (
+        <i class={`sample ${symbol}`} role="img" aria-label={symbol} />
+      ) : (
+        <b>{symbol}</b>
+      )}{' '}
+      {meaning}
+    </span>
   );
 }

@@ -50,7 +50,7 @@ function adviceFor({ scene, nowUs, endUs }: Moment): string {
   if (nowUs < endUs) return 'This is the past. An action here starts a different future.';
   const off = breakable.value.find(({ id }) => id === setup.value.mutant);
   if (off !== undefined) return `${off.description} Can you turn a lamp red?`;
-  return 'Click a node, a link or a message, or drag a partition. The keys 1 to 7 select a node.';
+  return 'Click a node, a link or a message. Drag across the ring to partition it.';
 }
 
 async function download(kind: 'trace' | 'scenario'): Promise<void> {

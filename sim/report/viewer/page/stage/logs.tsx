@@ -1,13 +1,16 @@
 /** The logs of all nodes side by side, with as many columns as there is room for. */
-import type { GridCell, Progress } from '../../model/grid.ts';
-import { termColour } from '../../model/palette.ts';
+import type { Progress } from '../../model/grid.ts';
 import type { Scene, SceneNode } from '../../model/scene.ts';
+import { Cell, CHARACTER, widthOf } from './cell.tsx';
+import { CROWDED } from './geometry.ts';
 import { shortened } from './messages.tsx';
-import { stateWord } from './ring.tsx';
+import { foldedWord, isByValue, stateWord } from './notation.ts';
 import { useSize } from './size.ts';
 
-/** Widths in em. A character is wider than in most fonts, so that a text is never cut off. */
-const CHARACTER = 0.63;
+/** Widths in em. */
+const GAP = 0.25;
+const NAME = 7.2;
+const WITH_QUORUM = 8.6;
 const NARROWEST = 5.4;
 const WIDEST = 15;
 const PROGRESS = 5.4;
@@ -43,42 +46,41 @@ function columnsFor({ columns: filled, nodes, conflict: harm }: Scene, room: num
   return columns.filter((at) => shown.has(at));
 }
 
-function noteOf({ counts = [], stage, epoch, at }: GridCell): string {
-  const isLog = typeof at === 'number' || epoch !== undefined;
-  // Vote counts say more than the epoch, which the colour and the node repeat.
-  const votes = counts.slice(epoch === undefined ? 0 : 1);
-  if (votes.length > 0)
-    return votes.join(' ').replaceAll(/\b([A-Z])[a-z]* |\b(a)ccepted /g, '$1$2');
-  return `${counts.join(' ')}${isLog && stage === 'decided' ? ' ✓' : ''}`;
+/** Wide enough for the usual entries, so that columns keep their width from step to step. */
+function cellWidth(scene: Scene): number {
+  const recent = scene.columns.slice(-12);
+  const cells = scene.nodes.flatMap((node) => recent.flatMap((at) => node.cells.get(at) ?? []));
+  const least = isByValue(scene) ? WITH_QUORUM : NARROWEST;
+  return Math.min(WIDEST, Math.max(least, ...cells.map((cell) => widthOf(scene, cell))));
+}
+
+/** Fills the room with the next positions of a log, which are still empty. */
+function padded(scene: Scene, columns: readonly Column[], room: number): readonly Column[] {
+  const last = columns.at(-1) ?? 0;
+  if (typeof last === 'string' || !(scene.protocol === 'raft' || isByValue(scene))) return columns;
+  return [...columns, ...Array.from({ length: room - columns.length }, (_, i) => last + i + 1)];
 }
 
 export function Logs({ scene, focus }: { scene: Scene; focus: ReadonlySet<string> }) {
   const { nodes, columnName } = scene;
   const kind = nodes.length <= 3 && scene.clients.length === 0 ? 'few' : '';
   const [ref, size] = useSize(kind);
-  const recent = scene.columns.slice(-12);
-  const texts = nodes.flatMap(({ cells }) =>
-    recent.flatMap((at) => {
-      const cell = cells.get(at);
-      return cell === undefined ? [] : [`${at}`, cell.text, noteOf(cell)];
-    }),
-  );
-  const longest = (all: readonly string[]) => Math.max(0, ...all.map(({ length }) => length));
-  const width = Math.min(WIDEST, Math.max(NARROWEST, longest(texts) * CHARACTER + 1));
-  const hasRoles = nodes.some(({ role, isByzantine }) => role !== '' || isByzantine);
-  const name = Math.min(
-    WIDEST,
-    Math.max(hasRoles ? 8.6 : 7, longest(nodes.map(headOf)) * CHARACTER + 1),
-  );
+  const width = cellWidth(scene);
+  const heads = nodes.map((node) => headOf(scene, node).length * CHARACTER + 1.6);
+  const name = Math.min(WIDEST, Math.max(NAME, ...heads));
   const roomBeside = (used: number) =>
-    size === null ? 1 : Math.max(1, Math.floor((size.width / size.em - used) / (width + 0.25)));
-  const hasRoom = roomBeside(name + PROGRESS) >= Math.min(FEWEST, scene.columns.length);
+    size === null
+      ? 1
+      : Math.max(1, Math.floor((size.width / size.em - used - 2 * GAP) / (width + GAP)));
+  const hasRoom = roomBeside(name + PROGRESS) >= FEWEST;
   const progress = hasRoom ? scene.progress.toSorted((a, b) => b.epoch - a.epoch)[0] : undefined;
-  const columns = columnsFor(scene, roomBeside(name + (progress ? PROGRESS : 0)));
+  const isReserved = progress !== undefined || (hasRoom && scene.protocol === 'raft');
+  const room = roomBeside(name + (isReserved ? PROGRESS : 0));
+  const columns = padded(scene, columnsFor(scene, room), room);
   const most = Math.floor((width - 0.9) / CHARACTER);
   return (
     <div ref={ref} class={`logs ${kind}`}>
-      <table style={{ '--cell': `${width}em`, '--name': `${name}em`, '--rows': nodes.length }}>
+      <table style={{ '--cell': `${width}em`, '--name': `${name}em` }}>
         <thead>
           <tr>
             <th scope="col">{columns.length === 0 ? 'node' : columnName}</th>
@@ -98,17 +100,11 @@ export function Logs({ scene, focus }: { scene: Scene; focus: ReadonlySet<string
           {nodes.map((node) => (
             <tr key={node.name} class={`${node.status} ${focus.has(node.name) ? 'focused' : ''}`}>
               <th scope="row">
-                <b>{shortened(headOf(node), 22)}</b>
+                <b>{shortened(headOf(scene, node), 21)}</b>
                 <span>{remarkOn(node, scene)}</span>
               </th>
               {columns.map((at) => (
-                <Cell
-                  key={at}
-                  node={node}
-                  at={at}
-                  most={most}
-                  folded={foldedWord(scene.protocol)}
-                />
+                <Position key={at} scene={scene} node={node} at={at} most={most} />
               ))}
               {progress && <Indexes progress={progress} node={node.name} />}
             </tr>
@@ -119,20 +115,20 @@ export function Logs({ scene, focus }: { scene: Scene; focus: ReadonlySet<string
   );
 }
 
-export const foldedWord = (protocol: string): string =>
-  protocol === 'pbft' ? 'stable' : 'snapshot';
-
-const headOf = (node: SceneNode) => `${node.name} ${stateWord(node).split(' ')[0]}`;
+/** A crowded ring has no room for the roles. */
+const headOf = (scene: Scene, node: SceneNode) =>
+  scene.nodes.length < CROWDED ? node.name : `${node.name} ${stateWord(scene, node).split(' ')[0]}`;
 
 function remarkOn(
   { status, cells, isByzantine, votedFor, support, applied }: SceneNode,
   { columnName }: Scene,
 ): string {
-  if (status === 'down') return cells.size > 0 ? 'on its disk:' : '';
+  if (status === 'down') return cells.size > 0 ? 'on its disk:' : 'down';
   if (isByzantine) return '⚑ Byzantine';
   if (support !== null) return `${support.word}: ${support.from.length}`;
   // A log by index has no holes, so its ✓ already shows how far it is applied.
-  if (applied !== null && columnName !== 'index') return `${applied.word} ${applied.upTo}`;
+  if (applied !== null && applied.upTo > 0 && columnName !== 'index')
+    return `${applied.word} ${applied.upTo}`;
   return votedFor === null ? '' : shortened(`voted ${votedFor}`, 14);
 }
 
@@ -148,28 +144,16 @@ function Indexes({ progress: { words, values }, node }: { progress: Progress; no
   );
 }
 
-function Cell({
-  node,
-  at,
-  most,
-  folded,
-}: {
-  node: SceneNode;
-  at: Column;
-  most: number;
-  folded: string;
-}) {
+interface PositionProps {
+  readonly scene: Scene;
+  readonly node: SceneNode;
+  readonly at: Column;
+  readonly most: number;
+}
+
+function Position({ scene, node, at, most }: PositionProps) {
   const cell = node.cells.get(at);
-  if (cell === undefined) {
-    const isFolded = typeof at === 'number' && at <= node.folded;
-    return <td class={isFolded ? 'compacted' : ''}>{isFolded && folded}</td>;
-  }
-  const { text, stage, epoch } = cell;
-  const colour = epoch === undefined ? 'var(--faint)' : termColour(epoch);
-  return (
-    <td class={`slot ${stage}`} style={{ '--term': colour }} title={text}>
-      <span>{shortened(text, most)}</span>
-      <span>{shortened(noteOf(cell), most)}</span>
-    </td>
-  );
+  if (cell !== undefined) return <Cell scene={scene} cell={cell} most={most} />;
+  const isFolded = typeof at === 'number' && at <= node.folded;
+  return <td class={isFolded ? 'compacted' : 'vacant'}>{isFolded && foldedWord(scene)}</td>;
 }

@@ -2,9 +2,11 @@
 import { effect, type ReadonlySignal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Scene, SceneMessage } from '../../model/scene.ts';
+import { votedValue } from '../../model/votes.ts';
 import { reducedMotion } from '../theme.ts';
 import { along, progressOf, spread, type Layout } from './geometry.ts';
-import { chosenMessage, nameIn, type Controls } from './selection.ts';
+import { isByValue, valueColour } from './notation.ts';
+import { areFaultsOpen, chosenMessage, nameIn, type Controls } from './selection.ts';
 
 const REPLY = /(?<=.)(?:Reply|Response|Resp|Result)$/;
 const LONGEST_CONTENT = 12;
@@ -67,10 +69,13 @@ export function Messages({ scene, layout, clock, controls }: Props) {
   return (
     <div ref={ref} class="messages" aria-hidden="true">
       {messages.map((message) => {
-        const { key, type, from, to, identity, forgery, heldAt, carries } = message;
+        const { key, type, from, to, identity, forgery, heldAt, vote } = message;
+        const carries = vote ? votedValue(vote, from, scene.nodes) : message.carries;
+        const colour = isByValue(scene) && to < layout.nodes ? valueColour(carries) : null;
         const [a, b] = [along(layout, from, to, 0), along(layout, to, from, 0)];
         const looks = [
           REPLY.test(type) || to >= layout.nodes ? 'reply' : '',
+          colour === null ? '' : 'valued',
           forgery === null ? '' : 'forged',
           identity === null ? 'lost' : '',
           key === chosen ? 'chosen' : '',
@@ -80,11 +85,13 @@ export function Messages({ scene, layout, clock, controls }: Props) {
           if (identity === null) return;
           controls?.freeze();
           chosenMessage.value = key;
+          areFaultsOpen.value = true;
         };
         return (
           <span
             key={key}
             class={`message ${looks.join(' ')}`}
+            style={{ '--colour': colour }}
             title={messageText(scene, message)}
             onPointerDown={choose}
           >

@@ -6,7 +6,15 @@ import type { Scene, SceneNode } from '../../model/scene.ts';
 import { reducedMotion } from '../theme.ts';
 import { along, CROWDED, layoutOf, sidesOf, type Layout, type Point } from './geometry.ts';
 import { Messages } from './messages.tsx';
-import { chosenMessage, chosenNode, isCut, isPickingLink, nameIn } from './selection.ts';
+import { epochWords, isByValue, stateWord } from './notation.ts';
+import {
+  areFaultsOpen,
+  chosenMessage,
+  chosenNode,
+  isCut,
+  isPickingLink,
+  nameIn,
+} from './selection.ts';
 import { partition, selectedIn, toggledLink, type Controls } from './selection.ts';
 import { useSize } from './size.ts';
 
@@ -23,7 +31,8 @@ type Placed = RingProps & { readonly layout: Layout };
 
 export function Ring(props: RingProps) {
   const { scene, controls } = props;
-  const [ref, size] = useSize();
+  const kind = scene.nodes.length <= 3 ? 'few' : '';
+  const [ref, size] = useSize(kind);
   const layout = size && layoutOf(size, scene.nodes.length, scene.clients.length);
   const drag = useSignal<readonly [Point, Point] | null>(null);
   const pointOf = ({ clientX, clientY }: PointerEvent): Point => {
@@ -50,7 +59,7 @@ export function Ring(props: RingProps) {
   return (
     <div
       ref={ref}
-      class="ring"
+      class={`ring ${kind}`}
       onPointerDown={begin}
       onPointerMove={move}
       onPointerUp={end}
@@ -133,21 +142,27 @@ function Timer({ scene, layout, clock, node }: Placed & { node: number }) {
   return <circle ref={ref} class="timer" {...circle} transform={`rotate(-90 ${x} ${y})`} />;
 }
 
-/** `leader`, `down`, `paused`. */
-export const stateWord = ({ status, role }: SceneNode): string => (status === 'up' ? role : status);
-
 function NodeButton({ scene, layout, controls, focus, node }: Placed & { node: number }) {
   const shown = scene.nodes[node] as SceneNode;
   const { name, status, epoch, epochText, isByzantine, support } = shown;
   const leads = shown.leads && status !== 'down';
   const isRoomy = layout.nodes < CROWDED;
-  const word = stateWord(shown);
+  const word = stateWord(scene, shown);
   const { x, y } = layout.places[node] as Point;
   const size = `${2 * layout.radius}px`;
   const isFilled = leads && status === 'up';
-  const colours = isFilled ? { background: termColour(epoch), color: inkOn(epoch) } : {};
-  const isChosen = controls !== null && chosenNode.value === node && !selectedIn(scene);
+  const hasColour = epoch > 0 && !isByValue(scene);
+  const colours = hasColour ? { '--colour': termColour(epoch), '--on': inkOn(epoch) } : {};
+  const looks = [
+    status,
+    isFilled ? 'leads' : '',
+    isByzantine ? 'byzantine' : '',
+    focus.has(name) ? 'focused' : '',
+  ];
+  const isChosen =
+    controls !== null && areFaultsOpen.value && chosenNode.value === node && !selectedIn(scene);
   const pick = () => {
+    areFaultsOpen.value = true;
     const [other, isLink] = [chosenNode.value, isPickingLink.value];
     [isPickingLink.value, chosenMessage.value] = [false, null];
     if (isLink && other !== node) controls?.act(...toggledLink(scene, other, node));
@@ -158,11 +173,11 @@ function NodeButton({ scene, layout, controls, focus, node }: Placed & { node: n
   return (
     <button
       type="button"
-      class={`node ${status} ${isByzantine ? 'byzantine' : ''} ${focus.has(name) ? 'focused' : ''}`}
+      class={`node ${looks.join(' ')}`}
       data-node={name}
       data-key={node + 1}
       style={{ left: `${x}px`, top: `${y}px`, width: size, height: size, ...colours }}
-      aria-label={`${name} ${word} ${epochText}${isByzantine ? ', Byzantine' : ''}`}
+      aria-label={`${name} ${word} ${epochText}${leads && word === 'proposer' ? ', leader' : ''}${isByzantine ? ', Byzantine' : ''}`}
       aria-pressed={isChosen}
       onClick={pick}
     >
@@ -172,7 +187,7 @@ function NodeButton({ scene, layout, controls, focus, node }: Placed & { node: n
         {isByzantine && '⚑'}
       </b>{' '}
       {(isRoomy || status !== 'up') && <span>{word.split(' ')[0]?.slice(0, 11)}</span>}{' '}
-      {(isRoomy || status === 'up') && <span>{epochText}</span>}
+      {(isRoomy || status === 'up') && <span>{epochWords(scene, epochText)}</span>}
       {support !== null && (
         <span class="support">
           {scene.nodes.map((voter) => (

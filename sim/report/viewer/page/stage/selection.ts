@@ -8,6 +8,8 @@ export const chosenNode = signal(0);
 export const chosenMessage = signal<string | null>(null);
 /** The next node that is picked is the other end of a link. */
 export const isPickingLink = signal(false);
+/** Whether the controls for faults are shown. Their keys always work. */
+export const areFaultsOpen = signal(false);
 
 /** How the stage changes the run that it shows. */
 export interface Controls {

@@ -4,11 +4,12 @@ import type { Conflict, Scene } from '../../model/scene.ts';
 import { nextTheme, theme } from '../theme.ts';
 import { ActionBar } from './action-bar.tsx';
 import { CopyLink } from './copy-link.tsx';
+import { useFittedCaption } from './fitted.ts';
 import { Legend } from './legend.tsx';
 import { Logs } from './logs.tsx';
 import { messageText } from './messages.tsx';
 import { Ring, type RingProps } from './ring.tsx';
-import { selectedIn } from './selection.ts';
+import { areFaultsOpen, chosenMessage, selectedIn } from './selection.ts';
 
 interface Props extends RingProps {
   readonly header: ComponentChildren;
@@ -18,42 +19,95 @@ interface Props extends RingProps {
   readonly caption: ComponentChildren;
   /** A lesson's text and buttons. */
   readonly narration?: ComponentChildren;
+  /** A lesson's current beat. */
+  readonly beat?: number | undefined;
+  readonly diagram?: ComponentChildren;
   readonly timeline: ComponentChildren;
   /** The stage shows what was last asked for, and nothing is moving towards it. */
   readonly isSettled: boolean;
 }
 
-export function Stage({ header, menu, caption, narration, timeline, isSettled, ...ring }: Props) {
-  const { scene, controls, focus } = ring;
+export function Stage(props: Props) {
+  const { scene, clock, controls, focus, caption } = props;
   const message = selectedIn(scene);
+  const showsFaults = controls !== null && areFaultsOpen.value;
+  const kind = props.diagram ? 'with-diagram' : '';
+  const footer = useFittedCaption();
   return (
-    <main class="stage" data-settled={isSettled} onMouseDown={keepKeys}>
+    <main class="stage" data-settled={props.isSettled} onMouseDown={keepKeys}>
       <header class="bar">
-        {header}
-        {menu}
-        <CopyLink />
-        <button type="button" aria-label={`colours: ${theme.value}`} onClick={nextTheme}>
-          ◐
-        </button>
+        {props.header}
+        <Tools {...props} />
       </header>
-      <Ring {...ring} />
-      <section class="side" aria-label="invariants and logs">
-        <Lamps scene={scene} />
-        <Logs scene={scene} focus={focus} />
-        {scene.violation !== null && <Harm scene={scene} />}
-      </section>
-      <Legend scene={scene} />
-      {narration}
-      {(caption !== null || message !== undefined) && (
-        <p class="caption" role="status" tabIndex={0}>
-          {message === undefined ? caption : messageText(scene, message)}
-        </p>
-      )}
-      {controls !== null && <ActionBar scene={scene} controls={controls} />}
-      {timeline}
+      <div class={`picture ${kind}`}>
+        {/* With a new key, a part measures its font again, which is smaller beside the diagram. */}
+        <Ring key={`ring ${kind}`} scene={scene} clock={clock} controls={controls} focus={focus} />
+        <section
+          key={`side ${kind}`}
+          class="side"
+          aria-label="invariants and logs"
+          style={{ '--rows': scene.nodes.length }}
+        >
+          <Lamps scene={scene} />
+          {props.diagram}
+          <Logs scene={scene} focus={focus} />
+          {scene.violation !== null && <Harm scene={scene} />}
+        </section>
+      </div>
+      <div ref={footer} class="footer">
+        <Legend scene={scene} beat={props.beat} showsNew={!showsFaults} />
+        {controls !== null && <ActionBar scene={scene} controls={controls} isShown={showsFaults} />}
+        {props.narration}
+        {(caption !== null || message !== undefined) && (
+          <p class="caption" role="status" tabIndex={0}>
+            {message === undefined ? caption : messageText(scene, message)}
+          </p>
+        )}
+        {props.timeline}
+      </div>
     </main>
   );
 }
+
+/** What is one click away. */
+function Tools({ controls, menu }: Props) {
+  const toggle = () => {
+    areFaultsOpen.value = !areFaultsOpen.value;
+    chosenMessage.value = null;
+  };
+  return (
+    <span class="stage-tools">
+      <button
+        type="button"
+        id="faults"
+        aria-expanded={controls !== null && areFaultsOpen.value}
+        disabled={controls === null}
+        onClick={toggle}
+      >
+        faults
+      </button>
+      <button type="button" popovertarget="legend">
+        legend
+      </button>
+      <button type="button" id="more" popovertarget="menu">
+        more
+      </button>
+      <span id="menu" popover="auto">
+        <CopyLink />
+        {menu}
+        <button type="button" onClick={nextTheme}>
+          colours: {theme.value}
+        </button>
+      </span>
+    </span>
+  );
+}
+
+/** The keys that a presenter's remote control sends. */
+const REMOTE = new Map([
+  ['PageDown', 'ArrowRight'],
+  ['PageUp', 'ArrowLeft'],
+]);
 
 /** A key clicks the button that names it, so the mouse and the keyboard cannot differ. */
 function onKey(event: KeyboardEvent): void {
@@ -67,7 +121,8 @@ function onKey(event: KeyboardEvent): void {
   if (key === ' ' && target.matches('button, a, [type=radio], [type=checkbox]')) return;
   // Up and down choose an answer, so that left and right still lead through the lesson.
   if (key.startsWith('Arrow') && target.matches('input:not([type=radio])')) return;
-  const button = document.querySelector<HTMLElement>(`.stage [data-key="${CSS.escape(key)}"]`);
+  const name = CSS.escape(REMOTE.get(key) ?? key);
+  const button = document.querySelector<HTMLElement>(`.stage [data-key="${name}"]`);
   if (button === null) return;
   event.preventDefault();
   button.click();

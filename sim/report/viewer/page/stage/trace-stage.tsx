@@ -1,10 +1,12 @@
 /** A trace on the stage: a lesson, a failure, or a run of programs. Each action forks it. */
-import { useEffect } from 'preact/hooks';
+import { useSignal } from '@preact/signals';
+import { useLayoutEffect } from 'preact/hooks';
 import { milliseconds } from '../../../../trace/index.ts';
 import type { Edit } from '../../fork/edit.ts';
 import { conflictOf } from '../../model/conflict.ts';
 import { membersOf } from '../../model/lanes.ts';
 import { sentencesAt } from '../../model/sentences.ts';
+import { sequenceAt } from '../../model/sequence.ts';
 import { stateOnDisk } from '../../model/grid.ts';
 import { isElectionTimer, nodesOf, type Scene, type SceneNode } from '../../model/scene.ts';
 import { cutsAt, lampsAt, messagesAt, withNodes } from '../../model/trace-scene.ts';
@@ -21,7 +23,8 @@ import { shortened } from './messages.tsx';
 import { narrated, Narration } from './narration.tsx';
 import { clock, isAtRest, isStageOpen, jumpTo, shownStep } from './playhead.ts';
 import { SaveLesson } from './save-lesson.tsx';
-import type { Controls } from './selection.ts';
+import { areFaultsOpen, type Controls } from './selection.ts';
+import { SequenceDiagram } from './sequence-diagram.tsx';
 import { Stage } from './stage.tsx';
 
 function sceneOf(pane: TracePane, step: number): Scene {
@@ -71,24 +74,43 @@ export function TraceStage({ pane }: { pane: TracePane }) {
     takesRequests: pane.store.header.protocol !== 'programs',
   };
   // A notice or a refusal is about the step at which it appeared.
-  useEffect(() => {
+  useLayoutEffect(() => {
+    // A lesson says in its own words how a fork ends.
+    if (lesson.peek() !== null && active.peek() === 1) notice.value = '';
     const first = pane.step.peek();
     return pane.step.subscribe((cursor) => {
       if (cursor !== first) [notice.value, forkProblem.value] = ['', null];
     });
   }, [pane]);
   const isReplayed = replayProblem(pane) !== null || replayed(pane)?.step === step;
+  const members = membersOf(pane.store);
+  const scene = withNodes(sceneOf(pane, step), members);
+  const hasDiagram = useSignal(lesson.value?.diagram === true);
+  const sequence = hasDiagram.value && sequenceAt(pane, pane.effects.value, members, step);
+  const isCalm =
+    isAsking.value || (lesson.value !== null && active.value === 0 && !areFaultsOpen.value);
   return (
     <Stage
-      scene={withNodes(sceneOf(pane, step), membersOf(pane.store))}
+      scene={scene}
+      beat={lesson.value === null ? undefined : beat.value}
+      diagram={
+        sequence && <SequenceDiagram scene={scene} sequence={sequence} panel={pane.store.panel} />
+      }
       clock={clock}
       controls={canFork(pane) && !isAsking.value ? controls : null}
       focus={focused.value}
       header={<Header pane={pane} />}
-      menu={<SaveLesson pane={pane} />}
+      menu={
+        <>
+          <Keyed keyName="i" run={() => (hasDiagram.value = !hasDiagram.value)}>
+            {hasDiagram.value ? 'hide' : 'show'} the message diagram
+          </Keyed>
+          <SaveLesson pane={pane} />
+        </>
+      }
       narration={narrated.value === null ? <LessonBar /> : <Narration step={step} />}
-      caption={isAsking.value ? null : <Caption pane={pane} step={step} />}
-      timeline={!isAsking.value && <Timeline pane={pane} />}
+      caption={captionOf(pane, step, isCalm)}
+      timeline={!isAsking.value && <Timeline pane={pane} isShown={!isCalm} />}
       isSettled={isAtRest.value && isReplayed && !isRunning.value}
     />
   );
@@ -104,7 +126,7 @@ function Header({ pane }: { pane: TracePane }) {
   return (
     <>
       {index !== undefined && <a href={index}>← all lessons</a>}
-      <h1>{playing?.title ?? nameOfRun(pane)}</h1>
+      <h1 dir="auto">{playing?.title ?? nameOfRun(pane)}</h1>
       {active.value === 1 && (
         <Keyed keyName="q" run={back}>
           back to the first run
@@ -122,17 +144,17 @@ function Header({ pane }: { pane: TracePane }) {
   );
 }
 
-function Caption({ pane, step }: { pane: TracePane; step: number }) {
+function captionOf(pane: TracePane, step: number, isCalm: boolean) {
   if (forkProblem.value !== null) return <span class="bad">{forkProblem.value}</span>;
-  if (isRunning.value) return <>running …</>;
-  if (notice.value !== '' && lesson.value === null) return <>{notice.value}</>;
-  if (step < pane.store.first) return <>Before the first event.</>;
-  if (lesson.value !== null) return <>{shortened(sentencesAt(pane, step), 230)}</>;
-  const { text } = describeEvent(pane, pane.store.event(step));
-  return <>{shortened(text, 230)}</>;
+  if (isRunning.value) return 'running …';
+  if (notice.value !== '') return notice.value;
+  if (isCalm || narrated.value !== null) return null;
+  if (step < pane.store.first) return 'Before the first event.';
+  if (lesson.value !== null) return shortened(sentencesAt(pane, step), 230);
+  return shortened(describeEvent(pane, pane.store.event(step)).text, 230);
 }
 
-function Timeline({ pane }: { pane: TracePane }) {
+function Timeline({ pane, isShown }: { pane: TracePane; isShown: boolean }) {
   const { store } = pane;
   const step = pane.step.value;
   const turn = narrated.value?.turn;
@@ -144,7 +166,7 @@ function Timeline({ pane }: { pane: TracePane }) {
   const [before, after] =
     isNarrating.value && active.value === 0 ? 'kj' : ['ArrowLeft', 'ArrowRight'];
   return (
-    <div class="bar" role="group" aria-label="timeline">
+    <div class="bar" role="group" aria-label="timeline" hidden={!isShown}>
       <Keyed keyName=" " id="play" run={() => (isPlaying.value = !isPlaying.value)}>
         {isPlaying.value ? 'freeze' : 'play'}
       </Keyed>

@@ -1,0 +1,77 @@
+/** One entry of a log: its term or value in large type, and its quorums as dots. */
+import type { GridCell } from '../../model/grid.ts';
+import { termColour } from '../../model/palette.ts';
+import type { Scene } from '../../model/scene.ts';
+import { quorumIn, type Quorum } from '../../model/votes.ts';
+import { shortened } from './messages.tsx';
+import { epochWords, hasTerms, isByValue, isNoOp, valueColour } from './notation.ts';
+
+/** Widths in em. A character is wider than in most fonts, so that a text is never cut off. */
+export const CHARACTER = 0.63;
+const DOT = 0.85;
+/** A longer heading keeps the usual size. */
+const LONGEST_LARGE = 5;
+
+const PHASES = new Map([
+  ['P', 'prepare'],
+  ['C', 'commit'],
+]);
+
+interface Face {
+  readonly heading: string;
+  readonly note: string;
+  readonly quorums: readonly Quorum[];
+}
+
+function faceOf(scene: Scene, { text, counts = [], epoch, stage, at }: GridCell): Face {
+  const isLog = typeof at === 'number' || epoch !== undefined;
+  const mark = isLog && stage === 'decided' ? ' ✓' : '';
+  if (hasTerms(scene) && counts.length === 1 && counts[0] === `t${epoch}`)
+    return { heading: `${epoch}`, note: `${isNoOp(text) ? '' : text}${mark}`, quorums: [] };
+  const isPbft = scene.protocol === 'pbft';
+  const quorums = counts
+    .flatMap((count) => quorumIn(count) ?? [])
+    .map((one) => (isPbft ? { ...one, word: PHASES.get(one.word) ?? one.word } : one));
+  // Beside a quorum there is no room for the epoch, which the node repeats.
+  const others = counts
+    .slice(quorums.length > 0 && epoch !== undefined ? 1 : 0)
+    .filter((count) => quorumIn(count) === null);
+  return { heading: text, note: `${epochWords(scene, others.join(' '))}${mark}`, quorums };
+}
+
+/** In em. */
+export function widthOf(scene: Scene, cell: GridCell): number {
+  const { heading, note, quorums } = faceOf(scene, cell);
+  const texts = [`${cell.at}`, heading, note].map(({ length }) => length * CHARACTER);
+  const dots = quorums.map(({ word, needs }) => word.length * CHARACTER + needs * DOT);
+  return Math.max(...texts, ...dots) + 1;
+}
+
+function colourOf(scene: Scene, { text, epoch }: GridCell): string | null {
+  if (isByValue(scene)) return valueColour(text);
+  return epoch === undefined ? null : termColour(epoch);
+}
+
+export function Cell({ scene, cell, most }: { scene: Scene; cell: GridCell; most: number }) {
+  const { heading, note, quorums } = faceOf(scene, cell);
+  const colour = colourOf(scene, cell) ?? 'var(--faint)';
+  const lines = Math.max(1, quorums.length + Number(note !== ''));
+  return (
+    <td
+      class={`slot ${cell.stage}`}
+      style={{ '--colour': colour, '--lines': lines, '--characters': Math.max(1, heading.length) }}
+      title={cell.text}
+    >
+      <span class={heading.length <= LONGEST_LARGE ? 'large' : ''}>{shortened(heading, most)}</span>
+      {note !== '' && <span>{shortened(note, most)}</span>}
+      {quorums.map(({ word, has, needs }) => (
+        <span key={word} class="quorum" role="img" aria-label={`${word}: ${has} of ${needs}`}>
+          <span>{shortened(word, most)}</span>
+          {Array.from({ length: needs }, (_, i) => (
+            <i key={i} class={i < has ? 'given' : ''} />
+          ))}
+        </span>
+      ))}
+    </td>
+  );
+}
