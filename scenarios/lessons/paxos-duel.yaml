@@ -39,6 +39,7 @@ lesson:
   level: core
   time: 7m
   needs: [lessons/paxos-adopt]
+  diagram: true
   question: >
     Suppose that a rejected proposer always tries again at once, with a higher ballot. What can
     happen?

@@ -26,6 +26,7 @@ lesson:
   level: intro
   time: 4m
   needs: [lessons/first-election]
+  diagram: true
   question: >
     Two of four servers time out at the same moment, and both ask for votes. Each gets one other
     vote. What happens in this term?

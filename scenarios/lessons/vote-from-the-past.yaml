@@ -21,6 +21,7 @@ lesson:
   level: core
   time: 4m
   needs: [lessons/term-forgotten]
+  diagram: true
   question: >
     n2 is a candidate in term 1, and the vote from n1 is delayed. Meanwhile n2 tries again in term
     2. Now the old vote arrives, and n2 counts it. Is the vote still valid?

@@ -8,8 +8,11 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { lessonsIn, play } from '../../../sim/report/viewer/lessons.ts';
 import { siteOf } from '../../../sim/report/viewer/site.ts';
 import { chromiumPath, launch, missing, openPage } from '../../viewer/browser.ts';
-import { layoutProblems, projectors, settled } from '../../viewer/layout.ts';
+import { layoutProblems, projectors, settled, wordsBeside } from '../../viewer/layout.ts';
 import { isSoak } from '../../helpers/amount.ts';
+
+const USUAL = /figure-8$|commit-beyond-proof|paxos-duel|equivocating/;
+const PHONE = { width: 390, height: 844 };
 
 const folder = mkdtempSync(join(tmpdir(), 'schism-lesson-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -21,7 +24,7 @@ describe.skipIf(chromiumPath === null)('a lesson', () => {
   beforeAll(async () => {
     browser = await launch();
     const all = await lessonsIn(join(import.meta.dirname, '../../../scenarios'));
-    const some = all.filter(({ id }) => isSoak || /figure-8$|commit-beyond-proof/.test(id));
+    const some = all.filter(({ id }) => isSoak || USUAL.test(id));
     const played = await Promise.all(some.map(play));
     paths = some.map(({ id }) => `${id.replace('/', '-')}.html`);
     for (const { path, text } of siteOf(played)) writeFileSync(join(folder, path), text);
@@ -45,12 +48,12 @@ describe.skipIf(chromiumPath === null)('a lesson', () => {
     const { page, complaints } = await open('lessons-figure-8.html');
     await press(page, 'ArrowRight', 4);
     expect(await said(page)).toContain('May it commit the write now?');
-    expect(await row(page, 'n1')).toMatch(/x=1t2(?! ✓)/);
+    expect(await row(page, 'n1')).toMatch(/2x=1(?! ✓)/);
     expect(await page.isDisabled('#lesson-next')).toBe(true);
     await page.click('text=Yes: a majority has it');
     await press(page, 'ArrowRight');
-    expect(await row(page, 'n1')).toContain('x=1t2 ✓');
-    expect(await row(page, 'n5')).toMatch(/on its disk.*no-op ct3/);
+    expect(await row(page, 'n1')).toContain('2x=1 ✓');
+    expect(await row(page, 'n5')).toMatch(/on its disk:23/);
     await press(page, 'c');
     expect(await row(page, 'n1')).toContain('down');
     await press(page, 'q');
@@ -75,13 +78,73 @@ describe.skipIf(chromiumPath === null)('a lesson', () => {
     await page.close();
   });
 
+  test('colours values, fills quorums, and explains a symbol once', async () => {
+    const { page } = await open('lessons-equivocating-primary.html');
+    await settled(page);
+    expect(await page.innerText('.new-symbols')).toContain('⚑ Byzantine');
+    await press(page, 'PageDown');
+    await page.click('.question label');
+    await press(page, 'PageDown');
+    expect(await page.innerText('.new-symbols')).not.toContain('⚑');
+    const colour = async (selector: string) =>
+      /--colour: (#\w+)/.exec((await page.getAttribute(selector, 'style')) ?? '')?.[1];
+    expect(await colour('.slot[title="x=1"]')).not.toBe(await colour('.slot[title="x=2"]'));
+    for (const value of ['x=1', 'x=2']) {
+      const vote = await colour(`.message:has-text("Prepare ${value}")`);
+      expect(vote).toBe(await colour(`.slot[title="${value}"]`));
+    }
+    const prepares = page.locator('tr:has(b:text("n3")) [aria-label^=prepare] .given');
+    expect(await prepares.count()).toBe(2);
+    await press(page, 'ArrowRight');
+    expect(await prepares.count()).toBe(3);
+    const oneClickAway = { legend: '.legend :text("⚑")', faults: '[data-key=c]', events: '.rows' };
+    for (const [name, selector] of Object.entries(oneClickAway)) {
+      expect(await page.isVisible(selector), name).toBe(false);
+      await page.click(`header button:has-text("${name}")`);
+      await page.waitForSelector(selector);
+    }
+    await page.close();
+  });
+
+  test('draws a duel in time, up to the present step', async () => {
+    const { page } = await open('lessons-paxos-duel.html');
+    await press(page, 'ArrowRight', 2);
+    expect(await page.textContent('.ring')).toMatch(/n2 acceptor.*n3 proposer/);
+    expect(await page.textContent('.sequence')).toMatch(/1\.n1.*1\.n3.*x=1/);
+    expect(await page.textContent('.sequence')).not.toMatch(/2\.n1|x=2/);
+    await page.close();
+  });
+
+  test('keeps the caption and "next" in view on a phone', async () => {
+    for (const size of [PHONE, { width: PHONE.height, height: PHONE.width }]) {
+      const { page } = await open('lessons-figure-8.html');
+      await page.setViewportSize(size);
+      do {
+        await settled(page);
+        for (const selector of ['.say', '#lesson-next']) {
+          const box = await page.locator(selector).boundingBox();
+          const { x = -1, y = -1, width = 0, height = 0 } = box ?? {};
+          const margins = [x, y, size.width - x - width, size.height - y - height];
+          expect(Math.min(...margins), selector).toBeGreaterThanOrEqual(0);
+        }
+        if (await page.isDisabled('#lesson-next')) await page.click('.question label');
+        await page.click('#lesson-next');
+      } while ((await page.locator('.try').count()) === 0);
+      expect(await page.evaluate('document.documentElement.scrollHeight')).toBe(size.height);
+      await page.close();
+    }
+  });
+
   test('is readable on a projector at every beat', async () => {
     for (const path of isSoak ? paths : paths.slice(0, 1)) {
       for (const size of projectors) {
         const { page } = await open(path);
         await page.setViewportSize(size);
+        const picture = await page.locator('.ring').boundingBox();
         do {
           await settled(page);
+          expect(await page.locator('.ring').boundingBox(), path).toEqual(picture);
+          expect(await wordsBeside(page), path).toBeLessThanOrEqual(80);
           expect(await layoutProblems(page), path).toEqual([]);
           if (await page.isDisabled('#lesson-next')) await page.click('.question label');
           await page.keyboard.press('ArrowRight');

@@ -11,7 +11,7 @@ import { readTrace, traceDecoder, traceEncoder } from '../../../sim/trace/index.
 import { cli, main } from '../../cli/harness.ts';
 import { isSoak } from '../../helpers/amount.ts';
 import { chromiumPath, launch, missing } from '../../viewer/browser.ts';
-import { goTo, layoutProblems, projectors, settled } from '../../viewer/layout.ts';
+import { goTo, layoutProblems, projectors, settled, wordsBeside } from '../../viewer/layout.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'schism-stage-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -76,7 +76,7 @@ describe.skipIf(chromiumPath === null)('the stage', () => {
     byzantine: () => click(node('n4'), button('Byzantine')),
     back: () => click('[aria-label=time]'),
     faster: () => click('[aria-label=faster]'),
-    save: (what: string) => click(button(what)),
+    save: (what: string) => click('#more', button(what), '#more'),
   };
   const keyboard: typeof mouse = {
     crash: () => press('4 c'),
@@ -184,6 +184,20 @@ describe.skipIf(chromiumPath === null)('the stage', () => {
     expect(await page.textContent('.legend')).toContain('votes received');
   });
 
+  test('the page is calm until a node is clicked, and votes name their value', async () => {
+    await open(live);
+    await goTo(page, 1522);
+    expect(await wordsBeside(page)).toBeLessThanOrEqual(80);
+    expect(await page.isVisible(button('crash'))).toBe(false);
+    const ring = await page.locator('.ring').boundingBox();
+    await choose('protocol', 'pbft');
+    await goTo(page, 1500);
+    await click(node('n1'), button('send'));
+    await goTo(page, 1535);
+    expect(await count('.message:has-text("Commit x=1")')).toBeGreaterThan(0);
+    expect(await page.locator('.ring').boundingBox()).toEqual(ring);
+  });
+
   test('nothing is small, cut off or overlapping, with 3 to 7 nodes', async () => {
     await open(live);
     const all = ['raft', 'multi-paxos', 'pbft'].flatMap((protocol) =>
@@ -208,7 +222,7 @@ describe.skipIf(chromiumPath === null)('the stage', () => {
         expect.soft(await layoutProblems(page), cluster).toEqual([]);
       }
     }
-    await page.addStyleTag({ content: '.lamps { font-size: 12px } .logs table { margin: 9em }' });
+    await page.addStyleTag({ content: '.lamps { font-size: 12px } .logs table { margin: 12em }' });
     expect((await layoutProblems(page)).join(), 'the check can fail').toMatch(/small.*cut off/);
   });
 

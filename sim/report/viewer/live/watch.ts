@@ -9,6 +9,7 @@ import { panelFor } from '../model/panel.ts';
 import { valueAt } from '../model/projection.ts';
 import { carriedBy, isElectionTimer, MOST_MESSAGES, nodesOf } from '../model/scene.ts';
 import type { Scene, SceneMessage, SceneNode } from '../model/scene.ts';
+import { voteIn } from '../model/votes.ts';
 import { LATENCY_MS } from './setup.ts';
 
 interface Cause {
@@ -65,7 +66,8 @@ export class Watch implements Observer {
     const type = valueAt(payload, ['type']);
     if (dropped === null || typeof type !== 'string') return;
     const { now, counters } = this.world;
-    const text = { type, carries: carriedBy(payload, ''), details: '', forgery: null };
+    const carried = { carries: carriedBy(payload, ''), vote: voteIn(payload) };
+    const text = { type, ...carried, details: '', forgery: null };
     const way = { from, to, leaves: now, arrives: now + LATENCY_MS * 1000 };
     this.lost = this.stillShown();
     this.lost.push({ key: `lost ${counters.sent}`, identity: null, ...text, ...way });
@@ -128,6 +130,7 @@ export class Watch implements Observer {
       to: event.actor,
       type: eventStem(world, event).split(' ')[1] ?? '',
       carries: carriedBy(event.payload, details),
+      vote: voteIn(event.payload),
       details,
       forgery,
       leaves,

@@ -104,7 +104,7 @@ function ForNode({ scene, controls }: Props) {
           split vote
         </Keyed>
       )}
-      {controls.isLive && (
+      {controls.offersByzantine && (
         <Keyed
           keyName="b"
           run={() => controls.act({ type: 'byzantine', node })}

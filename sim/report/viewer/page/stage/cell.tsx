@@ -63,7 +63,7 @@ export function Cell({ scene, cell, most }: { scene: Scene; cell: GridCell; most
       title={cell.text}
     >
       <span class={heading.length <= LONGEST_LARGE ? 'large' : ''}>{shortened(heading, most)}</span>
-      {note !== '' && <span>{shortened(note, most)}</span>}
+      {(note !== '' || hasTerms(scene)) && <span class="note">{shortened(note, most)}</span>}
       {quorums.map(({ word, has, needs }) => (
         <span key={word} class="quorum" role="img" aria-label={`${word}: ${has} of ${needs}`}>
           <span>{shortened(word, most)}</span>

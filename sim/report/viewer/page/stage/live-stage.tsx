@@ -1,21 +1,31 @@
 /** A live cluster on the stage: its advice, the timeline and saving. */
 import { computed } from '@preact/signals';
+import { useLayoutEffect } from 'preact/hooks';
 import type { Moment } from '../../live/request.ts';
 import { save } from '../actions.ts';
 import { Keyed } from './action-bar.tsx';
 import { challengeParts } from './challenge.tsx';
 import { LiveSetup } from './live-setup.tsx';
 import { act, breakable, isFrozen, isSearching, liveClock, moment } from './live-state.ts';
-import { pace, recorded, remark, seek, setup, slowdowns, waiting } from './live-state.ts';
+import {
+  challenge,
+  pace,
+  recorded,
+  remark,
+  seek,
+  setup,
+  slowdowns,
+  waiting,
+} from './live-state.ts';
 import { SaveLesson } from './save-lesson.tsx';
-import type { Controls } from './selection.ts';
+import { areFaultsOpen, type Controls } from './selection.ts';
 import { Stage } from './stage.tsx';
 
 const NO_FOCUS = new Set<string>();
 /** How far the left arrow goes back, in seconds as the class sees them. */
 const BACK_S = 2;
 
-const controls: Controls = {
+const controls: Omit<Controls, 'offersByzantine'> = {
   act,
   freeze: () => void (isFrozen.value = true),
   isLive: true,
@@ -25,19 +35,24 @@ const controls: Controls = {
 const isSettled = computed(() => isFrozen.value && waiting.value === 0 && !isSearching.value);
 
 export function LiveStage() {
+  // A challenge is solved with faults.
+  useLayoutEffect(() => {
+    areFaultsOpen.value = challenge.value !== null;
+    return () => void (areFaultsOpen.value = false);
+  }, [challenge.value]);
   const shown = moment.value;
   if (shown === null) return <p class="empty">{remark.value}</p>;
-  const challenge = challengeParts();
-  const advice = challenge === null ? adviceFor(shown) : null;
+  const parts = challengeParts();
+  const advice = parts === null ? adviceFor(shown) : null;
   return (
     <Stage
       scene={shown.scene}
       clock={liveClock}
-      controls={controls}
+      controls={{ ...controls, offersByzantine: challenge.value?.byzantine !== 0 }}
       focus={NO_FOCUS}
-      header={challenge?.header ?? <LiveSetup />}
+      header={parts?.header ?? <LiveSetup />}
       menu={<Saving />}
-      narration={challenge?.narration}
+      narration={parts?.narration}
       caption={remark.value === '' ? advice : remark.value}
       timeline={<Timeline shown={shown} />}
       isSettled={isSettled.value}

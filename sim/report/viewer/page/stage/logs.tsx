@@ -68,19 +68,20 @@ export function Logs({ scene, focus }: { scene: Scene; focus: ReadonlySet<string
   const width = cellWidth(scene);
   const heads = nodes.map((node) => headOf(scene, node).length * CHARACTER + 1.6);
   const name = Math.min(WIDEST, Math.max(NAME, ...heads));
-  const roomBeside = (used: number) =>
-    size === null
-      ? 1
-      : Math.max(1, Math.floor((size.width / size.em - used - 2 * GAP) / (width + GAP)));
+  const free = (taken: number) => (size === null ? 0 : size.width / size.em - taken - 3 * GAP);
+  const roomBeside = (taken: number) => Math.max(1, Math.floor(free(taken) / (width + GAP)));
   const hasRoom = roomBeside(name + PROGRESS) >= FEWEST;
   const progress = hasRoom ? scene.progress.toSorted((a, b) => b.epoch - a.epoch)[0] : undefined;
   const isReserved = progress !== undefined || (hasRoom && scene.protocol === 'raft');
-  const room = roomBeside(name + (isReserved ? PROGRESS : 0));
+  const used = name + (isReserved ? PROGRESS : 0);
+  const room = roomBeside(used);
   const columns = padded(scene, columnsFor(scene, room), room);
-  const most = Math.floor((width - 0.9) / CHARACTER);
+  const share = free(used) / room - GAP;
+  const stretched = Math.max(width, Math.min(WIDEST, share));
+  const most = Math.floor((stretched - 0.9) / CHARACTER);
   return (
     <div ref={ref} class={`logs ${kind}`}>
-      <table style={{ '--cell': `${width}em`, '--name': `${name}em` }}>
+      <table style={{ '--cell': `${stretched}em`, '--name': `${name}em` }}>
         <thead>
           <tr>
             <th scope="col">{columns.length === 0 ? 'node' : columnName}</th>

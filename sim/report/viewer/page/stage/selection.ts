@@ -16,8 +16,9 @@ export interface Controls {
   act(...actions: Action[]): void;
   /** Stops the clock, so that a selected message stays where it is. */
   freeze(): void;
-  /** Whether it can hold a message and make a node Byzantine. */
+  /** Whether it can hold a message. */
   readonly isLive: boolean;
+  readonly offersByzantine: boolean;
   readonly takesRequests: boolean;
 }
 

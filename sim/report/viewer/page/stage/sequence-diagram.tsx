@@ -42,13 +42,13 @@ function Drawing({ field, ...props }: Props & { field: Field }) {
   const { first, last, lanes, arrows } = sequence;
   const { width, height, em } = field;
   const names = lanes.map(({ name }) => shortened(name, LONGEST_NAME));
-  const left = (Math.max(...names.map(({ length }) => length)) * CHARACTER + 1.5) * em;
+  const left = (Math.max(...names.map(({ length }) => length)) * CHARACTER + 3) * em;
   const place: Scale = (step, lane) => ({
     x: left + ((width - left - MARGIN * em) * (step - first)) / Math.max(1, last - first),
     y: MARGIN * em + ((height - 2 * MARGIN * em) * lane) / Math.max(1, lanes.length - 1),
   });
   const labels = [
-    ...names.map((text, i): Label => ({ text, kind: 'name', x: left / 2, y: place(first, i).y })),
+    ...names.map((text, i): Label => ({ text, kind: 'name', x: 0, y: place(first, i).y })),
     ...epochLabels(props, place, em),
     ...typeLabels(props, place),
   ];
@@ -103,15 +103,19 @@ function Arrow({ scene, arrow, place }: { scene: Scene; arrow: SequenceArrow; pl
   );
 }
 
-/** Each new epoch of a node, and each time that it stops. */
-function epochLabels({ scene, sequence: { lanes }, panel }: Props, place: Scale, em: number) {
+/** Each new epoch of a node, and each time that it leads or stops. */
+function epochLabels({ scene, sequence, panel }: Props, place: Scale, em: number) {
+  const { lanes, arrows } = sequence;
   return lanes.flatMap(({ periods }, lane) =>
-    periods.flatMap(({ since, epoch, status }, i): Label[] => {
-      if (status === 'up' && (epoch <= 0 || epoch === periods[i - 1]?.epoch)) return [];
-      const text = status === 'up' ? epochWords(scene, panel.epochText(epoch)) : status;
+    periods.flatMap(({ since, epoch, status, leads }, i): Label[] => {
+      const isNew = epoch > 0 && epoch !== periods[i - 1]?.epoch;
+      const change = `${leads ? '★' : ''}${isNew ? epochWords(scene, panel.epochText(epoch)) : ''}`;
+      const text = status === 'up' ? change : status;
       const { x, y } = place(since, lane);
-      const aside = lane === lanes.length - 1 ? em : -em;
-      return [{ text, kind: 'epoch', x: x + 1.5 * em, y: y + aside }];
+      // A label stands on the side from which the message that caused it did not come.
+      const sender = arrows.find(({ arrives }) => arrives === since)?.from ?? lane;
+      const isBelow = lane === lanes.length - 1 || sender < lane;
+      return text === '' ? [] : [{ text, kind: 'epoch', x, y: isBelow ? y + em : y - em }];
     }),
   );
 }

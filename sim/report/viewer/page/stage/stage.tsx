@@ -8,6 +8,7 @@ import { useFittedCaption } from './fitted.ts';
 import { Legend } from './legend.tsx';
 import { Logs } from './logs.tsx';
 import { messageText } from './messages.tsx';
+import { epochWords, isNoOp } from './notation.ts';
 import { Ring, type RingProps } from './ring.tsx';
 import { areFaultsOpen, chosenMessage, selectedIn } from './selection.ts';
 
@@ -155,21 +156,23 @@ function Lamps({ scene }: { scene: Scene }) {
   );
 }
 
-function valuesOf({ sides }: Conflict): string {
+function valuesOf(scene: Scene, { sides }: Conflict): string {
   const isOneNode = sides[0]?.node === sides[1]?.node;
-  const texts = sides.map(
-    ({ node, cell }) => `${cell.text} (${cell.counts?.[0]})${isOneNode ? '' : ` at ${node}`}`,
-  );
+  const texts = sides.map(({ node, cell: { text, counts } }) => {
+    const entry = `${isNoOp(text) ? 'no-op' : text} (${epochWords(scene, counts?.[0] ?? '')})`;
+    return isOneNode ? entry : `${entry} at ${node}`;
+  });
   return texts.join(isOneNode ? ', then ' : ' ≠ ');
 }
 
-function Harm({ scene: { violation, conflict, columnName } }: { scene: Scene }) {
+function Harm({ scene }: { scene: Scene }) {
+  const { violation, conflict, columnName } = scene;
   return (
     <p class="harm" role="alert" tabIndex={0}>
       {violation}
       {conflict && (
         <b>
-          {columnName} {conflict.at}: {valuesOf(conflict)}
+          {columnName} {conflict.at}: {valuesOf(scene, conflict)}
         </b>
       )}
     </p>

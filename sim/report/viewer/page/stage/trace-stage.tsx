@@ -71,6 +71,7 @@ export function TraceStage({ pane }: { pane: TracePane }) {
       go(step);
     },
     isLive: false,
+    offersByzantine: false,
     takesRequests: pane.store.header.protocol !== 'programs',
   };
   // A notice or a refusal is about the step at which it appeared.
