@@ -1,7 +1,8 @@
 /** When a world's monitors are called, and which node a violation names. */
 import { FINAL_CHECK } from './bounds.ts';
 import { failureKey } from './identity.ts';
-import { accepts, continuesAfter, noKnownFailures, struckUntil, type KnownEntry } from './known.ts';
+import { accepts, continuesAfter, doubtsAbout, noKnownFailures, struckUntil } from './known.ts';
+import type { Doubt, KnownEntry } from './known.ts';
 import { EventKind, type PendingEvent } from './event.ts';
 import {
   handlersDoNotThrow,
@@ -104,6 +105,7 @@ export function endingIn({ watchers }: Pick<World, 'watchers'>): readonly string
 /** Only the first violation of a run is recorded. */
 function report(world: World, watcher: string, actor: number, finding: Finding | null): void {
   if (finding === null) return;
+  if (finding.anomaly !== undefined && !isDecided(world)) setDoubts(world, watcher, []);
   for (const one of [finding, ...(finding.others ?? [])]) {
     if (isDecided(world)) return;
     if (world.isBeyondBounds && ignores(world, one.invariant ?? watcher)) {
@@ -114,6 +116,14 @@ function report(world: World, watcher: string, actor: number, finding: Finding |
     if (violation.isKnown === true) world.violation ??= violation;
     else world.violation = reviewed(world, violation);
   }
+}
+
+function setDoubts(world: World, watcher: string, doubts: readonly Doubt[]): void {
+  const { known } = world;
+  if (known === undefined) return;
+  // A rule may report the same failure after every event.
+  const distinct = new Map(doubts.map((one) => [`${one.entry} ${one.name}`, one]));
+  world.known = { ...known, doubts: { ...known.doubts, [watcher]: [...distinct.values()] } };
 }
 
 function reviewed(world: World, found: Violation): Violation {
@@ -156,6 +166,9 @@ export function violationFrom(
   if (first === undefined) return violation;
   const before = world.known ?? noKnownFailures;
   world.known = { ...before, entries: [...new Set([...before.entries, ...matching])] };
+  const doubts = doubtsAbout(listed, first, finding, struck);
+  if (doubts.length > 0)
+    setDoubts(world, watcher, [...(before.doubts?.[watcher] ?? []), ...doubts]);
   if (continuesAfter(listed[first] as KnownEntry, finding)) return null;
   const spent = [...before.spent, watcher];
   world.known = { ...world.known, ending: before.ending ?? first, spent };

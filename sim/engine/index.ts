@@ -27,7 +27,13 @@ export { MOST_PENDING } from './event-queue.ts';
 export { fingerprint, fingerprintText } from './fingerprint.ts';
 export { finish, hashPlain, hex32, mix, mixNumber, mixString } from './hash.ts';
 export { failureId, failureKey, legacyKindOf, withoutValues } from './identity.ts';
-export { accepts, unlessKnown, type KnownEntry, type KnownFailure } from './known.ts';
+export {
+  accepts,
+  continuesAfter,
+  unlessKnown,
+  type KnownEntry,
+  type KnownFailure,
+} from './known.ts';
 export type { AnyMessage, StreamPart } from './message.ts';
 export { createWatchers, forkWatchers, handlersDoNotThrow, isEventual } from './monitor.ts';
 export type { Fact, Finding, Invariant, Monitor, Violation, Watcher } from './monitor.ts';

@@ -21,10 +21,17 @@ export interface KnownFailure {
 export interface KnownEntry extends KnownFailure {
   /** Set for an entry of `under_test.known`, which is about the exits of this program only. */
   readonly program?: string;
-  /** Whether a performed fault is one of `faults`. */
-  readonly isListedFault?: (done: FaultAction) => boolean;
+  /** Set with `faults`: the kinds that a performed fault counts as. None for the end of a fault. */
+  readonly kindsOf?: (done: FaultAction) => readonly string[];
   /** With it, a mask in `key` matches a secret, and no other text. */
   readonly maskSecrets?: ((text: string) => string) | undefined;
+}
+
+/** An entry has accepted what may be another anomaly, or the result of another kind of fault. */
+export interface Doubt {
+  readonly entry: number;
+  readonly about: 'anomaly' | 'fault';
+  readonly name: string;
 }
 
 /** It is replaced and never changed, so forks share it. Entries are given by their index. */
@@ -36,6 +43,8 @@ export interface KnownInRun {
   readonly isEarly: boolean;
   /** The watchers that have reported such an ending, and need not work any more. */
   readonly spent: readonly string[];
+  /** By watcher, from its last check: a longer history may remove a doubt. */
+  readonly doubts?: Readonly<Record<string, readonly Doubt[]>>;
 }
 
 export const noKnownFailures: KnownInRun = { entries: [], ending: null, isEarly: false, spent: [] };
@@ -62,17 +71,49 @@ export function accepts(
   const { formerKey, anomaly, message, stack } = finding;
   const keys = [failureKey(finding), formerKey ?? [], anomaly?.mayBe ?? []].flat();
   if (!keys.some((key) => matchesKey(entry, key))) return false;
-  if (entry.faults !== undefined && !hasListedFault(entry, struck)) return false;
+  if (entry.faults !== undefined && !faultsIn(entry, struck).some((one) => one.isListed))
+    return false;
   return [message, stack, anomaly?.formerMessage].some((text) =>
     text?.includes(entry.message ?? ''),
   );
 }
 
-function hasListedFault({ isListedFault }: KnownEntry, last: Struck | null): boolean {
+interface EarlierFault {
+  readonly name: string;
+  readonly isListed: boolean;
+}
+
+/** Empty for an entry without `faults`. */
+function faultsIn({ faults = [], kindsOf }: KnownEntry, last: Struck | null): EarlierFault[] {
+  const all: EarlierFault[] = [];
   for (let struck = last; struck !== null; struck = struck.before) {
-    if (isListedFault?.(struck.done) === true) return true;
+    const kinds = kindsOf?.(struck.done) ?? [];
+    const [name] = kinds;
+    const isListed = kinds.some((kind) => faults.includes(kind));
+    if (name !== undefined) all.push({ name, isListed });
   }
-  return false;
+  return all;
+}
+
+/** For a finding that the entry with this index accepts. */
+export function doubtsAbout(
+  entries: readonly KnownEntry[],
+  entry: number,
+  { key, anomaly }: Finding,
+  struck: Struck | null,
+): Doubt[] {
+  const own = entries[entry] as KnownEntry;
+  const isAccepted = (name: string): boolean =>
+    entries.some((one) =>
+      accepts(one, own.invariant, { key: name, message: '', facts: [] }, undefined, struck),
+    );
+  const names = anomaly === undefined ? [] : [key ?? [], anomaly.mayBe].flat();
+  const anomalies = names.filter((name) => name !== own.key && !isAccepted(name));
+  const faults = faultsIn(own, struck).filter(({ isListed }) => !isListed);
+  return [
+    ...anomalies.map((name): Doubt => ({ entry, about: 'anomaly', name })),
+    ...faults.map(({ name }): Doubt => ({ entry, about: 'fault', name })),
+  ];
 }
 
 /** The faults up to a time. */
@@ -84,8 +125,9 @@ export function struckUntil(last: Struck | null, at: number): Struck | null {
 
 /** An entry of version 0.6.0 still ends its run, or a consequence might now fail the test. */
 export function continuesAfter(entry: KnownEntry, { anomaly, formerKey }: Finding): boolean {
-  const isByName = anomaly !== undefined && entry.key !== undefined && entry.key !== formerKey;
-  return entry.continue ?? isByName;
+  const { key = formerKey, message = '' } = entry;
+  const isFormer = key === formerKey && anomaly?.formerMessage.includes(message) === true;
+  return entry.continue ?? (anomaly !== undefined && !isFormer);
 }
 
 /** The violation, if it fails a test. */

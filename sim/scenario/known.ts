@@ -1,6 +1,13 @@
 /** All failures that a scenario accepts. */
 import type { FaultAction, KnownEntry } from '../engine/index.ts';
-import { familyOf, isMiss, kindOfEffect, type Fault } from '../faults/index.ts';
+import {
+  familyOf,
+  faultNames,
+  isArming,
+  isMiss,
+  kindOfEffect,
+  type Fault,
+} from '../faults/index.ts';
 import type { Scenario } from './schema/scenario.ts';
 
 /** The entries of `known`, and then those for which `under_test.known` is short. */
@@ -13,23 +20,23 @@ export function knownEntriesOf({ known = [], programs = {} }: Scenario): KnownEn
       program,
     })),
   );
-  return [...known.map(withFaultTest), ...ofPrograms];
+  return [...known.map(withKinds), ...ofPrograms];
 }
 
-function withFaultTest(entry: KnownEntry): KnownEntry {
-  const { faults } = entry;
-  if (faults === undefined) return entry;
-  return { ...entry, isListedFault: (done) => namesOf(done).some((name) => faults.includes(name)) };
+function withKinds(entry: KnownEntry): KnownEntry {
+  return entry.faults === undefined ? entry : { ...entry, kindsOf: namesOf };
 }
 
 /** The names in a fault model under which a search may inject this fault. */
 function namesOf(done: FaultAction): string[] {
   const fault = done as Fault;
-  if (isMiss(done)) return [];
+  if (isMiss(done) || isArming(done)) return [];
   if (fault.kind === 'failpoint') return [kindOfEffect[fault.effect]];
   if (fault.kind === 'clock-step') return ['clock', 'clock-bump', 'clock-strobe'];
-  if (fault.kind === 'disk') return ['disk', 'torn-write'];
+  if (fault.kind === 'disk')
+    return fault.problem === 'torn-write' ? ['torn-write', 'disk'] : ['disk'];
   if (fault.kind === 'lose') return ['loss'];
   if (fault.kind === 'repeat') return ['duplicate'];
-  return familyOf(fault.kind) === 'partitions' ? ['partition', fault.kind] : [fault.kind];
+  if (familyOf(fault.kind) === 'partitions') return ['partition', fault.kind];
+  return faultNames.filter((name) => name === fault.kind);
 }

@@ -17,8 +17,9 @@ const EXIT_WITHOUT_REASON = /^[^:]+: (?:was killed by (?:SIG\w+|signal \d+)|exit
 
 /** Whether it accepts crashes or invalid histories, whatever their cause. */
 export function isWideEntry({ invariant, key, message }: KnownFailure): boolean {
-  if (key === undefined || message !== undefined) return false;
-  if (EXIT_WITHOUT_REASON.test(key)) return true;
+  if (key === undefined) return false;
+  if (EXIT_WITHOUT_REASON.test(key)) return message === undefined;
   if (invariant === 'maelstrom/availability' || !HISTORY_INVARIANT.test(invariant)) return false;
-  return key === NO_VALID_ORDER || FORMER_KEYS.has(key);
+  // A message does not narrow a former key: different anomalies had the same sentence.
+  return FORMER_KEYS.has(key) || (key === NO_VALID_ORDER && message === undefined);
 }

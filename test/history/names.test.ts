@@ -78,6 +78,12 @@ test('one anomaly hides no other', () => {
   );
 });
 
+test('a value that is written again does not prove that its first write was kept', () => {
+  const question = questionOf(historyOf([write(1), read(null), write(1), read(1)]), register());
+  const anomaly = anomalyOf(question.judge(question.history), question);
+  expect(anomaly).toMatchObject({ key: 'stale read', mayBe: ['lost write'] });
+});
+
 const FINAL_AT = 1000;
 const OPERATIONS = 7;
 

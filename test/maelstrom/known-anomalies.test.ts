@@ -27,11 +27,14 @@ const ADAPTER = `export default (host) => {
     return { read: ({ key }) => call(key), write: ({ key, value }) => call(key + '/' + value) };
   };`;
 
-function run(known: readonly object[]) {
+const WRITE = { type: 'write', value: 1 };
+const READ = { type: 'read' };
+const KILL = { at: '500ms', kill: 'db', for: '100ms' };
+
+function run(known: readonly object[], bodies = [WRITE, READ, READ], faults: object[] = [KILL]) {
   const path = join(folder, 'store.yaml');
   writeFileSync(join(folder, 'store.mjs'), STORE);
   writeFileSync(join(folder, 'adapter.mjs'), ADAPTER);
-  const bodies = [{ type: 'write', value: 1 }, { type: 'read' }, { type: 'read' }];
   const requests = bodies.map((body, index) => ({
     at: `${index + 1}00ms`,
     client: 1,
@@ -40,7 +43,7 @@ function run(known: readonly object[]) {
   const scenario = {
     programs: { db: { run: './store.mjs' } },
     workload: { kind: 'register', adapter: './adapter.mjs', cas: false, requests },
-    faults: [{ at: '500ms', kill: 'db', for: '100ms' }],
+    faults,
     duration: '1s',
     known,
   };
@@ -58,15 +61,35 @@ slow.each([
   [[STALE, { ...LOST, faults: ['partition'] }], ['lost write']],
   [[{ ...STALE, faults: ['kill'] }, LOST], ['stale read']],
   [[STALE, { ...LOST, faults: ['kill'] }], []],
-  [[{ invariant, key: 'order', message: 'no order that respects this' }], []],
+  [[{ invariant, message: 'Stale read' }], ['lost write']],
 ])('with the entries %j, a run fails with %j', async (known, keys) => {
   const { failures, outcome } = await run(known);
   expect(failures.map(({ key }) => key)).toEqual(keys);
   expect(outcome === 'passed').toBe(keys.length === 0);
 });
 
-slow('an entry of version 0.6.0 matches, with a notice', async () => {
-  const { outcome, warnings = [] } = await run([{ invariant, key: 'order' }]);
+async function warningsOf(...given: Parameters<typeof run>): Promise<string> {
+  const { outcome, warnings = [] } = await run(...given);
+  expect(outcome).toBe('passed');
+  return warnings.map(({ message }) => message).join('\n');
+}
+
+slow('the warning of an entry says what else it may have accepted', async () => {
+  const overwritten = [WRITE, READ, { ...WRITE, value: 2 }];
+  expect(await warningsOf([STALE], overwritten, [])).toContain('in 1 it may be "lost write"');
+  expect(await warningsOf([STALE], [WRITE, READ, READ], [])).not.toContain('may be');
+  const pause = { at: '400ms', pause: 'db', for: '10ms' };
+  const known = [STALE, { ...LOST, faults: ['pause'] }];
+  expect(await warningsOf(known, [WRITE, READ, READ], [pause, KILL])).toMatch(
+    /1 run; in 1 the unlisted fault kill may be the cause$/m,
+  );
+});
+
+slow.each([
+  { invariant, key: 'order' },
+  { invariant, key: 'order', message: 'no order that respects this' },
+])('the entry %j of version 0.6.0 matches, with a notice', async (entry) => {
+  const { outcome, warnings = [] } = await run([entry]);
   expect(outcome).toBe('passed');
   expect(warnings.map(({ code }) => code)).toContain('known-too-wide');
 });

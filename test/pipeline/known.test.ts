@@ -216,6 +216,24 @@ test('a finding matches that of a journal without keys', () => {
   expect(goneFindings(now.all, before.all, () => true)).toEqual([]);
 });
 
+test('a named anomaly matches the key of version 0.6.0 in a journal, but no other name', () => {
+  const job = { file: 'a.yaml', arm: 'paced', seed: '1', runs: 1, level: 0 };
+  const invariant = 'workload/register';
+  const legacyKind = `${invariant} (order)`;
+  const failure = { invariant, legacyKind, message: '', isExpected: false, count: 1, run: 0 };
+  const journalWith = (keys: { key: string; formerKey?: string }) => {
+    const findings = new Findings();
+    findings.takeFailure(job, { ...failure, ...keys, kind: `${invariant} (${keys.key})` });
+    return findings.all;
+  };
+  const former = journalWith({ key: 'order' });
+  const stale = journalWith({ key: 'stale read', formerKey: 'order' });
+  const lost = journalWith({ key: 'lost write', formerKey: 'order' });
+  expect(stale.map((one) => noveltyOf(one, former))).toEqual(['known']);
+  expect(goneFindings(stale, former, () => true)).toEqual([]);
+  expect(lost.map((one) => noveltyOf(one, stale))).toEqual(['new']);
+});
+
 slow('a campaign calls a second bug of a rule new', async () => {
   const path = scenario(MAY_LOSE);
   const night = ['campaign', 'start', path, ...budget, '--store', join(folder, 'nights'), '--json'];

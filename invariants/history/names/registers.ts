@@ -148,10 +148,11 @@ function nameOutdated(
       : `${seen}, although ${use.client} had read the newer ${show(value)} before.`;
   const mayRepeat = own !== null && own.reads === undefined && own.end >= use.start;
   if (mayRepeat && firstRead !== undefined && use === write && !isSeenAgain) {
+    const otherwise = isGone ? 'lost' : 'lost or the last read was stale';
     const text =
       `${writeText(own)} was seen by ${firstRead.client} and overwritten by ${writeText(use)}, ` +
       `and then ${seen}. The first write had no reply yet, so a client or its driver may have ` +
-      'repeated the request.';
+      `repeated the request. The history is the same if the second write was ${otherwise}.`;
     const twice = named(APPLIED_TWICE, text, [...positions, firstRead.position]);
     return { ...twice, mayBe: isGone ? [LOST_WRITE] : [LOST_WRITE, STALE_READ] };
   }
@@ -159,6 +160,10 @@ function nameOutdated(
     const text = `${seen}, although ${writeText(use)} had replaced that value.`;
     return as(LOST_UPDATE, text, isSeenAgain ? [] : [LOST_WRITE]);
   }
+  const mayBe = use === write ? [LOST_WRITE] : [LOST_WRITE, DIRTY_READ];
+  const undecided = `${missed} The history does not show whether that write is lost.`;
+  const isWrittenAgain = (register.written.get(valueKey(value))?.start ?? -Infinity) > use.end;
+  if (isSeenAgain && isWrittenAgain) return as(STALE_READ, undecided, mayBe);
   if (isSeenAgain) return as(STALE_READ, `${missed} A later read returns it.`);
   if (write?.end === Infinity && hasEnded) {
     const text =
@@ -169,6 +174,5 @@ function nameOutdated(
   if (write !== null && isGone) {
     return as(LOST_WRITE, `${missed} All final reads lack it, and nothing overwrote it.`);
   }
-  const mayBe = use === write ? [LOST_WRITE] : [LOST_WRITE, DIRTY_READ];
-  return as(STALE_READ, `${missed} The history does not show whether that write is lost.`, mayBe);
+  return as(STALE_READ, undecided, mayBe);
 }

@@ -3,7 +3,7 @@ import type { KnownEntry } from '../../engine/index.ts';
 import { isWideEntry, knownEntriesOf, type Scenario } from '../../scenario/index.ts';
 import { printable } from '../../support/values/index.ts';
 import { described, reason, type Reason } from './reasons.ts';
-import type { Tally } from './tally.ts';
+import { countsOf, type Tally } from './tally.ts';
 
 /** If known failures end this share of the runs early, the rest is too little for a pass. */
 const NEARLY_ALL = 0.9;
@@ -32,7 +32,8 @@ export function knownWarnings(
     const counts = { runs, endedEarly };
     if (runs > 0) {
       const early = endedEarly === 0 ? '' : `, and ended ${endedEarly} early`;
-      return [about(entry, 'known-failure', `occurred in ${runs} of ${total}${early}`, counts)];
+      const what = `occurred in ${runs} of ${total}${early}${doubtsText(tally, index)}`;
+      return [about(entry, 'known-failure', what, counts)];
     }
     if (!hasFinished || isSingleRun(tally)) return [];
     return [about(entry, 'known-not-seen', `did not occur in ${total}; ${IF_FIXED}`, counts)];
@@ -40,10 +41,20 @@ export function knownWarnings(
   return [...counted, ...wideWarnings(scenario)];
 }
 
+/** What else the entry may have accepted. */
+function doubtsText(tally: Readonly<Tally>, index: number): string {
+  const anomalies = Object.entries(countsOf(tally, `coded doubt ${index} anomaly`));
+  const faults = Object.entries(countsOf(tally, `coded doubt ${index} fault`));
+  return [
+    ...anomalies.map(([name, runs]) => `; in ${runs} it may be "${name}"`),
+    ...faults.map(([name, runs]) => `; in ${runs} the unlisted fault ${name} may be the cause`),
+  ].join('');
+}
+
 function wideWarnings(scenario: Scenario): Reason[] {
   const what =
     'accepts such failures whatever their cause; remove the entry, and copy the one that the ' +
-    'report then prints, or add a message';
+    'report then prints; if it prints none, use its key and a part of its message';
   return knownEntriesOf(scenario)
     .filter(isWideEntry)
     .map((entry) => about(entry, 'known-too-wide', what));

@@ -224,7 +224,7 @@ export const DESCRIBED = {
   'known-not-seen': ['No run had the failure of an entry of `known`. This is only ever a warning.',
     'If the bug is fixed, remove its entry. If it is rare, keep it.'],
   'known-too-wide': ['An entry of `known` accepts every crash or invalid history. Only a warning.',
-    'Replace it by the entry that a report prints without it, or add a `message`.'],
+    'Replace it by the entry that a report prints without it, or by its key and a `message`.'],
   'rules-in-test': ['A saved scenario has rules that use variables of the test that saved it.',
     'Run that test.'],
   'invariants-untested': ['A single run ended before invariants that it must decide were tested.',

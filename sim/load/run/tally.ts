@@ -19,7 +19,7 @@ function add(tally: Tally, name: TallyKey, n = 1): void {
 /** Returns the counts named `word NAME`, keyed by NAME, the largest first. */
 export function countsOf(
   tally: Readonly<Tally>,
-  word: TallyGroup | 'coded exit' | `lacks ${string}`,
+  word: TallyGroup | 'coded exit' | `coded doubt ${string}` | `lacks ${string}`,
 ): Record<string, number> {
   const found = Object.entries(tally).filter(([name, n]) => n > 0 && name.startsWith(`${word} `));
   const sorted = found.toSorted(([a, m], [b, n]) => n - m || (a < b ? -1 : 1));
@@ -82,6 +82,9 @@ export function tallyRun(of: WithNodes, world: World, tally: Tally = {}): Tally 
 function knownMarks({ known, violation }: World): TallyKey[] {
   if (known === undefined) return [];
   const marks = known.entries.map((index): TallyKey => `coded known ${index}`);
+  for (const { entry, about, name } of Object.values(known.doubts ?? {}).flat()) {
+    marks.push(`coded doubt ${entry} ${about} ${name}`);
+  }
   if (!known.isEarly || violation?.isKnown !== true) return marks;
   return [...marks, `coded known ending ${known.ending}`, 'coded known endings'];
 }

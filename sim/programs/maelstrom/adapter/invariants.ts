@@ -1,5 +1,6 @@
 /** What a workload over an adapter checks: the history, and that every node answers in the end. */
 import { acceptsFailures, findingOfAnomaly } from '../../../../invariants/history/index.ts';
+import { accepts, continuesAfter } from '../../../engine/index.ts';
 import type { Fact, Finding, Invariant, Monitor, TallyKey, World } from '../../../engine/index.ts';
 import { dated, type ClientHistory } from '../../../history/index.ts';
 import { formatDuration } from '../../../support/values/index.ts';
@@ -116,11 +117,12 @@ function convergenceOf(world: World, driver: WorkloadDriver, withOthers: boolean
 
 /** Whether the final reads may still change the name of a finding, or whether it is accepted. */
 function mustWait({ config }: World, { test }: WorkloadDriver, finding: Finding | null): boolean {
+  if (finding === null) return false;
   const id = `workload/${test.config.kind}`;
   const entries = config.known?.filter(({ invariant }) => invariant === id) ?? [];
-  if (entries.length === 0) return (finding?.anomaly?.mayBe.length ?? 0) > 0;
-  // An entry of version 0.6.0 ends the run at once.
-  return entries.every(({ key }) => key !== undefined && key !== finding?.formerKey);
+  if (entries.length === 0) return (finding.anomaly?.mayBe.length ?? 0) > 0;
+  // An entry of version 0.6.0, or with `continue: false`, ends the run at once.
+  return entries.every((entry) => !accepts(entry, id, finding) || continuesAfter(entry, finding));
 }
 
 const OUTCOMES = { ok: 'ok', fail: 'failed', info: 'unknown' };
