@@ -65,6 +65,22 @@ slow('a write must succeed after the faults, unless the disk has failed', async 
   expect(await project.run({ ...given, faults: [full, ...lateKill] })).toEqual(passed);
 });
 
+slow('no write is demanded while a clock is wrong, or after a node has left', async () => {
+  const given = { env: { BUG: 'read-only' }, faults: lateKill };
+  const step = { at: '1s', 'clock-step': { nodes: 'db-1', by: '-600s' } };
+  expect(await project.run({ ...given, faults: [step, ...lateKill] })).toEqual(passed);
+  const ended = [{ ...step, for: '100ms' }, ...lateKill];
+  expect(await project.run({ ...given, faults: ended })).toEqual(
+    violates('workload/writes-resume'),
+  );
+  const requests = [
+    request('0ms', { type: 'write', key: 0, value: 1 }),
+    request('500ms', { type: 'leave', node: 'db-2' }),
+  ];
+  const workload = { commands: ['leave', 'join'], requests };
+  expect(await project.run({ ...given, workload })).toEqual(passed);
+});
+
 slow.each(['register', 'set', 'counter', 'log', 'list-append'])(
   'the write after the faults is read back from a %s',
   async (kind) => {

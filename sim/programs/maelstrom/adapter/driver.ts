@@ -293,7 +293,7 @@ export class WorkloadDriver implements Driver {
     const client = this.clients[writers[failures % writers.length] as number] as Client;
     const turns = Math.floor(failures / writers.length);
     const at = world.now + Math.min(turns * turns, MOST_PAUSES) * AFTER_ERROR_US;
-    const patienceUs = mayBeReadOnly(world) ? 0 : recoveryUs(world);
+    const patienceUs = mayBeReadOnly(world, this.history()) ? 0 : recoveryUs(world);
     const isLate = at >= Math.max(write.beganUs, world.lastFaultAt) + patienceUs;
     this.finalWrite = { ...write, lateAttempts: isLate ? write.lateAttempts + 1 : 0 };
     client.tasks = [{ at, body: this.test.kind.writeOf(key, firstValue + failures) }];
@@ -314,7 +314,7 @@ export class WorkloadDriver implements Driver {
       client.reset(world);
       this.tryWrite(world, { ...write, failures: write.failures + 1 });
     } else {
-      const isExcused = mayBeReadOnly(world) || hasCrashLoop(world);
+      const isExcused = mayBeReadOnly(world, this.history()) || hasCrashLoop(world);
       this.finalWrite = { ...write, status: isExcused ? 'excused' : 'refused' };
       this.verdict = this.loss;
       this.phase = 'done';

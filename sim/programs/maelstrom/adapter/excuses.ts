@@ -38,8 +38,18 @@ const DISK_FAULTS = new Set<unknown>([
   'lying-fsync',
 ]);
 
-/** After an error of its disk, a correct database may refuse writes until an operator comes. */
-export function mayBeReadOnly(world: World): boolean {
+/** Reads from memory may work despite these faults. */
+function hasWrongClockOrSlowDisk({ nodes, now }: World): boolean {
+  return nodes.some(({ clock, disk }) => clock.read(now) !== now || disk.faults.slowUs > 0);
+}
+
+/**
+ * Whether a correct database may refuse writes until an operator comes. A node that has left may
+ * have been the primary, or a replica that every write needs.
+ */
+export function mayBeReadOnly(world: World, history: ClientHistory): boolean {
+  if (hasWrongClockOrSlowDisk(world)) return true;
+  if (world.nodeIds.some((host) => mayHaveLeft(history, host))) return true;
   for (let link = world.struck; link !== null; link = link.before) {
     const { kind, problem, effect } = link.done;
     if (DISK_FAULTS.has(problem ?? effect ?? kind)) return true;
