@@ -101,7 +101,7 @@ export { EVERY_VISIT } from './schema/machine.ts';
 export { boundNames, largestBound, statedBounds } from './schema/bounds.ts';
 export { databaseOf, withAdapterClients } from './adapter.ts';
 export { adapterWorkload, type AdapterRequest, type AdapterWorkload } from './schema/adapter.ts';
-export { isWideEntry } from './wide-entry.ts';
+export { isWideEntry, mayBeEntryFor } from './wide-entry.ts';
 export { knownEntriesOf } from './known.ts';
 export { knownFailures } from './schema/known.ts';
 export { cutMessagesIn } from './check/cut-messages.ts';

@@ -15,6 +15,13 @@ const FORMER_KEYS: ReadonlySet<string> = new Set([
 
 const EXIT_WITHOUT_REASON = /^[^:]+: (?:was killed by (?:SIG\w+|signal \d+)|exited with code \d+)$/;
 
+/** Whether an entry may be about a stored failure, whose key may be absent or wide. */
+export function mayBeEntryFor(entry: KnownFailure, { invariant, key }: KnownFailure): boolean {
+  if (entry.invariant !== invariant) return false;
+  if (key === undefined || entry.key === undefined) return true;
+  return entry.key === key || isWideEntry({ invariant, key });
+}
+
 /** Whether it accepts crashes or invalid histories, whatever their cause. */
 export function isWideEntry({ invariant, key, message }: KnownFailure): boolean {
   if (key === undefined) return false;

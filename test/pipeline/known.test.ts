@@ -184,6 +184,17 @@ slow('the report of a campaign has no secret', async () => {
   expect(report.out + readFileSync(page, 'utf8')).not.toContain('Xylophone');
 });
 
+slow('a saved run that goes on after an accepted failure is not called fixed', async () => {
+  const kept = join(folder, 'continued');
+  const flags = ['--seed', '1', '--runs', '1', '-j1', '--out', out, '--regressions', kept];
+  await cli(['search', scenario(LOSES), ...flags]);
+  const path = join(kept, readdirSync(kept).join());
+  writeFileSync(path, readFileSync(path, 'utf8').replace(/^key: .*\n/m, ''));
+  const again = await cli(['search', scenario(LOSES, { ...MISSING, continue: true }), ...flags]);
+  expect(again.out + again.err).toContain('the saved run has a failure that `known` accepts');
+  expect(again.out + again.err).not.toContain('no longer fails');
+});
+
 slow('a known failure does not answer for a regression file without a key', async () => {
   const kept = join(folder, 'keyless');
   await search(scenario(DOUBLES), '--regressions', kept, '--runs', '1');

@@ -18,7 +18,7 @@ import {
 import { replayStory, writeUpPaths, type ArtifactPaths } from '../../report/index.ts';
 import { described, type Reason } from '../../load/run/index.ts';
 import { count } from '../../report/story/index.ts';
-import { isWideEntry, knownEntriesOf } from '../../scenario/index.ts';
+import { knownEntriesOf, mayBeEntryFor } from '../../scenario/index.ts';
 import { isSameRun } from '../../trace/index.ts';
 import { goneFindings, noveltyOf, type Finding, type Novelty } from './findings.ts';
 import { traceOf } from './finding-trace.ts';
@@ -87,12 +87,9 @@ export class Review {
   private mayHaveBeenAccepted({ job, invariant, key }: Finding): boolean {
     const { target, happened } = this.summary.scenarios.get(job.file) ?? {};
     const entries = target?.scenario ? knownEntriesOf(target.scenario) : [];
-    // A key such as `order`, in a journal of version 0.6.0, may stand for any of today's keys.
-    const isExact = key !== undefined && !isWideEntry({ invariant, key });
     return entries.some((entry, index) => {
       const hasOccurred = (happened?.[`coded known ${index}`] ?? 0) > 0;
-      const hasOtherKey = isExact && entry.key !== undefined && entry.key !== key;
-      return hasOccurred && entry.invariant === invariant && !hasOtherKey;
+      return hasOccurred && mayBeEntryFor(entry, { invariant, key });
     });
   }
 

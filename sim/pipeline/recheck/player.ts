@@ -1,5 +1,6 @@
 /** Performs the runs of a recheck, and counts their work. */
-import { handlersDoNotThrow, workOf, type Observer, type World } from '../../engine/index.ts';
+import { handlersDoNotThrow, workOf } from '../../engine/index.ts';
+import type { KnownEntry, Observer, World } from '../../engine/index.ts';
 import type { Subject } from '../../load/run/index.ts';
 import { nodeKindOf, type Prepared } from '../../scenario/index.ts';
 import { StepNotes } from '../../search/index.ts';
@@ -24,6 +25,8 @@ export class Player {
   work = 0;
   /** Whether any run has given the invariant something to check. */
   hasTested = false;
+  /** The entries of `known` whose failure the last run had. It may have gone on after them. */
+  accepted: readonly KnownEntry[] = [];
   private readonly invariant: string;
   private readonly isOver: () => boolean;
 
@@ -74,8 +77,9 @@ export class Player {
     const observers = [Object.assign(notes, { begin: (world: World) => notes.follow(world) })];
     const prepared = adapt(prepareWith(subject, seed, timeline));
     const world = yield* this.run(prepared, { observers, interrupted: this.isOver });
-    const { violation } = world;
-    this.hasTested ||= world.known?.isEarly !== true && isTested(world, this.invariant);
+    const { violation, known, config } = world;
+    this.accepted = known?.entries.flatMap((index) => config.known?.[index] ?? []) ?? [];
+    this.hasTested ||= known?.isEarly !== true && isTested(world, this.invariant);
     return violation && { ...candidate, violation, steps: notes.steps, atEnd: notes.isOver };
   }
 

@@ -2,6 +2,7 @@
 import { WARNING_GROUP } from '../../engine/index.ts';
 import { missingRules } from '../../load/run/index.ts';
 import { count } from '../../report/story/index.ts';
+import { mayBeEntryFor } from '../../scenario/index.ts';
 import { Activity } from '../../support/io/index.ts';
 import { drive } from '../drive.ts';
 import type { Failure } from '../failure.ts';
@@ -24,6 +25,8 @@ export interface Answer {
   readonly work: number;
   /** How many of the saved events the code still repeats, if that was measured. */
   readonly repeated?: number;
+  /** The saved run went on after a failure that `known` accepts, which may be the saved one. */
+  readonly mayBeAccepted?: true;
   /** The runs of the new search, if there was one. */
   readonly searched?: number;
 }
@@ -102,6 +105,7 @@ function* asking(known: Regression, isOver: () => boolean, listener: Listener = 
   const near = subject.scenario.schedule.length > 0 ? nearSchedule : nearTimeline;
   const player = new Player(invariant, isOver);
   let runs = 0;
+  let mayBeAccepted = false;
   let accepted: Failure | null = null;
   let other: Failure | null = null;
   const answer = (outcome: Answer['outcome'], failure: Failure | null = null): Answer => {
@@ -115,7 +119,10 @@ function* asking(known: Regression, isOver: () => boolean, listener: Listener = 
     listener.onRun?.(runs + 1, mostRuns());
     const failure = yield* near(known, runs++, player);
     const isSavedRun = runs === 1 && hasRule && !known.isLost;
-    if (isSavedRun && failure === null && !isOver()) listener.onSavedRunPassed?.();
+    if (isSavedRun && failure === null && !isOver()) {
+      mayBeAccepted = player.accepted.some((entry) => mayBeEntryFor(entry, known));
+      if (!mayBeAccepted) listener.onSavedRunPassed?.();
+    }
     if (failure === null) continue;
     const isSame = isSameFailure(known, failure.violation);
     if (failure.violation.isKnown === true) {
@@ -134,6 +141,7 @@ function* asking(known: Regression, isOver: () => boolean, listener: Listener = 
   if (isOver()) return answer('cut');
   if (known.isLost) return answer('untested');
   const missed = answer(player.hasTested ? 'not-found' : 'untested');
+  if (mayBeAccepted) return { ...missed, mayBeAccepted };
   if (course === undefined) return missed;
   const repeated = repeatedEvents(course, subject, seed);
   // The `finally` check of that run may be pending.
@@ -149,6 +157,8 @@ function runsText({ runs, searched }: Answer): string {
 /** What "not found" is worth. */
 function evidenceText(known: Regression, answer: Answer): string {
   const { course } = known;
+  if (answer.mayBeAccepted)
+    return 'the saved run has a failure that `known` accepts, so this does not prove a fix';
   if (course === undefined) return 'the code may no longer repeat the saved run';
   const saved = count(course.events, 'saved event');
   if (isRepeated(known, answer)) return `the code repeats the ${saved} without the violation`;
