@@ -108,6 +108,12 @@ function rejectConflictingFlags(paths: readonly string[], flags: ViewFlags): voi
   if (flags.live !== undefined && (lessons !== false || paths.length > 0)) {
     problems.push('--live: a live cluster has its own run; remove the trace or --lessons');
   }
+  if (flags.solution !== undefined && typeof lessons !== 'string') {
+    problems.push('--solution: name the lesson that has the challenge: --lessons <id>');
+  }
+  if (flags.solution !== undefined && (html ?? port) !== undefined) {
+    problems.push('--solution: it makes no page; remove --html and --port');
+  }
   if (paths.includes('-'))
     problems.push('-: the viewer cannot read standard input; name a trace file');
   if (problems.length > 0) throw new UsageError(problems.join('\n'));

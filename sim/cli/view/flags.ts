@@ -12,4 +12,6 @@ export interface ViewFlags extends TrustOptions {
   readonly live?: true | string;
   /** True lists the lessons; an id, a file or a folder opens them. */
   readonly lessons?: boolean | string;
+  /** Links, or files that hold one each. */
+  readonly solution?: readonly string[];
 }

@@ -19,6 +19,7 @@ export function registerView(program: Command, io: Io): void {
     .option(...allowOutsideOption)
     .option('--no-open', 'do not open the browser')
     .option('--lessons [id]', 'list the lessons, or open one by its id, or your own file or folder')
+    .option('--solution <links...>', "check these links or files against the lesson's challenge")
     .option(
       '--live [protocol]',
       'run a live cluster: raft (default), multi-paxos, pbft or your module',
@@ -48,7 +49,8 @@ const help = helpAfterOptions({
       'runs their code.',
   ],
   exitCodes: {
-    0: 'the file was written, or the server was stopped',
-    2: 'a trace or lesson is unusable, or the options are invalid',
+    0: 'the file was written, the server was stopped, or all solutions are right',
+    1: 'a solution does not solve the challenge',
+    2: 'a trace, lesson or solution is unusable, or the options are invalid',
   },
 });

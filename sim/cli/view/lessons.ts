@@ -5,6 +5,7 @@ import { printable } from '../../support/values/index.ts';
 import { InputError } from '../input/index.ts';
 import { ExitCode, UsageError, writeWhole, type Session } from '../terminal/index.ts';
 import { deliverPage, requirePage } from './built-page.ts';
+import { challengeProblems, checkSolutions } from './challenge.ts';
 import { findLessons, shippedLessons } from './find-lessons.ts';
 import type { ViewFlags } from './flags.ts';
 import { lessonProblems } from './lesson-problems.ts';
@@ -13,11 +14,15 @@ import { lessonProblems } from './lesson-problems.ts';
 export async function lessonCommand(flags: ViewFlags, session: Session): Promise<ExitCode> {
   if (typeof flags.lessons !== 'string') return listLessons(session);
   const { entries, folder } = await findLessons(flags.lessons, session);
+  if (flags.solution !== undefined && folder !== null) {
+ throw new UsageError('--solution: name one lesson after --lessons, not a folder');
+}
   const all: Played[] = [];
   for (const entry of entries) all.push(await play(entry));
   const problems = all.flatMap((played) => lessonProblems(played, session));
-  const clashes = pageClashes(all);
-  if (problems.length + clashes.length > 0) throw new InputError(problems, clashes);
+  const refusals = [...pageClashes(all), ...all.flatMap(challengeProblems)];
+  if (problems.length + refusals.length > 0) throw new InputError(problems, refusals);
+  if (flags.solution !== undefined) return checkSolutions(all[0] as Played, flags.solution, session);
   requirePage();
   for (const { own } of all) if (own?.script === null) session.io.note(`${own.note}\n`);
   if (folder !== null) return deliverSite(all, folder, flags, session);

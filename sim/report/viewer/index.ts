@@ -3,6 +3,7 @@ export { answer } from './fork/fork.ts';
 export type { ForkRequest, WorkerAnswer } from './fork/request.ts';
 export { embedded, isBuilt, pageOf } from './html.ts';
 export { lessonEntry, lessonsIn, play, type LessonEntry, type Played } from './lessons.ts';
+export { judge, startProblem, type Judgement } from './live/solution.ts';
 export { isPaperProtocol } from './live/protocols.ts';
 export { applyAttempt } from './model/lesson.ts';
 export { liveProtocols } from './model/scene.ts';

@@ -129,7 +129,7 @@ export async function play(entry: LessonEntry): Promise<Played> {
     try: lesson.try.map(({ say, replace = null, by = '', shows = null }) => {
       return { say, replace, by, shows };
     }),
-    challenge: challengeOf(scenario),
+    challenge: challengeOf(scenario, subject.catalogue),
     diagram: lesson.diagram === true,
     source: lesson.source,
   };

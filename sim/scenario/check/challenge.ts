@@ -1,6 +1,6 @@
 /** Validates a lesson's challenge: the protocol must have its mutant and its goal. */
-import type { Catalogue, ProtocolEntry } from '../catalogue.ts';
-import { knownInvariants } from '../requirements.ts';
+import { isEventual } from '../../engine/index.ts';
+import type { ProtocolEntry } from '../catalogue.ts';
 import { challenge } from '../schema/lesson.ts';
 import { hint } from '../suggest.ts';
 import type { Located } from './issues.ts';
@@ -10,7 +10,6 @@ export function checkChallenge(
   lesson: unknown,
   scenarioNodes: number,
   entry: ProtocolEntry | undefined,
-  catalogue: Catalogue,
 ): Located[] {
   const written = (lesson as { challenge?: unknown } | null | undefined)?.challenge;
   if (written === undefined || entry === undefined) return [];
@@ -29,9 +28,10 @@ export function checkChallenge(
   if (broken !== undefined && nodes < broken.minNodes) {
     add('mutant', `${mutant} has no effect on ${nodes} nodes: set nodes: ${broken.minNodes}`);
   }
-  const goals = knownInvariants(entry, catalogue).map(({ id }) => id);
+  // A live run keeps no history, and has no end at which progress would be due.
+  const goals = entry.invariants.filter((one) => !isEventual(one)).map(({ id }) => id);
   if (!goals.includes(goal)) {
-    add('goal', `there is no invariant "${goal}" for ${entry.name}${hint(goal, goals)}`);
+    add('goal', `${entry.name} has no safety invariant "${goal}"${hint(goal, goals, 'it has')}`);
   }
   return problems;
 }

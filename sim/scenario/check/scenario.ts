@@ -72,7 +72,7 @@ export function checkMeaning(
     checkRequests(parts, entry, names, sections.options),
     checkUpgrades(parts, entry, sections.random_faults?.kinds ?? []),
     checkLesson(raw['lesson'], parts.beats, names),
-    checkChallenge(raw['lesson'], cluster.nodes, entry, catalogue),
+    checkChallenge(raw['lesson'], cluster.nodes, entry),
   );
 }
 

@@ -26,7 +26,7 @@ export const challenge = z
   .strictObject({
     say: prose.describe('The task, such as "Make two leaders in one term."'),
     mutant: prose.optional().describe('The broken rule. Default: none.'),
-    goal: prose.describe('The invariant that a solution violates.'),
+    goal: prose.describe('The safety invariant that a solution violates.'),
     max_actions: z.int().min(1).max(100).describe('The most actions that a solution may take.'),
     nodes: z.int().min(1).max(9).optional().describe('Default: as many as the scenario has.'),
     byzantine: z.int().min(0).default(0).describe('How many nodes the learner may make Byzantine.'),

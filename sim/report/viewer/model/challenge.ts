@@ -1,5 +1,5 @@
 /** A lesson's challenge and its rules, which the page and the command line share. */
-import type { Scenario } from '../../../scenario/index.ts';
+import type { Catalogue, Scenario } from '../../../scenario/index.ts';
 import type { Action, Setup } from '../live/request.ts';
 import type { Scene } from './scene.ts';
 
@@ -17,6 +17,8 @@ export interface Recording {
 export interface Challenge {
   readonly say: string;
   readonly hint: string | null;
+  /** The description of the broken rule. */
+  readonly bug: string | null;
   /** The goal is its only invariant, because any violation ends a run. */
   readonly setup: Setup & { readonly goal: string; readonly seed: string };
   readonly maxActions: number;
@@ -24,19 +26,21 @@ export interface Challenge {
   readonly byzantine: number;
 }
 
-export function challengeOf(scenario: Scenario): Challenge | null {
+export function challengeOf(scenario: Scenario, { protocols }: Catalogue): Challenge | null {
   const written = scenario.lesson?.challenge;
   if (written === undefined) return null;
   const { say, hint = null, goal, mutant = null, byzantine } = written;
   const setup = {
-    protocol: scenario.protocol as Setup['protocol'],
+    protocol: scenario.protocol,
     nodes: written.nodes ?? scenario.cluster_config.nodes,
     seed: String(scenario.seed ?? 1),
     hasClient: false,
     mutant,
     goal,
   };
-  return { say: say.trim(), hint, setup, maxActions: written.max_actions, byzantine };
+  const broken = protocols.get(scenario.protocol)?.mutants.find(({ id }) => id === mutant);
+ const bug = broken?.description ?? null;
+  return { say: say.trim(), hint, bug, setup, maxActions: written.max_actions, byzantine };
 }
 
 const changesLinks = ({ action }: TimedAction): boolean =>

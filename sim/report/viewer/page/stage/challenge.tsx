@@ -8,7 +8,7 @@ import { leaveChallenge, openChallenge, undo } from '../challenge-state.ts';
 import { forkProblem } from '../fork-state.ts';
 import { Keyed } from './action-bar.tsx';
 import { CopyLink, saveSolution } from './copy-link.tsx';
-import { breakable, challenge, moment } from './live-state.ts';
+import { challenge, moment } from './live-state.ts';
 
 const isHintShown = signal(false);
 
@@ -32,12 +32,8 @@ function Header() {
   );
 }
 
-function ruleOf({ setup: { mutant } }: Challenge): string {
-  if (mutant === null) return 'No rule is broken.';
-  return `The bug: ${breakable.value.find(({ id }) => id === mutant)?.description ?? mutant}`;
-}
-
 function Task({ task, shown: { scene, past } }: { task: Challenge; shown: Moment }) {
+  const rule = task.bug && `The bug: ${task.bug}`;
   const isSolved = isGoalReached(task, scene) && exceededLimit(task, past) === null;
   return (
     <section class="lesson challenge" aria-label="challenge">
@@ -48,7 +44,7 @@ function Task({ task, shown: { scene, past } }: { task: Challenge; shown: Moment
         </p>
         <p>
           <b id="actions-used">{`Actions: ${countOf(past)} of ${task.maxActions}. `}</b>
-          <span dir="auto">{isHintShown.value && !isSolved ? task.hint : ruleOf(task)}</span>
+          <span dir="auto">{isHintShown.value && !isSolved ? task.hint : rule}</span>
         </p>
       </div>
       <div class="buttons">
