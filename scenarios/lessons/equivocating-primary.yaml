@@ -78,3 +78,11 @@ lesson:
       shows: 'x=1, while n3 and n4 have executed x=2.'
   source:
     - 'Castro, Liskov: Practical Byzantine Fault Tolerance (1999), §4.2'
+  challenge:
+    say: 'Make two correct replicas disagree.'
+    mutant: pbft-cert-ignores-digest
+    goal: pbft/agreement
+    max_actions: 4
+    byzantine: 1
+    hint: >-
+      A Byzantine primary cannot forge a request, so it needs two real ones.

@@ -77,3 +77,10 @@ lesson:
         x=1 is chosen again in slot 1, which does no harm. x=2 goes into the next slot.
   source:
     - 'Lamport: Paxos Made Simple (2001), §2.2, P2c'
+  challenge:
+    say: 'Get two values chosen in one slot.'
+    mutant: paxos-p1-ignores-accepted
+    goal: multi-paxos/agreement
+    max_actions: 7
+    hint: >-
+      Get a value chosen while one server is down. Then let that server lead and propose.

@@ -78,3 +78,10 @@ lesson:
         Only x=2. n2 remembers ballot 1.n3 and rejects x=1, so n1 steps down.
   source:
     - 'Lamport: Paxos Made Simple (2001), §2.5'
+  challenge:
+    say: 'Make an acceptor break its promise, so that two values are chosen.'
+    mutant: paxos-promise-not-persisted
+    goal: multi-paxos/agreement
+    max_actions: 8
+    hint: >-
+      Keep two proposers apart. Restart their acceptor just after its second promise.

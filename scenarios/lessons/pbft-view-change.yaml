@@ -84,3 +84,10 @@ lesson:
         Number 2. View 1 first repeats x=1 as number 1, and so agrees with n1.
   source:
     - 'Castro, Liskov: Practical Byzantine Fault Tolerance (1999), §4.4'
+  challenge:
+    say: 'Make a new primary replace an executed request.'
+    mutant: pbft-vc-omits-prepared
+    goal: pbft/agreement
+    max_actions: 9
+    hint: >-
+      Let n2 miss a request, and change the view before it catches up. A request starts a timer.

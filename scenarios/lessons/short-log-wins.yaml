@@ -64,3 +64,10 @@ lesson:
       shows: 'No: n3 has an entry that n2 lacks, and refuses.'
   source:
     - 'Ongaro, Ousterhout: In Search of an Understandable Consensus Algorithm (extended version), §5.4.1'
+  challenge:
+    say: 'Lose a committed entry.'
+    mutant: vote-skip-log-check
+    goal: raft/leader-completeness
+    max_actions: 5
+    hint: >-
+      Let one server miss an entry. Then time it out until its term is the highest.

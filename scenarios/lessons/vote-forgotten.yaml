@@ -64,3 +64,10 @@ lesson:
         testing.
   source:
     - 'Ongaro, Ousterhout: In Search of an Understandable Consensus Algorithm (extended version), Figure 2: votedFor is persistent'
+  challenge:
+    say: 'Make two leaders in one term.'
+    mutant: vote-not-persisted
+    goal: raft/election-safety
+    max_actions: 6
+    hint: >-
+      Keep two candidates apart, and let the third server vote for both.

@@ -1,22 +1,41 @@
 /** A lesson's challenge: its mistakes, and `schism view --solution`. */
 import { judge, startProblem, type Judgement, type Played } from '../../report/viewer/index.ts';
 import { printable } from '../../support/values/index.ts';
-import { decodeText, ExitCode, isFile, readBytes, UsageError, type Session } from '../terminal/index.ts';
+import {
+  decodeText,
+  ExitCode,
+  isFile,
+  readBytes,
+  UsageError,
+  type Session,
+} from '../terminal/index.ts';
 
 const MOST_BYTES = 1_000_000;
-const CODES = { solved: ExitCode.ok, 'not solved': ExitCode.violated, unreadable: ExitCode.usage } as const;
+const CODES = {
+  solved: ExitCode.ok,
+  'not solved': ExitCode.violated,
+  unreadable: ExitCode.usage,
+} as const;
 
 export function challengeProblems({ entry, lesson, own }: Played): string[] {
   if (lesson.challenge === null) return [];
   const { scenario, catalogue } = entry.subject;
   const needsNode = scenario.programs !== undefined || own?.script === null;
-  const problem = needsNode ? 'the page cannot run this code' : startProblem(lesson.challenge, catalogue);
+  const problem = needsNode
+    ? 'the page cannot run this code'
+    : startProblem(lesson.challenge, catalogue);
   if (problem === null) return [];
-  return [printable(`${entry.file}: the challenge cannot start, so change or remove it: ${problem}`)];
+  return [
+    printable(`${entry.file}: the challenge cannot start, so change or remove it: ${problem}`),
+  ];
 }
 
 /** Prints a line for each link or file. One that is unreadable does not stop the others. */
-export function checkSolutions({ entry, lesson: { challenge } }: Played, solutions: readonly string[], { io }: Session): ExitCode {
+export function checkSolutions(
+  { entry, lesson: { challenge } }: Played,
+  solutions: readonly string[],
+  { io }: Session,
+): ExitCode {
   if (challenge === null) {
     throw new UsageError(`--solution: ${printable(entry.file)} has no "challenge" in its lesson`);
   }

@@ -15,14 +15,15 @@ export async function lessonCommand(flags: ViewFlags, session: Session): Promise
   if (typeof flags.lessons !== 'string') return listLessons(session);
   const { entries, folder } = await findLessons(flags.lessons, session);
   if (flags.solution !== undefined && folder !== null) {
- throw new UsageError('--solution: name one lesson after --lessons, not a folder');
-}
+    throw new UsageError('--solution: name one lesson after --lessons, not a folder');
+  }
   const all: Played[] = [];
   for (const entry of entries) all.push(await play(entry));
   const problems = all.flatMap((played) => lessonProblems(played, session));
   const refusals = [...pageClashes(all), ...all.flatMap(challengeProblems)];
   if (problems.length + refusals.length > 0) throw new InputError(problems, refusals);
-  if (flags.solution !== undefined) return checkSolutions(all[0] as Played, flags.solution, session);
+  if (flags.solution !== undefined)
+    return checkSolutions(all[0] as Played, flags.solution, session);
   requirePage();
   for (const { own } of all) if (own?.script === null) session.io.note(`${own.note}\n`);
   if (folder !== null) return deliverSite(all, folder, flags, session);

@@ -9,7 +9,8 @@ export type Judgement =
   | { readonly outcome: 'solved'; readonly actions: number; readonly violation: string }
   | { readonly outcome: 'not solved' | 'unreadable'; readonly reason: string };
 
-const messageOf = (error: unknown): string => error instanceof Error ? error.message : String(error);
+const messageOf = (error: unknown): string =>
+  error instanceof Error ? error.message : String(error);
 
 /** The link gives only actions and times. The cluster, rule, goal and limits are the teacher's. */
 export function judge(challenge: Challenge, address: string, catalogue: Catalogue): Judgement {

@@ -39,7 +39,7 @@ export function challengeOf(scenario: Scenario, { protocols }: Catalogue): Chall
     goal,
   };
   const broken = protocols.get(scenario.protocol)?.mutants.find(({ id }) => id === mutant);
- const bug = broken?.description ?? null;
+  const bug = broken?.description ?? null;
   return { say: say.trim(), hint, bug, setup, maxActions: written.max_actions, byzantine };
 }
 

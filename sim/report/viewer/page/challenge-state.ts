@@ -5,21 +5,20 @@ import { panes, show } from './app-state.ts';
 import type { TracePane } from './pane.ts';
 import { challenge, moment, restore } from './stage/live-state.ts';
 
+/** The learner has time to act before the first timeout. */
+const START: Recording = { past: [], nowUs: 0 };
+
 let hiddenRun: TracePane | undefined;
 
 /** The lesson's own run, also while its challenge is shown. */
 export const lessonRun = (): TracePane | undefined => panes.value[0] ?? hiddenRun;
 
 /** Starts it, or continues from a recording. Returns the reason if that fails. */
-export async function openChallenge(
-  wanted: Challenge,
-  recording?: Recording,
-): Promise<string | null> {
+export async function openChallenge(wanted: Challenge, recording = START): Promise<string | null> {
   hiddenRun = lessonRun();
   const before = challenge.value;
   challenge.value = wanted;
-  const problem =
-    exceededLimit(wanted, recording?.past ?? []) ?? (await restore(wanted.setup, recording));
+  const problem = exceededLimit(wanted, recording.past) ?? (await restore(wanted.setup, recording));
   if (problem !== null) challenge.value = before;
   return problem;
 }

@@ -58,10 +58,10 @@ export async function begin(change: Partial<Setup>): Promise<void> {
 }
 
 /** Opens a session, frozen. If that fails, it returns the reason and keeps the former session. */
-export async function restore(wanted: Setup, recording?: Recording): Promise<string | null> {
+export async function restore(wanted: Setup, recording: Recording): Promise<string | null> {
   isFrozen.value = true;
   isSearching.value = false;
-  const answer = await request({ type: 'begin', setup: wanted, ...(recording && { recording }) });
+  const answer = await request({ type: 'begin', setup: wanted, recording });
   remark.value = '';
   if (answer.type === 'failed') return answer.problem;
   batch(() => {
