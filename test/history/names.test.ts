@@ -154,3 +154,14 @@ slow('seeds 1 to 4,000: a register has names exactly if it is invalid, and each 
   }
   expect(seen.size).toBe(6);
 });
+
+slow('the facts list the operations in conflict (seeds 1 to 1,000)', () => {
+  let named = 0;
+  for (let seed = 1; seed <= 1000; seed++) {
+    const question = questionOf(randomRegister(seed), register());
+    const { positions, conflict = [] } = anomalyOf(question.judge(question.history), question);
+    expect(positions).toEqual(expect.arrayContaining([...conflict]));
+    if (conflict.length > 0) named++;
+  }
+  expect(named).toBeGreaterThan(100);
+});

@@ -68,5 +68,7 @@ test('an operation has not completed if a crash interrupts its sync', async () =
   const faults = (kind: string) => [{ at: '50ms', [kind]: 'one', for: '1s' }];
   const met = await alone(text, { disk: { sync_ms: 100 }, faults: faults('crash') });
   expect(met.violation).toBe(null);
-  expect((await alone(text, { faults: faults('wipe') })).violation).toContain('read nothing from key x');
+  expect((await alone(text, { faults: faults('wipe') })).violation).toContain(
+    'read nothing from key x',
+  );
 });

@@ -74,7 +74,12 @@ function readIn(found: Counterexample, question: Question, reads: WrongReads): A
 function firstAnomaly(found: Counterexample, question: Question, reads: WrongReads): Anomaly {
   const { positions, conflict, name = NO_VALID_ORDER } = found;
   const read = readIn(found, question, reads);
-  if (read !== undefined) return { conflict: read.positions, ...read, positions };
+  if (read !== undefined) {
+    // The checker may have proven the read wrong by another write than the one in the message.
+    const stated = read.conflict ?? read.positions;
+    const isSameProof = stated.every((position) => positions.includes(position));
+    return { ...read, conflict: stated, positions: isSameProof ? positions : read.positions };
+  }
   const because = found.because.join(' ') || UNEXPLAINED;
   const own = proven(found, question);
   if (own !== null) return { ...own, message: `${own.message} ${because}`, positions, conflict };

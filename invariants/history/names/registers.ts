@@ -164,7 +164,7 @@ function nameOutdated(
   const undecided = `${missed} The history does not show whether that write is lost.`;
   const isWrittenAgain = (register.written.get(valueKey(value))?.start ?? -Infinity) > use.end;
   if (isSeenAgain && isWrittenAgain) return as(STALE_READ, undecided, mayBe);
-  if (isSeenAgain) return as(STALE_READ, `${missed} A later read returns it.`);
+  if (isSeenAgain) return as(STALE_READ, `${missed} A later operation sees ${valueText(value)}.`);
   if (write?.end === Infinity && hasEnded) {
     const text =
       `${readText(use, register)}, but ${writeText(write)} was never confirmed, and then ` +
@@ -172,7 +172,7 @@ function nameOutdated(
     return as(DIRTY_READ, text, isGone ? [] : [STALE_READ]);
   }
   if (write !== null && isGone) {
-    return as(LOST_WRITE, `${missed} All final reads lack it, and nothing overwrote it.`);
+    return as(LOST_WRITE, `${missed} All final reads show a state from before that write.`);
   }
   return as(STALE_READ, undecided, mayBe);
 }

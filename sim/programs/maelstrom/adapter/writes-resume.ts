@@ -46,7 +46,7 @@ class WriteCheck implements Monitor {
     const [client] = refusedClients(world);
     if (client === undefined || isDatabaseAtFault(world)) return [];
     const why = `every write through ${client.host} failed with ${client.lastError}`;
-    return [`lacks answer they need a new value, but ${why}`];
+    return [`lacks answer they wait for one write after the faults, but ${why}`];
   }
 
   fork(): WriteCheck {
