@@ -57,6 +57,29 @@ slow.each([
   expect(verdict).toMatchObject({ outcome: 'passed', warnings: [{ code }] });
 });
 
+const rareCalls = { clients: 1, arrivals: { kind: 'closed', pause_max: '6s' } };
+
+slow('a client that rarely calls gets a warning only if it has to wait', () => {
+  const more = { workload: rareCalls, network_assumptions: {} };
+  expect(verdictOf(problem({}, more))).not.toHaveProperty('warnings');
+  const faults = [{ at: '3s', crash: '{nodes:4}', for: '20s' }];
+  const outages = { uncovered_regions: [] };
+  const verdict = verdictOf(problem({}, { ...more, faults, outages, duration: '40s' }));
+  expect(verdict).toMatchObject({ warnings: [{ code: 'unavailable-in-outage' }] });
+});
+
+test.each([
+  [{ options: { boundaries: ['k5'] } }, 'range-partitioning', ['unavailable-by-design']],
+  [{ faults: [] }, 'range-partitioning', ['unavailable-by-design']],
+  [{ faults: [], options: { groups: { g1: ['n1', 'n2', 'n3'] } } }, 'replicated-ranges', []],
+  [{ mutants: ['stale-owner-serves-reads'] }, 'replicated-ranges', []],
+])('ranges with %j run %s, and warn of %j', (more, protocol, codes) => {
+  const { scenario } = subject(problem({ nodes: 7 }, { problem_type: 'partitioning', ...more }));
+  const warnings = warningsOf(scenario, { runs: 1, 'fault crash': 1, 'entry 0': 1 });
+  expect(scenario.protocol).toBe(protocol);
+  expect(warnings.map(({ code }) => code)).toEqual(codes);
+});
+
 test.each([{ protocol: 'raft' }, { faults: [] }])('a file with %j keeps its clients', (more) => {
   expect(subject(problem({}, more)).scenario.retry.avoid_ms).toBeUndefined();
 });
@@ -70,6 +93,8 @@ slow('the story tells the lies of one kind once, with their count', async () => 
   expect(new Set(lines.map(([, , how]) => how)).size).toBe(lines.length);
   expect(out).toContain(` ${total} lie,`);
   expect(out).not.toContain('digest is');
+  expect(out.match(/A Byzantine fault of/g)).toHaveLength(1);
+  expect(out).toContain('No node lies any more');
 });
 
 slow('the story says when no client was served', async () => {

@@ -75,7 +75,8 @@ export function availabilityReasons(
   const because =
     `a client that gets no answer within ${retry.attempt_timeout_ms ?? usualMs} ms ${leaves}. ` +
     `From ${recoveryMs} ms after f nodes crash, clients should get at least half their ` +
-    'earlier rate';
+    'earlier rate. It takes longer if a client tries several crashed nodes in a row' +
+    (PROMPT.includes(protocol) ? '' : ', or if an election is repeated');
   const source = 'DeCandia et al., SOSP 2007 (Dynamo), §4.8.3';
   return [{ rule: 'clients-leave-silent-nodes', decides: 'protocol', because, source }];
 }

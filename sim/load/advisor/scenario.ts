@@ -36,9 +36,16 @@ function dependsOnItsRun(written: Mapping): boolean {
 /** These may name the owners, mutants or invariants of ranges that each have one node. */
 const OF_ONE_PROTOCOL = ['options', 'mutants', 'invariants', 'skip'];
 
+/** Whether the file names something that only replicated ranges have. */
+function asksForGroups({ options, mutants }: Mapping): boolean {
+  if (isMapping(options) && 'groups' in options) return true;
+  const ofGroups = catalogue.protocols.get('replicated-ranges')?.mutants ?? [];
+  return Array.isArray(mutants) && ofGroups.some(({ id }) => mutants.includes(id));
+}
+
 function setupOf(advice: Advice, written: Mapping): Setup {
   const keepsOwners = dependsOnItsRun(written) || OF_ONE_PROTOCOL.some((key) => key in written);
-  if (!keepsOwners) return defaultSetup(advice);
+  if (!keepsOwners || asksForGroups(written)) return defaultSetup(advice);
   return defaultSetup({ ...advice, participants: { ...advice.participants, failures: 0 } });
 }
 

@@ -50,10 +50,21 @@ function unusedOutages(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
   return groups.length === 0 ? [] : [reason('outages-unused', { groups: groups.map(printable) })];
 }
 
+/** A file with its own faults or options does not get the advised replicas. */
+const SINGLE_OWNERS = {
+  cause: 'this file runs each range on one node, although the advice is to replicate it',
+  alternative: 'name the Raft groups of the ranges in `options.groups`',
+};
+
 function unmetTolerance(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
+  const { advised, protocol, cluster_config: cluster } = scenario;
+  const { failure_tolerance: failures = 0 } = cluster;
+  const mustTolerate = failures > 0 || hasOnlyOutages(scenario);
+  if (advised !== undefined && protocol === 'range-partitioning' && mustTolerate)
+    return [reason('unavailable-by-design', SINGLE_OWNERS)];
   if (!hasOnlyOutages(scenario)) return [];
   // Whether such a design keeps serving depends on which nodes the outage happens to hit.
-  const limit = availabilityLimits.get(scenario.advised ?? '');
+  const limit = availabilityLimits.get(advised ?? '');
   if (limit !== undefined) {
     const { cause, alternative } = limit;
     return [reason('unavailable-by-design', { cause, alternative })];

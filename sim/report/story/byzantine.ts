@@ -65,6 +65,7 @@ export class ByzantineLines {
       const times = this.linesByKind.get(kind) ?? 0;
       if (place !== (done.kind === 'end' ? times : 1)) return null;
       if (done.kind === 'lie') return this.liesText(kind);
+      if (done.kind === 'end') return text;
       return times === 1 ? text : `${kind} (${count(times, 'time')} in all)`;
     };
   }
@@ -106,6 +107,6 @@ function kindOf(done: FaultAction, text: string): string | null {
     case 'twin':
       return text;
     default:
-      return done.kind === 'end' && done['what'] === 'byzantine' ? text : null;
+      return done.kind === 'end' && done['what'] === 'byzantine' ? 'end' : null;
   }
 }
