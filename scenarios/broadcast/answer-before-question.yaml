@@ -23,7 +23,6 @@ lesson:
   title: 'A question and its answer'
   level: core
   time: 5m
-  diagram: true
   question: >
     n1 broadcasts a question. n2 reads it and broadcasts the answer. Every node delivers each
     author's posts in the order in which they were made. Can n3 read the answer first?

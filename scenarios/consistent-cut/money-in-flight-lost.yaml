@@ -21,7 +21,6 @@ lesson:
   title: 'Counting the coins'
   level: core
   time: 5m
-  diagram: true
   question: >
     Three bank branches have 100 coins each and pay each other continuously. They cannot be paused.
     n1 asks every branch to record its balance. Is the sum 300?

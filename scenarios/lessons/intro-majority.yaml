@@ -42,7 +42,7 @@ lesson:
   beats:
     - when: event 0
       say: >
-        Five servers keep copies. Networks fail too: no message crosses the red links, so n2 and n3
+        Five servers keep copies. Networks fail too: no message crosses a link with ✕, so n2 and n3
         are cut off from the rest. This is a partition. If a write had to reach all five, it would
         now wait without end.
       focus: [n2, n3]

@@ -26,7 +26,6 @@ lesson:
   level: core
   time: 5m
   needs: [lessons/leader-tidies-up]
-  diagram: true
   question: >
     A follower receives an entry and acknowledges it. Then an outdated message from the leader
     arrives, with no entries after position 0. The follower truncates its log to match that message.

@@ -24,7 +24,6 @@ lesson:
   title: 'How many confirmations are enough?'
   level: intro
   time: 4m
-  diagram: true
   question: >
     n1 proposes to attack at dawn, n2 confirms, n1 confirms the confirmation. Messengers may be
     captured. After how many confirmations is it safe to attack?

@@ -11,7 +11,7 @@ import { chromiumPath, launch, missing, openPage } from '../../viewer/browser.ts
 import { layoutProblems, projectors, settled, wordsBeside } from '../../viewer/layout.ts';
 import { isSoak } from '../../helpers/amount.ts';
 
-const USUAL = /figure-8$|commit-beyond-proof|paxos-duel|equivocating/;
+const USUAL = /figure-8$|commit-beyond-proof|paxos-duel|paxos-holes|equivocating/;
 const PHONE = { width: 390, height: 844 };
 
 const folder = mkdtempSync(join(tmpdir(), 'schism-lesson-'));
@@ -55,7 +55,7 @@ describe.skipIf(chromiumPath === null)('a lesson', () => {
     expect(await row(page, 'n1')).toContain('2x=1 ✓');
     expect(await row(page, 'n5')).toMatch(/on its disk:23/);
     await press(page, 'c');
-    expect(await row(page, 'n1')).toContain('down');
+    expect(await page.textContent('[data-node=n1]')).toContain('down');
     await press(page, 'q');
     expect(await said(page)).toContain('Now x=1 is on n1, n2 and n3');
     expect(await page.locator('.harm').count()).toBe(0);
@@ -112,6 +112,16 @@ describe.skipIf(chromiumPath === null)('a lesson', () => {
     expect(await page.textContent('.ring')).toMatch(/n2 acceptor.*n3 proposer/);
     expect(await page.textContent('.sequence')).toMatch(/1\.n1.*1\.n3.*x=1/);
     expect(await page.textContent('.sequence')).not.toMatch(/2\.n1|x=2/);
+    await page.close();
+  });
+
+  test('names the value of a lost message, and keeps a hole in view', async () => {
+    const { page } = await open('lessons-paxos-holes.html');
+    await settled(page);
+    expect(await page.textContent('.message')).toContain('Accept x=1');
+    await page.goto(`${page.url().replace(/#.*/, '')}#beat=6`);
+    await page.waitForSelector('.slot.decided[title="z=3"]');
+    expect(await page.textContent('.logs thead')).toBe('slot123');
     await page.close();
   });
 

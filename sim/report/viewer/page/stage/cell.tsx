@@ -9,8 +9,7 @@ import { epochWords, hasTerms, isByValue, isNoOp, valueColour } from './notation
 /** Widths in em. A character is wider than in most fonts, so that a text is never cut off. */
 export const CHARACTER = 0.63;
 const DOT = 0.85;
-/** A longer heading keeps the usual size. */
-const LONGEST_LARGE = 5;
+const MARK = 0.5;
 
 const PHASES = new Map([
   ['P', 'prepare'],
@@ -20,6 +19,7 @@ const PHASES = new Map([
 interface Face {
   readonly heading: string;
   readonly note: string;
+  readonly mark: string;
   readonly quorums: readonly Quorum[];
 }
 
@@ -27,7 +27,7 @@ function faceOf(scene: Scene, { text, counts = [], epoch, stage, at }: GridCell)
   const isLog = typeof at === 'number' || epoch !== undefined;
   const mark = isLog && stage === 'decided' ? ' ✓' : '';
   if (hasTerms(scene) && counts.length === 1 && counts[0] === `t${epoch}`)
-    return { heading: `${epoch}`, note: `${isNoOp(text) ? '' : text}${mark}`, quorums: [] };
+    return { heading: `${epoch}`, note: isNoOp(text) ? '' : text, mark, quorums: [] };
   const isPbft = scene.protocol === 'pbft';
   const quorums = counts
     .flatMap((count) => quorumIn(count) ?? [])
@@ -36,34 +36,42 @@ function faceOf(scene: Scene, { text, counts = [], epoch, stage, at }: GridCell)
   const others = counts
     .slice(quorums.length > 0 && epoch !== undefined ? 1 : 0)
     .filter((count) => quorumIn(count) === null);
-  return { heading: text, note: `${epochWords(scene, others.join(' '))}${mark}`, quorums };
+  return { heading: text, note: epochWords(scene, others.join(' ')), mark, quorums };
 }
 
 /** In em. */
 export function widthOf(scene: Scene, cell: GridCell): number {
   const { heading, note, quorums } = faceOf(scene, cell);
-  const texts = [`${cell.at}`, heading, note].map(({ length }) => length * CHARACTER);
+  const texts = [`${cell.at}`, heading].map(({ length }) => length * CHARACTER);
   const dots = quorums.map(({ word, needs }) => word.length * CHARACTER + needs * DOT);
-  return Math.max(...texts, ...dots) + 1;
+  return Math.max(...texts, ...dots, note.length * CHARACTER + MARK) + 1;
 }
 
-function colourOf(scene: Scene, { text, epoch }: GridCell): string | null {
-  if (isByValue(scene)) return valueColour(text);
+function colourOf(scene: Scene, { text, epoch, conflicts }: GridCell): string | null {
+  if (isByValue(scene) || (conflicts && epoch === undefined)) return valueColour(text);
   return epoch === undefined ? null : termColour(epoch);
 }
 
 export function Cell({ scene, cell, most }: { scene: Scene; cell: GridCell; most: number }) {
-  const { heading, note, quorums } = faceOf(scene, cell);
+  const { heading, note, mark, quorums } = faceOf(scene, cell);
+  const hasNote = `${note}${mark}` !== '' || hasTerms(scene);
   const colour = colourOf(scene, cell) ?? 'var(--faint)';
-  const lines = Math.max(1, quorums.length + Number(note !== ''));
+  const lines = Math.max(1, quorums.length + Number(hasNote));
   return (
     <td
       class={`slot ${cell.stage}`}
       style={{ '--colour': colour, '--lines': lines, '--characters': Math.max(1, heading.length) }}
       title={cell.text}
     >
-      <span class={heading.length <= LONGEST_LARGE ? 'large' : ''}>{shortened(heading, most)}</span>
-      {(note !== '' || hasTerms(scene)) && <span class="note">{shortened(note, most)}</span>}
+      <span class={cell.epoch === undefined ? 'large plain' : 'large'}>
+        {shortened(heading, most)}
+      </span>
+      {hasNote && (
+        <span class="note">
+          {shortened(note, most)}
+          {mark}
+        </span>
+      )}
       {quorums.map(({ word, has, needs }) => (
         <span key={word} class="quorum" role="img" aria-label={`${word}: ${has} of ${needs}`}>
           <span>{shortened(word, most)}</span>

@@ -12,6 +12,8 @@ interface Seen {
 
 /** Without beats, a symbol is explained until this many newer ones have appeared. */
 const REMEMBERED = 3;
+/** A jump in time brings many at once. The legend has the rest. */
+const MOST_AT_ONCE = 6;
 /** These name a shape, which the style sheet draws. */
 const DRAWN = new Set(['dashed', 'dotted', 'arc', 'hollow']);
 
@@ -27,10 +29,11 @@ export function Legend({ scene, beat, showsNew }: Props) {
     if (!seen.has(symbol)) seen.set(symbol, { symbol, meaning, since: beat ?? scene.at });
   const all = [...seen.values()];
   const recent = beat === undefined ? all.slice(-REMEMBERED).map(({ since }) => since) : [beat];
+  const fresh = all.filter(({ since }) => recent.includes(since));
   return (
     <>
       <p class="new-symbols" hidden={!showsNew}>
-        {all.filter(({ since }) => recent.includes(since)).map(explanation)}
+        {(beat === undefined ? fresh.slice(-MOST_AT_ONCE) : fresh).map(explanation)}
       </p>
       <div id="legend" class="legend" popover="auto">
         {all.length === 0 ? 'No symbol has appeared yet.' : all.map(explanation)}

@@ -10,7 +10,7 @@ import { useSize } from './size.ts';
 /** Widths in em. */
 const GAP = 0.25;
 const NAME = 7.2;
-const WITH_QUORUM = 8.6;
+const WITH_QUORUM = 8;
 const NARROWEST = 5.4;
 const WIDEST = 15;
 const PROGRESS = 5.4;
@@ -76,7 +76,7 @@ export function Logs({ scene, focus }: { scene: Scene; focus: ReadonlySet<string
   const used = name + (isReserved ? PROGRESS : 0);
   const room = roomBeside(used);
   const columns = padded(scene, columnsFor(scene, room), room);
-  const share = free(used) / room - GAP;
+  const share = free(used) / Math.max(1, columns.length) - GAP;
   const stretched = Math.max(width, Math.min(WIDEST, share));
   const most = Math.floor((stretched - 0.9) / CHARACTER);
   return (
@@ -107,6 +107,7 @@ export function Logs({ scene, focus }: { scene: Scene; focus: ReadonlySet<string
               {columns.map((at) => (
                 <Position key={at} scene={scene} node={node} at={at} most={most} />
               ))}
+              {columns.length === 0 && <td class="vacant" />}
               {progress && <Indexes progress={progress} node={node.name} />}
             </tr>
           ))}

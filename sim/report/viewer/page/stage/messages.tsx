@@ -19,7 +19,7 @@ export function abbreviated({ protocol, nodes }: Scene, type: string): string {
   const isCrowded = protocol === 'pbft' && nodes.length > 4 && /^(?:Prepare|Commit)$/.test(name);
   if (words.length > 1 || isCrowded)
     return words.map((word) => word.charAt(0).toUpperCase()).join('');
-  return name.length > 9 ? `${name.slice(0, 8)}.` : name;
+  return name.length > 10 ? `${name.slice(0, 8)}.` : name;
 }
 
 export const shortened = (text: string, most: number): string =>

@@ -67,7 +67,7 @@ function ofPanel(scene: Scene): Explained[] {
     [withTerm.length > 0, 'large number', 'term'],
     [withTerm.some(({ text }) => isNoOp(text)), 'number alone', 'no-op'],
     ...own.map(([symbol, meaning]) => [isShown.get(symbol) ?? true, symbol, meaning] as const),
-    [cells.some(({ counts }) => counts?.some(quorumIn)), '●●○', '2 of 3 needed'],
+    [cells.some(({ counts }) => counts?.some(quorumIn)), '●●○', 'has 2, needs 3'],
   ]);
 }
 

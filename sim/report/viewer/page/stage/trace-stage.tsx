@@ -5,6 +5,7 @@ import { milliseconds } from '../../../../trace/index.ts';
 import type { Edit } from '../../fork/edit.ts';
 import { conflictOf } from '../../model/conflict.ts';
 import { membersOf } from '../../model/lanes.ts';
+import { withLostValue } from '../../model/lost-votes.ts';
 import { sentencesAt } from '../../model/sentences.ts';
 import { sequenceAt } from '../../model/sequence.ts';
 import { stateOnDisk } from '../../model/grid.ts';
@@ -26,6 +27,10 @@ import { SaveLesson } from './save-lesson.tsx';
 import { areFaultsOpen, type Controls } from './selection.ts';
 import { SequenceDiagram } from './sequence-diagram.tsx';
 import { Stage } from './stage.tsx';
+
+/** A lesson explains the violation itself, so the first sentence is enough. */
+const harmText = (message: string) =>
+  lesson.value === null ? message : message.replace(/(?<=\.) .*/s, '');
 
 function sceneOf(pane: TracePane, step: number): Scene {
   const { store, states } = pane;
@@ -53,10 +58,11 @@ function sceneOf(pane: TracePane, step: number): Scene {
       timer: timerOf(node),
     })),
     clients: header.clients,
-    messages: messagesAt(store, pane.effects.value, step),
-    cuts: world?.cuts ?? cutsAt(store, step),
+    messages: messagesAt(store, pane.effects.value, step).map((one) => withLostValue(pane, one)),
+    // The replay may still stand at a later step.
+    cuts: world && world.step <= step ? world.cuts : cutsAt(store, step),
     lamps: lampsAt(store, isViolated),
-    violation: isViolated ? violation.message : null,
+    violation: isViolated ? harmText(violation.message) : null,
     conflict: isViolated ? conflictOf(pane) : null,
   };
 }
