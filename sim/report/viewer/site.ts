@@ -113,7 +113,7 @@ function card(played: Played, number: number): string {
   return `<li><a href="${hrefOf(played)}" data-lesson="${escapeHtml(entry.id)}">
 ${store === null ? '' : thumbnail(store)}
 <h3 dir="auto"><span>${number}</span> ${escapeHtml(lesson.title)}</h3>
-<p dir="auto">${escapeHtml(lesson.question ?? entry.name)}</p>
+<p dir="auto">${escapeHtml(lesson.question ?? '')}</p>
 <p class="facts">${escapeHtml(entry.protocol)}${facts}<b hidden> · ✓ done</b></p>
 </a></li>`;
 }

@@ -7,9 +7,11 @@ import type { Store } from './model/store.ts';
 const WIDTH = 280;
 const HEIGHT = 84;
 const EDGE = 8;
+/** Of a longer run only the roles are drawn, because its events would cover the picture. */
+const MOST_EVENTS = 200;
 
 /**
- * An SVG for a short run, in the surrounding page's colours (`--line`, `--ink`, `--bad`). It does
+ * An SVG for a run, in the surrounding page's colours (`--line`, `--ink`, `--bad`). It does
  * not reveal the outcome.
  */
 export function thumbnail(store: Store): string {
@@ -30,14 +32,15 @@ export function thumbnail(store: Store): string {
       parts.push(`<path d="M${from} ${y(lane)}H${to}" ${look}/>`);
     }
   }
-  const arrows = arrowsIn(store, new Effects(store), first, count);
+  const isShort = count - first <= MOST_EVENTS;
+  const arrows = isShort ? arrowsIn(store, new Effects(store), first, count) : [];
   for (const { from, to, fromEvent, toEvent, fate } of arrows) {
     if (Math.max(from, to) >= lanes || from < 0 || toEvent === null) continue;
     const colour = fate === 'lost' ? 'var(--bad)' : 'var(--ink)';
     const line = `M${x(fromEvent)} ${y(from)}L${x(toEvent)} ${y(to)}`;
     parts.push(`<path d="${line}" stroke="${colour}" opacity=".6"/>`);
   }
-  for (let index = first; index < count; index++) {
+  for (let index = first; isShort && index < count; index++) {
     const lane = columns.actor[index] ?? -1;
     if (lane < 0 || lane >= lanes) continue;
     parts.push(`<circle cx="${x(index)}" cy="${y(lane)}" r="2.5" fill="var(--ink)"/>`);

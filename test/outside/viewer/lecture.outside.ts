@@ -14,6 +14,7 @@ const root = join(import.meta.dirname, '../../..');
 const folder = mkdtempSync(join(tmpdir(), 'schism-lecture-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
+const lock = readFileSync(join(root, 'test/examples/lock.ts'), 'utf8');
 const MARKUP = 'مرحبا 选举 </script><img src=x onerror=alert(1)> $&';
 const PANEL = `
 export const panel = {
@@ -107,8 +108,14 @@ describe.skipIf(chromiumPath === null)("a teacher's lecture", () => {
     expect([...failure.complaints, ...complaints]).toEqual([]);
   });
 
+  test('a module without invariants or a panel runs live too', async () => {
+    writeFiles(folder, { 'bare.ts': lock.replace('export const invariants', 'const unused') });
+    const { page, complaints } = await view('--live', 'bare.ts', '--html', 'bare.html');
+    await advanceTo(page, '.ring :text("holder")');
+    expect(complaints).toEqual([]);
+  });
+
   test('an own protocol runs live, fails by hand, and becomes a lesson that forks', async () => {
-    const lock = readFileSync(join(root, 'test/examples/lock.ts'), 'utf8');
     writeFiles(folder, { 'locks/lock.ts': lock.replace('lease: false', 'lease: true') + PANEL });
     const red = '.lamps .violated:has-text("mutual exclusion")';
     const live = await view('--live', 'locks/lock.ts', '--html', 'live.html');
@@ -118,11 +125,11 @@ describe.skipIf(chromiumPath === null)("a teacher's lecture", () => {
     // The holder is paused while its lease ends.
     await press(live.page, holder, 'p', '1', 'e');
     await advanceTo(live.page, red);
-    const text = (await savedLesson(live.page)).replace('./locks/', './');
+    const text = (await savedLesson(live.page)).replaceAll('./locks/', './');
     writeFiles(folder, { 'locks/lease.yaml': text.replace("say: ''", 'say: Le bail') });
     const { page, complaints } = await view('--lessons', 'locks/lease', '--html', 'lease.html');
     expect(await page.textContent('.say')).toBe('Le bail');
-    expect(await page.textContent('.logs')).toContain(`to n${holder}`);
+    await advanceTo(page, `.logs :text("to n${holder}")`);
     await press(page, 'c');
     await page.waitForSelector('text=You have changed the run');
     await press(page, 'q');

@@ -51,6 +51,7 @@ export function fieldsOf(
   const workload = { clients: 1, operations, arrivals };
   // A full batch would carry the new leader's entry too, and hide bugs such as Figure 8.
   const single = protocol === 'raft' && mutant !== null ? { max_entries: 1 } : {};
+  const invariants = goal ? [goal] : lampsOf(protocol, known);
   return {
     name: `a live session of ${protocol}`,
     protocol,
@@ -64,7 +65,7 @@ export function fieldsOf(
     max_events: 1_000_000_000,
     seed: seed ?? 1,
     mutants: mutant === null ? [] : [mutant],
-    invariants: goal ? [goal] : lampsOf(protocol, known),
+    ...(invariants.length > 0 && { invariants }),
   };
 }
 
