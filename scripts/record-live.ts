@@ -1,10 +1,12 @@
-/** Records the manual's animation, docs/live.png, from the live page: `npm run animation`. */
+/** Records the manual's pictures, docs/live.png and docs/lesson.png: `npm run animation`. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
+import { fileURLToPath, pathToFileURL } from 'node:url';
 import { pageOf } from '../sim/report/viewer/index.ts';
+import { lessonsIn, play } from '../sim/report/viewer/lessons.ts';
+import { siteOf } from '../sim/report/viewer/site.ts';
 import { launch } from '../test/viewer/browser.ts';
 import { goTo, projectors, settled } from '../test/viewer/layout.ts';
 
@@ -49,6 +51,7 @@ try {
   await shoot(900);
   await playUntil('.slot.decided[title^="no-op"]:not([title="no-op a"])');
   await shoot(2000);
+  await photographLesson();
 } finally {
   await browser.close();
   rmSync(folder, { recursive: true, force: true });
@@ -58,3 +61,15 @@ const frames = images.flatMap((image) => png.toRGBA8(image));
 const bytes = new Uint8Array(png.encode(frames, width, height, COLOURS, delays));
 writeFileSync(new URL('../docs/live.png', import.meta.url), bytes);
 console.log(`docs/live.png: ${frames.length} frames, ${Math.round(bytes.length / 1000)} kB`);
+
+async function photographLesson(): Promise<void> {
+  const all = await lessonsIn(fileURLToPath(new URL('../scenarios', import.meta.url)));
+  const played = await Promise.all(all.filter(({ id }) => id === 'lessons/paxos-duel').map(play));
+  writeFileSync(path, siteOf(played)[1]?.text ?? '');
+  const page = await browser.newPage({ viewport: projectors[0], reducedMotion: 'reduce' });
+  await page.goto(`${pathToFileURL(path).href}#step=30`);
+  await settled(page);
+  const image = png.decode(await page.screenshot());
+  const small = png.encode(png.toRGBA8(image), image.width, image.height, 4 * COLOURS, []);
+  writeFileSync(new URL('../docs/lesson.png', import.meta.url), new Uint8Array(small));
+}
