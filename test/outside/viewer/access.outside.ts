@@ -11,6 +11,7 @@ import { lessonsIn, play } from '../../../sim/report/viewer/lessons.ts';
 import { siteOf } from '../../../sim/report/viewer/site.ts';
 import { chromiumPath, launch, missing } from '../../viewer/browser.ts';
 import { recorded, scenarioText } from '../../viewer/examples.ts';
+import { goTo, projectors } from '../../viewer/layout.ts';
 import { isSoak } from '../../helpers/amount.ts';
 
 const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
@@ -106,6 +107,16 @@ describe.skipIf(chromiumPath === null)('accessibility', () => {
     await page.waitForSelector('[data-key=q]');
     found.push(...(await findings(page)));
     expect(found).toEqual([]);
+    await page.close();
+  });
+
+  test('a crowded live cluster is accessible, with its faults open', async () => {
+    const page = await browser.newPage({ viewport: projectors[0], reducedMotion: 'reduce' });
+    await page.goto(written('live', pageOf({ traces: [], live: 'pbft' })));
+    await page.selectOption('[aria-label=nodes]', '7');
+    await page.click('[data-node=n7]');
+    await goTo(page, 500);
+    expect(await findings(page)).toEqual([]);
     await page.close();
   });
 

@@ -170,6 +170,21 @@ function NodeButton({ scene, layout, controls, focus, node }: Placed & { node: n
   };
   // The end of a long name tells replicas apart: `postgres-2`.
   const most = (isRoomy ? 8 : 6) - Number(leads) - Number(isByzantine);
+  const shortName = name.length > most ? `${name.slice(0, most - 3)}…${name.slice(-2)}` : name;
+  const shortWord = isRoomy || status !== 'up' ? (word.split(' ')[0] ?? '').slice(0, 11) : '';
+  const inEpoch = epochWords(scene, epochText);
+  const shownEpoch = isRoomy || status === 'up' ? inEpoch : '';
+  // Voice control needs the visible words first, and in their order.
+  const spoken = [
+    shortName,
+    shortWord,
+    shownEpoch,
+    name,
+    word,
+    inEpoch,
+    leads && word === 'proposer' ? 'leader' : '',
+    isByzantine ? 'Byzantine' : '',
+  ];
   return (
     <button
       type="button"
@@ -177,17 +192,16 @@ function NodeButton({ scene, layout, controls, focus, node }: Placed & { node: n
       data-node={name}
       data-key={node + 1}
       style={{ left: `${x}px`, top: `${y}px`, width: size, height: size, ...colours }}
-      aria-label={`${name} ${word} ${epochText}${leads && word === 'proposer' ? ', leader' : ''}${isByzantine ? ', Byzantine' : ''}`}
+      aria-label={[...new Set(spoken)].filter((text) => text !== '').join(' ')}
       aria-pressed={isChosen}
       onClick={pick}
     >
       <b class={name.length > 3 ? 'long' : ''}>
         {leads && '★'}
-        {name.length > most ? `${name.slice(0, most - 3)}…${name.slice(-2)}` : name}
+        {shortName}
         {isByzantine && '⚑'}
       </b>{' '}
-      {(isRoomy || status !== 'up') && <span>{word.split(' ')[0]?.slice(0, 11)}</span>}{' '}
-      {(isRoomy || status === 'up') && <span>{epochWords(scene, epochText)}</span>}
+      <span>{shortWord}</span> <span>{shownEpoch}</span>
       {support !== null && (
         <span class="support">
           {scene.nodes.map((voter) => (
