@@ -32,15 +32,15 @@ export function thumbnail(store: Store): string {
       parts.push(`<path d="M${from} ${y(lane)}H${to}" ${look}/>`);
     }
   }
-  const isShort = count - first <= MOST_EVENTS;
-  const arrows = isShort ? arrowsIn(store, new Effects(store), first, count) : [];
+  const end = count - first <= MOST_EVENTS ? count : first;
+  const arrows = end > first ? arrowsIn(store, new Effects(store), first, count) : [];
   for (const { from, to, fromEvent, toEvent, fate } of arrows) {
     if (Math.max(from, to) >= lanes || from < 0 || toEvent === null) continue;
     const colour = fate === 'lost' ? 'var(--bad)' : 'var(--ink)';
     const line = `M${x(fromEvent)} ${y(from)}L${x(toEvent)} ${y(to)}`;
     parts.push(`<path d="${line}" stroke="${colour}" opacity=".6"/>`);
   }
-  for (let index = first; isShort && index < count; index++) {
+  for (let index = first; index < end; index++) {
     const lane = columns.actor[index] ?? -1;
     if (lane < 0 || lane >= lanes) continue;
     parts.push(`<circle cx="${x(index)}" cy="${y(lane)}" r="2.5" fill="var(--ink)"/>`);
