@@ -6,8 +6,12 @@ import fc from 'fast-check';
 import { afterAll, expect, test } from 'vitest';
 import { checksumOf, formatLink, type Link } from '../../sim/report/viewer/live/link.ts';
 import { parseLink } from '../../sim/report/viewer/live/parse-link.ts';
+import { replay } from '../../sim/report/viewer/live/replay.ts';
 import type { Action } from '../../sim/report/viewer/live/request.ts';
+import { Session } from '../../sim/report/viewer/live/session.ts';
+import { timeOut } from '../../sim/report/viewer/live/timeouts.ts';
 import { countOf } from '../../sim/report/viewer/model/challenge.ts';
+import { liveProtocols, type Scene } from '../../sim/report/viewer/model/scene.ts';
 import { cli } from '../cli/harness.ts';
 import { slow } from '../helpers/slow.ts';
 
@@ -59,6 +63,40 @@ test('a link keeps any text, and a lost character or other data is refused', () 
     },
   );
   fc.assert(property, { seed: 1, numRuns: 50 });
+});
+
+/** The actions of the stage that cannot be refused in this scene. */
+function offeredIn({ nodes, messages }: Scene): Action[] {
+  const forNodes = nodes.flatMap((one): Action[] => [
+    { type: one.status === 'down' ? 'restart' : 'crash', node: one.name },
+    { type: 'request', node: one.name, command: 'put x 1' },
+    ...timeOut(one),
+  ]);
+  const types = ['drop', 'deliver', 'duplicate'] as const;
+  const forMessages = messages.flatMap(({ identity: event }) =>
+    event === null ? [] : types.map((type) => ({ type, event })),
+  );
+  return [...forNodes, ...forMessages, cut, { type: 'byzantine', node: 'n1' }];
+}
+
+slow.each(liveProtocols)('a link repeats a session of %s that went back and forth', (protocol) => {
+  const setup = { protocol, nodes: 4, mutant: null, hasClient: true };
+  const move = fc.record({ byMs: fc.constantFrom(-30, 0, 0, 7, 90), pick: fc.nat() });
+  const property = fc.property(fc.array(move, { minLength: 12 }), (moves) => {
+    const played = new Session(setup);
+    for (const { byMs, pick } of moves) {
+      played.go(Math.max(0, played.world.now + 1000 * byMs));
+      if (played.world.violation !== null) break;
+      const offered = offeredIn(played.moment().scene);
+      played.act(offered[pick % offered.length] as Action);
+    }
+    const { past, nowUs, scene } = played.moment();
+    const opened = new Session(setup);
+    replay(opened, parseLink(linkOf({ past, nowUs })) as Link);
+    expect(opened.moment().scene.nodes).toEqual(scene.nodes);
+    expect(opened.world.eventIndex).toBe(played.world.eventIndex);
+  });
+  fc.assert(property, { seed: 1, numRuns: 40, endOnFailure: true });
 });
 
 test('a session past a limit is neither written nor read', () => {

@@ -29,9 +29,9 @@ const DEBOUNCE_MS = 200;
 let timer = 0;
 
 /** Shows what the address names. A refused link changes nothing. */
-export async function restoreFromUrl(): Promise<void> {
+export async function restoreFromUrl(address: string): Promise<void> {
   clearTimeout(timer);
-  const problem = await open(location.hash);
+  const problem = await open(new URL(address).hash);
   linkNotice.value = problem === null ? '' : `This link was not opened. ${problem}`;
 }
 

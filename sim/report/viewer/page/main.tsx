@@ -79,7 +79,7 @@ if (given.lesson !== undefined) {
   openStage();
 }
 if (given.live !== undefined) await beginLive(usualSetup(given.live));
-await restoreFromUrl();
+await restoreFromUrl(location.href);
 keepUrlUpdated();
 const root = document.getElementById('app');
 if (root !== null) {
@@ -91,7 +91,7 @@ if (root !== null) {
     root,
   );
 }
-addEventListener('hashchange', () => void restoreFromUrl());
+addEventListener('hashchange', ({ newURL }) => void restoreFromUrl(newURL));
 if (given.events !== undefined) {
   new EventSource(given.events).addEventListener('message', () => {
     problem.value = null;
