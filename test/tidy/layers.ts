@@ -163,7 +163,7 @@ export const layers: readonly Layer[] = [
       'protocols',
       'invariants',
     ],
-    packages: ['preact', '@preact/signals', '@msgpack/msgpack'],
+    packages: ['preact', '@preact/signals', '@msgpack/msgpack', 'zod'],
   },
   {
     folder: 'sim/report',

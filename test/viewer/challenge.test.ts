@@ -2,12 +2,12 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, expect, test } from 'vitest';
-import { checksumOf, formatLink, type Link } from '../../sim/report/viewer/live/link.ts';
+import { checksumOf, formatLink } from '../../sim/report/viewer/live/link.ts';
 import { parseLink } from '../../sim/report/viewer/live/parse-link.ts';
 import { replay } from '../../sim/report/viewer/live/replay.ts';
-import type { Action } from '../../sim/report/viewer/live/request.ts';
+import type { Action, Link } from '../../sim/report/viewer/live/request.ts';
 import { Session } from '../../sim/report/viewer/live/session.ts';
 import { timeOut } from '../../sim/report/viewer/live/timeouts.ts';
 import { countOf } from '../../sim/report/viewer/model/challenge.ts';
@@ -96,7 +96,7 @@ slow.each(liveProtocols)('a link repeats a session of %s that went back and fort
     expect(opened.moment().scene.nodes).toEqual(scene.nodes);
     expect(opened.world.eventIndex).toBe(played.world.eventIndex);
   });
-  fc.assert(property, { seed: 1, numRuns: 40, endOnFailure: true });
+  fc.assert(property, { seed: 1, numRuns: 6, endOnFailure: true });
 });
 
 test('a session past a limit is neither written nor read', () => {

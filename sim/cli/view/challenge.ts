@@ -50,7 +50,8 @@ export function checkSolutions(
       if (!(error instanceof UsageError)) throw error;
       judgement = { outcome: 'unreadable', reason: error.message };
     }
-    const line = `${isLink ? `link ${i + 1}` : solution}: ${textOf(judgement, challenge.maxActions)}`;
+    const name = isLink ? `link ${i + 1}` : solution;
+    const line = `${name}: ${textOf(judgement, challenge.maxActions)}`;
     // A student's text must not be able to add a line of its own.
     io.print(`${printable(line.replaceAll(/\s+/g, ' '))}\n`);
     if (CODES[judgement.outcome] > code) code = CODES[judgement.outcome];

@@ -27,6 +27,17 @@ const SOLUTIONS = {
     'n2, split off, n1, send, 65, heal, crash, n2, send, time out, n3, send, time out, 500',
 };
 
+const LEASE = `
+name: a lease
+protocol: ./lock.ts
+cluster_config: { nodes: 3 }
+duration: 100ms
+lesson:
+  title: Le bail
+  level: intro
+  challenge: { say: <b>Deux</b>, goal: lock/mutual-exclusion, max_actions: 2 }
+`;
+
 const fileOf = (lesson: string): string => `scenarios/lessons/${lesson}.yaml`;
 
 async function pageOf(...flags: string[]): Promise<string> {
@@ -116,6 +127,18 @@ describe.skipIf(chromiumPath === null)('links and challenges', () => {
     expect(await narration()).toMatch(/Solved.*4 of 5/);
     await click('the lesson');
     expect(await page.isVisible('#lesson-next')).toBe(true);
+  });
+
+  test("a challenge runs the teacher's own protocol", async () => {
+    const lock = readFileSync('test/examples/lock.ts', 'utf8');
+    writeFileSync(join(folder, 'lock.ts'), lock.replace('lease: false', 'lease: true'));
+    const file = join(folder, 'lease.yaml');
+    writeFileSync(file, LEASE);
+    await open(`${await pageOf('--lessons', file)}#challenge`);
+    await click('n2, time out, 40, pause, 1500');
+    expect(await narration()).toContain('Solved: <b>Deux</b>');
+    const { out } = await cli(['view', '--lessons', file, '--solution', await copiedLink()]);
+    expect(out).toContain('solved with 2 of 2 actions');
   });
 
   test('a link opens the step of a lesson', async () => {

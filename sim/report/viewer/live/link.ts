@@ -1,12 +1,6 @@
 /** A live session in an address: `#live=`, its JSON in base64url, a dot and a checksum. */
 import { finish, hex32, mixString } from '../../../engine/index.ts';
-import type { Recording } from '../model/challenge.ts';
-import type { Setup } from './request.ts';
-
-export interface Link extends Recording {
-  /** Absent in a challenge, whose setup only the lesson decides. */
-  readonly setup?: Setup;
-}
+import type { Link, Recording } from './request.ts';
 
 export const LIVE_PREFIX = '#live=';
 /** In characters. It has room for about 250 actions. */

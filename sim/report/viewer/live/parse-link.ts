@@ -1,13 +1,7 @@
 /** Validates a link. The worker does this for the page, which would otherwise need zod too. */
 import { z } from 'zod';
-import {
-  checksumOf,
-  isTooLate,
-  LINK_LIMITS,
-  LIVE_PREFIX,
-  LONGEST_LINK,
-  type Link,
-} from './link.ts';
+import { checksumOf, isTooLate, LINK_LIMITS, LIVE_PREFIX, LONGEST_LINK } from './link.ts';
+import type { Link } from './request.ts';
 
 const TOO_LONG = `The link is too long: the limits are ${LINK_LIMITS}.`;
 const DAMAGED = 'The link is damaged. Copy it again, with all its characters.';
@@ -53,7 +47,7 @@ export function parseLink(address: string): Link | string {
   if (checksum !== checksumOf(data)) return DAMAGED;
   const session = link.safeParse(decoded(data)).data;
   if (session === undefined) return DAMAGED;
-  return isTooLate(session) ? TOO_LONG : (session as Link);
+  return isTooLate(session) ? TOO_LONG : session;
 }
 
 function decoded(data: string): unknown {

@@ -1,7 +1,6 @@
 /** Repeats a recorded session. It accepts only actions that the stage would have offered. */
-import type { Recording } from '../model/challenge.ts';
 import type { Scene } from '../model/scene.ts';
-import type { Action } from './request.ts';
+import type { Action, Recording } from './request.ts';
 import type { Session } from './session.ts';
 
 /** `session` must be new. Throws if an action is not possible. */

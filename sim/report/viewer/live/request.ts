@@ -1,9 +1,7 @@
 /** The messages between the live page and its worker: plain data that can be posted. */
 import type { Edit } from '../fork/edit.ts';
 import type { ForkDone, ForkFailed } from '../fork/request.ts';
-import type { Recording, TimedAction } from '../model/challenge.ts';
 import type { Scene } from '../model/scene.ts';
-import type { Link } from './link.ts';
 
 export interface Setup {
   /** A built-in name, or the path of the user's module. */
@@ -31,6 +29,22 @@ export type Action =
   | Exclude<Edit, { readonly type: 'delay' }>
   | { readonly type: 'hold'; readonly event: string }
   | { readonly type: 'byzantine'; readonly node: string };
+
+export interface TimedAction {
+  readonly atUs: number;
+  readonly action: Action;
+}
+
+/** What a user did in a live session, and the time that it has reached. */
+export interface Recording {
+  readonly past: readonly TimedAction[];
+  readonly nowUs: number;
+}
+
+export interface Link extends Recording {
+  /** Absent in a challenge, whose setup only the lesson decides. */
+  readonly setup?: Setup;
+}
 
 export type LiveRequest =
   | { readonly type: 'begin'; readonly setup: Setup; readonly recording?: Recording }

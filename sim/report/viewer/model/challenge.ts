@@ -1,18 +1,7 @@
 /** A lesson's challenge and its rules, which the page and the command line share. */
 import type { Catalogue, Scenario } from '../../../scenario/index.ts';
-import type { Action, Setup } from '../live/request.ts';
+import type { Setup, TimedAction } from '../live/request.ts';
 import type { Scene } from './scene.ts';
-
-export interface TimedAction {
-  readonly atUs: number;
-  readonly action: Action;
-}
-
-/** What a user did in a live session, and the time that it has reached. */
-export interface Recording {
-  readonly past: readonly TimedAction[];
-  readonly nowUs: number;
-}
 
 export interface Challenge {
   readonly say: string;

@@ -1,6 +1,7 @@
 /** Moves between a lesson and its challenge. */
 import { batch } from '@preact/signals';
-import { countOf, exceededLimit, type Challenge, type Recording } from '../model/challenge.ts';
+import type { Recording } from '../live/request.ts';
+import { countOf, exceededLimit, type Challenge } from '../model/challenge.ts';
 import { panes, show } from './app-state.ts';
 import type { TracePane } from './pane.ts';
 import { challenge, moment, restore } from './stage/live-state.ts';

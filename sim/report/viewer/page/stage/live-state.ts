@@ -1,8 +1,15 @@
 /** The page's side of a live session: its clock, and its requests to the worker. */
 import { batch, computed, effect, signal } from '@preact/signals';
 import type { ForkDone } from '../../fork/request.ts';
-import type { Action, Breakable, LiveRequest, Moment, Setup } from '../../live/request.ts';
-import { exceededLimit, type Challenge, type Recording } from '../../model/challenge.ts';
+import type {
+  Action,
+  Breakable,
+  LiveRequest,
+  Moment,
+  Recording,
+  Setup,
+} from '../../live/request.ts';
+import { exceededLimit, type Challenge } from '../../model/challenge.ts';
 import { isPlaying, openPane, pane, show, source } from '../app-state.ts';
 import { reducedMotion } from '../theme.ts';
 import { ask } from '../worker-client.ts';
