@@ -1,6 +1,8 @@
 /** Every shipped lesson is short, has an answer, and has an event for each beat. */
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { catalogue } from '../../sim/load/registry/index.ts';
+import { openScenario } from '../../sim/load/run/index.ts';
 import { packageVersion } from '../../sim/support/package/index.ts';
 import { answer } from '../../sim/report/viewer/fork/fork.ts';
 import { lessonsIn, play } from '../../sim/report/viewer/lessons.ts';
@@ -53,7 +55,9 @@ test.each(all.map((entry) => [entry.id, entry] as const))('%s', async (_id, entr
 test('a schedule that starves the heartbeats shows effects that no beat explains', async () => {
   const entry = all.find(({ id }) => id === 'lessons/split-brain') as (typeof all)[0];
   const text = entry.text.replace('- expire n3 election', '- skip 2s');
-  const { bytes, lesson } = await play({ ...entry, text });
+  const changed = await openScenario(text, entry.file, catalogue);
+  if (!changed.ok) throw new Error('the changed scenario is invalid');
+  const { bytes, lesson } = await play({ ...entry, text, subject: changed.open });
   const store = opened(bytes);
   expect(unexplained({ store, states: new States(store) }, lesson).join()).toMatch(/n2 election/);
 });

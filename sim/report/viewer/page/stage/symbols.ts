@@ -4,7 +4,7 @@ import { quorumIn } from '../../model/votes.ts';
 import { abbreviated } from './messages.tsx';
 import { foldedWord, hasTerms, isNoOp } from './notation.ts';
 
-export type Explained = readonly [symbol: string, meaning: string];
+type Explained = readonly [symbol: string, meaning: string];
 
 const present = (all: readonly (readonly [boolean, ...Explained])[]): Explained[] =>
   all.flatMap(([isShown, ...entry]) => (isShown ? [entry] : []));
