@@ -19,7 +19,7 @@ export interface ReplicatedState extends RangeState {
 }
 
 /** A message for a group. Every member gets it, and the leader appends it to the log. */
-export interface ToGroup {
+interface ToGroup {
   readonly type: 'ToGroup';
   readonly group: string;
   /** A node or a group. */
