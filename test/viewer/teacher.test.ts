@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { lessonFile } from '../../sim/report/viewer/fork/lesson-file.ts';
+import { directionOf } from '../../sim/report/viewer/model/direction.ts';
 import { cli } from '../cli/harness.ts';
 import { slow } from '../helpers/slow.ts';
 import { election, writeFiles } from './teacher.ts';
@@ -25,16 +26,19 @@ slow('a path never means a shipped lesson, and former ids still do', async () =>
 });
 
 slow('the mistakes of all lessons are reported at once, and nothing is written', async () => {
+  const broken = readFileSync('scenarios/lessons/vote-forgotten.yaml', 'utf8');
   writeFiles(folder, {
     'wrong/a-b.yaml': election.replace('event 0', 'event 99'),
     'wrong/a/b.yaml': election.replace('n1<-n2', 'n1<-n3'),
     'wrong/c.yml': `${election}  try: [{ say: more, replace: 'nodes: 4' }]\n`,
+    'wrong/d.yaml': broken.replace(/when: .*/, 'when: event 99'),
   });
   const { code, err } = await view(at('wrong'), 'pages');
   expect([code, existsSync(at('pages'))]).toEqual([2, false]);
   expect(err).toMatch(/a-b\.yaml:15:.*this never happens/);
   expect(err).toContain('a/b.yaml:9:');
   expect(err).toMatch(/c\.yml:20:.*does not contain this text/);
+  expect(err).toMatch(/d\.yaml:.*because of a violation.*both elected/);
   expect(err).toContain('would both become wrong-a-b.html');
 });
 
@@ -42,6 +46,11 @@ slow('a module that cannot run live is refused', async () => {
   writeFiles(folder, { 'empty.mjs': 'export const one = 1;' });
   const { code, err } = await cli(['view', '--live', at('empty.mjs'), '--html', at('live.html')]);
   expect([code, err]).toEqual([2, expect.stringContaining('exports neither "protocol"')]);
+});
+
+test("a node's name does not decide the direction of a caption", () => {
+  expect(directionOf('n1 שולח RequestVote לכולם')).toBe('rtl');
+  expect(directionOf('n1 stores the value שלום')).toBe('auto');
 });
 
 test('a run that its scenario does not repeat is not saved as a lesson', () => {

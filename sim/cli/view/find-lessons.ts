@@ -26,13 +26,19 @@ export const shippedLessons = (): Promise<LessonEntry[]> =>
 
 /** What is on the disk comes before a shipped lesson of the same name. */
 export async function findLessons(name: string, session: Session): Promise<FoundLessons> {
-  if (isFolder(name)) {
+  if (isFolder(name) && !(await isOutputFolder(name))) {
     const entries = await openLessons(lessonFiles(name, session), name, session);
     return { entries, folder: basename(resolve(name)) };
   }
   const file = ENDINGS.map((ending) => name + ending).find((path) => isFile(path));
   if (file === undefined) return { entries: [await shippedLesson(name)], folder: null };
   return { entries: await openLessons([file], dirname(file), session), folder: null };
+}
+
+/** As after `--lessons figure-8 --html figure-8/index.html`, which must work a second time. */
+async function isOutputFolder(name: string): Promise<boolean> {
+  if (yamlFiles(name).length > 0) return false;
+  return (await shippedLessons()).some(({ id }) => id === name || basename(id) === name);
 }
 
 async function shippedLesson(name: string): Promise<LessonEntry> {

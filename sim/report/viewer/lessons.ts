@@ -33,6 +33,7 @@ export interface Played {
   readonly events: number;
   /** The step of the schedule that was not possible, if any. */
   readonly script: ReturnType<typeof runScenario>['script'];
+  readonly violation: ReturnType<typeof runScenario>['violation'];
   /** Null unless the scenario names a user's module. */
   readonly own: OwnScript | null;
 }
@@ -141,6 +142,7 @@ export async function play(entry: LessonEntry): Promise<Played> {
     bytes: joinParts(parts),
     events: run.events,
     script: run.script,
+    violation: run.violation,
     own,
   };
 }

@@ -30,6 +30,7 @@ const SOLUTIONS = {
 const LEASE = `
 name: a lease
 protocol: ./lock.ts
+options: { lease: true }
 cluster_config: { nodes: 3 }
 duration: 100ms
 lesson:
@@ -129,14 +130,14 @@ describe.skipIf(chromiumPath === null)('links and challenges', () => {
     expect(await page.isVisible('#lesson-next')).toBe(true);
   });
 
-  test("a challenge runs the teacher's own protocol", async () => {
-    const lock = readFileSync('test/examples/lock.ts', 'utf8');
-    writeFileSync(join(folder, 'lock.ts'), lock.replace('lease: false', 'lease: true'));
+  test("a challenge runs the teacher's own protocol, with its options", async () => {
+    writeFileSync(join(folder, 'lock.ts'), readFileSync('test/examples/lock.ts'));
     const file = join(folder, 'lease.yaml');
     writeFileSync(file, LEASE);
     await open(`${await pageOf('--lessons', file)}#challenge`);
     await click('n2, time out, 40, pause, 1500');
     expect(await narration()).toContain('Solved: <b>Deux</b>');
+    expect(await page.textContent('#legend')).not.toContain('committed');
     const { out } = await cli(['view', '--lessons', file, '--solution', await copiedLink()]);
     expect(out).toContain('solved with 2 of 2 actions');
   });

@@ -85,7 +85,15 @@ describe.skipIf(chromiumPath === null)("a teacher's lecture", () => {
     await advanceTo(page, 'a.next');
     await page.click('a.next');
     await page.waitForSelector('.say:has-text("n1 hört nichts")');
+    expect(await page.title()).toBe('Die erste Wahl · Schism');
     expect(complaints).toEqual([]);
+  });
+
+  test('the folder of its own page does not hide a shipped lesson', async () => {
+    writeFiles(folder, { 'figure-8/index.html': '' });
+    const html = ['--html', 'figure-8/index.html'];
+    expect((await cli(['view', '--lessons', 'figure-8', ...html])).code).toBe(0);
+    expect((await cli(['view', '--lessons', './figure-8', ...html])).code).toBe(2);
   });
 
   test('a failure becomes a lesson with empty captions', async () => {

@@ -12,6 +12,8 @@ export interface Setup {
   /** Whether a client keeps writing. */
   readonly hasClient: boolean;
   readonly seed?: string;
+  /** As a scenario writes them. Raft, Multi-Paxos and PBFT always have the live page's own. */
+  readonly options?: Readonly<Record<string, unknown>>;
   /** If set, this is the only invariant. */
   readonly goal?: string;
 }

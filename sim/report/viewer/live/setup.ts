@@ -10,7 +10,7 @@ import type { Breakable, Setup } from './request.ts';
 export const LATENCY_MS = 15;
 
 /** Short timeouts keep a class from waiting, and snapshots keep the memory level. */
-const options: Readonly<Record<string, object>> = {
+const paperOptions: Readonly<Record<string, object>> = {
   raft: { election_timeout_ms: [120, 240], heartbeat_ms: 60, snapshot_threshold: 32 },
   'multi-paxos': { election_timeout_ms: [120, 240], heartbeat_ms: 60, snapshot_threshold: 32 },
 };
@@ -42,7 +42,7 @@ export function lampsOf(protocol: string, known = catalogueOf(protocol)): string
 
 /** The fields of the scenario, without a schedule. */
 export function fieldsOf(
-  { protocol, nodes, mutant, hasClient, seed, goal }: Setup,
+  { protocol, nodes, mutant, hasClient, seed, options, goal }: Setup,
   byzantine: readonly string[],
   known: Catalogue,
 ): Record<string, unknown> {
@@ -55,7 +55,7 @@ export function fieldsOf(
   return {
     name: `a live session of ${protocol}`,
     protocol,
-    options: { ...options[protocol], ...single },
+    options: isPaperProtocol(protocol) ? { ...paperOptions[protocol], ...single } : { ...options },
     cluster_config: { nodes },
     network_assumptions: { latency_ms: LATENCY_MS, ...(byzantine.length > 0 && { byzantine }) },
     ...((byzantine.length > 0 || nodes < 4) && { beyond_tolerance: true }),

@@ -23,6 +23,7 @@ export function challengeOf(scenario: Scenario, { protocols }: Catalogue): Chall
     protocol: scenario.protocol,
     nodes: written.nodes ?? scenario.cluster_config.nodes,
     seed: String(scenario.seed ?? 1),
+    options: scenario.options,
     hasClient: false,
     mutant,
     goal,

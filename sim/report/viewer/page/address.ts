@@ -20,7 +20,7 @@ import {
 import { jumpTo } from './stage/playhead.ts';
 import { ask } from './worker-client.ts';
 
-/** Why a link was refused, or what became of copying one. */
+/** What became of opening or copying a link. */
 export const linkNotice = signal('');
 
 const CHALLENGE = '#challenge';
@@ -49,6 +49,8 @@ async function open(hash: string): Promise<string | null> {
 }
 
 async function openSession(address: string): Promise<string | null> {
+  // Repeating a long session takes seconds.
+  linkNotice.value = 'Opening the link …';
   const answer = await ask({ type: 'parse', address });
   if (answer.type !== 'link') return answer.type === 'failed' ? answer.problem : null;
   const { link } = answer;

@@ -1,5 +1,6 @@
 /** A lesson: its beats one by one, among them a question, then changes to try. */
 import { signal } from '@preact/signals';
+import { directionOf } from '../model/direction.ts';
 import { applyAttempt, type Attempt, type PlayedLesson } from '../model/lesson.ts';
 import { sentencesAt } from '../model/sentences.ts';
 import { active, lesson, panes, source } from './app-state.ts';
@@ -80,7 +81,7 @@ function mustAnswer({ choices }: PlayedLesson): boolean {
 function Question({ playing }: { playing: PlayedLesson }) {
   const { question, choices, hint } = playing;
   return (
-    <fieldset class="question">
+    <fieldset class="question" dir={directionOf(question ?? '')}>
       <legend class="say">{question}</legend>
       {choices.map((text, i) => (
         <label key={text}>
@@ -116,11 +117,16 @@ function BeatText({ playing, at }: { playing: PlayedLesson; at: number }) {
   const isUnwritten = say === '' && run !== undefined && event !== null;
   return (
     <>
-      <p class="say">{isUnwritten ? sentencesAt(run, event) : say}</p>
+      <p class="say" dir={directionOf(say)}>
+        {isUnwritten ? sentencesAt(run, event) : say}
+      </p>
       {at === beats.length - 1 && <Answer playing={playing} />}
     </>
   );
 }
+
+const asSentence = (text: string): string =>
+  /\p{Sentence_Terminal}$/u.test(text) ? text : `${text}.`;
 
 function Answer({ playing }: { playing: PlayedLesson }) {
   const { choices, answer } = playing;
@@ -136,13 +142,13 @@ function Answer({ playing }: { playing: PlayedLesson }) {
           {guess.value !== null && (
             <>
               <b>Your guess: </b>
-              {choices[guess.value - 1]}.{' '}
+              {asSentence(choices[guess.value - 1] ?? '')}{' '}
             </>
           )}
           <b class="good">The answer: </b>
         </>
       )}
-      {right}.
+      {asSentence(right)}
     </p>
   );
 }

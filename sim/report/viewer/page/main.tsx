@@ -58,7 +58,7 @@ async function load(given: PageSource): Promise<void> {
   // Keep the cursor position when the trace is reloaded.
   if (before !== undefined && first !== undefined) first.go(before.step.value);
   if (first === undefined) return;
-  document.title = `${first.name} · Schism`;
+  document.title = `${given.lesson?.title ?? first.name} · Schism`;
   void loadStory(first, given);
 }
 
@@ -79,9 +79,10 @@ if (given.lesson !== undefined) {
   openStage();
 }
 if (given.live !== undefined) await beginLive(usualSetup(given.live));
+const root = document.getElementById('app');
+if (root !== null) render(<LinkNotice />, root);
 await restoreFromUrl(location.href);
 keepUrlUpdated();
-const root = document.getElementById('app');
 if (root !== null) {
   render(
     <>

@@ -4,7 +4,15 @@ import { termColour } from '../../model/palette.ts';
 import type { Scene } from '../../model/scene.ts';
 import { quorumIn, type Quorum } from '../../model/votes.ts';
 import { shortened } from './messages.tsx';
-import { epochWords, hasTerms, isByValue, isNoOp, valueColour } from './notation.ts';
+import {
+  epochWords,
+  hasTerms,
+  hasTick,
+  isByValue,
+  isEntry,
+  isNoOp,
+  valueColour,
+} from './notation.ts';
 
 /** Widths in em. A character is wider than in most fonts, so that a text is never cut off. */
 export const CHARACTER = 0.63;
@@ -23,9 +31,9 @@ interface Face {
   readonly quorums: readonly Quorum[];
 }
 
-function faceOf(scene: Scene, { text, counts = [], epoch, stage, at }: GridCell): Face {
-  const isLog = typeof at === 'number' || epoch !== undefined;
-  const mark = isLog && stage === 'decided' ? ' ✓' : '';
+function faceOf(scene: Scene, cell: GridCell): Face {
+  const { text, counts = [], epoch } = cell;
+  const mark = hasTick(cell) ? ' ✓' : '';
   if (hasTerms(scene) && counts.length === 1 && counts[0] === `t${epoch}`)
     return { heading: `${epoch}`, note: isNoOp(text) ? '' : text, mark, quorums: [] };
   const isPbft = scene.protocol === 'pbft';
@@ -54,7 +62,7 @@ function colourOf(scene: Scene, { text, epoch, conflicts }: GridCell): string | 
 
 export function Cell({ scene, cell, most }: { scene: Scene; cell: GridCell; most: number }) {
   const { heading, note, mark, quorums } = faceOf(scene, cell);
-  const hasNote = `${note}${mark}` !== '' || hasTerms(scene);
+  const hasNote = `${note}${mark}` !== '' || (hasTerms(scene) && isEntry(cell));
   const colour = colourOf(scene, cell) ?? 'var(--faint)';
   const lines = Math.max(1, quorums.length + Number(hasNote));
   return (

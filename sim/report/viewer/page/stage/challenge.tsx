@@ -3,6 +3,7 @@ import { signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import type { Moment } from '../../live/request.ts';
 import { countOf, exceededLimit, isGoalReached, type Challenge } from '../../model/challenge.ts';
+import { directionOf } from '../../model/direction.ts';
 import { lesson } from '../app-state.ts';
 import { leaveChallenge, openChallenge, undo } from '../challenge-state.ts';
 import { forkProblem } from '../fork-state.ts';
@@ -38,7 +39,7 @@ function Task({ task, shown: { scene, past } }: { task: Challenge; shown: Moment
   return (
     <section class="lesson challenge" aria-label="challenge">
       <div aria-live="polite" id="lesson-text">
-        <p class="say" dir="auto">
+        <p class="say" dir={directionOf(task.say)}>
           {isSolved && <b class="good">✓ Solved: </b>}
           {task.say}
         </p>

@@ -80,7 +80,6 @@ async function download(kind: 'trace' | 'scenario'): Promise<void> {
 function Saving() {
   return (
     <>
-      {' '}
       <Keyed keyName="t" run={() => void download('trace')}>
         save trace
       </Keyed>

@@ -1,4 +1,5 @@
 /** The words and colours of the picture. They follow each protocol's paper. */
+import type { GridCell } from '../../model/grid.ts';
 import { termColour } from '../../model/palette.ts';
 import type { Scene, SceneNode } from '../../model/scene.ts';
 import { isPlaceholder } from '../../model/votes.ts';
@@ -8,6 +9,12 @@ export const isByValue = ({ protocol }: Scene): boolean =>
   protocol === 'multi-paxos' || protocol === 'pbft';
 
 export const isNoOp = (text: string): boolean => /^no-op(?: [a-z]*)?$|^null request$/.test(text);
+
+/** Other cells are the fields of a state. */
+export const isEntry = ({ at, epoch }: GridCell): boolean =>
+  typeof at === 'number' || epoch !== undefined;
+
+export const hasTick = (cell: GridCell): boolean => isEntry(cell) && cell.stage === 'decided';
 
 /** Values are numbered as they appear, because a hash could give two rivals one colour. */
 const numbers = new Map<string, number>();

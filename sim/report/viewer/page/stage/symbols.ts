@@ -2,7 +2,7 @@
 import type { Scene } from '../../model/scene.ts';
 import { quorumIn } from '../../model/votes.ts';
 import { abbreviated } from './messages.tsx';
-import { foldedWord, hasTerms, isNoOp } from './notation.ts';
+import { foldedWord, hasTerms, hasTick, isNoOp } from './notation.ts';
 
 type Explained = readonly [symbol: string, meaning: string];
 
@@ -50,7 +50,7 @@ function ofPanel(scene: Scene): Explained[] {
   const isShown = new Map([
     ['dotted', has('open')],
     ['dashed', has('held')],
-    ['✓', has('decided')],
+    ['✓', cells.some(hasTick)],
     ['applied 1', hasApplied],
     ['executed 1', hasApplied],
     // The stage spells these out, or draws them as dots.
