@@ -31,13 +31,24 @@ export async function findLessons(name: string, session: Session): Promise<Found
     return { entries, folder: basename(resolve(name)) };
   }
   const file = ENDINGS.map((ending) => name + ending).find((path) => isFile(path));
-  if (file === undefined) return { entries: [await shippedLesson(name)], folder: null };
+  if (file === undefined || (await isPlainScenario(name, file, session))) {
+    return { entries: [await shippedLesson(name)], folder: null };
+  }
   return { entries: await openLessons([file], dirname(file), session), folder: null };
 }
 
 /** As after `--lessons figure-8 --html figure-8/index.html`, which must work a second time. */
 async function isOutputFolder(name: string): Promise<boolean> {
-  if (yamlFiles(name).length > 0) return false;
+  return yamlFiles(name).length === 0 && isShipped(name);
+}
+
+/** A `figure-8.yaml` without a lesson does not hide the shipped `figure-8`. */
+async function isPlainScenario(name: string, file: string, session: Session): Promise<boolean> {
+  const isPath = name !== basename(name);
+  return !isPath && !LESSON_KEY.test(scenarioText(file, session)) && isShipped(name);
+}
+
+async function isShipped(name: string): Promise<boolean> {
   return (await shippedLessons()).some(({ id }) => id === name || basename(id) === name);
 }
 

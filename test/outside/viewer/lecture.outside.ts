@@ -89,8 +89,8 @@ describe.skipIf(chromiumPath === null)("a teacher's lecture", () => {
     expect(complaints).toEqual([]);
   });
 
-  test('the folder of its own page does not hide a shipped lesson', async () => {
-    writeFiles(folder, { 'figure-8/index.html': '' });
+  test('neither the folder of its page nor a plain scenario hides a shipped lesson', async () => {
+    writeFiles(folder, { 'figure-8/index.html': '', 'figure-8.yaml': 'protocol: raft' });
     const html = ['--html', 'figure-8/index.html'];
     expect((await cli(['view', '--lessons', 'figure-8', ...html])).code).toBe(0);
     expect((await cli(['view', '--lessons', './figure-8', ...html])).code).toBe(2);
