@@ -122,7 +122,7 @@ test.each([
     ],
   ],
   [
-    'Raft.java:8',
+    'at Raft.append (Raft.java:8)',
     ['\tat java.base/java.util.ArrayList.get(ArrayList.java:427)', '\tat Raft.append(Raft.java:8)'],
   ],
 ])('a backtrace is one line: %s', (places, frames) => {

@@ -17,6 +17,8 @@ const WITH_PLACE = [
   /^File "(.+)", line (\d+)/,
   /^#\d+ +0x.* (\S+?):(\d+)(?::\d+)?$/,
 ];
+/** Java and Node name the function before its place. */
+const FUNCTION = /^at [^\s(]+(?= ?\()/;
 const LIBRARIES = [
   /\/rustc\/|\.cargo\/|\/rustlib\/|node:|node_modules|\/lib\/python/,
   /(?:^|src\/)(?:runtime|net|reflect)\/|\/pkg\/mod\/|^at (?:java|jdk)\./,
@@ -36,7 +38,10 @@ export function frameIn(line: string, isWithin: boolean): Frame | null {
     const [, file, number] = form.exec(text) ?? [];
     if (file === undefined) continue;
     const isLibrary = LIBRARIES.some((library) => library.test(text));
-    return { place: isLibrary ? null : `${file.split('/').at(-1)}:${number}` };
+    if (isLibrary) return { place: null };
+    const place = `${file.split('/').at(-1)}:${number}`;
+    const name = FUNCTION.exec(text)?.[0];
+    return { place: name === undefined ? place : `${name} (${place})` };
   }
   const isPart = WITHOUT_PLACE.some((form) => form.test(text)) || (isWithin && CALL.test(line));
   return isPart ? { place: null } : null;
