@@ -1,5 +1,5 @@
 /** Vitest matchers for histories, such as `expect(history).toBeLinearizable(casRegister())`. */
-import { check, checkAndName } from '../../../invariants/history/index.ts';
+import { type check, checkAndName } from '../../../invariants/history/index.ts';
 import type { CheckResult, Model, TransactionModel } from '../../../invariants/history/index.ts';
 import type { History } from '../../history/index.ts';
 

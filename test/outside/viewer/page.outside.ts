@@ -204,7 +204,7 @@ describe.skipIf(chromiumPath === null)('the page', () => {
     const text = await page.textContent('#forked');
     expect(text).toContain('leader of term 6');
     expect(await page.locator('[role=grid]').count()).toBe(2);
-    expect(await page.textContent('.banner >> nth=0')).toContain('The runs diverge at step');
+    expect(await page.textContent('.banner:not(.violation)')).toContain('The runs diverge at step');
     const hash = /hash ([0-9a-f]{16})/.exec(text ?? '')?.[1];
     const files = { trace: join(folder, 'fork.msgpack'), yaml: join(folder, 'fork.yaml') };
     for (const [name, path] of Object.entries(files)) {
@@ -223,7 +223,7 @@ describe.skipIf(chromiumPath === null)('the page', () => {
   test('two traces are shown side by side, and their cursors stay in sync', async () => {
     const other = await recorded(scenarioText('raft/figure-8-clean'), '1');
     const { page, complaints } = await open(written('two', [violated, other]));
-    expect(await page.textContent('.banner >> nth=0')).toContain('step 35');
+    expect(await page.textContent('.banner:not(.violation)')).toContain('step 35');
     expect(await page.getAttribute('#rows-1 [aria-selected=true]', 'id')).toBe('row-1-34');
     await page.click('#tab-state');
     expect(await page.textContent('#panel')).toContain(

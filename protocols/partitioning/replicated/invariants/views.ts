@@ -94,7 +94,8 @@ class Member implements NodeView {
   }
 
   get durable(): object | null {
-    return (this.node.durable as Partial<HostState> | null)?.disks?.[this.group] ?? null;
+    const durable: Partial<HostState> | null = this.node.durable;
+    return durable?.disks?.[this.group] ?? null;
   }
 
   /** Early warnings read what completed syncs have covered. */
