@@ -1,6 +1,9 @@
 /** Keeps a difference between the simulated Node.js and Node from being reported as a bug. */
 import {
   NotSimulatedError,
+  type Finding,
+  type Invariant,
+  type Monitor,
   type Observer,
   type Violation,
   type World,
@@ -30,8 +33,11 @@ interface CalmRun {
   readonly node: string;
   readonly seed: string;
   readonly duration: number;
-  /** The first crash with the violation's own error ends the run. */
-  readonly endsAtSameError: boolean;
+  /**
+   * The accused program is on the real `node`. Its first crash with the violation's error ends the
+   * run. The others are still simulated, so their crashes confirm nothing.
+   */
+  readonly isOnRealNode: boolean;
   readonly mustStop: () => boolean;
 }
 
@@ -75,7 +81,7 @@ async function isConfirmed(
   if (!CRASHES.includes(invariant) || faults.length + schedule.length > 0 || random || maelstrom)
     return true;
   const node = facts[0]?.node ?? violation.node ?? '';
-  const program = node in programs ? node : node.replace(/-\d+$/, '');
+  const program = programOf(node, programs);
   const sought = { violation, node, mustStop };
   const { programOn } = await import('../../programs/cluster/index.ts');
   try {
@@ -86,7 +92,7 @@ async function isConfirmed(
         ...sought,
         seed,
         duration,
-        endsAtSameError: false,
+        isOnRealNode: false,
         // The first run settles every crash that needs a fault, so time does not cut it.
         ...(seed === SEEDS[0] && { mustStop: isInterrupted }),
       });
@@ -115,7 +121,7 @@ async function isConfirmed(
         ...sought,
         seed,
         duration,
-        endsAtSameError: true,
+        isOnRealNode: true,
       });
       if (outcome !== 'survived') return outcome !== 'stopped';
     }
@@ -130,9 +136,24 @@ async function isConfirmed(
 
 const firstLine = (text: string): string | undefined => text.split('\n')[0];
 
+const programOf = (host: string, programs: object): string =>
+  host in programs ? host : host.replace(/-\d+$/, '');
+
+function limitedTo(isAccused: (host: string) => boolean, invariant: Invariant): Invariant {
+  const ofAccused = (finding: Finding | null = null, actor = ''): Finding | null =>
+    isAccused(finding?.facts[0]?.node ?? actor) ? finding : null;
+  const limited = (monitor: Monitor): Monitor => ({
+    afterEvent: (world, node) => ofAccused(monitor.afterEvent(world, node), world.nodeIds[node]),
+    atStop: (world) => ofAccused(monitor.atStop?.(world)),
+    atEnd: (world) => ofAccused(monitor.atEnd?.(world)),
+    fork: () => limited(monitor.fork()),
+  });
+  return { ...invariant, create: (world) => limited(invariant.create(world)) };
+}
+
 /** A run without faults. The invariant would see a crash loop only after all of its restarts. */
 async function calmRun(subject: Subject, run: CalmRun): Promise<Ending> {
-  const { violation, node, seed, duration, endsAtSameError, mustStop } = run;
+  const { violation, node, seed, duration, isOnRealNode, mustStop } = run;
   const { programOn } = await import('../../programs/cluster/index.ts');
   const { drawsFaults: _, ...scenario } = {
     ...subject.scenario,
@@ -140,7 +161,12 @@ async function calmRun(subject: Subject, run: CalmRun): Promise<Ending> {
     machine: 'mild' as const,
   };
   const whole = prepare(scenario, { seed, catalogue: subject.catalogue });
-  const invariants = whole.world.invariants.filter(({ id }) => id === violation.invariant);
+  const { programs = {} } = scenario;
+  const isAccused = (host: string): boolean =>
+    programOf(host, programs) === programOf(node, programs);
+  const invariants = whole.world.invariants
+    .filter(({ id }) => id === violation.invariant)
+    .map((one) => (isOnRealNode ? limitedTo(isAccused, one) : one));
   const knownError = firstLine(violation.facts[0]?.text ?? '');
   let crashes = 0;
   let restartsAt = 0;
@@ -154,7 +180,7 @@ async function calmRun(subject: Subject, run: CalmRun): Promise<Ending> {
       crashes++;
       restartsAt = now + Math.max(1, 1000 * (program.restartMs ?? Infinity));
       const isSame = end.error !== undefined && firstLine(end.error) === knownError;
-      hasCrashed ||= (endsAtSameError && isSame) || crashes >= LOOP_CRASHES;
+      hasCrashed ||= (isOnRealNode && isSame) || crashes >= LOOP_CRASHES;
     },
   };
   const prepared = { ...whole, world: { ...whole.world, invariants } };
@@ -167,7 +193,7 @@ async function calmRun(subject: Subject, run: CalmRun): Promise<Ending> {
       return { outcome: value.reason === 'events' ? 'too-long' : 'survived', world };
     const life = programOn(world.nodes.find(({ id }) => id === node))?.life;
     // The caller has nothing to ask about a program that is not on the simulated Node.js.
-    if (!endsAtSameError && life && !life.shared) return { outcome: 'stopped', world };
+    if (!isOnRealNode && life && !life.shared) return { outcome: 'stopped', world };
     // Node delivers signals only between ticks of the event loop.
     await new Promise((resume) => setImmediate(resume));
     if (mustStop()) return { outcome: 'stopped', world };

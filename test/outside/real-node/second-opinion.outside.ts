@@ -35,6 +35,14 @@ describe.skipIf(isSkipped('the real node', missingC))('the real node', () => {
       await expect(confirm(scenario)).rejects.toThrow(/only in the simulated.*runtime: 'node'/);
   });
 
+  test('takes no crash of a simulated peer for a confirmation', async () => {
+    const crashingAt = (ms: number) => ({
+      run: file(`setTimeout(() => { ${DIFFERS} }, ${ms}); setInterval(() => {}, 1000);`),
+    });
+    const programs = { first: crashingAt(100), second: crashingAt(200) };
+    await expect(confirm({ programs })).rejects.toThrow(/only in the simulated.*give first/);
+  });
+
   test.each(['null.a;', 'if (Math.random() < 0.5) null.a;'])('does not excuse %s', async (bug) => {
     const program = file(`setTimeout(() => { ${bug} }, 100);`);
     await expect(confirm({ program })).resolves.toBeUndefined();

@@ -3,7 +3,7 @@ import { AsyncLocalStorage, AsyncResource } from 'node:async_hooks';
 import { EventEmitter, on, once } from 'node:events';
 import timers from 'node:timers/promises';
 import { promisify } from 'node:util';
-import { nextEvent, pause, type Cases } from './case.ts';
+import { nextEvent, pause, sayResult, type Cases } from './case.ts';
 
 export const order: Cases = {
   async 'ticks, promises, immediates and timers'(say) {
@@ -119,5 +119,39 @@ export const order: Cases = {
     sent.list.push(3);
     say(await arrived);
     port1.close();
+  },
+  async 'broadcast channels of one name hear each other, but not themselves'(say) {
+    const channels = ['a', 'a', 'a', 'b'].map((name) => new BroadcastChannel(name));
+    const heard = channels.map((): unknown[] => []);
+    for (const [i, channel] of channels.entries()) {
+      channel.onmessage = (event) => heard[i]?.push((event as { data: unknown }).data);
+    }
+    const [sender, , closed] = channels as [BroadcastChannel, BroadcastChannel, BroadcastChannel];
+    const sent = { list: [1] };
+    sender.postMessage(sent);
+    sent.list.push(2);
+    closed.close();
+    say(heard);
+    while (heard[1]?.length === 0) await pause(5);
+    say(heard, sender.name, sender.unref() === sender);
+    sayResult(say, () => closed.postMessage(1));
+    sayResult(say, () => Reflect.construct(BroadcastChannel, []));
+    for (const channel of channels) channel.close();
+  },
+  'a function that is a constructor in Node is one here'(say) {
+    const names = 'async_hooks buffer crypto dgram dns events fs http http2 https net os process';
+    const more = 'querystring readline stream timers tls tty url util v8 vm zlib';
+    const sought = /^(?:create[A-Z]\w*|connect|request|get|parse|\w+Sync|nextTick|random\w+)$/;
+    for (const name of `${names} ${more}`.split(' ')) {
+      const module = process.getBuiltinModule(name) as Record<string, unknown>;
+      const isPlain = (key: string) =>
+        typeof module[key] === 'function' && !('prototype' in module[key]);
+      const known = Object.keys(module).filter((key) => sought.test(key));
+      say(name, known.filter(isPlain).join());
+    }
+    const Bytes = Buffer.allocUnsafeSlow as unknown as new (size: number) => Buffer;
+    say(new Bytes(3).length, Bytes.name, Bytes.length);
+    const { createServer, Server } = process.getBuiltinModule('http');
+    say(Reflect.construct(createServer, []) instanceof Server);
   },
 };

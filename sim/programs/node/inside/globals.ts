@@ -1,6 +1,7 @@
 /** The global variables of programs. */
 import { runtime, running } from '../runtime.ts';
 import { SimulatedBlob, SimulatedFile } from './web/blob.ts';
+import { BroadcastChannel } from './web/broadcast-channel.ts';
 import { simulatedConsole } from './console.ts';
 import { simulatedDate } from './date.ts';
 import { MessageChannel, MessagePort } from './web/message-channel.ts';
@@ -9,7 +10,6 @@ import { webClient, webStreams } from './modules/web.ts';
 import { overlay } from './overlay.ts';
 import { performance, performanceClasses } from './performance.ts';
 import { simulatedProcess } from './process.ts';
-import { refusing } from './refusal.ts';
 import type { Running } from './running.ts';
 import { structuredClone } from './structured-clone.ts';
 import { clearImmediate, clearTimeout, setImmediate, setInterval, setTimeout } from './timers.ts';
@@ -72,6 +72,7 @@ function queueMicrotask(call: () => void): void {
 
 export const globals: Readonly<Record<string, unknown>> = {
   Blob: SimulatedBlob,
+  BroadcastChannel,
   CryptoKey,
   File: SimulatedFile,
   Date: simulatedDate,
@@ -79,7 +80,6 @@ export const globals: Readonly<Record<string, unknown>> = {
   MessageChannel,
   MessagePort,
   ...performanceClasses,
-  ...refusing('globalThis', 'BroadcastChannel', 'it connects threads; use an EventEmitter'),
   WeakRef: KeptRef,
   WebAssembly: simulatedWasm,
   clearImmediate,

@@ -9,6 +9,7 @@ import { resolve } from 'node:path';
 import { format, parseEnv } from 'node:util';
 import { running, runtime } from '../runtime.ts';
 import type { Builtins } from './running.ts';
+import { keepConstructors } from './constructors.ts';
 import { modeOf } from './fs/arguments.ts';
 import { fsModule } from './fs/index.ts';
 import { emitWarning } from './loop/warnings.ts';
@@ -267,6 +268,8 @@ for (const name of emitterMethods) {
     return result === events ? simulatedProcess : result;
   };
 }
+
+keepConstructors(common, host);
 
 const { process: Process } = { process: class extends EventEmitter {} };
 Object.setPrototypeOf(common, Process.prototype);

@@ -30,20 +30,34 @@ export function during(
   });
 }
 
+/**
+ * A function that calls `work`, and has the properties of `model`. Packages call many functions of
+ * Node with `new`, so it is a constructor if `isConstructor`.
+ */
+export function shapedLike(model: Work, work: Work, isConstructor = 'prototype' in model): Work {
+  const { method } = {
+    method(this: unknown, ...given: unknown[]): unknown {
+      return work.apply(this, given);
+    },
+  };
+  function ordinary(this: unknown, ...given: unknown[]): unknown {
+    return work.apply(this, given);
+  }
+  const shaped = isConstructor ? ordinary : method;
+  for (const key of Reflect.ownKeys(model)) {
+    Object.defineProperty(shaped, key, Object.getOwnPropertyDescriptor(model, key) ?? {});
+  }
+  return shaped;
+}
+
 /** Replaces a function of the host: during a tick it calls `ours`. */
 export function swap(owner: object, name: PropertyKey, ours: Work): void {
   const before = Object.getOwnPropertyDescriptor(owner, name);
   const real = (before?.value ?? before?.get?.call(owner)) as Work | undefined;
   if (typeof real !== 'function') return;
-  const swapped = {
-    [name](this: unknown, ...given: unknown[]) {
-      return runtime.current === null ? real.apply(this, given) : ours.apply(this, given);
-    },
-  }[name as string] as Work;
-  for (const key of Reflect.ownKeys(real)) {
-    if (key === 'length' || key === 'name' || key === 'prototype') continue;
-    Object.defineProperty(swapped, key, Object.getOwnPropertyDescriptor(real, key) ?? {});
-  }
+  const swapped = shapedLike(real, function (...given) {
+    return (runtime.current === null ? real : ours).apply(this, given);
+  });
   const enumerable = before?.enumerable ?? true;
   Object.defineProperty(owner, name, {
     value: swapped,

@@ -6,6 +6,7 @@ import { inherits } from 'node:util';
 import { running } from '../../runtime.ts';
 import { listenerMethods, makeListener, net } from '../net/index.ts';
 import type { Server as Listening, Socket } from '../net/index.ts';
+import { keepConstructors } from '../constructors.ts';
 import { overlay } from '../overlay.ts';
 import { secure, tls } from '../tls/index.ts';
 import { expectType } from '../wrong-argument.ts';
@@ -154,6 +155,7 @@ function moduleOf(kind: Kind): object {
     request,
     get,
   };
+  keepConstructors(made, http);
   return overlay(
     Object.defineProperty(made, 'globalAgent', { enumerable: true, get: () => ownAgent(kind) }),
   );

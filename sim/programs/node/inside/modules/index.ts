@@ -14,8 +14,10 @@ import url from 'node:url';
 import util from 'node:util';
 import zlib from 'node:zlib';
 import * as runtimeModule from '../../runtime.ts';
+import { shapedLike } from '../../patches/swap.ts';
 import { asyncHooksModule } from '../async-context.ts';
 import { simulatedConsole } from '../console.ts';
+import { keepConstructors } from '../constructors.ts';
 import { fsModule, fsPromises } from '../fs/index.ts';
 import { nameBuiltins } from '../loader.ts';
 import { overlay } from '../overlay.ts';
@@ -48,7 +50,7 @@ const oldZlib = Object.fromEntries(
 
 function withAssertions(original: object): object {
   const call = original as (...given: unknown[]) => void;
-  return Object.assign((...given: unknown[]) => call(...given), original, assertions);
+  return Object.assign(shapedLike(call, call), assertions);
 }
 const strict = withAssertions(strictAssert);
 Object.assign(strict, { strict });
@@ -99,6 +101,12 @@ const modules = new Map<string, unknown>(
     vm: vmModule,
   }),
 );
+
+for (const [name, simulated] of modules) {
+  // The first four are overlays already, and loading `sys` prints a warning.
+  if (['console', 'http', 'https', 'process', 'sys'].includes(name)) continue;
+  keepConstructors(simulated as object, process.getBuiltinModule(name) as object);
+}
 
 // Tracers, mocks and graceful-fs patch these modules, so each program needs its own view.
 for (const name of ['crypto', 'dns', 'fs', 'net', 'os', 'tls']) {

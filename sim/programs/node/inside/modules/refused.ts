@@ -2,6 +2,7 @@
  * Stubs for modules that cannot run in a simulation. Loading one is allowed, because many packages
  * import them and never use them.
  */
+import { BroadcastChannel } from '../web/broadcast-channel.ts';
 import { MessageChannel, MessagePort } from '../web/message-channel.ts';
 import { refusal } from '../refusal.ts';
 import { refusals, USE_REAL_NODE } from './refusals.ts';
@@ -23,6 +24,7 @@ const idleValues: Readonly<Record<string, unknown>> = {
   once() {},
   off() {},
   removeListener() {},
+  BroadcastChannel,
   MessageChannel,
   MessagePort,
   url: () => undefined,
