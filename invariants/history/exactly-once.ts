@@ -4,6 +4,7 @@ import type { ClientHistory } from '../../sim/history/index.ts';
 import { APPLIED_TWICE, SUM_TOO_HIGH } from './names/anomaly.ts';
 import type { CheckResult } from './result.ts';
 import type { OperationsKind } from './requirements.ts';
+import { clientText } from './explain.ts';
 
 type ClientOperation = ClientHistory[number];
 
@@ -61,7 +62,7 @@ function repeated(history: ClientHistory): Find {
         }
         const writer = history.findIndex(({ input }) => writes(input, element));
         const what = JSON.stringify(element);
-        const because = `${client} read ${what} twice, though it was written once`;
+        const because = `${clientText(client)} read ${what} twice, though it was written once`;
         return { because, writers: writer < 0 ? [] : [writer] };
       }
     }
@@ -90,7 +91,10 @@ function tooMuch(history: ClientHistory): Find {
       const isAdd = other.input.type === 'add' && other.input['key'] === input['key'];
       return isAdd && other !== read && other.invokedAt <= until ? [position] : [];
     });
-    return { because: `${client} saw ${output}, though at most ${most} was ever added`, writers };
+    return {
+      because: `${clientText(client)} saw ${output}, though at most ${most} was ever added`,
+      writers,
+    };
   };
 }
 

@@ -2,9 +2,13 @@
 import type { MicroOperation, Operation, TransactionInput } from '../../sim/history/index.ts';
 import { type Model, show } from './model.ts';
 
+/** A client in a sentence. Jepsen numbers them, and a bare number would read as a value. */
+export const clientText = (client: string): string =>
+  /^\d+$/.test(client) ? `process ${client}` : client;
+
 /** An operation with its client: `c1's write 3`. */
 export function label(operation: Operation, model?: Pick<Model, 'describe'>): string {
-  return `${operation.client}'s ${describeOperation(operation, model)}`;
+  return `${clientText(operation.client)}'s ${describeOperation(operation, model)}`;
 }
 
 /** Describes an operation as its model does. */

@@ -34,10 +34,13 @@ function usualText(subject: Subject, { scope, portfolio }: Search): string {
     `${partitions} partitions`,
     mayLie(network) && `${lies} lies`,
     showsRoles && bounds.requests === undefined && `${operations} operations`,
-    showsRoles && bounds.epochs === undefined && `epochs up to ${maxEpoch}`,
+    showsRoles &&
+      bounds.epochs === undefined &&
+      `epochs (terms, ballots or views) up to ${maxEpoch}`,
   ].filter((text) => text !== false);
   const names = [...portfolio.arms, ...(portfolio.later ?? [])].map(({ arm }) => arm.name);
   const wider = WIDER.filter((name) => names.some((one) => one.includes(name)));
-  const further = wider.length === 0 ? '' : `; strategies with wider bounds: ${wider.join(', ')}`;
+  const further =
+    wider.length === 0 ? '' : `; these strategies may exceed that: ${wider.join(', ')}`;
   return `per run, at most ${limits.join(', ')}${further}`;
 }

@@ -133,7 +133,8 @@ export function shrinkText(reported: Reported): string {
       'No scenario saved: some steps of the trace cannot be written as a schedule',
     tunedOptions.length > 0 && `Needs ${list(tunedOptions)}, which the scenario does not set`,
     ...new Set(reported.machine.map((need) => `${needs} ${need}`)),
-    reported.endsFaultFree && 'After these steps, time passes without faults',
+    reported.endsFaultFree &&
+      'After these events, the run goes on without further faults until the violation',
     OF_PROGRESS.test(violation.invariant) &&
       'If the programs need more time, set `recoveryTime` (in a scenario: `recovery_time`)',
     kept === null && 'No trace saved: no scenario reproduces this run',
@@ -215,7 +216,9 @@ function shrunkLine(reported: Reported): string {
   const what = injected
     ? injected + (steps.length === 0 && !requests ? '' : `, ${events}`)
     : events;
-  const noStep = endsFaultFree ? 'it needs only time' : 'the initial state already violates it';
+  const noStep = endsFaultFree
+    ? 'it needs no particular order of events'
+    : 'the initial state already violates it';
   const noFault = hasOwnFaults ? "the scenario's own faults suffice" : 'it fails without any fault';
   const none = faults ? noFault : noStep;
   const eachFault = hasLongerWithLess

@@ -121,7 +121,7 @@ export function beforeText(trace: Trace, { violation, chain }: Explanation): str
   const hasRequest = chain.some((index) => trace.events[index]?.fault?.kind === 'request');
   return (
     `${chain.length} of ${trace.events.length} events lead to the violation; ` +
-    `a<-b: a receives from b; the rest are ${hasRequest ? 'requests, ' : ''}` +
+    `a<-b means that a receives from b; other lines are ${hasRequest ? 'requests, ' : ''}` +
     'timers, disk writes and faults'
   );
 }

@@ -39,7 +39,9 @@ test('a valid history exits with 0, an invalid one with 1, an unknown one with 3
   expect(good.out).toMatch(/^✓ valid .*cas-register linearizable \(2 operations/);
   expect(good.code).toBe(0);
   const stale = await cli(['check', path('stale.log')]);
-  expect(stale.out).toContain("1's write 1 completed before 2's read → null was invoked.");
+  expect(stale.out).toContain(
+    "process 1's write 1 completed before process 2's read → null was invoked.",
+  );
   expect(stale.code).toBe(1);
   const unknown = await cli(['check', path('twice.edn')]);
   expect(unknown.out).toContain('reason: an element is appended twice');

@@ -116,9 +116,7 @@ cluster_config: { nodes: 3 }\nduration: 1s\nseed: 1\n`,
 
   test('is not checked in runs that a search cuts short', async () => {
     const { code, out } = await cli(['search', scenario, '--runs', '20', '--no-color']);
-    expect(out).toContain(
-      'Unchecked these invariants, in runs that a bound cut short: guests/rule',
-    );
+    expect(out).toContain('Unchecked guests/rule in runs that stopped at a bound');
     expect(code).toBe(0);
   });
 

@@ -18,7 +18,7 @@ test('the history of the guide has a stale read', async () => {
   const file = join(scratch, 'stale.edn');
   writeFileSync(file, text);
   const { code, out } = await cli(['check', file]);
-  expect(out).toContain("write 2 completed before 1's read → 1");
+  expect(out).toContain("write 2 completed before process 1's read → 1");
   expect(code).toBe(1);
 });
 

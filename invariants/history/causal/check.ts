@@ -2,7 +2,7 @@
 import type { History, Operation } from '../../../sim/history/index.ts';
 import { type Dependencies, type Node, dependenciesOf } from '../dependencies.ts';
 import { evidenceOf } from '../evidence.ts';
-import { describeOperation } from '../explain.ts';
+import { describeOperation, clientText } from '../explain.ts';
 import { type Weaken, shrink, weakenAllBut } from '../minimize.ts';
 import type { Model } from '../model.ts';
 import { type CheckOptions, type CheckResult, budgetOf } from '../result.ts';
@@ -100,6 +100,6 @@ function sessionsOf(history: History, model: Model | null): string[] {
   }
   return [...clients].map(([client, operations]) => {
     const shown = operations.map((operation) => describeOperation(operation, model ?? undefined));
-    return `${client} did: ${shown.join('; ')}.`;
+    return `${clientText(client)} did: ${shown.join('; ')}.`;
   });
 }

@@ -4,6 +4,7 @@ import type { TransactionInput, Value } from '../../../sim/history/index.ts';
 import { item } from '../arrays.ts';
 import type { Finding } from '../eventual/finding.ts';
 import { show } from '../model.ts';
+import { clientText } from '../explain.ts';
 
 /** By key and element: the position of the transaction that appended it, unless that failed. */
 type Appends = ReadonlyMap<string, ReadonlyMap<Value, number>>;
@@ -16,7 +17,7 @@ export function findWrongList(history: History): Finding {
     for (const [key, list] of listsIn(read)) {
       const wrong = (why: string, ...others: number[]) => ({
         positions: [...others, position],
-        because: [`${read.client} read ${key} as ${show(list)}, ${why}.`],
+        because: [`${clientText(read.client)} read ${key} as ${show(list)}, ${why}.`],
       });
       const elements = new Set(list);
       if (elements.size < list.length) return wrong('which has an element twice');

@@ -1,7 +1,7 @@
 /** Checks that sets and queues neither lose nor invent elements. */
 import type { History, Operation, Value } from '../../../sim/history/index.ts';
 import { item } from '../arrays.ts';
-import { label } from '../explain.ts';
+import { label, clientText } from '../explain.ts';
 import { type Model, show, valueKey } from '../model.ts';
 import { DIRTY_READ, DIVERGENCE, INVENTED_VALUE, LOST_WRITE } from '../names/anomaly.ts';
 import type { Finding, Wrong } from './finding.ts';
@@ -94,7 +94,8 @@ function missingElements(
     const how =
       witness === undefined
         ? 'was there at first'
-        : `${typeOf(witness) === 'add' ? 'was added' : 'had been read'} by ${witness.client}`;
+        : `${typeOf(witness) === 'add' ? 'was added' : 'had been read'} by ` +
+          clientText(witness.client);
     const because = [`${show(value)} ${how}, and ${reader} lacks it.`];
     found.set(name, { name, positions: by < 0 ? [last] : [by, last], because });
   }
@@ -120,7 +121,7 @@ export function unexpectedElements(history: History, model: Model): Named[] {
         add === undefined
           ? 'which no one added'
           : `though ${label(item(history, add), model)} failed`;
-      const because = [`${read.client} got ${show(value)}, ${why}.`];
+      const because = [`${clientText(read.client)} got ${show(value)}, ${why}.`];
       found.set(name, { name, positions: add === undefined ? [index] : [add, index], because });
     }
   }

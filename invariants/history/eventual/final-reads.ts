@@ -4,6 +4,7 @@ import { item } from '../arrays.ts';
 import { show, valueKey } from '../model.ts';
 import { DIVERGENCE } from '../names/anomaly.ts';
 import type { Finding } from './finding.ts';
+import { clientText } from '../explain.ts';
 
 type Step = readonly [kind: string, key: string, value: Value];
 type Input = { readonly type: string; readonly key?: string; readonly ops?: readonly Step[] };
@@ -24,8 +25,9 @@ export function findDisagreement(history: History, quiescentAt: number): Finding
       first.set(key, earlier);
       isCompared ||= earlier.position < position;
       if (valueKey(earlier.value) === valueKey(value)) continue;
-      const one = `${item(history, earlier.position).client} read ${key} as ${show(earlier.value)}`;
-      const both = `${one} and ${read.client} as ${show(value)}`;
+      const reader = clientText(item(history, earlier.position).client);
+      const one = `${reader} read ${key} as ${show(earlier.value)}`;
+      const both = `${one} and ${clientText(read.client)} as ${show(value)}`;
       const because = `${both}, though all updates had finished.`;
       return { name: DIVERGENCE, positions: [earlier.position, position], because: [because] };
     }

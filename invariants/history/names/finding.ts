@@ -3,6 +3,7 @@ import type { Fact, Finding, ShownOperation, World, WorldView } from '../../../s
 import type { History, Operation } from '../../../sim/history/index.ts';
 import { item } from '../arrays.ts';
 import type { Anomaly } from './anomaly.ts';
+import { clientText } from '../explain.ts';
 
 const MOST_SHOWN = 40;
 
@@ -39,7 +40,12 @@ export function findingOfAnomaly<Input, Output>(
     facts: one.positions.slice(-mostFacts).map((position) => {
       const operation = item(history, position);
       const event = operation.completeEvent ?? operation.invokeEvent ?? 0;
-      return factOf?.(operation) ?? { text: `${operation.client}'s ${textOf(operation)}`, event };
+      return (
+        factOf?.(operation) ?? {
+          text: `${clientText(operation.client)}'s ${textOf(operation)}`,
+          event,
+        }
+      );
     }),
     operations: shownOperations(one, display),
     ...(witness !== undefined && { witness }),

@@ -4,7 +4,7 @@ import { item } from '../arrays.ts';
 import { findUndelivered, unexpectedElements, wrongElements } from '../eventual/elements.ts';
 import type { Finding } from '../eventual/finding.ts';
 import { findWrongTotal } from '../eventual/sums.ts';
-import { label } from '../explain.ts';
+import { label, clientText } from '../explain.ts';
 import { asInfo } from '../minimize.ts';
 import { type Model, canonical, show } from '../model.ts';
 import type { Counterexample } from '../result.ts';
@@ -88,7 +88,8 @@ function twinOf(history: History, answer: number): number {
 }
 
 function both(history: History, first: number, second: number): string {
-  return `${item(history, first).client} and ${item(history, second).client} both`;
+  const clientAt = (position: number) => clientText(item(history, position).client);
+  return `${clientAt(first)} and ${clientAt(second)} both`;
 }
 
 /** The operations on the key of `read` that may have taken effect before its reply. */
@@ -106,7 +107,9 @@ function sumTooHigh({ history, model, answer, found }: WrongAnswer): Anomaly | n
   const steps = possiblyBefore(read, history).map((one) => Number(inputOf(one).by ?? 0));
   const most = steps.reduce((sum, by) => sum + Math.max(0, by), Number(model.initial));
   if (typeof read.output !== 'number' || read.output <= most) return null;
-  const text = `${read.client} saw ${read.output}, although all adds so far give at most ${most}.`;
+  const text =
+    `${clientText(read.client)} saw ${read.output}, ` +
+    `although all adds so far give at most ${most}.`;
   return named(SUM_TOO_HIGH, text, found.positions);
 }
 
@@ -119,7 +122,8 @@ function appendedTwice({ history, model, answer, found }: WrongAnswer): Anomaly 
   const tokens: string[] = read.output.match(/[^;]+;/g) ?? [];
   const twice = tokens.find((token, place) => tokens.indexOf(token) < place);
   if (written.filter((text) => text === twice).length !== 1) return null;
-  const text = `${read.client} read ${show(twice)} twice, although it was written once.`;
+  const reader = clientText(read.client);
+  const text = `${reader} read ${show(twice)} twice, although it was written once.`;
   return named(APPLIED_TWICE, text, found.positions);
 }
 

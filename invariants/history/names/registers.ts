@@ -5,6 +5,7 @@ import { APPLIED_TWICE, DIRTY_READ, FUTURE_READ, INVENTED_VALUE } from './anomal
 import { LOST_UPDATE, LOST_WRITE, STALE_READ, named } from './anomaly.ts';
 import type { Anomaly, Question } from './anomaly.ts';
 import { findWrongReads, type Origin, type Sighting, type Use } from './wrong-reads.ts';
+import { clientText } from '../explain.ts';
 
 /** The operations on one key. */
 interface Register {
@@ -101,12 +102,13 @@ function lacking(finals: readonly Use[], origins: ReadonlyMap<unknown, Origin>):
 
 const valueText = (value: Value = null): string => (value === null ? 'nothing' : show(value));
 
-const writeText = ({ client, writes }: Use): string => `${client}'s write of ${show(writes)}`;
+const writeText = ({ client, writes }: Use): string =>
+  `${clientText(client)}'s write of ${show(writes)}`;
 
 function readText({ client, reads, writes }: Use, { key }: Register): string {
   const place = key === undefined ? 'the register' : `key ${key}`;
-  if (writes === undefined) return `${client} read ${valueText(reads)} from ${place}`;
-  return `${client} changed ${place} from ${valueText(reads)} to ${show(writes)}`;
+  if (writes === undefined) return `${clientText(client)} read ${valueText(reads)} from ${place}`;
+  return `${clientText(client)} changed ${place} from ${valueText(reads)} to ${show(writes)}`;
 }
 
 function nameUnwritten(read: Use, register: Register): Anomaly {
@@ -115,13 +117,13 @@ function nameUnwritten(read: Use, register: Register): Anomaly {
   const refused = register.refused.get(value);
   const later = register.written.get(value) ?? refused;
   if (refused !== undefined && refused.start <= read.end) {
-    const text = `${seen}, although ${refused.client}'s write of that value failed.`;
+    const text = `${seen}, although ${clientText(refused.client)}'s write of that value failed.`;
     return named(DIRTY_READ, text, [refused.position, read.position]);
   }
   if (later === undefined) {
     return named(INVENTED_VALUE, `${seen}, although no one wrote that value.`, [read.position]);
   }
-  const text = `${seen} before ${later.client} began to write that value.`;
+  const text = `${seen} before ${clientText(later.client)} began to write that value.`;
   return named(FUTURE_READ, text, [read.position, later.position]);
 }
 
@@ -145,12 +147,13 @@ function nameOutdated(
   const missed =
     use === write
       ? `${seen}, although ${writeText(use)} was confirmed before.`
-      : `${seen}, although ${use.client} had read the newer ${show(value)} before.`;
+      : `${seen}, although ${clientText(use.client)} had read the newer ${show(value)} before.`;
   const mayRepeat = own !== null && own.reads === undefined && own.end >= use.start;
   if (mayRepeat && firstRead !== undefined && use === write && !isSeenAgain) {
     const otherwise = isGone ? 'lost' : 'lost or the last read was stale';
     const text =
-      `${writeText(own)} was seen by ${firstRead.client} and overwritten by ${writeText(use)}, ` +
+      `${writeText(own)} was seen by ${clientText(firstRead.client)} ` +
+      `and overwritten by ${writeText(use)}, ` +
       `and then ${seen}. The first write had no reply yet, so a client or its driver may have ` +
       `repeated the request. The history is the same if the second write was ${otherwise}.`;
     const twice = named(APPLIED_TWICE, text, [...positions, firstRead.position]);

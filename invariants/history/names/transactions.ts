@@ -1,7 +1,7 @@
 /** Plain names for the anomalies of Adya and Elle. */
 import type { MicroOperation, Operation, TransactionInput } from '../../../sim/history/index.ts';
 import { item } from '../arrays.ts';
-import { label } from '../explain.ts';
+import { label, clientText } from '../explain.ts';
 import { canonical, show } from '../model.ts';
 import type { Counterexample } from '../result.ts';
 import { APPLIED_TWICE, DIRTY_READ, FUTURE_READ, INVENTED_VALUE } from './anomaly.ts';
@@ -79,7 +79,8 @@ export function staleRegister(
     // The level may allow it.
     if (judge(alone).verdict !== 'invalid') continue;
     const text =
-      `${reader.client} read ${show(value)} from key ${key}, although ${label(newer)} was ` +
+      `${clientText(reader.client)} read ${show(value)} from key ${key}, ` +
+      `although ${label(newer)} was ` +
       'confirmed before.';
     return { ...named(STALE_READ, text, found.positions), mayBe: [LOST_WRITE] };
   }

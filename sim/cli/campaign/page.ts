@@ -88,11 +88,11 @@ function coveragePart({ timeline, now, arms, scenarios }: Summary): Markup {
     `${one.probes.size} of ${one.target.probes.length}`,
   ]);
   return markup`<h2>Coverage</h2><div class="charts">
-${now.states > 0 ? chart('Distinct end states', timeline, [states]) : ''}
+${now.states > 0 ? chart('Distinct final states', timeline, [states]) : ''}
 ${chart('Probes reached', timeline, [{ name: 'probes', countAt: ({ probes }) => probes }])}
 ${chart('Runs by strategy', timeline, bands)}</div>
 ${tablePart(['Strategy', ...heads], byArm)}
-${tablePart(['Scenario', ...heads, 'End states', 'Probes'], byScenario)}`;
+${tablePart(['Scenario', ...heads, 'Final states', 'Probes'], byScenario)}`;
 }
 
 function unreachedOf({ target, probes, arms, happened }: Coverage): Markup {

@@ -110,7 +110,7 @@ export function factsText({ shrunk, failures, job, warnings }: Finding): string 
   const from = before === events ? '' : `${number(before)} → `;
   const length = `${from}${many(events, 'event')}${isMinimal ? '' : ', not minimal'}`;
   const lack = kept === null ? ['no trace: this run cannot be written as a scenario'] : [];
-  return [shape, length, `found by ${job.arm}`, seen, ...lack].join(' · ');
+  return [shape, length, `strategy: ${job.arm}`, seen, ...lack].join(' · ');
 }
 
 export function goneText({ title, job, shrunk, failures }: Finding, now: Summary): string {
@@ -126,7 +126,7 @@ export function reasonText({ data: { scenario }, message }: Reason): string {
 export function exploredText({ total, now, scenarios, atMs, manifest }: Summary): string {
   const about = [...scenarios.values()].some(({ states }) => states.level > 0) ? 'about ' : '';
   const counts = [runsText(total.runs, manifest), many(total.events, 'event')];
-  if (now.states > 0) counts.push(`${about}${many(now.states, 'end state')}`);
+  if (now.states > 0) counts.push(`${about}${many(now.states, 'distinct final state')}`);
   return `${counts.join(', ')} in ${timeText(atMs)}`;
 }
 

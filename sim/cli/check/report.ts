@@ -56,7 +56,7 @@ export function textOf(checked: Checked, { paint }: Session): string {
     unknown: paint.warn(`${paint.open} unknown`),
   }[verdict];
   const effort = configurations > 0 ? `, ${configurations} configurations` : '';
-  const how = `${operations} operations, ${cpuMs.toFixed(1)} ms, ${algorithm}${effort}`;
+  const how = `${operations} operations, ${cpuMs.toFixed(1)} ms, algorithm: ${algorithm}${effort}`;
   const lines = [`${sign}  ${file}  ${modelName} ${consistency} (${how})`];
   if (exhausted !== undefined) lines.push(`  reason: ${exhausted}`);
   for (const { message } of checked.warnings ?? []) lines.push(`  warning: ${message}`);
@@ -85,7 +85,7 @@ function conflictLines(
   const what = size === 1 ? 'This operation' : `These ${size} operations`;
   const quality = minimal ? 'minimal' : 'not proven minimal';
   return [
-    `  ${what} cannot be explained (${quality}):`,
+    `  ${what} cannot be explained (${quality}; columns: client, start … end, operation):`,
     ...last(inConflict, mostInConflict),
     ...(beside.length === 0 ? [] : ['  related operations:', ...last(beside, mostBeside)]),
     '',

@@ -86,9 +86,11 @@ function explored({ totals, plan, saved }: SearchResult): string {
       'Explored',
       `${count(totals.runs, 'run')}, ${number(totals.events)} events` +
         (nodeKindOf(plan.subject).showsRoles
-          ? `, ${number(totals.states.size)} distinct final states (by roles, epochs and logs)`
+          ? `, ${count(totals.states.size, 'distinct final state')} (by roles, epochs and logs)`
           : '') +
-        (totals.walks === 0 ? '' : `; ${count(totals.walks, 'light walk')}`),
+        (totals.walks === 0
+          ? ''
+          : `; also ${count(totals.walks, 'random walk')} through the handlers alone`),
     ],
     ...(saved === null ? coveredRows : exitRows)(coveredIn(plan, totals)),
     ['Bounds', boundsText(plan.subject, searchFor(plan))],
@@ -103,14 +105,14 @@ function explored({ totals, plan, saved }: SearchResult): string {
     ],
   ];
   if (timed > 0 && !hasModel && !isInTime) {
-    rows.push(['Seldom', `${ONLY_IN_TIMED_RUNS}: in ${count(timed, 'run')}`]);
+    rows.push(['Timed', `only ${count(timed, 'run')} could have ${ONLY_IN_TIMED_RUNS}`]);
   }
   const { world } = begin(plan.subject, plan.seed);
   const ending = endingIn(world);
   if (ending.length > 0 && !hasModel) {
     rows.push([
       'Unchecked',
-      `these invariants, in runs that a bound cut short: ${ending.join(', ')}`,
+      `${ending.join(', ')} in runs that stopped at a bound, because the check needs a whole run`,
     ]);
   }
   const hasLogs =
@@ -118,7 +120,8 @@ function explored({ totals, plan, saved }: SearchResult): string {
     world.nodes.some(({ state }) => state === null || world.protocol.observe(state).log !== null);
   const setting = { scenario: plan.subject.scenario, hasLogs };
   const never = unreachedProbes(searchFor(plan).probes ?? [], totals.probes, totals.tally, setting);
-  if (never.length > 0) rows.push(['Unreached', never.map(({ title }) => title).join('; ')]);
+  const titles = never.map(({ title }) => title).join('; ');
+  if (never.length > 0) rows.push(['Unreached', `situations that no run had: ${titles}`]);
   return table(rows);
 }
 
@@ -136,5 +139,6 @@ function coverage({ totals, plan }: SearchResult): string {
 }
 
 function searchIdLine({ plan, totals }: SearchResult): string {
-  return `seed ${plan.seed} · ${plan.strategy} · ${count(totals.runs, 'run')}`;
+  const strategy = plan.strategy === 'portfolio' ? 'default strategies' : plan.strategy;
+  return `seed ${plan.seed} · ${strategy} · ${count(totals.runs, 'run')}`;
 }

@@ -46,8 +46,14 @@ export function lieText(fault: Kind<'lie'>, done: FaultAction): string {
 
 export function byzantineNodeText({ kind, nodes }: Kind<'amnesia'> | Kind<'twin'>): string {
   const many = nodes.length;
-  if (kind === 'twin')
-    return `${list(nodes)} ${verb(many, 'switches to its twin', 'switch to their twins')}`;
+  if (kind === 'twin') {
+    const switches = verb(
+      many,
+      'switches to its twin, a second instance',
+      'switch to their twins, second instances',
+    );
+    return `${list(nodes)} ${switches} with the same identity`;
+  }
   const starts = verb(many, 'restarts with an empty disk', 'restart with empty disks');
   return `${list(nodes)} ${starts} (amnesia)`;
 }
