@@ -14,7 +14,7 @@ export function pageText(): string {
     .map(([code, [what, ...remedy]]) => [
       `\`${code}\``,
       sentence(what),
-      sentence(remedy.join(' ')),
+      remedy.length === 0 ? '' : sentence(remedy.join(' ')),
     ]);
   const table = [['code', 'what happened', 'remedy'], ['---', '---', '---'], ...rows];
   return `${introduction}${START}${table.map((row) => `| ${row.join(' | ')} |\n`).join('')}`;
