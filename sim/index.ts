@@ -23,4 +23,5 @@ export type {
   SetAdapter,
   TransactionStep,
 } from './programs/maelstrom/index.ts';
+export type { ReplicaAdapter } from './programs/replicas/index.ts';
 export { NoEffect, observe } from './programs/node/observe.ts';

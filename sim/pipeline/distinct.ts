@@ -2,7 +2,7 @@
 import { FINAL_CHECK, type Violation, failureId, isSimulatorBug } from '../engine/index.ts';
 import { RunError } from '../support/io/index.ts';
 import { confirmCrash } from '../load/run/index.ts';
-import { nodeKindOf } from '../scenario/index.ts';
+import { HALF_OPEN, nodeKindOf } from '../scenario/index.ts';
 import { BLOCK } from '../search/index.ts';
 import { find, minimizeFound, type FindOptions } from './find.ts';
 import { pastWarnings } from './follow-through.ts';
@@ -33,7 +33,11 @@ const LEAST_SHRINK_EVENTS = 5000;
 /** Above this, a failure is shrunk anew from a run that reaches it in half the time. */
 const LONG_EVENTS = 100;
 
-const isOwnRule = (id: string) => /^(?:always|eventually)\//.test(id) || id === FINAL_CHECK;
+const isOwnRule = (id: string): boolean =>
+  /^(?:always|eventually)\/|^workload\/replicas$/.test(id) || id === FINAL_CHECK;
+/** Nearly every sync library without a heartbeat has a half-open connection as its first failure. */
+const isMain = ({ invariant, key }: Violation): boolean =>
+  isOwnRule(invariant) && key !== HALF_OPEN;
 const violationOf = ({ failure }: ShrunkFailure) => failure.violation;
 const runOf = ({ found }: ShrunkFailure) => found?.run ?? 0;
 const idOf = (one: ShrunkFailure) => failureId(violationOf(one));
@@ -94,7 +98,7 @@ async function findNew(
   const hasRules = target.subject
     .prepare(target.seed)
     .world.invariants.some(({ id }) => isOwnRule(id));
-  const lacksOwn = () => hasRules && !failures.some((one) => isOwnRule(violationOf(one).invariant));
+  const lacksOwn = () => hasRules && !failures.some((one) => isMain(violationOf(one)));
   const forShrink = Math.min(replays / 8, MOST_RUNS_FOR_SHRINK);
   const usual = Math.max(LEAST_RUNS, Math.ceil(totals.runs / 2 + forShrink));
   /** Kinds that came again in a known shape, as with faults of the scenario's own timeline. */
@@ -112,8 +116,7 @@ async function findNew(
     if (next === null) break;
     const { violation } = next.found;
     const mayBeFirst =
-      (lacksOwn() && isOwnRule(violation.invariant)) ||
-      failures.some((known) => isFarSooner(violation, known));
+      (lacksOwn() && isMain(violation)) || failures.some((known) => isFarSooner(violation, known));
     const least = Math.max(LEAST_SHRINK_EVENTS, LEAST_RUNS * next.found.steps.length);
     const budget = mayBeFirst ? {} : { budget: Math.max(least * workPerEvent, work / 2) };
     const shrink = { ...options.shrink, ...budget };
@@ -124,7 +127,7 @@ async function findNew(
     if (!isReal || !insert(failures, last))
       repeated.push({ ...seenOf(last), needs: [], fromUs: 0 });
   }
-  const rank = (one: ShrunkFailure) => Number(!isOwnRule(violationOf(one).invariant));
+  const rank = (one: ShrunkFailure) => Number(!isMain(violationOf(one)));
   return { totals, failures: failures.toSorted((a, b) => rank(a) - rank(b)) };
 }
 

@@ -1,8 +1,10 @@
 /** What a workload over an adapter means for the rest of its scenario. */
+import { formatDuration } from '../support/values/index.ts';
 import { coerceSpelling } from './check/coerce.ts';
 import type { Located } from './check/issues.ts';
+import type { PlannedRequests } from './node-kind.ts';
 import { CLIENT } from './phases.ts';
-import { adapterWorkload, type AdapterWorkload } from './schema/adapter.ts';
+import { adapterWorkload, type AdapterRequest, type AdapterWorkload } from './schema/adapter.ts';
 import { isServer, programConfig, programs as programsSchema } from './schema/programs.ts';
 import type { ProgramsConfig } from './schema/programs.ts';
 import { hint } from './suggest.ts';
@@ -11,6 +13,12 @@ type Data = Record<string, unknown>;
 
 /** Where a loaded scenario has this section. Its `workload` is always that of a protocol. */
 export const ADAPTER_WORKLOAD = 'adapter_workload';
+
+/** The programs of the kind `replicas`: those that edit, and the one that opens at the end. */
+export const REPLICA = 'replica';
+export const NEWCOMER = 'newcomer';
+/** The key of one of its failures. */
+export const HALF_OPEN = 'stuck on a half-open connection';
 
 /** The limit of a program's `count`. */
 const MOST_CLIENTS = 100;
@@ -33,20 +41,29 @@ export function withAdapterClients(
   programs: ProgramsConfig,
   config: AdapterWorkload,
 ): ProgramsConfig {
-  const name = databaseOf(programs, config);
-  const database = programs[name ?? ''];
-  if (name === undefined || database === undefined || CLIENT in programs) return programs;
-  const count = Math.min(MOST_CLIENTS, (database.count ?? 1) * config.clients);
-  return {
-    ...programs,
-    [name]: isServer(database) ? { under_test: true, ...database } : database,
-    [CLIENT]: programConfig.parse({ run: CLIENT, count, env: config.env, args: config.args }),
-  };
+  const name = databaseOf(programs, config) ?? '';
+  const database = programs[name];
+  if (database === undefined && !isPeerToPeer(programs, config)) return programs;
+  const { clients, env, args } = config;
+  const count = Math.min(MOST_CLIENTS, (database?.count ?? 1) * clients);
+  const client = programConfig.parse({ run: CLIENT, count, env, args });
+  const added =
+    config.kind === 'replicas'
+      ? { [REPLICA]: { ...client, run: REPLICA }, [NEWCOMER]: { ...client, count: 1 } }
+      : { [CLIENT]: client };
+  if (Object.keys(added).some((one) => one in programs)) return programs;
+  const isTested = database !== undefined && isServer(database);
+  return { ...programs, ...(isTested && { [name]: { under_test: true, ...database } }), ...added };
 }
+
+const isPeerToPeer = (programs: ProgramsConfig, { kind }: AdapterWorkload): boolean =>
+  kind === 'replicas' && candidatesIn(programs).length === 0;
+
+const isAdded = ({ run }: { readonly run: string }): boolean => run === CLIENT || run === REPLICA;
 
 function candidatesIn(programs: ProgramsConfig): string[] {
   return Object.entries(programs)
-    .filter(([, { run, ready }]) => run !== CLIENT && ready !== 'exit')
+    .filter(([, one]) => !isAdded(one) && one.ready !== 'exit')
     .map(([name]) => name);
 }
 
@@ -58,6 +75,25 @@ export function databaseOf(
   const names = candidatesIn(programs);
   if (program !== undefined) return names.find((name) => name === program);
   return names.length === 1 ? names[0] : undefined;
+}
+
+/** Lets a shrink list the requests that it keeps in the workload. */
+export function plannedRequests(
+  of: PlannedRequests<AdapterRequest>['of'],
+): PlannedRequests<AdapterRequest> {
+  return {
+    of,
+    only: (scenario, requests) => ({
+      scenario: {
+        ...scenario,
+        adapter_workload: { ...(scenario.adapter_workload as AdapterWorkload), requests },
+      },
+      edit: {
+        path: ['workload', 'requests'],
+        value: requests.map((one) => ({ ...one, at: formatDuration(one.at) })),
+      },
+    }),
+  };
 }
 
 const CONFLICTS = {
@@ -81,27 +117,44 @@ export function adapterProblems(
     if (raw[key] !== undefined) refuse([key], `${key} cannot be used with an adapter: ${remedy}`);
   }
   const { kind, program, cas, consistency, commands, requests = [] } = config;
+  const hasReplicas = kind === 'replicas';
   const names = candidatesIn(programs);
   if (program !== undefined && !names.includes(program)) {
     const advice = hint(program, names, 'there are');
     refuse(['workload', 'program'], `there is no program "${program}"${advice}`);
-  } else if (databaseOf(programs, config) === undefined) {
-    refuse(['workload'], `add \`program\` to say which is the database: ${names.join(', ')}`);
-  } else if (programs[CLIENT]?.run !== CLIENT) {
-    refuse(['programs', CLIENT], "the workload's clients have this name: rename the program");
+  } else if (databaseOf(programs, config) === undefined && !isPeerToPeer(programs, config)) {
+    const role = hasReplicas ? 'server of the replicas' : 'database';
+    refuse(['workload'], `add \`program\` to say which is the ${role}: ${names.join(', ')}`);
+  }
+  for (const name of hasReplicas ? [REPLICA, NEWCOMER] : [CLIENT]) {
+    const own = programs[name];
+    if (own === undefined || isAdded(own)) continue;
+    refuse(['programs', name], "the workload's clients have this name: rename the program");
+  }
+  for (const key of ['durable', 'ordered', 'remove'] as const) {
+    if (hasReplicas || config[key] === undefined) continue;
+    refuse(['workload', key], `${key} applies to the kind replicas only: remove it`);
+  }
+  if (hasReplicas && commands.length > 0) {
+    refuse(['workload', 'commands'], 'replicas have no commands: remove them');
+  }
+  if (config.durable === true && isPeerToPeer(programs, config)) {
+    refuse(['workload', 'durable'], 'durable is about the server, and there is none: remove it');
   }
   if (cas !== undefined && kind !== 'register') {
     refuse(['workload', 'cas'], 'cas applies to the kind register only: remove it');
   }
   if (consistency !== undefined && kind !== 'list-append') {
-    const remedy = 'for a store that is not linearizable, use the kind set';
+    const remedy = hasReplicas
+      ? 'remove it'
+      : 'for a store that is not linearizable, use the kind set';
     refuse(['workload', 'consistency'], `only list-append has levels; ${remedy}`);
   }
   if (commands.includes('join') && !commands.includes('leave')) {
     refuse(['workload', 'commands'], 'join brings back a node that has left: add leave');
   }
   for (const [i, { client }] of requests.entries()) {
-    if (client <= (programs[CLIENT]?.count ?? Infinity)) continue;
+    if (client <= (programs[hasReplicas ? REPLICA : CLIENT]?.count ?? Infinity)) continue;
     refuse(['workload', 'requests', i, 'client'], `there is no client ${client}: raise clients`);
   }
   return problems;

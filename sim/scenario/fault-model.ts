@@ -1,7 +1,8 @@
 /** The fault model as users write it: in a scenario, in `simulate`, and in `--faults`. */
 import { z } from 'zod';
 import { nodeName } from '../engine/index.ts';
-import { faultNames, isOnLinks, type FaultModel, type FaultName } from '../faults/index.ts';
+import { endsProcess, faultNames, isOnLinks } from '../faults/index.ts';
+import type { FaultModel, FaultName } from '../faults/index.ts';
 import type { Located, Path } from './check/issues.ts';
 import { peersOf, type Machine } from './peers.ts';
 import { CLIENT } from './phases.ts';
@@ -41,9 +42,6 @@ export function isFaultModel(faults: unknown): boolean {
   return typeof faults === 'object' && faults !== null && !('at' in faults || 'when' in faults);
 }
 
-/** The default faults for a test of programs. */
-export const USUAL_FAULTS: readonly FaultName[] = ['crash', 'partition', 'pause', 'clock'];
-
 interface Target extends Machine {
   readonly ready?: unknown;
   readonly next?: readonly string[];
@@ -54,6 +52,8 @@ export interface Cluster {
   readonly programs?: Readonly<Record<string, Target>> | undefined;
   readonly nodes: number;
   readonly versions?: number | undefined;
+  /** A fault that ends a process hits these programs only if it names them. */
+  readonly volatile?: readonly string[];
 }
 
 /** These faults need programs, because protocols do not use DNS. */
@@ -73,6 +73,9 @@ export function resolveFaults(
   const spared = Object.entries(programs).filter(([, one]) => isSpared(one));
   const safe = [...spared.map(([name]) => name), ...hostNames(Object.fromEntries(spared))];
   const exposed = nodes.filter((node) => !safe.includes(node));
+  const volatile = (cluster.volatile ?? []).flatMap((name) =>
+    hostNames({ [name]: programs[name] ?? {} }),
+  );
   const known = [...new Set([...Object.keys(programs), ...nodes])];
   const model: Record<string, readonly string[]> = {};
   const problems: Located[] = [];
@@ -81,7 +84,9 @@ export function resolveFaults(
     ? stated.map((kind, i) => ({ kind, place: [...path, i], targets: true }))
     : Object.entries(stated).map(([kind, targets]) => ({ kind, place: [...path, kind], targets }));
   for (const { kind, place, targets } of entries) {
-    const names = typeof targets === 'boolean' ? (targets ? exposed : []) : [targets].flat();
+    const restarts = endsProcess(kind as FaultName) || kind === 'new-address';
+    const anywhere = exposed.filter((node) => !restarts || !volatile.includes(node));
+    const names = typeof targets === 'boolean' ? (targets ? anywhere : []) : [targets].flat();
     const hosts = names.flatMap((name, i) => {
       if (!safe.includes(name)) {
         if (Object.hasOwn(programs, name)) return hostNames({ [name]: programs[name] ?? {} });

@@ -22,7 +22,7 @@ const nested = {
   support: 'io values threads package test-runner',
   trace: 'metrics',
   search: 'shrink model-checker',
-  programs: 'machine node linux stand-ins wire compose maelstrom cluster classes',
+  programs: 'machine node linux stand-ins wire compose maelstrom replicas cluster classes',
   load: 'registry run advisor',
   report: 'story viewer',
   frontends: 'simulate property try campaign action',
@@ -109,6 +109,11 @@ export const layers: readonly Layer[] = [
     packages: ['zod'],
   },
   {
+    folder: 'sim/programs/replicas',
+    may: [...sim('cluster scenario faults values engine'), 'type sim/programs/node'],
+    packages: ['zod'],
+  },
+  {
     folder: 'sim/programs/classes',
     may: [...sim('machine node engine'), 'invariants', 'protocols/common'],
   },
@@ -126,7 +131,7 @@ export const layers: readonly Layer[] = [
     folder: 'sim/load/registry',
     may: [
       ...sim('scenario faults history engine cluster compose maelstrom compiled values io'),
-      'sim/programs/classes',
+      ...sim('classes replicas'),
       'protocols',
       'invariants',
     ],
@@ -150,6 +155,7 @@ export const layers: readonly Layer[] = [
       ...sim(
         'registry cluster stand-ins wire maelstrom trace scenario faults history values engine io',
       ),
+      'sim/programs/replicas',
       'protocols',
     ],
   },
@@ -223,7 +229,7 @@ export const layers: readonly Layer[] = [
   { folder: 'sim/api', may: everything },
   {
     folder: 'sim/index.ts',
-    may: [...sim('simulate classes cluster maelstrom node stand-ins'), 'invariants'],
+    may: [...sim('simulate classes cluster maelstrom replicas node stand-ins'), 'invariants'],
   },
 ];
 

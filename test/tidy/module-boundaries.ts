@@ -15,7 +15,7 @@ const modules = [
 const otherEntryPoints = [
   /^protocols\/.*(?:\/entry|\/panel|\.generated)\.ts$/,
   /^sim\/cli\/[^/]+\/command\.ts$/,
-  /^sim\/programs\/maelstrom\/(?:adapter\/)?entry\.ts$/,
+  /^sim\/programs\/(?:maelstrom|maelstrom\/adapter|replicas)\/entry\.ts$/,
   /^sim\/programs\/node\/(?:observe|bridge|inside\/http2\/hpack)\.ts$/,
   // The realm of the simulated Node.js bundles these, and `index.ts` would add the whole engine.
   /^sim\/programs\/machine\/(?:disk\/.*|net\/.*|clocks|harsh|part|short-text)\.ts$/,

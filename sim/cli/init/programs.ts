@@ -63,7 +63,7 @@ export function programsExample(runner: TestRunner): Readonly<Record<string, str
           `    payments: ${run('payments')},`,
           `    shop: ${run('shop')},`,
           '  },',
-          "  faults: ['kill', 'partition', 'pause'],",
+          "  faults: ['kill', 'partition', 'pause', 'break'],",
           '  runs: 100,',
           '  strict: true,',
           "  regressions: './regressions/shop',",

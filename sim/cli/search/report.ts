@@ -12,7 +12,7 @@ import { conditionsText, distinctText } from '../../pipeline/index.ts';
 import type { SearchTotals, SavedFailure, Verdict } from '../../pipeline/index.ts';
 import { causeText, keptText, shrinkText, unreachedProbes } from '../../report/index.ts';
 import { coveredRows, exitRows, protocolText } from '../../load/run/index.ts';
-import { nodeKindOf } from '../../scenario/index.ts';
+import { nodeKindOf, searchedModelOf } from '../../scenario/index.ts';
 import { number, table, type Session } from '../terminal/index.ts';
 import { list } from '../../faults/index.ts';
 import { count } from '../../report/story/index.ts';
@@ -78,7 +78,7 @@ function explored({ totals, plan, saved }: SearchResult): string {
     (sum, arm) => sum + (totals.arms.get(arm)?.runs ?? 0),
     0,
   );
-  const hasModel = plan.subject.scenario.allowed_faults !== undefined;
+  const hasModel = searchedModelOf(plan.subject.scenario) !== null;
   const { protocol } = plan.subject.prepare(plan.seed).world;
   const isInTime = protocol.assumesSynchrony === true && totals.arms.has('crashes');
   const rows: (readonly [string, string])[] = [

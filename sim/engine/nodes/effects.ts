@@ -124,6 +124,11 @@ export class NodeActions implements Effects<AnyMessage, string> {
     return this.world.isStarting;
   }
 
+  get isWithinDuration(): boolean {
+    const { isStarting, now, readyAt, config } = this.world;
+    return !isStarting && now < readyAt + (config.lastsUs ?? Infinity);
+  }
+
   get incarnation(): number {
     return this.node.incarnation;
   }

@@ -46,6 +46,8 @@ export interface FileCallLog {
 
 /** The effects of a protocol whose nodes have files. */
 export interface FileEffects {
+  /** The start-up is over, and the run's duration is not. */
+  readonly isWithinDuration?: boolean;
   failpoints?(): readonly Failpoint[] | undefined;
   /** `counted`: the failpoints after these calls. */
   madeFileCalls?(calls: FileCallLog['calls'], counted?: readonly Failpoint[]): void;

@@ -16,7 +16,12 @@ import {
 } from '../../scenario/index.ts';
 import { clientCount, phaseProblems, USUAL_FAULTS, withClients } from '../../scenario/index.ts';
 import type { Located, ProgramsConfig, ScenarioInput, StatedFaults } from '../../scenario/index.ts';
-import { serviceChecks, setupCommand, type ServiceCheck } from '../../scenario/index.ts';
+import {
+  serviceChecks,
+  setupCommand,
+  usualFaultsOf,
+  type ServiceCheck,
+} from '../../scenario/index.ts';
 import { serverProblems, type StartConfig } from '../../scenario/index.ts';
 import type { ComposeConfig, MachineBehaviour } from '../../scenario/index.ts';
 import { adapterWorkload, type AdapterWorkload } from '../../scenario/index.ts';
@@ -89,7 +94,7 @@ export type Faults<Name extends string = string> =
   | { readonly [Kind in FaultName]?: boolean | readonly (Name | `${Name}-${number}`)[] };
 
 interface WorkloadOptions {
-  readonly kind: 'register' | 'set' | 'counter' | 'log' | 'list-append';
+  readonly kind: 'register' | 'set' | 'counter' | 'log' | 'list-append' | 'replicas';
   /** A module or an executable, relative to the test, that performs operations on one node. */
   readonly adapter: string;
   /** The database, if there are several programs. */
@@ -109,6 +114,12 @@ interface WorkloadOptions {
   readonly consistency?: string;
   /** Operators' commands of the adapter. `leave` and `join` change the members. */
   readonly commands?: readonly string[];
+  /** For replicas: the server keeps confirmed edits in a power cut, so faults may crash it. */
+  readonly durable?: boolean;
+  /** For replicas: true if they must agree on the order of the elements too. */
+  readonly ordered?: boolean;
+  /** For replicas: false if they cannot remove elements. */
+  readonly remove?: boolean;
 }
 
 export interface SimulateOptions<Name extends string = string> {
@@ -118,7 +129,7 @@ export interface SimulateOptions<Name extends string = string> {
    * The only faults that are injected: kinds, `['kill', 'pause']`, or kinds with the programs that
    * they may hit, `{ kill: ['worker'], pause: true }`. Default: crash, partition, pause and clock.
    */
-  readonly faults?: Faults<NoInfer<Name>>;
+  readonly faults?: Faults<NoInfer<Name>> | Faults<NoInfer<Name> | 'replica'>;
   /**
    * Harsh behaviours of a real machine, such as TCP writes that arrive in several chunks. With the
    * default, `'harsh'`, each run enables some at random. `'mild'` enables none. `'linux'`, or
@@ -139,7 +150,7 @@ export interface SimulateOptions<Name extends string = string> {
    * function is passed as source text, so it cannot use variables or imports of the test.
    */
   readonly client?: string | ((tools: ClientTools) => unknown);
-  /** A ready workload for a database, in place of `client`. It makes the test strict. */
+  /** A ready workload for a database or a sync engine, in place of `client`. It makes the test strict. */
   readonly workload?: WorkloadOptions;
   /** How many clients run, each on a machine that faults do not hit; default 2. */
   readonly clients?: number;
@@ -250,13 +261,18 @@ const rules = z.record(z.string().min(1), rule).default({});
 
 const service = z.object({ standIn: z.string(), options: z.record(z.string(), z.unknown()) });
 
+const programsSchema = z.record(
+  programs.keyType,
+  programConfig.extend({ run: z.union([z.string(), service]) }),
+);
+
 // Rules are functions of the test, which no other thread can call. A server's `options` has `bin`.
 const schema = testOptions.omit({ jobs: true, bin: true, bounds: true }).extend({
   compose: composeConfig.optional(),
-  programs: z
-    .record(programs.keyType, programConfig.extend({ run: z.union([z.string(), service]) }))
-    .refine((all) => Object.keys(all).length > 0, { error: 'expected at least one program' }),
-  faults: statedFaults.default([...USUAL_FAULTS]),
+  programs: programsSchema.refine((all) => Object.keys(all).length > 0, {
+    error: 'expected at least one program',
+  }),
+  faults: statedFaults.optional(),
   client: z
     .custom<CheckedOptions['client']>(
       (value) => ['string', 'function'].includes(typeof value) || value instanceof ClientSource,
@@ -294,29 +310,36 @@ const schema = testOptions.omit({ jobs: true, bin: true, bounds: true }).extend(
   strategy: z.enum(strategiesWithinModel).default('portfolio'),
 });
 
+/** Replicas need no server. */
+const schemaOfReplicas = schema.extend({ programs: programsSchema });
+
+const hasReplicas = (options: unknown): boolean =>
+  (Object(options) as Partial<SimulateOptions>).workload?.kind === 'replicas';
+
 /** Paths are relative to `folder`. Throws one error that lists all problems with their places. */
 export function readOptions(options: unknown, folder: string): CheckedOptions {
-  const read = schema.safeParse(options);
+  const shape = hasReplicas(options) ? schemaOfReplicas : schema;
+  const read = shape.safeParse(options);
   const parsed = eachProgram(read.data?.programs ?? {}, withStandInName);
   const problems = [
-    ...[
-      ...shapeProblems(schema, options),
-      ...faultProblems(options),
-      ...serverProblems(parsed),
-    ].map(({ path, message }) => `${placeOf(path)}${message}`),
+    ...[...shapeProblems(shape, options), ...faultProblems(options), ...serverProblems(parsed)].map(
+      ({ path, message }) => `${placeOf(path)}${message}`,
+    ),
     ...missingFiles(options, folder),
     ...missingSetup(options, folder),
   ];
   if (!read.success || problems.length > 0) throw invalidOptionsError(problems);
   const { duration: durationUs, ...rest } = read.data;
   const { programs: asWritten, faults, workload } = options as SimulateOptions;
+  const allowed = rest.faults ?? usualFaultsOf(parsed, rest.workload);
   return {
     ...rest,
+    faults: allowed,
     ...(workload && { writtenWorkload: workload, strict: rest.strict ?? true }),
     written: eachProgram(asWritten, withStandInName) as CheckedOptions['written'],
     programs: parsed,
     hasOwnFaults: faults !== undefined,
-    durationUs: durationUs ?? defaultDurationUs(rest.faults),
+    durationUs: durationUs ?? defaultDurationUs(allowed),
     hasDefaultDuration: durationUs === undefined,
   };
 }
@@ -335,11 +358,10 @@ function faultProblems(options: unknown): Located[] {
     .looseObject({ programs: named, faults: schema.shape.faults })
     .safeParse(options);
   if (data === undefined) return [];
-  const cluster = {
-    programs: withClients(data.programs, { client: data['client'], clients: data['clients'] }),
-    nodes: 0,
-  };
-  const { problems } = resolveFaults(data.faults, cluster, ['faults']);
+  const { client, clients, faults = [...USUAL_FAULTS] } = data;
+  const cluster = { programs: withClients(data.programs, { client, clients }), nodes: 0 };
+  // Only the scenario has the replicas, and it checks their faults.
+  const problems = hasReplicas(options) ? [] : resolveFaults(faults, cluster, ['faults']).problems;
   return [...problems, ...phaseProblems(data, data.programs)];
 }
 

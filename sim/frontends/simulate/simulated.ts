@@ -27,7 +27,7 @@ import {
   withFields,
   exitRows,
 } from '../../load/run/index.ts';
-import type { Covered, Subject } from '../../load/run/index.ts';
+import type { Covered, Reason, Subject } from '../../load/run/index.ts';
 import { Draft, hasPhases, withAdapterClients, withClients } from '../../scenario/index.ts';
 import { firstSeedNear } from '../../search/index.ts';
 import { formatDuration } from '../../support/values/index.ts';
@@ -46,6 +46,8 @@ export interface Simulated {
   /** The seed of the first run. */
   readonly seed: number;
   readonly covered: Covered;
+  /** What the pass does not cover. They are also printed. Absent without any. */
+  readonly warnings?: readonly Reason[];
 }
 
 /** A few seconds for small programs. */
@@ -94,7 +96,8 @@ export async function simulated(given: unknown, caller: string | null): Promise<
   for (const message of messagesOf(verdict.warnings ?? [])) console.warn(`warning: ${message}`);
   if (covered.raftRuns !== undefined)
     console.info(`Raft's five invariants were on in ${covered.raftRuns} of ${covered.runs} runs`);
-  return { runs, seed, covered };
+  const { warnings = [] } = verdict;
+  return { runs, seed, covered, ...(warnings.length > 0 && { warnings }) };
 }
 
 /** A rule that throws, or a program that never returns, fails the test with the run's seed. */

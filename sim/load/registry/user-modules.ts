@@ -140,6 +140,10 @@ async function clusterEntry(cluster: Cluster, workloads: Workloads): Promise<Pro
     const { maelstromEntry } = await import('../../programs/maelstrom/entry.ts');
     return maelstromEntry(workloads.maelstrom, cluster);
   }
+  if (workloads.adapter_workload?.kind === 'replicas') {
+    const { replicasEntry } = await import('../../programs/replicas/entry.ts');
+    return replicasEntry(workloads.adapter_workload, cluster, loadModule);
+  }
   if (workloads.adapter_workload !== undefined) {
     const { adapterEntry } = await import('../../programs/maelstrom/adapter/entry.ts');
     return adapterEntry(workloads.adapter_workload, cluster, loadModule);

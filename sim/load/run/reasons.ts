@@ -115,6 +115,13 @@ export const MESSAGES = {
     'lower "every", or raise the duration'],
   'fault-kinds-unused': ['no fault of these kinds was injected in {runs} runs: {kinds};',
     'allow more runs or more time, or remove a kind that cannot affect this system'],
+  'no-reconnect': ['no replica reconnected with unsaved edits in {runs} runs;',
+    'allow more runs, and the fault `break` for the replicas'],
+  'order-unstated': ['the replicas had the same elements in different orders;',
+    'give the workload `ordered: true` if their order matters, and otherwise `ordered: false`'],
+  'connections-unbroken': [
+    'no long-lived connection of {programs} was broken, so no reconnect to a running peer was tested;',
+    'add `break` to the faults: [crash, partition, pause, clock, break]'],
   'operation-pending': ['an operation was pending for most of the {durationMs}:',
     'the run was too short to call it a hang; raise the duration'],
   'still-stopping': [

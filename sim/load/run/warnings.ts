@@ -12,6 +12,7 @@ import { unusedSettings } from './unused-settings.ts';
 /** These warnings leave no check untested, or the user has chosen that, or cannot change it. */
 const REMARKS: ReadonlySet<Reason['code']> = new Set([
   'calls-refused',
+  'connections-unbroken',
   'known-failure',
   'known-not-seen',
   'known-too-wide',
@@ -53,6 +54,8 @@ export function warningsOf(scenario: Scenario, tally: Readonly<Tally>): Reason[]
   return [
     ...unusedSettings(scenario, tally),
     ...boundsWarnings(scenario, tally),
+    ...connectionWarnings(scenario, tally),
+    ...('lacks order' in tally ? [reason('order-unstated', {})] : []),
     ...(isEarly ? [reason('exited-before-faults', { programs })] : []),
     ...(isFaultless(tally) ? [] : unusedFaultKinds(scenario, tally)),
     ...(names.length === 0 ? [] : [reason('value-only-in-code', { names })]),
@@ -77,6 +80,21 @@ export function warningsOf(scenario: Scenario, tally: Readonly<Tally>): Reason[]
 export function refusalWarnings(tally: Readonly<Tally>): Reason[] {
   const calls = Object.keys(countsOf(tally, 'lacks call'));
   return calls.length === 0 ? [] : [reason('calls-refused', { calls })];
+}
+
+function connectionWarnings(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
+  const { runs = 0, searched } = tally;
+  if (searched === undefined) return [];
+  if ('lacks reconnect' in tally) {
+    return 'shown reconnect' in tally ? [] : [reason('no-reconnect', { runs })];
+  }
+  const hasUsualFaults = scenario.allowed_faults === undefined && scenario.maelstrom === undefined;
+  if (!hasUsualFaults || 'fault break' in tally) return [];
+  // A short connection is open at the end of only a few runs.
+  const programs = Object.entries(countsOf(tally, 'lacks break'))
+    .filter(([, count]) => count > runs / 2)
+    .map(([program]) => program);
+  return programs.length === 0 ? [] : [reason('connections-unbroken', { programs })];
 }
 
 function boundsWarnings({ faults, schedule }: Scenario, tally: Readonly<Tally>): Reason[] {

@@ -11,12 +11,14 @@ import { sourceLineOf } from '../linux/index.ts';
 import { runtime, type ResultCache } from '../node/index.ts';
 import {
   drawMachine,
+  searchedModelOf,
   type NodeKind,
   type ProtocolEntry,
   type Scenario,
 } from '../../scenario/index.ts';
 import { maskSecrets } from '../../support/io/index.ts';
 import { isWrite } from '../wire/index.ts';
+import { placeOf } from './phases/processes.ts';
 import { finishedEarly } from './phases/startup.ts';
 import { programOn, programStates, type ProgramState } from './protocol.ts';
 import { exitCounts } from './servers/exits.ts';
@@ -68,6 +70,7 @@ export function programsKind(
       ...engines.map((engine) => [`engine ${engine}`, 1] as const),
       ...(scenario.client === undefined ? [] : programStates(world).flatMap(clientCounts)),
       ...unansweredCounts(world),
+      ...unbrokenCounts(world, scenario),
       ...exitCounts(world),
       ...programStates(world)
         .flatMap(({ life }) => life.untrapped?.() ?? [])
@@ -96,6 +99,20 @@ function clientCounts({ reports, phase, program }: ProgramState): Count[] {
   if (phase === 'starting') return [[`silent ${program}`, 1]];
   const counted = reports?.since(0).filter(([kind]) => kind !== 'note' && kind !== 'health');
   return counted?.map(([kind, text]) => [`${kind} ${text}` as TallyKey, 1]) ?? [];
+}
+
+/** The user's programs that still hold a connection of their own, which no fault may break. */
+function unbrokenCounts(world: World, scenario: Scenario): Count[] {
+  if (world.violation !== null || searchedModelOf(scenario)?.break !== undefined) return [];
+  const holders = programStates(world).filter(
+    ({ life, ended }) =>
+      life.isUserCode &&
+      ended === null &&
+      placeOf(life).spec.role?.ready !== 'client' &&
+      life.streams().some(({ up, isOpening }) => up && isOpening !== true),
+  );
+  const programs = new Set(holders.map(({ program }) => program));
+  return [...programs].map((program): Count => [`lacks break ${program}`, 1]);
 }
 
 /** A younger request was merely in flight when the run ended. */

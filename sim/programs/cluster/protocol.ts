@@ -4,7 +4,8 @@ import type { ExitEffects, FileEffects, Plain, PowerLoss, WorldView } from '../.
 import type { MachinePlan } from '../../scenario/index.ts';
 import { losePower, momentOf, needsReset, Operations, planFor, tcp } from '../machine/index.ts';
 import { StoredDisk, type Datagram, type End, type Executable } from '../machine/index.ts';
-import type { Disk, Hosts, Input, Note, Placed, Process, Segment } from '../machine/index.ts';
+import type { Disk, Hosts, Input, Moment, Note, Placed } from '../machine/index.ts';
+import type { Process, Segment } from '../machine/index.ts';
 import { isolated, takeStepsInTime, TickCache } from '../node/index.ts';
 import { describePart, nameOfPart, shortText } from '../wire/index.ts';
 import { NODE_BUILD } from '../../support/io/index.ts';
@@ -291,8 +292,10 @@ function onMessage(state: ProgramState, from: NodeId, message: Message, effects:
 function take(state: ProgramState, input: Input, effects: Actions): void {
   if (!isRunning(state)) return;
   const isExposed = effects.isStarting !== true || isStartUnderTest(state);
-  const moment = momentOf(effects, state.setupMs, isExposed);
   const { life } = state;
+  const usual = momentOf(effects, state.setupMs, isExposed);
+  const isSlow = life.harsh.slow_storage !== undefined && effects.isWithinDuration === true;
+  const moment: Moment = isSlow ? { ...usual, isStorageSlow: true } : usual;
   if (effects.isStarting !== true) life.endStartup?.();
   if (input.kind === 'part' && effects.hasIntactStreams === true) {
     life.byteOrder?.checkReceived(input.from, input.part, input.part.items, life);

@@ -42,7 +42,8 @@ function failureOf(world: World, index: number, state: ProgramState): string | n
 /** A thread that has given up after an error looks like a node that makes no progress. */
 function isAboutProgress({ config }: World, id: string): boolean {
   if ([comesBack.id, stopsInTime.id, OPERATIONS_END].includes(id)) return true;
-  if (['workload/nodes-answer', 'workload/writes-resume'].includes(id)) return true;
+  if (['workload/nodes-answer', 'workload/writes-resume', 'workload/replicas'].includes(id))
+    return true;
   if (SERVICE_CHECKS.some((name) => id === `service/${name}`)) return true;
   return config.invariants.some((one) => one.id === id && isEventual(one));
 }

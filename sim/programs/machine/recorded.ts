@@ -75,7 +75,8 @@ export function hasCause(tick: Tick, input: Input, moment: Moment): boolean {
   const { wall, steady, diskError, dns, failpoints } = tick.moment;
   const isSameTime = steady === moment.steady && wall === moment.wall && isSame(dns, moment.dns);
   const isSameDisk = diskError === moment.diskError && isSame(failpoints, moment.failpoints);
-  return isSameTime && isSameDisk && isSame(tick.input, input);
+  const isSameSpeed = tick.moment.isStorageSlow === moment.isStorageSlow;
+  return isSameTime && isSameDisk && isSameSpeed && isSame(tick.input, input);
 }
 
 /** Deep equality of plain data. */

@@ -36,6 +36,8 @@ export interface Moment {
   readonly diskError: 'ENOSPC' | 'EIO' | null;
   readonly dns: DnsView | null;
   readonly failpoints?: readonly Failpoint[] | undefined;
+  /** The behaviour `slow_storage` is on, and applies now. */
+  readonly isStorageSlow?: true;
 }
 
 const diskErrors = { full: 'ENOSPC', failing: 'EIO' } as const;

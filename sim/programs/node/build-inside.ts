@@ -1,5 +1,6 @@
 /** Runs esbuild on a part of `inside/`. A process of its own may load this file, and no other. */
 import { build, type Plugin } from 'esbuild';
+import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
@@ -60,6 +61,16 @@ const realClasses: Plugin = {
   },
 };
 
+/** undici draws the masks of WebSocket frames in advance, and all programs would share that pool. */
+const unpooledMasks: Plugin = {
+  name: 'unpooled masks',
+  setup({ onLoad }) {
+    onLoad({ filter: /undici.lib.web.websocket.frame\.js$/ }, ({ path }) => ({
+      contents: readFileSync(path, 'utf8').replace(/(?<=const BUFFER_SIZE = ).*/, '4'),
+    }));
+  },
+};
+
 export async function buildInside(name: string): Promise<Built> {
   const { outputFiles, metafile } = await build({
     entryPoints: [pathOf(name)],
@@ -72,7 +83,7 @@ export async function buildInside(name: string): Promise<Built> {
     platform: 'node',
     format: 'cjs',
     target: 'node20',
-    plugins: [own, realClasses],
+    plugins: [own, realClasses, unpooledMasks],
     inject: name === 'web/streams' ? [pathOf('web/stream-errors')] : [],
     logLevel: 'silent',
     supported: { 'dynamic-import': false },

@@ -209,6 +209,7 @@ function runTick({ realm, cache }: Origin, it: Instance, input: Input, moment: M
   it.world = outputs;
   it.diskError = moment.diskError;
   it.dns = moment.dns;
+  it.isStorageSlow = moment.isStorageSlow === true;
   // A simulated service is not under test.
   const endFileCalls = it.startOptions.isStandIn ? null : watchFileCalls(it, moment, outputs);
   beginTick();
@@ -216,6 +217,9 @@ function runTick({ realm, cache }: Origin, it: Instance, input: Input, moment: M
   else realm.run(it, EPOCH + moment.wall, moment.steady, () => deliver(realm, it, input));
   // Whatever the order of events, Node handles at most one read before an overdue timer.
   if (input.kind === 'wake' || it.timers.next < moment.steady - 1) fireTimers(realm, it, moment);
+  const { afterInput } = it.own;
+  if (afterInput !== undefined)
+    realm.run(it, EPOCH + moment.wall, moment.steady, () => afterInput(input.kind === 'wake'));
   endTick();
   while (runtime.afterTick.length > 0) runtime.afterTick.pop()?.();
   it.plan();

@@ -38,3 +38,5 @@ export {
   takeSharedPackages,
 } from './sharing.ts';
 export { callSites, frameOf, isOwn, findWaits } from './waits.ts';
+export type { ReplicaCall, ReplicaReport } from './inside/phases/replica.ts';
+export type { ReplicaRequest, ReplicaSettings } from './inside/phases/replica.ts';

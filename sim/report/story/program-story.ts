@@ -163,7 +163,7 @@ export class ProgramStory extends Teller implements RunObserver {
     }
     this.record(actor);
     if (this.isStarting && !this.world.isStarting && this.world.now > 0) {
-      this.timeline.add('process', [], 'all programs are ready');
+      this.sources.readyLine = this.timeline.add('process', [], 'all programs are ready');
     }
     this.isStarting = this.world.isStarting;
     this.fault = null;
@@ -182,6 +182,7 @@ export class ProgramStory extends Teller implements RunObserver {
     }
     for (const losses of this.losses.flat()) losses.write();
     addOperationLines(world, timeline, conflictOf(world));
+    this.sources.edits.write(world, timeline);
     const flooded = this.logs.reduce((sum, log) => sum + log.finish(), 0);
     // A history is checked later than the reply that violates it.
     const lines = joinBroadcasts(timeline).filter(({ at }) => at <= (violation?.at ?? now));

@@ -92,11 +92,13 @@ export class Timeline {
   }
 
   /** Adds a line to a past event: after the message that it received, and before what it did. */
-  addOperation(event: number, node: number, text: string): void {
+  addOperation(event: number, node: number, text: string): Line {
     const { at = 0, order = 1 } = this.starts[event] ?? {};
     const input = this.lines.findLast(({ inputs }) => inputs.at(-1) === event);
     const between = Math.max(order, input?.order ?? 0) + 0.5;
-    this.lines.push({ ...this.draft('operation', [node], text), at, event, order: between });
+    const line = { ...this.draft('operation', [node], text), at, event, order: between };
+    this.lines.push(line);
+    return line;
   }
 
   name(node: number): string {

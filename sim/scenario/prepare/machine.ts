@@ -10,6 +10,12 @@ import type { Scenario } from '../schema/scenario.ts';
  */
 const ONLY_WITH_MODEL: readonly MachineBehaviour[] = ['late_chunks', 'proxied_ports'];
 
+/** Failures were saved before these existed. */
+const LATER: readonly MachineBehaviour[] = ['cut_writes', 'slow_storage'];
+
+/** Slow storage changes every step of a run, so most runs of replicas have the usual speed. */
+const SLOW_STORAGE_SHARE = 0.33;
+
 /** Each behaviour has its own random key, so adding one does not change the others. */
 export function drawMachine(
   scenario: Scenario,
@@ -27,7 +33,7 @@ export function drawMachine(
   } = typeof machine === 'string' ? {} : machine;
   // A failure that was saved before the kernel had choices states all the other behaviours.
   const isWhole = behaviourNames.every(
-    (one) => one in settings || one === 'cut_writes' || kernelBehaviours.includes(one),
+    (one) => one in settings || LATER.includes(one) || kernelBehaviours.includes(one),
   );
   const decide = (name: MachineBehaviour) => {
     const hasKernel = hasExecutables || (hasServers && name === 'blocking_syncs');
@@ -36,7 +42,9 @@ export function drawMachine(
     if (isWhole || (linux === true && name === 'proxied_ports')) return stated ?? false;
     if (model === undefined && ONLY_WITH_MODEL.includes(name)) return stated ?? false;
     const key = mixString(mixString(0x6d_6163, seed), name);
-    return stated ?? valueOf(key, 1000) < machineBehaviours[name].share * 1000;
+    const isOfReplicas = name === 'slow_storage' && scenario.adapter_workload?.kind === 'replicas';
+    const share = isOfReplicas ? SLOW_STORAGE_SHARE : machineBehaviours[name].share;
+    return stated ?? valueOf(key, 1000) < share * 1000;
   };
   const plan = Object.fromEntries(behaviourNames.map((name) => [name, decide(name)]));
   // A saved failure without this key was found while servers under test were spared.

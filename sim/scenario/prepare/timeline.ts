@@ -15,7 +15,8 @@ import {
 import type { Fault, FaultModel, PlannedFault, TimedFault } from '../../faults/index.ts';
 import type { TimelineEntry, WritableKind } from '../../faults/index.ts';
 import { mix, mixString, valueOf, type Director } from '../../engine/index.ts';
-import { nodesOf, resolveFaults, USUAL_FAULTS, type Cluster } from '../fault-model.ts';
+import { nodesOf, resolveFaults, type Cluster } from '../fault-model.ts';
+import { usualFaultsOf, volatileIn } from '../usual-faults.ts';
 import { kindsOf } from '../check/faults.ts';
 import { hasPhases } from '../phases.ts';
 import { parseCondition } from '../schema/condition.ts';
@@ -76,12 +77,13 @@ export function faultModelOf(scenario: Scenario): FaultModel | null {
 /** The model of a search. Untimed faults would hit clients and programs that are starting. */
 export function searchedModelOf(scenario: Scenario): FaultModel | null {
   if (scenario.allowed_faults !== undefined || !hasPhases(scenario)) return faultModelOf(scenario);
-  return faultModelOf({ ...scenario, allowed_faults: [...USUAL_FAULTS] });
+  const usual = usualFaultsOf(scenario.programs ?? {}, scenario.adapter_workload);
+  return faultModelOf({ ...scenario, allowed_faults: usual });
 }
 
 /** `checkFaultModel` has already verified that an upgrade has a version to go to. */
-function clusterOf({ programs, cluster_config: { nodes } }: Scenario): Cluster {
-  return { programs, nodes, versions: 2 };
+function clusterOf({ programs, cluster_config: { nodes }, adapter_workload }: Scenario): Cluster {
+  return { programs, nodes, versions: 2, volatile: volatileIn(programs ?? {}, adapter_workload) };
 }
 
 /** The faults of a single run of a scenario whose `faults` is a fault model. */

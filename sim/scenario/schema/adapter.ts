@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { duration, pause, FILE_PATH } from '../../support/values/index.ts';
 import { programConfig } from './programs.ts';
 
-const adapterKinds = ['register', 'set', 'counter', 'log', 'list-append'] as const;
+const adapterKinds = ['register', 'set', 'counter', 'log', 'list-append', 'replicas'] as const;
 
 const request = z
   .strictObject({
@@ -46,6 +46,15 @@ export const adapterWorkload = z
       .string()
       .optional()
       .describe('The isolation level of list-append. Default: strict-serializable.'),
+    durable: z
+      .boolean()
+      .optional()
+      .describe('For replicas: the server keeps confirmed edits in a power cut, so it may crash.'),
+    ordered: z
+      .boolean()
+      .optional()
+      .describe('For replicas: true if they must agree on the order of the elements too.'),
+    remove: z.boolean().optional().describe('For replicas: false if they cannot remove elements.'),
     commands: z
       .array(commandName)
       .default([])
@@ -55,7 +64,9 @@ export const adapterWorkload = z
       .optional()
       .describe('Fixed requests to send instead of random ones. A shrunk failure lists them.'),
   })
-  .describe('A ready workload for a database, which it reaches through an adapter.');
+  .describe(
+    'A ready workload for a database or a sync engine, which it reaches through an adapter.',
+  );
 
 export type AdapterWorkload = z.output<typeof adapterWorkload>;
 export type AdapterRequest = z.output<typeof request>;

@@ -33,6 +33,13 @@ export const machineBehaviours = {
     share: 0.5,
     description: 'Asynchronous calls of fs, crypto, zlib and dns take time and overlap.',
   },
+  // Only the workload `replicas` draws it, so other tests keep their results.
+  slow_storage: {
+    share: 0,
+    description:
+      'From the end of the start-up until the duration is over, asynchronous calls of fs and ' +
+      'requests to simulated services take hundreds of milliseconds.',
+  },
   strict_sync: {
     share: 1,
     description:

@@ -121,12 +121,13 @@ export const order: Cases = {
     port1.close();
   },
   async 'broadcast channels of one name hear each other, but not themselves'(say) {
-    const channels = ['a', 'a', 'a', 'b'].map((name) => new BroadcastChannel(name));
+    const sender = new BroadcastChannel('a');
+    const closed = new BroadcastChannel('a');
+    const channels = [sender, new BroadcastChannel('a'), closed, new BroadcastChannel('b')];
     const heard = channels.map((): unknown[] => []);
     for (const [i, channel] of channels.entries()) {
       channel.onmessage = (event) => heard[i]?.push((event as { data: unknown }).data);
     }
-    const [sender, , closed] = channels as [BroadcastChannel, BroadcastChannel, BroadcastChannel];
     const sent = { list: [1] };
     sender.postMessage(sent);
     sent.list.push(2);

@@ -9,6 +9,9 @@ export const SEGMENT = { ethernet: 1448, loopback: 65_483 };
 /** Nagle's algorithm holds small writes until an acknowledgement, which Linux delays this long. */
 const HOLD_MS = 40;
 
+/** The longest time that a simulated service takes for a request under `slow_storage`. */
+const SLOW_REQUEST_MS = 600;
+
 /** Bytes as latin1 text, the end of the stream, or the error that follows the last byte. */
 export type Entry = string | null | Error;
 
@@ -17,6 +20,7 @@ export interface Host {
   readonly id: string;
   readonly steady: number;
   readonly harsh: Harsh;
+  readonly isStorageSlow?: boolean;
   readonly startOptions: { readonly isStandIn?: true };
 }
 
@@ -89,6 +93,7 @@ export class Inbox {
     if (typeof entry === 'string') {
       if (!this.isPaused) this.waitForMore(nextInMs);
       this.isStreaming = true;
+      this.delayIfSlow();
     }
     this.deliver();
   }
@@ -128,6 +133,18 @@ export class Inbox {
     const occasion = this.occasionOf('joined_writes', nextInMs > 0 ? 2 : 1);
     if (occasion === null) return;
     this.hold = { occasion, timer: this.reader.later(HOLD_MS, 'poke') as Alarm };
+  }
+
+  /** What arrives in the meantime is handled with the first request, as in a batch. */
+  private delayIfSlow(): void {
+    const { harsh, isStorageSlow, startOptions } = this.reader.host;
+    if (isStorageSlow !== true || startOptions.isStandIn !== true || this.isBetweenChunks) return;
+    const occasion = harsh.occasion('slow_storage');
+    if (occasion === null) return;
+    const ms = 1 + occasion.draw(SLOW_REQUEST_MS);
+    occasion.report(`a request of ${this.reader.peer} took ${ms} ms`);
+    this.isBetweenChunks = true;
+    this.gap = this.reader.later(ms, 'deliverRest');
   }
 
   private release(isAlone: boolean): void {

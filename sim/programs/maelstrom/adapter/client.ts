@@ -2,9 +2,8 @@
 import { disarm, EventKind } from '../../../engine/index.ts';
 import type { Completion, PendingEvent, World } from '../../../engine/index.ts';
 import { formatDuration } from '../../../support/values/index.ts';
-import { arm } from '../../cluster/index.ts';
+import { arm, forgetProcess, type AdapterState } from '../../cluster/index.ts';
 import type { Body, Memory } from '../workloads/workload.ts';
-import { forgetProcess, type AdapterState } from './process.ts';
 import { errorText, mistakeIn, outcomeOf } from './replies.ts';
 import { hostOf, type Test } from './test.ts';
 

@@ -1,23 +1,19 @@
 /** Turns programs and a workload over an adapter into a catalogue entry. */
-import { statSync } from 'node:fs';
-import { resolve } from 'node:path';
 import type { World } from '../../../engine/index.ts';
-import { CLIENT } from '../../../scenario/index.ts';
+import { CLIENT, plannedRequests } from '../../../scenario/index.ts';
 import type {
   AdapterWorkload,
   NodeKind,
   ProtocolEntry,
   Scenario,
 } from '../../../scenario/index.ts';
+import { AdapterSource, asAdapter, withAdapters } from '../../cluster/index.ts';
 import { BundleError, programsEntry } from '../../cluster/index.ts';
-import type { Cluster, LoadModule, NodeSpec } from '../../cluster/index.ts';
-import type { CompiledProgram, Shared } from '../../node/index.ts';
+import type { Cluster, LoadModule } from '../../cluster/index.ts';
 import { problemsOf } from '../entry.ts';
 import { WorkloadDriver } from './driver.ts';
 import { invariantsOf, sparingRemovedNodes } from './invariants.ts';
-import { plannedRequests } from './plan.ts';
-import { outputReader, withAdapters } from './process.ts';
-import { AdapterSource } from './source.ts';
+import { requestsOf } from './plan.ts';
 import { testOf, type Test } from './test.ts';
 import { writesResume } from './writes-resume.ts';
 
@@ -31,17 +27,16 @@ export async function adapterEntry(
   const clients = programs[CLIENT];
   // The checks of the scenario say why there are no clients.
   if (clients?.run !== CLIENT) return programsEntry(cluster, load);
-  const path = resolve(folder, config.adapter);
-  if (statSync(path, { throwIfNoEntry: false })?.isFile() !== true) {
-    throw new BundleError(`workload.adapter: there is no file ${config.adapter}`);
-  }
-  const test = testOf(config, programs, new AdapterSource(path));
+  const test = testOf(config, programs, new AdapterSource(folder, config.adapter));
   const problems = [...problemsOf(test.settings, folder), ...requestProblems(test)];
   if (problems.length > 0) throw new BundleError(problems.join('\n'));
   const entry = await programsEntry(
     { ...cluster, programs: { ...programs, [CLIENT]: { ...clients, run: config.adapter } } },
     load,
-    (spec) => (spec.program === CLIENT ? asAdapter(spec, test) : spec),
+    (spec) =>
+      spec.program === CLIENT
+        ? asAdapter(spec, test.source, (inside, main) => inside.runAdapter(main, test.needed))
+        : spec,
   );
   const protocol = withAdapters(entry.create([]));
   // A shrink changes the requests of the scenario, and keeps this entry.
@@ -49,12 +44,15 @@ export async function adapterEntry(
     ...test,
     config: scenario.adapter_workload ?? config,
   });
+  const requests = plannedRequests((scenario, seed) =>
+    requestsOf(testIn(scenario), seed, scenario.duration),
+  );
   const ofPrograms = entry.invariants.map((one) =>
     one.id === 'programs/comes-back' ? sparingRemovedNodes(one) : one,
   );
   return {
     ...entry,
-    nodeKind: { ...(entry.nodeKind as NodeKind), requests: plannedRequests(testIn) },
+    nodeKind: { ...(entry.nodeKind as NodeKind), requests },
     create: () => protocol,
     invariants: [...ofPrograms, ...invariantsOf(test), writesResume],
     configure(given, scenario) {
@@ -74,21 +72,4 @@ function requestProblems({ config, needed, workload }: Test): string[] {
     if (isOperation || config.commands.includes(body.type)) return [];
     return [`request ${i + 1} is not one of this workload: ${JSON.stringify(body)}`];
   });
-}
-
-function asAdapter(spec: NodeSpec, { source, needed }: Test): NodeSpec {
-  const answering = (module: CompiledProgram): CompiledProgram => {
-    const { main } = (module.shared as Shared).sources;
-    return { ...module, program: () => module.realm.inside.runAdapter(main, needed) };
-  };
-  const versions = source.isModule
-    ? (spec.versions as CompiledProgram[]).map(answering)
-    : spec.versions;
-  return {
-    ...spec,
-    // No reports are expected of an adapter, so results do not list their checks as untested.
-    versions: versions.map((one) => ({ ...one, isClient: false, mayBeRaft: false })),
-    role: { ready: 'client', after: [] },
-    pipe: outputReader(source.isModule),
-  };
 }

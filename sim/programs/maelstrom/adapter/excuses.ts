@@ -1,7 +1,7 @@
 /** The nodes from which no answer can be demanded once the faults have ended. */
 import type { World } from '../../../engine/index.ts';
 import type { ClientHistory } from '../../../history/index.ts';
-import { excuseOf, exitsIn, isCalm } from '../../cluster/index.ts';
+import { isImpaired } from '../../cluster/index.ts';
 
 /** Whether an operator may have removed this node. */
 export function mayHaveLeft(history: ClientHistory, host: string): boolean {
@@ -16,17 +16,6 @@ export function mayHaveLeft(history: ClientHistory, host: string): boolean {
     } else if (input.type === 'join' && outcome === 'ok' && invokedAt > leftAt) hasLeft = false;
   }
   return hasLeft;
-}
-
-/** Whether a fault lasts, or a node needs an operator. A correct cluster may then stay silent. */
-export function isImpaired(world: World): boolean {
-  if (!isCalm(world) || world.nodes.some(({ isDestroyed }) => isDestroyed)) return true;
-  for (let link = world.struck; link !== null; link = link.before) {
-    if (link.done.kind === 'wipe') return true;
-  }
-  return exitsIn(world)
-    .map((exit) => excuseOf(world, exit))
-    .some((excuse) => excuse === 'known' || excuse === 'damaged disk');
 }
 
 const DISK_FAULTS = new Set<unknown>([

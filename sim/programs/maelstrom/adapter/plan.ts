@@ -1,7 +1,6 @@
 /** The requests of a run: Maelstrom's operations, and the operators' commands among them. */
 import { mix, mixString, valueOf } from '../../../engine/index.ts';
-import type { AdapterRequest, PlannedRequests, Scenario } from '../../../scenario/index.ts';
-import { formatDuration } from '../../../support/values/index.ts';
+import type { AdapterRequest } from '../../../scenario/index.ts';
 import { plannedOperations } from '../plan.ts';
 import type { Body } from '../workloads/workload.ts';
 import type { Test } from './test.ts';
@@ -80,20 +79,4 @@ function commandsOf(test: Test, seed: string, durationUs: number): AdapterReques
     }
   }
   return commands;
-}
-
-/** `testIn`: the test with the settings of a scenario, which a shrink changes. */
-export function plannedRequests(
-  testIn: (scenario: Scenario) => Test,
-): PlannedRequests<AdapterRequest> {
-  return {
-    of: (scenario, seed) => requestsOf(testIn(scenario), seed, scenario.duration),
-    only: (scenario, requests) => ({
-      scenario: { ...scenario, adapter_workload: { ...testIn(scenario).config, requests } },
-      edit: {
-        path: ['workload', 'requests'],
-        value: requests.map((one) => ({ ...one, at: formatDuration(one.at) })),
-      },
-    }),
-  };
 }

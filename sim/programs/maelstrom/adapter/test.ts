@@ -1,10 +1,10 @@
 /** All that stays the same in the runs of one workload. */
 import { CLIENT, databaseOf, hostNames, maelstromConfig } from '../../../scenario/index.ts';
 import type { AdapterWorkload, MaelstromConfig, ProgramsConfig } from '../../../scenario/index.ts';
+import type { AdapterSource } from '../../cluster/index.ts';
 import { workloads } from '../workloads/index.ts';
 import type { Workload } from '../workloads/workload.ts';
 import { kinds, type Kind } from './kinds.ts';
-import type { AdapterSource } from './source.ts';
 
 export interface Test {
   readonly config: AdapterWorkload;
@@ -29,7 +29,7 @@ export function testOf(
   source: AdapterSource,
 ): Test {
   const hostsOf = (name = ''): string[] => hostNames({ [name]: programs[name] ?? {} });
-  const kind = kinds[config.kind];
+  const kind = kinds[config.kind as keyof typeof kinds];
   const clients = hostsOf(CLIENT);
   const settings = maelstromConfig.parse({
     ...kind.settings,

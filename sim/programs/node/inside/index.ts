@@ -31,5 +31,6 @@ export { afterWork } from './modules/thread-pool.ts';
 export { runAdapter } from './phases/adapter.ts';
 export { runClient } from './phases/client.ts';
 export { pollHealth } from './phases/health.ts';
+export { runReplica } from './phases/replica.ts';
 export { ask } from './phases/questions.ts';
 export { deprecate } from './modules/deprecated.ts';

@@ -39,6 +39,7 @@ export class Instance extends EventLoop implements Running {
   isDiskFull = false;
   /** The error that disk operations currently fail with, or null if the disk works. */
   diskError: 'ENOSPC' | 'EIO' | null = null;
+  isStorageSlow = false;
   onFileCall: Running['onFileCall'];
   dns: Running['dns'] = null;
   readonly harsh: Harsh = new Harsh(this);

@@ -23,6 +23,7 @@ export interface Running extends Machine {
   readonly world: World;
   readonly end: End | null;
   readonly diskError: 'ENOSPC' | 'EIO' | null;
+  readonly isStorageSlow?: boolean;
   readonly onFileCall?: FileCalls['add'] | undefined;
   readonly dns: DnsView | null;
   readonly harsh: Harsh;
@@ -180,6 +181,8 @@ export interface Builtins {
   prepareStackTrace?: unknown;
   /** A stand-in's handlers for requests from the test. */
   handlers?: Handlers;
+  /** Called when the process has handled an input, and all that follows from it at once. */
+  afterInput?: (isTimer: boolean) => void;
   /** Observes each `fetch` call of a test's client. */
   onFetch?: (response: Promise<{ readonly status: number }>) => void;
   /** When each of those calls began that has no response yet, on the steady clock. */

@@ -3,7 +3,7 @@
  * before each system call. The synchronous, callback and promise forms run it in different ways.
  */
 import { running } from '../../runtime.ts';
-import { drawDelay, waitForWork } from '../modules/thread-pool.ts';
+import { drawFileDelay, waitForWork } from '../modules/thread-pool.ts';
 import { setImmediate } from '../timers.ts';
 import { expectFunction } from '../wrong-argument.ts';
 import { checkSignal } from './errors.ts';
@@ -86,7 +86,9 @@ export function runLater(name: string, subject: unknown, steps: Steps<unknown>, 
   };
   /** Returns null if the call is delayed. `proceed` is then called when it completes. */
   const systemCall = (syscall: string): Progress | null => {
-    const delay = drawDelay(`${syscall === name ? '' : `the ${syscall} in `}${name} of ${path}`);
+    const delay = drawFileDelay(
+      `${syscall === name ? '' : `the ${syscall} in `}${name} of ${path}`,
+    );
     if (delay === null) return resume();
     const early = delay.isEarly ? resume() : null;
     delay.wait(() => proceed(early ?? resume(), true));

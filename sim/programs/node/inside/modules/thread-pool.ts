@@ -5,6 +5,9 @@ import { setImmediate } from '../timers.ts';
 /** The duration of each kind of work, relative to a system call. */
 export const cost = { systemCall: 1, lookup: 4, keyDerivation: 20 } as const;
 
+/** The longest system call under `slow_storage`. Writing a file takes three. */
+const SLOW_CALL_MS = 200;
+
 export interface Delay {
   /** Whether the work takes effect at the start of the delay, and not at its end. */
   readonly isEarly: boolean;
@@ -25,6 +28,18 @@ export function drawDelay(what: string, factor: number = cost.systemCall): Delay
     isEarly: occasion.draw(2) === 0,
     wait: (done) => waitForWork(ms, done),
   };
+}
+
+/** Like `drawDelay`, for a system call on a file. */
+export function drawFileDelay(what: string): Delay | null {
+  const { harsh, isStorageSlow, startOptions } = running();
+  // The whole request to a simulated service is slow, so its files need not be.
+  const mayBeSlow = isStorageSlow === true && startOptions.isStandIn !== true;
+  const occasion = mayBeSlow ? harsh.occasion('slow_storage') : null;
+  if (occasion === null) return drawDelay(what);
+  const ms = 1 + occasion.draw(SLOW_CALL_MS);
+  occasion.report(`${what} took ${ms} ms`);
+  return { isEarly: occasion.draw(2) === 0, wait: (done) => waitForWork(ms, done) };
 }
 
 export function waitForWork(ms: number, done: () => void): void {

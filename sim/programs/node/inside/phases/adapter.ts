@@ -1,12 +1,9 @@
 /** Makes an adapter module answer Maelstrom's requests, as an executable adapter does itself. */
-import type * as Readline from 'node:readline';
-import { running } from '../../runtime.ts';
-import { evaluate, Loader } from '../loader.ts';
 import type { Source } from '../running.ts';
+import { describeError, loadAdapter, onRequests, sendReply } from './adapter-module.ts';
+import type { Fields, Method } from './adapter-module.ts';
 
-type Fields = Readonly<Record<string, unknown>>;
 type Request = Fields & { readonly type: string };
-type Method = (...given: unknown[]) => unknown;
 
 /** Maelstrom's error codes. */
 const NOT_SUPPORTED = 10;
@@ -19,11 +16,8 @@ const OPERATIONS: readonly string[] = ['read', 'write', 'cas', 'add', 'send', 'p
 
 /** `needed`: the operations and commands that the workload will ask for. */
 export function runAdapter(main: Source, needed: readonly string[]): void {
-  const it = running();
-  const { stdin } = it.own.process as unknown as NodeJS.Process;
-  const readline = new Loader(main.place).require('node:readline') as typeof Readline;
   const adapter = new Adapter(main, needed);
-  readline.createInterface({ input: stdin }).on('line', (line) => {
+  onRequests(main, (line) => {
     const { msg_id: id, ...request } = (JSON.parse(line) as { body: Request }).body;
     const textOf = (reply: Fields): string => {
       const body = { type: `${request.type}_ok`, ...reply, in_reply_to: id };
@@ -33,8 +27,7 @@ export function runAdapter(main: Source, needed: readonly string[]): void {
       .answer(request)
       .then(textOf)
       .catch((error: unknown) => textOf(errorReply(error)))
-      // The mark tells a reply from what the module prints.
-      .then((text) => it.world.pipe?.(`\n\0${text}\n`));
+      .then(sendReply);
   });
 }
 
@@ -82,20 +75,13 @@ class Adapter {
     // A broken connection may fail to close, or never finish closing.
     void close(this.connection).catch(() => {});
     this.connection = {};
-    const { files } = running().own;
+    let open: Method;
     try {
-      if (!files.has(this.main)) await evaluate(this.main, null);
+      open = await loadAdapter(this.main, 'connect');
     } catch (error) {
       return { ...errorReply(error), code: MISTAKE };
     }
-    const exported = files.get(this.main)?.exports as Fields | undefined;
-    const open = [exported, exported?.['default'], exported?.['connect']].find(
-      (one) => typeof one === 'function',
-    );
-    if (open === undefined) {
-      return mistake('expected a function as the default export, and no await at the top level');
-    }
-    this.connection = Object(await (open as Method)(host, hosts)) as Fields;
+    this.connection = Object(await open(host, hosts)) as Fields;
     const missing = this.needed.filter((name) => typeof this.ownerOf(name)[name] !== 'function');
     return missing.length === 0 ? {} : { type: 'error', code: NOT_SUPPORTED, missing };
   }
@@ -128,8 +114,10 @@ async function close(connection: Fields): Promise<void> {
 const mistake = (text: string): Fields => ({ type: 'error', code: MISTAKE, text });
 
 function errorReply(error: unknown): Fields {
-  const { name, stack = '', cause } = Object(error) as Partial<Error>;
-  const { message: reason } = Object(cause) as Partial<Error>;
-  const text = reason ? `${String(error)} (${reason})` : String(error);
-  return { type: 'error', code: name === 'NoEffect' ? NO_EFFECT : UNKNOWN, text, stack };
+  const { name } = Object(error) as Partial<Error>;
+  return {
+    type: 'error',
+    code: name === 'NoEffect' ? NO_EFFECT : UNKNOWN,
+    ...describeError(error),
+  };
 }

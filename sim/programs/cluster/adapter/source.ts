@@ -1,6 +1,7 @@
 /** Finds the line of the adapter that a message should name. */
-import { readFileSync } from 'node:fs';
-import { basename } from 'node:path';
+import { readFileSync, statSync } from 'node:fs';
+import { basename, resolve } from 'node:path';
+import { BundleError } from '../../machine/index.ts';
 
 const COMMENT = /^\s*(?:\/\/|\/?\*|#|import\b)/;
 
@@ -11,7 +12,12 @@ export class AdapterSource {
   /** Empty for a compiled executable. */
   private readonly lines: readonly string[];
 
-  constructor(path: string) {
+  /** Throws a `BundleError` if there is no such file. */
+  constructor(folder: string, file: string) {
+    const path = resolve(folder, file);
+    if (statSync(path, { throwIfNoEntry: false })?.isFile() !== true) {
+      throw new BundleError(`workload.adapter: there is no file ${file}`);
+    }
     const bytes = readFileSync(path);
     this.name = basename(path);
     this.lines = bytes.includes(0) ? [] : bytes.toString().split('\n');

@@ -1,6 +1,8 @@
 /** The adapter's process on a client's machine: its start, its input and output, and its end. */
 import type { AnyMessage, AnyProtocol, Effects } from '../../../engine/index.ts';
-import { writeToInput, type ProgramState } from '../../cluster/index.ts';
+import type { CompiledProgram, Shared } from '../../node/index.ts';
+import { writeToInput, type NodeSpec, type ProgramState } from '../protocol.ts';
+import type { AdapterSource } from './source.ts';
 
 /** Its phase is `waiting` whenever no process runs. */
 export interface AdapterState extends ProgramState {
@@ -18,7 +20,26 @@ type Actions = Effects<AnyMessage, string>;
 /** A module's replies begin with this, so that it may also use `console.log`. */
 const MARK = '\0';
 
-export function outputReader(isModule: boolean) {
+/** Starts the program that passes the requests to an adapter module. */
+type Runner = (inside: CompiledProgram['realm']['inside'], main: Shared['sources']['main']) => void;
+
+/** Makes a node one that runs the adapter, from its first request on. */
+export function asAdapter(spec: NodeSpec, { isModule }: AdapterSource, run: Runner): NodeSpec {
+  const answering = (module: CompiledProgram): CompiledProgram => {
+    const { main } = (module.shared as Shared).sources;
+    return { ...module, program: () => run(module.realm.inside, main) };
+  };
+  const versions = isModule ? (spec.versions as CompiledProgram[]).map(answering) : spec.versions;
+  return {
+    ...spec,
+    // No reports are expected of an adapter, so results do not list their checks as untested.
+    versions: versions.map((one) => ({ ...one, isClient: false, mayBeRaft: false })),
+    role: { ready: 'client', after: [] },
+    pipe: outputReader(isModule),
+  };
+}
+
+function outputReader(isModule: boolean) {
   return (state: AdapterState, text: string, effects: Actions): void => {
     const lines = ((state.rest ?? '') + text).split('\n');
     state.rest = lines.pop() ?? '';
@@ -44,9 +65,10 @@ export function withAdapters(base: AnyProtocol): AnyProtocol {
     // This event only lets the driver see the time.
     quiet(): void {},
     request(state: AdapterState, effects: Actions): void {
-      if (state.phase === 'waiting') {
+      if (state.phase === 'waiting' || state.ended !== null) {
         state.phase = 'ready';
-        base.onTimer[state.hasStarted ? 'restart' : 'begin']?.(state, effects, '');
+        const isFirst = !state.hasStarted && state.ended === null;
+        base.onTimer[isFirst ? 'begin' : 'restart']?.(state, effects, '');
         state.phase = 'ready';
         state.hasStarted = true;
       }

@@ -1,0 +1,28 @@
+/** Finds a connection that only one of its ends still knows. */
+import type { OpenStream, World } from '../../engine/index.ts';
+import { programOn } from '../cluster/index.ts';
+
+/** After these, a machine has forgotten its connections without a reset. */
+const SILENT_ENDS: readonly unknown[] = ['crash', 'new-address'];
+
+function streamsOf({ nodes, nodeIds }: World, host: string): readonly OpenStream[] {
+  return programOn(nodes[nodeIds.indexOf(host)])?.life.streams() ?? [];
+}
+
+function hasEndedSilently({ struck }: World, host: string): boolean {
+  for (let fault = struck; fault !== null; fault = fault.before) {
+    const { kind, nodes } = fault.done;
+    if (SILENT_ENDS.includes(kind) && Array.isArray(nodes) && nodes.includes(host)) return true;
+  }
+  return false;
+}
+
+/** The other end of such a connection of this host, or null. */
+export function deadPeerOf(world: World, host: string): string | null {
+  const isDead = ({ key, peer, isOpening }: OpenStream): boolean => {
+    if (isOpening === true) return false;
+    if (world.network.dropped.has(key)) return true;
+    return hasEndedSilently(world, peer) && !streamsOf(world, peer).some((one) => one.key === key);
+  };
+  return streamsOf(world, host).find(isDead)?.peer ?? null;
+}

@@ -1,0 +1,96 @@
+/** Reports the driver's symptoms, and what the runs have exercised. */
+import type { Fact, Finding, Invariant, Monitor, TallyKey, World } from '../../engine/index.ts';
+import { ms } from '../../faults/index.ts';
+import { formatDuration } from '../../support/values/index.ts';
+import { recoveryUs } from '../cluster/index.ts';
+import { ReplicasDriver } from './driver.ts';
+import { editsIn, type Entry } from './journal.ts';
+import { elementOf, type Symptom } from './symptoms.ts';
+import { entryText, symptomText } from './text.ts';
+
+export const replicasConverge: Invariant = {
+  id: 'workload/replicas',
+  title: 'the replicas converge, and keep every edit that was saved or whose replica stayed open',
+  source: 'the workload',
+  canContinue: true,
+  create: () => new Convergence(),
+};
+
+/** Null in the setup, which has no replicas. */
+export function replicasDriverOf({ driver }: World): ReplicasDriver | null {
+  return driver instanceof ReplicasDriver ? driver : null;
+}
+
+class Convergence implements Monitor {
+  judged = false;
+
+  afterEvent(): null {
+    return null;
+  }
+
+  atEnd(world: World): Finding | null {
+    const driver = replicasDriverOf(world);
+    if (driver?.phase !== 'done' || driver.symptoms === null) return null;
+    this.judged = true;
+    const { symptoms, journal } = driver;
+    const [first, ...others] = symptoms
+      .filter(({ key }, i) => symptoms.findIndex((other) => other.key === key) === i)
+      .map((symptom) => findingOf(symptom, journal, world));
+    return first === undefined ? null : { ...first, others };
+  }
+
+  tallied(world: World): TallyKey[] {
+    const driver = replicasDriverOf(world);
+    if (driver === null) return [];
+    const { journal, phase, symptoms, hasOrdersDiffer, test } = driver;
+    const why =
+      phase === 'done'
+        ? 'a fault has lasting effects, so the replicas could not converge'
+        : 'the run ended before the replicas were compared';
+    const hasReconnected = journal.some(({ step, element }) => step === 'reconnects' && element);
+    const marks: TallyKey[] = [
+      phase === 'done' && symptoms !== null ? 'conclusive' : `inconclusive ${why}`,
+      hasReconnected ? 'shown reconnect' : 'lacks reconnect',
+      ...editsIn(journal).map(
+        ({ hasReturned }): TallyKey => `operation ${hasReturned ? 'ok' : 'unknown'}`,
+      ),
+    ];
+    if (hasOrdersDiffer && test.config.ordered === undefined) marks.push('lacks order');
+    return marks;
+  }
+
+  fork(): Convergence {
+    return Object.assign(new Convergence(), this);
+  }
+}
+
+function findingOf(symptom: Symptom, journal: readonly Entry[], world: World): Finding {
+  const { key, host } = symptom;
+  const element = elementOf(symptom) ?? null;
+  return {
+    key,
+    message: symptomText(symptom, formatDuration(recoveryUs(world))),
+    facts: factsOf(symptom, journal),
+    witness: { host, element },
+  };
+}
+
+/** The edit, and each replica's last change of its element. */
+function factsOf(symptom: Symptom, journal: readonly Entry[]): Fact[] {
+  const element = elementOf(symptom);
+  const own = journal.filter((one) => element !== undefined && one.element === element);
+  const changes = own.filter(({ step }) => step === 'gains' || step === 'loses');
+  const entries = new Set([
+    ...own.filter(({ step }) => step === 'begins'),
+    ...changes.filter((one) => one === changes.findLast(({ host }) => host === one.host)),
+    'edit' in symptom ? symptom.edit?.saved : null,
+    'call' in symptom ? symptom.call : null,
+  ]);
+  return journal
+    .filter((entry) => entries.has(entry))
+    .map((entry) => ({
+      text: `at ${ms(entry.at)} ${entryText(entry)}`,
+      node: entry.host,
+      event: entry.event,
+    }));
+}
