@@ -22,7 +22,11 @@ const withoutNode = {
   name: 'without-node',
   enforce: 'pre',
   resolveId(id) {
-    if (/\/(?:(?:cluster|classes)\/index|maelstrom\/(?:adapter\/)?entry)\.ts$/.test(id))
+    if (
+      /\/(?:(?:cluster|classes)\/index|(?:maelstrom|maelstrom\/adapter|replicas)\/entry)\.ts$/.test(
+        id,
+      )
+    )
       return '\0programs';
     return id.startsWith('node:') ? `\0none:${id}` : null;
   },

@@ -4,7 +4,8 @@ import { coerceSpelling } from './check/coerce.ts';
 import type { Located } from './check/issues.ts';
 import type { PlannedRequests } from './node-kind.ts';
 import { CLIENT } from './phases.ts';
-import { adapterWorkload, type AdapterRequest, type AdapterWorkload } from './schema/adapter.ts';
+import { adapterWorkload, hasReplicas } from './schema/adapter.ts';
+import type { AdapterRequest, AdapterWorkload } from './schema/adapter.ts';
 import { isServer, programConfig, programs as programsSchema } from './schema/programs.ts';
 import type { ProgramsConfig } from './schema/programs.ts';
 import { hint } from './suggest.ts';
@@ -47,17 +48,16 @@ export function withAdapterClients(
   const { clients, env, args } = config;
   const count = Math.min(MOST_CLIENTS, (database?.count ?? 1) * clients);
   const client = programConfig.parse({ run: CLIENT, count, env, args });
-  const added =
-    config.kind === 'replicas'
-      ? { [REPLICA]: { ...client, run: REPLICA }, [NEWCOMER]: { ...client, count: 1 } }
-      : { [CLIENT]: client };
+  const added = hasReplicas(config)
+    ? { [REPLICA]: { ...client, run: REPLICA }, [NEWCOMER]: { ...client, count: 1 } }
+    : { [CLIENT]: client };
   if (Object.keys(added).some((one) => one in programs)) return programs;
   const isTested = database !== undefined && isServer(database);
   return { ...programs, ...(isTested && { [name]: { under_test: true, ...database } }), ...added };
 }
 
-const isPeerToPeer = (programs: ProgramsConfig, { kind }: AdapterWorkload): boolean =>
-  kind === 'replicas' && candidatesIn(programs).length === 0;
+const isPeerToPeer = (programs: ProgramsConfig, config: AdapterWorkload): boolean =>
+  hasReplicas(config) && candidatesIn(programs).length === 0;
 
 const isAdded = ({ run }: { readonly run: string }): boolean => run === CLIENT || run === REPLICA;
 
@@ -117,25 +117,25 @@ export function adapterProblems(
     if (raw[key] !== undefined) refuse([key], `${key} cannot be used with an adapter: ${remedy}`);
   }
   const { kind, program, cas, consistency, commands, requests = [] } = config;
-  const hasReplicas = kind === 'replicas';
+  const isOfReplicas = hasReplicas(config);
   const names = candidatesIn(programs);
   if (program !== undefined && !names.includes(program)) {
     const advice = hint(program, names, 'there are');
     refuse(['workload', 'program'], `there is no program "${program}"${advice}`);
   } else if (databaseOf(programs, config) === undefined && !isPeerToPeer(programs, config)) {
-    const role = hasReplicas ? 'server of the replicas' : 'database';
+    const role = isOfReplicas ? 'server of the replicas' : 'database';
     refuse(['workload'], `add \`program\` to say which is the ${role}: ${names.join(', ')}`);
   }
-  for (const name of hasReplicas ? [REPLICA, NEWCOMER] : [CLIENT]) {
+  for (const name of isOfReplicas ? [REPLICA, NEWCOMER] : [CLIENT]) {
     const own = programs[name];
     if (own === undefined || isAdded(own)) continue;
     refuse(['programs', name], "the workload's clients have this name: rename the program");
   }
   for (const key of ['durable', 'ordered', 'remove'] as const) {
-    if (hasReplicas || config[key] === undefined) continue;
+    if (isOfReplicas || config[key] === undefined) continue;
     refuse(['workload', key], `${key} applies to the kind replicas only: remove it`);
   }
-  if (hasReplicas && commands.length > 0) {
+  if (isOfReplicas && commands.length > 0) {
     refuse(['workload', 'commands'], 'replicas have no commands: remove them');
   }
   if (config.durable === true && isPeerToPeer(programs, config)) {
@@ -145,7 +145,7 @@ export function adapterProblems(
     refuse(['workload', 'cas'], 'cas applies to the kind register only: remove it');
   }
   if (consistency !== undefined && kind !== 'list-append') {
-    const remedy = hasReplicas
+    const remedy = isOfReplicas
       ? 'remove it'
       : 'for a store that is not linearizable, use the kind set';
     refuse(['workload', 'consistency'], `only list-append has levels; ${remedy}`);
@@ -154,7 +154,7 @@ export function adapterProblems(
     refuse(['workload', 'commands'], 'join brings back a node that has left: add leave');
   }
   for (const [i, { client }] of requests.entries()) {
-    if (client <= (programs[hasReplicas ? REPLICA : CLIENT]?.count ?? Infinity)) continue;
+    if (client <= (programs[isOfReplicas ? REPLICA : CLIENT]?.count ?? Infinity)) continue;
     refuse(['workload', 'requests', i, 'client'], `there is no client ${client}: raise clients`);
   }
   return problems;

@@ -2,13 +2,13 @@
 import type { FaultName } from '../faults/index.ts';
 import { databaseOf, REPLICA } from './adapter.ts';
 import type { StatedFaults } from './fault-model.ts';
-import type { AdapterWorkload } from './schema/adapter.ts';
+import { hasReplicas, type AdapterWorkload } from './schema/adapter.ts';
 import type { ProgramsConfig } from './schema/programs.ts';
 
 export const USUAL_FAULTS: readonly FaultName[] = ['crash', 'partition', 'pause', 'clock'];
 
 export function usualFaultsOf(programs: ProgramsConfig, workload?: AdapterWorkload): StatedFaults {
-  if (workload?.kind !== 'replicas') return [...USUAL_FAULTS];
+  if (workload === undefined || !hasReplicas(workload)) return [...USUAL_FAULTS];
   const durable = durableIn(programs, workload);
   // A phone kills an application far more often than it loses power. A wrong clock would blame
   // every library that orders edits by time, and a blackhole every one without a heartbeat.
@@ -24,7 +24,7 @@ export function usualFaultsOf(programs: ProgramsConfig, workload?: AdapterWorklo
 
 /** The programs that may keep their data in memory, so that no fault restarts them unasked. */
 export function volatileIn(programs: ProgramsConfig, workload?: AdapterWorkload): string[] {
-  if (workload?.kind !== 'replicas') return [];
+  if (workload === undefined || !hasReplicas(workload)) return [];
   const restartable = [REPLICA, ...durableIn(programs, workload)];
   return Object.keys(programs).filter((name) => !restartable.includes(name));
 }

@@ -24,7 +24,7 @@ import {
 } from '../../scenario/index.ts';
 import { serverProblems, type StartConfig } from '../../scenario/index.ts';
 import type { ComposeConfig, MachineBehaviour } from '../../scenario/index.ts';
-import { adapterWorkload, type AdapterWorkload } from '../../scenario/index.ts';
+import { adapterWorkload, hasReplicas, type AdapterWorkload } from '../../scenario/index.ts';
 import { duration } from '../../support/values/index.ts';
 import { ClientSource } from './client-source.ts';
 import { SimulationError } from './error.ts';
@@ -94,7 +94,7 @@ export type Faults<Name extends string = string> =
   | { readonly [Kind in FaultName]?: boolean | readonly (Name | `${Name}-${number}`)[] };
 
 interface WorkloadOptions {
-  readonly kind: 'register' | 'set' | 'counter' | 'log' | 'list-append' | 'replicas';
+  readonly kind: 'register' | 'set' | 'counter' | 'log' | 'list-append';
   /** A module or an executable, relative to the test, that performs operations on one node. */
   readonly adapter: string;
   /** The database, if there are several programs. */
@@ -114,12 +114,24 @@ interface WorkloadOptions {
   readonly consistency?: string;
   /** Operators' commands of the adapter. `leave` and `join` change the members. */
   readonly commands?: readonly string[];
-  /** For replicas: the server keeps confirmed edits in a power cut, so faults may crash it. */
-  readonly durable?: boolean;
-  /** For replicas: true if they must agree on the order of the elements too. */
+}
+
+export interface ReplicasWorkload extends Pick<WorkloadOptions, 'program' | 'env' | 'args'> {
+  readonly kind: 'replicas';
+  /** A module, relative to the test, that opens one replica. Its type is `ReplicaAdapter`. */
+  readonly adapter: string;
+  /** Whether the replicas must agree on the order of the elements too. */
   readonly ordered?: boolean;
-  /** For replicas: false if they cannot remove elements. */
+  /** The server keeps confirmed edits in a power cut, so faults may crash it. */
+  readonly durable?: boolean;
+  /** False if the replicas cannot remove elements. */
   readonly remove?: boolean;
+  /** How many replicas each host of the server has; default 2. */
+  readonly clients?: number;
+  /** Total edits per second, apart from bursts and pauses; default 15. */
+  readonly rate?: number;
+  /** The time for `close`; default `'2s'`. */
+  readonly timeout?: string;
 }
 
 export interface SimulateOptions<Name extends string = string> {
@@ -129,7 +141,7 @@ export interface SimulateOptions<Name extends string = string> {
    * The only faults that are injected: kinds, `['kill', 'pause']`, or kinds with the programs that
    * they may hit, `{ kill: ['worker'], pause: true }`. Default: crash, partition, pause and clock.
    */
-  readonly faults?: Faults<NoInfer<Name>> | Faults<NoInfer<Name> | 'replica'>;
+  readonly faults?: Faults<NoInfer<Name>>;
   /**
    * Harsh behaviours of a real machine, such as TCP writes that arrive in several chunks. With the
    * default, `'harsh'`, each run enables some at random. `'mild'` enables none. `'linux'`, or
@@ -150,7 +162,7 @@ export interface SimulateOptions<Name extends string = string> {
    * function is passed as source text, so it cannot use variables or imports of the test.
    */
   readonly client?: string | ((tools: ClientTools) => unknown);
-  /** A ready workload for a database or a sync engine, in place of `client`. It makes the test strict. */
+  /** A ready workload for a database, in place of `client`. It makes the test strict. */
   readonly workload?: WorkloadOptions;
   /** How many clients run, each on a machine that faults do not hit; default 2. */
   readonly clients?: number;
@@ -313,12 +325,12 @@ const schema = testOptions.omit({ jobs: true, bin: true, bounds: true }).extend(
 /** Replicas need no server. */
 const schemaOfReplicas = schema.extend({ programs: programsSchema });
 
-const hasReplicas = (options: unknown): boolean =>
-  (Object(options) as Partial<SimulateOptions>).workload?.kind === 'replicas';
+const testsReplicas = (options: unknown): boolean =>
+  hasReplicas((Object(options) as Partial<SimulateOptions>).workload);
 
 /** Paths are relative to `folder`. Throws one error that lists all problems with their places. */
 export function readOptions(options: unknown, folder: string): CheckedOptions {
-  const shape = hasReplicas(options) ? schemaOfReplicas : schema;
+  const shape = testsReplicas(options) ? schemaOfReplicas : schema;
   const read = shape.safeParse(options);
   const parsed = eachProgram(read.data?.programs ?? {}, withStandInName);
   const problems = [
@@ -361,7 +373,9 @@ function faultProblems(options: unknown): Located[] {
   const { client, clients, faults = [...USUAL_FAULTS] } = data;
   const cluster = { programs: withClients(data.programs, { client, clients }), nodes: 0 };
   // Only the scenario has the replicas, and it checks their faults.
-  const problems = hasReplicas(options) ? [] : resolveFaults(faults, cluster, ['faults']).problems;
+  const problems = testsReplicas(options)
+    ? []
+    : resolveFaults(faults, cluster, ['faults']).problems;
   return [...problems, ...phaseProblems(data, data.programs)];
 }
 

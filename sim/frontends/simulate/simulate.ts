@@ -5,7 +5,7 @@ import type { MachineName } from '../../scenario/index.ts';
 import { count } from '../../report/story/index.ts';
 import { callerOf } from './caller.ts';
 import type { ComposeOptions } from './compose.ts';
-import type { KeyedRuleOptions, SimulateOptions } from './options.ts';
+import type { Faults, KeyedRuleOptions, ReplicasWorkload, SimulateOptions } from './options.ts';
 // Loaded with the test file, so that loading does not count towards the test's timeout.
 import { simulated, type Simulated } from './simulated.ts';
 import { SimulationError } from './error.ts';
@@ -25,6 +25,19 @@ type WithMachine<Options extends Pick<SimulateOptions, 'machine'> & { readonly f
     readonly faults?: readonly FaultName[] | NonNullable<Options['faults']>;
   };
 
+/** Programs read the kinds of `workload` too. Faults may also name the program `replica`. */
+type WithReplicas<Options, Name extends string> = Omit<Options, 'workload' | 'faults'> & {
+  readonly workload: ReplicasWorkload;
+  readonly faults?: readonly FaultName[] | Faults<NoInfer<Name> | 'replica'>;
+};
+
+/** As the other forms, for a sync engine. */
+export function simulate(
+  options: WithReplicas<WithMachine<WithKeys<ComposeOptions, string>>, string>,
+): Promise<Simulated>;
+export function simulate<const Name extends string>(
+  options: WithReplicas<WithMachine<WithKeys<SimulateOptions<Name>, Name>>, Name>,
+): Promise<Simulated>;
 /** As the other forms, with `machine: 'linux'`, or any kind of fault in a list. */
 export function simulate(
   options: WithMachine<WithKeys<ComposeOptions, string>>,

@@ -4,6 +4,7 @@ import { z } from 'zod';
 import { isCore, loadCore } from '../../compiled/index.ts';
 import { guardedInvariants } from './guard-invariants.ts';
 import {
+  hasReplicas,
   Draft,
   hasPhases,
   moduleNamedIn,
@@ -140,7 +141,7 @@ async function clusterEntry(cluster: Cluster, workloads: Workloads): Promise<Pro
     const { maelstromEntry } = await import('../../programs/maelstrom/entry.ts');
     return maelstromEntry(workloads.maelstrom, cluster);
   }
-  if (workloads.adapter_workload?.kind === 'replicas') {
+  if (workloads.adapter_workload !== undefined && hasReplicas(workloads.adapter_workload)) {
     const { replicasEntry } = await import('../../programs/replicas/entry.ts');
     return replicasEntry(workloads.adapter_workload, cluster, loadModule);
   }

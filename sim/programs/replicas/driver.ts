@@ -6,7 +6,8 @@
 import { EventKind, ModuleError, type PendingEvent, type World } from '../../engine/index.ts';
 import { NEWCOMER } from '../../scenario/index.ts';
 import { arm, isImpaired, recoveryUs } from '../cluster/index.ts';
-import { FIRST_EDIT_US, firstStepsOf, isComplete, type FirstStep } from './first-edit.ts';
+import { checkExit, FIRST_EDIT_US, firstStepsOf, isComplete } from './first-edit.ts';
+import type { FirstStep } from './first-edit.ts';
 import { deadPeerOf } from './half-open.ts';
 import type { Entry } from './journal.ts';
 import { requestsOf } from './plan.ts';
@@ -52,7 +53,7 @@ export class ReplicasDriver implements Driver {
       this.enter(world, 'first edit', world.now + FIRST_EDIT_US);
     } else {
       const [step, ...later] = this.firstSteps as [FirstStep, ...FirstStep[]];
-      if (!isComplete(world, step, this.replicas, world.now >= this.deadline)) return false;
+      if (!isComplete(step, this.replicas, world.now >= this.deadline)) return false;
       this.firstSteps = later;
     }
     const [next] = this.firstSteps;
@@ -66,8 +67,9 @@ export class ReplicasDriver implements Driver {
     const isFault = event.kind === EventKind.fault;
     const hit = this.all().filter(({ host }) => isFault || host === world.nodeIds[event.actor]);
     for (const replica of hit) replica.follow(world, event, this.journal);
-    if (this.phase === 'first edit' || hit.length === 0) return;
-    if (this.phase === 'load') this.endLoad(world);
+    if (hit.length === 0) return;
+    if (this.phase === 'first edit') for (const replica of hit) checkExit(world, replica);
+    else if (this.phase === 'load') this.endLoad(world);
     else if (this.phase === 'seeking losses') this.seekLosses(world);
     else this.converge(world);
   }

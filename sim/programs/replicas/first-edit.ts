@@ -10,7 +10,7 @@ import type { Replica } from './replica.ts';
 import type { Test } from './test.ts';
 
 export const FIRST_EDIT_US = 60_000_000;
-const ELEMENT = 'first';
+const ELEMENT = 'edit0';
 const SHOWN_ELEMENTS = 3;
 
 export interface FirstStep {
@@ -35,7 +35,6 @@ export function firstStepsOf({ replicas, config }: Test): FirstStep[] {
 
 /** Throws if the step has failed, or is not complete when `isLate`. */
 export function isComplete(
-  world: World,
   { by, request, isHeld }: FirstStep,
   replicas: readonly Replica[],
   isLate: boolean,
@@ -43,7 +42,7 @@ export function isComplete(
   const actor = replicas[by] as Replica;
   const { type } = request;
   const opened = type === 'open' ? replicas.slice(0, by + 1) : replicas;
-  for (const replica of opened) checkReplica(world, replica, type === 'open');
+  for (const replica of opened) checkReplica(replica, type === 'open');
   const lagging = opened.find(({ elements }) => elements?.includes(ELEMENT) !== isHeld);
   if (actor.isIdle && lagging === undefined) return true;
   if (!isLate) return false;
@@ -59,18 +58,21 @@ export function isComplete(
     );
   }
   const what = isHeld ? 'added' : 'removed';
-  const missed = `${actor.host} has ${what} "${ELEMENT}", but read() of ${lagging?.host} has not shown that ${within}`;
+  const missed = `${actor.host} has ${what} ${ELEMENT}, but read() of ${lagging?.host} has not shown that ${within}`;
   throw notStarted(
     `${missed}. Check that all replicas open the same document, and sync by themselves`,
   );
 }
 
-function checkReplica(world: World, replica: Replica, isEmpty: boolean): void {
-  const { host, elements, failure } = replica;
+/** Call it before the monitors, which would take the crash for a violation. */
+export function checkExit(world: World, { host }: Replica): void {
   const { ended = null } = programOn(world.nodes[world.nodeIds.indexOf(host)]) ?? {};
-  if (ended !== null && ended.code !== 0) {
-    throw notStarted(`${host} has exited with ${ended.error ?? `code ${ended.code}`}`);
-  }
+  if (ended === null || ended.code === 0) return;
+  throw notStarted(`${host} has exited with ${ended.error ?? `code ${ended.code}`}`);
+}
+
+function checkReplica(replica: Replica, isEmpty: boolean): void {
+  const { host, elements, failure } = replica;
   // The server may still be starting, and a document may be unreadable while it loads.
   if (failure !== null && failure.call !== 'open' && failure.call !== 'read') {
     throw notStarted(`${failure.call}() of ${host} throws ${failure.error}`);

@@ -3,8 +3,8 @@ import type { Fact, Finding, Invariant, Monitor, TallyKey, World } from '../../e
 import { ms } from '../../faults/index.ts';
 import { formatDuration } from '../../support/values/index.ts';
 import { recoveryUs } from '../cluster/index.ts';
-import { ReplicasDriver } from './driver.ts';
-import { editsIn, type Entry } from './journal.ts';
+import { replicasDriverOf } from './driver-of.ts';
+import { editsIn, isChange, type Entry } from './journal.ts';
 import { elementOf, type Symptom } from './symptoms.ts';
 import { entryText, symptomText } from './text.ts';
 
@@ -15,11 +15,6 @@ export const replicasConverge: Invariant = {
   canContinue: true,
   create: () => new Convergence(),
 };
-
-/** Null in the setup, which has no replicas. */
-export function replicasDriverOf({ driver }: World): ReplicasDriver | null {
-  return driver instanceof ReplicasDriver ? driver : null;
-}
 
 class Convergence implements Monitor {
   judged = false;
@@ -79,7 +74,7 @@ function findingOf(symptom: Symptom, journal: readonly Entry[], world: World): F
 function factsOf(symptom: Symptom, journal: readonly Entry[]): Fact[] {
   const element = elementOf(symptom);
   const own = journal.filter((one) => element !== undefined && one.element === element);
-  const changes = own.filter(({ step }) => step === 'gains' || step === 'loses');
+  const changes = own.filter(isChange);
   const entries = new Set([
     ...own.filter(({ step }) => step === 'begins'),
     ...changes.filter((one) => one === changes.findLast(({ host }) => host === one.host)),

@@ -7,8 +7,8 @@ export interface Entry {
   readonly host: string;
   /** It changes when the replica closes, or its process ends. */
   readonly session: number;
-  /** The first three are steps of a call. `gains` and `loses` are changes of what `read` returns. */
-  readonly step: 'begins' | 'returns' | 'throws' | 'gains' | 'loses' | 'reconnects';
+  /** A step of a call, a change of what `read` returns, or a new connection. */
+  readonly step: ('begins' | 'returns' | 'throws') | ('gains' | 'repeats' | 'loses') | 'reconnects';
   readonly call?: ReplicaCall;
   /** With `reconnects`: an edit of this replica that is not saved, and that no other has had. */
   readonly element?: string;
@@ -24,6 +24,8 @@ export interface Edit {
   /** The return of the first `saved` that began after it, in the same session. */
   readonly saved: Entry | null;
 }
+
+export const isChange = ({ step }: Entry): boolean => ['gains', 'repeats', 'loses'].includes(step);
 
 const isSameSession = (one: Entry, other: Entry): boolean =>
   one.host === other.host && one.session === other.session;

@@ -12,8 +12,12 @@ const BURST_MS = 20;
 const PAUSE_MS = 2500;
 /** After this time the gaps grow, or the document of a long run would make each read slow. */
 const BUSY_US = 10_000_000;
-/** A replica that opens anew gets the whole state, which repairs what a reconnect has missed. */
-const LEAVING_RUNS_ONE_IN = 2;
+/**
+ * A replica that opens anew gets the whole state, which repairs what a reconnect has missed. So in
+ * half of the runs all stay. A server unloads a document only when no replica has it open, so in
+ * some runs only the first replica visits it, and the others are away until the end.
+ */
+const PRESENCES = ['all stay', 'all stay', 'all visit', 'one visits'] as const;
 const MOST_EDITS_IN_A_VISIT = 8;
 /** An unsaved edit may be lost without any violation, so most replicas wait before they leave. */
 const LEAVES_UNSAVED_ONE_IN = 4;
@@ -43,17 +47,14 @@ export function requestsOf(test: Test, seed: string, durationUs: number): Adapte
     all.filter(({ at }) => at < durationUs).toSorted((a, b) => a.at - b.at);
   if (test.config.requests !== undefined) return inOrder(test.config.requests);
   const draw = drawsOf(seed, 'edits');
-  const leaves = draw(LEAVING_RUNS_ONE_IN) === 0;
+  const presence = pick(draw, PRESENCES);
   const removes = draw(ONLY_ADDS_ONE_IN) > 0 && test.config.remove !== false;
-  const steps = test.replicas.flatMap((host, i) =>
-    stepsOf(
-      i + 1,
-      leaves,
-      gapsOf(test, drawsOf(seed, `gaps ${host}`)),
-      drawsOf(seed, host),
-      durationUs,
-    ),
-  );
+  const steps = test.replicas.flatMap((host, i): Step[] => {
+    const client = i + 1;
+    if (presence === 'one visits' && i > 0) return [{ at: 0, client, type: 'close' }];
+    const nextGapUs = gapsOf(test, drawsOf(seed, `gaps ${host}`));
+    return stepsOf(client, presence !== 'all stay', nextGapUs, drawsOf(seed, host), durationUs);
+  });
   const added: string[] = [];
   const editOf = (): ReplicaRequest => {
     if (removes && added.length > 0 && draw(REMOVES_ONE_EDIT_IN) === 0) {
@@ -104,7 +105,7 @@ function gapsOf({ config, replicas }: Test, draw: Draw): () => number {
 }
 
 const request = z.union([
-  z.strictObject({ type: z.enum(['add', 'remove']), element: z.string().regex(/^edit\d+$/) }),
+  z.strictObject({ type: z.enum(['add', 'remove']), element: z.string().regex(/^edit[1-9]\d*$/) }),
   z.strictObject({ type: z.enum(['saved', 'close', 'open']) }),
 ]);
 

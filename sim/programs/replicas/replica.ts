@@ -170,7 +170,9 @@ export class Replica {
     for (const one of elements) counts.set(one, (counts.get(one) ?? 0) + 1);
     for (const one of this.held) counts.set(one, (counts.get(one) ?? 0) - 1);
     for (const [element, change] of counts) {
-      if (change !== 0) note({ step: change > 0 ? 'gains' : 'loses', element });
+      if (change < 0) note({ step: 'loses', element });
+      else if (change > 0)
+        note({ step: this.held.includes(element) ? 'repeats' : 'gains', element });
     }
     this.elements = elements;
     this.held = elements;

@@ -66,9 +66,10 @@ function callText(entry: Entry | null): string {
 /** Null for an entry that says nothing without the next one. */
 export function entryText({ host, step, call, element, error }: Entry): string | null {
   if (step === 'gains') return `${host} has ${element}`;
+  if (step === 'repeats') return `${host} has ${element} a second time`;
   if (step === 'loses') return `${host} no longer has ${element}`;
   if (step === 'reconnects')
-    return element ? `${host} connects again, with ${element} unsaved` : null;
+    return element ? `${host} is online again, with ${element} unsaved` : null;
   if (step === 'throws') return `${host} gets an error from ${call}(${element ?? ''}): ${error}`;
   if (step === 'returns') {
     if (call === 'saved') return `${host} returns from saved()`;

@@ -1,6 +1,11 @@
 /** What the replicas of a sync engine did, and when each had the edit that a violation names. */
 import type { World } from '../../engine/index.ts';
-import { entryText, replicasDriverOf, type Entry } from '../../programs/replicas/index.ts';
+import {
+  entryText,
+  isChange,
+  replicasDriverOf,
+  type Entry,
+} from '../../programs/replicas/index.ts';
 import type { Rate } from './provenance.ts';
 import type { Line, Timeline } from './timeline.ts';
 import { wordsIn } from './words.ts';
@@ -36,8 +41,7 @@ export class EditLines {
     for (const [i, entry] of journal.entries()) {
       if (isImplied(entry, journal[i - 1], journal[i + 1])) continue;
       const text = entryText(entry);
-      const isChange = entry.step === 'gains' || entry.step === 'loses';
-      if (text === null || (isChange && entry.element !== this.named?.element)) continue;
+      if (text === null || (isChange(entry) && entry.element !== this.named?.element)) continue;
       this.entries.set(
         timeline.addOperation(entry.event, nodeIds.indexOf(entry.host), text),
         entry,

@@ -1,5 +1,6 @@
 /** Decides which harsh behaviours the machines have in one run. */
 import { mixString, valueOf } from '../../engine/index.ts';
+import { hasReplicas } from '../schema/adapter.ts';
 import { behaviourNames, kernelBehaviours, machineBehaviours } from '../schema/machine.ts';
 import type { MachineBehaviour, MachinePlan } from '../schema/machine.ts';
 import type { Scenario } from '../schema/scenario.ts';
@@ -42,7 +43,7 @@ export function drawMachine(
     if (isWhole || (linux === true && name === 'proxied_ports')) return stated ?? false;
     if (model === undefined && ONLY_WITH_MODEL.includes(name)) return stated ?? false;
     const key = mixString(mixString(0x6d_6163, seed), name);
-    const isOfReplicas = name === 'slow_storage' && scenario.adapter_workload?.kind === 'replicas';
+    const isOfReplicas = name === 'slow_storage' && hasReplicas(scenario.adapter_workload);
     const share = isOfReplicas ? SLOW_STORAGE_SHARE : machineBehaviours[name].share;
     return stated ?? valueOf(key, 1000) < share * 1000;
   };

@@ -3,7 +3,16 @@ import { z } from 'zod';
 import { duration, pause, FILE_PATH } from '../../support/values/index.ts';
 import { programConfig } from './programs.ts';
 
-const adapterKinds = ['register', 'set', 'counter', 'log', 'list-append', 'replicas'] as const;
+const adapterKinds = ['register', 'set', 'counter', 'log', 'list-append'] as const;
+
+/** Programs read the type of a scenario's `kind`, so it cannot gain `replicas`; see `hasReplicas`. */
+const kind = z.enum([...adapterKinds, 'replicas']) as unknown as z.ZodType<
+  (typeof adapterKinds)[number],
+  (typeof adapterKinds)[number]
+>;
+
+export const hasReplicas = (workload?: { readonly kind: string }): boolean =>
+  workload?.kind === 'replicas';
 
 const request = z
   .strictObject({
@@ -28,7 +37,7 @@ const commandName = z
 
 export const adapterWorkload = z
   .strictObject({
-    kind: z.enum(adapterKinds).describe('What the clients do, and what must hold.'),
+    kind: kind.describe('What the clients do, and what must hold.'),
     adapter: z
       .string()
       .regex(FILE_PATH, { error: 'expected a file: ./adapter.ts' })

@@ -33,6 +33,14 @@ export const sockets: Cases = {
     say(client.bytesRead, client.bytesWritten, client.readyState, client.destroyed);
     await closed(server);
   },
+  async 'promises that the last bytes settle come before the end'(say) {
+    const server = net.createServer((socket) => socket.end('last'));
+    const client = net.connect(await listening(server), '127.0.0.1');
+    client.on('data', () => void Promise.resolve().then(() => say('settled', client.readable)));
+    client.on('end', () => say('end'));
+    await nextEvent(client, 'close');
+    await closed(server);
+  },
   async 'a client that is destroyed while it connects does not reset the server'(say) {
     const errors: unknown[] = [];
     const server = net.createServer((socket) => socket.resume().on('error', (e) => errors.push(e)));

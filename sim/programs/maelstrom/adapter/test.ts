@@ -29,7 +29,7 @@ export function testOf(
   source: AdapterSource,
 ): Test {
   const hostsOf = (name = ''): string[] => hostNames({ [name]: programs[name] ?? {} });
-  const kind = kinds[config.kind as keyof typeof kinds];
+  const kind = kinds[config.kind];
   const clients = hostsOf(CLIENT);
   const settings = maelstromConfig.parse({
     ...kind.settings,

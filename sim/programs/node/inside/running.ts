@@ -28,6 +28,7 @@ export interface Running extends Machine {
   readonly dns: DnsView | null;
   readonly harsh: Harsh;
   readonly timers: Timers;
+  readonly steps?: number;
   readonly immediates: Immediate[];
   readonly pendingOutput: { flush(): void }[];
   readonly sockets: Map<string, OpenSocket>;

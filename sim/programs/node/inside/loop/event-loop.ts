@@ -14,6 +14,8 @@ const DONE_TICKS = 4096;
 
 export abstract class EventLoop extends Machine {
   end: End | null = null;
+  /** How many steps have begun. Microtasks run between two of them. */
+  steps = 0;
   readonly timers = new Timers(this);
   /** The immediates of the next round. */
   immediates: Immediate[] = [];
@@ -76,6 +78,7 @@ export abstract class EventLoop extends Machine {
   /** One step of a tick. It runs as a script in the realm, so that microtasks run when it ends. */
   step(): void {
     const { act } = this;
+    this.steps++;
     try {
       if (act !== null) {
         this.act = null;

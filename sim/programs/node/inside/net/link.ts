@@ -19,6 +19,7 @@ export class Link extends Connection {
   /** The part of a write for which the buffers have no room yet. */
   private blocked: { bytes: string; readonly done: Done } | null = null;
   private hasReadEnd = false;
+  private readInStep: number | undefined = -1;
   keepAlive: KeepAlive | null = null;
 
   constructor(socket: SocketEnd) {
@@ -98,15 +99,23 @@ export class Link extends Connection {
     if (typeof entry === 'string') {
       this.growth.read(entry.length);
       this.consume(entry.length);
+      this.readInStep = running().steps;
       return socket.deliverBytes(Buffer.from(entry, 'latin1'));
     }
+    // Node needs another read to see the end, so the promises that the last bytes settle come first.
+    if (this.readInStep === running().steps) setImmediate(() => this.deliverEnd(entry));
+    else this.deliverEnd(entry);
+    return true;
+  }
+  private deliverEnd(error: Error | null): void {
+    const { socket } = this;
     this.hasReadEnd = true;
-    if (entry !== null) socket.destroy(entry);
+    if (socket.destroyed) return;
+    if (error !== null) socket.destroy(error);
     else {
       socket.push(null);
       socket.read(0);
     }
-    return true;
   }
 
   /** Called when the socket is destroyed. Received data that was never read causes a reset. */

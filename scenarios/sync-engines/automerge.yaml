@@ -1,0 +1,4 @@
+name: automerge-repo over WebSocket
+programs:
+  server: { run: ./automerge/server.js }
+workload: { kind: replicas, adapter: ./automerge/adapter.js, ordered: true }

@@ -1,0 +1,4 @@
+name: Hocuspocus with its documents in files
+programs:
+  server: { run: ./hocuspocus/server.js }
+workload: { kind: replicas, adapter: ./hocuspocus/adapter.js, ordered: true }

@@ -1,0 +1,4 @@
+name: RxDB with its WebSocket replication
+programs:
+  server: { run: ./rxdb/server.js }
+workload: { kind: replicas, adapter: ./rxdb/adapter.js, ordered: false }

@@ -1,0 +1,4 @@
+name: ShareDB over a reconnecting WebSocket
+programs:
+  server: { run: ./sharedb/server.js }
+workload: { kind: replicas, adapter: ./sharedb/adapter.js, ordered: true }

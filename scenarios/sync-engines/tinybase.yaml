@@ -1,0 +1,4 @@
+name: TinyBase over a reconnecting WebSocket
+programs:
+  server: { run: ./tinybase/server.js }
+workload: { kind: replicas, adapter: ./tinybase/adapter.js, ordered: false }

@@ -1,0 +1,5 @@
+name: Yjs over y-websocket
+# The server imports LevelDB, which is a native add-on.
+programs:
+  server: { run: ./yjs/server.js, runtime: node }
+workload: { kind: replicas, adapter: ./yjs/adapter.js, ordered: true }

@@ -1,0 +1,29 @@
+/** "Test your sync engine" is followed step by step, with the packed package and ShareDB. */
+import { expect, test } from 'vitest';
+import { copyInstalled } from '../install/installed.ts';
+import { blocks, checkout, Project } from '../install/project.ts';
+
+const page = 'docs/test-your-sync-engine.md';
+const [installOld = '', search = '', installFixed = ''] = blocks(page, 'sh');
+const [server = '', adapter = ''] = blocks(page, 'js');
+const project = new Project();
+
+test('the guide shows the files of the example', () => {
+  expect(server).toBe(checkout.read('scenarios/sync-engines/sharedb/server.js'));
+  expect(adapter).toBe(checkout.read('scenarios/sync-engines/sharedb/adapter.js'));
+});
+
+test('the old version loses an edit that it sends again, and the fixed one passes', async () => {
+  copyInstalled(project.folder);
+  await project.run(installOld);
+  project.write('server.mjs', server);
+  project.write('adapter.mjs', adapter);
+  project.write('sync.yaml', blocks(page, 'yaml')[0] ?? '');
+  const report = await project.run(search, 1);
+  expect(report).toMatch(
+    /is online again[^]*Violation of workload\/replicas: edit\d+ does not arrive/,
+  );
+  expect(report).toMatch(/→ 1 fault, \d+ → 2 requests/);
+  await project.run(installFixed);
+  expect(await project.run(search)).toContain('no violation');
+});

@@ -1,0 +1,43 @@
+/** Six sync engines from npm, with seed 1. CI has only ShareDB, in the test of the guide. */
+import { cpSync } from 'node:fs';
+import { join } from 'node:path';
+import { beforeAll, describe, expect, test } from 'vitest';
+import { isSoak } from '../../helpers/amount.ts';
+import { checkout, Project, tarball } from '../install/project.ts';
+
+const INSTALL = 'npm install --legacy-peer-deps --ignore-scripts';
+
+describe.runIf(isSoak)('sync engines', () => {
+  const project = new Project();
+  const search = (name: string, code: number) =>
+    project.run(`npx --no schism search ${name}.yaml --seed 1 --runs 100 --max-failures 1`, code);
+
+  beforeAll(async () => {
+    cpSync(join(checkout.folder, 'scenarios/sync-engines'), project.folder, { recursive: true });
+    await project.run(`${INSTALL} "${tarball}"`);
+  });
+
+  test.each(['yjs', 'sharedb', 'hocuspocus'])('%s passes', async (name) => {
+    expect(await search(name, 0)).toContain('no violation');
+  });
+
+  test.each([
+    ['tinybase', 'does not arrive'],
+    ['rxdb', 'does not arrive'],
+    ['automerge', 'ECONNRESET'],
+  ])('%s fails', async (name, text) => {
+    expect(await search(name, 1)).toContain(text);
+  });
+
+  test.each(['tinybase', 'rxdb', 'automerge', 'hocuspocus'])(
+    'plain Node shows the bug of %s',
+    async (name) => {
+      expect(await project.run(`node repeat.js ${name}`, 1)).toContain('the bug showed');
+    },
+  );
+
+  test('the older Hocuspocus needs slow storage to fail', async () => {
+    await project.run(`${INSTALL} @hocuspocus/server@3.2.4`);
+    expect(await search('hocuspocus', 1)).toMatch(/workload\/replicas[^]*Needs slow_storage/);
+  });
+});
