@@ -74,34 +74,34 @@ export function requestsOf(test: Test, seed: string, durationUs: number): Adapte
 function stepsOf(
   client: number,
   leaves: boolean,
-  nextGapUs: () => number,
+  nextGapUs: (atUs: number) => number,
   draw: Draw,
   durationUs: number,
 ): Step[] {
   const steps: Step[] = [];
-  let at = nextGapUs();
-  const wait = (): void => {
-    at += nextGapUs() * Math.ceil(Math.max(1, at / BUSY_US));
-  };
+  let at = nextGapUs(0);
   while (at < durationUs) {
     for (let left = 1 + draw(MOST_EDITS_IN_A_VISIT); left > 0; left--) {
       steps.push({ at, client, type: 'edit' });
       if (draw(SAVES_AFTER_ONE_EDIT_IN) === 0) steps.push({ at, client, type: 'saved' });
-      wait();
+      at += nextGapUs(at);
     }
     if (!leaves) continue;
     if (draw(LEAVES_UNSAVED_ONE_IN) > 0) steps.push({ at, client, type: 'saved' });
     steps.push({ at, client, type: 'close' });
-    wait();
+    at += nextGapUs(at);
     steps.push({ at, client, type: 'open' });
   }
   return steps;
 }
 
 /** Two gaps in five belong to a burst, two follow the rate, and one is a pause. */
-function gapsOf({ config, replicas }: Test, draw: Draw): () => number {
+function gapsOf({ config, replicas }: Test, draw: Draw): (atUs: number) => number {
   const typingMs = Math.ceil((2 * 1000 * replicas.length) / config.rate);
-  return () => 1000 * draw(pick(draw, [1, BURST_MS, typingMs, typingMs, PAUSE_MS]));
+  return (atUs) => {
+    const gapMs = draw(pick(draw, [1, BURST_MS, typingMs, typingMs, PAUSE_MS]));
+    return 1000 * gapMs * Math.ceil(Math.max(1, atUs / BUSY_US));
+  };
 }
 
 const request = z.union([

@@ -63,16 +63,15 @@ export function symptomsOf(
   // A replica that is cut off explains its own differences, and those of no other.
   const connected = views.filter(({ deadPeer }) => deadPeer === null);
   const found = among(connected);
-  const [effect] = connected.length === views.length ? [] : among(views).filter(isOfCutOff);
-  function isOfCutOff(symptom: Symptom): boolean {
-    return !found.some((one) => JSON.stringify(one) === JSON.stringify(symptom));
-  }
-  if (effect?.key === 'duplicate') found.push(effect);
-  else if (effect !== undefined) {
-    const cutOff = views.filter(({ deadPeer }) => deadPeer !== null);
+  const cutOff = views.filter(({ deadPeer }) => deadPeer !== null);
+  const isNew = (symptom: Symptom): boolean =>
+    !found.some((one) => one.key === symptom.key && elementOf(one) === elementOf(symptom));
+  for (const effect of cutOff.length === 0 ? [] : among(views).filter(isNew)) {
+    const { key } = effect;
+    const isUnexplained = key === 'duplicate' || (key === 'lost' && connected.length > 0);
     const { host, deadPeer } =
       cutOff.find((one) => one.host === effect.host) ?? (cutOff[0] as View);
-    found.push({ key: HALF_OPEN, host, peer: deadPeer as string, effect });
+    found.push(isUnexplained ? effect : { key: HALF_OPEN, host, peer: deadPeer ?? '', effect });
   }
   return found.toSorted((a, b) => ORDER.indexOf(a.key) - ORDER.indexOf(b.key));
 }

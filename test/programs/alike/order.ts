@@ -126,16 +126,18 @@ export const order: Cases = {
     const channels = [sender, new BroadcastChannel('a'), closed, new BroadcastChannel('b')];
     const heard = channels.map((): unknown[] => []);
     for (const [i, channel] of channels.entries()) {
-      channel.onmessage = (event) => heard[i]?.push((event as { data: unknown }).data);
+      channel.addEventListener('message', (event) => heard[i]?.push(Reflect.get(event, 'data')));
     }
+    // oxlint-disable-next-line unicorn/require-post-message-target-origin -- it is no window
+    const post = (channel: typeof sender, data: unknown) => channel.postMessage(data);
     const sent = { list: [1] };
-    sender.postMessage(sent);
+    post(sender, sent);
     sent.list.push(2);
     closed.close();
     say(heard);
     while (heard[1]?.length === 0) await pause(5);
     say(heard, sender.name, sender.unref() === sender);
-    sayResult(say, () => closed.postMessage(1));
+    sayResult(say, () => post(closed, 1));
     sayResult(say, () => Reflect.construct(BroadcastChannel, []));
     for (const channel of channels) channel.close();
   },
@@ -150,7 +152,7 @@ export const order: Cases = {
       const known = Object.keys(module).filter((key) => sought.test(key));
       say(name, known.filter(isPlain).join());
     }
-    const Bytes = Buffer.allocUnsafeSlow as unknown as new (size: number) => Buffer;
+    const Bytes = Reflect.get(Buffer, 'allocUnsafeSlow') as unknown as new (size: number) => Buffer;
     say(new Bytes(3).length, Bytes.name, Bytes.length);
     const { createServer, Server } = process.getBuiltinModule('http');
     say(Reflect.construct(createServer, []) instanceof Server);
