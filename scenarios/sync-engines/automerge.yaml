@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../schema/scenario.schema.json
 name: automerge-repo over WebSocket
 programs:
   server: { run: ./automerge/server.js }

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../schema/scenario.schema.json
 name: Hocuspocus with its documents in files
 programs:
   server: { run: ./hocuspocus/server.js }

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../schema/scenario.schema.json
 name: RxDB with its WebSocket replication
 programs:
   server: { run: ./rxdb/server.js }

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../schema/scenario.schema.json
 name: ShareDB over a reconnecting WebSocket
 programs:
   server: { run: ./sharedb/server.js }

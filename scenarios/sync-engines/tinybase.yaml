@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../schema/scenario.schema.json
 name: TinyBase over a reconnecting WebSocket
 programs:
   server: { run: ./tinybase/server.js }

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../schema/scenario.schema.json
 name: Yjs over y-websocket
 # The server imports LevelDB, which is a native add-on.
 programs:

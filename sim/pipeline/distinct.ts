@@ -35,7 +35,7 @@ const LONG_EVENTS = 100;
 
 const isOwnRule = (id: string): boolean =>
   /^(?:always|eventually)\/|^workload\/replicas$/.test(id) || id === FINAL_CHECK;
-/** Nearly every sync library without a heartbeat has a half-open connection as its first failure. */
+/** Every sync engine without a heartbeat fails on a half-open connection, which says little. */
 const isMain = ({ invariant, key }: Violation): boolean =>
   isOwnRule(invariant) && key !== HALF_OPEN;
 const violationOf = ({ failure }: ShrunkFailure) => failure.violation;

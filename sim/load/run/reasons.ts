@@ -120,7 +120,8 @@ export const MESSAGES = {
   'order-unstated': ['the replicas had the same elements in different orders;',
     'give the workload `ordered: true` if their order matters, and otherwise `ordered: false`'],
   'connections-unbroken': [
-    'no long-lived connection of {programs} was broken, so no reconnect to a running peer was tested;',
+    'no long-lived connection of {programs} was broken,',
+    'so no reconnect to a running peer was tested;',
     'add `break` to the faults: [crash, partition, pause, clock, break]'],
   'operation-pending': ['an operation was pending for most of the {durationMs}:',
     'the run was too short to call it a hang; raise the duration'],

@@ -61,7 +61,7 @@ const realClasses: Plugin = {
   },
 };
 
-/** undici draws the masks of WebSocket frames in advance, and all programs would share that pool. */
+/** undici draws the masks of WebSocket frames in advance, in a pool that all programs share. */
 const unpooledMasks: Plugin = {
   name: 'unpooled masks',
   setup({ onLoad }) {

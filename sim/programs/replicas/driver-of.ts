@@ -1,4 +1,4 @@
-/** Finds the driver without importing it, which would load the programs' runtime into the viewer. */
+/** Finds the driver without importing it, which would put the programs' runtime in the viewer. */
 import type { World } from '../../engine/index.ts';
 import type { ReplicasDriver } from './driver.ts';
 

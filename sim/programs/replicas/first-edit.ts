@@ -58,7 +58,9 @@ export function isComplete(
     );
   }
   const what = isHeld ? 'added' : 'removed';
-  const missed = `${actor.host} has ${what} ${ELEMENT}, but read() of ${lagging?.host} has not shown that ${within}`;
+  const missed =
+    `${actor.host} has ${what} ${ELEMENT}, ` +
+    `but read() of ${lagging?.host} has not shown that ${within}`;
   throw notStarted(
     `${missed}. Check that all replicas open the same document, and sync by themselves`,
   );

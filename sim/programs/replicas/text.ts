@@ -44,14 +44,16 @@ export function symptomText(symptom: Symptom, waited: string): string {
     }
     case HALF_OPEN: {
       const effect = symptomText(symptom.effect, waited);
-      return `${host} is ${HALF_OPEN} to ${symptom.peer}, which a heartbeat would detect. So ${effect}`;
+      const stuck = `${host} is ${HALF_OPEN} to ${symptom.peer}`;
+      return `${stuck}, which a heartbeat would detect. So ${effect}`;
     }
   }
 }
 
 function divergenceText({ host, element, other, later }: Symptom & { key: 'diverged' }): string {
   if (other === null) {
-    return `${host} has ${JSON.stringify(element.slice(0, LONGEST_ELEMENT))}, which no replica added`;
+    const shown = JSON.stringify(element.slice(0, LONGEST_ELEMENT));
+    return `${host} has ${shown}, which no replica added`;
   }
   if (later === undefined) return `${host} has ${element}, and ${other} does not`;
   return `${host} has ${element} before ${later}, and ${other} has it after`;

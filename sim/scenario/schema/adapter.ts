@@ -5,7 +5,7 @@ import { programConfig } from './programs.ts';
 
 const adapterKinds = ['register', 'set', 'counter', 'log', 'list-append'] as const;
 
-/** Programs read the type of a scenario's `kind`, so it cannot gain `replicas`; see `hasReplicas`. */
+/** Programs read the type of a scenario's `kind`, so it cannot gain `replicas`. */
 const kind = z.enum([...adapterKinds, 'replicas']) as unknown as z.ZodType<
   (typeof adapterKinds)[number],
   (typeof adapterKinds)[number]

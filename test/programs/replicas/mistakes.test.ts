@@ -9,7 +9,7 @@ const READ = '    read,';
 const ADD = "edit('add', element),";
 
 slow.each([
-  ['export default async', 'export const other = async', 2, /expected a function as the default/],
+  ['export async', 'export const other = async', 2, /expected a function as the default/],
   [
     '    remove: (',
     '    delete: (',

@@ -1,4 +1,4 @@
-/** Each symptom has a wrong sync engine that shows it. The right one passes under the same faults. */
+/** Each symptom has a wrong sync engine that shows it. The right one passes in the same run. */
 import { expect } from 'vitest';
 import { slow } from '../../helpers/slow.ts';
 import { steps, useEngine } from './engine.ts';

@@ -102,7 +102,7 @@ export class Link extends Connection {
       this.readInStep = running().steps;
       return socket.deliverBytes(Buffer.from(entry, 'latin1'));
     }
-    // Node needs another read to see the end, so the promises that the last bytes settle come first.
+    // Node needs another read to see the end, so promises that the last bytes settle come first.
     if (this.readInStep === running().steps) setImmediate(() => this.deliverEnd(entry));
     else this.deliverEnd(entry);
     return true;
