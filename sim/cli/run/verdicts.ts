@@ -16,7 +16,9 @@ export function verdictTable({ prepared, run }: RunReport, session: Session, isW
   const titles = new Map(
     [...prepared.world.invariants, handlersDoNotThrow].map(({ id, title }) => [id, title]),
   );
-  const rest = isWhole ? [] : abbreviated(run.verdicts, run.world.unjudged);
+  const accepted = acceptedIn(run);
+  const others = run.verdicts.filter(({ id }) => !accepted.includes(id));
+  const rest = isWhole ? [] : abbreviated(others, run.world.unjudged);
   const described = run.verdicts.filter((verdict) => !rest.includes(verdict));
   const isShort = rest[0]?.outcome === 'unknown';
   const width = Math.max(0, ...described.map(({ id }) => id.length));
@@ -29,8 +31,10 @@ export function verdictTable({ prepared, run }: RunReport, session: Session, isW
   const lines = described.map(({ id, outcome }) => {
     const title = titles.get(id) ?? '';
     const text = title.length > room ? `${title.slice(0, room - 1)}…` : title;
+    const about = `${id.padEnd(width)}  ${paint.dim(text)}`;
+    if (accepted.includes(id)) return `  ${signs.unknown} accepted  ${about}`;
     const words = { holds: 'holds', violated: 'violated', unknown: 'untested' }[outcome];
-    return `  ${signs[outcome]} ${words.padEnd(8)}  ${id.padEnd(width)}  ${paint.dim(text)}`;
+    return `  ${signs[outcome]} ${words.padEnd(8)}  ${about}`;
   });
   const table = lines.map((line) => `${line.trimEnd()}\n`).join('');
   if (rest.length === 0) return table;
@@ -38,6 +42,12 @@ export function verdictTable({ prepared, run }: RunReport, session: Session, isW
   const more = `${rest.length} more ${isShort ? 'are untested' : 'hold'} (-v describes them)`;
   const sign = isShort ? signs.unknown : signs.holds;
   return `${table}${wrapper(session)(`  ${sign} `, `${more}: ${names}`)}`;
+}
+
+/** The invariants that a known failure has violated, after which the run went on. */
+function acceptedIn({ world: { known, config }, verdicts }: RunReport['run']): string[] {
+  const ids = known?.entries.map((index) => config.known?.[index]?.invariant) ?? [];
+  return verdicts.flatMap(({ id, outcome }) => (outcome === 'holds' && ids.includes(id) ? id : []));
 }
 
 /**
@@ -71,7 +81,10 @@ export function whyOf({ outcome, verdict, run, prepared }: RunReport): string {
   switch (outcome) {
     case 'passed':
       if (violation === null) {
-        return holding(ids('holds').length, ids('unknown').length) + warningsText(verdict);
+        const accepted = acceptedIn(run);
+        const text = holding(ids('holds').length, ids('unknown').length);
+        const known = `only known failures violate ${list(accepted)}`;
+        return (accepted.length === 0 ? text : known) + warningsText(verdict);
       }
       if (violation.isKnown) return `the run ended at a known failure${warningsText(verdict)}`;
       return `${violation.invariant} is violated, as the scenario expects`;

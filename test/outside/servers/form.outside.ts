@@ -1,6 +1,6 @@
 /** A cluster is formed by its own tool. */
 import { spawnSync } from 'node:child_process';
-import { writeFileSync } from 'node:fs';
+import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
@@ -55,3 +55,18 @@ describe.skipIf(isSkipped('forming a cluster', missing))('the commands of form',
     expect(await run(start)).toEqual([code, expect.stringMatching(text)]);
   });
 });
+
+const ofPostgres = blocks('docs/real-servers.md', 'text').find((text) => text.includes('initdb'));
+const postgres = parse(ofPostgres ?? '') as { run: string; start: object };
+const lacksPostgres = missingC ?? (existsSync(postgres.run) ? null : 'apt-get install postgresql');
+
+test.skipIf(isSkipped('a cluster of Postgres', lacksPostgres))(
+  "the manual's standby of Postgres gets the table of its primary",
+  async () => {
+    const { form } = postgres.start as { form: unknown[] };
+    const query = "until psql -h localhost -c 'select * from s'; do sleep 1; done";
+    const start = { ...postgres.start, form: [...form, { on: 'rest', run: ['sh', '-c', query] }] };
+    const [code, text] = await run({}, { programs: { db: { ...postgres, start } } });
+    expect(code, text).toBe(0);
+  },
+);

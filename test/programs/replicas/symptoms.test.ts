@@ -84,10 +84,11 @@ slow('a half-open connection hides no failure of the other replicas', async () =
   const given = {
     env: { BUG: 'no heartbeat' },
     faults: [{ at: '50ms', blackhole: 'replica-3' }, breakAt(100)],
-    known: [{ invariant: 'workload/replicas', key: 'stuck on a half-open connection' }],
+    known: [{ invariant: 'workload/replicas', key: 'stuck on a half-open connection', continue: true }],
   };
   const workload = { clients: 3, ...steps('200 1 add edit1', '900 2 add edit2') };
-  expect((await run({ ...given, workload }))[1]).toContain('the known failure');
+  const accepted = expect.stringMatching(/accepted +workload\/replicas[^]*only known failures/);
+  expect(await run({ ...given, workload })).toEqual([0, accepted]);
   const adapter = adapterWith("BUG !== 'sends once'", 'false');
   expect(await run({ ...given, workload: { ...workload, adapter } })).toEqual(
     fails('edit1 does not arrive'),
