@@ -8,7 +8,7 @@ import {
   type Violation,
   type World,
 } from '../../engine/index.ts';
-import { prepare, removing, setting } from '../../scenario/index.ts';
+import { prepare, removing, REPLICA, setting } from '../../scenario/index.ts';
 import { runInSlices } from '../../trace/index.ts';
 import { catalogue } from '../registry/index.ts';
 import { openAsWritten } from './open.ts';
@@ -45,6 +45,14 @@ interface Ending {
   /** `too-long`: the run has reached its limit of events. */
   readonly outcome: 'crashed' | 'survived' | 'too-long' | 'stopped';
   readonly world: World;
+}
+
+/** The real `node` cannot run a replica, so nothing can confirm a crash that needs no fault. */
+class UncheckedCrash extends NotSimulatedError {
+  constructor(message: string) {
+    const remedy = 'call the adapter on plain Node to see whether the crash is real';
+    super(`${message}, in every run without faults; ${remedy}`);
+  }
 }
 
 /**
@@ -101,6 +109,7 @@ async function isConfirmed(
       if (outcome !== 'crashed' || !life) return outcome !== 'stopped';
       latest = Math.max(latest, world.now);
     }
+    if (programs[program]?.run === REPLICA) throw new UncheckedCrash(message);
     if (mustStop()) return false;
     const draft = draftOf(subject);
     const { text } = draft.with([
@@ -127,7 +136,7 @@ async function isConfirmed(
     }
   } catch (error) {
     // Where the real `node` cannot run the program, the failure stands.
-    if (error instanceof NotSimulatedError) return true;
+    if (error instanceof NotSimulatedError && !(error instanceof UncheckedCrash)) return true;
     throw error;
   }
   const why = `${message}, but only in the simulated Node.js: give ${program} runtime: 'node'`;

@@ -46,6 +46,10 @@ export class ReplicasDriver implements Driver {
     this.firstSteps = firstStepsOf(test);
   }
 
+  get hasConnections(): boolean {
+    return this.replicas.some(({ hasConnected }) => hasConnected);
+  }
+
   /** Call it once the programs are ready, until it returns true. The load then begins. */
   advanceStart(world: World): boolean {
     if (this.phase === 'start') {
@@ -137,8 +141,8 @@ export class ReplicasDriver implements Driver {
   private viewOf(world: World, replica: Replica, isLate: boolean): View {
     const { host, session, elements, pending, failure } = replica;
     // An edit of the load may fail. Only the last one is tried until it succeeds.
-    const counts = elements === null || this.phase === 'last edits';
-    const blockedBy = (counts ? failure : null) ?? pending[0] ?? null;
+    const obstacle = this.phase === 'last edits' ? this.obstacleOfLastEdit(replica) : null;
+    const blockedBy = (elements === null ? failure : obstacle) ?? pending[0] ?? null;
     return {
       host,
       session,
@@ -171,9 +175,17 @@ export class ReplicasDriver implements Driver {
     ]);
   }
 
+  /** What has failed, or the last `add` if its process has ended since it began. */
+  private obstacleOfLastEdit({ host, session, failure }: Replica): Entry | null {
+    const last = this.journal.findLast(
+      (one) => one.host === host && one.call === 'add' && one.step === 'begins',
+    );
+    return failure ?? (last === undefined || last.session === session ? null : last);
+  }
+
   private retryLastEdits(world: World): void {
     for (const replica of this.replicas) {
-      if (!replica.isIdle || replica.failure === null) continue;
+      if (!replica.isIdle || this.obstacleOfLastEdit(replica) === null) continue;
       this.editAgain(world, replica, world.now + RETRY_US);
     }
   }

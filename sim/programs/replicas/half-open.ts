@@ -24,5 +24,9 @@ export function deadPeerOf(world: World, host: string): string | null {
     if (world.network.dropped.has(key)) return true;
     return hasEndedSilently(world, peer) && !streamsOf(world, peer).some((one) => one.key === key);
   };
-  return streamsOf(world, host).find(isDead)?.peer ?? null;
+  const streams = streamsOf(world, host);
+  // A replica with a newer connection to that peer has noticed the loss, or never used the old one.
+  const isReplaced = ({ peer }: OpenStream, i: number): boolean =>
+    streams.slice(i + 1).some((later) => later.peer === peer && !isDead(later));
+  return streams.find((one, i) => isDead(one) && !isReplaced(one, i))?.peer ?? null;
 }

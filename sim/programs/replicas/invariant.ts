@@ -42,14 +42,15 @@ class Convergence implements Monitor {
       phase === 'done'
         ? 'a fault has lasting effects, so the replicas could not converge'
         : 'the run ended before the replicas were compared';
-    const hasReconnected = journal.some(({ step, element }) => step === 'reconnects' && element);
+    const hasReconnected = journal.some(({ step }) => step === 'reconnects');
     const marks: TallyKey[] = [
       phase === 'done' && symptoms !== null ? 'conclusive' : `inconclusive ${why}`,
-      hasReconnected ? 'shown reconnect' : 'lacks reconnect',
       ...editsIn(journal).map(
         ({ hasReturned }): TallyKey => `operation ${hasReturned ? 'ok' : 'unknown'}`,
       ),
     ];
+    // Replicas that sync by datagrams have nothing to reconnect.
+    if (driver.hasConnections) marks.push(hasReconnected ? 'shown reconnect' : 'lacks reconnect');
     if (hasOrdersDiffer && test.config.ordered === undefined) marks.push('lacks order');
     return marks;
   }

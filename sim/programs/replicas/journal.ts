@@ -55,12 +55,12 @@ export function editsIn(journal: readonly Entry[]): Edit[] {
   return edits;
 }
 
-/** The first element that only this replica has had, if it has added that and not saved it. */
+/** The first unsaved addition of this replica, of an element that only it has had. */
 export function unsentIn(
   journal: readonly Entry[],
   host: string,
   elements: readonly string[],
-): string | undefined {
+): Edit | undefined {
   const seenByOthers = new Set(
     journal.flatMap((one) => (one.step === 'gains' && one.host !== host ? [one.element] : [])),
   );
@@ -71,5 +71,5 @@ export function unsentIn(
       saved === null &&
       !seenByOthers.has(element) &&
       elements.includes(element),
-  )?.element;
+  );
 }

@@ -52,6 +52,10 @@ export class Replica {
     return this.tasks.length === 0 && this.unfinished === 0;
   }
 
+  get hasConnected(): boolean {
+    return this.lastConnection !== null;
+  }
+
   /** The start-up would start it like a test's client. It starts with its first request. */
   takeOver(world: World): void {
     const { timers } = world.own(this.nodeIn(world));
@@ -77,10 +81,7 @@ export class Replica {
       return journal.at(-1) as Entry;
     };
     if (event.kind === EventKind.timer && event.name === 'request') this.noteRequest();
-    if (event.kind === EventKind.message && this.isReconnect(world, event)) {
-      const element = unsentIn(journal, this.host, this.held);
-      note({ step: 'reconnects', ...(element !== undefined && { element }) });
-    }
+    if (event.kind === EventKind.message) this.noteConnection(world, event, journal, note);
     for (const line of state?.replies?.splice(0) ?? []) {
       this.take(JSON.parse(line) as ReplicaReport, note);
     }
@@ -179,20 +180,30 @@ export class Replica {
     if (this.failure?.call === 'read') this.failure = null;
   }
 
-  /** Whether a new connection works, and a fault or a `close` has come since the last one. */
-  private isReconnect(world: World, { payload }: PendingEvent): boolean {
+  /** Notes a new connection that works, if it follows a fault or a `close` with an unsent edit. */
+  private noteConnection(
+    world: World,
+    { payload }: PendingEvent,
+    journal: readonly Entry[],
+    note: (news: News) => Entry,
+  ): void {
     const { stream } = payload as AnyMessage;
-    if (stream === undefined || stream.reset || this.connections.includes(stream.key)) return false;
+    if (stream === undefined || stream.reset || this.connections.includes(stream.key)) return;
     const last = this.lastConnection;
     this.connections = [...this.connections, stream.key];
     this.lastConnection = { at: world.now, session: this.session };
-    return last !== null && (last.session !== this.session || world.lastFaultAt > last.at);
+    if (last === null || (last.session === this.session && world.lastFaultAt <= last.at)) return;
+    // An edit of a new session only waits for its first connection.
+    const edit = unsentIn(journal, this.host, this.held);
+    if (edit === undefined || edit.begins.session > last.session) return;
+    note({ step: 'reconnects', element: edit.element });
   }
 
   /** An error with its place in the adapter. Throws if it is a bug of the adapter. */
   private errorText(call: ReplicaCall, text: string, stack: string): string {
     const { source } = this.test;
-    if (source.hasBug(stack)) throw this.mistakeIn(call, text, stack);
+    // A library may clear its data while it loads a document.
+    if (call !== 'read' && source.hasBug(stack)) throw this.mistakeIn(call, text, stack);
     return `${firstLineOf(text)} (${this.placeOf(call, stack)})`;
   }
 

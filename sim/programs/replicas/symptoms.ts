@@ -76,12 +76,12 @@ export function symptomsOf(
   return found.toSorted((a, b) => ORDER.indexOf(a.key) - ORDER.indexOf(b.key));
 }
 
-function blockage({ host, session, elements, blockedBy: call }: View, edits: Edit[]): Symptom[] {
+function blockage({ host, elements, blockedBy: call }: View, edits: Edit[]): Symptom[] {
   if (elements === null) return [{ key: 'never opens', host, call }];
   if (call === null) return [];
   const edit = edits.findLast(
     ({ begins }) =>
-      begins.host === host && begins.session === session && begins.event <= call.event,
+      begins.host === host && begins.session === call.session && begins.event <= call.event,
   );
   return [{ key: 'never saves', host, call, edit }];
 }

@@ -1,5 +1,5 @@
 /** All that stays the same in the runs of one test of replicas. */
-import { databaseOf, hostNames, REPLICA } from '../../scenario/index.ts';
+import { databaseOf, hostNames, NEWCOMER, REPLICA } from '../../scenario/index.ts';
 import type { AdapterWorkload, ProgramsConfig } from '../../scenario/index.ts';
 import type { AdapterSource } from '../cluster/index.ts';
 import type { ReplicaSettings } from '../node/index.ts';
@@ -29,7 +29,7 @@ export function settingsOf({ config, replicas, servers }: Test, id: string): Rep
   const host = servers.length > 0 ? servers[index % servers.length] : replicas.at(index - 1);
   return {
     host: host as string,
-    hosts: servers.length > 0 ? servers : replicas,
+    hosts: servers.length > 0 ? servers : [...replicas, NEWCOMER],
     needed: config.remove === false ? ['add', 'read'] : ['add', 'remove', 'read'],
     closeTimeoutMs: config.timeout / 1000,
   };

@@ -70,8 +70,7 @@ export function entryText({ host, step, call, element, error }: Entry): string |
   if (step === 'gains') return `${host} has ${element}`;
   if (step === 'repeats') return `${host} has ${element} a second time`;
   if (step === 'loses') return `${host} no longer has ${element}`;
-  if (step === 'reconnects')
-    return element ? `${host} is online again, with ${element} unsaved` : null;
+  if (step === 'reconnects') return `${host} is online again, with ${element} unsaved`;
   if (step === 'throws') return `${host} gets an error from ${call}(${element ?? ''}): ${error}`;
   if (step === 'returns') {
     if (call === 'saved') return `${host} returns from saved()`;

@@ -6,7 +6,7 @@ import { cli } from '../../cli/harness.ts';
 import { slow } from '../../helpers/slow.ts';
 import { optionsOf, steps, useEngine } from './engine.ts';
 
-const { run, search } = useEngine();
+const { adapterWith, run, search } = useEngine();
 
 const FIRST_ONLY = ['--max-failures', '1'];
 const faultsIn = (report: string) => /Bounds .*faults: (.*)/.exec(report)?.[1];
@@ -76,6 +76,12 @@ slow('a search without a reconnect has a gap, unless it is not strict', async ()
   expect(await search(given, 4)).toEqual([3, gap]);
   expect(await search({ ...given, strict: false }, 4)).toEqual([0, gap]);
   expect((await run({ workload: given.workload }))[0]).toBe(0);
+});
+
+slow('a replica that crashes in every run without faults is not blamed', async () => {
+  const crash = "(element === 'last1' && setTimeout(() => JSON.parse('')), edit('add', element)),";
+  const workload = { adapter: adapterWith("edit('add', element),", crash), ...steps() };
+  expect(await search({ workload }, 1)).toEqual([3, expect.stringContaining('on plain Node')]);
 });
 
 slow('simulate lists a half-open connection after any other failure', async () => {

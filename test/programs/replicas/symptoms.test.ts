@@ -84,7 +84,9 @@ slow('a half-open connection hides no failure of the other replicas', async () =
   const given = {
     env: { BUG: 'no heartbeat' },
     faults: [{ at: '50ms', blackhole: 'replica-3' }, breakAt(100)],
-    known: [{ invariant: 'workload/replicas', key: 'stuck on a half-open connection', continue: true }],
+    known: [
+      { invariant: 'workload/replicas', key: 'stuck on a half-open connection', continue: true },
+    ],
   };
   const workload = { clients: 3, ...steps('200 1 add edit1', '900 2 add edit2') };
   const accepted = expect.stringMatching(/accepted +workload\/replicas[^]*only known failures/);
@@ -109,6 +111,28 @@ slow('a replica must accept an edit after the faults, but may refuse the first t
     1,
     expect.stringMatching(/never saves last\d+: add\(\) still throws Error: busy/),
   ]);
+});
+
+slow('a replica whose process ends in every edit, or whose read hangs, fails', async () => {
+  const exiting = "(element === 'edit0' ? edit('add', element) : process.exit(0)),";
+  const exits = await run({ workload: { adapter: adapterWith("edit('add', element),", exiting) } });
+  expect(exits).toEqual([1, expect.stringMatching(/never (?:saves last|opens)/)]);
+  const hang = `function read() {
+    if (own.some((one) => one.element === 'edit1')) return new Promise(() => {});`;
+  const workload = { adapter: adapterWith('function read() {', hang), ...steps('100 1 add edit1') };
+  expect(await run({ workload })).toEqual(fails('replica-1 never opens: read() still throws'));
+});
+
+slow('a document may be unreadable while it loads', async () => {
+  const adapter = adapterWith('    dial(false);', '    dial(false); resolve();');
+  expect(await run({ workload: { adapter, ...steps('100 1 add edit1') } })).toEqual(passed);
+});
+
+slow('an unused dead connection does not excuse a replica that has reconnected', async () => {
+  const spare = "const own = []; connect(7000, host).on('error', () => {});";
+  const given = { env: { BUG: 'sends once' }, faults: [{ at: '50ms', blackhole: 'replica-1' }] };
+  const workload = { adapter: adapterWith('const own = [];', spare), ...steps('100 1 add edit1') };
+  expect(await run({ ...given, workload })).toEqual(fails('edit1 does not arrive'));
 });
 
 slow('nothing is demanded while a fault lasts', async () => {
@@ -141,13 +165,11 @@ slow('replicas need no server, no close and no remove', async () => {
     export default (_, hosts) => {
       const elements = new Set();
       const socket = createSocket('udp4').bind(7000);
-      const peers = new Set(hosts);
-      socket.on('message', (text, { address }) => {
-        peers.add(address);
+      socket.on('message', (text) => {
         for (const one of JSON.parse(text)) elements.add(one);
       });
       const gossip = (peer) => socket.send(JSON.stringify([...elements]), 7000, peer);
-      setInterval(() => peers.forEach(gossip), 500);
+      setInterval(() => hosts.forEach(gossip), 500);
       return { add: ({ element }) => elements.add(element), read: () => elements };
     };`);
   const requests = steps('100 1 add edit1', '900 1 close', '1000 1 open');

@@ -37,6 +37,9 @@ export interface ReplicaSettings {
 /** An edit that has waited this long is left out, as a user types nothing into a closed editor. */
 const OVERDUE_MS = 1000;
 
+/** A read that takes longer counts as failed, or it would hide all later changes. */
+const READ_LIMIT_MS = 20_000;
+
 const report = (what: ReplicaReport): void => sendReply(JSON.stringify(what));
 
 /** The time from an `open` to its `close`. */
@@ -75,12 +78,12 @@ class Runner {
   }
 
   private async perform({ type, element = '' }: ReplicaRequest, dueMs: number): Promise<void> {
-    if (type === 'saved' || type === 'close') await this.saving;
+    if (type === 'close') await this.saving;
     const { session } = this;
     if (session === null) {
       if (type === 'open') await this.open();
     } else if (type === 'saved') {
-      this.saving = this.save(session);
+      this.saving = this.saving.then(() => this.save(session));
       return;
     } else if (type === 'close') {
       await this.close(session);
@@ -134,7 +137,7 @@ class Runner {
   ): Promise<{ elements: readonly string[]; hasChanged: boolean }> {
     let result: ReplicaReport;
     try {
-      result = { step: 'reads', elements: elementsIn(await invoke(session, 'read')) };
+      result = { step: 'reads', elements: elementsIn(await inTime(invoke(session, 'read'))) };
     } catch (error) {
       result = failureOf('read', error);
     }
@@ -154,6 +157,14 @@ async function invoke({ replica }: Session, name: ReplicaCall, ...given: Fields[
   // An error that the adapter has caught and returned confirms nothing.
   if (result instanceof Error) throw result;
   return result;
+}
+
+function inTime(reading: Promise<unknown>): Promise<unknown> {
+  return new Promise((resolve, reject) => {
+    const giveUp = (): void => reject(new Error(`no result in ${READ_LIMIT_MS / 1000} s`));
+    const limit = running().timers.set(giveUp, READ_LIMIT_MS);
+    void reading.then(resolve, reject).finally(() => limit.close());
+  });
 }
 
 /** False if it has thrown. */
