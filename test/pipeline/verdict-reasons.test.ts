@@ -151,6 +151,8 @@ const warnings: Group[] = [
     [{ 'malformed a': 1 }, { 'malformed-reply': { reply: 'a' } }],
     [{ 'lacks traps stripped a': 1 }, { 'no-traps': { file: 'a', why: 'stripped' } }],
     [{ 'lacks traps self-modifying a': 1 }, { 'no-traps': { file: 'a', why: 'self-modifying' } }],
+    [{ 'lacks saved': 2 }, { 'no-saved': {} }],
+    [{ 'lacks saved': 1 }, {}],
     [{ 'lacks order': 1 }, { 'order-unstated': {} }],
     [{ searched: 2, 'lacks reconnect': 2 }, { 'no-reconnect': { runs: 2 } }],
     [{ searched: 2, 'lacks reconnect': 1, 'shown reconnect': 1 }, {}],

@@ -117,6 +117,8 @@ export const MESSAGES = {
     'allow more runs or more time, or remove a kind that cannot affect this system'],
   'no-reconnect': ['no replica reconnected with unsaved edits in {runs} runs;',
     'allow more runs, and the fault `break` for the replicas'],
+  'no-saved': ['the adapter has no saved(), so an edit whose replica has left may vanish;',
+    'add it if the library can say that edits are safe'],
   'order-unstated': ['the replicas had the same elements in different orders;',
     'give the workload `ordered: true` if their order matters, and otherwise `ordered: false`'],
   'connections-unbroken': [

@@ -5,7 +5,7 @@
  * program that still behaves differently is rejected.
  */
 import { during } from '../../support/io/index.ts';
-import { NotSimulatedError, type World, type WorldView } from '../../engine/index.ts';
+import { ModuleError, NotSimulatedError, type World, type WorldView } from '../../engine/index.ts';
 import { drawMachine, loadScenario, nodeKindOf, prepare, PROGRAMS } from '../../scenario/index.ts';
 import { runInSlices } from '../../trace/index.ts';
 import { draftOf, withFields, type Opened, type Subject } from './subject.ts';
@@ -74,14 +74,22 @@ export async function openRepeatable(
     const difference = ({ nodes, course }: Beginning) =>
       runtime.differenceIn(nodes) ??
       (course === truth.course ? null : 'sharing it changes the run');
-    const first = difference(shared.length === 0 ? truth : beginning(open));
+    const whenShared = (subject: Subject): string | null => {
+      try {
+        return difference(beginning(subject));
+      } catch (error) {
+        if (!(error instanceof NotSimulatedError || error instanceof ModuleError)) throw error;
+        return 'sharing it ends the run with an error';
+      }
+    };
+    const first = shared.length === 0 ? difference(truth) : whenShared(open);
     if (first === null) return await conclude([], []);
     const own = shared.length === 0 ? first : difference(truth);
     if (own !== null) return refusal(open, own);
 
     const stateful = await smallest(
       shared,
-      async (names) => difference(beginning(await openWith(names))) === null,
+      async (names) => whenShared(await openWith(names)) === null,
     );
     const why = `loaded separately for each node, because it keeps state between ticks (${first})`;
     const remarks = stateful.length === 0 ? [] : [`${stateful.join(', ')}: ${why}`];

@@ -16,6 +16,7 @@ const REMARKS: ReadonlySet<Reason['code']> = new Set([
   'known-failure',
   'known-not-seen',
   'known-too-wide',
+  'no-saved',
   'no-traps',
   'outages-unused',
   'problem-type-unused',
@@ -50,11 +51,13 @@ export function warningsOf(scenario: Scenario, tally: Readonly<Tally>): Reason[]
   const [reply] = Object.keys(countsOf(tally, 'malformed'));
   const programs = Object.keys(countsOf(tally, 'early'));
   const unread = Object.keys(countsOf(tally, 'lacks report'));
+  const runsWithoutSaved = tally['lacks saved'] ?? 0;
   const isEarly = programs.length > 0 && Object.keys(faultsIn(tally)).length > 0;
   return [
     ...unusedSettings(scenario, tally),
     ...boundsWarnings(scenario, tally),
     ...connectionWarnings(scenario, tally),
+    ...(runsWithoutSaved > 0 && runsWithoutSaved === tally.runs ? [reason('no-saved', {})] : []),
     ...('lacks order' in tally ? [reason('order-unstated', {})] : []),
     ...(isEarly ? [reason('exited-before-faults', { programs })] : []),
     ...(isFaultless(tally) ? [] : unusedFaultKinds(scenario, tally)),

@@ -62,6 +62,8 @@ export interface Cluster {
   readonly finally?: Finally | undefined;
   /** Whether faults wait until the programs are ready. */
   readonly hasPhases?: boolean;
+  /** False: each process of the user's programs evaluates its packages itself. */
+  readonly sharesPackages?: boolean;
   /** Builds the nodes from one spec for each program, in place of `count`. */
   readonly arrange?: (specs: readonly NodeSpec<CompiledProgram>[]) => NodeSpec<CompiledProgram>[];
 }
@@ -200,7 +202,7 @@ export async function programsEntry(
       const given = { program, config, file: version, name, steps: own, mounts: mounted };
       if (config.run === CLIENT) versions.push(asClient(await compileProgram(version)));
       else if (isFilePath(config.run) || isCommand(config.run))
-        versions.push(await ownExecutable(given));
+        versions.push(await ownExecutable({ ...given, sharesPackages: cluster.sharesPackages }));
       else versions.push(await compileStandIn(version));
     }
     const restartMs = restartOf(config);

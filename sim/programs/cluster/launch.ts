@@ -17,7 +17,7 @@ export interface HostLaunch {
 
 export function launchesOf(
   world: World,
-  { programs = {}, maelstrom }: Partial<Scenario>,
+  { programs = {}, maelstrom, adapter_workload: workload }: Partial<Scenario>,
 ): HostLaunch[] {
   // Maelstrom starts its services itself.
   if (maelstrom !== undefined) {
@@ -37,7 +37,9 @@ export function launchesOf(
     const drawn = settingsOf(life, world.config.seed);
     if (server === undefined) {
       // Its spec also has what Schism passes to its own stand-ins and clients.
-      const command = [...(config?.run ?? program).split(' '), ...(config?.args ?? [])];
+      const isAdapter = placeOf(life).spec.role?.ready === 'client' && workload !== undefined;
+      const run = isAdapter ? workload.adapter : (config?.run ?? program);
+      const command = [...run.split(' '), ...(config?.args ?? [])];
       return {
         host: id,
         version: undefined,

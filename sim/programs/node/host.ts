@@ -53,6 +53,7 @@ export async function compileProgram(
   path: string,
   settings: Partial<Pick<StartOptions, 'env' | 'args'>> = {},
   command?: Command,
+  sharesPackages = true,
 ): Promise<CompiledProgram> {
   const host = await during('preparing the simulated Node.js', getRealm);
   const code = await during(`compiling ${basename(path)}`, () => codeOf(path, host, command));
@@ -72,7 +73,7 @@ export async function compileProgram(
   shared.keeper = host.createKeeper({ ...common, ...settings });
   if ([...code.imported].some(({ isOurs }) => !isOurs)) expectBlocking();
   const loaded = during(`loading the packages of ${basename(path)}`, () =>
-    share(host, code, shared),
+    share(host, code, shared, sharesPackages ? alonePackages() : [EVERY_PACKAGE]),
   );
   for (const name of loaded) shared.packages.add(name);
   noteShared(shared.packages);
@@ -82,11 +83,14 @@ export async function compileProgram(
 }
 
 /** The last process of a command, with those before it. */
-export async function compileCommand(steps: readonly Step[]): Promise<CompiledProgram> {
+export async function compileCommand(
+  steps: readonly Step[],
+  sharesPackages = true,
+): Promise<CompiledProgram> {
   const all = [];
   for (const { file, env, args, onFailure, flags: _, ...command } of steps) {
     const given = { env, args };
-    all.push({ ...(await compileProgram(file, given, command)), given, onFailure });
+    all.push({ ...(await compileProgram(file, given, command, sharesPackages)), given, onFailure });
   }
   const isClient = all.some((one) => one.isClient);
   const obstacles = all.flatMap((one) => one.obstacles);
@@ -94,9 +98,9 @@ export async function compileCommand(steps: readonly Step[]): Promise<CompiledPr
 }
 
 /** Loads a program's imports, and returns the packages that can be shared, dependents first. */
-function share(host: Realm, code: Code, shared: Shared): string[] {
+function share(host: Realm, code: Code, shared: Shared, unshareable: Iterable<string>): string[] {
   const keeper = shared.keeper as Instance;
-  const alone = new Set([...STATEFUL, ...alonePackages()]);
+  const alone = new Set([...STATEFUL, ...unshareable]);
   const loaded = new Set<string>();
   const footprint = footprintOf(keeper);
   shared.watch = ({ package: name }, evaluate) => {

@@ -29,7 +29,8 @@ export async function replicasEntry(
   const run = config.adapter;
   const adapters = { [REPLICA]: { ...replica, run }, [NEWCOMER]: { ...newcomer, run } };
   const entry = await programsEntry(
-    { ...cluster, programs: { ...programs, ...adapters } },
+    // Sync engines keep stores and outboxes in their modules, and touch some only after a fault.
+    { ...cluster, programs: { ...programs, ...adapters }, sharesPackages: false },
     load,
     (spec) => (Object.hasOwn(adapters, spec.program) ? asReplica(spec, test) : spec),
   );
@@ -61,5 +62,13 @@ export async function replicasEntry(
 
 function asReplica(spec: NodeSpec, test: Test): NodeSpec {
   const settings = settingsOf(test, spec.id);
-  return asAdapter(spec, test.source, (inside, main) => inside.runReplica(main, settings));
+  const node = asAdapter(spec, test.source, (inside, main) => inside.runReplica(main, settings));
+  return {
+    ...node,
+    pipe(state, text, effects) {
+      node.pipe?.(state, text, effects);
+      // The first edit quotes it if it fails. A reply has the mark, and begins with a line break.
+      if (!text.startsWith('\n')) state.lastLine = text.trim();
+    },
+  };
 }

@@ -12,6 +12,7 @@ import type { Test } from './test.ts';
 export const FIRST_EDIT_US = 60_000_000;
 const ELEMENT = 'edit0';
 const SHOWN_ELEMENTS = 3;
+const LONGEST_LINE = 300;
 
 export interface FirstStep {
   /** The index of the replica. */
@@ -46,23 +47,29 @@ export function isComplete(
   const lagging = opened.find(({ elements }) => elements?.includes(ELEMENT) !== isHeld);
   if (actor.isIdle && lagging === undefined) return true;
   if (!isLate) return false;
+  const suspect =
+    opened.find(({ elements }) => elements === null) ?? (actor.isIdle ? lagging : actor);
+  const { host, lastPrinted, hasConnected } = suspect ?? actor;
+  const clues = [
+    whyLate(suspect ?? actor, actor, isHeld),
+    ...(hasConnected ? [] : [`${host} has not connected to any program: check its address`]),
+    ...(lastPrinted === '' ? [] : [`${host} last printed: ${lastPrinted.slice(0, LONGEST_LINE)}`]),
+  ];
+  throw notStarted(clues.join('\n'));
+}
+
+function whyLate(replica: Replica, actor: Replica, isHeld: boolean): string {
+  const { host, failure, pending, elements, isIdle } = replica;
   const within = `in ${formatDuration(FIRST_EDIT_US)}`;
-  const unread = opened.find(({ elements }) => elements === null);
-  const { failure, pending, host } = unread ?? actor;
-  if (failure !== null) throw notStarted(`${failure.call}() of ${host} throws ${failure.error}`);
-  if (unread !== undefined || pending.length > 0) {
+  if (failure !== null) return `${failure.call}() of ${host} throws ${failure.error}`;
+  if (elements === null || !isIdle) {
     const call = pending[0]?.call ?? 'read';
-    const remedy = 'Check the address, and the event for which it waits';
-    throw notStarted(
-      `${call}() of ${host} has not returned ${within} (${actor.placeOf(call)}). ${remedy}`,
-    );
+    return `${call}() of ${host} has not returned ${within} (${replica.placeOf(call)})`;
   }
-  const what = isHeld ? 'added' : 'removed';
-  const missed =
-    `${actor.host} has ${what} ${ELEMENT}, ` +
-    `but read() of ${lagging?.host} has not shown that ${within}`;
-  throw notStarted(
-    `${missed}. Check that all replicas open the same document, and sync by themselves`,
+  return (
+    `${actor.host} has ${isHeld ? 'added' : 'removed'} ${ELEMENT}, ` +
+    `but read() of ${host} has not shown that ${within}. ` +
+    'All replicas must open the same document, and sync by themselves'
   );
 }
 

@@ -49,6 +49,7 @@ class Convergence implements Monitor {
         ({ hasReturned }): TallyKey => `operation ${hasReturned ? 'ok' : 'unknown'}`,
       ),
     ];
+    if (!journal.some(({ call }) => call === 'saved')) marks.push('lacks saved');
     // Replicas that sync by datagrams have nothing to reconnect.
     if (driver.hasConnections) marks.push(hasReconnected ? 'shown reconnect' : 'lacks reconnect');
     if (hasOrdersDiffer && test.config.ordered === undefined) marks.push('lacks order');

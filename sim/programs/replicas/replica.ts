@@ -29,6 +29,7 @@ export class Replica {
   pending: readonly Entry[] = [];
   /** The last call that has thrown, unless that function or `add` has succeeded since. */
   failure: Entry | null = null;
+  lastPrinted = '';
   private readonly test: Test;
   private tasks: readonly Task[] = [];
   /** The requests that its process has received and not completed. */
@@ -40,6 +41,8 @@ export class Replica {
   private hasProcess = false;
   /** What it held last, even if a `read` has thrown since. */
   private held: readonly string[] = [];
+  /** Returns of `saved` that a synchronous sync holds up, although the program has gone on. */
+  private earlySaves: readonly Entry[] = [];
   private connections: readonly string[] = [];
   private lastConnection: { readonly at: number; readonly session: number } | null = null;
 
@@ -71,7 +74,7 @@ export class Replica {
     this.armNext(world);
   }
 
-  /** Call it after each event on its machine, and after each fault. It appends to the journal. */
+  /** Call it after each event on its machine, and after each fault. It updates the journal. */
   follow(world: World, event: PendingEvent, journal: Entry[]): void {
     const node = world.own(this.nodeIn(world));
     const state = node.state as AdapterState | null;
@@ -90,7 +93,12 @@ export class Replica {
     if (this.test.source.hasBug(stack)) throw this.mistakeIn('open', stack, stack);
     const isNewMachine = node.incarnation !== this.incarnation;
     this.incarnation = node.incarnation;
-    if (state === null || isNewMachine) this.isArmed = false;
+    if (state === null || isNewMachine) {
+      this.isArmed = false;
+      for (const entry of this.earlySaves) journal.splice(journal.indexOf(entry), 1);
+    }
+    if (!state?.blocked.length) this.earlySaves = [];
+    this.lastPrinted = state?.said.at(-1) ?? state?.lastLine ?? this.lastPrinted;
     if (this.hasProcess && (state === null || isNewMachine || ended !== null)) {
       this.loseProcess(world, ended !== null && ended.isDone !== true);
     }
@@ -160,6 +168,7 @@ export class Replica {
       this.pending = [...this.pending, entry];
       return;
     }
+    if (step === 'returns' && call === 'saved') this.earlySaves = [...this.earlySaves, entry];
     this.pending = this.pending.filter((one) => one.call !== call);
     if (step === 'throws' && call !== 'close') this.failure = entry;
     else if (call === 'add' || call === this.failure?.call) this.failure = null;

@@ -15,6 +15,8 @@ const SCORE = {
   /** A replica opens, saves, closes or reconnects. */
   session: 220,
   carrier: 200,
+  /** A file is written, or storage is slow. */
+  storage: 190,
   otherEdit: 100,
 } as const;
 /** What a line loses for each line of its kind that is nearer to the edit. */
@@ -42,10 +44,10 @@ export class EditLines {
       if (isImplied(entry, journal[i - 1], journal[i + 1])) continue;
       const text = entryText(entry);
       if (text === null || (isChange(entry) && entry.element !== this.named?.element)) continue;
-      this.entries.set(
-        timeline.addOperation(entry.event, nodeIds.indexOf(entry.host), text),
-        entry,
-      );
+      const line = timeline.addOperation(entry.event, nodeIds.indexOf(entry.host), text);
+      // The order of these lines matters, so none stands for later ones.
+      line.isFollowed = true;
+      this.entries.set(line, entry);
     }
   }
 
@@ -70,6 +72,10 @@ export class EditLines {
       SCORE.session,
     );
     rateNearest(own.filter(isEdit), SCORE.otherEdit);
+    rateNearest(
+      lines.filter(({ kind }) => kind === 'disk'),
+      SCORE.storage,
+    );
     rateNearest(
       lines.filter(({ said }) => element !== null && wordsIn(said ?? '').includes(element)),
       SCORE.carrier,

@@ -84,6 +84,7 @@ export class ProgramStory extends Teller implements RunObserver {
   private readonly failedCalls: FaultAction[] = [];
   private printed: { node: number; text: string; brief: unknown }[] = [];
   private readonly soughtFiles: { node: number; path: string }[] = [];
+  private readonly slowCalls: { node: number; text: string }[] = [];
   private statements: { node: number; log: LogEvent }[] = [];
   private sends: SendRecord[] = [];
   private isStarting = false;
@@ -130,6 +131,8 @@ export class ProgramStory extends Teller implements RunObserver {
     const { event, context } = log;
     if (/^sql(?:_wait|_result)?$/.test(event)) this.statements.push({ node, log });
     if (context?.['failed']) this.failedCalls.push(context['failed'] as FaultAction);
+    if (context?.['behaviour'] === 'slow_storage')
+      this.slowCalls.push({ node, text: context['text'] as string });
     const path = context?.['soughtFile'];
     if (typeof path === 'string') this.soughtFiles.push({ node, path });
     const text = context?.['text'];
@@ -273,6 +276,9 @@ export class ProgramStory extends Teller implements RunObserver {
     for (const node of replaced) this.traffic.lose(node);
     for (const node of nodes) this.recordChanges(node, before[node] ?? DOWN);
     for (const { node, path } of this.soughtFiles.splice(0)) this.losses[node]?.at(-1)?.seek(path);
+    for (const { node, text } of this.slowCalls.splice(0)) {
+      this.timeline.add('disk', [node], `${this.timeline.name(node)} waits: ${text}`);
+    }
     for (const send of this.sends.splice(0)) {
       if (this.messages.send(send)) continue;
       this.traffic.send(send, stopped.includes(send.from), this.fault?.kind === 'break');

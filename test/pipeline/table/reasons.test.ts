@@ -118,7 +118,7 @@ const exempt = {
   'it is a warning: test/outside/languages/threads.outside.ts': 'no-traps',
   'it is a warning: test/outside/languages/refused.outside.ts': 'calls-refused',
   'it is a warning: test/simulate/outages.test.ts': 'exited-before-faults',
-  'it is in test/programs/replicas': 'no-reconnect order-unstated connections-unbroken',
+  'it is in test/programs/replicas': 'no-reconnect no-saved order-unstated connections-unbroken',
   'it is in test/spec/outages.test.ts':
     'region-not-tolerated outages-unused unavailable-by-design unavailable-in-outage',
   'it is in test/spec/files.test.ts':

@@ -67,7 +67,7 @@ slow.each(['file', 'redis'])('slow storage shows a race with the store: %s', asy
 slow('the default search draws slow storage', async () => {
   const given = { env: { STORE: 'file', BUG: 'unloads early' } };
   const [, report] = await search(given, 72, ...FIRST_ONLY);
-  expect(report).toMatch(/Needs slow_storage: server: /);
+  expect(report).toMatch(/server waits: .* takes \d+ ms[^]*Needs slow_storage: server: /);
 });
 
 slow('a search without a reconnect has a gap, unless it is not strict', async () => {

@@ -135,6 +135,27 @@ slow('an unused dead connection does not excuse a replica that has reconnected',
   expect(await run({ ...given, workload })).toEqual(fails('edit1 does not arrive'));
 });
 
+slow('saved does not count before a synchronous sync has reached the disk', async () => {
+  const sync = `saved() {
+    const fs = process.getBuiltinModule('fs');
+    fs.writeFileSync('/outbox', JSON.stringify(pending), { flush: true });
+  }, unused: () => true ||`;
+  const workload = {
+    adapter: adapterWith('saved: () => pending.length === 0 ||', sync),
+    ...steps('200 1 add edit1', '200 1 saved'),
+  };
+  const crashingAt = (at: string) => [breakAt(100), { at, crash: 'replica-1', for: '100ms' }];
+  const given = { workload, disk: { sync_ms: 50 } };
+  expect(await run({ ...given, faults: crashingAt('220ms') })).toEqual(passed);
+  // This adapter never reads its outbox.
+  expect(await run({ ...given, faults: crashingAt('280ms') })).toEqual(fails('edit1 is lost'));
+});
+
+slow('an adapter without saved passes with a warning', async () => {
+  const workload = { adapter: adapterWith('saved: ', 'save: '), ...steps() };
+  expect(await run({ workload })).toEqual([0, expect.stringContaining('has no saved()')]);
+});
+
 slow('nothing is demanded while a fault lasts', async () => {
   const faults = [{ at: '100ms', isolate: 'replica-1' }];
   expect(await run({ faults })).toEqual([

@@ -142,7 +142,7 @@ export class Inbox {
     const occasion = harsh.occasion('slow_storage');
     if (occasion === null) return;
     const ms = 1 + occasion.draw(SLOW_REQUEST_MS);
-    occasion.report(`a request of ${this.reader.peer} took ${ms} ms`);
+    occasion.report(`a request of ${this.reader.peer} takes ${ms} ms`);
     this.isBetweenChunks = true;
     this.gap = this.reader.later(ms, 'deliverRest');
   }

@@ -38,7 +38,7 @@ export function drawFileDelay(what: string): Delay | null {
   const occasion = mayBeSlow ? harsh.occasion('slow_storage') : null;
   if (occasion === null) return drawDelay(what);
   const ms = 1 + occasion.draw(SLOW_CALL_MS);
-  occasion.report(`${what} took ${ms} ms`);
+  occasion.report(`${what} takes ${ms} ms`);
   return { isEarly: occasion.draw(2) === 0, wait: (done) => waitForWork(ms, done) };
 }
 

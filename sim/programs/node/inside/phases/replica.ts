@@ -156,6 +156,9 @@ async function invoke({ replica }: Session, name: ReplicaCall, ...given: Fields[
   const result = await (replica[name] as Method)(...given);
   // An error that the adapter has caught and returned confirms nothing.
   if (result instanceof Error) throw result;
+  if (name === 'saved' && result === false) {
+    throw new Mistake('it returned false; return a promise that resolves when the edits are safe');
+  }
   return result;
 }
 
