@@ -13,13 +13,16 @@ const hasRedis = spawnSync('redis-server', ['--version']).status === 0;
 const missing = missingC ?? (hasRedis ? null : 'apt-get install redis-server');
 const example = blocks('docs/real-servers.md', 'text').find((text) => text.includes('form:'));
 const documented = parse(example ?? '') as { start: object };
-const trace = join(folder, 'run.msgpack');
+// A command that is refused deletes its unfinished trace only when the process exits.
+let runs = 0;
+const trace = (): string => join(folder, `run-${runs}.msgpack`);
 
 async function run(start: object, rest: object = {}): Promise<[number, string]> {
+  runs += 1;
   const file = join(folder, 'cluster.yaml');
   const db = { ...documented, start: { ...documented.start, ...start } };
   writeFileSync(file, JSON.stringify({ programs: { db }, duration: '1s', ...rest }));
-  const { code, out, err } = await cli([file, '--seed', '1', '--no-html', '-o', trace]);
+  const { code, out, err } = await cli([file, '--seed', '1', '--no-html', '-o', trace()]);
   return [code, out + err];
 }
 
@@ -28,7 +31,7 @@ describe.skipIf(isSkipped('forming a cluster', missing))('the commands of form',
     const faults = [{ at: '100ms', kill: 'db-1', for: '100ms' }];
     const result = await run({ warm_up: '10s' }, { faults });
     expect(result).toEqual([0, expect.stringMatching(/\b1\d{4} ms +All programs are ready/)]);
-    expect((await cli(['replay', trace])).out).toContain('the same run');
+    expect((await cli(['replay', trace()])).out).toContain('the same run');
   });
 
   test('run in order, on the hosts that they name', async () => {
