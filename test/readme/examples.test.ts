@@ -13,13 +13,15 @@ import { slow } from '../helpers/slow.ts';
 const scratch = temporaryFolder();
 
 test('the history of the guide has a stale read', async () => {
-  const [, text = ''] =
-    /```clojure\n([^]*?)```/.exec(readFileSync('docs/histories.md', 'utf8')) ?? [];
+  const page = readFileSync('docs/histories.md', 'utf8');
+  const [, text = ''] = /```clojure\n([^]*?)```/.exec(page) ?? [];
   const file = join(scratch, 'stale.edn');
   writeFileSync(file, text);
   const { code, out } = await cli(['check', file]);
   expect(out).toContain("write 2 completed before process 1's read → 1");
+  expect(out).toContain(/```text\n([^]*?)```/.exec(page)?.[1] ?? 'the lines of the guide');
   expect(code).toBe(1);
+  expect((await cli(['check', file, '--consistency', 'sequential'])).code).toBe(0);
 });
 
 slow('a failed property prints its story, its files and how to repeat it', () => {

@@ -1,4 +1,4 @@
-/** What a user writes to make a node of a class; see docs/your-class.md. Types only. */
+/** What a user writes to make a node of a class; see docs/class-reference.md. Types only. */
 // oxlint-disable typescript/no-explicit-any -- the user's library has the types of these values
 import type { Command, RequestId, Signature } from '../../engine/index.ts';
 
