@@ -60,6 +60,19 @@ describe.skipIf(chromiumPath === null)('the page', () => {
     expect(complaints).toEqual([]);
   });
 
+  test('keeps long names of lanes apart', async () => {
+    const file = join(folder, 'many.yaml');
+    writeFileSync(join(folder, 'idle.mjs'), 'setInterval(() => {}, 100);');
+    writeFileSync(file, 'programs: { customer: { run: ./idle.mjs, count: 9 } }\nduration: 1s');
+    await cli([file, '--seed', '1', '--out', trace]);
+    const { page } = await view();
+    await page.setViewportSize({ width: 1366, height: 768 });
+    const names = page.locator('.names .name');
+    await names.nth(8).waitFor();
+    const [first, second] = [await names.nth(0).boundingBox(), await names.nth(1).boundingBox()];
+    expect(Number(first?.x) + Number(first?.width)).toBeLessThan(Number(second?.x));
+  });
+
   test.each([
     { what: 'module', text: scenario, type: 'Grant' },
     { what: 'compiled core', text: compiled, type: 'Update' },

@@ -102,7 +102,7 @@ export function SpaceTime({ pane, number }: { pane: TracePane; number: number })
                     width: `${nameWidth}px`,
                   }}
                 >
-                  {pane.nameOf(actor)}
+                  <LaneName name={pane.nameOf(actor)} />
                   {isByzantine(pane, actor) && <abbr title="Byzantine">⚑</abbr>}
                   <LaneStatus pane={pane} lane={actor} isNarrow={nameWidth < 36} />
                 </span>
@@ -159,6 +159,18 @@ function columnsIn(
   const share = time === 0 ? 0.42 : 0.55;
   const laneWidth = Math.max(lanes > NAMED_LANES ? 0 : 20, Math.min(66, (free * share) / lanes));
   return { time, laneWidth, width: Math.ceil(laneWidth * lanes + 2 * GAP) };
+}
+
+/** A long name is cut before its number, which tells it from its neighbours. */
+function LaneName({ name }: { name: string }) {
+  const [, stem, number] = /^(.{3,}?)(\d*)$/.exec(name) ?? [];
+  if (stem === undefined) return <>{name}</>;
+  return (
+    <span class="name" title={name}>
+      <span class="stem">{stem}</span>
+      {number}
+    </span>
+  );
 }
 
 /** Symbols for lanes that are too narrow for the word. */
