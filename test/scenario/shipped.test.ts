@@ -1,7 +1,7 @@
 /** Each shipped scenario has its expected outcome, and is deterministic. */
 import { fileURLToPath } from 'node:url';
 import { describe, expect } from 'vitest';
-import { catalogueFor, scenarioFiles } from '../../sim/load/registry/index.ts';
+import { catalogueFor } from '../../sim/load/registry/index.ts';
 import { catalogue } from '../../sim/load/registry/catalogue.ts';
 import { eventIdentity, run, runPrefix, timed, World } from '../../sim/engine/index.ts';
 import { finish, mixNumber, mixString } from '../../sim/engine/hash.ts';
@@ -12,13 +12,11 @@ import type { Recorder } from '../../sim/history/recorder.ts';
 import type { RaftState } from '../../protocols/raft/state.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
 import { amount } from '../helpers/amount.ts';
+import { selfContainedScenarios } from '../helpers/scenarios.ts';
 import { slow } from '../helpers/slow.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
-/** test/outside runs those that need a compiled third-party module or an installed server. */
-const files = scenarioFiles(`${root}scenarios`).filter(
-  ({ id, text }) => !text.includes('out/wasm/') && !id.startsWith('servers/'),
-);
+const files = selfContainedScenarios();
 
 /** For a scenario with programs, `known` must contain their bundles. */
 function prepared(id: string, known = catalogue, careful = true): Prepared {

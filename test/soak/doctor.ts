@@ -1,16 +1,13 @@
 /** `schism doctor` must name the cause of every violation in the shipped scenarios, and a fix. */
 import { join } from 'node:path';
-import { scenarioFiles } from '../../sim/load/registry/index.ts';
 import { catalogue } from '../../sim/load/registry/catalogue.ts';
 import { openScenario } from '../../sim/load/run/open.ts';
 import { wantsViolation } from '../../sim/load/run/outcome.ts';
 import { ask } from '../helpers/doctor.ts';
+import { selfContainedScenarios } from '../helpers/scenarios.ts';
 import type { Soak } from './soak.ts';
 
-/** Some need a module of `npm run build:wasm`, or an installed server. */
-const files = scenarioFiles('scenarios').filter(
-  ({ id, text }) => !text.includes('out/wasm/') && !id.startsWith('servers/'),
-);
+const files = selfContainedScenarios();
 
 export const doctor: Soak = {
   what: 'scenarios; of each violation the doctor has to name the cause',

@@ -69,8 +69,8 @@ export function symptomsOf(
   for (const effect of cutOff.length === 0 ? [] : among(views).filter(isNew)) {
     const { key } = effect;
     const isUnexplained = key === 'duplicate' || (key === 'lost' && connected.length > 0);
-    const { host, deadPeer } =
-      cutOff.find((one) => one.host === effect.host) ?? (cutOff[0] as View);
+    const cause = cutOff.find((one) => one.host === effect.host) ?? cutOff[0];
+    const { host, deadPeer } = cause as View;
     found.push(isUnexplained ? effect : { key: HALF_OPEN, host, peer: deadPeer ?? '', effect });
   }
   return found.toSorted((a, b) => ORDER.indexOf(a.key) - ORDER.indexOf(b.key));

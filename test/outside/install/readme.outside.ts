@@ -38,10 +38,11 @@ test.each(nodes)('the commands of the README work as printed on %s Node', async 
   expect(await runRow(2, 1)).toContain('raft/leader-completeness');
   expect(await runRow(3)).toContain('the same run');
   expect(await runRow(4)).toContain('stages');
-  // The examples of the help and the guides to databases and classes run the other rows.
+  // The examples of the help and the guides run the other rows.
   expect(rows.slice(5).map((row) => row.split(' ')[3])).toEqual([
     'try',
     'init',
+    'search',
     'init',
     'maelstrom',
   ]);

@@ -16,7 +16,7 @@ export interface Delay {
 }
 
 /** Chooses the delay for one piece of work. Returns null for no delay, as on a mild machine. */
-export function drawDelay(what: string, factor: number = cost.systemCall): Delay | null {
+function drawDelay(what: string, factor: number = cost.systemCall): Delay | null {
   const it = running();
   const occasion = it.harsh.occasion('async_delays');
   if (occasion === null) return null;
