@@ -47,6 +47,8 @@ const IMPATIENT = 15;
 const DRAWS_PER_STEP = 4;
 
 export class Walk {
+  /** How often it has listed the clients' events. That costs a step, even if none can happen. */
+  clientDraws = 0;
   private readonly world: LightWorld;
   private readonly rng: Rng;
   private readonly quorum: number;
@@ -168,6 +170,7 @@ export class Walk {
 
   private serve(clients: LightClients): void {
     const { world, rng, isActive } = this;
+    this.clientDraws++;
     const isImpatient = this.percent(IMPATIENT);
     const events = clients.pending().filter(({ kind, actor }) => {
       if (kind === EventKind.invoke) return world.left.requests > 0;

@@ -61,11 +61,12 @@ function walkFrom(context: SearchContext, number: number): Scouted & { readonly 
   // The size counts twice: larger states make steps slower, and their bugs are too deep for walks.
   while (failure === null && longest !== 0 && steps * size * size < HORIZONS * scope.horizon) {
     const world = new LightWorld(origin);
-    new Walk(world, rng, quorum).run();
+    const walk = new Walk(world, rng, quorum);
+    walk.run();
     plan = world.plan;
     light.walks++;
     light.steps += world.length;
-    steps += STEPS_PER_WORLD + world.length;
+    steps += STEPS_PER_WORLD + world.length + walk.clientDraws;
     if (world.length > longest) {
       longest = world.length;
       size = Math.max(size, stateSize(world), messageSize(world));
