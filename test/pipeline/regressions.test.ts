@@ -21,7 +21,12 @@ import { nearSchedule } from '../../sim/pipeline/recheck/near-schedule.ts';
 import { Player } from '../../sim/pipeline/recheck/player.ts';
 import { droppedKind } from '../../sim/pipeline/recheck/stated.ts';
 import { setting, type ProtocolEntry } from '../../sim/scenario/index.ts';
-import { maskSecrets, rememberSecrets, UsageError } from '../../sim/support/io/index.ts';
+import {
+  maskSecrets,
+  onActivity,
+  rememberSecrets,
+  UsageError,
+} from '../../sim/support/io/index.ts';
 import { payloadText } from '../../sim/programs/wire/index.ts';
 import type { Monitor, Violation } from '../../sim/engine/index.ts';
 import { readTrace, runScenario, type Trace, type TraceEvent } from '../../sim/trace/index.ts';
@@ -118,6 +123,18 @@ slow('another violation is reported as different, and a missing rule is no pass'
   await expect(recheck({ ...known, ...gone })).resolves.toMatchObject({ outcome: 'different' });
   const sound = JSON.stringify({ ...correct, duration: '100ms' });
   await expect(assertFixed(sound, gone)).rejects.toThrow('inconclusive');
+});
+
+slow('the check of a fix answers after the saved run, and then counts its runs', async () => {
+  const fixed = subject(JSON.stringify({ ...correct, duration: '100ms' }));
+  const known = { subject: fixed, seed: '1', invariant: 'raft/election-safety' };
+  const shown: string[] = [];
+  onActivity((text) => void shown.push(text));
+  const check = recheck(known, undefined, () => void shown.push('answered'));
+  const { runs } = await check.finally(() => onActivity(null));
+  const counter = (run: number) => expect.stringContaining(`: run ${run} of at most`);
+  expect(shown.slice(0, 3)).toEqual([counter(1), 'answered', counter(2)]);
+  expect(shown.slice(-2)).toEqual([counter(runs), '']);
 });
 
 slow('a kept failure is found behind an invariant that is no early warning', async () => {
