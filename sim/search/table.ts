@@ -62,11 +62,11 @@ const TABLE = {
     { arm: walks, scouts: true, unless: ['byzantine', 'faultModel'] },
     { arm: randomWalk, weight: 100, unless: ['livenessChecks'] },
     { arm: randomWalk, weight: 80, if: ['livenessChecks'] },
-    { arm: liveness, weight: 20, if: ['livenessChecks'] },
+    { arm: phasesLiveness, weight: 20, if: ['livenessChecks'] },
     // A slow class gets few runs, and the draw may give none of them a liveness check.
     { arm: liveness, firstRun: true, if: ['livenessChecks', 'classes'] },
-    { arm: rounds, weight: 20 },
-    { arm: follow, weight: 50 },
+    { arm: crashPoints, weight: 70, if: ['slowWrites'] },
+    { arm: phases, weight: 70, unless: ['slowWrites'] },
     { arm: phases, weight: 129 },
     // A timed run has 20 times as many events as others.
     { arm: swarm, weight: 1 },
