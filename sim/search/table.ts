@@ -62,7 +62,7 @@ const TABLE = {
     { arm: walks, scouts: true, unless: ['byzantine', 'faultModel'] },
     { arm: randomWalk, weight: 100, unless: ['livenessChecks'] },
     { arm: randomWalk, weight: 80, if: ['livenessChecks'] },
-    { arm: phasesLiveness, weight: 20, if: ['livenessChecks'] },
+    { arm: liveness, weight: 20, if: ['livenessChecks'] },
     // A slow class gets few runs, and the draw may give none of them a liveness check.
     { arm: liveness, firstRun: true, if: ['livenessChecks', 'classes'] },
     { arm: crashPoints, weight: 70, if: ['slowWrites'] },
