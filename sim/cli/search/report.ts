@@ -13,6 +13,7 @@ import type { SearchTotals, SavedFailure, Verdict } from '../../pipeline/index.t
 import { causeText, keptText, shrinkText, unreachedProbes } from '../../report/index.ts';
 import { coveredRows, exitRows, protocolText } from '../../load/run/index.ts';
 import { nodeKindOf, searchedModelOf } from '../../scenario/index.ts';
+import { sparedBareQuorum } from '../../search/index.ts';
 import { number, table, type Session } from '../terminal/index.ts';
 import { list } from '../../faults/index.ts';
 import { count } from '../../report/story/index.ts';
@@ -113,6 +114,14 @@ function explored({ totals, plan, saved }: SearchResult): string {
     rows.push([
       'Unchecked',
       `${ending.join(', ')} in runs that stopped at a bound, because the check needs a whole run`,
+    ]);
+  }
+  const spared = sparedBareQuorum(world);
+  if (spared.length > 0 && !hasModel) {
+    rows.push([
+      'Unchecked',
+      `${spared.join(', ')} while a node stays down; set \`needsOnlyQuorum: true\` on an ` +
+        'invariant that must hold with only a quorum running',
     ]);
   }
   const hasLogs =

@@ -106,6 +106,14 @@ export function withProgressCheck(
   return { events: world.counters.events, violation, world, worldSeed, ...faultFreeAfter(events) };
 }
 
+/** The invariants that lack `needsOnlyQuorum`, and so are not checked while a node stays down. */
+export function sparedBareQuorum(world: World): string[] {
+  const keepsNodesDown = decidesByQuorum(world) || world.protocol.assumesSynchrony === true;
+  // A node that the bounds keep down is shown to every monitor.
+  if (!keepsNodesDown || leftOf(world, 'restarts') < Infinity) return [];
+  return world.config.invariants.filter(needsAllNodes).map(({ id }) => id);
+}
+
 /** If some checks need all nodes and others only a quorum, each kind gets half of the runs. */
 function keepsAllNodes(world: World, rng: Rng): boolean {
   const eventual = world.config.invariants.filter(isEventual);

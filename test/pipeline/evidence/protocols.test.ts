@@ -101,6 +101,21 @@ slow.each([
   );
 });
 
+test.each([
+  ['a quorum', { seen: ofEveryNode.seen }, {}, true],
+  ['synchrony', { protocol: 'assumesSynchrony: true,' }, {}, true],
+  ['no quorum', {}, {}, false],
+  ['needsOnlyQuorum', { seen: ofEveryNode.seen, invariant: OF_QUORUM }, {}, false],
+  ['no restarts', { seen: ofEveryNode.seen }, { bounds: { restarts: 0 } }, false],
+])('a search says if it kept no node down for an invariant: %s', async (_, parts, more, isSaid) => {
+  const file = join(folder, 'kept-down.json');
+  const scenario = { protocol: moduleWith(parts), ...cluster, seed: 1, ...more };
+  writeFileSync(file, JSON.stringify(scenario));
+  const { code, out } = await cli(['search', file, '--runs', '5', '--no-color']);
+  expect(code).toBe(0);
+  expect(out.includes('Unchecked ready/in-time while a node stays down')).toBe(isSaid);
+});
+
 const raft = (role: string) => `{ role: '${role}', term: 1, commitIndex: 0, log: [] }`;
 
 slow.each([
