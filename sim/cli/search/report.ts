@@ -117,11 +117,11 @@ function explored({ totals, plan, saved }: SearchResult): string {
     ]);
   }
   const spared = sparedBareQuorum(world);
-  if (spared.length > 0 && !hasModel) {
+  if (spared.length > 0 && !hasModel && saved === null) {
     rows.push([
       'Unchecked',
-      `${spared.join(', ')} while a node stays down; set \`needsOnlyQuorum: true\` on an ` +
-        'invariant that must hold with only a quorum running',
+      `${spared.join(', ')} while the search keeps a node down; give an invariant ` +
+        '`needsOnlyQuorum: true` if it must hold then too',
     ]);
   }
   const hasLogs =

@@ -3,7 +3,13 @@
  * event, or between a write and the messages that announce it. A fault-free phase follows, in which
  * bounded liveness must hold.
  */
-import { run as runWorld, timed, type FaultAction, type World } from '../../engine/index.ts';
+import {
+  leftOf,
+  run as runWorld,
+  timed,
+  type FaultAction,
+  type World,
+} from '../../engine/index.ts';
 import { faultsBlockProgress, shuffled, wholePhaseUs } from '../../faults/index.ts';
 import { faultFreeAfter, UnderSearch, type SearchStrategy } from '../search-strategy.ts';
 import { Rng } from '../rng.ts';
@@ -47,7 +53,7 @@ export const crashes: SearchStrategy = {
         if (isBack) perform(world, { kind: 'restart', nodes: [node] });
       }
       const faultFree = faultFreeAfter(world.counters.events);
-      if (world.nodes.some(({ status }) => status === 'down')) stopMonitorsOfAllNodes(world);
+      if (keepsNodeDown(world)) stopMonitorsOfAllNodes(world);
       if (world.director instanceof UnderSearch) world.director.isOver = true;
       pass(world, horizon);
       const { clients, lastsUs: untilUs = 0, maxEvents = horizon } = world.config;
@@ -64,6 +70,11 @@ export const crashes: SearchStrategy = {
     },
   }),
 };
+
+/** Whether a node is down by this strategy's choice. Every monitor must allow for the bounds. */
+function keepsNodeDown(world: World): boolean {
+  return leftOf(world, 'restarts') > 0 && world.nodes.some(({ status }) => status === 'down');
+}
 
 /**
  * Nodes crash in turn, from a write on. Either the last one survives, and its helpers fail while it

@@ -106,12 +106,19 @@ export function withProgressCheck(
   return { events: world.counters.events, violation, world, worldSeed, ...faultFreeAfter(events) };
 }
 
-/** The invariants that lack `needsOnlyQuorum`, and so are not checked while a node stays down. */
+/** The invariants for which a search would keep nodes down, if they had `needsOnlyQuorum`. */
 export function sparedBareQuorum(world: World): string[] {
-  const keepsNodesDown = decidesByQuorum(world) || world.protocol.assumesSynchrony === true;
-  // A node that the bounds keep down is shown to every monitor.
-  if (!keepsNodesDown || leftOf(world, 'restarts') < Infinity) return [];
+  // Without restarts, every monitor sees the nodes that stay down.
+  if (leftOf(world, 'crashes') === 0 || leftOf(world, 'restarts') === 0) return [];
+  if (world.protocol.assumesSynchrony !== true && !hasSpareNode(world)) return [];
   return world.config.invariants.filter(needsAllNodes).map(({ id }) => id);
+}
+
+function hasSpareNode(world: World): boolean {
+  if (!decidesByQuorum(world)) return false;
+  const decides = decidersOf(world);
+  const all = [...world.nodes.keys()];
+  return all.some((spare) => decides(all.filter((node) => node !== spare)));
 }
 
 /** If some checks need all nodes and others only a quorum, each kind gets half of the runs. */

@@ -101,11 +101,25 @@ slow.each([
   );
 });
 
+slow.each([
+  ['a quorum', ''],
+  ['synchrony', 'assumesSynchrony: true,'],
+])('every invariant sees a node that the bounds keep down: %s', async (_, protocol) => {
+  const crashStop = { ...cluster, bounds: { crashes: 1, restarts: 0 } };
+  const verdictOf = async (parts) =>
+    brief(await verdictIn(folder, { protocol: moduleWith(parts), ...crashStop }, 300));
+  expect(await verdictOf({ ...ofEveryNode, protocol })).toBe('failed ready/in-time');
+  expect(await verdictOf({ seen: ofEveryNode.seen, protocol })).toBe('passed');
+});
+
 test.each([
   ['a quorum', { seen: ofEveryNode.seen }, {}, true],
   ['synchrony', { protocol: 'assumesSynchrony: true,' }, {}, true],
   ['no quorum', {}, {}, false],
   ['needsOnlyQuorum', { seen: ofEveryNode.seen, invariant: OF_QUORUM }, {}, false],
+  ['a quorum of all', { seen: '{ log: null, quorum: 4, decided: 1 }' }, {}, false],
+  ['enough restarts', { seen: ofEveryNode.seen }, { bounds: { crashes: 1, restarts: 1 } }, true],
+  ['no crashes', { seen: ofEveryNode.seen }, { bounds: { crashes: 0 } }, false],
   ['no restarts', { seen: ofEveryNode.seen }, { bounds: { restarts: 0 } }, false],
 ])('a search says if it kept no node down for an invariant: %s', async (_, parts, more, isSaid) => {
   const file = join(folder, 'kept-down.json');
@@ -113,7 +127,7 @@ test.each([
   writeFileSync(file, JSON.stringify(scenario));
   const { code, out } = await cli(['search', file, '--runs', '5', '--no-color']);
   expect(code).toBe(0);
-  expect(out.includes('Unchecked ready/in-time while a node stays down')).toBe(isSaid);
+  expect(out.includes('Unchecked ready/in-time while the search keeps a node down')).toBe(isSaid);
 });
 
 const raft = (role: string) => `{ role: '${role}', term: 1, commitIndex: 0, log: [] }`;
