@@ -106,7 +106,7 @@ slow.each([
   ['synchrony', 'assumesSynchrony: true,'],
 ])('every invariant sees a node that the bounds keep down: %s', async (_, protocol) => {
   const crashStop = { ...cluster, bounds: { crashes: 1, restarts: 0 } };
-  const verdictOf = async (parts) =>
+  const verdictOf = async (parts: Parameters<typeof moduleWith>[0]) =>
     brief(await verdictIn(folder, { protocol: moduleWith(parts), ...crashStop }, 300));
   expect(await verdictOf({ ...ofEveryNode, protocol })).toBe('failed ready/in-time');
   expect(await verdictOf({ seen: ofEveryNode.seen, protocol })).toBe('passed');
