@@ -71,7 +71,7 @@ export const crashes: SearchStrategy = {
   }),
 };
 
-/** Whether a node is down by this strategy's choice. Every monitor must allow for the bounds. */
+/** Whether a node is down although the bounds would let it restart. */
 function keepsNodeDown(world: World): boolean {
   return leftOf(world, 'restarts') > 0 && world.nodes.some(({ status }) => status === 'down');
 }
