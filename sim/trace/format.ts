@@ -193,6 +193,12 @@ export const storyLineSchema = z.object({
   at: z.number(),
   /** The index of the event that it describes; -1 is the start. */
   event: z.number().exactOptional(),
+  /** All the events that it stands for, in order. Traces up to version 0.7.0 lack them. */
+  events: z.array(z.number()).readonly().exactOptional(),
+  /** It tells a fact in conflict, or the first wrong step on the way to the violation. */
+  mark: z.enum(['fact', 'wrong-step']).exactOptional(),
+  /** It repeats the violation's sentence or other lines, so a short report leaves it out. */
+  isRecap: z.literal(true).exactOptional(),
   text: z.string(),
   details: z.array(z.string()).readonly(),
   /** For an SQL statement: the line of user code that issued it, such as `worker.ts:12`. */
