@@ -20,6 +20,14 @@ export function hasTellingStates({ protocol }: Pick<TraceHeader, 'protocol'>): b
   return protocol !== 'programs';
 }
 
+/** A class keeps most of its state outside its observation, so each input counts as a change. */
+export function mayChangeState(
+  { hasOpaqueState }: Pick<TraceHeader, 'hasOpaqueState'>,
+  hasRecordedChange: boolean,
+): boolean {
+  return hasRecordedChange || hasOpaqueState === true;
+}
+
 /**
  * The roots, the faults (given in order) and the events that lead to the roots, nearest first.
  * Events before `first` are not available.

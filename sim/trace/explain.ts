@@ -1,5 +1,5 @@
 /** Explains a violation: the conflicting facts, and the events that caused them. */
-import { chainTo, hasTellingStates } from './chain.ts';
+import { chainTo, hasTellingStates, mayChangeState } from './chain.ts';
 import type { Trace, TracedViolation, TraceEvent } from './format.ts';
 import { eventLine } from './text/line.ts';
 import { milliseconds } from './text/format.ts';
@@ -43,7 +43,8 @@ export function explainWithin(trace: Trace, limit: number): Abridged | null {
   const followsState = hasTellingStates(trace.header);
   const nearestFirst = chainTo(roots, faults, (index) => {
     const { cause = -1, previous = -1, changes } = events[index] as TraceEvent;
-    return { cause, previous: followsState ? previous : -1, changesState: changes !== undefined };
+    const changesState = mayChangeState(trace.header, changes !== undefined);
+    return { cause, previous: followsState ? previous : -1, changesState };
   });
   const chain = nearestFirst.toSorted((a, b) => a - b);
   const shown = (followsState ? nearestFirst : chain.toReversed()).slice(0, limit);

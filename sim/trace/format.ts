@@ -46,6 +46,8 @@ export const headerSchema = z.object({
   states: z.literal(false).optional(),
   /** Lies are signed over what their receivers verify. Traces up to version 0.6.0 lack it. */
   asksReceivers: z.literal(true).optional(),
+  /** The nodes are classes, whose states are only what they observe. Traces up to 0.7.0 lack it. */
+  hasOpaqueState: z.literal(true).optional(),
 });
 
 /** A node at one moment; `state` is null while it is down. */

@@ -4,7 +4,7 @@ export { diffText, diffTraces, type TraceDiff } from './diff.ts';
 export { describeDifferences, differences, type Difference } from './difference.ts';
 export { Digest } from './digest.ts';
 export type { TracedDraw } from './draws.ts';
-export { chainTo, hasTellingStates } from './chain.ts';
+export { chainTo, hasTellingStates, mayChangeState } from './chain.ts';
 export { explainWithin, leftOutText } from './explain.ts';
 export { beforeText, explain, explainText, momentOf, whenText } from './explain.ts';
 export type { Explanation, Moment } from './explain.ts';

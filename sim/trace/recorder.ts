@@ -116,6 +116,7 @@ export class Recorder implements Observer {
       clients: world.clients.map(({ id }) => id),
       states: this.extent.states ? undefined : false,
       ...(world.adversary?.signsByFields === false && { asksReceivers: true }),
+      ...(world.protocol.hasOpaqueState === true && { hasOpaqueState: true }),
     };
     const { sends, logs, draws } = this.parts;
     this.parts = noParts();

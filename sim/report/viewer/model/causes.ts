@@ -1,5 +1,10 @@
 /** Causality: the events that led to an event, and those that follow from it. */
-import { chainTo, hasTellingStates, type TracedViolation } from '../../../trace/index.ts';
+import {
+  chainTo,
+  hasTellingStates,
+  mayChangeState,
+  type TracedViolation,
+} from '../../../trace/index.ts';
 import { Flag } from './columns.ts';
 import type { Store } from './store.ts';
 
@@ -28,7 +33,7 @@ export function why(store: Store, roots: readonly number[]): Why {
   const tiesOf = (index: number) => ({
     cause: cause[index] as number,
     previous: followsState ? (previous[index] as number) : -1,
-    changesState: ((flags[index] as number) & Flag.changes) !== 0,
+    changesState: mayChangeState(store.header, ((flags[index] as number) & Flag.changes) !== 0),
   });
   return { causes, chain: chainTo(inside, faults, tiesOf, first).toSorted((a, b) => a - b) };
 }
