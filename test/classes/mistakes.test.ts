@@ -10,6 +10,10 @@ import { classProject, moduleWith } from './project.ts';
 const { folder, run, search } = classProject();
 const PING = "host.send(host.peers[0], 'ping');";
 const later = (code: string): string => moduleWith(`setTimeout(async () => { ${code} }, 10);`);
+const SLIP = '    this.sessions.n1.push(1);';
+const THROWS = 'handlers-do-not-throw';
+const withRelay = (relay: string): string =>
+  `${relay}\n${moduleWith(`const relay = new Relay(); ${PING}`, 'receive: () => relay.receive()').trim()}`;
 
 const cases: Record<string, readonly [source: string, code: number, text: string, line: number]> = {
   throws: [moduleWith("throw new Error('no config');"), 2, 'no config', 3],
@@ -51,6 +55,29 @@ const cases: Record<string, readonly [source: string, code: number, text: string
   'hides a wrong name': [later("try { host.send(2, 'a') } catch {}"), 2, 'no node 2', 3],
   'reads a file': [later("(await import('fs')).readFileSync('a')"), 3, 'as a program', 3],
   'opens a socket': [later("(await import('net')).connect(1, 'n2')"), 3, 'as a program', 3],
+  'has its class': [withRelay(`class Relay {\n  receive() {\n${SLIP}\n  }\n}`), 1, THROWS, 3],
+  'has its factory': [
+    withRelay(`function Relay() {\n  return { receive() {\n${SLIP} } };\n}`),
+    1,
+    THROWS,
+    3,
+  ],
+  'has its class within the function': [
+    moduleWith(
+      `const relay = new (class {\n        take() { null.term; }\n      })(); ${PING}`,
+      'receive: () => relay.take()',
+    ),
+    1,
+    THROWS,
+    4,
+  ],
+  'calls no method of its class': [withRelay('class Relay {\n}'), 2, 'is not a function', 6],
+  'exports its function by name': [
+    `function create(host) {\n  ${PING}\n  return { receive: () => host.no(), observe: () => ({ decisions: [] }) };\n}\nexport default create;`,
+    2,
+    'receive failed',
+    3,
+  ],
   'leaves a rejection': [later("await 0; throw new Error('lost')"), 1, 'handlers-do-not-throw', 3],
 };
 

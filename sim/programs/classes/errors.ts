@@ -1,11 +1,11 @@
 /** Decides whose fault an error is: that of the user's function, or of the class under test. */
 import { ModuleError, NotSimulatedError } from '../../engine/index.ts';
 import type { ClassCode } from './code.ts';
+import { exportLineIn, isInDefaultExport } from './outline.ts';
 
 export const CREATE = 'the default export';
 
-const FRAME = /^ +at (?:(.*) \()?(.+?):\d+:\d+\)?$/m;
-const CLASS = /^\s*(?:export )?class \w/m;
+const FRAME = /^ +at (?:(.*) \()?(.+?):(\d+):\d+\)?$/m;
 const SLIP = /^(?:TypeError|ReferenceError|SyntaxError)\b/;
 
 /** A mistake in the user's function. Without a stack in `text`, it names the line of `what`. */
@@ -19,8 +19,7 @@ function placeOf({ file, text }: ClassCode, what: string): string {
   const lines = text.split('\n');
   const member = new RegExp(`(?<![.\\w])${what}\\s*[:(=]`);
   const own = lines.findLastIndex((line) => member.test(line));
-  const exported = lines.findIndex((line) => /\bexport\b.*\bdefault\b|module\.exports/.test(line));
-  return `${file}:${Math.max(0, own < 0 ? exported : own) + 1}`;
+  return `${file}:${Math.max(0, own < 0 ? exportLineIn(lines) : own) + 1}`;
 }
 
 /** Whether it is an error of the language, which no library throws to refuse a command. */
@@ -30,10 +29,11 @@ export function isSlip(stack: string): boolean {
 
 /** For an error that would end the process. The engine makes a violation of a plain `Error`. */
 export function uncaught(code: ClassCode, stack: string): Error {
-  const [, name, file] = FRAME.exec(stack) ?? [];
-  // A class in the same file may have a method of that name, and an assertion is a check.
-  const isReceive = name === 'receive' && !CLASS.test(code.text) && !stack.startsWith('Assertion');
-  const isOwn = file === code.file && (isSlip(stack) || isReceive);
+  const [, name, file, line] = FRAME.exec(stack) ?? [];
+  // An assertion is a check, also in the user's function.
+  const isReceive = name === 'receive' && !stack.startsWith('Assertion');
+  const isInFunction = file === code.file && isInDefaultExport(code.text, Number(line));
+  const isOwn = isInFunction && (isSlip(stack) || isReceive);
   if (isOwn) return mistake(code, name === 'receive' || name === 'submit' ? name : CREATE, stack);
   return withoutFrames(new Error(stack.replace(/^Error: /, '')));
 }
