@@ -111,6 +111,21 @@ test.each([
       '\t/app/raft.go:12 +0x1d',
     ],
   ],
+  ['peer.rs:42', ['   1: store::net::on_frame', '        at ./src/net/peer.rs:42:9']],
+  ['log.cc:7', ['#1 0x4011 in raft::node::append /app/src/runtime/log.cc:7:3']],
+  ['wal.py:4', ['  File "/app/lib/python_store/wal.py", line 4, in append']],
+  [
+    'peer.go:30',
+    [
+      'goroutine 7 [running]:',
+      'panic({0x4a1, 0x52})',
+      '\t/usr/lib/go/src/runtime/panic.go:770 +0x132',
+      'store/src/net.(*Peer).onFrame(0x0)',
+      '\t/app/src/net/peer.go:30 +0x1d',
+      'created by net/http.(*Server).Serve in goroutine 1',
+      '\t/usr/lib/go/src/net/http/server.go:3285 +0x4b4',
+    ],
+  ],
   [
     'node.py:9, raft.py:3',
     [

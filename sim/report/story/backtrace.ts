@@ -19,10 +19,18 @@ const WITH_PLACE = [
 ];
 /** Java and Node name the function before its place. */
 const FUNCTION = /^at [^\s(]+(?= ?\()/;
-const LIBRARIES = [
-  /\/rustc\/|\.cargo\/|\/rustlib\/|node:|node_modules|\/lib\/python/,
-  /(?:^|src\/)(?:runtime|net|reflect)\/|\/pkg\/mod\/|^at (?:java|jdk)\./,
+/** Each pattern applies only to the files of its language: others may use these names freely. */
+const LIBRARY_FILES = [
+  /\/(?:rustc|\.cargo|rustlib)\/.*\.rs$/,
+  /^node:|(?:^|\/)node_modules\//,
+  /\/lib\/python[\d.]*\/.*\.py$/,
+  /\/pkg\/mod\/.*\.(?:go|s)$/,
 ];
+const JAVA_LIBRARY = /^at (?:java|jdk)\.[^ ]+\(\w+\.java:/;
+/** A Go module may have these folders too, but the names of its functions begin with the module. */
+const GO_LIBRARY_FILE = /(?:^|src\/)(?:runtime|net|reflect)\/.*\.(?:go|s)$/;
+const GO_LIBRARY_CALL =
+  /^(?:created by )?(?:panic\(|(?:runtime|net|reflect|internal|sync|time|os|syscall)[./])/;
 const LONGEST_FRAME = 500;
 
 interface Frame {
@@ -30,14 +38,17 @@ interface Frame {
   readonly place: string | null;
 }
 
-/** Null for any other line. `isWithin`: the line before it was part of a backtrace. */
-export function frameIn(line: string, isWithin: boolean): Frame | null {
+/** Null for any other line. `isWithin`: the line `before` it was part of a backtrace. */
+export function frameIn(line: string, before: string, isWithin: boolean): Frame | null {
   const text = line.trim();
   if (text.length > LONGEST_FRAME) return null;
   for (const form of WITH_PLACE) {
     const [, file, number] = form.exec(text) ?? [];
     if (file === undefined) continue;
-    const isLibrary = LIBRARIES.some((library) => library.test(text));
+    const isLibrary =
+      LIBRARY_FILES.some((library) => library.test(file)) ||
+      JAVA_LIBRARY.test(text) ||
+      (GO_LIBRARY_FILE.test(file) && GO_LIBRARY_CALL.test(before));
     if (isLibrary) return { place: null };
     const place = `${file.split('/').at(-1)}:${number}`;
     const name = FUNCTION.exec(text)?.[0];

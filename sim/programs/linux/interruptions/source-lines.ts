@@ -6,7 +6,8 @@ import { hostBytes } from '../files/host.ts';
 import { goLinesAt } from './go-lines.ts';
 import type { Site } from './sites.ts';
 
-const LIBRARY = /^\/rustc\/|^\/usr\/include\/|(?:^|\/src\/)(?:internal\/)?(?:sync|runtime)\//;
+const LIBRARY =
+  /^\/rustc\/|^\/usr\/include\/|(?:^|\/src\/)(?:internal\/)?(?:sync|runtime)\/.*\.(?:go|s):/;
 const latest = new Map<string, { readonly image: string; readonly site: Site }>();
 
 export function rememberSite(host: string, image: string, site: Site): void {
