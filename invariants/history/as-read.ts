@@ -1,6 +1,7 @@
 /** Checks a history by its format's conventions: separate keys, and ambiguous reads of null. */
 import { firstOf, inWholeHistory, type Anomaly, type Question } from './names/anomaly.ts';
 import { anomalyOf } from './names/name.ts';
+import { withOtherKey } from './names/other-key.ts';
 import type { CheckResult } from './result.ts';
 import type { TransactionResult } from './transactions/check-list-append.ts';
 import { levels } from './transactions/levels.ts';
@@ -46,7 +47,8 @@ export function anomalyAsRead(read: ReadHistory, result: CheckResult, question: 
     const history = indices.flatMap((index) => read.history[index] ?? []);
     const ofKey = question.judge(history);
     if (ofKey.verdict !== 'invalid') return [];
-    return inWholeHistory(anomalyOf(named(ofKey, key), { ...question, history }), indices);
+    const anomaly = anomalyOf(named(ofKey, key), { ...question, history });
+    return withOtherKey(inWholeHistory(anomaly, indices), read.history);
   });
   return firstOf(all) as Anomaly;
 }

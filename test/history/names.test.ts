@@ -1,7 +1,7 @@
 /** The names of anomalies, against their plain definitions. */
 import { expect, test } from 'vitest';
 import { anomalyOf, anomalyOfSet, checkAndName } from '../../invariants/history/index.ts';
-import { counter, queue, questionOf, register, set } from '../../invariants/history/index.ts';
+import { counter, map, queue, questionOf, register, set } from '../../invariants/history/index.ts';
 import type { Anomaly, Model, Question } from '../../invariants/history/index.ts';
 import { registerAnomalies } from '../../invariants/history/names/registers.ts';
 import type { History, Operation } from '../../sim/history/index.ts';
@@ -62,6 +62,31 @@ test.each<[string, Question['model'], Step[], string?]>([
   const { counterexample } = checkAndName(historyOf(steps), model, request);
   expect(counterexample?.name).toBe(name);
   expect(counterexample?.because[0]?.toLowerCase()).toMatch(new RegExp(`^${name}: .*c\\d`));
+});
+
+const at = (key: string, [input, output]: Step): Step => [{ ...input, key }, output];
+
+test.each<[string, Question['model'], Step[]]>([
+  ['a read', map(), [at('y', write(7)), at('x', read(7))]],
+  ['a swap', map(), [at('y', write(7)), at('x', cas(7, 8))]],
+  ['a transaction', 'rw-register', [txn(['w', 'y', 7]), txn(['r', 'x', 7])]],
+  ['a list', 'list-append', [txn(['append', 'y', 7]), txn(['r', 'x', [7]])]],
+])('%s that sees the value of another key names that key', (_, model, steps) => {
+  const history = historyOf(steps);
+  const question = questionOf(history, model);
+  const said = expect.stringMatching(/^Invented value: .* But c0 wrote 7 to another key, y\.$/);
+  const anomaly = anomalyOf(question.judge(history), question);
+  expect(anomaly).toMatchObject({ message: said, positions: [0, 1] });
+  expect(checkAndName(history, model, {}).counterexample?.because[0]).toEqual(said);
+});
+
+test.each<[string, Step[]]>([
+  ['failed', [at('y', write(7, 'fail')), at('x', read(7))]],
+  ['came later', [at('x', read(7)), at('y', write(7))]],
+])('a write to another key explains nothing if it %s', (_, steps) => {
+  const question = questionOf(historyOf(steps), map());
+  const { message } = anomalyOf(question.judge(question.history), question);
+  expect(message).toMatch(/no one wrote that value there\.$/);
 });
 
 const namesIn = (one: Anomaly) => new Set([one, ...(one.others?.() ?? [])].map(({ key }) => key));

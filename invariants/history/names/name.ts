@@ -8,6 +8,7 @@ import { set } from '../models/set.ts';
 import type { CheckResult, Counterexample } from '../result.ts';
 import { LOST_WRITE, firstOf, named, type Anomaly, type Question } from './anomaly.ts';
 import { nameAnswer } from './objects.ts';
+import { withOtherKey } from './other-key.ts';
 import { registerAnomalies } from './registers.ts';
 import { nameTransactions, staleRegister } from './transactions.ts';
 
@@ -19,7 +20,7 @@ export function anomalyOf(result: CheckResult, question: Question): Anomaly {
   const found = result.counterexample;
   if (found === undefined) return named(NO_VALID_ORDER, UNEXPLAINED, []);
   const reads = wrongReadsOf(found, question);
-  const first = firstAnomaly(found, question, reads);
+  const first = withOtherKey(firstAnomaly(found, question, reads), question.history);
   // A lost write explains the stale reads before it, also if later writes hide some of the loss.
   const lost = [...reads.values()].find(({ key }) => key === LOST_WRITE);
   return {
@@ -36,7 +37,8 @@ export function withName(result: CheckResult, question: Question): CheckResult {
   const own = readIn(found, question, wrongReadsOf(found, question)) ?? proven(found, question);
   const name = own?.key ?? found.name ?? NO_VALID_ORDER;
   const [first = UNEXPLAINED, ...rest] = found.because;
-  const because = own ? [own.message, ...found.because] : [named(name, first, []).message, ...rest];
+  const { message } = withOtherKey(own ?? named(name, first, found.conflict), question.history);
+  const because = [message, ...(own ? found.because : rest)];
   return { ...result, counterexample: { ...found, name, because } };
 }
 

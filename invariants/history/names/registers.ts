@@ -121,7 +121,9 @@ function nameUnwritten(read: Use, register: Register): Anomaly {
     return named(DIRTY_READ, text, [refused.position, read.position]);
   }
   if (later === undefined) {
-    return named(INVENTED_VALUE, `${seen}, although no one wrote that value.`, [read.position]);
+    const where = register.key === undefined ? '' : ' there';
+    const text = `${seen}, although no one wrote that value${where}.`;
+    return named(INVENTED_VALUE, text, [read.position]);
   }
   const text = `${seen} before ${clientText(later.client)} began to write that value.`;
   return named(FUTURE_READ, text, [read.position, later.position]);

@@ -35,7 +35,7 @@ const words: Readonly<Record<string, Words>> = {
   'G-nonadjacent': ['long fork', 'transactions saw writes in different orders'],
   'lost-update': [LOST_UPDATE, 'two transactions read the same version and both changed it'],
   'future-read': [FUTURE_READ, 'a transaction read what it wrote only later'],
-  'thin-air-read': [INVENTED_VALUE, 'a transaction read what no one wrote'],
+  'thin-air-read': [INVENTED_VALUE, 'a transaction read what no one wrote to that key'],
   'duplicate-elements': [APPLIED_TWICE, 'a list has an element twice that was appended once'],
   'incompatible-order': ['incompatible order', 'neither of two reads of a list extends the other'],
   'dirty-update': ['dirty update', 'a transaction built on what a failed one wrote'],
