@@ -73,13 +73,7 @@ export { Regressions } from './recheck/folder.ts';
 export { knownIn, publicNames, type PastFailure, type Regression } from './recheck/known.ts';
 export { replacedInChanges, replacedInDraft } from './recheck/secrets.ts';
 export { openOrigin, withOrigin } from './recheck/origin.ts';
-export {
-  answerText,
-  isRepeated,
-  recheck,
-  SAVED_RUN_PASSES,
-  type Answer,
-} from './recheck/recheck.ts';
+export { answerText, isRepeated, recheck, telling, type Answer } from './recheck/recheck.ts';
 export { isSameFailure } from './recheck/known.ts';
 export {
   confirmWithHostMath,

@@ -20,13 +20,14 @@ const TOKEN = 'tok-4f9a-77c1';
 function project(name: string) {
   const home = join(folder, name);
   const write = (file: string, text: string): void => writeFileSync(join(home, file), text);
-  const build = (badStart: number, delayMs = 10): void =>
+  const build = (badStart: number, delayMs = 10, crashingStart = 0): void =>
     write(
       'till.mjs',
       `import fs from 'node:fs';
       import { observe } from 'schism/observe';
       if (process.env.API_TOKEN !== '${TOKEN}') throw new Error('wrong token');
       fs.appendFileSync('/starts', 'x');
+      if (fs.readFileSync('/starts').length === ${crashingStart}) throw new Error('a second bug');
       const paid = fs.readFileSync('/starts').length === ${badStart} ? 2 : 1;
       setTimeout(() => observe({ paid }), ${delayMs});
       setInterval(() => {}, 60_000);`,
@@ -80,6 +81,22 @@ slow('only a repeated run gets a tick, and a new search finds a bug that has mov
   expect(await lenient()).toMatchObject({ code: 1, out: anew });
   expect(search(1)).toMatchObject({ code: 1, err: anew });
   expect(readdirSync(kept)).toHaveLength(2);
+});
+
+slow('the check of a fix tells of a second bug when it meets it', async () => {
+  const { build, search, trace } = project('second');
+  const lenient = (...flags: string[]) =>
+    cli(['replay', trace, '--lenient', '--allow-outside', ...flags]);
+  search(20);
+  build(0, 10, 2);
+  expect((await lenient()).err).toMatch(/found another failure.*a second bug/);
+  // No run near the saved one has a second kill.
+  build(0, 10, 3);
+  const { code, out } = await lenient('--json');
+  const { answer, violation } = JSON.parse(out);
+  expect([code, answer.outcome]).toEqual([1, 'different']);
+  expect(violation.message).toContain('a second bug');
+  expect(answer.searched).toBeLessThan(50);
 });
 
 slow('saved failures have neither a mask nor a secret of the environment', async () => {

@@ -130,7 +130,7 @@ slow('the check of a fix answers after the saved run, and then counts its runs',
   const known = { subject: fixed, seed: '1', invariant: 'raft/election-safety' };
   const shown: string[] = [];
   onActivity((text) => void shown.push(text));
-  const check = recheck(known, undefined, () => void shown.push('answered'));
+  const check = recheck(known, undefined, { onSavedRunPassed: () => void shown.push('answered') });
   const { runs } = await check.finally(() => onActivity(null));
   const counter = (run: number) => expect.stringContaining(`: run ${run} of at most`);
   expect(shown.slice(0, 3)).toEqual([counter(1), 'answered', counter(2)]);

@@ -8,7 +8,7 @@ import {
   recheck,
   recordFailure,
   isSameFailure,
-  SAVED_RUN_PASSES,
+  telling,
 } from '../../pipeline/index.ts';
 import { artifactsOf, openTrace, recordWholeRun, writeArtifacts } from '../../pipeline/index.ts';
 import { isRepeated, openOrigin, withOrigin } from '../../pipeline/index.ts';
@@ -110,7 +110,7 @@ async function searchNear(known: Regression, { io }: Session): Promise<Answer> {
     return await recheck(
       known,
       () => interruption.isOn,
-      () => io.note(`${SAVED_RUN_PASSES}\n`),
+      telling((line) => io.note(`${line}\n`)),
     );
   } finally {
     interruption.ignore();

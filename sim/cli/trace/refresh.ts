@@ -74,7 +74,7 @@ async function refreshed(trace: Trace, signal: AbortSignal): Promise<Refreshed> 
   if (divergence === null) return { outcome: 'same', text: 'the same run', bytes: null };
   const known = knownIn(trace, subject);
   if (known === null) return ranAgain(trace, subject);
-  const answer = await recheck(known, () => signal.aborted);
+  const answer = await recheck(known, () => signal.aborted, { goesPastOthers: true });
   if (answer.outcome !== 'still-fails' || answer.failure === null)
     return { outcome: 'lost', text: answerText(known, answer), bytes: null };
   const minimized = await minimize(answer.failure, { jobs: defaultJobs(), signal });

@@ -17,7 +17,7 @@ import { replacedInChanges, replacedInDraft } from '../../pipeline/index.ts';
  */
 export async function traceVitest(trace: Trace, out: string | null): Promise<string> {
   const known = knownIn(trace, await openTrace(trace));
-  const answer = known && (await recheck(known));
+  const answer = known && (await recheck(known, undefined, { goesPastOthers: true }));
   if (!known || !answer?.failure) {
     const why =
       "the trace's scenario alone violates no invariant, so it cannot be exported as a test";

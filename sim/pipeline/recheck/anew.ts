@@ -22,10 +22,12 @@ export interface AnewOptions extends Pick<SearchOptions, 'jobs'> {
   readonly runsDone?: number;
   /** The strategy to which the test limits its search. */
   readonly strategy?: string | undefined;
+  /** Without it, any failure ends the search, since the test fails whatever follows. */
+  readonly goesPastOthers?: boolean;
 }
 
 export interface Searched {
-  /** One of the past failures, or else the first other one. */
+  /** One of the past failures, or another one. */
   readonly failure: Failure | null;
   readonly runs: number;
   readonly work: number;
@@ -67,7 +69,7 @@ export async function searchAnew(
     };
     const progress = { done: runs, wanted };
     let totals = await countedSearch(target, { ...limits, ...(jobs && { jobs }) }, progress);
-    if (totals.found !== null && !isSought(totals.found.violation)) {
+    if (options.goesPastOthers && totals.found !== null && !isSought(totals.found.violation)) {
       other ??= failureOf(subject, totals.found);
       // Only this thread can tell the failures apart.
       const isWanted: IsWanted = (_, found) => isSought(found);

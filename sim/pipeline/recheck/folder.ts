@@ -31,7 +31,7 @@ import {
   needsSearch,
   recheckNear,
   recheckNow,
-  SAVED_RUN_PASSES,
+  telling,
   whyOpen,
   type Answer,
 } from './recheck.ts';
@@ -93,8 +93,10 @@ export class Regressions {
         continue;
       }
       const known = { ...read, subject };
-      const answer = await recheckNear(known, isOver, () =>
-        this.tell(`${path}: ${SAVED_RUN_PASSES}`),
+      const answer = await recheckNear(
+        known,
+        isOver,
+        telling((line) => this.tell(`${path}: ${line}`)),
       );
       if (needsSearch(known, answer)) this.waiting.push({ path, known, answer });
       else answers.push(this.take(path, known, answer));

@@ -1,14 +1,15 @@
 /** Asks whether a past failure is still there. Every entry point asks through this file. */
-import { WARNING_GROUP } from '../../engine/index.ts';
+import { WARNING_GROUP, type Violation } from '../../engine/index.ts';
 import { missingRules } from '../../load/run/index.ts';
 import { count } from '../../report/story/index.ts';
 import { mayBeEntryFor } from '../../scenario/index.ts';
 import { Activity } from '../../support/io/index.ts';
+import { printable } from '../../support/values/index.ts';
 import { drive } from '../drive.ts';
 import type { Failure } from '../failure.ts';
 import type { Work } from '../shrink/play.ts';
 import { settlerOf } from '../target.ts';
-import { searchAnew, type Searched } from './anew.ts';
+import { searchAnew, type AnewOptions, type Searched } from './anew.ts';
 import { repeatedEvents } from './course.ts';
 import { isSameFailure, type Regression } from './known.ts';
 import { nearSchedule } from './near-schedule.ts';
@@ -35,24 +36,35 @@ export interface Answer {
 const [LEAST_RUNS, MOST_RUNS] = [40, 400];
 const WORK = 200_000;
 
-interface Listener {
+export interface Listener {
   /** Called at once if the saved run has no violation. */
   readonly onSavedRunPassed?: (() => void) | undefined;
+  /** Called at once with the first other failure of a run near the saved one. */
+  readonly onOtherFailure?: (violation: Violation) => void;
   /** Called before each run near the saved one, with the most that there may be. */
   readonly onRun?: (run: number, most: number) => void;
 }
 
-export const SAVED_RUN_PASSES = 'the saved run no longer fails; trying further runs';
+/** Tells the user what the runs near the saved one show, without waiting for the answer. */
+export function telling(tell: (line: string) => void): Listener {
+  return {
+    onSavedRunPassed: () => tell('the saved run no longer fails; trying further runs'),
+    onOtherFailure({ invariant, message }) {
+      const what = `${invariant} (${printable(message.split('\n', 1).join(''))})`;
+      tell(`found another failure, of ${what}; still looking for the saved one`);
+    },
+  };
+}
 
 /** Tries runs near the saved one, and if none fails, searches anew. */
 export async function recheck(
   known: Regression,
   isOver = () => false,
-  onSavedRunPassed?: () => void,
+  options: Listener & Pick<AnewOptions, 'goesPastOthers'> = {},
 ): Promise<Answer> {
-  const near = await recheckNear(known, isOver, onSavedRunPassed);
+  const near = await recheckNear(known, isOver, options);
   const origin = needsSearch(known, near) ? await openOrigin(known.search, known.subject) : null;
-  const searched = origin && (await searchAnew(origin.test, [known], { isOver }));
+  const searched = origin && (await searchAnew(origin.test, [known], { ...options, isOver }));
   const answer = afterSearch(known, near, searched);
   return searched?.isCut && answer.failure === null ? { ...answer, outcome: 'cut' } : answer;
 }
@@ -83,12 +95,12 @@ export function afterSearch(known: Regression, near: Answer, searched: Searched 
 export function recheckNear(
   known: Regression,
   isOver = () => false,
-  onSavedRunPassed?: () => void,
+  listener: Listener = {},
 ): Promise<Answer> {
   const activity = new Activity();
   const onRun = (run: number, most: number): void =>
     activity.show(`near the saved run: run ${run} of at most ${most}`);
-  const work = asking(known, isOver, { onSavedRunPassed, onRun });
+  const work = asking(known, isOver, { ...listener, onRun });
   return drive(work, settlerOf(known.subject)).finally(() => activity.clear());
 }
 
@@ -131,9 +143,10 @@ function* asking(known: Regression, isOver: () => boolean, listener: Listener = 
       continue;
     }
     if (isSame) return answer('still-fails', failure);
-    other ??= failure;
     // The rule may have a new name.
-    if (!hasRule) break;
+    if (!hasRule) return answer('different', failure);
+    if (other === null) listener.onOtherFailure?.(failure.violation);
+    other ??= failure;
   }
   if (other !== null) return answer('different', other);
   if (accepted !== null) return answer('still-fails', accepted);
