@@ -41,7 +41,7 @@ class ElectionSafety implements Checker {
     return {
       message: `${who} were both elected leader of term ${term}`,
       facts: [first, second].map((election) => ({
-        text: `${nodeIdOf(world, election.node)} became leader of term ${term}`,
+        text: `${nodeIdOf(world, election.node)} becomes leader of term ${term}`,
         node: nodeIdOf(world, election.node),
         event: election.event,
       })),

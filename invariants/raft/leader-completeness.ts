@@ -15,8 +15,6 @@ interface Commit {
   readonly index: number;
   /** The term of the entry at `index`. */
   readonly term: number;
-  /** The entry, unless it was compacted at once. */
-  readonly entry: Entry | undefined;
   readonly node: number;
   readonly event: number;
 }
@@ -60,7 +58,7 @@ class LeaderCompleteness implements Checker {
     const leader = { term, log: log.fork(), node, event: world.eventIndex, hash: 0 };
     this.leaders.push(leader);
     const commit = this.commits[lastCommit(this.commits, term - 1)];
-    return commit === undefined ? null : compare(this.raft, world, commit, leader);
+    return commit === undefined ? null : compare(world, commit, leader);
   }
 
   /** A commit seen late counts for the leaders that were elected in the meantime, too. */
@@ -76,13 +74,13 @@ class LeaderCompleteness implements Checker {
     const { commits, leaders } = this;
     const last = lastCommit(commits, inTerm);
     if (last >= 0 && (commits[last] as Commit).index >= index) return null;
-    const [term, entry] = [log.termAt(index), log.at(index)];
-    const commit = { inTerm, index, term, entry, node, event: world.eventIndex };
+    const term = log.termAt(index);
+    const commit = { inTerm, index, term, node, event: world.eventIndex };
     this.insert(commit, last);
     for (let i = 0; i < leaders.length; i++) {
       const leader = leaders[i] as Leader;
       if (leader.term <= inTerm) continue;
-      const finding = compare(this.raft, world, commit, leader);
+      const finding = compare(world, commit, leader);
       if (finding !== null) return finding;
     }
     return null;
@@ -134,35 +132,28 @@ function lastCommit(commits: readonly Commit[], inTerm: number): number {
   return i;
 }
 
-function compare(
-  raft: Implementation,
-  world: WorldView,
-  commit: Commit,
-  leader: Leader,
-): Finding | null {
+function compare(world: WorldView, commit: Commit, leader: Leader): Finding | null {
   const { index, inTerm } = commit;
   const { log } = leader;
   // A compacted prefix was applied, so State Machine Safety covers it.
   if (index < log.baseIndex || log.termAt(index) === commit.term) return null;
   const who = nodeIdOf(world, commit.node);
   const name = nodeIdOf(world, leader.node);
-  const entry = commit.entry === undefined ? `term ${commit.term}` : raft.describe(commit.entry);
-  const other = log.at(index);
+  const entry = `entry ${index} of term ${commit.term}`;
   const instead =
     index > log.lastIndex
-      ? `a log that ends at index ${log.lastIndex}`
-      : `index ${index} (${other === undefined ? `term ${log.baseTerm}` : raft.describe(other)})`;
-  const committed = `index ${index}, committed in term ${inTerm}`;
+      ? `${name} is elected with ${log.lastIndex === 0 ? 'an empty log' : `a log up to entry ${log.lastIndex}`}`
+      : `${name} is elected with entry ${index} of term ${log.termAt(index)}`;
   return {
-    message: `${name}, leader of term ${leader.term}, lacks ${committed}`,
+    message: `${name} leads term ${leader.term} without ${entry}, which ${who} committed in term ${inTerm}`,
     facts: aboutEntry(index, [
       {
-        text: `${who} had index ${index} (${entry}) committed in term ${inTerm}`,
+        text: `${who} commits ${entry}`,
         node: who,
         event: commit.event,
       },
       {
-        text: `${name} became leader of term ${leader.term} with ${instead}`,
+        text: instead,
         node: name,
         event: leader.event,
       },

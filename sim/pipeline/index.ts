@@ -54,7 +54,13 @@ export { coveredIn, summaryOf } from './summary.ts';
 export { tuned } from './tuning.ts';
 export { runVerdict, searchVerdict, stopVerdict, verdictOf, violatedIn } from './verdict.ts';
 export { violatedBy, withWrongStep, type Verdict, type ViolationSummary } from './verdict.ts';
-export { outcomeText, verdictText, warningsText, whyInconclusive } from './verdict-text.ts';
+export {
+  outcomeText,
+  verdictAfterFailures,
+  verdictText,
+  warningsText,
+  whyInconclusive,
+} from './verdict-text.ts';
 export { variantWorld } from './variants.ts';
 export { findDistinct } from './distinct.ts';
 export {
@@ -67,7 +73,7 @@ export {
 export { runTest, testBudget, type Test, type TestListener, type TestResult } from './run-test.ts';
 export { withBins, withOptions } from './with-options.ts';
 export { shapeOf } from './grouping.ts';
-export { acceptAllText, conditionsText, distinctText } from './distinct-text.ts';
+export { failuresText } from './failures-text.ts';
 export { regressionsFirst } from './recheck/first.ts';
 export { Regressions } from './recheck/folder.ts';
 export { knownIn, publicNames, type PastFailure, type Regression } from './recheck/known.ts';

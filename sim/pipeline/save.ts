@@ -6,6 +6,7 @@ import {
   discard,
   isFolder,
   openOutput,
+  plainStyle,
   UsageError,
   writeWhole,
   type Style,
@@ -14,6 +15,7 @@ import { maskedValue, RunError } from '../support/io/index.ts';
 import { packageVersion } from '../support/package/index.ts';
 import { movedText } from '../load/registry/index.ts';
 import {
+  markWrongStep,
   rareNeeds,
   replayStory,
   saveWriteUp,
@@ -107,9 +109,10 @@ export function shrunkArtifacts(
   const { kept, storyData } = run;
   const { told: _, ...timed } = saved;
   const { title, violation } = saved;
+  const style = { ...plainStyle(), isVerbose: true };
   const remarks = {
     invariants: title === null ? [] : [{ id: violation.invariant, title }],
-    ...(saved.shrunk && { shrinking: shrinkText(kept === saved.kept ? timed : saved) }),
+    ...(saved.shrunk && { shrinking: shrinkText(kept === saved.kept ? timed : saved, style) }),
   };
   return { ...kept, storyData, writeUp: writeUp(kept.trace, storyData, remarks) };
 }
@@ -150,7 +153,6 @@ export function describe(shortest: TracedFailure, expecting: Subject): SavedFail
     title: world.invariants.find(({ id }) => id === violation.invariant)?.title ?? null,
     isExpected: mayViolate(expectation, violation.invariant),
     ...(warningsIn(expecting).includes(violation.invariant) && { warning: { furtherRuns } }),
-    firstWrongStep: kept && firstWrongStep(kept.trace, subject, expecting),
     failsBy,
     found,
     shrunk,
@@ -179,14 +181,29 @@ export function describe(shortest: TracedFailure, expecting: Subject): SavedFail
         : machineNeeds(failure, kept.trace, shrunk?.isMinimal !== false && !shrunk?.isRough),
     rare: kept === null ? [] : rareNeeds(kept.trace),
     kept,
-    storyData: kept && replayStory(kept.bytes, subject.catalogue),
+    ...storyOf(kept, subject, expecting),
     ...(shortest.hasLongerWithLess && { hasLongerWithLess: true }),
-    ...(kept && toldOf(shortest, origin)),
+    ...(kept && toldOf(shortest, origin, expecting)),
     paths: null,
   };
 }
 
-function toldOf({ anyOrder }: ShrunkFailure, origin: Origin | null): Pick<SavedFailure, 'told'> {
+/** `written` is the user's scenario, which does not skip the invariant of a first wrong step. */
+function storyOf(
+  kept: Recording | null,
+  ran: Subject,
+  written: Subject,
+): Pick<SavedFailure, 'storyData'> & Pick<Told, 'firstWrongStep'> {
+  const step = kept && firstWrongStep(kept.trace, ran, written);
+  const story = kept && replayStory(kept.bytes, ran.catalogue);
+  return { firstWrongStep: step, storyData: story && markWrongStep(story, step) };
+}
+
+function toldOf(
+  { anyOrder }: ShrunkFailure,
+  origin: Origin | null,
+  expecting: Subject,
+): Pick<SavedFailure, 'told'> {
   if (anyOrder === undefined) return {};
   const { failure, shrunk } = anyOrder;
   const kept = withOrigin(
@@ -194,9 +211,12 @@ function toldOf({ anyOrder }: ShrunkFailure, origin: Origin | null): Pick<SavedF
     origin,
     failure.subject,
   );
-  const storyData = kept && replayStory(kept.bytes, failure.subject.catalogue);
+  const story = storyOf(kept, failure.subject, expecting);
+  const { storyData } = story;
   const violation = kept?.trace.footer?.violation as Violation | undefined;
-  return kept && storyData && violation ? { told: { violation, shrunk, kept, storyData } } : {};
+  return kept && storyData && violation
+    ? { told: { ...story, violation, shrunk, kept, storyData } }
+    : {};
 }
 
 /** Writes the files of a failure. The `expect` of `expecting` applies. */

@@ -1,21 +1,21 @@
 /** What a report says about a broken rule that is not itself harm. */
 import type { Violation } from '../engine/index.ts';
-import { count } from './story/index.ts';
+import { maskSecrets } from '../support/io/index.ts';
+import { count, withRemark, type StoryData } from './story/index.ts';
 import { printable } from './story-text.ts';
 
 /** A violation that a run went past. */
-export interface WrongStep extends Pick<Violation, 'invariant' | 'event' | 'message'> {
+export interface WrongStep extends Pick<Violation, 'invariant' | 'event' | 'at' | 'message'> {
   readonly isEarlyWarning: boolean;
 }
 
 /** `runs`: how many further runs looked for harm, or `same` if only this run went on. */
-export function earlyWarningText(invariant: string, runs: number | 'same' = 0): string {
-  return [
-    `  ${invariant} is an early warning: it checks a step of the protocol, not what clients see.`,
-    `  ${noHarmText(runs)}`,
-    `  If the step is intended, or to look past it, add to the scenario: skip: [${invariant}]`,
-    '',
-  ].join('\n');
+export function earlyWarningText(invariant: string, runs: number | 'same'): string {
+  return (
+    `This is an early warning: it checks a step of the protocol, not what clients see. ` +
+    `${noHarmText(runs)}\nIf the step is intended, or to look past it, add to the scenario: ` +
+    `skip: [${invariant}]`
+  );
 }
 
 function noHarmText(runs: number | 'same'): string {
@@ -29,17 +29,17 @@ export function firstWrongStepLine({
   invariant,
   event,
   message,
-}: Omit<WrongStep, 'isEarlyWarning'>): string {
+}: Pick<WrongStep, 'invariant' | 'event' | 'message'>): string {
   return `first wrong step, at event ${event} (${invariant}): ${printable(message)}`;
 }
 
-export function firstWrongStepText(step: WrongStep): string {
-  const { invariant, event, message, isEarlyWarning } = step;
-  const name = isEarlyWarning ? `the early warning ${invariant}` : invariant;
-  return [
-    `  First wrong step, at event ${event} (${name})`,
-    `    ${printable(message)}`,
-    '    The run went on with that invariant under `skip`, and reached the violation above.',
-    '',
-  ].join('\n');
+/** The story with this step marked at its event. */
+export function markWrongStep<Story extends StoryData>(
+  story: Story,
+  step: WrongStep | null | undefined,
+): Story {
+  if (!step || story.moments.some(({ mark }) => mark === 'wrong-step')) return story;
+  const { event, at, invariant, message } = step;
+  const text = `first wrong step (${invariant}): ${maskSecrets(message)}`;
+  return { ...story, moments: withRemark(story.moments, { event, at, mark: 'wrong-step', text }) };
 }

@@ -1,109 +1,94 @@
-/**
- * The report section with the violated invariant, the conflicting facts and the chain of causes.
- */
-import {
-  beforeText,
-  cycleOf,
-  explainWithin,
-  hasTellingStates,
-  leftOutText,
-  shownLabel,
-  momentOf,
-  whenText,
-  type Trace,
-  type TraceEvent,
-} from '../trace/index.ts';
-import { printable } from './story-text.ts';
-import type { Style } from '../support/io/index.ts';
-import { foldNames, type StoryData } from './story/index.ts';
+/** What a failure is, and why: its sentence, its story, and what a reader must know beside them. */
+import type { Violation } from '../engine/index.ts';
 import { familyOf, ms } from '../faults/index.ts';
+import { noteText, widthOf, wrapped, type Style } from '../support/io/index.ts';
+import type { Trace } from '../trace/index.ts';
+import { earlyWarningText, firstWrongStepLine, markWrongStep } from './early-warning.ts';
+import type { WrongStep } from './early-warning.ts';
+import { rareText, type RareNeed } from './rare.ts';
+import { formatLines, printable, storyLines } from './story-text.ts';
+import { foldNames, says, type StoryData, type StoryLine } from './story/index.ts';
+import { whyText } from './why.ts';
 
-/** The number of facts shown, and of events from the chain; `schism explain` shows all. */
-const SHOWN = 12;
-/** A protocol's run of up to `SHORT_RUN` events is shrunk or scripted, and gets a page. */
-const SHORT_RUN = 100;
-const PAGE = 40;
+/** `explain` shows all. */
+const MOST_FACTS = 12;
 
-/**
- * Empty if there is no violation. `isWanted` means that the scenario expects it, so it is not shown
- * in red. `isMinimal`: each event is needed, so a short run is listed whole.
- */
-export function failureText(
-  trace: Trace,
-  isWanted: boolean,
-  { paint, io }: Style,
-  storyData: StoryData | null = null,
-  { hasHeadline = false, isMinimal = false } = {},
-): string {
-  const { header, events } = trace;
-  const limit = hasTellingStates(header) && events.length <= SHORT_RUN ? PAGE : SHOWN;
-  const abridged = explainWithin(trace, limit);
-  if (abridged === null) return '';
-  const found = abridged.explanation;
-  const { violation } = found;
-  const isWhole = isMinimal && events.length <= limit;
-  const chain = isWhole ? events.map(({ index }) => index) : found.chain;
-  const alarm = isWanted ? paint.bold : paint.bad;
-  const where = violation.node === null ? '' : ` (${violation.node})`;
-  const moment = momentOf(trace, violation);
-  const marks = new Map<number, string>(moment === 'event' ? [[violation.event, 'here']] : []);
-  const facts = violation.facts.slice(0, SHOWN).map(({ text, event: index }, i) => {
-    const event = index === undefined ? undefined : events[index];
-    if (event !== undefined) marks.set(event.index, `fact ${i + 1}`);
-    const when = event === undefined ? '' : `  (event ${event.index}, ${ms(event.at)})`;
-    return `    ${i + 1}  ${printable(foldNames(text))}${when}`;
-  });
-  if (violation.facts.length > SHOWN) facts.push(`    … ${violation.facts.length - SHOWN} more`);
-  const shown = isWhole ? chain : abridged.shown;
-  const width = Math.max(...shown.map((index) => ms((events[index] as TraceEvent).at).length), 0);
-  const room = io.out.isTty ? Math.max(40, io.out.columns - width - 24) : 200;
-  const lines = shown.map((index) => {
-    const event = events[index] as TraceEvent;
-    const label = printable(shownLabel(event));
-    const text = label.length > room ? `${label.slice(0, room - 1)}…` : label;
-    const mark = marks.get(index);
-    const end = mark === undefined ? '' : paint.warn(`   ← ${mark}`);
-    return `    ${String(index).padStart(5)}  ${ms(event.at).padStart(width)}  ${text}${end}`;
-  });
-  const leftOut = leftOutText(chain, shown);
-  // A story lists SQL statements in the server's order, which makes the chain redundant.
-  const hasChain = storyData?.moments.some(({ statement }) => statement !== undefined) !== true;
-  const earlier = leftOut === null ? [] : [`           ${leftOut}`];
-  return [
-    alarm(
-      `  ${violation.invariant} violated ${whenText(violation, moment)}, ` +
-        `${ms(violation.at)}${where}`,
-    ),
-    ...(hasHeadline ? [] : [`    ${printable(foldNames(violation.message))}`]),
-    ...byzantineNote(trace),
-    ...(facts.length === 0 ? [] : ['', '  Facts in conflict', ...facts]),
-    ...(hasChain
-      ? ['', `  Why  (${beforeText(trace, { ...found, chain })})`, ...earlier, ...lines]
-      : []),
-    ...cycleLines(trace),
-    '',
-  ].join('\n');
+export interface Cause {
+  readonly violation: Violation;
+  /** The invariant's title. */
+  readonly title: string | null;
+  /** The scenario expects this invariant to be violated. */
+  readonly isExpected: boolean;
+  /** Set if the violation is only an early warning. `furtherRuns` have looked for its harm. */
+  readonly warning?: { readonly furtherRuns: number | 'same' };
+  /** The invariant that the same run breaks before this violation. */
+  readonly firstWrongStep?: WrongStep | null;
+  /** What its run has that Linux rarely shows. */
+  readonly rare: readonly RareNeed[];
+  readonly kept: { readonly trace: Trace } | null;
+  readonly storyData: StoryData | null;
 }
 
-/**
- * Without this note, a Byzantine fault that breaks these protocols would look like a bug in them.
- */
-function byzantineNote({ header: { protocol }, events }: Trace): string[] {
-  if (protocol !== 'raft' && protocol !== 'multi-paxos') return [];
-  if (!events.some(({ fault }) => fault && familyOf(fault.kind) === 'liars')) return [];
-  return [
-    `    Note: ${protocol} does not promise to tolerate Byzantine nodes; pbft does.`,
-    '    Lies break it even if it has no bug.',
+/** `told`: a shorter run of the same failure, which the report tells in its place. */
+export function causeText(given: Cause & { readonly told?: Partial<Cause> }, style: Style): string {
+  const cause = { ...given, ...given.told };
+  const { violation, warning, firstWrongStep, isExpected, kept, storyData } = cause;
+  const story = storyData && markWrongStep(storyData, firstWrongStep);
+  const lines = story === null ? [] : storyLines(story).filter(({ isRecap }) => !isRecap);
+  const notes = [
+    story === null && firstWrongStep && firstWrongStepLine(firstWrongStep),
+    kept && byzantineNote(kept.trace),
+    warning && !isExpected && earlyWarningText(violation.invariant, warning.furtherRuns),
   ];
+  const blocks = [
+    headline(cause, style) + rareText(cause.rare, style),
+    formatLines(lines, style),
+    factsText(cause, lines, style),
+    notes.map((note) => (note ? noteText(note, style) : '')).join(''),
+    kept && style.isVerbose === true ? whyText(kept.trace) : '',
+  ];
+  return blocks.map((block) => (block === '' ? '' : `${block}\n`)).join('');
 }
 
-/** For a liveness violation: the sequence of events that kept repeating. */
-function cycleLines(trace: Trace): string[] {
-  const cycle = cycleOf(trace);
-  if (cycle === null) return [];
-  const { events, rounds, lastUs } = cycle;
-  const head = `  Repeating cycle (${rounds} times; the last one took ${ms(lastUs)})`;
-  const shown = events.slice(0, SHOWN).map((event) => `    ${printable(shownLabel(event))}`);
-  const left = events.length - shown.length;
-  return ['', head, ...shown, ...(left > 0 ? [`    … ${left} more`] : [])];
+/** A user's message may not name its rule, so the rule's title comes before it. */
+export function headline(
+  cause: Pick<Cause, 'violation' | 'title' | 'isExpected'>,
+  style: Style,
+): string {
+  const { violation, title, isExpected } = cause;
+  const { invariant, message } = violation;
+  const { paint } = style;
+  const isNamed = title === null || message.includes(title) || !invariant.startsWith('always/');
+  const sentence = printable(foldNames(isNamed ? message : `${title}: ${message}`));
+  const alarm = isExpected ? paint.bold : paint.bad;
+  const name = alarm(`${printable(invariant)}:`);
+  return wrapped(`${alarm(paint.no)} `, `${name} ${sentence}`, widthOf(style));
+}
+
+/** What the story does not say, such as an error's stack, or where each node is stuck. */
+function factsText({ violation, kept }: Cause, lines: readonly StoryLine[], style: Style): string {
+  // The facts of a rule are all observed states, whether or not it has read them.
+  if (violation.invariant.startsWith('always/') && kept?.trace.header.protocol === 'programs') {
+    return '';
+  }
+  const untold = violation.facts.filter(
+    ({ text }) => !lines.some((line) => line.mark && says(line, foldNames(text))),
+  );
+  const rows = untold.slice(0, MOST_FACTS).map(({ text, event = -1 }) => {
+    const at = kept?.trace.events[event]?.at ?? violation.at;
+    const when = at === violation.at ? '' : ` (at ${ms(at)})`;
+    return noteText(printable(foldNames(text)) + when, style);
+  });
+  const more = untold.length - rows.length;
+  return rows.join('') + (more === 0 ? '' : `  … ${more} more facts; explain shows all\n`);
+}
+
+/** Without this note, a Byzantine fault that breaks these protocols would look like a bug in them. */
+function byzantineNote({ header: { protocol }, events }: Trace): string | null {
+  if (protocol !== 'raft' && protocol !== 'multi-paxos') return null;
+  if (!events.some(({ fault }) => fault && familyOf(fault.kind) === 'liars')) return null;
+  return (
+    `Note: ${protocol} does not promise to tolerate Byzantine nodes; pbft does. ` +
+    'Lies break it even if it has no bug.'
+  );
 }

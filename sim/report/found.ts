@@ -1,26 +1,16 @@
-/** The report of a failure that was found or shrunk. Commands and tests share it. */
+/** How a failure was found and shrunk, and where its files are. Commands and tests share it. */
 import type { Violation } from '../engine/index.ts';
 import { list } from '../faults/index.ts';
-import { number, quoted, table, type Style } from '../support/io/index.ts';
+import { noteText, number, quoted, table, type Style } from '../support/io/index.ts';
 import type { Shrunk } from '../search/shrink/index.ts';
-import { foldNames, count, type FullStory } from './story/index.ts';
+import { count, type FullStory } from './story/index.ts';
 import type { Trace } from '../trace/index.ts';
-import { earlyWarningText, firstWrongStepText, type WrongStep } from './early-warning.ts';
-import { failureText } from './failure.ts';
+import type { WrongStep } from './early-warning.ts';
+import type { Cause } from './failure.ts';
 import type { WriteUpPaths } from './markdown/files.ts';
-import { rareText, type RareNeed } from './rare.ts';
-import { formatStory, printable, storyJson, storyLines } from './story-text.ts';
+import { printable, storyJson, storyLines } from './story-text.ts';
 
-export interface Reported {
-  readonly violation: Violation;
-  /** The invariant's title. */
-  readonly title: string | null;
-  /** The scenario expects this invariant to be violated. */
-  readonly isExpected: boolean;
-  /** Set if the violation is only an early warning. `furtherRuns` have looked for its harm. */
-  readonly warning?: { readonly furtherRuns: number };
-  /** The invariant that the same run breaks before this violation. */
-  readonly firstWrongStep?: WrongStep | null;
+export interface Reported extends Cause {
   readonly failsBy: 'events' | 'faults';
   /** Null when the run came from a trace. */
   readonly found: { readonly run: number; readonly runsMade?: number; readonly arm: string } | null;
@@ -43,8 +33,6 @@ export interface Reported {
   readonly tunedOptions: readonly string[];
   /** The adverse machine behaviours that the failure needs, one line per occurrence. */
   readonly machine: readonly string[];
-  /** What its run has that Linux rarely shows. */
-  readonly rare: readonly RareNeed[];
   /** Null if no scenario reproduces the violation. */
   readonly kept: { readonly trace: Trace; readonly hasSchedule: boolean } | null;
   readonly storyData: FullStory | null;
@@ -60,6 +48,7 @@ export interface Told {
   readonly shrunk: Shrunk;
   readonly kept: { readonly trace: Trace; readonly hasSchedule: boolean };
   readonly storyData: FullStory;
+  readonly firstWrongStep: WrongStep | null;
 }
 
 export interface ArtifactPaths extends WriteUpPaths {
@@ -72,30 +61,6 @@ export interface ArtifactPaths extends WriteUpPaths {
   readonly told?: ArtifactPaths;
   /** The trace from which `shrink` continues, if the shrink stopped early. */
   readonly unfinished?: string;
-}
-
-/** What was violated, in the first line, and why. */
-export function causeText(reported: Reported, style: Style): string {
-  const { violation, warning, firstWrongStep, isExpected } = reported;
-  const notes = [
-    warning && !isExpected && earlyWarningText(violation.invariant, warning.furtherRuns),
-    firstWrongStep && firstWrongStepText(firstWrongStep),
-  ];
-  return violationText(reported, style) + notes.map((note) => (note ? `${note}\n` : '')).join('');
-}
-
-function violationText(given: Reported, style: Style): string {
-  const reported = { ...given, ...given.told };
-  const { violation, kept, storyData, failsBy, faults, isExpected } = reported;
-  if (kept === null) return `${headline(reported)}\n`;
-  const story = storyData === null ? '' : `${formatStory(storyData, style)}\n`;
-  const head = `${headline(reported)}\n${rareText(reported.rare)}\n${story}`;
-  // For a timed run of programs, the story is enough. A schedule also needs its order of events.
-  if (failsBy === 'faults' && faults !== undefined && storyData !== null) {
-    return `${head}${factsText(violation)}`;
-  }
-  const shown = { hasHeadline: true, isMinimal: reported.shrunk?.isMinimal === true };
-  return `${head}${failureText(kept.trace, isExpected, style, storyData, shown)}\n`;
 }
 
 /** The story in `causeText`, for JSON output. */
@@ -119,27 +84,32 @@ const OF_PROGRESS =
   /^(?:eventually\/|finally\/|programs\/operations-end|service\/(?:recovery|no-hang))/;
 
 /** How it was found and shrunk. */
-export function shrinkText(reported: Reported): string {
-  const { found, kept, lengths, tunedOptions, violation } = reported;
+export function shrinkText(reported: Reported, style: Style): string {
+  const { found, kept, lengths, tunedOptions, violation, told } = reported;
+  const { isVerbose = false } = style;
   // A shrink that was cut short has not tried to remove every behaviour.
   const isOpen = reported.shrunk?.isMinimal === false || reported.hasLongerWithLess === true;
   const needs = isOpen ? 'May need' : 'Needs';
+  const strategy = isVerbose ? ` (strategy: ${found?.arm})` : '';
+  const sentences = [
+    found && `Found in run ${number(found.runsMade ?? found.run + 1)}${strategy}`,
+    shrunkLine(reported, isVerbose),
+    told && toldLine(told),
+    tunedOptions.length > 0 && `Needs ${list(tunedOptions)}, which the scenario does not set`,
+  ];
   const lines = [
-    shrunkLine(reported),
-    reported.told && toldLine(reported.told),
-    found && `Found in run ${number(found.runsMade ?? found.run + 1)} (strategy: ${found.arm})`,
-    lengths.length > 1 && `Lengths of ${lengths.length} violations: ${lengths.join(' ')}`,
+    `${sentences.filter(Boolean).join('. ')}.`,
+    isVerbose &&
+      lengths.length > 1 &&
+      `Lengths of ${lengths.length} violations: ${lengths.join(' ')}`,
     kept?.hasSchedule === false &&
       'No scenario saved: some steps of the trace cannot be written as a schedule',
-    tunedOptions.length > 0 && `Needs ${list(tunedOptions)}, which the scenario does not set`,
     ...new Set(reported.machine.map((need) => `${needs} ${need}`)),
-    reported.endsFaultFree &&
-      'After these events, the run goes on without further faults until the violation',
     OF_PROGRESS.test(violation.invariant) &&
       'If the programs need more time, set `recoveryTime` (in a scenario: `recovery_time`)',
     kept === null && 'No trace saved: no scenario reproduces this run',
   ];
-  return lines.map((line) => (line ? `  ${line}\n` : '')).join('');
+  return lines.map((line) => (line ? noteText(line, style) : '')).join('');
 }
 
 export interface ShrinkProgress {
@@ -153,53 +123,44 @@ export function shrinkProgressText({ before, now, replays }: ShrinkProgress): st
   return `shrinking: ${count(before, 'event')} → ${now}  ${number(replays)} tries`;
 }
 
-/** The paths of the saved files, and commands that are ready to copy. */
-export function keptText(paths: ArtifactPaths, { call }: Style): string {
+/** The report, and commands that are ready to copy. */
+export function keptText(paths: ArtifactPaths, { call, isVerbose }: Style): string {
   const { scenario, trace, told, unfinished } = paths;
   const shown = told ?? paths;
-  const rows = [
+  const further = [
     ['Trace', trace],
     ['Scenario', scenario],
-    ['HTML', shown.page],
     ['Markdown', shown.markdown ?? null],
     ['Logs', shown.log ?? null],
-    ['Replay', `${call} replay ${quoted(shown.trace)}`],
     ['Explain', `${call} explain ${quoted(shown.trace)}`],
     ['Test', scenario && `${call} trace export --format vitest ${quoted(trace)}`],
+  ] as const;
+  const rows = [
+    ['Report', shown.page ?? shown.markdown ?? null],
+    ['Replay', `${call} replay ${quoted(shown.trace)}`],
     ['Continue', unfinished === undefined ? null : `${call} shrink ${quoted(unfinished)}`],
+    ...(isVerbose === true ? further : []),
   ] as const;
   const files = table(
     rows.flatMap(([name, text]) => (text === null ? [] : [[name, text] as const])),
   );
-  return told === undefined ? files : `${files}  ${TWO_RUNS}\n`;
+  return told !== undefined && isVerbose === true ? `${files}  ${TWO_RUNS}\n` : files;
 }
 
 const TWO_RUNS =
-  'HTML, Markdown, Logs, Replay and Explain show the shortest run. ' +
+  'Report, Markdown, Logs, Replay and Explain show the shortest run. ' +
   'Trace, Scenario and Test have a run of the same failure in which no event is delayed.';
-
-/** Prefixes the rule's title, because a user's message may not name its rule. */
-function headline({ violation: { invariant, message }, title }: Reported): string {
-  const isNamed = title === null || message.includes(title) || !invariant.startsWith('always/');
-  return printable(foldNames(isNamed ? message : `${title}: ${message}`));
-}
-
-/** Details that the story omits, such as an error's stack or the conflicting operations. */
-function factsText({ invariant, facts }: Violation): string {
-  if (invariant.startsWith('always/') || facts.length === 0) return '';
-  return `${facts.map(({ text }) => `${printable(text).replaceAll(/^/gm, '  ')}\n`).join('')}\n`;
-}
 
 const STOPPED = 'stopped early, so a shorter run may exist';
 
 const ROUGH = '; a shorter run may exist';
 
 function toldLine({ shrunk: { steps, isMinimal } }: Told): string {
-  const result = isMinimal ? 'each event is needed' : STOPPED;
-  return `Shortest run: ${count(steps.length, 'event')}, if events may be delayed; ${result}`;
+  const result = isMinimal ? '' : `; ${STOPPED}`;
+  return `Shortest run: ${count(steps.length, 'event')}, if events may be delayed${result}`;
 }
 
-function shrunkLine(reported: Reported): string {
+function shrunkLine(reported: Reported, isVerbose: boolean): string {
   const { shrunk, faults, hasOwnFaults, requests, endsFaultFree, hasLongerWithLess } = reported;
   if (reported.shrinkError !== undefined)
     return `Not shrunk: the shrinker failed with ${printable(reported.shrinkError)}`;
@@ -231,5 +192,7 @@ function shrunkLine(reported: Reported): string {
   const { nodes } = reported;
   const cluster =
     nodes && nodes.after < nodes.before ? `, ${nodes.before} → ${count(nodes.after, 'node')}` : '';
-  return `Shrunk ${what}${cluster} (${tries}); ${result}`;
+  if (isVerbose) return `Shrunk ${what}${cluster} (${tries}); ${result}`;
+  const isUsual = isMinimal && least === each && !hasLongerWithLess;
+  return `Shrunk ${what}${cluster}${isUsual ? '' : `; ${isMinimal ? least : STOPPED}`}`;
 }

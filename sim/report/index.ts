@@ -1,19 +1,8 @@
 /** Reports of a run for commands and tests: story, failure, HTML and JUnit. */
-export {
-  earlyWarningText,
-  firstWrongStepLine,
-  firstWrongStepText,
-  type WrongStep,
-} from './early-warning.ts';
-export { failureText } from './failure.ts';
-export {
-  causeText,
-  keptText,
-  shrinkProgressText,
-  shrinkText,
-  toldJson,
-  toldStory,
-} from './found.ts';
+export { firstWrongStepLine, markWrongStep, type WrongStep } from './early-warning.ts';
+export { causeText, headline, type Cause } from './failure.ts';
+export { whyText } from './why.ts';
+export { keptText, shrinkProgressText, shrinkText, toldJson, toldStory } from './found.ts';
 export type { ArtifactPaths, Told, Reported, ShrinkProgress } from './found.ts';
 export { junitText, type TestCase } from './junit.ts';
 export { pageStory, writeHtmlReport } from './html-report.ts';

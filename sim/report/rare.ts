@@ -1,6 +1,6 @@
 /** How real a failure is: what its run has that the contracts allow and Linux rarely shows. */
 import type { LogEvent } from '../engine/index.ts';
-import { number } from '../support/io/index.ts';
+import { noteText, number, type Style } from '../support/io/index.ts';
 import { readSource, type RareBehaviour } from '../scenario/index.ts';
 import type { Trace } from '../trace/index.ts';
 import { printable } from './story-text.ts';
@@ -99,8 +99,8 @@ export function rareLines(needs: readonly RareNeed[]): string[] {
 }
 
 /** `rareLines` for a terminal. */
-export function rareText(needs: readonly RareNeed[]): string {
+export function rareText(needs: readonly RareNeed[], style: Pick<Style, 'io'>): string {
   return rareLines(needs)
-    .map((line) => `  ${printable(line)}\n`)
+    .map((line) => noteText(printable(line), style))
     .join('');
 }

@@ -38,10 +38,16 @@ export function replayStory(bytes: Uint8Array, catalogue: Catalogue = shipped): 
   const prepared = prepare(loaded.scenario, { seed, catalogue });
   const story = storyFor(loaded.scenario);
   const told = () => (isSlow === true ? withSlowNodes(story.finish()) : story.finish());
+  const recorded = store.footer.violation;
+  // Another version may word the same violation differently.
+  const isRecorded = (violation: Violation | null): boolean =>
+    violation !== null &&
+    violation.invariant === recorded?.invariant &&
+    violation.event === recorded.event;
   const hasNoSchedule = schedule.length === 0 && store.header.order === 'untimed';
   if (hasNoSchedule && (protocol !== PROGRAMS || isSlow === true)) {
     const violation = follow(bytes, prepared, story);
-    const isSame = protocol === PROGRAMS || violation?.message === store.footer.violation?.message;
+    const isSame = protocol === PROGRAMS || isRecorded(violation);
     return violation !== null && isSame ? told() : null;
   }
   // The trace may come from a long run that was interrupted.
@@ -53,7 +59,7 @@ export function replayStory(bytes: Uint8Array, catalogue: Catalogue = shipped): 
   // Only the trace has the events of this run, as before a shrink.
   const ofSteps = storyFor(loaded.scenario);
   const violation = follow(bytes, prepare(loaded.scenario, { seed, catalogue }), ofSteps);
-  const isSame = violation !== null && violation.message === store.footer.violation?.message;
+  const isSame = isRecorded(violation);
   return isSame ? ofSteps.finish() : null;
 }
 

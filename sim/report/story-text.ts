@@ -1,10 +1,13 @@
 /** Formats a story as text, with times on the left and events on the right. */
-import { plainStyle, type Style } from '../support/io/index.ts';
+import { plainStyle, widthOf, wrapped, type Style } from '../support/io/index.ts';
 import { capital, type StoryLine, type StoryData } from './story/index.ts';
 
-/** A story with more lines than this is printed without its middle. */
-const PAGE = 45;
+/** The overview of a long run may have any length. Beyond this one, it loses its middle. */
+const LONGEST = 70;
 const HEAD = 30;
+const TAIL = 15;
+/** It points at a fact in conflict, and at the first wrong step. */
+const MARK = '▶ ';
 /** Source positions are aligned in one column after lines up to this length. */
 const ALIGNED = 80;
 
@@ -26,25 +29,27 @@ export function storyJson(lines: readonly StoryLine[] | null): string[] | null {
   return lines && formatLines(lines, plainStyle()).trimEnd().split('\n');
 }
 
-export function formatLines(all: readonly StoryLine[], { paint }: Style): string {
-  const width = Math.max(...all.map(({ at }) => time(at).length));
+export function formatLines(all: readonly StoryLine[], style: Style): string {
+  const { paint } = style;
+  const width = Math.max(0, ...all.map(({ at }) => time(at).length));
+  const margin = ' '.repeat(width + 4);
+  const room = widthOf(style);
   const placed = all.filter(({ place, text }) => place !== undefined && text.length <= ALIGNED);
-  const column = Math.max(0, ...placed.map(({ text }) => text.length));
-  const text = ({ at, text: words, details, place }: StoryLine) => {
-    const margin = ' '.repeat(width + 4);
-    const from =
-      place === undefined
-        ? ''
-        : `${' '.repeat(Math.max(column - words.length, 0))}  ${paint.dim(printable(place))}`;
-    const first = `  ${paint.dim(time(at).padStart(width))}  ${printable(words)}${from}`;
-    return [first, ...details.map((line) => `${margin}${printable(line)}`)]
-      .map((line) => `${line}\n`)
-      .join('');
+  const column = room < Infinity ? 0 : Math.max(0, ...placed.map(({ text }) => text.length));
+  const rowsOf = ({ at, text, details, place, mark }: StoryLine): string => {
+    const gap = ' '.repeat(Math.max(column - text.length, 0));
+    const from = place === undefined ? '' : `${gap}  ${paint.dim(printable(place))}`;
+    const lead = `  ${paint.dim(time(at).padStart(width))}  ${mark ? paint.warn(MARK) : ''}`;
+    const indent = mark ? `${margin}  ` : margin;
+    const below = details.map((line) => wrapped(indent, printable(line), room));
+    return wrapped(lead, printable(text) + from, room) + below.join('');
   };
-  if (all.length <= PAGE) return all.map(text).join('');
-  const left = all.length - PAGE;
-  const gap = `  ${' '.repeat(width)}  … ${left} more (-v shows every event)\n`;
-  return [...all.slice(0, HEAD).map(text), gap, ...all.slice(HEAD - PAGE).map(text)].join('');
+  if (all.length <= LONGEST) return all.map(rowsOf).join('');
+  const middle = all.slice(HEAD, -TAIL);
+  const marked = middle.filter(({ mark }) => mark !== undefined);
+  const gap = `${margin}… ${middle.length - marked.length} more (-v shows every event)\n`;
+  const end = [...marked, ...all.slice(-TAIL)];
+  return [...all.slice(0, HEAD).map(rowsOf), gap, ...end.map(rowsOf)].join('');
 }
 
 function time(us: number): string {

@@ -83,28 +83,45 @@ export function explainText(
   limit = 40,
   shown = (event: TraceEvent): TraceEvent => event,
 ): string {
-  const abridged = explainWithin(trace, limit);
-  if (abridged === null) {
+  const causes = causesText(trace, limit, shown);
+  return violationText(trace) + (causes === '' ? '' : `\n${causes}`);
+}
+
+/** Which invariant is violated, when and how. */
+export function violationText(trace: Trace): string {
+  const violation = violationOf(trace);
+  if (violation === null) {
     const part = trace.footer === null ? 'the part of this trace that can be read' : 'this trace';
     return `no invariant is violated in ${part}\n`;
   }
+  const where = violation.node === null ? '' : `, ${violation.node}`;
+  return (
+    `${violation.invariant} violated ${whenText(violation, momentOf(trace, violation))}` +
+    ` (${milliseconds(violation.at)}${where})\n  ${violation.message}\n`
+  );
+}
+
+/** The facts and the chain. Empty if the trace has no violation. */
+export function causesText(
+  trace: Trace,
+  limit: number,
+  shown: (event: TraceEvent) => TraceEvent,
+): string {
+  const abridged = explainWithin(trace, limit);
+  if (abridged === null) return '';
   const { explanation } = abridged;
   const { violation, chain } = explanation;
   const { header, events } = trace;
-  const where = violation.node === null ? '' : `, ${violation.node}`;
-  const lines = [
-    `${violation.invariant} violated ${whenText(violation, momentOf(trace, violation))}` +
-      ` (${milliseconds(violation.at)}${where})`,
-    `  ${violation.message}`,
-  ];
-  if (violation.facts.length > 0) lines.push('', 'Facts in conflict');
+  const lines: string[] = [];
+  if (violation.facts.length > 0) lines.push('Facts in conflict');
   for (const [i, fact] of violation.facts.entries()) {
     const event = fact.event === undefined ? undefined : events[fact.event];
     const when = event === undefined ? '' : `  (event ${event.index}, ${milliseconds(event.at)})`;
     const who = fact.node === undefined || fact.text.includes(fact.node) ? '' : `${fact.node}: `;
     lines.push(`  ${i + 1}  ${who}${fact.text}${when}`);
   }
-  lines.push('', `Why  (${beforeText(trace, explanation)})`);
+  if (lines.length > 0) lines.push('');
+  lines.push(`Why  (${beforeText(trace, explanation)})`);
   const leftOut = leftOutText(chain, abridged.shown);
   if (leftOut !== null) lines.push(`  ${leftOut}`);
   const marks = factMarks(trace, violation);

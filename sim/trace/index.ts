@@ -6,7 +6,15 @@ export { Digest } from './digest.ts';
 export type { TracedDraw } from './draws.ts';
 export { chainTo, hasTellingStates, mayChangeState } from './chain.ts';
 export { explainWithin, leftOutText } from './explain.ts';
-export { beforeText, explain, explainText, momentOf, whenText } from './explain.ts';
+export {
+  beforeText,
+  explain,
+  explainText,
+  causesText,
+  violationText,
+  momentOf,
+  whenText,
+} from './explain.ts';
 export type { Explanation, Moment } from './explain.ts';
 export { traceDecoder, traceEncoder } from './file/codec.ts';
 export { checksum, frame, frameHead, frameNames, FrameType, magic } from './file/container.ts';

@@ -70,15 +70,21 @@ export function replayTrace(trace: Trace, makeWorld: MakeWorld): ReplayReport {
   };
 }
 
-/** A test may compare the violation with that of its trace, which has no key up to 0.5.0. */
+/**
+ * A test may compare the violation with that of its trace, which may word it differently, and has
+ * no key up to 0.5.0.
+ */
 function asRecorded(
   violation: Violation | null,
   { footer }: Trace,
   isSameRun: boolean,
 ): Violation | null {
   if (isSameRun && isRenamed(violation, footer?.violation)) return footer?.violation as Violation;
-  if (violation === null || !footer?.violation || 'key' in footer.violation) return violation;
-  const { key: _key, formerKey: _formerKey, ...recorded } = violation;
+  if (violation === null || !footer?.violation) return violation;
+  const { message, facts } = footer.violation as Violation;
+  const worded = isSameRun ? { ...violation, message, facts } : violation;
+  if ('key' in footer.violation) return worded;
+  const { key: _key, formerKey: _formerKey, ...recorded } = worded;
   return recorded;
 }
 

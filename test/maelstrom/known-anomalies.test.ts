@@ -7,6 +7,7 @@ import { writeYaml } from '../../sim/scenario/index.ts';
 import { temporaryFolder } from '../cli/harness.ts';
 import { slow } from '../helpers/slow.ts';
 import { command } from '../pipeline/table/results.ts';
+import { plainStyle } from '../../sim/support/io/index.ts';
 
 const folder = temporaryFolder();
 const invariant = 'workload/register';
@@ -100,5 +101,7 @@ test.each([
   ['programs/no-crash', 'db: exited with code 1: the disk is full', true],
   [invariant, 'lost write', true],
 ])('is an entry printed for %s (%s)? %s', (id, key, isPrinted) => {
-  expect(acceptText([{ invariant: id, key, message: '' }]).includes(key)).toBe(isPrinted);
+  expect(acceptText([{ invariant: id, key, message: '' }], plainStyle()).includes(key)).toBe(
+    isPrinted,
+  );
 });

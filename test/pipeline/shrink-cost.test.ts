@@ -12,6 +12,9 @@ import { shrinkText } from '../../sim/report/index.ts';
 import { replayPrepared } from '../../sim/trace/index.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
 import { slow } from '../helpers/slow.ts';
+import { plainStyle } from '../../sim/support/io/index.ts';
+
+const verbose = { ...plainStyle(), isVerbose: true };
 
 const folder = temporaryFolder();
 
@@ -81,7 +84,9 @@ slow('a worker reports the same cost of a candidate as this thread (seed 1)', as
 slow('an interrupted shrink tries nothing, and claims nothing (seed 1)', async () => {
   const { failure } = await failing('./load.cjs');
   const result = await minimize(failure, { signal: AbortSignal.abort() });
-  expect(shrinkText(describe(result, failure.subject))).toContain('(0 tries); stopped early');
+  expect(shrinkText(describe(result, failure.subject), verbose)).toContain(
+    '(0 tries); stopped early',
+  );
 });
 
 slow(

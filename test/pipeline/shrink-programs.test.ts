@@ -21,6 +21,8 @@ import { followSteps, runScenario, stepOf } from '../../sim/trace/index.ts';
 import { temporaryFolder } from '../cli/harness.ts';
 import { slow } from '../helpers/slow.ts';
 
+const verbose = { ...plainStyle(), isVerbose: true };
+
 const folder = temporaryFolder();
 const style = plainStyle();
 
@@ -112,7 +114,7 @@ slow('a Maelstrom test keeps only the node and the request that matter', async (
   const maelstrom = { workload: 'broadcast', bin: './no-read.cjs', node_count: 3, rate: 20 };
   const failure = await failing({ maelstrom: { ...maelstrom, time_limit: '2s' } });
   const { saved } = await shrunk(failure, 'read');
-  expect(shrinkText(saved)).toContain('40 → 1 request, 3 → 1 node');
+  expect(shrinkText(saved, verbose)).toContain('40 → 1 request, 3 → 1 node');
   expect(saved.violation.at).toBeLessThan(2_000_000);
 });
 
@@ -138,7 +140,7 @@ describe('a rule that is independent of time', () => {
     expect(kept.text).not.toContain('schedule');
     expect(causeText(saved, style)).toContain('nodes and messages may be slow');
     expect(toldStory(saved)?.[0]).toContain('nodes and messages may be slow');
-    expect(shrinkText(saved)).toContain(
+    expect(shrinkText(saved, verbose)).toContain(
       `Shortest run: ${told.kept.trace.events.length} events, if events may be delayed; ` +
         'each event is needed',
     );
@@ -208,7 +210,7 @@ describe('a rule that is independent of time', () => {
 
   slow('out of time, claims nothing and names the command that continues', async () => {
     const { saved } = await shrunk(await failing(declared), 'cut', { until: 0 });
-    expect(shrinkText(saved)).toContain('stopped early');
+    expect(shrinkText(saved, verbose)).toContain('stopped early');
     assert(saved.paths);
     expect(keptText(saved.paths, style)).toMatch(/Continue +.* shrink \S+cut\.msgpack/);
   });
@@ -231,6 +233,6 @@ describe('an idle fault', () => {
     const failure = await failing(idle('./busy.cjs'));
     const { shortest, saved } = await shrunk(failure, 'busy');
     expect(lengthOf(shortest)).toBeLessThanOrEqual(failure.steps.length);
-    expect(shrinkText(saved)).toMatch(/→ 1 fault,.*a longer run may need fewer/);
+    expect(shrinkText(saved, verbose)).toMatch(/→ 1 fault,.*a longer run may need fewer/);
   });
 });

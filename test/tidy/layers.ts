@@ -165,7 +165,7 @@ export const layers: readonly Layer[] = [
   {
     folder: 'sim/report/viewer',
     may: [
-      ...sim('run registry compiled scenario search shrink faults trace engine package io'),
+      ...sim('run registry compiled scenario search shrink story faults trace engine package io'),
       'protocols',
       'invariants',
     ],

@@ -14,6 +14,8 @@ const modules = [
 /** Entered beside `index.ts`, because they are loaded apart from the rest of their module. */
 const otherEntryPoints = [
   /^protocols\/.*(?:\/entry|\/panel|\.generated)\.ts$/,
+  // The viewer tells a run by its steps, and `index.ts` would add the story of programs.
+  /^sim\/report\/story\/steps\/index\.ts$/,
   /^sim\/cli\/[^/]+\/command\.ts$/,
   /^sim\/programs\/(?:maelstrom|maelstrom\/adapter|replicas)\/entry\.ts$/,
   /^sim\/programs\/node\/(?:observe|bridge|inside\/http2\/hpack)\.ts$/,

@@ -59,7 +59,7 @@ test('a run that its scenario does not repeat is not saved as a lesson', () => {
       type: 'lesson',
       text: election,
       seed: '1',
-      beats: [],
+      story: [],
       ending: { events, invariant: undefined },
     });
   expect([saved(3).type, saved(4).type]).toEqual(['lesson', 'failed']);

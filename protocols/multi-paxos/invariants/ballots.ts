@@ -186,7 +186,7 @@ class OneLeader implements Checker {
     return {
       message: `${who} led ballot ${ballotText(ballot)}`,
       facts: [first, second].map((one) => ({
-        text: `${nodeIdOf(world, one.node)} began to lead ballot ${ballotText(ballot)}`,
+        text: `${nodeIdOf(world, one.node)} becomes leader of ballot ${ballotText(ballot)}`,
         node: nodeIdOf(world, one.node),
         event: one.event,
       })),

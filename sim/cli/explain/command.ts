@@ -1,8 +1,7 @@
 /** Prints why an invariant is violated in a trace. */
 import { formatLines, printable, rareNeeds, rareText } from '../../report/index.ts';
-import { replayStory, storyJson, storyLines } from '../../report/index.ts';
-import { readableIn } from '../../report/story/index.ts';
-import { explain, explainText } from '../../trace/index.ts';
+import { replayStory, storyJson, storyLines, whyText } from '../../report/index.ts';
+import { explain, violationText } from '../../trace/index.ts';
 import { ExitCode, type Session } from '../terminal/index.ts';
 import type { ExplainFlags } from './flags.ts';
 import { olderStory } from './older-story.ts';
@@ -20,11 +19,9 @@ export function explainCommand(path: string, flags: ExplainFlags, session: Sessi
   if (flags.json === true) {
     session.io.print(`${JSON.stringify(found && { ...found, needs, story: storyJson(lines) })}\n`);
   } else {
-    // The first line names the violation, and the first empty line ends its message.
     const story = lines === null ? '' : `${formatLines(lines, session)}\n`;
-    const why = explainText(trace, flags.limit, readableIn(trace));
-    const text = printable(why).replace('\n\n', () => `\n\n${story}`);
-    session.io.print(text.replace('\n', () => `\n${rareText(needs)}`));
+    const why = found === null ? '' : `\n${story}${whyText(trace, flags.limit)}`;
+    session.io.print(printable(violationText(trace)) + rareText(needs, session) + why);
   }
   return isWhole ? ExitCode.ok : ExitCode.usage;
 }

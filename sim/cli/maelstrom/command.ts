@@ -1,10 +1,15 @@
 /** `schism maelstrom test`: builds a scenario from the flags, runs it and prints the result. */
 import { basename } from 'node:path';
 import { statisticsOf } from '../../programs/maelstrom/index.ts';
-import { checkPlace, distinctText, integerSeed, outcomeText } from '../../pipeline/index.ts';
+import {
+  checkPlace,
+  failuresText,
+  verdictAfterFailures,
+  integerSeed,
+  outcomeText,
+} from '../../pipeline/index.ts';
 import { summaryOf, verdictText, withOptions } from '../../pipeline/index.ts';
 import { catalogue } from '../../load/registry/index.ts';
-import { causeText, keptText, shrinkText } from '../../report/index.ts';
 import { openScenario } from '../../load/run/index.ts';
 import type { MaelstromConfig } from '../../scenario/index.ts';
 import { count } from '../../report/story/index.ts';
@@ -85,7 +90,6 @@ async function testNode(
   } else {
     const of = totals.runs > 1 ? `  The last of ${totals.runs} runs:\n` : '';
     if (statistics !== null) io.print(`${of}${statisticsText(statistics)}\n`);
-    if (saved !== null) io.print(`${causeText(saved, session)}${shrinkText(saved)}\n`);
     const more = totals.runs === 1 ? '; use --test-count 100 to try more seeds' : '';
     const done = count(totals.runs, 'run');
     const isOn = 'coded raft' in totals.tally;
@@ -94,12 +98,12 @@ async function testNode(
         ? ` (Raft's five invariants were ${isOn ? 'on' : 'off'})`
         : '';
     const passed = `${outcomeText('passed', session)}: no violation in ${done}${raft}`;
-    io.print(`${verdictText(verdict, passed + more, session)}\n`);
+    io.print(failuresText(failures, session, { firstSeed: Number(seed) }));
+    if (saved === null) io.print(`${verdictText(verdict, passed + more, session)}\n`);
+    else io.print(verdictAfterFailures(verdict, session));
     // An error that ends only one thread or task shows as a timeout.
     if (verdict.outcome === 'inconclusive' && flags.logStderr === undefined)
       io.print('  --log-stderr prints what the nodes log, such as the error of a handler\n');
-    if (saved?.paths) io.print(`\n${keptText(saved.paths, session)}`);
-    io.print(distinctText(failures, Number(seed)));
   }
   return tested;
 }

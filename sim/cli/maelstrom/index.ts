@@ -1,6 +1,12 @@
 /** The options and help of `schism maelstrom test`. The options match Maelstrom's. */
 import type { Command } from 'commander';
-import { helpAfterOptions, sessionOf, testFlag, type Io } from '../terminal/index.ts';
+import {
+  helpAfterOptions,
+  sessionOf,
+  verboseOption,
+  testFlag,
+  type Io,
+} from '../terminal/index.ts';
 import type { MaelstromFlags } from './flags.ts';
 
 export function registerMaelstrom(program: Command, io: Io): void {
@@ -78,6 +84,7 @@ export function registerMaelstrom(program: Command, io: Io): void {
     .addOption(testFlag('out'))
     .addOption(testFlag('regressions'))
     .addOption(testFlag('junit'))
+    .option(...verboseOption)
     .option('--json', 'print only the result, as JSON')
     .action(async (args: string[], _flags: object, command: Command) => {
       const flags = command.optsWithGlobals<MaelstromFlags>();

@@ -120,7 +120,7 @@ function strict(
       const why = missingRules(prepared.scenario)?.message;
       io.print(`  ${why ?? 'the scenario no longer has that rule'}\n`);
     }
-    io.print(rareText(needs));
+    io.print(rareText(needs, { io }));
     io.print(`seed ${seed} · ${count(events, 'event')} · hash ${hash}\n`);
   }
   if (flags.json !== true && seen?.text) io.print(seen.text);

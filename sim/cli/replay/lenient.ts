@@ -72,7 +72,7 @@ export async function lenient(
       const when = whenText(violation, asked ? momentOf(shown, violation) : 'event');
       io.print(`  ${violation.invariant} violated ${when}: ${printable(violation.message)}\n`);
     }
-    io.print(rareText(needs));
+    io.print(rareText(needs, session));
     if (seen) io.print(seen.text);
     if (asked?.paths) io.print(`\n${keptText(asked.paths, session)}`);
   }

@@ -24,6 +24,7 @@ import {
 import type { Output, Session, UserProblem } from '../terminal/index.ts';
 import {
   junitText,
+  markWrongStep,
   saveWriteUp,
   writeHtmlReport,
   writeUp,
@@ -89,8 +90,8 @@ export async function runCommand(
       );
       writeVerdict(io, outcome.verdict);
       cases.push(caseOf(outcome));
-      printResult(outcome, flags, session);
-      if (outcome.run.violation !== null) keepReports(outcome, flags, session);
+      const page = outcome.run.violation === null ? null : keepReports(outcome, flags, session);
+      printResult(outcome, page, flags, session);
       outcomes.push(outcome);
     }
   } catch (error) {
@@ -172,19 +173,27 @@ async function many(
   return VERDICT_CODES[verdict.outcome];
 }
 
-/** Writes the reports beside the trace, unless the trace went to a pipe and cannot be read back. */
-function keepReports(outcome: RunReport, flags: RunFlags, session: Session): void {
+/**
+ * Writes the reports beside the trace, unless the trace went to a pipe and cannot be read back.
+ * Returns the path of the HTML report.
+ */
+function keepReports(outcome: RunReport, flags: RunFlags, session: Session): string | null {
   const { trace } = outcome.plan;
-  if (trace === null || !isFile(trace.path)) return;
+  if (trace === null || !isFile(trace.path)) return null;
   const rare = needsIn(outcome);
-  const page = flags.html ? writeHtmlReport(trace.path, outcome.storyData, session, rare) : null;
-  if (page !== null) session.io.note(`HTML report: ${page}\n`);
-  if (outcome.trace === null) return;
+  const story = markWrongStep(outcome.storyData, outcome.firstWrongStep);
+  const page = flags.html ? writeHtmlReport(trace.path, story, session, rare) : null;
+  // Otherwise the result names the report.
+  const isBrief = flags.json === true || flags.quiet === true;
+  if (page !== null && isBrief) session.io.note(`HTML report: ${page}\n`);
+  if (outcome.trace === null) return page;
   const { invariants } = outcome.prepared.world;
-  const texts = writeUp(outcome.trace, outcome.storyData, { invariants, rare });
+  const texts = writeUp(outcome.trace, story, { invariants, rare });
   const { markdown } = saveWriteUp(trace.path, texts, session);
   // Scripts pass --no-html, and expect no note about reports then.
-  if (markdown !== undefined && flags.html) session.io.note(`Markdown report: ${markdown}\n`);
+  const isNamed = flags.html && (isBrief || flags.verbose > 0);
+  if (markdown !== undefined && isNamed) session.io.note(`Markdown report: ${markdown}\n`);
+  return page;
 }
 
 /** Opens all scenarios. If any is invalid, records that in the JUnit file and throws. */

@@ -204,7 +204,7 @@ export async function runMany(
     const { violation } = await drive(runInSlices(ran.prepare(seed), how, SLICE_EVENTS));
     if (violation === null) return;
     io.note(`Seed ${seed} violates ${violation.invariant}\n`);
-    io.note(unshrunkText(violation, story.finish()));
+    io.note(unshrunkText(violation, story.finish(), session));
   }
 
   /** Records a failing run: to save it, and to find the rare behaviours that it needs. */
@@ -341,7 +341,7 @@ function textOf(counted: Counted, flags: RunFlags, session: Session): string {
     const step = firstWrongStep
       ? `    seed ${seeds[0]}: ${firstWrongStepLine(firstWrongStep)}\n`
       : '';
-    const notes = step + (trace ? `    trace: ${trace}\n` : '') + rareText(needs);
+    const notes = step + (trace ? `    trace: ${trace}\n` : '') + rareText(needs, session);
     return `  ${sign} ${invariant} is violated in ${count(runs, 'run')}: ${which}\n${notes}`;
   });
   for (const { invariant } of verdict.failures) {
@@ -366,7 +366,12 @@ function textOf(counted: Counted, flags: RunFlags, session: Session): string {
     const seeds = some(unfinished.map((seed) => `seed ${seed}`));
     lines.push(`  ${paint.warn(paint.open)} interrupted and not counted: ${seeds}\n`);
   }
-  lines.push(acceptText(verdict.failures.filter(({ expected }) => !expected)));
+  lines.push(
+    acceptText(
+      verdict.failures.filter(({ expected }) => !expected),
+      session,
+    ),
+  );
   const seed = violations[0]?.seeds[0] ?? cutShort[0];
   const again = `${call} ${quoted(file)} --seed ${quoted(seed ?? '')}${scenarioFlags(flags)}`;
   const look = seed === undefined ? '' : `\n  Reproduce  ${again}\n`;

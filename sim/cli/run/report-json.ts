@@ -1,10 +1,11 @@
 /** The result of a run as JSON. */
-import { storyJson, storyLines } from '../../report/index.ts';
+import { markWrongStep, storyJson, storyLines } from '../../report/index.ts';
 import { coveredBy, messagesOf, tallyRun } from '../../load/run/index.ts';
 import type { RunReport } from './run-one.ts';
 
 /** The format is documented in docs/commands.md. */
-export function jsonOf({ plan, run, outcome, verdict, prepared, storyData }: RunReport): object {
+export function jsonOf(report: RunReport): object {
+  const { plan, run, outcome, verdict, prepared, storyData, firstWrongStep } = report;
   const { violation } = run;
   return {
     scenario: plan.file,
@@ -18,7 +19,7 @@ export function jsonOf({ plan, run, outcome, verdict, prepared, storyData }: Run
     invariants: run.verdicts.map((one) => ({ id: one.id, outcome: one.outcome })),
     covered: coveredBy(tallyRun(prepared, run.world)),
     doubts: messagesOf(verdict.reasons),
-    story: violation && storyJson(storyLines(storyData)),
+    story: violation && storyJson(storyLines(markWrongStep(storyData, firstWrongStep))),
     violation:
       violation === null
         ? null

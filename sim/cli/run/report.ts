@@ -1,12 +1,13 @@
 /** The result of a run as text: the story, the verdicts and follow-up commands. */
-import { flagsText, warningsIn } from '../../pipeline/index.ts';
-import { quoted, table, thrownText, type Session } from '../terminal/index.ts';
+import type { Violation } from '../../engine/index.ts';
+import { widthOf } from '../../support/io/index.ts';
+import { flagsText, verdictAfterFailures, warningsIn } from '../../pipeline/index.ts';
+import { headText, quoted, table, thrownText, type Session } from '../terminal/index.ts';
 import { coveredBy, coveredRows, exitRows, protocolText, tallyRun } from '../../load/run/index.ts';
 import { eventLines } from './event-lines.ts';
 import {
-  earlyWarningText,
-  failureText,
-  firstWrongStepText,
+  causeText,
+  type Cause,
   formatStory,
   rareText,
   type RareNeed,
@@ -20,7 +21,7 @@ import { verdictLine, verdictTable } from './verdicts.ts';
 
 /** Printed before the run starts, so that the seed is visible even if the run hangs. */
 export function printHead({ open, file, seed }: Plan, flags: RunFlags, session: Session): void {
-  const { io, paint } = session;
+  const { io } = session;
   if (flags.quiet === true) return;
   const { scenario } = open;
   const { nodes } = scenario.cluster_config;
@@ -29,7 +30,7 @@ export function printHead({ open, file, seed }: Plan, flags: RunFlags, session: 
   const mutants = scenario.mutants.length === 0 ? '' : ` · with ${list(scenario.mutants)}`;
   const head = `${file} · ${protocolText(scenario)}${mutants} · ${size} · seed ${seed}\n`;
   if (flags.json === true) io.note(head);
-  else io.print(`${paint.bold(head.trimEnd())}\n${paint.dim(scenario.name)}\n\n`);
+  else io.print(headText(head, scenario.name, session));
 }
 
 /** One sentence on why the run failed, for CI annotations. */
@@ -43,14 +44,20 @@ export function needsIn({ verdict }: RunReport): readonly RareNeed[] {
   return verdict.failures[0]?.needs ?? [];
 }
 
-export function printResult(outcome: RunReport, flags: RunFlags, session: Session): void {
+/** `page`: the path of the HTML report, if one was written. */
+export function printResult(
+  outcome: RunReport,
+  page: string | null,
+  flags: RunFlags,
+  session: Session,
+): void {
   const { io, paint } = session;
   const { plan, run, storyData, trace } = outcome;
   if (run.script !== null) io.note(`${plan.file}: ${scriptText(plan.open, run)}\n`);
   const thrown = thrownText(run.world.thrown);
   if (thrown !== '' && (flags.json === true || flags.quiet === true)) io.note(thrown.trimStart());
   if (flags.json === true) return;
-  const rare = rareText(needsIn(outcome));
+  const rare = rareText(needsIn(outcome), session);
   if (flags.quiet === true) {
     io.print(
       `${verdictLine(outcome, session)}  ${paint.dim(`${plan.file} · ${runIdLine(outcome)}`)}\n`,
@@ -58,41 +65,56 @@ export function printResult(outcome: RunReport, flags: RunFlags, session: Sessio
     io.print(rare);
     return;
   }
-  if (rare !== '') io.print(`${rare}\n`);
   if (flags.verbose > 0 && trace !== null) {
     for (const line of eventLines(trace, flags.verbose > 1)) io.print(line);
     io.print('\n');
   }
-  io.print(
-    `${formatStory(storyData, session)}\n${verdictTable(outcome, session, flags.verbose > 0)}`,
-  );
-  if (run.violation !== null && trace !== null) {
-    io.print(`\n${failureText(trace, outcome.outcome === 'passed', session, storyData)}`);
-  }
-  const violated = outcome.outcome === 'passed' ? '' : (run.violation?.invariant ?? '');
-  if (warningsIn(plan.open).includes(violated)) {
-    io.print(`\n${earlyWarningText(violated, outcome.hasGoneOn === true ? 'same' : 0)}`);
-  }
-  if (outcome.firstWrongStep) io.print(`\n${firstWrongStepText(outcome.firstWrongStep)}`);
-  io.print(thrown);
-  io.print(`\n${verdictLine(outcome, session)}\n\n`);
-  const isClean = outcome.outcome === 'passed' && run.violation === null;
+  const isVerbose = flags.verbose > 0;
+  const { violation } = run;
+  if (violation === null) io.print(`${formatStory(storyData, session)}\n`);
+  else io.print(causeText(causeOf(outcome, violation), session));
+  if (violation === null || isVerbose) io.print(verdictTable(outcome, session, isVerbose) + '\n');
+  if (thrown !== '') io.print(`${thrown.replace(/^\n/, '')}\n`);
+  // The first line of a violation has said that the run fails.
+  const isSaid = outcome.outcome === 'failed' && violation !== null && !violation.isKnown;
+  if (isSaid) io.print(verdictAfterFailures(outcome.verdict, session));
+  else io.print(`${verdictLine(outcome, session)}\n\n`);
+  const isClean = outcome.outcome === 'passed' && violation === null;
   const rows = (isClean ? coveredRows : exitRows)(coveredBy(tallyRun(plan.open, run.world)));
-  if (rows.length > 0) io.print(table(rows, 8));
-  io.print(commands(outcome, flags, session));
+  io.print(table(rows, 8, widthOf(session)));
   const unexpected = outcome.verdict.failures.filter(({ expected }) => !expected);
   const steps = outcome.firstWrongStep ? [outcome.firstWrongStep] : [];
-  if (unexpected.length > 0) io.print(`\n${acceptText([...unexpected, ...steps])}`);
-  io.print(`\n${runIdLine(outcome)}\n`);
+  if (unexpected.length > 0) io.print(acceptText([...unexpected, ...steps], session));
+  io.print(`${commands(outcome, page, flags, session)}\n${runIdLine(outcome)}\n`);
+}
+
+function causeOf(report: RunReport, violation: Violation): Cause {
+  const { plan, prepared, storyData, trace, hasGoneOn, firstWrongStep = null } = report;
+  const isWarning = warningsIn(plan.open).includes(violation.invariant);
+  return {
+    violation,
+    title: prepared.world.invariants.find(({ id }) => id === violation.invariant)?.title ?? null,
+    isExpected: report.outcome === 'passed',
+    ...(isWarning && { warning: { furtherRuns: hasGoneOn === true ? 'same' : 0 } }),
+    firstWrongStep,
+    rare: needsIn(report),
+    kept: trace && { trace },
+    storyData,
+  };
 }
 
 /** Follow-up commands, ready to copy. */
-function commands({ plan, run }: RunReport, flags: RunFlags, { call }: Session): string {
+function commands(
+  { plan }: RunReport,
+  page: string | null,
+  flags: RunFlags,
+  { call }: Session,
+): string {
   const rows: (readonly [string, string])[] = [];
   if (plan.trace !== null) {
     const path = quoted(plan.trace.path);
-    rows.push(['Trace', plan.trace.path], ['Replay', `${call} replay ${path}`]);
-    if (run.violation !== null) rows.push(['Explain', `${call} explain ${path}`]);
+    rows.push(page === null ? ['Trace', plan.trace.path] : ['Report', page]);
+    rows.push(['Replay', `${call} replay ${path}`]);
   } else if (plan.file !== '-') {
     const trace = flags.trace ? '' : ' --no-trace';
     rows.push([

@@ -1,7 +1,7 @@
 /** The result of an exhaustive search, as text and as JSON. */
 import { PROGRAMS } from '../../scenario/index.ts';
 import type { Exhausted, SavedFailure, Verdict } from '../../pipeline/index.ts';
-import { failureText, keptText } from '../../report/index.ts';
+import { causeText, keptText } from '../../report/index.ts';
 import { number, table, type Session } from '../terminal/index.ts';
 import { count } from '../../report/story/index.ts';
 import type { SearchFlags } from './flags.ts';
@@ -63,7 +63,7 @@ function violationText(result: ExhaustResult, verdict: Verdict, session: Session
     `  A shortest path: ${count(violation.path.length, 'action')}; no shorter path leads to a ` +
     'violation\n\n';
   if (saved?.kept !== null && saved !== null) {
-    return `${failureText(saved.kept.trace, verdict.outcome === 'passed', session)}\n${least}`;
+    return causeText({ ...saved, isExpected: verdict.outcome === 'passed' }, session) + least;
   }
   const steps = violation.steps.map((step) => `    ${step}\n`).join('');
   const why = '  No trace: in a normal run, the protocol makes different random choices\n';

@@ -1,6 +1,12 @@
 /** The options and help of `schism search`. */
 import type { Command } from 'commander';
-import { helpAfterOptions, testFlag, sessionOf, type Io } from '../terminal/index.ts';
+import {
+  helpAfterOptions,
+  testFlag,
+  sessionOf,
+  verboseOption,
+  type Io,
+} from '../terminal/index.ts';
 import type { SearchFlags } from './flags.ts';
 
 export function registerSearch(program: Command, io: Io): void {
@@ -34,6 +40,7 @@ export function registerSearch(program: Command, io: Io): void {
     .addOption(testFlag('out'))
     .addOption(testFlag('regressions'))
     .addOption(testFlag('junit'))
+    .option(...verboseOption)
     .option('--json', 'print only the result, as JSON')
     .addHelpText('after', help)
     .action(async (file: string, _flags: object, command: Command) => {

@@ -6,15 +6,16 @@ import {
   coveredIn,
   verdictText,
   searchFor,
-  acceptAllText,
+  failuresText,
+  verdictAfterFailures,
 } from '../../pipeline/index.ts';
-import { conditionsText, distinctText } from '../../pipeline/index.ts';
 import type { SearchTotals, SavedFailure, Verdict } from '../../pipeline/index.ts';
-import { causeText, keptText, shrinkText, unreachedProbes } from '../../report/index.ts';
+import { unreachedProbes } from '../../report/index.ts';
+import { widthOf } from '../../support/io/index.ts';
 import { coveredRows, exitRows, protocolText } from '../../load/run/index.ts';
 import { nodeKindOf, searchedModelOf } from '../../scenario/index.ts';
 import { sparedBareQuorum } from '../../search/index.ts';
-import { number, table, type Session } from '../terminal/index.ts';
+import { headText, number, table, type Session } from '../terminal/index.ts';
 import { list } from '../../faults/index.ts';
 import { count } from '../../report/story/index.ts';
 import type { SearchFlags } from './flags.ts';
@@ -34,7 +35,7 @@ export function printSearchHead(
   flags: SearchFlags,
   session: Session,
 ): void {
-  const { io, paint } = session;
+  const { io } = session;
   const { scenario } = plan.subject;
   const clients = scenario.workload?.clients ?? 0;
   const parts = [
@@ -49,19 +50,19 @@ export function printSearchHead(
   ];
   const head = `${parts.join(' · ')}\n`;
   if (flags.json === true) io.note(head);
-  else io.print(`${paint.bold(head.trimEnd())}\n${paint.dim(scenario.name)}\n\n`);
+  else io.print(headText(head, scenario.name, session));
 }
 
 export function printSearch(result: SearchResult, flags: SearchFlags, session: Session): void {
   const { io } = session;
-  const { saved, failures } = result;
-  const conditions = conditionsText(failures[0]);
-  if (saved !== null) io.print(`${causeText(saved, session)}${shrinkText(saved)}${conditions}\n`);
-  io.print(`${verdictLine(result.verdict, session)}\n`);
+  const { saved, failures, verdict } = result;
+  if (saved === null) io.print(`${verdictLine(verdict, session)}\n`);
+  else io.print(failuresText(failures, session) + verdictAfterFailures(verdict, session));
   if (flags.coverage === true) io.print(`\n${coverage(result)}`);
-  io.print(`\n${explored(result)}`);
-  if (saved?.paths) io.print(`\n${keptText(saved.paths, session)}`);
-  io.print(`${acceptAllText(failures)}${distinctText(failures)}\n${searchIdLine(result)}\n`);
+  if (saved === null || session.isVerbose === true) {
+    io.print(`\n${explored(result, widthOf(session))}\n${searchIdLine(result)}\n`);
+  } else
+    io.print(table(exitRows(coveredIn(result.plan, result.totals)), undefined, widthOf(session)));
 }
 
 export function verdictLine(verdict: Verdict, session: Session): string {
@@ -74,7 +75,7 @@ export function verdictLine(verdict: Verdict, session: Session): string {
 const ONLY_IN_TIMED_RUNS = 'pauses, clock faults, disk faults and realistic timing';
 
 /** What the search covered, and what it did not. */
-function explored({ totals, plan, saved }: SearchResult): string {
+function explored({ totals, plan, saved }: SearchResult, columns: number): string {
   const timed = ['swarm', 'timelines', 'aimed', 'paced', 'leader-changes'].reduce(
     (sum, arm) => sum + (totals.arms.get(arm)?.runs ?? 0),
     0,
@@ -131,7 +132,7 @@ function explored({ totals, plan, saved }: SearchResult): string {
   const never = unreachedProbes(searchFor(plan).probes ?? [], totals.probes, totals.tally, setting);
   const titles = never.map(({ title }) => title).join('; ');
   if (never.length > 0) rows.push(['Unreached', `situations that no run had: ${titles}`]);
-  return table(rows);
+  return table(rows, undefined, columns);
 }
 
 function coverage({ totals, plan }: SearchResult): string {

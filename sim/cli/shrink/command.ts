@@ -2,6 +2,7 @@
 import { basename } from 'node:path';
 import {
   checkPlace,
+  failuresText,
   failureIn,
   improve,
   lengthOf,
@@ -10,14 +11,7 @@ import {
   save,
 } from '../../pipeline/index.ts';
 import type { Failure, SavedFailure, Target } from '../../pipeline/index.ts';
-import {
-  causeText,
-  keptText,
-  shrinkProgressText,
-  shrinkText,
-  toldJson,
-  toldStory,
-} from '../../report/index.ts';
+import { shrinkProgressText, toldJson, toldStory } from '../../report/index.ts';
 import type { ShrinkProgress } from '../../report/index.ts';
 import { missingRules, tryChanged } from '../../load/run/index.ts';
 import { removing } from '../../scenario/index.ts';
@@ -26,9 +20,6 @@ import { attempts, ExitCode, Interruption, LiveLine, UsageError } from '../termi
 import type { Session } from '../terminal/index.ts';
 import { authorizeCode, jobsOf, readTraceFile, wholeNumber } from '../input/index.ts';
 import type { ShrinkFlags } from './flags.ts';
-
-/** A longer run is not listed step by step; `schism explain` shows it. */
-const MAX_LISTED_STEPS = 40;
 
 /** Returns the exit code. */
 export async function shrinkCommand(
@@ -129,8 +120,7 @@ function report(
     io.print(`${JSON.stringify(result)}\n`);
     return;
   }
-  const isShort = saved.told === undefined && shrunk.steps.length <= MAX_LISTED_STEPS;
-  const byStep = faults === undefined && failsBy === 'events' && isShort;
-  io.print(`${byStep ? `${storyText(shrunk)}\n` : causeText(saved, session)}${shrinkText(saved)}`);
-  if (paths !== null) io.print(`\n${keptText(paths, session)}`);
+  io.print(failuresText([saved], session));
+  const byStep = faults === undefined && failsBy === 'events' && saved.told === undefined;
+  if (byStep && session.isVerbose === true) io.print(`\n${storyText(shrunk)}`);
 }

@@ -5,6 +5,7 @@ import {
   testFlag,
   allowOutsideOption,
   sessionOf,
+  verboseOption,
   type Io,
 } from '../terminal/index.ts';
 import type { ShrinkFlags } from './flags.ts';
@@ -29,6 +30,7 @@ export function registerShrink(program: Command, io: Io): void {
     )
     .addOption(testFlag('jobs'))
     .option(...allowOutsideOption)
+    .option(...verboseOption)
     .option('--json', 'print only the result, as JSON')
     .addHelpText('after', help)
     .action(async (path: string, _flags: object, command: Command) => {

@@ -36,5 +36,5 @@ export { processIo } from './process-io.ts';
 export { sessionOf, type GlobalOptions, type Session } from './session.ts';
 export { testFlag, type TestFlags } from './test-flags.ts';
 export { isInOurs, UserModuleError, thrownText } from './thrown.ts';
-export { wrapper } from './wrap.ts';
-export { allowOutsideOption, type TrustOptions } from './session.ts';
+export { headText, wrapper } from './wrap.ts';
+export { allowOutsideOption, verboseOption, type TrustOptions } from './session.ts';

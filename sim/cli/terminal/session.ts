@@ -17,6 +17,16 @@ export const allowOutsideOption = [
   'allow running code from outside this project',
 ] as const;
 
+/** For commands that report a failure. */
+export const verboseOption = [
+  '-v, --verbose',
+  "also print a failure's causes, the run before shrinking, and all of its files",
+] as const;
+
+interface Verbosity {
+  readonly verbose?: number | boolean;
+}
+
 export interface TrustOptions extends GlobalOptions {
   readonly allowOutside?: boolean;
 }
@@ -28,14 +38,16 @@ export interface Session {
   readonly paint: Paint;
   /** The prefix of printed commands, such as `npm run sim --` or `schism`. */
   readonly call: string;
+  readonly isVerbose?: boolean;
 }
 
-export function sessionOf(io: Io, { color }: GlobalOptions): Session {
+export function sessionOf(io: Io, { color, verbose }: GlobalOptions & Verbosity): Session {
   const escaped = withoutCommands(io);
   return {
     io: escaped,
     exact: io,
     paint: paintFor(io, color),
     call: callName(io, process.argv[1] ?? ''),
+    isVerbose: Boolean(verbose),
   };
 }

@@ -1,22 +1,16 @@
-/** Word wrapping for terminal output. */
+/** Word wrapping for help and lists, which are folded in a pipe too. */
+import { widthOf, wrapped } from '../../support/io/index.ts';
 import type { Session } from './session.ts';
 
+const WIDEST = 100;
+
 /** Returns a function that wraps `text` after the prefix `lead`, with a hanging indent. */
-export function wrapper({ io }: Session): (lead: string, text: string) => string {
-  const room = io.out.isTty ? Math.min(io.out.columns, 100) : 100;
-  return (lead, text) => {
-    // oxlint-disable-next-line no-control-regex -- colours take no room
-    const width = lead.replaceAll(/\u001b\[\d+m/g, '').length;
-    const lines: string[] = [];
-    let line = '';
-    for (const word of text.split(' ')) {
-      if (line !== '' && width + line.length + 1 + word.length > room) {
-        lines.push(line);
-        line = word;
-      } else line = line === '' ? word : `${line} ${word}`;
-    }
-    lines.push(line);
-    const [first = '', ...rest] = lines;
-    return [`${lead}${first}\n`, ...rest.map((more) => `${' '.repeat(width)}${more}\n`)].join('');
-  };
+export function wrapper(session: Session): (lead: string, text: string) => string {
+  return (lead, text) => wrapped(lead, text, Math.min(widthOf(session), WIDEST));
+}
+
+/** The first lines of a run or a search: what is tested, and the scenario's name. */
+export function headText(what: string, name: string, session: Session): string {
+  const folded = (text: string): string => wrapped('', text.trimEnd(), widthOf(session)).trimEnd();
+  return `${session.paint.bold(folded(what))}\n${session.paint.dim(folded(name))}\n\n`;
 }

@@ -1,33 +1,30 @@
 /** What a command prints about a failure while it is still working. It goes to standard error. */
 import type { Violation } from '../../engine/index.ts';
 import type { SavedFailure } from '../../pipeline/index.ts';
-import { causeText, formatLines, printable, shrinkText, storyLines } from '../../report/index.ts';
-import { count, type StoryData } from '../../report/story/index.ts';
+import { causeText, headline } from '../../report/index.ts';
+import type { StoryData } from '../../report/story/index.ts';
 import { maskSecrets, plainStyle, type Style } from '../../support/io/index.ts';
 
-/** A run that is not shrunk is long, and the whole report follows. */
-const STORY_LINES = 20;
-const FACT_LINES = 8;
+/** Colours are chosen for standard output. */
+const colourless = (style: Style): Style => ({ ...style, paint: plainStyle().paint });
 
-/** The violation, the end of its story, and its first facts. */
-export function unshrunkText(violation: Violation, story: StoryData | null): string {
-  const lines = story === null ? [] : storyLines(story);
-  const omitted = lines.length - STORY_LINES;
-  const cut = omitted > 0 ? `, without its first ${count(omitted, 'line')}` : '';
-  const facts = violation.facts.flatMap(({ text }) => printable(text).split('\n'));
-  const parts = [
-    `${printable(violation.message)}\n`,
-    story === null ? '' : `The run as it was found, not shrunk${cut}:\n`,
-    formatLines(lines.slice(-STORY_LINES), plainStyle()),
-    ...facts.slice(0, FACT_LINES).map((fact) => `  ${fact}\n`),
-    '\n',
-  ];
-  return maskSecrets(parts.join(''));
+/** Without a story, it is only the violation's sentence. */
+export function unshrunkText(
+  violation: Violation,
+  storyData: StoryData | null,
+  style: Style,
+): string {
+  const cause = { violation, title: null, isExpected: false, rare: [], kept: null, storyData };
+  const plain = colourless(style);
+  if (storyData === null) return maskSecrets(headline(cause, plain));
+  return maskSecrets(`The run as it was found, not shrunk:\n${causeText(cause, plain)}`);
 }
 
-export function shrunkText(saved: SavedFailure, style: Style): string {
-  const next = 'Looking for further failures; press Ctrl-C for the report now';
-  // Colours are chosen for standard output.
-  const plain = { ...style, paint: plainStyle().paint };
-  return `${causeText(saved, plain)}${shrinkText(saved)}\n${next}\n\n`;
+export function shrunkText({ paths }: SavedFailure): string {
+  const shown = paths?.told ?? paths;
+  const where = shown ? `; its report is ${shown.page ?? shown.trace}` : '';
+  return (
+    `The failure is shrunk${where}\n` +
+    'Looking for further failures; press Ctrl-C for the report now\n'
+  );
 }

@@ -2,6 +2,7 @@
 import { runTest, testBudget } from '../../pipeline/index.ts';
 import type { Place, SearchTotals, Test, TestListener, TestResult } from '../../pipeline/index.ts';
 import { shrinkProgressText } from '../../report/index.ts';
+import { nodeKindOf } from '../../scenario/index.ts';
 import { defaultJobs } from '../../support/threads/index.ts';
 import { ExitCode, Interruption, LiveLine, noteDeath } from '../terminal/index.ts';
 import { runProgressText, VERDICT_CODES, type Session } from '../terminal/index.ts';
@@ -50,8 +51,13 @@ export async function testInTerminal(command: Command, session: Session): Promis
       passedMs = io.clock() - since;
     },
     onWorld: (world, run) => line.show(() => totalsText() + runProgressText(world, run)),
-    onStory: (violation, story) => io.note(unshrunkText(violation, story)),
-    onShrunk: (saved) => io.note(shrunkText(saved, session)),
+    onStory(violation, story) {
+      const isVerbose = session.isVerbose === true;
+      // The report of a protocol follows within moments.
+      if (!isVerbose && nodeKindOf(command.target.subject).runsPrograms !== true) return;
+      io.note(unshrunkText(violation, isVerbose ? story : null, session));
+    },
+    onShrunk: (saved) => io.note(shrunkText(saved)),
     onFound() {
       line.clear();
       line.show(() => 'shrinking');

@@ -26,7 +26,8 @@ export async function tryCommand(
       line.clear();
       if (flags.json !== true) io.print(`${text}\n`);
     },
-    onStory: (violation, story) => io.note(unshrunkText(violation, story)),
+    onStory: (violation, story) =>
+      io.note(unshrunkText(violation, session.isVerbose === true ? story : null, session)),
     onStep(step, run) {
       if (run !== undefined) return line.show(() => `${step}: ${count(run, 'run')}`);
       line.clear();

@@ -1,6 +1,13 @@
 /** The options and help of `schism try`. */
 import type { Command } from 'commander';
-import { collect, helpAfterOptions, sessionOf, testFlag, type Io } from '../terminal/index.ts';
+import {
+  collect,
+  helpAfterOptions,
+  sessionOf,
+  verboseOption,
+  testFlag,
+  type Io,
+} from '../terminal/index.ts';
 import type { TryFlags } from './flags.ts';
 
 export function registerTry(program: Command, io: Io): void {
@@ -34,6 +41,7 @@ export function registerTry(program: Command, io: Io): void {
     .addOption(testFlag('regressions'))
     .addOption(testFlag('out', 'the folder for the traces of failures (default: out/)'))
     .addOption(testFlag('junit'))
+    .option(...verboseOption)
     .option('--json', 'print the result as JSON')
     .addHelpText('after', help)
     .action(async (urls: string[], _flags: object, command: Command) => {

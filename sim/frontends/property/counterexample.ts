@@ -9,11 +9,10 @@ import {
   stemOf,
   writeArtifacts,
   writeSaved,
-  acceptAllText,
+  failuresText,
 } from '../../pipeline/index.ts';
 import type { Place, Recording } from '../../pipeline/index.ts';
-import { causeText, formatStory, keptText, rareNeeds, rareText } from '../../report/index.ts';
-import { firstWrongStepText, shrinkText } from '../../report/index.ts';
+import { causeText, formatStory, keptText, rareNeeds, type Cause } from '../../report/index.ts';
 import { withStory } from '../../trace/index.ts';
 import { GeneratedScenario } from './generated.ts';
 import { InconclusiveError } from './evidence.ts';
@@ -23,11 +22,7 @@ import { describeSchedule, Schedule } from './schedule.ts';
 
 type Run = Schedule | GeneratedScenario;
 
-interface Told {
-  /** Begins with the violation, if there is one. */
-  readonly run: string;
-  readonly files: string;
-}
+type Rows = readonly (readonly [string, string])[];
 
 /** Throws for a failed property. It returns if no argument of the predicate is a run. */
 export function throwCounterexample<T>(details: fc.RunDetails<T>, folder: string): void {
@@ -40,7 +35,6 @@ export function throwCounterexample<T>(details: fc.RunDetails<T>, folder: string
   keepRegression(value);
   const run = blamedIn(value);
   const place = (kept: Recording) => freePlace(run, seed, folder, kept);
-  const told = run instanceof Schedule ? scheduleText(run, place) : scenarioText(run, place);
   const said = messageOf(details);
   // `toHold` has the whole run in its message, and test runners print the cause of an error.
   const addsNothing = said === RETURNED_FALSE || said === runContextOf(run).matcherMessage;
@@ -52,7 +46,7 @@ export function throwCounterexample<T>(details: fc.RunDetails<T>, folder: string
   ];
   const message = [
     addsNothing && run.violation !== null ? '' : `${own}\n\n`,
-    `${told.run}\n${table(rows)}${told.files}`,
+    run instanceof Schedule ? scheduleText(run, place, rows) : scenarioText(run, place, rows),
     details.verbose === fc.VerbosityLevel.None ? '' : `\n${fc.defaultReportMessage(details)}`,
   ];
   throw new Error(maskSecrets(message.join('').trimEnd()), addsNothing ? {} : { cause });
@@ -74,39 +68,46 @@ function optionsText<T>(run: Run, { seed, counterexamplePath }: fc.RunDetails<T>
   return `{ seed: ${seed}, path: "${path}", endOnFailure: true }`;
 }
 
-function scheduleText(run: Schedule, place: (kept: Recording) => Place): Told {
+function scheduleText(run: Schedule, place: (kept: Recording) => Place, rows: Rows): string {
   const saved = describeSchedule(run);
-  // The first line of a schedule's text has the seed of its world, which is of no use here.
-  const steps = () => `${run.toString().replace(/^.*\n/, '')}\n`;
-  if (saved === null) return { run: steps(), files: '' };
   const notes: string[] = [];
   const style = plainStyle(notes);
-  const cause = causeText(saved, style);
-  if (saved.kept === null) return { run: `${cause}\n${steps()}`, files: '' };
+  if (!saved?.kept) {
+    // The first line of a schedule's text has the seed of its world, which is of no use here.
+    const steps = run.toString().replace(/^.*\n/, '');
+    return `${saved === null ? '' : causeText(saved, style)}${steps}\n\n${table(rows)}`;
+  }
   const paths = writeSaved(saved, run.subject, place(saved.kept), style);
-  const files = paths === null ? notes.join('') : keptText(paths, style);
-  return {
-    run: `${cause}${saved.shrunk ? shrinkText(saved) : ''}${acceptAllText([saved])}`,
-    files,
-  };
+  return failuresText([{ ...saved, paths }], style, { rows, notes });
 }
 
 /** The scenario is the value that fast-check has generated, so it is shown with its story. */
-function scenarioText(run: GeneratedScenario, place: (kept: Recording) => Place): Told {
-  const head = run.violation === null ? '' : `${run.violation.message}\n\n`;
-  const scenario = `${head}${run.toString().replaceAll(/^/gm, '  ')}\n`;
+function scenarioText(
+  run: GeneratedScenario,
+  place: (kept: Recording) => Place,
+  rows: Rows,
+): string {
+  const { violation, subject } = run;
+  const scenario = `${run.toString().replaceAll(/^/gm, '  ')}\n\n`;
   const kept = run.keep();
-  if (kept === null) return { run: scenario, files: '' };
   const notes: string[] = [];
   const style = plainStyle(notes);
-  const artifacts = artifactsOf(kept, run.subject);
-  const { storyData } = artifacts;
-  const paths = writeArtifacts(artifacts, place(kept), style);
-  const story = storyData === null ? '' : `\n${formatStory(storyData, style)}`;
-  const files = paths === null ? notes.join('') : keptText(paths, style);
-  const step = firstWrongStep(kept.trace, run.subject, runContextOf(run).written);
-  const note = step === null ? '' : `\n${firstWrongStepText(step)}`;
-  return { run: `${scenario}${rareText(rareNeeds(kept.trace))}${story}${note}`, files };
+  const artifacts = kept && artifactsOf(kept, subject);
+  const paths = artifacts && writeArtifacts(artifacts, place(kept), style);
+  const storyData = artifacts?.storyData ?? null;
+  const files = table(rows) + (paths === null ? notes.join('') : keptText(paths, style));
+  if (violation === null)
+    return `${scenario}${storyData ? `${formatStory(storyData, style)}\n` : ''}${files}`;
+  const cause: Cause = {
+    violation,
+    title: null,
+    isExpected: false,
+    firstWrongStep: kept && firstWrongStep(kept.trace, subject, runContextOf(run).written),
+    rare: kept === null ? [] : rareNeeds(kept.trace),
+    kept,
+    storyData,
+  };
+  return causeText(cause, style) + scenario + files;
 }
 
 /** Returns `lock-1`, or `lock-1-2` if another test has saved a different run under that name. */

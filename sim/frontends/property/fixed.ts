@@ -39,6 +39,6 @@ export async function assertFixed(
   const saved =
     failure && save({ failure, shrunk: null, found: null, lengths: [] }, subject, place, style);
   const files = saved?.paths ? keptText(saved.paths, style) : notes.join('');
-  const story = saved === null ? '' : `\n\n${causeText(saved, style)}\n${files}`;
+  const story = saved === null ? '' : `\n\n${causeText(saved, style)}${files}`;
   throw new Error(maskSecrets(answerText(known, answer) + story).trimEnd());
 }

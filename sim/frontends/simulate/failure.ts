@@ -2,10 +2,9 @@
 import { readFileSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
 import { plainStyle, table, UsageError, writeWhole, writtenPath } from '../../support/io/index.ts';
-import { conditionsText, moreTimeText, stemOf } from '../../pipeline/index.ts';
+import { failuresText, moreTimeText, stemOf } from '../../pipeline/index.ts';
 import type { Place, SavedFailure, TestResult } from '../../pipeline/index.ts';
 import { rulesModule } from '../../programs/cluster/index.ts';
-import { causeText, keptText, shrinkText } from '../../report/index.ts';
 import { changed, type Subject } from '../../load/run/index.ts';
 import { filesNamedIn, type Edit } from '../../scenario/index.ts';
 import type { CheckedOptions } from './options.ts';
@@ -28,43 +27,42 @@ export function seedOfFailure({ found }: SavedFailure, firstSeed: number): numbe
   return firstSeed + (found?.run ?? 0);
 }
 
-export function failureText(saved: SavedFailure, { seed, reached, notes }: Circumstances): string {
+export function failureText(
+  failures: readonly SavedFailure[],
+  circumstances: Circumstances,
+): string {
+  const { seed, reached, notes } = circumstances;
+  const saved = failures[0] as SavedFailure;
   const runSeed = seedOfFailure(saved, seed);
   const isCut = reached && [saved, saved.told].some((one) => one?.shrunk?.isMinimal === false);
-  const style = plainStyle();
-  const message = [
-    causeText(saved, style),
-    shrinkText(saved),
-    conditionsText(saved),
-    isCut ? `  The shrink ran out of time; ${moreTimeText(reached, 3)}\n` : '',
+  // Only the test can shrink a failure of `finally`. With the seed it begins at the failing run.
+  const mustRerun = isCut && saved.paths?.unfinished === undefined;
+  const copies = saved.paths === null ? [] : copiesOf(saved.failure.subject, saved.paths.trace);
+  const rows = [
     // No seed of the test leads to the run of a regression file.
     saved.found?.arm === 'regressions'
-      ? `\n${table([['Reproduce', 'run the test again, with its regression files']])}`
-      : `\n${reproduceText(String(runSeed))}\n`,
-    isCut ? continueText(saved, runSeed) : '',
-    saved.paths === null ? notes.join('') : keptText(saved.paths, style),
-    saved.paths === null ? '' : neededText(saved.failure.subject, saved.paths.trace),
-  ];
-  return message.join('').trimEnd();
-}
-
-/** Only the test can shrink a failure of `finally`. With the seed it begins at the failing run. */
-function continueText({ paths }: SavedFailure, seed: number): string {
-  if (paths?.unfinished !== undefined) return '';
-  return table([['Continue ', `seed: ${seed} in the options of the test, with more time`]]);
+      ? ['Reproduce', 'run the test again, with its regression files']
+      : reproduceRow(String(runSeed)),
+    mustRerun && ['Continue', `seed: ${runSeed} in the options of the test, with more time`],
+    copies.length > 0 && ['Needs', `${copies.join(', ')} (keep with the trace and the scenario)`],
+  ].filter((row): row is [string, string] => Array.isArray(row));
+  const remarks = isCut ? `  The shrink ran out of time; ${moreTimeText(reached, 3)}\n` : '';
+  return failuresText(failures, plainStyle(), { remarks, rows, notes, firstSeed: seed }).trimEnd();
 }
 
 /** The copies of the test's rules and client, which must travel with the trace. */
-function neededText({ text }: Subject, trace: string): string {
+function copiesOf({ text }: Subject, trace: string): string[] {
   const files = [...new Set(filesNamedIn(text).map((name) => relative('.', name)))];
-  const beside = files.filter((file) => relative(dirname(trace), dirname(file)) === '');
-  const what = `${beside.join(', ')} (keep with the trace and the scenario)`;
-  return beside.length === 0 ? '' : table([['Needs', what]]);
+  return files.filter((file) => relative(dirname(trace), dirname(file)) === '');
+}
+
+function reproduceRow(seed: string): [string, string] {
+  const how = `SCHISM_SEED=${seed} in the environment of the test, or seed: ${seed} in its options`;
+  return ['Reproduce', how];
 }
 
 export function reproduceText(seed: string): string {
-  const how = `SCHISM_SEED=${seed} in the environment of the test, or seed: ${seed} in its options`;
-  return table([['Reproduce', how]]).trimEnd();
+  return table([reproduceRow(seed)]).trimEnd();
 }
 
 /**

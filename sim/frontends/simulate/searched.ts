@@ -8,8 +8,7 @@ import {
 } from '../../support/io/index.ts';
 import {
   checkPlace,
-  conditionsText,
-  distinctText,
+  failuresText,
   placeOf,
   runTest,
   stopVerdict,
@@ -21,10 +20,8 @@ import {
   withBins,
   withOptions,
   type Verdict,
-  acceptAllText,
 } from '../../pipeline/index.ts';
 import { catalogue } from '../../load/registry/index.ts';
-import { causeText, keptText, shrinkText } from '../../report/index.ts';
 import { messagesOf, openScenario, type Covered, type Subject } from '../../load/run/index.ts';
 import { formatProblems, shapeProblems, type MachineName } from '../../scenario/index.ts';
 import { pathFrom } from './caller.ts';
@@ -87,12 +84,10 @@ async function searchFile(file: string, options: object, folder: string): Promis
   if (saved === null) signal?.throwIfAborted();
   if (verdict.outcome === 'inconclusive') throw inconclusiveError(file, verdict);
   if (saved !== null && verdict.outcome === 'failed') {
-    const files = saved.paths === null ? notes.join('') : keptText(saved.paths, style);
-    const which = `  ${file}: ${saved.violation.invariant} is violated (seed ${seed})\n`;
-    const how = shrinkText(saved) + conditionsText(saved);
-    const more = acceptAllText(failures) + distinctText(failures);
-    const report = `${causeText(saved, style)}${how}${which}\n${files}${more}`;
-    throw new SimulationError(report, { verdict });
+    const rows = [['Reproduce', `${file} with seed ${seed}`] as const];
+    throw new SimulationError(failuresText(failures, style, { rows, notes }).trimEnd(), {
+      verdict,
+    });
   }
   for (const message of messagesOf(verdict.warnings ?? [])) console.warn(`warning: ${message}`);
   return summaryOf(target, { totals, saved, verdict });

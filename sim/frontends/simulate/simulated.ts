@@ -6,7 +6,6 @@ import { ModuleError } from '../../engine/index.ts';
 import { plainStyle, RunError } from '../../support/io/index.ts';
 import {
   coveredIn,
-  distinctText,
   integerSeed,
   lengthOf,
   runTest,
@@ -15,7 +14,6 @@ import {
   type Test,
   type TestListener,
   type TestResult,
-  acceptAllText,
 } from '../../pipeline/index.ts';
 import { alwaysInvariants } from '../../programs/cluster/index.ts';
 import { catalogue, movedDraft, withCluster } from '../../load/registry/index.ts';
@@ -84,9 +82,7 @@ export async function simulated(given: unknown, caller: string | null): Promise<
   const [failure] = failures;
   if (failure !== undefined) {
     const found = { runs, cpuMs, events: lengthOf(failure), faults: failure.faults?.after ?? 0 };
-    const more = acceptAllText(failures) + distinctText(failures, seed);
-    const report = `${failureText(failure, tested)}\n${more}`;
-    throw new SimulationError(report.trimEnd(), { verdict, found });
+    throw new SimulationError(failureText(failures, tested), { verdict, found });
   }
   (given as Pick<CheckedOptions, 'signal'>).signal?.throwIfAborted();
   if (verdict.outcome !== 'passed') {

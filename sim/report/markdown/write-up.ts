@@ -2,9 +2,9 @@
 import type { Invariant } from '../../engine/index.ts';
 import { plainStyle } from '../../support/io/index.ts';
 import { milliseconds, type Trace } from '../../trace/index.ts';
-import { failureText } from '../failure.ts';
 import { rareNeeds, rareText, type RareNeed } from '../rare.ts';
 import { formatStory } from '../story-text.ts';
+import { whyText } from '../why.ts';
 import { groupBy, type FullStory, type TranscriptLine } from '../story/index.ts';
 import { commandsText, versionsText } from './setup.ts';
 import { abridged, codeBlock, codeSpan, folded, paragraphs, section, shareable } from './text.ts';
@@ -69,7 +69,10 @@ export function writeUp(trace: Trace, story: FullStory | null, remarks: Remarks)
       folded('The events behind the violation', codeBlock(events, ROOM.requests)),
     ),
     section('Faults', codeBlock(rowsOf(faults), ROOM.faults)),
-    section('What the failure needs', codeBlock(rareText(rare) + shrinking, ROOM.remarks)),
+    section(
+      'What the failure needs',
+      codeBlock(rareText(rare, plainStyle()) + shrinking, ROOM.remarks),
+    ),
     section(
       'Details',
       folded('Requests and replies', codeBlock(rowsOf(ofKind('request')), ROOM.requests)),
@@ -87,7 +90,7 @@ function violationText({ footer }: Trace): string {
 }
 
 function eventsText(trace: Trace): string {
-  return trace.events.length > MOST_EXPLAINED ? '' : failureText(trace, false, plainStyle());
+  return trace.events.length > MOST_EXPLAINED ? '' : whyText(trace);
 }
 
 /** Every row has its time and, in a log, its node, so that `grep` finds the whole log of one. */

@@ -45,7 +45,8 @@ export function conflictOf(
       if (operation === undefined) return [];
       const { invokedAt: at, invokeEvent = event } = operation;
       const end = ending(operation, servers.get(event));
-      return [{ at, event: invokeEvent, text: `${text}, ${end}`, details: [] }];
+      const line = { at, event: invokeEvent, events: [event], mark: 'fact' } as const;
+      return [{ ...line, text: `${text}, ${end}`, details: [] }];
     })
     .toSorted((a, b) => a.at - b.at);
 }

@@ -1,14 +1,21 @@
 /**
- * The story of a protocol run: leaders, partitions, lost entries and recovery. It reads only
- * observations, faults and outcomes, so it works for any protocol.
+ * The story of a protocol's run. Its overview has leaders, partitions, lost entries and recovery,
+ * and reads only observations, faults and outcomes. A failure is told by its steps instead.
  */
 import { foldNames } from '../../support/values/index.ts';
 import { EventKind, payloadType, type Completion, type EventRecord } from '../../engine/index.ts';
-import type { FaultAction, PendingEvent, Violation, World, WorldView } from '../../engine/index.ts';
-import { describeCommand, isEventual, type LogEvent } from '../../engine/index.ts';
+import type {
+  FaultAction,
+  PendingEvent,
+  SendRecord,
+  World,
+  WorldView,
+} from '../../engine/index.ts';
+import { describeCommand, type LogEvent } from '../../engine/index.ts';
 import type { RunObserver } from '../../trace/index.ts';
 import { kindsWith, list, verb } from '../../faults/index.ts';
-import { Answers, conflictOf } from './conflict.ts';
+import { Answers } from './conflict.ts';
+import { failureStory, MOST_STEPS } from './failure-story.ts';
 import { Partitions, type Seen } from './partitions.ts';
 import { isPartitionChange } from './sides.ts';
 import { Elections } from './elections.ts';
@@ -16,14 +23,14 @@ import { Entries, hasEntry, type Entry } from './entries.ts';
 import { ByzantineLines } from './byzantine.ts';
 import { Outage } from './outage.ts';
 import { Repeats } from './repeats.ts';
-import { withFirstSteps, withSteps } from './step-lines.ts';
-import { Steps } from './steps.ts';
+import { Steps } from './steps/index.ts';
 import { Summaries } from './summaries.ts';
 import { agreement, isPrefixOf, opening } from './agreement.ts';
 import {
   count,
   epochNumber,
   epochWord,
+  LARGE,
   namedEpoch,
   ranges,
   some,
@@ -39,7 +46,9 @@ export class Story extends Teller implements RunObserver {
   private entries = new Entries(0);
   private elections!: Elections;
   private partitions!: Partitions;
-  private steps!: Steps;
+  private readonly steps: Steps;
+  /** How the nodes begin. */
+  private start = '';
   private readonly answers = new Answers();
   private readonly byzantine: ByzantineLines;
   private readonly outage = new Outage();
@@ -52,12 +61,11 @@ export class Story extends Teller implements RunObserver {
   private awaited: number | null = null;
   /** The node that `agree` last found behind. It is asked first, and usually still is. */
   private lagging = 0;
-  private readonly isUsers: boolean;
 
   /** `isUsers`: the protocol is a user's module, so a failure is told by its state's fields. */
   constructor({ isUsers = false, isAdvised = false } = {}) {
     super();
-    this.isUsers = isUsers;
+    this.steps = new Steps({ isUsers, mostEvents: MOST_STEPS });
     this.byzantine = new ByzantineLines(isAdvised);
   }
 
@@ -68,19 +76,29 @@ export class Story extends Teller implements RunObserver {
     this.entries = new Entries(nodeIds.length);
     this.elections = new Elections(world);
     this.partitions = new Partitions(world, this.entries);
-    this.steps = new Steps(world, this.isUsers);
+    this.steps.begin(world);
     this.addLine(0, opening(world));
     nodeIds.forEach((_, node) => this.observeNode(node, -1));
+    const leaders = this.elections.leaders.map(
+      ({ node, epoch }) => `; ${nodeIds[node]} leads ${namedEpoch(world, epoch)}`,
+    );
+    this.start = opening(world) + leaders.slice(0, LARGE).join('');
   }
 
   beforeEvent(event: PendingEvent): void {
     this.elections.before(event);
     this.answers.before(this.world, event);
     this.byzantine.before(this.world);
+    this.steps.beforeEvent(event);
   }
 
-  onLog(_node: number, event: LogEvent): void {
+  onLog(node: number, event: LogEvent): void {
     this.byzantine.onLog(event);
+    this.steps.onLog(node, event);
+  }
+
+  onSend(send: SendRecord): void {
+    this.steps.onSend(send);
   }
 
   onFault(done: FaultAction): void {
@@ -88,13 +106,15 @@ export class Story extends Teller implements RunObserver {
     this.steps.onFault(done);
   }
 
-  onOutcome(client: number, sequence: number, { type }: Completion): void {
+  onOutcome(client: number, sequence: number, completion: Completion): void {
     this.answers.ended(this.world, client, sequence);
-    this.outcomes[type]++;
+    this.outcomes[completion.type]++;
+    this.steps.onOutcome(client, sequence, completion);
   }
 
-  afterEvent(_world: WorldView, { event }: EventRecord): void {
-    this.steps.after(event);
+  afterEvent(view: WorldView, record: EventRecord): void {
+    const { event } = record;
+    this.steps.afterEvent(view, record);
     if (event.kind === EventKind.fault) this.afterFault();
     else if (event.actor < this.seen.length)
       this.observeNode(event.actor, event.from, payloadType(event.payload));
@@ -107,7 +127,6 @@ export class Story extends Teller implements RunObserver {
     const { world } = this;
     this.addLine(world.now, this.elections.failed());
     const { violation, nodeIds } = world;
-    if (violation !== null) this.addViolation(violation);
     const counts = [this.byzantine.summary(world), this.retriesText(), this.operations()];
     const details = [...this.summaries.ending(world), ...counts].filter((line) => line !== null);
     const ending = {
@@ -119,28 +138,11 @@ export class Story extends Teller implements RunObserver {
     // Several link faults may end at once.
     const isNew = ({ at, text, details }: StoryLine, i: number) =>
       moments[i - 1]?.at !== at || moments[i - 1]?.text !== text || details.length > 0;
-    const page = this.summaries.onePage(moments.filter(isNew));
-    const story = { moments: page.map(folded), ending: folded(ending), nodeIds };
-    if (violation === null) return story;
-    const { all, beginning } = this.steps;
-    const invariant = world.config.invariants.find(({ id }) => id === violation.invariant);
-    return all.length === 0 && invariant !== undefined && isEventual(invariant)
-      ? withFirstSteps(story, beginning, world.lastFaultAt)
-      : withSteps(story, all, violation);
-  }
-
-  /** Adds the violation and, each at its own time, the conflicting operations. */
-  private addViolation(violation: Violation): void {
-    const { at, invariant, message } = violation;
-    const operations = conflictOf(this.world, violation, this.answers);
-    this.moments.push(...operations, ...this.steps.factLines(violation));
-    this.moments.sort((a, b) => a.at - b.at);
-    // A run goes on after a wrong reply until its history is checked.
-    if (at < this.world.now)
-      this.moments.splice(this.moments.findLastIndex((one) => one.at <= at) + 1);
-    const [first = '', ...more] = message.split(/(?<=\.) /);
-    if (more.length === 0) this.addLine(at, `violation of ${invariant}: ${message}`);
-    else this.addLine(at, `violation of ${invariant}`, [first, ...more]);
+    const overview = { moments: this.summaries.onePage(moments.filter(isNew)), ending, nodeIds };
+    const { steps, answers, start } = this;
+    const story =
+      violation === null ? overview : failureStory(world, { overview, start, steps, answers });
+    return { moments: story.moments.map(folded), ending: folded(story.ending), nodeIds };
   }
 
   private afterFault(): void {

@@ -5,7 +5,7 @@ import type { StoryLine } from '../../trace/index.ts';
 import { groupBy } from './words.ts';
 
 /** A story with more lines than this shows only the final summaries. */
-export const PAGE = 40;
+const PAGE = 40;
 
 export class Summaries {
   private readonly latest = new Map<number, string>();

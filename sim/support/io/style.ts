@@ -15,6 +15,8 @@ export interface Style {
   readonly paint: Paint;
   /** `npm run sim --` or `schism`: the start of a command that the reader can copy. */
   readonly call: string;
+  /** `-v`: a failure also shows its causes, how it was shrunk, and all of its files. */
+  readonly isVerbose?: boolean;
   readonly io: {
     readonly out: { readonly isTty: boolean; readonly columns: number };
     /** Receives warnings, such as a file that could not be written. */

@@ -1,7 +1,13 @@
 /** Labelled rows and large numbers. */
+import { wrapped } from './wrap.ts';
 
-export function table(rows: readonly (readonly [string, string])[], width = 9): string {
-  return rows.map(([name, text]) => `  ${name.padEnd(width)} ${text}\n`).join('');
+/** `width`: that of the labels. Rows are folded at `columns`. */
+export function table(
+  rows: readonly (readonly [string, string])[],
+  width = 9,
+  columns = Infinity,
+): string {
+  return rows.map(([name, text]) => wrapped(`  ${name.padEnd(width)} `, text, columns)).join('');
 }
 
 export function number(value: number): string {

@@ -92,7 +92,7 @@ async function retell(pair: Pair, stored: Measured): Promise<Measured | string> 
   if (storyData === null) return 'the stored run no longer replays: measure without --reuse';
   const { told } = stored.saved;
   const saved = { ...stored.saved, ...(told ? { told: { ...told, storyData } } : { storyData }) };
-  return { ...stored, report: causeText(saved, plainStyle()) + shrinkText(saved) };
+  return { ...stored, report: causeText(saved, plainStyle()) + shrinkText(saved, plainStyle()) };
 }
 
 function judged(pair: Pair, measured: Measured): Examined {

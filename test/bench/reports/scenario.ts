@@ -51,7 +51,7 @@ export async function failScenario(
   const style = plainStyle();
   const saved = save(shortest, subject, { name: 'raft', out: undefined }, style);
   return {
-    report: causeText(saved, style) + shrinkText(saved),
+    report: causeText(saved, style) + shrinkText(saved, style),
     saved,
     subject: shortest.failure.subject,
     seed: seed + run,

@@ -38,7 +38,7 @@ export function simulatedPair({ sources, test, ...about }: SimulatedPair): Pair 
       const [saved] = tested.failures;
       if (saved === undefined) return null;
       const seed = seedOfFailure(saved, tested.seed);
-      const report = failureText(saved, tested);
+      const report = failureText([saved], tested);
       const { subject } = saved.failure;
       const found = saved.found?.steps.length ?? NaN;
       return {

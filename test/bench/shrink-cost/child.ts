@@ -33,7 +33,7 @@ const result = {
   found: `${failure.violation.invariant} in ${failure.steps.length} events`,
   left: `${saved.faults?.after} faults, ${saved.kept?.trace.events.length} events`,
   told: saved.told?.shrunk.steps.length,
-  report: causeText(saved, style) + shrinkText(saved),
+  report: causeText(saved, style) + shrinkText(saved, style),
 };
 console.log(JSON.stringify(result));
 

@@ -1,7 +1,7 @@
 /** Writes a run as a lesson whose captions are empty. */
-import { Draft, removing, setting, writeYaml } from '../../../scenario/index.ts';
-import { runScenario } from '../../../trace/index.ts';
-import type { OutlineBeat } from '../model/outline.ts';
+import { Draft, moduleNamedIn, removing, setting, writeYaml } from '../../../scenario/index.ts';
+import { runScenario, type StoryLine } from '../../../trace/index.ts';
+import { Steps } from '../../story/steps/index.ts';
 import { prepareText } from './engine.ts';
 import type { LessonAnswer, LessonRequest } from './request.ts';
 
@@ -12,23 +12,33 @@ const ANOTHER_RUN =
   'The scenario alone does not repeat this run, so it cannot become a lesson. ' +
   'Open the trace that "schism shrink" makes of it.';
 
-export function lessonFile({ text, seed, beats, ending }: LessonRequest): LessonAnswer {
+/** A session on the live stage is longer than a shrunk failure. */
+const MOST_EVENTS = 20_000;
+const MOST_BEATS = 100;
+
+export function lessonFile({ text, seed, story, ending }: LessonRequest): LessonAnswer {
   const draft = Draft.of(text).with([...removing('lesson'), ...setting({ seed })]);
   const scenario = writeYaml(draft.data as object);
+  let lines = story;
   if (ending !== null) {
     const prepared = prepareText(scenario, 'lesson.yaml', seed);
     if (typeof prepared === 'string') return { type: 'failed', problem: prepared };
-    const { events, violation } = runScenario(prepared);
+    const steps = new Steps({ isUsers: moduleNamedIn(text) !== null, mostEvents: MOST_EVENTS });
+    const { events, violation } = runScenario(prepared, { observers: [steps] });
     if (events !== ending.events || violation?.invariant !== ending.invariant) {
       return { type: 'failed', problem: ANOTHER_RUN };
     }
+    lines = steps.tell().lines;
   }
+  const beats = lines.filter(({ event = -1, isRecap }) => event >= 0 && !isRecap);
   const lesson = writeYaml({ lesson: { title: draft.at('name') ?? 'A lesson', level: 'core' } });
-  const narration = beats.length === 0 ? '' : `  beats:\n${beats.map(beatText).join('')}`;
+  const narration =
+    beats.length === 0 ? '' : `  beats:\n${beats.slice(-MOST_BEATS).map(beatText).join('')}`;
   return { type: 'lesson', text: HEADING + scenario + lesson + narration };
 }
 
-function beatText({ event, note }: OutlineBeat): string {
-  const comment = note.replaceAll(/[\s\p{Cc}]+/gu, ' ');
+/** The line's text reminds the teacher of what happens. */
+function beatText({ event, text }: StoryLine): string {
+  const comment = text.replaceAll(/[\s\p{Cc}]+/gu, ' ');
   return `    # ${comment}\n    - when: event ${event}\n      say: ''\n`;
 }

@@ -1,6 +1,6 @@
 /** The messages between the page and its worker: plain data that can be posted. */
 import type { TraceEvent, TraceHeader, TraceStart } from '../../../trace/index.ts';
-import type { OutlineBeat } from '../model/outline.ts';
+import type { StoryLine } from '../../../trace/index.ts';
 import type { SceneCut } from '../model/scene.ts';
 import type { Edit, Continuation } from './edit.ts';
 
@@ -81,7 +81,8 @@ export interface LessonRequest {
   readonly type: 'lesson';
   readonly text: string;
   readonly seed: string;
-  readonly beats: readonly OutlineBeat[];
+  /** The page's story. It gives the beats if the run cannot be repeated here. */
+  readonly story: readonly StoryLine[];
   /** How the scenario's run must end. Null if the page lacks the code to run it. */
   readonly ending: { readonly events: number; readonly invariant: string | undefined } | null;
 }

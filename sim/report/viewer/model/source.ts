@@ -1,4 +1,5 @@
 /** The data that a page shows. It is embedded by the command line or fetched from the server. */
+import type { StoryLine as ToldLine } from '../../../trace/index.ts';
 import type { PlayedLesson } from './lesson.ts';
 
 export interface PageTrace {
@@ -15,16 +16,7 @@ export interface PageTrace {
 }
 
 /** A line of the story that the terminal prints. */
-export interface StoryLine {
-  /** Microseconds. */
-  readonly at: number;
-  /** The index of its event. If absent, the last event up to `at` is used. */
-  readonly event?: number;
-  readonly text: string;
-  readonly details: readonly string[];
-  /** For an SQL statement: the source line that issued it, and its `id` in `sql.ts`. */
-  readonly place?: string;
-  readonly statement?: string;
+export interface StoryLine extends ToldLine {
   /** It qualifies the failure, so the page shows it at once. */
   readonly isWarning?: true;
 }

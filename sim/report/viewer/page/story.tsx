@@ -19,7 +19,7 @@ export function Story({ pane }: { pane: TracePane }) {
     <details class="banner story" open={!hasLanes || lines[0]?.isWarning === true}>
       <summary>What happened</summary>
       <ol>
-        {lines.map(({ at, event, text, details, place }, i) => (
+        {lines.map(({ at, event, text, details, place, mark }, i) => (
           <li key={i}>
             <span class="quiet">{Math.round(at / 1000)} ms</span>
             <div>
@@ -29,7 +29,7 @@ export function Story({ pane }: { pane: TracePane }) {
                 disabled={at < since}
                 onClick={() => go(event ?? lastUntil(store, at))}
               >
-                {text}
+                {mark === undefined ? text : `▶ ${text}`}
               </button>
               {place !== undefined && <span class="quiet"> {place}</span>}
               {details.length > 0 && <p class="quiet">{details.join('\n')}</p>}

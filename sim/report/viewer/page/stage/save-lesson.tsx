@@ -1,9 +1,9 @@
 /** Saves the run on the stage as a lesson. */
-import { outlineOf } from '../../model/outline.ts';
 import { save } from '../actions.ts';
 import { openPane, showNotice } from '../app-state.ts';
 import { canFork, forked } from '../fork-state.ts';
 import type { TracePane } from '../pane.ts';
+import { story } from '../story.tsx';
 import { ask } from '../worker-client.ts';
 import { recorded, remark } from './live-state.ts';
 
@@ -35,7 +35,7 @@ async function saveRun(pane: TracePane, tell: (text: string) => void): Promise<v
     type: 'lesson',
     text: forkText ?? header.scenario.text,
     seed: header.seed,
-    beats: outlineOf(pane),
+    story: story.value?.pane === pane ? story.value.lines : [],
     ending: canRun ? { events: count, invariant: violation?.invariant } : null,
   });
   if (answer.type === 'failed') return tell(answer.problem);

@@ -1,10 +1,9 @@
-/** What an event has changed in the state of a user's protocol, which has no words for it. */
-import { isDeepStrictEqual } from 'node:util';
-import { exactJson, type World } from '../../engine/index.ts';
-import { isNested, nestedText, pathText } from '../../trace/index.ts';
-import type { Changes } from './step-lines.ts';
+/** What an event has changed in the state of a protocol that has no words for it. */
+import { exactJson, type World } from '../../../engine/index.ts';
+import { list } from '../../../faults/index.ts';
+import { isNested, nestedText, own, pathText } from '../../../trace/index.ts';
 
-type Fields = Readonly<Record<string, unknown>>;
+export type Fields = Readonly<Record<string, unknown>>;
 type Path = readonly (string | number)[];
 
 /** The most characters of a state. Copying a larger one after each event would slow the run. */
@@ -15,32 +14,49 @@ const VALUE_LENGTH = 90;
 const MOST_FIELDS = 5;
 
 /** A copy of the fields that the story follows. Null if the state is too large. */
-export function fieldsOf(state: object): Fields | null {
-  const json = exactJson(state);
+export function fieldsOf({ protocol }: World, state: object, isUsers: boolean): Fields | null {
+  const { durable }: { durable: readonly string[] } = protocol;
+  const all = Object.entries(state);
+  // The other fields of a built-in protocol would mean nothing to a reader.
+  const known = isUsers ? all : all.filter(([name]) => durable.includes(name));
+  const shown = Object.fromEntries(protocol.hasOpaqueState ? ofClass(known) : known);
+  const json = exactJson(own(shown));
   return json.length > LARGEST_STATE ? null : (JSON.parse(json) as Fields);
 }
 
+/** The fields of the host begin with `$`. */
+function ofClass(fields: readonly [string, unknown][]): [string, unknown][] {
+  return fields
+    .map(([name, value]): [string, unknown] => [name === '$disk' ? 'disk' : name, value])
+    .filter(([name]) => !name.startsWith('$'));
+}
+
 /** Durable fields come first, because a protocol's safety rests on them. */
-export function fieldChanges(world: World, before: Fields, now: Fields): Changes {
+export function fieldChanges(world: World, before: Fields, now: Fields): string[] {
   const { durable }: { durable: readonly string[] } = world.protocol;
   const names = [...new Set([...durable, ...Object.keys(before), ...Object.keys(now)])];
+  // A class has chosen which fields it shows.
+  const hasTallies = durable.length > 0 && world.protocol.hasOpaqueState !== true;
   const isTally = (name: string): boolean =>
-    durable.length > 0 &&
+    hasTallies &&
     !durable.includes(name) &&
     [before[name], now[name]].every((value) => isByNode(world, value));
   const all = names
     .filter((name) => !isTally(name))
     .flatMap((name) => differences([name], before[name], now[name]));
-  const written = all.filter(({ value }) => value !== undefined);
+  const written = all
+    .filter(({ value }) => value !== undefined)
+    .map(({ path, value }) => `${pathText(path)}=${nestedText(value, VALUE_LENGTH)}`);
   const removed = all.filter(({ value }) => value === undefined).map(({ path }) => pathText(path));
-  const gained = written.slice(0, MOST_FIELDS).map(({ path, value }, i): [string, string] => {
-    const text = `${pathText(path)}=${nestedText(value, VALUE_LENGTH)}`;
-    return [`${path[0]}`, i === 0 ? `sets ${text}` : text];
-  });
-  if (written.length > MOST_FIELDS) gained.push(['', `and ${written.length - MOST_FIELDS} more`]);
-  const dropped = removed.slice(0, MOST_FIELDS);
-  if (removed.length > MOST_FIELDS) dropped.push(`${removed.length - MOST_FIELDS} more`);
-  return { gained, dropped };
+  return [
+    ...(written.length === 0 ? [] : [`sets ${firstOf(written).join(', ')}`]),
+    ...(removed.length === 0 ? [] : [`drops ${list(firstOf(removed))}`]),
+  ];
+}
+
+function firstOf(texts: readonly string[]): readonly string[] {
+  const more = texts.length - MOST_FIELDS;
+  return more <= 0 ? texts : [...texts.slice(0, MOST_FIELDS), `${more} more`];
 }
 
 /** A table by node holds received votes, which the story shows as messages. */
@@ -56,7 +72,7 @@ interface Difference {
 }
 
 function differences(path: Path, before: unknown, now: unknown): Difference[] {
-  if (isDeepStrictEqual(before, now)) return [];
+  if (JSON.stringify(before) === JSON.stringify(now)) return [];
   const whole = [{ path, value: now }];
   if (!isNested(before) || !isNested(now)) return whole;
   if (Array.isArray(before) !== Array.isArray(now)) return whole;

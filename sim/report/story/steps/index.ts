@@ -1,0 +1,2 @@
+/** Tells a protocol's run event by event. It uses no Node API, because the viewer runs it too. */
+export { Steps } from './record.ts';

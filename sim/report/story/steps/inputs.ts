@@ -1,0 +1,45 @@
+/** The input of an event in words: who sent what. */
+import { describeCommand, EventKind, exactText } from '../../../engine/index.ts';
+import type { Answer, AnyMessage, PendingEvent, Request, World } from '../../../engine/index.ts';
+import { isSignature, messageFields } from '../../../trace/index.ts';
+import type { Step } from './step.ts';
+
+type Input = Pick<Step, 'sender' | 'type' | 'content'>;
+
+export function actorName({ nodeIds, clients }: World, actor: number): string | null {
+  return nodeIds[actor] ?? clients[actor - nodeIds.length]?.id ?? null;
+}
+
+export function inputOf(world: World, { kind, from, payload, name, key }: PendingEvent): Input {
+  const sender = actorName(world, from);
+  switch (kind) {
+    case EventKind.message:
+      return { sender, ...messageOf(world, payload as AnyMessage, sender) };
+    case EventKind.request: {
+      const content = describeCommand((payload as Request).command);
+      return { sender: sender ?? 'client', type: '', content };
+    }
+    case EventKind.response: {
+      const { response } = payload as Answer;
+      if (response.type === 'error') return { sender, type: response.code, content: '' };
+      return { sender, type: 'ok', content: exactText(response.value) };
+    }
+    default:
+      return { sender: null, type: name, content: key };
+  }
+}
+
+function messageOf(
+  world: World,
+  message: AnyMessage,
+  sender: string | null,
+): Omit<Input, 'sender'> {
+  // The signer matters only if another node has passed the message on.
+  const unsigned = Object.entries(message).filter(
+    ([, value]) => !isSignature(value) || value.signer !== sender,
+  );
+  const content =
+    world.protocol.describe?.(message).replace(` of=${sender}`, '') ??
+    messageFields(Object.fromEntries(unsigned));
+  return { type: message.type, content };
+}

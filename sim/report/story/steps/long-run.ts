@@ -1,0 +1,80 @@
+/** Makes a long run fit a page: repetitions are folded first, and only then are lines chosen. */
+import { EventKind } from '../../../engine/index.ts';
+import { chainTo } from '../../../trace/index.ts';
+import { effectsOf, eventsOf, type Group, type Step } from './step.ts';
+
+/** The most lines of a run that is not short. */
+export const PAGE = 32;
+/** Faults and milestones leave the rest of the page to the causes of the violation. */
+const MOST_FAULTS = 14;
+const MOST_MILESTONES = 8;
+
+/** After its last fault, a hang goes round in a cycle. Each kind of line stands at its first time. */
+export function foldRepeats(groups: readonly Group[]): Group[] {
+  const calm = groups.findLastIndex(isFault) + 1;
+  const kinds = new Map<string, Group[]>();
+  for (const group of groups.slice(calm)) {
+    const kind = kindOf(group);
+    kinds.set(kind, [...(kinds.get(kind) ?? []), group]);
+  }
+  const cycle = [...kinds.values()].map(([first, ...repeats]) => ({
+    ...(first as Group),
+    repeats,
+  }));
+  return [...groups.slice(0, calm), ...cycle];
+}
+
+/** The rounds of a cycle differ in their numbers. */
+function kindOf(group: Group): string {
+  const { kind, sender, actors, type, content } = group.main;
+  const words = [content, ...effectsOf(group).flatMap(({ changes }) => changes)].join();
+  return [kind, sender, actors, type, words.replaceAll(/[\da-f]*\d[\da-f]*/g, '')].join();
+}
+
+/** A search sends requests to see whether a cluster works again, which is no fault. */
+function isFault({ main }: Group): boolean {
+  return main.kind === EventKind.fault && main.fault?.kind !== 'request';
+}
+
+export interface Question {
+  readonly steps: readonly Step[];
+  /** The events of the violation and its facts; none for a hang, or if the run passes. */
+  readonly named: ReadonlySet<number>;
+  /** A hang has its cause at the start, and any other violation has it near its facts. */
+  readonly isHang: boolean;
+}
+
+/** The facts, the last faults, lies and milestones, and then the nearest causes. */
+export function choose(groups: readonly Group[], { steps, named, isHang }: Question): Group[] {
+  const lineOf = new Map(groups.flatMap((group) => eventsOf(group).map((event) => [event, group])));
+  const linesOf = (events: Iterable<number>): Group[] =>
+    [...events].flatMap((event) => lineOf.get(event) ?? []);
+  const isLie = ({ steps: own }: Group): boolean => own.some(({ fault }) => fault?.kind === 'lie');
+  const faults = groups.filter((group) => isFault(group) || isLie(group));
+  const milestones = groups.filter((group) => group.steps.some(({ isMilestone }) => isMilestone));
+  if (named.size === 0 && !isHang)
+    return groups.filter((one) => [...faults, ...milestones].includes(one));
+  const causes = isHang ? groups : linesOf(nearestCauses(steps, named));
+  const ranked = new Set([
+    ...linesOf(named),
+    ...faults.slice(-MOST_FAULTS),
+    ...milestones.slice(-MOST_MILESTONES),
+    ...causes,
+  ]);
+  const kept = new Set([...ranked].slice(0, PAGE));
+  return groups.filter((group) => kept.has(group));
+}
+
+function nearestCauses(steps: readonly Step[], named: ReadonlySet<number>): number[] {
+  const latest = new Map<string | undefined, number>();
+  const previous = steps.map(({ actors: [actor], event }) => {
+    const before = latest.get(actor) ?? -1;
+    latest.set(actor, event);
+    return before;
+  });
+  const roots = [...named].filter((event) => event < steps.length);
+  return chainTo(roots, [], (event) => {
+    const { cause, effects } = steps[event] as Step;
+    return { cause, previous: previous[event] ?? -1, changesState: effects.length > 0 };
+  });
+}

@@ -1,0 +1,129 @@
+/** Reads the state of a node in the terms of its protocol, and says what an event has changed. */
+import type { Holdings } from '../../../../protocols/common/index.ts';
+import { multiPaxosHoldings } from '../../../../protocols/multi-paxos/index.ts';
+import { pbftHoldings } from '../../../../protocols/pbft/index.ts';
+import type { World } from '../../../engine/index.ts';
+import { list } from '../../../faults/index.ts';
+import { epochWord, namedEpoch, ranges } from '../format.ts';
+import { groupBy } from '../words.ts';
+import { fieldChanges, fieldsOf, type Fields } from './fields.ts';
+import { droppedEntries, serverChanges, serverOf, type Server } from './server.ts';
+import type { Step } from './step.ts';
+
+export interface Reading extends Pick<Step, 'server' | 'isMilestone'> {
+  readonly changes: readonly string[];
+}
+
+/** Remembers each node's last state. A node that is down keeps it, so its restart shows a loss. */
+export type Reader = (node: number, isRestart: boolean) => Reading;
+
+const NOTHING: Reading = { changes: [], isMilestone: false };
+
+const holdingsOf = new Map<string, (state: never) => Holdings>([
+  ['multi-paxos', multiPaxosHoldings],
+  ['pbft', pbftHoldings],
+]);
+
+/** `isUsers`: the protocol is a user's module or class. */
+export function readerOf(world: World, isUsers: boolean): Reader {
+  const { protocol, nodes } = world;
+  const states = nodes.flatMap(({ state }) => state ?? []);
+  const holdings = holdingsOf.get(protocol.name);
+  // A user's protocol may have only the name of a built-in one.
+  if (holdings && states.every((state) => attempt(holdings, state as never) !== null)) {
+    return holdingsReader(world, holdings);
+  }
+  const hasLog = states.some((state) => protocol.observe(state).log !== null);
+  if (hasLog && (!isUsers || isRaft(world))) return serverReader(world);
+  // The summary of a class lists all its fields, of which only those that change are news.
+  if (protocol.summary !== undefined && protocol.hasOpaqueState !== true) {
+    return reader(
+      world,
+      (state) => protocol.summary?.(state) ?? '',
+      (before, now) => ({ ...NOTHING, changes: before === now ? [] : [`is now: ${now}`] }),
+    );
+  }
+  return reader<Fields>(
+    world,
+    (state) => fieldsOf(world, state, isUsers),
+    (before, now) => ({ ...NOTHING, changes: fieldChanges(world, before, now) }),
+  );
+}
+
+/** Other protocols have terms too. */
+export function isRaft({ protocol, config }: World): boolean {
+  const isChecked = config.invariants.some(
+    ({ id, isOnDemand }) => id.startsWith('raft/') && !isOnDemand,
+  );
+  return (protocol.name === 'raft' || isChecked) && epochWord(protocol) === 'term';
+}
+
+function reader<Held>(
+  world: World,
+  read: (state: object) => Held | null,
+  compare: (before: Held, now: Held, node: number, isRestart: boolean) => Reading,
+): Reader {
+  const readNode = (node: number): Held | null => {
+    const state = world.nodes[node]?.state ?? null;
+    return state === null ? null : attempt(read, state);
+  };
+  const held = world.nodes.map(({ index }) => readNode(index));
+  return (node, isRestart) => {
+    const before = held[node] ?? null;
+    const now = readNode(node);
+    if (now === null) return NOTHING;
+    held[node] = now;
+    return before === null ? NOTHING : compare(before, now, node, isRestart);
+  };
+}
+
+function attempt<State, Held>(read: (state: State) => Held | null, state: State): Held | null {
+  try {
+    return read(state);
+  } catch {
+    // A lie may leave anything in a state.
+    return null;
+  }
+}
+
+function serverReader(world: World): Reader {
+  return reader<Server>(
+    world,
+    (state) => serverOf(world, state),
+    (before, now, node, isRestart) => ({
+      changes: serverChanges(world, { name: world.nodeIds[node] ?? '', before, now, isRestart }),
+      server: { before, now },
+      isMilestone: (now.leads && !before.leads) || droppedEntries(before, now).length > 0,
+    }),
+  );
+}
+
+function holdingsReader(world: World, holdings: (state: never) => Holdings): Reader {
+  const read = (state: object) => {
+    const { leads, role, epoch } = world.protocol.observe(state);
+    const lead = leads ? `becomes ${role} of ${namedEpoch(world, epoch)}` : null;
+    return { lead, held: holdings(state as never) };
+  };
+  return reader(world, read, (before, now, _node, isRestart) => {
+    const gained = Object.keys(now.held).filter((name) => before.held[name] !== now.held[name]);
+    const dropped = Object.keys(before.held).filter((name) => !(name in now.held));
+    const isElected = now.lead !== null && now.lead !== before.lead;
+    const changes = [
+      isElected && `${now.lead}`,
+      before.lead !== null && now.lead === null && !isRestart && 'steps down',
+      ...gained.map((name) => now.held[name] as string),
+      dropped.length > 0 && `${isRestart ? 'has lost' : 'drops'} ${subjectsText(dropped)}`,
+    ];
+    return { changes: changes.filter((text) => text !== false), isMilestone: isElected };
+  });
+}
+
+/** `slots 1–3 and its promise` */
+function subjectsText(subjects: readonly string[]): string {
+  const groups = [...groupBy(subjects, (subject) => [subject.replace(/ \d+$/, '')])];
+  const texts = groups.flatMap(([name, same]) => {
+    const numbers = same.map((subject) => Number(subject.slice(name.length)));
+    return same.length === 1 ? same : `${name}s ${ranges(numbers)}`;
+  });
+  return list(texts);
+}

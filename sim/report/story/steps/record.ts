@@ -1,0 +1,186 @@
+/** Records each event of a protocol's run as a step: its input, and what that changed. */
+import { describeCommand, EventKind, exactText, payloadType } from '../../../engine/index.ts';
+import type { Completion, EventRecord, FaultAction, LogEvent } from '../../../engine/index.ts';
+import type { PendingEvent, SendRecord, World, WorldView } from '../../../engine/index.ts';
+import { faultText, list, withForgedFields } from '../../../faults/index.ts';
+import type { RunObserver } from '../../../trace/index.ts';
+import { isPartitionChange, overlapText } from '../sides.ts';
+import { groupBy } from '../words.ts';
+import { Delays } from './delays.ts';
+import { actorName, inputOf } from './inputs.ts';
+import { isRaft, readerOf, type Reader, type Reading } from './readers.ts';
+import type { Effect, Step } from './step.ts';
+import { tell, type Told } from './tell.ts';
+
+interface Settings {
+  /** The protocol is a user's module or class. */
+  readonly isUsers: boolean;
+  /** Later events are only counted. Reading a state after each would slow a long run. */
+  readonly mostEvents: number;
+}
+
+/** What the current event has done so far. */
+interface Current {
+  readonly input: Pick<Step, 'sender' | 'type' | 'content' | 'notes'>;
+  readonly logs: LogEvent[];
+  readonly lost: SendRecord[];
+  readonly outcomes: Effect[];
+  fault?: FaultAction;
+}
+
+export class Steps implements RunObserver {
+  private readonly settings: Settings;
+  /** By event. */
+  private readonly all: Step[] = [];
+  private world!: World;
+  private read!: Reader;
+  private delays!: Delays;
+  private current: Current | null = null;
+  private incarnations: number[] = [];
+  /** By node: the steps whose writes are pending, by the tokens of those. */
+  private writers: Map<number, Step>[] = [];
+
+  constructor(settings: Settings) {
+    this.settings = settings;
+  }
+
+  begin(world: World): void {
+    this.world = world;
+    this.read = readerOf(world, this.settings.isUsers);
+    this.delays = new Delays(world, this.all);
+    this.incarnations = world.nodes.map(({ incarnation }) => incarnation);
+    this.writers = world.nodes.map(() => new Map());
+    for (const { index, state } of world.nodes) if (state) this.delays.see(index, state, false);
+  }
+
+  beforeEvent(event: PendingEvent): void {
+    const { world } = this;
+    if (this.all.length >= this.settings.mostEvents) return;
+    const input = inputOf(world, event);
+    const isLost = event.payload !== null && world.nodes[event.actor]?.status === 'down';
+    const notes = isLost ? ['lost: the node is down'] : this.delays.notesOn(event, input.type);
+    const lie = event.kind === EventKind.message ? lieNote(this.all[event.cause]) : [];
+    this.current = {
+      input: { ...input, notes: [...lie, ...notes] },
+      logs: [],
+      lost: [],
+      outcomes: [],
+    };
+  }
+
+  onLog(_node: number, log: LogEvent): void {
+    this.current?.logs.push(log);
+  }
+
+  onSend(send: SendRecord): void {
+    if (send.dropped !== null) this.current?.lost.push(send);
+  }
+
+  onFault(done: FaultAction): void {
+    if (this.current !== null) this.current.fault = done;
+  }
+
+  /** The line of a response has the value already. */
+  onOutcome(client: number, _sequence: number, completion: Completion): void {
+    const who = this.world.clients[client]?.id ?? '';
+    const isShown = this.current?.input.type === 'ok';
+    if (completion.type === 'ok' && isShown) return;
+    this.current?.outcomes.push({ who, changes: [outcomeText(completion)] });
+  }
+
+  afterEvent(_world: WorldView, { index, at, event }: EventRecord): void {
+    const { current, world } = this;
+    this.current = null;
+    if (current === null) return;
+    const { kind, cause, actor } = event;
+    const nodes = kind === EventKind.fault ? world.nodes : world.nodes.slice(actor, actor + 1);
+    const readings = nodes.map(({ id, index: node }) => ({ who: id, ...this.readNode(node) }));
+    const own = kind === EventKind.fault ? undefined : readings[0];
+    const step: Step = {
+      event: index,
+      at,
+      kind,
+      cause,
+      actors: [actorName(world, actor) ?? ''],
+      ...current.input,
+      ...(kind === EventKind.invoke && { content: this.openCommand(actor) }),
+      ...(kind === EventKind.fault && this.faultOf(current)),
+      effects: [...readings, ...this.losses(current.lost), ...current.outcomes].filter(
+        ({ changes }) => changes.length > 0,
+      ),
+      ...(own?.server && { server: own.server }),
+      isMilestone: readings.some(({ isMilestone }) => isMilestone),
+    };
+    this.all.push(step);
+    for (const node of nodes) this.followWrites(node, step);
+  }
+
+  /** The lines of the run so far. */
+  tell(): Told {
+    const { world, settings } = this;
+    const isWhole = this.all.length > world.eventIndex;
+    // Raft is safe under any delay. A search keeps the timers of a built-in lease on time.
+    const mayNeedTimers = settings.isUsers && !isRaft(world) && isWhole;
+    return tell(world, this.all, mayNeedTimers ? this.delays.overdue() : []);
+  }
+
+  private readNode(node: number): Reading {
+    const { state, incarnation } = this.world.nodes[node] as World['nodes'][number];
+    const isRestart = incarnation !== this.incarnations[node];
+    this.incarnations[node] = incarnation;
+    if (state !== null) this.delays.see(node, state, isRestart);
+    return this.read(node, isRestart);
+  }
+
+  private openCommand(actor: number): string {
+    const open = this.world.clients[actor - this.world.nodes.length]?.open;
+    return open ? describeCommand(open.command) : 'an operation';
+  }
+
+  private faultOf({ fault: done, logs }: Current): Pick<Step, 'actors' | 'content' | 'fault'> {
+    if (done === undefined) return { actors: [], content: '' };
+    const { world } = this;
+    const fault = withForgedFields(done, logs);
+    const own = faultText(fault, world.nodes.length);
+    const overlap = own !== null && isPartitionChange(fault) ? overlapText(world, fault) : null;
+    const actors = Array.isArray(fault['nodes']) ? (fault['nodes'] as string[]) : [];
+    return { actors, content: overlap ?? own ?? '', fault };
+  }
+
+  private losses(lost: readonly SendRecord[]): Effect[] {
+    const { world } = this;
+    const groups = groupBy(lost, ({ from, payload }) => [`${from} ${payloadType(payload)}`]);
+    return [...groups.values()].map((same) => {
+      const { from, payload } = same[0] as SendRecord;
+      const receivers = list([...new Set(same.map(({ to }) => actorName(world, to) ?? ''))]);
+      const change = `sends ${payloadType(payload)} to ${receivers} (lost)`;
+      return { who: actorName(world, from) ?? '', changes: [change] };
+    });
+  }
+
+  /** A write that a crash has lost stays unsynced. */
+  private followWrites({ index, disk, status }: World['nodes'][number], step: Step): void {
+    const writers = this.writers[index] as Map<number, Step>;
+    if (status === 'down') return writers.clear();
+    const pending = disk.writes.map(({ token }) => token);
+    for (const [token, writer] of writers) {
+      if (pending.includes(token)) continue;
+      writer.isUnsynced = false;
+      writers.delete(token);
+    }
+    for (const token of pending) if (!writers.has(token)) writers.set(token, step);
+    for (const writer of writers.values()) writer.isUnsynced = true;
+  }
+}
+
+/** `cause`: the step that has sent a message. */
+function lieNote(cause: Step | undefined): string[] {
+  const { kind, told, changed } = cause?.fault ?? { kind: '' };
+  if (kind !== 'lie' || told === undefined) return [];
+  return [typeof changed === 'string' ? `a lie, where ${changed}` : 'a lie'];
+}
+
+function outcomeText(completion: Completion): string {
+  if (completion.type === 'ok') return `returns ${exactText(completion.value)}`;
+  return `${completion.type === 'fail' ? 'fails' : 'gives up'} (${completion.error})`;
+}

@@ -1,0 +1,56 @@
+/** One event of a run as the story records it, and the events that share a line. */
+import type { EventKind, FaultAction } from '../../../engine/index.ts';
+import type { Server } from './server.ts';
+
+/** What an event has changed at one node or client: `votes for n2`. */
+export interface Effect {
+  readonly who: string;
+  readonly changes: readonly string[];
+}
+
+export interface Step {
+  readonly event: number;
+  readonly at: number;
+  readonly kind: EventKind;
+  /** The event that sent its message, set its timer or began its write; or -1. */
+  readonly cause: number;
+  /** Where it happens. A fault that names no node, such as a partition, has none. */
+  readonly actors: readonly string[];
+  readonly sender: string | null;
+  /** The type of a message, or the name of a timer. */
+  readonly type: string;
+  /** The fields of a message, or the sentence of a fault; empty if the fault changed nothing. */
+  readonly content: string;
+  /** What is unusual about its input: it is stale, late, a duplicate or a lie. */
+  readonly notes: readonly string[];
+  readonly effects: readonly Effect[];
+  readonly fault?: FaultAction;
+  /** Its node before and after it, if the story reads a log there. */
+  readonly server?: { readonly before: Server; readonly now: Server };
+  /** It gives or takes the leadership, or removes entries. */
+  readonly isMilestone: boolean;
+  /** It began a write that had not completed at the node's crash, or at the end of the run. */
+  isUnsynced?: boolean;
+}
+
+/** The steps of one line, in order. */
+export interface Group {
+  readonly steps: readonly Step[];
+  /** The step that gives the line its words and its place. */
+  readonly main: Step;
+  /** Set if the line stands for a whole election. */
+  readonly voters?: readonly string[];
+  /** Later lines of the same kind. */
+  readonly repeats?: readonly Group[];
+}
+
+export function eventsOf({ steps, repeats = [] }: Group): number[] {
+  return [...steps.map(({ event }) => event), ...repeats.flatMap(eventsOf)];
+}
+
+export const effectsOf = ({ steps }: Group): Effect[] => steps.flatMap(({ effects }) => effects);
+
+/** The line says something that no other line may stand for. */
+export function isUnusual({ steps }: Group): boolean {
+  return steps.some(({ notes, isUnsynced }) => notes.length > 0 || isUnsynced === true);
+}

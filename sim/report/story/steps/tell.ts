@@ -1,0 +1,55 @@
+/** Turns the steps of a run into the lines of its story. */
+import { isEventual, type World } from '../../../engine/index.ts';
+import { ms } from '../../../faults/index.ts';
+import type { StoryLine } from '../../../trace/index.ts';
+import type { OverdueTimer } from './delays.ts';
+import { fold } from './fold.ts';
+import { choose, foldRepeats, PAGE } from './long-run.ts';
+import { eventsOf, type Group, type Step } from './step.ts';
+import { textOf } from './text.ts';
+
+/** A run of up to this many events is told whole, however many lines that takes. */
+const SHORT_RUN = 64;
+
+export interface Told {
+  readonly lines: readonly StoryLine[];
+  /** How many events up to the violation have no line. */
+  readonly omitted: number;
+  readonly isHang: boolean;
+}
+
+export function tell(world: World, all: readonly Step[], overdue: readonly OverdueTimer[]): Told {
+  const { violation, config } = world;
+  // A run goes on after a wrong reply until its history is checked.
+  const last = violation?.event ?? world.eventIndex;
+  const steps = all.slice(0, last + 1);
+  const invariant = config.invariants.find(({ id }) => id === violation?.invariant);
+  const isHang = invariant !== undefined && isEventual(invariant);
+  const facts = violation?.facts.flatMap(({ event }) => event ?? []) ?? [];
+  const named = new Set(violation === null || isHang ? [] : [...facts, last]);
+  const fits = ({ length }: readonly Group[]): boolean => last < SHORT_RUN || length <= PAGE;
+  let groups = fold(steps, named);
+  if (!fits(groups) && isHang) groups = foldRepeats(groups);
+  if (!fits(groups)) groups = choose(groups, { steps, named, isHang });
+  const lines = groups.map(lineOf);
+  const involved = violation?.facts.flatMap(({ node }) => node ?? []) ?? [];
+  const isInvolved = ({ node }: OverdueTimer): boolean =>
+    involved.length === 0 || involved.includes(node);
+  for (const timer of violation === null ? [] : overdue.filter(isInvolved)) {
+    const place = lines.findLastIndex(({ at }) => at <= timer.deadline) + 1;
+    lines.splice(place, 0, stallLine(timer, world.now));
+  }
+  return { lines, omitted: last + 1 - groups.flatMap(eventsOf).length, isHang };
+}
+
+function lineOf(group: Group): StoryLine {
+  const { at, event } = group.main;
+  const events = eventsOf(group).toSorted((a, b) => a - b);
+  return { at, event, events, text: textOf(group), details: [] };
+}
+
+/** A search may hold a timer back without any fault, so no other line would show it. */
+function stallLine({ node, name, deadline }: OverdueTimer, end: number): StoryLine {
+  const text = `${node}'s ${name} timer is due, but has still not fired ${ms(end - deadline)} later`;
+  return { at: deadline, events: [], text, details: [] };
+}

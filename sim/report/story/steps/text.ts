@@ -1,0 +1,60 @@
+/** The words of one line: its input, what is unusual about that, and what it changed. */
+import { EventKind } from '../../../engine/index.ts';
+import { ms, verb } from '../../../faults/index.ts';
+import { effectsOf, type Group, type Step } from './step.ts';
+
+export function textOf(group: Group): string {
+  const { steps, main, voters, repeats = [] } = group;
+  const last = repeats.at(-1)?.main;
+  const again = last ? ` (and ${repeats.length} similar, until ${ms(last.at)})` : '';
+  if (voters !== undefined) return electionText(group, voters) + again;
+  const notes = main.notes.length === 0 ? '' : ` (${main.notes.join('; ')})`;
+  const effects = effectsText(group);
+  const unsynced = steps.some(({ isUnsynced }) => isUnsynced) ? ' (write not synced)' : '';
+  return `${inputText(group)}${notes}${effects === '' ? '' : `: ${effects}`}${unsynced}${again}`;
+}
+
+function electionText({ steps, main }: Group, voters: readonly string[]): string {
+  const won = steps.filter(({ event }) => event >= main.event);
+  const changes = won.flatMap(({ effects }) => effects.flatMap((effect) => effect.changes));
+  const [elected, ...others] = changes;
+  return [`${main.actors[0]} ${elected} (votes: ${voters.join(' ')})`, ...others].join(', ');
+}
+
+function inputText({ steps, main }: Group): string {
+  const { kind, type, content, actors } = main;
+  const [actor] = actors;
+  switch (kind) {
+    case EventKind.fault: {
+      const stop = steps.find((step) => step.event < main.event && step.content !== '');
+      return stop ? `${stop.content} and ${verb(actors.length, 'restarts', 'restart')}` : content;
+    }
+    case EventKind.timer:
+    case EventKind.clientTimer:
+      return `${actor}'s ${type} timer fires${content === '' ? '' : ` for ${content}`}`;
+    case EventKind.disk:
+      return `${actor}'s write reaches its disk`;
+    case EventKind.invoke:
+      return `${actor} begins ${content}`;
+    default: {
+      const same = steps.filter((step) => step.kind === kind);
+      const names = (of: (step: Step) => unknown): string => [...new Set(same.map(of))].join(' ');
+      const route = `${names(({ sender }) => sender)} → ${names((step) => step.actors[0])}`;
+      return [route, type, content].filter((word) => word !== '').join(' ');
+    }
+  }
+}
+
+/** All that a line changes at one node or client. */
+export function changesText(group: Group, name: string): string {
+  const own = effectsOf(group).filter(({ who }) => who === name);
+  return own.flatMap(({ changes }) => changes).join(', ');
+}
+
+function effectsText(group: Group): string {
+  const names = [...new Set(effectsOf(group).map(({ who }) => who))];
+  const texts = names.map((name) => changesText(group, name));
+  const isAlike = names.length > 1 && new Set(texts).size === 1;
+  if (isAlike && group.main.kind === EventKind.message) return `each ${texts[0]}`;
+  return names.map((name, i) => `${name} ${texts[i]}`).join('; ');
+}
