@@ -140,23 +140,15 @@ function compare(world: WorldView, commit: Commit, leader: Leader): Finding | nu
   const who = nodeIdOf(world, commit.node);
   const name = nodeIdOf(world, leader.node);
   const entry = `entry ${index} of term ${commit.term}`;
-  const instead =
-    index > log.lastIndex
-      ? `${name} is elected with ${log.lastIndex === 0 ? 'an empty log' : `a log up to entry ${log.lastIndex}`}`
-      : `${name} is elected with entry ${index} of term ${log.termAt(index)}`;
+  const end = log.lastIndex === 0 ? 'an empty log' : `a log up to entry ${log.lastIndex}`;
+  const instead = index > log.lastIndex ? end : `entry ${index} of term ${log.termAt(index)}`;
+  const when = `committed in term ${inTerm}`;
   return {
-    message: `${name} leads term ${leader.term} without ${entry}, which ${who} committed in term ${inTerm}`,
+    message: `${name} leads term ${leader.term} without ${entry}, which ${who} ${when}`,
+    formerMessage: `${name}, leader of term ${leader.term}, lacks index ${index}, ${when}`,
     facts: aboutEntry(index, [
-      {
-        text: `${who} commits ${entry}`,
-        node: who,
-        event: commit.event,
-      },
-      {
-        text: instead,
-        node: name,
-        event: leader.event,
-      },
+      { text: `${who} commits ${entry}`, node: who, event: commit.event },
+      { text: `${name} is elected with ${instead}`, node: name, event: leader.event },
     ]),
     witness: index > log.lastIndex ? 'missing' : 'different',
   };

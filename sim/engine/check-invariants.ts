@@ -147,7 +147,8 @@ export function violationFrom(
   actor: number,
   finding: Finding,
 ): Violation | null {
-  const { happened, stack: _stack, others: _others, anomaly: _anomaly, ...found } = finding;
+  const { happened, stack: _stack, others: _others, anomaly: _anomaly, ...worded } = finding;
+  const { formerMessage: _formerMessage, ...found } = worded;
   const isEarlier = happened !== undefined && happened.event < world.eventIndex;
   const place = isEarlier
     ? { event: happened.event, at: Math.min(happened.at, world.now), node: null }

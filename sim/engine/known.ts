@@ -68,12 +68,12 @@ export function accepts(
 ): boolean {
   if (entry.invariant !== invariant) return false;
   if (entry.program !== undefined && entry.program !== program) return false;
-  const { formerKey, anomaly, message, stack } = finding;
+  const { formerKey, formerMessage, anomaly, message, stack } = finding;
   const keys = [failureKey(finding), formerKey ?? [], anomaly?.mayBe ?? []].flat();
   if (!keys.some((key) => matchesKey(entry, key))) return false;
   if (entry.faults !== undefined && !faultsIn(entry, struck).some((one) => one.isListed))
     return false;
-  return [message, stack, anomaly?.formerMessage].some((text) =>
+  return [message, stack, formerMessage, anomaly?.formerMessage].some((text) =>
     text?.includes(entry.message ?? ''),
   );
 }

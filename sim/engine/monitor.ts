@@ -62,6 +62,8 @@ export interface Finding {
   readonly key?: string;
   /** See `Violation`. */
   readonly formerKey?: string;
+  /** Its message in an earlier release, which an entry of `known` may quote. */
+  readonly formerMessage?: string;
   readonly operations?: readonly ShownOperation[];
   /** Of a history: its message in version 0.6.0, and further keys that it does not rule out. */
   readonly anomaly?: { readonly formerMessage: string; readonly mayBe: readonly string[] };

@@ -83,7 +83,7 @@ function factsText({ violation, kept }: Cause, lines: readonly StoryLine[], styl
   return rows.join('') + (more === 0 ? '' : `  … ${more} more facts; explain shows all\n`);
 }
 
-/** Without this note, a Byzantine fault that breaks these protocols would look like a bug in them. */
+/** Without this note, a lie that breaks these protocols would look like a bug in them. */
 function byzantineNote({ header: { protocol }, events }: Trace): string | null {
   if (protocol !== 'raft' && protocol !== 'multi-paxos') return null;
   if (!events.some(({ fault }) => fault && familyOf(fault.kind) === 'liars')) return null;

@@ -39,11 +39,11 @@ export function replayStory(bytes: Uint8Array, catalogue: Catalogue = shipped): 
   const story = storyFor(loaded.scenario);
   const told = () => (isSlow === true ? withSlowNodes(story.finish()) : story.finish());
   const recorded = store.footer.violation;
-  // Another version may word the same violation differently.
+  // Another version may word the same violation differently, or date it differently.
   const isRecorded = (violation: Violation | null): boolean =>
     violation !== null &&
     violation.invariant === recorded?.invariant &&
-    violation.event === recorded.event;
+    (violation.event === recorded.event || violation.message === recorded.message);
   const hasNoSchedule = schedule.length === 0 && store.header.order === 'untimed';
   if (hasNoSchedule && (protocol !== PROGRAMS || isSlow === true)) {
     const violation = follow(bytes, prepared, story);
@@ -59,8 +59,7 @@ export function replayStory(bytes: Uint8Array, catalogue: Catalogue = shipped): 
   // Only the trace has the events of this run, as before a shrink.
   const ofSteps = storyFor(loaded.scenario);
   const violation = follow(bytes, prepare(loaded.scenario, { seed, catalogue }), ofSteps);
-  const isSame = isRecorded(violation);
-  return isSame ? ofSteps.finish() : null;
+  return isRecorded(violation) ? ofSteps.finish() : null;
 }
 
 /** It is part of the first line, so that the page, `explain` and JSON say it too. */

@@ -27,7 +27,7 @@ interface Abridged {
 }
 
 /** Of a chain of more than `limit` events, those nearest to the facts are shown. */
-export function explainWithin(trace: Trace, limit: number): Abridged | null {
+function explainWithin(trace: Trace, limit: number): Abridged | null {
   const violation = violationOf(trace);
   if (violation === null) return null;
   const { events } = trace;
@@ -52,7 +52,7 @@ export function explainWithin(trace: Trace, limit: number): Abridged | null {
 }
 
 /** Counts the events of a chain that are not shown; null if all are. */
-export function leftOutText(chain: readonly number[], shown: readonly number[]): string | null {
+function leftOutText(chain: readonly number[], shown: readonly number[]): string | null {
   const left = chain.length - shown.length;
   if (left === 0) return null;
   return `… ${left} ${chain[left] === shown[0] ? 'earlier' : 'omitted as less direct'}`;

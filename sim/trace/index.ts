@@ -5,7 +5,6 @@ export { describeDifferences, differences, type Difference } from './difference.
 export { Digest } from './digest.ts';
 export type { TracedDraw } from './draws.ts';
 export { chainTo, hasTellingStates, mayChangeState } from './chain.ts';
-export { explainWithin, leftOutText } from './explain.ts';
 export {
   beforeText,
   explain,

@@ -70,10 +70,10 @@ export function replayTrace(trace: Trace, makeWorld: MakeWorld): ReplayReport {
   };
 }
 
-/**
- * A test may compare the violation with that of its trace, which may word it differently, and has
- * no key up to 0.5.0.
- */
+/** Releases word these violations differently. For a user's own, today's words count. */
+const REWORDED = /^(?:raft|multi-paxos|pbft)\//;
+
+/** A test may compare the violation with that of its trace, which has no key up to 0.5.0. */
 function asRecorded(
   violation: Violation | null,
   { footer }: Trace,
@@ -82,7 +82,8 @@ function asRecorded(
   if (isSameRun && isRenamed(violation, footer?.violation)) return footer?.violation as Violation;
   if (violation === null || !footer?.violation) return violation;
   const { message, facts } = footer.violation as Violation;
-  const worded = isSameRun ? { ...violation, message, facts } : violation;
+  const isReworded = isSameRun && REWORDED.test(violation.invariant);
+  const worded = isReworded ? { ...violation, message, facts } : violation;
   if ('key' in footer.violation) return worded;
   const { key: _key, formerKey: _formerKey, ...recorded } = worded;
   return recorded;

@@ -59,7 +59,7 @@ test('a search prints its finding even if the disk is full', async () => {
   symlinkSync('/dev/full', join(folder, 'full.msgpack'));
   const { code, out, err } = await cli(['search', violating, '--out', join(folder, 'full')]);
   expect(err).toContain('full.msgpack: no space is left on the device');
-  expect(out).toContain('raft/election-safety is violated');
+  expect(out).toContain('✗ raft/election-safety: ');
   expect(code).toBe(1);
 });
 

@@ -54,7 +54,7 @@ test.each([
   const scenario = locked(name.replaceAll(' ', '-'), wanting(handler));
   const { code, out } = await cli([scenario, '--no-trace']);
   expect(out).toContain(sentence);
-  expect(out).toContain('protocol/handlers-do-not-throw  no handler throws an error');
+  expect(out).toContain('✗ protocol/handlers-do-not-throw: ');
   expect(code).toBe(1);
 });
 

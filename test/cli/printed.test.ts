@@ -34,7 +34,8 @@ const silent: Io = {
 };
 
 test('the final state names both leaders of one term', async () => {
-  expect(await run('lessons/vote-forgotten')).toContain('Final state: n1 and n3 lead term 1;');
+  const out = await run('lessons/vote-forgotten', '--json');
+  expect(out).toContain('Final state: n1 and n3 lead term 1;');
 });
 
 test('three leaders are counted as three (seed 1)', async () => {

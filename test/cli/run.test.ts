@@ -32,12 +32,18 @@ describe('exit codes', () => {
 
   test('an unexpected violation exits with 1, and shows facts and causes', async () => {
     const text = readFileSync(figure8, 'utf8').replace(/^expect:.*$(\n {2}.*)*/m, 'expect: holds');
-    const { code, out } = await cli([scenario('bad.yaml', text), '--no-trace']);
+    const bad = scenario('bad.yaml', text);
+    const { code, out } = await cli([bad, '--no-trace']);
     expect(code).toBe(1);
-    expect(out).toContain('failed: raft/leader-completeness is violated');
-    expect(out).toMatch(/Facts in conflict\n {4}1 {2}n1 had index 2 .*\n {4}2 {2}n5 became leader/);
-    expect(out).toMatch(/Why {2}\(\d+ of \d+ events lead to the violation; /);
-    expect(out).toMatch(/← fact 1/);
+    expect(out).toContain('✗ raft/leader-completeness: n5 leads term 5 without entry 2');
+    expect(out).toMatch(/▶ .*n1 commits entry 2 of term 2[^]*▶ .*n5 becomes leader of term 5/);
+    expect(out).not.toContain('Why');
+    const verbose = (await cli([bad, '--no-trace', '-v'])).out;
+    expect(verbose).toMatch(
+      /Facts in conflict\n +1 {2}n1 commits entry 2 .*\n +2 {2}n5 is elected/,
+    );
+    expect(verbose).toMatch(/Why {2}\(\d+ of \d+ events lead to the violation; /);
+    expect(verbose).toMatch(/← fact 1/);
   });
 
   test('a violation that is expected and does not occur exits with 1', async () => {

@@ -189,8 +189,8 @@ describe('a server may lag by more than the random histories show', () => {
       expect(cluster.commit(1, term - 1)).toBeNull();
     }
     const fork = cluster.fork(shipped.leaderCompleteness);
-    expect(cluster.commit(2, 1)?.message).toContain('leader of term 2, lacks index 1');
-    expect(fork.elect(2, 4)?.message).toContain('leader of term 4, lacks index 2');
+    expect(cluster.commit(2, 1)?.message).toContain('leads term 2 without entry 1 ');
+    expect(fork.elect(2, 4)?.message).toContain('leads term 4 without entry 2 ');
   });
 
   test('by all the entries that are remembered', () => {

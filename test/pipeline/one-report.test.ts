@@ -150,7 +150,8 @@ describe('a failed property', () => {
     const anyScenario = scenarios({ base: { protocol: 'raft', mutants: ['quorum-half'] } });
     const { message } = errorOf(fc.property(anyScenario, (run) => run.holds()));
     expect(message.match(/^ +protocol: raft$/gm)).toHaveLength(1);
-    expect(message).toContain(`: ${message.split('\n')[0]}\n`);
+    expect(message.match(/were both elected/g)).toHaveLength(1);
+    expect(message).toMatch(/ ms +▶ .*becomes leader of term/);
   });
 
   test('without a run has the report of fast-check', () => {

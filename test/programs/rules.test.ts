@@ -37,6 +37,5 @@ test('an eventually rule fails at the end of a run in which nothing happens', as
   const rules = "export const eventually = { 'it is done': ({ idle }) => idle[0].done === true };";
   const { code, said } = await runWith('late', rules, 'eventually: ./late.mjs\nduration: 3s');
   expect(code).toBe(1);
-  expect(said).toContain('eventually/it-is-done violated at the end, 3000 ms');
-  expect(said).toContain('"it is done" never became true in 3000 ms');
+  expect(said).toContain('✗ eventually/it-is-done: "it is done" never became true in 3000 ms');
 });

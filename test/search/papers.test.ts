@@ -54,7 +54,8 @@ async function played(name: string, variant = 'by-hand') {
   const story = new Story({ isUsers: true });
   const { world } = runScenario(subject(text, module).prepare('1'), { observers: [story] });
   const { moments, ending } = story.finish();
-  return { text, world, lines: [...moments.map((line) => line.text), ...ending.details] };
+  const lines = moments.flatMap((line) => [line.text, ...line.details]);
+  return { text, world, lines: [...lines, ...ending.details] };
 }
 
 test.each(SECOND_SET)('%s fails its schedule by hand, unless it is fixed', async (name) => {
@@ -65,16 +66,15 @@ test.each(SECOND_SET)('%s fails its schedule by hand, unless it is fixed', async
   expect(fixed.world.eventIndex).toBeGreaterThanOrEqual(world.eventIndex);
 });
 
-test('an entry of view 0 is lost when the log is truncated, and has one number', async () => {
+test('the story shows the truncation of a log, and the decision that it undoes', async () => {
   const { lines } = await played('vr-state-transfer');
-  const loss = lines.indexOf('n3 loses entry 1, which was already committed');
-  expect(lines[loss - 1]).toMatch(/^n2 → n3 Commit .* log=\[\]/);
+  expect(lines.join('\n')).toMatch(/^n2 → n3 Commit .*: n3 sets .*log=\[\]/m);
   expect(lines).toContain('n1 decides "c3-1" at position 1');
 });
 
-test('a leader does not learn of a view from itself', async () => {
+test("a node's lie to itself is told like any other", async () => {
   const { lines } = await played('hotstuff-indirect');
-  expect(lines).toContain('n3 moves to view 7 and steps down');
+  expect(lines.join('\n')).toMatch(/^n3 → n3 Propose view=7 .*a lie.*: n3 sets view=7/m);
 });
 
 test('the story marks every invented message, and no other', async () => {

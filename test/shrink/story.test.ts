@@ -111,8 +111,8 @@ describe('a shrunk run', () => {
          Without it all other steps happen, and nothing is violated.
 
       In conflict
-        1. n3 became leader of term 2 (step 7)
-        2. n1 became leader of term 2 (step 8)
+        1. n3 becomes leader of term 2 (step 7)
+        2. n1 becomes leader of term 2 (step 8)
 
       Without any one of these steps the violation does not happen.
       "

@@ -143,7 +143,7 @@ test("the search goes on after a failure, and puts the test's own rule first", a
   );
   const always = { kept: ({ app }: Programs) => !app?.[0]?.['lost'] };
   const text = await said({ programs: { app }, always, faults: [], seed: 1, runs: 30 });
-  expect(text).toMatch(/^the rule "kept" returned false[^]*Found in run (?!1 )/);
+  expect(text).toMatch(/^✗ always\/kept: the rule "kept" returned false[^]*Found in run (?!1 )/);
   expect(text).toMatch(
     /2 distinct failures\n +1 +always\/kept.*\n +found in run \d+.*\n +2 +programs.*early/,
   );

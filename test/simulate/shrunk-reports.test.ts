@@ -77,9 +77,9 @@ test('`describe` is saved for `shrink`, and a report has no control characters',
     },
   });
   expect(text).toContain('Vote term=7');
-  expect(text).toMatch(/^quiet: .*red/);
+  expect(text).toMatch(/^✗ always\/quiet: .*red/);
   expect(text.replaceAll('\n', '')).not.toMatch(/\p{Cc}/u);
-  const scenario = readFileSync(/Scenario +(\S+)/.exec(text)?.[1] ?? '', 'utf8');
+  const scenario = readFileSync(`${/replay (\S+)\.msgpack/.exec(text)?.[1]}.yaml`, 'utf8');
   expect(scenario).toMatch(/^describe: .*\.rules\.mjs$/m);
   const rules = readFileSync(/Needs +(\S+\.rules\.mjs)/.exec(text)?.[1] ?? '', 'utf8');
   expect(rules).toContain('export const describe = ');

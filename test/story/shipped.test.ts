@@ -1,11 +1,16 @@
 /** A short failure is told whole, in each protocol's own terms. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import type { Violation } from '../../sim/engine/index.ts';
 import { catalogue } from '../../sim/load/registry/index.ts';
 import { openScenario, subjectOf } from '../../sim/load/run/index.ts';
-import { describe as describeFailure, findDistinct } from '../../sim/pipeline/index.ts';
+import {
+  describe as describeFailure,
+  findDistinct,
+  type ShrunkFailure,
+} from '../../sim/pipeline/index.ts';
 import { storyFor } from '../../sim/report/index.ts';
-import { readTrace, replayPrepared, type Trace } from '../../sim/trace/index.ts';
+import { readTrace, replayPrepared, type StoryData, type Trace } from '../../sim/trace/index.ts';
 import { BUGS } from '../bench/class/bugs.ts';
 import { slow } from '../helpers/slow.ts';
 import { expectWhole } from './whole.ts';
@@ -18,7 +23,7 @@ function storyOf(path: string) {
   let world!: Parameters<typeof teller.begin>[0];
   const witness = { begin: (made: typeof world) => void (world = made), afterEvent() {} };
   replayPrepared(trace, subject.prepare(seed), [teller, witness]);
-  return { trace, story: teller.finish(), violation: world.violation! };
+  return { trace, story: teller.finish(), violation: world.violation as Violation };
 }
 
 const textOf = (path: string) =>
@@ -57,7 +62,10 @@ for (const bug of BUGS) {
     const opened = await openScenario(JSON.stringify(scenario), 'test/bench/class/-', catalogue);
     if (!opened.ok) throw new Error(JSON.stringify(opened.problems));
     const { failures } = await findDistinct({ subject: opened.open, seed: '1' }, { runs: 5000 });
-    const { storyData, kept, violation } = describeFailure(failures[0]!, opened.open);
-    expectWhole(storyData!, kept!.trace, violation);
+    const { storyData, kept, violation } = describeFailure(
+      failures[0] as ShrunkFailure,
+      opened.open,
+    );
+    expectWhole(storyData as StoryData, kept?.trace as Trace, violation);
   });
 }

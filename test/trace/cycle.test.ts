@@ -39,8 +39,8 @@ test('there is no cycle for a safety violation, or without a violation', () => {
   expect(cycleOf(recorded(clean))).toBeNull();
 });
 
-test('the failure block shows it', async () => {
-  const { code, out } = await cli([file, '--out', '/dev/null']);
+test('-v shows it', async () => {
+  const { code, out } = await cli([file, '--out', '/dev/null', '-v']);
   expect(code).toBe(0);
-  expect(out).toMatch(/Repeating cycle \(\d+ times; the last one took 150 ms\)\n {4}n2 election/);
+  expect(out).toMatch(/Repeating cycle \(\d+ times; the last one took 150 ms\)\n {2}n2 election/);
 });

@@ -93,7 +93,7 @@ test('without the vote that decided it the violation of Figure 8 comes a term la
   const last = trace.events[violation?.event ?? 0];
   const edit: Edit = { type: 'drop', event: identityOf(last as (typeof trace.events)[0]) };
   const result = done(forkAt(trace, (violation?.event ?? 0) - 1, [edit], 'follow'));
-  expect(result.violation?.message).toContain('leader of term 6');
+  expect(result.violation?.message).toContain('leads term 6');
   await replayed(result);
   expect(await hashOfYaml(result)).toBe(result.hash);
 });

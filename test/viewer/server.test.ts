@@ -69,9 +69,9 @@ function statusWithHost(url: string, host: string): Promise<number | undefined> 
 test('a violating run leaves a page beside its trace, unless it is told not to', async () => {
   const scenario = join(root, 'scenarios/raft/figure-8.yaml');
   const trace = join(folder, 'figure.msgpack');
-  const { err } = await cli(['run', scenario, '-o', trace]);
+  const { out } = await cli(['run', scenario, '-o', trace]);
   const page = join(folder, 'figure.html');
-  expect(err).toContain(`HTML report: ${page}`);
+  expect(out).toContain(`Report   ${page}`);
   expect(readFileSync(page, 'utf8')).toContain('"name":"figure.msgpack"');
   const other = join(folder, 'other.msgpack');
   await cli(['run', scenario, '-o', other, '--no-html']);

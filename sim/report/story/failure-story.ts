@@ -2,11 +2,10 @@
 import type { Violation, World } from '../../engine/index.ts';
 import type { StoryData, StoryLine } from '../../trace/index.ts';
 import { conflictOf, type Answers } from './conflict.ts';
-import { count } from './format.ts';
 import { withRemark } from './marked.ts';
-import type { Steps } from './steps/index.ts';
+import { isHang, type Steps, type Told } from './steps/index.ts';
 
-/** A longer run has not been shrunk. Its overview stands for its steps, unless it is a hang. */
+/** A longer run has not been shrunk, so its overview stands for its steps. */
 export const MOST_STEPS = 1000;
 /** The report lists further facts below the story. */
 const MOST_FACTS = 12;
@@ -23,32 +22,38 @@ export function failureStory(world: World, recorded: Recorded): StoryData {
   const { overview, start, steps, answers } = recorded;
   const violation = world.violation as Violation;
   const { at, event, invariant, message } = violation;
-  const told = steps.tell();
-  const hasSteps = event < MOST_STEPS || told.isHang;
-  const isWhole = hasSteps && told.omitted === 0;
+  const hangs = isHang(world);
+  // A hang only repeats itself after its last fault, so its beginning is enough.
+  const hasSteps = event < MOST_STEPS || (hangs && world.lastFaultAt < steps.until);
+  const told = hasSteps ? steps.tell() : null;
+  const omission = omissionText(told, event + 1);
   const opening = { at: 0, event: -1, events: [], text: start, details: [] };
   // A run goes on after a wrong reply until its history is checked.
-  const own = hasSteps ? [opening, ...told.lines] : overview.moments.filter((one) => one.at <= at);
+  const own = told ? [opening, ...told.lines] : overview.moments.filter((one) => one.at <= at);
   // A whole story shows when each operation began.
-  const operations = isWhole ? [] : conflictOf(world, violation, answers);
+  const operations = omission === null ? [] : conflictOf(world, violation, answers);
   const lines = [...own, ...operations].toSorted((a, b) => a.at - b.at);
   const text = `violation of ${invariant}: ${message}`;
   const last = { at, event, events: [], isRecap: true, text, details: [] } as const;
-  const isSafety = hasSteps && !told.isHang;
-  const marked = isSafety ? withFacts(lines, violation, operations) : lines;
-  const why = hasSteps
-    ? `${count(told.omitted, 'event')} of ${event + 1} are not shown; the lines above are a selection`
-    : `of ${count(event + 1, 'event')}, only faults, leaders and lost entries are shown`;
+  const marked = hasSteps && !hangs ? withFacts(lines, violation, operations) : lines;
   const { ending } = overview;
   return {
     ...overview,
     moments: [...marked, last],
     ending: {
       ...ending,
-      ...(isWhole && isSafety && { isRecap: true }),
-      details: isWhole ? ending.details : [...ending.details, `… ${why}`],
+      ...(omission === null && !hangs && { isRecap: true }),
+      details: omission === null ? ending.details : [...ending.details, `… ${omission}`],
     },
   };
+}
+
+/** Null if each of the run's events is in a line. */
+function omissionText(told: Told | null, events: number): string | null {
+  if (told === null) return `an overview of ${events} events, without their messages and timers`;
+  if (told.events === events) return null;
+  const share = `${told.events} of ${events} events`;
+  return `the lines above ${told.isSelection ? 'are a selection:' : 'tell the first'} ${share}`;
 }
 
 function withFacts(

@@ -23,7 +23,7 @@ import { Entries, hasEntry, type Entry } from './entries.ts';
 import { ByzantineLines } from './byzantine.ts';
 import { Outage } from './outage.ts';
 import { Repeats } from './repeats.ts';
-import { Steps } from './steps/index.ts';
+import { isOnMessage, Steps } from './steps/index.ts';
 import { Summaries } from './summaries.ts';
 import { agreement, isPrefixOf, opening } from './agreement.ts';
 import {
@@ -77,12 +77,13 @@ export class Story extends Teller implements RunObserver {
     this.elections = new Elections(world);
     this.partitions = new Partitions(world, this.entries);
     this.steps.begin(world);
-    this.addLine(0, opening(world));
+    const start = opening(world);
+    this.addLine(0, start);
     nodeIds.forEach((_, node) => this.observeNode(node, -1));
     const leaders = this.elections.leaders.map(
       ({ node, epoch }) => `; ${nodeIds[node]} leads ${namedEpoch(world, epoch)}`,
     );
-    this.start = opening(world) + leaders.slice(0, LARGE).join('');
+    this.start = start + leaders.slice(0, LARGE).join('');
   }
 
   beforeEvent(event: PendingEvent): void {
@@ -159,7 +160,7 @@ export class Story extends Teller implements RunObserver {
     const service = this.outage.afterFault(this.world, fault);
     const line = this.byzantine.line(this.world, fault, `${text}${this.leaderSuffix(fault)}`);
     this.addLine(this.world.now, line, [...details, ...service]);
-    if (messageKinds.includes(fault.kind)) return;
+    if (isOnMessage(fault)) return;
     this.repeats.restart();
     if (fault.kind === 'wipe') {
       for (const name of fault['nodes'] as string[]) this.entries.forget(this.nodeOf(name));
@@ -323,8 +324,6 @@ function folded(line: StoryLine): StoryLine {
   return { ...line, text: foldNames(line.text), details: line.details.map(foldNames) };
 }
 
-/** These can be as frequent as messages, and change no node. */
-const messageKinds: readonly string[] = ['request', 'lose', 'repeat', 'lie'];
 const stopKinds: readonly string[] = kindsWith(({ endedBy }) => typeof endedBy === 'string');
 
 /** Whether this event ends a fault. */

@@ -1,4 +1,5 @@
 /** Folds long lines at a space, under their own column. */
+import { maskSecrets } from './secrets.ts';
 import type { Style } from './style.ts';
 
 /** A file or a pipe gets whole lines, which suit `grep` and any window. */
@@ -14,7 +15,8 @@ export function wrapped(lead: string, text: string, width: number): string {
   const rows = text.split('\n').flatMap((paragraph) => {
     if (indent + lengthOf(paragraph) <= width) return [paragraph];
     const own: string[] = [];
-    for (const word of paragraph.split(' ')) {
+    // A secret with a space in it could not be masked once it is folded.
+    for (const word of maskSecrets(paragraph).split(' ')) {
       const last = own.at(-1);
       const isFull = last !== undefined && indent + lengthOf(`${last} ${word}`) > width;
       if (last === undefined || (isFull && last.trim() !== '')) own.push(word);

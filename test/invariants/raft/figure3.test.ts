@@ -25,8 +25,8 @@ describe('Election Safety', () => {
     cluster.event(1);
     expect(told(cluster.elect(2, 2))).toEqual([
       'n1 and n3 were both elected leader of term 2',
-      '0: n1 became leader of term 2',
-      '2: n3 became leader of term 2',
+      '0: n1 becomes leader of term 2',
+      '2: n3 becomes leader of term 2',
     ]);
   });
 
@@ -174,9 +174,9 @@ describe('Leader Completeness', () => {
     cluster.commit(0, 2);
     cluster.append(2, 1);
     expect(told(cluster.elect(2, 2))).toEqual([
-      'n3, leader of term 2, lacks index 2, committed in term 1',
-      '2: n1 had index 2 (term 1, put key="x" value=7 of c1) committed in term 1',
-      '4: n3 became leader of term 2 with a log that ends at index 1',
+      'n3 leads term 2 without entry 2 of term 1, which n1 committed in term 1',
+      '2: n1 commits entry 2 of term 1',
+      '4: n3 is elected with a log up to entry 1',
     ]);
   });
 
@@ -186,9 +186,7 @@ describe('Leader Completeness', () => {
     cluster.append(0, put(1, 7));
     cluster.commit(0, 1);
     cluster.append(2, put(2, 9));
-    expect(told(cluster.elect(2, 3)).slice(2)).toEqual([
-      '4: n3 became leader of term 3 with index 1 (term 2, put key="x" value=9 of c1)',
-    ]);
+    expect(told(cluster.elect(2, 3)).slice(2)).toEqual(['4: n3 is elected with entry 1 of term 2']);
   });
 
   test('an entry committed in the same or a higher term need not be there', () => {
@@ -210,7 +208,7 @@ describe('Leader Completeness', () => {
     cluster.append(1, 1);
     expect(cluster.elect(1, 2)).toBeNull();
     expect(told(cluster.elect(2, 2))[0]).toBe(
-      'n3, leader of term 2, lacks index 1, committed in term 1',
+      'n3 leads term 2 without entry 1 of term 1, which n1 committed in term 1',
     );
   });
 
@@ -221,9 +219,9 @@ describe('Leader Completeness', () => {
     cluster.append(2, 2);
     cluster.elect(2, 2);
     expect(told(cluster.commit(0, 1))).toEqual([
-      'n3, leader of term 2, lacks index 1, committed in term 1',
-      '4: n1 had index 1 (term 1, no-op) committed in term 1',
-      '3: n3 became leader of term 2 with index 1 (term 2, no-op)',
+      'n3 leads term 2 without entry 1 of term 1, which n1 committed in term 1',
+      '4: n1 commits entry 1 of term 1',
+      '3: n3 is elected with entry 1 of term 2',
     ]);
   });
 

@@ -37,7 +37,7 @@ describe('programs', () => {
       /n-1 becomes leader of term 1 .* and commits up to entry 1 +← in conflict/,
     );
     expect(text).toContain('n-2 becomes leader of term 2 with an empty log');
-    expect(text).toContain('raft/leader-completeness violated');
+    expect(text).toContain('✗ raft/leader-completeness: ');
     expect(exit).toBe(1);
   });
 
@@ -80,7 +80,7 @@ describe('programs', () => {
         })
       ).text;
     expect(await crash('110ms')).toContain('✓ passed');
-    expect(await crash('400ms')).toContain('raft/leader-completeness violated');
+    expect(await crash('400ms')).toContain('✗ raft/leader-completeness: ');
   });
 
   test.each([
@@ -123,13 +123,13 @@ describe('protocol modules', () => {
 
   test('are checked without being asked', async () => {
     const { text } = await play('{ role, term: 1, commitIndex: 0, log }');
-    expect(text).toMatch(/becomes leader of term 1[^]*raft\/election-safety violated/);
+    expect(text).toMatch(/✗ raft\/election-safety: [^]*becomes leader of term 1/);
   });
 
   test("may name the invariants for an observation in the engine's words", async () => {
     const seen = "{ role, epoch: 1, leads: role === 'leader', decided: 0, log: null }";
     const { text } = await play(seen, { invariants: ['raft/election-safety'] });
-    expect(text).toContain('raft/election-safety violated');
+    expect(text).toContain('✗ raft/election-safety: ');
   });
 
   test('a malformed observation is refused', async () => {

@@ -2,7 +2,7 @@
 import { EventKind, type PendingEvent, type World } from '../../../engine/index.ts';
 import { ms } from '../../../faults/index.ts';
 import { namedEpoch } from '../format.ts';
-import type { Step } from './step.ts';
+import { isDelivery, type Step } from './step.ts';
 
 /** A timer is late after this long, or after half of its own time if that is sooner. */
 const LATE_US = 100_000;
@@ -52,8 +52,8 @@ export class Delays {
     if (event.kind === EventKind.timer) {
       return this.isLate(event.at, event.cause) ? [`${ms(this.world.now - event.at)} late`] : [];
     }
+    if (isDelivery(event) && this.isDuplicate(event)) return ['a duplicate'];
     if (event.kind !== EventKind.message) return [];
-    if (this.isDuplicate(event)) return ['a duplicate'];
     if (this.steps[event.cause]?.fault?.kind === 'lie') return [];
     const isOvertaken = this.isOvertaken(event, type);
     const why = this.whyStale(event);
@@ -87,7 +87,8 @@ export class Delays {
     const earlier = payloads.get(payload);
     this.arrived.set(link, payloads.set(payload, cause));
     if (earlier === undefined) return false;
-    return [earlier, cause].some((sent) => this.isRepeat(sent)) || earlier === cause;
+    const followsItsCopy = this.isRepeat(earlier) && cause < earlier;
+    return this.isRepeat(cause) || followsItsCopy || earlier === cause;
   }
 
   private isRepeat(event: number): boolean {

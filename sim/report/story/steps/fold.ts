@@ -64,7 +64,10 @@ const ownCause: Rule = (groups, place) => {
   const sender = groups[earlier];
   if (sender === undefined || effectsOf(sender).length > 0) return -1;
   const { fault } = sender.main;
-  if (fault?.kind === 'lie') return 'told' in fault && notes.length > 0 ? earlier : -1;
+  if (fault?.kind === 'lie') {
+    const isUsedSince = groups.slice(earlier + 1, place).some(({ main }) => main.cause === cause);
+    return 'told' in fault && notes.length > 0 && !isUsedSince ? earlier : -1;
+  }
   if (kind !== EventKind.request) return -1;
   if (fault?.kind === 'request') return earlier;
   // An operation that began before another ended must not seem to follow it.

@@ -1,8 +1,8 @@
 /** The input of an event in words: who sent what. */
-import { describeCommand, EventKind, exactText } from '../../../engine/index.ts';
+import { describeCommand, EventKind, exactText, payloadType } from '../../../engine/index.ts';
 import type { Answer, AnyMessage, PendingEvent, Request, World } from '../../../engine/index.ts';
 import { isSignature, messageFields } from '../../../trace/index.ts';
-import type { Step } from './step.ts';
+import { attempt, brief, type Step } from './step.ts';
 
 type Input = Pick<Step, 'sender' | 'type' | 'content'>;
 
@@ -10,11 +10,20 @@ export function actorName({ nodeIds, clients }: World, actor: number): string | 
   return nodeIds[actor] ?? clients[actor - nodeIds.length]?.id ?? null;
 }
 
-export function inputOf(world: World, { kind, from, payload, name, key }: PendingEvent): Input {
+export function inputOf(world: World, event: PendingEvent): Input {
+  const { sender, type, content } = wholeInput(world, event);
+  return { sender, type: brief(type), content: brief(content) };
+}
+
+function wholeInput(world: World, { kind, from, payload, name, key }: PendingEvent): Input {
   const sender = actorName(world, from);
   switch (kind) {
     case EventKind.message:
-      return { sender, ...messageOf(world, payload as AnyMessage, sender) };
+      return {
+        sender,
+        type: payloadType(payload),
+        content: fieldsText(world, payload as AnyMessage, sender),
+      };
     case EventKind.request: {
       const content = describeCommand((payload as Request).command);
       return { sender: sender ?? 'client', type: '', content };
@@ -22,24 +31,18 @@ export function inputOf(world: World, { kind, from, payload, name, key }: Pendin
     case EventKind.response: {
       const { response } = payload as Answer;
       if (response.type === 'error') return { sender, type: response.code, content: '' };
-      return { sender, type: 'ok', content: exactText(response.value) };
+      return { sender, type: 'ok', content: exactText(response.value ?? null) };
     }
     default:
       return { sender: null, type: name, content: key };
   }
 }
 
-function messageOf(
-  world: World,
-  message: AnyMessage,
-  sender: string | null,
-): Omit<Input, 'sender'> {
+function fieldsText({ protocol }: World, message: AnyMessage, sender: string | null): string {
   // The signer matters only if another node has passed the message on.
   const unsigned = Object.entries(message).filter(
     ([, value]) => !isSignature(value) || value.signer !== sender,
   );
-  const content =
-    world.protocol.describe?.(message).replace(` of=${sender}`, '') ??
-    messageFields(Object.fromEntries(unsigned));
-  return { type: message.type, content };
+  const described = attempt(() => protocol.describe?.(message).replace(` of=${sender}`, ''));
+  return described ?? messageFields(Object.fromEntries(unsigned));
 }

@@ -1,6 +1,7 @@
 /** Makes a long run fit a page: repetitions are folded first, and only then are lines chosen. */
 import { EventKind } from '../../../engine/index.ts';
 import { chainTo } from '../../../trace/index.ts';
+import { groupBy } from '../words.ts';
 import { effectsOf, eventsOf, type Group, type Step } from './step.ts';
 
 /** The most lines of a run that is not short. */
@@ -9,14 +10,10 @@ export const PAGE = 32;
 const MOST_FAULTS = 14;
 const MOST_MILESTONES = 8;
 
-/** After its last fault, a hang goes round in a cycle. Each kind of line stands at its first time. */
+/** After its last fault, a hang goes round in a cycle. Each kind of line stands once. */
 export function foldRepeats(groups: readonly Group[]): Group[] {
   const calm = groups.findLastIndex(isFault) + 1;
-  const kinds = new Map<string, Group[]>();
-  for (const group of groups.slice(calm)) {
-    const kind = kindOf(group);
-    kinds.set(kind, [...(kinds.get(kind) ?? []), group]);
-  }
+  const kinds = groupBy(groups.slice(calm), (group) => [kindOf(group)]);
   const cycle = [...kinds.values()].map(([first, ...repeats]) => ({
     ...(first as Group),
     repeats,
@@ -26,8 +23,8 @@ export function foldRepeats(groups: readonly Group[]): Group[] {
 
 /** The rounds of a cycle differ in their numbers. */
 function kindOf(group: Group): string {
-  const { kind, sender, actors, type, content } = group.main;
-  const words = [content, ...effectsOf(group).flatMap(({ changes }) => changes)].join();
+  const { kind, sender, actors, type, content, notes } = group.main;
+  const words = [content, ...notes, ...effectsOf(group).flatMap(({ changes }) => changes)].join();
   return [kind, sender, actors, type, words.replaceAll(/[\da-f]*\d[\da-f]*/g, '')].join();
 }
 
@@ -52,8 +49,10 @@ export function choose(groups: readonly Group[], { steps, named, isHang }: Quest
   const isLie = ({ steps: own }: Group): boolean => own.some(({ fault }) => fault?.kind === 'lie');
   const faults = groups.filter((group) => isFault(group) || isLie(group));
   const milestones = groups.filter((group) => group.steps.some(({ isMilestone }) => isMilestone));
-  if (named.size === 0 && !isHang)
-    return groups.filter((one) => [...faults, ...milestones].includes(one));
+  if (named.size === 0 && !isHang) {
+    const notable = new Set([...faults, ...milestones]);
+    return groups.filter((group) => notable.has(group));
+  }
   const causes = isHang ? groups : linesOf(nearestCauses(steps, named));
   const ranked = new Set([
     ...linesOf(named),

@@ -1,18 +1,15 @@
 /** Which lines may change places without changing what any node saw. */
 import { EventKind } from '../../../engine/index.ts';
-import type { Group, Step } from './step.ts';
-
-/** These faults act on one message, which names them as its cause. */
-const ON_A_MESSAGE: readonly unknown[] = ['request', 'lie', 'repeat', 'lose'];
+import { isOnMessage, type Group, type Step } from './step.ts';
 
 function affectsAll({ kind, actors, content, fault }: Step): boolean {
   const hasEffect = kind === EventKind.fault && content !== '';
-  return hasEffect && actors.length === 0 && !ON_A_MESSAGE.includes(fault?.kind);
+  return hasEffect && actors.length === 0 && !isOnMessage(fault);
 }
 
 /** The sender of a message that a fault alters, copies or drops is not known here. */
 function mayFollowAnySend({ fault }: Step): boolean {
-  return fault?.kind !== 'request' && ON_A_MESSAGE.includes(fault?.kind);
+  return fault?.kind !== 'request' && isOnMessage(fault);
 }
 
 export function dependsOn(later: Group, earlier: Group): boolean {

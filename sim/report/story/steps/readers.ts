@@ -8,7 +8,7 @@ import { epochWord, namedEpoch, ranges } from '../format.ts';
 import { groupBy } from '../words.ts';
 import { fieldChanges, fieldsOf, type Fields } from './fields.ts';
 import { droppedEntries, serverChanges, serverOf, type Server } from './server.ts';
-import type { Step } from './step.ts';
+import { attempt, brief, type Step } from './step.ts';
 
 export interface Reading extends Pick<Step, 'server' | 'isMilestone'> {
   readonly changes: readonly string[];
@@ -18,6 +18,7 @@ export interface Reading extends Pick<Step, 'server' | 'isMilestone'> {
 export type Reader = (node: number, isRestart: boolean) => Reading;
 
 const NOTHING: Reading = { changes: [], isMilestone: false };
+const UNREADABLE: Reading = { ...NOTHING, changes: ['has a state that the story cannot follow'] };
 
 const holdingsOf = new Map<string, (state: never) => Holdings>([
   ['multi-paxos', multiPaxosHoldings],
@@ -30,7 +31,7 @@ export function readerOf(world: World, isUsers: boolean): Reader {
   const states = nodes.flatMap(({ state }) => state ?? []);
   const holdings = holdingsOf.get(protocol.name);
   // A user's protocol may have only the name of a built-in one.
-  if (holdings && states.every((state) => attempt(holdings, state as never) !== null)) {
+  if (holdings && states.every((state) => attempt(() => holdings(state as never)) !== null)) {
     return holdingsReader(world, holdings);
   }
   const hasLog = states.some((state) => protocol.observe(state).log !== null);
@@ -40,7 +41,7 @@ export function readerOf(world: World, isUsers: boolean): Reader {
     return reader(
       world,
       (state) => protocol.summary?.(state) ?? '',
-      (before, now) => ({ ...NOTHING, changes: before === now ? [] : [`is now: ${now}`] }),
+      (before, now) => ({ ...NOTHING, changes: before === now ? [] : [`is now: ${brief(now)}`] }),
     );
   }
   return reader<Fields>(
@@ -58,32 +59,27 @@ export function isRaft({ protocol, config }: World): boolean {
   return (protocol.name === 'raft' || isChecked) && epochWord(protocol) === 'term';
 }
 
+/** `read` returns null for a state that is too large. That node is then not read again. */
 function reader<Held>(
   world: World,
   read: (state: object) => Held | null,
   compare: (before: Held, now: Held, node: number, isRestart: boolean) => Reading,
 ): Reader {
-  const readNode = (node: number): Held | null => {
-    const state = world.nodes[node]?.state ?? null;
-    return state === null ? null : attempt(read, state);
-  };
-  const held = world.nodes.map(({ index }) => readNode(index));
+  const held = world.nodes.map(({ state }) => state && attempt(() => read(state)));
+  const unreadable = new Set<number>();
   return (node, isRestart) => {
+    const state = world.nodes[node]?.state ?? null;
+    if (state === null || unreadable.has(node)) return NOTHING;
     const before = held[node] ?? null;
-    const now = readNode(node);
-    if (now === null) return NOTHING;
-    held[node] = now;
-    return before === null ? NOTHING : compare(before, now, node, isRestart);
+    const reading = attempt(() => {
+      const now = read(state);
+      held[node] = now;
+      if (now === null) return null;
+      return before === null ? NOTHING : compare(before, now, node, isRestart);
+    });
+    if (reading === null) unreadable.add(node);
+    return reading ?? UNREADABLE;
   };
-}
-
-function attempt<State, Held>(read: (state: State) => Held | null, state: State): Held | null {
-  try {
-    return read(state);
-  } catch {
-    // A lie may leave anything in a state.
-    return null;
-  }
 }
 
 function serverReader(world: World): Reader {

@@ -9,7 +9,7 @@ import { groupBy } from '../words.ts';
 import { Delays } from './delays.ts';
 import { actorName, inputOf } from './inputs.ts';
 import { isRaft, readerOf, type Reader, type Reading } from './readers.ts';
-import type { Effect, Step } from './step.ts';
+import { brief, isDelivery, isOnMessage, type Effect, type Step } from './step.ts';
 import { tell, type Told } from './tell.ts';
 
 interface Settings {
@@ -55,11 +55,11 @@ export class Steps implements RunObserver {
 
   beforeEvent(event: PendingEvent): void {
     const { world } = this;
-    if (this.all.length >= this.settings.mostEvents) return;
+    if (this.all.length >= this.settings.mostEvents) return this.stop();
     const input = inputOf(world, event);
-    const isLost = event.payload !== null && world.nodes[event.actor]?.status === 'down';
+    const isLost = isDelivery(event) && world.nodes[event.actor]?.status === 'down';
     const notes = isLost ? ['lost: the node is down'] : this.delays.notesOn(event, input.type);
-    const lie = event.kind === EventKind.message ? lieNote(this.all[event.cause]) : [];
+    const lie = isDelivery(event) ? lieNote(this.all[event.cause]) : [];
     this.current = {
       input: { ...input, notes: [...lie, ...notes] },
       logs: [],
@@ -93,7 +93,8 @@ export class Steps implements RunObserver {
     this.current = null;
     if (current === null) return;
     const { kind, cause, actor } = event;
-    const nodes = kind === EventKind.fault ? world.nodes : world.nodes.slice(actor, actor + 1);
+    const ofFault = isOnMessage(current.fault) ? [] : world.nodes;
+    const nodes = kind === EventKind.fault ? ofFault : world.nodes.slice(actor, actor + 1);
     const readings = nodes.map(({ id, index: node }) => ({ who: id, ...this.readNode(node) }));
     const own = kind === EventKind.fault ? undefined : readings[0];
     const step: Step = {
@@ -115,6 +116,11 @@ export class Steps implements RunObserver {
     for (const node of nodes) this.followWrites(node, step);
   }
 
+  /** The time of the last recorded event. */
+  get until(): number {
+    return this.all.at(-1)?.at ?? 0;
+  }
+
   /** The lines of the run so far. */
   tell(): Told {
     const { world, settings } = this;
@@ -124,17 +130,25 @@ export class Steps implements RunObserver {
     return tell(world, this.all, mayNeedTimers ? this.delays.overdue() : []);
   }
 
+  /** Nothing is known about the writes that are pending when the record ends. */
+  private stop(): void {
+    for (const writers of this.writers.splice(0)) {
+      for (const writer of writers.values()) writer.isUnsynced = false;
+    }
+  }
+
   private readNode(node: number): Reading {
     const { state, incarnation } = this.world.nodes[node] as World['nodes'][number];
     const isRestart = incarnation !== this.incarnations[node];
     this.incarnations[node] = incarnation;
+    if (isRestart) this.writers[node]?.clear();
     if (state !== null) this.delays.see(node, state, isRestart);
     return this.read(node, isRestart);
   }
 
   private openCommand(actor: number): string {
     const open = this.world.clients[actor - this.world.nodes.length]?.open;
-    return open ? describeCommand(open.command) : 'an operation';
+    return open ? brief(describeCommand(open.command)) : 'an operation';
   }
 
   private faultOf({ fault: done, logs }: Current): Pick<Step, 'actors' | 'content' | 'fault'> {
@@ -181,6 +195,6 @@ function lieNote(cause: Step | undefined): string[] {
 }
 
 function outcomeText(completion: Completion): string {
-  if (completion.type === 'ok') return `returns ${exactText(completion.value)}`;
+  if (completion.type === 'ok') return `returns ${brief(exactText(completion.value ?? null))}`;
   return `${completion.type === 'fail' ? 'fails' : 'gives up'} (${completion.error})`;
 }

@@ -1,5 +1,5 @@
 /** One event of a run as the story records it, and the events that share a line. */
-import type { EventKind, FaultAction } from '../../../engine/index.ts';
+import { EventKind, type FaultAction } from '../../../engine/index.ts';
 import type { Server } from './server.ts';
 
 /** What an event has changed at one node or client: `votes for n2`. */
@@ -53,4 +53,33 @@ export const effectsOf = ({ steps }: Group): Effect[] => steps.flatMap(({ effect
 /** The line says something that no other line may stand for. */
 export function isUnusual({ steps }: Group): boolean {
   return steps.some(({ notes, isUnsynced }) => notes.length > 0 || isUnsynced === true);
+}
+
+export function isDelivery({ kind }: { readonly kind: EventKind }): boolean {
+  return kind === EventKind.message || kind === EventKind.request || kind === EventKind.response;
+}
+
+const ON_A_MESSAGE: readonly unknown[] = ['request', 'lie', 'repeat', 'lose'];
+
+/** Such a fault changes no node, and can be as frequent as messages. */
+export function isOnMessage(fault: FaultAction | undefined): boolean {
+  return ON_A_MESSAGE.includes(fault?.kind);
+}
+
+/** A message or a summary may have any length. */
+const LONGEST_TEXT = 300;
+
+/** A protocol's own text, on one row. */
+export function brief(text: string): string {
+  const cut = text.length > LONGEST_TEXT ? `${text.slice(0, LONGEST_TEXT)}…` : text;
+  return cut.replaceAll('\n', ' ');
+}
+
+/** Null if it throws, because a lie may leave anything in a message or a state. */
+export function attempt<Result>(read: () => Result): Result | null {
+  try {
+    return read();
+  } catch {
+    return null;
+  }
 }

@@ -10,36 +10,44 @@ import { textOf } from './text.ts';
 
 /** A run of up to this many events is told whole, however many lines that takes. */
 const SHORT_RUN = 64;
+const MOST_OVERDUE = 3;
 
 export interface Told {
   readonly lines: readonly StoryLine[];
-  /** How many events up to the violation have no line. */
-  readonly omitted: number;
-  readonly isHang: boolean;
+  /** How many events the lines stand for. */
+  readonly events: number;
+  /** Lines were chosen among more. */
+  readonly isSelection: boolean;
+}
+
+export function isHang({ violation, config }: World): boolean {
+  const invariant = config.invariants.find(({ id }) => id === violation?.invariant);
+  return invariant !== undefined && isEventual(invariant);
 }
 
 export function tell(world: World, all: readonly Step[], overdue: readonly OverdueTimer[]): Told {
-  const { violation, config } = world;
+  const { violation } = world;
   // A run goes on after a wrong reply until its history is checked.
   const last = violation?.event ?? world.eventIndex;
   const steps = all.slice(0, last + 1);
-  const invariant = config.invariants.find(({ id }) => id === violation?.invariant);
-  const isHang = invariant !== undefined && isEventual(invariant);
+  const hangs = isHang(world);
   const facts = violation?.facts.flatMap(({ event }) => event ?? []) ?? [];
-  const named = new Set(violation === null || isHang ? [] : [...facts, last]);
+  const named = new Set(violation === null || hangs ? [] : [...facts, last]);
   const fits = ({ length }: readonly Group[]): boolean => last < SHORT_RUN || length <= PAGE;
   let groups = fold(steps, named);
-  if (!fits(groups) && isHang) groups = foldRepeats(groups);
-  if (!fits(groups)) groups = choose(groups, { steps, named, isHang });
+  if (!fits(groups) && hangs) groups = foldRepeats(groups);
+  const isSelection = !fits(groups);
+  if (isSelection) groups = choose(groups, { steps, named, isHang: hangs });
   const lines = groups.map(lineOf);
   const involved = violation?.facts.flatMap(({ node }) => node ?? []) ?? [];
   const isInvolved = ({ node }: OverdueTimer): boolean =>
     involved.length === 0 || involved.includes(node);
-  for (const timer of violation === null ? [] : overdue.filter(isInvolved)) {
+  const stalled = violation === null ? [] : overdue.filter(isInvolved);
+  for (const timer of stalled.slice(0, MOST_OVERDUE)) {
     const place = lines.findLastIndex(({ at }) => at <= timer.deadline) + 1;
     lines.splice(place, 0, stallLine(timer, world.now));
   }
-  return { lines, omitted: last + 1 - groups.flatMap(eventsOf).length, isHang };
+  return { lines, events: groups.flatMap(eventsOf).length, isSelection };
 }
 
 function lineOf(group: Group): StoryLine {
@@ -50,6 +58,7 @@ function lineOf(group: Group): StoryLine {
 
 /** A search may hold a timer back without any fault, so no other line would show it. */
 function stallLine({ node, name, deadline }: OverdueTimer, end: number): StoryLine {
-  const text = `${node}'s ${name} timer is due, but has still not fired ${ms(end - deadline)} later`;
+  const delay = ms(end - deadline);
+  const text = `${node}'s ${name} timer is due, but has still not fired ${delay} later`;
   return { at: deadline, events: [], text, details: [] };
 }

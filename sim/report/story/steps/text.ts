@@ -1,6 +1,8 @@
 /** The words of one line: its input, what is unusual about that, and what it changed. */
 import { EventKind } from '../../../engine/index.ts';
 import { ms, verb } from '../../../faults/index.ts';
+import { LARGE } from '../format.ts';
+import { groupBy } from '../words.ts';
 import { effectsOf, type Group, type Step } from './step.ts';
 
 export function textOf(group: Group): string {
@@ -53,8 +55,12 @@ export function changesText(group: Group, name: string): string {
 
 function effectsText(group: Group): string {
   const names = [...new Set(effectsOf(group).map(({ who }) => who))];
-  const texts = names.map((name) => changesText(group, name));
-  const isAlike = names.length > 1 && new Set(texts).size === 1;
-  if (isAlike && group.main.kind === EventKind.message) return `each ${texts[0]}`;
-  return names.map((name, i) => `${name} ${texts[i]}`).join('; ');
+  const alike = [...groupBy(names, (name) => [changesText(group, name)])];
+  const isBroadcast = alike.length === 1 && group.main.kind === EventKind.message;
+  const texts = alike.map(([text, same]) => {
+    if (same.length === 1) return `${same[0]} ${text}`;
+    return `each ${isBroadcast ? '' : `of ${same.join(' ')} `}${text}`;
+  });
+  const more = texts.length - LARGE;
+  return [...texts.slice(0, LARGE), ...(more > 0 ? [`${more} more`] : [])].join('; ');
 }
