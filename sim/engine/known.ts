@@ -68,8 +68,8 @@ export function accepts(
 ): boolean {
   if (entry.invariant !== invariant) return false;
   if (entry.program !== undefined && entry.program !== program) return false;
-  const { formerKey, formerMessage, anomaly, message, stack } = finding;
-  const keys = [failureKey(finding), formerKey ?? [], anomaly?.mayBe ?? []].flat();
+  const { formerKey, oldestKey, formerMessage, anomaly, message, stack } = finding;
+  const keys = [failureKey(finding), formerKey ?? [], oldestKey ?? [], anomaly?.mayBe ?? []].flat();
   if (!keys.some((key) => matchesKey(entry, key))) return false;
   if (entry.faults !== undefined && !faultsIn(entry, struck).some((one) => one.isListed))
     return false;

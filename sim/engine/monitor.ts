@@ -42,7 +42,7 @@ export interface Violation {
   readonly witness?: Plain;
   /** Tells the failures of one invariant apart. Traces up to version 0.5.0 lack it. */
   readonly key?: string;
-  /** The key that version 0.6.0 gave it, if that was another. Stored files still have that one. */
+  /** The key that an earlier version gave it, if that was another. Stored files still have that one. */
   readonly formerKey?: string;
   /** Of a history: the operations in conflict and the nearest on their keys, by invocation. */
   readonly operations?: readonly ShownOperation[];
@@ -62,6 +62,8 @@ export interface Finding {
   readonly key?: string;
   /** See `Violation`. */
   readonly formerKey?: string;
+  /** The key before `formerKey`, if it has changed twice. Entries of `known` may still have it. */
+  readonly oldestKey?: string;
   /** Its message in an earlier release, which an entry of `known` may quote. */
   readonly formerMessage?: string;
   readonly operations?: readonly ShownOperation[];

@@ -127,7 +127,7 @@ function verdictOf(found: Finding | null): Finding | null {
     throw new Error('expected it to return null or { message, facts }');
   }
   const { invariant, message, witness, happened, key, stack, others } = found;
-  const { formerKey, formerMessage, anomaly, operations } = found;
+  const { formerKey, oldestKey, formerMessage, anomaly, operations } = found;
   // Built-in checks of histories pass through here too. A user's `operations` may be anything.
   const isOfHistory = typeof anomaly?.formerMessage === 'string' && operations !== undefined;
   const isDated =
@@ -147,6 +147,7 @@ function verdictOf(found: Finding | null): Finding | null {
     ...(witness === undefined ? {} : { witness }),
     ...(typeof key === 'string' && key !== '' && { key }),
     ...(typeof formerKey === 'string' && { formerKey }),
+    ...(typeof oldestKey === 'string' && { oldestKey }),
     ...(typeof formerMessage === 'string' && { formerMessage }),
     ...(isOfHistory && { anomaly, operations }),
     ...(typeof stack === 'string' && { stack }),

@@ -2,9 +2,10 @@
 import type { End } from '../machine/index.ts';
 import { SIG, SIGNALS } from './abi.ts';
 import { callNumber } from './call-names.ts';
+import { caughtBy } from './crash-handler.ts';
 import { withoutProject } from './files/places.ts';
-import type { Kernel, Thread } from './kernel.ts';
-import { functionsOnStack } from './symbols.ts';
+import { threadsOf, type Kernel, type Process, type Thread } from './kernel.ts';
+import { functionsOnStack, type StackTop } from './symbols.ts';
 
 /** The first line of a crash in Go, Rust, Python, Java, Ruby, Deno, Bun and C++. */
 const CRASH = new RegExp(
@@ -18,6 +19,8 @@ const CRASH = new RegExp(
     .map(({ source }) => `^(?:${source})`)
     .join('|'),
 );
+/** How Go, Rust and Python begin the report of a fatal signal. */
+const RUNTIME_REPORT = /^(?:panic: |fatal error: |SIG[A-Z]+: |thread '|Fatal Python error)/;
 /**
  * Something that the program needs is not installed, which says nothing about its logic. Only the
  * words of runtimes and their launchers count: a node may itself log "key 7: not found".
@@ -78,8 +81,27 @@ function stackTraceIn(printed: readonly string[]): string[] | null {
   return [first, ...shown];
 }
 
-export function stackOf(thread: Thread): string[] {
-  const names = functionsOnStack(thread);
+/** Call it before a process ends. If that is in the handler of a fatal signal, the step keeps it. */
+export function noteCaughtCrash(kernel: Kernel, process: Process, status: number): void {
+  for (const thread of threadsOf(kernel, process)) {
+    const caught = caughtBy(thread);
+    if (caught === null) continue;
+    const end = endOf(caught.signal, caught.printed, stackOf(thread, caught));
+    kernel.caughtCrash = { end, code: endOf(status, [], []).code };
+    return;
+  }
+}
+
+/**
+ * The crash behind this end of the first process, which may be a script that has passed on the code
+ * of its child. The handlers of some runtimes print a better stack than Schism can read.
+ */
+export function crashBehind({ code, error = '' }: End, { caughtCrash }: Kernel): End | undefined {
+  return caughtCrash?.code === code && !RUNTIME_REPORT.test(error) ? caughtCrash.end : undefined;
+}
+
+export function stackOf(thread: Thread, from?: StackTop): string[] {
+  const names = functionsOnStack(thread, from);
   return names.length === 0
     ? []
     : [`thread ${thread.id} has on its stack:`, ...names.map((name) => `  ${name}`)];

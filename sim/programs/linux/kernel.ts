@@ -2,8 +2,9 @@
  * The state of one node's kernel, and what all calls share. The state holds no closure and no
  * `#private` field, and a call that waits is simply made again, so `snapshot.ts` can copy it.
  */
-import type { Content, Outputs, ProcessOptions } from '../machine/index.ts';
+import type { Content, End, Outputs, ProcessOptions } from '../machine/index.ts';
 import { MICROSECOND, words } from './abi.ts';
+import type { CaughtSignal } from './crash-handler.ts';
 import type { DiskState } from './files/disk-state.ts';
 import type { Pauses } from './interruptions/state.ts';
 import type { Refusals } from './refusals.ts';
@@ -46,6 +47,8 @@ export interface Kernel extends DiskState<Thread> {
   readonly pauses: Pauses;
   /** The functions of the thread that a signal has most recently killed. */
   fatalStack: readonly string[];
+  /** In this step, a process has ended with `code` in the handler of a fatal signal. */
+  caughtCrash: { readonly end: End; readonly code: number } | null;
   locks: readonly FileLock[];
   network: KernelNetwork;
   /** What the current step has done. */
@@ -142,6 +145,8 @@ export interface Thread {
   /** The mask to restore after a call that has replaced it for its wait. */
   blockedBefore: bigint | null;
   pending: PendingSignal[];
+  /** The fatal signal whose handler it has entered last; see `caughtBy`. */
+  caught: CaughtSignal | null;
   signalStack: { readonly base: number; readonly size: number };
   clearOnExit: number;
   name: string;

@@ -8,7 +8,7 @@ import { interruptAfterPause, raiseInProcess, sentBy } from './calls/signals.ts'
 import { Pauses } from './interruptions/state.ts';
 import { drawUptime } from './choices.ts';
 import { shareCore } from './core.ts';
-import { deadlockOf, endOf, isDeadlocked, missingPartIn, stackOf } from './ending.ts';
+import { crashBehind, deadlockOf, endOf, isDeadlocked, missingPartIn, stackOf } from './ending.ts';
 import { LimitReached, NotModelled } from './errors.ts';
 import { endSync } from './files/disk-file.ts';
 import { collectStores } from './files/mappings.ts';
@@ -96,6 +96,7 @@ export class Machine {
       busySteps: 0,
       pauses: new Pauses(),
       fatalStack: [],
+      caughtCrash: null,
       disk: firstDisk(program, options.disk),
       diskError: null,
       failpoints: undefined,
@@ -117,6 +118,7 @@ export class Machine {
   step(input: Input, moment: Moment, outputs: Outputs): void {
     const { kernel } = this;
     kernel.world = outputs;
+    kernel.caughtCrash = null;
     if (!this.isOver) {
       this.prepare(input, moment);
       try {
@@ -254,6 +256,7 @@ export class Machine {
   private exit(status: number): void {
     const { options, fatalStack, refusals, calls } = this.kernel;
     const end = endOf(status, this.stderr.recent, fatalStack);
+    this.kernel.world.crash = crashBehind(end, this.kernel);
     if (end.error !== undefined) refusals.noteFailure(calls, end.error);
     const known = status % 128 === 0 && this.program.explainExit?.(status >> 8, this.stderr.recent);
     if (known && 'code' in known) return this.end(known);
@@ -275,7 +278,7 @@ export class Machine {
   /** Go prints its stacks on SIGQUIT, and Python on SIGABRT. */
   private describeDeadlock(): End {
     const { kernel, stderr } = this;
-    const [count, stacks] = [kernel.threads.length, kernel.threads.map(stackOf)];
+    const [count, stacks] = [kernel.threads.length, kernel.threads.map((one) => stackOf(one))];
     const process = kernel.processes.findLast(({ status }) => status === null) as Process;
     const signal = [SIG.QUIT, SIG.ABRT].find((one) => (process.actions[one]?.handler ?? 0) > 1);
     stderr.recent.length = 0;

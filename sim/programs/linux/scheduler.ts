@@ -5,6 +5,7 @@ import { callName, callNumber } from './call-names.ts';
 import { handlers } from './calls/index.ts';
 import { endProcess } from './calls/processes.ts';
 import { deliverSignal, raiseFault, repeatCall } from './calls/signals.ts';
+import { caughtBy } from './crash-handler.ts';
 import { stackOf } from './ending.ts';
 import { CallError, Refusal, refuse } from './errors.ts';
 import { quietEpoll } from './files/epoll.ts';
@@ -217,6 +218,8 @@ function hashCall({ kernel, id, call }: Thread): void {
 function makeCall(thread: Thread): void {
   const call = thread.call as [number, number, number, number, number, number, number];
   let result: Result;
+  // A handler's return is a call from above its frame, so this forgets each signal that is survived.
+  caughtBy(thread);
   try {
     const handler = handlers[call[0]] ?? refuse(`the system call ${callName(call[0])}`, E.NOSYS);
     result = handler(thread, call[1], call[2], call[3], call[4], call[5], call[6]);

@@ -6,6 +6,12 @@ import { bytesOf, find } from './files/tree.ts';
 import type { Thread } from './kernel.ts';
 import { REG } from './stepper.ts';
 
+/** The instruction pointer and the stack pointer of an earlier moment. */
+export interface StackTop {
+  readonly rip: number;
+  readonly rsp: number;
+}
+
 interface FunctionSymbol {
   readonly start: number;
   readonly size: number;
@@ -106,13 +112,16 @@ export function demangled(name: string): string {
  * The functions of the executable to which the instruction pointer and the words on the stack
  * point, innermost first. Without unwinding, a call that has returned may be among them.
  */
-export function functionsOnStack({ kernel, process, registers }: Thread): string[] {
+export function functionsOnStack(
+  { kernel, process, registers }: Thread,
+  from?: StackTop,
+): string[] {
   const { memory, imageBase } = process;
-  const addresses = [memory.readWord(registers + REG.rip)];
+  const addresses = [from?.rip ?? memory.readWord(registers + REG.rip)];
   let functions: FunctionSymbol[] = [];
   try {
     functions = functionsIn(bytesOf(kernel, find(kernel, process.executable).inode));
-    let at = memory.readWord(registers + REG.rsp);
+    let at = from?.rsp ?? memory.readWord(registers + REG.rsp);
     for (let page = 0; page < STACK_PAGES; page++, at += PAGE - (at % PAGE)) {
       const bytes = memory.read(at, PAGE - (at % PAGE));
       for (let i = 0; i + 8 <= bytes.length; i += 8) addresses.push(wordAt(bytes, i));

@@ -115,6 +115,13 @@ export class Outputs implements World {
   swallowed: string | undefined;
   /** See `failAssertion`. It is not in `end`, which stored traces compare. */
   failedAssertion?: string;
+  /**
+   * If it has ended in the handler of a fatal signal: how it would have ended without that handler.
+   * Stored traces compare `end`, so that stays as the process has left it.
+   */
+  crash: End | undefined;
+  /** If it has caught a fatal signal in this tick: how many lines of `said` came before. */
+  saidBeforeSignal: number | undefined;
   /** How the command of an `ask` has ended, if it has in this tick. */
   commandEnd?: { readonly code: number; readonly lines: readonly string[] };
   readonly harsh: HarshReport[] = [];

@@ -265,7 +265,7 @@ export class ProgramStory extends Teller implements RunObserver {
     this.seen = this.world.nodes.map(programOn).map((state): Seen => {
       if (state === null) return DOWN;
       const { life, shown, ended } = state;
-      return { process: life.id, shown, ended };
+      return { process: life.id, shown, ended: ended && (life.lastTick.crash ?? ended) };
     });
     const hasStopped = (node: number) =>
       isRunning(before[node]) &&

@@ -2,6 +2,7 @@
 #include <assert.h>
 #include <fcntl.h>
 #include <netinet/in.h>
+#include <setjmp.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -12,6 +13,14 @@
 #define IS(mode) (strstr(argv[1], mode) != NULL)
 
 void follow_null(int signal) { *(volatile int *)0 = signal; }
+
+void write_report(int signal) { puts("fatal error at 0x0\nerr 0x0"), fflush(stdout); }
+void report_and_abort(int number) { write_report(number), signal(SIGABRT, SIG_DFL), abort(); }
+void report_and_exit(int number) { write_report(number), _exit(1); }
+
+sigjmp_buf before_probe;
+void skip_probe(int signal) { siglongjmp(before_probe, 1); }
+void ignore(int signal) {}
 
 int main(int argc, char **argv) {
   int is_restart = access("/data/log", F_OK) == 0;
@@ -26,6 +35,10 @@ int main(int argc, char **argv) {
   if (is_restart && IS("hangs")) pause();
   if (IS("header") && write(log, "h", 1) < 0) abort();
   if (IS("shutdown")) signal(SIGTERM, follow_null);
+  if (IS("catches")) signal(SIGSEGV, report_and_abort), signal(SIGABRT, report_and_abort);
+  if (IS("hides")) signal(SIGSEGV, report_and_exit);
+  if (IS("probes") && (signal(SIGSEGV, skip_probe), !sigsetjmp(before_probe, 1))) follow_null(0);
+  if (IS("survives")) signal(SIGSEGV, ignore), raise(SIGSEGV);
   if (IS("drains")) signal(SIGTERM, SIG_IGN);
   int server = socket(AF_INET, SOCK_STREAM, 0), yes = 1;
   struct sockaddr_in address = {AF_INET, htons(7000)};

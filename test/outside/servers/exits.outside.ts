@@ -63,6 +63,18 @@ describe.skipIf(isSkipped('the exits of servers', missingC))('the exits of a ser
     ['watches panics', once('kill'), {}, 1, /SIGABRT.*: the key is gone/],
     ['watches refuses', once('kill'), {}, 1, /crash loop[^]*inotify_init1/],
     ['asserts null', [], known, 1, /SIGSEGV in follow_null/],
+    [
+      'catches null',
+      [],
+      {},
+      1,
+      /^(?![^]*SIGABRT)[^]*key: .s: was killed by SIGSEGV in follow_null/,
+    ],
+    ['hides null', [], {}, 1, /SIGSEGV in follow_null/],
+    ['catches asserts', [], {}, 1, /key: .s: .*served < #.* in main/],
+    ['probes asserts', [], {}, 1, /^(?![^]*SIGSEGV)[^]*SIGABRT/],
+    ['survives asserts', [], {}, 1, /^(?![^]*SIGSEGV)[^]*SIGABRT/],
+    ['catches null', [], { under_test: { known: ['SIGABRT'] } }, 0, /\(known\)/],
     ['shutdown', once('stop'), {}, 1, /SIGSEGV in follow_null/],
     [
       'drains',
@@ -98,6 +110,25 @@ describe.skipIf(isSkipped('the exits of servers', missingC))('the exits of a ser
   ])('%s, with %j and %j', async (mode, faults, more, code, text) => {
     const outcome = await outcomeOf(['run'], mode, faults, more);
     expect(outcome).toEqual([code, expect.stringMatching(text)]);
+  });
+
+  // The keys of the handler are those that versions 0.6.0 and 0.7.0 have printed.
+  test.each<[string, string, number]>([
+    ['servers/no-crash', 's: was killed by SIGSEGV in follow_null', 0],
+    ['servers/no-crash', 's: fatal error at # in follow_null', 0],
+    ['servers/no-crash', 's: was killed by SIGABRT in follow_null', 0],
+    ['servers/no-crash', 's: was killed by SIGSEGV in main', 1],
+    ['programs/no-uncaught-error', 's: was killed by SIGSEGV in follow_null', 0],
+    ['programs/no-uncaught-error', 's: was killed by SIGABRT in follow_null', 0],
+    ['programs/no-uncaught-error', 's: was killed by SIGSEGV in main', 1],
+  ])('a caught crash and an entry of %s with the key %s', async (invariant, key, code) => {
+    const asServer = programsOf('catches null', {});
+    const asProgram = { ...asServer, s: { run: at('store'), args: ['catches null'] } };
+    const programs = invariant === 'servers/no-crash' ? asServer : asProgram;
+    const scenario = { programs, known: [{ invariant, key }], duration: '5s', machine: 'mild' };
+    writeFileSync(at('caught.yaml'), JSON.stringify(scenario));
+    const outcome = await cli([at('caught.yaml'), '--seed', '1', '-o', at('/')]);
+    expect(outcome.code, outcome.out + outcome.err).toBe(code);
   });
 
   test('the checks of services do not report its known exit', async () => {

@@ -41,14 +41,15 @@ export const noUncaughtError = atNode(
   },
   ({ ended, restartMs, program, life }, node, event) => {
     if (ended === null || ended.code === 0 || restartMs !== null) return null;
-    const { code, error, summary } = ended;
+    const { code, error, summary } = life.lastTick.crash ?? ended;
     const [first = ''] = (error ?? '').split('\n');
     const how = error === undefined ? `with code ${code}` : `with an uncaught error: ${first}`;
     const assertion = uncaughtAssertionText(error ?? '');
     const what = assertion === null ? `exited ${how}` : `failed its assertion ${assertion}`;
     const message = `${node} ${summary ?? what}`;
     const facts = [{ text: error ?? `exit code ${code}`, node, event }];
-    return { message, facts, ...crashIdentity(program, ended, life.lastTick) };
+    const former = life.lastTick.crash && { formerMessage: `${node} ${ended.summary}` };
+    return { message, facts, ...former, ...crashIdentity(program, ended, life.lastTick) };
   },
 );
 

@@ -145,7 +145,7 @@ class CrashLoops implements Monitor {
       this.judged = true;
       loops.push({
         message: `${id} is in a crash loop: it has failed ${count} times${when}`,
-        facts: [{ text: last.error ?? `exit code ${last.code}`, node: id }],
+        facts: [{ text: (lastTick?.crash ?? last).error ?? `exit code ${last.code}`, node: id }],
         ...(exit ? evidenceOf(exit) : crashIdentity(state?.program ?? id, last, lastTick)),
       });
     }

@@ -6,6 +6,10 @@ import { statementIn, uncaughtAssertionText } from './assertions.ts';
 
 const LONGEST_LINE = 1000;
 const LAST_PRINTS = 30;
+/** The exit codes of SIGBUS, SIGFPE and SIGSEGV. */
+const FAULTS = [135, 136, 139];
+
+export const STACK_HEADING = 'has on its stack:';
 
 /** The line with which a runtime names an error. Java prints the root cause last. */
 const ERROR = new RegExp(
@@ -81,12 +85,28 @@ function functionIn(lines: readonly string[], frames: readonly RegExp[]): string
   return undefined;
 }
 
+type Identity = Required<Pick<Finding, 'key' | 'stack'>> & Pick<Finding, 'formerKey'>;
+
 /** What identifies the failed end of a process of this program. `tick` is its last one. */
-export function crashIdentity(
-  program: string,
-  end: End,
-  tick?: Outputs,
-): Required<Pick<Finding, 'key' | 'stack'>> {
+export function crashIdentity(program: string, end: End, tick?: Outputs): Identity {
+  const crash = tick?.crash ?? end;
+  const { key, stack } = identityAsPrinted(program, withoutLog(crash), tick);
+  // Up to version 0.7.0, the key came from the handler, or from an error that was logged before.
+  const former = identityAsPrinted(program, end, tick);
+  if (key === former.key) return former;
+  return { key, formerKey: former.key, stack: `${stack}\n${former.stack}` };
+}
+
+/** An error that was logged before a memory fault is not its cause, unless a runtime reports it. */
+function withoutLog(end: End): End {
+  const { code, summary = '', error = '' } = end;
+  if (!FAULTS.includes(code) || !/^was killed by \w+$/.test(summary)) return end;
+  const lines = error.split('\n');
+  const stackAt = lines.findIndex((line) => line.endsWith(STACK_HEADING));
+  return stackAt < 0 ? end : { ...end, error: lines.slice(stackAt).join('\n') };
+}
+
+function identityAsPrinted(program: string, end: End, tick?: Outputs): Identity {
   // A program that calls `process.exit` has usually just logged why.
   const printed =
     tick?.said.slice(-LAST_PRINTS).filter((text) => text !== '' && !hasReport(text)) ?? [];

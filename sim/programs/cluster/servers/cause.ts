@@ -1,5 +1,5 @@
 /** Why a real server has exited, from its status, its last lines and the errors of its disk. */
-import { loggedText } from '../checks/crash-key.ts';
+import { loggedText, STACK_HEADING } from '../checks/crash-key.ts';
 import type { End } from '../../machine/index.ts';
 
 export interface LastMoments {
@@ -26,8 +26,6 @@ export interface Cause {
   /** The function that has failed, if `text` names it. */
   readonly place?: string | undefined;
 }
-
-export const STACK_HEADING = 'has on its stack:';
 
 const GO = /^(?:panic|fatal error|SIG[A-Z]+): /;
 const RUST = /^thread '.*' (?:\(\d+\) )?(?:panicked|has overflowed)/;

@@ -1,12 +1,12 @@
 /** The exits that real servers make by themselves, and which of them are held against a server. */
 import { accepts, withoutValues, type Finding } from '../../../engine/index.ts';
-import { crashKey } from '../checks/crash-key.ts';
+import { crashKey, STACK_HEADING } from '../checks/crash-key.ts';
 import type { ExitEffects, ExitLog } from '../../../engine/index.ts';
 import type { Invariant, Monitor, TallyKey, World } from '../../../engine/index.ts';
 import type { End, Process } from '../../machine/index.ts';
 import type { PhaseState } from '../phases/state.ts';
 import { abortIn } from './abort-reason.ts';
-import { causeOf, STACK_HEADING, type Cause, type LastMoments } from './cause.ts';
+import { causeOf, type Cause, type LastMoments } from './cause.ts';
 import { probesOf, hasHadFault, type RunningServer } from './running.ts';
 
 interface ServerExit extends Cause {
@@ -16,6 +16,8 @@ interface ServerExit extends Cause {
   readonly key: string;
   /** What version 0.6.0 said, if that lacked the reason. Stored entries still match it. */
   readonly former?: Pick<ServerExit, 'key' | 'text'>;
+  /** How its handler of a fatal signal has ended it. Up to 0.7.0, that was taken for the crash. */
+  readonly ofHandler?: ServerExit;
 }
 type Logged = ExitLog<ServerExit>;
 
@@ -37,14 +39,54 @@ export function noteExit(
 ): void {
   if (isStopping && (end.code === 0 || end.code === SIGTERM)) return;
   const ticks = life.ticks?.() ?? [];
-  const said = ticks.slice(-LAST_TICKS).flatMap(({ outputs }) => outputs.said);
-  const failedMs = ticks.findLast(({ outputs }) => outputs.hasDiskError)?.moment.steady;
-  const agoMs = (ticks.at(-1)?.moment.steady ?? 0) - (failedMs ?? -Infinity);
+  const exit = exitAfter(
+    ticks.map((tick) => momentOf(tick)),
+    end,
+    program,
+    server,
+  );
+  const { crash } = life.lastTick;
+  if (crash === undefined) return effects.noteExit?.(exit);
+  const at = ticks.findLastIndex(({ outputs }) => outputs.saidBeforeSignal !== undefined);
+  const untilSignal = ticks
+    .slice(0, at + 1)
+    .map((tick, i) => momentOf(tick, i === at ? tick.outputs.saidBeforeSignal : undefined));
+  const own = exitAfter(untilSignal, crash, program, server);
+  // Without symbols, only the handler's report may say where it has happened.
+  const details = own.place === undefined ? [...own.details, ...exit.details] : own.details;
+  effects.noteExit?.({ ...own, details: [...new Set(details)], ofHandler: exit });
+}
+
+/** What a server has done in one tick, as far as it explains an exit. */
+interface Moment {
+  readonly ms: number;
+  readonly said: readonly string[];
+  readonly hasDiskError: boolean;
+  readonly listens: boolean;
+}
+
+type ServerTick = ReturnType<NonNullable<Process['ticks']>>[number];
+
+/** `lines`: how many of its lines count. */
+function momentOf({ moment, outputs, servers }: ServerTick, lines?: number): Moment {
+  const { said, hasDiskError } = outputs;
+  const counted = lines === undefined ? said : said.slice(0, lines);
+  return { ms: moment.steady, said: counted, hasDiskError, listens: servers.size > 0 };
+}
+
+function exitAfter(
+  ticks: readonly Moment[],
+  end: End,
+  program: string,
+  server: RunningServer,
+): ServerExit {
+  const said = ticks.slice(-LAST_TICKS).flatMap((tick) => tick.said);
+  const lastMs = ticks.at(-1)?.ms ?? 0;
+  const agoMs = lastMs - (ticks.findLast(({ hasDiskError }) => hasDiskError)?.ms ?? -Infinity);
   const diskError: LastMoments['diskError'] =
     agoMs <= JUST_NOW_MS ? 'just now' : agoMs < Infinity ? 'earlier' : 'never';
   const lines = said.filter((line) => line.trim() !== '');
-  const isEarly =
-    probesOf(server)?.length !== 0 && ticks.every(({ servers }) => servers.size === 0);
+  const isEarly = probesOf(server)?.length !== 0 && ticks.every(({ listens }) => !listens);
   const cause = causeOf({ end, lines, diskError, isEarly });
   // An orderly shutdown may log many lines after its reason.
   const reasons = [cause.text, ...(cause.kind === 'abort' ? [] : lines)].join('\n');
@@ -55,13 +97,12 @@ export function noteExit(
   const isSilent = cause.kind !== 'error' && !cause.text.includes(': ');
   const key = `${program}: ${crashKey(isSilent ? [] : printed, cause.text)}`;
   const exit = { ...cause, program, server, isExpected, key };
-  const sinceMs = (ticks.at(-1)?.moment.steady ?? 0) - JUST_NOW_MS;
   const lastWords = ticks
-    .filter(({ moment }) => moment.steady >= sinceMs)
-    .map(({ outputs }) => outputs.said.filter((line) => line.trim() !== ''))
+    .filter(({ ms }) => ms >= lastMs - JUST_NOW_MS)
+    .map((tick) => tick.said.filter((line) => line.trim() !== ''))
     .filter(({ length }) => length > 0);
   const lacksReason = isSilent && cause.kind !== 'success' && lastWords.length > 0;
-  effects.noteExit?.(lacksReason ? withLastWords(exit, end, lastWords) : exit);
+  return lacksReason ? withLastWords(exit, end, lastWords) : exit;
 }
 
 /** For a fatal signal that no known runtime has reported. */
@@ -140,16 +181,35 @@ export function exitCounts(world: World): (readonly [TallyKey, number])[] {
 }
 
 export function evidenceOf({ exit, event }: Logged): Omit<Finding, 'message'> {
-  const { text, details, server, key, former } = exit;
+  const { text, details, server, key, ofHandler } = exit;
   const facts = [{ text: details.join('\n') || text, node: server.node.host, event }];
-  const witness = withoutNumbers(former?.text ?? text);
-  const stack = [text, withoutNumbers(text), ...details].join('\n');
-  return { facts, witness, key, stack, ...(former && { formerKey: former.key }) };
+  // Stored traces compare the witness, so it stays that of the first version.
+  const earlier = ofHandler ?? exit;
+  const witness = withoutNumbers((earlier.former ?? earlier).text);
+  const stack = [exit, ofHandler ?? []].flat().flatMap(textsOf).join('\n');
+  const [formerKey, oldestKey] = [ofHandler?.key, earlier.former?.key].filter(
+    (one) => one !== undefined && one !== key,
+  );
+  return {
+    facts,
+    witness,
+    key,
+    stack,
+    ...(formerKey && { formerKey }),
+    ...(oldestKey && { oldestKey }),
+  };
+}
+
+/** What the `message` of an entry of `known` may be a part of. */
+function textsOf({ text, details }: ServerExit): string[] {
+  return [text, withoutNumbers(text), ...details];
 }
 
 function findingOf(logged: Logged): Finding {
-  const { server, text } = logged.exit;
-  return { message: `${server.node.host} ${text}`, ...evidenceOf(logged) };
+  const { server, text, ofHandler } = logged.exit;
+  const { host } = server.node;
+  const former = ofHandler && { formerMessage: `${host} ${ofHandler.text}` };
+  return { message: `${host} ${text}`, ...former, ...evidenceOf(logged) };
 }
 
 const isCrash = (world: World, one: Logged): boolean =>

@@ -92,6 +92,6 @@ export function failedStart(
   const { firstLine, lastLines = [] } = state;
   const first =
     firstLine && !lastLines.includes(firstLine) ? `\nIt first printed: ${firstLine}` : '';
-  const message = `${node.host}, ${title}, does not start${logText(state, end)}${first}`;
+  const message = `${node.host}, ${title}, does not start${logText(state, state.life.lastTick.crash ?? end)}${first}`;
   return notStarted(message, [state]);
 }

@@ -2,6 +2,7 @@
 import { allOf, E, ints, SIG, words } from '../abi.ts';
 import { STACK_SIZE } from '../address-space.ts';
 import { interpreterLine, readElf } from '../elf.ts';
+import { noteCaughtCrash } from '../ending.ts';
 import { fail, notModelled, refuse, refuseFlags } from '../errors.ts';
 import { collectStores, unmapFiles } from '../files/mappings.ts';
 import { closeDescriptor, MOST_DESCRIPTORS, RLIMIT_NOFILE } from '../files/open-file.ts';
@@ -81,6 +82,7 @@ export function addThread(kernel: Kernel, process: Process, id: number, blocked 
     blocked,
     blockedBefore: null,
     pending: [],
+    caught: null,
     signalStack: NO_STACK,
     clearOnExit: 0,
     name: '',
@@ -118,6 +120,7 @@ export const watched = new WeakMap<Kernel, (process: Process, status: number) =>
 /** `status`: the exit code times 256, or the fatal signal. */
 export function endProcess(kernel: Kernel, process: Process, status: number): void {
   watched.get(kernel)?.(process, status);
+  noteCaughtCrash(kernel, process, status);
   unmapFiles(kernel, process);
   if (process.lender === null) {
     separate(kernel, process);
@@ -189,7 +192,7 @@ export function execute(thread: Thread, call: Invocation, path = call.name, dept
     shared: [],
     copies: [],
   });
-  Object.assign(thread, { id: process.pid, signalStack: NO_STACK, clearOnExit: 0 });
+  Object.assign(thread, { id: process.pid, caught: null, signalStack: NO_STACK, clearOnExit: 0 });
   load(thread, program, linker, call);
   return NO_RESULT;
 }

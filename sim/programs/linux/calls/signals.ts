@@ -2,6 +2,7 @@
 import { E, ints, MICROSECOND, setWord, SIG, SIGNALS, USER, wordAt, words } from '../abi.ts';
 import { callName, callNumber } from '../call-names.ts';
 import { occasionOf } from '../choices.ts';
+import { noteCaught } from '../crash-handler.ts';
 import { CallError, notModelled } from '../errors.ts';
 import { classifyFault } from '../files/mappings.ts';
 import { finish, give, setRegisters, threadsOf } from '../kernel.ts';
@@ -197,6 +198,14 @@ function enterHandler(thread: Thread, pending: PendingSignal, action: SignalActi
     if (error instanceof CallError) return false;
     throw error;
   }
+  noteCaught(thread, {
+    signal,
+    rip: wordAt(saved, REG.rip),
+    rsp: wordAt(saved, REG.rsp),
+    frame: rsp,
+    restorer: action.restorer,
+    lowest: switches ? base : 0,
+  });
   const frame = Buffer.alloc(FRAME.size);
   frame.set(words(action.restorer, CONTEXT_FLAGS, 0, base, size === 0 ? SS_DISABLE : 0, size));
   frame.set(saved.subarray(0, REG.threadPointer), FRAME.registers);
