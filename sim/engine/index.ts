@@ -116,7 +116,13 @@ export { run, runPrefix, SLICE_WORK } from './run.ts';
 export type { EndReason, Limits, PrefixFailure, PrefixStep, RunResult } from './run.ts';
 export { FINAL_CHECK, LEAST_HANG_US, OPERATIONS_END } from './bounds.ts';
 export { ensure, isSimulatorBug, latestBug, simulatorBug, throwBugSince } from './simulator-bug.ts';
-export { EndlessError, NotSimulatedError, takeSteps, type StopCode } from './steps.ts';
+export {
+  EndlessError,
+  NotSimulatedError,
+  takeSteps,
+  type LogLine,
+  type StopCode,
+} from './steps.ts';
 export type { TallyGroup, TallyKey, TallyName } from './tally-keys.ts';
 export { endingIn, checkAtStop, violationFrom } from './check-invariants.ts';
 export type { NodeStatus, NodeView, Observer, SendRecord, WorldView } from './view.ts';

@@ -11,11 +11,22 @@ export type StopCode =
   | 'not-supported'
   | 'not-deterministic';
 
+/** What a node has printed, or a fault if `node` is null. `at` is in microseconds. */
+export interface LogLine {
+  readonly at: number;
+  readonly node: string | null;
+  readonly text: string;
+}
+
 /** A limit of Schism ends the run. That is neither a violation nor a pass. */
 export class NotSimulatedError extends Error {
   override readonly name: string = 'NotSimulatedError';
   readonly reason: StopCode;
   readonly data: Readonly<Record<string, string | number | readonly string[]>>;
+  /** What a program has printed in the step that this error has ended. No observer has seen it. */
+  unlogged: readonly Omit<LogLine, 'at'>[] = [];
+  /** Set if it has ended the setup of programs, which is a simulation of its own. */
+  setupLog: readonly LogLine[] | null = null;
 
   constructor(
     message: string,

@@ -36,15 +36,14 @@ export {
   describe,
   placeOf,
   save,
-  stemOf,
   throwWithTrace,
   artifactsOf,
   shrunkArtifacts,
   writeArtifacts,
   writeSaved,
-  type Place,
   type SavedFailure,
 } from './save.ts';
+export { stemOf, type Place } from './place.ts';
 export { budgetOf, cutOf, moreTimeText, type SearchBudget, type TimeLimit } from './budget.ts';
 export { recordFound, saveFound } from './save-found.ts';
 export { search } from './search.ts';
@@ -90,3 +89,4 @@ export {
 } from './host-math.ts';
 export { saveWarning, saveWarningOfSeed, stoppingAt, warningInSearch } from './warning-runs.ts';
 export { warningPlace, withWarningRuns, type WarningRun } from './warning-runs.ts';
+export { addLogToError, checkSearchable, withLog } from './inconclusive-log.ts';

@@ -9,9 +9,11 @@ import { budgetOf, cutOf, type SearchBudget, type TimeLimit } from './budget.ts'
 import { findDistinct } from './distinct.ts';
 import type { Failure } from './failure.ts';
 import type { FindOptions } from './find.ts';
+import { withLog } from './inconclusive-log.ts';
 import type { TestOptions } from './options.ts';
 import { addStory, recordFound, saveFound } from './save-found.ts';
-import { save, stemOf, throwWithTrace, type Place, type SavedFailure } from './save.ts';
+import { stemOf, type Place } from './place.ts';
+import { save, throwWithTrace, type SavedFailure } from './save.ts';
 import type { MinimizeOptions, ShrunkFailure } from './shrink/minimize.ts';
 import type { Target } from './target.ts';
 import type { SearchTotals } from './totals.ts';
@@ -153,7 +155,8 @@ export async function runTest(test: Test, listener: TestListener): Promise<TestR
   );
   const lastMs = searchMs + (limit === null ? 0 : WARNING_GRACE_MS[limit.kind]);
   const isOver = (): boolean => signal?.aborted === true || clock() - began >= lastMs;
-  return { verdict: await saveWarnings(verdict, totals, test, isOver), totals, failures, reached };
+  const logged = isOver() ? verdict : await withLog(verdict, target, test.placeOf(0), test.style);
+  return { verdict: await saveWarnings(logged, totals, test, isOver), totals, failures, reached };
 }
 
 async function saveWarnings(

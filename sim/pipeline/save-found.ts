@@ -7,7 +7,7 @@ import { packageVersion } from '../support/package/index.ts';
 import { readTrace, withStory } from '../trace/index.ts';
 import type { Failure } from './failure.ts';
 import { recordFailure, type Recording } from './record.ts';
-import { stemOf, type Place } from './save.ts';
+import { stemOf, type Place } from './place.ts';
 
 export interface FoundTrace {
   readonly path: string;

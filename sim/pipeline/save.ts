@@ -1,10 +1,9 @@
 /** Saves a failed run: its trace, its scenario, its reports and its logs. */
-import { basename, dirname, join } from 'node:path';
-import { EndlessError, FINAL_CHECK, type Violation } from '../engine/index.ts';
+import { basename, dirname } from 'node:path';
+import { EndlessError, FINAL_CHECK, NotSimulatedError, type Violation } from '../engine/index.ts';
 import { familyOf, type TimedFault } from '../faults/index.ts';
 import {
   discard,
-  isFolder,
   openOutput,
   plainStyle,
   UsageError,
@@ -34,6 +33,8 @@ import { withoutAppendix, type FullStory } from '../report/story/index.ts';
 import { joinParts, runScenario, withStory } from '../trace/index.ts';
 import { withoutDrawnFaults } from './fault-model.ts';
 import { firstWrongStep, warningsIn } from './follow-through.ts';
+import { addLogToError, type LoggedRun } from './inconclusive-log.ts';
+import { stemOf, type Place } from './place.ts';
 import type { ShrunkFailure } from './shrink/minimize.ts';
 import { originOf, withOrigin, type Origin, type TracedFailure } from './recheck/origin.ts';
 import { recordFailure, recordRun, withTimeline, type Recording } from './record.ts';
@@ -44,20 +45,6 @@ import { tunedOptionsIn } from './tuning.ts';
 interface Artifacts extends Pick<Recording, 'text' | 'hasSchedule' | 'bytes'> {
   readonly storyData: FullStory | null;
   readonly writeUp: WriteUp | null;
-}
-
-export interface Place {
-  /** The base name of the files, used if `out` is a folder. */
-  readonly name: string;
-  /** The folder or trace file that the user gave. Default: the folder `out`. */
-  readonly out: string | undefined;
-}
-
-/** The path of the files without their extensions. */
-export function stemOf({ name, out }: Place): string {
-  const file = name.replaceAll(/[^\p{L}\p{M}\p{N}_.-]+/gu, '-');
-  const isFile = out !== undefined && !/[/\\]$/.test(out) && !isFolder(out);
-  return isFile ? out.replace(/\.msgpack$/, '') : join(out ?? 'out', file);
 }
 
 function artifactPaths(place: Place) {
@@ -255,25 +242,29 @@ export function writeSaved(
   };
 }
 
+/** The run of a search that has thrown this error. Null if no scenario can express it. */
+function runOfError({ cause, data }: RunError, target: Target): LoggedRun | null {
+  // An untimed run has no timeline, but most limits are also reached without faults.
+  const known = cause instanceof Error ? runsOfErrors.get(cause) : undefined;
+  const { worldSeed: seed = data.seed ?? target.seed, timeline } = known ?? {};
+  const subject = timeline
+    ? withTimeline(withoutDrawnFaults(target.subject), seed, timeline)
+    : target.subject;
+  return subject && { subject, seed };
+}
+
 /**
  * Saves the run in which a search reached one of Schism's limits, and returns the path of its
- * trace. Returns null for any other error, or if the run does not reach the limit again.
+ * trace. Returns null if the run does not reach the limit again.
  */
-function saveLimit(error: unknown, target: Target, place: Place, style: Style): string | null {
-  if (!(error instanceof RunError && error.cause instanceof EndlessError)) return null;
-  // An untimed run has no timeline, but most limits are also reached without faults.
-  const { worldSeed = target.seed, timeline } = runsOfErrors.get(error.cause) ?? {};
-  const subject = timeline
-    ? withTimeline(withoutDrawnFaults(target.subject), worldSeed, timeline)
-    : target.subject;
-  if (subject === null) return null;
+function saveLimit({ subject, seed }: LoggedRun, place: Place, style: Style): string | null {
   const { text, file, scenario } = subject;
   const about = { engine: packageVersion(), file, text, mutants: scenario.mutants };
   const parts: Uint8Array[] = [];
   let hasBegun = false;
   const observers = [{ begin: () => void (hasBegun = true), afterEvent() {} }];
   try {
-    runScenario(subject.prepare(worldSeed), {
+    runScenario(subject.prepare(seed), {
       observers,
       record: { about, sink: (part) => void parts.push(part) },
     });
@@ -285,12 +276,16 @@ function saveLimit(error: unknown, target: Target, place: Place, style: Style): 
   return writeArtifacts(kept, place, style)?.trace ?? null;
 }
 
-/** Rethrows an error from a search. If it is about a limit, adds the path of its trace. */
+/** Rethrows an error from a search, with the paths of its log and, for a limit, its trace. */
 export function throwWithTrace(error: unknown, target: Target, place: Place, style: Style): never {
-  const trace = saveLimit(error, target, place, style);
-  if (trace !== null && error instanceof RunError) {
+  if (!(error instanceof RunError && error.cause instanceof NotSimulatedError)) throw error;
+  const run = runOfError(error, target);
+  if (run === null) throw error;
+  const trace = error.cause instanceof EndlessError ? saveLimit(run, place, style) : null;
+  if (trace !== null) {
     error.message += `\ntrace: ${trace}`;
     error.data.trace = trace;
   }
+  addLogToError(error, run, place, style);
   throw error;
 }

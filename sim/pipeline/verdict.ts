@@ -199,6 +199,7 @@ function untestedText({ reason, events, violation, world }: ScenarioRun, open: r
 export function stopVerdict(error: unknown): Verdict {
   const { cause, data: run } = error instanceof RunError ? error : { cause: error, data: {} };
   if (!(cause instanceof NotSimulatedError)) throw error;
-  const message = cause.message + (run.trace === undefined ? '' : `\ntrace: ${run.trace}`);
+  const files = [run.trace && `trace: ${run.trace}`, run.log && `log: ${run.log}`];
+  const message = [cause.message, ...files].filter(Boolean).join('\n');
   return verdictOf({ reasons: [described(cause.reason, message, { ...cause.data, ...run })] });
 }

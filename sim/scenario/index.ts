@@ -109,3 +109,4 @@ export { knownFailures } from './schema/known.ts';
 export { cutMessagesIn } from './check/cut-messages.ts';
 export { defaultAttemptMs } from './prepare/clients.ts';
 export { STEP_WARNINGS } from './schema/warnings.ts';
+export { RunLog } from './run-log.ts';

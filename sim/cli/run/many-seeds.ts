@@ -35,6 +35,7 @@ import { scenarioFlags, scriptText } from './report.ts';
 import { count, some } from '../../report/story/index.ts';
 import { inOrder, type Jobs, type Perform, type Task } from '../../support/threads/index.ts';
 import { confirmedNeeds, outcomeText, reopen, sourceOf } from '../../pipeline/index.ts';
+import { addLogToError, withLog } from '../../pipeline/index.ts';
 import {
   drive,
   followRun,
@@ -111,13 +112,23 @@ export async function runMany(
   const kept = (await regressions?.ask(isOver)) ?? [];
   const line = new LiveLine(io);
   const input = { subject: sourceOf(open), file, first };
+  const perform = runnerOf(open, input, {
+    mustStop: () => performance.now() > deadline,
+    isLate: () => until !== null && io.clock() >= until + GRACE_MS,
+  });
   const endings = inOrder(task, input, {
     count: runs,
     jobs,
-    perform: runnerOf(open, input, {
-      mustStop: () => performance.now() > deadline,
-      isLate: () => until !== null && io.clock() >= until + GRACE_MS,
-    }),
+    async perform(index, tick) {
+      try {
+        return await perform(index, tick);
+      } catch (error) {
+        const seed = seedAfter(first, index);
+        if (flags.trace)
+          addLogToError(error, { subject: open, seed }, placeOf(file, seed, out), session);
+        throw error;
+      }
+    },
     isOver,
     onDeath: noteDeath(io, (index: number) => `seed ${seedAfter(first, index)}`),
   });
@@ -177,7 +188,10 @@ export async function runMany(
     warnings,
     isInterrupted: interruption.isOn,
   });
-  const verdict = withWarningRuns(judged, (id) => {
+  const logged = flags.trace
+    ? await withLog(judged, { subject: open, seed: first }, placeOf(file, first, out), session)
+    : judged;
+  const verdict = withWarningRuns(logged, (id) => {
     const seed = warnedIn.get(id);
     if (seed === undefined || interruption.isOn) return null;
     const place = flags.trace ? placeOf(file, seed, out) : null;

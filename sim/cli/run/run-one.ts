@@ -1,9 +1,16 @@
 /** Runs one scenario once, recording its story and trace. The run can be interrupted. */
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { EndlessError, type World } from '../../engine/index.ts';
 import { maskSecrets } from '../../support/io/index.ts';
 import { LogWriter, Metrics } from '../../trace/metrics/index.ts';
-import { confirmedNeeds, runVerdict, type Verdict } from '../../pipeline/index.ts';
+import {
+  addLogToError,
+  confirmedNeeds,
+  runVerdict,
+  withLog,
+  type Place,
+  type Verdict,
+} from '../../pipeline/index.ts';
 import type { Subject } from '../../load/run/index.ts';
 import { filesNamedIn, PROGRAMS, type Prepared } from '../../scenario/index.ts';
 import { joinParts, reopen, runInSlices, runScenario } from '../../trace/index.ts';
@@ -54,10 +61,12 @@ const LARGE_CLUSTER = 100;
 export async function runOne(
   plan: Plan,
   flags: RunFlags,
-  { io }: Session,
+  session: Session,
   interrupted: () => boolean,
 ): Promise<RunReport> {
+  const { io } = session;
   const { seed, open, file, trace } = plan;
+  const place = placeBeside(trace);
   const prepared = open.prepare(seed);
   prepared.world.checkSize?.();
   const about = { engine: packageVersion(), file, text: open.text, mutants: open.scenario.mutants };
@@ -96,7 +105,8 @@ export async function runOne(
     if (opened?.footer?.omitted && run.violation) io.note(`${printable(run.violation.message)}\n`);
     const needs =
       opened === null ? [] : await confirmedNeeds(open, run.violation, opened, interrupted);
-    const verdict = runVerdict(run, prepared, { trace: trace?.path ?? null, needs });
+    const plain = runVerdict(run, prepared, { trace: trace?.path ?? null, needs });
+    const verdict = place ? await withLog(plain, { subject: open, seed }, place, session) : plain;
     const outcome = run.script === null ? verdict.outcome : 'unusable';
     const storyData = story.finish();
     const seconds = (io.clock() - began) / 1000;
@@ -118,10 +128,12 @@ export async function runOne(
       io.note(`trace: ${trace.path}\n`);
     }
     const index = (world as World | null)?.eventIndex ?? -1;
-    throw new RunError(error, `${file}, seed ${seed}, event ${index}`, {
+    const stop = new RunError(error, `${file}, seed ${seed}, event ${index}`, {
       seed,
       ...(isSaved && { trace: trace.path }),
     });
+    if (place !== null) addLogToError(stop, { subject: open, seed }, place, session);
+    throw stop;
   } finally {
     progress.clear();
   }
@@ -133,6 +145,12 @@ export async function runOne(
       runScenario(open.prepare(seed), { record: { about, sink: keep, states } });
     return joinParts(memory);
   }
+}
+
+/** Null without a trace, or if it goes to a pipe or a device. */
+function placeBeside(trace: Output | null): Place | null {
+  if (trace === null || (existsSync(trace.path) && !isFile(trace.path))) return null;
+  return { name: '', out: trace.path };
 }
 
 /** The viewer computes missing states from the seed, but it does not run a user's code for that. */

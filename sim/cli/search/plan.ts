@@ -1,5 +1,11 @@
 /** Validates the flags and the scenario of a search. */
-import { EXHAUSTIVE, unsearchable, type Target, type TestOptions } from '../../pipeline/index.ts';
+import {
+  EXHAUSTIVE,
+  checkSearchable,
+  placeOf,
+  type Target,
+  type TestOptions,
+} from '../../pipeline/index.ts';
 import type { Problem } from '../../scenario/index.ts';
 import { attempts, chooseSeed, type Session } from '../terminal/index.ts';
 import { InputError, openSubject, optionsOf } from '../input/index.ts';
@@ -26,7 +32,10 @@ export async function planSearch(
   const own = subject?.scenario.seed;
   const seed = attempts(problems)(() => chooseSeed(flags.seed, own, session.io.env['SCHISM_SEED']));
   if (subject !== null && seed !== null) {
-    problems.push(...unsearchable(subject, seed).map((why) => `${file}: ${why}`));
+    const place = placeOf(file, seed, options.out);
+    problems.push(
+      ...checkSearchable({ subject, seed }, place, session).map((why) => `${file}: ${why}`),
+    );
   }
   if (problems.length > 0 || !subject || !seed) throw new InputError(places, problems);
   return {

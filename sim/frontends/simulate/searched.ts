@@ -15,7 +15,7 @@ import {
   summaryOf,
   testOptions,
   unknownOptions,
-  unsearchable,
+  checkSearchable,
   whyInconclusive,
   withBins,
   withOptions,
@@ -65,16 +65,16 @@ async function searchFile(file: string, options: object, folder: string): Promis
     subject.scenario.seed,
     process.env['SCHISM_SEED'],
   );
-  const problems = unsearchable(subject, seed);
-  if (problems.length > 0) throw new UsageError(`${file}: ${problems.join('\n')}`);
   const place = placeOf(file, seed, out);
+  const notes: string[] = [];
+  const style = plainStyle(notes);
+  const problems = checkSearchable({ subject, seed }, place, style);
+  if (problems.length > 0) throw new UsageError(`${file}: ${problems.join('\n')}`);
   checkPlace(place, file);
   const target = { file, subject, seed, ...(strategy && { strategy }) };
   // Most such searches need more than the assumed timeout, so their tests have a longer one.
   const known = timeout?.isAssumed === true ? null : timeout;
   const limit = timeLimitOf(time, known, false);
-  const notes: string[] = [];
-  const style = plainStyle(notes);
   const regressions = pathFrom(folder, given.regressions);
   const { totals, failures, verdict } = await runTest(
     { target, options: { jobs: 1, ...given, regressions }, limit, placeOf: () => place, style },

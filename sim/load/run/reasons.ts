@@ -216,7 +216,7 @@ export const DESCRIBED = {
   'storm': ['A run grows without bound: messages multiply, or answer each other for ever.',
     'Stop answering the messages that it names. If the load is intended, raise `max_events`.'],
   'not-started': ['A program or the setup failed, or did not become ready, before any fault.',
-    'Correct its command, environment or `ready`; the message has its output.'],
+    'Correct its command, environment or `ready`; the log file has its output.'],
   'not-supported': ['A program needs Linux on x64, or a Compose service cannot run or is missing.',
     'Use Linux on x64. Add a service, leave it out with `without`, or replace it with a stand-in.'],
   'not-deterministic': ['A Linux executable did different things in two runs with the same inputs.',

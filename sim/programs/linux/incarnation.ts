@@ -26,10 +26,13 @@ export class Incarnation extends RecordedProcess<Origin, Taken> implements Proce
     const options = this.isStarting || this.version === 0 ? history.options : own;
     const step = cache.stepAfter(this.origin, this.last, { input, moment, options });
     this.isStarting &&= own.start?.isLong === true;
-    const { stop } = step.data;
-    if (stop?.reason === 'limit') throw new EndlessError(stop.message);
-    if (stop !== null) throw new NotSimulatedError(stop.message, stop.reason);
-    return this.advanceTo(step);
+    const { stop, outputs } = step.data;
+    if (stop === null) return this.advanceTo(step);
+    const { message, reason } = stop;
+    const error =
+      reason === 'limit' ? new EndlessError(message) : new NotSimulatedError(message, reason);
+    error.unlogged = outputs.said.map((text) => ({ node: own.id, text }));
+    throw error;
   }
   endStartup(): void {
     this.isStarting = false;

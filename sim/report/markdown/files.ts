@@ -1,12 +1,16 @@
 /** Writes the Markdown report and the log file of a failing run beside its trace. */
 import { readFileSync } from 'node:fs';
+import type { LogLine } from '../../engine/index.ts';
 import { isFile, quoted, UsageError, writeWhole, type Style } from '../../support/io/index.ts';
-import { codeBlock, codeSpan, paragraphs, section } from './text.ts';
-import type { WriteUp } from './write-up.ts';
+import { Ends } from '../story/index.ts';
+import { codeBlock, codeSpan, paragraphs, section, shareable } from './text.ts';
+import { rowsOf, type WriteUp } from './write-up.ts';
 
 /** A trace named like one of the user's documents must not replace that. */
 const SIGNATURE = '<!-- A failure report, written by Schism. -->';
 const COMMANDS_ROOM = 4000;
+/** The characters at each end of a log without a trace. */
+const LOG_ROOM = 4_000_000;
 
 export interface WriteUpPaths {
   readonly markdown?: string;
@@ -42,6 +46,25 @@ export function saveWriteUp(trace: string, texts: WriteUp, { io, call }: Style):
     return {};
   }
   return hasLog ? { markdown, log } : { markdown };
+}
+
+/** Writes the log file of a run that has no report. Null if it is empty or cannot be written. */
+export function saveLog(stem: string, lines: readonly LogLine[], { io }: Style): string | null {
+  if (lines.every(({ node }) => node === null)) return null;
+  const rows = new Ends<string>(LOG_ROOM, ({ length }) => length);
+  for (const { at, node, text } of lines) {
+    rows.add(rowsOf([{ at, kind: node === null ? 'fault' : 'log', node: node ?? '', text }]));
+  }
+  const gap = rows.omitted === 0 ? [] : [`… ${rows.omitted} lines omitted\n`];
+  const { log } = writeUpPaths(stem);
+  try {
+    writeWhole(log, shareable([...rows.first, ...gap, ...rows.last].join('')));
+    return log;
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    io.note(`${error.message}\n`);
+    return null;
+  }
 }
 
 function isReport(path: string): boolean {

@@ -94,7 +94,7 @@ function eventsText(trace: Trace): string {
 }
 
 /** Every row has its time and, in a log, its node, so that `grep` finds the whole log of one. */
-function rowsOf(lines: readonly TranscriptLine[]): string {
+export function rowsOf(lines: readonly TranscriptLine[]): string {
   const rows = lines.flatMap(({ at, kind, node, text }) => {
     const margin = `${milliseconds(at).padStart(13)}  ${kind === 'log' ? `${node} | ` : ''}`;
     return text.split('\n').map((part) => `${margin}${part}\n`);

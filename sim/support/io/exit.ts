@@ -42,8 +42,8 @@ export interface UserProblem {
 
 /** An internal error during a run. It names the run, for a bug report. */
 export class RunError extends Error {
-  /** `trace` is set if the run was saved. */
-  readonly data: { seed?: string; trace?: string };
+  /** `trace` and `log` are set if those files of the run were saved. */
+  readonly data: { seed?: string; trace?: string; log?: string };
 
   constructor(cause: unknown, where: string, data: RunError['data'] = {}) {
     const text = cause instanceof Error ? cause.message : String(cause);

@@ -6,7 +6,7 @@ import { deserialize, serialize } from 'node:v8';
 import { expectBlocking } from '../../../support/io/index.ts';
 import { EventKind, NotSimulatedError, timed, World } from '../../../engine/index.ts';
 import type { Observer, WorldConfig } from '../../../engine/index.ts';
-import { awaitedBy, type CachedResult } from '../../../scenario/index.ts';
+import { awaitedBy, RunLog, type CachedResult } from '../../../scenario/index.ts';
 import { StoredDisk, syncAll, type Disk } from '../../machine/index.ts';
 import { discover } from '../discover.ts';
 import { nothingRefused } from '../refused-calls.ts';
@@ -72,14 +72,16 @@ export function runSetup(
   // If the setup connects to one, it starts over with that service running.
   const started = new Set(early);
   for (;;) {
+    const cast = setupSpecs(specs, setup, started);
+    const log = new RunLog(cast.map(({ id }) => id));
     try {
-      const cast = setupSpecs(specs, setup, started);
-      const result = resultOf(cast, worldAfter(cast, plain), started, setup);
+      const result = resultOf(cast, worldAfter(cast, plain, log), started, setup);
       const bytes = cast.some(({ role }) => role?.server) ? null : serialize(result);
       if (bytes !== null && bytes.length <= MOST_CACHED_BYTES)
         cached.store(bytes.toString('base64'));
       return preparedBy(result);
     } catch (error) {
+      if (error instanceof NotSimulatedError) error.setupLog = log.finish(error);
       if (!(error instanceof Needed)) throw error;
       for (const name of awaitedBy(order, error.message)) started.add(name);
     }
@@ -101,7 +103,7 @@ function setupSpecs(
   return [...cast, { ...setup, role: { ready: 'exit', after: [...started] } } satisfies NodeSpec];
 }
 
-function worldAfter(cast: readonly NodeSpec[], plain: WorldConfig): World {
+function worldAfter(cast: readonly NodeSpec[], plain: WorldConfig, log: RunLog): World {
   const { quietUs: _, ...rest } = plain;
   const config = {
     ...rest,
@@ -111,7 +113,9 @@ function worldAfter(cast: readonly NodeSpec[], plain: WorldConfig): World {
     network: { ...plain.network, regions: null, regionLatencyUs: null },
   };
   const observer: Observer = {
-    afterEvent(_world, { event: { kind, actor } }) {
+    onLog: (node, event) => log.onLog(node, event),
+    afterEvent(view, { event: { kind, actor } }) {
+      log.afterEvent(view);
       const spec = kind === EventKind.message ? cast[actor] : undefined;
       if (spec?.role?.ready === 'client') throw new Needed(spec.program);
     },
