@@ -8,7 +8,7 @@ import { outageOf } from './outage.ts';
 import type { SearchTotals } from './totals.ts';
 import { lengthOf, minimize, type ShrunkFailure, type MinimizeOptions } from './shrink/minimize.ts';
 import { search, type SearchOptions } from './search.ts';
-import { shorterRun, toldIn, workOfUnfinished } from './shorter-run.ts';
+import { shorterRun, toldIn, workOfLong } from './shorter-run.ts';
 import type { Target } from './target.ts';
 
 export interface FindOptions extends SearchOptions {
@@ -18,7 +18,7 @@ export interface FindOptions extends SearchOptions {
   readonly shrink?: Pick<MinimizeOptions, 'budget' | 'isOutOfTime' | 'until' | 'onShrink'>;
   /** After an early warning, look for its harm and report that instead. */
   readonly followsThrough?: boolean;
-  /** If the shrink stops early, look for a shorter run with the same failure. */
+  /** If the shrunk run is still long, look for a shorter run with the same failure. */
   readonly triesShorterRun?: boolean;
   /** Called between the search and the shrink. */
   readonly onSearched?: (totals: SearchTotals) => void;
@@ -55,7 +55,7 @@ export async function find(
   return { totals, shortest: runs === 0 ? best : { ...best, furtherRuns: runs } };
 }
 
-/** Each stage of the further shrink gets this share of the work of the one that stopped early. */
+/** Each stage of the further shrink gets this share of the work of one that has stopped early. */
 const SHRINK_SHARE = 0.5;
 
 async function orShorter(
@@ -65,15 +65,17 @@ async function orShorter(
   options: FindOptions,
 ): Promise<ShrunkFailure> {
   const { found } = first;
-  const work = { ofShrink: workOfUnfinished(first), ofRun: totals.work / totals.runs };
-  if (!found || work.ofShrink === 0) return first;
+  const work = workOfLong(first);
+  if (!found || work === 0) return first;
   const isOver = (): boolean =>
     options.signal?.aborted === true || options.isOutOfTime?.() === true;
   const sooner = await during('looking for a shorter failing run', () =>
-    shorterRun(target, found, work, isOver),
+    shorterRun(target, { ...first, found }, totals.work / totals.runs, isOver),
   );
   if (sooner === null) return first;
-  const shrink = { ...options.shrink, budget: SHRINK_SHARE * work.ofShrink };
+  // After a finished shrink, a report must not get worse by saying that this one has stopped early.
+  const share = toldIn(first)?.isMinimal === true ? 1 : SHRINK_SHARE;
+  const shrink = { ...options.shrink, budget: share * work };
   // The search is repeated by the run that has led here.
   const other = await minimizeFound(
     target,
