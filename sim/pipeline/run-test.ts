@@ -9,6 +9,7 @@ import { budgetOf, cutOf, type SearchBudget, type TimeLimit } from './budget.ts'
 import { findDistinct } from './distinct.ts';
 import type { Failure } from './failure.ts';
 import type { FindOptions } from './find.ts';
+import { examineFinally } from './harm.ts';
 import { withLog } from './inconclusive-log.ts';
 import type { TestOptions } from './options.ts';
 import { addStory, recordFound, saveFound } from './save-found.ts';
@@ -74,8 +75,8 @@ export interface TestResult {
 /** A test that has shrunk its first failure within this time will soon have its whole report. */
 const QUICK_MS = 3000;
 
-/** How long after the search's time limit the runs of warnings may still be repeated. */
-const WARNING_GRACE_MS = { flag: 10_000, option: 3000, timeout: 300, assumed: 300 };
+/** How long after the search's time limit runs may still be repeated for a report. */
+const GRACE_MS = { flag: 10_000, option: 3000, timeout: 300, assumed: 300 };
 
 /** `time` without `runs` asks for as many runs as fit. */
 export function testBudget({
@@ -96,6 +97,8 @@ export async function runTest(test: Test, listener: TestListener): Promise<TestR
   /** Saving the report repeats the failing run, so the shrink leaves time for that. */
   let reserveMs = 0;
   const isOutOfTime = (): boolean => clock() - began >= searchMs - reserveMs;
+  const lastMs = searchMs + (limit === null ? 0 : GRACE_MS[limit.kind]);
+  const isOver = (): boolean => signal?.aborted === true || clock() - began >= lastMs;
   const announce = async (found: Failure, run: number, next: string): Promise<void> => {
     const violates = `Run ${run + 1} violates ${found.violation.invariant}`;
     // The report follows at once.
@@ -134,7 +137,7 @@ export async function runTest(test: Test, listener: TestListener): Promise<TestR
     },
     async onShrunk(first) {
       if (listener.onShrunk === undefined || clock() - began < QUICK_MS) return;
-      const saved = await saveOne(first, test.placeOf(first.found?.run ?? 0), test);
+      const saved = await saveOne(first, test.placeOf(first.found?.run ?? 0), test, isOver);
       savedEarly.set(first, saved);
       listener.onShrunk(saved);
     },
@@ -145,7 +148,7 @@ export async function runTest(test: Test, listener: TestListener): Promise<TestR
     );
   const cut = cutOf(totals, budget, limit, clock() - began);
   const reached = isOutOfTime() ? limit : null;
-  const failures = await saveAll(shrunk, savedEarly, test);
+  const failures = await saveAll(shrunk, savedEarly, test, isOver);
   const [saved = null, ...others] = failures;
   const reasons = saved === null ? (test.reasonsIn?.(totals.tally) ?? []) : [];
   const isInterrupted = signal?.aborted === true;
@@ -153,8 +156,6 @@ export async function runTest(test: Test, listener: TestListener): Promise<TestR
     { ...target, subject: test.asked ?? target.subject },
     { totals, saved, others, cut, limit, requireAllRuns, reasons, isInterrupted },
   );
-  const lastMs = searchMs + (limit === null ? 0 : WARNING_GRACE_MS[limit.kind]);
-  const isOver = (): boolean => signal?.aborted === true || clock() - began >= lastMs;
   const logged = isOver() ? verdict : await withLog(verdict, target, test.placeOf(0), test.style);
   return { verdict: await saveWarnings(logged, totals, test, isOver), totals, failures, reached };
 }
@@ -190,6 +191,7 @@ async function saveAll(
   all: readonly ShrunkFailure[],
   savedEarly: ReadonlyMap<ShrunkFailure, SavedFailure>,
   test: Test,
+  isOver: () => boolean,
 ): Promise<SavedFailure[]> {
   const failures: SavedFailure[] = [];
   const stems = new Set<string>();
@@ -201,18 +203,24 @@ async function saveAll(
     stems.add(stem);
     // A failure that is no longer the first gets other files.
     const saved = failures.length === 0 ? savedEarly.get(one) : undefined;
-    failures.push(saved ?? (await saveOne(one, place, test)));
+    failures.push(saved ?? (await saveOne(one, place, test, isOver)));
   }
   return failures;
 }
 
-async function saveOne(one: ShrunkFailure, place: Place, test: Test): Promise<SavedFailure> {
+async function saveOne(
+  one: ShrunkFailure,
+  place: Place,
+  test: Test,
+  isOver: () => boolean,
+): Promise<SavedFailure> {
   const failure = await standalone(one.failure, place, test);
   const anyOrder = one.anyOrder && {
     ...one.anyOrder,
     failure: await standalone(one.anyOrder.failure, place, test),
   };
-  const whole = { ...one, failure, ...(anyOrder && { anyOrder }) };
+  const examined = await examineFinally({ ...one, failure }, isOver);
+  const whole = { ...one, failure, examined, ...(anyOrder && { anyOrder }) };
   return save(whole, test.target.subject, place, test.style);
 }
 

@@ -29,12 +29,14 @@ import {
 import { mayViolate, type Subject } from '../load/run/index.ts';
 import { nodeKindOf } from '../scenario/index.ts';
 import { runsOfErrors, type Found } from '../search/index.ts';
-import { withoutAppendix, type FullStory } from '../report/story/index.ts';
+import { withoutAppendix, type FullStory, type Harm } from '../report/story/index.ts';
 import { joinParts, runScenario, withStory } from '../trace/index.ts';
 import { withoutDrawnFaults } from './fault-model.ts';
 import { firstWrongStep, warningsIn } from './follow-through.ts';
 import { addLogToError, type LoggedRun } from './inconclusive-log.ts';
 import { stemOf, type Place } from './place.ts';
+import type { FinallyExamined } from './harm.ts';
+import { passesWithMoreTime } from './more-time.ts';
 import type { ShrunkFailure } from './shrink/minimize.ts';
 import { originOf, withOrigin, type Origin, type TracedFailure } from './recheck/origin.ts';
 import { recordFailure, recordRun, withTimeline, type Recording } from './record.ts';
@@ -118,9 +120,12 @@ export interface SavedFailure extends Reported, Pick<ShrunkFailure, 'failure' | 
   readonly paths: ArtifactPaths | null;
 }
 
+/** With what calls of `finally` at other moments of its run have shown. */
+type ExaminedFailure = TracedFailure & { readonly examined?: FinallyExamined | null };
+
 /** Records a failure and builds its story without writing any file. */
-export function describe(shortest: TracedFailure, expecting: Subject): SavedFailure {
-  const { failure, shrunk, found = null, lengths = [], furtherRuns = 0 } = shortest;
+export function describe(shortest: ExaminedFailure, expecting: Subject): SavedFailure {
+  const { failure, shrunk, found = null, lengths = [], furtherRuns = 0, examined } = shortest;
   const { subject, seed, timeline } = failure;
   const origin = originOf(shortest, expecting);
   const kept = withOrigin(recordFailure(shortest), origin, subject);
@@ -168,7 +173,9 @@ export function describe(shortest: TracedFailure, expecting: Subject): SavedFail
         : machineNeeds(failure, kept.trace, shrunk?.isMinimal !== false && !shrunk?.isRough),
     rare: kept === null ? [] : rareNeeds(kept.trace),
     kept,
-    ...storyOf(kept, subject, expecting),
+    ...storyOf(kept, subject, expecting, examined?.harm),
+    passesWithMoreTime:
+      examined?.passesWithMoreTime ?? (kept !== null && passesWithMoreTime(kept, subject)),
     ...(shortest.hasLongerWithLess && { hasLongerWithLess: true }),
     ...(kept && toldOf(shortest, origin, expecting)),
     paths: null,
@@ -180,9 +187,10 @@ function storyOf(
   kept: Recording | null,
   ran: Subject,
   written: Subject,
+  harm?: Harm | null,
 ): Pick<SavedFailure, 'storyData'> & Pick<Told, 'firstWrongStep'> {
   const step = kept && firstWrongStep(kept.trace, ran, written);
-  const story = kept && replayStory(kept.bytes, ran.catalogue);
+  const story = kept && replayStory(kept.bytes, ran.catalogue, harm);
   return { firstWrongStep: step, storyData: story && markWrongStep(story, step) };
 }
 
@@ -208,7 +216,7 @@ function toldOf(
 
 /** Writes the files of a failure. The `expect` of `expecting` applies. */
 export function save(
-  shortest: TracedFailure,
+  shortest: ExaminedFailure,
   expecting: Subject,
   place: Place,
   style: Style,

@@ -27,6 +27,8 @@ export interface Reported extends Cause {
   readonly nodes?: { readonly before: number; readonly after: number } | undefined;
   /** After the last step, all faults end and time passes. */
   readonly endsFaultFree: boolean;
+  /** A check of progress has failed, and passes if the run goes on for longer. */
+  readonly passesWithMoreTime?: boolean;
   /** The lengths of all failures that were shrunk. */
   readonly lengths: readonly number[];
   /** Options that the failure needs and that the scenario does not set: `max_entries: 1`. */
@@ -80,12 +82,9 @@ export function toldJson({ told }: Reported, paths: ArtifactPaths | null) {
   };
 }
 
-const OF_PROGRESS =
-  /^(?:eventually\/|finally\/|programs\/operations-end|service\/(?:recovery|no-hang))/;
-
 /** How it was found and shrunk. */
 export function shrinkText(reported: Reported, style: Style): string {
-  const { found, kept, lengths, tunedOptions, violation, told } = reported;
+  const { found, kept, lengths, tunedOptions, told } = reported;
   const { isVerbose = false } = style;
   // A shrink that was cut short has not tried to remove every behaviour.
   const isOpen = reported.shrunk?.isMinimal === false || reported.hasLongerWithLess === true;
@@ -105,8 +104,8 @@ export function shrinkText(reported: Reported, style: Style): string {
     kept?.hasSchedule === false &&
       'No scenario saved: some steps of the trace cannot be written as a schedule',
     ...new Set(reported.machine.map((need) => `${needs} ${need}`)),
-    OF_PROGRESS.test(violation.invariant) &&
-      'If the programs need more time, set `recoveryTime` (in a scenario: `recovery_time`)',
+    reported.passesWithMoreTime === true &&
+      'This run passes with more time; see `recoveryTime` (in a scenario: `recovery_time`)',
     kept === null && 'No trace saved: no scenario reproduces this run',
   ];
   return lines.map((line) => (line ? noteText(line, style) : '')).join('');

@@ -11,7 +11,7 @@ import {
 } from '../scenario/index.ts';
 import { followSteps, readTrace, runScenario, stepsWithFaultTimes } from '../trace/index.ts';
 import { openStore } from './viewer/index.ts';
-import { ProgramStory, Story, type FullStory, type StoryLine } from './story/index.ts';
+import { ProgramStory, Story, type FullStory, type Harm, type StoryLine } from './story/index.ts';
 
 /** Replaying more events than this would noticeably delay the viewer. */
 const MOST_EVENTS = 100_000;
@@ -27,8 +27,15 @@ export function storyFor(scenario: Scenario): Story | ProgramStory {
   });
 }
 
-/** Null if the trace is damaged or too long, or if its scenario now produces a different run. */
-export function replayStory(bytes: Uint8Array, catalogue: Catalogue = shipped): FullStory | null {
+/**
+ * Null if the trace is damaged or too long, or if its scenario now produces a different run.
+ * `harm`: what is known about a failure of `finally`.
+ */
+export function replayStory(
+  bytes: Uint8Array,
+  catalogue: Catalogue = shipped,
+  harm: Harm | null = null,
+): FullStory | null {
   const { store } = openStore(bytes);
   if (store === null || store.footer === null || store.count > MOST_EVENTS) return null;
   const { seed, scenario } = store.header;
@@ -54,6 +61,7 @@ export function replayStory(bytes: Uint8Array, catalogue: Catalogue = shipped): 
   const maxEvents = Math.min(prepared.limits.maxEvents, store.count + 1);
   const bounded = { ...prepared, limits: { ...prepared.limits, maxEvents } };
   const { hash } = runScenario(bounded, { observers: [story] });
+  if (story instanceof ProgramStory) story.seeFinally(harm);
   if (hash === store.footer.hash) return told();
   if (!hasNoSchedule) return null;
   // Only the trace has the events of this run, as before a shrink.

@@ -9,6 +9,7 @@ import type {
   AnyProtocol,
   ClientProtocol,
   Command,
+  Finding,
   Invariant,
   Mutant,
   NodeId,
@@ -74,6 +75,12 @@ export interface ProtocolEntry {
   ) => Map<string, number>;
   /** Runs the pending asynchronous checks of finished runs. Returns null if there are none. */
   readonly settle?: () => Promise<void> | null;
+  /** The `finally` of a test, for any moment of a run. Both functions change the world. */
+  readonly finalCheck?: {
+    call(world: World): Promise<Finding | null>;
+    /** Lets a finished run go on for the time that `finally` allows for retries. */
+    wait(world: World): void;
+  };
   readonly name: string;
   /** One sentence. */
   readonly description: string;

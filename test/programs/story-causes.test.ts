@@ -65,13 +65,13 @@ describe('selection', () => {
     expect(matching(lines, /GET \/job-1\d/)).toEqual([line(/job-17/)]);
   });
 
-  slow('a program that cannot have had an influence is left out', async () => {
+  slow('a program that does the same all the time gets one line', async () => {
     const client = `
       for (let i = 0; i < 30; i++) await fetch('http://server/' + i);
       observe({ bad: true });`;
     const other = "setInterval(() => console.log('tick'), 20);";
     const lines = await story({ server, client, other }, SAFE);
-    expect(matching(lines, /tick|omitted/)).toEqual([line(/^… \d+ other lines omitted: \d+ /)]);
+    expect(matching(lines, /tick|omitted/)).toEqual([line(/^other logs: tick \(\d+ times/)]);
   });
 
   slow('requests of two clients appear in the order in which the server saw them', async () => {

@@ -24,7 +24,7 @@ slow('the vote behind each election is shown, however long ago it came', async (
     ['a', 'b'].flatMap((name) => [
       `${name} → voter Ask from=${name}`,
       `voter → ${name} Vote term=1`,
-      `${name} becomes leader of term 1 with an empty log  ← in conflict`,
+      `${name} becomes leader of term 1 with an empty log`,
     ]),
   );
   expect(lines.length).toBeLessThan(40);
@@ -142,10 +142,10 @@ slow('the id that a violation names is followed through its request', async () =
   ]);
 });
 
-slow('a story says which kinds of lines it omits, and whether its requests are whole', async () => {
-  expect((await story(counters, SAFE, [], { standIns })).at(-1)).toMatch(
-    /^… \d+ other lines omitted: .*\d+ messages; each request above .* except at \d+ ms/,
-  );
+slow('a story says so if scores have chosen its lines, and which kinds it omits', async () => {
+  const a = `for (const a of 'abcdefgh') for (const b of 'abcdefgh') {
+    console.log(a + b); await sleep(10); } observe({ bad: true });`;
+  expect((await story({ a }, SAFE)).at(-1)).toMatch(/scores chose these lines; .* \d+ log lines$/);
 });
 
 test('a write after the reply to its request is marked', async () => {

@@ -40,35 +40,39 @@ const ADAPTER = `
     return { read: () => call(0, 0), write: ({ key, value }) => call(1, key, value) };
   };`;
 
-slow('over sockets, it has the operations and the reply behind them, but no routine', async () => {
-  project.write('refusing.mjs', SERVER);
-  const requests = [
-    { at: '200ms', client: 1, body: { type: 'write', key: 1, value: 7 } },
-    { at: '1500ms', client: 2, body: { type: 'read', key: 1 } },
-  ];
-  const bridge = { sides: [['db-1'], ['db-2']], bridge: ['client-1', 'client-2'] };
-  const [code, text] = await project.run({
-    programs: { db: { run: './refusing.mjs', count: 2 } },
-    workload: { adapter: project.adapter(ADAPTER), cas: false, requests },
-    faults: [{ at: '700ms', for: '500ms', bridge }],
-    recovery_time: '1s',
-  });
-  expect(code, text).toBe(1);
-  const story = text.slice(0, text.indexOf('Final state'));
-  const inOrder = [
-    'client-1 begins write key=1 value=7 at db-1',
-    'db-1 → db-2 copy',
-    'db-2 → db-1 copied count=0',
-    'client-1 ends write key=1 value=7: ok',
-    'The network splits',
-    'client-. begins read key=1 at db-',
-    'client-. ends read key=1',
-  ];
-  expect(story).toMatch(new RegExp(inOrder.join('[^]*')));
-  expect(story).not.toMatch(/bytes|appends to/);
-  expect(story.match(/db-1 → db-2 beat \(not received/g)).toHaveLength(1);
-  expect(text).toMatch(/omitted: .*\d binary messages/);
-});
+slow(
+  'over sockets, it has the operations and the reply behind them, and folds routine',
+  async () => {
+    project.write('refusing.mjs', SERVER);
+    const requests = [
+      { at: '200ms', client: 1, body: { type: 'write', key: 1, value: 7 } },
+      { at: '1500ms', client: 2, body: { type: 'read', key: 1 } },
+    ];
+    const bridge = { sides: [['db-1'], ['db-2']], bridge: ['client-1', 'client-2'] };
+    const [code, text] = await project.run({
+      programs: { db: { run: './refusing.mjs', count: 2 } },
+      workload: { adapter: project.adapter(ADAPTER), cas: false, requests },
+      faults: [{ at: '700ms', for: '500ms', bridge }],
+      recovery_time: '1s',
+    });
+    expect(code, text).toBe(1);
+    const story = text.slice(0, text.indexOf('Final state'));
+    const inOrder = [
+      'client-1 begins write key=1 value=7 at db-1',
+      'db-1 → db-2 copy',
+      'db-2 → db-1 copied count=0',
+      'client-1 ends write key=1 value=7: ok',
+      'The network splits',
+      'client-. begins read key=1 at db-',
+      'client-. ends read key=1',
+    ];
+    expect(story).toMatch(new RegExp(inOrder.join('[^]*')));
+    expect(story).not.toMatch(/bytes|connect/);
+    expect(story.match(/db-1 appends to/g)).toHaveLength(1);
+    expect(story.match(/db-1 → db-2 beat \(not received/g)).toHaveLength(1);
+    expect(text).toMatch(/omitted: .*\d binary messages/);
+  },
+);
 
 slow("a Maelstrom node's violation keeps its operations and its former key", async () => {
   const bin = nodeWith(

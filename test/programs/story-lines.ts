@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect } from 'vitest';
 import { catalogue } from '../../sim/load/registry/catalogue.ts';
 import { openScenario } from '../../sim/load/run/open.ts';
-import { ProgramStory } from '../../sim/report/story/index.ts';
+import { ProgramStory, type StoryData } from '../../sim/report/story/index.ts';
 import { runScenario } from '../../sim/trace/run-scenario.ts';
 import { temporaryFolder } from '../cli/harness.ts';
 
@@ -50,17 +50,29 @@ export function storyTeller() {
     return opened.open;
   }
 
-  /** The lines without their times; file names lose the number of the run. */
-  async function story(...given: Parameters<typeof run>): Promise<string[]> {
+  async function told(...given: Parameters<typeof run>) {
     const observer = new ProgramStory();
-    runScenario((await run(...given)).prepare('1'), { observers: [observer] });
-    const { moments, ending } = observer.finish();
-    const lines = [...moments.map(({ text }) => text), ...ending.details];
-    return lines.map((line) => line.replace(/\d+\.mjs/, '.mjs'));
+    const { events } = runScenario((await run(...given)).prepare('1'), { observers: [observer] });
+    return { ...observer.finish(), events };
   }
 
-  return { folder, run, story };
+  /** The lines without their times; file names lose the number of the run. */
+  async function story(...given: Parameters<typeof run>): Promise<string[]> {
+    const { moments, ending } = await told(...given);
+    return [...moments.map(({ text }) => text), ...ending.details].map((line) =>
+      line.replace(/\d+\.mjs/, '.mjs'),
+    );
+  }
+
+  return { folder, run, story, told };
 }
+
+/** The events of all lines, in order. */
+export const eventsIn = ({ moments }: StoryData): number[] =>
+  moments.flatMap(({ events = [] }) => events).sort((a, b) => a - b);
+
+export const factsIn = ({ moments }: StoryData): string[] =>
+  moments.filter(({ mark }) => mark === 'fact').map(({ text }) => text);
 
 export const line = (pattern: RegExp): unknown => expect.stringMatching(pattern);
 export const matching = (lines: readonly string[], pattern: RegExp) =>

@@ -107,7 +107,9 @@ describe('a response in pieces', () => {
 
 describe('long lines', () => {
   const shortened = (texts: string[], ...named: string[]) => {
-    const lines = texts.map((text) => ({ kind: 'message', text: `a → b ${text}` }) as Line);
+    const lines = texts.map(
+      (text) => ({ kind: 'message', text, quotes: [text] }) as unknown as Line,
+    );
     return lines.map(shortener(lines, new Set(named)));
   };
   const many = (word: string, length: number) => Array.from({ length }, (_, i) => `${word}${i}`);
@@ -134,13 +136,13 @@ describe('long lines', () => {
   test('keep the part that tells two tokens apart', () => {
     const token = (end: string) => `Login token=${'eyJhbGc1'.repeat(20)}${end}${'x'.repeat(20)}`;
     expect(shortened([token('AAA'), token('BBB')])).toEqual([
-      'a → b Login token=eyJhbGc1…c1AAAxxx…',
-      'a → b Login token=eyJhbGc1…c1BBBxxx…',
+      'Login token=eyJhbGc1…c1AAAxxx…',
+      'Login token=eyJhbGc1…c1BBBxxx…',
     ]);
   });
 
   test('have no control characters', () => {
-    expect(shortened(['x\u001b[2J\r\u202ey'])).toEqual(['a → b x [2J  y']);
+    expect(shortened(['x\u001b[2J\r\u202ey'])).toEqual(['x [2J  y']);
   });
 });
 

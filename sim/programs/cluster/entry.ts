@@ -288,7 +288,7 @@ export async function programsEntry(
     obstacles,
     hosts: specs.map(({ id }) => id),
     ...start,
-    ...(last && { settle: () => last.settle() }),
+    ...(last && { settle: () => last.settle(), finalCheck: last }),
     invariants: [
       nothingRefused,
       ...rules,

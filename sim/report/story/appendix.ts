@@ -1,7 +1,7 @@
 /** What the Markdown report and the log file have beyond the story. A trace does not store it. */
 import type { HostLaunch } from '../../programs/cluster/index.ts';
 import type { StoryData } from '../../trace/index.ts';
-import type { Line } from './timeline.ts';
+import type { Line, Timeline } from './timeline.ts';
 
 export interface TranscriptLine {
   /** In microseconds. */
@@ -26,18 +26,22 @@ export function withoutAppendix({ moments, ending, nodeIds }: FullStory): StoryD
   return { moments, ending, nodeIds };
 }
 
-/** `names` and `programs` are indexed by node. */
+/** `programs`: that of each node. */
 export function transcriptOf(
   lines: readonly Line[],
-  names: readonly string[],
+  timeline: Timeline,
   programs: readonly string[],
 ): TranscriptLine[] {
   return lines
     .toSorted((a, b) => a.order - b.order)
-    .map(({ at, kind, text, nodes: [from = -1, to = -1] }) => ({
-      at,
-      kind: kind === 'message' && programs[from] !== programs[to] ? 'request' : kind,
-      node: names[from] ?? '',
-      text,
-    }));
+    .map((line) => {
+      const { at, kind, nodes } = line;
+      const [from = -1, to = -1] = nodes;
+      return {
+        at,
+        kind: kind === 'message' && programs[from] !== programs[to] ? 'request' : kind,
+        node: timeline.names[from] ?? '',
+        text: timeline.sentence(line),
+      };
+    });
 }

@@ -121,6 +121,8 @@ export class Connection {
       }
       if (begun || isRest) continue;
       const exchange = new Exchange(this.timeline, sender.node, receiver.node, decoded);
+      const before = this.exchanges.at(-1);
+      if (before?.isOpen === true && exchange.isRequest) before.isOvertaken = true;
       this.exchanges.push(exchange);
       sent.messages.push(exchange);
       sender.last = exchange;
@@ -237,7 +239,7 @@ export class Connection {
     const peer = `${sender === this.client ? 'to' : 'from'} ${timeline.name(receiver.node)}`;
     const when = idle < IDLE_US ? '' : ` after ${ms(idle)} without traffic`;
     const text = `${timeline.name(sender.node)} ${what} ${peer}${when}`;
-    this.closing = timeline.add('connection', [sender.node, receiver.node], text);
+    this.closing = timeline.add('connection', [sender.node, receiver.node], text, { tag: what });
   }
 
   private failAll(reason: string): void {
@@ -268,6 +270,6 @@ export class Connection {
     const line = exchanges[0]?.line;
     if (line?.text !== '' || !isReconnect || !this.isAccepted) return;
     const [from, to] = line.nodes.map((node) => this.timeline.name(node));
-    line.text = `${from} reconnects to ${to}`;
+    Object.assign(line, { kind: 'connection', text: `${from} reconnects to ${to}` });
   }
 }

@@ -28,6 +28,8 @@ export class Exchange {
   };
   /** The pieces of it and of its reply that have been sent and not received. */
   piecesDue = 1;
+  /** A later request was sent before its reply came, so that one precedes its retry. */
+  isOvertaken = false;
   private readonly timeline: Timeline;
   private hasArrived = false;
   /** The line of a late arrival. */
@@ -87,9 +89,7 @@ export class Exchange {
     // What an SQL statement sees depends on when the server gets it.
     if (decoded.statement !== undefined) timeline.move(line);
     else if (!hasArrived && (timeline.now - this.sentAt >= LATE_US || this.failure !== null)) {
-      this.arrival = Object.assign(timeline.add('message', [to, from], decoded.name), {
-        request: line,
-      });
+      this.arrival = timeline.add('message', [to, from], decoded.name, { request: line });
       line.isSingle = true;
     } else if (this.arrival === null) {
       timeline.receive(line, to);
@@ -126,35 +126,38 @@ export class Exchange {
     const isLate = (this.answeredAt ?? (this.isRequest ? sentAt : line.at)) - sentAt >= LATE_US;
     // Redis clients expect these errors: they ignore one, and send the script after the other.
     const isExpected = this.decoded.name === 'CLIENT' || reply?.text().startsWith('NOSCRIPT ');
+    const isReordered = this.isOvertaken && this.decoded.name !== 'CLIENT';
     const isRefused = this.hasFailed && (isLost || isExpected !== true);
-    line.hasFailed = isRefused;
+    line.hasFailed = isRefused && !/^4\d\d$/.test(reply?.name ?? '');
     line.isUnreceived = !this.isRequest && isLost;
+    line.repliedIn = this.events.replied;
     const isSlow = isLate || (isLost && !line.isUnfinished);
     line.isTrouble = isRefused || (isSlow && !(timeline.hasSlowNodes && this.decoded.isRoutine));
-    if (!line.isTrouble && (this.decoded.isRoutine === true || (isExpected === true && !isLost))) {
+    const isRoutine = this.decoded.isRoutine || (isExpected && !isLost && !isReordered);
+    if (!line.isTrouble && isRoutine === true) {
       line.text = '';
       return;
     }
     // An outdated request is worth noting only if it changes something.
-    const age = line.inputs.some(
-      (event) => event !== this.events.answered && timeline.changes.has(event),
-    )
-      ? this.age
-      : '';
+    const isChange = (event: number) =>
+      event !== this.events.answered && timeline.changes.has(event);
+    const age = line.inputs.some(isChange) ? this.age : '';
     const outcome = this.isRequest ? `${this.outcome(to)}${age}` : this.deliveryText();
-    line.text = `${from} → ${to} ${text}${outcome}${this.isCut ? ' (incomplete)' : ''}`;
-    line.said = `${text}\n${reply?.text() ?? ''}`;
-    line.tag = `${reply?.name} ${reply?.text() === '0'}`;
+    const quotes = reply === null ? [text] : [text, reply.text()];
+    const tag = `${reply?.name} ${reply?.text() === '0'} ${isLost} ${this.hasArrived}`;
+    Object.assign(line, { sender: from, quotes, tag });
+    line.text = `${text}${outcome}${this.isCut ? ' (incomplete)' : ''}`;
+    line.isStale ||= age !== '';
     // The line of the request is far above the change that its reply makes.
     if (lateReply !== null && timeline.changes.has(lateReply.event)) {
       const request = `${text}, sent at ${ms(sentAt)}`;
+      Object.assign(lateReply, { quotes, tag: 'reply', isStale: true, inputs: [lateReply.event] });
       lateReply.text = `${from} receives the reply of ${to} to ${request}: ${reply?.text()}`;
-      lateReply.inputs[0] = lateReply.event;
     }
     if (arrival === null) return;
     const replies = reply !== null && isLost ? `, and replies ${reply.text()}` : '';
+    Object.assign(arrival, { quotes, tag: `arrival ${tag}`, isStale: true, isTrouble: true });
     arrival.text = `${to} receives ${text} from ${from}, sent at ${ms(sentAt)}${replies}`;
-    arrival.isTrouble = true;
   }
 
   private deliveryText(): string {
@@ -162,9 +165,14 @@ export class Exchange {
     return this.line.isUnfinished === true ? ' (in flight)' : ' (not received)';
   }
 
+  /** Why its sender has no reply. */
+  failureText(): string {
+    return this.failure ?? `no reply in ${ms(this.timeline.now - this.sentAt)}`;
+  }
+
   /** `: 200 ok`, `: no reply yet` */
   outcome(server: string): string {
-    const { answeredAt, sentAt, failure } = this;
+    const { answeredAt, sentAt } = this;
     const reply = this.reply?.text();
     if (answeredAt !== null) {
       const took = answeredAt - sentAt;
@@ -173,7 +181,7 @@ export class Exchange {
     if (this.line.isUnfinished === true) {
       return reply === undefined ? ': no reply yet' : `: ${reply} (reply in flight)`;
     }
-    const seen = `: ${failure ?? `no reply in ${ms(this.timeline.now - sentAt)}`}`;
+    const seen = `: ${this.failureText()}`;
     if (this.arrival !== null || this.decoded.name === 'Connect') return seen;
     if (!this.hasArrived) return `${seen} (${server} did not receive it)`;
     if (reply === undefined) return `${seen} (${server} received it and did not reply)`;

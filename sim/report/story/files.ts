@@ -1,6 +1,7 @@
 /** Story lines for a program's file writes and syncs. */
 import { bytesOf, filesOf, type Disk, type ProgramState } from '../../programs/cluster/index.ts';
 import { shortText } from '../../programs/wire/index.ts';
+import type { Line } from './timeline.ts';
 
 type Contents = ReadonlyMap<string, Buffer>;
 
@@ -11,6 +12,11 @@ const MOST_CHANGES = 3;
 const LONGEST = 2000;
 const EMPTY = Buffer.alloc(0);
 
+/** Python caches its compiled modules by itself. */
+const NOISE = /\/__pycache__\//;
+
+type Change = Pick<Line, 'text' | 'tag' | 'quotes'>;
+
 /** The disk of one node. */
 export class Files {
   private written: Contents = new Map();
@@ -19,7 +25,7 @@ export class Files {
   private digest = 0;
 
   /** What has changed since the last call. */
-  changes({ life }: ProgramState, isStart: boolean): string[] {
+  changes({ life }: ProgramState, isStart: boolean): Change[] {
     // The files that a new process finds on disk are not its own writes.
     if (isStart) this.writes(life.diskAtStart);
     const writes = this.isTooLarge ? [] : this.writes(life.written());
@@ -28,10 +34,10 @@ export class Files {
     return own.slice(0, MOST_CHANGES);
   }
 
-  private writes(disk: Disk): string[] {
+  private writes(disk: Disk): Change[] {
     if (this.isTooLarge || disk.digest === this.digest) return [];
     this.digest = disk.digest;
-    const files = filesOf(disk);
+    const files = filesOf(disk).filter(([path]) => !NOISE.test(path));
     const size = files.reduce((sum, [, { data }]) => sum + data.cached.content.size, 0);
     this.isTooLarge = files.length > MOST_FILES || size > MOST_BYTES;
     if (this.isTooLarge) return [];
@@ -44,24 +50,30 @@ export class Files {
     const changes = [...now].flatMap(([path, bytes]) => {
       const old = before.get(path);
       if (old?.equals(bytes) === true) {
-        return this.unsynced.has(path) && !isUnsynced(path) ? [`syncs ${path}`] : [];
+        return this.unsynced.has(path) && !isUnsynced(path) ? [changeOf('syncs', path)] : [];
       }
       const source = removed.findIndex((other) => before.get(other)?.equals(bytes));
-      const what =
+      const change =
         source < 0
-          ? writeText(path, old ?? EMPTY, bytes)
-          : `renames ${removed.splice(source, 1)[0]} to ${path}`;
-      return [`${what}${isUnsynced(path) ? ' (not synced)' : ''}`];
+          ? writeOf(path, old ?? EMPTY, bytes)
+          : changeOf('renames', `${removed.splice(source, 1)[0]} to ${path}`);
+      if (!isUnsynced(path)) return [change];
+      return [{ ...change, text: `${change.text} (not synced)`, tag: `${change.tag} unsynced` }];
     });
     this.written = now;
     this.unsynced = unsynced;
-    return [...changes, ...removed.map((path) => `deletes ${path}`)];
+    return [...changes, ...removed.map((path) => changeOf('deletes', path))];
   }
 }
 
-function writeText(path: string, old: Buffer, bytes: Buffer): string {
-  if (bytes.length === 0) return `${old.length === 0 ? 'creates' : 'truncates'} ${path}`;
+function changeOf(verb: string, path: string, ...content: string[]): Change {
+  const quotes = [path, ...content];
+  return { text: `${verb} ${quotes.join(': ')}`, tag: verb, quotes };
+}
+
+function writeOf(path: string, old: Buffer, bytes: Buffer): Change {
+  if (bytes.length === 0) return changeOf(old.length === 0 ? 'creates' : 'truncates', path);
   const isAppend = old.length > 0 && bytes.subarray(0, old.length).equals(old);
   const text = shortText(bytes.subarray(isAppend ? old.length : 0).toString('latin1'), LONGEST);
-  return `${isAppend ? 'appends to' : 'writes'} ${path}: ${text}`;
+  return changeOf(isAppend ? 'appends to' : 'writes', path, text);
 }

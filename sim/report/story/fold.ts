@@ -1,7 +1,7 @@
 /** Folds lines that repeat: polling, heartbeats, and one request sent to several servers. */
-import { list, ms } from '../../faults/index.ts';
-import type { StoryLine } from '../../trace/index.ts';
+import { ms } from '../../faults/index.ts';
 import type { Line, Timeline } from './timeline.ts';
+import { groupBy } from './words.ts';
 
 /** Requests to several servers within this time were sent together. */
 const TOGETHER_US = 20_000;
@@ -9,25 +9,29 @@ const TOGETHER_US = 20_000;
 /** Where a long value is truncated depends on its numbers, so only its start is compared. */
 const COMPARED = 50;
 const LONGEST = 300;
+const NUMBERS = /[\da-f]{8}-[\da-f-]{27}|-?\b[a-z]*\d[\w.]*/gi;
 
-/**
- * Each line without its counters, ids and times. The iterations of a loop have the same pattern.
- */
-export function patternsOf(lines: readonly Line[]): Map<Line, string> {
-  // Finding lists is slow, and most lines are the same once their numbers are gone.
+/** For each line, all that are similar to it, in order: the rounds of its loop. */
+export type Loops = ReadonlyMap<Line, readonly Line[]>;
+
+/** `programs`: that of each node. Messages to the nodes of one program are similar. */
+export function loopsOf(lines: readonly Line[], programs: readonly string[]): Loops {
+  // Finding lists is slow, and most quotes are the same once their numbers are gone.
   const known = new Map<string, string>();
-  const patternOf = ({ nodes, tag = '', text, hasWritten = false }: Line) => {
-    const whole = text
-      .replace(/ \(sent at [^)]*\)$/, '')
-      .replaceAll(/[\da-f]{8}-[\da-f-]{27}|-?\b[a-z]*\d[\w.]*/gi, '#');
-    const general = whole.slice(0, LONGEST);
-    const pattern = known.get(general) ?? withoutLists(general);
-    known.set(general, pattern);
+  const patternOf = (quote: string): string => {
+    const general = quote.replaceAll(NUMBERS, '#').slice(0, LONGEST);
+    if (!known.has(general)) known.set(general, withoutLists(general));
     // The first byte of a binary message is usually its type.
-    const type = / bytes? <(\w\w)/.exec(text)?.[1] ?? '';
-    return `${nodes[0]} ${tag}${type} ${hasWritten} ${pattern}`;
+    return `${/ bytes? <(\w\w)/.exec(quote)?.[1]} ${known.get(general)}`;
   };
-  return new Map(lines.map((line) => [line, patternOf(line)]));
+  const loops = groupBy(lines, (line) => {
+    const { kind, nodes, quotes, tag = quotes.length === 0 ? line.text : '' } = line;
+    const fate = [line.hasWritten, line.isTrouble, line.isUnreceived, line.isStale].map(Boolean);
+    // Writes to one file are similar, whatever they write.
+    const patterns = (kind === 'disk' ? quotes.slice(0, 1) : quotes).map(patternOf);
+    return [[kind, nodes[0], programs[nodes[1] ?? -1], tag, fate, patterns].join()];
+  });
+  return new Map([...loops.values()].flatMap((loop) => loop.map((line) => [line, loop])));
 }
 
 /** `[#,#,#]` becomes `[#]`: a list that grows is still the same line. */
@@ -39,91 +43,68 @@ function withoutLists(text: string): string {
 
 /** `worker → redis-1 and redis-2 GET x: nil` for the same request with the same outcome. */
 export function joinBroadcasts(timeline: Timeline): Line[] {
-  const { names, changes } = timeline;
   // A message stays at the time of the change that it makes.
-  const isFixed = ({ transaction, isSingle, inputs: [arrival = -1] }: Line) =>
-    transaction !== undefined || isSingle === true || changes.has(arrival);
-  const head = ([from = 0, ...to]: readonly number[]) =>
-    `${names[from]} → ${list(to.map((node) => String(names[node])))} `;
-  const rest = ({ text, nodes }: Line) =>
-    text.startsWith(head(nodes)) ? text.slice(head(nodes).length) : null;
+  const mayJoin = ({ sender, transaction, isSingle, inputs: [arrival = -1] }: Line) =>
+    sender !== undefined && !transaction && !isSingle && !timeline.changes.has(arrival);
   const joined: Line[] = [];
   for (const line of timeline.sorted()) {
     const [from = 0, to = 0] = line.nodes;
-    const said = line.kind === 'message' && !isFixed(line) ? rest(line) : null;
-    const isTwin = (one: Line) => one.nodes[0] === from && rest(one) === said && !isFixed(one);
+    const isTwin = (one: Line) => one.nodes[0] === from && one.text === line.text && mayJoin(one);
     // Never move a line above another line about its receiver, which would misstate the order that
     // the receiver saw.
-    const place = joined.findLastIndex(
-      (one) =>
-        said === null || line.at - one.at > TOGETHER_US || one.nodes.includes(to) || isTwin(one),
-    );
+    const isBarrier = (one: Line) => line.at - one.at > TOGETHER_US || one.nodes.includes(to);
+    const place = mayJoin(line) ? joined.findLastIndex((one) => isBarrier(one) || isTwin(one)) : -1;
     const twin = joined[place];
     // A request that waited for the reply to another was not sent together with it.
-    const isNear =
-      twin !== undefined && line.at - twin.at <= TOGETHER_US && !twin.inputs.includes(line.event);
-    if (said !== null && isNear && !twin.nodes.includes(to) && isTwin(twin)) {
-      const nodes = [from, ...[...twin.nodes.slice(1), to].sort((a, b) => a - b)];
-      joined[place] = {
-        ...twin,
-        nodes,
-        inputs: [...twin.inputs, ...line.inputs],
-        text: `${head(nodes)}${said}`,
-      };
-    } else joined.push(line);
+    if (twin === undefined || isBarrier(twin) || twin.inputs.includes(line.event)) {
+      joined.push(line);
+      continue;
+    }
+    const nodes = [from, ...[...twin.nodes.slice(1), to].sort((a, b) => a - b)];
+    joined[place] = { ...twin, nodes, inputs: [...twin.inputs, ...line.inputs] };
   }
   return joined;
 }
 
-/**
- * Returns the kept lines, each with a count of the similar omitted lines that follow it. `omitted`
- * has the remaining omitted lines.
- */
-export function fold(
-  lines: readonly Line[],
-  kept: ReadonlySet<Line>,
-  shorten: (line: Line) => string,
-): { moments: StoryLine[]; omitted: Line[] } {
-  const groups: Line[][] = [];
-  const latest = new Map<string, Line[]>();
-  const patterns = patternsOf(lines);
-  const omitted: Line[] = [];
-  lines.forEach((line, i) => {
-    const pattern = patterns.get(line) ?? '';
-    const group = latest.get(pattern);
-    const isEcho = line.text === lines[i - 1]?.text && line.kind !== 'fault';
-    if (
-      kept.has(line) &&
-      !(
-        isEcho &&
-        line.isFollowed !== true &&
-        group?.[0]?.text === line.text &&
-        group === groups.at(-1)
-      )
-    ) {
-      groups.push([line]);
-      latest.set(pattern, groups.at(-1) as Line[]);
-    } else if (group === undefined || group[0]?.isFollowed === true) omitted.push(line);
-    else group.push(line);
-  });
-  return { moments: groups.map((group) => momentOf(group, shorten)), omitted };
+export const isSame = (a: Line, b: Line | undefined): boolean =>
+  a.text === b?.text && a.sender === b.sender && a.nodes.join() === b.nodes.join();
+
+/** Whether a line only says again what the line before it has said. */
+export const isEcho = (line: Line, before: Line | undefined): boolean =>
+  isSame(line, before) && line.kind !== 'fault' && !line.isFact && !line.isFollowed;
+
+export interface Selection {
+  /** The lines that get their own words. */
+  readonly kept: ReadonlySet<Line>;
+  /** Scores have chosen them. Otherwise each loop has a line among them. */
+  readonly isScored: boolean;
 }
 
-function momentOf(group: readonly Line[], shorten: (line: Line) => string): StoryLine {
-  const first = group[0] as Line;
-  const { at, place, statement } = first;
-  const text = shorten(first);
-  const mark = first.mark === undefined ? '' : `  ← ${first.mark}`;
-  const moment = {
-    at,
-    text: text + mark,
-    details: [],
-    ...(place && { place }),
-    ...(statement && { statement }),
-  };
-  if (group.length === 1) return moment;
-  const isSame = group.every((line) => line.text === first.text);
-  const times = isSame ? `${group.length} times` : `and ${group.length - 1} similar`;
-  const end = group.at(-1)?.at ?? at;
-  return { ...moment, text: `${text} (${times}${end === at ? '' : `, until ${ms(end)}`})${mark}` };
+/**
+ * Each kept line, followed by the later rounds of its loop that are not kept. `omitted` has the
+ * lines that no kept line stands for.
+ */
+export function fold(lines: readonly Line[], { kept, isScored }: Selection, loops: Loops) {
+  const groups: Line[][] = [];
+  const latest = new Map<readonly Line[] | undefined, Line[]>();
+  const omitted: Line[] = [];
+  lines.forEach((line, i) => {
+    const group = latest.get(loops.get(line));
+    const isRepeated = isEcho(line, lines[i - 1]) && isSame(line, group?.[0]);
+    if (kept.has(line) && !isRepeated) {
+      groups.push([line]);
+      if (isScored && line.isFollowed === true) latest.delete(loops.get(line));
+      else latest.set(loops.get(line), groups.at(-1) as Line[]);
+    } else (group ?? omitted).push(line);
+  });
+  return { groups, omitted };
+}
+
+/** ` (3 times, until 80 ms)`; '' for a single line. */
+export function repeatsText([first, ...others]: readonly Line[]): string {
+  const last = others.at(-1);
+  if (last === undefined) return '';
+  const areSame = others.every((line) => isSame(line, first));
+  const times = areSame ? `${others.length + 1} times` : `and ${others.length} similar`;
+  return ` (${times}${last.at === first?.at ? '' : `, until ${ms(last.at)}`})`;
 }

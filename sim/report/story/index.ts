@@ -1,6 +1,7 @@
 /** Summarizes a run as a timeline of leaders, faults and messages. */
 export { ProgramStory } from './program-story.ts';
 export { says, withRemark } from './marked.ts';
+export type { Harm } from './moments.ts';
 export { Story } from './story.ts';
 export type { StoryLine, StoryData } from '../../trace/index.ts';
 export { capital, count, some, withoutColours } from './format.ts';

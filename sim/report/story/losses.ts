@@ -38,7 +38,7 @@ export class Losses {
     this.lines.forEach((line, i) => {
       const text = texts[i];
       line.text = text === undefined ? '' : `${this.name} ${text}`;
-      line.isNeededLoss = i < causes.size;
+      line.isMishap = i < causes.size;
     });
   }
 

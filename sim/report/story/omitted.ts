@@ -1,6 +1,6 @@
 /** Says what a story leaves out, so that a reader can tell that from what did not happen. */
-import { list, ms } from '../../faults/index.ts';
-import { count, some } from './format.ts';
+import { list } from '../../faults/index.ts';
+import { count } from './format.ts';
 import type { Line } from './timeline.ts';
 import { isUndecoded } from './undecoded.ts';
 import { groupBy } from './words.ts';
@@ -16,6 +16,7 @@ const NAMES = {
   unreceived: ['message that never arrived', 'messages that never arrived'],
   undecoded: ['binary message', 'binary messages'],
   connection: ['change of a connection', 'changes of connections'],
+  timer: ['late timer', 'late timers'],
   disk: ['file write', 'file writes'],
   log: ['log line', 'log lines'],
 } as const;
@@ -27,32 +28,19 @@ function kindOf(line: Line): keyof typeof NAMES {
 }
 
 /**
- * `… 21 other lines omitted: 12 messages and 9 file writes`. `lines`: all of the run, except the
- * `flooded` lines from the middle of very long logs.
+ * `… 21 other lines omitted: 12 messages and 9 file writes`. `flooded`: the number of lines from
+ * the middle of very long logs. `isScored`: scores have chosen the lines that are shown.
  */
-export function omittedText(
-  omitted: readonly Line[],
-  lines: readonly Line[],
-  kept: ReadonlySet<Line>,
-  flooded: number,
-): string {
+export function omittedTexts(omitted: readonly Line[], flooded = 0, isScored = false): string[] {
   const groups: ReadonlyMap<string, Line[]> = groupBy(omitted, (line) => [kindOf(line)]);
   const parts = Object.entries(NAMES).flatMap(([kind, [one, many]]) => {
     const length = (groups.get(kind)?.length ?? 0) + (kind === 'log' ? flooded : 0);
     return length === 0 ? [] : [count(length, one, many)];
   });
   const all = count(omitted.length + flooded, 'other line');
-  return `… ${all} omitted: ${list(parts)}${wholeText(lines, kept)}`;
-}
-
-/** In a request that is shown whole, a missing lock or ROLLBACK was never sent. */
-function wholeText(lines: readonly Line[], kept: ReadonlySet<Line>): string {
-  const calls = lines.filter(
-    ({ request, touch, transaction }) => request && kept.has(request) && (touch ?? transaction),
-  );
-  if (calls.length === 0) return '';
-  const cut = new Set(calls.filter((call) => !kept.has(call)).map(({ request }) => request));
-  const times = [...cut].map((request) => ms(request?.at ?? 0));
-  const except = cut.size === 0 ? '' : `, except at ${some(times)}`;
-  return `; each request above has all its calls${except}`;
+  const texts = [
+    ...(isScored ? ['the run is long, so scores chose these lines'] : []),
+    ...(parts.length > 0 ? [`${all} omitted: ${list(parts)}`] : []),
+  ];
+  return texts.length === 0 ? [] : [`… ${texts.join('; ')}`];
 }

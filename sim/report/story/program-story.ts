@@ -1,50 +1,49 @@
 /**
  * The story of a run of ordinary programs. It records a line for every message, log line, change
- * of state, file write, fault and exit; `select.ts` chooses those that explain a violation.
+ * of state, file write, fault and exit; `moments.ts` makes a story of them.
  */
 import type { AnyMessage, EventRecord, FaultAction, LogEvent } from '../../engine/index.ts';
-import { EventKind, type SendRecord, type Violation, type World } from '../../engine/index.ts';
+import { EventKind, FINAL_CHECK, type SendRecord, type World } from '../../engine/index.ts';
 import { faultText, list, ms, verb } from '../../faults/index.ts';
 import { describeOf, launchesOf, programOn, programStates } from '../../programs/cluster/index.ts';
-import type { HostLaunch, ProgramState } from '../../programs/cluster/index.ts';
+import {
+  waitForRecovery,
+  type HostLaunch,
+  type ProgramState,
+} from '../../programs/cluster/index.ts';
+import { replicasDriverOf } from '../../programs/replicas/index.ts';
 import { maelstromServices, type Scenario } from '../../scenario/index.ts';
-import { briefLog, type RunObserver } from '../../trace/index.ts';
+import { briefLog, type RunObserver, type StoryLine } from '../../trace/index.ts';
 import { transcriptOf, type Appendix, type FullStory } from './appendix.ts';
 import { Describer, Descriptions } from './describer.ts';
 import type { Connection } from './connection.ts';
+import { addEditLines } from './edits.ts';
 import { Files } from './files.ts';
 import { settingsTexts } from './settings.ts';
 import { finalState, isHang, isRoutineEnd, stalls, startsAtOnce } from './final-state.ts';
-import { fold, joinBroadcasts } from './fold.ts';
+import { joinBroadcasts } from './fold.ts';
 import { Held } from './held/index.ts';
 import { conflictOf } from './history.ts';
 import { NodeLog } from './logs.ts';
 import { Losses } from './losses.ts';
 import { JsonMessages } from './messages.ts';
-import { omittedText } from './omitted.ts';
+import { momentsOfFailure, momentsOfPass, PAGE, type Harm, type Run } from './moments.ts';
 import { addOperationLines } from './operation-lines.ts';
 import { endText, waitTexts } from './places.ts';
 import { RAFT_FIELDS, RaftLines } from './raft-lines.ts';
 import { linkRequests } from './requests.ts';
-import { overview, selectLines } from './select.ts';
-import { shortener } from './shorten.ts';
 import { isPartitionChange, overlapText, withoutClientBridge } from './sides.ts';
 import { Sources } from './sources.ts';
 import { shownText, unchangedText, type View } from './state-changes.ts';
 import { Issuers } from './sql/issuers.ts';
 import { SqlLines } from './sql/lines.ts';
 import { tallyLines, type Tally } from './tally.ts';
-import { Timeline, type Line } from './timeline.ts';
+import { LATE_US, Timeline, type Line } from './timeline.ts';
 import { Traffic } from './traffic.ts';
-import { hidesBytes, withoutBytes } from './undecoded.ts';
-import { namedBy } from './words.ts';
 import { markWrites } from './writes.ts';
 import { Teller } from './teller.ts';
 
 type Connections = ReadonlyMap<string, Connection>;
-
-/** The lines of a story. A passing run with more shows only faults and exits. */
-const PAGE = 40;
 
 interface Seen {
   /** Identifies the node's process; null: the node is down. */
@@ -56,6 +55,7 @@ interface Seen {
 const DOWN: Seen = { process: null, shown: {}, ended: null };
 
 export class ProgramStory extends Teller implements RunObserver {
+  private harm: Harm | null = null;
   private world!: World;
   private timeline!: Timeline;
   private traffic!: Traffic;
@@ -88,6 +88,8 @@ export class ProgramStory extends Teller implements RunObserver {
   private statements: { node: number; log: LogEvent }[] = [];
   private sends: SendRecord[] = [];
   private isStarting = false;
+  /** The end of the start-up. */
+  private readyOrder = 0;
 
   private readonly hasSlowNodes: boolean;
   private readonly scenario: Partial<Scenario>;
@@ -110,7 +112,7 @@ export class ProgramStory extends Teller implements RunObserver {
     this.traffic = new Traffic(this.timeline, this.describer, world);
     this.raft = new RaftLines(this.timeline);
     this.sql = new SqlLines(this.timeline);
-    this.sources = new Sources(this.timeline, this.raft, this.messages);
+    this.sources = new Sources(this.timeline, this.raft);
     this.programs = programStates({ nodes }).map(({ program }) => program);
     this.settings = settingsTexts(world);
     this.seen = nodes.map(() => DOWN);
@@ -150,8 +152,7 @@ export class ProgramStory extends Teller implements RunObserver {
 
   afterEvent(_world: unknown, record: EventRecord): void {
     const { kind, actor, name, payload } = record.event;
-    this.timeline.beginEvent(record.index, this.world.now);
-    this.sources.seeEvent(record);
+    this.timeline.beginEvent(record);
     this.messages.arrive(payload, actor);
     if (kind === EventKind.message) {
       this.traffic.arrive(payload as AnyMessage, isRunning(this.seen[actor]), this.sends);
@@ -164,55 +165,83 @@ export class ProgramStory extends Teller implements RunObserver {
     if (kind === EventKind.timer && name === 'begin' && this.isStarting) {
       this.timeline.add('process', [actor], `${this.timeline.name(actor)} starts`);
     }
+    const timer = this.lateTimerIn(record);
     this.record(actor);
+    // A timer that does nothing visible is not worth a line, however late it is.
+    if (timer !== null && timer === this.timeline.lines.at(-1)) timer.text = '';
     if (this.isStarting && !this.world.isStarting && this.world.now > 0) {
-      this.sources.readyLine = this.timeline.add('process', [], 'all programs are ready');
+      this.readyOrder = this.timeline.add('process', [], 'all programs are ready').order;
     }
     this.isStarting = this.world.isStarting;
     this.fault = null;
   }
 
+  /** After a run that `finally` has failed. It plays the wait, unless the story ends before it. */
+  seeFinally(harm: Harm | null): void {
+    const { world } = this;
+    const { violation } = world;
+    if (violation?.invariant !== FINAL_CHECK) return;
+    this.harm = harm;
+    if (harm?.isLasting !== true || harm.last > violation.event) waitForRecovery(world);
+    world.violation = violation;
+  }
+
+  private lateTimerIn({ at, event }: EventRecord): Line | null {
+    const { kind, actor, name } = event;
+    if (kind !== EventKind.timer || name !== 'wake' || at - event.at < LATE_US) return null;
+    if (programOn(this.world.nodes[actor])?.life.isUserCode !== true) return null;
+    const text = `${this.timeline.name(actor)} runs a timer that was due at ${ms(event.at)}`;
+    return this.timeline.add('timer', [actor], text, { tag: '', isStale: true, isTrouble: true });
+  }
+
   protected tell(): FullStory {
-    const { world, timeline } = this;
+    const { world, timeline, programs, sources, harm } = this;
     const { violation, nodeIds, now } = world;
+    const isFinal = violation?.invariant === FINAL_CHECK;
+    const waits = isFinal ? harm?.isLasting !== true : violation !== null && isHang(violation);
     timeline.now = now;
-    const connections = this.traffic.write(violation !== null && isHang(violation));
+    const connections = this.traffic.write(waits);
     this.sql.write(connections.values());
     if (violation?.invariant.startsWith('always/') === true) this.completeStates();
     if (violation !== null) {
       this.linkRequests(connections);
-      markWrites(connections.values(), this.programs);
+      markWrites(connections.values(), programs);
     }
     for (const losses of this.losses.flat()) losses.write();
     addOperationLines(world, timeline, conflictOf(world));
-    this.sources.edits.write(world, timeline);
+    addEditLines(world, timeline);
     const flooded = this.logs.reduce((sum, log) => sum + log.finish(), 0);
-    // A history is checked later than the reply that violates it.
-    const lines = joinBroadcasts(timeline).filter(({ at }) => at <= (violation?.at ?? now));
+    const place = (lines: Iterable<Line>) => this.issuers.write(connections, new Set(lines));
+    const run: Run = { world, timeline, programs, place, lines: joinBroadcasts(timeline) };
     const details = [...this.describer.problems, ...this.engines.values(), ...this.settings];
     if (!this.hasSlowNodes) details.push(...stalls(world));
-    const { kept, ending } =
-      violation === null
-        ? { kept: overview(lines, PAGE), ending: [] }
-        : this.explain(lines, violation, connections, details.length);
-    if (violation === null) this.issuers.write(connections, kept);
-    const shorten = shortener(lines, violation === null ? new Set() : namedBy(violation));
-    const textOf = hidesBytes(world) ? (line: Line) => withoutBytes(shorten(line)) : shorten;
-    const { moments, omitted } = fold(violation === null ? [...kept] : lines, kept, textOf);
+    const story = (moments: StoryLine[], ...more: string[]): FullStory => {
+      const ending = { at: now, text: finalState(world), details: [...details, ...more] };
+      return { moments, ending, nodeIds, appendix: this.appendix() };
+    };
     if (violation === null) {
+      const { moments, notes } = momentsOfPass(run, flooded);
       const exchanges = [...connections.values()].flatMap((connection) => connection.exchanges);
       // The tally counts connections, which Maelstrom's nodes do not have.
-      const programs = world.clients.length > 0 ? [] : this.programs;
-      details.push(...tallyLines(programs, exchanges, this.tally));
-    } else {
-      const text = `violation of ${violation.invariant}: ${violation.message}`;
-      moments.push({ at: violation.at, text, details: [] });
-      details.push(...ending);
+      const tally = tallyLines(world.clients.length > 0 ? [] : programs, exchanges, this.tally);
+      return story(moments, ...tally, ...notes);
     }
-    const left = violation === null ? lines.filter((line) => !kept.has(line)) : omitted;
-    if (left.length + flooded > 0) details.push(omittedText(left, lines, kept, flooded));
-    const story = { moments, ending: { at: now, text: finalState(world), details }, nodeIds };
-    return { ...story, appendix: this.appendix() };
+    const held = this.held.find(world, connections, this.sql, waits);
+    place(held.lines);
+    details.push(...waitTexts(world, connections, waits), ...held.texts());
+    const { moments, notes } = momentsOfFailure(run, {
+      violation,
+      sources,
+      harm,
+      waits,
+      flooded,
+      held: held.lines,
+      // The first edit of replicas only tests their adapter.
+      firstOrder: replicasDriverOf(world) === null ? 0 : this.readyOrder,
+      // The final state and the note on omitted lines have one line each.
+      room: PAGE - 2 - details.length,
+    });
+    return story(moments, ...notes);
   }
 
   private appendix(): Appendix {
@@ -221,32 +250,17 @@ export class ProgramStory extends Teller implements RunObserver {
       ...timeline.sorted().filter(({ kind }) => kind !== 'log'),
       ...this.logs.flatMap((log) => log.printed()),
     ];
-    return { launches, transcript: transcriptOf(lines, timeline.names, this.programs) };
+    return { launches, transcript: transcriptOf(lines, timeline, this.programs) };
   }
 
   /** A rule compares fields, so each node's last state line also gets those that did not change. */
   private completeStates(): void {
     for (const { line, before, now } of this.lastStates.values()) {
-      line.text += unchangedText(before, now);
+      const unchanged = unchangedText(before, now);
+      line.text += unchanged;
+      if (unchanged !== '') line.quotes = [...line.quotes, unchanged];
     }
     this.lastStates.clear();
-  }
-
-  /** The lines of a failure, and what waits or is held. `notes`: other lines of its final state. */
-  private explain(lines: Line[], violation: Violation, all: Connections, notes: number) {
-    const [{ world }, hangs] = [this, isHang(violation)];
-    const question = this.sources.question(world, violation, lines, hangs);
-    const held = this.held.find(world, all, this.sql, hangs);
-    const select = (page?: number) => {
-      const kept = new Set([...selectLines(lines, question, page), ...held.lines]);
-      this.issuers.write(all, kept);
-      return kept;
-    };
-    const first = select();
-    const ending = [...waitTexts(world, all, hangs), ...held.texts()];
-    // The violation, the final state and the count of omitted lines have one line each.
-    const room = PAGE - 3 - notes - ending.length;
-    return { kept: first.size > room ? select(room - held.lines.length) : first, ending };
   }
 
   private linkRequests(connections: Connections): void {
@@ -277,7 +291,10 @@ export class ProgramStory extends Teller implements RunObserver {
     for (const node of nodes) this.recordChanges(node, before[node] ?? DOWN);
     for (const { node, path } of this.soughtFiles.splice(0)) this.losses[node]?.at(-1)?.seek(path);
     for (const { node, text } of this.slowCalls.splice(0)) {
-      this.timeline.add('disk', [node], `${this.timeline.name(node)} waits: ${text}`);
+      this.timeline.add('disk', [node], `${this.timeline.name(node)} waits: ${text}`, {
+        quotes: [text],
+        isMishap: true,
+      });
     }
     for (const send of this.sends.splice(0)) {
       if (this.messages.send(send)) continue;
@@ -296,7 +313,7 @@ export class ProgramStory extends Teller implements RunObserver {
       this.losses[node]?.push(new Losses(timeline, node, state.losses));
     }
     for (const change of state === null ? [] : (this.files[node]?.changes(state, isStart) ?? [])) {
-      timeline.add('disk', [node], `${name} ${change}`);
+      timeline.add('disk', [node], '', { ...change, text: `${name} ${change.text}` });
     }
     this.recordPrints(node, state?.ended ?? null);
     if (state === null) return;
@@ -312,7 +329,7 @@ export class ProgramStory extends Teller implements RunObserver {
     const omitted = seen.log !== null ? RAFT_FIELDS : engine === undefined ? [] : ['engine'];
     const news = shownText(isStart ? {} : before.shown, state.shown, omitted);
     if (news === '') return;
-    const line = timeline.add('state', [node], `${name} state: ${news}`);
+    const line = timeline.add('state', [node], `${name} state: ${news}`, { quotes: [news] });
     // State that a process recovers at startup must not be folded into a loop.
     if (isStart) line.tag = 'start';
     this.lastStates.set(node, { line, before: isStart ? {} : before.shown, now: state.shown });
@@ -340,7 +357,8 @@ export class ProgramStory extends Teller implements RunObserver {
       if (hasExited && isRunning(before)) this.timeline.add('process', [node], `${name} exits`);
     } else if (ended !== null && (before.ended === null || process !== before.process)) {
       if (ended.code !== 0) this.tally.errorExits.push(node);
-      this.timeline.add('process', [node], `${name} ${endText(ended)}`);
+      const how = endText(ended);
+      this.timeline.add('process', [node], `${name} ${how}`, { quotes: [how] });
     }
   }
 

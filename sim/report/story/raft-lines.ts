@@ -22,18 +22,8 @@ interface Change {
 }
 
 /** How much a change, and the input behind it, helps to explain a violation. */
-const SCORE = {
-  ofTheEntry: 175,
-  leads: 150,
-  drops: 140,
-  starts: 140,
-  last: 135,
-  follows: 80,
-  stands: 70,
-  appends: 90,
-  commits: 75,
-  compacts: 90,
-} as const;
+const SCORE = { ofTheEntry: 175, turn: 145, other: 80 } as const;
+const TURNS: readonly Change['verb'][] = ['leads', 'drops', 'starts'];
 
 export class RaftLines {
   private readonly timeline: Timeline;
@@ -41,7 +31,7 @@ export class RaftLines {
   private readonly seen: (Observation | undefined)[] = [];
   /** Nodes whose new process has observed nothing yet. */
   private readonly starting = new Set<number>();
-  private readonly changes: (Change & { readonly node: number; readonly event: number })[] = [];
+  private readonly changes: (Change & { readonly event: number })[] = [];
 
   constructor(timeline: Timeline) {
     this.timeline = timeline;
@@ -64,24 +54,17 @@ export class RaftLines {
       ? [{ verb: 'starts', text: `${begins} in term ${epoch} with ${logText(log)}` }]
       : [...roleChange(before, now, log), ...logChanges(before.log, log), ...commit(before, now)];
     if (changes.length === 0) return;
-    timeline.add(
-      'state',
-      [node],
-      `${timeline.name(node)} ${list(changes.map(({ text }) => text))}`,
-    );
-    this.changes.push(...changes.map((change) => ({ ...change, node, event: timeline.event })));
+    const sentence = `${timeline.name(node)} ${list(changes.map(({ text }) => text))}`;
+    timeline.add('state', [node], sentence, { tag: changes.map(({ verb }) => verb).join() });
+    this.changes.push(...changes.map((change) => ({ ...change, event: timeline.event })));
   }
 
   /** The events that changed a server, each with a score for this violation. */
   roots({ facts }: Violation): [event: number, score: number][] {
     const index = Number(facts.find((fact) => 'index' in fact)?.index);
-    const named = new Set(facts.map(({ node }) => node));
-    const last = new Map(this.changes.map((one) => [`${one.node} ${one.verb}`, one]));
-    return this.changes.map((change) => {
-      const { node, event, verb, entries: [from, to] = [0, -1] } = change;
+    return this.changes.map(({ event, verb, entries: [from, to] = [0, -1] }) => {
       if (from <= index && index <= to) return [event, SCORE.ofTheEntry];
-      const isLast = last.get(`${node} ${verb}`) === change && named.has(this.timeline.name(node));
-      return [event, Math.max(SCORE[verb], isLast && to >= 0 ? SCORE.last : 0)];
+      return [event, TURNS.includes(verb) ? SCORE.turn : SCORE.other];
     });
   }
 }

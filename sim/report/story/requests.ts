@@ -1,6 +1,8 @@
 /** Finds the request behind each statement, command or call that a service sends. */
+import { ms } from '../../faults/index.ts';
 import type { Connection } from './connection.ts';
 import type { Exchange } from './exchange.ts';
+import type { Line } from './timeline.ts';
 import { groupBy } from './words.ts';
 
 interface Services {
@@ -19,12 +21,12 @@ export function linkRequests(connections: Iterable<Connection>, services: Servic
   const isServed = ({ to, decoded }: Exchange) => isUserCode(to) && decoded.isRoutine !== true;
   const served = groupBy(asked.filter(isServed), ({ to }) => [to]);
   const calls = asked.filter(({ from }) => served.has(from));
-  // Peers that only call each other, as the servers of a Raft do, are no service.
-  if (calls.every(({ to }) => isUserCode(to))) return;
   for (const { to, line, decoded } of asked) {
     const access = isUserCode(to) || decoded.isRoutine === true ? undefined : decoded.access?.();
     if (access !== undefined && access.places.length > 0) line.touch = access;
   }
+  // Peers that only call each other, as the servers of a Raft do, are no service.
+  if (calls.every(({ to }) => isUserCode(to))) return;
   const arrivals = groupBy([...served.values()].flat(), ({ events }) => events.arrived);
   const answers = groupBy(calls, ({ events }) => [events.answered]);
   const owners = new Map<Exchange, Exchange>();
@@ -54,9 +56,10 @@ export function linkRequests(connections: Iterable<Connection>, services: Servic
     owners.get(call) as Exchange,
   ])) {
     const [from, to] = [own[0]?.events.sent ?? 0, own.at(-1)?.events.sent ?? 0];
+    remarkBesideTransactions(own.map(({ line }) => line));
     const { replied = Infinity } = owner.events;
     const late = own.find(({ events, line }) => events.sent >= replied && line.touch?.isWrite);
-    if (late !== undefined) late.line.mark = 'its request is already answered';
+    if (late !== undefined) late.line.remark = 'its request is already answered';
     const others =
       served.get(owner.to)?.filter((one) => one !== owner && isOpenIn(one, from, to)) ?? [];
     if (others.length === 0 && isOpenIn(owner, to, to)) continue;
@@ -68,6 +71,21 @@ export function linkRequests(connections: Iterable<Connection>, services: Servic
       if (line.text !== '') line.text += ` (for ${name(owner.from)}${which})`;
   }
 }
+
+/** Statements that a request sends on another connection while its transaction is open. */
+function remarkBesideTransactions(calls: readonly Line[]): void {
+  for (const { transaction = [], order, at, nodes } of calls.filter(beginsTransaction)) {
+    const end = transaction.at(-1)?.order ?? 0;
+    for (const line of calls) {
+      const isDuring = line.order > order && line.order < end;
+      const isOther = line.transaction !== transaction && line.nodes[1] === nodes[1];
+      if (isDuring && isOther && line.touch !== undefined)
+        line.remark ??= `outside the transaction begun at ${ms(at)}`;
+    }
+  }
+}
+
+const beginsTransaction = ({ quotes: [sql = ''] }: Line) => /^(?:begin|start)\b/i.test(sql);
 
 /** Whether it had arrived and had no reply yet, in some event of this range. */
 const isOpenIn = (

@@ -3,7 +3,7 @@
  * what differs, what the violation names, the fields of a message and a WHERE clause.
  */
 import type { Line } from './timeline.ts';
-import { groupBy, wordsIn } from './words.ts';
+import { groupBy, typeOf, wordsIn } from './words.ts';
 
 /** A longer line loses columns and items that are alike. */
 const WIDTH = 160;
@@ -15,7 +15,7 @@ const WIDEST = 280;
 /**
  * The characters at the start, the pieces at the end, and the first differences that always stay.
  */
-const [KEPT_START, KEPT_LAST, KEPT_DIFFERENCES] = [48, 2, 6];
+const [KEPT_START, KEPT_LAST, KEPT_DIFFERENCES] = [32, 2, 6];
 const MOST_COMPARED = 50;
 
 /** The order in which pieces are removed. */
@@ -30,18 +30,12 @@ const piecesOf = (text: string): string[] => text.match(/[^\s,]+[\s,]*|[\s,]+/g)
 const bare = (piece: string) => piece.replace(/[\s,:\]})]+$/, '');
 /** Longer than a UUID or a SHA-256 digest. */
 const LONG_WORD = /[\w+/%.-]{65,}/g;
-/** From WHERE to the parameters or the result. */
-const CONDITION = /\bwhere\b.*?(?= \[|: |$)/gi;
-const COLUMNS = /(?<=\b(?:select|returning) \S+ ).*?(?= from\b| \[|: |$)/gi;
+/** From WHERE to the parameters. */
+const CONDITION = /\bwhere\b.*?(?= \[|$)/gi;
+const COLUMNS = /(?<=\b(?:select|returning) \S+ ).*?(?= from\b| \[|$)/gi;
 
-/** Lines of one kind begin with the same words, apart from the names of their nodes. */
-const kindOf = ({ kind, text }: Line) =>
-  `${kind} ${text
-    .slice(0, 200)
-    .replace(/^\S+ → \S+ |^\S+ /, '')
-    .replaceAll(/\d+/g, '')
-    .split(' ', kind === 'message' ? 1 : 2)
-    .join(' ')}`;
+/** The quotes of lines of one kind begin with the same word. */
+const kindOf = ({ kind, quotes: [first = ''] }: Line) => `${kind} ${typeOf(first)}`;
 
 /** Returns the text of a line as it is shown. `lines`: all lines of the run. */
 export function shortener(
@@ -50,18 +44,22 @@ export function shortener(
 ): (line: Line) => string {
   let kinds: Map<string, Line[]> | undefined;
   let longWords: string[] | undefined;
-  return (line) => {
-    // A program's text must not steer the terminal.
-    const text = line.text.replaceAll(/[\p{Cc}\p{Cs}\p{Bidi_Control}\p{Zl}\p{Zp}]/gu, ' ');
+  const shorten = (text: string, quote: string, line: Line): string => {
     if (text.length <= WIDTH) return text;
     kinds ??= groupBy(lines, (one) => [kindOf(one)]);
-    longWords ??= [...new Set(lines.flatMap((one) => one.text.match(LONG_WORD) ?? []))];
+    longWords ??= [...new Set(lines.flatMap((one) => one.quotes.join().match(LONG_WORD) ?? []))];
     const others = (kinds.get(kindOf(line)) ?? []).filter((one) => one !== line);
-    const pieces = ranked(text, others.slice(-MOST_COMPARED), named, longWords);
-    for (const rank of [COLUMN, NESTED]) remove(pieces, rank, WIDTH);
-    for (const rank of [PROSE, DIFFERENT]) remove(pieces, rank, WIDEST);
-    return pieces.map((piece) => piece.text).join('');
+    const pieces = ranked(quote, others.slice(-MOST_COMPARED), named, longWords);
+    const rest = Math.min(text.length - quote.length, WIDTH / 2);
+    for (const rank of [COLUMN, NESTED]) remove(pieces, rank, WIDTH - rest);
+    for (const rank of [PROSE, DIFFERENT]) remove(pieces, rank, WIDEST - rest);
+    return text.replace(quote, () => pieces.map((piece) => piece.text).join(''));
   };
+  return (line) =>
+    (line.quotes.length === 0 ? [line.text] : line.quotes)
+      .reduce((text, quote) => shorten(text, quote, line), line.text)
+      // A program's text must not steer the terminal.
+      .replaceAll(/[\p{Cc}\p{Cs}\p{Bidi_Control}\p{Zl}\p{Zp}]/gu, ' ');
 }
 
 function ranked(
@@ -70,9 +68,9 @@ function ranked(
   named: ReadonlySet<string>,
   longWords: readonly string[],
 ): Piece[] {
-  const theirs = others.map((one) => new Set(piecesOf(one.text).map(bare)));
+  const theirs = others.map((one) => new Set(one.quotes.flatMap(piecesOf).map(bare)));
   const spans = (pattern: RegExp) => {
-    const all = / → /.test(text) ? [...text.matchAll(pattern)] : [];
+    const all = [...text.matchAll(pattern)];
     return (at: number) =>
       all.some(({ index, 0: { length } }) => at >= index && at < index + length);
   };

@@ -1,8 +1,9 @@
 /** All candidate lines for the story of a run of programs, in time order. */
-import { ms } from '../../faults/index.ts';
+import type { EventRecord } from '../../engine/index.ts';
+import { list, ms } from '../../faults/index.ts';
 import type { Access } from '../../programs/wire/index.ts';
 
-/** A message or reply that takes this long is reported as late. */
+/** A message, reply or timer that takes this long is reported as late. */
 export const LATE_US = 100_000;
 
 export interface Line {
@@ -14,21 +15,28 @@ export interface Line {
   readonly event: number;
   /** The events in which its message, and then the reply, arrived. */
   readonly inputs: number[];
+  /** The event in which its reply was sent. */
+  repliedIn?: number | undefined;
   readonly kind:
     | 'fault'
     | 'process'
     | 'message'
     | 'connection'
+    | 'timer'
     | 'log'
     | 'state'
     | 'disk'
     | 'operation';
   /** The nodes that it is about, the acting one first. */
   readonly nodes: readonly number[];
+  /** If it is set, `text` follows an arrow from this name to the other nodes. */
+  sender?: string | undefined;
   /** An empty line is not shown. */
   text: string;
-  /** For a message: its content, and that of its reply on a second line. */
-  said?: string;
+  /** The parts of `text` that come from the programs: a message and its reply, a value, a print. */
+  quotes: readonly string[];
+  /** Lines with the same tag are similar if their quotes differ only in numbers. */
+  tag?: string;
   /** The request that its sender was serving. */
   request?: Line;
   /** Others refer to it, so it is never joined with an equal message to another node. */
@@ -37,13 +45,13 @@ export interface Line {
   touch?: Access;
   /** Its request has changed data, and was not rolled back. */
   hasWritten?: boolean;
-  /** A crash has damaged or removed a file that the node looks for afterwards. */
-  isNeededLoss?: boolean;
-  /** Distinguishes lines that differ only in a significant number, such as an HTTP status. */
-  tag?: string;
+  /** Storage is slow, or a crash has damaged a file that the node looks for afterwards. */
+  isMishap?: boolean;
   /** Something failed, was lost or came late. */
   isTrouble?: boolean;
-  /** Its request got an error, or no reply. */
+  /** A message or timer that is late, outdated or a duplicate. */
+  isStale?: boolean;
+  /** Its request got an error, or no reply. A refusal with a status of 4xx is no failure. */
   hasFailed?: boolean;
   /** It is shown as part of one request, and does not stand for similar lines of others. */
   isFollowed?: boolean;
@@ -51,15 +59,22 @@ export interface Line {
   isUnfinished?: boolean;
   /** A message that expects no reply, and was lost or is still in flight. */
   isUnreceived?: boolean;
-  /** Why it stands out. It is shown after an arrow. */
-  mark?: string;
+  /** It tells a fact in conflict. */
+  isFact?: boolean;
+  /** Why it stands out. It is shown after an arrow, states a fact, and blames nothing. */
+  remark?: string;
   /** For an SQL statement: all lines of its transaction, including this one. */
   transaction?: readonly Line[];
   /** See `StoryLine`. */
   place?: string;
   statement?: string;
-  /** Its transaction ran at the same time as another one, and may have raced with it. */
-  isRace?: boolean;
+}
+
+export interface Step extends EventRecord {
+  /** The last order before it. */
+  readonly order: number;
+  /** The previous event of the same node, or -1. */
+  readonly previous: number;
 }
 
 export class Timeline {
@@ -70,11 +85,11 @@ export class Timeline {
   event = -1;
   /** In the order in which they were added, including those without text. */
   readonly lines: Line[] = [];
+  readonly steps: Step[] = [];
   /** The events that changed the observed state of a node. */
   readonly changes = new Set<number>();
   private orders = 0;
-  /** For each event: its time, and the last order before it. */
-  private readonly starts: { readonly at: number; readonly order: number }[] = [];
+  private readonly lastEvents = new Map<number, number>();
   /** For each node, the order of the latest line about something that it did or received. */
   private readonly latest: number[] = [];
   /** For each node, the last event that changed its observed state. */
@@ -85,15 +100,17 @@ export class Timeline {
     this.names = names;
   }
 
-  beginEvent(event: number, at: number): void {
+  beginEvent({ index, at, event }: EventRecord): void {
+    const previous = this.lastEvents.get(event.actor) ?? -1;
     this.now = at;
-    this.event = event;
-    this.starts[event] = { at, order: this.orders };
+    this.event = index;
+    this.steps[index] = { index, at, event, order: this.orders, previous };
+    this.lastEvents.set(event.actor, index);
   }
 
   /** Adds a line to a past event: after the message that it received, and before what it did. */
   addOperation(event: number, node: number, text: string): Line {
-    const { at = 0, order = 1 } = this.starts[event] ?? {};
+    const { at = 0, order = 1 } = this.steps[event] ?? {};
     const input = this.lines.findLast(({ inputs }) => inputs.at(-1) === event);
     const between = Math.max(order, input?.order ?? 0) + 0.5;
     const line = { ...this.draft('operation', [node], text), at, event, order: between };
@@ -105,14 +122,21 @@ export class Timeline {
     return this.names[node] ?? `node ${node}`;
   }
 
-  /** A line that has its place in the order, but is not among `lines`. */
-  draft(kind: Line['kind'], nodes: readonly number[], text: string): Line {
-    return { at: this.now, order: ++this.orders, event: this.event, inputs: [], kind, nodes, text };
+  /** The whole sentence of a line, or the same with another text. */
+  sentence({ sender, nodes, text: own }: Line, text = own): string {
+    if (sender === undefined) return text;
+    return `${sender} → ${list(nodes.slice(1).map((node) => this.name(node)))} ${text}`;
   }
 
-  add(kind: Line['kind'], nodes: readonly number[], text: string): Line {
+  /** A line that has its place in the order, but is not among `lines`. */
+  draft(kind: Line['kind'], nodes: readonly number[], text: string): Line {
+    const { now: at, event } = this;
+    return { at, order: ++this.orders, event, inputs: [], kind, nodes, text, quotes: [] };
+  }
+
+  add(kind: Line['kind'], nodes: readonly number[], text: string, more?: Partial<Line>): Line {
     const { event } = this;
-    const line = this.draft(kind, nodes, text);
+    const line = Object.assign(this.draft(kind, nodes, text), more);
     this.lines.push(line);
     if (nodes[0] !== undefined) this.latest[nodes[0]] = line.order;
     if (kind === 'state' && nodes[0] !== undefined) {
@@ -133,18 +157,22 @@ export class Timeline {
    */
   deliver(line: Line, sentAt: number): string {
     const took = this.now - sentAt;
-    const isOld = took >= LATE_US || (took >= 1000 && this.isOutdated(line));
+    line.isStale = took >= LATE_US || (took >= 1000 && this.isOutdated(line));
     this.move(line);
     this.receive(line, line.nodes[1] ?? -1);
     line.inputs.push(this.event);
-    return isOld ? ` (sent at ${ms(sentAt)})` : '';
+    return line.isStale ? ` (sent at ${ms(sentAt)})` : '';
   }
 
   /** A copy of a message that has arrived before arrives now. */
   repeat({ nodes, event }: Line, said: string): void {
-    const [from, to] = nodes.map((node) => this.name(node));
-    const line = this.add('message', nodes, `${from} → ${to} ${said} (a duplicate)`);
-    Object.assign(line, { event, said, inputs: [this.event], isTrouble: true });
+    const sender = this.name(nodes[0] ?? -1);
+    const copy = { event, sender, quotes: [said], inputs: [this.event], tag: 'duplicate' };
+    this.add('message', nodes, `${said} (a duplicate)`, {
+      ...copy,
+      isTrouble: true,
+      isStale: true,
+    });
   }
 
   /**

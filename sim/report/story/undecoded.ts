@@ -10,7 +10,7 @@ export const hidesBytes = (world: World): boolean =>
   world.driver !== undefined || conflictOf(world).length > 0;
 
 /** A frame of a WebSocket is a whole message, so its loss or delay says something. */
-export const isUndecoded = ({ said = '', isTrouble }: Line): boolean =>
+export const isUndecoded = ({ quotes: [said = ''], isTrouble }: Line): boolean =>
   /^[\d,]+ bytes? </.test(said) || (isTrouble !== true && /^WebSocket binary \d/.test(said));
 
 /** `6 bytes <01000000 0300>` becomes `6 bytes`. */

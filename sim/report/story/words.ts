@@ -1,5 +1,6 @@
 /** The words of a text that may identify something: an id, a key, a name. */
 import type { Violation } from '../../engine/index.ts';
+import type { Line } from './timeline.ts';
 
 /** Words of English, of SQL and of assertions, which do not relate a line to a violation. */
 const COMMON = new Set(
@@ -19,6 +20,8 @@ export function wordsIn(text: string): string[] {
   const isTelling = (word: string) => /\d|.../.test(word) && !COMMON.has(word.toLowerCase());
   return [...new Set(words.filter(isTelling))];
 }
+
+export const wordsOf = ({ quotes }: Line): string[] => wordsIn(quotes.join('\n'));
 
 /** How a message begins: `AppendEntries`, `POST /vote`. */
 export const typeOf = (said: string): string => /^(?:[a-z]+ \/)?[a-z_./-]*/i.exec(said)?.[0] ?? '';

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { plainStyle } from '../../../sim/support/io/index.ts';
 import { causeText, replayStory, shrinkText } from '../../../sim/report/index.ts';
 import { subjectOf } from '../../../sim/load/run/index.ts';
+import { examineFinally } from '../../../sim/pipeline/harm.ts';
 import { bisect, play } from './guilty.ts';
 import { judge, storyIn } from './judge.ts';
 import type { Pair } from './pair.ts';
@@ -88,7 +89,11 @@ async function retell(pair: Pair, stored: Measured): Promise<Measured | string> 
   const subject = await pair.opened(folderOf(pair), run.kept.text);
   // The story needs the outcome of `finally`.
   await play(subject, run.kept);
-  const storyData = replayStory(run.kept.bytes, subject.catalogue);
+  const { seed } = run.kept.trace.header;
+  const timeline = { faults: [], durationUs: subject.scenario.duration };
+  const failure = { subject, seed, timeline, violation: run.violation, steps: [], atEnd: true };
+  const examined = await examineFinally({ failure, shrunk: run.shrunk });
+  const storyData = replayStory(run.kept.bytes, subject.catalogue, examined?.harm);
   if (storyData === null) return 'the stored run no longer replays: measure without --reuse';
   const { told } = stored.saved;
   const saved = { ...stored.saved, ...(told ? { told: { ...told, storyData } } : { storyData }) };

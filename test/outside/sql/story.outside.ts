@@ -72,7 +72,7 @@ describe.skipIf(!hasServer)('a story of SQL', () => {
       'a → db SELECT n FROM t WHERE id = 1: 1 row (0) a:4',
       'a → db UPDATE t SET n = $1 WHERE id = 1 [1]: UPDATE 1 a:5',
       'b → db BEGIN b:3',
-      'b → db SELECT n FROM t WHERE id = 1: 1 row (0) b:4',
+      line(/^b → db SELECT n FROM t WHERE id = 1: 1 row \(0\) +← does not see the UPDATE .* b:4$/),
       'b → db UPDATE t SET n = $1 WHERE id = 1 [1]: waits for a lock held by a b:5',
       'a → db COMMIT a:6',
       line(/^b has waited for \d+ ms: UPDATE 1$/),
@@ -91,9 +91,7 @@ describe.skipIf(!hasServer)('a story of SQL', () => {
     expect(out).toContain('Violation of always/no-ticket-is-sold-twice');
     const [before = ''] = out.slice(out.indexOf(' ms ')).split('Violation of');
     expect(before.match(/ ms {2}/g)?.length, out).toBeLessThanOrEqual(14);
-    expect(before.match(/SELECT sold FROM tickets: 1 row \(0\) +\S*worker\.ts:14/g)).toHaveLength(
-      2,
-    );
+    expect(before.match(/SELECT sold FROM tickets: 1 row \(0\) .*worker\.ts:14/g)).toHaveLength(2);
   });
 
   test('with PGlite, statements have their lines too, and the story names it', async () => {
@@ -151,7 +149,7 @@ describe.skipIf(!hasServer)('a story of SQL', () => {
     expect(lines).toContainEqual(line(/^db → c ERROR 57P05 terminating connection/));
   });
 
-  test('a long run begins with the two transactions that overlap, whole', async () => {
+  test('a long run has the two transactions that overlap, whole', async () => {
     const calm = `for (let i = 0; i < 30; i++) await db.query('SELECT $1::int', [i]);`;
     const { lines } = await story({
       a: `await pool.query('DELETE FROM t WHERE n < 0'); ${sale(0, 500)}`,
@@ -159,7 +157,7 @@ describe.skipIf(!hasServer)('a story of SQL', () => {
     });
     for (const name of 'ab') {
       const own = lines.flatMap((one) => new RegExp(`^${name} → db (\\w+)`).exec(one)?.[1] ?? []);
-      expect(own.slice(0, 4)).toEqual(['BEGIN', 'SELECT', 'UPDATE', 'COMMIT']);
+      expect(own.join()).toContain('BEGIN,SELECT,UPDATE,COMMIT');
     }
     expect(lines.length).toBeLessThan(22);
   });

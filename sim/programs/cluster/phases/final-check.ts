@@ -22,7 +22,16 @@ const [MOST_EVENTS, MOST_OUTCOMES] = [200_000, 10_000];
 
 type Outcome = Called | { readonly error: unknown } | 'not quiet';
 
+/** Lets a finished run go on, unchecked, for the time that `finally` allows for retries. */
+export function waitForRecovery(world: World): void {
+  world.violation = null;
+  world.watchers = [];
+  const untilUs = (world.config.lastsUs ?? 0) + recoveryUs(world);
+  run(world, { untilUs, maxEvents: MOST_EVENTS * Math.ceil(recoveryUs(world) / RECOVERY_US) });
+}
+
 export class FinalCheck {
+  readonly wait = waitForRecovery;
   private readonly check: Finally;
   private readonly programs: ProgramsConfig;
   private readonly outcomes = new Map<string, Outcome>();
@@ -44,6 +53,11 @@ export class FinalCheck {
 
   settle(): Promise<void> | null {
     return this.queued.size === 0 ? null : this.runQueued();
+  }
+
+  /** One call, at any moment of a run. It may change `world`. */
+  async call(world: World): Promise<Finding | null> {
+    return (await callFinally(this.check, world, this.programs)).finding;
   }
 
   private outcomeOf(world: World): Outcome | undefined {
@@ -68,9 +82,7 @@ export class FinalCheck {
     const { check, programs } = this;
     const first = this.isQuiet(world) ? await callFinally(check, world, programs) : null;
     if (first?.finding === null) return first;
-    world.watchers = [];
-    const untilUs = (world.config.lastsUs ?? 0) + recoveryUs(world);
-    run(world, { untilUs, maxEvents: MOST_EVENTS * Math.ceil(recoveryUs(world) / RECOVERY_US) });
+    waitForRecovery(world);
     // A client that still waits now will not get its answer.
     return this.areStandInsUp(world) ? callFinally(check, world, programs) : 'not quiet';
   }

@@ -42,7 +42,7 @@ export function sqlHeld(ending: Ending, told: Sessions, allWaits: readonly LockW
     `${ending.labels.get(session.connection)} has held an advisory lock since ` +
     `${ms(statement.line.at)}: ${quote(statement)}${orphanText(ending, session)}`;
   const begins = open.flatMap(({ transaction }) => transaction.slice(0, 1));
-  for (const { line } of begins) line.mark = 'no COMMIT or ROLLBACK follows';
+  for (const { line } of begins) line.remark = 'no COMMIT or ROLLBACK follows';
   const shown = [begins, locks.map((one) => one.statement), waits.map((one) => one.statement)];
   return {
     lines: shown.flatMap((statements) => statements.slice(0, 1).map(({ line }) => line)),

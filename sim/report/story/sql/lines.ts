@@ -5,7 +5,6 @@ import type { Statement } from '../../../programs/cluster/index.ts';
 import type { Connection } from '../connection.ts';
 import type { Exchange } from '../exchange.ts';
 import type { Line, Timeline } from '../timeline.ts';
-import { markRace, type Transaction } from './races.ts';
 
 /** What a real server has logged about a statement. */
 interface Run {
@@ -84,33 +83,24 @@ export class SqlLines {
   write(connections: Iterable<Connection>): void {
     const labels = this.labels([...connections]);
     const all = [...labels.keys()].flatMap(statementsOf);
-    const transactions: Transaction[] = [];
     const orders = all.map(({ line }) => line.order).sort((a, b) => a - b);
     const nextOrder = new Map(orders.map((order, i) => [order, orders[i + 1] ?? Infinity]));
     for (const connection of labels.keys()) {
-      let open: Transaction | null = null;
+      let open: Line[] | null = null;
       for (const exchange of statementsOf(connection)) {
-        const { line, decoded, reply, to: server } = exchange;
+        const { line, decoded } = exchange;
         const end = this.runs.get(exchange)?.end ?? line;
         const keepsOpen = decoded.statement?.keepsOpen === true;
         const isOverlapped = (nextOrder.get(line.order) ?? Infinity) < end.order;
         this.reword(exchange, connection, labels, open === null && !keepsOpen && isOverlapped);
-        if (open === null) {
-          open = { connection, server, lines: [], from: line.order, to: 0, writes: false };
-          transactions.push(open);
-        }
+        open ??= [];
         for (const one of new Set([line, end])) {
-          if (one.text !== '') open.lines.push(one);
-          one.transaction = open.lines;
+          if (one.text !== '') open.push(one);
+          one.transaction = open;
         }
-        open.to = keepsOpen && connection.endedAt === Infinity ? Infinity : end.order;
-        open.writes ||= /\b(?:insert|update|delete|merge|create|alter|drop)\b/i.test(
-          `${decoded.text()} ${reply?.text()}`,
-        );
         if (!keepsOpen) open = null;
       }
     }
-    markRace(transactions);
   }
 
   /** `worker-1`, or `worker-1#2` if that node has several connections to the server. */
@@ -143,7 +133,8 @@ export class SqlLines {
     const { line, decoded, to } = exchange;
     const { holders, waitsSince = null, end = null } = this.runs.get(exchange) ?? {};
     const [label, server] = [labels.get(connection), this.timeline.name(to)];
-    const head = `${label} → ${server} ${decoded.text()}`;
+    const head = decoded.text();
+    line.sender = label;
     let outcome = exchange.outcome(server);
     if (waitsSince === null) {
       const echo = `: ${decoded.text().split(/[ ;]/, 1)[0]?.toUpperCase()}`;
@@ -156,11 +147,13 @@ export class SqlLines {
     line.text = `${head}: waits for a lock${names.length === 0 ? '' : ` held by ${list(names)}`}`;
     line.isTrouble = true;
     if (end === null) {
-      if (line.isUnfinished !== true) line.text += `;${outcome.slice(1).replace(/ \(.*\)$/, '')}`;
+      if (line.isUnfinished !== true) line.text += `; ${exchange.failureText()}`;
       return;
     }
     if (exchange.isAnswered) outcome = `: ${exchange.reply?.text()}`;
     end.text = `${label} has waited for ${ms(end.at - waitsSince)}${outcome}`;
     end.isTrouble = exchange.hasFailed;
+    end.quotes = line.quotes.slice(1);
+    end.tag = 'waited';
   }
 }
