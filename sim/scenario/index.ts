@@ -97,7 +97,7 @@ export { schemaPathOf, setupProgram, type SetupProgram } from './phases.ts';
 export { isMapping, type Mapping } from './check/unwrap.ts';
 export { impliedEdits, SLOWEST_MS, type Advised } from './implied.ts';
 export { hasOnlyOutages, outageMs, removingOutages, type Outages } from './outages.ts';
-export { EVERY_VISIT } from './schema/machine.ts';
+export { ALL_THREADS, EVERY_VISIT } from './schema/machine.ts';
 export { boundNames, largestBound, statedBounds } from './schema/bounds.ts';
 export { HALF_OPEN, NEWCOMER, REPLICA } from './adapter.ts';
 export { databaseOf, plannedRequests, withAdapterClients } from './adapter.ts';

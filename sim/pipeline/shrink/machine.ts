@@ -12,7 +12,7 @@ import { realign } from './realign.ts';
 import type { Work } from './play.ts';
 import { mapLazily, type Replayer } from './replay.ts';
 import type { Moment } from './simpler-timelines.ts';
-import { shrinkSites } from './sites.ts';
+import { isOnlyDelay, shrinkSites, withAllThreads } from './sites.ts';
 
 /** One occurrence of a harsh behaviour. */
 interface Occasion {
@@ -33,6 +33,7 @@ interface Run {
   hasRare?: boolean;
 }
 
+const ONLY_DELAY = 'delays of up to 2 ms that stop all threads, and so only shift the timing';
 /** A report lists at most this many occurrences of a behaviour. */
 const NAMED = 3;
 /** Moving faults costs one run per fault, so it is tried only up to this many faults. */
@@ -144,6 +145,9 @@ export function* shrinkMachine(
       if (kept.length <= NAMED) patience.renew();
     }
     yield* preferLinux();
+    // A needless hint at a race misleads, so this is tried even without budget.
+    const delayed = withAllThreads(best.plan);
+    if (delayed !== null) yield* accepts(runWith(delayed), true);
   }
   const { subject, timeline } = best.failure;
   const stated = (one: Subject) => JSON.stringify(draftOf(one).at('machine'));
@@ -175,9 +179,10 @@ export function machineNeeds(
     const isTested = typeof scenario.machine === 'object' && scenario.machine[name] !== undefined;
     if (plan[name] === false || !isTested) return [];
     const hasSites = name === 'interruptions';
+    if (hasSites && isOnlyDelay(plan)) return [ONLY_DELAY];
     const own = (hasSites ? distinct(all) : all).filter(({ behaviour }) => behaviour === name);
     if (!isFinished && (own.length === 0 || own.length > NAMED)) {
-      unlisted.push(name);
+      unlisted.push(hasSites ? `${name} (which may only shift the timing)` : name);
       return [];
     }
     const texts = own.slice(0, NAMED).map(({ host, text, nth }) => {

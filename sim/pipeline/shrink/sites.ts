@@ -1,5 +1,5 @@
 /** Reduces the sites at which threads are interrupted. */
-import { EVERY_VISIT } from '../../scenario/index.ts';
+import { ALL_THREADS, EVERY_VISIT, type MachinePlan } from '../../scenario/index.ts';
 import type { Work } from './play.ts';
 import type { Replayer } from './replay.ts';
 
@@ -25,4 +25,24 @@ export function* shrinkSites<Site extends { readonly nth: number }>(
   const kept = yield* replayer.fewest(sites, acceptsOnly, { share: SHARE });
   if (yield* acceptsOne(kept.filter((site) => sites.indexOf(site) >= TRIED_ALONE))) return;
   if (kept.length > 1) yield* acceptsOnly(always(kept));
+}
+
+/** Whether each pause of the plan stops all threads of its host. */
+export function isOnlyDelay({ interruptions }: MachinePlan): boolean {
+  if (typeof interruptions !== 'object') return false;
+  return Object.values(interruptions).every((sites) => sites.includes(ALL_THREADS));
+}
+
+/**
+ * The same pauses, but no thread runs during them. A failure that survives this needs only
+ * their delay. Null if the plan lists no sites, or has this form already.
+ */
+export function withAllThreads(plan: MachinePlan): MachinePlan | null {
+  const { interruptions } = plan;
+  if (typeof interruptions !== 'object' || isOnlyDelay(plan)) return null;
+  const hosts = Object.entries(interruptions).map(([host, sites]) => [
+    host,
+    [...sites, ALL_THREADS],
+  ]);
+  return { ...plan, interruptions: Object.fromEntries(hosts) as typeof interruptions };
 }

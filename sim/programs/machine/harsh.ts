@@ -1,5 +1,6 @@
 /** Decides when a machine shows a harsh but legal behaviour, such as splitting a write. */
 import type {
+  ALL_THREADS as ALL_IN_SCENARIOS,
   EVERY_VISIT as IN_SCENARIOS,
   MachineBehaviour,
   MachinePlan,
@@ -22,6 +23,7 @@ export type HostPlan = Readonly<Partial<Record<keyof MachinePlan, true | readonl
 
 /** This layer may take only types from scenarios, so the type keeps the two equal. */
 export const EVERY_VISIT: typeof IN_SCENARIOS = 2_000_000_000;
+export const ALL_THREADS: typeof ALL_IN_SCENARIOS = 4_000_000_000;
 
 /** How a test's clients call. They all have the same `salt`. */
 export interface LoadPlan {

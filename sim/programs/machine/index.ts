@@ -8,7 +8,7 @@ export { diskAtStart, withoutDiskBehaviours, losePower } from './disk/machine.ts
 export * as disks from './disk/operations.ts';
 export { filesOf, StoredDisk } from './disk/stored.ts';
 export { syncAll, type Covered } from './disk/sync.ts';
-export { EVERY_VISIT, Harsh, planFor, type HostPlan } from './harsh.ts';
+export { ALL_THREADS, EVERY_VISIT, Harsh, planFor, type HostPlan } from './harsh.ts';
 export * as tcp from './net/index.ts';
 export type { Forwarded, Hosts } from './net/names.ts';
 export { Operations, type Report, type Note } from './operations.ts';

@@ -29,7 +29,10 @@ static void *answer(void *line) {
   sscanf(strstr(line, "\"src\":"), "\"src\":\"%15[^\"]", client);
   if (IS("print")) clock_gettime(CLOCK_REALTIME, &now), fprintf(stderr, "at %ld\n", now.tv_nsec);
   char id[32] = "";
+  struct timespec began;
+  if (IS("deadline")) clock_gettime(CLOCK_MONOTONIC, &began);
   if (!strstr(line, "init")) sprintf(id, ",\"id\":%d", next());
+  if (IS("deadline") && (clock_gettime(CLOCK_MONOTONIC, &now), now.tv_nsec - began.tv_nsec > 1000000)) abort();
   dprintf(1, "{\"src\":\"n0\",\"dest\":\"%s\",\"body\":{\"type\":\"%s_ok\",\"in_reply_to\":%d%s}}\n", client,
           *id ? "generate" : "init", atoi(strstr(line, "\"msg_id\":") + 9), id);
   return 0;

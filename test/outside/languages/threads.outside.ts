@@ -47,6 +47,12 @@ describe.skipIf(isSkipped('threads', missingC ?? missingGo()))('interruptions (s
     expect(await run(file, `--machine mild ${variant}`)).toMatchObject({ code: 0 });
   });
 
+  test('a failure that needs only the delay of a pause names no place of a race', async () => {
+    const { code, out } = await run('c', '--test-count 30 deadline');
+    expect([out, code]).toEqual([expect.stringContaining('only shift the timing'), 1]);
+    expect(out).not.toContain('interruptions: ');
+  });
+
   test.each(['c', 'go', 'threads.py'])('%s passes with its lock', async (file) => {
     const { code, out } = await run(file, '--test-count 5 right');
     expect([out, code]).toEqual([expect.not.stringContaining('warning'), 0]);

@@ -12,9 +12,11 @@ import { Output } from '../files/output.ts';
 import { threadsOf, type Kernel, type Thread } from '../kernel.ts';
 import { siteId } from './sites.ts';
 import { rememberSite } from './source-lines.ts';
-import { isAllowed, isAlways, setTraps, siteAt } from './traps.ts';
+import { isAllowed, isAlways, setTraps, siteAt, stopsAllThreads } from './traps.ts';
 
 const [SHORTEST, LONGEST] = [100 * MICROSECOND, 2 * MILLISECOND];
+/** After a pause of all threads, the one that took it runs alone for this long, and leaves its site. */
+const HEAD_START = 100 * MICROSECOND;
 /** In any span of time, a node's pauses add up to at most `BURST` and a tenth of the span. */
 const [BURST, TIME_PER_PAUSED] = [8 * MILLISECOND, 10];
 /** A pause costs the host about as much as ten calls, so a node earns its pauses with calls. */
@@ -178,8 +180,10 @@ function pause(thread: Thread, id: number, drawn: number, where: string): boolea
   pauses.paidAtCall = Math.max(pauses.paidAtCall, calls) + CALLS_PER_PAUSE;
   pauses.taken.set(id, taken + 1);
   pauses.lastEnd = Math.max(pauses.lastEnd, now + length);
+  const isWhole = stopsAllThreads(kernel);
+  if (isWhole) holdOthers(thread, now + length + HEAD_START);
   restUntil(thread, now + length);
-  const text = `a thread is interrupted ${where}`;
+  const text = `${isWhole ? 'all threads are delayed' : 'a thread is interrupted'} ${where}`;
   kernel.world.reportHarsh({
     behaviour: 'interruptions',
     nth: always ? id + EVERY_VISIT : id,
@@ -187,6 +191,13 @@ function pause(thread: Thread, id: number, drawn: number, where: string): boolea
     forUs: Math.floor(length / MICROSECOND),
   });
   return true;
+}
+
+function holdOthers(thread: Thread, time: number): void {
+  const { threads, pauses } = thread.kernel;
+  pauses.lastEnd = Math.max(pauses.lastEnd, time);
+  for (const other of threads)
+    if (other !== thread) restUntil(other, Math.max(other.restsUntil, time));
 }
 
 export function restUntil(thread: Thread, time: number): void {

@@ -2,7 +2,7 @@
 import { statSync } from 'node:fs';
 import { basename } from 'node:path';
 import { finish, mix } from '../../../engine/index.ts';
-import { EVERY_VISIT } from '../../machine/index.ts';
+import { ALL_THREADS, EVERY_VISIT } from '../../machine/index.ts';
 import { setWord } from '../abi.ts';
 import { hostBytes } from '../files/host.ts';
 import type { Kernel, Process } from '../kernel.ts';
@@ -36,6 +36,9 @@ export function isAllowed({ options }: Kernel, id: number): boolean {
 
 export const isAlways = (kernel: Kernel, id: number): boolean =>
   kernel.options.harsh?.interruptions !== true && isAllowed(kernel, id + EVERY_VISIT);
+
+export const stopsAllThreads = (kernel: Kernel): boolean =>
+  kernel.options.harsh?.interruptions !== true && isAllowed(kernel, ALL_THREADS);
 
 export function withoutTraps(kernel: Kernel, process: Process, why: NoTraps): void {
   process.hasTraps = false;
