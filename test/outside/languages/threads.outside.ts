@@ -38,7 +38,7 @@ describe.skipIf(isSkipped('threads', missingC ?? missingGo()))('interruptions (s
     const { code, out } = await run(file, `--test-count 30 ${variant}`);
     expect([out, code]).toEqual([expect.stringMatching(site), 1]);
     expect(out.match(/interruptions: /g)).toHaveLength(1);
-    const trace = /Trace +(\S+)/.exec(out)?.[1] as string;
+    const trace = /replay (\S+\.msgpack)/.exec(out)?.[1] as string;
     // Under a tracer the stepper answers no call alone, and that must not change the run.
     let traced = 0;
     tracing.onCall = () => void traced++;
