@@ -42,7 +42,7 @@ export interface Violation {
   readonly witness?: Plain;
   /** Tells the failures of one invariant apart. Traces up to version 0.5.0 lack it. */
   readonly key?: string;
-  /** The key that an earlier version gave it, if that was another. Stored files still have that one. */
+  /** The key that an earlier version gave it, if that was another. Stored files still have it. */
   readonly formerKey?: string;
   /** Of a history: the operations in conflict and the nearest on their keys, by invocation. */
   readonly operations?: readonly ShownOperation[];

@@ -7,11 +7,15 @@ import { RunError, type Style } from '../support/io/index.ts';
 import { runScenario } from '../trace/index.ts';
 import { stemOf, type Place } from './place.ts';
 import { settlerOf, unsearchable } from './target.ts';
-import type { Verdict } from './verdict.ts';
 
 export interface LoggedRun {
   readonly subject: Subject;
   readonly seed: string;
+}
+
+interface Judged {
+  readonly outcome: string;
+  readonly reasons: readonly Reason[];
 }
 
 /** These say that the programs do not work even without faults. Their logs may say why. */
@@ -26,7 +30,7 @@ const NEED_A_LOG: ReadonlySet<Reason['code']> = new Set([
   'raft-no-leader',
 ] as const);
 
-/** If the error has ended a run without a verdict, saves that run's log and names it in the error. */
+/** If the error has ended a run without a verdict, saves its log and names that in the error. */
 export function addLogToError(error: unknown, run: LoggedRun, place: Place, style: Style): void {
   if (!(error instanceof RunError && error.cause instanceof NotSimulatedError)) return;
   const log = saveLog(stemOf(place), logUntil(error.cause, run), style);
@@ -48,8 +52,8 @@ export function checkSearchable(run: LoggedRun, place: Place, style: Style): str
   }
 }
 
-/** If a reason of the verdict calls for it, saves the log of this run and names it in that reason. */
-export async function withLog(
+/** If a reason of the verdict calls for it, saves the log of this run and names it there. */
+export async function withLog<Verdict extends Judged>(
   verdict: Verdict,
   run: LoggedRun,
   place: Place,

@@ -6,7 +6,7 @@ import { faultText } from '../faults/index.ts';
 export class RunLog implements Observer {
   private readonly hosts: readonly string[];
   private readonly timed: LogLine[] = [];
-  /** The lines of the event that is under way. Its time is not known before it has ended. */
+  /** The lines of the event that is in progress. Its time is not known before it has ended. */
   private untimed: Omit<LogLine, 'at'>[] = [];
   private world: WorldView | null = null;
 

@@ -12,8 +12,8 @@ const PING = "host.send(host.peers[0], 'ping');";
 const later = (code: string): string => moduleWith(`setTimeout(async () => { ${code} }, 10);`);
 const SLIP = '    this.sessions.n1.push(1);';
 const THROWS = 'handlers-do-not-throw';
-const withRelay = (relay: string): string =>
-  `${relay}\n${moduleWith(`const relay = new Relay(); ${PING}`, 'receive: () => relay.receive()').trim()}`;
+const USES_RELAY = moduleWith(`const it = new Relay(); ${PING}`, 'receive: () => it.receive()');
+const withRelay = (relay: string): string => `${relay}\n${USES_RELAY.trim()}`;
 
 const cases: Record<string, readonly [source: string, code: number, text: string, line: number]> = {
   throws: [moduleWith("throw new Error('no config');"), 2, 'no config', 3],
@@ -73,7 +73,9 @@ const cases: Record<string, readonly [source: string, code: number, text: string
   ],
   'calls no method of its class': [withRelay('class Relay {\n}'), 2, 'is not a function', 6],
   'exports its function by name': [
-    `function create(host) {\n  ${PING}\n  return { receive: () => host.no(), observe: () => ({ decisions: [] }) };\n}\nexport default create;`,
+    `function create(host) {\n  ${PING}\n` +
+      '  return { receive: () => host.no(), observe: () => ({ decisions: [] }) };\n' +
+      '}\nexport default create;',
     2,
     'receive failed',
     3,

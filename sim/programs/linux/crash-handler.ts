@@ -5,28 +5,13 @@
 import { SIG } from './abi.ts';
 import { CallError } from './errors.ts';
 import { Output } from './files/output.ts';
-import type { Thread } from './kernel.ts';
+import type { CaughtSignal, Thread } from './kernel.ts';
 import { REG } from './stepper.ts';
-
-/** A fatal signal whose handler is running. */
-export interface CaughtSignal {
-  readonly signal: number;
-  /** The registers of the code that it has interrupted. */
-  readonly rip: number;
-  readonly rsp: number;
-  /** The handler's frame, and the address to which it returns, which lies there. */
-  readonly frame: number;
-  readonly restorer: number;
-  /** The lowest address of the handler's stack. */
-  readonly lowest: number;
-  /** The last lines of standard error before the signal. */
-  readonly printed: readonly string[];
-}
 
 const FATAL = new Set<number>([SIG.ILL, SIG.TRAP, SIG.ABRT, SIG.BUS, SIG.FPE, SIG.SEGV]);
 const PRINTED_LINES = 100;
 
-/** Call it when a thread enters a handler. A signal within the handler of another does not count. */
+/** Call it when a thread enters a handler. A signal within another's handler does not count. */
 export function noteCaught(thread: Thread, caught: Omit<CaughtSignal, 'printed'>): void {
   if (!FATAL.has(caught.signal) || caughtBy(thread) !== null) return;
   const { kernel, process } = thread;

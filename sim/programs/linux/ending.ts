@@ -81,7 +81,7 @@ function stackTraceIn(printed: readonly string[]): string[] | null {
   return [first, ...shown];
 }
 
-/** Call it before a process ends. If that is in the handler of a fatal signal, the step keeps it. */
+/** Call it before a process ends, which may be in the handler of a fatal signal. */
 export function noteCaughtCrash(kernel: Kernel, process: Process, status: number): void {
   for (const thread of threadsOf(kernel, process)) {
     const caught = caughtBy(thread);

@@ -4,7 +4,6 @@
  */
 import type { Content, End, Outputs, ProcessOptions } from '../machine/index.ts';
 import { MICROSECOND, words } from './abi.ts';
-import type { CaughtSignal } from './crash-handler.ts';
 import type { DiskState } from './files/disk-state.ts';
 import type { Pauses } from './interruptions/state.ts';
 import type { Refusals } from './refusals.ts';
@@ -150,6 +149,21 @@ export interface Thread {
   signalStack: { readonly base: number; readonly size: number };
   clearOnExit: number;
   name: string;
+}
+
+/** A fatal signal whose handler is running. */
+export interface CaughtSignal {
+  readonly signal: number;
+  /** The registers of the code that it has interrupted. */
+  readonly rip: number;
+  readonly rsp: number;
+  /** The handler's frame, and the address to which it returns, which lies there. */
+  readonly frame: number;
+  readonly restorer: number;
+  /** The lowest address of the handler's stack. */
+  readonly lowest: number;
+  /** The last lines of standard error before the signal. */
+  readonly printed: readonly string[];
 }
 
 /** A mapping of a file, between two addresses. */

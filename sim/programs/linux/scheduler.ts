@@ -218,7 +218,7 @@ function hashCall({ kernel, id, call }: Thread): void {
 function makeCall(thread: Thread): void {
   const call = thread.call as [number, number, number, number, number, number, number];
   let result: Result;
-  // A handler's return is a call from above its frame, so this forgets each signal that is survived.
+  // A handler's return is a call from above its frame, so this forgets a survived signal.
   caughtBy(thread);
   try {
     const handler = handlers[call[0]] ?? refuse(`the system call ${callName(call[0])}`, E.NOSYS);

@@ -95,7 +95,7 @@ export const kernelBehaviours: readonly MachineBehaviour[] = [
 
 /** An occurrence of `interruptions` is a site. With this added, it pauses at every visit. */
 export const EVERY_VISIT = 2_000_000_000;
-/** Among the sites of a host, it makes each pause stop all threads, and so only shift the timing. */
+/** Among the sites of a host, it makes each pause stop all threads, which only shifts timing. */
 export const ALL_THREADS = 4_000_000_000;
 
 const setting = z.union(

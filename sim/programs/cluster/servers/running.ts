@@ -92,6 +92,7 @@ export function failedStart(
   const { firstLine, lastLines = [] } = state;
   const first =
     firstLine && !lastLines.includes(firstLine) ? `\nIt first printed: ${firstLine}` : '';
-  const message = `${node.host}, ${title}, does not start${logText(state, state.life.lastTick.crash ?? end)}${first}`;
+  const how = logText(state, state.life.lastTick.crash ?? end);
+  const message = `${node.host}, ${title}, does not start${how}${first}`;
   return notStarted(message, [state]);
 }

@@ -15,7 +15,7 @@ import { rememberSite } from './source-lines.ts';
 import { isAllowed, isAlways, setTraps, siteAt, stopsAllThreads } from './traps.ts';
 
 const [SHORTEST, LONGEST] = [100 * MICROSECOND, 2 * MILLISECOND];
-/** After a pause of all threads, the one that took it runs alone for this long, and leaves its site. */
+/** After a pause of all threads, the first runs alone for this long, to leave its site. */
 const HEAD_START = 100 * MICROSECOND;
 /** In any span of time, a node's pauses add up to at most `BURST` and a tenth of the span. */
 const [BURST, TIME_PER_PAUSED] = [8 * MILLISECOND, 10];
