@@ -15,6 +15,7 @@ export interface Result {
 export interface World {
   readonly env?: Readonly<Record<string, string>>;
   readonly isTty?: boolean;
+  readonly columns?: number;
   readonly input?: string;
   /** Simulates Ctrl-C as soon as the command listens for it. */
   readonly interrupt?: boolean;
@@ -33,7 +34,7 @@ export async function cli(args: readonly string[], world: World = {}): Promise<R
   const isTrusted = world.isWary !== true && RUNS_CODE.test(args.join(' '));
   await runCli(isTrusted ? [...args, '--allow-outside'] : args, {
     env: world.env ?? {},
-    out: { isTty: world.isTty ?? false, columns: 100 },
+    out: { isTty: world.isTty ?? false, columns: world.columns ?? 100 },
     err: { isTty: world.isTty ?? false },
     print: (text) => void (out += text),
     note: (text) => void (err += text),

@@ -17,6 +17,7 @@ import { keptText, printable, rareNeeds, rareText } from '../../report/index.ts'
 import { count } from '../../report/story/index.ts';
 import { followPrepared, momentOf, replayPrepared, whenText } from '../../trace/index.ts';
 import type { Trace } from '../../trace/index.ts';
+import { noteText } from '../../support/io/index.ts';
 import { ExitCode, Interruption, type Session } from '../terminal/index.ts';
 import type { ReplayFlags } from './flags.ts';
 import type { Seen } from './inside.ts';
@@ -70,7 +71,8 @@ export async function lenient(
       io.print(`${violation ? paint.bad(paint.no) : calm} ${asked?.text ?? plain}\n`);
     if (violation !== null) {
       const when = whenText(violation, asked ? momentOf(shown, violation) : 'event');
-      io.print(`  ${violation.invariant} violated ${when}: ${printable(violation.message)}\n`);
+      const sentence = `${violation.invariant} violated ${when}: ${printable(violation.message)}`;
+      io.print(noteText(sentence, session));
     }
     io.print(rareText(needs, session));
     if (seen) io.print(seen.text);

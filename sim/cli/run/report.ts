@@ -16,7 +16,7 @@ import {
 import type { RunFlags } from './flags.ts';
 import type { RunReport, Plan } from './run-one.ts';
 import { list, ms } from '../../faults/index.ts';
-import { count } from '../../report/story/index.ts';
+import { count, SHORT_RUN } from '../../report/story/index.ts';
 import { verdictLine, verdictTable } from './verdicts.ts';
 
 /** Printed before the run starts, so that the seed is visible even if the run hangs. */
@@ -105,7 +105,7 @@ function causeOf(report: RunReport, violation: Violation): Cause {
 
 /** Follow-up commands, ready to copy. */
 function commands(
-  { plan }: RunReport,
+  { plan, run, outcome }: RunReport,
   page: string | null,
   flags: RunFlags,
   { call }: Session,
@@ -115,6 +115,9 @@ function commands(
     const path = quoted(plan.trace.path);
     rows.push(page === null ? ['Trace', plan.trace.path] : ['Report', page]);
     rows.push(['Replay', `${call} replay ${path}`]);
+    // Only a short run is told whole.
+    const isLong = outcome === 'failed' && run.violation !== null && run.events > SHORT_RUN;
+    if (isLong) rows.push(['Shrink', `${call} shrink ${path}`]);
   } else if (plan.file !== '-') {
     const trace = flags.trace ? '' : ' --no-trace';
     rows.push([

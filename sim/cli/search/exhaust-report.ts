@@ -1,7 +1,9 @@
 /** The result of an exhaustive search, as text and as JSON. */
 import { PROGRAMS } from '../../scenario/index.ts';
 import type { Exhausted, SavedFailure, Verdict } from '../../pipeline/index.ts';
+import { verdictAfterFailures } from '../../pipeline/index.ts';
 import { causeText, keptText } from '../../report/index.ts';
+import { widthOf } from '../../support/io/index.ts';
 import { number, table, type Session } from '../terminal/index.ts';
 import { count } from '../../report/story/index.ts';
 import type { SearchFlags } from './flags.ts';
@@ -20,8 +22,10 @@ export function printModelCheck(
     return;
   }
   io.print(violationText(result, verdict, session));
-  io.print(`${verdictLine(verdict, session)}\n\n${explored(result)}`);
-  if (result.saved?.paths) io.print(`\n${keptText(result.saved.paths, session)}`);
+  const paths = result.saved?.paths;
+  if (paths) io.print(keptText(paths, session) + verdictAfterFailures(verdict, session));
+  else io.print(`${verdictLine(verdict, session)}\n`);
+  if (!paths || session.isVerbose === true) io.print(`\n${explored(result, widthOf(session))}`);
 }
 
 /** The format is documented in docs/commands.md. */
@@ -61,7 +65,7 @@ function violationText(result: ExhaustResult, verdict: Verdict, session: Session
   if (violated === null || violation === null) return '';
   const least =
     `  A shortest path: ${count(violation.path.length, 'action')}; no shorter path leads to a ` +
-    'violation\n\n';
+    'violation\n';
   if (saved?.kept !== null && saved !== null) {
     return causeText({ ...saved, isExpected: verdict.outcome === 'passed' }, session) + least;
   }
@@ -70,7 +74,7 @@ function violationText(result: ExhaustResult, verdict: Verdict, session: Session
   return `  ${violated.invariant} violated\n${steps}\n${least}${why}\n`;
 }
 
-function explored({ plan, exploration, falseClaim }: ExhaustResult): string {
+function explored({ plan, exploration, falseClaim }: ExhaustResult, columns: number): string {
   const { bounds, reason, distinct, generated, depth } = exploration;
   const whole = reason === 'complete' ? 'completely' : 'incomplete';
   const { faults: own, random_faults: random } = plan.subject.scenario;
@@ -100,7 +104,7 @@ function explored({ plan, exploration, falseClaim }: ExhaustResult): string {
     const first = 'the first search skipped messages that the protocol declares inert, but ';
     rows.push(['Repeated', `${first}${falseClaim}`]);
   }
-  return table(rows);
+  return table(rows, undefined, columns);
 }
 
 export interface ExhaustResult extends Omit<Exhausted, 'shortest'> {

@@ -59,10 +59,12 @@ export function printSearch(result: SearchResult, flags: SearchFlags, session: S
   if (saved === null) io.print(`${verdictLine(verdict, session)}\n`);
   else io.print(failuresText(failures, session) + verdictAfterFailures(verdict, session));
   if (flags.coverage === true) io.print(`\n${coverage(result)}`);
+  const columns = widthOf(session);
   if (saved === null || session.isVerbose === true) {
-    io.print(`\n${explored(result, widthOf(session))}\n${searchIdLine(result)}\n`);
-  } else
-    io.print(table(exitRows(coveredIn(result.plan, result.totals)), undefined, widthOf(session)));
+    io.print(`\n${explored(result, columns)}\n${searchIdLine(result)}\n`);
+  } else {
+    io.print(table(exitRows(coveredIn(result.plan, result.totals)), undefined, columns));
+  }
 }
 
 export function verdictLine(verdict: Verdict, session: Session): string {

@@ -135,7 +135,8 @@ export class Schedule {
       violation === null
         ? 'no invariant is violated'
         : `${violation.invariant}: ${violation.message}`;
-    return withStoryOf(this, `Schedule, world ${this.seed}\n${lines.join('\n')}\n  ${end}`);
+    const text = `Schedule, world ${this.seed}\n${lines.join('\n')}\n  ${end}`;
+    return withStoryOf(this, text, { hasViolation: true });
   }
 
   [fc.toStringMethod](): string {

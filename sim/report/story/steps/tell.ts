@@ -9,7 +9,7 @@ import { eventsOf, type Group, type Step } from './step.ts';
 import { textOf } from './text.ts';
 
 /** A run of up to this many events is told whole, however many lines that takes. */
-const SHORT_RUN = 64;
+export const SHORT_RUN = 64;
 const MOST_OVERDUE = 3;
 
 export interface Told {

@@ -1,0 +1,76 @@
+/** A failure is told once, on one screen of 80 columns. */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { lessonFile } from '../../sim/report/viewer/fork/lesson-file.ts';
+import { rememberSecretsInTest, wrapped } from '../../sim/support/io/index.ts';
+import { cli, temporaryFolder } from '../cli/harness.ts';
+import { slow } from '../helpers/slow.ts';
+
+const folder = temporaryFolder();
+const COLUMNS = 80;
+const figure8 = readFileSync('scenarios/raft/figure-8.yaml', 'utf8');
+
+/** The rows of both streams. What is there to be copied may be wider than the terminal. */
+async function screen(...args: string[]) {
+  const terminal = { isTty: true, columns: COLUMNS, env: { NO_COLOR: '1', SCHISM_PROGRESS: '0' } };
+  const { out, err } = await cli(args, terminal);
+  const rows = (err + out).trimEnd().split('\n');
+  const isCopied = (row: string) => row.includes(folder) || row.includes('- {');
+  expect(rows.filter((row) => row.length > COLUMNS && !isCopied(row))).toEqual([]);
+  const first = rows.findIndex((row) => /^ +0 ms {2}/.test(row));
+  return { rows, story: rows.slice(first, rows.indexOf('', first)), text: rows.join('\n') };
+}
+
+slow('Figure 8 takes at most 35 rows, and at most 15 beside its story (seed 3)', async () => {
+  const search = ['search', 'scenarios/raft/hidden-error.yaml', '--jobs', '1'];
+  const { rows, story, text } = await screen(...search, '--out', join(folder, 'found'));
+  expect(rows.length).toBeLessThanOrEqual(35);
+  expect(rows.length - story.length).toBeLessThanOrEqual(15);
+  expect(story.join(' ').replaceAll(/ +/g, ' ')).toMatch(/▶ [^▶]*: n2 commits entry 2 of term 1/);
+  expect(text.match(/without entry 2/g)).toHaveLength(1);
+  expect(text).toMatch(/Found in run[^]*max_entries: 1[^]*`known`[^]*Report .*\.html\n +Replay /);
+});
+
+test('a long run is folded under its own column, and says how to shrink it', async () => {
+  const file = join(folder, 'hang.yaml');
+  const hang = readFileSync('scenarios/raft/split-votes-for-ever.yaml', 'utf8');
+  writeFileSync(file, hang.replace(/^expect: .*/m, ''));
+  const { story, text } = await screen(file, '-o', join(folder, 'hang.msgpack'), '--no-html');
+  expect(story.slice(1, 3)).toEqual([
+    "   150 ms  n1's election timer fires: n1 becomes candidate in term 1 (and 20",
+    '           similar, until 3150 ms)',
+  ]);
+  expect(text).toMatch(/Shrink +.* shrink .*hang\.msgpack/);
+});
+
+test('a pipe gets whole lines', async () => {
+  const { out } = await cli(['scenarios/raft/split-votes-for-ever.yaml', '--no-trace']);
+  expect(out).toContain('candidate in term 1 (and 20 similar, until 3150 ms)\n');
+});
+
+test('a secret with a space is masked before it is folded', () => {
+  rememberSecretsInTest(['zyx vexing quartz jumble']);
+  expect(wrapped('  ', 'the key is zyx vexing quartz jumble', 28)).toBe('  the key is ***\n');
+});
+
+test('an entry of `known` that quotes the message of version 0.7.0 still matches', async () => {
+  const entry = "{ invariant: raft/leader-completeness, message: 'of term 5, lacks index 2' }";
+  const input = figure8.replace(/^expect:.*$(\n {2}.*)*/m, `known: [${entry}]`);
+  const { out } = await cli(['run', '-', '--no-trace', '--json'], { input });
+  expect(JSON.parse(out)).toMatchObject({ verdict: { failures: [] } });
+  expect(out).toContain('n5 leads term 5 without entry 2');
+});
+
+test('a lesson that is saved from Figure 8 has a beat for the commit', async () => {
+  const { out } = await cli(['scenarios/raft/figure-8.yaml', '--no-trace', '--json']);
+  const { events, seed, violation } = JSON.parse(out) as {
+    events: number;
+    seed: string;
+    violation: { invariant: string; facts: { event: number }[] };
+  };
+  const ending = { events, invariant: violation.invariant };
+  const answer = lessonFile({ type: 'lesson', text: figure8, seed, story: [], ending });
+  const beat = `n1 commits entry 2 of term 2\n    - when: event ${violation.facts[0]?.event}\n`;
+  expect(answer).toEqual({ type: 'lesson', text: expect.stringContaining(beat) });
+});
