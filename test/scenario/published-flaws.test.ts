@@ -57,7 +57,7 @@ describe.each([
 slow('"Why" has the message that acts only through the state of the primary', async () => {
   const file = join(folder, 'why.msgpack');
   const scenario = 'scenarios/published-flaws/zyzzyva-shrunk.yaml';
-  const ran = await cli(['run', scenario, '--out', file, '--no-html']);
+  const ran = await cli(['run', scenario, '--out', file, '--no-html', '-v']);
   for (const { out } of [ran, await cli(['explain', file])]) {
     expect(out).toMatch(/n3<-n1 ViewChange .*certificate=\{view=1 value=y signatures=\[sig\(n1\),/);
     expect(out).not.toMatch(/\btag\b/);

@@ -37,7 +37,7 @@ export interface Question {
   readonly steps: readonly Step[];
   /** The events of the violation and its facts; none for a hang, or if the run passes. */
   readonly named: ReadonlySet<number>;
-  /** A hang has its cause at the start, and any other violation has it near its facts. */
+  /** A hang has its cause in its first changes, and any other violation has it near its facts. */
   readonly isHang: boolean;
 }
 
@@ -53,7 +53,8 @@ export function choose(groups: readonly Group[], { steps, named, isHang }: Quest
     const notable = new Set([...faults, ...milestones]);
     return groups.filter((group) => notable.has(group));
   }
-  const causes = isHang ? groups : linesOf(nearestCauses(steps, named));
+  const changing = groups.filter((group) => effectsOf(group).length > 0);
+  const causes = isHang ? [...changing, ...groups] : linesOf(nearestCauses(steps, named));
   const ranked = new Set([
     ...linesOf(named),
     ...faults.slice(-MOST_FAULTS),
