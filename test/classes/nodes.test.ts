@@ -18,7 +18,7 @@ function expectPass({ code, text }: Outcome): void {
 }
 
 function expectViolation({ code, text }: Outcome, invariant: string): void {
-  expect(text).toContain(`Violation of ${invariant}`);
+  expect(text).toContain(`✗ ${invariant}`);
   expect(code).toBe(1);
 }
 

@@ -21,14 +21,15 @@ writeFileSync(
   file,
   '{ programs: { app: { run: ./late.cjs } }, faults: [{ at: 900ms, pause: app }], duration: 1s }',
 );
-const STORY = /\d+ ms {2}app exits with an uncaught Error: too late/;
+const SENTENCE = /✗ programs\/no-uncaught-error: .*too late/;
+const STORY = /\d+ ms {2}(?:▶ )?app exits with an uncaught Error: too late/;
 
 /** Presses Ctrl-C at the first note that matches, and keeps the trace as it is then. */
-async function searchUntil(note: RegExp) {
+async function searchUntil(note: RegExp, ...flags: string[]) {
   const result = { out: '', err: '', code: 0, copy: join(folder, 'copy.msgpack') };
   let interrupt: (() => void) | null = null;
   let now = 0;
-  await runCli(['search', file, '--seed', '1', '--json', '--out', trace], {
+  await runCli(['search', file, '--seed', '1', '--json', '--out', trace, ...flags], {
     env: {},
     out: { isTty: false, columns: 100 },
     err: { isTty: false },
@@ -50,21 +51,21 @@ async function searchUntil(note: RegExp) {
   return result;
 }
 
-slow(
-  'the story is printed and saved before the shrink, and Ctrl-C then gives a report',
-  async () => {
-    const { out, err, code, copy } = await searchUntil(STORY);
-    expect(code).toBe(130);
-    expect(err).not.toContain('Shrunk');
-    expect(JSON.parse(out)).toMatchObject({ verdict: { outcome: 'failed' } });
-    expect((await cli(['explain', copy])).out).toMatch(STORY);
-  },
-);
+slow.each([
+  ['the violation', SENTENCE, []],
+  ['with -v, the story', STORY, ['-v']],
+])('%s is printed before the shrink, and Ctrl-C then gives a report', async (_, note, flags) => {
+  const { out, err, code, copy } = await searchUntil(note, ...flags);
+  expect(code).toBe(130);
+  expect(err).not.toMatch(/Shrunk|is shrunk/);
+  expect(JSON.parse(out)).toMatchObject({ verdict: { outcome: 'failed' } });
+  expect((await cli(['explain', copy])).out).toMatch(STORY);
+});
 
-slow('a slow search prints the shrunk failure before it looks for further ones', async () => {
+slow('a slow search names the shrunk report before it looks for further ones', async () => {
   const { out, err, code } = await searchUntil(/further failures/);
   expect(code).toBe(130);
-  expect(err).toMatch(/; shrinking .*too late.*Shrunk .*further failures/s);
+  expect(err).toMatch(/; shrinking .*too late.*is shrunk; its report is \S+found\..*further failures/s);
   expect(JSON.parse(out)).toMatchObject({ found: { trace } });
 });
 

@@ -43,7 +43,7 @@ faults:
 slow('a search finds the lost lock, and its trace and scenario reproduce it', async () => {
   const found = join(folder, 'found');
   const { code, out } = await cli(['search', scenario('search.yaml', ''), '--out', found]);
-  expect(out).toContain('lockd/one-holder violated');
+  expect(out).toContain('✗ lockd/one-holder: ');
   expect(code).toBe(1);
   expect((await cli(['replay', `${found}.msgpack`])).code).toBe(0);
   expect(readFileSync(`${found}.yaml`, 'utf8')).toMatch(/schedule:/);

@@ -53,7 +53,7 @@ describe('exit codes', () => {
   slow('1 when something is violated that should hold', async () => {
     const { code, out } = await cli(['search', broken, '--out', `${folder}/one/`]);
     expect(code).toBe(1);
-    expect(out).toContain('failed: raft/leader-completeness is violated');
+    expect(out).toContain('✗ raft/leader-completeness: ');
   });
 
   slow('0 when the scenario expects the violation', async () => {
@@ -163,7 +163,7 @@ seed: 12
 `;
   await cli(['search', file('still.yaml', text), '--runs', '10', '--out', `${folder}/still/`]);
   const { out } = await cli([`${folder}/still/still-12.yaml`, '--no-trace']);
-  expect(out).toContain('pbft/liveness violated');
+  expect(out).toContain('✗ pbft/liveness: ');
 });
 
 describe('mistakes', () => {

@@ -21,8 +21,8 @@ interface Shrunk {
 }
 
 describe('schism shrink', () => {
-  slow('lists each remaining step, and why it is needed', async () => {
-    const { code, out } = await cli(['shrink', figure8, '--out', `${folder}/`]);
+  slow('with -v, lists each remaining step, and why it is needed', async () => {
+    const { code, out } = await cli(['shrink', figure8, '-v', '--out', `${folder}/`]);
     expect(code).toBe(0);
     const [, before, after] = /Shrunk (\d+) → (\d+) events/.exec(out) ?? [];
     expect(Number(after)).toBeLessThan(Number(before));

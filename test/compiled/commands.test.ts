@@ -14,12 +14,12 @@ const workload = { clients: 2 };
 
 slow('a search finds the lost write, and what it writes replays, shrinks and exports', async () => {
   const found = await cli(['search', 'scenarios/compiled/backup.yaml', ...out]);
-  expect(found.out).toMatch(/(history\/linearizable|core\/agreement) violated/);
+  expect(found.out).toMatch(/✗ (history\/linearizable|core\/agreement): /);
   expect(Number(/Shrunk \d+ → (\d+) events/.exec(found.out)?.[1])).toBeLessThan(20);
   expect(found.code).toBe(1);
   const trace = join(folder, 'backup-1.msgpack');
   expect((await cli(['replay', trace])).out).toContain('✓ the same run');
-  expect((await cli(['shrink', trace, ...out])).out).toContain('each event is needed');
+  expect((await cli(['shrink', trace, '-v', ...out])).out).toContain('each event is needed');
   const exported = await cli(['trace', 'export', '--format', 'vitest', trace]);
   expect(exported.out).toContain('await assertFixed(scenario, failure);');
 });
@@ -42,7 +42,7 @@ slow('exhaustive search finds two values of one version, and none after the fix'
   };
   const found = await explore(false);
   expect(found.out).toContain('two values are decided at position 1');
-  expect(found.out).toMatch(/n2<-n1 Update value=\d/);
+  expect(found.out).toMatch(/n1 → n2 Update value=\d/);
   expect((await explore(true)).out).toMatch(/no violation[^]*completely/);
 });
 

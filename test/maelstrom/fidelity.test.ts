@@ -58,7 +58,7 @@ const cases: [name: string, flags: string, code: string, exit: number, text: str
     'txn-rw-register --node-count 1',
     registers(-7),
     1,
-    'txn-rw-register is violated',
+    '✗ maelstrom/txn-rw-register: ',
   ],
   ['empty-line', 'echo', `${echo} console.log();`, 1, 'is empty'],
   [

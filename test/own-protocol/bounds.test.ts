@@ -32,7 +32,7 @@ slow('a bug that needs a restart is found only if the model has one', async () =
   expect(passed.out).not.toMatch(/Unreached .*(two logs differ|up again)/);
 
   const failed = await searched(file, 'restarts=1', '--runs', '20000');
-  expect(failed.out).toContain('paxos/agreement is violated');
+  expect(failed.out).toContain('✗ paxos/agreement: ');
   const saved = readFileSync(join(out, 'forgetful-1.yaml'), 'utf8');
   expect(saved).toContain('restarts: 1');
   expect(saved.match(/- (?:crash|restart)/g)).toEqual(['- crash', '- restart']);
@@ -72,7 +72,7 @@ slow('liveness is checked beyond the last epoch, and only with a quorum', async 
   );
   const wrong = writeProject(folder, 'wrong', waitsForAll + termination);
   expect((await searched(wrong, 'crashes=0', ...flags)).code).toBe(0);
-  expect((await searched(wrong, 'epochs=1')).out).toContain('paxos/termination is violated');
+  expect((await searched(wrong, 'epochs=1')).out).toContain('✗ paxos/termination: ');
 });
 
 slow('a run says what its bounds have hidden', async () => {

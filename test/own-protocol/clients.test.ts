@@ -29,7 +29,7 @@ function searched(name: string, code: string): Promise<Result> {
 slow('the store is linearizable only if it detects retries', async () => {
   expect(await searched('store', store)).toMatchObject({ code: 0 });
   const twice = await searched('twice', store.replace('sequence > last', 'sequence >= last'));
-  expect(twice.out).toContain('history/linearizable is violated');
+  expect(twice.out).toContain('✗ history/linearizable: ');
 });
 
 slow('a search sends the requests of the entry', async () => {

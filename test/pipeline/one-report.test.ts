@@ -36,22 +36,26 @@ function storyInPage(trace: string): string[] {
   const page = readFileSync(trace.replace(/msgpack$/, 'html'), 'utf8');
   const source = /id="schism-source" type="application\/json">([^<]*)/.exec(page)?.[1] ?? '';
   const lines = (JSON.parse(source) as { story: StoryLine[] }).story.flatMap(
-    ({ at, text, place = '', details }) => [
-      `${Math.round(at / 1000)} ms ${text} ${place}`,
+    ({ at, text, place = '', details, mark }) => [
+      `${Math.round(at / 1000)} ms ${mark ? '▶' : ''} ${text} ${place}`,
       ...details,
     ],
   );
   return squeezed(lines);
 }
 
-async function expectEverywhere(report: string): Promise<string> {
-  const story = storyIn(report);
-  const trace = /explain (\S+)/.exec(report)?.[1] ?? '';
-  expect(story.length).toBeGreaterThan(3);
+/** A report leaves out the last lines of a story if they only repeat it. */
+async function expectEverywhere(report: string) {
+  const trace = /replay (\S+)/.exec(report)?.[1] ?? '';
+  const story = storyIn((await cli(['explain', trace])).out);
+  const told = storyIn(report);
+  expect(told.length).toBeGreaterThan(2);
+  expect(story).toEqual(expect.arrayContaining(told));
+  const left = story.filter((line) => /^\d+ ms/.test(line) && !told.includes(line));
+  expect(left.filter((line) => !/^\d+ ms (?:Violation of|Final state)/.test(line))).toEqual([]);
   expect(storyInPage(trace)).toEqual(story);
-  expect(storyIn((await cli(['explain', trace])).out)).toEqual(story);
   expect(squeezed(JSON.parse((await cli(['explain', trace, '--json'])).out).story)).toEqual(story);
-  return trace;
+  return { trace, story };
 }
 
 if (!isBuilt()) console.log('NOTICE: the viewer is not built, so its lines are not compared');
@@ -63,10 +67,10 @@ describe.skipIf(!isBuilt())('the terminal, the page, explain and JSON show the s
   ])('of %s', async (...command) => {
     const args = [...command, '--out', join(folder, `${command[0]}.msgpack`)];
     const { out } = await cli(args);
-    const trace = await expectEverywhere(out);
-    expect(squeezed(JSON.parse((await cli([...args, '--json'])).out).story)).toEqual(storyIn(out));
+    const { trace, story } = await expectEverywhere(out);
+    expect(squeezed(JSON.parse((await cli([...args, '--json'])).out).story)).toEqual(story);
     rmSync(trace.replace(/msgpack$/, 'html'));
-    expect(storyIn((await cli(['explain', trace])).out)).toEqual(storyIn(out));
+    expect(storyIn((await cli(['explain', trace])).out)).toEqual(story);
   });
 
   slow("of a test's finally, which no command can evaluate", async () => {
@@ -90,10 +94,10 @@ describe.skipIf(!isBuilt())('the terminal, the page, explain and JSON show the s
         ...({ faults: [], seed: 1, runs: 1, time: '100s', duration: '100ms' } as const),
       }),
     );
-    expect(report.split('\n')[0]).toBe('status is 200, but should be 201');
-    const trace = await expectEverywhere(report);
+    expect(report.split('\n')[0]).toBe('✗ finally/passes: status is 200, but should be 201');
+    const { trace, story } = await expectEverywhere(report);
     for (const ending of ['yaml', 'html']) rmSync(trace.replace(/msgpack$/, ending));
-    expect(storyIn((await cli(['explain', trace])).out)).toEqual(storyIn(report));
+    expect(storyIn((await cli(['explain', trace])).out)).toEqual(story);
     rmSync(trace);
   });
 });
@@ -119,7 +123,7 @@ describe('a failed property', () => {
     });
     const { message, cause } = errorOf(property);
     const lines = message.split('\n');
-    expect(lines[0]).toMatch(/^n\d and n\d were both elected leader of term \d$/);
+    expect(lines[0]).toMatch(/^✗ \S+ n\d and n\d were both elected leader of term \d$/);
     expect(lines.length).toBeLessThan(50);
     expect(message).not.toMatch(/Counterexample|schedule:|world run/);
     expect(cause).toBeUndefined();

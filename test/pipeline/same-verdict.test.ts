@@ -81,10 +81,10 @@ const entryPoints: [string, RegExp, () => Promise<string>][] = [
   ['simulate', /"runs":\d{3},/, () => said(simulate(programs))],
   [
     'simulate with a failure',
-    /each fault is needed/,
+    /Shrunk [^;\n]*\.\n/,
     async () => withoutFiles(await said(simulate({ ...programs, always: { punctual } }))),
   ],
-  ['search()', /each event is needed/, () => said(search(wrong, { seed: 1, out }))],
+  ['search()', /Shrunk [^;\n]*\.\n/, () => said(search(wrong, { seed: 1, out }))],
   ['search', /^exit 1 .*"minimal":true/, () => command('search', wrong, ...flags)],
   ['try', /^exit [01] .*"runs":[1-9]/, tried],
   ['run --runs', /^exit 0/, () => command('run', right, '--runs', '3', '--seed', '1')],
@@ -100,7 +100,7 @@ const entryPoints: [string, RegExp, () => Promise<string>][] = [
   ],
   [
     'a property',
-    /each event is needed/,
+    /Shrunk [^;\n]*\.\n/,
     () => {
       const safe = fc.asyncProperty(schedules(subject(buggy)), async (run) => run.holds());
       return said(fc.assert(safe, { seed: 1, numRuns: 1000, reporter: reportingTo(out) }));

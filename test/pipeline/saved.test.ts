@@ -67,7 +67,7 @@ slow('run, replay and shrink judge the rule of the test', async () => {
   const run = await cli([scenario, '--no-trace']);
   expect([run.code, run.out]).toEqual([
     1,
-    expect.stringContaining('always/it-runs-once is violated'),
+    expect.stringContaining('✗ always/it-runs-once: '),
   ]);
   const replay = await cli(['replay', trace, '--json']);
   expect([replay.code, JSON.parse(replay.out).violation.invariant]).toEqual([
@@ -141,7 +141,7 @@ slow('the seed of a failure finds it in the first run', async () => {
   } satisfies Partial<SimulateOptions>;
   const { message } = await failure(options);
   const seed = Number(/SCHISM_SEED=(\d+)/.exec(message)?.[1]);
-  expect((await failure({ ...options, seed, runs: 1 })).message).toContain('Found in run 1 ');
+  expect((await failure({ ...options, seed, runs: 1 })).message).toContain('Found in run 1.');
 });
 
 slow('stop lets a process finish its shutdown, and finds one that does not', async () => {

@@ -141,11 +141,10 @@ describe('a rule that is independent of time', () => {
     expect(causeText(saved, style)).toContain('nodes and messages may be slow');
     expect(toldStory(saved)?.[0]).toContain('nodes and messages may be slow');
     expect(shrinkText(saved, verbose)).toContain(
-      `Shortest run: ${told.kept.trace.events.length} events, if events may be delayed; ` +
-        'each event is needed',
+      `Shortest run: ${told.kept.trace.events.length} events, if events may be delayed.`,
     );
-    expect(keptText(paths, style)).toMatch(/explain \S+told\.told\.msgpack/);
-    expect(keptText(paths, style)).toMatch(/replay \S+told\.told\.msgpack[^]*no event is delayed/);
+    expect(keptText(paths, verbose)).toMatch(/explain \S+told\.told\.msgpack/);
+    expect(keptText(paths, verbose)).toMatch(/replay \S+told\.told\.msgpack[^]*no event is delayed/);
 
     const programs = { node: { ...pings.programs.node, env: { FIXED: '1' } } };
     const fixed = await open({ ...declared, programs, faults: [], machine: 'mild' });

@@ -28,7 +28,7 @@ async function story(
   const file = join(folder, 'story.yaml');
   writeFileSync(file, JSON.stringify(scenario));
   const { out, err } = await cli([file, '--no-trace']);
-  const [, lines = err] = out.split('\n\n');
+  const lines = out.split('\n\n').find((block) => /^ +\d+ ms {2}/.test(block)) ?? err;
   return lines.split('\n').map((line) => line.trimEnd());
 }
 

@@ -121,7 +121,7 @@ describe('a failed property', () => {
     const failing = () => fc.assert(property, { seed: 1, reporter: reportingTo(folder) });
     const trace = join(folder, 'lock-1.msgpack');
     expect(failing).toThrow(/seed: 1, path: "\d+", endOnFailure: true/);
-    expect(failing).toThrow(/ms {2}n1 lease\n/);
+    expect(failing).toThrow(/ms {2}n1's lease timer fires/);
     expect(failing).toThrow(`npx --no schism replay ${trace}`);
     expect(readTrace(readFileSync(trace)).trace?.footer?.violation?.invariant).toBe(
       'lock/mutual-exclusion',

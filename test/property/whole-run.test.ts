@@ -53,7 +53,7 @@ describe('holds(id)', () => {
     expect(counterexample?.[0].holds('raft/lasting-vote')).toBe(false);
     const unshrunk = { seed: 1, path: path.replace(/:.*/, ''), endOnFailure: true, numRuns: 1 };
     expect(() => fc.assert(property, { ...unshrunk, reporter })).toThrow(
-      /both elected leader[^]*First wrong step/,
+      /both elected leader[^]*first wrong step/,
     );
   });
 
@@ -81,7 +81,7 @@ describe('holds(id)', () => {
     const module = moduleWith({ voteIsFree: () => true });
     const runs = scenarios({ base, module, faultFreeMs: 1000, clients: { clients: 0 } });
     expect(() => fc.assert(holding(runs, SAFETY), { seed: 1, reporter })).toThrow(
-      /both elected leader[^]*First wrong step/,
+      /both elected leader[^]*first wrong step/,
     );
   });
 

@@ -17,7 +17,7 @@ slow.each(['raft', 'multi-paxos', 'pbft'])('the page of %s finds its mutant', as
 
   writeFileSync(file, scenario);
   const failed = await cli([...args, '--out', folder]);
-  expect(failed.out).toContain(`failed: ${invariant} is violated`);
+  expect(failed.out).toContain(`✗ ${invariant}: `);
 
   writeFileSync(file, scenario.replace(/^mutants:.*\n/m, ''));
   const passed = await cli(args);

@@ -38,8 +38,8 @@ const promises: Readonly<Record<string, readonly string[]>> = {
     'passed',
   ],
   'byzantine/f-plus-one-liars': [
-    'n1 and n2 lie from now on',
     'n3 and n4 execute different requests',
+    'n1 and n2 lie from now on',
   ],
   'byzantine/lost-certificate': [
     'n1 is cut off from all other nodes',
@@ -48,12 +48,12 @@ const promises: Readonly<Record<string, readonly string[]>> = {
     'all 23 invariants hold',
   ],
   'byzantine/raft-meets-liar': [
-    'n2 lies from now on',
     'n2 and n1 applied different entries at index 19',
+    'n2 lies from now on',
   ],
   'byzantine/three-nodes-and-a-traitor': [
-    'n1 lies to n2 (equivocate): PrePrepare',
     'n3 and n2 execute different requests',
+    'n1 → n2 PrePrepare view=0 seq=23 c1/8 (a lie, where',
   ],
 };
 

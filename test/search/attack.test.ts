@@ -83,8 +83,8 @@ slow('a NEW-VIEW that lacks a member ends in disagreement in over one run of 50'
 
 slow('a report has the harm and the first wrong step', async () => {
   const report = await reportOf(pbftWith(takesShortProof), undefined, 'attack');
-  expect(report).toContain('pbft/agreement violated');
-  expect(report).toMatch(/First wrong step, at event \d+ \(the early warning pbft\/new-view-just/);
+  expect(report).toContain('✗ pbft/agreement: ');
+  expect(report).toMatch(/first wrong step \(pbft\/new-view-just/);
 });
 
 slow('a safe variant is told that it has only a warning, and how to skip it', async () => {
@@ -95,14 +95,14 @@ slow('a safe variant is told that it has only a warning, and how to skip it', as
   );
   let polls = 0;
   const report = await reportOf(eager, () => polls++ > 30);
-  expect(report).toContain('pbft/views-ascend is an early warning');
+  expect(report).toMatch(/^✗ pbft\/views-ascend: [^]*This is an early warning/);
   expect(report).toMatch(/No harm was found in \d+ further runs/);
   expect(report).toContain('skip: [pbft/views-ascend]');
 });
 
 slow.each([
-  ['raft', /raft\/(?:\S+-safety|leader-(?:append-only|completeness)|log-matching) violated/],
-  ['multi-paxos', /multi-paxos\/(?:agreement|validity|log-prefix) violated/],
+  ['raft', /^✗ raft\/(?:\S+-safety|leader-(?:append-only|completeness)|log-matching): /],
+  ['multi-paxos', /^✗ multi-paxos\/(?:agreement|validity|log-prefix): /],
 ])('lies break a safety property of %s', async (protocol, violated) => {
   const lying = { ...four, protocol, network_assumptions: { byzantine: true } };
   const report = await reportOf(subject(lying));

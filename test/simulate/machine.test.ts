@@ -7,6 +7,7 @@ import { simulate, type SimulateOptions } from '../../sim/index.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
 import { runPrograms } from '../programs/run-programs.ts';
 import { slow } from '../helpers/slow.ts';
+import { savedFiles } from '../helpers/saved-files.ts';
 
 const folder = temporaryFolder();
 const saved: string[] = [];
@@ -53,8 +54,8 @@ async function failure(run: string, more: Partial<SimulateOptions> = {}, env = {
     () => null,
     (error: Error) => error.message,
   );
-  const stem = /out\/\S+(?=\.yaml)/.exec(text ?? '')?.[0];
-  if (stem !== undefined) saved.push(stem);
+  const { stem } = savedFiles(text ?? '');
+  if (stem !== '') saved.push(stem);
   return text === null ? null : { text, stem };
 }
 

@@ -5,6 +5,7 @@ import { search, simulate } from '../../sim/index.ts';
 import { cli } from '../cli/harness.ts';
 import { messages, scenarioFiles, smallSplit } from './linux-programs.ts';
 import { slow } from '../helpers/slow.ts';
+import { savedFiles } from '../helpers/saved-files.ts';
 
 const { folder, file, scenario } = scenarioFiles();
 
@@ -33,7 +34,7 @@ async function simulated(
     () => '',
     (error: Error) => error.message,
   );
-  const stem = /out\/\S+(?=\.yaml)/.exec(text)?.[0] ?? '';
+  const { stem } = savedFiles(text);
   if (stem !== '') saved.push(stem);
   return { text, stem };
 }

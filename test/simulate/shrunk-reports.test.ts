@@ -7,6 +7,7 @@ import { simulated } from '../../sim/frontends/simulate/simulated.ts';
 import type { SimulateOptions } from '../../sim/frontends/simulate/options.ts';
 import { temporaryFolder } from '../cli/harness.ts';
 import { slow } from '../helpers/slow.ts';
+import { savedFiles } from '../helpers/saved-files.ts';
 
 const folder = temporaryFolder();
 mkdirSync(folder, { recursive: true });
@@ -56,7 +57,7 @@ slow('calls are removed although the assertion then lists fewer rows', async () 
       assert.deepEqual(twice, []);
     },
   });
-  expect(text).toMatch(/^twice has the extra items \[\{ to: '\w+' \}\]/);
+  expect(text).toMatch(/^✗ finally\/passes: twice has the extra items \[\{ to: '\w+' \}\]/);
 });
 
 slow('less load does not turn one complaint of `finally` into another', async () => {
@@ -64,7 +65,7 @@ slow('less load does not turn one complaint of `finally` into another', async ()
     ...service,
     finally: ({ noted }) => (noted('sold').length < 4 ? 'too few sales' : 'sold twice'),
   });
-  expect(text).toMatch(/^finally: sold twice/);
+  expect(text).toMatch(/^✗ finally\/passes: finally: sold twice/);
 });
 
 test('`describe` is saved for `shrink`, and a report has no control characters', async () => {
@@ -79,7 +80,7 @@ test('`describe` is saved for `shrink`, and a report has no control characters',
   expect(text).toContain('Vote term=7');
   expect(text).toMatch(/^✗ always\/quiet: .*red/);
   expect(text.replaceAll('\n', '')).not.toMatch(/\p{Cc}/u);
-  const scenario = readFileSync(`${/replay (\S+)\.msgpack/.exec(text)?.[1]}.yaml`, 'utf8');
+  const scenario = readFileSync(savedFiles(text).scenario, 'utf8');
   expect(scenario).toMatch(/^describe: .*\.rules\.mjs$/m);
   const rules = readFileSync(/Needs +(\S+\.rules\.mjs)/.exec(text)?.[1] ?? '', 'utf8');
   expect(rules).toContain('export const describe = ');

@@ -10,6 +10,7 @@ import { cli } from '../cli/harness.ts';
 import { oneWorker } from '../../scenarios/programs/lock/one-worker.ts';
 import { slow } from '../helpers/slow.ts';
 import { withSlashes } from '../helpers/paths.ts';
+import { savedFiles } from '../helpers/saved-files.ts';
 
 const messageOf = (promise: Promise<unknown>) =>
   promise.then(
@@ -23,7 +24,7 @@ const printed = /(?<=It prints:\n\n```text\n)[\s\S]*?(?=```)/;
 /** Removes what a failed test has left, and returns its replay command. */
 function leftBy(message: string): { readonly replay: string; readonly scenario: string } {
   const [, replay = ''] = /npx --no schism (replay \S+)/.exec(message) ?? [];
-  const [scenario = ''] = /out\/\S+\.yaml/.exec(withSlashes(message)) ?? [];
+  const { scenario } = savedFiles(withSlashes(message));
   left.push(scenario);
   return { replay, scenario };
 }
@@ -116,7 +117,7 @@ slow('a torn write breaks a file that is replaced in place, and none that is ren
   };
   const message = await messageOf(store('careless', '/data/a'));
   leftBy(message);
-  expect(message).toMatch(/^store exited with an uncaught error: SyntaxError/);
+  expect(message).toMatch(/^✗ programs\/no-uncaught-error: store exited with an uncaught error: SyntaxError/);
   expect(message).toContain('careless.ts:3:');
   expect(await store('safe', '/data/b')).toMatchObject({ runs: 20, seed: 1 });
 });

@@ -12,6 +12,7 @@ import { cli, temporaryFolder } from '../cli/harness.ts';
 import { amount } from '../helpers/amount.ts';
 import { slow } from '../helpers/slow.ts';
 import { contexts } from './contexts.ts';
+import { savedFiles } from '../helpers/saved-files.ts';
 
 const folder = temporaryFolder();
 const three = { cluster_config: { nodes: 3 } };
@@ -208,8 +209,8 @@ slow('a failure of eventual consistency is saved as a scenario that fails again'
   });
   const flags = ['--seed', '1', '--runs', '20', '--jobs', '1', '--out', `${folder}/`];
   const { out } = await cli(['search', '-', ...flags], { input });
-  const again = await cli(['run', /Scenario +(\S+)/.exec(out)?.[1] ?? '', '--no-trace']);
-  expect(again.out).toContain('history/eventual violated');
+  const again = await cli(['run', savedFiles(out).scenario, '--no-trace']);
+  expect(again.out).toContain('✗ history/eventual: ');
   expect(again.code).toBe(1);
 });
 

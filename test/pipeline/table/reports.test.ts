@@ -135,7 +135,7 @@ describe('a bug in Raft', () => {
     for (const [entry, report] of Object.entries(reports)) {
       expect(eventsOf(report), entry).toBe(shrunkEvents);
     }
-    const cause = /^ {2}raft\/\S+ violated at[\s\S]*?Shrunk.*/m.exec(reports['command'] ?? '')?.[0];
+    const cause = /^✗ raft\/.*\n\n[^]*?\n\n/m.exec(reports['command'] ?? '')?.[0];
     expect(cause).toBeDefined();
     expect(reports['library']).toContain(cause);
     expect(reports['property']).toContain(cause);

@@ -55,8 +55,8 @@ export function cellOf(result: Result, knownGaps: readonly Reason[] = []): strin
 
 function failureIn(text: string): (string | undefined)[] {
   return [
-    /Violation of (\S+):/.exec(text)?.[1],
-    /First wrong step[^]*?([\w-]+\/[\w-]+)/.exec(text)?.[1],
+    /(?:✗|Violation of) (\S+\/\S+):/.exec(text)?.[1],
+    /first wrong step[^]*?([\w-]+\/[\w-]+)/.exec(text)?.[1],
   ];
 }
 

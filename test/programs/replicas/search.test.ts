@@ -5,6 +5,7 @@ import { simulate } from '../../../sim/index.ts';
 import { cli } from '../../cli/harness.ts';
 import { slow } from '../../helpers/slow.ts';
 import { optionsOf, steps, useEngine } from './engine.ts';
+import { savedFiles } from '../../helpers/saved-files.ts';
 
 const { adapterWith, run, search } = useEngine();
 
@@ -27,11 +28,9 @@ slow('a failure is shrunk to one edit, told by that edit, and replayed', async (
   const story = report.slice(report.lastIndexOf('All programs are ready'));
   expect(code).toBe(1);
   expect(story).toMatch(/(replica-\d) adds (edit\d+)[^]*\1 reconnects[^]*has \2 a second time/);
-  expect(story).toMatch(/→ 1 fault, \d+ → 1 request /);
+  expect(story).toMatch(/→ 1 fault, \d+ → 1 request\./);
   expect(story).toContain('key: "duplicate"');
-  const [trace = '', scenario = ''] = ['Trace', 'Scenario'].map(
-    (row) => new RegExp(`${row} +(.*)`).exec(story)?.[1],
-  );
+  const { trace, scenario } = savedFiles(story);
   expect((await cli(['replay', trace])).out).toContain('the same run');
   expect(readFileSync(scenario, 'utf8').match(/element: /g)).toHaveLength(1);
 });
@@ -100,5 +99,5 @@ slow('simulate lists a half-open connection after any other failure', async () =
   }).catch((thrown: Error) => thrown.message);
   warn.mockRestore();
   expect(error).toMatch(/2 distinct failures[^]* 2 .*stuck on a half-open connection/);
-  expect(error).toMatch(/^\w+ is a duplicate/);
+  expect(error).toMatch(/^✗ workload\/replicas: \w+ is a duplicate/);
 });

@@ -7,6 +7,7 @@ import { clientFile } from '../../../sim/programs/cluster/index.ts';
 import { cli } from '../../cli/harness.ts';
 import { failureOf, project, server } from './project.ts';
 import { slow } from '../../helpers/slow.ts';
+import { savedFiles } from '../../helpers/saved-files.ts';
 
 const file = project();
 const few = { seed: 1, runs: 3, time: '60s', duration: '3s' } as const;
@@ -53,9 +54,7 @@ slow('what a client throws is a violation that shrinks and replays', async () =>
     }),
   );
   expect(message).toContain('created twice');
-  const [trace = '', scenario = ''] = [/\S+\.msgpack/, /\S+\.yaml/].map(
-    (one) => one.exec(message)?.[0],
-  );
+  const { trace, scenario } = savedFiles(message);
   expect(await cli(['replay', trace])).toMatchObject({ code: 0 });
   expect((await cli(['run', scenario, '--no-trace', '--no-html'])).out).toContain('created twice');
 });

@@ -5,6 +5,7 @@ import { redis } from '../../../sim/programs/stand-ins/index.ts';
 import { cli } from '../../cli/harness.ts';
 import { failureOf, project } from './project.ts';
 import { slow } from '../../helpers/slow.ts';
+import { savedFiles } from '../../helpers/saved-files.ts';
 
 const file = project();
 const few = { seed: 1, runs: 2, time: '60s', duration: '2s' } as const;
@@ -51,9 +52,7 @@ slow('a confirmed write that a crash loses is found, shrunk and replayed', async
   expect(message).toContain('finally/passes');
   expect(message).toMatch(/finally fails at .*finally\.test\.ts:\d+/);
   expect(message.match(/api is killed/g)).toHaveLength(1);
-  const [trace = '', scenario = ''] = [/\S+\.msgpack/, /\S+\.yaml/].map(
-    (one) => one.exec(message)?.[0],
-  );
+  const { trace, scenario } = savedFiles(message);
   expect(await cli(['replay', trace])).toMatchObject({ code: 3 });
   expect(await cli(['run', scenario, '--no-trace', '--no-html'])).toMatchObject({ code: 3 });
   const seed = Number(/SCHISM_SEED=(\d+)/.exec(message)?.[1]);

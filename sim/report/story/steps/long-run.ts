@@ -2,13 +2,14 @@
 import { EventKind } from '../../../engine/index.ts';
 import { chainTo } from '../../../trace/index.ts';
 import { groupBy } from '../words.ts';
-import { effectsOf, eventsOf, type Group, type Step } from './step.ts';
+import { effectsOf, eventsOf, isOnMessage, type Group, type Step } from './step.ts';
 
 /** The most lines of a run that is not short. */
 export const PAGE = 32;
 /** Faults and milestones leave the rest of the page to the causes of the violation. */
-const MOST_FAULTS = 14;
-const MOST_MILESTONES = 8;
+const MOST_FAULTS = 12;
+const MOST_LIES = 6;
+const MOST_MILESTONES = 6;
 
 /** After its last fault, a hang goes round in a cycle. Each kind of line stands once. */
 export function foldRepeats(groups: readonly Group[]): Group[] {
@@ -33,6 +34,14 @@ function isFault({ main }: Group): boolean {
   return main.kind === EventKind.fault && main.fault?.kind !== 'request';
 }
 
+const hasEffect = (group: Group): boolean => effectsOf(group).length > 0;
+
+/** A loss, a duplicate, or a lie that has changed its receiver. */
+function altersMessage(group: Group): boolean {
+  const kinds = group.steps.map(({ fault }) => fault?.kind);
+  return kinds.includes('lie') ? hasEffect(group) : kinds.includes('lose') || kinds.includes('repeat');
+}
+
 export interface Question {
   readonly steps: readonly Step[];
   /** The events of the violation and its facts; none for a hang, or if the run passes. */
@@ -46,20 +55,21 @@ export function choose(groups: readonly Group[], { steps, named, isHang }: Quest
   const lineOf = new Map(groups.flatMap((group) => eventsOf(group).map((event) => [event, group])));
   const linesOf = (events: Iterable<number>): Group[] =>
     [...events].flatMap((event) => lineOf.get(event) ?? []);
-  const isLie = ({ steps: own }: Group): boolean => own.some(({ fault }) => fault?.kind === 'lie');
-  const faults = groups.filter((group) => isFault(group) || isLie(group));
+  const faults = groups.filter((group) => isFault(group) && !isOnMessage(group.main.fault));
+  const lies = groups.filter(altersMessage);
   const milestones = groups.filter((group) => group.steps.some(({ isMilestone }) => isMilestone));
   if (named.size === 0 && !isHang) {
-    const notable = new Set([...faults, ...milestones]);
+    const notable = new Set([...faults, ...lies, ...milestones]);
     return groups.filter((group) => notable.has(group));
   }
-  const changing = groups.filter((group) => effectsOf(group).length > 0);
+  const changing = groups.filter(hasEffect);
   const causes = isHang ? [...changing, ...groups] : linesOf(nearestCauses(steps, named));
   const ranked = new Set([
     ...linesOf(named),
     ...faults.slice(-MOST_FAULTS),
+    ...lies.slice(-MOST_LIES),
     ...milestones.slice(-MOST_MILESTONES),
-    ...causes,
+    ...causes.filter((group) => group.main.kind !== EventKind.disk || hasEffect(group)),
   ]);
   const kept = new Set([...ranked].slice(0, PAGE));
   return groups.filter((group) => kept.has(group));
