@@ -65,7 +65,9 @@ slow.each([
 slow('a slow search names the shrunk report before it looks for further ones', async () => {
   const { out, err, code } = await searchUntil(/further failures/);
   expect(code).toBe(130);
-  expect(err).toMatch(/; shrinking .*too late.*is shrunk; its report is \S+found\..*further failures/s);
+  expect(err).toMatch(
+    /; shrinking .*too late.*is shrunk; its report is \S+found\..*further failures/s,
+  );
   expect(JSON.parse(out)).toMatchObject({ found: { trace } });
 });
 

@@ -13,7 +13,7 @@ slow('a lost broadcast is shrunk to one request and one fault, and is saved', as
   const { code, out } = await maelstrom(nodeFile('sets'), `${flags} no-retry`);
   expect(code).toBe(1);
   expect(out).toMatch(/→ 1 fault, 50 → 1 request, 3 → 2 nodes\./);
-  expect(out).toMatch(/n\d → n\d add element=(\d+) \(lost\)[^]*\1 was added by c\d, and the final/);
+  expect(out).toMatch(/(\d+) was added by c\d, and the final[^]*n\d → n\d add element=\1 \(lost\)/);
   const stem = join(folder, 'sets-broadcast-1');
   expect(readFileSync(`${stem}.yaml`, 'utf8').match(/client: /g)).toHaveLength(1);
   expect((await cli(['replay', `${stem}.msgpack`])).out).toContain('the same run');

@@ -65,10 +65,7 @@ slow('run, replay and shrink judge the rule of the test', async () => {
   expect(message).toContain('1 fault');
   expect(readFileSync(scenario, 'utf8')).toContain('file: test/pipeline/saved.test.ts');
   const run = await cli([scenario, '--no-trace']);
-  expect([run.code, run.out]).toEqual([
-    1,
-    expect.stringContaining('✗ always/it-runs-once: '),
-  ]);
+  expect([run.code, run.out]).toEqual([1, expect.stringContaining('✗ always/it-runs-once: ')]);
   const replay = await cli(['replay', trace, '--json']);
   expect([replay.code, JSON.parse(replay.out).violation.invariant]).toEqual([
     0,

@@ -144,7 +144,9 @@ describe('a rule that is independent of time', () => {
       `Shortest run: ${told.kept.trace.events.length} events, if events may be delayed.`,
     );
     expect(keptText(paths, verbose)).toMatch(/explain \S+told\.told\.msgpack/);
-    expect(keptText(paths, verbose)).toMatch(/replay \S+told\.told\.msgpack[^]*no event is delayed/);
+    expect(keptText(paths, verbose)).toMatch(
+      /replay \S+told\.told\.msgpack[^]*no event is delayed/,
+    );
 
     const programs = { node: { ...pings.programs.node, env: { FIXED: '1' } } };
     const fixed = await open({ ...declared, programs, faults: [], machine: 'mild' });

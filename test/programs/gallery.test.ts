@@ -21,7 +21,10 @@ slow('each story of the gallery is what its scenario prints, and ends as expecte
     expect(out).toMatch(/✓ passed: \S+ is violated, as the scenario expects/);
     const [title, sentence, story] = out.split('\n\n');
     const command = `$ npx --no schism ${scenario}\n`;
-    real = real.replace(`${command}${shown}`, () => `${command}${title}\n\n${sentence}\n\n${story}\n`);
+    real = real.replace(
+      `${command}${shown}`,
+      () => `${command}${title}\n\n${sentence}\n\n${story}\n`,
+    );
   }
   if (process.env['UPDATE_GOLDEN'] === '1') writeFileSync(file, real);
   else expect(text).toBe(real);

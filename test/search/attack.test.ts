@@ -84,7 +84,7 @@ slow('a NEW-VIEW that lacks a member ends in disagreement in over one run of 50'
 slow('a report has the harm and the first wrong step', async () => {
   const report = await reportOf(pbftWith(takesShortProof), undefined, 'attack');
   expect(report).toContain('✗ pbft/agreement: ');
-  expect(report).toMatch(/first wrong step \(pbft\/new-view-just/);
+  expect(report).toMatch(/[Ff]irst wrong step \(pbft\/new-view-just/);
 });
 
 slow('a safe variant is told that it has only a warning, and how to skip it', async () => {

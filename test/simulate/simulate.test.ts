@@ -117,7 +117,9 @@ slow('a torn write breaks a file that is replaced in place, and none that is ren
   };
   const message = await messageOf(store('careless', '/data/a'));
   leftBy(message);
-  expect(message).toMatch(/^✗ programs\/no-uncaught-error: store exited with an uncaught error: SyntaxError/);
+  expect(message).toMatch(
+    /^✗ programs\/no-uncaught-error: store exited with an uncaught error: SyntaxError/,
+  );
   expect(message).toContain('careless.ts:3:');
   expect(await store('safe', '/data/b')).toMatchObject({ runs: 20, seed: 1 });
 });

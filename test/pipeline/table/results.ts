@@ -56,7 +56,7 @@ export function cellOf(result: Result, knownGaps: readonly Reason[] = []): strin
 function failureIn(text: string): (string | undefined)[] {
   return [
     /(?:✗|Violation of) (\S+\/\S+):/.exec(text)?.[1],
-    /first wrong step[^]*?([\w-]+\/[\w-]+)/.exec(text)?.[1],
+    /[Ff]irst wrong step[^]*?([\w-]+\/[\w-]+)/.exec(text)?.[1],
   ];
 }
 
@@ -90,7 +90,7 @@ export async function called(work: () => unknown): Promise<Result> {
     return { outcome: 'passed', text: lines.join('\n') };
   } catch (error) {
     const { message, verdict } = error as Error & { verdict?: Verdict };
-    const outcome = verdict?.outcome ?? (message.includes('Violation of') ? 'failed' : 'refused');
+    const outcome = verdict?.outcome ?? (failureIn(message)[0] ? 'failed' : 'refused');
     return { outcome, verdict, text: [...lines, message].join('\n') };
   } finally {
     warn.mockRestore();

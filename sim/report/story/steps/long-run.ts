@@ -39,7 +39,9 @@ const hasEffect = (group: Group): boolean => effectsOf(group).length > 0;
 /** A loss, a duplicate, or a lie that has changed its receiver. */
 function altersMessage(group: Group): boolean {
   const kinds = group.steps.map(({ fault }) => fault?.kind);
-  return kinds.includes('lie') ? hasEffect(group) : kinds.includes('lose') || kinds.includes('repeat');
+  return kinds.includes('lie')
+    ? hasEffect(group)
+    : kinds.includes('lose') || kinds.includes('repeat');
 }
 
 export interface Question {
