@@ -2,7 +2,7 @@
 import { ms } from '../../faults/index.ts';
 import type { Rate } from './provenance.ts';
 import type { Line } from './timeline.ts';
-import { groupBy, wordsOf } from './words.ts';
+import { groupBy } from './words.ts';
 
 /** A request with all that was sent for it; or a transaction or command that has no request. */
 type Work = Line[];
@@ -16,10 +16,12 @@ export interface Clues {
 
 const SCORE = { failing: 190, race: 180, related: 160 };
 /** Only the latest are compared with each other. */
-const MOST_WORKS = 400;
+const MOST_CALLS = 1000;
 const MOST_RELATED = 3;
 
 const rootOf = (line: Line): Line => (line.request === undefined ? line : rootOf(line.request));
+/** A program that serves no request acts through its connection. */
+const actorOf = ({ request, sender }: Line) => request ?? sender;
 const isWrite = ({ touch }: Line) => touch?.isWrite === true;
 
 /** For each message, the work of which it is a part. */
@@ -31,65 +33,54 @@ export function worksOf(lines: readonly Line[]): Map<Line, Work> {
 
 /** Returns whether it has chosen a request to a service. */
 export function followValues(lines: readonly Line[], clues: Clues, rate: Rate): boolean {
-  const latest = [...new Set(worksOf(lines).values())]
-    .filter((work) => work.some(({ touch }) => touch !== undefined))
-    .slice(-MOST_WORKS)
-    .reverse();
+  const works = worksOf(lines);
+  const calls = lines.filter(({ touch }) => touch !== undefined).slice(-MOST_CALLS);
+  const latest = calls.toReversed();
   const isFailing = ({ inputs, repliedIn = -1 }: Line) =>
     [...inputs, repliedIn].some((event) => clues.events.has(event));
-  const failing = latest.filter((work) => work.some(isFailing));
-  const touched = failing.flat();
-  const namings = groupBy(latest, (work) =>
-    [...new Set(work.flatMap(wordsOf))].filter((word) => clues.named.has(word)),
-  );
-  // A word says more the fewer works have it.
-  const [named = []] = [...namings.values()].sort((a, b) => a.length - b.length);
+  const failing = latest.filter((call) => works.get(call)?.some(isFailing));
   const related = latest.filter(
-    (work) =>
-      !failing.includes(work) &&
-      work.some((one) => isWrite(one) && touched.some((other) => overlap(one, other))),
+    (call) =>
+      call.hasWritten && !failing.includes(call) && failing.some((one) => overlap(one, call)),
   );
-  const races = latest.flatMap((work) => latest.flatMap((other) => raceOf(work, other) ?? []));
-  const suspects = new Set([...failing, ...named]);
-  const race = races.find(({ works }) => works.some((work) => suspects.has(work))) ?? races[0];
+  const isSuspect = (call: Line) =>
+    failing.includes(call) || call.touch?.keys.some((key) => clues.named.has(key));
+  const races = latest.flatMap((call) => (isWrite(call) && raceBefore(call, calls)) || []);
+  const race = races.find(({ read, write }) => isSuspect(read) || isSuspect(write)) ?? races[0];
   if (race !== undefined) {
-    const [verb = 'write'] = /^\w+/.exec(race.write.quotes[0] ?? '') ?? [];
-    race.read.remark ??= `does not see the ${verb} at ${ms(race.write.at)}`;
+    const [verb = 'write'] = /^\w+/.exec(race.missed.quotes[0] ?? '') ?? [];
+    race.read.remark ??= `does not see the ${verb} at ${ms(race.missed.at)}`;
   }
-  const chosen: [readonly Work[], number][] = [
+  const chosen: [readonly Line[], number][] = [
     [failing, SCORE.failing],
-    [race?.works ?? [], SCORE.race],
-    [named.slice(0, MOST_RELATED), SCORE.related],
+    [Object.values(race ?? {}), SCORE.race],
     [related.slice(0, MOST_RELATED), SCORE.related],
   ];
-  for (const [works, score] of chosen) {
-    works.forEach((work, age) => {
-      for (const line of work) {
-        line.isFollowed = work.length > 1;
-        rate(line, score - age);
-      }
-    });
+  for (const [some, score] of chosen) {
+    for (const line of some.flatMap((call) => works.get(call) ?? [])) {
+      line.isFollowed = works.get(line)?.length !== 1;
+      rate(line, score);
+    }
   }
-  return chosen.some(([works]) => works.flat().some(({ request }) => request !== undefined));
+  return chosen.some(([some]) => some.some(({ request }) => request !== undefined));
 }
 
-/** A read of `work` that has missed a write of `other`, after which `work` writes too. */
-function raceOf(work: Work, other: Work) {
-  const end = work.findLast(isWrite)?.order ?? 0;
-  if (work === other || (other.at(-1)?.order ?? 0) < (work[0]?.order ?? 0)) return null;
-  for (const write of other.filter((one) => isWrite(one) && one.order < end)) {
+/** The read on which a write relies, if that has missed a write of someone else. */
+function raceBefore(write: Line, calls: readonly Line[]) {
+  const earlier = calls.filter((call) => call.order < write.order && overlap(write, call));
+  const read = earlier.findLast((call) => actorOf(call) === actorOf(write));
+  // A read that has waited for a lock is ordered by the server.
+  if (read === undefined || isWrite(read) || read.isTrouble === true) return null;
+  const missed = earlier.findLast(
     // A write counts from the end of its transaction.
-    const seenFrom = Math.min((write.transaction?.at(-1) ?? write).order, end);
-    // A read that has waited for a lock is ordered by the server.
-    const read = work.find(
-      (one) => one.order < seenFrom && !isWrite(one) && !one.isTrouble && overlap(one, write),
-    );
-    if (read !== undefined) return { works: [work, other], read, write };
-  }
-  return null;
+    (call) => call.hasWritten && (call.transaction?.at(-1) ?? call).order > read.order,
+  );
+  return missed === undefined || actorOf(missed) === actorOf(write)
+    ? null
+    : { read, missed, write };
 }
 
-/** Whether both may touch the same row or key. */
+/** Whether two calls may touch the same row or key. */
 function overlap({ touch: a }: Line, { touch: b }: Line): boolean {
   if (!a || !b || !a.places.some((place) => b.places.includes(place))) return false;
   return a.keys.length === 0 || b.keys.length === 0 || a.keys.some((key) => b.keys.includes(key));

@@ -82,7 +82,8 @@ export function momentsOfFailure(run: Run, failure: Failure): Moments {
   const { violation, sources, harm, waits } = failure;
   const isFinal = violation.invariant === FINAL_CHECK;
   const cut = harm?.isLasting === true ? harm : null;
-  const events = new Set(harm ? [harm.first, harm.last] : sources.factEvents(world, violation));
+  const events = new Set(harm ? [harm.first] : sources.factEvents(world, violation));
+  if (cut !== null) events.add(cut.last);
   // A history is checked later than the reply that violates it.
   const until = cut?.at ?? (waits ? world.now : violation.at);
   const past = run.lines.filter(({ at, order }) => order >= failure.firstOrder && at <= until);
