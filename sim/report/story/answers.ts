@@ -1,7 +1,6 @@
 /** Follows the answers of a history's violation back, through servers that may report no state. */
 import { EventKind, type ShownOperation } from '../../engine/index.ts';
-import { newsAmong, type Rate } from './provenance.ts';
-import type { Line, Step } from './timeline.ts';
+import type { Line, Rate, Step } from './timeline.ts';
 import { groupBy, typeOf } from './words.ts';
 
 const SCORE = {
@@ -98,4 +97,15 @@ function turnsAmong(between: readonly Line[]): Line[][] {
     if (news.has(line) && (isRare || (isFirst && line.isTrouble !== true))) turns.push(line);
   }
   return [...groupBy(turns, (line) => [kindOf(line)]).values()];
+}
+
+const IDS = /\b(?:msg_id|in_reply_to|id|seq|rpcId|requestId)=\S+/g;
+
+/** The messages that told their receiver something new: a heartbeat counts only the first time. */
+function newsAmong(lines: readonly Line[]): Set<Line> {
+  const received = lines.filter(({ inputs, text }) => inputs.length > 0 && text !== '');
+  const same = groupBy(received, ({ nodes, quotes }) => [
+    `${nodes.join()} ${quotes.join().replaceAll(IDS, '')}`,
+  ]);
+  return new Set([...same.values()].map(([first]) => first as Line));
 }

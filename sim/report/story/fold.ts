@@ -93,8 +93,8 @@ export function fold(lines: readonly Line[], { kept, isScored }: Selection, loop
     const isRepeated = isEcho(line, lines[i - 1]) && isSame(line, group?.[0]);
     if (kept.has(line) && !isRepeated) {
       groups.push([line]);
-      if (isScored && line.isFollowed === true) latest.delete(loops.get(line));
-      else latest.set(loops.get(line), groups.at(-1) as Line[]);
+      const standsForOthers = line.isFollowed !== true || (group === undefined && !isScored);
+      if (standsForOthers) latest.set(loops.get(line), groups.at(-1) as Line[]);
     } else (group ?? omitted).push(line);
   });
   return { groups, omitted };

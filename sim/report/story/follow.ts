@@ -1,7 +1,6 @@
 /** Follows the row or id in question through the requests and transactions that touched it. */
 import { ms } from '../../faults/index.ts';
-import type { Rate } from './provenance.ts';
-import type { Line } from './timeline.ts';
+import type { Line, Rate } from './timeline.ts';
 import { groupBy } from './words.ts';
 
 /** A request with all that was sent for it; or a transaction or command that has no request. */
@@ -58,7 +57,7 @@ export function followValues(lines: readonly Line[], clues: Clues, rate: Rate): 
   ];
   for (const [some, score] of chosen) {
     for (const line of some.flatMap((call) => works.get(call) ?? [])) {
-      line.isFollowed = works.get(line)?.length !== 1;
+      line.isFollowed = true;
       rate(line, score);
     }
   }

@@ -70,6 +70,9 @@ export interface Line {
   statement?: string;
 }
 
+/** Gives a line a score, unless it has a higher one. */
+export type Rate = (line: Line | undefined, score: number) => void;
+
 export interface Step extends EventRecord {
   /** The last order before it. */
   readonly order: number;
