@@ -18,7 +18,7 @@ import type { Target } from './target.ts';
 /** A shorter story is not worth more waiting. */
 const READABLE_EVENTS = 60;
 /** A search gets these shares of the work of the first shrink. */
-const SHARE_FOR_FEWER_EPOCHS = 0.2;
+const SHARE_FOR_FEWER_EPOCHS = 0.125;
 const SHARE_FOR_SOONEST = 0.25;
 const MOST_RUNS = 200;
 /** A run is worth a shrink if it has at most this share of the events of the first. */
