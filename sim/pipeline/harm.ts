@@ -26,21 +26,47 @@ type Result = 'passes' | 'same' | 'alike' | 'unknown';
 
 type Check = NonNullable<ProtocolEntry['finalCheck']>;
 
-/** Null for the failure of another check. `isOver` ends the experiments without a result. */
+/**
+ * Null for the failure of another check. `asFound` gives the failure before its shrink.
+ * `isOver` ends the experiments without a result.
+ */
 export async function examineFinally(
   { failure, shrunk }: { readonly failure: Failure; readonly shrunk: Shrunk | null },
+  asFound: () => Failure = () => failure,
   isOver: () => boolean = () => false,
 ): Promise<FinallyExamined | null> {
-  const { subject, seed, timeline } = failure;
+  const { catalogue, scenario } = failure.subject;
   const { violation } = shrunk ?? failure;
-  const check = subject.catalogue.protocols.get(subject.scenario.protocol)?.finalCheck;
-  if (violation.invariant !== FINAL_CHECK || !check || !timeline || isOver()) return null;
-  const config = withTimeline(subject, seed, timeline)?.prepare(seed).world;
-  if (config === undefined) return null;
+  const check = catalogue.protocols.get(scenario.protocol)?.finalCheck;
+  if (violation.invariant !== FINAL_CHECK || check === undefined || isOver()) return null;
+  const config = configOf(failure);
+  if (config === null) return null;
   const experiments = new Experiments(config, violation, check, isOver);
   const harm = await experiments.findHarm(shrunk?.isMinimal === true);
-  const passesWithMoreTime = harm?.isLasting !== true && (await experiments.passesLater());
-  return isOver() ? null : { harm, passesWithMoreTime };
+  if (isOver()) return null;
+  // A shrink may have removed the very request that only needed more time.
+  const isSlow =
+    harm?.isLasting !== true && (await passesLater(configOf(asFound()) ?? config, check));
+  return { harm, passesWithMoreTime: isSlow };
+}
+
+/** The world of a failure's run, in which nothing is checked. */
+function configOf({ subject, seed, timeline }: Failure): WorldConfig | null {
+  const written = timeline && withTimeline(subject, seed, timeline);
+  return written ? { ...written.prepare(seed).world, invariants: [] } : null;
+}
+
+async function passesLater(config: WorldConfig, check: Check): Promise<boolean> {
+  try {
+    const world = new World(config, timed);
+    run(world, { untilUs: config.lastsUs ?? 0, maxEvents: Infinity });
+    check.wait(world);
+    giveMoreTime(world);
+    return (await check.call(world)) === null;
+  } catch {
+    // What cannot be simulated after the end of the run must not cost the report of its failure.
+    return false;
+  }
 }
 
 class Experiments {
@@ -59,7 +85,7 @@ class Experiments {
   private readonly world: World;
 
   constructor(config: WorldConfig, violation: Violation, check: Check, isOver: () => boolean) {
-    this.config = { ...config, invariants: [] };
+    this.config = config;
     this.violation = violation;
     this.check = check;
     this.isOver = isOver;
@@ -78,18 +104,6 @@ class Experiments {
     const isLasting = !(needsEachFault && last < this.lastFault) && (await this.isHarmful(first));
     const { result, at } = await this.probe(last);
     return result === 'same' ? { first, last, at, isLasting } : null;
-  }
-
-  async passesLater(): Promise<boolean> {
-    if (this.isOver()) return false;
-    const { world } = this;
-    world.observer = null;
-    const result = await this.resultOf(() => {
-      this.check.wait(world);
-      giveMoreTime(world);
-      return world;
-    });
-    return result === 'passes';
   }
 
   /**
@@ -122,23 +136,18 @@ class Experiments {
     const known = this.probes.get(event);
     if (known !== undefined || this.isOver()) return known ?? { result: 'unknown', at: 0 };
     const world = new World(this.config, timed);
-    const result = await this.resultOf(() => {
-      run(world, { untilUs: Infinity, maxEvents: event + 1 });
-      return world;
-    });
+    run(world, { untilUs: Infinity, maxEvents: event + 1 });
+    const result = await this.check.call(world).then(
+      (finding) => this.resultOf(finding),
+      (): Result => 'unknown',
+    );
     // The run goes on while an executable answers a query.
     const probed = { result, at: world.now };
     this.probes.set(event, probed);
     return probed;
   }
 
-  private async resultOf(play: () => World): Promise<Result> {
-    let finding: Finding | null;
-    try {
-      finding = await this.check.call(play());
-    } catch {
-      return 'unknown';
-    }
+  private resultOf(finding: Finding | null): Result {
     if (finding === null) return 'passes';
     const all = [finding, ...(finding.others ?? [])];
     if (all.some((one) => wordingOf(one) === wordingOf(this.violation))) return 'same';

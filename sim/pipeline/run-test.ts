@@ -7,7 +7,7 @@ import { during, RunError, type Style } from '../support/io/index.ts';
 import type { Jobs } from '../support/threads/index.ts';
 import { budgetOf, cutOf, type SearchBudget, type TimeLimit } from './budget.ts';
 import { findDistinct } from './distinct.ts';
-import type { Failure } from './failure.ts';
+import { failureOf, type Failure } from './failure.ts';
 import type { FindOptions } from './find.ts';
 import { examineFinally } from './harm.ts';
 import { withLog } from './inconclusive-log.ts';
@@ -219,7 +219,8 @@ async function saveOne(
     ...one.anyOrder,
     failure: await standalone(one.anyOrder.failure, place, test),
   };
-  const examined = await examineFinally({ ...one, failure }, isOver);
+  const asFound = () => (one.found ? failureOf(test.target.subject, one.found) : failure);
+  const examined = await examineFinally({ ...one, failure }, asFound, isOver);
   const whole = { ...one, failure, examined, ...(anyOrder && { anyOrder }) };
   return save(whole, test.target.subject, place, test.style);
 }

@@ -105,7 +105,7 @@ export function shrinkText(reported: Reported, style: Style): string {
       'No scenario saved: some steps of the trace cannot be written as a schedule',
     ...new Set(reported.machine.map((need) => `${needs} ${need}`)),
     reported.passesWithMoreTime === true &&
-      'This run passes with more time; see `recoveryTime` (in a scenario: `recovery_time`)',
+      'The run passes with more time: set `recoveryTime` (in a scenario: `recovery_time`)',
     kept === null && 'No trace saved: no scenario reproduces this run',
   ];
   return lines.map((line) => (line ? noteText(line, style) : '')).join('');
