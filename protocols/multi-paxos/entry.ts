@@ -88,6 +88,7 @@ export const multiPaxosEntry: ProtocolEntry = {
   }),
   consistency: 'linearizable',
   invariants: multiPaxosInvariants,
+  promisesProgress: true,
   internal: internal.map(({ id }) => id),
   mutants: multiPaxosMutants.map((mutant) => mutantEntry('multi-paxos', mutant)),
   optionProblems,

@@ -134,6 +134,7 @@ export const raftEntry: ProtocolEntry = {
   }),
   consistency: 'linearizable',
   invariants: raftInvariants,
+  promisesProgress: true,
   internal: internal.map(({ id }) => id),
   mutants: raftMutants.map((mutant) => mutantEntry('raft', mutant)),
   initialDurable,

@@ -106,8 +106,10 @@ export function endingIn({ watchers }: Pick<World, 'watchers'>): readonly string
 function report(world: World, watcher: string, actor: number, finding: Finding | null): void {
   if (finding === null) return;
   if (finding.anomaly !== undefined && !isDecided(world)) setDoubts(world, watcher, []);
-  for (const one of [finding, ...(finding.others ?? [])]) {
+  for (const reported of [finding, ...(finding.others ?? [])]) {
     if (isDecided(world)) return;
+    const one = asListed(world, watcher, reported);
+    if (one === null) continue;
     if (world.isBeyondBounds && ignores(world, one.invariant ?? watcher)) {
       return stopIfAsked(world, actor, { ...one, id: BEYOND_BOUNDS });
     }
@@ -116,6 +118,19 @@ function report(world: World, watcher: string, actor: number, finding: Finding |
     if (violation.isKnown === true) world.violation ??= violation;
     else world.violation = reviewed(world, violation);
   }
+}
+
+/**
+ * Only a listed invariant can fail a run. A finding that names a skipped one is dropped, and one
+ * with any other unlisted id belongs to the invariant of its monitor.
+ */
+function asListed({ config }: World, watcher: string, finding: Finding): Finding | null {
+  const { invariant } = finding;
+  if (invariant === undefined || config.invariants.some(({ id }) => id === invariant)) {
+    return finding;
+  }
+  if (!config.skipped?.includes(invariant)) process.getBuiltinModule('node:fs');
+  return config.skipped?.includes(invariant) === true ? null : { ...finding, invariant: watcher };
 }
 
 function setDoubts(world: World, watcher: string, doubts: readonly Doubt[]): void {

@@ -137,5 +137,5 @@ export { noteOmittedDecisions, omitsDecisions } from './omitted-fields.ts';
 export { copierOf, type Copier } from './nodes/copier.ts';
 export type { Draws } from './choices/draws.ts';
 export type { ShownOperation } from './monitor.ts';
-export { WARNING_GROUP, warningIdsIn, warningsOfMonitor } from './warnings.ts';
+export { NODE_DOWN, WARNING_GROUP, warningIdsIn, warningsOfMonitor } from './warnings.ts';
 export type { Warning, WarningSource } from './warnings.ts';

@@ -52,7 +52,7 @@ export interface Violation {
 
 /** What a monitor returns; the engine adds event, time and node. */
 export interface Finding {
-  /** The violated invariant. Needed only if the monitor checks several. */
+  /** The violated invariant, if the monitor checks several. It must be one of the run's. */
   readonly invariant?: string;
   readonly message: string;
   readonly facts: readonly Fact[];
@@ -142,8 +142,8 @@ export interface Invariant {
    */
   readonly holdsOnceJudged?: boolean;
   /**
-   * For `eventually`: it must also hold if a search leaves only a quorum of nodes running. Default:
-   * false, and it gets a fault-free phase with all nodes.
+   * For `eventually`: whether it must also hold if a search leaves only a quorum of nodes running.
+   * Without this field, a violation in such a run is a warning.
    */
   readonly needsOnlyQuorum?: boolean;
   /** It waits for reports that the code may never make, so results omit it while it is untested. */

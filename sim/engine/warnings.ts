@@ -19,6 +19,9 @@ export const WARNING_GROUP = 'warning/';
 /** The only warning that the engine itself notices. */
 export const BEYOND_BOUNDS = 'violated-beyond-bounds';
 
+/** The warning of a search that has kept a node down. Its key is the id of an invariant. */
+export const NODE_DOWN = 'violated-while-node-down';
+
 export function warningsOfMonitor(monitor: Monitor, world: WorldView): readonly Warning[] {
   return (monitor as Partial<WarningSource>).warningsSoFar?.(world) ?? [];
 }

@@ -125,6 +125,8 @@ export interface WorldConfig {
   readonly network: NetworkConfig;
   readonly disk: DiskConfig;
   readonly invariants: readonly Invariant[];
+  /** The ids of invariants that are turned off, although a monitor of others may report them. */
+  readonly skipped?: readonly string[];
   readonly known?: readonly KnownEntry[];
   /** The id or the code of a warning that ends the run as a violation. */
   readonly stopsAtWarning?: string;

@@ -7,7 +7,7 @@ import type { Fault, RequestFault } from './fault.ts';
 import { observe } from './nodes.ts';
 import { BEYOND_BOUNDS } from './performed.ts';
 
-/** The invariant that the strategy `liveness` checks even if the scenario does not name it. */
+/** A search checks this invariant by itself, so it needs no monitor there. */
 export const PROGRESS = 'liveness/core-makes-progress';
 
 /** A put may be lost with its leader, so several are sent. Each has `PROBE_US` to be decided. */

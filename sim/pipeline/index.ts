@@ -12,6 +12,7 @@ export {
 } from './follow-through.ts';
 export { flagsText } from './flags-text.ts';
 export { boundsText } from './bounds-text.ts';
+export { assertListed } from './listed.ts';
 export { exhaust, type Exhausted, type ExhaustTarget } from './exhaust.ts';
 export { failureOf, shrinkRequestOf, type Failure } from './failure.ts';
 export { withFaultModel } from './fault-model.ts';

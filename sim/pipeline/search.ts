@@ -7,6 +7,7 @@ import type { Found, IsWanted, Probe, Search } from '../search/index.ts';
 import { inOrder, type Jobs, type Perform, type Task } from '../support/threads/index.ts';
 import { drive } from './drive.ts';
 import { isRepeatOf, type SeenFailure } from './grouping.ts';
+import { assertListed } from './listed.ts';
 import { countParts, firstRunFor, partAt, type Division } from './parts.ts';
 import { SearchTotals, type PartResult } from './totals.ts';
 import { reopen, sourceOf, type SubjectSource } from './reopen.ts';
@@ -88,6 +89,10 @@ export async function search(target: Target, options: SearchOptions): Promise<Se
     workOfBlock = runsOfBlock === 0 ? 0 : workOfBlock + (part.work ?? 0);
     const hasBlockEnded = runsOfBlock === 0 || (workOfBlock >= work && runsOfBlock >= SHAPE_CYCLE);
     if (totals.found !== null || (hasBlockEnded && totals.work >= work)) break;
+  }
+  if (totals.found !== null) {
+    const { world } = target.subject.prepare(target.seed);
+    assertListed(totals.found.violation, world, own.scope.checksProgress);
   }
   return totals;
 }

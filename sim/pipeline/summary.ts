@@ -4,6 +4,8 @@ import { toldJson, toldStory } from '../report/index.ts';
 import { countsOf, coveredBy, messagesOf, type Covered } from '../load/run/index.ts';
 import { nodeKindOf } from '../scenario/index.ts';
 import { SearchContext, SHARED_SEED, strategiesOfSeed, type Found } from '../search/index.ts';
+import { boundsText } from './bounds-text.ts';
+import { begin } from './notes.ts';
 import type { SearchTotals } from './totals.ts';
 import { fastCheckPlace, integerSeed, sharesStarts, type FastCheckPlace } from './run-seeds.ts';
 import type { SavedFailure } from './save.ts';
@@ -15,6 +17,9 @@ interface Result {
   readonly saved: SavedFailure | null;
   readonly verdict: Verdict;
 }
+
+/** The last tenth of a search shows whether a longer one is worthwhile. */
+const LAST_RUNS_FROM = 0.9;
 
 /** docs/commands.md describes the fields. */
 export function summaryOf(
@@ -34,6 +39,7 @@ export function summaryOf(
     arms: Object.fromEntries(totals.arms),
     probes: Object.fromEntries(totals.probes),
     covered: coveredIn(target, totals),
+    bounds: boundsText(target.subject, searchFor(target)),
     doubts: messagesOf(verdict.reasons),
     fastCheck: placeInFastCheck(target, totals),
     // A released field: no block is lost, because a dead worker's block is run again.
@@ -56,11 +62,21 @@ export function summaryOf(
   };
 }
 
-export function coveredIn({ subject }: Target, { runs, tally, lastNewAt }: SearchTotals): Covered {
-  // An observed field is `program.field`. The other marks are about operations.
-  const hasFields = Object.keys(countsOf(tally, 'shown')).some((name) => name.includes('.'));
-  const hasStates = nodeKindOf(subject).showsRoles || hasFields;
-  return coveredBy(tally, hasStates ? lastNewAt > 0.9 * runs : null);
+export function coveredIn(target: Target, totals: SearchTotals): Covered {
+  const { runs, tally, lastNewAt } = totals;
+  const hasNewStates = lastNewAt > LAST_RUNS_FROM * runs;
+  if (seesState(target, totals)) return coveredBy(tally, hasNewStates);
+  return coveredBy(tally, hasNewStates && nodeKindOf(target.subject).showsRoles ? true : null);
+}
+
+/** Whether states differ by more than roles and epochs, which say little about a protocol. */
+function seesState({ subject, seed }: Target, { tally }: SearchTotals): boolean {
+  if (!nodeKindOf(subject).showsRoles) {
+    // An observed field is `program.field`. The other marks are about operations.
+    return Object.keys(countsOf(tally, 'shown')).some((name) => name.includes('.'));
+  }
+  const { nodes, protocol } = begin(subject, seed).world;
+  return nodes.some(({ state }) => state !== null && protocol.observe(state).log !== null);
 }
 
 function placeInFastCheck(target: Target, { found }: SearchTotals): FastCheckPlace {

@@ -23,6 +23,7 @@ import {
   SWARM_US,
 } from '../search/index.ts';
 import type { Portfolio, Probe, Scope, Search } from '../search/index.ts';
+import { listsProgress } from './listed.ts';
 import { begin } from './notes.ts';
 import { drawnRunSeeds } from './run-seeds.ts';
 import { portfolioNamed } from './strategies.ts';
@@ -92,7 +93,9 @@ export function searchOf(subject: Subject, options: SearchOptions): Search {
     // Bounded liveness is checked, and no timeline injects a fault after everything is healed.
     promisesProgress: !hasTimeline(subject) && world.invariants.some(isEventual),
   };
+  const { checksProgress = listsProgress(subject, portfolio) } = scope;
   const suited = {
+    checksProgress,
     ...(faults && { faults }),
     ...((faults !== null || runsPrograms) && { topology: topologyOf(scenario) }),
     timed: { durationUs: scenario.duration, maxEvents: scenario.max_events },

@@ -25,6 +25,7 @@ import type { Expectation, Prepared, Scenario } from '../scenario/index.ts';
 import { count, some } from '../report/story/index.ts';
 import type { ScenarioRun } from '../trace/index.ts';
 import type { TimeLimit } from './budget.ts';
+import { assertListed } from './listed.ts';
 import type { SavedFailure } from './save.ts';
 import { expectsViolation, type Target } from './target.ts';
 import type { SearchTotals } from './totals.ts';
@@ -162,6 +163,7 @@ export function searchVerdict(target: Target, searched: Searched): Verdict {
 export function runVerdict(run: ScenarioRun, prepared: Prepared, recorded: Recorded): Verdict {
   const { scenario, expectation } = prepared;
   const violation = unlessKnown(run.violation);
+  assertListed(violation, prepared.world);
   const failures = violation === null ? [] : [violatedBy(violation, expectation, recorded)];
   const evidence = {
     runs: { scenario, tally: tallyRun(prepared, run.world) },

@@ -3,7 +3,7 @@
  * had the warning, with `stop_at_warning`. That run ends in a violation, so it is recorded, told,
  * replayed and shrunk like a failure.
  */
-import { WARNING_GROUP, type Violation } from '../engine/index.ts';
+import { NODE_DOWN, WARNING_GROUP, type Violation } from '../engine/index.ts';
 import { tryChanged, warningIdOf, type Reason, type Subject } from '../load/run/index.ts';
 import type { ArtifactPaths } from '../report/index.ts';
 import { setting, STEP_WARNINGS } from '../scenario/index.ts';
@@ -47,8 +47,12 @@ export function stoppingAt(subject: Subject, id: string): Subject | null {
   return tryChanged(subject, setting({ stop_at_warning: id }));
 }
 
-function isWarning(violation: Violation | null): violation is Violation {
-  return violation?.invariant.startsWith(WARNING_GROUP) === true;
+/** `subject` comes from `stoppingAt`. */
+function isWarningOf({ scenario }: Subject, violation: Violation | null): violation is Violation {
+  if (violation === null) return false;
+  const { invariant } = violation;
+  const isOfNodeDown = scenario.stop_at_warning === `${NODE_DOWN}: ${invariant}`;
+  return isOfNodeDown || invariant.startsWith(WARNING_GROUP);
 }
 
 /** The run of a search with this number, up to its warning. */
@@ -61,7 +65,8 @@ export async function warningInSearch(
   const subject = stoppingAt(target.subject, id);
   if (subject === null || isOver()) return null;
   try {
-    const found = await repeatRun({ ...target, subject }, run, isWarning, isOver);
+    const isWanted = (violation: Violation | null): boolean => isWarningOf(subject, violation);
+    const found = await repeatRun({ ...target, subject }, run, isWanted, isOver);
     return found && failureOf(subject, found);
   } catch (error) {
     // A run that only illustrates a warning must not change the verdict.
@@ -98,7 +103,7 @@ export function saveWarning(
   { place, style, hasPage }: Destination,
 ): WarningRun | null {
   const violation = kept && violationOf(kept.trace);
-  if (kept === null || !isWarning(violation)) return null;
+  if (kept === null || !isWarningOf(subject, violation)) return null;
   const beside = place && warningPlace(place, subject.scenario.stop_at_warning ?? '');
   const paths = beside && writeArtifacts(artifactsOf(kept, subject), beside, style, hasPage);
   return { message: violation.message, paths };

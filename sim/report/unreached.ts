@@ -1,11 +1,10 @@
-/** The probed states that a search or campaign reports as never reached. */
+/** The probed states in which no run of a campaign has ended. */
 import { endsProcess, type FaultName } from '../faults/index.ts';
 import type { Scenario } from '../scenario/index.ts';
 
 /** What is known of the runs. */
 interface Setting {
   readonly scenario?: Scenario | undefined;
-  readonly hasLogs?: boolean;
 }
 
 /** Leaves out the probes that no run could have reached. */
@@ -13,7 +12,7 @@ export function unreachedProbes<Probe extends { readonly id: string }>(
   probes: readonly Probe[],
   reached: ReadonlyMap<string, number>,
   tally: Readonly<Record<string, number>>,
-  { scenario, hasLogs = true }: Setting = {},
+  { scenario }: Setting = {},
 ): Probe[] {
   const wentDown = Object.keys(tally).some(
     (name) => name.startsWith('fault ') && endsProcess(name.slice('fault '.length) as FaultName),
@@ -21,7 +20,7 @@ export function unreachedProbes<Probe extends { readonly id: string }>(
   const isAlone = scenario?.cluster_config.nodes === 1;
   const isPossible: Readonly<Record<string, boolean>> = {
     restart: wentDown && scenario?.bounds?.restarts !== 0,
-    conflict: hasLogs && !isAlone,
+    conflict: !isAlone,
     'two-leaders': !isAlone,
   };
   return probes.filter(({ id }) => (reached.get(id) ?? 0) === 0 && isPossible[id] !== false);

@@ -138,6 +138,8 @@ export interface ProtocolEntry {
   readonly fifo?: boolean;
   /** The invariants that are checked by default. */
   readonly invariants: readonly Invariant[];
+  /** Its defaults include `liveness/core-makes-progress` in a search, which sends the requests. */
+  readonly promisesProgress?: boolean;
   /**
    * The ids of invariants that these options do not guarantee. They are checked only on request.
    */

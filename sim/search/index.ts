@@ -49,7 +49,6 @@ export {
   drawCore,
   livenessStrategy,
   PROGRESS,
-  sparedBareQuorum,
 } from './strategies/liveness.ts';
 export type { LivenessOptions } from './strategies/liveness.ts';
 export { Pct } from './strategies/pct.ts';

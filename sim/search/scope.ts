@@ -32,6 +32,8 @@ export interface Scope {
   readonly variesShape?: boolean;
   /** Whether a request may change its server's data. Some timed runs aim their faults at these. */
   readonly isWrite?: (message: AnyMessage) => boolean;
+  /** Whether a fault-free phase also checks `liveness/core-makes-progress`. Default: true. */
+  readonly checksProgress?: boolean;
 }
 
 export const defaultScope: Scope = Object.freeze({

@@ -53,7 +53,7 @@ describe('exit codes', () => {
     expect(code).toBe(0);
     expect(out).toContain('no violation within these bounds');
     expect(out).toMatch(/2,746 distinct states of [\d,]+ generated, depth 20, completely/);
-    expect(out).toContain('Unchecked raft/liveness');
+    expect(out).toContain('so it cannot check raft/liveness');
     expect(out).not.toMatch(/correct|proved/);
   });
 
@@ -114,7 +114,7 @@ test('3 where nothing can happen: PBFT accepts only signed requests', async () =
     'requests=1',
   );
   expect(out).toContain('inconclusive: no event is possible within these bounds');
-  expect(out).toContain("the scenario's own faults, including Byzantine nodes");
+  expect(out).toContain("leaves out the scenario's own faults");
   expect(code).toBe(3);
 });
 

@@ -44,10 +44,10 @@ describe('exit codes', () => {
   slow('0 when nothing is violated, which is not called a proof', async () => {
     const { code, out } = await cli(['search', clean, '--runs', '300']);
     expect(code).toBe(0);
-    expect(out).toContain('no violation within these bounds');
+    expect(out).toMatch(/\n\n✓ no violation in 300 runs, \w+ of virtual time; faults: .*\n$/);
     expect(out).not.toMatch(/correct|proved/);
-    expect(out).toContain('300 runs');
-    expect(out).toMatch(/Bounds {4}per run, at most 150 events, 3 crashes/);
+    const verbose = await cli(['search', clean, '--runs', '1', '-v']);
+    expect(verbose.out).toMatch(/Bounds {4}per run, at most 150 events, 3 crashes/);
   });
 
   slow('1 when something is violated that should hold', async () => {
@@ -73,7 +73,7 @@ describe('exit codes', () => {
     const { code, out } = await cli(['search', clean, '--until-fail'], { interrupt: true });
     expect(code).toBe(130);
     expect(out).toContain('interrupted: no violation so far');
-    expect(out).toMatch(/Explored {2}1 run,/);
+    expect(out).toMatch(/Covered +1 run,/);
   });
 });
 
@@ -138,16 +138,12 @@ slow('a search says when no operation of a client has ever succeeded', async () 
     const asked = scenario('asked.yaml', `workload: { clients: 1 }\n${more}`);
     return (await cli(['search', asked, '--runs', '40', '--strategy', 'phases'])).out;
   };
-  const never = /Unreached .*a client operation succeeds/;
+  const never = /no operation was confirmed/;
   expect(await search('')).not.toMatch(never);
   expect(await search('schedule: [pause n1, pause n2]')).toMatch(never);
 });
 
-test('a restart counts as unreached only in a search in which a node went down', async () => {
-  const args = ['search', clean, '--runs', '3', '--seed', '1', '--faults', 'none'];
-  const { out } = await cli(args);
-  expect(out).toContain('Unreached');
-  expect(out).not.toContain('up again');
+test('a restart counts as unreached only in a campaign in which a node went down', () => {
   const probes = [{ id: 'restart' }];
   expect(unreachedProbes(probes, new Map(), { 'fault partition': 2 })).toEqual([]);
   expect(unreachedProbes(probes, new Map(), { 'fault kill': 1 })).toEqual(probes);

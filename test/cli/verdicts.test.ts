@@ -116,7 +116,7 @@ cluster_config: { nodes: 3 }\nduration: 1s\nseed: 1\n`,
 
   test('is not checked in runs that a search cuts short', async () => {
     const { code, out } = await cli(['search', scenario, '--runs', '20', '--no-color']);
-    expect(out).toContain('Unchecked guests/rule in runs that stopped at a bound');
+    expect(out).toContain('`atEnd` of guests/rule was never called');
     expect(code).toBe(0);
   });
 

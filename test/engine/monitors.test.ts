@@ -164,7 +164,8 @@ describe('a known failure', () => {
     const outcomeOf = (...invariants: Invariant[]) =>
       afterMessage({ known, invariants }).finish()?.invariant;
     expect(outcomeOf(violated('a'), violated('c'))).toBe('c');
-    expect(outcomeOf(violated('a', { others: [{ ...finding, invariant: 'c' }] }))).toBe('c');
+    const both = violated('a', { others: [{ ...finding, invariant: 'c' }] });
+    expect(outcomeOf(both, invariant('c', {}))).toBe('c');
     expect(outcomeOf(violated('a'), invariant('c', { atStop: () => finding }))).toBe('c');
     expect(outcomeOf(violated('a'), invariant('c', { atEnd: () => finding }))).toBe('a');
   });

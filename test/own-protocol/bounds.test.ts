@@ -25,11 +25,9 @@ function searched(file: string, bounds: string, ...more: string[]): Promise<Resu
 
 slow('a bug that needs a restart is found only if the model has one', async () => {
   const file = writeProject(folder, 'forgetful', forgetful);
-  const passed = await searched(file, 'restarts=0');
+  const passed = await searched(file, 'restarts=0', '--runs', '300', '-v');
   expect(passed.code).toBe(0);
   expect(passed.out).toMatch(/Bounds +crashes=1, restarts=0, epochs=6 for all strategies/);
-  // Neither can happen without logs and restarts.
-  expect(passed.out).not.toMatch(/Unreached .*(two logs differ|up again)/);
 
   const failed = await searched(file, 'restarts=1', '--runs', '20000');
   expect(failed.out).toContain('✗ paxos/agreement: ');

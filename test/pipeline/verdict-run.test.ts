@@ -39,7 +39,13 @@ test.each([
   ['holds holds holds', 'interrupted', 'any', 'abc', 'interrupted', /violation/],
 ] as const)('%s, ended by %s, expecting %s', (outcomes, reason, expected, open, outcome, text) => {
   const { prepared, world } = ran();
-  const wanted = { ...prepared, expectation: expectations[expected], named: new Set(['c']) };
+  const listed = prepared.world.invariants.slice(0, 1).map((one) => ({ ...one, id: 'a' }));
+  const wanted = {
+    ...prepared,
+    world: { ...prepared.world, invariants: listed },
+    expectation: expectations[expected],
+    named: new Set(['c']),
+  };
   const ended = {
     world: Object.defineProperty(world, 'unjudged', { value: ['c'] }),
     reason,

@@ -115,9 +115,11 @@ const folder = temporaryFolder();
 slow('simulate says that they were on', async () => {
   const run = join(folder, 'server.mjs');
   writeFileSync(run, reporting(leader, entry(1, 'x'), { commitIndex: 1 }));
-  const info = vi.spyOn(console, 'info').mockImplementation(() => {});
+  const info = vi.spyOn(console, 'log').mockImplementation(() => {});
   await simulate({ programs: { a: { run } }, faults: [], duration: '1s', runs: 2, seed: 1 });
-  expect(info).toHaveBeenCalledWith("Raft's five invariants were on in 2 of 2 runs");
+  expect(info).toHaveBeenCalledWith(
+    expect.stringContaining('five invariants were on in 2 of 2 runs'),
+  );
   info.mockRestore();
 });
 

@@ -74,7 +74,7 @@ slow('the summary has untested checks, and requests that hang', async () => {
   const mixed = { checks: all, ...gone, client: './mixed.mjs', clients: 2 };
   const { out } = await run(mixed, ['--runs', '2', '--jobs', '1']);
   expect(out).toMatch(/200 × 9\d %, no answer × \d %/);
-  expect(out).toMatch(/Untested .*service\/recovery/);
+  expect(out).toMatch(/untested: .*service\/recovery/);
 });
 
 test('a history without a success is unknown', async () => {

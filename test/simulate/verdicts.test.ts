@@ -103,7 +103,7 @@ test('a scenario counts each operation of a program once', async () => {
   );
   for (const level of ['', 'consistency_requirement: sequential']) {
     const { out } = await run(file('writer.yaml', `program: ./writer.mjs\nseed: 1\n${level}\n`));
-    expect(out).toContain('Requests 3 ok');
+    expect(out).toContain('3 of 3 operations confirmed');
   }
 });
 

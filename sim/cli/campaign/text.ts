@@ -4,7 +4,7 @@ import { outcomeText } from '../../pipeline/index.ts';
 import {
   addTally,
   coveredBy,
-  coveredRows,
+  coveredText,
   exitRows,
   type Reason,
   type Tally,
@@ -65,7 +65,8 @@ export function reviewText(
   const all: Tally = {};
   for (const { happened } of summary.scenarios.values()) addTally(all, happened);
   // Journals written by earlier versions have no counts.
-  if ('runs' in all) rows.push(...(outcome === 'failed' ? exitRows : coveredRows)(coveredBy(all)));
+  if ('runs' in all && outcome !== 'failed') rows.push(['Covered', coveredText(coveredBy(all))]);
+  rows.push(...exitRows(coveredBy(all)));
   if (since.length > 0) rows.push(['Since', since.join(', ')]);
   return [
     ...blocks,

@@ -8,9 +8,9 @@ import {
   integerSeed,
   outcomeText,
 } from '../../pipeline/index.ts';
-import { summaryOf, verdictText, withOptions } from '../../pipeline/index.ts';
+import { coveredIn, summaryOf, verdictText, withOptions } from '../../pipeline/index.ts';
 import { catalogue } from '../../load/registry/index.ts';
-import { openScenario } from '../../load/run/index.ts';
+import { coveredText, openScenario } from '../../load/run/index.ts';
 import type { MaelstromConfig } from '../../scenario/index.ts';
 import { count } from '../../report/story/index.ts';
 import { InputError, MOST_RUNS, optionsOf, wholeNumber } from '../input/index.ts';
@@ -91,12 +91,10 @@ async function testNode(
     const of = totals.runs > 1 ? `  The last of ${totals.runs} runs:\n` : '';
     if (statistics !== null) io.print(`${of}${statisticsText(statistics)}\n`);
     const more = totals.runs === 1 ? '; use --test-count 100 to try more seeds' : '';
-    const done = count(totals.runs, 'run');
-    const isOn = 'coded raft' in totals.tally;
-    const raft =
-      isOn || flags.workload === 'lin-kv'
-        ? ` (Raft's five invariants were ${isOn ? 'on' : 'off'})`
-        : '';
+    const covered = coveredIn(target, totals);
+    const isOff = flags.workload === 'lin-kv' && covered.raftRuns === undefined;
+    const raft = isOff ? "; Raft's five invariants were off" : '';
+    const done = coveredText(covered);
     const passed = `${outcomeText('passed', session)}: no violation in ${done}${raft}`;
     io.print(failuresText(failures, session, { firstSeed: Number(seed) }));
     if (saved === null) io.print(`${verdictText(verdict, passed + more, session)}\n`);

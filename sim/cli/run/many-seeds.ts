@@ -3,7 +3,7 @@ import {
   addTally,
   changed,
   coveredBy,
-  coveredRows,
+  coveredText,
   exitRows,
   described,
   messagesOf,
@@ -367,15 +367,15 @@ function textOf(counted: Counted, flags: RunFlags, session: Session): string {
   const head = `${file}: ${count(done, 'run')}, seeds ${first} to ${last}\n`;
   const hasKnown = verdict.warnings?.some(({ code }) => code === 'known-failure') === true;
   const clean = hasKnown ? 'no new failure' : 'no invariant is violated';
-  const nothing = `  ${paint.good(paint.yes)} ${clean}${warningsText(verdict)}\n`;
+  const extent = flags.quiet === true ? '' : ` in ${coveredText(counted.covered)}`;
+  const nothing = `  ${paint.good(paint.yes)} ${clean}${extent}${warningsText(verdict)}\n`;
   const inconclusive = outcomeText('inconclusive', session);
   lines.push(...verdict.reasons.map(({ message }) => `  ${inconclusive}: ${message}\n`));
   if (lines.length > 0) {
     lines.push(...messagesOf(verdict.warnings ?? []).map((text) => `  warning: ${text}\n`));
   }
-  const covered = flags.quiet === true ? '' : table(coveredRows(counted.covered));
-  if (lines.length === 0 && done > 0) lines.push(nothing, covered);
-  else if (counted.covered.serverExits) lines.push(table(exitRows(counted.covered)));
+  if (lines.length === 0 && done > 0) lines.push(nothing);
+  lines.push(table(exitRows(counted.covered)));
   if (unfinished.length > 0) {
     const seeds = some(unfinished.map((seed) => `seed ${seed}`));
     lines.push(`  ${paint.warn(paint.open)} interrupted and not counted: ${seeds}\n`);

@@ -3,7 +3,7 @@ import type { Violation } from '../../engine/index.ts';
 import { widthOf } from '../../support/io/index.ts';
 import { flagsText, verdictAfterFailures, warningsIn } from '../../pipeline/index.ts';
 import { headText, quoted, table, thrownText, type Session } from '../terminal/index.ts';
-import { coveredBy, coveredRows, exitRows, protocolText, tallyRun } from '../../load/run/index.ts';
+import { coveredBy, coveredText, exitRows, protocolText, tallyRun } from '../../load/run/index.ts';
 import { eventLines } from './event-lines.ts';
 import {
   causeText,
@@ -80,8 +80,9 @@ export function printResult(
   if (isSaid) io.print(verdictAfterFailures(outcome.verdict, session));
   else io.print(`${verdictLine(outcome, session)}\n\n`);
   const isClean = outcome.outcome === 'passed' && violation === null;
-  const rows = (isClean ? coveredRows : exitRows)(coveredBy(tallyRun(plan.open, run.world)));
-  io.print(table(rows, 8, widthOf(session)));
+  const covered = coveredBy(tallyRun(plan.open, run.world));
+  const rows = isClean ? [['Covered', coveredText(covered)] as const] : [];
+  io.print(table([...rows, ...exitRows(covered)], 8, widthOf(session)));
   const unexpected = outcome.verdict.failures.filter(({ expected }) => !expected);
   const steps = outcome.firstWrongStep ? [outcome.firstWrongStep] : [];
   if (unexpected.length > 0) io.print(acceptText([...unexpected, ...steps], session));

@@ -74,6 +74,12 @@ function modelCheckVerdict(result: ExhaustResult, isInterrupted: boolean): Verdi
     exploration.reason === 'complete'
       ? [...idle, ...unchecked]
       : [reason('states-unexplored', { states })];
-  const warnings = knownStateWarnings(scenario, result.knownEntries);
+  const hasFaults = scenario.faults.length > 0 || scenario.random_faults !== undefined;
+  const { notAsked: invariants } = plan;
+  const warnings = [
+    ...knownStateWarnings(scenario, result.knownEntries),
+    ...(invariants.length > 0 ? [reason('time-not-modelled', { invariants })] : []),
+    ...(hasFaults ? [reason('faults-not-modelled', {})] : []),
+  ];
   return verdictOf({ reasons, warnings, isInterrupted, expectsViolation: expectsViolation(plan) });
 }

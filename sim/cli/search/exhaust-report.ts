@@ -1,5 +1,4 @@
 /** The result of an exhaustive search, as text and as JSON. */
-import { PROGRAMS } from '../../scenario/index.ts';
 import type { Exhausted, SavedFailure, Verdict } from '../../pipeline/index.ts';
 import { verdictAfterFailures } from '../../pipeline/index.ts';
 import { causeText, keptText } from '../../report/index.ts';
@@ -24,7 +23,7 @@ export function printModelCheck(
   io.print(violationText(result, verdict, session));
   const paths = result.saved?.paths;
   if (paths) io.print(keptText(paths, session) + verdictAfterFailures(verdict, session));
-  else io.print(`${verdictLine(verdict, session)}\n`);
+  else io.print(verdictLine(verdict, 'within these bounds', session));
   if (!paths || session.isVerbose === true) io.print(`\n${explored(result, widthOf(session))}`);
 }
 
@@ -74,12 +73,9 @@ function violationText(result: ExhaustResult, verdict: Verdict, session: Session
   return `  ${violated.invariant} violated\n${steps}\n${least}${why}\n`;
 }
 
-function explored({ plan, exploration, falseClaim }: ExhaustResult, columns: number): string {
+function explored({ exploration, falseClaim }: ExhaustResult, columns: number): string {
   const { bounds, reason, distinct, generated, depth } = exploration;
   const whole = reason === 'complete' ? 'completely' : 'incomplete';
-  const { faults: own, random_faults: random } = plan.subject.scenario;
-  const hasFaults = own.length > 0 || random !== undefined;
-  const faults = hasFaults ? "the scenario's own faults, including Byzantine nodes; " : '';
   const rows: (readonly [string, string])[] = [
     [
       'Explored',
@@ -87,19 +83,7 @@ function explored({ plan, exploration, falseClaim }: ExhaustResult, columns: num
         whole,
     ],
     ['Bounds', bounds],
-    [
-      'Not tried',
-      'timing (clocks are frozen, random choices take their lowest value); client retries; ' +
-        `${faults}anything beyond the bounds`,
-    ],
   ];
-  if (plan.subject.scenario.protocol === PROGRAMS) {
-    const why =
-      'the memory of running programs cannot be compared, so all their states count as distinct';
-    rows.push(['Not merged', why]);
-  }
-  if (plan.notAsked.length > 0)
-    rows.push(['Unchecked', `${plan.notAsked.join(', ')} (time is not modelled)`]);
   if (falseClaim !== null) {
     const first = 'the first search skipped messages that the protocol declares inert, but ';
     rows.push(['Repeated', `${first}${falseClaim}`]);

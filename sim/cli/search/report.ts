@@ -1,7 +1,5 @@
 /** The result of a search as text. */
-import { endingIn } from '../../engine/index.ts';
 import {
-  begin,
   boundsText,
   coveredIn,
   verdictText,
@@ -10,11 +8,8 @@ import {
   verdictAfterFailures,
 } from '../../pipeline/index.ts';
 import type { SearchTotals, SavedFailure, Verdict } from '../../pipeline/index.ts';
-import { unreachedProbes } from '../../report/index.ts';
-import { widthOf } from '../../support/io/index.ts';
-import { coveredRows, exitRows, protocolText } from '../../load/run/index.ts';
-import { nodeKindOf, searchedModelOf } from '../../scenario/index.ts';
-import { sparedBareQuorum } from '../../search/index.ts';
+import { widthOf, wrapped } from '../../support/io/index.ts';
+import { coveredText, exitRows, protocolText } from '../../load/run/index.ts';
 import { headText, number, table, type Session } from '../terminal/index.ts';
 import { list } from '../../faults/index.ts';
 import { count } from '../../report/story/index.ts';
@@ -55,85 +50,38 @@ export function printSearchHead(
 
 export function printSearch(result: SearchResult, flags: SearchFlags, session: Session): void {
   const { io } = session;
-  const { saved, failures, verdict } = result;
-  if (saved === null) io.print(`${verdictLine(verdict, session)}\n`);
-  else io.print(failuresText(failures, session) + verdictAfterFailures(verdict, session));
-  if (flags.coverage === true) io.print(`\n${coverage(result)}`);
+  const { plan, totals, saved, failures, verdict } = result;
+  const covered = coveredIn(plan, totals);
   const columns = widthOf(session);
-  if (saved === null || session.isVerbose === true) {
+  if (saved === null) io.print(verdictLine(verdict, `in ${coveredText(covered)}`, session));
+  else io.print(failuresText(failures, session) + verdictAfterFailures(verdict, session));
+  // The line of a pass has said what it covered.
+  if (saved === null && verdict.outcome !== 'passed') {
+    io.print(table([['Covered', coveredText(covered)]], undefined, columns));
+  }
+  io.print(table(exitRows(covered), undefined, columns));
+  if (flags.coverage === true) io.print(`\n${coverage(result)}`);
+  if (session.isVerbose === true) {
     io.print(`\n${explored(result, columns)}\n${searchIdLine(result)}\n`);
-  } else {
-    io.print(table(exitRows(coveredIn(result.plan, result.totals)), undefined, columns));
   }
 }
 
-export function verdictLine(verdict: Verdict, session: Session): string {
+/** `extent` says how far a pass has looked. */
+export function verdictLine(verdict: Verdict, extent: string, session: Session): string {
+  const { paint } = session;
   const hasKnown = verdict.warnings?.some(({ code }) => code === 'known-failure') === true;
   const what = hasKnown ? 'no new violation' : 'no violation';
-  const passed = `${session.paint.good(session.paint.yes)} ${what} within these bounds`;
-  return verdictText(verdict, passed, session);
+  const passed = wrapped(`${paint.good(paint.yes)} `, `${what} ${extent}`, widthOf(session));
+  return `${verdictText(verdict, passed.trimEnd(), session)}\n`;
 }
 
-const ONLY_IN_TIMED_RUNS = 'pauses, clock faults, disk faults and realistic timing';
-
-/** What the search covered, and what it did not. */
-function explored({ totals, plan, saved }: SearchResult, columns: number): string {
-  const timed = ['swarm', 'timelines', 'aimed', 'paced', 'leader-changes'].reduce(
-    (sum, arm) => sum + (totals.arms.get(arm)?.runs ?? 0),
-    0,
-  );
-  const hasModel = searchedModelOf(plan.subject.scenario) !== null;
-  const { protocol } = plan.subject.prepare(plan.seed).world;
-  const isInTime = protocol.assumesSynchrony === true && totals.arms.has('crashes');
-  const rows: (readonly [string, string])[] = [
-    [
-      'Explored',
-      `${count(totals.runs, 'run')}, ${number(totals.events)} events` +
-        (nodeKindOf(plan.subject).showsRoles
-          ? `, ${count(totals.states.size, 'distinct final state')} (by roles, epochs and logs)`
-          : '') +
-        (totals.walks === 0
-          ? ''
-          : `; also ${count(totals.walks, 'random walk')} through the handlers alone`),
-    ],
-    ...(saved === null ? coveredRows : exitRows)(coveredIn(plan, totals)),
+function explored({ totals, plan }: SearchResult, columns: number): string {
+  const { runs, events, walks } = totals;
+  const alone = `; also ${count(walks, 'random walk')} through the handlers alone`;
+  const rows = [
+    ['Explored', `${count(runs, 'run')}, ${number(events)} events${walks === 0 ? '' : alone}`],
     ['Bounds', boundsText(plan.subject, searchFor(plan))],
-    [
-      'Not tried',
-      hasModel
-        ? 'longer runs, and faults outside the model'
-        : isInTime
-          ? 'longer runs, more faults; late or lost messages, which the protocol assumes never ' +
-            'occur'
-          : `longer runs, more faults${timed === 0 ? `; ${ONLY_IN_TIMED_RUNS}` : ''}`,
-    ],
-  ];
-  if (timed > 0 && !hasModel && !isInTime) {
-    rows.push(['Timed', `only ${count(timed, 'run')} could have ${ONLY_IN_TIMED_RUNS}`]);
-  }
-  const { world } = begin(plan.subject, plan.seed);
-  const ending = endingIn(world);
-  if (ending.length > 0 && !hasModel) {
-    rows.push([
-      'Unchecked',
-      `${ending.join(', ')} in runs that stopped at a bound, because the check needs a whole run`,
-    ]);
-  }
-  const spared = sparedBareQuorum(world);
-  if (spared.length > 0 && !hasModel && saved === null) {
-    rows.push([
-      'Unchecked',
-      `${spared.join(', ')} while the search keeps a node down; give an invariant ` +
-        '`needsOnlyQuorum: true` if it must hold then too',
-    ]);
-  }
-  const hasLogs =
-    nodeKindOf(plan.subject).showsRoles &&
-    world.nodes.some(({ state }) => state === null || world.protocol.observe(state).log !== null);
-  const setting = { scenario: plan.subject.scenario, hasLogs };
-  const never = unreachedProbes(searchFor(plan).probes ?? [], totals.probes, totals.tally, setting);
-  const titles = never.map(({ title }) => title).join('; ');
-  if (never.length > 0) rows.push(['Unreached', `situations that no run had: ${titles}`]);
+  ] as const;
   return table(rows, undefined, columns);
 }
 

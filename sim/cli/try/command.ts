@@ -2,7 +2,7 @@
 import { maskSecrets } from '../../support/io/index.ts';
 import { integerSeed, outcomeText } from '../../pipeline/index.ts';
 import { rareLines } from '../../report/index.ts';
-import { isGap, messagesOf, requestsText, type Reason } from '../../load/run/index.ts';
+import { isGap, messagesOf, coveredText, type Reason } from '../../load/run/index.ts';
 import { count } from '../../report/story/index.ts';
 import { failedTexts, tryService, type Progress, type Report } from '../../frontends/try/index.ts';
 import { InputError, MOST_RUNS, optionsOf, wholeNumber } from '../input/index.ts';
@@ -121,12 +121,13 @@ const STRICT_NOTE = '  That test is strict: it is inconclusive as long as these 
 
 function reportText(report: Report, session: Session): string {
   const { paint, call } = session;
-  const { verdict, readyMs, runs, requests, findings, test, seed } = report;
-  const sent = Object.keys(requests).length === 0 ? '' : `, ${requestsText(requests)}`;
+  const { verdict, readyMs, runs, virtualMs, faults, requests, findings, test, seed } = report;
+  const sent = Object.keys(requests).length > 0 && { requests };
+  const covered = { runs, virtualMs, faults, operations: {}, newStates: null, ...sent };
   const ms = readyMs ?? 0;
   const ready = `Ready after ${ms < 1000 ? `${ms} ms` : `${(ms / 1000).toFixed(1)} s`}.`;
   const lines = [
-    ...(runs === 0 ? [] : [`${ready} ${count(runs, 'run')}${sent}. Seed ${seed}.`]),
+    ...(runs === 0 ? [] : [`${ready} ${coveredText(covered)}. Seed ${seed}.`]),
     ...(verdict.outcome === 'passed'
       ? [...passedLines(report, session), ...reachedLines(report)]
       : []),

@@ -100,15 +100,12 @@ function followToEnd<T extends Run>(first: T, invariant: string): T | null {
   if (hasOnlyOtherWarnings(first, invariant)) return null;
   const hasGonePast = first.subject.scenario.skip?.includes(invariant) === true;
   let run = hasGonePast ? repeated(first, (subject) => checking(subject, invariant)) : first;
-  const passed = new Set<string>();
   while (run !== null && run.violation !== null) {
     const ending = run.violation.invariant;
     if (ending === invariant) return run;
     // A strategy reports a lack of progress by itself, once its run is over.
     if (ending === coreMakesProgress.id && !checkedIn(run.subject).includes(ending)) return null;
-    // A monitor may report under another id than its own, which `skip` does not turn off.
-    run = passed.has(ending) ? null : onwardFrom(run, ending, invariant);
-    passed.add(ending);
+    run = onwardFrom(run, ending, invariant);
     // Only generated runs count as evidence; the candidates of a shrink do not.
     if (run === null && invariant !== handlersDoNotThrow.id) {
       runContextOf(first).evidence?.addGap(endedEarly(invariant, ending));

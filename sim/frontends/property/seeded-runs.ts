@@ -2,6 +2,7 @@
 import { timed } from '../../engine/index.ts';
 import { perSubject, type Subject } from '../../load/run/index.ts';
 import {
+  assertListed,
   begin,
   Notes,
   recordFound,
@@ -85,6 +86,7 @@ export class SeededRuns {
     const context = this.contextOf(untuned);
     const played = context.supervised(() => strategy.begin(context).run(runSeed));
     const { violation, world, worldSeed, faultFreeFrom = played.peaceFrom, timeline } = played;
+    assertListed(violation, world.config, context.scope.checksProgress);
     const record = (changed: Subject): Recording | null => {
       const failure = this.play(changed, strategy, runSeed, new Evidence(evidence.source)).caught();
       return failure && recordFound(failure);

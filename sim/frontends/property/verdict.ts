@@ -1,11 +1,12 @@
 /** The verdict of a property that has not failed. */
 import type * as fc from 'fast-check';
 import { handlersDoNotThrow } from '../../engine/index.ts';
-import { addTally, described, messagesOf, missingFieldReason } from '../../load/run/index.ts';
+import { addTally, coveredBy, coveredText, described } from '../../load/run/index.ts';
+import { messagesOf, missingFieldReason } from '../../load/run/index.ts';
 import type { Reason, Tally } from '../../load/run/index.ts';
 import { saveWarning, stoppingAt, verdictOf, withWarningRuns } from '../../pipeline/index.ts';
 import type { TestOptions, WarningRun } from '../../pipeline/index.ts';
-import { plainStyle } from '../../support/io/index.ts';
+import { plainStyle, printPass } from '../../support/io/index.ts';
 import { InconclusiveError, warn, type Evidence } from './evidence.ts';
 
 export type VerdictOptions = Pick<TestOptions, 'strict' | 'requireAllRuns'>;
@@ -13,7 +14,7 @@ export type VerdictOptions = Pick<TestOptions, 'strict' | 'requireAllRuns'>;
 /** That of fast-check. */
 const DEFAULT_RUNS = 100;
 
-/** Warns of what the runs have not tested. With `strict`, it throws instead. */
+/** Says what the runs have covered, and warns of the rest. With `strict`, it throws instead. */
 export function reportGaps<T>(
   details: fc.RunDetails<T>,
   options: VerdictOptions,
@@ -22,6 +23,7 @@ export function reportGaps<T>(
 ): void {
   const reasons: Reason[] = [];
   const warnings: Reason[] = [];
+  const all: Tally = {};
   let requireAllRuns = options.requireAllRuns === true || options.strict === true;
   for (const group of groups) {
     const first = group[0] as Evidence;
@@ -33,6 +35,7 @@ export function reportGaps<T>(
     for (const evidence of group) addTally(tally, evidence.tally);
     // A predicate may use a generated scenario without running it.
     if (tally.runs === undefined) continue;
+    addTally(all, tally);
     const verdict = withWarningRuns(verdictOf({ runs: { scenario, tally }, isStrict }), (id) =>
       saveFirstRun(id, group, folder),
     );
@@ -46,6 +49,7 @@ export function reportGaps<T>(
     else warnings.push(...gaps);
   }
   if (details.interrupted) (requireAllRuns ? reasons : warnings).push(timeWasShort(details));
+  if (reasons.length === 0 && all.runs !== undefined) printPass(coveredText(coveredBy(all)));
   for (const message of new Set(messagesOf(warnings))) warn(message);
   if (reasons.length > 0) throw new InconclusiveError(reasons);
 }

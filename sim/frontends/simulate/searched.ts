@@ -3,6 +3,7 @@ import {
   chooseSeed,
   decodeText,
   plainStyle,
+  printPass,
   readBytes,
   UsageError,
 } from '../../support/io/index.ts';
@@ -22,7 +23,8 @@ import {
   type Verdict,
 } from '../../pipeline/index.ts';
 import { catalogue } from '../../load/registry/index.ts';
-import { messagesOf, openScenario, type Covered, type Subject } from '../../load/run/index.ts';
+import { coveredText, messagesOf, openScenario } from '../../load/run/index.ts';
+import type { Covered, Subject } from '../../load/run/index.ts';
 import { formatProblems, shapeProblems, type MachineName } from '../../scenario/index.ts';
 import { pathFrom } from './caller.ts';
 import { SimulationError } from './error.ts';
@@ -89,8 +91,11 @@ async function searchFile(file: string, options: object, folder: string): Promis
       verdict,
     });
   }
+  const summary = summaryOf(target, { totals, saved, verdict });
+  if (saved === null) printPass(`${file}: ${coveredText(summary.covered)}`);
+  else printPass(`${file}: ${saved.violation.invariant} is violated, as the scenario expects`);
   for (const message of messagesOf(verdict.warnings ?? [])) console.warn(`warning: ${message}`);
-  return summaryOf(target, { totals, saved, verdict });
+  return summary;
 }
 
 async function open(file: string, bin: readonly string[] | undefined): Promise<Subject> {

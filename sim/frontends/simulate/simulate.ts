@@ -1,8 +1,6 @@
 /** `simulate`: runs the user's programs under faults, from a test. */
 import type { FaultName } from '../../faults/index.ts';
-import { requestsText } from '../../load/run/index.ts';
 import type { MachineName } from '../../scenario/index.ts';
-import { count } from '../../report/story/index.ts';
 import { callerOf } from './caller.ts';
 import type { ComposeOptions } from './compose.ts';
 import type { Faults, KeyedRuleOptions, ReplicasWorkload, SimulateOptions } from './options.ts';
@@ -59,10 +57,7 @@ export async function simulate(options: unknown): Promise<Simulated> {
   const asked: { stack?: string } = {};
   Error.captureStackTrace(asked, simulate);
   try {
-    const passed = await work.simulated(options, caller);
-    const { runs, requests } = passed.covered;
-    if (requests !== undefined) console.log(`${count(runs, 'run')}, ${requestsText(requests)}`);
-    return passed;
+    return await work.simulated(options, caller);
   } catch (error) {
     if (error instanceof errors.SimulationError) {
       // Make the stack point to the line of the test.

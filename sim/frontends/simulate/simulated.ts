@@ -3,7 +3,7 @@ import { randomInt } from 'node:crypto';
 import { dirname, relative } from 'node:path';
 import { recordedHistory } from '../../../invariants/history/index.ts';
 import { ModuleError } from '../../engine/index.ts';
-import { plainStyle, RunError } from '../../support/io/index.ts';
+import { plainStyle, printPass, RunError } from '../../support/io/index.ts';
 import {
   coveredIn,
   integerSeed,
@@ -18,6 +18,7 @@ import {
 import { alwaysInvariants } from '../../programs/cluster/index.ts';
 import { catalogue, movedDraft, withCluster } from '../../load/registry/index.ts';
 import {
+  coveredText,
   messagesOf,
   obstacleWarning,
   openRepeatable,
@@ -89,9 +90,8 @@ export async function simulated(given: unknown, caller: string | null): Promise<
     const reasons = whyInconclusive(verdict).join('\n');
     throw new SimulationError(`inconclusive: ${reasons}`, { verdict });
   }
+  printPass(coveredText(covered));
   for (const message of messagesOf(verdict.warnings ?? [])) console.warn(`warning: ${message}`);
-  if (covered.raftRuns !== undefined)
-    console.info(`Raft's five invariants were on in ${covered.raftRuns} of ${covered.runs} runs`);
   const { warnings = [] } = verdict;
   return { runs, seed, covered, ...(warnings.length > 0 && { warnings }) };
 }

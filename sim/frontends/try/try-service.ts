@@ -54,6 +54,9 @@ export interface Report {
   /** What one run without faults reached. */
   reached: Reached | null;
   runs: number;
+  /** As in `Covered`, for all stages together. */
+  virtualMs: number;
+  readonly faults: Record<string, number>;
   /** By HTTP status, or `no answer`. */
   readonly requests: Record<string, number>;
   /** The checks of data that the clients could turn on. */
@@ -83,6 +86,8 @@ export async function tryService(options: TryOptions, progress: Progress): Promi
       readyMs: null,
       reached: null,
       runs: 0,
+      virtualMs: 0,
+      faults: {},
       requests: {},
       dataChecks: [],
       untested: SERVICE_CHECKS.map((name) => `service/${name}`),
@@ -248,14 +253,14 @@ async function search(
   progress.onStep(`checking that ${title}`);
   const tested = await testPrograms(given, resolve(file), {
     onRun: (run) => progress.onStep(title, run + 1),
-    onSearched({ runs, requests = {}, untested = [] }, hasFound) {
+    onSearched({ runs, virtualMs, faults: injected, requests = {}, untested = [] }, hasFound) {
       const isSkipped = (id: string) => given.skip.includes(id);
       if (runs > 0 && flow === undefined)
         report.untested = report.untested.filter((id) => untested.includes(id) || isSkipped(id));
       report.runs += runs;
-      for (const [status, n] of Object.entries(requests)) {
-        report.requests[status] = (report.requests[status] ?? 0) + n;
-      }
+      report.virtualMs += virtualMs;
+      addCounts(report.faults, injected);
+      addCounts(report.requests, requests);
       if (hasFound) progress.onStep('shrinking the failure');
     },
     onStory: progress.onStory,
@@ -269,6 +274,10 @@ async function search(
   report.reasons.push(...reasons.filter(applies));
   report.warnings.push(...(tested?.verdict.warnings ?? []).filter(applies));
   return tested;
+}
+
+function addCounts(sum: Record<string, number>, part: Readonly<Record<string, number>>): void {
+  for (const [name, n] of Object.entries(part)) sum[name] = (sum[name] ?? 0) + n;
 }
 
 /** Null if the failure may be due to a host that the simulation lacks. That becomes a reason. */

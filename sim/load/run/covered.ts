@@ -1,4 +1,5 @@
 /** What the runs covered, as data and as text. It tells the user how much a pass means. */
+import { number } from '../../support/io/index.ts';
 import { formatDuration } from '../../support/values/index.ts';
 import { countsOf, type Tally } from './tally.ts';
 import { untestedIn } from './untested.ts';
@@ -17,7 +18,7 @@ export interface Covered {
   readonly untested?: readonly string[];
   /** In how many runs Raft's five invariants read what servers reported; absent if in none. */
   readonly raftRuns?: number;
-  /** Whether the last tenth of the runs still reached new states; null: not measured. */
+  /** Whether the last tenth of the runs still reached new states; null: Schism cannot tell. */
   readonly newStates: boolean | null;
   /** The engines and versions that `postgres()` used. Absent without that stand-in. */
   readonly engines?: readonly string[];
@@ -63,31 +64,44 @@ export function requestsText(requests: Readonly<Record<string, number>>): string
   return `${all.toLocaleString('en')} ${all === 1 ? 'request' : 'requests'}: ${shares.join(', ')}`;
 }
 
-/** Formats the coverage as table rows. */
-export function coveredRows(covered: Covered): (readonly [string, string])[] {
-  const { runs, virtualMs, faults, operations, newStates } = covered;
-  const listed = (counts: Covered['faults']) =>
-    Object.entries(counts)
-      .map(([name, n]) => `${n.toLocaleString('en')} ${name}`)
-      .join(', ');
-  const time = formatDuration((runs > 1 ? Math.ceil(virtualMs / 1000) * 1000 : virtualMs) * 1000);
-  const states = `; the last runs ${newStates ? 'still reached' : 'reached no'} new states`;
-  const played = `${runs.toLocaleString('en')} ${runs === 1 ? 'run' : 'runs'}`;
-  const rows = [
-    ['Covered', `${played}, ${time} of virtual time${newStates === null ? '' : states}`],
-    ['Faults', listed(faults) || 'none'],
-    ['Requests', listed(operations)],
-    ['Clients', covered.requests === undefined ? '' : requestsText(covered.requests)],
-    [
-      'Raft',
-      covered.raftRuns === undefined
-        ? ''
-        : `the five invariants were on in ${covered.raftRuns.toLocaleString('en')} of ${played}`,
-    ],
-    ['Untested', covered.untested?.join(', ') ?? ''],
-    ['Engine', covered.engines?.join(', ') ?? ''],
-  ] as const;
-  return [...rows.filter(([, text]) => text !== ''), ...exitRows(covered)];
+/** The line of a pass: `200 runs, 68m of virtual time; faults: 473 crash, 35 partition` */
+export function coveredText(covered: Covered): string {
+  const { runs, faults, operations, requests, raftRuns, engines, newStates } = covered;
+  // Every test of programs has these checks, most of them for faults that it may not allow.
+  const untested = (covered.untested ?? []).filter((id) => !id.startsWith('programs/'));
+  const played = `${number(runs)} ${runs === 1 ? 'run' : 'runs'}`;
+  const parts = [
+    `${played}, ${virtualTimeText(covered.virtualMs)} of virtual time`,
+    faultsText(faults),
+    requests === undefined ? operationsText(operations) : requestsText(requests),
+    raftRuns !== undefined && `Raft's five invariants were on in ${number(raftRuns)} of ${played}`,
+    engines?.join(', '),
+    untested.length > 0 && `untested: ${untested.join(', ')}`,
+    newStates === true && 'the last runs still found new states',
+  ];
+  return parts.filter(Boolean).join('; ');
+}
+
+const TENTH_MS = 100;
+const SECOND_MS = 1000;
+const MINUTE_MS = 60_000;
+/** The time is rounded down to a unit of which it has at least this many. */
+const LEAST_UNITS = 10;
+
+function virtualTimeText(virtualMs: number): string {
+  const units = [MINUTE_MS, SECOND_MS, TENTH_MS];
+  const unit = units.find((one) => virtualMs >= LEAST_UNITS * one) ?? 1;
+  return formatDuration(1000 * (virtualMs - (virtualMs % unit)));
+}
+
+function faultsText(faults: Covered['faults']): string {
+  const counts = Object.entries(faults).map(([kind, n]) => `${number(n)} ${kind}`);
+  return counts.length === 0 ? 'no faults' : `faults: ${counts.join(', ')}`;
+}
+
+function operationsText(operations: Covered['operations']): string {
+  const all = Object.values(operations).reduce((sum, n) => sum + n, 0);
+  return all === 0 ? '' : `${number(operations['ok'] ?? 0)} of ${number(all)} operations confirmed`;
 }
 
 /** A row for each cause. A result has these rows even if it has failed. */

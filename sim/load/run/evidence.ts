@@ -1,5 +1,5 @@
 /** What a run must show before a check counts as tested. */
-import { isEventual, omitsDecisions } from '../../engine/index.ts';
+import { endingIn, isEventual, omitsDecisions } from '../../engine/index.ts';
 import type { Invariant, TallyKey, World } from '../../engine/index.ts';
 import { needsWholePhase } from '../../faults/index.ts';
 import type { Scenario } from '../../scenario/index.ts';
@@ -21,8 +21,12 @@ function hadPhase(world: World, { id }: Invariant): boolean {
   if (world.faultsPending > 0) return false;
   const monitor = world.watchers.find((one) => one.id === id)?.monitor;
   if (monitor?.judged !== undefined || monitor?.unjudged !== undefined) return true;
-  if (monitor?.atEnd !== undefined) return world.nextTime() > (world.config.lastsUs ?? 0);
+  if (monitor?.atEnd !== undefined) return hasEnded(world);
   return world.now - world.lastFaultAt >= LEAST_QUIET_US;
+}
+
+function hasEnded(world: World): boolean {
+  return world.nextTime() > (world.config.lastsUs ?? 0);
 }
 
 /** What a run of a protocol has left without evidence. */
@@ -38,6 +42,7 @@ export function protocolMarks(scenario: Scenario, world: World): TallyKey[] {
     const isAsked = scenario.strict === true || scenario.invariants?.includes(id) === true;
     return isUsers || isAsked || needsWholePhase(invariant) ? [`lacks phase ${id}`] : [];
   });
+  for (const id of endingIn(world)) if (!hasEnded(world)) marks.push(`lacks end ${id}`);
   return isOwn ? [...marks, ...decisionMarks(world)] : marks;
 }
 

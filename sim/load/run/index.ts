@@ -1,5 +1,5 @@
 /** One scenario, from its text to a verdict. */
-export { coveredBy, coveredRows, exitRows, type Covered } from './covered.ts';
+export { coveredBy, coveredText, exitRows, type Covered } from './covered.ts';
 export { inconclusiveReasons, missingRules } from './inconclusive.ts';
 export { described, messagesOf, reason, type Reason } from './reasons.ts';
 export { addTally, countsOf, tallyRun, type Tally } from './tally.ts';
@@ -11,7 +11,6 @@ export { openRepeatable } from './repeatable.ts';
 export { perSubject, readSubject, subject, subjectOf } from './subject.ts';
 export { changed, draftOf, tryChanged, withDraft, withFields } from './subject.ts';
 export type { ProtocolModule, Subject, SubjectInput } from './subject.ts';
-export { requestsText } from './covered.ts';
 export { suspiciousSteps } from './suspicious-steps.ts';
 export { isGap, refusalWarnings, warningIdOf, warningsOf } from './warnings.ts';
 export { unusedSettings } from './unused-settings.ts';

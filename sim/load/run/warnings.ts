@@ -1,6 +1,7 @@
 /** What a pass did not test, although the test may well be right as it is. */
+import { NODE_DOWN } from '../../engine/index.ts';
 import { entriesOf, type FaultName } from '../../faults/index.ts';
-import { faultModelOf, STEP_WARNINGS, type Scenario } from '../../scenario/index.ts';
+import { faultModelOf, STEP_WARNINGS, USUAL_FAULTS, type Scenario } from '../../scenario/index.ts';
 import { faultsIn } from './covered.ts';
 import { catalogue } from '../registry/index.ts';
 import { raftReasons } from './raft-inconclusive.ts';
@@ -13,6 +14,8 @@ import { unusedSettings } from './unused-settings.ts';
 const REMARKS: ReadonlySet<Reason['code']> = new Set([
   'calls-refused',
   'connections-unbroken',
+  'end-unreached',
+  'faults-not-modelled',
   'known-failure',
   'known-not-seen',
   'known-too-wide',
@@ -28,10 +31,12 @@ const REMARKS: ReadonlySet<Reason['code']> = new Set([
   'regions-unused',
   'requirement-skipped',
   'spread-unused',
+  'time-not-modelled',
   'unavailable-by-design',
   'unavailable-in-outage',
   'unhandled-exception',
   'violated-beyond-bounds',
+  'violated-while-node-down',
 ]);
 
 /** Whether `strict` makes a result with this warning inconclusive. */
@@ -41,6 +46,7 @@ export function isGap({ code }: Reason): boolean {
 
 /** The id of the engine's `Warning`. Null if the reason is about no step of the code under test. */
 export function warningIdOf({ code, data }: Reason): string | null {
+  if (code === NODE_DOWN) return `${code}: ${String(data['invariant'])}`;
   if (code !== 'unhandled-exception') return STEP_WARNINGS.includes(code) ? code : null;
   return `${code}: ${String(data['program'])} ${String(data['exception'])}`;
 }
@@ -56,6 +62,9 @@ export function warningsOf(scenario: Scenario, tally: Readonly<Tally>): Reason[]
   return [
     ...unusedSettings(scenario, tally),
     ...boundsWarnings(scenario, tally),
+    ...Object.keys(countsOf(tally, 'lacks node')).map((invariant) =>
+      reason(NODE_DOWN, { invariant }),
+    ),
     ...connectionWarnings(scenario, tally),
     ...(runsWithoutSaved > 0 && runsWithoutSaved === tally.runs ? [reason('no-saved', {})] : []),
     ...('lacks order' in tally ? [reason('order-unstated', {})] : []),
@@ -85,19 +94,25 @@ export function refusalWarnings(tally: Readonly<Tally>): Reason[] {
   return calls.length === 0 ? [] : [reason('calls-refused', { calls })];
 }
 
+/** The most common faults of a service that the default lacks. */
+const NOT_USUAL: readonly FaultName[] = ['kill', 'break'];
+
 function connectionWarnings(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
   const { runs = 0, searched } = tally;
   if (searched === undefined) return [];
   if ('lacks reconnect' in tally) {
     return 'shown reconnect' in tally ? [] : [reason('no-reconnect', { runs })];
   }
-  const hasUsualFaults = scenario.allowed_faults === undefined && scenario.maelstrom === undefined;
-  if (!hasUsualFaults || 'fault break' in tally) return [];
+  const { programs: written, allowed_faults: stated, maelstrom } = scenario;
+  if (written === undefined || stated !== undefined || maelstrom !== undefined) return [];
+  const kinds = NOT_USUAL.filter((kind) => !(`fault ${kind}` in tally));
+  if (kinds.length === 0) return [];
   // A short connection is open at the end of only a few runs.
   const programs = Object.entries(countsOf(tally, 'lacks break'))
     .filter(([, count]) => count > runs / 2)
     .map(([program]) => program);
-  return programs.length === 0 ? [] : [reason('connections-unbroken', { programs })];
+  const faults = [...USUAL_FAULTS, ...NOT_USUAL];
+  return [reason('connections-unbroken', { kinds, faults, programs })];
 }
 
 function boundsWarnings({ faults, schedule }: Scenario, tally: Readonly<Tally>): Reason[] {
@@ -126,7 +141,7 @@ function historyGaps(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
 }
 
 function protocolGaps(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
-  const alwaysLacking = (what: 'phase' | 'exercise'): string[] =>
+  const alwaysLacking = (what: 'phase' | 'exercise' | 'end'): string[] =>
     Object.entries(countsOf(tally, `lacks ${what}`))
       .filter(([, runs]) => runs === tally.runs)
       .map(([id]) => id);
@@ -135,6 +150,10 @@ function protocolGaps(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
   if (withoutPhase.length > 0) gaps.push(reason('liveness-untested', { invariants: withoutPhase }));
   const unexercised = alwaysLacking('exercise');
   if (unexercised.length > 0) gaps.push(reason('never-exercised', { invariants: unexercised }));
+  const unended = alwaysLacking('end').filter((id) => !withoutPhase.includes(id));
+  if (unended.length > 0 && tally.searched !== undefined) {
+    gaps.push(reason('end-unreached', { invariants: unended }));
+  }
   // Raft's own reasons say more.
   const ofRaft = [...raftReasons(scenario, tally), ...raftReasons(scenario, tally, 'unreached')];
   if ('lacks decision' in tally && !('shown decision' in tally) && ofRaft.length === 0) {

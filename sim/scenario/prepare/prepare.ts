@@ -89,7 +89,7 @@ export function prepare(scenario: Scenario, options: PrepareOptions): Prepared {
         syncUs: Math.round(scenario.disk.sync_ms * 1000),
         ...(scenario.disk.synced_start && { hasSyncedStart: true }),
       },
-      invariants: invariantsOf(scenario, entry, catalogue),
+      ...invariantsOf(scenario, entry, catalogue),
       ...(known.length > 0 && { known }),
       lastsUs: scenario.duration,
       maxEvents: scenario.max_events,
@@ -193,12 +193,22 @@ function networkOf(scenario: Scenario): NetworkConfig {
   };
 }
 
-function invariantsOf(scenario: Scenario, entry: ProtocolEntry, catalogue: Catalogue): Invariant[] {
+function invariantsOf(
+  scenario: Scenario,
+  entry: ProtocolEntry,
+  catalogue: Catalogue,
+): Pick<WorldConfig, 'invariants' | 'skipped'> {
   const chosen = chosenIds(scenario, entry, catalogue);
   const named = namedIn(scenario);
-  return knownInvariants(entry, catalogue)
+  const known = knownInvariants(entry, catalogue);
+  const invariants = known
     .filter(({ id }) => chosen.includes(id))
     .map((one) => (one.isOnDemand && named.has(one.id) ? { ...one, isOnDemand: false } : one));
+  // A user's shared monitor may check all of its invariants, whichever of them it was given.
+  const isShared = ({ together }: Invariant): boolean =>
+    together !== undefined && invariants.some((one) => one.together === together);
+  const leftOut = known.filter((one) => !chosen.includes(one.id) && isShared(one));
+  return { invariants, skipped: [...(scenario.skip ?? []), ...leftOut.map(({ id }) => id)] };
 }
 
 function initialOf(

@@ -11,6 +11,7 @@ export const STEP_WARNINGS: readonly string[] = [
   'report-unread',
   'unhandled-exception',
   'violated-beyond-bounds',
+  'violated-while-node-down',
 ];
 
 export const stopAtWarning = z

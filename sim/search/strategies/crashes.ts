@@ -13,7 +13,7 @@ import {
 import { faultsBlockProgress, shuffled, wholePhaseUs } from '../../faults/index.ts';
 import { faultFreeAfter, UnderSearch, type SearchStrategy } from '../search-strategy.ts';
 import { Rng } from '../rng.ts';
-import { stopMonitorsOfAllNodes } from './bare-quorum.ts';
+import { spareMonitorsOfAllNodes } from './bare-quorum.ts';
 
 /** With a slow disk most crashes hit a write, because only then is something lost. */
 const UNAIMED_ONE_IN = 3;
@@ -53,7 +53,7 @@ export const crashes: SearchStrategy = {
         if (isBack) perform(world, { kind: 'restart', nodes: [node] });
       }
       const faultFree = faultFreeAfter(world.counters.events);
-      if (keepsNodeDown(world)) stopMonitorsOfAllNodes(world);
+      if (keepsNodeDown(world)) spareMonitorsOfAllNodes(world);
       if (world.director instanceof UnderSearch) world.director.isOver = true;
       pass(world, horizon);
       const { clients, lastsUs: untilUs = 0, maxEvents = horizon } = world.config;

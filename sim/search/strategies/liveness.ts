@@ -3,7 +3,8 @@
  * progress in timed order within a bound. This is the second phase of TigerBeetle's VOPR. The bound
  * only approximates "eventually", so a violation is evidence and not proof.
  */
-import { isEventual, leftOf, run as runWorld, timed, violationFrom } from '../../engine/index.ts';
+import { isEventual, leftOf, NotSimulatedError, unlessKnown } from '../../engine/index.ts';
+import { run as runWorld, timed, violationFrom } from '../../engine/index.ts';
 import type { FaultAction, Invariant, Observation, Violation, World } from '../../engine/index.ts';
 import {
   decidersOf,
@@ -23,13 +24,20 @@ import {
 } from '../search-strategy.ts';
 import { Rng } from '../rng.ts';
 import { driftBoundOf } from '../clocks.ts';
-import { needsAllNodes, stopMonitorsOfAllNodes } from './bare-quorum.ts';
+import {
+  adoptWarnings,
+  needsAllNodes,
+  spareMonitorsOfAllNodes,
+  unstatedIn,
+} from './bare-quorum.ts';
 import { RandomWalk } from './random-walk.ts';
 
 /** A node that always times out first must not keep the others from electing a leader. */
 const FAST_CLOCK_ONE_IN = 3;
 /** Invariants that need all nodes share the checks with those that need a quorum. */
 const ALL_NODES_ONE_IN = 2;
+/** If no invariant asks for a bare quorum, one check in this many is also made with one. */
+const TWIN_ONE_IN = 2;
 
 export interface LivenessOptions {
   /** The time to recover, and again to decide new requests, in virtual microseconds. */
@@ -38,6 +46,8 @@ export interface LivenessOptions {
   readonly requests: number;
   /** The index of a node whose clock runs fast throughout. */
   readonly fastNode?: number;
+  /** Whether the leader gets those requests, and `PROGRESS` is checked. Default: true. */
+  readonly checksProgress?: boolean;
 }
 
 export const defaultLiveness: LivenessOptions = Object.freeze({
@@ -92,58 +102,76 @@ export function withProgressCheck(
     return { events, violation: prefix.violation, world: prefix, worldSeed };
   }
   const world = prefix.fork(timed);
-  watch?.(world);
   const rng = new Rng(~context.seedOf(number));
+  const { checksProgress = true } = context.scope;
   const quorum = drawCore(world, rng);
-  const core = keepsAllNodes(world, rng) ? availableNodes(world) : quorum;
+  const isQuorumAsked = asksForQuorum(world, checksProgress);
+  const hasBoth = isQuorumAsked && world.config.invariants.some(needsAllNodes);
+  const keepsAll = !isQuorumAsked || (hasBoth && rng.below(ALL_NODES_ONE_IN) === 0);
+  const core = keepsAll ? availableNodes(world) : quorum;
   const isShort = !decidesByQuorum(world) && rng.below(SHORT_CHECKS) > 0;
   const boundUs = isShort ? options.boundUs / SHORT_CHECKS : options.boundUs;
   // A deadline that the search does not know may assume healthy clocks.
   const mayDrift = driftBoundOf(world) === null && wholePhaseUs(world.config) === 0;
   const isUneven = hasLog(world) && mayDrift && rng.below(FAST_CLOCK_ONE_IN) === 0;
   const fastNode = isUneven ? (core[rng.below(core.length)] as number) : -1;
-  const violation = demandProgress(world, core, { ...options, boundUs, fastNode });
-  return { events: world.counters.events, violation, world, worldSeed, ...faultFreeAfter(events) };
+  const phase = { ...options, boundUs, checksProgress };
+  const hasTwin =
+    !isQuorumAsked &&
+    quorum.length < core.length &&
+    unstatedIn(world.config).length > 0 &&
+    rng.below(TWIN_ONE_IN) === 0;
+  const twin = hasTwin ? twinOf(prefix, quorum, phase) : null;
+  const twinEvents = twin === null ? 0 : twin.counters.events - prefix.counters.events;
+  watch?.(world);
+  // A twin that fails takes the place of the run, so it is played again for `watch`.
+  const violation = unlessKnown(twin?.violation ?? null)
+    ? demandProgress(world, quorum, phase)
+    : demandProgress(world, core, { ...phase, fastNode });
+  if (twin !== null) adoptWarnings(world, twin);
+  const allEvents = world.counters.events + twinEvents;
+  return { events: allEvents, violation, world, worldSeed, ...faultFreeAfter(events) };
 }
 
-/** The invariants for which a search would keep nodes down, if they had `needsOnlyQuorum`. */
-export function sparedBareQuorum(world: World): string[] {
-  // Without restarts, every monitor sees the nodes that stay down.
-  if (leftOf(world, 'crashes') === 0 || leftOf(world, 'restarts') === 0) return [];
-  if (world.protocol.assumesSynchrony !== true && !hasSpareNode(world)) return [];
-  return world.config.invariants.filter(needsAllNodes).map(({ id }) => id);
+/**
+ * The same check with only a quorum running. It is made besides that with all nodes, so a protocol
+ * that needs them all loses no evidence. Null if it cannot be simulated.
+ */
+function twinOf(prefix: World, quorum: readonly number[], phase: LivenessOptions): World | null {
+  const twin = prefix.fork(timed);
+  try {
+    demandProgress(twin, quorum, phase);
+    return twin;
+  } catch (error) {
+    if (error instanceof NotSimulatedError) return null;
+    throw error;
+  }
 }
 
-function hasSpareNode(world: World): boolean {
-  if (!decidesByQuorum(world)) return false;
-  const decides = decidersOf(world);
-  const all = [...world.nodes.keys()];
-  return all.some((spare) => decides(all.filter((node) => node !== spare)));
-}
-
-/** If some checks need all nodes and others only a quorum, each kind gets half of the runs. */
-function keepsAllNodes(world: World, rng: Rng): boolean {
+function asksForQuorum(world: World, checksProgress: boolean): boolean {
   const eventual = world.config.invariants.filter(isEventual);
-  if (!eventual.some(needsAllNodes)) return false;
-  const isQuorumAsked = takesProbes(world) || !eventual.every(needsAllNodes);
-  return !isQuorumAsked || rng.below(ALL_NODES_ONE_IN) === 0;
+  if (eventual.length === 0 || !eventual.every(needsAllNodes)) return true;
+  return checksProgress && takesProbes(world);
 }
 
 /**
  * Ends all faults, leaves only the quorum `core` up, and lets time pass. The leader then gets
  * several requests, and a new position must be decided after one of them. The world's own liveness
- * monitors are checked first, unless they need a node that `core` leaves out.
+ * monitors are checked first; bare-quorum.ts spares those that may need the other nodes.
  * The world must use timed order, and is modified.
  */
 export function demandProgress(
   world: World,
   core: readonly number[],
-  { boundUs, requests, fastNode = -1 }: LivenessOptions = defaultLiveness,
+  { boundUs, requests, fastNode = -1, checksProgress = true }: LivenessOptions = defaultLiveness,
 ): Violation | null {
   if (world.director instanceof UnderSearch) world.director.isOver = true;
   const isBare = core.length < availableNodes(world).length;
-  if (isBare) stopMonitorsOfAllNodes(world);
-  const invariants = world.config.invariants.filter((one) => !isBare || !needsAllNodes(one));
+  if (isBare) spareMonitorsOfAllNodes(world);
+  const unstated = unstatedIn(world.config);
+  const invariants = world.config.invariants.filter(
+    (one) => !isBare || !needsAllNodes(one) || unstated.includes(one),
+  );
   heal(world, core);
   if (world.usage.isStranded) return world.finish();
   const fast = world.nodeIds[fastNode];
@@ -154,7 +182,7 @@ export function demandProgress(
   const wholeUs = wholePhaseUs({ ...world.config, invariants });
   const isKnown = () => wholeUs === 0 && hasSeenProgress(world, invariants);
   pass(world, world.now + Math.max(boundUs, wholeUs), isKnown);
-  if (!takesProbes(world)) return world.finish();
+  if (!checksProgress || !takesProbes(world)) return world.finish();
   const since = world.now;
   let before = highestDecided(world);
   const isMade = () => highestDecided(world) > before;

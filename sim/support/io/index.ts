@@ -19,6 +19,7 @@ export type { Output } from './output-file.ts';
 export { chooseSeed, parseSeed } from './seed.ts';
 export { plainStyle, quoted, type Paint, type Style } from './style.ts';
 export { number, table } from './table.ts';
+export { printPass } from './test-output.ts';
 export { noteText, widthOf, wrapped } from './wrap.ts';
 export {
   maskSecrets,

@@ -85,9 +85,10 @@ async function runTest(
   const child = spawn(process.execPath, ['--test-reporter=tap', 'bench.mjs'], {
     cwd: folder,
     env: { ...process.env, NODE_EXTRA_CA_CERTS: undefined },
-    stdio: ['pipe', 'pipe', 'ignore'],
   });
   let [output, cpuMs] = ['', NaN];
+  let notes = '';
+  child.stderr.on('data', (chunk: Buffer) => (notes += chunk.toString()));
   child.stdout.on('data', (chunk: Buffer) => {
     output += chunk.toString();
     if (child.stdin.writableEnded || !/^(?:not )?ok 1/m.test(output)) return;
@@ -95,7 +96,7 @@ async function runTest(
     child.stdin.end();
   });
   await once(child, 'close');
-  const [, done, requests = ''] = /^(\d+) runs?, ([\d,]+) requests/m.exec(output) ?? [];
+  const [, done, requests = ''] = /^passed: (\d+) runs?, .*; ([\d,]+) requests/m.exec(notes) ?? [];
   if (child.exitCode !== 0 || Number(done) !== runs) throw new Error(`${service}:\n${output}`);
   return { cpuMs, requests: Number(requests.replaceAll(',', '')) };
 }

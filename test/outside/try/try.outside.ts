@@ -32,7 +32,7 @@ test('a right service passes, and gets a starter test beside the one that exists
   const { out, err, code } = await tried();
   expect(out).toContain('package.json: app (npm start, with .env); redis is simulated');
   expect(out).toContain('Requests to http://localhost:4100: 2 operations of GET /docs-json');
-  expect(out).toMatch(/12 runs, [\d,]+ requests: 200 .*\n✓ .*\n.*\nWrote app-2.sim.test.mjs/);
+  expect(out).toMatch(/12 runs, .*; [\d,]+ requests: 200 .*\n✓ .*\n.*\nWrote app-2.sim.test.mjs/);
   expect(out).toContain('Succeeded without faults: GET /count, POST /count/{id}');
   expect(err).toContain('checking that app shuts down gracefully');
   expect(code).toBe(0);

@@ -83,7 +83,9 @@ slow.each([
   ['any Byzantine node', {}, { network_assumptions: { byzantine: true } }],
   ['correctOnly', { invariant: 'correctOnly: true,' }, lying],
 ])('a liveness invariant gets its whole phase: %s', async (_, parts, more) => {
-  const scenario = { protocol: moduleWith(parts), ...cluster, strict: true, ...more };
+  const invariant = `needsOnlyQuorum: false, ${'invariant' in parts ? parts.invariant : ''}`;
+  const protocol = moduleWith({ ...parts, invariant });
+  const scenario = { protocol, ...cluster, strict: true, ...more };
   expect(brief(await verdictIn(folder, scenario, 300))).toBe('passed');
   const wrong = await verdictIn(folder, { ...scenario, options: { stalls: true } }, 300);
   expect(brief(wrong)).toBe('failed ready/in-time');
@@ -112,22 +114,32 @@ slow.each([
   expect(await verdictOf({ seen: ofEveryNode.seen, protocol })).toBe('passed');
 });
 
-test.each([
-  ['a quorum', { seen: ofEveryNode.seen }, {}, true],
-  ['synchrony', { protocol: 'assumesSynchrony: true,' }, {}, true],
-  ['no quorum', {}, {}, false],
-  ['needsOnlyQuorum', { seen: ofEveryNode.seen, invariant: OF_QUORUM }, {}, false],
-  ['a quorum of all', { seen: '{ log: null, quorum: 4, decided: 1 }' }, {}, false],
-  ['enough restarts', { seen: ofEveryNode.seen }, { bounds: { crashes: 1, restarts: 1 } }, true],
-  ['no crashes', { seen: ofEveryNode.seen }, { bounds: { crashes: 0 } }, false],
-  ['no restarts', { seen: ofEveryNode.seen }, { bounds: { restarts: 0 } }, false],
-])('a search says if it kept no node down for an invariant: %s', async (_, parts, more, isSaid) => {
-  const file = join(folder, 'kept-down.json');
-  const scenario = { protocol: moduleWith(parts), ...cluster, seed: 1, ...more };
-  writeFileSync(file, JSON.stringify(scenario));
-  const { code, out } = await cli(['search', file, '--runs', '5', '--no-color']);
-  expect(code).toBe(0);
-  expect(out.includes('Unchecked ready/in-time while the search keeps a node down')).toBe(isSaid);
+const DOWN = 'passed (violated-while-node-down)';
+
+slow.each([
+  ['a quorum', ofEveryNode, {}, DOWN],
+  ['synchrony', { ...ofEveryNode, protocol: 'assumesSynchrony: true,' }, {}, DOWN],
+  ['an invariant of a quorum beside it', { ...ofEveryNode, other: OF_QUORUM }, {}, DOWN],
+  ['a monitor that holds then', { seen: ofEveryNode.seen }, {}, 'passed'],
+  ['a monitor that throws then', { ...ofEveryNode, late: '!one.state.isReady' }, {}, 'passed'],
+  ['no quorum', { late: ofEveryNode.late }, {}, 'passed'],
+  [
+    'a quorum of all',
+    { ...ofEveryNode, seen: '{ log: null, quorum: 4, decided: 1 }' },
+    {},
+    'passed',
+  ],
+  ['no crashes', ofEveryNode, { bounds: { crashes: 0 } }, 'passed'],
+])('without needsOnlyQuorum, a node that stays down may warn: %s', async (_, parts, more, said) => {
+  const scenario = { protocol: moduleWith(parts), ...cluster, strict: true, ...more };
+  const verdict = await verdictIn(folder, scenario, 300);
+  expect(brief(verdict)).toBe(said);
+  for (const { data } of verdict.warnings ?? []) {
+    const { out } = await cli(['replay', String(data['trace']), '--allow-outside']);
+    expect(out).toMatch(/ready\/in-time violated .*a node is not ready/);
+  }
+  const wrong = await verdictIn(folder, { ...scenario, options: { stalls: true } }, 300);
+  expect(brief(wrong)).toBe('bounds' in more ? 'passed' : 'failed ready/in-time');
 });
 
 const raft = (role: string) => `{ role: '${role}', term: 1, commitIndex: 0, log: [] }`;

@@ -132,6 +132,7 @@ const exempt = {
     'history-no-read history-no-read-after-fault liveness-untested never-exercised ' +
     'nothing-decided report-unread history-writes-unread',
   'it is a warning: test/own-protocol/bounds.test.ts': 'violated-beyond-bounds fault-beyond-bounds',
+  'it is a warning: corrected.test.ts': 'violated-while-node-down end-unreached',
   'it is in test/pipeline/known.test.ts': 'known-ends-runs known-failure known-not-seen',
   'it is in test/maelstrom/known-anomalies.test.ts': 'known-too-wide',
   'it takes many runs': 'fault-kinds-unused named-untested',
@@ -144,7 +145,7 @@ const exempt = {
   'only `try` has it':
     'dependency-unused not-supported only-health-check behind-login ' +
     'no-write-succeeded login-failed routes-unknown',
-  'only an exhaustive search has it': 'no-event-possible',
+  'only an exhaustive search has it': 'no-event-possible time-not-modelled faults-not-modelled',
   'only `mutants` has it': 'mutant-not-caught',
   'no small scenario is known that has it in every run':
     'fault-too-late replicas-not-compared history-undecided',
