@@ -31,7 +31,7 @@ test.each(searches)('a search of $name finds its fault from seed $seed', async (
   // The other two cover the command line and a whole shrink.
   const searchOf = !isSoak && ['mqtt', 'lock-on-disk'].includes(name) ? briefSearch : wholeSearch;
   const report = await searchOf(`scenarios/programs/${name}.yaml`, seed, out);
-  expect(report).toContain(`${rule} violated at event`);
+  expect(report).toContain(`✗ ${rule}: `);
   const found = `${out}/${name}-${seed}`;
   const run = await cli([`${found}.yaml`, '--no-trace']);
   expect(run.out).toContain(`✓ passed: ${rule} is violated, as the scenario expects`);

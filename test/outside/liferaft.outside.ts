@@ -22,6 +22,6 @@ test.runIf(isSoak).for([1, 1001, 2001, 3001, 4001])(
       () => 'passed',
       (error: Error) => error.message,
     );
-    expect(message).toMatch(/Violation of always\/[^]*Found in run \d{1,3} /);
+    expect(message).toMatch(/^✗ always\/[^]*Found in run \d{1,3}\./);
   },
 );

@@ -29,8 +29,8 @@ test.each(workloads)('%s: %s.ts passes, and its bug %s is found', async (name, f
   ]);
   const wrong = await maelstrom(nodeFile(file), `${flags} --test-count 5 ${bug}`);
   expect([wrong.code, wrong.out]).toEqual([1, expect.stringContaining(why)]);
-  expect(wrong.out).toContain(`maelstrom/${name} is violated`);
-  expect(wrong.out).toMatch(/100 → [1-4] requests?[ ,]/);
+  expect(wrong.out).toContain(`✗ maelstrom/${name}: `);
+  expect(wrong.out).toMatch(/100 → [1-4] requests?[.,;]/);
 });
 
 const mute = nodeWith('mute', "if (body.type === 'topology') reply({});");

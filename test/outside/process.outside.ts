@@ -103,7 +103,7 @@ test.runIf(existsSync('/bin/sh'))('a trace that goes into a pipe is still explai
   const run = `${line} ${figure} --out "${pipe}"`;
   const command = `mkfifo "${pipe}" && (cat "${pipe}" > /dev/null & ${run})`;
   const { stdout, status } = spawnSync('sh', ['-c', command], { encoding: 'utf8', env });
-  expect(stdout).toContain('Facts in conflict');
+  expect(stdout).toMatch(/▶ .*commits entry 2/);
   expect(status).toBe(0);
 });
 

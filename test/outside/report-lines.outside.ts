@@ -131,7 +131,7 @@ test('a search finds the lost term, and the story has decoded and described mess
   write(forgetful.replace('sock.sendto(', describes));
   const how = { strategy: 'leader-changes', budget: 1 };
   const said = await briefSearch(join(folder, 'raft.yaml'), 1, folder, how);
-  expect(said).toMatch(/RequestVote from=.*Violation of raft\//s);
+  expect(said).toMatch(/✗ raft\/.*RequestVote from=/s);
   expect(said).toMatch(/→ .*Ping n=3/);
   const trace = join(folder, 'raft-1.msgpack');
   for (const args of [

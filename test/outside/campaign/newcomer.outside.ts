@@ -45,7 +45,7 @@ test('one command leads to findings in a protocol and in programs, and each repl
 
 test('a search of programs prints their story, without leaders or epochs', () => {
   const said = shell('npx --no schism search scenarios/counter.yaml --seed 1 --coverage', 1);
-  expect(said).toMatch(/Violation of always\/together.*Why/s);
+  expect(said).toMatch(/✗ always\/together.* ms .*▶/s);
   expect(said).not.toMatch(/a node is leader|epoch|abstract states/);
 });
 
@@ -60,7 +60,7 @@ test.skipIf(chromiumPath === null)('the report has stories and traces', async ()
   const { page, complaints } = await openPage(browser, pathToFileURL(`${folder}/page.html`).href);
   expect(await page.locator('h2').allInnerTexts()).toEqual(['Findings', 'Coverage', 'Not reached']);
   const finding = page.locator('article').last();
-  expect(await finding.innerText()).toMatch(/Violation of lock.*Why.*schism replay/s);
+  expect(await finding.innerText()).toMatch(/✗ lock.*▶.*schism replay/s);
   await page.evaluate(readFileSync(join(root, 'node_modules/axe-core/axe.min.js'), 'utf8'));
   expect(await page.evaluate('axe.run().then(({ violations }) => violations)')).toEqual([]);
   const saved = page.waitForEvent('download');

@@ -67,7 +67,7 @@ describe.skipIf(missing !== null)('the Raft of etcd', () => {
     const invariants = ['raft/election-safety', 'raft/leader-completeness', 'raft/log-matching'];
     const file = scenarioFile(folder, { protocol, ...world, invariants });
     const found = await search(file, 2000);
-    expect(found.out).toMatch(/becomes leader of term[^]*failed: raft\/[a-z-]+ is violated/);
+    expect(found.out).toMatch(/✗ raft\/[a-z-]+: [^]*becomes leader of term/);
     expect((await cli(['replay', join(folder, 'core-1.msgpack')])).out).toContain('✓ the same run');
   });
 });

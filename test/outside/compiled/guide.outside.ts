@@ -50,7 +50,7 @@ for (const [title, remedy] of Object.entries(missing)) {
       const search = writeFiles(beginning);
       await build(writeFiles(sectionOn(title)));
       const found = await project.run(search, 1);
-      expect(found).toContain('core/one-leader-an-epoch violated');
+      expect(found).toContain('✗ core/one-leader-an-epoch: ');
       await expectReplay(found);
       await build(writeFiles(sectionOn(title).replace('// fix: ', '')));
       expect(await project.run(`${search} --runs ${amount(100, 500)} --jobs 2`)).toContain(

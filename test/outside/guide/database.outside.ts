@@ -31,7 +31,7 @@ describe.skipIf(!canRun)('the guide to databases', () => {
     project.write('database/server.py', server);
     project.write('database/cluster.yaml', scenario);
     const report = await project.run(search, 1);
-    expect(report).toMatch(/Violation of workload\/register[^]*→ \d requests?/);
+    expect(report).toMatch(/✗ workload\/register[^]*→ \d requests?/);
     expect(await project.run(replay)).toContain('the same run');
   });
 

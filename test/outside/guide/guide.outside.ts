@@ -41,7 +41,7 @@ test('the first two fixes leave only the race', async () => {
 test('the rule finds the race, and passes after the last two fixes', async () => {
   project.write('users.sim.test.ts', blocks(page, 'ts')[0] ?? '');
   expect(await project.run('npx --no vitest run users.sim', 1, env)).toMatch(
-    /insert into users[^]*Violation of finally\/passes/,
+    /✗ finally\/passes[^]*insert into users/,
   );
   fix(2);
   fix(3);

@@ -20,9 +20,7 @@ test('the old version loses an edit that it sends again, and the fixed one passe
   project.write('adapter.mjs', adapter);
   project.write('sync.yaml', blocks(page, 'yaml')[0] ?? '');
   const report = await project.run(search, 1);
-  expect(report).toMatch(
-    /is online again[^]*Violation of workload\/replicas: edit\d+ does not arrive/,
-  );
+  expect(report).toMatch(/✗ workload\/replicas: edit\d+ does not arrive[^]*is online again/);
   expect(report).toMatch(/→ 1 fault, \d+ → 2 requests/);
   await project.run(installFixed);
   expect(await project.run(search)).toContain('no violation');

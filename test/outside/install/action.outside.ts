@@ -98,13 +98,13 @@ test('scenarios that pass begin no comment', async () => {
 test('without the right to comment, the job fails and its summary has the story', async () => {
   const { log } = await job(1, { scenarios: 'bad', token: 'of-a-fork' });
   expect(log).toMatch(/^::warning::.*pull-requests: write/m);
-  expect(project.read('summary.md')).toContain('Violation of raft');
+  expect(project.read('summary.md')).toContain('✗ raft');
 });
 
 test('a failure is told in a comment, and its trace is the artefact', async () => {
   const { artefact } = await job(1, { scenarios: 'scenarios\nbad\n' });
   const [body = ''] = own();
-  expect(body).toMatch(/2 of 3 scenarios did not pass[^]*Violation of raft[^]*missing key/);
+  expect(body).toMatch(/2 of 3 scenarios did not pass[^]*✗ raft[^]*missing key/);
   expect(body).toContain('\n    ``` @everyone <b>\n');
   const kept = readdirSync(join(project.folder, artefact), { recursive: true, encoding: 'utf8' });
   expect(kept.toSorted()).toEqual([
@@ -138,7 +138,7 @@ test('the workflow that init writes finds a bug that a single run passes', async
   await job(0, { scenarios: 'hidden.yaml' });
   const folders = { regressions: 'kept', junit: 'reports' };
   const { artefact } = await job(1, { ...step.with, ...folders, scenarios: 'hidden.yaml' });
-  expect(project.read('summary.md')).toContain('Violation of raft/leader-completeness');
+  expect(project.read('summary.md')).toContain('✗ raft/leader-completeness');
   expect(project.read('reports/hidden.xml')).toContain('<failure');
   expect(readdirSync(join(project.folder, artefact, 'regressions/hidden'))).toHaveLength(1);
 });

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { projectOn } from './nodes.ts';
 import { blocks, checkout, tarball } from './project.ts';
 
-const STORY = /\d ms {2}n\d restarts/;
+const STORY = /\d ms {2}n\d crashes and restarts/;
 const TSC = '--strict --noEmit --skipLibCheck --module nodenext --target esnext';
 
 test.each([
@@ -15,7 +15,7 @@ test.each([
   await project.run(`npm install --save-dev "${tarball}" fast-check@${version}`);
   project.write('versions.mjs', checkout.read('test/outside/install/project/versions.mjs'));
   await project.run(`node versions.mjs ${option} > results.json`);
-  const saved = expect.stringMatching(`${STORY.source}[^]*Trace +out/`);
+  const saved = expect.stringMatching(`${STORY.source}[^]*Report +out/`);
   expect(JSON.parse(project.read('results.json'))).toEqual({
     right: 'passed',
     idle: expect.stringMatching(/^inconclusive/),

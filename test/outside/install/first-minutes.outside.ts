@@ -22,7 +22,7 @@ test('what init writes fails with the change that it names, and passes without',
   project.write(scenario, text.replace(/#(?=.*\n$)/, ''));
   for (const command of commands) {
     const said = await project.run(command, 1);
-    expect(said).toMatch(/becomes leader[^]*Violation of raft/);
+    expect(said).toMatch(/✗ raft[^]*becomes leader/);
     const [replay = ''] = /npx --no schism replay \S+/.exec(said) ?? [];
     expect(await project.run(replay)).toContain('the same run');
     const [page = ''] = /out.\S+\.html/.exec(said) ?? [];
@@ -77,7 +77,7 @@ test('Raft with one rule changed is found out, and its page can fork', async () 
   project.write('any-log.mjs', blocks(page, 'js')[0] ?? '');
   project.write('any-log.yaml', blocks(page, 'yaml')[0] ?? '');
   const said = await project.run(blocks(page, 'sh')[0] ?? '', 1);
-  expect(said).toContain('raft/leader-completeness is violated');
+  expect(said).toContain('✗ raft/leader-completeness: ');
   const view = 'npx --no schism view --story --html page.html out/any-log-1.msgpack';
   expect(await project.run(view)).toMatch(/^page\.html\n.*any-log\.mjs/);
 });

@@ -73,7 +73,7 @@ async function findsTwoHolders(project: Project, runner: 'vitest' | 'node:test')
   const said = await (runner === 'vitest'
     ? project.run(`npx --no vitest run ${file}`, 1)
     : project.run(`node --test ${file}`, 1, { SCHISM_TIME: '1ms' }));
-  if (runner === 'vitest') expect(said).toMatch(/Shrunk \d+ → 1 fault.*each fault is needed/);
+  if (runner === 'vitest') expect(said).toMatch(/Shrunk \d+ → 1 fault[^;\n]*\.\n/);
   const [replay = ''] = /npx --no schism replay \S+/.exec(said) ?? [];
   expect(replay, said).not.toBe('');
   expect(await project.run(replay)).toMatch(/the same run[^]*one.holder/);

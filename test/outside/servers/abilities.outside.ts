@@ -49,12 +49,7 @@ const fullDisk = {
 };
 
 const abilities: [name: string, given: Case, code: number, text: RegExp][] = [
-  [
-    'interruptions',
-    { bug: 'race', command: MANY_RUNS },
-    1,
-    /no-(?:crash|uncaught-error) is violated/,
-  ],
+  ['interruptions', { bug: 'race', command: MANY_RUNS }, 1, /✗ \w+\/no-(?:crash|uncaught-error)\b/],
   ['a pass without the race', { command: MANY_RUNS }, 0, /5 runs/],
   ['short writes', { bug: 'short-write', scenario: fullDisk }, 1, /SIGSEGV/],
   ['a kill in its first start', { bug: 'first-start', scenario: killedStart }, 1, /is_empty/],
@@ -65,8 +60,8 @@ const abilities: [name: string, given: Case, code: number, text: RegExp][] = [
     0,
     /code 1/,
   ],
-  ['the checks of Raft', { bug: 'two-leaders' }, 1, /violated +raft\/election-safety/],
-  ['the check of operations', { bug: 'wrong-read' }, 1, /violated +programs\/linearizable/],
+  ['the checks of Raft', { bug: 'two-leaders' }, 1, /✗ raft\/election-safety/],
+  ['the check of operations', { bug: 'wrong-read' }, 1, /✗ programs\/linearizable/],
   ['its writes in stories', { bug: 'asserts' }, 1, /appends to \/data\/log: "?entry/],
   [
     'known exits',

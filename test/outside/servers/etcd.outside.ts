@@ -46,7 +46,7 @@ function run(operations: string, times: number) {
 
 test.runIf(canFail)('etcd panics after a defragmentation on a full disk (seed 1)', async () => {
   const { code, out } = await run('put,defragment', 20);
-  expect(out).toMatch(/failed to defragment[^]*Violation of servers\/no-crash: .*nil pointer/);
+  expect(out).toMatch(/✗ servers\/no-crash: .*nil pointer[^]*failed to defragment/);
   expect(out).toMatch(/KV\/Put \{key=\w value=v\d+[^]*etcd runs with ETCD_SNAPSHOT_COUNT=/);
   expect(code).toBe(1);
 });

@@ -36,7 +36,7 @@ test.runIf(canRun)('a kill between meta.inf and meta.sum loses the stream (seed 
   const { code, out } = await runKilledBefore('write', '*/meta.sum*');
   expect(out).toMatch(/killed before it writes \S+meta\.sum[^]*STREAM\.CREATE.*: state=/);
   expect(out).toMatch(/checksum[^]*STREAM\.INFO.*: stream not found/);
-  expect(out).toContain('always/atomic-stream-setup is violated');
+  expect(out).toContain('✗ always/atomic-stream-setup: ');
   expect(code).toBe(1);
 });
 
@@ -45,7 +45,7 @@ test.runIf(canRun)("the scenario's list knows that loss (seed 1)", async () => {
   expect(out).toMatch(
     /known failure always\/atomic-stream-setup \(creation, after a restart\) occurred/,
   );
-  expect(out).not.toContain('is violated');
+  expect(out).not.toContain('✗');
 });
 
 test.runIf(canRun)('a kill before both files does no harm (seed 1)', async () => {

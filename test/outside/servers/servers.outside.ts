@@ -52,7 +52,7 @@ describe.skipIf(!canRun)('real servers', () => {
     'a search of %s violates %s, and its trace replays',
     async (name, invariant) => {
       const story = await briefSearch(`scenarios/servers/${name}.yaml`, 1, folder, { runs: 300 });
-      expect(story).toContain(`Violation of ${invariant}`);
+      expect(story).toContain(`✗ ${invariant}`);
       expect((await cli(['replay', `${folder}/${name}-1.msgpack`])).out).toContain('the same run');
     },
   );

@@ -44,7 +44,7 @@ test.runIf(isSoak)(
   async () => {
     const report = await runBroken('billing', 'node --test billing.sim.test.mjs');
     expect(report).toMatch(/INSERT INTO "invoices"[^]*finally fails at billing\.sim/);
-    expect(report).toContain('each fault is needed');
+    expect(report).toMatch(/Shrunk \d+ → \d+ faults?[^;\n]*\.\n/);
     expect(await runFixed('billing', 'billing.sim.test.mjs')).toMatch(/10 runs, .*201 ×/);
   },
 );

@@ -114,7 +114,7 @@ describe.skipIf(!hasServer || !isInstalled)('isolation anomalies', () => {
       expect(runs).toBe(wanted);
       return false;
     } catch (error) {
-      if (!String(error).includes('Violation of always/no-anomaly')) throw error;
+      if (!String(error).includes('✗ always/no-anomaly')) throw error;
       return true;
     }
   }

@@ -90,7 +90,7 @@ describe.skipIf(!hasServer)('database libraries', () => {
       const file = join(folder, 'scenario.yaml');
       writeFileSync(file, scenarioOf(`queues/${name}`, 'no'));
       const wrong = await briefSearch(file, 1, `${folder}/out`, { runs: 5, budget: 1 });
-      expect(wrong).toContain('Violation of always/one-job-runs-at-a-time');
+      expect(wrong).toContain('✗ always/one-job-runs-at-a-time');
       const right = await searchProgram(`queues/${name}`, 'yes', 5);
       expect(right.code, right.text).toBe(0);
     },

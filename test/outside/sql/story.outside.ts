@@ -78,7 +78,6 @@ describe.skipIf(!hasServer)('a story of SQL', () => {
       line(/^b has waited for \d+ ms: UPDATE 1$/),
       'b → db COMMIT b:6',
       'b state: bad = true',
-      line(/^Violation of always\/ok/),
       line(/^Final state/),
       line(/^db is Postgres \d+\.\d+$/),
     ]);
@@ -88,8 +87,8 @@ describe.skipIf(!hasServer)('a story of SQL', () => {
   test('the search of the shipped scenario tells its lost update in a dozen lines', async () => {
     const file = 'scenarios/programs/lost-update.yaml';
     const out = await briefSearch(file, 1, folder);
-    expect(out).toContain('Violation of always/no-ticket-is-sold-twice');
-    const [before = ''] = out.slice(out.indexOf(' ms ')).split('Violation of');
+    expect(out).toContain('✗ always/no-ticket-is-sold-twice');
+    const [before = ''] = out.slice(out.indexOf(' ms ')).split('Final state');
     expect(before.match(/ ms {2}/g)?.length, out).toBeLessThanOrEqual(14);
     expect(before.match(/SELECT sold FROM tickets: 1 row \(0\) .*worker\.ts:14/g)).toHaveLength(2);
   });

@@ -49,7 +49,7 @@ test('a step runs until it succeeds, and cookies, CSRF tokens and headers are ke
     },
     { clients: 1 },
   );
-  expect(outcome).not.toMatch(/Violation|inconclusive/);
+  expect(outcome).not.toMatch(/✗|Violation|inconclusive/);
 });
 
 test('a client logs in again when it loses its session, and only then', async () => {
@@ -92,7 +92,7 @@ test.each([
     http('http://api').expectOnce('POST', '/links', { slug: unique() }),
   );
   expect(/POST \/links succeeds twice/.test(outcome), outcome).toBe(fails);
-  expect(/Violation|inconclusive/.test(outcome), outcome).toBe(fails);
+  expect(/✗|Violation|inconclusive/.test(outcome), outcome).toBe(fails);
 });
 
 test('a sign-up in a burst has succeeded although its twin gets 500', async () => {
