@@ -152,7 +152,7 @@ describe.skipIf(isSkipped('the exits of servers', missingC))('the exits of a ser
     writeFileSync(at('former.yaml'), JSON.stringify(scenario));
     const { out } = await cli([at('former.yaml'), '--seed', '1', '-o', at('/')]);
     expect(out).toContain('the key is gone');
-    expect(out).not.toContain('✗ servers/no-crash');
+    expect(out).not.toContain('{ invariant: "servers/no-crash"');
   });
 
   test('a search waits for a server that hangs in its restart', async () => {

@@ -45,7 +45,7 @@ test.runIf(canRun)("the scenario's list knows that loss (seed 1)", async () => {
   expect(out).toMatch(
     /known failure always\/atomic-stream-setup \(creation, after a restart\) occurred/,
   );
-  expect(out).not.toContain('✗');
+  expect(out).toContain('✓ passed');
 });
 
 test.runIf(canRun)('a kill before both files does no harm (seed 1)', async () => {

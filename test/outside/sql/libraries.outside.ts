@@ -73,7 +73,7 @@ describe.skipIf(!hasServer)('database libraries', () => {
     ['prisma', 10, 11],
   ])('%s: a lost update has its lines, and a row lock fixes it', async (name, read, write) => {
     const wrong = await searchProgram(`counters/${name}`, 'no', 10);
-    expect(wrong.text).toContain('✗ failed: always/nothing-is-taken-twice');
+    expect(wrong.text).toContain('✗ always/nothing-is-taken-twice: ');
     const issued = (verb: string) => {
       const lines = wrong.text.matchAll(new RegExp(`db ${verb} .*counter.* (\\S+)$`, 'gim'));
       return [...new Set([...lines].map(([, place]) => place))];

@@ -48,7 +48,7 @@ async function story(programs: Record<string, string>, rest: object = {}, engine
   const file = join(folder, `${id}.yaml`);
   writeFileSync(file, JSON.stringify(scenario));
   const { out, err } = await cli([file, '-o', join(folder, `${id}.msgpack`)]);
-  const lines = (out.split('\n\n')[1] ?? err)
+  const lines = (out.split('\n\n').find((block) => /^ +\d+ ms {2}/.test(block)) ?? err)
     .split('\n')
     .map((line) => line.replace(/^ *(?:\d+ ms)? +/, '').replace(/ +\S*?(\w)\d+\.mjs:/, ' $1:'));
   return { lines, out, page: join(folder, `${id}.html`) };

@@ -73,8 +73,8 @@ describe.skipIf(chromiumPath === null)('the page', () => {
   test('says which facts contradict one another, and leads from cause to cause', async () => {
     const { page, complaints } = await open(written('why', [violated]));
     const banner = await page.textContent('[aria-label=violation]');
-    expect(banner).toContain('n1 had index 2 (term 2, no-op) committed in term 4');
-    expect(banner).toContain('n5 became leader of term 5');
+    expect(banner).toContain('n1 commits entry 2 of term 2');
+    expect(banner).toContain('n5 is elected of term 5');
     await page.click('[aria-label=violation] .facts button >> nth=0');
     expect(await step(page)).toBe(26);
     await page.click('#tab-why');
@@ -202,7 +202,7 @@ describe.skipIf(chromiumPath === null)('the page', () => {
     await page.click('#run-fork');
     await page.waitForSelector('#forked');
     const text = await page.textContent('#forked');
-    expect(text).toContain('leader of term 6');
+    expect(text).toContain('leads term 6');
     expect(await page.locator('[role=grid]').count()).toBe(2);
     expect(await page.textContent('.banner:not(.violation)')).toContain('The runs diverge at step');
     const hash = /hash ([0-9a-f]{16})/.exec(text ?? '')?.[1];
