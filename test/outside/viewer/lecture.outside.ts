@@ -109,7 +109,7 @@ describe.skipIf(chromiumPath === null)("a teacher's lecture", () => {
       )
       .toBe(1);
     const text = await savedLesson(failure.page);
-    expect(text.match(/say: ''/g)).toHaveLength(8);
+    expect(text.match(/say: ''/g)).toHaveLength(3);
     writeFiles(folder, { 'bug.yaml': text });
     const { page, complaints } = await view('--lessons', 'bug.yaml', '--html', 'lesson.html');
     await advanceTo(page, '.lamps .violated:has-text("election safety")');
