@@ -57,7 +57,7 @@ export type { StoryData, StoryLine } from './format.ts';
 export { expandSnapshot } from './file/shared-fields.ts';
 export { stateHash } from './node-states.ts';
 export { omittedText } from './omitted.ts';
-export { own } from './own.ts';
+export { own, same } from './own.ts';
 export { Recorder, verdictsOf, type About } from './recorder.ts';
 export { endLike, replayTrace } from './replay.ts';
 export type { Divergence, MakeWorld, ReplayReport } from './replay.ts';

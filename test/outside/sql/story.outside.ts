@@ -77,7 +77,7 @@ describe.skipIf(!hasServer)('a story of SQL', () => {
       'a → db COMMIT a:6',
       line(/^b has waited for \d+ ms: UPDATE 1$/),
       'b → db COMMIT b:6',
-      'b state: bad = true',
+      '▶ b state: bad = true',
       line(/^Final state/),
       line(/^db is Postgres \d+\.\d+$/),
     ]);

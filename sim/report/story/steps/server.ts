@@ -1,6 +1,7 @@
 /** A node with a log in the words of a story: its role, its vote, its entries and its commits. */
-import { exactJson, type LogView, type World } from '../../../engine/index.ts';
+import type { LogView, World } from '../../../engine/index.ts';
 import { list } from '../../../faults/index.ts';
+import { same } from '../../../trace/index.ts';
 import { namedEpoch } from '../format.ts';
 import { groupBy } from '../words.ts';
 
@@ -11,7 +12,7 @@ interface Entry {
   readonly index: number;
   readonly term: number;
   /** Two leaders of one term write different entries with the same index and term. */
-  readonly content: string;
+  readonly content: unknown;
 }
 
 export interface Server {
@@ -50,14 +51,14 @@ export function serverOf({ protocol, nodeIds }: World, state: object): Server {
     entries,
     decided: seen.decided,
     applied: seen.applied,
-    electorates: seen.electorates ?? [nodeIds],
+    electorates: seen.electorates?.map((group) => [...group]) ?? [nodeIds],
   };
 }
 
 /** A class may mark an entry as committed or applied, which makes it no other entry. */
-function contentOf(entry: unknown): string {
+function contentOf(entry: unknown): unknown {
   const { request, command } = (entry ?? {}) as { request?: unknown; command?: unknown };
-  return exactJson(request ?? command ?? null);
+  return request ?? command ?? null;
 }
 
 export interface ServerChange {
@@ -70,18 +71,21 @@ export interface ServerChange {
 
 export function serverChanges(world: World, change: ServerChange): string[] {
   const { before, now, isRestart } = change;
-  const voters = now.electorates.map((group) => group.join(' ')).join(' and ');
-  const hasNewVoters = exactJson(now.electorates) !== exactJson(before.electorates);
+  const hasNewVoters = !same(now.electorates, before.electorates);
   const changes = [
     ...(isRestart ? [] : roleChanges(world, change)),
     ...voteChanges(world, change),
     ...logChanges(world, change),
-    ...(hasNewVoters ? [`takes ${voters} for the voters`] : []),
+    ...(hasNewVoters ? [`takes ${votersText(now)} for the voters`] : []),
     ...(isRestart ? [] : commitChanges(world, change)),
   ];
   // With any other change, the message or the change itself names the epoch.
   const hasMoved = now.epoch !== before.epoch && changes.length === 0;
   return hasMoved ? [`moves to ${namedEpoch(world, now.epoch)}`] : changes;
+}
+
+function votersText({ electorates }: Server): string {
+  return electorates.map((group) => group.join(' ')).join(' and ');
 }
 
 function roleChanges(world: World, { before, now }: ServerChange): string[] {
@@ -107,14 +111,11 @@ function voteChanges(world: World, { name, before, now, isRestart }: ServerChang
 
 /** The entries that `before` has and `now` lacks. Compacted entries are not lost. */
 export function droppedEntries(before: Server, now: Server): Entry[] {
-  const oldest = now.entries.length === MOST_ENTRIES ? (now.entries[0] as Entry).index : 0;
-  const comparable = Math.max(now.firstIndex, oldest);
-  const kept = new Map(now.entries.map((entry) => [entry.index, entry]));
-  return before.entries.filter(
-    ({ index, term, content }) =>
-      index >= comparable &&
-      (kept.get(index)?.term !== term || kept.get(index)?.content !== content),
-  );
+  const first = now.entries[0]?.index ?? now.firstIndex;
+  return before.entries.filter(({ index, term, content }) => {
+    const kept = now.entries[index - first];
+    return index >= first && (kept?.term !== term || !same(kept.content, content));
+  });
 }
 
 function logChanges(world: World, { before, now, isRestart }: ServerChange): string[] {
@@ -135,6 +136,7 @@ function logChanges(world: World, { before, now, isRestart }: ServerChange): str
 
 /** A commit of an entry includes all earlier ones, and usually applies them too. */
 function commitChanges(world: World, { before, now }: ServerChange): string[] {
+  if (now.decided === before.decided && now.applied === before.applied) return [];
   const last = now.entries.filter(({ index }) => index === now.decided);
   const committed = last.length === 0 ? `entry ${now.decided}` : entriesText(world, last);
   const isAppliedApart = now.decided === before.decided || now.applied !== now.decided;
@@ -154,5 +156,5 @@ function indicesText(entries: readonly Entry[]): string {
 /** `entry 2 of term 1 and entries 3–4 of term 3` */
 function entriesText(world: World, entries: readonly Entry[]): string {
   const terms = [...groupBy(entries, ({ term }) => [term])];
-  return list(terms.map(([term, same]) => `${indicesText(same)} of ${namedEpoch(world, term)}`));
+  return list(terms.map(([term, own]) => `${indicesText(own)} of ${namedEpoch(world, term)}`));
 }
