@@ -106,7 +106,7 @@ export type { AdapterRequest, AdapterWorkload } from './schema/adapter.ts';
 export { isWideEntry, mayBeEntryFor } from './wide-entry.ts';
 export { knownEntriesOf } from './known.ts';
 export { knownFailures } from './schema/known.ts';
-export { cutMessagesIn } from './check/cut-messages.ts';
+export { cutTextWarnings } from './check/cut-texts.ts';
 export { defaultAttemptMs } from './prepare/clients.ts';
 export { STEP_WARNINGS } from './schema/warnings.ts';
 export { RunLog } from './run-log.ts';

@@ -50,8 +50,8 @@ test.each([
 ])('the known message %s has the warning %s', async (message, warning) => {
   writeFileSync(
     file,
-    `protocol: raft #1
-cluster_config: { nodes: 3 }
+    `protocol: raft # the first
+cluster_config: { nodes: 3 } #1
 known:
   - invariant: raft/election-safety
     message: ${message}`,

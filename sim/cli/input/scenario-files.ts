@@ -2,8 +2,7 @@
 import { catalogue, codeNamedIn, rememberChosen } from '../../load/registry/index.ts';
 import { openScenario, type Subject } from '../../load/run/index.ts';
 import { withBins, withOptions, type TestOptions } from '../../pipeline/index.ts';
-import { cutMessagesIn, LONGEST_TEXT, type Problem } from '../../scenario/index.ts';
-import { printable } from '../../support/values/index.ts';
+import { cutTextWarnings, LONGEST_TEXT, type Problem } from '../../scenario/index.ts';
 import {
   attempts,
   decodeText,
@@ -29,12 +28,7 @@ async function openChosen(
   const opened = await openScenario(text, file, catalogue);
   if (!opened.ok) return opened;
   rememberChosen(await codeNamedIn(text, file));
-  for (const cut of cutMessagesIn(text)) {
-    io.note(
-      `warning: ${file}:${cut.line}: # begins a comment, so this known failure is only ` +
-        `"${printable(cut.text)}"; put the text between quotes\n`,
-    );
-  }
+  for (const warning of cutTextWarnings(text, file)) io.note(`warning: ${warning}\n`);
   return opened;
 }
 

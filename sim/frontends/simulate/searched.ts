@@ -25,7 +25,8 @@ import {
 import { catalogue } from '../../load/registry/index.ts';
 import { coveredText, messagesOf, openScenario } from '../../load/run/index.ts';
 import type { Covered, Subject } from '../../load/run/index.ts';
-import { formatProblems, shapeProblems, type MachineName } from '../../scenario/index.ts';
+import { cutTextWarnings, formatProblems, shapeProblems } from '../../scenario/index.ts';
+import type { MachineName } from '../../scenario/index.ts';
 import { pathFrom } from './caller.ts';
 import { SimulationError } from './error.ts';
 import type { Faults } from './options.ts';
@@ -102,8 +103,9 @@ async function open(file: string, bin: readonly string[] | undefined): Promise<S
   const noInput = { readInput: () => new Uint8Array() };
   const text = withBins(decodeText(readBytes(file, noInput, '.yaml')), bin);
   const opened = await openScenario(text, file, catalogue);
-  if (opened.ok) return opened.open;
-  throw new UsageError(formatProblems(opened.problems).trimEnd());
+  if (!opened.ok) throw new UsageError(formatProblems(opened.problems).trimEnd());
+  for (const warning of cutTextWarnings(text, file)) console.warn(`warning: ${warning}`);
+  return opened.open;
 }
 
 /** Each option but `signal` is a flag of `schism search` too. */

@@ -1,4 +1,4 @@
-/** What a program receives is text, even where YAML parses a number. */
+/** What a program receives and what a lesson says is text, even where YAML parses a number. */
 import { isAlias, isCollection, isPair, isScalar, Scalar, visit, type Document } from 'yaml';
 
 /** `*` is every item of a list or a mapping. */
@@ -20,12 +20,19 @@ const TEXT_PATHS = [
   'workload.args.*',
 ].map((path) => path.split('.'));
 
+/** The schema takes only text here, so every number and boolean has to become one. */
+const OF_LESSON = [
+  ...['title', 'question', 'hint', 'choices.*', 'source.*', 'beats.*.say'],
+  ...['try.*.say', 'try.*.replace', 'try.*.by', 'try.*.shows', 'challenge.say', 'challenge.hint'],
+].map((path) => `lesson.${path}`.split('.'));
+
 /** Keeps `1.10`, `01234` and `True` in those places exactly as typed. */
 export function keepAsTyped(document: Document): void {
   copyAliasedNumbers(document);
   const resolved = (node: unknown) => (isAlias(node) ? node.resolve(document) : node);
 
-  for (const path of TEXT_PATHS) {
+  for (const path of [...TEXT_PATHS, ...OF_LESSON]) {
+    const textOf = OF_LESSON.includes(path) ? quotedAsTyped : typedText;
     // A set, because many aliases may name one collection.
     let parents = new Set<unknown>([document.contents]);
     for (const [depth, step] of path.entries()) {
@@ -35,7 +42,7 @@ export function keepAsTyped(document: Document): void {
           if (step !== '*' && !hasKey(item, step)) continue;
           const child = resolved(isPair(item) ? item.value : item);
           children.add(child);
-          const text = depth === path.length - 1 ? typedText(child) : null;
+          const text = depth === path.length - 1 ? textOf(child) : null;
           if (text === null) continue;
           if (isPair(item)) item.value = text;
           else items[index] = text;
@@ -67,9 +74,14 @@ function hasKey(item: unknown, key: string): boolean {
 
 /** Returns null if YAML parsing preserves the text anyway. */
 function typedText(node: unknown): Scalar | null {
+  return isScalar(node) && node.source === String(node.value) ? null : quotedAsTyped(node);
+}
+
+/** Returns null unless it is a number or a boolean. */
+function quotedAsTyped(node: unknown): Scalar | null {
   if (!isScalar(node)) return null;
   const { value, source } = node;
-  if (typeof value !== 'number' && typeof value !== 'boolean') return null;
-  if (source === undefined || source === String(value)) return null;
+  if (source === undefined || (typeof value !== 'number' && typeof value !== 'boolean'))
+    return null;
   return Object.assign(node.clone() as Scalar, { value: source, type: Scalar.QUOTE_SINGLE });
 }

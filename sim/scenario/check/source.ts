@@ -17,6 +17,7 @@ import type { Located } from './issues.ts';
 import type { Problem } from './problems.ts';
 import { printable } from '../../support/values/index.ts';
 import { typographyIn } from './typography.ts';
+import { withLessonAdvice, withSyntaxAdvice } from './unquoted.ts';
 import { unwrap } from './unwrap.ts';
 import { firstTooDeep, firstInvalidCharacter, PARSABLE } from './unparsable.ts';
 
@@ -109,7 +110,14 @@ function parse(text: string, file: string): Source {
   };
   const problems = syntaxProblems(document, text, at);
   const data = problems.length > 0 ? undefined : toData(document, at, problems);
-  return { data, problems, locate: (located) => locate(document, located, at) };
+  return {
+    data,
+    problems: problems.map((one) => withSyntaxAdvice(one, lines[one.line - 2])),
+    locate(located) {
+      const found = locate(document, located, at);
+      return located.path[0] === 'lesson' ? withLessonAdvice(found) : found;
+    },
+  };
 }
 
 type At = (from: number, to: number, message: string) => Problem;
