@@ -1,6 +1,7 @@
 /** Chooses the invariants that the observation of a node allows. */
 import { agreement, anyRaft, everyNode, type Decisions } from '../../../invariants/index.ts';
 import type { Invariant, Monitor, WorldView } from '../../engine/index.ts';
+import { refusingHiddenDifferences } from './hidden-fields.ts';
 import { shapeOf } from './observation.ts';
 import type { Probed } from './probe.ts';
 import type { ClassState } from './protocol.ts';
@@ -44,7 +45,8 @@ function judgedAbove(initial: number, monitor: Monitor, hasMore = false): Monito
 
 function agreementFor({ seen, takesCommands }: Probed): Invariant {
   const invariant = agreement((state: ClassState) => state['decisions'] as Decisions);
-  if (!takesCommands) return invariant;
+  const create = (world: WorldView): Monitor => refusingHiddenDifferences(invariant.create(world));
+  if (!takesCommands) return { ...invariant, create };
   const initial = Object.values(seen['decisions'] ?? []).filter((value) => value !== null).length;
-  return { ...invariant, create: (world) => judgedAbove(initial, invariant.create(world)) };
+  return { ...invariant, create: (world) => judgedAbove(initial, create(world)) };
 }

@@ -1,6 +1,7 @@
 /** Copies values between a node's objects and the engine's frozen plain data. */
 import { types } from 'node:util';
 import type { Plain } from '../../engine/index.ts';
+import { hasHiddenFields, hiddenFieldsIn, keepHiddenFields } from './hidden-fields.ts';
 
 export type Fields = { readonly [field: string]: Plain | undefined };
 
@@ -83,18 +84,23 @@ function copyFields(value: Fields, old: Plain | undefined, replace: Replace, dep
   let fields: Record<string, Plain> | undefined;
   let same = 0;
   const names = Object.keys(value);
-  const isCompared = replace === simplified && depth > FIELD_DEPTH;
+  const isCompared = replace !== tagged && depth > FIELD_DEPTH;
   if (isCompared || names.length === 0) expectNoPrivateFields(value);
   for (const name of names) {
     const part: unknown = value[name];
     if (part === undefined || typeof part === 'function' || name === '__proto__') continue;
     const known = before?.[name];
-    const item = copy(part, known, replace, depth);
+    const isDecisions = replace === simplified && depth === FIELD_DEPTH && name === 'decisions';
+    const item = copy(part, known, isDecisions ? decided : replace, depth);
     if (fields === undefined && oldNames[same] === name && Object.is(item, known)) same++;
     else (fields ??= firstFields(before, oldNames, same))[name] = item;
   }
-  if (fields === undefined && before !== undefined && same === oldNames.length) return before;
-  return Object.freeze(fields ?? firstFields(before, oldNames, same));
+  const hidden = replace === decided ? hiddenFieldsIn(value, names.length, shown) : undefined;
+  const isSame = fields === undefined && before !== undefined && same === oldNames.length;
+  if (isSame && (replace !== decided || hasHiddenFields(before, hidden))) return before;
+  const copied = Object.freeze(fields ?? firstFields(before, oldNames, same));
+  if (hidden !== undefined) keepHiddenFields(copied, hidden);
+  return copied;
 }
 
 const PRIVATE_FIELD = /this\.#\w+\b(?!\()|PrivateField/;
@@ -140,6 +146,11 @@ function simplified(value: unknown, depth: number): unknown {
   if (types.isNativeError(value)) return errorFields(value);
   if (!types.isMap(value)) return asData(value);
   return Object.fromEntries([...value].map(([key, item]) => [keyText(key), item]));
+}
+
+/** As `simplified`. For decisions, `copyFields` also notes the fields that it leaves out. */
+function decided(value: unknown, depth: number): unknown {
+  return simplified(value, depth);
 }
 
 /** Equal sets must have equal copies, in whatever order the nodes have filled them. */

@@ -1,0 +1,102 @@
+/**
+ * The copy of a decision lacks the fields that are not enumerable or have a symbol as their key.
+ * Such a field may be the content or only a cache, so decisions that differ only there can neither
+ * agree nor conflict. The user has to say which it is.
+ */
+import { ModuleError, type Monitor, type Plain, type WorldView } from '../../engine/index.ts';
+
+/** The value of each hidden field as JSON, by the field's name. */
+type Hidden = Readonly<Record<string, string>>;
+type Copy = Readonly<Record<string, unknown>>;
+
+const hiddenOfCopy = new WeakMap<object, Hidden>();
+/** Spares most classes the comparison. */
+let hasAny = false;
+
+/** `visible` is the number of ordinary fields. The value may be a copy itself. */
+export function hiddenFieldsIn(
+  value: object,
+  visible: number,
+  copy: (part: unknown) => Plain,
+): Hidden | undefined {
+  const keys = Reflect.ownKeys(value);
+  if (keys.length === visible) return hiddenOfCopy.get(value);
+  const hidden: Record<string, string> = {};
+  for (const key of keys) {
+    const { value: part, enumerable } = Reflect.getOwnPropertyDescriptor(value, key) ?? {};
+    // A cache is often empty at first.
+    if ((enumerable && typeof key === 'string') || part === undefined || part === null) continue;
+    try {
+      hidden[String(key)] = JSON.stringify(copy(part), inOrder);
+    } catch {
+      // What is not data, such as a callback or a reference to the node, is no content either.
+    }
+  }
+  return hidden;
+}
+
+function inOrder(_key: string, part: unknown): unknown {
+  if (!isCopy(part) || Array.isArray(part)) return part;
+  return Object.fromEntries(Object.entries(part).toSorted(([a], [b]) => (a < b ? -1 : 1)));
+}
+
+export function keepHiddenFields(copy: object, hidden: Hidden): void {
+  hiddenOfCopy.set(copy, hidden);
+  hasAny = true;
+}
+
+export function hasHiddenFields(copy: object, hidden: Hidden | undefined): boolean {
+  return JSON.stringify(hiddenOfCopy.get(copy)) === JSON.stringify(hidden);
+}
+
+function isCopy(value: unknown): value is Copy {
+  return typeof value === 'object' && value !== null;
+}
+
+/** The name of a hidden field that both have, with different values. */
+function differingField(one: unknown, other: unknown): string | undefined {
+  if (!isCopy(one) || !isCopy(other)) return undefined;
+  const theirs = hiddenOfCopy.get(other) ?? {};
+  for (const [name, text] of Object.entries(hiddenOfCopy.get(one) ?? {})) {
+    if (Object.hasOwn(theirs, name) && theirs[name] !== text) return name;
+  }
+  for (const name of Object.keys(one)) {
+    const found = differingField(one[name], other[name]);
+    if (found !== undefined) return found;
+  }
+  return undefined;
+}
+
+function expectComparable({ nodes, correctNodes }: WorldView, index: number): void {
+  const decisionsOf = (state: unknown): Copy =>
+    isCopy(state) && isCopy(state['decisions']) ? state['decisions'] : {};
+  const node = nodes[index];
+  for (const [position, value] of Object.entries(decisionsOf(node?.state))) {
+    for (const other of correctNodes) {
+      const field = differingField(value, decisionsOf(other.state)[position]);
+      if (field === undefined) continue;
+      throw new ModuleError(
+        'observe',
+        'the comparison of decisions',
+        `those of ${other.id} and ${node?.id} differ only in the hidden field ${field}; ` +
+          'give them a toJSON that returns what the nodes must agree on',
+      );
+    }
+  }
+}
+
+/** A monitor of agreement that throws where it would miss a difference. */
+export function refusingHiddenDifferences(monitor: Monitor): Monitor {
+  return {
+    afterEvent(world, node) {
+      const finding = monitor.afterEvent(world, node);
+      if (finding === null && hasAny) expectComparable(world, node);
+      return finding;
+    },
+    fork: () => refusingHiddenDifferences(monitor.fork()),
+    ...(monitor.hash && { hash: monitor.hash.bind(monitor) }),
+    get judged() {
+      return monitor.judged !== false;
+    },
+  };
+}

@@ -1,0 +1,44 @@
+/** Decisions that differ only in a field which their copy lacks are refused, and no others. */
+import { expect } from 'vitest';
+import { slow } from '../helpers/slow.ts';
+import { classProject, moduleWith } from './project.ts';
+
+const { run } = classProject();
+
+const hiding = (value: string): string =>
+  `Object.defineProperty({ n: 1 }, 'body', { value: ${value} })`;
+const decided = (decision: string) =>
+  run(moduleWith(`setTimeout(() => decisions.push(${decision}), 100);`), { strict: true });
+
+slow.each([
+  ["{ n: 1, [Symbol.for('body')]: host.id }", 'Symbol(body)'],
+  [hiding('{ from: host.id }'), 'body'],
+  [`{ blocks: new Map([['first', [${hiding('host.id')}]]]) }`, 'body'],
+])('%s is refused', async (decision, field) => {
+  const { code, text } = await decided(decision);
+  expect(text).toContain(`differ only in the hidden field ${field}; give them a toJSON`);
+  expect(code).toBe(2);
+});
+
+slow.each([
+  ['an equal field', hiding("host.id === 'n1' ? { a: 1, b: 2 } : { b: 2, a: 1 }")],
+  ['a cache that one node has filled', hiding("host.id === 'n1' ? 'hash' : null")],
+  ['a field that only one node has', `host.id === 'n1' ? ${hiding('7')} : { n: 1 }`],
+  ['a callback', hiding('() => host.id')],
+  ['a toJSON', `Object.assign(${hiding('host.id')}, { toJSON: () => 1 })`],
+])('%s passes', async (_, decision) => {
+  const { code, text } = await decided(decision);
+  expect(code, text).toBe(0);
+});
+
+slow('a hidden field that changes later is compared too', async () => {
+  const body = `const key = Symbol('body');
+    decisions.push({ [key]: 0 });
+    setTimeout(() => (decisions[0][key] = host.id), 100);`;
+  expect((await run(moduleWith(body))).code).toBe(2);
+});
+
+slow('a visible difference is still a violation', async () => {
+  const { text } = await decided("{ n: host.id, [Symbol.for('body')]: host.id }");
+  expect(text).toContain('✗ consensus/agreement');
+});
