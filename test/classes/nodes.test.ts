@@ -71,6 +71,21 @@ slow('no timer overtakes an earlier one, or fires early', async () => {
   expectPass(await search(moduleWith(body), {}, ['-n40', '--strategy', 'random-walk']));
 });
 
+slow('the reply to a call from before a restart does not answer an equal call', async () => {
+  const body = `const began = Date.now();
+    if (host.id === 'n1') {
+      host.call('n2', { type: 'Wait' }, 5000).then(() => {
+        assert.ok(Date.now() - began >= 500);
+        host.send('n2', { type: 'Done' });
+        decisions.push('done');
+      });
+    }`;
+  const receive = `receive: (from, { type }) =>
+    type === 'Done' ? void decisions.push('done') : new Promise((reply) => setTimeout(reply, 500)),`;
+  const faults = [{ at: '100ms', crash: 'n1', for: '100ms' }];
+  expectPass(await run(moduleWith(body, receive), { faults }));
+});
+
 slow('a crash loses a write that is not awaited', async () => {
   const choosing = (wait: string) =>
     moduleWith(`const value = host.disk.read() ?? Math.random();
