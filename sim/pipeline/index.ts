@@ -89,5 +89,5 @@ export {
   withHostDetails,
 } from './host-math.ts';
 export { saveWarning, saveWarningOfSeed, stoppingAt, warningInSearch } from './warning-runs.ts';
-export { warningPlace, withWarningRuns, type WarningRun } from './warning-runs.ts';
+export { warningPlace, withItsTime, withWarningRuns, type WarningRun } from './warning-runs.ts';
 export { addLogToError, checkSearchable, withLog } from './inconclusive-log.ts';

@@ -68,7 +68,8 @@ async function withFewerEpochs(
   if (!edited || isOver()) return null;
   const { arm, violation: first } = long.found;
   // The strategy that has found the failure is the likeliest to find it again.
-  const strategy = randomStrategies.includes(arm) && { strategy: arm };
+  const isPicked = arm !== target.strategy && randomStrategies.includes(arm);
+  const strategy = isPicked && { strategy: arm, isPickedStrategy: true };
   const bounded = { ...target, ...strategy, subject: withFields(target.subject, edited) };
   const { found } = await search(bounded, {
     runs: Infinity,

@@ -34,17 +34,22 @@ export interface Target {
   readonly seed: string;
   /** The name of one strategy. Default: the portfolio. */
   readonly strategy?: string;
+  /** Schism has picked `strategy`, so it turns on no check that the scenario lacks. */
+  readonly isPickedStrategy?: boolean;
   /** If true, run n has the seed `seed + n`. Otherwise fast-check generates the seeds. */
   readonly hasConsecutiveSeeds?: boolean;
 }
 
 /** The search that every entry point runs for this target. */
-export function searchFor({ subject, seed, strategy, hasConsecutiveSeeds }: Target): Search {
+export function searchFor(target: Target): Search {
+  const { subject, seed, strategy, isPickedStrategy, hasConsecutiveSeeds } = target;
   const name = strategy ?? defaultPortfolio.name;
   const isDrawn = name === defaultPortfolio.name && nodeKindOf(subject).drawFaults !== undefined;
   const portfolio = portfolioNamed(isDrawn ? 'timelines' : name);
   const runSeedOf = hasConsecutiveSeeds ? (run: number) => Number(seed) + run : drawnRunSeeds(seed);
-  const search = { ...searchOf(subject, { seed, portfolio }), runSeedOf };
+  const checksProgress = listsProgress(subject, isPickedStrategy ? defaultPortfolio : portfolio);
+  const scope = { checksProgress };
+  const search = { ...searchOf(subject, { seed, portfolio, scope }), runSeedOf };
   // A consecutive seed is reported as the way to repeat its run, so nothing may be learnt.
   const { later: _, ...fixed } = search.portfolio;
   return hasConsecutiveSeeds ? { ...search, portfolio: fixed } : search;

@@ -17,6 +17,7 @@ import { recordWholeRun, type Recording } from './record.ts';
 import { stemOf, type Place } from './place.ts';
 import { artifactsOf, writeArtifacts } from './save.ts';
 import { repeatRun } from './search.ts';
+import { asLivenessFailure } from './shrink/liveness.ts';
 import type { Target } from './target.ts';
 import type { Verdict } from './verdict.ts';
 
@@ -55,6 +56,12 @@ function isWarningOf({ scenario }: Subject, violation: Violation | null): violat
   return isOfNodeDown || invariant.startsWith(WARNING_GROUP);
 }
 
+/** Steps alone do not repeat a lack of progress in a cluster that has no more events. */
+export function withItsTime(failure: Failure): Failure {
+  const isOfProgress = !failure.violation.invariant.startsWith(WARNING_GROUP);
+  return (isOfProgress ? asLivenessFailure(failure) : null) ?? failure;
+}
+
 /** The run of a search with this number, up to its warning. */
 export async function warningInSearch(
   target: Target,
@@ -67,7 +74,7 @@ export async function warningInSearch(
   try {
     const isWanted = (violation: Violation | null): boolean => isWarningOf(subject, violation);
     const found = await repeatRun({ ...target, subject }, run, isWanted, isOver);
-    return found && failureOf(subject, found);
+    return found && withItsTime(failureOf(subject, found));
   } catch (error) {
     // A run that only illustrates a warning must not change the verdict.
     if (isErrorAfterViolation(error)) return null;

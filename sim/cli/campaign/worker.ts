@@ -37,9 +37,10 @@ async function answer(manifest: Manifest, job: Job): Promise<WorkerReply> {
     const subject = subjects.get(job.file) ?? (await open(manifest, target));
     subjects.set(job.file, subject);
     send({ type: 'alive' });
-    return await perform(job, subject, () => {
+    const onRun = (): void => {
       if (performance.now() - heardAt >= ALIVE_MS) send({ type: 'alive' });
-    });
+    };
+    return await perform(job, subject, onRun, manifest.strategy);
   } catch (thrown) {
     const error = thrown instanceof RunError ? thrown.cause : thrown;
     const why = error instanceof Error ? error.message : String(error);

@@ -12,7 +12,7 @@ import {
   type ShrunkFailure,
 } from '../../pipeline/index.ts';
 import { nodeKindOf } from '../../scenario/index.ts';
-import { shrunkArtifacts, warningInSearch } from '../../pipeline/index.ts';
+import { shrunkArtifacts, warningInSearch, type Target } from '../../pipeline/index.ts';
 import { causeText, withoutAppendix } from '../../report/index.ts';
 import { mayViolate, type Subject } from '../../load/run/index.ts';
 import type { Failure, Job, JobResult, BatchResult, Shrunk } from './records.ts';
@@ -21,13 +21,22 @@ import { sampled } from './state-sample.ts';
 /** A campaign shrinks many failures, so each gets less work than that of a search. */
 export const SHRINK_WORK = 3_600_000;
 
-/** `onRun` is called after each run, and before each shrink attempt. */
-export async function perform(job: Job, subject: Subject, onRun: () => void): Promise<JobResult> {
+/**
+ * `onRun` is called after each run, and before each shrink attempt. `strategy` is that of the whole
+ * campaign, if the user has named one.
+ */
+export async function perform(
+  job: Job,
+  subject: Subject,
+  onRun: () => void,
+  strategy?: string,
+): Promise<JobResult> {
   const isOutOfTime = () => {
     onRun();
     return Date.now() >= (job.until ?? Infinity);
   };
-  const target = { subject, seed: job.seed, strategy: job.arm };
+  const isPickedStrategy = job.arm !== strategy;
+  const target = { subject, seed: job.seed, strategy: job.arm, isPickedStrategy };
   if (job.warning !== undefined) {
     // Unlike a shrink it has no result so far, so it uses the campaign's overtime.
     const failure = await warningInSearch(target, job.warning.id, job.warning.run, () => {
@@ -37,7 +46,7 @@ export async function perform(job: Job, subject: Subject, onRun: () => void): Pr
     if (failure !== null) return shrunkRecord({ failure, shrunk: null }, failure.subject);
     return { type: 'lost', why: 'the run of a warning was not repeated', isOurs: false };
   }
-  if (job.shrink === undefined) return runBatch(job, subject, onRun);
+  if (job.shrink === undefined) return runBatch(job, target, onRun);
   const { run } = job.shrink;
   // Repeat the batch from its first run, because a strategy may learn from earlier runs.
   const { shortest } = await find(target, {
@@ -105,11 +114,11 @@ export function shrunkRecord(shortest: ShrunkFailure, subject: Subject): Shrunk 
   };
 }
 
-async function runBatch(job: Job, subject: Subject, onRun: () => void): Promise<BatchResult> {
+async function runBatch(job: Job, target: Target, onRun: () => void): Promise<BatchResult> {
+  const { subject } = target;
   const since = process.cpuUsage();
   const { expectation } = subject.prepare(job.seed);
   const failures = new Map<string, Failure>();
-  const target = { subject, seed: job.seed, strategy: job.arm };
   const { events, states, probes, tally, warnedIn } = await search(target, {
     runs: job.runs,
     isWanted(run, violation) {

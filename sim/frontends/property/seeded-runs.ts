@@ -9,6 +9,7 @@ import {
   searchFor,
   searchOf,
   tuned,
+  withItsTime,
   type RecordedRun,
   type Recording,
 } from '../../pipeline/index.ts';
@@ -89,7 +90,7 @@ export class SeededRuns {
     assertListed(violation, world.config, context.scope.checksProgress);
     const record = (changed: Subject): Recording | null => {
       const failure = this.play(changed, strategy, runSeed, new Evidence(evidence.source)).caught();
-      return failure && recordFound(failure);
+      return failure && recordFound(withItsTime(failure));
     };
     evidence.addRun({ subject: untuned, seed: String(runSeed), record }, world);
     evidence.tally.searched = (evidence.tally.searched ?? 0) + 1;

@@ -1,5 +1,6 @@
 /** A new search for past failures. After a change of the code, nearby runs prove little. */
 import type { Violation } from '../../engine/index.ts';
+import { PROGRESS } from '../../faults/index.ts';
 import { knownReasons, type Subject, type Tally } from '../../load/run/index.ts';
 import { defaultPortfolio, type IsWanted } from '../../search/index.ts';
 import { Activity } from '../../support/io/index.ts';
@@ -53,6 +54,8 @@ export async function searchAnew(
   const isSought = (violation: Violation | null): boolean =>
     violation !== null && sought.some((one) => isSameFailure(one, violation));
   const strategies = options.strategy ? [options.strategy] : strategiesFor(test, sought);
+  const isPickedStrategy =
+    !options.strategy && sought.every(({ invariant }) => invariant !== PROGRESS);
   const wanted = Math.max(...sought.map(runsFor));
   let runs = runsDone;
   let work = 0;
@@ -62,7 +65,7 @@ export async function searchAnew(
   const tallied = subject.prepare(seed).world.invariants.filter((one) => one.isOnDemand !== true);
   for (const [i, strategy] of strategies.entries()) {
     if (runs >= wanted || isOver()) break;
-    const target = { subject, seed: `${seed}/${i}`, strategy };
+    const target = { subject, seed: `${seed}/${i}`, strategy, isPickedStrategy };
     const limits = {
       runs: Math.ceil((wanted - runs) / (strategies.length - i)),
       isOutOfTime: isOver,

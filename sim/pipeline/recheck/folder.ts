@@ -227,7 +227,7 @@ export class Regressions {
     this.undecided.push(described('regression-unread', shown(message), { file: path }));
   }
 
-  /** Null if the test accepts the failure, or no longer has the file's faults. */
+  /** Null if the test accepts or skips the failure, or no longer has the file's faults. */
   private open(path: string): Regression | null {
     const { test } = this;
     if (!isFile(path)) throw new UsageError('it is not a file');
@@ -236,6 +236,10 @@ export class Regressions {
     const finding = { key: file.key ?? '', message: file.message, facts: [] };
     if (test.scenario.known?.some((entry) => accepts(entry, file.invariant, finding))) {
       this.tell(`${path}: ${ACCEPTED}`);
+      return null;
+    }
+    if (test.scenario.skip?.includes(file.invariant) === true) {
+      this.tell(`${path} was not tried: \`skip\` names ${file.invariant}`);
       return null;
     }
     const read = readSubject(draftOf(test).with(editsOf(file, test)), test.file, test.catalogue);

@@ -36,8 +36,6 @@ import { RandomWalk } from './random-walk.ts';
 const FAST_CLOCK_ONE_IN = 3;
 /** Invariants that need all nodes share the checks with those that need a quorum. */
 const ALL_NODES_ONE_IN = 2;
-/** If no invariant asks for a bare quorum, one check in this many is also made with one. */
-const TWIN_ONE_IN = 2;
 
 export interface LivenessOptions {
   /** The time to recover, and again to decide new requests, in virtual microseconds. */
@@ -117,10 +115,7 @@ export function withProgressCheck(
   const fastNode = isUneven ? (core[rng.below(core.length)] as number) : -1;
   const phase = { ...options, boundUs, checksProgress };
   const hasTwin =
-    !isQuorumAsked &&
-    quorum.length < core.length &&
-    unstatedIn(world.config).length > 0 &&
-    rng.below(TWIN_ONE_IN) === 0;
+    !isQuorumAsked && quorum.length < core.length && unstatedIn(world.config).length > 0;
   const twin = hasTwin ? twinOf(prefix, quorum, phase) : null;
   const twinEvents = twin === null ? 0 : twin.counters.events - prefix.counters.events;
   watch?.(world);

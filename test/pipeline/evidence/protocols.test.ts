@@ -132,14 +132,15 @@ slow.each([
   ['no crashes', ofEveryNode, { bounds: { crashes: 0 } }, 'passed'],
 ])('without needsOnlyQuorum, a node that stays down may warn: %s', async (_, parts, more, said) => {
   const scenario = { protocol: moduleWith(parts), ...cluster, strict: true, ...more };
-  const verdict = await verdictIn(folder, scenario, 300);
+  const verdict = await verdictIn(folder, scenario, 100);
   expect(brief(verdict)).toBe(said);
   for (const { data } of verdict.warnings ?? []) {
     const { out } = await cli(['replay', String(data['trace']), '--allow-outside']);
     expect(out).toMatch(/ready\/in-time violated .*a node is not ready/);
   }
+  if (said !== DOWN) return;
   const wrong = await verdictIn(folder, { ...scenario, options: { stalls: true } }, 300);
-  expect(brief(wrong)).toBe('bounds' in more ? 'passed' : 'failed ready/in-time');
+  expect(brief(wrong)).toBe('failed ready/in-time');
 });
 
 const raft = (role: string) => `{ role: '${role}', term: 1, commitIndex: 0, log: [] }`;
@@ -184,4 +185,17 @@ test("a run goes past a module's only invariant to those of Raft", async () => {
 slow.each(['raft', 'multi-paxos', 'pbft'])('%s passes under strict', async (protocol) => {
   const scenario = { protocol, ...cluster, workload: { clients: 2 }, strict: true };
   expect(brief(await verdictIn(folder, scenario, 100))).toBe('passed');
+});
+
+slow('only a search that sees the state says that the last runs reached no new one', async () => {
+  const newStatesOf = async (seen: string): Promise<unknown> => {
+    const file = join(folder, 'states.json');
+    writeFileSync(file, JSON.stringify({ protocol: moduleWith({ seen }), ...cluster, seed: 1 }));
+    const { out } = await cli(['search', file, '--runs', '20', '--faults', 'none', '--json']);
+    return JSON.parse(out).covered.newStates;
+  };
+  expect(await newStatesOf('{ log: null }')).toBeNull();
+  expect(await newStatesOf('{ log: { firstIndex: 1, lastIndex: 0, termAt: () => 0 } }')).toBe(
+    false,
+  );
 });

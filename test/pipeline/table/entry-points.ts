@@ -12,12 +12,12 @@ import { verdictOf, type Verdict } from '../../../sim/pipeline/index.ts';
 import { cliProcess } from '../../cli/harness.ts';
 import {
   called,
-  command,
   gapsOf,
   inFolder,
   lastJson,
   OUTCOMES,
   schism,
+  verdictIn,
   type Result,
 } from './results.ts';
 import type { Kind, Subject } from './subjects.ts';
@@ -141,7 +141,9 @@ function flagsOf(options: Options): string[] {
 
 async function commandResult(words: string[], options: Options, field?: string): Promise<Result> {
   const args = [...words, ...flagsOf(options)];
-  const verdict = await command([...args, '--junit', 'junit.xml'], field);
+  const ran = await schism([...args, '--junit', 'junit.xml', '--json']);
+  if (OUTCOMES[ran.code] === 'refused') return { outcome: 'refused', text: ran.err };
+  const verdict = verdictIn(ran, field);
   const result = { outcome: verdict.outcome, verdict, junit: readFileSync('junit.xml', 'utf8') };
   rmSync('junit.xml');
   if (verdict.outcome === 'failed' || gapsOf(verdict).length === 0) return result;
@@ -174,7 +176,7 @@ async function ofScenarios(
   const settings = { seed: SEED, numRuns: runs, endOnFailure: true, reporter: property.reporter };
   return called(() => {
     const any = property.scenarios({
-      base: { protocol },
+      base: { protocol, ...('skip' in scenario && { skip: scenario.skip as string[] }) },
       module,
       nodes: [3, 3],
       clients,

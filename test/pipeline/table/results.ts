@@ -74,17 +74,23 @@ export const schism = (args: readonly string[], env = {}): ReturnType<typeof cli
 export const lastJson = (lines: string) => JSON.parse(lines.trim().split('\n').at(-1) || '{}');
 
 /** The verdict in a command's JSON, which its exit code must agree with. */
-export async function command(args: readonly string[], field = 'verdict'): Promise<Verdict> {
-  const { code, out, err } = await schism([...args, '--json']);
+export function verdictIn(ran: Awaited<ReturnType<typeof cli>>, field = 'verdict'): Verdict {
+  const { code, out, err } = ran;
   const verdict: Verdict = lastJson(out)[field];
   expect(verdict?.outcome, out + err).toBe(OUTCOMES[code] ?? code);
   return verdict;
 }
 
-/** What a function of the package throws, and what it warns of. */
+export async function command(args: readonly string[], field?: string): Promise<Verdict> {
+  return verdictIn(await schism([...args, '--json']), field);
+}
+
+/** What a function of the package throws, and what it prints. */
 export async function called(work: () => unknown): Promise<Result> {
   const lines: string[] = [];
-  const warn = vi.spyOn(console, 'warn').mockImplementation((line) => void lines.push(line));
+  const spies = (['log', 'warn'] as const).map((method) =>
+    vi.spyOn(console, method).mockImplementation((line) => void lines.push(line)),
+  );
   try {
     await work();
     return { outcome: 'passed', text: lines.join('\n') };
@@ -93,7 +99,7 @@ export async function called(work: () => unknown): Promise<Result> {
     const outcome = verdict?.outcome ?? (failureIn(message)[0] ? 'failed' : 'refused');
     return { outcome, verdict, text: [...lines, message].join('\n') };
   } finally {
-    warn.mockRestore();
+    for (const spy of spies) spy.mockRestore();
   }
 }
 

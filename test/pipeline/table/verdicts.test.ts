@@ -12,6 +12,7 @@ import { verdicts } from './verdicts.ts';
 
 const root = temporaryFolder();
 const COSTLY: readonly Kind[] = ['Raft', 'class', 'program', 'service'];
+const COVERED = /\d runs?, [\d.]+\w+ of virtual time; (?:no faults|faults: \d)/g;
 const MODES = { lenient: {}, strict: { strict: true } } as const;
 
 describe.each(KINDS)('%s', (kind) => {
@@ -60,7 +61,11 @@ describe.each(KINDS)('%s', (kind) => {
           expect(cellOf(result, gaps)).toBe(cell[mode]);
           if (result.outcome !== 'failed') expectShown(result, gapsOf(result.verdict));
           // The report of a campaign has the other subjects too.
-          if (result.junit === undefined || name === 'campaign') return;
+          if (name === 'campaign') return;
+          if (result.outcome === 'passed' && result.text !== undefined) {
+            expect(result.text.match(COVERED), 'what it covered').toHaveLength(1);
+          }
+          if (result.junit === undefined) return;
           expect(/<failure|<error/.test(result.junit), 'JUnit').toBe(result.outcome !== 'passed');
         });
       }

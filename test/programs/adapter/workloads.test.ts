@@ -59,7 +59,9 @@ slow('a node must answer again, unless its fault lasts', async () => {
 
 slow('a write must succeed after the faults, unless the disk has failed', async () => {
   const given = { env: { BUG: 'read-only' }, faults: lateKill };
-  expect(await project.run(given)).toEqual(violates('workload/writes-resume'));
+  const refused = await project.run(given);
+  expect(refused).toEqual(violates('workload/writes-resume'));
+  expect(refused).toContainEqual(expect.stringMatching(/workload\/writes-resume\s+to\s+`skip`/));
   expect(await project.run({ ...given, skip: ['workload/writes-resume'] })).toEqual(passed);
   const full = { at: '1900ms', disk: { nodes: 'db-1', problem: 'full' }, for: '10ms' };
   expect(await project.run({ ...given, faults: [full, ...lateKill] })).toEqual(passed);

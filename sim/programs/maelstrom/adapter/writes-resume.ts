@@ -33,7 +33,9 @@ class WriteCheck implements Monitor {
     if (clients.length === 0 || !isDatabaseAtFault(world)) return null;
     const waited = formatDuration(recoveryUs(world));
     return {
-      message: `the nodes answer reads, but none accepts a write ${waited} after the last fault`,
+      message:
+        `the nodes answer reads, but none accepts a write ${waited} after the last fault; ` +
+        `if that is by design, add ${WRITES_RESUME} to \`skip\``,
       facts: clients.map(({ name, host, lastError }) => ({
         text: `${name} → ${host}: ${lastError}`,
         node: host,

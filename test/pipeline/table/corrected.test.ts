@@ -1,0 +1,87 @@
+/** Further rows, under `strict`: a wrong and a right subject for each verdict that was corrected. */
+import { describe, expect } from 'vitest';
+import { temporaryFolder } from '../../cli/harness.ts';
+import { slow } from '../../helpers/slow.ts';
+import { subjectsIn } from './corrected-subjects.ts';
+import { campaignOf, columns, resultOf, type EntryName } from './entry-points.ts';
+import { cellOf, gapsOf, inFolder, shows, type Result } from './results.ts';
+import type { Subject } from './subjects.ts';
+
+const root = temporaryFolder();
+const subjects = subjectsIn(root);
+const STRICT = { strict: true } as const;
+
+/** The cell of every entry point, and the exceptions. Null: the entry point is left out. */
+type Row = [string, Subject, string, { readonly [Name in EntryName]?: string | null }?];
+
+/** These make timed runs with the scenario's own faults, or with generated ones that all end. */
+const plainRuns = (cell: string | null) => ({ run: cell, 'run --runs': cell, scenarios: cell });
+const DOWN = 'passed violated-while-node-down';
+const LIMITED = ['tickets/limited'];
+const CLOSED = 'failed tickets/closed';
+const SELLING = 'failed tickets/selling';
+
+// prettier-ignore
+const rows: Row[] = [
+  ['a log without failover', subjects.withLog('right'), 'passed'],
+  ['a log beside a violated invariant', subjects.withLog('never making progress'), SELLING],
+
+  ['waits for a quorum', subjects.rollCall(2), 'passed'],
+  ['waits for all nodes', subjects.rollCall(3), DOWN, plainRuns('passed')],
+  ['waits for all nodes, and says so', subjects.rollCall(3, false), 'passed'],
+  ['waits for all nodes, but denies it', subjects.rollCall(3, true), 'failed roll-call/ends',
+    plainRuns('passed')],
+
+  ['reports a skipped id', subjects.reportingFor('tickets/limited', LIMITED), 'passed'],
+  ['reports an unknown id', subjects.reportingFor('tickets/other', LIMITED), SELLING],
+
+  ['holds at the end', subjects.checkedAtEnd(false), 'passed end-unreached',
+    { ...plainRuns(null), campaign: 'passed' }],
+  // A run that reaches its end finds it.
+  ['is violated at the end', subjects.checkedAtEnd(true), 'passed end-unreached',
+    { ...plainRuns(null), scenarios: CLOSED, campaign: CLOSED }],
+
+  ['equal hidden fields', subjects.hiding('7'), 'passed'],
+  // A campaign abandons the batches of a module that is refused.
+  ['different hidden fields', subjects.hiding('host.id'), 'refused', { campaign: null }],
+
+  ['the default faults', subjects.program({}), 'passed connections-unbroken',
+    { ...plainRuns('passed'), campaign: null }],
+  ['stated faults', subjects.program({ faults: ['kill'] }), 'passed', plainRuns(null)],
+];
+
+const cellIn = ([, , all, others = {}]: Row, name: EntryName): string | null =>
+  others[name] === undefined ? all : others[name];
+
+let campaign: ReturnType<typeof campaignOf> | undefined;
+
+async function resultAt(name: EntryName, subject: Subject): Promise<Result> {
+  if (name !== 'campaign') return resultOf(name, subject, STRICT);
+  const all = rows.filter((row) => cellIn(row, name) !== null).map(([, one]) => one);
+  campaign ??= inFolder(root, () => campaignOf(all, STRICT));
+  return (await campaign)(subject);
+}
+
+describe.each(rows.map((row) => [row[0], row] as const))('%s', (_, row) => {
+  const [, subject] = row;
+  let searched: Promise<Result> | undefined;
+  const search = (): Promise<Result> => (searched ??= resultAt('search', subject));
+
+  for (const [name, { takes }] of columns) {
+    const cell = cellIn(row, name);
+    if (!takes.includes(subject.kind) || cell === null) continue;
+    slow(`${name}: ${cell}`, async () => {
+      const result = await (name === 'search' ? search() : resultAt(name, subject));
+      if (cell === 'refused') return expect(result.outcome).toBe(cell);
+      // The lines after the first name the files of one entry point.
+      const gaps = gapsOf((await search()).verdict).map((gap) => ({
+        ...gap,
+        message: gap.message.replace(/\n[^]*/, ''),
+      }));
+      expect(cellOf(result, gaps)).toBe(cell);
+      if (cell !== DOWN) return;
+      const example = { code: 'no-runs', data: {}, message: 'example: it waits trace:' } as const;
+      expect(shows(result.text ?? '', example), 'the run of the warning').toBe(true);
+    });
+  }
+});
