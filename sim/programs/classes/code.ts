@@ -2,7 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { agreement } from '../../../invariants/index.ts';
 import * as engine from '../../engine/index.ts';
-import { codeNow, getRealmNow, type Realm, type Shared, type Source } from '../node/index.ts';
+import { codeNow, getRealmNow, HeapWatch } from '../node/index.ts';
+import type { Realm, Shared, Source } from '../node/index.ts';
 import type { Builtins } from './values.ts';
 
 export interface ClassCode {
@@ -18,6 +19,7 @@ export interface ClassCode {
   readonly folders: readonly string[];
   /** What the code gets in place of some packages, by name. */
   readonly replaced: Map<string, Source>;
+  readonly heap: HeapWatch;
   isCurrent(): boolean;
 }
 
@@ -58,6 +60,7 @@ export function compileClass(name: string, path: string): ClassCode {
     shared: { sources, keeper: null, packages: new Set(), watch: null },
     replaced,
     folders: code.folders,
+    heap: new HeapWatch(),
     isCurrent: () => code.isCurrent,
   };
 }

@@ -2,7 +2,7 @@
 import { contentHash, hex32, type Effects, type NodeId, type Plain } from '../../engine/index.ts';
 import { asHost, type Timer, type Timers } from '../node/index.ts';
 import { currentFrames } from './errors.ts';
-import { bodyOf, envelopeOf, type Envelope } from './messages.ts';
+import { bodyOf, envelopeOf, replyTo, typeOf, type Envelope } from './messages.ts';
 import type { Output, Start } from './step.ts';
 import type { Host } from './types.ts';
 import { restored, stored, type Builtins } from './values.ts';
@@ -42,6 +42,8 @@ export class HostPorts {
   /** The stack of a call takes longer than the event, so only a replay of a failure collects it. */
   keepsStacks = false;
   private disk: Plain;
+  /** The last message or reply of each type. */
+  private readonly lastSent = new Map<string, Plain>();
 
   constructor(owner: Owner, start: Start) {
     this.owner = owner;
@@ -94,6 +96,18 @@ export class HostPorts {
     call.resolve(restored(bodyOf(envelope), this.owner.builtins) as never);
   }
 
+  reply(to: NodeId, request: Envelope, value: unknown): void {
+    const body = this.copyToSend('receive', `reply to ${request.type}`, value);
+    this.owner.emit({ kind: 'send', to, envelope: replyTo(request, body) });
+  }
+
+  /** A run keeps all its messages, so each shares its unchanged parts with the last of its type. */
+  private copyToSend(what: string, type: string, value: unknown): Plain {
+    const body = this.owner.copied(what, value, this.lastSent.get(type));
+    this.lastSent.set(type, body);
+    return body;
+  }
+
   private call(to: NodeId, message: unknown, timeoutMs: number): Promise<never> {
     const { owner, counts } = this;
     const body = this.bodyFor('host.call', to, message);
@@ -121,16 +135,16 @@ export class HostPorts {
 
   private bodyFor(what: string, to: NodeId, message: unknown): Plain {
     const { nodes } = this.start;
-    this.owner.recorded(what, () => {
+    const type = this.owner.recorded(what, () => {
       if (!nodes.includes(to)) {
         throw new Error(
           `there is no node ${JSON.stringify(to)}; the nodes are ${nodes.join(', ')}`,
         );
       }
       if (message === undefined) throw new Error('the message is undefined');
-      return to;
+      return typeOf(message);
     });
-    return this.owner.copied(what, message);
+    return this.copyToSend(what, type, message);
   }
 
   private write(value: unknown, resume: (() => void) | null): void {

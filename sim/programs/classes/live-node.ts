@@ -5,7 +5,7 @@ import type { Timer, Timers } from '../node/index.ts';
 import type { ClassCode } from './code.ts';
 import { CREATE, currentFrames, isSlip, mistake } from './errors.ts';
 import { HostPorts, type Owner, type Signer } from './host.ts';
-import { bodyOf, replyTo, type Envelope } from './messages.ts';
+import { bodyOf, type Envelope } from './messages.ts';
 import { ClassProcess } from './process.ts';
 import { guardThis, saysFailure, shapeProblem } from './returned.ts';
 import type { Input, Output, Start, Step } from './step.ts';
@@ -183,9 +183,7 @@ export class LiveNode implements Owner {
 
   private receive(node: HostedNode, from: NodeId, request: Envelope): void {
     const reply = (value: unknown): void => {
-      if (request.$call === undefined) return;
-      const envelope = replyTo(request, this.copied('receive', value));
-      this.emit({ kind: 'send', to: from, envelope });
+      if (request.$call !== undefined) this.ports.reply(from, request, value);
     };
     const message = restored(bodyOf(request), this.builtins);
     this.attempt(() => node.receive(from, message), reply, this.crash);

@@ -37,7 +37,7 @@ export function bodyOf(envelope: Envelope): Plain {
   return body;
 }
 
-function typeOf(body: Plain): string {
+export function typeOf(body: unknown): string {
   const written = writtenType(body);
   if (typeof written === 'string' && WORD.test(written)) return written;
   if (typeof written === 'number') return `Type${written}`;
@@ -45,7 +45,7 @@ function typeOf(body: Plain): string {
   return WORD.test(word) ? word : 'Message';
 }
 
-function writtenType(body: Plain): unknown {
+function writtenType(body: unknown): unknown {
   if (typeof body === 'string') return TYPE_IN_JSON.exec(body)?.[1];
   if (Array.isArray(body)) return body[0];
   if (!isFields(body)) return undefined;

@@ -1,5 +1,5 @@
 /** A process of the simulated Node.js that has no sockets or files, and never ends by itself. */
-import { NotSimulatedError } from '../../engine/index.ts';
+import { EndlessError, NotSimulatedError } from '../../engine/index.ts';
 import { newDisk } from '../machine/disk/disk.ts';
 import { silentWorld } from '../machine/part.ts';
 import { runtime, type Instance } from '../node/index.ts';
@@ -68,6 +68,9 @@ export class ClassProcess {
       this.failure ??= new NotSimulatedError(`${instance.id} prints without end`, 'limit');
     }
     if (end !== null) this.failure ??= uncaught(code, end.error ?? `process.exit(${end.code})`);
+    // A full heap is no `failure` of this node, because a replay need not meet it at the same step.
+    const fullHeap = code.heap.afterTick(instance.id);
+    if (fullHeap !== null) throw new EndlessError(`at ${Math.round(steady)} ms ${fullHeap}`);
   }
 }
 
