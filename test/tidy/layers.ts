@@ -206,7 +206,7 @@ export const layers: readonly Layer[] = [
     may: everything,
     packages: ['commander', 'fastest-levenshtein', 'tinyglobby', 'tsx', 'yaml', 'zod'],
   },
-  { folder: 'sim/frontends/action', may: ['sim/cli'] },
+  { folder: 'sim/frontends/action', may: ['sim/cli', 'sim/load/run'] },
   {
     folder: 'sim/frontends/simulate',
     may: [

@@ -1,5 +1,5 @@
 /** `schism run`: validates all scenario files, then runs them one by one. */
-import { described, obstacleWarning } from '../../load/run/index.ts';
+import { coveredBy, described, obstacleWarning, tallyRun } from '../../load/run/index.ts';
 import {
   saveWarningOfSeed,
   verdictOf,
@@ -88,7 +88,8 @@ export async function runCommand(
       const outcome = asked.conclude(
         isCut ? outOfTime(report) : saveWarnings(report, flags, session),
       );
-      writeVerdict(io, outcome.verdict);
+      const covered = coveredBy(tallyRun(plan.open, outcome.run.world));
+      writeVerdict(io, { ...outcome.verdict, covered });
       cases.push(caseOf(outcome));
       const page = outcome.run.violation === null ? null : keepReports(outcome, flags, session);
       printResult(outcome, page, flags, session);

@@ -1,5 +1,5 @@
 /** `schism search`: runs the search pipeline and prints the result. */
-import { checkPlace, placeOf, summaryOf } from '../../pipeline/index.ts';
+import { checkPlace, coveredIn, placeOf, summaryOf } from '../../pipeline/index.ts';
 import type { ExitCode, Session } from '../terminal/index.ts';
 import { exitCodeOf, testInTerminal, withJunit, writeVerdict } from '../testing/index.ts';
 import type { SearchFlags } from './flags.ts';
@@ -21,7 +21,7 @@ export async function searchCommand(
     printSearchHead(plan, flags, session);
     return { plan, ...(await testInTerminal({ target: plan, options, place, began }, session)) };
   });
-  writeVerdict(io, tested.verdict);
+  writeVerdict(io, { ...tested.verdict, covered: coveredIn(tested.plan, tested.totals) });
   const result = { ...tested, saved: tested.failures[0] ?? null };
   if (flags.json === true) io.print(`${JSON.stringify(summaryOf(tested.plan, result))}\n`);
   else printSearch(result, flags, session);

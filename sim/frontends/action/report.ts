@@ -1,12 +1,14 @@
 /** The outcome of the action as Markdown. */
 import { ExitCode } from '../../cli/terminal/index.ts';
+import { coveredText } from '../../load/run/index.ts';
 import type { Inputs } from './inputs.ts';
 import type { ScenarioResult } from './scenarios.ts';
 
 /** GitHub refuses a comment of more than 65,536 characters. */
 const MOST_STORIES = 5;
-const STORY_LENGTH = 12_000;
+const STORY_LENGTH = 11_000;
 const WARNINGS_LENGTH = 4000;
+const PASSES_LENGTH = 4000;
 
 export function reportOf({ name, traces }: Inputs, results: readonly ScenarioResult[]): string {
   const failures = results.filter(({ code }) => code !== ExitCode.ok);
@@ -22,6 +24,12 @@ export function reportOf({ name, traces }: Inputs, results: readonly ScenarioRes
     if (left > 0) parts.push(`The job log has ${left} more.`);
     parts.push(`To replay, unpack the artifact \`${name}\` of this run into \`${traces}\`.`);
   }
+  const passes = results.flatMap(({ code, file, verdict }) =>
+    code === ExitCode.ok && verdict?.covered
+      ? `${file} passed: ${coveredText(verdict.covered)}`
+      : [],
+  );
+  if (passes.length > 0) parts.push(codeBlock(passes.join('\n'), PASSES_LENGTH));
   const warnings = warningsOf(results);
   if (warnings.length > 0) {
     parts.push('Passed with warnings:', codeBlock(warnings.join('\n'), WARNINGS_LENGTH));

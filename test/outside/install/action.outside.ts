@@ -132,7 +132,9 @@ test('the workflow that init writes finds a bug that a single run passes', async
   const step = jobs.scenarios.steps.at(-1);
   expect(step.uses).toBe('./node_modules/schism');
   await job(0, { ...step.with, runs: '200' });
-  expect(project.read('summary.md')).toBe('### schism: 2 of 2 scenarios passed\n');
+  expect(project.read('summary.md')).toMatch(
+    /^### schism: 2 of 2 scenarios passed\n\n.*: 200 runs, /,
+  );
 
   project.write('hidden.yaml', checkout.read('scenarios/raft/hidden-error.yaml'));
   await job(0, { scenarios: 'hidden.yaml' });
