@@ -81,7 +81,7 @@ slow('the reply to a call from before a restart does not answer an equal call', 
       });
     }`;
   const receive = `receive: (from, { type }) =>
-    type === 'Done' ? void decisions.push('done') : new Promise((reply) => setTimeout(reply, 500)),`;
+    type === 'Done' ? void decisions.push('done') : new Promise((end) => setTimeout(end, 500)),`;
   const faults = [{ at: '100ms', crash: 'n1', for: '100ms' }];
   expectPass(await run(moduleWith(body, receive), { faults }));
 });

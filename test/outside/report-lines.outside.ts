@@ -132,7 +132,8 @@ test('a search finds the lost term, and the story has decoded and described mess
   const how = { strategy: 'leader-changes', budget: 1 };
   const said = await briefSearch(join(folder, 'raft.yaml'), 1, folder, how);
   expect(said).toMatch(/✗ raft\/.*RequestVote from=/s);
-  expect(said).toMatch(/→ .*Ping n=3/);
+  // A ping changes nothing, so only the log has its line.
+  expect(readFileSync(join(folder, 'raft-1.log.txt'), 'utf8')).toMatch(/→ .*Ping n=3/);
   const trace = join(folder, 'raft-1.msgpack');
   for (const args of [
     ['explain', '--limit', '999'],

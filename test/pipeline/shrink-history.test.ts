@@ -19,6 +19,7 @@ slow('a shrunk run ends soon after the read that breaks its history (seed 1)', a
   const scenario = 'programs: { app: { run: ./forgetful.mjs } }\nfaults: [kill]\nduration: 40s\n';
   writeFileSync(`${folder}/forgetful.yaml`, scenario);
   const { out } = await cli(['search', `${folder}/forgetful.yaml`, '--seed=1', '-o', `${folder}/`]);
-  const [, ms] = /(\d+) ms +Violation of programs\/linearizable/.exec(out) ?? [];
+  expect(out).toContain('✗ programs/linearizable');
+  const [, ms] = /(\d+) ms +Final state/.exec(out) ?? [];
   expect(Number(ms)).toBeLessThan(3000);
 });

@@ -79,7 +79,7 @@ slow.each([
   ['pbft/client-trusting-f-replies', 'without the mutant', ['[pbft-client-f-replies]', '[]']],
 ] as const)('%s passes %s', async (id, _cure, edit) => {
   const told = await story(id, edit);
-  expect(told).not.toContain('✗');
+  expect(told).toContain('to be violated, but it is not');
   expect(told).toContain('✓ holds');
 });
 

@@ -86,7 +86,9 @@ slow('every command that passes prints the warning, and has it in its verdict', 
     const { code, out } = await cli([...command, path]);
     expect([code, out]).toEqual([0, expect.stringContaining('warning: rules read app.lost')]);
     const { verdict } = JSON.parse((await cli([...command, path, '--json'])).out);
-    expect(verdict.warnings).toMatchObject([{ code: 'value-only-in-code' }]);
+    expect(verdict.warnings).toContainEqual(
+      expect.objectContaining({ code: 'value-only-in-code' }),
+    );
   }
 });
 

@@ -174,7 +174,7 @@ test.each(['{nodes:0}', '{nodes:6}', '{nodes:two}'])('%s is a mistake', (crash) 
 slow('--faults replaces the outages', async () => {
   const { code, out } = await run(problem({}), '--faults', 'pause');
   expect(code).toBe(0);
-  expect(out).toMatch(/Faults +\d+ pause\n/);
+  expect(out).toMatch(/faults: \d+ pause;/);
 });
 
 test('a search keeps its strategies, and has the outages in a quarter of its worlds', () => {

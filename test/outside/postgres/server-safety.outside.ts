@@ -101,7 +101,7 @@ describe.skipIf(!hasServer)('the real server', () => {
 
     const [file, trace] = [join(folder, 'any.yaml'), join(folder, 'any.msgpack')];
     writeFileSync(file, 'name: any engine\nprograms: { db: { run: postgres } }\nduration: 1s\n');
-    expect((await cli([file, '-o', trace])).out).toMatch(/Engine +Postgres 1\d\./);
+    expect((await cli([file, '-o', trace])).out).toMatch(/Covered .*Postgres 1\d\./);
     vi.stubEnv('SCHISM_POSTGRES', 'pglite');
     const { code, out } = await cli(['replay', trace]);
     expect([code, out]).toEqual([4, expect.stringMatching(/Postgres 1\d\..*PGlite \d/)]);

@@ -164,7 +164,7 @@ describe.skipIf(isSkipped('the exits of servers', missingC))('the exits of a ser
     const command = ['search', '--runs=12', '--jobs=1', '--strategy=paced'];
     const outcomeIf = (under_test: boolean) =>
       outcomeOf(command, 'right', { partition: ['s'] }, { count: 3, under_test });
-    expect(await outcomeIf(true)).toEqual([0, expect.stringMatching(/Faults .*\b[3-9] bridge/)]);
+    expect(await outcomeIf(true)).toEqual([0, expect.stringMatching(/faults: .*\b[3-9] bridge/)]);
     expect(await outcomeIf(false)).toEqual([0, expect.not.stringContaining('bridge')]);
   });
 

@@ -113,7 +113,8 @@ const monitor = {
   afterEvent({ nodes, faultsPending, now, lastFaultAt }, node) {
     const { state } = nodes[node];
     if (state === null || faultsPending > 0 || now - lastFaultAt < 2e6) return null;
-    return Object.keys(state.present).length < ${wanted} ? { message: 'it waits', facts: [] } : null;
+    const present = Object.keys(state.present).length;
+    return present < ${wanted} ? { message: 'it waits', facts: [] } : null;
   },
   fork: () => monitor,
 };

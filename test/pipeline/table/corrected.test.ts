@@ -1,4 +1,4 @@
-/** Further rows, under `strict`: a wrong and a right subject for each verdict that was corrected. */
+/** Further rows, under `strict`: a wrong and a right subject for each corrected verdict. */
 import { describe, expect } from 'vitest';
 import { temporaryFolder } from '../../cli/harness.ts';
 import { slow } from '../../helpers/slow.ts';

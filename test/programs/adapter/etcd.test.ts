@@ -14,7 +14,7 @@ const project = new Project();
 describe("etcd's adapter", () => {
   slow.each([
     ['linearizable', 0, 'passed'],
-    ['serializable', 1, 'Violation of workload/register'],
+    ['serializable', 1, '✗ workload/register'],
   ])('with %s reads ends with code %i (seed 1)', async (READS, code, text) => {
     needs('etcd, on Linux for x64', canRun);
     const adapter = project.adapter(

@@ -8,7 +8,7 @@ import { Project } from './project.ts';
 
 const project = new Project();
 const passed = [0, expect.stringContaining('passed')];
-const violates = (id: string): unknown[] => [1, expect.stringContaining(`Violation of ${id}`)];
+const violates = (id: string): unknown[] => [1, expect.stringContaining(`✗ ${id}`)];
 
 const pause = [{ at: '500ms', pause: 'db-1', for: '1s' }];
 const partition = [{ at: '300ms', partition: [['db-1'], ['db-2']], for: '2s' }];
@@ -38,7 +38,7 @@ slow('a write may take effect after its timeout', async () => {
   const requests = [request('600ms', { type: 'write', key: 0, value: 1 })];
   requests.unshift(request('0ms', { type: 'write', key: 1, value: 1 }));
   const result = await project.run({ faults: pause, workload: { timeout: '200ms', requests } });
-  expect(result).toEqual([0, expect.stringContaining('1 unknown')]);
+  expect(result).toEqual([0, expect.stringContaining('10 of 11 operations confirmed')]);
 });
 
 slow('a set may converge late, but within the recovery time', async () => {
@@ -119,7 +119,7 @@ slow('a search removes requests, and saves a scenario and a trace that fail agai
   const { out } = await cli(['search', file, ...flags]);
   expect(out).toMatch(/→ 1 request\b/);
   expect(readFileSync(`${saved}.yaml`, 'utf8')).toContain('../set.ts');
-  expect((await cli([`${saved}.yaml`, '--no-trace'])).out).toContain('Violation of workload/set');
+  expect((await cli([`${saved}.yaml`, '--no-trace'])).out).toContain('✗ workload/set');
   expect((await cli(['replay', `${saved}.msgpack`])).out).toContain('the same run');
 });
 

@@ -24,16 +24,17 @@ const staying = file(`(function dial() {
 const visiting = file(`const ask = () => fetch('http://server', { method: 'HEAD' }).catch(() => {});
   setInterval(ask, 3000);`);
 
-async function warningsWith(run: string, more: Partial<SimulateOptions> = {}): Promise<string[]> {
+async function warningsWith(run: string, more: Partial<SimulateOptions> = {}): Promise<object[]> {
   const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
   const programs = { server: { run: server }, editor: { run } };
   const { warnings = [] } = await simulate({ programs, seed: 1, runs: 12, strict: true, ...more });
   warn.mockRestore();
-  return warnings.map(({ message }) => message);
+  return warnings.map(({ data }) => data);
 }
 
 slow('a pass with the default faults says that it has broken no connection', async () => {
-  expect(await warningsWith(staying)).toEqual([expect.stringMatching(/of editor was.*`break`/)]);
-  expect(await warningsWith(visiting)).toEqual([]);
+  const kinds = ['kill', 'break'];
+  expect(await warningsWith(staying)).toMatchObject([{ kinds, programs: ['editor'] }]);
+  expect(await warningsWith(visiting)).toMatchObject([{ kinds, programs: [] }]);
   expect(await warningsWith(staying, { faults: ['pause'] })).toEqual([]);
 });
