@@ -15,6 +15,8 @@ export interface StatedBounds {
   readonly requests?: number | undefined;
   /** Duplicated messages. */
   readonly repeats?: number | undefined;
+  /** Lost messages between running nodes. Once none is left, a partition holds messages back. */
+  readonly losses?: number | undefined;
 }
 
 export type CountedBound = Exclude<keyof StatedBounds, 'epochs'>;
@@ -34,6 +36,7 @@ export const nothingUsed: BoundsUsage = {
   restarts: 0,
   requests: 0,
   repeats: 0,
+  losses: 0,
   refusedBy: null,
   isStranded: false,
   ignored: null,

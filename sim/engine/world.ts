@@ -140,7 +140,8 @@ class Cluster implements World {
 
   get faultsPending(): number {
     if (this.isStarting) return 1;
-    return (this.director?.pending ?? 0) + (this.usage.isStranded ? 1 : 0);
+    const isExcused = this.usage.isStranded || this.network.held.length > 0;
+    return (this.director?.pending ?? 0) + (isExcused ? 1 : 0);
   }
 
   isByzantine(node: number): boolean {
@@ -309,7 +310,7 @@ class Cluster implements World {
   private strike(fault: PendingEvent): void {
     const incarnations = statusCodesOf(this.nodes);
     const threw = this.handle(fault);
-    if (this.heldParts.length > 0) this.transport.retry();
+    this.transport.retry();
     checkAfterEvent(this, fault, changedNodeSince(incarnations, this.nodes), threw);
   }
 

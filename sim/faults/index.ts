@@ -83,3 +83,4 @@ export { scheduleTimed, Timeline, withTimeline } from './timeline.ts';
 export { list, ms, verb } from './format.ts';
 export { needsWholePhase, wholePhaseUs } from './fault-free-phase.ts';
 export { faultsBlockProgress } from './blocks-progress.ts';
+export { isSenderDown } from './within-bounds.ts';

@@ -1,5 +1,6 @@
 /** Applies `bounds` to faults of messages. `effects/nodes.ts` counts those of nodes. */
-import { leftOf, spend, type World } from '../engine/index.ts';
+import { leftOf, spend, type PendingEvent, type World } from '../engine/index.ts';
+import { findMessage } from './effects/one-message.ts';
 import { decidersOf } from './electorate.ts';
 import type { Fault } from './fault.ts';
 import { isProbe } from './progress.ts';
@@ -12,6 +13,11 @@ export function admit(world: World, fault: Fault): boolean {
       // A log cannot show progress without a request.
       world.isBeyondBounds = true;
       return true;
+    case 'lose': {
+      if (leftOf(world, 'losses') === Infinity) return true;
+      const event = findMessage(world, fault.message);
+      return event === null || isSenderDown(world, event) || spend(world, 'losses');
+    }
     case 'repeat':
       return spend(world, 'repeats');
     case 'duplicate':
@@ -23,6 +29,11 @@ export function admit(world: World, fault: Fault): boolean {
     default:
       return true;
   }
+}
+
+/** Even on reliable links, a node that crashes during a broadcast may reach only some peers. */
+export function isSenderDown({ nodes }: World, { from }: PendingEvent): boolean {
+  return nodes[from]?.status === 'down';
 }
 
 /** Notes when too many nodes are down for good. */

@@ -27,10 +27,14 @@ function usualText(subject: Subject, { scope, portfolio }: Search): string {
   }
   const { bounds = {} } = subject.scenario;
   const { showsRoles } = nodeKindOf(subject);
+  const messages = [
+    bounds.losses === undefined && `${drops} lost`,
+    bounds.repeats === undefined && `${duplicates} duplicated`,
+  ].filter((text) => text !== false);
   const limits = [
     `${horizon} events`,
     bounds.crashes === undefined && `${crashes} crashes`,
-    `${drops} lost${bounds.repeats === undefined ? ` and ${duplicates} duplicated` : ''} messages`,
+    messages.length > 0 && `${messages.join(' and ')} messages`,
     `${partitions} partitions`,
     mayLie(network) && `${lies} lies`,
     showsRoles && bounds.requests === undefined && `${operations} operations`,
@@ -40,6 +44,7 @@ function usualText(subject: Subject, { scope, portfolio }: Search): string {
   ].filter((text) => text !== false);
   const names = [...portfolio.arms, ...(portfolio.later ?? [])].map(({ arm }) => arm.name);
   const wider = WIDER.filter((name) => names.some((one) => one.includes(name)));
+  if (scope.hasOnlyCommands === true && names.includes('random-walk')) wider.push('random-walk');
   const further =
     wider.length === 0 ? '' : `; these strategies may exceed that: ${wider.join(', ')}`;
   return `per run, at most ${limits.join(', ')}${further}`;

@@ -83,6 +83,11 @@ export function searchOf(subject: Subject, options: SearchOptions): Search {
     assumesSynchrony: world.protocol.assumesSynchrony === true,
     runsPrograms,
     runsClasses: world.protocol.hasOpaqueState === true,
+    hasOnlyCommands:
+      world.protocol.hasOpaqueState === true &&
+      world.clients !== null &&
+      !mayLie(scenario.network_assumptions) &&
+      isLeaderless(begin(subject, seed).world),
     runsRaft:
       !showsRoles &&
       world.invariants.some(({ id, isOnDemand }) => id.startsWith('raft/') && !isOnDemand),
@@ -106,6 +111,7 @@ export function searchOf(subject: Subject, options: SearchOptions): Search {
     timed: { durationUs: scenario.duration, maxEvents: scenario.max_events },
     // An election takes most of a short run, and heartbeats make a long one costly.
     variesShape: variesShape(subject) && !about.runsRaft,
+    ...(about.hasOnlyCommands && { hasOnlyCommands: true }),
     ...(isWrite && !drawFaults && { isWrite }),
     ...(drawFaults && { faultsOf: (worldSeed: string) => drawnTimeline(drawing, worldSeed) }),
     ...(about.leansOnClocks ? leaseOperations(subject) : {}),
@@ -174,6 +180,8 @@ function scopeOf({ scenario, catalogue }: Subject, scope: Partial<Scope>): Scope
   return {
     ...usual,
     crashes: bounds.crashes ?? Math.min(usual.crashes, survivable),
+    ...(bounds.losses !== undefined && { hasFewLosses: true }),
+    drops: Math.max(bounds.losses ?? 0, usual.drops),
     duplicates: bounds.repeats ?? usual.duplicates,
     maxEpoch: bounds.epochs ?? usual.maxEpoch,
     operations: bounds.requests ?? usual.operations,

@@ -24,6 +24,7 @@ const STATED = [
   [ChoiceClass.crash, 'crashes'],
   [ChoiceClass.client, 'requests'],
   [ChoiceClass.duplicate, 'repeats'],
+  [ChoiceClass.drop, 'losses'],
 ] as const;
 
 /** Offers the faults that a scope still allows, and withholds what it does not. */

@@ -9,6 +9,8 @@ export interface Scope {
   readonly crashes: number;
   /** Individually dropped messages. A message that is merely never delivered is free. */
   readonly drops: number;
+  /** The scenario bounds the lost messages of running nodes, perhaps below `drops`. */
+  readonly hasFewLosses?: boolean;
   readonly duplicates: number;
   /** Partitions, one at a time: two sides, or all messages to or from one node. */
   readonly partitions: number;
@@ -30,6 +32,8 @@ export interface Scope {
   readonly timed?: { readonly durationUs: number; readonly maxEvents: number };
   /** Timed runs differ in length, because the test names no duration. */
   readonly variesShape?: boolean;
+  /** The nodes are classes with clients but no log, so random walks go command by command. */
+  readonly hasOnlyCommands?: boolean;
   /** Whether a request may change its server's data. Some timed runs aim their faults at these. */
   readonly isWrite?: (message: AnyMessage) => boolean;
   /** Whether a fault-free phase also checks `liveness/core-makes-progress`. Default: true. */

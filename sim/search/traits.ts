@@ -20,6 +20,8 @@ export interface AboutWorld {
   readonly runsPrograms?: boolean;
   /** Its nodes are classes. */
   readonly runsClasses?: boolean;
+  /** See `Scope.hasOnlyCommands`. */
+  readonly hasOnlyCommands?: boolean;
   /** The programs are checked as a Raft, so they report roles and terms. */
   readonly runsRaft?: boolean;
   /** The search chooses the length and the load of each run. */
@@ -49,6 +51,7 @@ export const TRAITS = {
   longRuns: (world) => world.isLong,
   programs: (world) => world.runsPrograms,
   classes: (world) => world.runsClasses,
+  onlyCommands: (world) => world.hasOnlyCommands,
   raft: (world) => world.runsRaft,
   progress: (world) => world.promisesProgress,
   wholePhase: (world) => world.needsWholePhase,

@@ -1,7 +1,7 @@
 /** The network: a list of packet rules, on top of each link's own latency and loss. */
 import type { DnsView } from './kernel.ts';
 import { latencyOf, type LatencyShape } from './latency.ts';
-import type { Payload } from '../event.ts';
+import type { EventKind, Payload } from '../event.ts';
 import { mix, mixString } from '../hash.ts';
 
 /** A message that is being sent. Valid only during the call that receives it. */
@@ -12,10 +12,19 @@ export interface Packet {
   readonly payload: Payload;
   /** Microseconds. */
   readonly now: number;
+  /** It may not be lost, so it waits for a link that is down for a known time. */
+  readonly isReliable?: boolean;
   /** Draws from this link's random stream. */
   draw(bound: number): number;
   /** A latency drawn from the link's own distribution, in microseconds. */
   latency(): number;
+}
+
+/** A message that a rule blocks, and that `bounds.losses` does not let the network lose. */
+export interface HeldMessage extends Pick<Packet, 'from' | 'to' | 'payload'> {
+  readonly kind: EventKind;
+  /** The event that sent it. */
+  readonly cause: number;
 }
 
 /** What happens to one message. The first rule that does not return `pass` decides. */
@@ -92,6 +101,8 @@ export class Network {
   hasDamagedStream = false;
   /** Lists a node once for each new address that it got. Replaced, never mutated. */
   moved: readonly string[] = NO_NODES;
+  /** Oldest first. */
+  held: HeldMessage[] = [];
 
   constructor(config: NetworkConfig, rules: readonly Rule[] = []) {
     this.config = config;
@@ -137,6 +148,9 @@ export class Network {
       const verdict = rule.judge(packet);
       if (verdict.kind === 'pass') continue;
       if (verdict.kind === 'drop') return rule.name;
+      // It must not overtake the messages that an older rule holds.
+      const isAhead = ({ from, to }: HeldMessage) => from === packet.from && to === packet.to;
+      if (this.held.some(isAhead)) return rule.name;
       for (const after of verdict.afterUs) delays.push(after);
       return this.settle(packet, actors, delays);
     }
@@ -148,8 +162,8 @@ export class Network {
   }
 
   /**
-   * Like `route`, for a stream part. Returns its delay in microseconds, or null while a rule blocks
-   * the link. A randomly lost part is retransmitted, and duplicates are ignored.
+   * Like `route`, for what may not be lost. Returns its delay in microseconds, or null while a rule
+   * blocks the link. After a random loss it is retransmitted, and duplicates are ignored.
    */
   carry(packet: Packet, actors: number): number | null {
     const { lossPpm } = this.config;
@@ -213,6 +227,7 @@ export class Network {
     copy.dropped = this.dropped;
     copy.hasDamagedStream = this.hasDamagedStream;
     copy.moved = this.moved;
+    if (this.held.length > 0) copy.held = this.held.slice();
     if (this.lastArrival !== null) copy.lastArrival = new Map(this.lastArrival);
     return copy;
   }

@@ -3,8 +3,9 @@ import { deepFreeze } from '../clone.ts';
 import { EventKind, type Payload, type PendingEvent } from '../event.ts';
 import { Carrier } from './carrier.ts';
 import { isOnLink } from './link-order.ts';
-import type { Packet } from './network.ts';
+import type { HeldMessage, Packet } from './network.ts';
 import type { AnyMessage } from '../protocol.ts';
+import { leftOf, spend } from '../stated-bounds.ts';
 import type { World } from '../world-interface.ts';
 
 export class Transport {
@@ -30,16 +31,38 @@ export class Transport {
       world.observer?.onSend?.({ from, to, payload, dropped: null });
       return;
     }
-    const dropped = world.network.isPlain
+    const rule = world.network.isPlain
       ? this.pass(kind, from, to, payload)
       : this.route(kind, from, to, payload);
-    if (dropped !== null) world.counters.dropped++;
+    const isLost = rule !== null && this.lose({ kind, from, to, payload, cause: world.eventIndex });
+    const dropped = isLost ? rule : null;
     world.observer?.onSend?.({ from, to, payload, dropped });
   }
 
-  /** Called after a fault. Sends the held parts that can now get through. */
+  /** Called after a fault. Sends the held parts and messages that can now get through. */
   retry(): void {
-    this.carrier.retry();
+    const { heldParts, network } = this.world;
+    if (heldParts.length > 0) this.carrier.retry();
+    if (network.held.length > 0) network.held = network.held.filter((one) => !this.depart(one));
+  }
+
+  /** Returns false if the bounds allow no further loss. The message is then late instead. */
+  private lose(message: HeldMessage): boolean {
+    const { world } = this;
+    if (leftOf(world, 'losses') > 0) {
+      world.counters.dropped++;
+      return spend(world, 'losses');
+    }
+    if (!this.depart(message)) world.network.held.push(message);
+    return false;
+  }
+
+  /** Schedules the message's arrival. Returns false if it cannot get through. */
+  private depart({ kind, from, to, payload, cause }: HeldMessage): boolean {
+    const { network, actors } = this.world;
+    const delay = network.carry(this.packet.aim(from, to, payload), actors);
+    if (delay !== null) this.deliver(kind, from, to, payload, delay, cause);
+    return delay !== null;
   }
 
   /** Returns the rule that dropped the message, or null. */
@@ -66,10 +89,17 @@ export class Transport {
     return null;
   }
 
-  private deliver(kind: EventKind, from: number, to: number, payload: Payload, afterUs: number) {
+  private deliver(
+    kind: EventKind,
+    from: number,
+    to: number,
+    payload: Payload,
+    afterUs: number,
+    cause = this.world.eventIndex,
+  ): void {
     const { world } = this;
     const at = world.now + afterUs;
-    const event = world.schedule.add(kind, at, to, from, payload, '', '', world.eventIndex);
+    const event = world.schedule.add(kind, at, to, from, payload, '', '', cause);
     if (world.adversary !== null) world.adversary.sent(world, event);
   }
 }
@@ -110,6 +140,11 @@ class MutablePacket implements Packet {
 
   get now(): number {
     return this.world.now;
+  }
+
+  get isReliable(): boolean {
+    const isPart = (this.payload as AnyMessage | null)?.stream !== undefined;
+    return isPart || leftOf(this.world, 'losses') <= 0;
   }
 
   aim(from: number, to: number, payload: Payload): this {

@@ -1,5 +1,5 @@
 /** Partitions. Each is a network rule that is applied when a message is sent. */
-import { cutWrites, drop, mix, pass, type AnyMessage } from '../../engine/index.ts';
+import { cutWrites, drop, mix, pass } from '../../engine/index.ts';
 import type { Packet, Rule, Verdict, World } from '../../engine/index.ts';
 import { isolatedNodes } from '../reach.ts';
 import type { PartitionFault } from '../fault.ts';
@@ -33,14 +33,13 @@ export class PartitionRule implements Rule {
     return this.turns !== null;
   }
 
-  judge({ from, to, now, payload }: Packet): Verdict {
+  judge({ from, to, now, isReliable = false }: Packet): Verdict {
     if (!this.severs(from, to)) return pass;
     if (this.turns === null) return drop;
-    const isPart = (payload as AnyMessage | null)?.stream !== undefined;
-    return isPart || this.phase(now) >= this.turns.downUs ? pass : drop;
+    return isReliable || this.phase(now) >= this.turns.downUs ? pass : drop;
   }
 
-  /** A stream part waits until the link is up again. */
+  /** What may not be lost waits until the link is up again. */
   shape({ from, to, now }: Packet, delays: number[]): void {
     if (this.turns === null || !this.severs(from, to)) return;
     const waitUs = Math.max(0, this.turns.downUs - this.phase(now));

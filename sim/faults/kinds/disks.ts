@@ -30,7 +30,7 @@ export const diskKinds = {
                 'crash leaves the last unsynced write half done; lose-unsynced: crash now, with ' +
                 'unsynced writes lost; corrupt-entry: the stored log loses or corrupts an entry; ' +
                 'slow: every sync takes longer; full: no sync completes, or programs get ENOSPC ' +
-                'for new blocks; failing: no sync completes, and programs get EIO.',
+                'for new blocks; failing: no sync completes, and programs and classes get EIO.',
             ),
           by: duration.optional().describe('For slow: the time added to every sync.'),
         })

@@ -14,6 +14,10 @@ export const statedBounds = z
     epochs: upTo(MOST_EPOCHS, 'The highest term, ballot or view in which safety is checked.'),
     requests: upTo(MOST_COUNTED, 'How many requests there may be, over all clients.'),
     repeats: upTo(MOST_COUNTED, 'How many messages the network may duplicate.'),
+    losses: upTo(
+      MOST_COUNTED,
+      'How many messages the network may lose. With 0, links are reliable.',
+    ),
   })
   .describe('The most that may happen in one run of a protocol, in any search or shrink.');
 

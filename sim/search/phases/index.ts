@@ -1,6 +1,5 @@
 /** The `phases` strategies: long runs for safety, and short ones that end in a liveness check. */
-import { Choices, endingIn, EventKind, eventIdentity, run, streamOf } from '../../engine/index.ts';
-import type { World } from '../../engine/index.ts';
+import { Choices, endingIn, run } from '../../engine/index.ts';
 import {
   forever,
   type Runs,
@@ -14,6 +13,7 @@ import { withProgressCheck } from '../strategies/liveness.ts';
 import { ScopedBounds } from '../bounds.ts';
 import type { Scope } from '../scope.ts';
 import { Chooser } from './chooser.ts';
+import { interruptBroadcast, loseMessages } from './losses.ts';
 import { Phases } from './phases.ts';
 
 export const phases: SearchStrategy = {
@@ -41,18 +41,29 @@ function safetyRuns(context: SearchContext, aimsRestarts: boolean): Runs {
   };
 }
 
+/** Where losses are bounded, this share of the runs crashes a node in the middle of a broadcast. */
+const INTERRUPTED_ONE_IN = 2;
+/** A protocol that repeats nothing soon falls silent, so these runs are shorter. */
+const MOST_HALVINGS = 5;
+
 export const phasesLiveness: SearchStrategy = {
   name: 'phases-liveness',
   source: 'phases, then a liveness check (Schism)',
   begin(context) {
     const play = runnerOf(context);
-    const { horizon, drops } = context.scope;
+    const { horizon, drops, crashes, hasFewLosses = false } = context.scope;
     return {
       run(number, watch) {
-        const length = 1 + new Rng(context.seedOf(number) + 1).below(horizon);
-        const { world, events } = play(number, length, watch);
-        const lost = drops > 0 ? loseMessages(world) : 0;
-        return withProgressCheck(context, number, world, events + lost, watch);
+        const rng = new Rng(context.seedOf(number) + 1);
+        const length = 1 + rng.below(horizon);
+        const interrupts = hasFewLosses && crashes > 0 && rng.below(INTERRUPTED_ONE_IN) === 0;
+        const halvings = interrupts ? rng.below(MOST_HALVINGS + 1) : 0;
+        const { world, events } = play(number, length >> halvings, watch);
+        const before = world.counters.events;
+        if (interrupts) interruptBroadcast(world, rng);
+        else if (drops > 0) loseMessages(world);
+        const faults = world.counters.events - before;
+        return withProgressCheck(context, number, world, events + faults, watch);
       },
     };
   },
@@ -90,19 +101,4 @@ function runnerOf(context: SearchContext, aimsRestarts = false) {
     run(world, { untilUs: forever, maxEvents }, choices);
     return { world, events: world.counters.events - before };
   };
-}
-
-/** Held messages would arrive now and repair what the protocol must recover from by itself. */
-function loseMessages(world: World): number {
-  const messages: string[] = [];
-  world.schedule.each((event) => {
-    const mayBeLost = event.kind === EventKind.message && streamOf(event) === null;
-    if (mayBeLost) messages.push(eventIdentity(world, event));
-  });
-  const before = world.counters.events;
-  for (const message of messages) {
-    if (world.violation !== null) break;
-    world.perform(world.scheduleFault(world.now, { kind: 'lose', message }));
-  }
-  return world.counters.events - before;
 }
