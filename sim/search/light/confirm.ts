@@ -29,11 +29,13 @@ export function confirm(context: SearchContext, number: number, plan: Plan, watc
 
 /** The world must be like that from which the origin was made. */
 function performPlan(world: World, plan: Plan): void {
+  let hasSlowDisks = false;
   completeWrites(world);
   for (const step of stepsOf(plan)) {
     if (world.violation !== null || world.isBeyondBounds) return;
+    hasSlowDisks ||= step.kind === 'slow-disks';
     performStep(world, step);
-    completeWrites(world);
+    if (!hasSlowDisks) completeWrites(world);
   }
 }
 
@@ -50,6 +52,13 @@ function performStep(world: World, step: PlanStep): void {
       const timer = world.nodes[step.node]?.timers.get(timerId(step.name, step.key));
       if (timer?.armed === true) perform(world, world.schedule.timerEvent(timer));
       return;
+    }
+    case 'slow-disks':
+      return;
+    case 'sync': {
+      const isSync = ({ kind, actor }: PendingEvent): boolean =>
+        kind === EventKind.disk && actor === step.node;
+      return perform(world, pendingIn(world, isSync)[0]);
     }
     case 'client':
       return perform(world, clientEventOf(world, step.event));

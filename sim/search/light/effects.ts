@@ -32,8 +32,8 @@ export class LightEffects implements Effects<AnyMessage, string> {
   readonly nodes: readonly string[];
   /** The writes that were durable at once, and that `onPersisted` has not yet seen. */
   readonly written: WriteToken[] = [];
-  /** The writes of the current step. Null if the disk takes no time. */
-  readonly disk: Disk | null;
+  /** The writes that complete within the current step. */
+  private readonly quickDisk: Disk | null;
   private readonly world: Host;
   private readonly link: Link;
   private node: LightNode;
@@ -49,7 +49,7 @@ export class LightEffects implements Effects<AnyMessage, string> {
     this.nodes = nodeIds;
     this.node = node;
     this.link = new Link(world);
-    this.disk = config.disk.syncUs > 0 ? new Disk() : null;
+    this.quickDisk = config.disk.syncUs > 0 ? new Disk() : null;
   }
 
   /** Binds the effects to a node. */
@@ -79,6 +79,11 @@ export class LightEffects implements Effects<AnyMessage, string> {
     }
     disk.syncing = disk.writes.length;
     this.node.waitsForDisk = disk.blocked;
+  }
+
+  /** The node's writes that are in progress. Null if its disk takes no time. */
+  get disk(): Disk | null {
+    return this.node.slowDisk ?? this.quickDisk;
   }
 
   get incarnation(): number {

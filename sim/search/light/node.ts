@@ -1,5 +1,5 @@
 /** A node of a light world. */
-import { clone, type NodeStatus, type NodeView } from '../../engine/index.ts';
+import { clone, type Disk, type NodeStatus, type NodeView } from '../../engine/index.ts';
 import type { Timer } from './plan.ts';
 
 export class LightNode implements NodeView {
@@ -9,6 +9,8 @@ export class LightNode implements NodeView {
   durable: object | null;
   incarnation: number;
   waitsForDisk = false;
+  /** The writes in progress. Null if each completes within the step that began it. */
+  slowDisk: Disk | null = null;
   /** The armed timers, in the order in which they were set. */
   timers: Timer[];
   nextToken: number;
@@ -33,7 +35,10 @@ export class LightNode implements NodeView {
   }
 
   fork(): LightNode {
-    return new LightNode(this, this.timers.slice(), this.nextToken);
+    const copy = new LightNode(this, this.timers.slice(), this.nextToken);
+    copy.waitsForDisk = this.waitsForDisk;
+    copy.slowDisk = this.slowDisk?.fork() ?? null;
+    return copy;
   }
 
   disarm(name: string, key: string): void {

@@ -76,7 +76,7 @@ export class Origin {
       restarts: Math.min(scope.crashes + world.nodes.length, leftOf(world, 'restarts')),
       requests: Math.min(requests, leftOf(world, 'requests')),
       repeats: Math.min(repeats, leftOf(world, 'repeats')),
-      losses: scope.drops,
+      losses: Math.min(scope.drops, leftOf(world, 'losses')),
     };
   }
 }

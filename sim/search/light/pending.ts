@@ -14,7 +14,7 @@ export function pendingIn(world: World, isMeant: (event: PendingEvent) => boolea
   return events.sort(byAge);
 }
 
-/** Between the steps of a light world, no write is pending. */
+/** Between the steps of a light world, no write is pending unless the disks are slow. */
 export function completeWrites(world: World): void {
   const isWrite = ({ kind, actor }: PendingEvent): boolean =>
     kind === EventKind.disk && world.nodes[actor]?.status === 'up';

@@ -1,9 +1,11 @@
-/** One random walk in a light world, with crashes, duplicates and requests. */
+/** One random walk in a light world, with crashes, slow disks, duplicates and requests. */
 import { EventKind, isSimulatorBug } from '../../engine/index.ts';
 import type { Rng } from '../rng.ts';
 import type { LightClients } from './clients.ts';
 import { removeAt } from './node.ts';
-import type { Envelope, ScriptedCommand, Timer } from './plan.ts';
+import { MOST_SYNCS } from './pending.ts';
+import type { Envelope, ScriptedCommand, Sync, Timer } from './plan.ts';
+import { noticesWrites } from './slow-writes.ts';
 import type { LightWorld } from './world.ts';
 
 interface Style {
@@ -43,6 +45,13 @@ const WEIGHTS = {
 /** The percentage of draws at which a client may time out. More would leave few answers. */
 const IMPATIENT = 15;
 
+/**
+ * A write with a barrier silences its node, so a walk that delayed them all would get nowhere. Only
+ * this percentage stays pending, and more of those that follow the end of another write.
+ */
+const SLOW_BARRIERS = 5;
+const SLOW_SEQUELS = 50;
+
 /** A draw may pick an event that cannot happen, so a walk gets this many for each step. */
 const DRAWS_PER_STEP = 4;
 
@@ -57,6 +66,8 @@ export class Walk {
   private readonly newQuorum: number;
   /** By node: whether it may act and be heard. */
   private readonly isActive: boolean[];
+  /** The syncs that stay pending although their nodes wait for them. */
+  private readonly delayed: Sync[] = [];
 
   constructor(world: LightWorld, rng: Rng, quorum: number) {
     const style = STYLES[rng.below(STYLES.length)] as Style;
@@ -84,12 +95,29 @@ export class Walk {
   private takeSteps(): void {
     const { world } = this;
     const { horizon } = world.origin.scope;
+    if (noticesWrites(world.origin.world)) world.slowDownDisks();
     if (this.newQuorum > 0) this.drawQuorum();
     for (let draws = DRAWS_PER_STEP * horizon; draws > 0; draws--) {
       if (world.isOver || world.length >= horizon) break;
       if (this.percent(this.newQuorum)) this.drawQuorum();
-      if (this.percent(this.newest) && this.deliverNewest()) continue;
-      if (!this.drawStep()) break;
+      const { plan } = world;
+      const isNewest = this.percent(this.newest) && this.deliverNewest();
+      if (!isNewest && !this.drawStep()) break;
+      if (world.syncs.length > 0 && world.plan !== plan) this.hurryBarriers();
+    }
+  }
+
+  /** Mostly completes the writes for which the last step has made its node wait. */
+  private hurryBarriers(): void {
+    const { world, delayed } = this;
+    const isBarrier = (sync: Sync): boolean =>
+      world.node(sync.node).waitsForDisk && !delayed.includes(sync);
+    const isSequel = world.plan?.step.kind === 'sync';
+    for (let left = MOST_SYNCS; left > 0 && !world.isOver; left--) {
+      const sync = world.syncs.find(isBarrier);
+      if (sync === undefined) return;
+      if (this.percent(isSequel ? SLOW_SEQUELS : SLOW_BARRIERS)) delayed.push(sync);
+      else world.complete(sync);
     }
   }
 
@@ -98,18 +126,19 @@ export class Walk {
     const { world, rng } = this;
     const { messages, nodes, left, clients } = world;
     const mayRequest = left.requests > 0 && world.origin.commands.length > 0;
+    const deliveries = messages.length + world.syncs.length;
     let timers = 0;
     for (let node = 0; node < nodes.length; node++) timers += world.node(node).timers.length;
-    if (messages.length + timers === 0 && !mayRequest && clients === null) return false;
+    if (deliveries + timers === 0 && !mayRequest && clients === null) return false;
     const messageFaults = world.origin.world.keepsOrder ? left.losses : left.repeats;
-    const toDelivery = this.weightOf(messages.length, WEIGHTS.delivery);
+    const toDelivery = this.weightOf(deliveries, WEIGHTS.delivery);
     const toTimer = toDelivery + this.weightOf(timers, WEIGHTS.timer);
     const toRequest = toTimer + (mayRequest ? WEIGHTS.request : 0);
     const toClient = toRequest + (clients === null ? 0 : WEIGHTS.client);
     const toCrash = toClient + (left.crashes > 0 ? WEIGHTS.crash : 0);
-    const total = toCrash + (messageFaults > 0 && toDelivery > 0 ? WEIGHTS.messageFault : 0);
+    const total = toCrash + (messageFaults > 0 && messages.length > 0 ? WEIGHTS.messageFault : 0);
     const ticket = rng.below(total);
-    if (ticket < toDelivery) this.deliver(rng.below(messages.length));
+    if (ticket < toDelivery) this.deliver(rng.below(deliveries));
     else if (ticket < toTimer) this.fire(rng.below(timers));
     else if (ticket < toRequest) this.request(rng.below(nodes.length));
     else if (ticket < toClient) this.serve(clients as LightClients);
@@ -124,14 +153,26 @@ export class Walk {
   }
 
   private deliverNewest(): boolean {
-    for (let place = this.world.messages.length - 1; place >= 0; place--) {
+    const { messages, syncs } = this.world;
+    const sync = syncs.findLast(({ node }) => this.isActive[node]);
+    for (let place = messages.length - 1; place >= 0; place--) {
+      if (sync !== undefined && sync.cause > (messages[place] as Envelope).cause) break;
       if (this.deliver(place)) return true;
     }
-    return false;
+    return sync !== undefined && this.complete(sync);
   }
 
+  private complete(sync: Sync): boolean {
+    if (this.isActive[sync.node] !== true) return false;
+    this.world.complete(sync);
+    return true;
+  }
+
+  /** `place` counts the messages, and then the syncs. */
   private deliver(place: number): boolean {
     const { world, isActive } = this;
+    const { length } = world.messages;
+    if (place >= length) return this.complete(world.syncs[place - length] as Sync);
     const { from, to } = world.messages[place] as Envelope;
     if (isActive[from] !== true || isActive[to] !== true) return false;
     world.deliver(this.take(place));

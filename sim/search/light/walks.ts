@@ -9,6 +9,7 @@ import { weightOfValue } from '../turns/weight.ts';
 import { confirm } from './confirm.ts';
 import { hasLightWorld, Origin } from './origin.ts';
 import { stepsOf, type Plan } from './plan.ts';
+import { worldForWalks } from './slow-writes.ts';
 import { Walk } from './walk.ts';
 import { LightWorld } from './world.ts';
 
@@ -39,18 +40,26 @@ export const walks: SearchStrategy = {
     const odds = world.clients.length > 0 || stateSize(world) > COSTLY_SIZE ? COSTLY_ODDS : 1;
     return {
       run(number, watch) {
-        const { plan, light } = walkFrom(context, number);
-        return { ...confirm(context, number, plan, watch), light };
+        const { plan, light, from } = walkFrom(context, number);
+        return { ...confirm(context, from, plan, watch), light };
       },
       scout: (number) => (context.seedOf(number) % odds === 0 ? walkFrom(context, number) : null),
     };
   },
 };
 
-/** Walks until the engine confirms a violation, or the work is spent. `plan` is the last walk's. */
-function walkFrom(context: SearchContext, number: number): Scouted & { readonly plan: Plan } {
+interface Walked extends Scouted {
+  /** That of the last walk. */
+  readonly plan: Plan;
+  /** The run seed in whose world it begins. */
+  readonly from: number;
+}
+
+/** Walks until the engine confirms a violation, or the work is spent. */
+function walkFrom(context: SearchContext, number: number): Walked {
   const { scope, quorum } = context;
-  const origin = new Origin(context.copy(number, timed), scope);
+  const { number: from, world: initial } = worldForWalks(context, number);
+  const origin = new Origin(initial, scope);
   const rng = new Rng(~context.seedOf(number));
   const light = { walks: 0, steps: 0 };
   let plan: Plan = null;
@@ -72,11 +81,11 @@ function walkFrom(context: SearchContext, number: number): Scouted & { readonly 
       size = Math.max(size, stateSize(world), messageSize(world));
     }
     if (world.status !== 'suspect') continue;
-    const played = confirm(context, number, plan);
+    const played = confirm(context, from, plan);
     steps += STEPS_PER_EVENT * (STEPS_PER_WORLD + played.events);
     if (unlessKnown(played.violation) !== null) failure = played;
   }
-  return { light, failure, plan };
+  return { light, failure, plan, from };
 }
 
 function stateSize({ nodes }: WorldView): number {

@@ -3,6 +3,7 @@
  * or tallies. Its caller picks each step. It gives no verdict; see `confirm.ts`.
  */
 import {
+  Disk,
   dueAt,
   EventKind,
   finish,
@@ -19,7 +20,7 @@ import { LightEffects } from './effects.ts';
 import type { LightNode } from './node.ts';
 import type { Budgets, Origin } from './origin.ts';
 import { MOST_SYNCS } from './pending.ts';
-import type { Envelope, Plan, PlanStep, ScriptedCommand, Timer } from './plan.ts';
+import type { Envelope, Plan, PlanStep, ScriptedCommand, Sync, Timer } from './plan.ts';
 
 /** Exponential backoff would soon exceed the time span that the engine's queue can hold. */
 const LONGEST_US = 1_200_000_000;
@@ -51,11 +52,13 @@ export class LightWorld implements WorldView {
   sender = -1;
   /** Handlers append to it. The caller takes out what it delivers or holds back. */
   readonly messages: Envelope[];
+  /** The syncs that slow disks have begun, oldest first. Replaced, never changed. */
+  syncs: readonly Sync[];
   readonly left: Budgets;
   /** With Byzantine nodes: the tags of the signatures that were made since the origin. */
   readonly signed: Set<number> | null;
   plan: Plan;
-  /** The steps since the origin, those of Byzantine nodes included. */
+  /** The steps since the origin, those of Byzantine nodes included. A sync is none. */
   length: number;
   /** `suspect`: a monitor has reported, or code has thrown. `abandoned`: it has left its bounds. */
   status: 'running' | 'suspect' | 'abandoned';
@@ -84,6 +87,7 @@ export class LightWorld implements WorldView {
     this.lastFaultAt = lastFaultAt;
     this.eventIndex = eventIndex;
     this.messages = messages.slice();
+    this.syncs = parent?.syncs ?? [];
     this.left = parent === null ? origin.budgets() : { ...parent.left };
     this.signed = liars.length === 0 ? null : new Set(parent?.signed);
     this.plan = parent?.plan ?? null;
@@ -138,6 +142,20 @@ export class LightWorld implements WorldView {
     if (this.isOver || !node.timers.includes(timer)) return;
     node.disarm(timer.name, timer.key);
     this.perform(node, timer, timer.at);
+  }
+
+  /** From now on, the end of each write of a correct node is a pending event. */
+  slowDownDisks(): void {
+    for (const node of this.correctNodes) node.slowDisk ??= new Disk();
+    this.note({ kind: 'slow-disks' });
+  }
+
+  complete(sync: Sync): void {
+    const node = this.node(sync.node);
+    this.expireLeases(node, sync.at);
+    if (this.isOver || !this.syncs.includes(sync)) return;
+    this.syncs = this.syncs.filter((other) => other !== sync);
+    this.perform(node, sync, sync.at);
   }
 
   /** Sends one of the origin's commands. Returns the request, if the node has got it. */
@@ -279,7 +297,7 @@ export class LightWorld implements WorldView {
   /** What a Byzantine node's own code does is no part of the plan: only its messages are. */
   private perform(node: LightNode, step: PlanStep, at: number, request?: Request): void {
     const isCorrect = !this.isByzantine(node.index);
-    this.length++;
+    if (step.kind !== 'sync') this.length++;
     if (isCorrect && !this.advance(step, at)) return;
     try {
       this.handle(node, step, request);
@@ -307,13 +325,23 @@ export class LightWorld implements WorldView {
       const handler = protocol.onTimer[step.name];
       if (handler === undefined) throw new Error(`no handler for the timer ${step.name}`);
       handler(state, effects, step.key);
+    } else if (step.kind === 'sync') {
+      effects.sync(node.slowDisk as Disk);
     } else if (request !== undefined) {
       if (step.kind === 'client' && this.clients?.admits(step.event) === false) return;
       protocol.onRequest(state, request, effects);
     } else {
-      node.state = null;
-      node.timers = [];
+      this.stop(node);
     }
+  }
+
+  private stop(node: LightNode): void {
+    node.state = null;
+    node.timers = [];
+    if (node.slowDisk === null) return;
+    node.slowDisk = new Disk();
+    node.waitsForDisk = false;
+    this.syncs = this.syncs.filter((sync) => sync.node !== node.index);
   }
 
   private reportWrites(node: LightNode): void {
@@ -324,11 +352,12 @@ export class LightWorld implements WorldView {
     while (written.length > 0) written.pop();
   }
 
-  /** Checks the node, and completes its writes. */
+  /** Checks the node, and completes its writes unless its disk is slow. */
   private settle(node: LightNode): void {
     const { disk } = this.effects;
     this.check(node);
-    if (disk === null) return;
+    if (disk === null || disk.syncing === 0) return;
+    if (disk === node.slowDisk) return this.beginSync(node.index);
     for (let syncs = 0; disk.syncing > 0 && !this.isOver; syncs++) {
       if (syncs === MOST_SYNCS) return this.abandon();
       this.now += this.origin.world.config.disk.syncUs;
@@ -338,6 +367,12 @@ export class LightWorld implements WorldView {
       this.reportWrites(node);
       this.check(node);
     }
+  }
+
+  private beginSync(node: number): void {
+    if (this.syncs.some((sync) => sync.node === node)) return;
+    const at = this.now + this.origin.world.config.disk.syncUs;
+    this.syncs = [...this.syncs, { kind: 'sync', node, at, cause: this.eventIndex }];
   }
 
   private check({ index }: LightNode): void {
