@@ -82,6 +82,8 @@ const TABLE = {
     { arm: timelines, weight: 70, if: ['wholePhase'], unless: ['progress'] },
     { arm: timelines, weight: 230, seeds: everyFourth, if: ['finalReads'], unless: ['faultModel'] },
     { arm: staleLeader, weight: 1500, if: ['leases'] },
+    // Without terms and logs, `phases` has little to aim at.
+    { arm: randomWalk, weight: 600, if: ['onlyCommands'] },
 
     // A consistent deception spans many messages, so it needs a planned or a timed strategy.
     { arm: phases, weight: 600, if: ['byzantine', 'clients'] },

@@ -1,6 +1,7 @@
 /** The strategies that only pick each next event, with their names and sources. */
-import { untimedStrategy } from '../search-strategy.ts';
+import { untimedStrategy, type SearchStrategy } from '../search-strategy.ts';
 import { ByzantineRounds } from './byzantine-rounds.ts';
+import { commandWalks } from './command-walk.ts';
 import { Follow } from './follow.ts';
 import { Pct } from './pct.ts';
 import { Pos } from './pos.ts';
@@ -8,11 +9,29 @@ import { Quorums } from './quorums.ts';
 import { RandomWalk, swarmWalk } from './random-walk.ts';
 import { Rounds } from './rounds.ts';
 
-export const randomWalk = untimedStrategy(
+const ordinaryWalk = untimedStrategy(
   'random-walk',
   'Thomson, Donaldson and Betts, Concurrency testing using controlled schedulers, TOPC 2016',
   (seed) => new RandomWalk(seed),
 );
+
+/** Where walks go command by command, some stay ordinary. */
+const ORDINARY_ONE_IN = 8;
+
+export const randomWalk: SearchStrategy = {
+  ...ordinaryWalk,
+  begin(context) {
+    const ordinary = ordinaryWalk.begin(context);
+    if (context.scope.hasOnlyCommands !== true) return ordinary;
+    const byCommand = commandWalks(context);
+    return {
+      run(number, watch) {
+        const isOrdinary = context.seedOf(number) % ORDINARY_ONE_IN === 0;
+        return (isOrdinary ? ordinary : byCommand).run(number, watch);
+      },
+    };
+  },
+};
 
 export const swarmWalks = untimedStrategy(
   'swarm-walk',
