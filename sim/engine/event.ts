@@ -16,7 +16,7 @@ export const EventKind = {
   invoke: 3,
   /** A timer of a client fires. */
   clientTimer: 4,
-  /** A disk write of a node completes. */
+  /** A disk write of a node completes, or other work in its background. */
   disk: 5,
   /** A timer of a node fires. */
   timer: 6,

@@ -8,6 +8,7 @@ import type { ClientRuntime, NodeRuntime, Timers } from './nodes/node.ts';
 import type { AnyMessage } from './protocol.ts';
 import { isTimer } from './pending-events.ts';
 import { isSameWay, streamOf } from './network/streams.ts';
+import { isWork } from './nodes/background.ts';
 import type { World } from './world-interface.ts';
 
 const SEEDS = [0x9747b28c, 0x1b56c4e9] as const;
@@ -53,6 +54,9 @@ function lane(world: World, which: 0 | 1): number {
     if (!isTimer(event)) messages = (messages + hashEvent(event, seed, which, timed, world)) | 0;
   });
   h = mixStreams(mix(h, messages), world);
+  for (const { from, to, payload } of world.network.held) {
+    h = hashPlain(mix(mix(h, from), to), payload, which);
+  }
   h = world.network.hash(h, timed ? world.now : 0);
   h = mix(h, world.director?.hash() ?? 0);
   if (world.adversary !== null) h = mix(h, world.adversary.hash());
@@ -117,6 +121,7 @@ function hashEvent(
   world: World,
 ): number {
   let h = mix(mix(mix(seed, event.kind), event.actor), event.from);
+  if (isWork(event)) h = hashPlain(h, [event.name, event.key]);
   // A timeline fault happens at its time in both timed and untimed order.
   if (timed || event.kind === EventKind.fault) h = mixNumber(h, event.at - world.now);
   return finish(hashPlain(h, event.payload, which));

@@ -139,3 +139,4 @@ export type { Draws } from './choices/draws.ts';
 export type { ShownOperation } from './monitor.ts';
 export { NODE_DOWN, WARNING_GROUP, warningIdsIn, warningsOfMonitor } from './warnings.ts';
 export type { Warning, WarningSource } from './warnings.ts';
+export { isWork, type WithWork, type WorkEffects } from './nodes/background.ts';

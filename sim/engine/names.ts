@@ -9,6 +9,7 @@ import { finish, hashPlain, hex32 } from './hash.ts';
 import type { AnyMessage, AnyProtocol, Command, Request } from './protocol.ts';
 import { mayHappen } from './choices/may-happen.ts';
 import { partsBefore, streamOf } from './network/streams.ts';
+import { isWork } from './nodes/background.ts';
 import type { World } from './world-interface.ts';
 
 /** An event's actor and type, without its content: `n2<-n1 AppendEntries`, `n1 election`. */
@@ -22,13 +23,17 @@ export function eventStem(world: World, event: PendingEvent): string {
     case EventKind.invoke:
       return `${actor} invoke`;
     case EventKind.disk:
-      return `${actor} disk`;
+      return `${actor} ${isWork(event) ? nameWithKey(event) : 'disk'}`;
     case EventKind.timer:
     case EventKind.clientTimer:
-      return `${actor} ${event.name}${event.key === '' ? '' : `/${event.key}`}`;
+      return `${actor} ${nameWithKey(event)}`;
     case EventKind.fault:
       return `fault ${contentType(event)}`;
   }
+}
+
+function nameWithKey({ name, key }: PendingEvent): string {
+  return key === '' ? name : `${name}/${key}`;
 }
 
 /** The stem and the content hash. Events with equal identities differ only in their order. */

@@ -62,6 +62,7 @@ export function countOlderTwins(world: World, event: PendingEvent): number {
   let count = 0;
   eachOnLink(world, actor, from, (other) => {
     if (other.kind !== kind || other.id >= event.id) return;
+    if (other.name !== event.name || other.key !== event.key) return;
     if (payload !== null) {
       hash ??= contentHash(payload);
       if (other.payload === null || contentHash(other.payload) !== hash) return;

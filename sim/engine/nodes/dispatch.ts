@@ -1,5 +1,6 @@
 /** Calls the handler for an event, and turns an exception from it into a finding. */
 import { withoutValues } from '../identity.ts';
+import { isWork, type WithWork } from './background.ts';
 import type { ClientActions } from './client-effects.ts';
 import type { NodeActions } from './effects.ts';
 import { EventKind, payloadType, type FaultAction, type PendingEvent } from '../event.ts';
@@ -57,6 +58,13 @@ export function dispatch(
   } else if (kind === EventKind.request) {
     if (protocol.takesRequestsOnce === true && !admitRequest(world, event)) return;
     returned = protocol.onRequest(node.state, event.payload as Request, actions);
+  } else if (isWork(event)) {
+    (protocol as WithWork<object, NodeActions>).onWork?.(
+      node.state,
+      event.name,
+      event.key,
+      actions,
+    );
   } else {
     returned = actions.synced();
   }

@@ -24,6 +24,7 @@ import type {
   WriteToken,
 } from '../protocol.ts';
 import { signAs } from './signatures.ts';
+import { LONGEST_WORK_US } from './background.ts';
 import type { World } from '../world-interface.ts';
 import { EndlessError } from '../steps.ts';
 import { programWorkOf } from '../work.ts';
@@ -144,6 +145,17 @@ export class NodeActions implements Effects<AnyMessage, string> {
 
   exit(): void {
     this.exits = true;
+  }
+
+  exitAndRestart(afterUs: number): void {
+    this.exit();
+    this.world.scheduleFault(this.world.now + afterUs, { kind: 'restart', nodes: [this.self] });
+  }
+
+  beginWork(name: string, key: string): void {
+    const { schedule, now, eventIndex } = this.world;
+    const at = now + 1 + this.choose(LONGEST_WORK_US);
+    schedule.add(EventKind.disk, at, this.node.index, -1, null, name, key, eventIndex);
   }
 
   noteExit(exit: unknown): void {

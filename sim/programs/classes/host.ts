@@ -6,15 +6,17 @@ import { bodyOf, envelopeOf, replyTo, typeOf, type Envelope } from './messages.t
 import type { Output, Start } from './step.ts';
 import type { Host } from './types.ts';
 import { restored, stored, type Builtins } from './values.ts';
+import { FAILED_WRITE, type OpenWork } from './work.ts';
 
 const DEFAULT_TIMEOUT_MS = 1000;
 
-export type Signer = Pick<Effects<Envelope, string>, 'sign' | 'verify'>;
+export type Signer = Pick<Effects<Envelope, string>, 'sign' | 'verify' | 'diskRefusal'>;
 
 /** The node, as its host needs it. */
 export interface Owner {
   readonly builtins: Builtins;
   readonly timers: Timers;
+  readonly work: OpenWork;
   emit(output: Output): void;
   /** The result of `make`, which a replay takes from the record. An error is the user's mistake. */
   recorded<Result extends Plain>(what: string, make: (signer: Signer) => Result): Result;
@@ -38,6 +40,9 @@ export class HostPorts {
   private readonly counts = new Map<string, number>();
   /** What resumes each open write, in order. Null for a synchronous one. */
   readonly writes: ((() => void) | null)[] = [];
+  /** What resumes each open read, in order. */
+  private readonly reads: (() => void)[] = [];
+  hasFailedWrite = false;
   hasTimedOut = false;
   /** The stack of a call takes longer than the event, so only a replay of a failure collects it. */
   keepsStacks = false;
@@ -63,8 +68,16 @@ export class HostPorts {
       call: (to, message, timeoutMs = DEFAULT_TIMEOUT_MS) => this.call(to, message, timeoutMs),
       disk: {
         read: () => restored(this.disk, builtins),
-        write: (value) => new builtins.Promise((resolve) => this.write(value, resolve)),
-        writeSync: (value) => this.write(value, null),
+        readAsync: () => new builtins.Promise((resolve) => this.read(resolve)),
+        write: (value) =>
+          new builtins.Promise((resolve, reject) => {
+            const error = this.write(value, resolve);
+            if (error !== null) owner.work.add(FAILED_WRITE, () => reject(error));
+          }),
+        writeSync: (value) => {
+          const error = this.write(value, null);
+          if (error !== null) throw error;
+        },
       },
       sign: (payload) => ({
         ...this.withSigner('host.sign', payload, (signer, plain) => signer.sign(plain)),
@@ -78,10 +91,7 @@ export class HostPorts {
   readonly onTimeout = (key: string, text: string, frames: string, reject: Reject): void => {
     this.calls.delete(key);
     this.hasTimedOut = true;
-    const { stackTraceLimit } = Error;
-    Error.stackTraceLimit = 0;
-    const error = Object.assign(new Error(text), { code: 'ETIMEDOUT' });
-    Error.stackTraceLimit = stackTraceLimit;
+    const error = systemError('ETIMEDOUT', text);
     if (frames !== '') error.stack = `Error: ${text}, and the caller must catch that${frames}`;
     reject(error);
   };
@@ -147,10 +157,23 @@ export class HostPorts {
     return this.copyToSend(what, type, message);
   }
 
-  private write(value: unknown, resume: (() => void) | null): void {
+  /** Reads end in order, as on one connection to a store. */
+  private read(resolve: (value: unknown) => void): void {
+    const { owner, reads, disk } = this;
+    reads.push(() => resolve(restored(disk, owner.builtins)));
+    owner.work.add('disk.readAsync', () => reads.shift()?.());
+  }
+
+  /** Returns the error of a disk that fails. A full one only makes the write wait. */
+  private write(value: unknown, resume: (() => void) | null): Error | null {
+    if (this.owner.recorded('host.disk.write', (signer) => signer.diskRefusal?.() === 'failing')) {
+      this.hasFailedWrite = true;
+      return systemError('EIO', 'EIO: i/o error, write');
+    }
     this.disk = this.owner.copied('host.disk.write', value ?? null, this.disk);
     this.writes.push(resume);
     this.owner.emit({ kind: 'write', value: this.disk, barrier: resume === null });
+    return null;
   }
 
   private withSigner<Result extends Plain>(
@@ -163,4 +186,13 @@ export class HostPorts {
       return asHost(() => use(signer, plain));
     });
   }
+}
+
+/** It has no frames, which take long to collect. */
+function systemError(code: string, text: string): Error {
+  const { stackTraceLimit } = Error;
+  Error.stackTraceLimit = 0;
+  const error = Object.assign(new Error(text), { code });
+  Error.stackTraceLimit = stackTraceLimit;
+  return error;
 }

@@ -120,6 +120,7 @@ export function inputText(input: Input): string {
   if (input.kind === 'message') return `${input.envelope.type} from ${input.from}`;
   if (input.kind === 'request') return `the command ${input.request.command.type}`;
   if (input.kind === 'timer') return `the timer ${input.name}`;
+  if (input.kind === 'work') return `the end of ${input.name}`;
   return input.kind === 'start' ? 'its start' : 'the end of a write';
 }
 

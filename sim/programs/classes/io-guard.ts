@@ -8,6 +8,9 @@ const REFUSED: ReadonlyMap<string, RegExp> = new Map([
   ['fs/promises', ANY_FUNCTION],
 ]);
 
+/** The functions that the user has put into a module. The originals stay guarded. */
+const stubs = new WeakSet<object>();
+
 /** A view of a built-in module that calls `onUse` before each such function. */
 export function guardModule(
   given: string,
@@ -18,11 +21,19 @@ export function guardModule(
   const refused = REFUSED.get(name);
   if (refused === undefined) return module;
   return new Proxy(module as object, {
+    set(target, key, value: unknown): boolean {
+      if (typeof value === 'function') stubs.add(value);
+      return Reflect.set(target, key, value);
+    },
+    defineProperty(target, key, property): boolean {
+      if (typeof property.value === 'function') stubs.add(property.value as object);
+      return Reflect.defineProperty(target, key, property);
+    },
     get(target, key): unknown {
       const member: unknown = Reflect.get(target, key);
       if (key === 'promises') return guardModule(`${name}/promises`, member, onUse);
       if (typeof member !== 'function' || typeof key !== 'string') return member;
-      if (!refused.test(key) || key in Object.prototype) return member;
+      if (!refused.test(key) || key in Object.prototype || stubs.has(member)) return member;
       return new Proxy(member, {
         construct(real, args, Subclass): object {
           onUse(`${name}.${key}`);

@@ -13,6 +13,7 @@ import { TICKS, TimerSlots } from './timers.ts';
 import type { CreateNode, HostedNode } from './types.ts';
 import { isFields, restored, shown, stored, UncopyableError } from './values.ts';
 import type { Builtins, Fields } from './values.ts';
+import { OpenWork } from './work.ts';
 
 /** Their answer is null, whatever `submit` returns. */
 const WRITES = new Set(['put', 'delete', 'append']);
@@ -20,6 +21,8 @@ const WRITES = new Set(['put', 'delete', 'append']);
 const MOST_TIMERS = 200;
 /** The writes and timers for which the user's function may wait. */
 const MOST_WAITS = 200;
+/** The reads and other work for which that function or `observe` may wait within one event. */
+const MOST_WORK = 10_000;
 /** The search and the timeline send commands too, and read no answer. */
 const CLIENT = /^c\d+$/;
 const NO_ANSWER =
@@ -32,6 +35,7 @@ const NEVER_READY =
 export class LiveNode implements Owner {
   readonly builtins: Builtins;
   readonly timers: Timers;
+  readonly work = new OpenWork();
   readonly process: ClassProcess;
   readonly ports: HostPorts;
   /** The step that it plays, or has played last. */
@@ -61,7 +65,13 @@ export class LiveNode implements Owner {
     this.code = code;
     this.start = start;
     this.builtins = code.builtins;
-    this.process = new ClassProcess(code, start.id, start.seed, (text) => this.print(text));
+    this.process = new ClassProcess(
+      code,
+      start.id,
+      start.seed,
+      (text) => this.print(text),
+      this.work,
+    );
     this.timers = this.process.instance.timers;
     this.ports = new HostPorts(this, start);
     this.slots = new TimerSlots(this.timers, this.ports.onTimeout);
@@ -76,13 +86,13 @@ export class LiveNode implements Owner {
     this.used = 0;
     this.hasActed = false;
     this.hasChanged = false;
-    if (input.kind === 'written') {
-      const resume = this.ports.writes.shift();
+    if (input.kind === 'written' || input.kind === 'work') {
+      const resume = input.kind === 'work' ? this.work.take(input) : this.ports.writes.shift();
       if (resume) this.tick(step.steady, resume);
     } else if (input.kind !== 'timer') this.tick(step.steady, () => this.deliver(input));
     else if (input.name === TICKS) this.fireUntilAction();
     else this.fireUpTo(this.slots.find(input.name, input.key));
-    if (this.node === null) this.expectProgress();
+    if (this.node === null && !this.ports.hasFailedWrite) this.expectProgress();
     const silent = input.kind === 'timer' && !this.hasActed && !this.hasChanged ? input.name : null;
     this.slots.update(this.outputs, isStarting, silent);
     return this.outputs;
@@ -129,9 +139,16 @@ export class LiveNode implements Owner {
   private tick(steady: number, act: () => void): void {
     const { process, step } = this;
     const wall = step.wall + (steady - step.steady);
-    process.instance.pendingOutput.push(this.observer);
-    process.run(wall, steady, act);
-    if (this.isObserving) process.run(wall, steady, () => {});
+    let next: (() => void) | null = act;
+    for (let left = MOST_WORK; next !== null; left--) {
+      if (!this.isObserving) process.instance.pendingOutput.push(this.observer);
+      process.run(wall, steady, next);
+      if (this.isObserving) process.run(wall, steady, () => {});
+      // No message reaches a node that starts or is being observed, so its work needs no event.
+      const waits = (this.node === null || this.isObserving) && process.failure === null;
+      next = waits && left > 0 ? this.work.takeEarly() : null;
+    }
+    for (const event of this.work.takeFresh()) this.emit(event);
     if (this.isObserving) this.blame('observe', 'it must not wait for a timer, message or write');
   }
 
@@ -177,7 +194,9 @@ export class LiveNode implements Owner {
     };
     // Only a recovery that fails is a finding.
     this.attempt(create, accept, (error) =>
-      this.start.incarnation === 0 ? this.blame(CREATE, textOf(error)) : this.crash(error),
+      this.start.incarnation === 0 && !this.ports.hasFailedWrite
+        ? this.blame(CREATE, textOf(error))
+        : this.crash(error),
     );
   }
 

@@ -6,6 +6,7 @@ import { runtime, type Instance } from '../node/index.ts';
 import type { ClassCode } from './code.ts';
 import { currentFrames, needsProgram, uncaught } from './errors.ts';
 import { guardModule } from './io-guard.ts';
+import type { OpenWork } from './work.ts';
 
 /** As for programs, the wall clock starts on 1 January 2026. */
 const EPOCH = Date.UTC(2026, 0, 1);
@@ -22,7 +23,13 @@ export class ClassProcess {
   failure: Error | null = null;
   private readonly code: ClassCode;
 
-  constructor(code: ClassCode, id: string, seed: number, print: (text: string) => void) {
+  constructor(
+    code: ClassCode,
+    id: string,
+    seed: number,
+    print: (text: string) => void,
+    work?: OpenWork,
+  ) {
     this.code = code;
     const { realm, shared, folders } = code;
     const { place: file } = shared.sources.main;
@@ -39,6 +46,7 @@ export class ClassProcess {
         args: [],
         disk: EMPTY_DISK,
         guardModule: (name, module) => guardModule(name, module, refuse),
+        ...(work && { deferWork: (what, done) => work.add(what, done) }),
       },
       { ...silentWorld, print: (_stream, text) => print(text) },
     );

@@ -1,10 +1,10 @@
 /** Makes a protocol of the user's function. Each event is one step of a node. */
 import type { ServerObservation } from '../../../invariants/index.ts';
 import { finish, mix, mixString } from '../../engine/index.ts';
-import type { Effects, Plain, Protocol } from '../../engine/index.ts';
+import type { Effects, Plain, Protocol, WithWork, WorkEffects } from '../../engine/index.ts';
 import { cautiousClient } from './client.ts';
 import type { ClassCode } from './code.ts';
-import { mistake } from './errors.ts';
+import { isDeliberate, mistake } from './errors.ts';
 import { Inputs } from './inputs.ts';
 import { describeEnvelope, describeFields, type Envelope } from './messages.ts';
 import { blankLike, observationOf, shapeOf } from './observation.ts';
@@ -19,10 +19,13 @@ export interface ClassState extends Record<string, unknown> {
   readonly $inputs: Inputs;
 }
 
-type Actions = Effects<Envelope, string>;
-type ClassProtocol = Protocol<ClassState, Envelope, string, Plain, ServerObservation>;
+type Actions = Effects<Envelope, string> & Partial<WorkEffects>;
+type ClassProtocol = Protocol<ClassState, Envelope, string, Plain, ServerObservation> &
+  WithWork<ClassState, Actions>;
 
 const SEEDS = 1 << 30;
+/** A supervisor starts a node again this long after a failed write has ended it. */
+const RESTART_US = 250_000;
 
 export function classProtocol(code: ClassCode, probed: Probed): ClassProtocol {
   const shape = shapeOf(probed.seen);
@@ -54,7 +57,12 @@ export function classProtocol(code: ClassCode, probed: Probed): ClassProtocol {
     for (const output of takeInput({ inputs, input, wall, steady, signer: effects })) {
       perform(output, state, effects, steady);
     }
-    if (inputs.failure !== null) throw inputs.failure;
+    const { failure, live } = state.$inputs;
+    if (failure !== null && live?.ports.hasFailedWrite === true && isDeliberate(failure)) {
+      effects.log({ event: 'printed', context: { text: failure.message } });
+      return effects.exitAndRestart?.(RESTART_US);
+    }
+    if (failure !== null) throw failure;
     const seen = inputs.last?.seen ?? blank;
     if (seen === before) return;
     inputs.observation = read(seen);
@@ -75,7 +83,7 @@ export function classProtocol(code: ClassCode, probed: Probed): ClassProtocol {
     epochName: ['term', 'view'].find((name) => name in blank) ?? 'epoch',
     ...(!probed.deduplicates && {
       takesRequestsOnce: true,
-      client: cautiousClient,
+      client: cautiousClient(shape !== 'other' || 'role' in probed.seen),
     }),
     start(durable, options, effects) {
       const { self: id, nodes, incarnation = 0 } = effects;
@@ -93,6 +101,7 @@ export function classProtocol(code: ClassCode, probed: Probed): ClassProtocol {
     }),
     onRequest: (state, request, effects) => take(state, { kind: 'request', request }, effects),
     onPersisted: (state, _token, effects) => take(state, { kind: 'written' }, effects),
+    onWork: (state, name, key, effects) => take(state, { kind: 'work', name, key }, effects),
     observe: ({ $inputs }) => $inputs.observation ?? starting,
     describe: describeEnvelope,
     ...(shape === 'other' &&
@@ -115,6 +124,8 @@ function perform(output: Output, state: ClassState, effects: Actions, steady: nu
       state.$disk = output.value;
       effects.persist(output);
       return;
+    case 'work':
+      return effects.beginWork?.(output.name, output.key);
     case 'timer': {
       if (output.at === null) return effects.cancelTimer(output.name, output.key);
       const ms = Math.max(0, output.at - steady);

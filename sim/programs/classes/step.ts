@@ -3,6 +3,7 @@ import type { NodeId, Plain, Request, RequestId, Response } from '../../engine/i
 import type { Envelope } from './messages.ts';
 import type { TimerChange } from './timers.ts';
 import type { Fields } from './values.ts';
+import type { WorkEvent } from './work.ts';
 
 export interface Start {
   readonly kind: 'start';
@@ -16,6 +17,7 @@ export interface Start {
 
 export type Input =
   | Start
+  | WorkEvent
   | { readonly kind: 'message'; readonly from: NodeId; readonly envelope: Envelope }
   | { readonly kind: 'request'; readonly request: Request }
   | { readonly kind: 'timer'; readonly name: string; readonly key: string }
@@ -23,6 +25,7 @@ export type Input =
 
 export type Output =
   | TimerChange
+  | WorkEvent
   | { readonly kind: 'send'; readonly to: NodeId; readonly envelope: Envelope }
   | { readonly kind: 'write'; readonly value: Plain; readonly barrier: boolean }
   | { readonly kind: 'respond'; readonly request: RequestId; readonly response: Response }

@@ -6,7 +6,12 @@ import type { Command, RequestId, Signature } from '../../engine/index.ts';
 export interface HostDisk<Stored = any> {
   /** A copy of the value that was last written, or null. */
   readonly read: () => Stored | null;
-  /** Copies the value at once, and resolves when it is durable. Other events can come between. */
+  /** Like `read`, for asynchronous storage. Other events can come before it resolves. */
+  readonly readAsync: () => Promise<Stored | null>;
+  /**
+   * Copies the value at once, and resolves when it is durable. Other events can come between.
+   * It rejects while a `disk` fault makes the disk fail.
+   */
   readonly write: (value: Stored) => Promise<void>;
   /** For synchronous storage. All that the node sends afterwards waits for this write. */
   readonly writeSync: (value: Stored) => void;

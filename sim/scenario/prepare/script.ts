@@ -1,11 +1,13 @@
 /** Converts a schedule to the steps that `runPrefix` performs at the start of a run. */
 import {
   actorName,
+  byAge,
   eventIdentity,
   eventLabel,
   eventStem,
   expireLeases,
   findPending,
+  isWork,
   mayHappen,
   type PendingEvent,
   type PrefixStep,
@@ -48,12 +50,32 @@ function performStep(world: World, step: ScriptStep, untilUs: number): string | 
     case 'hold':
     case 'drop':
     case 'duplicate': {
-      const event = findPending(world, step.event) ?? findRevised(world, step.event);
+      const event = findAfterWork(world, step.event) ?? findRevised(world, step.event);
+      if (world.violation !== null) return null;
       if (event === null)
         return expired.get(world)?.delete(step.event) ? null : notPending(world, step.event);
       return actOn(world, step.type, event);
     }
   }
+}
+
+/** Work may begin further work without end. */
+const MOST_WORK = 1000;
+
+/** A schedule may leave out the background work of a class. It ends when a step needs that. */
+function findAfterWork(world: World, name: string): PendingEvent | null {
+  for (let left = MOST_WORK; left > 0 && world.violation === null; left--) {
+    const event = findPending(world, name);
+    if (event !== null) return event;
+    const work: PendingEvent[] = [];
+    world.schedule.each((one) => {
+      if (isWork(one) && mayHappen(world, one)) work.push(one);
+    });
+    const [oldest] = work.sort(byAge);
+    if (oldest === undefined) break;
+    world.perform(oldest);
+  }
+  return null;
 }
 
 /** A hash saved by an earlier version cannot match, so ignore it if only one event fits. */

@@ -6,6 +6,7 @@ import {
   EventKind,
   eventStem,
   findPending,
+  isWork,
 } from '../../engine/index.ts';
 import type { PendingEvent, Request, World } from '../../engine/index.ts';
 import { writeFault, type Fault, type RequestFault, type WrittenStep } from '../../faults/index.ts';
@@ -77,7 +78,7 @@ function requestLine(world: World, { actor, payload }: PendingEvent): WrittenSte
 
 function stepName(world: World, event: PendingEvent): string | null {
   const name = shortest(world, event);
-  if (name === null) return null;
+  if (name === null || isWork(event)) return name;
   switch (event.kind) {
     case EventKind.invoke:
       return name;

@@ -14,7 +14,7 @@ interface Config {
   id: string;
   peers: string[];
   transport: { request(to: string, message: RequestVote): Promise<{ granted: boolean }> };
-  storage: { load(): Saved | null; save(state: Saved): Promise<void> };
+  storage: { load(): Promise<Saved | null>; save(state: Saved): Promise<void> };
 }
 
 export class Election {
@@ -24,8 +24,11 @@ export class Election {
   #timer: ReturnType<typeof setTimeout> | undefined;
   readonly #config: Config;
 
-  constructor(config: Config) {
-    const saved = config.storage.load();
+  static async start(config: Config): Promise<Election> {
+    return new Election(config, await config.storage.load());
+  }
+
+  private constructor(config: Config, saved: Saved | null) {
     this.#config = config;
     this.term = saved?.term ?? 0;
     this.#votedFor = saved?.votedFor ?? null;

@@ -2,12 +2,14 @@
 import type { Host, HostedNode } from 'schism';
 import { Election, type RequestVote, type Saved } from './election.ts';
 
-export default function createNode(host: Host<RequestVote, Saved>): HostedNode<RequestVote> {
-  const election = new Election({
+export default async function createNode(
+  host: Host<RequestVote, Saved>,
+): Promise<HostedNode<RequestVote>> {
+  const election = await Election.start({
     id: host.id,
     peers: host.peers,
     transport: { request: host.call },
-    storage: { load: host.disk.read, save: host.disk.write },
+    storage: { load: host.disk.readAsync, save: host.disk.write },
   });
   return {
     receive: (from, message) => election.onRequestVote(from, message),

@@ -92,6 +92,8 @@ export interface StartOptions extends Omit<ProcessOptions, 'runSeed' | 'start'> 
   readonly folders: readonly string[];
   /** Returns what the process gets in place of a built-in module. */
   readonly guardModule?: (name: string, module: unknown) => unknown;
+  /** Takes the place of the thread pool, and calls `done` in a later tick. */
+  readonly deferWork?: (what: string, done: () => void) => void;
 }
 
 /** A file of a program or of one of its packages. */

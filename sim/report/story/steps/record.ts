@@ -22,6 +22,7 @@ interface Settings {
 /** What the current event has done so far. */
 interface Current {
   readonly input: Pick<Step, 'sender' | 'type' | 'content' | 'notes'>;
+  readonly wasUp: boolean;
   readonly logs: LogEvent[];
   readonly lost: SendRecord[];
   readonly outcomes: Effect[];
@@ -62,6 +63,7 @@ export class Steps implements RunObserver {
     const lie = isDelivery(event) ? lieNote(this.all[event.cause]) : [];
     this.current = {
       input: { ...input, notes: [...lie, ...notes] },
+      wasUp: world.nodes[event.actor]?.status === 'up',
       logs: [],
       lost: [],
       outcomes: [],
@@ -97,6 +99,9 @@ export class Steps implements RunObserver {
     const nodes = kind === EventKind.fault ? ofFault : world.nodes.slice(actor, actor + 1);
     const readings = nodes.map(({ id, index: node }) => ({ who: id, ...this.readNode(node) }));
     const own = kind === EventKind.fault ? undefined : readings[0];
+    if (current.wasUp && nodes[0]?.status === 'down') {
+      current.outcomes.push({ who: nodes[0].id, changes: ['exits'] });
+    }
     const step: Step = {
       event: index,
       at,

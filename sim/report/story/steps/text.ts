@@ -35,6 +35,7 @@ function inputText({ steps, main }: Group): string {
     case EventKind.clientTimer:
       return `${actor}'s ${type} timer fires${content === '' ? '' : ` for ${content}`}`;
     case EventKind.disk:
+      if (type !== '') return `${actor}'s ${type.replaceAll('-', ' ')} ends`;
       return `${actor}'s write reaches its disk`;
     case EventKind.invoke:
       return `${actor} begins ${content}`;

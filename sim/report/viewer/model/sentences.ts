@@ -45,6 +45,7 @@ function causeAt(store: Store, step: number): string {
     return faultText(done, store.header.nodes.length) ?? 'nothing changes';
   }
   if (kind === 'invoke') return `${name} begins a request`;
+  if (kind === 'disk' && type !== 'disk') return `the ${type} of ${name} ends`;
   if (kind === 'disk') return `a write of ${name} reaches its disk`;
   if (kind === 'timer' || kind === 'client-timer') {
     return isElectionTimer({ name: type })

@@ -53,6 +53,9 @@ export function waitForWork(ms: number, done: () => void): void {
 
 /** Delays only the completion. For work whose result does not depend on when it is done. */
 export function afterWork(what: string, done: () => void, factor?: number): void {
+  const it = running();
+  const { deferWork } = it.startOptions;
+  if (deferWork !== undefined) return deferWork(what, it.bound(done));
   const delay = drawDelay(what, factor);
   if (delay === null) setImmediate(done);
   else delay.wait(done);
