@@ -1,4 +1,4 @@
-// `npm run generate`: the lists of protocols, the schema, two tables of the manual and the viewer.
+// `npm run generate`: the lists of protocols, the schema, pages of the manual and the viewer.
 
 import { writeFileSync } from 'node:fs';
 import { writeProtocolLists } from './protocol-lists.mjs';
@@ -7,7 +7,9 @@ import { writeProtocolLists } from './protocol-lists.mjs';
 writeProtocolLists('// Unfinished.\n');
 const { schemaText } = await import('../sim/cli/schema/command.ts');
 writeFileSync(new URL('../schema/scenario.schema.json', import.meta.url), schemaText());
-const pages = [await import('./inconclusive-page.ts'), await import('./calls-page.ts')];
-for (const { pagePath, pageText } of pages) writeFileSync(pagePath, pageText());
+const { generatedPages } = await import('./reference/pages.ts');
+for (const { path, text } of generatedPages) {
+  writeFileSync(new URL(`../${path}`, import.meta.url), await text());
+}
 await import('./build-viewer.mjs');
 writeProtocolLists();

@@ -6,7 +6,6 @@ import { parseArgs } from 'node:util';
 import { lessonsIn, play } from '../../sim/report/viewer/lessons.ts';
 import { siteOf } from '../../sim/report/viewer/site.ts';
 import { pagesOf, sidebarOf } from './pages.ts';
-import { referencePages } from './reference.ts';
 
 const root = join(import.meta.dirname, '../..');
 const { values, positionals } = parseArgs({
@@ -25,15 +24,6 @@ function write(path: string, content: string | Uint8Array): void {
 rmSync(stage, { recursive: true, force: true });
 for (const [path, content] of pagesOf(root)) write(path, content);
 
-const reference = await referencePages();
-for (const { link, text, body } of reference) write(`${link}.md`, `# ${text}\n\n${body}\n`);
-const items = reference.map(({ text, link }) => ({ text, link }));
-const sidebar = sidebarOf(root).map((part) =>
-  part.text === 'Reference'
-    ? { ...part, items: [...part.items, { text: 'From the code', items }] }
-    : part,
-);
-
 const played = [];
 for (const entry of await lessonsIn(join(root, 'scenarios'))) played.push(await play(entry));
 for (const { path, text } of siteOf(played)) write(`public/lessons/${path}`, text);
@@ -42,7 +32,7 @@ const { base, serve } = values;
 write(
   '.vitepress/config.mjs',
   `import { configOf } from '../../../site-config.mjs';
-export default configOf(${JSON.stringify({ base, sidebar })});`,
+export default configOf(${JSON.stringify({ base, sidebar: sidebarOf(root) })});`,
 );
 write('.vitepress/theme/index.mjs', "export { default } from '../../../../site-theme/index.mjs';");
 const vitepress = join(root, 'scripts/tools/node_modules/vitepress/bin/vitepress.js');

@@ -1,42 +1,24 @@
-// `npm run api`: writes the names in docs/exports.md, and fails if a released type has changed.
-// --check only compares the types. --freeze FILE stores the types of a new release.
+// `npm run api`: writes the manual's pages of types, and fails if a released type has changed.
+// --check only compares the types, and with --pages those pages too.
+// --freeze FILE stores the types of a new release.
 
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
+import { apiPages } from './api-pages.mjs';
 import { breaks } from './breaks.mjs';
-import { publicNames, publicTypes, root } from './public-names.mjs';
+import { publicTypes, root } from './public-names.mjs';
 
-const names = publicNames();
-
-const table = (head, rows) =>
-  [head, head.map(() => '-'), ...rows]
-    .map((cells) => `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`)
-    .join('\n');
-const at = (path) => names.filter((one) => one.path === path);
-const list = (some) => some.map(({ name }) => `\`${name}\``).join(', ');
-
-function namesOf(path) {
-  if (path.endsWith('*')) {
-    const paths = [...new Set(names.map((one) => one.path))].filter((one) =>
-      one.startsWith(path.slice(0, -1)),
-    );
-    return table(
-      ['import', 'names'],
-      paths.map((one) => [`\`${one}\``, list(at(one))]),
-    );
-  }
-  const values = at(path).filter(({ isValue }) => isValue);
-  return `${list(values)}.\n\nTypes: ${list(at(path).filter(({ isValue }) => !isValue))}.`;
+function writePages() {
+  for (const { path, text } of apiPages()) writeFileSync(join(root, path), text);
 }
 
-function writeNames() {
-  const page = join(root, 'docs/exports.md');
-  const text = readFileSync(page, 'utf8').replaceAll(
-    /^(## `(.*)`\n[^]*?\n### Names\n)[^]*?(?=^## |(?![^]))/gm,
-    (_all, head, path) => `${head}\n${namesOf(path)}\n\n`,
-  );
-  writeFileSync(page, text);
+function checkPages() {
+  for (const { path, text } of apiPages()) {
+    if (readFileSync(join(root, path), 'utf8') === text) continue;
+    console.log(`${path} is outdated: npm run api`);
+    process.exitCode = 1;
+  }
 }
 
 /** The flag `wx` refuses to replace the file of a release. */
@@ -63,10 +45,11 @@ function check() {
 }
 
 const { values } = parseArgs({
-  options: { check: { type: 'boolean' }, freeze: { type: 'string' } },
+  options: { check: { type: 'boolean' }, pages: { type: 'boolean' }, freeze: { type: 'string' } },
 });
 if (values.freeze !== undefined) freeze(values.freeze);
 else {
-  if (!values.check) writeNames();
   check();
+  if (!values.check) writePages();
+  else if (values.pages) checkPages();
 }

@@ -21,13 +21,14 @@ const sources = Object.entries(JSON.parse(readFileSync(join(root, 'package.json'
 const { config } = ts.readConfigFile(join(root, 'scripts/tsconfig.build.json'), ts.sys.readFile);
 const { options } = ts.parseJsonConfigFileContent(config, ts.sys, join(root, 'scripts'));
 // Without this, the order of a union's members depends on which file is checked first.
-const program = ts.createProgram(
-  sources.map(([, file]) => file),
+export const program = ts.createProgram(
+  [...sources.map(([, file]) => file), join(root, 'sim/cli/program.ts')],
   { ...options, stableTypeOrdering: true },
 );
-const checker = program.getTypeChecker();
+export const checker = program.getTypeChecker();
 
-const exported = sources.flatMap(([path, file]) =>
+/** Each export: its import path, name and symbol. */
+export const exported = sources.flatMap(([path, file]) =>
   checker
     .getExportsOfModule(checker.getSymbolAtLocation(program.getSourceFile(file)))
     .toSorted((a, b) => a.name.localeCompare(b.name, 'en'))
@@ -37,13 +38,9 @@ const exported = sources.flatMap(([path, file]) =>
     }),
 );
 
-/** Each export: its import path, name and kind. */
-export function publicNames() {
-  return exported.map(({ path, name, symbol }) => ({
-    path,
-    name,
-    isValue: (symbol.flags & ts.SymbolFlags.Value) !== 0,
-  }));
+/** The documentation comment of a symbol, on one line. */
+export function commentOf(symbol) {
+  return ts.displayPartsToString(symbol.getDocumentationComment(checker)).replaceAll(/\s+/g, ' ');
 }
 
 /**
@@ -77,7 +74,8 @@ export function publicTypes() {
   return { names, types };
 }
 
-const isLibrary = (symbol) => symbol?.declarations?.[0]?.getSourceFile().isDeclarationFile === true;
+export const isLibrary = (symbol) =>
+  symbol?.declarations?.[0]?.getSourceFile().isDeclarationFile === true;
 
 function ownName({ aliasSymbol, symbol }) {
   if (aliasSymbol && !isLibrary(aliasSymbol)) return aliasSymbol.name;

@@ -114,7 +114,7 @@ export function reportError(error: unknown, args: readonly string[], io: Io): Ex
     if (error.exitCode === 0) return ExitCode.ok;
     // commander has already printed the message as text.
     const mistake = new UsageError(error.message.replace(/^error: /, ''));
-    if (args.includes('--json')) io.print(`${inputErrorJson(mistake)}\n`);
+    if (args.includes('--json')) io.print(`${JSON.stringify(inputErrorJson(mistake))}\n`);
     return ExitCode.usage;
   }
   const cause = error instanceof RunError ? error.cause : error;
@@ -125,7 +125,7 @@ export function reportError(error: unknown, args: readonly string[], io: Io): Ex
   if (mistake instanceof UsageError) {
     annotate(io, mistake.problems);
     // With --json, errors are JSON too.
-    if (args.includes('--json')) io.print(`${inputErrorJson(mistake)}\n`);
+    if (args.includes('--json')) io.print(`${JSON.stringify(inputErrorJson(mistake))}\n`);
     else io.note(`${mistake.message}\n`);
     if (isModule && args.includes('--debug')) io.note(`${cause.stack ?? ''}\n`);
     return ExitCode.usage;
@@ -145,10 +145,10 @@ export function reportError(error: unknown, args: readonly string[], io: Io): Ex
  * Formats an input error as JSON, as `schism validate` does. Includes `file` if all problems are in
  * one file.
  */
-function inputErrorJson({ problems }: UsageError): string {
+function inputErrorJson({ problems }: UsageError) {
   const files = new Set(problems.map(({ file }) => file));
   const [file] = files;
-  return JSON.stringify({ ...(files.size === 1 ? { file } : {}), valid: false, problems });
+  return { ...(files.size === 1 ? { file } : {}), valid: false, problems };
 }
 
 async function versionText(): Promise<string> {

@@ -21,7 +21,7 @@ interface Result {
 /** The last tenth of a search shows whether a longer one is worthwhile. */
 const LAST_RUNS_FROM = 0.9;
 
-/** docs/commands.md describes the fields. */
+/** docs/generated/json.md is made from the inferred type of the result. */
 export function summaryOf(
   target: Target & { readonly file: string },
   { totals, saved, verdict }: Result,
@@ -36,15 +36,18 @@ export function summaryOf(
     events: totals.events,
     walks: totals.walks,
     states: totals.states.size,
+    /** The work of each strategy. */
     arms: Object.fromEntries(totals.arms),
     probes: Object.fromEntries(totals.probes),
     covered: coveredIn(target, totals),
     bounds: boundsText(target.subject, searchFor(target)),
+    /** The messages of the verdict's reasons. */
     doubts: messagesOf(verdict.reasons),
     fastCheck: placeInFastCheck(target, totals),
     // A released field: no block is lost, because a dead worker's block is run again.
     lost: [],
     story: saved && toldStory(saved),
+    /** Set if the story tells a second, shorter run. */
     told: saved && toldJson(saved, saved.paths),
     found: saved && {
       run: saved.found?.run ?? 0,

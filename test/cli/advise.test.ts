@@ -25,7 +25,7 @@ test('advice is printed with its reasons', async () => {
   expect(code).toBe(0);
 });
 
-/** The fields of `advise --json` in docs/commands.md. */
+/** The released fields of `advise --json`. */
 const outputSchema = z.strictObject({
   protocol: z.strictObject({
     name: z.string(),

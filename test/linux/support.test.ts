@@ -1,7 +1,5 @@
-/** The table of system calls agrees with their handlers and with the manual. */
-import { readFileSync } from 'node:fs';
+/** The table of system calls agrees with their handlers. */
 import { expect, test } from 'vitest';
-import { pagePath, pageText } from '../../scripts/calls-page.ts';
 import { implemented } from '../../sim/programs/linux/calls/index.ts';
 import { support } from '../../sim/programs/linux/calls/support.ts';
 
@@ -10,8 +8,4 @@ test('a call has one row, and a handler unless it is absent', () => {
   const present = support.flatMap(({ level, names }) => (level === 'absent' ? [] : names));
   expect([...new Set(all)]).toEqual(all);
   expect(new Set(present)).toEqual(new Set(Object.keys(implemented)));
-});
-
-test('the manual has the table that `npm run generate` writes', () => {
-  expect(readFileSync(pagePath, 'utf8')).toBe(pageText());
 });

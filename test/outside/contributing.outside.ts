@@ -56,6 +56,8 @@ test('a new folder is listed and tested, and its mutant is caught', async () => 
   expect(mutants).toMatch(/beat-not-persisted.*no-beat-lost/);
   expect(tested).toEqual(passed);
   expect((await copy.run('git diff --name-only')).trim().split('\n')).toEqual([
+    'docs/generated/fields.md',
+    'docs/generated/names.md',
     'protocols/entries.generated.ts',
     'protocols/panels.generated.ts',
     'schema/scenario.schema.json',

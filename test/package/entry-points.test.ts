@@ -42,12 +42,12 @@ test("Raft with one rule changed is caught by Raft's invariants", () => {
 });
 
 test.each(Object.keys(manifest.exports).filter((path) => !/json|protocols/.test(path)))(
-  'docs/exports.md has an example and every name of the export %s (else run: npm run api)',
+  'the manual has an example and every name of the export %s (else run: npm run api)',
   async (subpath) => {
     const path = subpath.replace('.', manifest.name);
-    const sections = readFileSync('docs/exports.md', 'utf8').split('\n## ');
+    const sections = readFileSync('docs/generated/exports.md', 'utf8').split('\n## ');
     const section = sections.find((text) => text.startsWith(`\`${path}\``)) ?? '';
-    expect(section).toContain(`from '${path}';`);
+    expect(readFileSync('docs/api.md', 'utf8')).toContain(`from '${path}';`);
     const names = Object.keys((await import(path)) as object);
     expect(names.filter((name) => !section.includes(`\`${name}\``))).toEqual([]);
   },

@@ -1,8 +1,7 @@
 /** Each reason and warning with its data, beside the nearest counts that must not give it. */
-import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { catalogue } from '../../sim/load/registry/catalogue.ts';
-import { described, inconclusiveReasons, isGap, warningsOf } from '../../sim/load/run/index.ts';
+import { inconclusiveReasons, warningsOf } from '../../sim/load/run/index.ts';
 import { subjectOf, type Reason } from '../../sim/load/run/index.ts';
 import type { Scenario } from '../../sim/scenario/index.ts';
 
@@ -212,13 +211,4 @@ describe.each([
       expect(find(scenario, { runs: 2, ...counts }), JSON.stringify(counts)).toEqual(wanted);
     }
   });
-});
-
-test('`strict` allows exactly the warnings that the manual lists', () => {
-  const page = readFileSync(new URL('../../docs/inconclusive.md', import.meta.url), 'utf8');
-  const list = page.split('a strict test still passes:')[1]?.split('\n#')[0] ?? '';
-  const codes = [...page.matchAll(/^\| `([a-z-]+)` /gm)].map(([, code]) => code as Reason['code']);
-  const allowed = codes.filter((code) => !isGap(described(code, '')));
-  expect(allowed).toContain('calls-refused');
-  expect(allowed).toEqual(codes.filter((code) => list.includes(`\`${code}\``)));
 });

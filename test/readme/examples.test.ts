@@ -9,6 +9,7 @@ import { subject } from '../../sim/load/run/subject.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
 import * as lock from '../examples/lock.ts';
 import { slow } from '../helpers/slow.ts';
+import { blocks } from './blocks.ts';
 
 const scratch = temporaryFolder();
 
@@ -54,4 +55,22 @@ slow("the README's Raft property fails with the lines that the README shows", as
   writeFileSync(join(folder, 'raft.ts'), example);
   await expect(import(join(folder, 'raft.ts'))).rejects.toThrow(shown);
   rmSync(folder, { recursive: true });
+});
+
+slow("the properties of the guide's state machine hold", async () => {
+  const [seats = '', arbitraries = ''] = blocks('docs/state-machine.md', 'ts');
+  const folder = resolve('out/readme-seats');
+  mkdirSync(folder, { recursive: true });
+  writeFileSync(join(folder, 'seats.ts'), seats);
+  writeFileSync(
+    join(folder, 'arbitraries.ts'),
+    `import { scenarios, schedules, subject } from 'schism/property';
+    ${arbitraries}
+    export default [anyRun, anyScenario];`,
+  );
+  const module = await import(join(folder, 'arbitraries.ts'));
+  rmSync(folder, { recursive: true });
+  const both: fc.Arbitrary<{ holds(): boolean }>[] = module.default;
+  const runs = both.flatMap((arbitrary) => fc.sample(arbitrary, { seed: 1, numRuns: 1 }));
+  expect(runs.map((run) => run.holds())).toEqual([true, true]);
 });

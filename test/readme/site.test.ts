@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { pagesOf, sidebarOf } from '../../scripts/site/pages.ts';
+import { withSlashes } from '../helpers/paths.ts';
 
 test('a protocol that no page names is in the site, with its README or a list of its files', () => {
   const root = mkdtempSync(join(tmpdir(), 'schism-site-'));
@@ -29,19 +30,20 @@ test('the site describes the regression traces and has their files', () => {
   expect(pages.has('public/traces/raft/dup-vote-count.msgpack')).toBe(true);
 });
 
-test('the sidebar has the five parts, and every page of the manual once', () => {
+test('the sidebar has its parts, and every page of the manual once', () => {
   const parts = sidebarOf('.');
   const listed = parts.flatMap(({ items }) => items.map(({ link }) => `${link.slice(1)}.md`));
   // A page that has moved stays only for the messages of earlier releases.
-  const pages = readdirSync('docs')
+  const pages = readdirSync('docs', { recursive: true, encoding: 'utf8' })
     .filter((name) => name.endsWith('.md') && name !== 'README.md')
-    .map((name) => `docs/${name}`)
+    .map((name) => `docs/${withSlashes(name)}`)
     .filter((page) => !readFileSync(page, 'utf8').startsWith('# Moved'));
   expect(parts.map(({ text }) => text)).toEqual([
     'Start',
     'Guides',
     'Concepts',
     'Reference',
+    'Tables',
     'Project',
   ]);
   expect(new Set(listed)).toEqual(new Set([...pages, 'CHANGELOG.md', 'CONTRIBUTING.md']));

@@ -49,7 +49,7 @@ function brokenLinks(page: string, text: string): string[] {
 function brokenPaths(page: string, text: string): string[] {
   const words = text.replaceAll(/\]\(.*?\)/g, ']').match(/[\w./@+*<>…-]*[\w/*>…]/g) ?? [];
   const rooted = words.filter((word) => folders.some((folder) => word.startsWith(`${folder}/`)));
-  const isManual = ['.', 'docs'].includes(dirname(page));
+  const isManual = ['.', 'docs', 'docs/generated'].includes(dirname(page));
   const local = isManual ? [] : (text.match(/(?<=`)\w[\w./-]*(?:\.tsx?|\/)(?=`)/g) ?? []);
   return [...new Set([...rooted, ...local])]
     .filter((path) => !examples.some((start) => path.startsWith(start)))

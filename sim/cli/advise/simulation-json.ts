@@ -1,8 +1,8 @@
 /** The results of `advise --simulate` as JSON. */
 import { verdictOf, type Figures, type AdviceSimulation } from '../../load/advisor/index.ts';
 
-/** The format is documented in docs/commands.md. */
-export function simulationJson(simulation: AdviceSimulation): object {
+/** docs/generated/json.md is made from the inferred type of the result. */
+export function simulationJson(simulation: AdviceSimulation) {
   const { protocol, nodes, remarks, runs, seed, steady, failures } = simulation;
   return {
     protocol,
@@ -24,7 +24,7 @@ export function simulationJson(simulation: AdviceSimulation): object {
   };
 }
 
-function figures(of: Figures): object {
+function figures(of: Figures) {
   return {
     operations: of.operations,
     unserved: of.unserved,

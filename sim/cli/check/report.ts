@@ -13,7 +13,7 @@ import type { Session } from '../terminal/index.ts';
 import type { ReadHistory } from '../../history/formats/index.ts';
 
 /** The output of `--json`. Fields may be added, but not removed. */
-export function jsonOf(checked: Checked): object {
+export function jsonOf(checked: Checked) {
   const { file, read, modelName, consistency, result, cpuMs, warnings } = checked;
   const { verdict, algorithm, operations, configurations, counterexample, exhausted } = result;
   const strength = transactionResult(result);

@@ -13,15 +13,23 @@ import { openScenario } from '../../load/run/index.ts';
 import { ExitCode, UsageError, type Session } from '../terminal/index.ts';
 import { listed, type Listed, type ListFlags } from './flags.ts';
 import { packageRoot } from '../../support/package/index.ts';
-import { tracesIn } from './traces.ts';
+import { tracesIn, type TraceSummary } from './traces.ts';
 import { isCore } from '../../compiled/index.ts';
-import { moduleNamedIn, programsIn, readSource } from '../../scenario/index.ts';
+import { moduleNamedIn, programsIn, readSource, type MutantEntry } from '../../scenario/index.ts';
 
 /** One row. Fields other than `name` and `text` appear only in JSON. */
-interface Item {
+interface Item extends Partial<Omit<MutantEntry, 'id' | 'description' | 'remark'> & TraceSummary> {
   readonly name: string;
   readonly text: string;
-  readonly [field: string]: unknown;
+  /** Of a scenario or a trace. */
+  readonly file?: string;
+  /** Of an invariant: the paper that states it. */
+  readonly source?: string;
+  /** Of an invariant: the protocols that have it. */
+  readonly protocols?: readonly string[];
+  /** Of a fault: what happens when it ends. */
+  readonly ends?: string | null;
+  readonly remark?: string | undefined;
 }
 
 const tables: Readonly<Record<Listed, () => readonly Item[] | Promise<readonly Item[]>>> = {

@@ -182,10 +182,23 @@ function summary(rows: readonly MutantRow[], score: number | null): string {
   return `${caught} of ${errors.length} bugs caught, ${silence}${end}`;
 }
 
-function jsonOf(row: MutantRow): object {
+function jsonOf(row: MutantRow) {
   const { id, nodes, caught, found, searches, invariant, expected, named, control } = row;
   const { runs, events, cpuMs, shrunkEvents } = row;
   const cost = { runs, events, cpuMs, shrunkEvents };
   const more = named === null ? {} : { named };
-  return { id, nodes, caught, found, searches, invariant, expected, ...cost, control, ...more };
+  return {
+    id,
+    nodes,
+    caught,
+    /** How many of the `searches` found a violation. */
+    found,
+    searches,
+    invariant,
+    /** Whether a documented invariant caught the bug. If not, `named` tried only those. */
+    expected,
+    ...cost,
+    control,
+    ...more,
+  };
 }

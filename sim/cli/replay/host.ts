@@ -3,7 +3,7 @@ import { printable } from '../../support/values/index.ts';
 import type { Trace } from '../../trace/index.ts';
 
 export interface OtherHost {
-  readonly host: readonly object[];
+  readonly host: readonly { name: string; recorded: string; actual: string | null }[];
   readonly lines: readonly string[];
   /** The user's own code has changed. Any other difference matters only if the run differs. */
   readonly isOtherProgram: boolean;

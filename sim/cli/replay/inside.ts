@@ -15,7 +15,12 @@ const MOST_LINES = 40;
 
 export interface Seen {
   readonly text: string;
-  readonly json: object;
+  readonly json: {
+    /** With `--stacks`: the lines of each node's stacks. */
+    readonly stacks?: Readonly<Record<string, readonly string[]>>;
+    /** With `--core`: the core file. */
+    readonly core?: { file: string; executable: string; node: string | undefined; event: number };
+  };
 }
 
 export class Inside implements RunObserver {

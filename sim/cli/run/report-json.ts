@@ -3,12 +3,13 @@ import { markWrongStep, storyJson, storyLines } from '../../report/index.ts';
 import { coveredBy, messagesOf, tallyRun } from '../../load/run/index.ts';
 import type { RunReport } from './run-one.ts';
 
-/** The format is documented in docs/commands.md. */
-export function jsonOf(report: RunReport): object {
+/** docs/generated/json.md is made from the inferred type of the result. */
+export function jsonOf(report: RunReport) {
   const { plan, run, outcome, verdict, prepared, storyData, firstWrongStep } = report;
   const { violation } = run;
   return {
     scenario: plan.file,
+    /** `unusable`: a step of the schedule cannot be performed. */
     outcome,
     verdict: outcome === 'unusable' ? null : verdict,
     seed: plan.seed,

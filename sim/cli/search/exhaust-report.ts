@@ -27,11 +27,11 @@ export function printModelCheck(
   if (!paths || session.isVerbose === true) io.print(`\n${explored(result, widthOf(session))}`);
 }
 
-/** The format is documented in docs/commands.md. */
+/** docs/generated/json.md is made from the inferred type of the result. */
 function modelCheckJson(
   { plan, exploration, violated, saved, falseClaim }: ExhaustResult,
   verdict: Verdict,
-): object {
+) {
   const { bounds, reason, distinct, generated, depth, violation } = exploration;
   const outcome = violated !== null ? 'violated' : reason === 'complete' ? 'none' : reason;
   return {
@@ -42,7 +42,9 @@ function modelCheckJson(
     distinct,
     generated,
     depth,
+    /** The invariants that need time, and so were not checked. */
     notAsked: plan.notAsked,
+    /** Why the search was repeated with all messages, if it was. */
     falseClaim,
     found:
       violated === null

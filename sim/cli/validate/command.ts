@@ -30,7 +30,7 @@ export async function validateCommand(
 }
 
 /** An unreadable file gets a problem at line 1, column 1. */
-function jsonOf(attempt: Attempt): object {
+function jsonOf(attempt: Attempt) {
   const { file } = attempt;
   if ('open' in attempt) return { file, valid: true, problems: [] };
   if ('refusal' in attempt) {

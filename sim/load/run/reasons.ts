@@ -1,4 +1,4 @@
-/** Every reason why a test without a violation does not pass. docs/inconclusive.md lists them. */
+/** Every reason why a test without a violation does not pass. The manual lists them. */
 import type { StopCode } from '../../engine/index.ts';
 import { formatDuration } from '../../support/values/index.ts';
 

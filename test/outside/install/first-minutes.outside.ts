@@ -61,7 +61,7 @@ test('the language server of editors finds the schema by the line that init writ
 });
 
 test('every example of an import runs, and has its types under node16 and bundler', async () => {
-  const examples = [...blocks('docs/exports.md', 'ts'), ...blocks('docs/search.md', 'ts')];
+  const examples = [...blocks('docs/api.md', 'ts'), ...blocks('docs/search.md', 'ts')];
   const files = examples.map((_text, i) => `example-${i}.mts`);
   for (const [i, file] of files.entries()) project.write(file, examples[i] ?? '');
   const tsc = [tool('typescript/bin/tsc'), '--strict --target es2023 --types node', ...files].join(
@@ -110,8 +110,8 @@ test.runIf(isSoak)('attw finds nothing wrong with its types', async () => {
   await checkout.run(`${tool('@arethetypeswrong/cli/dist/index.js')} "${tarball}" ${flags}`);
 });
 
-test('no released name has disappeared or changed its type', async () => {
-  expect(await checkout.run('node scripts/tools/api.mjs --check')).toBe('');
+test('no released name has changed its type, and the pages of types are current', async () => {
+  expect(await checkout.run('node scripts/tools/api.mjs --check --pages')).toBe('');
 });
 
 test('a protocol in TypeScript runs with nothing else installed', async () => {

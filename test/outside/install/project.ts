@@ -72,11 +72,7 @@ export const checkout = new Project(root);
 /** The command of a package in scripts/tools/. */
 export const tool = (path: string) => `node "${join(root, 'scripts/tools/node_modules', path)}"`;
 
-/** The code blocks of one language on a page of the repository. */
-export function blocks(page: string, language: string): string[] {
-  const block = new RegExp(`(?<=^\`\`\`${language}\n)[^]*?(?=^\`\`\`)`, 'gm');
-  return checkout.read(page).match(block) ?? [];
-}
+export { blocks } from '../../readme/blocks.ts';
 
 /** Packages at the versions with which this repository is tested. */
 export function pinned(...names: string[]): string {

@@ -1,7 +1,7 @@
-/** Follows docs/properties.md literally, in an empty folder with the packed package. */
+/** Follows the pages of Start in their order, in one folder with the packed package. */
 import { expect, test } from 'vitest';
 import { nodes, projectOn } from './nodes.ts';
-import { blocks, tarball } from './project.ts';
+import { blocks, tarball, type Project } from './project.ts';
 
 const page = 'docs/properties.md';
 const [builtInCluster = '', fiveProperties = '', ownCluster = ''] = blocks(page, 'ts');
@@ -9,12 +9,30 @@ const [votesTwice = ''] = blocks(page, 'js');
 const [install = '', runTests = '', replay = ''] = blocks(page, 'sh');
 const [report = ''] = blocks(page, 'text');
 
+/** The commands of the first page, after those that install the package. */
+async function followInstall(project: Project): Promise<void> {
+  const commands = blocks('docs/install.md', 'sh').slice(2).join('').trim().split('\n');
+  for (const command of commands) await project.run(command);
+}
+
+/** The last two pages. test/readme compares what their commands print. */
+async function followReplayAndSearch(project: Project): Promise<void> {
+  await project.run('npx --no schism scenarios/split-brain.yaml');
+  const shown = [...blocks('docs/failures.md', 'console'), ...blocks('docs/search.md', 'console')];
+  for (const block of shown) {
+    await project.run(block.slice('$ '.length, block.indexOf('\n')), block.includes('✓') ? 0 : 1);
+  }
+  project.write('search.test.mjs', blocks('docs/search.md', 'ts')[0] ?? '');
+  await project.run('node --test search.test.mjs');
+}
+
 test.each(nodes)('the five properties judge four Rafts on %s Node', async (node) => {
   const project = projectOn(node);
   /** The first line of an example is a comment with the name of its file. */
   const save = (example: string) =>
     project.write(example.slice('// '.length, example.indexOf('\n')), example);
   await project.run(`npm install --save-dev "${tarball}"`);
+  await followInstall(project);
   await project.run(install);
   save(fiveProperties);
 
@@ -38,6 +56,7 @@ test.each(nodes)('the five properties judge four Rafts on %s Node', async (node)
   for (const part of report.split('…\n')) expect(failed).toContain(part);
   expect(failed).toContain(replay);
   expect(await project.run(replay)).toContain('the same run');
+  if (node === 'this') await followReplayAndSearch(project);
 
   // The guide to a whole protocol starts from these properties, which `init` makes strict.
   await project.run('npx --no schism init --protocol');

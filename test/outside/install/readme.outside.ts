@@ -4,7 +4,7 @@ import { parse } from 'yaml';
 import { nodes, projectOn } from './nodes.ts';
 import { blocks, checkout, tarball, type Project } from './project.ts';
 
-const rows = checkout.read('README.md').match(/(?<=^\| \[.*\) \| `)[^`]+/gm) ?? [];
+const rows = checkout.read('README.md').match(/(?<=^\| .*\) \| `)[^`]+/gm) ?? [];
 
 interface Step {
   readonly run?: string;
@@ -33,18 +33,17 @@ test.each(nodes)('the commands of the README work as printed on %s Node', async 
     await project.run(line.replace(/\/path\/to\/\S+/, tarball));
   await runWorkflow(project);
   project.write('vote.mjs', blocks('README.md', 'ts')[0] ?? '');
-  expect(await runRow(0, 1)).toContain(blocks('README.md', 'text')[0]);
-  expect(await runRow(1)).toContain('The network splits');
-  expect(await runRow(2, 1)).toContain('raft/leader-completeness');
-  expect(await runRow(3)).toContain('the same run');
-  expect(await runRow(4)).toContain('stages');
+  expect(await project.run('node vote.mjs', 1)).toContain(blocks('README.md', 'text')[0]);
+  expect(await runRow(0)).toContain('The network splits');
+  expect(await runRow(1, 1)).toContain('raft/leader-completeness');
+  expect(await runRow(2)).toContain('the same run');
+  expect(await runRow(3)).toContain('stages');
   // The examples of the help and the guides run the other rows.
-  expect(rows.slice(5).map((row) => row.split(' ')[3])).toEqual([
-    'try',
-    'init',
-    'search',
+  expect(rows.slice(4).map((row) => row.split(' ')[3])).toEqual([
     'init',
     'maelstrom',
+    'try',
+    'init',
   ]);
 });
 

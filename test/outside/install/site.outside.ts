@@ -16,7 +16,7 @@ test.each([
   ['fields', 'options of raft'],
   ['names', 'commit-old-term'],
 ])('the reference of %s has %s', (page, word) => {
-  expect(site.read(`reference/${page}.html`).includes(word)).toBe(true);
+  expect(site.read(`docs/generated/${page}.html`).includes(word)).toBe(true);
 });
 
 /** An expression for the page: the text of each code block that is wider than its box. */

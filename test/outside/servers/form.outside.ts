@@ -73,3 +73,15 @@ test.skipIf(isSkipped('a cluster of Postgres', lacksPostgres))(
     expect(code, text).toBe(0);
   },
 );
+
+const hasEtcd = spawnSync('etcd', ['--version']).status === 0;
+const lacksEtcd = missingC ?? (hasEtcd ? null : 'apt-get install etcd-server');
+
+test.skipIf(isSkipped('a cluster of etcd', lacksEtcd))(
+  "the manual's cluster of etcd becomes healthy",
+  async () => {
+    const [scenario = ''] = blocks('docs/real-servers.md', 'yaml');
+    const [code, text] = await run({}, parse(scenario) as object);
+    expect(code, text).toBe(0);
+  },
+);

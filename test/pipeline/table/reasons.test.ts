@@ -2,7 +2,6 @@
 import { readFileSync } from 'node:fs';
 import { search, simulate } from 'schism';
 import { expect, test } from 'vitest';
-import { pagePath, pageText } from '../../../scripts/inconclusive-page.ts';
 import { DESCRIBED, MESSAGES } from '../../../sim/load/run/reasons.ts';
 import { writeYaml } from '../../../sim/scenario/index.ts';
 import { cli } from '../../cli/harness.ts';
@@ -172,8 +171,4 @@ test('an interrupted search is neither a pass nor inconclusive', async () => {
     });
     expect([code, JSON.parse(json).verdict.outcome]).toEqual([130, 'interrupted']);
   }
-});
-
-test('docs/inconclusive.md is current: npm run generate', () => {
-  expect(readFileSync(pagePath, 'utf8')).toBe(pageText());
 });

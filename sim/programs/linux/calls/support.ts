@@ -1,4 +1,4 @@
-/** How far each system call is supported. docs/system-calls.md is generated from this table. */
+/** How far each system call is supported. The manual's table is generated from this one. */
 
 const MODELLED = `
   accept accept4 alarm brk capget chdir chown clock_getres close dup dup2 dup3 epoll_create

@@ -1,0 +1,28 @@
+/** The pages of docs/generated that come from values. scripts/tools has those from types. */
+import { flags, names } from './commands.ts';
+import { scenarioFields, serviceOptions } from './fields.ts';
+import { codes, nodeModules, systemCalls } from './tables.ts';
+
+export interface GeneratedPage {
+  readonly path: string;
+  readonly text: () => Promise<string>;
+}
+
+const NOTICE = '<!-- `npm run generate` writes this page. -->';
+
+function page(name: string, title: string, body: () => string | Promise<string>): GeneratedPage {
+  return {
+    path: `docs/generated/${name}.md`,
+    text: async () => `${NOTICE}\n\n# ${title}\n\n${(await body()).trim()}\n`,
+  };
+}
+
+export const generatedPages: readonly GeneratedPage[] = [
+  page('flags', 'Flags', flags),
+  page('fields', 'Scenario fields', scenarioFields),
+  page('service-options', 'Options of services', serviceOptions),
+  page('names', 'Names', names),
+  page('codes', 'Codes of reasons and warnings', codes),
+  page('system-calls', 'System calls', systemCalls),
+  page('node-modules', 'Modules of the simulated Node.js', nodeModules),
+];

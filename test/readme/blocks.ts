@@ -1,0 +1,9 @@
+/** Reads the examples of the manual. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+/** The code blocks of one language in a page of the checkout. */
+export function blocks(page: string, language: string): string[] {
+  const block = new RegExp(`(?<=^\`\`\`${language}\n)[^]*?(?=^\`\`\`)`, 'gm');
+  return readFileSync(join(import.meta.dirname, '../..', page), 'utf8').match(block) ?? [];
+}
