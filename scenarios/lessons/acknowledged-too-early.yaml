@@ -62,8 +62,8 @@ lesson:
       pause: true
     - when: event 14
       say: >
-        The heartbeats of n3 are late, so n1 times out. Neither n1 nor n2 has the entry, and they
-        elect n1. n3 hears nothing of this.
+        The heartbeats of n3 are late, so n1 times out. n1 and n2, which both lack the entry, elect
+        n1.
       focus: [n1, n2]
     - when: event 17
       say: >

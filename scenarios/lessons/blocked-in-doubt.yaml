@@ -53,9 +53,8 @@ lesson:
       ask: true
     - when: event 15
       say: >
-        n2 and n3 keep asking. They cannot know whether n1 received both votes and announced a
-        decision. So they keep their locks, and every transaction that needs x or y waits too.
-        Two-phase commit blocks.
+        n2 and n3 cannot know what n1 decided, so they keep asking and keep their locks. Every
+        transaction that needs x or y waits too: two-phase commit blocks.
       focus: [n2, n3]
   try:
     - say: 'Let n1 restart immediately. What does it tell n2 and n3?'

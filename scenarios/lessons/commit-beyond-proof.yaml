@@ -49,8 +49,8 @@ lesson:
       ask: true
     - when: event 9
       say: >
-        A heartbeat of n3 arrives. n1 steps down, and commits its own entry. But the heartbeat
-        matches only at position 0: n1 may commit only up to the last matching entry.
+        At a heartbeat of n3, n1 steps down and commits its own entry. But it may commit only as far
+        as the heartbeat matches its log: position 0.
       focus: [n1]
   try:
     - say: 'Let n1 commit only what the message proves. What does it apply?'

@@ -15,6 +15,7 @@ schedule:
   - drop n4<-n1 PrePrepare
   - { twin: [n1] }
   - request n1 put x 2
+  - drop n2<-n1 PrePrepare script/6
   - deliver n2<-n1 PrePrepare
   - deliver n3<-n1 PrePrepare
   - deliver n4<-n1 PrePrepare
@@ -49,27 +50,27 @@ lesson:
   answer: 2
   hint: 'Replicas tell each other what they received. How many must agree?'
   beats:
-    - when: event 7
+    - when: event 8
       say: >
-        The primary n1 lies (⚑). It sends two PrePrepare messages for number 1: x=1 to n2, and x=2
-        to n3 and n4. Its own row shows only the second.
+        The primary n1 lies (⚑): as number 1, it sends x=1 to n2, and x=2 to n3 and n4. Its own row
+        shows only x=2.
       focus: [n1]
       ask: true
-    - when: event 10
+    - when: event 11
       say: >
-        Both requests have valid signatures, so each replica accepts the one that it got. If they
-        executed them now, they would disagree. Instead each tells the others, in a Prepare.
+        Both requests are validly signed, so each replica accepts the one that it got. Before it
+        executes anything, it tells the others in a Prepare.
       focus: [n2, n3, n4]
       pause: true
-    - when: event 15
+    - when: event 16
       say: >
-        A request is prepared when 2f+1 = 3 replicas name it. n3, n4 and the primary name x=2. x=1
-        stays at 2 of 3, because no correct replica names two requests for one number.
+        x=2 is prepared, because 2f+1 = 3 replicas name it. x=1 stays at two: no correct replica
+        names two requests for one number.
       focus: [n3, n4]
-    - when: event 23
+    - when: event 24
       say: >
-        n3 and n4 commit and execute x=2. n2 executes nothing: it lags behind, but it does not
-        disagree. That is what the prepare phase is for.
+        n3 and n4 commit and execute x=2. n2 lags behind, but the prepare phase has kept it from
+        disagreeing.
       focus: [n2, n3, n4]
   try:
     - say: 'Count the votes for number 1 without comparing their requests. What does n2 execute?'

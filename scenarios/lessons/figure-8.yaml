@@ -42,13 +42,14 @@ schedule:
   - deliver n3<-n1 RequestVote term=4
   - deliver n1<-n2 RequestVoteReply term=4
   - deliver n1<-n3 RequestVoteReply term=4
-  - deliver n3<-n1 AppendEntries term=4
-  - deliver n1<-n3 AppendEntriesReply term=4
-  - deliver n3<-n1 AppendEntries term=4
-  - deliver n1<-n3 AppendEntriesReply term=4
   - deliver n2<-n1 AppendEntries term=4
+  - deliver n3<-n1 AppendEntries term=4
+  - deliver n1<-n3 AppendEntriesReply term=4
+  - deliver n3<-n1 AppendEntries term=4
+  - deliver n1<-n3 AppendEntriesReply term=4
   - deliver n1<-n2 AppendEntriesReply term=4
-  - crash n1
+  # A crash, as in the paper, would erase the commit index of n1 from the picture.
+  - isolate n1
   # (d) The first try is for term 4, in which n2 and n3 have voted.
   - restart n5
   - fire n5 election
@@ -73,8 +74,8 @@ lesson:
   time: 8m
   needs: [lessons/short-log-wins]
   question: >
-    The leader of term 4 finds the write x=1 from term 2 in its log, and replicates it to three of
-    five servers. May it commit the write now?
+    The leader of term 4 has copied x=1, from term 2, so that three of five servers have it. May it
+    commit the write now?
   choices:
     - 'Yes: a majority has it'
     - 'No: it may still be overwritten'
@@ -83,29 +84,28 @@ lesson:
   beats:
     - when: event 12
       say: >
-        (a) n1 leads term 2. A client writes x=1, which reaches only n2. Then n1 crashes.
+        (a) n1 leads term 2. It copies a client's x=1 only to n2, and crashes.
       focus: [n1, n2]
     - when: event 18
       say: >
         (b) n5 wins term 3 with votes from servers that lack x=1. It puts an entry of its own at
         index 2, and crashes.
       focus: [n5]
-    - when: leader elected in n1
+    - when: event 29
       say: >
-        (c) n1 restarts. Its try for term 3 gets no answer, but it wins term 4. It still has x=1,
-        and sends it to n3.
-      focus: [n1]
+        (c) n1 restarts, and wins term 4 at its second try. It copies x=1 to n3.
+      focus: [n1, n3]
       ask: true
     - when: decided 2
       say: >
-        Now x=1 is on n1, n2 and n3. n1 counts three replicas, commits it and applies it. Look at
-        the disk of n5: could n5 win an election?
+        n1 counts three replicas of x=1, and commits it (✓). Look at the disk of n5: could n5 win an
+        election?
       focus: [n1, n2, n3]
       pause: true
     - when: leader elected in n5
       say: >
-        (d) It can. n1 crashes. n5 restarts and wins term 5 at its second try, because its log ends
-        in term 3, which is newer than term 2.
+        (d) n1 is cut off (in the paper, it crashes). n5 restarts, times out twice and wins, because
+        its last entry has a later term than x=1.
       focus: [n5]
     - when: event 44
       say: >
@@ -113,17 +113,17 @@ lesson:
       focus: [n3]
     - when: event 47
       say: >
-        n5 commits its own entry at index 2, and the committed write is lost. A leader may count
-        replicas only for entries of its own term. Older entries are committed along with those.
+        n5 commits its own entry at index 2, and the committed write is lost. A leader may commit an
+        old entry only along with one of its own term.
       focus: [n5]
   try:
     - say: 'Count replicas only for entries of the current term. Is x=1 ever committed?'
       replace: 'mutants: [commit-old-term]'
       by: 'mutants: []'
       shows: 'No. It is still overwritten, but no client was told that it was stored.'
-    - say: 'Let the entry of term 4 reach n3 too before n1 crashes. Does n5 win term 5?'
-      replace: "  - crash n1\n  # (d)"
-      by: "  - deliver n3<-n1 AppendEntries term=4 prev=2/2\n  - crash n1\n  # (d)"
+    - say: 'Let the entry of term 4 reach n3 too before n1 is cut off. Does n5 win term 5?'
+      replace: '- isolate n1'
+      by: "- deliver n3<-n1 AppendEntries term=4 prev=2/2\n  - isolate n1"
       shows: 'No: the log of n3 now ends in term 4, so n3 refuses its vote. This is case (e).'
   source:
     - 'Ongaro, Ousterhout: In Search of an Understandable Consensus Algorithm (extended version), §5.4.2, Figure 8'

@@ -32,9 +32,8 @@ lesson:
         writes the vote to disk before it replies.
     - when: leader elected
       say: >
-        Its own vote and this one make a majority of three. It leads (★), and starts its log with an
-        empty entry. Any two majorities share a server, and no server votes twice in a term, so a
-        term has at most one leader.
+        With two votes of three it leads (★), and starts its log with an empty entry. No server
+        votes twice in a term, so no rival can get a majority too.
   try:
     - say: 'Use five servers. How many votes does the candidate need now?'
       replace: 'nodes: 3'

@@ -34,9 +34,8 @@ lesson:
       ask: true
     - when: event 5
       say: >
-        A client's x=1 arrives first. Its message says that it follows position 1, term 1. n2 has no
-        position 1, but does not check, and the logs diverge permanently. This one check is what
-        keeps all logs equal, by induction.
+        A client's x=1 arrives first, and says that it follows position 1, which n2 lacks. n2 skips
+        the check that keeps logs equal, and they diverge permanently.
       focus: [n2]
   try:
     - say: 'Let n2 check the previous entry. What does it do?'

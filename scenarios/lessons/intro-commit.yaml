@@ -41,31 +41,36 @@ lesson:
   beats:
     - when: event 11
       say: >
-        n1 has been elected, and a client writes x=1. n1 adds it to its log at position 2, called
-        the index, and sends it to the others. A dashed border means that this server does not know
-        the entry to be final.
+        The leader n1 adds a client's x=1 to its log at position 2, called the index, and sends it
+        on. A dashed entry is not yet known to be final.
       focus: [n1]
     - when: event 15
       say: >
         The followers report that they have it ("match 2"). An entry that its leader has copied to a
-        majority is committed (✓): it is final. Only now does n1 apply it, which means setting x to
-        1, and answer the client.
+        majority is committed (✓): it is final.
+      focus: [n1]
+    - when: event 15
+      say: >
+        Only now does n1 apply the entry: it sets x to 1, and answers the client.
       focus: [n1]
     - when: event 18
       say: >
-        n1 is cut off before it can tell the others of the commit. A client writes x=2. n1 adds it
-        to its log, but its messages are lost.
+        n1 is cut off before it can tell the others of the commit. It adds a client's x=2 to its
+        log, but its messages are lost.
       focus: [n1]
       ask: true
     - when: event 24
       say: >
-        n2 times out and wins term 2. Servers vote only for a log that is as up to date as their
-        own, so every winner has x=1. n2 commits its no-op at index 3, where n1 has x=2 (≠).
+        n2 times out and wins term 2. It commits its no-op at index 3, where n1 has x=2 (≠).
+      focus: [n2]
+    - when: event 24
+      say: >
+        Servers vote only for a log that is as up to date as their own. So every winner has x=1.
       focus: [n2]
     - when: event 35
       say: >
-        The network is repaired. n1 steps down and copies the log of n2, so x=2 is gone. No promise
-        is broken: x=2 was never committed, so it was neither applied nor confirmed.
+        The network is repaired, and n1 steps down and copies the log of n2. x=2 is gone, but it was
+        never committed, so no client relies on it.
       focus: [n1]
   try:
     - say: 'Let one server count as a quorum, so that n1 commits x=2 alone. What goes wrong?'

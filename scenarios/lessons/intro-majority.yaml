@@ -42,20 +42,17 @@ lesson:
   beats:
     - when: event 0
       say: >
-        Five servers keep copies. Networks fail too: no message crosses a link with ✕, so n2 and n3
-        are cut off from the rest. This is a partition. If a write had to reach all five, it would
-        now wait without end.
+        Networks fail too: no message crosses a link with ✕. This partition cuts off n2 and n3, so a
+        write cannot reach all five copies.
       focus: [n2, n3]
     - when: event 6
       say: >
         So a write needs only a majority: more than half, here three. The client writes 1 under the
-        name k1. n1 has first asked the others for their latest version, and now sends them the new
-        one ("Propagate").
+        name k1, and n1 sends it on ("Propagate").
       focus: [n1]
     - when: event 10
       say: >
-        n1, n4 and n5 have stored the value. They are a majority, so n1 answers "ok". n2 and n3 know
-        nothing of it.
+        n1, n4 and n5 have stored the value. They are a majority, so n1 answers "ok".
       focus: [n1, n4, n5]
     - when: event 13
       say: >
@@ -65,14 +62,17 @@ lesson:
       ask: true
     - when: event 17
       say: >
-        A read needs a majority too, so n2 has asked the others ("Query"). n3 replies that it has
-        nothing. n4 replies with the value.
+        A read needs a majority too, so n2 has asked the others ("Query"). n3 replies that it has no
+        value, and n4 that it has 1.
       focus: [n2, n3, n4]
     - when: event 19
       say: >
-        n2 sends the client the newest value that it was told: "ok 1". That always works. Three and
-        three make more than five, so any two majorities share a server, here n4. A group that is
-        large enough to act is called a quorum.
+        n2 sends the client the newest value that it was told: "ok 1".
+      focus: [n4]
+    - when: event 19
+      say: >
+        That always works, because any two majorities share a server, here n4. A group that is large
+        enough to act is called a quorum.
       focus: [n4]
   try:
     - say: 'Let two servers be enough for a write or a read. What does the client read?'

@@ -39,26 +39,31 @@ lesson:
   beats:
     - when: event 1
       say: >
-        Copies stay equal if one server, the leader, puts all writes in order, and the others
-        follow. This protocol is Raft. A server that hears from no leader for a while times out: n1
-        becomes a candidate, and asks for votes.
+        Copies stay equal if one server, the leader, puts all writes in order. In the protocol Raft,
+        the servers elect it.
+      focus: [n1]
+    - when: event 1
+      say: >
+        A server that hears from no leader for a while times out. So n1 becomes a candidate, and
+        asks for votes.
       focus: [n1]
     - when: event 5
       say: >
-        Elections are numbered, and the number is called the term. Each server votes once in a
-        term, and a majority wins. n1 leads term 1. It starts its list of writes, the log, with an
-        empty entry: a "no-op".
+        Elections are numbered, and the number is called the term. Each server votes once in a term,
+        and a majority wins.
+      focus: [n1]
+    - when: event 5
+      say: >
+        n1 leads term 1. It starts its list of writes, the log, with an empty entry: a "no-op".
       focus: [n1]
     - when: event 9
       say: >
-        The others have copied that entry, which makes it final (✓). In the last column, n1 notes
-        how far each has got. The lamp at the top stays green as long as no two servers make
-        different entries final at one position.
+        The others have copied that entry, which makes it final (✓). The lamp at the top stays green
+        as long as final entries agree.
       focus: [n1]
     - when: event 12
       say: >
-        Then n1 is cut off. n2 cannot tell whether n1 is dead or only out of reach. It times out,
-        and starts term 2.
+        n1 is cut off, which to the others looks like a crash. n2 times out, and starts term 2.
       focus: [n2]
     - when: event 16
       say: >
@@ -67,8 +72,8 @@ lesson:
       focus: [n1, n2]
     - when: event 19
       say: >
-        The network is repaired. A client asks n1 to set x to 1, and n1 tells the others to add that
-        to their logs. Every message carries the term of its sender.
+        The network is repaired, and n1 tells the others to add a client's x=1 to their logs. Every
+        message carries the term of its sender.
       focus: [n1]
       ask: true
     - when: event 21
@@ -78,8 +83,8 @@ lesson:
       focus: [n2, n3]
     - when: event 23
       say: >
-        The refusal tells n1 of term 2, and it steps down. Its x=1 was never confirmed, and n2 will
-        overwrite it. Terms let servers tell an old leader from a new one, without any clock.
+        The refusal tells n1 of term 2, so it steps down without confirming x=1. Terms tell an old
+        leader from a new one, without any clock.
       focus: [n1]
   try:
     - say: 'Crash n2, and let n3 forget its term in a restart. What becomes of x=1?'

@@ -40,8 +40,12 @@ lesson:
     - when: event 0
       say: >
         The circle n1 is a server: a computer that stores data for others. c1 is a client, which
-        uses it. They can only send each other messages. This one, "put", asks n1 to store the value
-        1 under the name k1.
+        uses it.
+      focus: [n1]
+    - when: event 0
+      say: >
+        They can only send each other messages. This one, "put", asks n1 to store the value 1 under
+        the name k1.
       focus: [n1]
     - when: event 1
       say: >
@@ -51,8 +55,8 @@ lesson:
       ask: true
     - when: event 3
       say: >
-        The client has its "ok", and relies on it. Then n1 crashes: it stops without warning. The
-        data on a disk usually survives a crash.
+        The client has its "ok", and then n1 crashes: it stops without warning. The data on a disk
+        usually survives a crash.
       focus: [n1]
     - when: event 5
       say: >
@@ -64,9 +68,11 @@ lesson:
       focus: [n1]
     - when: event 8
       say: >
-        The client reads "null": a confirmed write is lost. The lamp at the top checks that a client
-        can read what it wrote, and turns red. The cure is replication: several servers, called
-        replicas, each keep a copy.
+        The client reads "null": a confirmed write is lost. The lamp at the top checks for that, and
+        turns red.
+    - when: event 8
+      say: >
+        The cure is replication: several servers, called replicas, each keep a copy.
   try:
     - say: 'Use three servers, and break the same disk. What does the client read?'
       replace: 'nodes: 1'

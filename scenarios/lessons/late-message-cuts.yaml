@@ -57,8 +57,8 @@ lesson:
       focus: [n3]
     - when: event 9
       say: >
-        The heartbeats of n3 are late, so n2 times out. Neither n1 nor n2 has the entry, and they
-        elect n2. n3 hears nothing of this.
+        The heartbeats of n3 are late, so n2 times out. n1 and n2, which both lack the entry, elect
+        n2.
       focus: [n1, n2]
     - when: event 11
       say: >

@@ -38,7 +38,7 @@ lesson:
     - when: event 5
       say: >
         The heartbeats of n1 are late, so n2 times out. It becomes a candidate for term 2, with the
-        entry in its log. n1 hears nothing of this.
+        entry in its log.
       focus: [n2]
       pause: true
       ask: true

@@ -45,13 +45,13 @@ lesson:
   beats:
     - when: event 8
       say: >
-        n3 is cut off. n1 leads ballot 1.n1 and proposes x=1, which n2 accepts. That is two of
-        three, so x=1 is chosen.
+        While n3 is cut off, n1 proposes x=1 in ballot 1.n1, and n2 accepts. That is two of three,
+        so x=1 is chosen.
       focus: [n1, n2]
     - when: event 12
       say: >
-        n1 learns that (✓), and confirms the write to its client. Its message to n2 is lost, and now
-        n1 is cut off instead of n3. No other server knows that x=1 is chosen.
+        Only n1 learns that x=1 is chosen (✓), and it tells its client. Its message to n2 is lost,
+        and now n1 is cut off instead of n3.
       focus: [n1]
     - when: event 15
       say: >
@@ -66,8 +66,8 @@ lesson:
       focus: [n3]
     - when: event 20
       say: >
-        n2 accepts, because its promise allows ballot 1.n3. Two values are chosen. Acceptors cannot
-        prevent this: the proposer must adopt the reported value with the highest ballot.
+        n2 accepts, as its promise allows, and two values are chosen. Only the proposer can prevent
+        this, by adopting the reported value with the highest ballot.
       focus: [n1, n2]
   try:
     - say: 'Let n3 adopt the reported value. What becomes of x=2?'

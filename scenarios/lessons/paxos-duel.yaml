@@ -81,9 +81,8 @@ lesson:
       focus: [n2, n3]
     - when: event 35
       say: >
-        n1 times out and overtakes in turn. After five ballots, n2 has accepted nothing, and both
-        clients still wait. The lamp is not red: Paxos never chooses two values, but it may choose
-        none.
+        n1 times out and overtakes in turn: after five ballots, both clients still wait. Paxos never
+        chooses two values, but it may choose none.
       focus: [n2]
   try:
     - say: 'Let n1 wait before its last attempt. Is a value chosen?'

@@ -43,31 +43,29 @@ lesson:
   beats:
     - when: event 9
       say: >
-        Multi-Paxos builds a log: it chooses one value for each position, called a slot. One phase 1
-        covers all slots, so the leader n1 needs only phase 2 for each write. It proposes x=1 for
-        slot 1.
+        Multi-Paxos chooses a value for each position of a log, called a slot. One phase 1 covers
+        all slots, so the leader n1 proposes x=1 for slot 1 at once.
       focus: [n1]
     - when: event 19
       say: >
-        Both messages are lost. n1 does not wait, and y=2 is chosen in slot 2. Servers must apply
-        the slots in order, so y=2 waits behind the hole: "applied 0".
+        Both messages are lost, but y=2 is chosen in slot 2. Servers apply the slots in order, so
+        y=2 waits behind the hole.
       focus: [n2, n3]
     - when: event 24
       say: >
-        n1 crashes before it can send x=1 again, and its ✓, which was only in memory, is gone. n2
-        times out and runs phase 1. Neither n2 nor n3 has accepted anything in slot 1.
+        n1 crashes, and loses its ✓, which was only in memory. n2 times out and runs phase 1, but
+        neither n2 nor n3 has anything in slot 1.
       focus: [n2]
       ask: true
     - when: event 27
       say: >
-        n2 leads. A majority has reported nothing for slot 1, so nothing can have been chosen there,
-        and n2 is free to fill it. This n2 has a bug: it leaves the hole.
+        A majority has reported nothing for slot 1, so the new leader n2 is free to fill it. This n2
+        has a bug: it leaves the hole.
       focus: [n2]
     - when: event 34
       say: >
-        z=3 is chosen in slot 3, but still nothing is applied, and no client gets an answer. No lamp
-        is red, yet the service makes no progress. A new leader must fill each hole with a no-op, a
-        value that does nothing.
+        z=3 is chosen too, but nothing is applied, and no client gets an answer. A new leader must
+        fill each hole with a no-op, a value that does nothing.
       focus: [n2, n3]
   try:
     - say: 'Let n2 fill the hole. What is applied?'

@@ -41,8 +41,11 @@ lesson:
     - when: event 2
       say: >
         Three servers must choose one value, while the link between n1 and n3 is cut. Any server may
-        propose, and all three vote as acceptors. n1 starts an attempt with a unique number, its
-        ballot: 1.n1 is round 1 of n1.
+        propose, and all three vote as acceptors.
+      focus: [n1]
+    - when: event 2
+      say: >
+        n1 starts an attempt with a unique number, its ballot. 1.n1 is round 1 of n1.
       focus: [n1]
     - when: event 3
       say: >
@@ -51,30 +54,29 @@ lesson:
       focus: [n2]
     - when: event 5
       say: >
-        With its own promise, n1 has two of three: a majority. It may now propose a value. Such a
-        proposer is called a leader, and shows that it is alive by heartbeats.
+        With its own promise, n1 has a majority, and may propose a value. It is now called a leader,
+        and sends heartbeats to show that it is alive.
       focus: [n1]
     - when: event 10
       say: >
-        n3 hears nothing from n1, times out, and runs phase 1 too. In the same round the server's
-        number decides, so 1.n3 is higher than 1.n1, and n2 promises again. n1 does not know.
+        n3 hears nothing from n1, times out, and runs phase 1 too. The server's number makes 1.n3
+        higher than 1.n1, so n2 promises again.
       focus: [n2, n3]
     - when: event 14
       say: >
-        Phase 2: clients give x=1 to n1 and x=2 to n3. Each accepts its own value for the first
-        place in the log, slot 1, and sends Accept. The dots count one acceptance of the two that are
-        needed.
+        Phase 2: clients give x=1 to n1 and x=2 to n3. Each accepts its own value for slot 1 of the
+        log, and needs one more acceptance.
       focus: [n1, n3]
       ask: true
     - when: event 16
       say: >
-        n2 keeps its promise: it rejects x=1, and accepts x=2. A majority has now accepted x=2 under
-        one ballot. From this moment x=2 is chosen, although no server knows it yet.
+        n2 keeps its promise: it rejects x=1, and accepts x=2. A majority has accepted x=2 under one
+        ballot, so it is chosen, although no server knows that yet.
       focus: [n2]
     - when: event 19
       say: >
-        n3 counts two acceptances and tells n2 (✓). n1 is rejected and steps down. It still holds
-        x=1, but a value that only a minority has accepted is not chosen.
+        n3 counts two acceptances and tells n2 (✓). n1 is rejected and steps down: only a minority
+        has accepted its x=1, so that is not chosen.
       focus: [n2, n3]
   try:
     - say: 'Let n2 accept whatever arrives, despite its promise. What is chosen?'

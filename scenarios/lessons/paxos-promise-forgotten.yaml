@@ -46,24 +46,23 @@ lesson:
       focus: [n1, n2]
     - when: event 10
       say: >
-        n3 times out, and n2 promises it the higher ballot 1.n3. n2 has reported no value, so n3 may
-        propose any. It relies on n2 to reject n1 from now on.
+        n3 times out, and n2 promises it the higher ballot 1.n3. n3 may propose any value, and
+        relies on n2 to reject n1 from now on.
       focus: [n2, n3]
     - when: event 12
       say: >
-        n2 crashes and restarts. It has a bug: it kept its promise only in memory. Its circle shows
-        ballot 0 again.
+        n2 crashes, and restarts in ballot 0. It has a bug: it kept its promise only in memory.
       focus: [n2]
       ask: true
     - when: event 15
       say: >
-        n1 proposes x=1 under its old ballot. n2 should reject it, but accepts. Two of three have
-        accepted x=1, so it is chosen.
+        n1 proposes x=1 under its old ballot, which n2 should reject. But n2 accepts, so x=1 is
+        chosen.
       focus: [n1, n2]
     - when: event 18
       say: >
-        n1 confirms x=1 to its client (✓). n3 has finished phase 1, so it does not ask again. It
-        proposes x=2 for the same slot.
+        n1 confirms x=1 to its client (✓). n3 has finished phase 1, so it proposes x=2 for the same
+        slot without asking again.
       focus: [n1, n3]
     - when: event 19
       say: >

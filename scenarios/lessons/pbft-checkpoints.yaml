@@ -39,14 +39,13 @@ lesson:
   beats:
     - when: event 14
       say: >
-        n4 is cut off, and the others execute x=1. They keep all its signed messages, which a view
-        change may need. Memory is limited: here a log has room for only two numbers.
+        n4 is cut off, and the others execute x=1. They keep its signed messages for a view change,
+        but here a log has room for only two numbers.
       focus: [n1, n2, n3]
     - when: event 29
       say: >
-        y=2 fills the logs, just as n4 comes back. After every second number, a replica saves its
-        data: a checkpoint. It sends the others a signed digest, which is a short fingerprint of
-        that data.
+        y=2 fills the logs, just as n4 comes back. The other three save their data as a checkpoint,
+        and send a signed fingerprint of it: a digest.
       focus: [n1, n2, n3]
       ask: true
     - when: event 38

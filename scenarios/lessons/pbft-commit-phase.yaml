@@ -49,7 +49,8 @@ lesson:
   beats:
     - when: event 4
       say: >
-        The primary gives number 1 to x=1. Its message to n2 is lost. n3 and n4 send their Prepares.
+        The primary gives number 1 to x=1, but its message to n2 is lost. n3 and n4 send their
+        Prepares.
       focus: [n3, n4]
     - when: event 8
       say: >
@@ -59,14 +60,13 @@ lesson:
       ask: true
     - when: event 14
       say: >
-        n4 is prepared. In this run, replicas do not wait for Commits, so it executes x=1 at once:
-        "executed 1". Then it is cut off. No other replica is prepared.
+        Only n4 is prepared, and in this run it executes x=1 without waiting for Commits. Then it is
+        cut off.
       focus: [n4]
     - when: event 25
       say: >
-        A client sends x=2 to n2, whose message to the primary is lost. n2 and n3 wait in vain, time
-        out, and ask for view 1. n1 steps down and joins them. None of the three has a certificate
-        for x=1.
+        A client's x=2 never reaches the primary, so n2 and n3 time out and ask for view 1. n1 steps
+        down and joins them, but none of the three has a certificate for x=1.
       focus: [n1, n2, n3]
     - when: event 27
       say: >
@@ -74,8 +74,8 @@ lesson:
       focus: [n2]
     - when: event 35
       say: >
-        x=2 is executed as number 1, and n4 cannot undo x=1. Three Commits would have shown n4 that
-        two honest replicas hold the certificate. Every view change includes one of those.
+        x=2 is executed as number 1, and n4 cannot undo x=1. Three Commits would have shown that two
+        honest replicas hold the certificate, so that no view change can miss it.
       focus: [n4]
   try:
     - say: 'Wait for three Commits. What does n4 execute?'

@@ -45,7 +45,7 @@ lesson:
   beats:
     - when: event 8
       say: >
-        n2 is cut off. The others are prepared for x=1 as number 1. In this run they take a
+        n2 is cut off, and the others are prepared for x=1 as number 1. In this run they take a
         checkpoint after every number.
       focus: [n1, n3, n4]
     - when: event 14
@@ -55,20 +55,19 @@ lesson:
       focus: [n1, n3, n4]
     - when: event 22
       say: >
-        Only n1 gets all three digests, because its own are lost. Then n1 is cut off, and n2 is
-        back. n3 and n4 have neither a certificate for x=1 nor a proof of their checkpoint.
+        Only n1 gets all three digests, and then it is cut off instead of n2. n3 and n4 have neither
+        a certificate for x=1 nor a proof of their checkpoint.
       focus: [n3, n4]
       ask: true
     - when: event 36
       say: >
-        A client sends x=2. n2 and n3 get no order from n1, time out, and start view 1. No
-        ViewChange proves anything about number 1, so the new primary n2 gives it to x=2.
+        n2 and n3 time out on a client's x=2, and start view 1. No ViewChange proves anything about
+        number 1, so the new primary n2 gives it to x=2.
       focus: [n2]
     - when: event 50
       say: >
-        n3 and n4 vote for x=2, though their data holds x=1. n2 executes it as number 1, and
-        discards it too. A replica may discard a certificate only when it has the three digests of a
-        stable checkpoint.
+        n2 executes x=2 as number 1, with votes from replicas whose data holds x=1. A replica may
+        discard a certificate only when three digests make its checkpoint stable.
       focus: [n2]
   try:
     - say: 'Keep the log until the checkpoint is stable. What does n2 execute first?'

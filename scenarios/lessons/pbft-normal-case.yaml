@@ -31,27 +31,32 @@ lesson:
     - when: event 1
       say: >
         Raft and Paxos trust every message. PBFT also survives servers that lie, which are called
-        Byzantine. Four replicas tolerate one of those: f = 1. All messages are signed, so no
-        replica can speak for another.
+        Byzantine.
       focus: [n1]
     - when: event 1
       say: >
-        The leader is called the primary, the others are backups, and a term is a view: v0. A client
-        has sent x=1. In phase 1, the primary gives it sequence number 1, and announces that in a
+        Four replicas tolerate one of those: f = 1. All messages are signed, so no replica can speak
+        for another.
+      focus: [n1]
+    - when: event 1
+      say: >
+        The leader is called the primary, the others are backups, and a term is a view.
+      focus: [n1]
+    - when: event 1
+      say: >
+        Phase 1: the primary gives a client's x=1 sequence number 1, and announces that in a
         PrePrepare.
       focus: [n1]
       ask: true
     - when: event 4
       say: >
-        The primary might have told each backup something else. So in phase 2 they compare: each
-        sends what it got to all, in a Prepare. The dots count two of three needed votes: the
-        primary's and its own.
+        Phase 2: the primary might have lied, so each backup tells all what it got, in a Prepare.
+        The dots count two votes so far: the primary's and its own.
       focus: [n2, n3, n4]
     - when: event 13
       say: >
         With three matching votes a replica is prepared: no other request can get number 1 in this
-        view. It does not know yet whether the others got that far. So in phase 3 it tells them, in
-        a Commit. The first dot is its own.
+        view. In phase 3 it tells the others so, in a Commit.
     - when: event 25
       say: >
         With three Commits, a replica executes the request (✓) and answers the client. The client

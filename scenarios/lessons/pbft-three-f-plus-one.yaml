@@ -38,9 +38,8 @@ lesson:
   beats:
     - when: event 1
       say: >
-        Three replicas must go on when one is silent, so two are a quorum. That is enough for
-        crashes. But here the primary n1 is Byzantine (⚑), and the link between the two honest
-        replicas is cut.
+        Three replicas must go on when one is silent, so two are a quorum. But here the primary n1
+        is Byzantine (⚑), and the link between the other two is cut.
       focus: [n1]
       ask: true
     - when: event 4
@@ -59,9 +58,12 @@ lesson:
       focus: [n1, n3]
     - when: event 18
       say: >
-        n3 executes x=2: the two quorums share only n1. If f of n may lie or stay silent, a quorum
-        can be at most n − f, and two of those share n − 2f replicas. To include an honest one, n
-        must be at least 3f + 1.
+        n3 executes x=2: the two quorums share only n1.
+      focus: [n2, n3]
+    - when: event 18
+      say: >
+        If f of n may lie or stay silent, a quorum is at most n − f, and two may share only n − 2f.
+        To include an honest one, n must be at least 3f + 1.
       focus: [n2, n3]
   try:
     - say: 'Add a fourth replica, so that a quorum is three. Does n3 execute x=2?'

@@ -43,32 +43,29 @@ lesson:
   beats:
     - when: event 8
       say: >
-        n2 is cut off. The other three are prepared for x=1 as number 1. Each keeps the three signed
+        n2 is cut off, and the others are prepared for x=1 as number 1. Each keeps the three signed
         messages that prove it: a certificate.
       focus: [n1, n3, n4]
     - when: event 16
       say: >
-        The primary n1 gets three Commits and executes x=1. Its own Commits are lost, so n3 and n4
-        stay at two of three. Then n1 is cut off, and n2 is back.
+        Only the primary n1 gets three Commits, and executes x=1. Then n1 is cut off, and n2 is
+        back.
       focus: [n1]
     - when: event 22
       say: >
-        A backup that waits too long for a request times out, and suspects the primary. n3 and n4
-        leave view 0, and send ViewChange. Primaries take turns, so view 1 belongs to n2, where a
-        client waits with x=2.
+        n3 and n4 time out, suspect the primary, and send ViewChange. Primaries take turns, so view
+        1 belongs to n2, where a client waits with x=2.
       focus: [n3, n4]
       ask: true
     - when: event 26
       say: >
-        One complaint could be a lie, but two cannot both be, so n2 joins. It starts view 1 with a
-        NewView, which quotes all three. A bug has left the certificates out of them, so n2 gives
-        number 1 to x=2.
+        Two complaints cannot both be lies, so n2 joins, and starts view 1 with a NewView. A bug has
+        left the certificates out, so n2 gives number 1 to x=2.
       focus: [n2]
     - when: event 32
       say: >
-        The backups check the NewView against the ViewChange messages in it. None of those mentions
-        x=1, so they accept x=2 in its place. They pass x=1 on to n2 as a plain Request, but its
-        number is gone.
+        No ViewChange in the NewView mentions x=1, so the backups accept x=2 in its place. They pass
+        x=1 on as a plain Request, but its number is gone.
       focus: [n3, n4]
     - when: event 41
       say: >

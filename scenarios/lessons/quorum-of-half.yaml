@@ -32,8 +32,8 @@ lesson:
       focus: [n1]
     - when: event 1
       say: >
-        n2 has received nothing yet. It times out, votes for itself, and leads the same term. The
-        two quorums have no server in common, which is exactly what a majority prevents.
+        n2 has received nothing, so it times out, votes for itself, and leads the same term. Unlike
+        majorities, these two quorums share no server.
       focus: [n2]
   try:
     - say: 'Require a majority again. Which server leads?'

@@ -43,7 +43,7 @@ lesson:
     - when: event 5
       say: >
         The heartbeats of n1 are late, so n2 times out. It becomes a candidate for term 2 with an
-        empty log. n1 hears nothing of this.
+        empty log.
       focus: [n2]
       pause: true
       ask: true

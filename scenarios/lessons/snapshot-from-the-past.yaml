@@ -54,8 +54,8 @@ lesson:
       ask: true
     - when: event 14
       say: >
-        Now the older snapshot arrives, and n3 installs it too. Its commit index falls from 2 to 1.
-        A server must ignore a snapshot that is not newer than its own state.
+        n3 installs the older snapshot too, and its commit index falls from 2 to 1. A server must
+        ignore a snapshot that is not newer than its own state.
       focus: [n3]
   try:
     - say: 'Let n3 ignore a snapshot that is older than its state. What is its commit index?'

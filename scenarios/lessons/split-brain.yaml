@@ -47,8 +47,7 @@ lesson:
       focus: [n1]
     - when: event 18
       say: >
-        The network is partitioned. n1 and n2 are on one side, and no message crosses the dashed
-        links. n1 is unaware of this.
+        A partition cuts n1 and n2 off: no message crosses the dashed links. n1 is unaware of this.
       focus: [n1, n2]
       ask: true
     - when: event 22
@@ -58,8 +57,8 @@ lesson:
       focus: [n1, n2]
     - when: event 28
       say: >
-        n3 no longer hears from n1 and times out. Its side elects it in term 2. Now two servers
-        believe that they lead, but in different terms: n1 in term 1 and n3 in term 2.
+        n3 no longer hears from n1, times out, and is elected by its side. Now two servers believe
+        that they lead: n1 in term 1 and n3 in term 2.
       focus: [n1, n3]
     - when: event 38
       say: >

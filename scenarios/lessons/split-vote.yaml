@@ -51,8 +51,8 @@ lesson:
       focus: [n3, n4]
     - when: leader elected
       say: >
-        Timeouts are random, so one candidate times out first. n1 starts term 2, has no rival this
-        time, and wins. The term without a leader only cost time.
+        Timeouts are random, so n1 times out first, and wins term 2 without a rival. The term
+        without a leader only cost time.
       focus: [n1]
   try:
     - say: 'Use real timeouts instead of the script. Which server tries again first?'

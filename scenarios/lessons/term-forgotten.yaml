@@ -39,7 +39,7 @@ lesson:
       focus: [n1, n2]
     - when: event 5
       say: >
-        n2 crashes. After the restart, n2 is in term 0 again. Its vote for n1 is still there.
+        n2 crashes, and restarts in term 0. Its vote for n1 is still there.
       focus: [n2]
       ask: true
     - when: event 7

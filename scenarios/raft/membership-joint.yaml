@@ -56,15 +56,14 @@ lesson:
       ask: true
     - when: event 16
       say: >
-        The heartbeats of n1 are late, so n4 times out, and n1 steps down. n4 has the votes of n1,
-        n4 and n5. That is a majority of the new five, but includes only one of the old three. It is
-        not elected.
+        n4 times out on late heartbeats, and n1 steps down to vote for it. n1, n4 and n5 are a
+        majority of the new five but not of the old three, so n4 is not elected.
       focus: [n1, n4, n5]
       pause: true
     - when: leader elected in n2
       say: >
-        n2 has not heard of the change. It times out, and wins term 2 with n3: two of the old three.
-        No other server can lead this term.
+        n2 has not heard of the change, times out, and wins term 2 with n3. They are two of the old
+        three, so no other server can lead this term.
       focus: [n2, n3]
   try:
     - say: 'Let a majority of all five together be enough. Which node leads term 2?'

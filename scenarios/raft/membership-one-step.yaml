@@ -69,8 +69,8 @@ lesson:
       pause: true
     - when: event 19
       say: >
-        n2 has heard nothing and times out too. n2 and n3 are two of three: n2 leads term 2 in the
-        old one. Two leaders in one term.
+        n2 has heard nothing and times out too. n2 and n3 are two of the old three, so term 2 has a
+        second leader.
       focus: [n2, n3]
   try:
     - say: 'Let n1 announce the change first (joint consensus). Does n4 win?'

@@ -97,8 +97,8 @@ lesson:
       ask: true
     - when: event 25
       say: >
-        n1 crashes, and returns with its configuration of n1 to n5. n2 no longer writes to it, so it
-        times out, and wins term 3 with n4 and n5. None of the three has the committed change.
+        n1 crashes, and returns with its configuration of n1 to n5. It times out and wins term 3
+        with n4 and n5, although none of them has the committed change.
       focus: [n1, n4, n5]
     - when: event 28
       say: >

@@ -33,6 +33,8 @@ test.each(all.map((entry) => [entry.id, entry] as const))('%s', async (_id, entr
   expect(lesson.try.length, 'it ends with something to change').toBeGreaterThan(0);
   expect(lesson.source.length, 'it names its source').toBeGreaterThan(0);
   expect(lesson.beats.filter(({ pause }) => pause).length).toBeLessThanOrEqual(1);
+  const long = lesson.beats.filter(({ say }) => say.trim().split(/[.?!][")]?\s/).length > 2);
+  expect(long, 'a caption has at most two sentences').toEqual([]);
   const played = await play(entry);
   expect(played.events).toBeLessThanOrEqual(80);
   const moments = played.lesson.beats
@@ -50,6 +52,19 @@ test.each(all.map((entry) => [entry.id, entry] as const))('%s', async (_id, entr
   expect(played.lesson.beats.at(-1)?.isQuestion, 'a beat answers the question').toBeUndefined();
   const { violation } = store;
   if (violation?.event !== undefined) expect(moments.at(-1)).toBe(violation.event);
+});
+
+test.each([
+  ['equivocating-primary', 'it sends x=1 to n2', ['n1 n2 x=1', 'n1 n3 x=2', 'n1 n4 x=2']],
+  ['intro-majority', 'n3 replies', ['n3 n2 no value', 'n4 n2 value 1']],
+  ['money-in-flight-lost', 'sends markers', ['n2 n1 payment', 'n1 n2 marker', 'n1 n3 marker']],
+])('%s shows the messages of its caption "%s"', async (name, words, expected) => {
+  const { bytes, lesson } = await play(all.find(({ id }) => id.endsWith(name)) as (typeof all)[0]);
+  const store = opened(bytes);
+  const step = lesson.beats.find(({ say }) => say.includes(words))?.event ?? 0;
+  const messages = messagesAt(store, new Effects(store), step);
+  const shown = messages.map(({ from, to, carries }) => `n${from + 1} n${to + 1} ${carries}`);
+  expect(new Set(shown)).toEqual(new Set(expected));
 });
 
 test('a schedule that starves the heartbeats shows effects that no beat explains', async () => {

@@ -139,10 +139,14 @@ export const liveProtocols = Object.keys(papersInvariants) as LiveProtocol[];
 export const lampIds = (protocol: LiveProtocol): string[] =>
   papersInvariants[protocol].split(' ').map((name) => `${protocol}/${name}`);
 
-/** The entries or the answer in a message, in a few characters. */
+/** The entries, the value or the answer in a message, in a few characters. */
 export function carriedBy(payload: unknown, details: string): string {
   const [first, ...rest] = requestsIn(payload);
   if (first !== undefined) return rest.length === 0 ? first : `${first} +${rest.length}`;
+  const value = valueAt(payload, ['version', 'value']);
+  if (value !== undefined) return value === null ? 'no value' : `value ${JSON.stringify(value)}`;
+  const kind = valueAt(payload, ['body', 'kind']);
+  if (typeof kind === 'string') return kind;
   const answer = ['voteGranted', 'granted', 'success'].map((key) => valueAt(payload, [key]));
   const said = /\b(?:\w*granted|success)=(true|false)/i.exec(details)?.[1];
   if (answer.includes(true) || said === 'true') return '✓';
