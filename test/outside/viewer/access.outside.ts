@@ -99,7 +99,6 @@ describe.skipIf(chromiumPath === null)('accessibility', () => {
     await page.waitForSelector('#lesson-next');
     const found: string[] = [];
     while ((await page.locator('#lesson-next').count()) > 0) {
-      if (await page.isDisabled('#lesson-next')) await page.click('.question label');
       await page.click('#lesson-next');
       found.push(...(await findings(page)));
     }

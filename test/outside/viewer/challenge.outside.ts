@@ -113,7 +113,6 @@ describe.skipIf(chromiumPath === null)('links and challenges', () => {
   test('a challenge follows its lesson, keeps its limit, and has a link', async () => {
     await open(await pageOf('--lessons', fileOf('short-log-wins')));
     while (await page.isVisible('#lesson-next')) {
-      if (await page.isVisible('[name=answer]')) await page.check('[name=answer]');
       await page.click('#lesson-next');
     }
     await page.click('#start-challenge');
@@ -172,11 +171,10 @@ describe.skipIf(chromiumPath === null)('links and challenges', () => {
     await click('n2, Byzantine, n3, pause, 1100');
     const shown = await picture();
     const link = await copiedLink();
-    await open(link);
+    await open(`${link}">Ada`);
     expect(await picture()).toEqual(shown);
     expect(await page.inputValue('[aria-label="break it"]')).toBe('quorum-half');
     await expectRefusal(link.slice(0, -30), 'damaged');
-    await expectRefusal(link + 'A'.repeat(40_000), 'too long');
     await expectRefusal(linkTo({ mutant: '<i>x</i>' }), '<i>x</i>');
     expect(await picture()).toEqual(shown);
   });

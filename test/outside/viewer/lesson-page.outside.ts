@@ -46,10 +46,10 @@ describe.skipIf(chromiumPath === null)('a lesson', () => {
 
   test('asks, tells beat by beat, can be changed, and ends with exercises', async () => {
     const { page, complaints } = await open('lessons-figure-8.html');
-    await press(page, 'ArrowRight', 4);
+    await press(page, 'ArrowRight', 3);
     expect(await said(page)).toContain('May it commit the write now?');
     expect(await row(page, 'n1')).toMatch(/2x=1(?! ✓)/);
-    expect(await page.isDisabled('#lesson-next')).toBe(true);
+    expect(await row(page, 'n3')).toContain('x=1');
     await page.click('text=Yes: a majority has it');
     await press(page, 'ArrowRight');
     expect(await row(page, 'n1')).toContain('2x=1 ✓');
@@ -57,11 +57,12 @@ describe.skipIf(chromiumPath === null)('a lesson', () => {
     await press(page, 'c');
     expect(await page.textContent('[data-node=n1]')).toContain('down');
     await press(page, 'q');
-    expect(await said(page)).toContain('Now x=1 is on n1, n2 and n3');
+    expect(await said(page)).toContain('n1 counts three replicas');
     expect(await page.locator('.harm').count()).toBe(0);
     await press(page, 'ArrowRight', 3);
     expect(await said(page)).toMatch(/write is lost.*Your guess.*it may still be overwritten/s);
     expect(await row(page, 'n3')).not.toContain('x=1');
+    expect(await row(page, 'n1')).toContain('2x=1 ✓');
     expect(await page.textContent('.lamps')).toBe('✗ state machine safety');
     await press(page, 'ArrowRight');
     await page.click('.try');
@@ -78,13 +79,21 @@ describe.skipIf(chromiumPath === null)('a lesson', () => {
     await page.close();
   });
 
+  test('finishes a running animation at the next "next"', async () => {
+    const { page } = await open('lessons-figure-8.html');
+    await page.emulateMedia({ reducedMotion: 'no-preference' });
+    // With this clock, no animation ends by itself.
+    await page.evaluate('void (performance.now = () => 0)');
+    await press(page, 'PageDown', 3);
+    expect(await row(page, 'n3')).toContain('x=1');
+    await page.close();
+  });
+
   test('colours values, fills quorums, and explains a symbol once', async () => {
     const { page } = await open('lessons-equivocating-primary.html');
     await settled(page);
     expect(await page.innerText('.new-symbols')).toContain('⚑ Byzantine');
-    await press(page, 'PageDown');
-    await page.click('.question label');
-    await press(page, 'PageDown');
+    await press(page, 'PageDown', 2);
     expect(await page.innerText('.new-symbols')).not.toContain('⚑');
     const colour = async (selector: string) =>
       /--colour: (#\w+)/.exec((await page.getAttribute(selector, 'style')) ?? '')?.[1];
@@ -137,7 +146,6 @@ describe.skipIf(chromiumPath === null)('a lesson', () => {
           const margins = [x, y, size.width - x - width, size.height - y - height];
           expect(Math.min(...margins), selector).toBeGreaterThanOrEqual(0);
         }
-        if (await page.isDisabled('#lesson-next')) await page.click('.question label');
         await page.click('#lesson-next');
       } while ((await page.locator('.try').count()) === 0);
       expect(await page.evaluate('document.documentElement.scrollHeight')).toBe(size.height);
@@ -156,7 +164,6 @@ describe.skipIf(chromiumPath === null)('a lesson', () => {
           expect(await page.locator('.ring').boundingBox(), path).toEqual(picture);
           expect(await wordsBeside(page), path).toBeLessThanOrEqual(80);
           expect(await layoutProblems(page), path).toEqual([]);
-          if (await page.isDisabled('#lesson-next')) await page.click('.question label');
           await page.keyboard.press('ArrowRight');
         } while ((await page.locator('.try').count()) === 0);
         expect(await layoutProblems(page), path).toEqual([]);

@@ -7,6 +7,7 @@ import { active, lesson, panes, source } from './app-state.ts';
 import { forkProblem, isRunning, runScenarioText } from './fork-state.ts';
 import { beat, guess, isAsking, toBeat, tried } from './lesson-state.ts';
 import { ChallengeOffers } from './stage/challenge.tsx';
+import { finishAnimation } from './stage/playhead.ts';
 import { areFaultsOpen, chosenMessage } from './stage/selection.ts';
 
 const isHintShown = signal(false);
@@ -20,6 +21,7 @@ export function LessonBar() {
   const turnTo = (to: number) => {
     areFaultsOpen.value = false;
     chosenMessage.value = null;
+    finishAnimation();
     toBeat(playing, to);
   };
   if (!isEnd && active.value === 1) {
@@ -55,7 +57,6 @@ export function LessonBar() {
             id="lesson-next"
             data-key="ArrowRight"
             class="primary"
-            disabled={isAsking.value && mustAnswer(playing)}
             onClick={() => turnTo(at + 1)}
           >
             {isAsking.value ? 'show me →' : 'next →'}
@@ -71,11 +72,6 @@ export function LessonBar() {
       </div>
     </section>
   );
-}
-
-/** If the question has choices, the learner must pick one before seeing the run. */
-function mustAnswer({ choices }: PlayedLesson): boolean {
-  return choices.length > 0 && guess.value === null;
 }
 
 function Question({ playing }: { playing: PlayedLesson }) {
@@ -133,21 +129,12 @@ function Answer({ playing }: { playing: PlayedLesson }) {
   const right = choices[answer - 1];
   if (right === undefined) return null;
   const isRight = guess.value === answer;
+  const wrong = isRight || guess.value === null ? undefined : choices[guess.value - 1];
   return (
     <p class="answer">
-      {isRight ? (
-        <b class="good">✓ You were right: </b>
-      ) : (
-        <>
-          {guess.value !== null && (
-            <>
-              <b>Your guess: </b>
-              {asSentence(choices[guess.value - 1] ?? '')}{' '}
-            </>
-          )}
-          <b class="good">The answer: </b>
-        </>
-      )}
+      {wrong && <b>Your guess: </b>}
+      {wrong && `${asSentence(wrong)} `}
+      <b class="good">{isRight ? '✓ You were right: ' : 'The answer: '}</b>
       {asSentence(right)}
     </p>
   );

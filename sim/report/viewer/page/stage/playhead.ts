@@ -33,6 +33,8 @@ export function jumpTo(step: number): void {
   clock.value = step + REST;
 }
 
+export const finishAnimation = (): void => jumpTo(pane.value?.step.value ?? 0);
+
 effect(() => {
   const step = pane.value?.step.value;
   if (step === undefined) return undefined;
@@ -45,8 +47,9 @@ effect(() => {
   const perMs = Math.max(speed.peek(), distance / LONGEST_S) / 1000;
   const since = performance.now();
   let frame = requestAnimationFrame(function move() {
+    if (isAtRest.peek()) return;
     clock.value = Math.min(step + REST, from + (performance.now() - since) * perMs);
-    if (!isAtRest.peek()) frame = requestAnimationFrame(move);
+    frame = requestAnimationFrame(move);
   });
   return () => cancelAnimationFrame(frame);
 });
