@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { afterAll, expect, test } from 'vitest';
-import { checksumOf, formatLink } from '../../sim/report/viewer/live/link.ts';
+import { checksumOf, formatLink, LINK_FORMAT } from '../../sim/report/viewer/live/link.ts';
 import { parseLink } from '../../sim/report/viewer/live/parse-link.ts';
 import { replay } from '../../sim/report/viewer/live/replay.ts';
 import type { Action, Link } from '../../sim/report/viewer/live/request.ts';
@@ -20,7 +20,7 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 const LESSON = 'scenarios/lessons/vote-forgotten.yaml';
 const at = (ms: number, action: Action) => ({ atUs: 1000 * ms, action });
-const cut: Action = { type: 'cut', sides: [['n1'], ['n3']] };
+const cut: Action = { type: 'cut', sides: [['n1'], ['n3']], drops: true };
 const solution: Link = {
   setup: { protocol: 'raft', nodes: 3, mutant: 'vote-not-persisted', hasClient: false, seed: '1' },
   past: [
@@ -63,6 +63,31 @@ test('a link keeps any text, and a lost character or other data is refused', () 
     },
   );
   fc.assert(property, { seed: 1, numRuns: 50 });
+});
+
+test('a link is found in any text around it', () => {
+  const link = `https://example.org/vote.html${linkOf()}`;
+  const pasted = [
+    `${link}\n\nada, group 3`,
+    `“${link}”.`,
+    `[${link.slice(0, 60)}…](${link})`,
+    `<p><a href="${link}">${link}</a></p>`,
+    link.replaceAll(/.{1,72}/g, '> $&\r\n'),
+  ];
+  for (const text of pasted) expect(parseLink(text), text).toEqual(solution);
+  const property = fc.property(fc.string(), fc.string(), (before, after) => {
+    expect(parseLink(before + link + after)).toEqual(solution);
+  });
+  fc.assert(property, { seed: 1, numRuns: 50 });
+  expect(parseLink(`${link} ${linkOf({ nowUs: 1 })}`)).toContain('several links');
+});
+
+test('a link names its format, and a later format is not called damaged', () => {
+  expect(linkOf()).toBe(withChecksum({ format: LINK_FORMAT, ...solution }));
+  for (const content of [solution, { moves: [] }]) {
+    const link = withChecksum({ format: LINK_FORMAT + 1, ...content });
+    expect(parseLink(link)).toContain('later release');
+  }
 });
 
 /** The actions of the stage that cannot be refused in this scene. */

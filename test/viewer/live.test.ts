@@ -26,7 +26,7 @@ function randomAction({ scene }: Moment, below: (bound: number) => number): Acti
   const all: Action[] = [
     ...(['crash', 'restart', 'pause', 'resume'] as const).map((type) => ({ type, node })),
     ...(['drop', 'hold', 'deliver', 'duplicate'] as const).map((type) => ({ type, event })),
-    { type: 'cut', sides: [[node], [other === node ? 'c1' : other]] },
+    { type: 'cut', sides: [[node], [other === node ? 'c1' : other]], drops: true },
     { type: 'heal' },
     { type: 'expire', node, timer: scene.protocol === 'pbft' ? 'view-change' : 'election' },
     { type: 'request', node, command: 'put x 7' },
@@ -34,6 +34,17 @@ function randomAction({ scene }: Moment, below: (bound: number) => number): Acti
   ];
   return all[below(all.length)] as Action;
 }
+
+test('a cut drops the messages on its links, except those to a paused node', () => {
+  const session = new Session({ ...raft, hasClient: false });
+  session.act({ type: 'expire', node: 'n1', timer: 'election' });
+  session.act({ type: 'duplicate', event: 'n2<-n1 RequestVote' });
+  session.act({ type: 'hold', event: 'n3<-n1 RequestVote' });
+  session.act({ type: 'pause', node: 'n4' });
+  session.act({ type: 'cut', sides: [['n2', 'n3', 'n4'], ['n1']], drops: true });
+  const { messages, nodes } = session.moment().scene;
+  expect(new Set(messages.map(({ to }) => nodes[to]?.name))).toEqual(new Set(['n4', 'n5']));
+});
 
 slow.each(liveProtocols)(
   '%s: after random actions and rewinds, the scenario agrees',

@@ -201,6 +201,7 @@ test('a permalink survives a round trip', () => {
   const place = { step: 61, node: 'n1', slice: 1, filter: 'term>2 "a b"', tab: 'log' } as const;
   expect(parseHash(formatHash(place))).toEqual(place);
   expect(parseHash('#step=x&slice=0')).toEqual({});
+  expect(parseHash('#beat=2&step=31%22%3E')).toEqual({ beat: 2, step: 31 });
 });
 
 slow('a damaged trace reports the position of the damage, and its prefix is usable', () => {

@@ -45,7 +45,7 @@ export function checkSolutions(
     let judgement: Judgement;
     try {
       const link = isLink ? solution : decodeText(readBytes(solution, io, '.txt', MOST_BYTES));
-      judgement = judge(challenge, link.trim(), entry.subject.catalogue);
+      judgement = judge(challenge, link, entry.subject.catalogue);
     } catch (error) {
       if (!(error instanceof UsageError)) throw error;
       judgement = { outcome: 'unreadable', reason: error.message };

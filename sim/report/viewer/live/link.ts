@@ -3,6 +3,8 @@ import { finish, hex32, mixString } from '../../../engine/index.ts';
 import type { Link, Recording } from './request.ts';
 
 export const LIVE_PREFIX = '#live=';
+/** Links of 0.7.0 name no format. Format 2 added the `drops` of a cut. */
+export const LINK_FORMAT = 2;
 /** In characters. It has room for about 250 actions. */
 export const LONGEST_LINK = 32_000;
 /** Opening a link repeats its session, so this bounds the work. */
@@ -18,7 +20,7 @@ export const isTooLate = ({ past, nowUs }: Recording): boolean =>
 
 /** The fragment, with its `#`. Null if the session is too long for a link. */
 export function formatLink(session: Link): string | null {
-  const bytes = new TextEncoder().encode(JSON.stringify(session));
+  const bytes = new TextEncoder().encode(JSON.stringify({ format: LINK_FORMAT, ...session }));
   const base64 = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
   const data = base64.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
   const fragment = `${LIVE_PREFIX}${data}.${checksumOf(data)}`;

@@ -1,13 +1,18 @@
 /** Validates a link. The worker does this for the page, which would otherwise need zod too. */
 import { z } from 'zod';
-import { checksumOf, isTooLate, LINK_LIMITS, LIVE_PREFIX, LONGEST_LINK } from './link.ts';
+import { checksumOf, isTooLate, LINK_FORMAT, LINK_LIMITS, LONGEST_LINK } from './link.ts';
 import type { Link } from './request.ts';
 
 const TOO_LONG = `The link is too long: the limits are ${LINK_LIMITS}.`;
 const DAMAGED = 'The link is damaged. Copy it again, with all its characters.';
+const NO_LINK = 'This is not the link of a live session: it has no "#live=".';
+const NEWER = 'A later release of Schism made this link. Open it with that release.';
+const FRAGMENT = /#live=([\w-]+)\.([0-9a-f]{8})/g;
 
 const name = z.string().max(200);
 const time = z.int().min(0);
+const sides = z.array(z.array(name));
+const newer = z.object({ format: z.int().gt(LINK_FORMAT) });
 
 const action = z.union([
   z.strictObject({
@@ -19,7 +24,7 @@ const action = z.union([
     node: name,
   }),
   z.strictObject({ type: z.literal('expire'), node: name, timer: name }),
-  z.strictObject({ type: z.literal('cut'), sides: z.array(z.array(name)) }),
+  z.strictObject({ type: z.literal('cut'), sides, drops: z.literal(true).exactOptional() }),
   z.strictObject({ type: z.literal('heal'), what: z.literal('partitions') }),
   z.strictObject({ type: z.literal('request'), node: name, command: z.string() }),
 ]);
@@ -38,14 +43,19 @@ const link = z.object({
   nowUs: time,
 });
 
-/** Reads an address or its fragment. Returns a message if it refuses it. */
-export function parseLink(address: string): Link | string {
-  const start = address.indexOf(LIVE_PREFIX);
-  if (start < 0) return `This is not the link of a live session: it has no "${LIVE_PREFIX}".`;
-  if (address.length - start > LONGEST_LINK) return TOO_LONG;
-  const [data = '', checksum] = address.slice(start + LIVE_PREFIX.length).split('.');
-  if (checksum !== checksumOf(data)) return DAMAGED;
-  const session = link.safeParse(decoded(data)).data;
+/** Reads the link in a text. Returns a message if it refuses it. */
+export function parseLink(text: string): Link | string {
+  // A mail program wraps a long line, and quotes each part with ">".
+  const joined = text.replaceAll(/[\s>]/g, '');
+  if (!joined.includes('#live=')) return NO_LINK;
+  const found = [...joined.matchAll(FRAGMENT)];
+  const whole = found.filter(([, data = '', checksum]) => checksum === checksumOf(data));
+  const [fragment = '', data = ''] = whole[0] ?? [];
+  if (whole.some(([other]) => other !== fragment)) return 'There are several links. Keep only one.';
+  const content = decoded(data);
+  if (newer.safeParse(content).success) return NEWER;
+  if (fragment.length > LONGEST_LINK) return TOO_LONG;
+  const session = link.safeParse(content).data;
   if (session === undefined) return DAMAGED;
   return isTooLate(session) ? TOO_LONG : session;
 }

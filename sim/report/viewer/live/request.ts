@@ -28,7 +28,9 @@ export interface Breakable {
 
 /** What the stage can do to a cluster. Only a live session holds and makes Byzantine. */
 export type Action =
-  | Exclude<Edit, { readonly type: 'delay' }>
+  | Exclude<Edit, { readonly type: 'delay' | 'cut' }>
+  /** With `drops`, a live session also loses the messages that are on the cut links. */
+  | (Extract<Edit, { readonly type: 'cut' }> & { readonly drops?: true })
   | { readonly type: 'hold'; readonly event: string }
   | { readonly type: 'byzantine'; readonly node: string };
 

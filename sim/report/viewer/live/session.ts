@@ -2,12 +2,13 @@
  * A cluster that runs without end. The session is a schedule that is written as it runs, so its
  * scenario gives the same run. It keeps no events: going back starts from a saved world.
  */
-import { findPending, LONGEST_US, timed, World, type PrefixStep } from '../../../engine/index.ts';
+import { eventIdentity, findPending, LONGEST_US, mayHappen } from '../../../engine/index.ts';
+import { timed, World, type PrefixStep } from '../../../engine/index.ts';
 import type { WrittenStep } from '../../../faults/index.ts';
 import type { Catalogue } from '../../../scenario/index.ts';
 import { loadScenario, prepare, writeYaml, type Prepared } from '../../../scenario/index.ts';
 import { editText } from '../fork/edit.ts';
-import { seedOf, type Action, type Moment, type Setup } from './request.ts';
+import { seedOf, type Action, type Moment, type Setup, type TimedAction } from './request.ts';
 import { catalogueOf, fieldsOf } from './setup.ts';
 import { Watch } from './watch.ts';
 
@@ -17,9 +18,8 @@ const MOST_MARKS = 100;
 /** Half a second, at the speed with which the page begins. */
 const LEAD_US = 10_000;
 
-interface Done {
-  readonly atUs: number;
-  readonly action: Action;
+interface Done extends TimedAction {
+  readonly written: readonly WrittenStep[];
   readonly steps: readonly PrefixStep[];
 }
 
@@ -86,11 +86,11 @@ export class Session {
     const before = byzantineIn(this.actions).join();
     const kept = this.actions.slice(0, this.done);
     const byzantine = byzantineIn([...kept, { action }]);
-    const written = stepsOf(action);
+    const written = stepsOf(action, world);
     // A schedule ends with one more step, which would release a held message.
     const steps = this.prepared(byzantine, written).prefix.slice(0, written.length);
     const atUs = world.now;
-    this.actions = [...kept, { atUs, action, steps }];
+    this.actions = [...kept, { atUs, action, written, steps }];
     this.saved = this.saved.filter(({ watch, done }) => {
       return watch.world.now <= atUs && done <= kept.length;
     });
@@ -129,7 +129,7 @@ export class Session {
     };
     for (const one of actions) {
       runTo(one.atUs);
-      schedule.push(...stepsOf(one.action));
+      schedule.push(...one.written);
       replay.perform(one);
     }
     const endUs = violation === null ? now : now + 1;
@@ -206,8 +206,22 @@ function byzantineIn(actions: readonly Pick<Done, 'action'>[]): string[] {
   return [...new Set(names)];
 }
 
-function stepsOf(action: Action): WrittenStep[] {
+/** A partition alone stops only the messages that are sent after it. */
+function dropsBetween(sides: readonly (readonly string[])[], world: World): WrittenStep[] {
+  const sideOf = (actor: number) => sides.find((side) => side.includes(world.nodeIds[actor] ?? ''));
+  const drops: WrittenStep[] = [];
+  world.schedule.each((event) => {
+    const [from, to] = [event.from, event.actor].map(sideOf);
+    const crosses = from !== undefined && to !== undefined && from !== to;
+    if (crosses && mayHappen(world, event)) drops.push(`drop ${eventIdentity(world, event)}`);
+  });
+  return drops;
+}
+
+function stepsOf(action: Action, world: World): WrittenStep[] {
   switch (action.type) {
+    case 'cut':
+      return [editText(action), ...(action.drops ? dropsBetween(action.sides, world) : [])];
     case 'drop':
     case 'duplicate':
     case 'deliver':

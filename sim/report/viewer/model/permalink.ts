@@ -15,9 +15,9 @@ export function parseHash(hash: string): Place {
   const fields = new URLSearchParams(hash.replace(/^#/, ''));
   const step = fields.get('step');
   const place: { -readonly [K in keyof Place]: Place[K] } = {};
-  if (step !== null && /^-?\d+$/.test(step)) place.step = Number(step);
+  if (step !== null && /^-?\d/.test(step)) place.step = Number.parseInt(step, 10);
   const beat = fields.get('beat');
-  if (beat !== null && /^\d+$/.test(beat)) place.beat = Number(beat);
+  if (beat !== null && /^\d/.test(beat)) place.beat = Number.parseInt(beat, 10);
   const node = fields.get('node');
   if (node !== null) place.node = node;
   const slice = fields.get('slice');

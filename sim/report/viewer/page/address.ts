@@ -38,7 +38,7 @@ export async function restoreFromUrl(address: string): Promise<void> {
 async function open(hash: string): Promise<string | null> {
   const playing = lesson.value;
   if (hash === '') return null;
-  if (hash === CHALLENGE) {
+  if (hash.startsWith(CHALLENGE)) {
     return playing?.challenge ? openChallenge(playing.challenge) : 'This page has no challenge.';
   }
   if (hash.startsWith(LIVE_PREFIX) || source.value.live !== undefined) return openSession(hash);

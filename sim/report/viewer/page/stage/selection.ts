@@ -35,6 +35,7 @@ export const heal: Action = { type: 'heal', what: 'partitions' };
 
 const cutOf = (scene: Scene, ...sides: readonly (readonly number[])[]): Action => ({
   type: 'cut',
+  drops: true,
   sides: sides.map((side) => side.map((node) => nameIn(scene, node))),
 });
 
