@@ -65,7 +65,7 @@ console.log(`docs/live.png: ${frames.length} frames, ${Math.round(bytes.length /
 async function photographLesson(): Promise<void> {
   const all = await lessonsIn(fileURLToPath(new URL('../scenarios', import.meta.url)));
   const played = await Promise.all(all.filter(({ id }) => id === 'lessons/paxos-duel').map(play));
-  writeFileSync(path, siteOf(played)[1]?.text ?? '');
+  writeFileSync(path, siteOf(played, 'Lessons')[1]?.text ?? '');
   const page = await browser.newPage({ viewport: projectors[0], reducedMotion: 'reduce' });
   await page.goto(`${pathToFileURL(path).href}#step=30`);
   await settled(page);

@@ -48,6 +48,8 @@ const isBinary = (path: string) => /\.(?:png|svg|msgpack)$/.test(path);
 
 /** A source file is served as plain text. */
 function placeOf(path: string): string {
+  // The home page has the place that a README has in any other folder.
+  if (path === 'README.md') return 'overview.md';
   if (isBinary(path)) return `public/${path}`;
   return path.endsWith('.md') ? path.replace('README', 'index') : `public/${path}.txt`;
 }

@@ -15,6 +15,7 @@ export const configOf = ({ base, sidebar }) => ({
     search: { provider: 'local' },
     sidebar,
     nav: [
+      { text: 'Overview', link: '/overview' },
       { text: 'Install', link: '/docs/install' },
       { text: 'Bugs found', link: '/docs/gallery' },
       { text: 'Lessons', link: '/lessons/index.html', target: '_self' },

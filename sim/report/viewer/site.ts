@@ -1,7 +1,7 @@
 /** The static site of the shipped lessons, or of a teacher's. It needs no server. */
 import { escapeHtml } from '../../engine/index.ts';
 import { embedded, pageOf } from './html.ts';
-import { lectureOf, lectures, type Lecture, type Played } from './lessons.ts';
+import type { Played } from './lessons.ts';
 import type { PageSource } from './model/source.ts';
 import { openStore } from './model/store.ts';
 import { thumbnail } from './thumbnail.ts';
@@ -22,15 +22,17 @@ export function lessonPage(
   return pageOf({ traces: [embedded(name, bytes)], lesson, ...module, ...around });
 }
 
-/** An index, and a page for each lesson. A teacher's lessons have a `title`. */
-export function siteOf(all: readonly Played[], title?: string): SiteFile[] {
+export const siteOf = (all: readonly Played[], title: string): SiteFile[] =>
+  lessonPages(all, teachersIndex(all, title));
+
+/** The page `index`, which lists the lessons, and a page for each. */
+export function lessonPages(all: readonly Played[], index: string): SiteFile[] {
   const pages = all.map((played, i) => {
     const after = all[i + 1];
     const next = after && { title: after.lesson.title, href: hrefOf(after) };
     const around = { index: 'index.html', ...(next && { next }) };
     return { path: pageName(played), text: lessonPage(played, around) };
   });
-  const index = title === undefined ? shippedIndex(all) : teachersIndex(all, title);
   return [{ path: 'index.html', text: index }, ...pages];
 }
 
@@ -38,36 +40,7 @@ export function pageName({ entry }: Played): string {
   return `${entry.id.replaceAll('/', '-')}.html`;
 }
 
-const hrefOf = (played: Played): string => encodeURIComponent(pageName(played));
-
-const LECTURES: Readonly<Record<Lecture, readonly [string, string]>> = {
-  intro: ['Introduction', 'Start here. It assumes nothing, and any lecture can follow it.'],
-  raft: ['Raft', 'A leader copies its log. Most lessons remove one rule to show why it is there.'],
-  'multi-paxos': ['Paxos', 'From one value to a log, with any server free to propose.'],
-  pbft: ['PBFT', 'Agreement although some servers lie.'],
-  others: ['Beyond consensus', 'Transactions, clocks, broadcast and weaker guarantees.'],
-};
-
-function shippedIndex(all: readonly Played[]): string {
-  const sections = lectures.map((lecture) => {
-    const [title, text] = LECTURES[lecture];
-    const cards = all.flatMap((played, i) =>
-      lectureOf(played.entry) === lecture ? [card(played, i + 1)] : [],
-    );
-    const list = `<ul>\n${cards.join('\n')}\n</ul>`;
-    return cards.length === 0 ? '' : `<h2>${title}</h2>\n<p>${text}</p>\n${list}`;
-  });
-  const [first] = all;
-  const body = `<header>
-<h1>Watch protocols break</h1>
-<p class="lead">${all.length} short runs of distributed protocols. You guess what will happen; then
-you follow every message, and see the state of every node; then you change a rule, and watch
-another outcome.</p>
-${first === undefined ? '' : `<a class="begin" href="${hrefOf(first)}">Start with lesson 1 →</a>`}
-</header>
-${sections.join('\n')}`;
-  return indexPage(`Schism: ${all.length} lessons on distributed protocols`, body);
-}
+export const hrefOf = (played: Played): string => encodeURIComponent(pageName(played));
 
 /** Each subfolder is a section. */
 function teachersIndex(all: readonly Played[], title: string): string {
@@ -79,7 +52,7 @@ function teachersIndex(all: readonly Played[], title: string): string {
   return indexPage(title, `<h1 dir="auto">${escapeHtml(title)}</h1>\n${sections.join('\n')}`);
 }
 
-function indexPage(title: string, body: string): string {
+export function indexPage(title: string, body: string): string {
   return `<!doctype html>
 <html lang="en">
 <head>
@@ -104,7 +77,7 @@ page runs by itself: no account, no server.</p>
 }
 
 /** A card must not reveal how its lesson ends. */
-function card(played: Played, number: number): string {
+export function card(played: Played, number: number): string {
   const { entry, lesson } = played;
   const minutes = lesson.minutes === null ? '' : ` · ${lesson.minutes} min`;
   const facts = ` · ${lesson.level}${minutes}`;
@@ -113,7 +86,6 @@ function card(played: Played, number: number): string {
   return `<li><a href="${hrefOf(played)}" data-lesson="${escapeHtml(entry.id)}">
 ${store === null ? '' : thumbnail(store)}
 <h3 dir="auto"><span>${number}</span> ${escapeHtml(lesson.title)}</h3>
-<p dir="auto">${escapeHtml(lesson.question ?? '')}</p>
 <p class="facts">${escapeHtml(entry.protocol)}${facts}<b hidden> · ✓ done</b></p>
 </a></li>`;
 }
@@ -144,7 +116,7 @@ h3 { margin: .8rem 0 .3rem; font-size: 1.1rem; } h3 span { color: var(--quiet); 
 .begin { display: inline-block; padding: .6rem 1.2rem; border-radius: 8px; font-weight: 600;
   color: var(--paper); background: var(--accent); text-decoration: none; }
 ul { list-style: none; padding: 0; display: grid; gap: 1.2rem;
-  grid-template-columns: repeat(auto-fill, minmax(min(20rem, 100%), 1fr)); }
+  grid-template-columns: repeat(auto-fill, minmax(min(16rem, 100%), 1fr)); }
 li a { display: flex; flex-direction: column; height: 100%; box-sizing: border-box;
   padding: 1rem 1.1rem; color: inherit; text-decoration: none; background: var(--panel);
   border: 1px solid var(--line); border-radius: 10px; }
@@ -152,8 +124,9 @@ li a:hover { border-color: var(--accent); }
 li a:hover h3, li a:focus h3 { color: var(--accent); }
 li svg { width: 100%; }
 a:focus-visible { outline: 3px solid var(--accent); outline-offset: 2px; }
-li p { margin: .2rem 0; }
-.facts { margin-top: auto; padding-top: .8rem; color: var(--quiet); font-size: .9rem; }
+nav { margin: -1.5rem 0 2rem; }
+nav a { color: var(--accent); font-weight: 600; text-decoration: none; }
+.facts { margin: auto 0 0; color: var(--quiet); font-size: .9rem; }
 .facts b { color: var(--good); }
 footer { margin-top: 3rem; color: var(--quiet); }
 `;

@@ -1,4 +1,5 @@
 /** The documentation site is built, served on loopback below a path, and read in Chromium. */
+import type { Page } from 'playwright-core';
 import { preview } from 'vite';
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import { chromiumPath, launch, missing, openPage } from '../../viewer/browser.ts';
@@ -24,6 +25,24 @@ const CLIPPED_CODE = `[...document.querySelectorAll('main pre')]
   .filter((block) => block.scrollWidth > block.clientWidth)
   .map((block) => block.textContent)`;
 
+/** Its cluster runs and follows the switch for dark mode, and its three links lead on. */
+async function expectHomePage(page: Page): Promise<void> {
+  const cluster = page.frameLocator('main iframe');
+  await cluster.locator('.node[aria-label*=leader]').waitFor();
+  expect(await cluster.getByLabel('break it').isVisible()).toBe(false);
+  await page.click('.VPNavBarAppearance button');
+  await cluster.locator('html[data-theme=dark]').waitFor();
+  for (const [link, selector] of Object.entries({
+    'first property': 'h1:has-text("fast-check")',
+    'live cluster': '[aria-label="break it"]',
+    'failure report': '#app:has-text("leader of term 4")',
+  })) {
+    await page.click(`main a:has-text("${link}")`);
+    await page.waitForSelector(selector);
+    await page.goBack();
+  }
+}
+
 if (chromiumPath === null) console.log(missing);
 
 test.skipIf(chromiumPath === null)('the site is readable, and asks no other host', async () => {
@@ -45,6 +64,9 @@ test.skipIf(chromiumPath === null)('the site is readable, and asks no other host
   // Until then the page is static, and its buttons do nothing.
   await page.waitForFunction("'__vue_app__' in document.querySelector('#app')");
   await page.setViewportSize({ width: 1366, height: 768 });
+  await expectHomePage(page);
+  await page.click('header a:has-text("Overview")');
+  await page.waitForSelector('main h2');
   expect(await page.evaluate(CLIPPED_CODE)).toEqual([]);
   await page.click('.VPSidebar a[href*="/failures"]');
   await page.waitForSelector('main h2:has-text("A violation")');
@@ -61,5 +83,8 @@ test.skipIf(chromiumPath === null)('the site is readable, and asks no other host
   await page.click('header a:has-text("Lessons")');
   await page.click('a.begin');
   await page.waitForSelector('.stage .lesson');
+  await page.click('text=all lessons');
+  await page.click('nav a:has-text("Schism")');
+  await page.waitForSelector('main iframe');
   expect(complaints.filter((one) => !one.startsWith(`request: ${home}`))).toEqual([]);
 });

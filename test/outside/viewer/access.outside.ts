@@ -8,7 +8,7 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { embedded, pageOf } from '../../../sim/report/viewer/html.ts';
 import { lessonsIn, play } from '../../../sim/report/viewer/lessons.ts';
-import { siteOf } from '../../../sim/report/viewer/site.ts';
+import { lessonFiles } from '../../../scripts/site/lessons.ts';
 import { chromiumPath, launch, missing } from '../../viewer/browser.ts';
 import { recorded, scenarioText } from '../../viewer/examples.ts';
 import { goTo, projectors } from '../../viewer/layout.ts';
@@ -55,7 +55,7 @@ describe.skipIf(chromiumPath === null)('accessibility', () => {
     trace = written('trace', pageOf({ traces: [embedded('figure-8.msgpack', bytes)] }));
     const all = await lessonsIn(join(import.meta.dirname, '../../../scenarios'));
     const [first] = all;
-    const pages = siteOf(first === undefined ? [] : [await play(first)]);
+    const pages = lessonFiles(first === undefined ? [] : [await play(first)]);
     index = written('index', pages[0]?.text ?? '');
     lesson = written('lesson', pages[1]?.text ?? '');
   });

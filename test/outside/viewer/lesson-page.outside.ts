@@ -6,7 +6,7 @@ import { pathToFileURL } from 'node:url';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { lessonsIn, play } from '../../../sim/report/viewer/lessons.ts';
-import { siteOf } from '../../../sim/report/viewer/site.ts';
+import { lessonFiles } from '../../../scripts/site/lessons.ts';
 import { chromiumPath, launch, missing, openPage } from '../../viewer/browser.ts';
 import { layoutProblems, projectors, settled, wordsBeside } from '../../viewer/layout.ts';
 import { isSoak } from '../../helpers/amount.ts';
@@ -27,7 +27,7 @@ describe.skipIf(chromiumPath === null)('a lesson', () => {
     const some = all.filter(({ id }) => isSoak || USUAL.test(id));
     const played = await Promise.all(some.map(play));
     paths = some.map(({ id }) => `${id.replace('/', '-')}.html`);
-    for (const { path, text } of siteOf(played)) writeFileSync(join(folder, path), text);
+    for (const { path, text } of lessonFiles(played)) writeFileSync(join(folder, path), text);
   });
   afterAll(() => browser.close());
 
