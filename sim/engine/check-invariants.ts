@@ -7,6 +7,7 @@ import { EventKind, type PendingEvent } from './event.ts';
 import {
   handlersDoNotThrow,
   isEventual,
+  type Diagnoser,
   type Finding,
   type Reviewer,
   type Violation,
@@ -68,7 +69,8 @@ export function checkAtEnd(world: World, isTimeUp: boolean): Violation | null {
   checkAtStop(world);
   if (isDecided(world) || !hasEnded(world, isTimeUp)) return world.violation;
   for (const { id, monitor } of world.watchers) {
-    if (!isSpent(world, id)) report(world, id, -1, monitor.atEnd?.(world) ?? null);
+    const finding = isSpent(world, id) ? null : monitor.atEnd?.(world);
+    if (finding && !isDecided(world)) report(world, id, -1, diagnosed(world, id, finding));
   }
   // The caller runs `finally` only for a run without a violation, and then asks again.
   if (world.violation?.isKnown === true && world.unjudged.includes(FINAL_CHECK)) {
@@ -129,7 +131,6 @@ function asListed({ config }: World, watcher: string, finding: Finding): Finding
   if (invariant === undefined || config.invariants.some(({ id }) => id === invariant)) {
     return finding;
   }
-  if (!config.skipped?.includes(invariant)) process.getBuiltinModule('node:fs');
   return config.skipped?.includes(invariant) === true ? null : { ...finding, invariant: watcher };
 }
 
@@ -139,6 +140,11 @@ function setDoubts(world: World, watcher: string, doubts: readonly Doubt[]): voi
   // A rule may report the same failure after every event.
   const distinct = new Map(doubts.map((one) => [`${one.entry} ${one.name}`, one]));
   world.known = { ...known, doubts: { ...known.doubts, [watcher]: [...distinct.values()] } };
+}
+
+function diagnosed(world: World, id: string, finding: Finding): Finding {
+  const invariant = world.config.invariants.find((one) => one.id === id);
+  return (invariant as Partial<Diagnoser> | undefined)?.diagnose?.(world, finding) ?? finding;
 }
 
 function reviewed(world: World, found: Violation): Violation {

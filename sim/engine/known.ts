@@ -27,10 +27,13 @@ export interface KnownEntry extends KnownFailure {
   readonly maskSecrets?: ((text: string) => string) | undefined;
 }
 
-/** An entry has accepted what may be another anomaly, or the result of another kind of fault. */
+/**
+ * An entry has accepted what may be another anomaly, the result of another kind of fault, or a
+ * failure that has another key today.
+ */
 export interface Doubt {
   readonly entry: number;
-  readonly about: 'anomaly' | 'fault';
+  readonly about: 'anomaly' | 'fault' | 'key';
   readonly name: string;
 }
 
@@ -99,7 +102,7 @@ function faultsIn({ faults = [], kindsOf }: KnownEntry, last: Struck | null): Ea
 export function doubtsAbout(
   entries: readonly KnownEntry[],
   entry: number,
-  { key, anomaly }: Finding,
+  { key, formerKey, anomaly }: Finding,
   struck: Struck | null,
 ): Doubt[] {
   const own = entries[entry] as KnownEntry;
@@ -110,7 +113,10 @@ export function doubtsAbout(
   const names = anomaly === undefined ? [] : [key ?? [], anomaly.mayBe].flat();
   const anomalies = names.filter((name) => name !== own.key && !isAccepted(name));
   const faults = faultsIn(own, struck).filter(({ isListed }) => !isListed);
+  const isRenamed = key !== undefined && key !== formerKey && formerKey !== undefined;
+  const keys = isRenamed && !anomaly && own.key === formerKey && !isAccepted(key) ? [key] : [];
   return [
+    ...keys.map((name): Doubt => ({ entry, about: 'key', name })),
     ...anomalies.map((name): Doubt => ({ entry, about: 'anomaly', name })),
     ...faults.map(({ name }): Doubt => ({ entry, about: 'fault', name })),
   ];

@@ -82,6 +82,11 @@ export interface Reviewer {
   review(world: WorldView, violation: Violation): Violation;
 }
 
+/** An invariant that examines each finding of `atEnd` before `known` applies. */
+export interface Diagnoser {
+  diagnose(world: WorldView, finding: Finding): Finding;
+}
+
 /** Watches one run. */
 export interface Monitor {
   /**

@@ -35,9 +35,9 @@ const LONG_EVENTS = 100;
 
 const isOwnRule = (id: string): boolean =>
   /^(?:always|eventually)\/|^workload\/replicas$/.test(id) || id === FINAL_CHECK;
-/** Every sync engine without a heartbeat fails on a half-open connection, which says little. */
-const isMain = ({ invariant, key }: Violation): boolean =>
-  isOwnRule(invariant) && key !== HALF_OPEN;
+/** Every client without a timeout fails on a half-open connection, which says little. */
+const isHalfOpen = ({ key }: Violation): boolean => key === HALF_OPEN;
+const isMain = (one: Violation): boolean => isOwnRule(one.invariant) && !isHalfOpen(one);
 const violationOf = ({ failure }: ShrunkFailure) => failure.violation;
 const runOf = ({ found }: ShrunkFailure) => found?.run ?? 0;
 const idOf = (one: ShrunkFailure) => failureId(violationOf(one));
@@ -98,7 +98,8 @@ async function findNew(
   const hasRules = target.subject
     .prepare(target.seed)
     .world.invariants.some(({ id }) => isOwnRule(id));
-  const lacksOwn = () => hasRules && !failures.some((one) => isMain(violationOf(one)));
+  const isSought = (one: Violation) => (hasRules ? isMain(one) : !isHalfOpen(one));
+  const lacksOwn = () => !failures.map(violationOf).some(isSought);
   const forShrink = Math.min(replays / 8, MOST_RUNS_FOR_SHRINK);
   const usual = Math.max(LEAST_RUNS, Math.ceil(totals.runs / 2 + forShrink));
   /** Kinds that came again in a known shape, as with faults of the scenario's own timeline. */
@@ -116,7 +117,8 @@ async function findNew(
     if (next === null) break;
     const { violation } = next.found;
     const mayBeFirst =
-      (lacksOwn() && isMain(violation)) || failures.some((known) => isFarSooner(violation, known));
+      (lacksOwn() && isSought(violation)) ||
+      failures.some((known) => isFarSooner(violation, known));
     const least = Math.max(LEAST_SHRINK_EVENTS, LEAST_RUNS * next.found.steps.length);
     const budget = mayBeFirst ? {} : { budget: Math.max(least * workPerEvent, work / 2) };
     const shrink = { ...options.shrink, ...budget };
@@ -127,7 +129,8 @@ async function findNew(
     if (!isReal || !insert(failures, last))
       repeated.push({ ...seenOf(last), needs: [], fromUs: 0 });
   }
-  const rank = (one: ShrunkFailure) => Number(!isMain(violationOf(one)));
+  const rank = (one: ShrunkFailure) =>
+    Number(!isMain(violationOf(one))) + Number(isHalfOpen(violationOf(one)));
   return { totals, failures: failures.toSorted((a, b) => rank(a) - rank(b)) };
 }
 

@@ -151,7 +151,8 @@ class Experiments {
     if (finding === null) return 'passes';
     const all = [finding, ...(finding.others ?? [])];
     if (all.some((one) => wordingOf(one) === wordingOf(this.violation))) return 'same';
-    return all.some((one) => failureKey(one) === this.violation.key) ? 'alike' : 'unknown';
+    const key = this.violation.formerKey ?? this.violation.key;
+    return all.some((one) => failureKey(one) === key) ? 'alike' : 'unknown';
   }
 
   /** A server may act on a message in a later event, such as the end of a disk write. */

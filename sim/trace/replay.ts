@@ -84,9 +84,10 @@ function asRecorded(
   const { message, facts } = footer.violation as Violation;
   const isReworded = isSameRun && REWORDED.test(violation.invariant);
   const worded = isReworded ? { ...violation, message, facts } : violation;
-  if ('key' in footer.violation) return worded;
-  const { key: _key, formerKey: _formerKey, ...recorded } = worded;
-  return recorded;
+  const { key: _key, formerKey, ...recorded } = worded;
+  const { key } = footer.violation;
+  if (key === undefined) return recorded;
+  return key === formerKey && !('formerKey' in footer.violation) ? { ...recorded, key } : worded;
 }
 
 /** Up to version 0.6.0, the violation of a history had no name, and may show other operations. */

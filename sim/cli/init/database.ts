@@ -23,7 +23,7 @@ recovery_time: 30s
 
 const adapter = `import type { RegisterAdapter } from 'schism';
 
-// Schism calls this for each client, and again after every error or timeout.
+// Schism calls this for each client, and again after an unknown outcome.
 const connect: RegisterAdapter = (host) => {
   async function call<Result>(path: string): Promise<Result> {
     const response = await fetch(\`http://\${host}:8080/\${path}\`, { method: 'POST' });

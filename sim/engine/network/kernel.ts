@@ -10,6 +10,8 @@ export interface OpenStream {
   readonly peer: string;
   /** The other end has not accepted it yet. */
   readonly isOpening?: boolean;
+  /** The program has closed it, and only its kernel still knows it. */
+  readonly isClosed?: boolean;
 }
 
 export interface Connected<State> {

@@ -118,11 +118,14 @@ function isBetter(one: Example, other: Example): boolean {
   return idOf(one.job) < idOf(other.job);
 }
 
+function isFormer(stored: Finding, present: Finding): boolean {
+  return stored.formerKey === undefined && stored.key === present.formerKey;
+}
+
 /** The names under which two findings can be compared. */
 function namesOf(one: Finding, other: Finding): readonly [Names, Names] {
   const haveKeys = one.key !== undefined && other.key !== undefined;
-  const isRenamed =
-    one.key !== other.key && (one.formerKey === other.key || other.formerKey === one.key);
+  const isRenamed = one.key !== other.key && (isFormer(one, other) || isFormer(other, one));
   return haveKeys && !isRenamed ? [one, other] : [one.legacy, other.legacy];
 }
 

@@ -1,6 +1,6 @@
 /** What a result says about the scenario's known failures. */
 import type { KnownEntry } from '../../engine/index.ts';
-import { isWideEntry, knownEntriesOf, type Scenario } from '../../scenario/index.ts';
+import { HALF_OPEN, isWideEntry, knownEntriesOf, type Scenario } from '../../scenario/index.ts';
 import { printable } from '../../support/values/index.ts';
 import { described, reason, type Reason } from './reasons.ts';
 import { countsOf, type Tally } from './tally.ts';
@@ -38,7 +38,7 @@ export function knownWarnings(
     if (!hasFinished || isSingleRun(tally)) return [];
     return [about(entry, 'known-not-seen', `did not occur in ${total}; ${IF_FIXED}`, counts)];
   });
-  return [...counted, ...wideWarnings(scenario)];
+  return [...counted, ...wideWarnings(scenario), ...halfOpenWarnings(scenario, tally)];
 }
 
 /** What else the entry may have accepted. */
@@ -57,6 +57,15 @@ function wideWarnings(scenario: Scenario): Reason[] {
     'report then prints; if it prints none, use its key and a part of its message';
   return knownEntriesOf(scenario)
     .filter(isWideEntry)
+    .map((entry) => about(entry, 'known-too-wide', what));
+}
+
+function halfOpenWarnings(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
+  const what =
+    'accepts a half-open connection, and also every other cause of that failure; ' +
+    `to accept only the former, use the key "${HALF_OPEN}"`;
+  return knownEntriesOf(scenario)
+    .filter((_, index) => `coded doubt ${index} key ${HALF_OPEN}` in tally)
     .map((entry) => about(entry, 'known-too-wide', what));
 }
 

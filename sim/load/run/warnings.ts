@@ -2,6 +2,7 @@
 import { NODE_DOWN } from '../../engine/index.ts';
 import { entriesOf, type FaultName } from '../../faults/index.ts';
 import { faultModelOf, STEP_WARNINGS, USUAL_FAULTS, type Scenario } from '../../scenario/index.ts';
+import { printable } from '../../support/values/index.ts';
 import { faultsIn } from './covered.ts';
 import { catalogue } from '../registry/index.ts';
 import { raftReasons } from './raft-inconclusive.ts';
@@ -30,6 +31,7 @@ const REMARKS: ReadonlySet<Reason['code']> = new Set([
   'region-not-tolerated',
   'regions-unused',
   'requirement-skipped',
+  'restart-undecided',
   'spread-unused',
   'time-not-modelled',
   'unavailable-by-design',
@@ -82,10 +84,37 @@ export function warningsOf(scenario: Scenario, tally: Readonly<Tally>): Reason[]
     ),
     ...raftReasons(scenario, tally, 'unreached'),
     ...(unread.length === 0 ? [] : [reason('report-unread', { programs: unread })]),
+    ...invalidWrites(tally),
+    ...undecidedRestarts(tally),
     ...(scenario.expect === 'standstill'
       ? []
       : [...historyGaps(scenario, tally), ...protocolGaps(scenario, tally)]),
   ];
+}
+
+/** One missing table fails many statements. */
+const MOST_STATEMENTS = 3;
+const LONGEST_QUOTE = 160;
+
+function invalidWrites(tally: Readonly<Tally>): Reason[] {
+  const errors = new Map<string, string>();
+  for (const mark of Object.keys(countsOf(tally, 'lacks statement'))) {
+    const [statement = '', error = ''] = mark.split('\n');
+    if (!(`coded statement ${statement}` in tally)) errors.set(statement, error);
+  }
+  const quote = (text: string): string =>
+    printable(text.length > LONGEST_QUOTE ? `${text.slice(0, LONGEST_QUOTE)}…` : text);
+  return [...errors]
+    .slice(0, MOST_STATEMENTS)
+    .map(([sql, error]) => reason('write-invalid', { statement: quote(sql), error: quote(error) }));
+}
+
+/** A search has gone on with each such run, and has seen the node come back. */
+function undecidedRestarts(tally: Readonly<Tally>): Reason[] {
+  const nodes = Object.keys(countsOf(tally, 'lacks restart'));
+  const isUntested =
+    tally.searched === undefined && tally['open programs/comes-back'] === tally.runs;
+  return isUntested && nodes.length > 0 ? [reason('restart-undecided', { nodes })] : [];
 }
 
 /** Unlike other warnings, this one also belongs to a result with a violation. */

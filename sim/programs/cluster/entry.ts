@@ -36,6 +36,8 @@ import { noCrash } from './servers/exits.ts';
 import { serverSpecs, type LoadModule } from './servers/prepare.ts';
 import { noUnhandledException } from './checks/exceptions.ts';
 import { raftInvariants } from './checks/raft.ts';
+import { namingHalfOpen } from './checks/stuck.ts';
+import { writesAreValid } from './checks/invalid-writes.ts';
 import { reportsAreRead } from './checks/unread-reports.ts';
 import { choosePostgres, missingPeer } from '../stand-ins/host.ts';
 import { standIns } from '../stand-ins/index.ts';
@@ -255,7 +257,7 @@ export async function programsEntry(
   const last = cluster.finally && new FinalCheck(cluster.finally, programs);
   const rules = [
     ...always(cluster.always, names),
-    ...eventually(cluster.eventually, names),
+    ...eventually(cluster.eventually, names).map((rule) => namingHalfOpen(rule)),
     ...sometimes(cluster.sometimes ?? {}, names),
   ];
   const raft = raftInvariants({
@@ -299,8 +301,9 @@ export async function programsEntry(
       noMisuse,
       ...(testsServers ? [noCrash, serversComeBack] : [comesBack]),
       stopsInTime,
-      ...onDemandUnless(expectsOperations, [cluster.histories, operationsEnd]),
+      ...onDemandUnless(expectsOperations, [cluster.histories, namingHalfOpen(operationsEnd)]),
       reportsAreRead,
+      writesAreValid,
       noUnhandledException,
       ...(last ? [last.invariant] : []),
     ],

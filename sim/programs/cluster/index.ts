@@ -34,6 +34,8 @@ export { Listeners } from './discover.ts';
 export { arm, runWhile, sendInput } from './phases/startup.ts';
 export { descriptionsIn } from './reports/description.ts';
 export { isCalm } from './checks/hangs.ts';
+export { namingHalfOpen } from './checks/stuck.ts';
+export { deadPeerOf } from './network/half-open.ts';
 export { recoveryUs } from './checks/progress.ts';
 export { isImpaired } from './adapter/impaired.ts';
 export { asAdapter, forgetProcess, withAdapters, type AdapterState } from './adapter/process.ts';

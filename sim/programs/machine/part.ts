@@ -119,6 +119,8 @@ export interface World {
   swallow?(stack: string): void;
   /** An assertion without a message ends the process. `source` begins with its call. */
   failAssertion?(source: string): void;
+  /** See `Outputs.writes`. */
+  noteWrite?(statement: string, error: string | null): void;
   reportHarsh(report: HarshReport): void;
   /** Adds a structured event to the trace. Stand-ins use it, for example for SQL statements. */
   log(event: LogEvent): void;

@@ -111,6 +111,8 @@ export class Outputs implements World {
   removable: RemovableIds | undefined;
   /** The names that it has looked up, and that the cluster does not have. */
   unknownHosts: readonly string[] | undefined;
+  /** The writes that a stand-in has performed (null), or has refused as invalid (the error). */
+  writes: Map<string, string | null> | undefined;
   /** The stack of the first uncaught error that a handler of the process has received. */
   swallowed: string | undefined;
   /** See `failAssertion`. It is not in `end`, which stored traces compare. */
@@ -191,6 +193,10 @@ export class Outputs implements World {
   }
   lacksHost(hostname: string): void {
     this.unknownHosts = [...(this.unknownHosts ?? []), hostname];
+  }
+  noteWrite(statement: string, error: string | null): void {
+    this.writes ??= new Map();
+    if (this.writes.get(statement) !== null) this.writes.set(statement, error);
   }
   swallow(stack: string): void {
     this.swallowed ??= stack;

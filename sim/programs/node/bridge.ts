@@ -46,6 +46,8 @@ export interface Bridge {
   readonly takeStep: TakeStep;
   /** Returns the name of the node with this address, or the address if no node has it. */
   readonly hostOf: (address: string) => string;
+  /** A write has succeeded, or has this error, which says that its statement is wrong. */
+  readonly noteWrite: (statement: string, error: string | null) => void;
   /** Adds an event to the trace. */
   readonly log: (event: 'sql' | 'sql_wait' | 'sql_result' | 'sql_closed', context: object) => void;
 }

@@ -5,10 +5,9 @@
  */
 import { EventKind, ModuleError, type PendingEvent, type World } from '../../engine/index.ts';
 import { NEWCOMER } from '../../scenario/index.ts';
-import { arm, isImpaired, recoveryUs } from '../cluster/index.ts';
+import { arm, deadPeerOf, isImpaired, recoveryUs } from '../cluster/index.ts';
 import { checkExit, FIRST_EDIT_US, firstStepsOf, isComplete } from './first-edit.ts';
 import type { FirstStep } from './first-edit.ts';
-import { deadPeerOf } from './half-open.ts';
 import type { Entry } from './journal.ts';
 import { requestsOf } from './plan.ts';
 import { Replica, RETRY_US, type Task } from './replica.ts';

@@ -35,7 +35,9 @@ export function* playChecked(
   const first = yield* once(play, watch);
   const second = yield* unlessLimited(untilChecked(player, once, first));
   // The test's own rules are written for its own duration.
-  const last = second && isOfService(second.violation?.invariant ?? '') ? second : first;
+  const violated = second?.violation?.invariant ?? '';
+  const counts = isOfService(violated) || wantedIn(first.world, (id) => id === violated) > 0;
+  const last = second && counts ? second : first;
   const { world, violation, timeline } = last;
   const accuserIn = ({ watchers }: World) =>
     watchers.find(({ id }) => id === violation?.invariant)?.monitor;
@@ -55,7 +57,7 @@ export function* playChecked(
   return cut.violation === null ? cut : calm;
 }
 
-const durationUntil = ({ readyAt }: World, atUs: number) =>
+export const durationUntil = ({ readyAt }: World, atUs: number): number =>
   1000 * Math.ceil((atUs - readyAt) / 1000);
 
 /** The test has not asked for a long run, so a limit that only such a run meets is no verdict. */
@@ -72,8 +74,8 @@ export function* unlessLimited<Result>(
 
 export const isEventually = (id: string): boolean => id.startsWith('eventually/');
 /** The checks of progress that the test's own rules and operations bring. */
-export const isOfTest = (id: string): boolean => isEventually(id) || id === OPERATIONS_END;
-export const isOfService = (id: string): boolean => id.startsWith('service/');
+const isOfTest = (id: string): boolean => isEventually(id) || id === OPERATIONS_END;
+const isOfService = (id: string): boolean => id.startsWith('service/');
 
 function wantedIn(world: World, isAsked: (id: string) => boolean): number {
   const asked = world.watchers.filter(({ id }) => isAsked(id));
@@ -88,11 +90,16 @@ function* untilChecked(
   round = 1,
 ): Attempt {
   const { world, violation, timeline } = run;
-  const untilUs = wantedIn(world, isOfService);
+  const { quietUs, recoveryUs } = world.config;
   // Clients that never stop have already gone on, in the run's overtime.
-  if (world.config.quietUs === undefined || violation || !timeline || untilUs <= world.now)
-    return run;
-  const isSettled = (one: World) => one.now >= world.now && !wantedIn(one, isOfService);
+  if (quietUs === undefined || violation || !timeline) return run;
+  // With a stated recovery time, `withRecoveryTime` extends the run for the test's own checks.
+  const isAsked = (id: string) => recoveryUs === undefined || !isOfTest(id);
+  const untilUs = wantedIn(world, isAsked);
+  if (untilUs <= world.now) return run;
+  const isOpen = (id: string) =>
+    isOfService(id) || (isAsked(id) && wantedIn(world, (other) => other === id) > 0);
+  const isSettled = (one: World) => one.now >= world.now && !wantedIn(one, isOpen);
   const durationUs = durationUntil(world, untilUs);
   const next = yield* once(player.fixed({ ...timeline, durationUs }, isSettled));
   if (next.world.now < untilUs || round === ROUNDS) return next;

@@ -10,7 +10,7 @@ import type { Draw, Fault, TimedFault } from '../../faults/index.ts';
 import { UnderSearch } from '../search-strategy.ts';
 import { observationOf } from './liveness.ts';
 import type { Setting } from './setting.ts';
-import { overtime, runUntil, takeSlice, timedStrategy } from './timed.ts';
+import { playTimeline, takeSlice, timedStrategy } from './timed.ts';
 
 /** Most runs use partitions, after which the old leader still believes that it leads. */
 const RESTARTS_ONE_IN = 4;
@@ -21,7 +21,8 @@ const MESSAGES = [0, 0, 0, 0, 0, 1, 1, 2, 2, 2, 3, 4, 8];
 export const leaderChanges = timedStrategy(
   'leader-changes',
   'Raft (extended), Figure 8',
-  function* ({ context, setting, worldSeed, draw, watch }) {
+  function* (run) {
+    const { context, setting, worldSeed, draw } = run;
     const { durationUs, maxEvents, needsEnd } = setting;
     const untilUs = Math.floor(durationUs * (needsEnd ? FAULTY_SHARE : 0.95));
     const requests = setting.drawRequests(untilUs, draw);
@@ -31,13 +32,7 @@ export const leaderChanges = timedStrategy(
     const plan = new Plan(setting, draw, untilUs);
     while (trial.counters.events < maxEvents && plan.advance(trial)) yield;
     const faults = [...requests, ...plan.faults].toSorted((a, b) => a.atUs - b.atUs);
-    const timeline = { faults, durationUs };
-    const world = context.withTimeline(worldSeed, timeline);
-    watch?.(world);
-    yield* runUntil(world, durationUs, maxEvents);
-    if (world.config.quietUs !== undefined) yield* overtime(world, durationUs, maxEvents);
-    const { counters, violation } = world;
-    return { events: counters.events, violation, world, worldSeed, timeline };
+    return yield* playTimeline(run, { faults, durationUs });
   },
 );
 

@@ -7,6 +7,7 @@ import { entriesAt, hitsOneNode, pick, programOf, replicasOf } from '../../fault
 import type { FaultName, TimedFault } from '../../faults/index.ts';
 import type { Played, Watch } from '../search-strategy.ts';
 import { getsFailpoints, SHORT_US, shapeOf, type Shape } from '../shapes.ts';
+import { timeToNotice, untilNoticed } from './blackhole.ts';
 import { isEventually, playChecked, unlessLimited, withRecoveryTime } from './checked.ts';
 import type { Attempt, Play, Player } from './checked.ts';
 import { withFailpoints } from './failpoints.ts';
@@ -59,6 +60,9 @@ const CHEAP_EVENTS = 1500;
 const MOST_EVENTS = 20_000;
 /** Sparse calls of clients make the time after the usual duration this much cheaper. */
 const SPARSE_GAIN = 4;
+/** Of the runs that end with an unnoticed blackhole, this many go on, depending on their cost. */
+const LEAST_NOTICED_PERCENT = 10;
+const MOST_NOTICED_PERCENT = 50;
 
 /** The usual run that a long one follows. */
 interface Prelude {
@@ -102,7 +106,22 @@ export function* playShaped(player: Player, usual: Setting, watch?: Watch): Atte
     const timeline = withFailpoints(last, usual, player.draw);
     if (timeline !== null) last = yield* attempt(player.fixed(timeline), undefined, variesShape);
   }
+  if (sequel === undefined && awaitsBlackhole(player, usual, last)) {
+    const play = yield* unlessLimited(untilNoticed(player, once, last));
+    if (play !== null) last = (yield* unlessLimited(confirmed(player, play, attempt))) ?? last;
+  }
   return watch === undefined ? { ...last, events } : yield* once(last.play, watch);
+}
+
+function awaitsBlackhole(
+  { draw }: Player,
+  setting: Setting,
+  { world, violation }: Played,
+): boolean {
+  const leftUs = violation === null ? timeToNotice(world) : 0;
+  if (leftUs === 0) return false;
+  const percent = percentOf(world, world.now + leftUs, setting, false);
+  return draw(100) < Math.min(Math.max(percent, LEAST_NOTICED_PERCENT), MOST_NOTICED_PERCENT);
 }
 
 /** Whether a run has ended too soon after its faults to judge a rule that does not hold. */

@@ -30,7 +30,7 @@ import { isLeaderless } from '../bounds.ts';
 import { wholePhaseUs } from '../../faults/index.ts';
 import { Rng } from '../rng.ts';
 import type { Setting } from './setting.ts';
-import { isOfService, isOfTest, ROUNDS, type Play, type Player } from './checked.ts';
+import { durationUntil, ROUNDS, type Play, type Player } from './checked.ts';
 import { playShaped } from './shaped.ts';
 
 export interface TimedRun {
@@ -204,7 +204,7 @@ export function* overtime(
     });
     yield;
   }
-  const longerUs = Math.max(durationUs, 1000 * Math.ceil((untilUs - world.readyAt) / 1000));
+  const longerUs = Math.max(durationUs, durationUntil(world, untilUs));
   if (!isWaiting()) {
     checkAtStop(world);
     return longerUs;
@@ -235,7 +235,7 @@ function settingOf(context: SearchContext): Setting {
     topology: scope.topology,
     ...lengths,
     wholePhaseUs: wholePhaseUs(config),
-    checksProgress: world.watchers.some(({ id }) => isOfService(id) || isOfTest(id)),
+    checksProgress: world.watchers.some(({ monitor }) => monitor.overtimeUntil !== undefined),
     hasFiles: 'onPowerLoss' in protocol,
     testsServer: 'testsExecutable' in protocol,
     variesShape: scope.variesShape === true,

@@ -1,6 +1,8 @@
 /** Subjects that once got a wrong verdict, each beside its twin with the opposite behaviour. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { withSlashes } from '../../helpers/paths.ts';
+import type { ProgramTest } from './corrected-programs.ts';
 import { tickets } from './sources.ts';
 import type { Subject } from './subjects.ts';
 
@@ -71,6 +73,23 @@ export function subjectsIn(root: string) {
         return { receive() {}, observe: () => ({ decisions }) };
       };`;
       return { ...module('class', source, ['consensus/agreement']), runs: 8 };
+    },
+
+    programs({ files, fields, rules, runs }: ProgramTest): Subject {
+      const [[kind, own] = []] = Object.entries(rules ?? {});
+      const sources = Object.entries(own ?? {}).map(([title, rule]) => `${title}: ${String(rule)}`);
+      const scenario = { name: 'app', ...fields, ...(kind && { [kind]: './rules.mjs' }) };
+      const folder = folderWith({
+        ...files,
+        ...(kind && { 'rules.mjs': `export const ${kind} = { ${sources.join()} };` }),
+        'test.yaml': JSON.stringify(scenario),
+      });
+      const absolute = JSON.stringify(fields).replaceAll('"./', `"${withSlashes(folder)}/`);
+      const simulated = {
+        ...JSON.parse(absolute.replace('recovery_time', 'recoveryTime')),
+        ...rules,
+      };
+      return { kind: 'program', folder, file: join(folder, 'test.yaml'), runs, simulated };
     },
 
     /** A program and its client, with these fields of a test. */

@@ -2,6 +2,7 @@
 import { describe, expect } from 'vitest';
 import { temporaryFolder } from '../../cli/harness.ts';
 import { slow } from '../../helpers/slow.ts';
+import { polling, redirecting, restarting, subscribing, writing } from './corrected-programs.ts';
 import { subjectsIn } from './corrected-subjects.ts';
 import { campaignOf, columns, resultOf, type EntryName } from './entry-points.ts';
 import { cellOf, gapsOf, inFolder, shows, type Result } from './results.ts';
@@ -19,6 +20,11 @@ const plainRuns = (cell: string | null) => ({ run: cell, 'run --runs': cell, sce
 const DOWN = 'passed violated-while-node-down';
 const LIMITED = ['tickets/limited'];
 const CLOSED = 'failed tickets/closed';
+const LOOP = 'failed programs/comes-back';
+/** The campaign shares all its runs evenly, which is too many for subjects with long ones. */
+const LONG = { campaign: null };
+const UNDECIDED = { ...plainRuns('passed restart-undecided'), ...LONG };
+const QUIET = { quiet: '1s' };
 const SELLING = 'failed tickets/selling';
 
 // prettier-ignore
@@ -48,6 +54,29 @@ const rows: Row[] = [
   ['the default faults', subjects.program({}), 'passed connections-unbroken',
     { ...plainRuns('passed'), campaign: null }],
   ['stated faults', subjects.program({ faults: ['kill'] }), 'passed', plainRuns(null)],
+
+  ['fails at every restart', subjects.programs(restarting(Infinity)), LOOP, UNDECIDED],
+  ['fails at five restarts', subjects.programs(restarting(5)), 'passed', UNDECIDED],
+  ['fails at every restart, with a quiet time', subjects.programs(restarting(Infinity, QUIET)),
+    LOOP, UNDECIDED],
+  ['fails at five restarts, with a quiet time', subjects.programs(restarting(5, QUIET)), 'passed',
+    UNDECIDED],
+
+  ['starts anew after a blackhole', subjects.programs(subscribing(false)), 'failed always/ordered',
+    { ...plainRuns('passed'), ...LONG }],
+  ['resumes after a blackhole', subjects.programs(subscribing(true)), 'passed', LONG],
+
+  ['hangs after any reconnect', subjects.programs(polling(false)), 'failed eventually/works', LONG],
+  ['hangs only while half-open', subjects.programs(polling(true)), 'passed known-failure', LONG],
+
+  ['a write that always fails', subjects.programs(writing('SET a 1', 'LPUSH a 1')),
+    'inconclusive write-invalid'],
+  ['a write that also succeeds', subjects.programs(writing('SET a 1', 'LPUSH a 1', 'LPUSH b 1')),
+    'passed'],
+
+  ['has no new leader', subjects.programs(redirecting('none')), 'failed workload/writes-resume',
+    LONG],
+  ['names its leader in a refusal', subjects.programs(redirecting('b')), 'passed', LONG],
 ];
 
 const cellIn = ([, , all, others = {}]: Row, name: EntryName): string | null =>

@@ -131,7 +131,8 @@ const exempt = {
     'history-no-read history-no-read-after-fault liveness-untested never-exercised ' +
     'nothing-decided report-unread history-writes-unread',
   'it is a warning: test/own-protocol/bounds.test.ts': 'violated-beyond-bounds fault-beyond-bounds',
-  'it is a warning: corrected.test.ts': 'violated-while-node-down end-unreached',
+  'it is a warning: corrected.test.ts':
+    'violated-while-node-down end-unreached write-invalid restart-undecided',
   'it is in test/pipeline/known.test.ts': 'known-ends-runs known-failure known-not-seen',
   'it is in test/maelstrom/known-anomalies.test.ts': 'known-too-wide',
   'it takes many runs': 'fault-kinds-unused named-untested',

@@ -1,9 +1,11 @@
 /** Checks that what a supervisor restarts stays up once the faults are over. */
 import { crashIdentity } from './crash-key.ts';
-import { NotSimulatedError } from '../../../engine/index.ts';
+import { RECOVERY_US, recoveryUs } from './progress.ts';
+import { NotSimulatedError, type TallyKey } from '../../../engine/index.ts';
 import type { Finding, Invariant, Monitor, NodeView, World } from '../../../engine/index.ts';
 import type { End, Outputs } from '../../machine/index.ts';
-import { serverOf } from '../phases/processes.ts';
+import { isImpaired } from '../adapter/impaired.ts';
+import { isApplication, serverOf } from '../phases/processes.ts';
 import { STARTUP_LIMITS } from '../phases/startup.ts';
 import { programOn } from '../protocol.ts';
 import { evidenceOf, excuseOf, exitsIn } from '../servers/exits.ts';
@@ -24,9 +26,6 @@ interface Failures {
 
 /** The fault may cause the first failure, and the second may be a coincidence. */
 const LOOP = 3;
-
-/** How long a server under test may take to listen again, unless `recovery_time` says. */
-const RECOVERY_US = 90_000_000;
 
 /** The wait leaves room for an exit this long after the last fault. */
 const LATE_EXIT_US = 10_000_000;
@@ -114,6 +113,37 @@ class CrashLoops implements Monitor {
     return null;
   }
 
+  /** A program may start well, and fail again when it has read its files. */
+  private isOnTrial(world: World, node: NodeView): boolean {
+    const state = programOn(node);
+    const failed = this.failures.get(node.index);
+    if (!failed || !state || state.restartMs === null) return false;
+    const restartUs = 1000 * state.restartMs;
+    if (world.now >= failed.lastAt + restartUs + PATIENCE_US) return false;
+    if (serverOf(state.life)?.isUnderTest) return !mayStayDown(world, node.index);
+    const mayLoop = failed.lastAt >= world.lastFaultAt && LOOP * restartUs < recoveryUs(world);
+    // An application may rightly keep exiting while a server that it needs is gone.
+    return mayLoop && isApplication(state.life) && !isImpaired(world);
+  }
+
+  /** The nodes that are not known to be back. */
+  protected awaited(world: World): NodeView[] {
+    return world.nodes.filter((node) => this.isOnTrial(world, node));
+  }
+
+  /** Even a loop gets the whole time, because a start may fail until an old lease has expired. */
+  overtimeUntil(world: World): number {
+    if (world.faultsPending > 0 || this.awaited(world).length === 0) return 0;
+    return world.lastFaultAt + recoveryUs(world) + LATE_EXIT_US;
+  }
+
+  tallied(world: World): TallyKey[] {
+    if (world.violation !== null || world.faultsPending > 0) return [];
+    return world.nodes
+      .filter((node) => failureOf(world, node.index) !== null && this.isOnTrial(world, node))
+      .map(({ id }): TallyKey => `lacks restart ${id}`);
+  }
+
   atEnd(world: World): Finding | null {
     const { nodes, now, lastFaultAt, faultsPending } = world;
     if (faultsPending > 0 || now < lastFaultAt + PATIENCE_US) return null;
@@ -158,39 +188,23 @@ class CrashLoops implements Monitor {
   }
 }
 
-/** With servers under test, a search goes on until each is back, in a loop, or hung. */
+/** A server under test must also listen again. */
 class Restarts extends CrashLoops {
-  /** A server may listen first, and fail again when it has read its files. */
-  private isOnTrial(world: World, node: NodeView): boolean {
-    const [state, failed] = [programOn(node), this.failures.get(node.index)];
-    if (!failed || !state || !serverOf(state.life)?.isUnderTest) return false;
-    const untilUs = failed.lastAt + 1000 * (state.restartMs ?? 0) + PATIENCE_US;
-    return world.now < untilUs && !mayStayDown(world, node.index);
+  protected override awaited(world: World): NodeView[] {
+    return [...absentIn(world), ...super.awaited(world)];
   }
 
   override afterEvent(world: World, node: number): Finding | null {
     return super.afterEvent(world, node) ?? stuckStart(world);
   }
 
-  overtimeUntil(world: World): number {
-    const { nodes, lastFaultAt, faultsPending, config } = world;
-    const open = [...absentIn(world), ...nodes.filter((one) => this.isOnTrial(world, one))];
-    if (faultsPending > 0 || open.length === 0) return 0;
-    const isDecided = open.some(({ index }) => {
-      const { count = 0, lastAt = 0 } = this.failures.get(index) ?? {};
-      return count >= LOOP && lastAt >= lastFaultAt;
-    });
-    // A time in the past, because a shrink takes 0 for a recovery.
-    return isDecided ? 1 : lastFaultAt + (config.recoveryUs ?? RECOVERY_US) + LATE_EXIT_US;
-  }
-
   override atEnd(world: World): Finding | null {
-    const { now, lastFaultAt, faultsPending, config } = world;
+    const { now, lastFaultAt, faultsPending } = world;
     const [loop, absent] = [super.atEnd(world), absentIn(world)];
     if (loop !== null || faultsPending > 0) return loop;
     const hung = absent.find((one) => {
       const since = Math.max(lastFaultAt, this.failures.get(one.index)?.lastAt ?? 0);
-      return programOn(one)?.ended === null && now >= since + (config.recoveryUs ?? RECOVERY_US);
+      return programOn(one)?.ended === null && now >= since + recoveryUs(world);
     });
     if (absent.length > 0) this.judged = hung !== undefined;
     if (hung === undefined) return null;

@@ -14,6 +14,7 @@ import type { Finding, Invariant, Monitor, World } from '../../../engine/index.t
 import type { ProgramsConfig } from '../../../scenario/index.ts';
 import { isCalm } from '../checks/hangs.ts';
 import { RECOVERY_US, recoveryUs } from '../checks/progress.ts';
+import { diagnoseFinally } from '../checks/stuck.ts';
 import { programStates, type ProgramState } from '../protocol.ts';
 import { callFinally, type Called, type Finally } from './call-finally.ts';
 import { isApplication } from './processes.ts';
@@ -84,7 +85,16 @@ export class FinalCheck {
     if (first?.finding === null) return first;
     waitForRecovery(world);
     // A client that still waits now will not get its answer.
-    return this.areStandInsUp(world) ? callFinally(check, world, programs) : 'not quiet';
+    if (!this.areStandInsUp(world)) return 'not quiet';
+    const last = await callFinally(check, world, programs);
+    if (last.finding === null) return last;
+    // A query that fails in a fork is no mistake of the test, whose own call has had an answer.
+    const passes = (fork: World): Promise<boolean> =>
+      this.call(fork).then(
+        (finding) => finding === null,
+        (error: unknown) => (isSimulatorBug(error) ? Promise.reject(error) : false),
+      );
+    return { ...last, finding: await diagnoseFinally(world, last.finding, passes) };
   }
 
   private isQuiet(world: World): boolean {

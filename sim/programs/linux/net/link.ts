@@ -123,6 +123,7 @@ export class Link extends tcp.Connection {
   close(resets: boolean): void {
     this.alarm?.close();
     this.release(resets || this.isOpening);
+    this.network.outdate('streams');
   }
 
   setTimeouts(timeouts: Timeouts): void {
@@ -188,8 +189,8 @@ export class Link extends tcp.Connection {
     this.end.onFailure(isRefused ? E.CONNREFUSED : ERRORS[this.failure ?? code]);
   }
   toStream(): OpenStream {
-    const { key, isOpener: up, peer, isOpening } = this;
-    return { key, up, peer, isOpening };
+    const { key, isOpener: up, peer, isOpening, isClosed } = this;
+    return { key, up, peer, isOpening, isClosed };
   }
 }
 

@@ -41,6 +41,7 @@ export class Client {
   isAwaiting = false;
   private readonly test: Test;
   private isConnected = false;
+  private retries = 0;
   private messageId = 0;
   private timeoutUs = 0;
 
@@ -66,9 +67,18 @@ export class Client {
     arm(world, this.nodeIn(world), 'request', inUs);
   }
 
+  /**
+   * Whether a request that has failed is tried again on its connection. As in the load, a refusal
+   * keeps that, because a driver may learn the leader from it, or try each host in turn.
+   */
+  takeRetry(): boolean {
+    return this.isConnected && this.retries++ < this.test.hosts.length;
+  }
+
   /** Ends the adapter's process, so that nothing of an old connection is left. */
   reset(world: World): void {
     this.isConnected = false;
+    this.retries = 0;
     if (this.stateIn(world).phase !== 'waiting') arm(world, this.nodeIn(world), 'timeout', 0);
   }
 
@@ -92,7 +102,8 @@ export class Client {
     this.isAwaiting = false;
     disarm(world.own(event.actor).timers, 'timeout', '');
     this.isConnected = isRunning && (outcome.type === 'ok' || (outcome.type === 'fail' && wasSent));
-    if (outcome.type !== 'ok') this.lastError = outcome.error;
+    if (outcome.type === 'ok') this.retries = 0;
+    else this.lastError = outcome.error;
     if (wasSent || outcome.type !== 'ok') return { ...progress, outcome };
     if (!isRunning) throw mistakeIn(this.test, this.message(), 'it exited; keep reading requests');
     this.ask(world, this.request, 0, this.timeoutUs);

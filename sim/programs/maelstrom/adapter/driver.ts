@@ -27,6 +27,8 @@ const IMPAIRED_US = 10_000_000;
 /** A client drops requests that are later than this: a write to a retired key may hide a loss. */
 const OVERDUE_US = 1_000_000;
 const AFTER_ERROR_US = 200_000;
+/** The pause after a refusal, in which a driver may look for the leader. */
+const RETRY_US = 100_000;
 /** The pause and the timeout of a repeated read grow up to these multiples. */
 const MOST_PAUSES = 16;
 const MOST_TIMEOUTS = 4;
@@ -111,6 +113,19 @@ export class WorkloadDriver implements Driver {
     // A fault may wait for a condition that never comes.
     if (this.phase === 'load') return world.nextTime() <= loadEndUs(world) + recoveryUs(world);
     return this.phase === 'final reads';
+  }
+
+  /** Gives the final reads or the final write, which have failed, another recovery time. */
+  resume(world: World): void {
+    const { finalWrite } = this;
+    this.phase = 'final reads';
+    this.silence = null;
+    for (const client of this.clients) {
+      client.failures = 0;
+      if (!client.isAwaiting) this.proceed(world, client, 0);
+    }
+    if (finalWrite?.status !== 'refused') return;
+    this.tryWrite(world, { ...finalWrite, status: 'trying', beganUs: world.now, failures: 0 });
   }
 
   /** Operations and commands. */
@@ -222,6 +237,8 @@ export class WorkloadDriver implements Driver {
   }
 
   private afterFailedRead(world: World, client: Client): void {
+    if (this.phase === 'final reads' && client.takeRetry())
+      return this.proceed(world, client, RETRY_US);
     if (client.failures++ === 0) client.failingSince = world.now;
     const failingUs = world.now - Math.max(client.failingSince, world.lastFaultAt);
     if (this.phase === 'first reads') {
@@ -289,21 +306,27 @@ export class WorkloadDriver implements Driver {
   }
 
   private tryWrite(world: World, write: FinalWrite): void {
-    const { writers, failures, key, firstValue } = write;
+    const { writers, failures, key, value } = write;
     const client = this.clients[writers[failures % writers.length] as number] as Client;
     const turns = Math.floor(failures / writers.length);
     const at = world.now + Math.min(turns * turns, MOST_PAUSES) * AFTER_ERROR_US;
     const patienceUs = mayBeReadOnly(world, this.history()) ? 0 : recoveryUs(world);
     const isLate = at >= Math.max(write.beganUs, world.lastFaultAt) + patienceUs;
     this.finalWrite = { ...write, lateAttempts: isLate ? write.lateAttempts + 1 : 0 };
-    client.tasks = [{ at, body: this.test.kind.writeOf(key, firstValue + failures) }];
+    client.tasks = [{ at, body: this.test.kind.writeOf(key, value) }];
     // A longer timeout must not let a test pass whose load has never written.
     client.failures = write.hasWorked ? turns : 0;
     this.proceed(world, client, 0);
   }
 
   private afterWrite(world: World, client: Client, outcome: Completion): void {
-    const write = this.finalWrite as FinalWrite;
+    const tried = this.finalWrite as FinalWrite;
+    const write = { ...tried, value: tried.value + 1 };
+    if (outcome.type !== 'ok' && client.takeRetry()) {
+      this.finalWrite = write;
+      client.tasks = [{ at: world.now, body: this.test.kind.writeOf(write.key, write.value) }];
+      return this.proceed(world, client, RETRY_US);
+    }
     client.tasks = [];
     client.failures = 0;
     if (outcome.type === 'ok') {
@@ -320,6 +343,10 @@ export class WorkloadDriver implements Driver {
       this.phase = 'done';
     }
   }
+}
+
+export function resumeWorkload(world: World): void {
+  (world.driver as WorkloadDriver).resume(world);
 }
 
 /** After a loss, the run goes on only if the scenario may accept that. */

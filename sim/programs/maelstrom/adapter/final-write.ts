@@ -11,7 +11,7 @@ export interface FinalWrite {
   readonly status: 'trying' | 'confirmed' | 'refused' | 'excused';
   readonly key: number;
   /** Each attempt has its own value, because one that has failed may still take effect. */
-  readonly firstValue: number;
+  readonly value: number;
   /** The clients that try in turn, by index. */
   readonly writers: readonly number[];
   readonly beganUs: number;
@@ -42,7 +42,7 @@ export function planFinalWrite(
   return {
     status: 'trying',
     key,
-    firstValue: above(tried.filter(([own]) => own === key).map(([, value]) => Number(value))),
+    value: above(tried.filter(([own]) => own === key).map(([, value]) => Number(value))),
     writers,
     beganUs,
     failures: 0,

@@ -4,11 +4,11 @@ import { accepts, continuesAfter } from '../../../engine/index.ts';
 import type { Fact, Finding, Invariant, Monitor, TallyKey, World } from '../../../engine/index.ts';
 import { dated, type ClientHistory } from '../../../history/index.ts';
 import { formatDuration } from '../../../support/values/index.ts';
-import { isCalm, recoveryUs } from '../../cluster/index.ts';
+import { isCalm, namingHalfOpen, recoveryUs } from '../../cluster/index.ts';
 import { bodyText } from '../format.ts';
 import { isAnomaly } from '../workloads/checked.ts';
 import type { Anomaly, Body } from '../workloads/workload.ts';
-import { UNUSED_KEY, WorkloadDriver } from './driver.ts';
+import { resumeWorkload, UNUSED_KEY, WorkloadDriver } from './driver.ts';
 import { mayHaveLeft } from './excuses.ts';
 import { hostOf, type Test } from './test.ts';
 
@@ -34,12 +34,15 @@ export function invariantsOf({ config, kind }: Test): Invariant[] {
       canContinue: true,
       create: () => new HistoryCheck(),
     },
-    {
-      id: 'workload/nodes-answer',
-      title: 'every node answers reads once the faults are over',
-      source,
-      create: () => new AnswerCheck(),
-    },
+    namingHalfOpen(
+      {
+        id: 'workload/nodes-answer',
+        title: 'every node answers reads once the faults are over',
+        source,
+        create: () => new AnswerCheck(),
+      },
+      resumeWorkload,
+    ),
   ];
 }
 

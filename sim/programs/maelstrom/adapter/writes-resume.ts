@@ -1,9 +1,9 @@
 /** Checks that the write after the faults succeeds. The check of the history covers its reads. */
 import type { Finding, Invariant, Monitor, TallyKey, World } from '../../../engine/index.ts';
 import { formatDuration } from '../../../support/values/index.ts';
-import { recoveryUs } from '../../cluster/index.ts';
+import { namingHalfOpen, recoveryUs } from '../../cluster/index.ts';
 import type { Client } from './client.ts';
-import { WorkloadDriver } from './driver.ts';
+import { resumeWorkload, WorkloadDriver } from './driver.ts';
 import { WRITES_RESUME } from './final-write.ts';
 
 /** The clients that have tried in vain; none if the write has succeeded, or was not demanded. */
@@ -56,10 +56,13 @@ class WriteCheck implements Monitor {
   }
 }
 
-export const writesResume: Invariant = {
-  id: WRITES_RESUME,
-  title: 'some node accepts a write once the faults are over',
-  source: 'the workload',
-  extendsRun: true,
-  create: () => new WriteCheck(),
-};
+export const writesResume: Invariant = namingHalfOpen(
+  {
+    id: WRITES_RESUME,
+    title: 'some node accepts a write once the faults are over',
+    source: 'the workload',
+    extendsRun: true,
+    create: () => new WriteCheck(),
+  },
+  resumeWorkload,
+);

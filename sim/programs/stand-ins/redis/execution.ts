@@ -1,6 +1,7 @@
 /**
  * Runs commands: checks whether they are allowed, propagates writes, and serves blocked clients.
  */
+import { noteCommand } from '../writes.ts';
 import type { Blocked, Client } from './client.ts';
 import type { TypeName } from './database.ts';
 import { refuseIfMissing } from './missing.ts';
@@ -92,7 +93,9 @@ export function findCommand(server: Server, name: string, args: readonly string[
   }
   const { arity } = command;
   if (arity < 0 ? args.length < -arity : args.length !== arity) {
-    throw new ReplyError(`ERR wrong number of arguments for '${name}' command`);
+    const message = `ERR wrong number of arguments for '${name}' command`;
+    if (command.flags.includes('write')) noteCommand(name, message);
+    throw new ReplyError(message);
   }
   return command;
 }
@@ -134,9 +137,18 @@ export function perform(
   args: readonly string[],
   mayBlock: boolean,
 ): Reply {
-  return runAndPropagate(server, client, args, mayBlock, command.flags.includes('write'), (call) =>
-    command.run(call, ...args.slice(1)),
-  );
+  const [name = '', ...rest] = args;
+  const isWrite = command.flags.includes('write');
+  const isNoted = isWrite && !server.isReplaying;
+  try {
+    const run = (call: Call): Reply => command.run(call, ...rest);
+    const reply = runAndPropagate(server, client, args, mayBlock, isWrite, run);
+    if (isNoted) noteCommand(name, null);
+    return reply;
+  } catch (error) {
+    if (isNoted && error instanceof ReplyError) noteCommand(name, error.message);
+    throw error;
+  }
 }
 
 /** Calls `body`, and propagates the command if it changed any data. */

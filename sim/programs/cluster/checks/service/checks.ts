@@ -6,6 +6,7 @@ import { SERVICE_CHECKS, type ServiceCheck } from '../../../../scenario/index.ts
 import { stopSignalOf } from '../../phases/processes.ts';
 import { isCalm, isHeldUp, isLastStopped } from '../hangs.ts';
 import { recoveryUs, SLOW_US } from '../progress.ts';
+import { namingHalfOpen } from '../stuck.ts';
 import { seconds, ServiceMonitor, stateOf } from './monitor.ts';
 import type { Lack, Seen } from './monitor.ts';
 import { Recovery } from './recovery.ts';
@@ -154,6 +155,7 @@ export function serviceChecks(names: readonly ServiceCheck[]): Invariant[] {
   return [...new Set(names)].map((name) => {
     const [title, Check] = CHECKS[name];
     const id = `service/${name}`;
-    return { id, title, source: '`checks`', create: () => new Check(id, isChosen) };
+    const check = { id, title, source: '`checks`', create: () => new Check(id, isChosen) };
+    return name === 'recovery' || name === 'no-hang' ? namingHalfOpen(check) : check;
   });
 }

@@ -138,8 +138,8 @@ export class Link extends Connection {
     this.flushQueued();
   }
   toStream(): OpenStream {
-    const { key, isOpener: up, peer } = this;
-    return { key, up, peer, isOpening: this.socket.connecting };
+    const { key, isOpener: up, peer, isClosed } = this;
+    return { key, up, peer, isOpening: this.socket.connecting, isClosed };
   }
   protected forget(): void {
     running().sockets.delete(this.name);

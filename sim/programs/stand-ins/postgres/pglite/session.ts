@@ -4,6 +4,7 @@
  * inconclusive.
  */
 import { inconclusive } from '../../misuse.ts';
+import { noteSql } from '../../writes.ts';
 import type { Database } from './database.ts';
 import {
   definesRoutine,
@@ -152,6 +153,7 @@ export class Session {
     if (error === undefined) recordSettings(connection, sql);
     const limitation = error && limitationBehind(errorField(error, 'C'), errorField(error, 'M'));
     if (limitation !== undefined) return limitation;
+    noteOutcome(messages, sql, error);
     const own = answers.filter(({ type }) => type !== 'A');
     connection.send(Buffer.concat(own.map(({ type, body }) => encode(type, body))));
     for (const message of answers) if (message.type === 'A') this.notify(message);
@@ -198,6 +200,14 @@ function sqlOf({ prepared }: Connection, { type, body }: Message): string[] {
   if (type === 'B') return [prepared.get(second) ?? ''];
   prepared.set(first.text, second);
   return [];
+}
+
+/** Some drivers prepare a statement first, and never run it if that fails. */
+function noteOutcome(messages: readonly Message[], sql: string, error: Buffer | undefined): void {
+  if (error === undefined) return noteSql(sql);
+  const parse = messages.find(({ type }) => type === 'P')?.body;
+  const text = sql === '' && parse ? textAt(parse, textAt(parse).end).text : sql;
+  noteSql(text, { code: errorField(error, 'C'), message: errorField(error, 'M') });
 }
 
 const shortened = (sql: string) => sql.trim().replaceAll(/\s+/g, ' ').slice(0, 80);

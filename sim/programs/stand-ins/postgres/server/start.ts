@@ -10,6 +10,7 @@ import { Database } from './database.ts';
 import { limitAdvice } from './limits.ts';
 import { answerTest, type Login } from './questions.ts';
 import { feedReplica, isReplica, standBy, type Primary } from './replication.ts';
+import { noteSql } from '../../writes.ts';
 import { Statements } from './statements.ts';
 import { StepLog } from './step-log.ts';
 
@@ -80,6 +81,7 @@ function serve({ setup, keepAliveMs, login }: ServerSettings, log: StepLog): OnG
     }
     const id = ++count;
     const statements = new Statements(id, `${socket.remoteAddress}:${socket.remotePort}`);
+    statements.onEnd = noteSql;
     clients.set(id, { socket, statements, parameters: parametersOf(greeting) });
     if (keepAliveMs > 0) socket.setKeepAlive(true, keepAliveMs);
     socket.on('close', () => clients.has(id) && database.take('close', id));

@@ -46,6 +46,8 @@ interface Request {
 }
 
 export class Statements {
+  /** Called when a statement has ended, or could not be prepared. */
+  onEnd: ((sql: string, error: Result['error']) => void) | undefined;
   private readonly connection: number;
   private readonly client: string;
   private readonly log: Log;
@@ -55,6 +57,8 @@ export class Statements {
   private readonly portals = new Map<string, { text: string; parameters: Values }>();
   private readonly requests: Request[] = [];
   private count = 0;
+  /** Some drivers prepare a statement first, and never run it if that fails. */
+  private lastPrepared = '';
   private isInBlock = false;
   /** An autocommit statement can still fail at the sync that follows its result. */
   private lastAnswered: Statement | null = null;
@@ -84,7 +88,7 @@ export class Statements {
       const first = textAt(body);
       const second = textAt(body, first.end);
       if (type === 'Q') this.begin({ text: first.text, parameters: [] }, true);
-      else if (type === 'P') this.prepared.set(first.text, second.text);
+      else if (type === 'P') this.prepare(first.text, second.text);
       else if (type === 'E') this.begin(this.portals.get(first.text), false);
       else {
         const parameters = valuesAt(
@@ -127,6 +131,11 @@ export class Statements {
     bridge().log('sql_closed', { connection: this.connection });
   }
 
+  private prepare(name: string, text: string): void {
+    this.prepared.set(name, text);
+    this.lastPrepared = text;
+  }
+
   private begin(sql: Pick<Statement, 'text' | 'parameters'> | undefined, isSync: boolean): void {
     const { connection, client } = this;
     const { text: whole = '', parameters = [] } = sql ?? {};
@@ -155,6 +164,8 @@ export class Statements {
     this.lastAnswered = current;
     this.rows = [];
     if (this.requests[0]?.isSync === false) this.requests.shift();
+    // The `BEGIN` of a script has a result of its own, even if its write then fails.
+    if (ending.tag !== 'BEGIN') this.onEnd?.(current?.text ?? this.lastPrepared, ending.error);
     if (current === null) return;
     const outcome = resultText({ ...ending, rows }, this.limits);
     const result: StatementResult = { ...current, ...ending, rows, outcome };

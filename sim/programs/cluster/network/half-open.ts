@@ -1,6 +1,6 @@
 /** Finds a connection that only one of its ends still knows. */
-import type { OpenStream, World } from '../../engine/index.ts';
-import { programOn } from '../cluster/index.ts';
+import type { OpenStream, World } from '../../../engine/index.ts';
+import { programOn } from '../protocol.ts';
 
 /** After these, a machine has forgotten its connections without a reset. */
 const SILENT_ENDS: readonly unknown[] = ['crash', 'new-address'];
@@ -17,13 +17,22 @@ function hasEndedSilently({ struck }: World, host: string): boolean {
   return false;
 }
 
+function isLost(world: World, { key, peer, isOpening }: OpenStream): boolean {
+  if (isOpening === true) return false;
+  if (world.network.dropped.has(key)) return true;
+  return hasEndedSilently(world, peer) && !streamsOf(world, peer).some((one) => one.key === key);
+}
+
+/** The connections of this kind that a host has opened, and still holds. */
+export function halfOpenStreamsOf(world: World, host: string): OpenStream[] {
+  return streamsOf(world, host).filter(
+    (one) => one.up && one.isClosed !== true && isLost(world, one),
+  );
+}
+
 /** The other end of such a connection of this host, or null. */
 export function deadPeerOf(world: World, host: string): string | null {
-  const isDead = ({ key, peer, isOpening }: OpenStream): boolean => {
-    if (isOpening === true) return false;
-    if (world.network.dropped.has(key)) return true;
-    return hasEndedSilently(world, peer) && !streamsOf(world, peer).some((one) => one.key === key);
-  };
+  const isDead = (stream: OpenStream): boolean => isLost(world, stream);
   const streams = streamsOf(world, host);
   // A replica with a newer connection to that peer has noticed the loss, or never used the old one.
   const isReplaced = ({ peer }: OpenStream, i: number): boolean =>
