@@ -5,7 +5,13 @@ type Fields = Readonly<Record<string, unknown>>;
 
 /** An observation with the extra fields that only Raft's invariants read. */
 export type ServerObservation = Observation &
-  Pick<RaftObservation, 'cluster' | 'electionTimeoutMs'> & { readonly votedFor?: string };
+  Pick<RaftObservation, 'cluster' | 'electionTimeoutMs'> & {
+    readonly votedFor?: string;
+    /** The server says that it has not voted, and does not merely leave the field out. */
+    readonly hasNoVote?: true;
+    /** The server reports a `quorum` that is not known to be a majority. */
+    readonly hasOwnQuorum?: true;
+  };
 
 const RAFT_EXAMPLE =
   "{ role: 'leader', term: 2, commitIndex: 1, log: [{ term: 1, command: 'x=1' }] }";
@@ -73,9 +79,19 @@ function observationOf(state: RaftObservation): ServerObservation | string {
     ...(cluster !== undefined && { cluster }),
     ...(electionTimeoutMs !== undefined && { electionTimeoutMs }),
     ...(isVote(votedFor) && { votedFor: String(votedFor) }),
+    ...(NO_VOTE.has(votedFor) && { hasNoVote: true }),
+    ...(isOtherThanMajority(state) && { hasOwnQuorum: true }),
     ...(isElectorates(electorates) && { electorates }),
   };
 }
+
+function isOtherThanMajority(state: RaftObservation): boolean {
+  if (!('quorum' in state) || typeof state.quorum !== 'number') return false;
+  const [voters] = state.electorates ?? [];
+  return voters === undefined || state.quorum !== Math.floor(voters.length / 2) + 1;
+}
+
+const NO_VOTE = new Set<unknown>([null, '', -1]);
 
 /** Any other value means no vote. It is no error, because users' rules may read this field too. */
 function isVote(value: unknown): value is string | number {

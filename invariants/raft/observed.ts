@@ -113,6 +113,8 @@ class Observed implements Monitor, WarningSource {
   private terms: number[] = [];
   private lostTerm: Warning | null = null;
   private heardAt: number[] = [];
+  /** By node, the last incarnation that a message from another node has reached. */
+  private heardIn: number[] = [];
   /** The rules whose optional field no server has reported. Replaced, never mutated. */
   private lackingField: readonly StepRule[];
 
@@ -181,17 +183,20 @@ class Observed implements Monitor, WarningSource {
     this.misfit ??= guess?.misfit(world, node) ?? null;
     if (this.misfit !== null) return null;
     const observation = this.source.read(world, node);
+    const { heardAt, heardIn } = this;
+    const { sender } = world as World;
+    const incarnation = world.nodes[node]?.incarnation ?? 0;
+    if (sender >= 0 && sender < world.nodes.length) {
+      heardAt[node] = world.eventIndex;
+      heardIn[node] = incarnation;
+    }
     // Other replicated logs have the same fields, with roles such as 'primary'.
     if (guess && this.clusters.size === 0 && !ROLES.has(observation?.role ?? '')) return null;
-    const { heardAt } = this;
-    const { sender } = world as World;
-    if (sender >= 0 && sender < world.nodes.length) heardAt[node] = world.eventIndex;
     const last = this.copies[node];
     if (observation === null) {
       this.copies[node] = undefined;
       return null;
     }
-    const incarnation = world.nodes[node]?.incarnation ?? 0;
     const before = last?.incarnation === incarnation ? last : UNSEEN;
     if (observation === before.observation) return null;
     const name = nodeIdOf(world, node);
@@ -216,7 +221,9 @@ class Observed implements Monitor, WarningSource {
     const harm = checkChange(hooks, checkers, { world, node, state, before }, state.leads);
     if (harm !== null || this.rules.length === 0) return harm;
     const report = { node, name, event: world.eventIndex, state, observation };
-    return steps.onReport(report, before !== UNSEEN, { isCurrent, heardAt, describe });
+    const hasHeard = heardIn[node] === incarnation;
+    const reader = { world, isCurrent, heardAt, hasHeard, describe };
+    return steps.onReport(report, before !== UNSEEN, reader);
   }
 
   fork(): Monitor {
@@ -241,6 +248,7 @@ class Observed implements Monitor, WarningSource {
     copy.misfitNode = this.misfitNode;
     copy.terms = this.terms.slice();
     copy.heardAt = this.heardAt.slice();
+    copy.heardIn = this.heardIn.slice();
     copy.lostTerm = this.lostTerm;
     return copy;
   }

@@ -1,5 +1,6 @@
 /** Registers Raft for scenarios: its options, invariants and mutants. */
 import { z } from 'zod';
+import { countingWarnings } from './invariants/counting.ts';
 import { internal, raftInvariants } from './invariants/index.ts';
 import { administrationProblem } from './membership/administration.ts';
 import { Log } from '../common/index.ts';
@@ -133,7 +134,7 @@ export const raftEntry: ProtocolEntry = {
     ...(needs.includes('pieces') ? { snapshot_chunk: 60 } : {}),
   }),
   consistency: 'linearizable',
-  invariants: raftInvariants,
+  invariants: [...raftInvariants, ...countingWarnings],
   promisesProgress: true,
   internal: internal.map(({ id }) => id),
   mutants: raftMutants.map((mutant) => mutantEntry('raft', mutant)),

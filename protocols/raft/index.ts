@@ -36,6 +36,9 @@ import {
 
 export type Raft = Protocol<RaftState, RaftMessage, RaftTimer, RaftOptions>;
 
+/** A Raft that replaces one of these rules may rightly decide without a majority. */
+const QUORUM_RULES = ['quorum', 'majorities', 'votesIn', 'matchesIn', 'majorityMatch'] as const;
+
 /** Builds the protocol from a set of rules, by default the paper's. */
 export function raft(given: RaftRules = paperRules): Raft {
   // V8 stores an object merged field by field as a hash table. This copy has a fast, fixed shape.
@@ -105,6 +108,7 @@ export function raft(given: RaftRules = paperRules): Raft {
     observe,
     driftBoundPpm,
     describe: describeMessage,
+    ...(QUORUM_RULES.some((name) => rules[name] !== paperRules[name]) && { hasOwnQuorum: true }),
   };
 }
 

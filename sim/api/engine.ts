@@ -166,5 +166,5 @@ export type {
   Write,
   WriteToken,
 } from '../engine/index.ts';
-export { agreement } from '../../invariants/index.ts';
-export type { AgreementOptions, Decisions } from '../../invariants/index.ts';
+export { agreement, termination } from '../../invariants/index.ts';
+export type { AgreementOptions, Decisions, TerminationOptions } from '../../invariants/index.ts';

@@ -11,7 +11,12 @@ import type { CoreState } from './process.ts';
 import { coreProtocol } from './protocol.ts';
 
 /** The module interface has no vote and no voters, so these could never fail. */
-const UNREPORTED = new Set(['raft/commit-on-majority', 'raft/one-vote-per-term']);
+const UNREPORTED = new Set([
+  'raft/commit-in-own-term',
+  'raft/commit-on-majority',
+  'raft/leader-has-votes',
+  'raft/one-vote-per-term',
+]);
 
 function isReportable({ id }: { readonly id: string }): boolean {
   return !UNREPORTED.has(id);

@@ -15,10 +15,11 @@ import { perSubject, subjectOf, tryChanged, type Subject } from '../load/run/ind
 import type { WrongStep } from '../report/index.ts';
 import { chosenIds, earlyWarningsOf, mayLie, removing, setting } from '../scenario/index.ts';
 import type { Edit } from '../scenario/index.ts';
-import { attack, BLOCK, exploreBatch, isLeaderless, only, worldOf } from '../search/index.ts';
+import { attack, BLOCK, exploreBatch, only, worldOf } from '../search/index.ts';
 import type { Found, IsWanted } from '../search/index.ts';
 import { RunError } from '../support/io/index.ts';
 import { followPrepared, followSteps, type Trace } from '../trace/index.ts';
+import { canBeAttacked } from './attacks.ts';
 import { search, type SearchOptions } from './search.ts';
 import { expectsViolation, searchFor, type Target } from './target.ts';
 
@@ -84,7 +85,7 @@ export function checkingOnly(subject: Subject, id: string): Subject | null {
 }
 
 /** A scenario that expects a violation, or names a warning, has said what it is looking for. */
-const passableIn = perSubject((subject): readonly string[] => {
+export const passableIn = perSubject((subject): readonly string[] => {
   if (expectsViolation({ subject, seed: '1' })) return [];
   const { invariants = [], expect, early_warnings: declared = [] } = subject.scenario;
   const named = [...invariants, ...(typeof expect === 'object' ? Object.keys(expect) : [])];
@@ -214,7 +215,7 @@ function continued(target: Target, first: Found, isWanted: IsWanted): Found | nu
   // An attack delays messages at will, which a fault model and a timeline do not allow.
   if (whole.scope.faults !== undefined || first.timeline !== undefined) return null;
   const start = worldOf(whole, first);
-  if (start.protocol.assumesSynchrony === true || isLeaderless(start)) return null;
+  if (!canBeAttacked(start)) return null;
   followSteps(start, first.steps);
   const onward = { ...whole, portfolio: only(attack), makeWorld: (): World => start.fork() };
   const { found } = exploreBatch(onward, 0, CONTINUATIONS, isWanted);

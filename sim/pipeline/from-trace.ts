@@ -78,8 +78,8 @@ export async function failureIn(trace: Trace): Promise<Failure | null> {
 function pastUnrecorded(subject: Subject, { footer }: Trace): Subject {
   const checked = footer?.verdicts.map(({ id }) => id) ?? [];
   if (footer?.violation?.invariant.startsWith('raft/') !== true) return subject;
-  const warnings = onDemandWarningsIn(subject);
-  if (warnings.length === 0 || warnings.some((id) => checked.includes(id))) return subject;
+  const warnings = onDemandWarningsIn(subject).filter((id) => !checked.includes(id));
+  if (warnings.length === 0) return subject;
   return goingPast(subject, warnings) ?? subject;
 }
 

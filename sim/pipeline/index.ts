@@ -7,9 +7,12 @@ export {
   followThrough,
   goingPast,
   isErrorAfterViolation,
+  onDemandWarningsIn,
+  passableIn,
   pastWarnings,
   warningsIn,
 } from './follow-through.ts';
+export { attackAfter, canBeAttacked, neededSteps } from './attacks.ts';
 export { flagsText } from './flags-text.ts';
 export { boundsText } from './bounds-text.ts';
 export { assertListed } from './listed.ts';

@@ -43,7 +43,7 @@ faults: [{ at: 400ms, partition: [[n1], [n2, n3], [n4, n5]], for: 1s }]`),
   expect(first?.change).toBe('set options.acknowledgement to semi-synchronous, not asynchronous');
   expect(first?.outcome).toMatch(/^replication\/one-primary-an-epoch: /);
   expect(second?.change).toContain('the mutant promotion-without-view-service');
-  expect(second?.outcome).toBe('all 6 invariants held');
+  expect(second?.outcome).toMatch(/^all \d+ invariants held$/);
 });
 
 slow('a violation that needs no skew is not blamed on clocks', () => {

@@ -55,7 +55,7 @@ test('a quorum that is one node short is detected, and removing the mutant fixes
   expect(quorum.answer).toBe('no');
   expect(evidence(quorum)).toContain('on at least 2 of 4 nodes');
   expect(remedies(quorum)).toMatch(
-    /^remove the mutant commit-even-off-by-one .*-> all 24 invariants held$/,
+    /^remove the mutant commit-even-off-by-one .*-> all \d+ invariants held$/,
   );
 });
 

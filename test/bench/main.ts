@@ -132,6 +132,11 @@ const benches: Readonly<Record<string, Bench>> = {
     onRequest: true,
     run: async () => (await import('./property-finds.ts')).propertyFindsBench(values),
   },
+  'short-property': {
+    what: 'how many seeds of a short property find the classic bugs of Raft',
+    onRequest: true,
+    run: async () => (await import('./short-property.ts')).shortPropertyBench(values),
+  },
   shrink: {
     what: 'how short violating runs become, and what it takes',
     run: async () => (await import('./shrink.ts')).shrinkBench(),

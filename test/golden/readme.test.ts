@@ -3,13 +3,13 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { multiPaxosInvariants } from '../../protocols/multi-paxos/invariants/index.ts';
 import { pbftInvariants } from '../../protocols/pbft/invariants/index.ts';
-import { raftInvariants } from '../../protocols/raft/invariants/index.ts';
+import { raftEntry } from '../../protocols/raft/entry.ts';
 import { paperRules as multiPaxosRules } from '../../protocols/multi-paxos/rules.ts';
 import { paperRules as pbftRules } from '../../protocols/pbft/rules.ts';
 import { paperRules as raftRules } from '../../protocols/raft/rules.ts';
 
 const maps = [
-  { name: 'raft', rules: raftRules, invariants: raftInvariants },
+  { name: 'raft', rules: raftRules, invariants: raftEntry.invariants },
   { name: 'multi-paxos', rules: multiPaxosRules, invariants: multiPaxosInvariants },
   { name: 'pbft', rules: pbftRules, invariants: pbftInvariants },
 ];

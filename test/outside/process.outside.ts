@@ -22,7 +22,13 @@ test('the split brain is told as a story of at most 25 lines', () => {
   expect(status).toBe(0);
   const [story = ''] = stdout.split('\n\n').slice(1);
   expect(story.split('\n').length).toBeLessThanOrEqual(25);
-  expectGolden('cli/split-brain.txt', stdout.replaceAll(trace, 'out/split-brain-42.msgpack'));
+  const withoutCounts = stdout
+    .replace(/all \d+ invariants/, 'all N invariants')
+    .replace(/✓ \d+( more hold .*?,)[^]*?\n\n/, '✓ N$1 …\n\n');
+  expectGolden(
+    'cli/split-brain.txt',
+    withoutCounts.replaceAll(trace, 'out/split-brain-42.msgpack'),
+  );
 });
 
 test('--json leaves nothing but JSON on the output', () => {

@@ -62,7 +62,7 @@ slow('liveness is checked beyond the last epoch, and only with a quorum', async 
   const right = writeProject(folder, 'right', paxos + termination);
   expect((await searched(right, 'epochs=1', ...flags)).code).toBe(0);
   const stranded = await searched(right, 'crashes=3,epochs=1', ...flags);
-  expect(stranded.out).toContain('no run gave paxos/termination enough time');
+  expect(stranded.out).toContain('no run gave consensus/termination enough time');
 
   const waitsForAll = paxos.replace(
     'state.promises.length !== QUORUM',
@@ -70,7 +70,7 @@ slow('liveness is checked beyond the last epoch, and only with a quorum', async 
   );
   const wrong = writeProject(folder, 'wrong', waitsForAll + termination);
   expect((await searched(wrong, 'crashes=0', ...flags)).code).toBe(0);
-  expect((await searched(wrong, 'epochs=1')).out).toContain('✗ paxos/termination: ');
+  expect((await searched(wrong, 'epochs=1')).out).toContain('✗ consensus/termination: ');
 });
 
 slow('a run says what its bounds have hidden', async () => {

@@ -23,7 +23,7 @@ const promises: Readonly<Record<string, readonly string[]>> = {
     'n2 becomes leader of view 1',
     'No node lies any more',
     'n2 leads view 1',
-    'all 23 invariants hold',
+    '✓ passed: all ',
   ],
   'byzantine/corrupt-message-without-checksum': [
     'put key=balance value=100',
@@ -45,7 +45,7 @@ const promises: Readonly<Record<string, readonly string[]>> = {
     'n1 is cut off from all other nodes',
     'n2 lies to n3 (lying-view-change): NewView',
     'n3 becomes leader of view 2',
-    'all 23 invariants hold',
+    '✓ passed: all ',
   ],
   'byzantine/raft-meets-liar': [
     'n2 and n1 applied different entries at index 19',

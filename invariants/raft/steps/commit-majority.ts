@@ -6,7 +6,16 @@ import type { Fact, Finding } from '../../../sim/engine/index.ts';
 import { aboutEntry } from '../facts.ts';
 import { leaderCompleteness } from '../leader-completeness.ts';
 import { isSameData, NONE } from '../server.ts';
-import type { Report, Step, StepChecker, StepRule } from './rule.ts';
+import { hasEntry } from './old-commit.ts';
+import {
+  hasOwnQuorum,
+  showsLog,
+  type Report,
+  type Step,
+  type StepChecker,
+  type StepRule,
+} from './rule.ts';
+import { blocks } from './voters.ts';
 
 export const commitOnMajority: StepRule = {
   id: 'raft/commit-on-majority',
@@ -121,20 +130,14 @@ class CommitOnMajority implements StepChecker {
 function commitIn({ report, previous }: Step, configuration?: Configuration): Commit | null {
   const { leads: term, commitIndex: index, log } = report.state;
   if (term === NONE || index <= (previous?.state.commitIndex ?? 0)) return null;
-  // With flexible quorums, a commit may need less than a majority.
-  if (report.observation.quorum !== undefined) return null;
+  if (hasOwnQuorum(report)) return null;
   const { electorates, since = 0 } = configuration ?? {};
   if (index <= since || log.termAt(index) !== term) return null;
   return { index, term, by: report, electorates };
 }
 
 function holds({ state: { log } }: Report, { index, term }: Commit): boolean {
-  return index < log.baseIndex || log.termAt(index) === term;
-}
-
-/** Whether the other voters are too few for a majority. */
-function blocks(count: number, voters: readonly string[]): boolean {
-  return 2 * count >= voters.length;
+  return hasEntry(log, index, term);
 }
 
 function lackingIn({ reports }: Step, commit: Commit): Report[] {
@@ -175,13 +178,6 @@ function withReport(doubt: Doubt, step: Step): Doubt {
   const unknown = doubt.unknown.filter((name) => name !== report.name);
   if (holds(report, doubt)) return { ...doubt, unknown };
   return showsLog(step) ? { ...doubt, unknown, lacking: [...doubt.lacking, report] } : doubt;
-}
-
-/** A report about something else repeats the old log, and a new process may not have loaded it. */
-function showsLog({ report: { state }, previous, isSameProcess }: Step): boolean {
-  if (previous === undefined || !isSameProcess || previous.state.currentTerm === 0) return false;
-  const before = previous.state;
-  return state.lastIndex > before.lastIndex || state.currentTerm > before.currentTerm;
 }
 
 function lossOf(commit: Commit, step: Step): Finding {

@@ -1,5 +1,5 @@
 /** What a rule about single steps of a user's Raft reads and returns. */
-import type { Finding, Invariant } from '../../../sim/engine/index.ts';
+import type { Finding, Invariant, WorldView } from '../../../sim/engine/index.ts';
 import type { ServerObservation } from '../observation.ts';
 import type { Before, Entry, Server } from '../server.ts';
 
@@ -13,9 +13,15 @@ export interface Report {
 }
 
 /** A step that looks wrong, but that a correct server could also have reported. */
-export type Suspicion = 'commit-on-minority' | 'entry-lost' | 'vote-changed';
+export type Suspicion =
+  | 'commit-on-minority'
+  | 'entry-lost'
+  | 'old-term-committed'
+  | 'vote-changed'
+  | 'votes-missing';
 
 export interface Step {
+  readonly world: WorldView;
   readonly report: Report;
   /** The same server's previous report, which may be from before a restart. */
   readonly previous: Report | undefined;
@@ -26,6 +32,8 @@ export interface Step {
   readonly isCurrent: boolean;
   /** By node, the last event at which a message from another node arrived there. */
   readonly heardAt: readonly (number | undefined)[];
+  /** A message from another node has reached this server's process. */
+  readonly hasHeard: boolean;
   describe(this: void, entry: Entry): string;
   /** `explain` is called only the first time in a run. */
   suspect(suspicion: Suspicion, explain: () => Finding): void;
@@ -44,4 +52,16 @@ export interface StepRule extends Pick<Invariant, 'id' | 'title' | 'source'> {
   /** The optional field without which the rule can refuse no step. */
   readonly needs?: 'electorates' | 'votedFor';
   check(): StepChecker;
+}
+
+/** A report about something else repeats the old log, and a new process may not have loaded it. */
+export function showsLog({ report: { state }, previous, isSameProcess }: Step): boolean {
+  if (previous === undefined || !isSameProcess || previous.state.currentTerm === 0) return false;
+  const before = previous.state;
+  return state.lastIndex > before.lastIndex || state.currentTerm > before.currentTerm;
+}
+
+/** With flexible or weighted quorums, less than a majority may be enough. */
+export function hasOwnQuorum({ observation }: Report): boolean {
+  return observation.quorum !== undefined || observation.hasOwnQuorum === true;
 }

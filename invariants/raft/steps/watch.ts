@@ -1,7 +1,9 @@
 /** Shows the reports of one cluster to the early warnings, and collects what they only suspect. */
 import type { Finding, Invariant, Warning } from '../../../sim/engine/index.ts';
 import { commitOnMajority } from './commit-majority.ts';
+import { commitInOwnTerm } from './commit-term.ts';
 import { committedEntryStays } from './committed-entry.ts';
+import { leaderHasVotes } from './leader-votes.ts';
 import { oneVotePerTerm } from './one-vote.ts';
 import type { Report, Step, StepChecker, StepRule, Suspicion } from './rule.ts';
 
@@ -9,18 +11,27 @@ export const stepRules: readonly StepRule[] = [
   committedEntryStays,
   commitOnMajority,
   oneVotePerTerm,
+  leaderHasVotes,
+  commitInOwnTerm,
 ];
 
 /** It is listed as untested. */
 const OFF: StepChecker = { judged: false, onReport: () => null, fork: () => OFF };
 
 /** A scenario that skips a property also turns off its early warnings, unless it names them. */
+export function isOnAmong(
+  invariants: readonly Invariant[],
+  warning: Invariant,
+  protects: string | undefined,
+): boolean {
+  return warning.isOnDemand !== true || invariants.some(({ id }) => id === protects);
+}
+
 export function stepRulesAmong(invariants: readonly Invariant[]): StepRule[] {
   return stepRules.flatMap((rule) => {
     const own = invariants.find(({ id }) => id === rule.id);
     if (own === undefined) return [];
-    const isOn = own.isOnDemand !== true || invariants.some(({ id }) => id === rule.protects);
-    return isOn ? rule : { ...rule, check: () => OFF };
+    return isOnAmong(invariants, own, rule.protects) ? rule : { ...rule, check: () => OFF };
   });
 }
 
@@ -45,7 +56,7 @@ export class StepWatch {
   onReport(
     report: Report,
     isSameProcess: boolean,
-    reader: Pick<Step, 'isCurrent' | 'heardAt' | 'describe'>,
+    reader: Pick<Step, 'world' | 'isCurrent' | 'heardAt' | 'hasHeard' | 'describe'>,
   ): Finding | null {
     const { reports } = this;
     const previous = reports[report.node];

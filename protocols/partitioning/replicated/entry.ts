@@ -54,7 +54,8 @@ export const replicatedRangesEntry: ProtocolEntry = {
   consistency: 'linearizable',
   invariants: [
     ...amongOwners([...ranges.invariants, sessionsMove], firstHeld),
-    ...inEachGroup(raftEntry.invariants),
+    // The view of a group does not show the faults that excuse a wrong count.
+    ...inEachGroup(raftEntry.invariants.filter(({ isOnDemand }) => !isOnDemand)),
   ],
   internal: raftEntry.internal ?? [],
   operations: 'map',

@@ -261,7 +261,7 @@ function found(
 }
 
 /** The groups that each need their own majority: C_new, and C_old if the configuration is joint. */
-function groupsOf({ voters, outgoing }: Configuration): readonly (readonly NodeId[])[] {
+export function groupsOf({ voters, outgoing }: Configuration): readonly (readonly NodeId[])[] {
   return outgoing.length === 0 ? [voters] : [voters, outgoing];
 }
 

@@ -7,6 +7,7 @@ import type { RaftState } from '../state.ts';
 /** A server's last observed state. It also serves as a cursor into the server's log. */
 export interface Seen extends Before {
   term: number;
+  votedFor: string | null;
   /** The contents of its disk. */
   durable: object | null;
   configurations: readonly ConfigurationAt[] | null;
@@ -23,6 +24,7 @@ export interface Seen extends Before {
 export const unseen = (): Seen => ({
   incarnation: NONE,
   term: NONE,
+  votedFor: null,
   leads: NONE,
   commitIndex: NONE,
   lastApplied: NONE,
@@ -56,6 +58,7 @@ export function note(
   if (seen.lastApplied !== lastApplied) seen.lastAppliedSince = event;
   seen.incarnation = incarnation;
   seen.term = currentTerm;
+  seen.votedFor = state.votedFor;
   seen.leads = leads;
   seen.commitIndex = commitIndex;
   seen.lastApplied = lastApplied;

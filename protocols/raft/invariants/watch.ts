@@ -15,6 +15,7 @@ import {
   ask,
   checkChange,
   hooksOf,
+  isOnAmong,
   NONE,
   raftHooks,
   type Hooks,
@@ -59,6 +60,8 @@ export interface Checker {
   onCommitIndex?(change: Change): Answer;
   onLastApplied?(change: Change): Answer;
   onTerm?(change: Change): Answer;
+  /** The server's term or vote changed, or whether it leads. */
+  onVoter?(change: Change): Answer;
   /** The server's disk changed. */
   onDisk?(change: Change): Answer;
   /** The term, commitIndex or lastApplied decreased within one incarnation. */
@@ -74,6 +77,8 @@ export interface Checker {
 }
 
 export interface RaftInvariant extends Invariant {
+  /** See `StepRule`. */
+  readonly protects?: string;
   check(world: WorldView): Checker;
 }
 
@@ -99,20 +104,18 @@ export function raftInvariant(
   return invariant;
 }
 
-function watchTogether(world: WorldView, invariants: readonly Invariant[]): Monitor {
-  const checkers = invariants.map((invariant) => (invariant as RaftInvariant).check(world));
+function watchTogether(world: WorldView, chosen: readonly Invariant[]): Monitor {
+  const invariants = chosen as readonly RaftInvariant[];
+  const on = invariants.filter((one) => isOnAmong(invariants, one, one.protects));
+  const checkers = on.map((invariant) => invariant.check(world));
   const known = perNode<Known | null>(world, null);
-  return new Watch(
-    hooksOf(invariants, checkers, hookNames),
-    checkers,
-    world.nodes.map(unseen),
-    known,
-  );
+  return new Watch(hooksOf(on, checkers, hookNames), checkers, world.nodes.map(unseen), known);
 }
 
 const hookNames = [
   ...raftHooks,
   'onTerm',
+  'onVoter',
   'onDisk',
   'onFall',
   'onConfiguration',
@@ -152,6 +155,7 @@ class Watch implements Monitor {
       state.log.version !== seen.logVersion ||
       leads !== seen.leads ||
       state.currentTerm !== seen.term ||
+      state.votedFor !== seen.votedFor ||
       state.lastApplied !== seen.lastApplied ||
       state.configurations !== seen.configurations ||
       hasOtherTransfer(state, seen) ||
@@ -200,6 +204,9 @@ class Watch implements Monitor {
     const { term, commitIndex: commit, lastApplied: applied } = before;
     if (currentTerm < term || commitIndex < commit || lastApplied < applied) {
       finding ??= ask(hooks.onFall, checkers, change);
+    }
+    if (currentTerm !== term || state.votedFor !== before.votedFor || leads !== before.leads) {
+      finding ??= ask(hooks.onVoter, checkers, change);
     }
     return finding;
   }

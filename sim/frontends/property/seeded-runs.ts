@@ -17,6 +17,7 @@ import { SCOUT_EVERY, SearchContext, SHARED_SEED, strategiesOfSeed } from '../..
 import type { Portfolio, Runs, Scope, SearchStrategy } from '../../search/index.ts';
 import { UsageError } from '../../support/io/index.ts';
 import { Evidence } from './evidence.ts';
+import { HarmSearch, type Player, type SeededRun } from './harm.ts';
 import { belongingTo, runContextOf } from './holds.ts';
 import { Schedule } from './schedule.ts';
 
@@ -32,6 +33,8 @@ export class SeededRuns {
   private readonly contextOf: (subject: Subject) => SearchContext;
   /** What has had the portfolio's `firstRun`. Without the plugin, a property has several. */
   private readonly begun = new WeakSet<Evidence>();
+  /** Null if the test has chosen its runs, which attacks would not respect. */
+  private readonly harms: HarmSearch | null;
   private scouting: Runs | undefined;
 
   constructor(test: Subject, { strategy, portfolio: own, scope = {} }: SearchChoice) {
@@ -44,6 +47,8 @@ export class SeededRuns {
     const search = searchOf(test, { seed, portfolio, scope });
     this.test = test;
     this.portfolio = search.portfolio;
+    const isChosen = own !== undefined || strategy !== undefined || Object.keys(scope).length > 0;
+    this.harms = isChosen ? null : new HarmSearch(test, this.player());
     // A run that is repeated with fewer invariants keeps the test's strategy and scope.
     this.contextOf = perSubject((subject) => {
       const { makeWorld } = subject === test ? search : searchOf(subject, { seed });
@@ -52,16 +57,32 @@ export class SeededRuns {
   }
 
   *of(runSeeds: readonly number[], evidence: Evidence): Generator<Schedule, void> {
+    let followed: SeededRun | null = null;
     for (const [place, runSeed] of runSeeds.entries()) {
       // A batch has many seeds, so it scouts as seldom as the later runs of a search.
       const mayScout = place % SCOUT_EVERY === 0;
       for (const strategy of strategiesOfSeed(this.portfolio, SHARED_SEED, runSeed)) {
         const isScout = strategy === this.portfolio.scout;
         if (isScout && !(mayScout && this.findsFailure(strategy, runSeed))) continue;
-        yield this.play(this.test, strategy, runSeed, evidence);
+        const schedule = this.play(this.test, strategy, runSeed, evidence);
+        if (followed === null || schedule.violation !== null)
+          followed = { schedule, strategy, runSeed };
+        yield schedule;
       }
       yield* this.failedFirstRun(runSeed, evidence);
     }
+    // These come last, so that the budget cannot change which of the other runs fails first.
+    if (followed !== null && this.harms !== null) yield* this.harms.after(followed, evidence);
+  }
+
+  private player(): Player {
+    const source = { subject: this.test, requireAllRuns: false };
+    return {
+      strategyOf: (runSeed) =>
+        strategiesOfSeed(this.portfolio, SHARED_SEED, runSeed)[0] as SearchStrategy,
+      play: (subject, strategy, runSeed) =>
+        this.play(subject, strategy, runSeed, new Evidence(source)),
+    };
   }
 
   /** If it passes it only adds evidence, so a passing value still follows from its seed alone. */

@@ -8,6 +8,7 @@ import { guardedEntry, guardedProtocol } from './guard.ts';
 import { guardedInvariants } from './guard-invariants.ts';
 import type { Module } from './load-module.ts';
 import { observesRaft, withRaft } from './own-raft.ts';
+import { plainInvariants } from './plain-invariants.ts';
 
 /** Converts a module's exports to a catalogue entry, or returns an error message. */
 export function entryOf(name: string, module: Module, known: Catalogue): ProtocolEntry | string {
@@ -113,9 +114,16 @@ function isInvariant(value: unknown): boolean {
  * must have the type of its default. An `entry` export has its own schema instead.
  */
 function wrap(name: string, protocol: AnyProtocol, module: Module): ProtocolEntry | string {
-  const { invariants = [] } = module;
-  const isWrong = !Array.isArray(invariants) || invariants.some((one) => !isInvariant(one));
-  if (isWrong) return `the module ${name}: "invariants" must be a list of { id, title, create }`;
+  const { invariants: exported = [] } = module;
+  const invariants = [exported]
+    .flat()
+    .flatMap((one): unknown => plainInvariants(name, one) ?? [one]);
+  if (!invariants.every(isInvariant)) {
+    return (
+      `the module ${name}: "invariants" must be a list of { id, title, create }, ` +
+      'or an object that maps titles to functions of the nodes'
+    );
+  }
   const defaults = isObject(module['defaultOptions']) ? module['defaultOptions'] : {};
   const fields = Object.keys(defaults).map((field) => [field, like(defaults[field])] as const);
   return {

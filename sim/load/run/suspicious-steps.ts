@@ -2,7 +2,13 @@
 import { reason, type Reason } from './reasons.ts';
 import { countsOf, type Tally } from './tally.ts';
 
-const RAFT_STEPS = ['commit-on-minority', 'entry-lost', 'vote-changed'] as const;
+const RAFT_STEPS = [
+  'commit-on-minority',
+  'entry-lost',
+  'old-term-committed',
+  'vote-changed',
+  'votes-missing',
+] as const;
 const MOST_EXCEPTIONS = 8;
 
 export function suspiciousSteps(tally: Readonly<Tally>): Reason[] {

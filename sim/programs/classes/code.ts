@@ -1,6 +1,6 @@
 /** Compiles the user's module for the realm of the simulated Node.js. */
 import { readFileSync } from 'node:fs';
-import { agreement } from '../../../invariants/index.ts';
+import { agreement, termination } from '../../../invariants/index.ts';
 import * as engine from '../../engine/index.ts';
 import { codeNow, getRealmNow, HeapWatch } from '../node/index.ts';
 import type { Realm, Shared, Source } from '../node/index.ts';
@@ -43,7 +43,9 @@ export function compileClass(name: string, path: string): ClassCode {
   const realm = getRealmNow();
   const code = codeNow(path, realm, [ENGINE]);
   // The module's invariants import the engine.
-  const replaced = new Map([[ENGINE, sourceWith(ENGINE, Object.freeze({ ...engine, agreement }))]]);
+  const replaced = new Map([
+    [ENGINE, sourceWith(ENGINE, Object.freeze({ ...engine, agreement, termination }))],
+  ]);
   const sources: Shared['sources'] = {
     main: code.main,
     read: code.read,

@@ -23,17 +23,19 @@ export function observationOf(seen: Fields, shape: Shape): ServerObservation | s
   }
   if (shape === 'raft') return countsFromZero(seen) ? FROM_ZERO : readRaftState(seen);
   const decided = Object.values(decisions).filter((value) => value !== null).length;
+  const { quorum } = seen;
+  const stated = typeof quorum === 'number' && Number.isInteger(quorum) && quorum > 0 && { quorum };
   if (shape === 'election') {
     const server = readRaftState({ ...seen, commitIndex: 0, log: [] });
     return typeof server === 'string'
       ? server
-      : { ...server, decided, applied: decided, log: null };
+      : { ...server, decided, applied: decided, log: null, ...stated };
   }
   const epoch = seen['epoch'] ?? seen['view'] ?? seen['term'] ?? 0;
   if (typeof epoch !== 'number') return `the epoch is ${JSON.stringify(epoch)}, expected a number`;
   if (typeof role !== 'string') return `role is ${JSON.stringify(role)}, expected a word`;
   const leads = /^(?:leader|primary)$/i.test(role);
-  return { role, epoch, leads, leader: null, decided, applied: decided, log: null };
+  return { role, epoch, leads, leader: null, decided, applied: decided, log: null, ...stated };
 }
 
 /** An entry with the index 0 would count as a placeholder, and never be compared. */

@@ -152,6 +152,7 @@ export default function createNode(host: Host<Ask | Append, Saved>): HostedNode<
     observe: () => ({
       role: raft.role,
       term: raft.term,
+      votedFor: raft.votedFor,
       commitIndex: raft.commitIndex,
       log: raft.log,
     }),

@@ -136,5 +136,11 @@ export const protocol: Protocol<State, Message, Timer, { bug: Bug }, RaftObserva
     effects.persist();
     for (const peer of peersOf(effects)) replicate(state, peer, effects);
   },
-  observe: ({ role, term, commitIndex, log }) => ({ role, term, commitIndex, log }),
+  observe: ({ role, term, votedFor, commitIndex, log }) => ({
+    role,
+    term,
+    votedFor,
+    commitIndex,
+    log,
+  }),
 };

@@ -130,6 +130,12 @@ slow.each(['before the sync', 'after the sync', 'on a timer'])(
   },
 );
 
+slow('a program that loses its vote fails once it follows its leader again', async () => {
+  const faults = [{ at: '700ms', crash: '{followers}', for: '10ms' }];
+  const [failure] = (await verdictIn(folder, { ...asProgram('forgets'), faults })).failures;
+  expect(failure?.invariant).toBe('raft/leader-has-votes');
+});
+
 slow('a right module passes', async () => {
   expect(brief(await verdictIn(folder, asModule(''), amount(100, 2000)))).toMatch(/^passed/);
 });

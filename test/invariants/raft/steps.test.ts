@@ -1,40 +1,6 @@
 /** The early warnings for a user's Raft fail on proof, and only suspect what a right one may do. */
 import { expect, test } from 'vitest';
-import { anyRaft, everyNode, readRaftState } from '../../../invariants/index.ts';
-import { createWatchers, type Monitor, type WorldView } from '../../../sim/engine/index.ts';
-
-/** `b follower 2 1,1 1`: the server, its role, term, the terms in its log, and its commit index. */
-type Step = string | readonly [string, object];
-
-const nodeIds = ['a', 'b', 'c'];
-/** Marks a step in which a message arrives. */
-const hears = {};
-
-/** The violation, or else the suspicions. A discarded fork takes each step first. */
-function outcome(steps: readonly Step[], isCurrent = false, skipped = ''): string {
-  const nodes = nodeIds.map(() => ({ state: null as object | null, incarnation: 0 }));
-  const world = { nodes, nodeIds, protocol: { observe: readRaftState } } as unknown as WorldView;
-  const { invariants } = anyRaft(true, { ...everyNode, isCurrent });
-  const checked = invariants.filter(({ id }) => id !== skipped);
-  let monitor = createWatchers(checked, world)[0]?.monitor as Monitor;
-  for (const [eventIndex, step] of steps.entries()) {
-    const [text, more] = typeof step === 'string' ? [step] : step;
-    const [name = '', role, term, terms = '', commit = 0] = text.split(' ');
-    const log = (terms.match(/\d/g) ?? []).map((one) => ({ term: Number(one) }));
-    const state = { role, term: Number(term), commitIndex: Number(commit), log, ...more };
-    const node = nodeIds.indexOf(name);
-    Object.assign(nodes[node] ?? {}, { state: role === 'crashes' ? null : state });
-    Object.assign(world, { eventIndex, sender: more === hears ? 0 : -1 });
-    monitor.fork().afterEvent(world, node);
-    monitor = monitor.fork();
-    const finding = monitor.afterEvent(world, node);
-    if (finding !== null) return String(finding.invariant);
-  }
-  const keys = monitor.tallied?.(world) ?? [];
-  const suspicions = keys.flatMap((key) => /^lacks proof (.*)/.exec(key)?.[1] ?? []);
-  expect(monitor.reached).toBe(suspicions.length);
-  return suspicions.join(' ') || 'nothing';
-}
+import { hears, nodeIds, outcome, type Step } from './reports.ts';
 
 const snapshot = { snapshot: { lastIncludedIndex: 2, lastIncludedTerm: 1 } };
 const committed = 'b follower 1 1,1 2';

@@ -112,6 +112,7 @@ const exempt = {
   'it is a warning: test/outside/report-lines.outside.ts': 'raft-term-lost',
   'it is a warning: test/invariants/raft/first-step.test.ts':
     'raft-commit-on-minority raft-entry-lost raft-vote-changed',
+  'it is a warning: test/property/harm.test.ts': 'raft-old-term-committed raft-votes-missing',
   'it is a warning: test/programs/exceptions.test.ts': 'unhandled-exception',
   'it is a warning: test/maelstrom/fidelity.test.ts': 'malformed-reply',
   'it is a warning: test/outside/languages/threads.outside.ts': 'no-traps',

@@ -1,0 +1,37 @@
+/** Makes invariants of a module's plain functions, which it exports as `{ title: function }`. */
+import type { Finding, Invariant, Monitor, WorldView } from '../../engine/index.ts';
+
+type Rule = (nodes: readonly object[]) => unknown;
+
+/** Null unless `rules` is an object of functions. */
+export function plainInvariants(module: string, rules: unknown): Invariant[] | null {
+  if (typeof rules !== 'object' || rules === null || Array.isArray(rules)) return null;
+  const entries = Object.entries(rules);
+  if (entries.length === 0 || entries.some(([, rule]) => typeof rule !== 'function')) return null;
+  return entries.map(([title, rule]: [string, Rule]): Invariant => {
+    const monitor: Monitor = {
+      afterEvent: (world) => findingOf(title, rule(runningNodes(world))),
+      fork: () => monitor,
+    };
+    const id = `nodes/${title.toLowerCase().replaceAll(/[^\p{L}\p{N}]+/gu, '-')}`;
+    return { id, kind: 'always', title, source: module, correctOnly: true, create: () => monitor };
+  });
+}
+
+function runningNodes({ correctNodes, protocol }: WorldView): object[] {
+  return correctNodes.flatMap(({ id, state }) => {
+    if (state === null) return [];
+    const observation = protocol.observe(state);
+    if (protocol.hasOpaqueState !== true) return { id, ...observation, ...state };
+    // The state of a class is what it has observed, and until it has started the fields are empty.
+    return observation.role === 'starting' ? [] : { id, ...state };
+  });
+}
+
+function findingOf(title: string, answer: unknown): Finding | null {
+  if (answer === true) return null;
+  if (answer !== false && typeof answer !== 'string') {
+    throw new Error(`it returned ${JSON.stringify(answer)}; expected true, false or a sentence`);
+  }
+  return { message: answer || `"${title}" does not hold`, facts: [] };
+}

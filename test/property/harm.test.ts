@@ -1,0 +1,53 @@
+/** A short property follows a wrong step of Raft to its harm. */
+import * as fc from 'fast-check';
+import { expect } from 'vitest';
+import { reportingTo, schedules, subject } from 'schism/property';
+import { mutatedRaft } from '../../protocols/raft/mutants/index.ts';
+import { warningIdsIn } from '../../sim/engine/index.ts';
+import type { Subject } from '../../sim/load/run/index.ts';
+import { temporaryFolder } from '../cli/harness.ts';
+import { slow } from '../helpers/slow.ts';
+
+const SAFETY = 'raft/election-safety';
+const cluster = { cluster_config: { nodes: 3 } };
+const mutants = ['vote-not-persisted'];
+const reporter = reportingTo(temporaryFolder());
+
+const asMutant = () => subject({ ...cluster, protocol: 'raft', mutants });
+const asModule = () =>
+  subject({ ...cluster, protocol: './raft.ts' }, { protocol: mutatedRaft(mutants) });
+const asClass = (bug = 'vote-not-stored') =>
+  subject({ ...cluster, protocol: './test/bench/class/as-class.ts', options: { bug } });
+
+const isSafe = (raft: Subject) => fc.property(schedules(raft), (run) => run.holds(SAFETY));
+
+slow.each([
+  ['a mutant', asMutant],
+  ['a module', asModule],
+  ['a class that does not name its voters', asClass],
+])('a lost vote leads to two leaders in %s, and its path repeats that', (_form, open) => {
+  for (const seed of [1, 2]) {
+    const options = { seed, endOnFailure: true };
+    const { failed, counterexamplePath, counterexample } = fc.check(isSafe(open()), options);
+    expect(failed).toBe(true);
+    const again = fc.check(isSafe(open()), { ...options, path: counterexamplePath ?? '' });
+    expect(again.numRuns).toBe(1);
+    expect(fc.stringify(again.counterexample)).toBe(fc.stringify(counterexample));
+  }
+});
+
+slow('the shrunk harm is told with its wrong step (seed 1)', () => {
+  expect(() => fc.assert(isSafe(asModule()), { seed: 1, reporter })).toThrow(
+    /both elected leader[^]*first wrong step \(raft\/leader-has-votes\)/,
+  );
+});
+
+slow.each([
+  ['old-vote-counts', ['raft-votes-missing']],
+  ['commits-old-term', ['raft-old-term-committed']],
+  ['none', []],
+])('a class with the bug %s has the warnings %j (seed 1)', (bug, expected) => {
+  const runs = fc.sample(schedules(asClass(bug), { strategy: 'phases' }), { seed: 1, numRuns: 25 });
+  const warnings = new Set(runs.flatMap(({ world }) => warningIdsIn(world)));
+  expect([...warnings].filter((id) => /missing|old-term/.test(id))).toEqual(expected);
+});
