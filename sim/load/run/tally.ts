@@ -34,9 +34,10 @@ export function tallyRun(of: WithNodes, world: World, tally: Tally = {}): Tally 
   add(tally, 'runs');
   add(tally, 'us', world.now);
   if (world.counters.events >= scenario.max_events) add(tally, 'cut');
-  const { ignored, refusedBy } = world.usage;
+  const { ignored, refusedBy, hasRefusedLoss } = world.usage;
   if (ignored !== null) add(tally, `lacks verdict ${ignored}`);
   if (refusedBy !== null) add(tally, `lacks allowance ${refusedBy}`);
+  if (hasRefusedLoss === true) add(tally, 'lacks allowance losses');
   for (const mark of knownMarks(world)) add(tally, mark);
   const struck: FaultAction[] = [];
   for (let link = world.struck; link !== null; link = link.before) {
