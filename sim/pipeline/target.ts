@@ -201,7 +201,8 @@ export function unsearchable(subject: Subject, seed: string): string[] {
     );
   }
   const { failure, world: begun } = begin(subject, seed);
-  const exceeded = begun.isBeyondBounds ? 'epochs' : begun.usage.refusedBy;
+  const refusedBy = begun.usage.hasRefusedLoss === true ? 'losses' : begun.usage.refusedBy;
+  const exceeded = begun.isBeyondBounds ? 'epochs' : refusedBy;
   if (exceeded !== null) {
     problems.push(`every run exceeds the bound on ${exceeded} before the search begins: raise it`);
   }

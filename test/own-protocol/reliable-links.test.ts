@@ -4,6 +4,7 @@ import { run, type AnyMessage, type Effects, type Invariant } from '../../sim/en
 import type { Monitor, Protocol, World } from '../../sim/engine/index.ts';
 import { subject, type Subject } from '../../sim/load/run/index.ts';
 import { begin, searchFor } from '../../sim/pipeline/index.ts';
+import { unsearchable } from '../../sim/pipeline/target.ts';
 import type { ScenarioInput } from '../../sim/scenario/index.ts';
 import { explore } from '../../sim/search/index.ts';
 import { slow } from '../helpers/slow.ts';
@@ -100,6 +101,14 @@ test('no progress is owed while a partition holds a message', () => {
   const world = after({ isolate: 'n3' }, 0);
   expect(world.nodes[2]?.state).toEqual({ delivered: [] });
   expect(world.faultsPending).toBeGreaterThan(0);
+});
+
+test('a schedule may not drop more than the bound allows', () => {
+  const schedule = ['fire n1 post', 'drop n3<-n1 Post'];
+  const problemsWith = (losses: number): string =>
+    unsearchable(broadcast(false, { schedule, bounds: { losses } }), '1').join();
+  expect(problemsWith(0)).toContain('exceeds the bound on losses');
+  expect(problemsWith(1)).toBe('');
 });
 
 slow.each([
