@@ -1,6 +1,6 @@
 /** The program of the latest release runs those of the earlier ones too. */
 import { expect, test } from 'vitest';
-import { program } from './8fc1bea4/program.ts';
+import { program } from './e6be4aa7/program.ts';
 
 test('the programs of all releases give the results that they gave', async () => {
   expect(await program()).toEqual({
@@ -20,5 +20,6 @@ test('the programs of all releases give the results that they gave', async () =>
     property: { failed: true, isRepeated: true },
     agreement: ['mine/agreement', 'always'],
     load: [false, 'refused'],
+    ofClass: 'consensus/agreement',
   });
 });

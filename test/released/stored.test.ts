@@ -21,6 +21,8 @@ slow.each([
   ['9857d01f/counter.msgpack', 2, '60f1c93001937531', 'always/once'],
   ['8fc1bea4/votes-twice.msgpack', 6, '961253aa143d9a9d', 'raft/election-safety'],
   ['8fc1bea4/interest.msgpack', 2, 'a9c7d21d5c08706d', 'always/once'],
+  ['e6be4aa7/forgets.msgpack', 6, 'be8bbb9e418721ab', 'consensus/agreement'],
+  ['e6be4aa7/greeting.msgpack', 11, '147177980868d6b1', 'always/once'],
 ])('the trace %s opens whole and replays', expectReplay);
 
 async function expectReplay(name: string, events: number, hash: string, invariant: string | null) {
@@ -76,6 +78,13 @@ test.each([
     1,
     'raft/election-safety',
   ],
+  [
+    'e6be4aa7',
+    '20261231-060130-4041',
+    { runs: 20, events: 277, failures: 14, states: 0 },
+    1,
+    'always/once',
+  ],
 ])(
   'the campaign of %s has the result that it had',
   async (release, id, totals, findings, invariant) => {
@@ -105,6 +114,8 @@ slow.each([
   ['9857d01f', 'stale-lock', 'programs/no-uncaught-error'],
   ['8fc1bea4', 'votes-twice', 'raft/election-safety'],
   ['8fc1bea4', 'interest', 'always/once'],
+  ['e6be4aa7', 'forgets', 'consensus/agreement'],
+  ['e6be4aa7', 'greeting', 'always/once'],
 ])('the regression file of %s for %s still fails', async (release, name, invariant) => {
   const stored = fileOf(`${release}/regressions/${name}`);
   const copy = join(folder, name);

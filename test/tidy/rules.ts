@@ -47,6 +47,7 @@ function checkExports(file: Source): Finding[] {
     'test/bench/class/as-class.ts',
     'test/examples/election/node.ts',
     'test/helpers/tier-runner.ts',
+    'test/released/e6be4aa7/forgets.mjs',
   ];
   if (loaded.some((place) => isIn(file.path, place))) return [];
   return find(file, /\bexport\s+default\b|\bas\s+default\b/g, () => 'export it by its name');
