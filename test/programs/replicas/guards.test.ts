@@ -28,6 +28,20 @@ test.each([
   expect(symptoms.map((one) => one.key)).toEqual([key]);
 });
 
+test('a replica that has restarted owes only the edits that it had saved', () => {
+  const views = [{ ...viewOf('a', []), session: 1 }, viewOf('b', [])];
+  const saving = journal.map((entry): Entry => ({ ...entry, call: 'saved' }));
+  expect(symptomsOf(views, journal, false)).toEqual([]);
+  expect(symptomsOf(views, [...journal, ...saving], false)).toMatchObject([{ key: 'lost' }]);
+});
+
+test('a half-open connection explains a missing element, but no duplicate', () => {
+  const cutOffWith = (elements: string[]) =>
+    symptomsOf([viewOf('a', ['x']), { ...viewOf('b', elements), deadPeer: 'hub' }], journal, false);
+  expect(cutOffWith([])).toMatchObject([{ peer: 'hub', effect: { key: 'does not arrive' } }]);
+  expect(cutOffWith(['x', 'x'])).toMatchObject([{ key: 'duplicate' }]);
+});
+
 test('the fork of a driver has the journal so far, and adds to its own', () => {
   const [begins, returns] = journal as [Entry, Entry];
   const parent = new ReplicasDriver({ replicas: ['a', 'b'], config: {} } as unknown as Test);
