@@ -1,5 +1,6 @@
 /** A lesson's text arrives as it was typed, or its line is named with the remedy. */
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { subject } from '../../sim/frontends/property/index.ts';
 import { catalogue } from '../../sim/load/registry/index.ts';
 import { cutTextWarnings, loadScenario } from '../../sim/scenario/index.ts';
 
@@ -29,6 +30,8 @@ function read(parts: Parameters<typeof lessonWith>[0]) {
 
 test.each([
   [{ say: 'Vote #2 arrives' }, /^a.yaml:11: # begins a comment, .* "Vote"; put it between quotes$/],
+  [{ say: 'Vote  #2 arrives' }, /^a.yaml:11: .* "Vote"/],
+  [{ say: '! marks a fault' }, /^a.yaml:11: ! begins a tag, .* "marks a fault"/],
   [{ title: 'Lecture #3' }, /^a.yaml:5: .* "Lecture"/],
   [{ choices: '\n    - Server #1\n    - 2 #votes' }, /^a.yaml:8: .* "Server".*\na.yaml:9: .* "2"/],
   [{ say: '&c arrives' }, /^a.yaml:11: & begins an anchor, .* "arrives"/],
@@ -41,9 +44,27 @@ test.each([
   expect(said).toMatch(warning);
 });
 
+test('the subject of a property has the warning too', () => {
+  const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
+  onTestFinished(() => warn.mockRestore());
+  subject(lessonWith({ say: 'Vote #2 arrives' }));
+  expect(warn.mock.calls.join()).toContain(':11: # begins a comment');
+});
+
 const CAPTIONS = [
-  ...['Note: n1 is down', 'Look:', '"Yes", it says', '*one* vote', '*one*', '[1] shows it', '[1]'],
-  ...['> a quote', '`n1` wins', '!important one', '{leader} wins', '#1 wins', '- one'],
+  'Note: n1 is down',
+  'Look:',
+  '"Yes", it says',
+  '*one* vote',
+  '*one*',
+  '[1] shows it',
+  '[1]',
+  '> a quote',
+  '`n1` wins',
+  '!important one',
+  '{leader} wins',
+  '#1 wins',
+  '- one',
 ];
 const CHOICES = ['[Server #1, Server #2]', '[Yes: n1, No]', '\n    - Yes: n1\n    - No'];
 

@@ -22,8 +22,18 @@ const TEXT_PATHS = [
 
 /** The schema takes only text here, so every number and boolean has to become one. */
 const OF_LESSON = [
-  ...['title', 'question', 'hint', 'choices.*', 'source.*', 'beats.*.say'],
-  ...['try.*.say', 'try.*.replace', 'try.*.by', 'try.*.shows', 'challenge.say', 'challenge.hint'],
+  'title',
+  'question',
+  'hint',
+  'choices.*',
+  'source.*',
+  'beats.*.say',
+  'try.*.say',
+  'try.*.replace',
+  'try.*.by',
+  'try.*.shows',
+  'challenge.say',
+  'challenge.hint',
 ].map((path) => `lesson.${path}`.split('.'));
 
 /** Keeps `1.10`, `01234` and `True` in those places exactly as typed. */
