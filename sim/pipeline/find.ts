@@ -107,7 +107,8 @@ export async function improve(
   let best = first;
   for (let next = firstBlock; lengths.length < attempts;) {
     if (signal?.aborted === true || options.isOutOfTime?.() === true) break;
-    const { found } = await search(target, { ...options, firstBlock: next, runs });
+    const further = { ...options, firstBlock: next, runs, returnsAtLimit: true };
+    const { found } = await search(target, further);
     if (found === null) break;
     next = Math.floor(found.run / BLOCK) + 1;
     if (failureId(found.violation) !== id) continue;

@@ -55,6 +55,7 @@ export { checkStrategy, EXHAUSTIVE, portfolioNamed, strategiesWithinModel } from
 export { expectsViolation, searchFor, searchOf, unsearchable, type Target } from './target.ts';
 export { coveredIn, summaryOf } from './summary.ts';
 export { tuned } from './tuning.ts';
+export { endsSearch, firstLimit, isLimit, limitedRun, type LimitedRun } from './limited-runs.ts';
 export { runVerdict, searchVerdict, stopVerdict, verdictOf, violatedIn } from './verdict.ts';
 export { violatedBy, withWrongStep, type Verdict, type ViolationSummary } from './verdict.ts';
 export {

@@ -7,6 +7,8 @@ import type { Found, IsWanted, Probe, Search } from '../search/index.ts';
 import { inOrder, type Jobs, type Perform, type Task } from '../support/threads/index.ts';
 import { drive } from './drive.ts';
 import { isRepeatOf, type SeenFailure } from './grouping.ts';
+import { endsSearch, firstLimit, isLimit, limitedRun, MOST_LIMITED_RUNS } from './limited-runs.ts';
+import type { LimitedRun } from './limited-runs.ts';
 import { assertListed } from './listed.ts';
 import { countParts, firstRunFor, partAt, type Division } from './parts.ts';
 import { SearchTotals, type PartResult } from './totals.ts';
@@ -38,6 +40,8 @@ export interface SearchOptions {
   readonly seen?: readonly SeenFailure[];
   /** More probes for the runs in this thread. */
   readonly probes?: readonly Probe[];
+  /** Without this, a search that finds nothing throws the error of its first run at a limit. */
+  readonly returnsAtLimit?: boolean;
 }
 
 interface Input extends Omit<Target, 'subject'>, Division {
@@ -67,6 +71,7 @@ export async function search(target: Target, options: SearchOptions): Promise<Se
       ...options,
       mustStop: (run) => run > firstFailing || isOver(run > 0),
       settle: settlerOf(target.subject),
+      skipsLimits: true,
     }),
     isOver,
     isLast({ found }) {
@@ -88,11 +93,15 @@ export async function search(target: Target, options: SearchOptions): Promise<Se
     const runsOfBlock = totals.runs % BLOCK;
     workOfBlock = runsOfBlock === 0 ? 0 : workOfBlock + (part.work ?? 0);
     const hasBlockEnded = runsOfBlock === 0 || (workOfBlock >= work && runsOfBlock >= SHAPE_CYCLE);
-    if (totals.found !== null || (hasBlockEnded && totals.work >= work)) break;
+    const isSpent = totals.work >= work || totals.limited.length >= MOST_LIMITED_RUNS;
+    if (totals.found !== null || endsSearch(totals.limited) || (hasBlockEnded && isSpent)) break;
   }
   if (totals.found !== null) {
     const { world } = target.subject.prepare(target.seed);
     assertListed(totals.found.violation, world, own.scope.checksProgress);
+  } else if (options.returnsAtLimit !== true) {
+    const limit = firstLimit(totals.limited, totals.runs);
+    if (limit !== null) throw limit.error;
   }
   return totals;
 }
@@ -124,15 +133,18 @@ interface Hooks extends Pick<SearchOptions, 'isWanted' | 'onWorld'> {
   /** Whether to abandon the run with this number. */
   readonly mustStop?: (run: number) => boolean;
   readonly settle: () => Promise<void> | null;
+  /** A worker cannot pass on an error, so it throws, and the main thread repeats its part. */
+  readonly skipsLimits?: boolean;
 }
 
 function partRunner(
   search: Search,
   input: Input,
-  { mustStop = () => false, isWanted = () => true, settle, onWorld }: Hooks,
+  { mustStop = () => false, isWanted = () => true, settle, onWorld, skipsLimits }: Hooks,
 ): Perform<PartResult> {
   let next = 0;
   let warnedIn = new Map<string, number>();
+  let limited: LimitedRun[] = [];
   let latest: [world: World, run: number] | undefined;
   const watched: Search = {
     ...search,
@@ -145,6 +157,13 @@ function partRunner(
       latest = [world, next - 1];
       search.count?.(world, tally);
       for (const id of warningIdsIn(world)) if (!warnedIn.has(id)) warnedIn.set(id, next - 1);
+    },
+    skipsRun(error, run) {
+      if (skipsLimits !== true || !isLimit(error)) return false;
+      limited.push(limitedRun(run, errorOfRun(error, run, search, input)));
+      latest = undefined;
+      afterRun(run, null);
+      return true;
     },
   };
   const afterRun: IsWanted = (run, violation, timeline) => {
@@ -160,19 +179,25 @@ function partRunner(
     const { from, to } = partAt(index, input, search.portfolio);
     next = from;
     warnedIn = new Map();
+    limited = [];
     // After an interruption, this thread receives the parts that workers did not finish.
     const end = index > 0 && mustStop(from) ? from : to;
     const playing = runBatch(watched, from, end, afterRun);
+    const goesOn = (): boolean => !mustStop(next) && !endsSearch(limited);
     try {
-      const part = await drive({ next: () => playing.next(!mustStop(next)) }, between, tick);
+      const part = await drive({ next: () => playing.next(goesOn()) }, between, tick);
       await between();
-      return { ...part, warnedIn };
+      return { ...part, warnedIn, limited };
     } catch (error) {
       if (error instanceof UsageError) throw error;
-      const { subject, seed, hasConsecutiveSeeds } = input;
-      const own = String(search.runSeedOf?.(next));
-      if (hasConsecutiveSeeds) throw new RunError(error, `seed ${own}`, { seed: own });
-      throw new RunError(error, `${subject.file}, seed ${seed}, run ${next + 1}`, { seed });
+      throw errorOfRun(error, next, search, input);
     }
   };
+}
+
+function errorOfRun(error: unknown, run: number, search: Search, input: Input): RunError {
+  const { subject, seed, hasConsecutiveSeeds } = input;
+  const own = String(search.runSeedOf?.(run));
+  if (hasConsecutiveSeeds) return new RunError(error, `seed ${own}`, { seed: own });
+  return new RunError(error, `${subject.file}, seed ${seed}, run ${run + 1}`, { seed });
 }

@@ -1,10 +1,12 @@
 /** The totals of a search so far, added up block by block. */
 import { addTally, type Reason, type Tally } from '../load/run/index.ts';
 import type { Account, Exploration, Found } from '../search/index.ts';
+import type { LimitedRun } from './limited-runs.ts';
 
 export interface PartResult extends Exploration {
   /** By the id of a warning, the number of the first run that had it. */
   readonly warnedIn?: ReadonlyMap<string, number>;
+  readonly limited?: readonly LimitedRun[];
 }
 
 export class SearchTotals {
@@ -20,6 +22,8 @@ export class SearchTotals {
   readonly tally: Tally = {};
   /** See `PartResult`. */
   readonly warnedIn = new Map<string, number>();
+  /** The runs that have reached a limit. They count in `runs`, but not in `tally`. */
+  readonly limited: LimitedRun[] = [];
   /** The number of runs after which the most recent new state was reached. */
   lastNewAt = 0;
   /** The regression files that could not be tried before the search, or gave no answer. */
@@ -35,6 +39,7 @@ export class SearchTotals {
     this.walks += exploration.walks ?? 0;
     this.work += exploration.work ?? events;
     this.found ??= found;
+    this.limited.push(...(exploration.limited ?? []));
     for (const [name, account] of arms) {
       const known = this.arms.get(name) ?? { runs: 0, events: 0, hits: 0 };
       known.runs += account.runs;

@@ -25,6 +25,7 @@ import type { Expectation, Prepared, Scenario } from '../scenario/index.ts';
 import { count, some } from '../report/story/index.ts';
 import type { ScenarioRun } from '../trace/index.ts';
 import type { TimeLimit } from './budget.ts';
+import { limitedRunsText } from './limited-runs.ts';
 import { assertListed } from './listed.ts';
 import type { SavedFailure } from './save.ts';
 import { expectsViolation, type Target } from './target.ts';
@@ -202,6 +203,6 @@ export function stopVerdict(error: unknown): Verdict {
   const { cause, data: run } = error instanceof RunError ? error : { cause: error, data: {} };
   if (!(cause instanceof NotSimulatedError)) throw error;
   const files = [run.trace && `trace: ${run.trace}`, run.log && `log: ${run.log}`];
-  const message = [cause.message, ...files].filter(Boolean).join('\n');
+  const message = [cause.message, limitedRunsText(run), ...files].filter(Boolean).join('\n');
   return verdictOf({ reasons: [described(cause.reason, message, { ...cause.data, ...run })] });
 }

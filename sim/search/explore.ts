@@ -32,6 +32,8 @@ export interface Search {
   readonly runSeedOf?: (number: number) => number;
   /** A batch ends after this much work, but not before it has had a run of each shape. */
   readonly batchWork?: number;
+  /** Whether the search goes on without a run that has thrown this error. Default: it throws. */
+  readonly skipsRun?: (error: unknown, run: number) => boolean;
 }
 
 /** The statistics of one strategy. */
@@ -205,7 +207,7 @@ function accountOf(arms: Map<string, Account>, name: string): Account {
 class Batches {
   private readonly search: Search;
   private readonly seed: string;
-  private readonly context: SearchContext;
+  private context: SearchContext;
   private readonly probes: readonly Probe[];
 
   constructor(search: Search) {
@@ -243,14 +245,23 @@ class Batches {
       if (number % BLOCK === 0) [running, allotment] = [new Map(), allot()];
       const runSeed = this.runSeedOf(number);
       let arm = allotment.strategyOf(number, runSeed);
-      let outcome = yield* performRun(this.context, this.runsOf(running, arm), runSeed);
-      if (outcome === null) break;
-      const scout = outcome.violation === null ? allotment.scoutOf(number) : undefined;
-      const scouted = scout && this.runsOf(running, scout).scout?.(runSeed);
-      walks += (outcome.light?.walks ?? 0) + (scouted?.light.walks ?? 0);
-      if (scout && scouted?.failure) {
-        arm = scout;
-        outcome = scouted.failure;
+      let outcome: Played | null;
+      try {
+        outcome = yield* performRun(this.context, this.runsOf(running, arm), runSeed);
+        if (outcome === null) break;
+        const scout = outcome.violation === null ? allotment.scoutOf(number) : undefined;
+        const scouted = scout && this.runsOf(running, scout).scout?.(runSeed);
+        walks += (outcome.light?.walks ?? 0) + (scouted?.light.walks ?? 0);
+        if (scout && scouted?.failure) {
+          arm = scout;
+          outcome = scouted.failure;
+        }
+      } catch (error) {
+        if (this.search.skipsRun?.(error, number) !== true) throw error;
+        // The strategy has stopped halfway, and the initial worlds may hold the run's memory.
+        running = new Map();
+        this.context = new SearchContext(this.search.makeWorld, this.search.scope, this.seed);
+        continue;
       }
       const account = accountOf(arms, arm.name);
       account.runs++;

@@ -3,18 +3,15 @@ import {
   addTally,
   changed,
   coveredBy,
-  coveredText,
-  exitRows,
   described,
   messagesOf,
   undecidedIn,
   tallyRun,
   wantsViolation,
-  type Covered,
   type Subject,
   type Tally,
 } from '../../load/run/index.ts';
-import { firstWrongStepLine, rareText, storyFor, acceptText } from '../../report/index.ts';
+import { storyFor } from '../../report/index.ts';
 import { nodeKindOf, setting, type Prepared } from '../../scenario/index.ts';
 import { runInSlices, type ScenarioRun } from '../../trace/index.ts';
 import { failureId, unlessKnown, warningIdsIn, type Violation } from '../../engine/index.ts';
@@ -23,19 +20,25 @@ import {
   Interruption,
   LiveLine,
   noteDeath,
-  quoted,
   RunError,
-  table,
   UsageError,
   type Session,
 } from '../terminal/index.ts';
 import { unshrunkText } from '../testing/index.ts';
 import type { RunFlags } from './flags.ts';
-import { scenarioFlags, scriptText } from './report.ts';
+import { manySeedsText, type Counts } from './many-seeds-text.ts';
+import { scriptText } from './report.ts';
 import { count, some } from '../../report/story/index.ts';
 import { inOrder, type Jobs, type Perform, type Task } from '../../support/threads/index.ts';
-import { confirmedNeeds, outcomeText, reopen, sourceOf } from '../../pipeline/index.ts';
+import { confirmedNeeds, reopen, sourceOf } from '../../pipeline/index.ts';
 import { addLogToError, withLog } from '../../pipeline/index.ts';
+import {
+  endsSearch,
+  firstLimit,
+  isLimit,
+  limitedRun,
+  type LimitedRun,
+} from '../../pipeline/index.ts';
 import {
   drive,
   followRun,
@@ -48,7 +51,7 @@ import {
   withWarningRuns,
 } from '../../pipeline/index.ts';
 import { artifactsOf, checkPlace, placeOf, writeArtifacts } from '../../pipeline/index.ts';
-import { verdictOf, violatedBy, warningsText, withWrongStep } from '../../pipeline/index.ts';
+import { verdictOf, violatedBy, withWrongStep } from '../../pipeline/index.ts';
 import type {
   SubjectSource,
   TestOptions,
@@ -77,14 +80,6 @@ export interface Many {
   readonly options: TestOptions;
 }
 
-interface Counts {
-  readonly invariant: string;
-  readonly expected: boolean;
-  runs: number;
-  /** The first few failing seeds. */
-  readonly seeds: string[];
-}
-
 export async function runMany(
   { file, open, runs, jobs, options }: Many,
   flags: RunFlags,
@@ -96,6 +91,7 @@ export async function runMany(
   const found = new Map<string, Counts>();
   const failures: ViolationSummary[] = [];
   const cutShort: string[] = [];
+  const limited: LimitedRun[] = [];
   // There may be a trace for each invariant, so `--out` is always a folder.
   const out = options.out && `${options.out}/`;
   if (out !== undefined) checkPlace(placeOf(file, first, out), file);
@@ -116,17 +112,15 @@ export async function runMany(
     mustStop: () => performance.now() > deadline,
     isLate: () => until !== null && io.clock() >= until + GRACE_MS,
   });
-  const endings = inOrder(task, input, {
+  const endings = inOrder<Input, Ending | LimitedRun | null>(task, input, {
     count: runs,
     jobs,
     async perform(index, tick) {
       try {
         return await perform(index, tick);
       } catch (error) {
-        const seed = seedAfter(first, index);
-        if (flags.trace)
-          addLogToError(error, { subject: open, seed }, placeOf(file, seed, out), session);
-        throw error;
+        if (error instanceof RunError && isLimit(error.cause)) return limitedRun(index, error);
+        return throwWithLog(error, index);
       }
     },
     isOver,
@@ -140,6 +134,13 @@ export async function runMany(
     const seed = seedAfter(first, done + unfinished.length);
     if (ending === null) {
       unfinished.push(seed);
+      continue;
+    }
+    if ('error' in ending) {
+      limited.push(ending);
+      cutShort.push(seed);
+      done++;
+      if (endsSearch(limited)) break;
       continue;
     }
     const { failure, isOpen } = ending;
@@ -171,10 +172,12 @@ export async function runMany(
   for (const { violation } of kept) {
     if (isFurtherFailure(violation, failures)) failures.push(violatedBy(violation, expectation));
   }
+  const limit = failures.every(({ expected }) => expected) ? firstLimit(limited, done) : null;
+  if (limit !== null) throwWithLog(limit.error, limit.run);
   const reasons = [...(regressions?.undecided ?? [])];
   const warnings = [...(regressions?.warnings ?? [])];
   if (cutShort.length > 0) reasons.push(described('runs-undecided', early, data));
-  if (done < runs && !interruption.isOn) {
+  if (done < runs && !interruption.isOn && !endsSearch(limited)) {
     const message = `there was time for only ${done} of ${count(runs, 'run')}; raise --time`;
     const gaps =
       options.requireAllRuns === true || open.scenario.strict === true ? reasons : warnings;
@@ -205,10 +208,18 @@ export async function runMany(
     const doubts = messagesOf(verdict.reasons);
     io.print(`${JSON.stringify({ ...result, doubts, ...undecided, ...gaps })}\n`);
   } else {
-    const counted = { file, first, done, violations, verdict, cutShort, unfinished, covered };
-    io.print(textOf(counted, flags, session));
+    const last = seedAfter(first, Math.max(0, done + unfinished.length - 1));
+    const counted = { file, first, last, done, violations, verdict, cutShort, unfinished, covered };
+    io.print(manySeedsText(counted, flags, session));
   }
   return { verdict };
+
+  function throwWithLog(error: unknown, index: number): never {
+    const seed = seedAfter(first, index);
+    if (flags.trace)
+      addLogToError(error, { subject: open, seed }, placeOf(file, seed, out), session);
+    throw error;
+  }
 
   /** The counts come only when all seeds have run, so the story is printed before them. */
   async function announce(ran: Subject, seed: string): Promise<void> {
@@ -325,69 +336,4 @@ async function runSeed(
     if (error instanceof UsageError) throw error;
     throw new RunError(error, `${file}, seed ${seed}`, { seed });
   }
-}
-
-interface Counted {
-  readonly file: string;
-  readonly first: string;
-  readonly done: number;
-  readonly violations: readonly Counts[];
-  readonly verdict: Verdict;
-  /** The seeds of the inconclusive runs. */
-  readonly cutShort: readonly string[];
-  /** The seeds of runs that were interrupted. They are not among `done`. */
-  readonly unfinished: readonly string[];
-  readonly covered: Covered;
-}
-
-function textOf(counted: Counted, flags: RunFlags, session: Session): string {
-  const { file, first, done, violations, verdict, cutShort, unfinished } = counted;
-  const { paint, call } = session;
-  const lines = violations.map(({ invariant, expected, runs, seeds }) => {
-    const sign = expected ? paint.good(paint.yes) : paint.bad(paint.no);
-    const more = runs > seeds.length ? ', …' : '';
-    const which = `${seeds.length === 1 ? 'seed' : 'seeds'} ${seeds.join(', ')}${more}`;
-    const {
-      needs = [],
-      firstWrongStep,
-      trace,
-    } = verdict.failures.find((one) => one.invariant === invariant) ?? {};
-    const step = firstWrongStep
-      ? `    seed ${seeds[0]}: ${firstWrongStepLine(firstWrongStep)}\n`
-      : '';
-    const notes = step + (trace ? `    trace: ${trace}\n` : '') + rareText(needs, session);
-    return `  ${sign} ${invariant} is violated in ${count(runs, 'run')}: ${which}\n${notes}`;
-  });
-  for (const { invariant } of verdict.failures) {
-    if (violations.some((one) => one.invariant === invariant)) continue;
-    const where = 'near a regression file; leave out --runs to see that run';
-    lines.push(`  ${paint.bad(paint.no)} ${invariant} is violated ${where}\n`);
-  }
-  const last = seedAfter(first, Math.max(0, done + unfinished.length - 1));
-  const head = `${file}: ${count(done, 'run')}, seeds ${first} to ${last}\n`;
-  const hasKnown = verdict.warnings?.some(({ code }) => code === 'known-failure') === true;
-  const clean = hasKnown ? 'no new failure' : 'no invariant is violated';
-  const extent = flags.quiet === true ? '' : ` in ${coveredText(counted.covered)}`;
-  const nothing = `  ${paint.good(paint.yes)} ${clean}${extent}${warningsText(verdict)}\n`;
-  const inconclusive = outcomeText('inconclusive', session);
-  lines.push(...verdict.reasons.map(({ message }) => `  ${inconclusive}: ${message}\n`));
-  if (lines.length > 0) {
-    lines.push(...messagesOf(verdict.warnings ?? []).map((text) => `  warning: ${text}\n`));
-  }
-  if (lines.length === 0 && done > 0) lines.push(nothing);
-  lines.push(table(exitRows(counted.covered)));
-  if (unfinished.length > 0) {
-    const seeds = some(unfinished.map((seed) => `seed ${seed}`));
-    lines.push(`  ${paint.warn(paint.open)} interrupted and not counted: ${seeds}\n`);
-  }
-  lines.push(
-    acceptText(
-      verdict.failures.filter(({ expected }) => !expected),
-      session,
-    ),
-  );
-  const seed = violations[0]?.seeds[0] ?? cutShort[0];
-  const again = `${call} ${quoted(file)} --seed ${quoted(seed ?? '')}${scenarioFlags(flags)}`;
-  const look = seed === undefined ? '' : `\n  Reproduce  ${again}\n`;
-  return `${paint.bold(head.trimEnd())}\n${lines.join('')}${look}`;
 }

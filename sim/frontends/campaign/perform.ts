@@ -7,6 +7,7 @@ import { describe, find, lengthOf, search, shapeOf } from '../../pipeline/index.
 import {
   confirmWithHostMath,
   failureOf,
+  firstLimit,
   mayDependOnMath,
   violatedIn,
   type ShrunkFailure,
@@ -119,8 +120,9 @@ async function runBatch(job: Job, target: Target, onRun: () => void): Promise<Ba
   const since = process.cpuUsage();
   const { expectation } = subject.prepare(job.seed);
   const failures = new Map<string, Failure>();
-  const { events, states, probes, tally, warnedIn } = await search(target, {
+  const { events, states, probes, tally, warnedIn, limited, runs } = await search(target, {
     runs: job.runs,
+    returnsAtLimit: true,
     isWanted(run, violation) {
       onRun();
       if (violation === null) return false;
@@ -141,6 +143,8 @@ async function runBatch(job: Job, target: Target, onRun: () => void): Promise<Ba
       return false;
     },
   });
+  const limit = failures.size === 0 ? firstLimit(limited, runs) : null;
+  if (limit !== null) throw limit.error;
   for (const { run } of mayDependOnMath(subject) ? failures.values() : []) {
     const { found } = await search(target, { runs: run + 1, isWanted: onlyRun(run, onRun) });
     if (found !== null) await confirmWithHostMath(failureOf(subject, found));

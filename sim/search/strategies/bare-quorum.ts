@@ -118,7 +118,7 @@ class Spared implements Monitor {
     if (finding === null) return null;
     this.monitor = null;
     const { ids, warned, stopsAt } = this.setting;
-    const invariant = ids.find((id) => id === finding.invariant) ?? (ids[0] as string);
+    const invariant = ids.find((id) => id === finding.invariant) ?? ids[0] ?? '';
     const isDown = world.nodes.some(({ status }) => status === 'down');
     if (!isDown || !warned.includes(invariant)) return null;
     const id = `${NODE_DOWN}: ${invariant}`;

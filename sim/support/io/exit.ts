@@ -42,8 +42,15 @@ export interface UserProblem {
 
 /** An internal error during a run. It names the run, for a bug report. */
 export class RunError extends Error {
-  /** `trace` and `log` are set if those files of the run were saved. */
-  readonly data: { seed?: string; trace?: string; log?: string };
+  readonly data: {
+    seed?: string;
+    /** These are set if the files of the run were saved. */
+    trace?: string;
+    log?: string;
+    /** These are set if a search has gone on after the run. */
+    runs?: number;
+    runsAtLimit?: number;
+  };
 
   constructor(cause: unknown, where: string, data: RunError['data'] = {}) {
     const text = cause instanceof Error ? cause.message : String(cause);

@@ -92,6 +92,12 @@ export function subjectsIn(root: string) {
       return { kind: 'program', folder, file: join(folder, 'test.yaml'), runs, simulated };
     },
 
+    /** A fifth of its runs reach a limit. */
+    oftenLimited(wrongPercent: number): Subject {
+      const alone = { cluster_config: { nodes: 1 } };
+      return module('protocol', rarelyWrong(20, wrongPercent), ['rare/right'], alone);
+    },
+
     /** A program and its client, with these fields of a test. */
     program(more: object): Subject {
       const folder = folderWith({
@@ -146,4 +152,34 @@ export const invariants = [{
   source: 'none',
   create: () => monitor,
 }];
+`;
+
+/** In these shares of its runs, it sets a timer beyond the limit, or violates its invariant. */
+export const rarelyWrong = (limitedPercent: number, wrongPercent: number): string => `
+export const protocol = {
+  name: 'rare',
+  durable: [],
+  start(_durable, _options, effects) {
+    effects.setTimer('draw', 100, 100);
+    return { isWrong: false };
+  },
+  onTimer: {
+    draw(state, effects) {
+      const drawn = effects.choose(100);
+      if (drawn < ${limitedPercent}) effects.setTimer('draw', 1e8, 1e8);
+      state.isWrong = drawn >= 100 - ${wrongPercent};
+    },
+  },
+  onMessage: {},
+  onRequest() {},
+  observe: () => ({ log: null }),
+};
+
+const monitor = {
+  afterEvent: ({ nodes }, node) =>
+    nodes[node].state?.isWrong ? { message: 'it is wrong', facts: [] } : null,
+  fork: () => monitor,
+};
+
+export const invariants = [{ id: 'rare/right', title: 'right', source: '', create: () => monitor }];
 `;

@@ -17,6 +17,14 @@ type Row = [string, Subject, string, { readonly [Name in EntryName]?: string | n
 
 /** These make timed runs with the scenario's own faults, or with generated ones that all end. */
 const plainRuns = (cell: string | null) => ({ run: cell, 'run --runs': cell, scenarios: cell });
+/** A single run and a property end at the first limit. Campaigns are in limited-runs.test.ts. */
+const END_AT_LIMIT = {
+  run: null,
+  'holds()': null,
+  'holds(id)': null,
+  scenarios: null,
+  campaign: null,
+};
 const DOWN = 'passed violated-while-node-down';
 const LIMITED = ['tickets/limited'];
 const CLOSED = 'failed tickets/closed';
@@ -50,6 +58,9 @@ const rows: Row[] = [
   ['equal hidden fields', subjects.hiding('7'), 'passed'],
   // A campaign abandons the batches of a module that is refused.
   ['different hidden fields', subjects.hiding('host.id'), 'refused', { campaign: null }],
+
+  ['often at a limit', subjects.oftenLimited(0), 'inconclusive limit', END_AT_LIMIT],
+  ['often at a limit, and wrong', subjects.oftenLimited(80), 'failed rare/right', END_AT_LIMIT],
 
   ['the default faults', subjects.program({}), 'passed connections-unbroken',
     { ...plainRuns('passed'), campaign: null }],
