@@ -175,6 +175,7 @@ const warnings: Group[] = [
     [{ searched: 2, 'fault kill': 1, 'lacks break web': 2, 'lacks break db': 1 }, {
       'connections-unbroken': { kinds: ['break'], faults: expect.any(Array), programs: ['web'] },
     }],
+    [{ searched: 2, 'fault kill': 1 }, {}],
     [{ searched: 2, 'fault kill': 1, 'fault break': 1 }, {}],
   ]],
   [{ programs: {}, allowed_faults: [] }, [[{ searched: 2 }, {}]]],

@@ -142,6 +142,8 @@ function connectionWarnings(scenario: Scenario, tally: Readonly<Tally>): Reason[
   const programs = Object.entries(countsOf(tally, 'lacks break'))
     .filter(([, count]) => count > runs / 2)
     .map(([program]) => program);
+  // A default that has `kill` has `break` too, but these programs may have had nothing to break.
+  if (!kinds.includes('kill') && programs.length === 0) return [];
   const faults = [...USUAL_FAULTS, ...NOT_USUAL];
   return [reason('connections-unbroken', { kinds, faults, programs })];
 }
