@@ -13,6 +13,7 @@ interface Traced {
   };
   readonly role?: unknown;
   readonly currentTerm?: unknown;
+  readonly term?: unknown;
   readonly epoch?: unknown;
   readonly commitIndex?: number;
   readonly committed?: number;
@@ -27,10 +28,10 @@ export const logPanel: Panel = {
   columns: 'index',
   legend: "Dashed: in this node's log. Solid: this node knows that it is committed.",
   symbols: { t2: 'term 2', dashed: 'stored', '✓': 'known as committed' },
-  leadFields: ['role', 'currentTerm', 'epoch'],
+  leadFields: ['role', 'currentTerm', 'epoch', 'term'],
   lead(state) {
-    const { role, currentTerm, epoch } = state as Traced;
-    const number = currentTerm ?? epoch;
+    const { role, currentTerm, epoch, term } = state as Traced;
+    const number = currentTerm ?? epoch ?? term;
     return {
       role: typeof role === 'string' ? role : '',
       epoch: typeof number === 'number' ? number : -1,

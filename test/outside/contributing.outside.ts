@@ -77,6 +77,7 @@ test.skipIf(chromiumPath === null)('the viewer shows it with its own panel', asy
   try {
     const url = pathToFileURL(join(copy.folder, 'out/beats.html')).href;
     const { page, complaints } = await openPage(browser, url);
+    await page.click('#tab-nodes');
     await page.getByText('The beats of each node.').waitFor({ state: 'attached' });
     expect(complaints).toEqual([]);
   } finally {

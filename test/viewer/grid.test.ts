@@ -1,6 +1,6 @@
 /** The table of node states: Raft's logs, Paxos's slots, PBFT's votes, transactions. */
 import { expect, test } from 'vitest';
-import { gap, gridOf, type Grid } from '../../sim/report/viewer/model/grid.ts';
+import { gridOf, type Grid } from '../../sim/report/viewer/model/grid.ts';
 import { States } from '../../sim/report/viewer/model/states.ts';
 import type { Store } from '../../sim/report/viewer/model/store.ts';
 import { opened, recorded, scenarioText } from './examples.ts';
@@ -8,9 +8,9 @@ import { slow } from '../helpers/slow.ts';
 
 const figure8 = opened(await recorded(scenarioText('raft/figure-8'), '1'));
 
-/** The table after an event; `isWhole`: with every position. */
-function gridAt(trace: Store, index: number, isWhole = false): Grid {
-  const grid = gridOf(trace.panel, trace.header.nodes, new States(trace).at(index), isWhole);
+/** The table after an event. */
+function gridAt(trace: Store, index: number): Grid {
+  const grid = gridOf(trace.panel, trace.header.nodes, new States(trace).at(index));
   if (grid === null || typeof grid === 'string') throw new Error(grid ?? 'no table');
   return grid;
 }
@@ -30,16 +30,6 @@ test('the table of logs marks what is committed and what contradicts another log
   const [progress] = gridAt(figure8, 26).progress;
   expect(progress).toMatchObject({ leader: 'n1', epoch: 4, words: ['match', 'next'] });
   expect(progress?.values.get('n3')?.[0]).toBe(2);
-});
-
-test('the table shows the ends of long logs, and where they diverge', async () => {
-  const store = opened(await recorded(`${scenarioText('split-brain')}\nmax_events: 1501`, '42'));
-  const { columns, rows } = gridAt(store, 1500);
-  const [old, , ahead] = rows;
-  expect(columns).toContain(old?.last);
-  expect(columns).toContain(ahead?.last);
-  expect(columns).toContain(gap);
-  expect(gridAt(store, 1500, true).columns).toHaveLength(ahead?.last ?? 0);
 });
 
 test('Multi-Paxos shows holes, what is accepted and what is chosen', async () => {
@@ -88,7 +78,7 @@ slow('a chain names its head and tail; the tail knows first that all have it', a
   const run = opened(await recorded(scenarioText('chain-replication/stale-tail'), '1'));
   const { rows } = gridAt(run, run.count - 1);
   expect(rows.map(({ role }) => role)).toEqual(['head', 'middle', 'tail', 'master']);
-  const last = rows.slice(0, 3).map(({ cells, last: at }) => cells.get(at)?.stage);
+  const last = rows.slice(0, 3).map(({ cells }) => [...cells.values()].at(-1)?.stage);
   expect(last).toEqual(['held', 'held', 'decided']);
 });
 
@@ -102,7 +92,7 @@ test('replicas show what a client would read, and where they differ', async () =
 slow('a compensating saga is marked, and its shards show the undone steps', async () => {
   const text = scenarioText('transactions/saga');
   const run = opened(await recorded(`${text}\nmax_events: 3000`, '1'));
-  const rows = gridAt(run, run.count - 1, true).rows.flatMap(({ cells }) => [...cells.values()]);
+  const rows = gridAt(run, run.count - 1).rows.flatMap(({ cells }) => [...cells.values()]);
   const back = rows.filter(({ text: what }) => what.startsWith('compensated, 0/'));
   expect(back.length).toBeGreaterThan(0);
   const undone = rows.filter(({ counts }) => counts?.some((one) => one.startsWith('undone: ')));

@@ -181,7 +181,7 @@ describe.skipIf(!hasServer)('a story of SQL', () => {
       ]);
       expect(await page.locator('.sql td.busy:nth-child(2)').count()).toBe(7);
       await page.click('.sql button:has-text("COMMIT")');
-      expect(await page.textContent('.row[aria-selected=true]')).toContain('COMMIT');
+      expect(await page.textContent('#spoken')).toContain('COMMIT');
       await page.evaluate(readFileSync(resolve('axe-core/axe.min.js'), 'utf8'));
       expect(await page.evaluate(`axe.run('.sql').then((all) => all.violations)`)).toEqual([]);
       expect(complaints).toEqual([]);

@@ -46,7 +46,7 @@ describe.skipIf(chromiumPath === null)('the page', () => {
     for (const key of ['j', 'ArrowDown', 'j']) await page.keyboard.press(key);
     expect(await step(page)).toBe(3);
     await page.keyboard.press('k');
-    expect(await spoken(page)).toMatch(/^step 2, 275\.439ms, n3: n3<-n1 RequestVote/);
+    expect(await spoken(page)).toMatch(/^step 2, 275\.439ms, n3: n1 → n3 RequestVote/);
     await page.keyboard.press('s');
     expect(await spoken(page)).toMatch(/^step 0, .*n1 election/);
     await page.keyboard.press(']');
@@ -72,10 +72,10 @@ describe.skipIf(chromiumPath === null)('the page', () => {
 
   test('says which facts contradict one another, and leads from cause to cause', async () => {
     const { page, complaints } = await open(written('why', [violated]));
-    const banner = await page.textContent('[aria-label=violation]');
+    const banner = await page.textContent('.facts');
     expect(banner).toContain('n1 commits entry 2 of term 2');
     expect(banner).toContain('n5 is elected with entry 2 of term 3');
-    await page.click('[aria-label=violation] .facts button >> nth=0');
+    await page.click('.facts button >> nth=0');
     expect(await step(page)).toBe(26);
     await page.click('#tab-why');
     const chain = page.locator('.chain li');
@@ -109,9 +109,10 @@ describe.skipIf(chromiumPath === null)('the page', () => {
     await page.keyboard.press('g');
     await page.keyboard.type('1');
     await page.keyboard.press('Enter');
+    await page.click('#tab-step');
     const told = (await page.textContent('#panel')) ?? '';
     expect(told).toMatch(/270\.595ms at n2, 6\.534ms after it was sent in 0 n1 election/);
-    expect(told).toMatch(/Sent together with it2 n3 ← n1 RequestVote/);
+    expect(told).toMatch(/Sent together with it2 n1 → n3 RequestVote/);
     expect(told).toMatch(/Payload, \d+ bytes/);
     expect(complaints).toEqual([]);
     await page.close();
@@ -122,14 +123,15 @@ describe.skipIf(chromiumPath === null)('the page', () => {
     await page.fill('#step', '20');
     await page.keyboard.press('Enter');
     await page.click('#tab-pending');
-    expect(await page.textContent('#panel')).toContain('▶ n3 ← n1 AppendEntries');
+    expect(await page.textContent('#panel')).toContain('▶ n1 → n3 AppendEntries');
     await page.click('#panel li:has-text("▶") >> text=drop');
-    expect(await page.textContent('#panel')).toContain('drop n3<-n1 AppendEntries');
+    expect(await page.textContent('#panel')).toContain('drop n1 → n3 AppendEntries');
     await page.close();
   });
 
   test('plays to the end and stops there', async () => {
     const { page } = await open(written('play', [violated]));
+    await page.click('#more');
     await page.selectOption('[aria-label="playback speed"]', '20');
     await page.focus('[role=grid]');
     await page.keyboard.press('Home');
@@ -156,6 +158,7 @@ describe.skipIf(chromiumPath === null)('the page', () => {
 
   test('a filter hides what does not fit, and a permalink leads back there', async () => {
     const { page, complaints } = await open(written('link', [quiet]));
+    await page.keyboard.press('/');
     await page.fill('#filter', 'node:n3 type:RequestVote');
     const count = await page.textContent('.count');
     expect(count).toMatch(/^\d+ of 3,554 events$/);
@@ -178,6 +181,7 @@ describe.skipIf(chromiumPath === null)('the page', () => {
 
   test('jumps to the last write of a field, and runs until a predicate holds', async () => {
     const { page } = await open(written('writes', [quiet]));
+    await page.click('#tab-step');
     await page.keyboard.press('u');
     await page.keyboard.type('commitIndex >= 5');
     await page.keyboard.press('Enter');
@@ -188,6 +192,7 @@ describe.skipIf(chromiumPath === null)('the page', () => {
     expect(await step(page)).toBeGreaterThan(at);
     await page.click('[aria-label="last write of state.commitIndex"]');
     expect(await step(page)).toBe(at);
+    await page.click('#more');
     await page.fill('#until', 'n1.role = emperor');
     await page.keyboard.press('Enter');
     expect(await page.textContent('.notice')).toContain('does not become true');
@@ -198,13 +203,13 @@ describe.skipIf(chromiumPath === null)('the page', () => {
     const { page, complaints } = await open(written('fork', [violated]));
     await page.keyboard.press('i');
     await page.click('text=What if it had been lost?');
-    expect(await page.textContent('#panel')).toContain('drop n5<-n4 RequestVoteReply');
+    expect(await page.textContent('#panel')).toContain('drop n4 → n5 RequestVoteReply');
     await page.click('#run-fork');
     await page.waitForSelector('#forked');
     const text = await page.textContent('#forked');
     expect(text).toContain('leads term 6');
     expect(await page.locator('[role=grid]').count()).toBe(2);
-    expect(await page.textContent('.banner:not(.violation)')).toContain('The runs diverge at step');
+    expect(await page.textContent('.banner')).toContain('The runs diverge at step');
     const hash = /hash ([0-9a-f]{16})/.exec(text ?? '')?.[1];
     const files = { trace: join(folder, 'fork.msgpack'), yaml: join(folder, 'fork.yaml') };
     for (const [name, path] of Object.entries(files)) {
@@ -223,7 +228,7 @@ describe.skipIf(chromiumPath === null)('the page', () => {
   test('two traces are shown side by side, and their cursors stay in sync', async () => {
     const other = await recorded(scenarioText('raft/figure-8-clean'), '1');
     const { page, complaints } = await open(written('two', [violated, other]));
-    expect(await page.textContent('.banner:not(.violation)')).toContain('step 35');
+    expect(await page.textContent('.banner')).toContain('step 35');
     expect(await page.getAttribute('#rows-1 [aria-selected=true]', 'id')).toBe('row-1-34');
     await page.click('#tab-state');
     expect(await page.textContent('#panel')).toContain(

@@ -1,6 +1,6 @@
 /** The pages that `schism view --html` writes, in a real Chromium. */
 import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
@@ -41,13 +41,18 @@ describe.skipIf(chromiumPath === null)('the page', () => {
     const { out } = await cli(['scenarios/split-brain.yaml', '--out', trace]);
     const { page, complaints } = await view();
     const told = [...out.matchAll(/^ +\d+ ms {2}(.*)/gm)].map(([, text]) => text);
-    expect(await page.locator('.story button').allTextContents()).toEqual(told);
+    expect(await page.locator('.story .line').allTextContents()).toEqual(told);
     await page.click('.story button:has-text("n5 becomes leader")');
     await page.waitForSelector('#spoken:has-text("RequestVoteReply"):has-text("n5")');
+    await page.click('.line:has-text("The network heals")');
+    const columns = page.locator('.logs thead th');
+    expect(await columns.allTextContents()).toContain('… 38 ≠');
+    await page.click('.logs button');
+    await columns.nth(90).waitFor();
     expect(complaints).toEqual([]);
   });
 
-  test("of a history's violation has bars, and room for a dozen events", async () => {
+  test("of a history's violation opens with the bars of its operations", async () => {
     await cli(['scenarios/raft/stale-read.yaml', '--out', trace]);
     const { page, complaints } = await view();
     await page.setViewportSize({ width: 1366, height: 768 });
@@ -55,9 +60,44 @@ describe.skipIf(chromiumPath === null)('the page', () => {
     const write = await bars.first().boundingBox();
     const read = await bars.last().boundingBox();
     expect(Number(write?.x) + Number(write?.width)).toBeLessThan(Number(read?.x));
-    const diagram = await page.locator('[role=grid]').boundingBox();
-    expect(768 - Number(diagram?.y)).toBeGreaterThanOrEqual(40 + 12 * 24);
     expect(complaints).toEqual([]);
+  });
+
+  test('of a failure opens on the answer, and a line expands to its events', async () => {
+    await cli(['scenarios/raft/figure-8.yaml', '--out', trace]);
+    const { page, complaints } = await view();
+    await page.setViewportSize({ width: 1366, height: 768 });
+    expect(await page.textContent('h1')).toMatch(/^n5 leads term 5 without entry 2/);
+    expect(await page.innerText('.logs')).toMatch(/2 ≠.*★ n5 leader\s+term 5/s);
+    const logs = await page.locator('.logs').boundingBox();
+    expect(Number(logs?.y) + Number(logs?.height)).toBeLessThan(768);
+    const sizes = `new Set([...document.querySelectorAll('.app *')]
+      .filter((one) => one.checkVisibility()).map((one) => getComputedStyle(one).fontSize)).size`;
+    expect(await page.evaluate(sizes)).toBeLessThanOrEqual(4);
+    expect(await page.locator('[role=grid], #panel, #filter:visible').count()).toBe(0);
+
+    await page.goto(`${pathToFileURL(html).href}#step=26`);
+    await page.click('.story [aria-current=true]:has-text("n1 commits") [aria-label=expand]');
+    expect(await page.textContent('.story .events')).toMatch(/26 n\d → n1 AppendEntriesReply/);
+    await page.click('#tab-all-events');
+    expect(await page.getAttribute('.row[aria-selected=true]', 'id')).toBe('row-0-26');
+    expect(complaints).toEqual([]);
+  });
+
+  test("of a class has its terms, and none of the host's fields", async () => {
+    const file = join(folder, 'class.yaml');
+    const node = relative(folder, join(import.meta.dirname, '../../examples/election/node.ts'));
+    writeFileSync(file, `protocol: ${node}\ncluster_config: { nodes: 3 }\nduration: 1s`);
+    await cli([file, '--seed', '1', '--out', trace]);
+    const { page } = await view();
+    await page.click('#tab-state');
+    expect(await page.innerText('#panel')).toMatch(/^[^$]*disk[^$]*$/);
+    await page.click('#tab-step');
+    await page.keyboard.press('/');
+    await page.fill('#filter', 'type:RequestVote');
+    await page.click('.row.leader');
+    expect(await page.textContent('.sequence')).toMatch(/term 1/);
+    expect(await page.innerText('main')).toMatch(/^[^$]*"granted": true[^$]*$/);
   });
 
   test('keeps long names of lanes apart', async () => {
@@ -67,6 +107,8 @@ describe.skipIf(chromiumPath === null)('the page', () => {
     await cli([file, '--seed', '1', '--out', trace]);
     const { page } = await view();
     await page.setViewportSize({ width: 1366, height: 768 });
+    await page.keyboard.press('/');
+    await page.fill('#filter', 'kind:timer');
     const names = page.locator('.names .name');
     await names.nth(8).waitFor();
     const [first, second] = [await names.nth(0).boundingBox(), await names.nth(1).boundingBox()];
@@ -79,6 +121,8 @@ describe.skipIf(chromiumPath === null)('the page', () => {
   ])('that is written in the folder of a $what forks its run', async ({ text, type }) => {
     writeFileSync(trace, await recorded(text, '1'));
     const { page, complaints } = await view();
+    await page.click('#tab-step');
+    await page.click('#more');
     await page.fill('#filter', `type:${type}`);
     await page.focus('[role=grid]');
     await page.keyboard.press('Home');
@@ -86,7 +130,7 @@ describe.skipIf(chromiumPath === null)('the page', () => {
     await page.click('#run-fork');
     await page.waitForSelector('#forked');
     expect(await page.textContent('#forked')).toMatch(
-      new RegExp(`After step \\d+: drop n\\d<-n1 ${type}`),
+      new RegExp(`After step \\d+: drop n1 → n\\d ${type}`),
     );
     expect(await page.locator('[role=grid]').count()).toBe(2);
     expect(complaints).toEqual([]);

@@ -8,15 +8,11 @@ export interface GridCell extends PanelCell {
   readonly conflicts: boolean;
 }
 
-export interface GridRow extends Projection {
+interface GridRow extends Projection {
   readonly node: string;
-  /** By visible column. An empty position up to `last` is a hole in the log. */
+  /** By column. */
   readonly cells: ReadonlyMap<number | string, GridCell>;
   readonly folded: number;
-  /** The highest position that the node has. */
-  readonly last: number;
-  /** By column: the node's own marks, such as `commit`. */
-  readonly marks: ReadonlyMap<number, readonly string[]>;
   /** As the panel has read it. */
   readonly own: PanelRow;
 }
@@ -31,30 +27,19 @@ export interface Progress {
 }
 
 export interface Grid {
-  /** `gap` stands for omitted columns. */
   readonly columns: readonly (number | string)[];
   readonly rows: readonly GridRow[];
   readonly progress: readonly Progress[];
 }
 
-/** The placeholder for omitted columns. */
-export const gap = '⋯';
+/** Only the last columns are shown. */
+const MOST_COLUMNS = 200;
 
-/**
- * At most the last `WHOLE` columns are shown. Tables of up to `SHORT` columns are never shortened.
- */
-const WHOLE = 200;
-const SHORT = 7;
-
-/**
- * Returns null if no node has a row, and an error message if the panel throws. Unless `isWhole` is
- * set, long logs are shortened to the end of each log and the first position at which they differ.
- */
+/** Returns null if no node has a row, and an error message if the panel throws. */
 export function gridOf(
   panel: Panel,
   names: readonly string[],
   cluster: readonly TracedNode[],
-  isWhole = false,
 ): Grid | string | null {
   let read: readonly (PanelRow | null)[];
   try {
@@ -65,7 +50,7 @@ export function gridOf(
   }
   if (read.every((row) => row === null)) return null;
   const conflicting = findConflicts(read);
-  const columns = columnsOf(read, conflicting, isWhole);
+  const columns = columnsOf(read);
   const shown = new Set(columns);
   const rows = cluster.map((node, i): GridRow => {
     const own = read[i] ?? { cells: [] };
@@ -81,8 +66,6 @@ export function gridOf(
       ...projectionOf(panel, node),
       cells: new Map(cells),
       folded: own.folded ?? 0,
-      last: max(own.cells.map(({ at }) => (typeof at === 'number' ? at : 0))),
-      marks: marksOf(own),
       own,
     };
   });
@@ -103,40 +86,14 @@ function rowOf(panel: Panel, state: unknown): PanelRow | null {
   return row;
 }
 
-/** Sorted names, or consecutive log positions, shortened if the log is long. */
-function columnsOf(
-  rows: readonly (PanelRow | null)[],
-  conflicting: ReadonlySet<number | string>,
-  isWhole: boolean,
-): readonly (number | string)[] {
+/** Sorted names, or consecutive log positions. */
+function columnsOf(rows: readonly (PanelRow | null)[]): readonly (number | string)[] {
   const known = [...new Set(rows.flatMap((row) => row?.cells.map(({ at }) => at) ?? []))];
   const names = known.filter((at) => typeof at === 'string');
-  if (names.length > 0) return namesOf(names, rows, isWhole);
+  if (names.length > 0) return names.sort(inOrder).slice(-MOST_COLUMNS);
   const [first, last] = known.length === 0 ? [1, 0] : [min(known), max(known)];
-  const from = Math.max(first, last - WHOLE + 1);
-  const all = Array.from({ length: last - from + 1 }, (_, i) => from + i);
-  if (isWhole || all.length <= SHORT) return all;
-  const ends = rows.flatMap((row) => (row === null ? [] : [max(row.cells.map(({ at }) => at))]));
-  const firstConflict = all.find((at) => conflicting.has(at)) ?? last;
-  const shown = all.filter(
-    (at) =>
-      at > last - 4 || at === firstConflict || ends.some((end) => at === end || at === end - 1),
-  );
-  return shown.flatMap((at, i) => (at === (shown[i - 1] ?? from - 1) + 1 ? [at] : [gap, at]));
-}
-
-/** If there are many transactions, hides the decided ones, except for the last three. */
-function namesOf(
-  names: string[],
-  rows: readonly (PanelRow | null)[],
-  isWhole: boolean,
-): readonly string[] {
-  const all = names.sort(inOrder).slice(-WHOLE);
-  if (isWhole || all.length <= SHORT) return all;
-  const cells = rows.flatMap((row) => row?.cells ?? []);
-  const open = new Set(cells.filter(({ stage }) => stage !== 'decided').map(({ at }) => at));
-  const shown = all.filter((at, i) => open.has(at) || i >= all.length - 3);
-  return shown.length === all.length ? all : [gap, ...shown];
+  const from = Math.max(first, last - MOST_COLUMNS + 1);
+  return Array.from({ length: last - from + 1 }, (_, i) => from + i);
 }
 
 const min = (list: readonly unknown[]) => Math.min(...(list as number[]));
@@ -160,15 +117,6 @@ function findConflicts(rows: readonly (PanelRow | null)[]): ReadonlySet<number |
     }
   }
   return conflicting;
-}
-
-function marksOf(own: PanelRow): Map<number, string[]> {
-  const marks = new Map<number, string[]>();
-  for (const [word, position] of Object.entries(own.marks ?? {})) {
-    if (position <= 0) continue;
-    marks.set(position, [...(marks.get(position) ?? []), word]);
-  }
-  return marks;
 }
 
 function progressOf({ node, epoch }: GridRow, others: PanelRow['others'] = {}): Progress[] {

@@ -10,7 +10,8 @@ import { observedPanel, raftObservationIn } from './observed-panel.ts';
 const CELL_LENGTH = 40;
 
 /** `protocol` is the `name` of the protocol, as the header of a trace has it. */
-export function panelFor(protocol: string): Panel {
+export function panelFor(protocol: string, firstState?: unknown): Panel {
+  if (isFields(firstState) && '$disk' in firstState) return classPanel(firstState);
   if (protocol === 'programs') {
     const panel = observedPanel((state) => raftObservationIn(valueAt(state, ['shown'])));
     return { ...panel, leadFields: ['shown'] };
@@ -20,6 +21,23 @@ export function panelFor(protocol: string): Panel {
   const builtIn = panelOf(protocol);
   // A built-in protocol with other rules has the states of the original.
   return own === null || builtIn !== logPanel ? builtIn : derivedPanel(own.protocol);
+}
+
+/** The state of a class is what it observes, and the checks read it by the same rules. */
+function classPanel(firstState: object): Panel {
+  const word = ['epoch', 'view'].find((name) => name in firstState) ?? 'term';
+  return {
+    ...observedPanel(raftObservationIn),
+    ...(word !== 'term' && { epochText: (epoch: number) => `${word} ${epoch}` }),
+    lead(state) {
+      const { role = '', [word]: epoch = -1 } = state as Record<string, string | number>;
+      return {
+        role: `${role}`,
+        epoch: Number(epoch),
+        leads: /^(?:leader|primary)$/i.test(`${role}`),
+      };
+    },
+  };
 }
 
 /** Roles, epochs and logs come from `observe`. A node without a log shows its fields. */

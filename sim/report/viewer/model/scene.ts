@@ -86,7 +86,7 @@ export function nodesOf(
     timer: null,
   }),
 ): Pick<Scene, 'nodes' | 'columns' | 'columnName' | 'progress' | 'panel'> {
-  const read = gridOf(panel, names, cluster, true);
+  const read = gridOf(panel, names, cluster);
   const grid = typeof read === 'string' ? null : read;
   const nodes = cluster.map((node, i): SceneNode => {
     const { cells = new Map<number, GridCell>(), folded = 0, own } = grid?.rows[i] ?? {};

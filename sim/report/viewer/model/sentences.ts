@@ -103,7 +103,7 @@ function ofRole(
   { name, role, epoch, epochText, votedFor, support }: SceneNode,
 ): string[] {
   const parts: string[] = [];
-  if (role !== old.role) parts.push(`is now ${role} (${epochText})`);
+  if (role !== old.role) parts.push(`is now ${role}${epochText && ` (${epochText})`}`);
   else if (epoch !== old.epoch) parts.push(`moves to ${epochText}`);
   if (votedFor !== null && (votedFor !== old.votedFor || epoch !== old.epoch)) {
     parts.push(`votes for ${votedFor === name ? 'itself' : votedFor}`);

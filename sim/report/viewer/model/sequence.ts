@@ -1,6 +1,9 @@
-/** The message diagram of the stage, as plain data. Times are steps, and none is in the future. */
+/** The message diagram, as plain data. Times are steps, and none is in the future. */
+import { nameOf } from '../../../trace/index.ts';
 import { arrowsIn } from './arrows.ts';
 import type { Effects } from './causes.ts';
+import { membersOf } from './lanes.ts';
+import { ownPayload } from './own-terms.ts';
 import { projectionOf, type Projection } from './projection.ts';
 import { carriedBy, nodesOf } from './scene.ts';
 import type { Run } from './sentences.ts';
@@ -22,15 +25,17 @@ export interface SequenceArrow {
   readonly share: number;
   readonly type: string;
   readonly carries: string;
+  readonly words: string;
 }
 
 export interface Sequence {
   /** The ends of the axis. */
   readonly first: number;
   readonly last: number;
-  readonly now: number;
   readonly lanes: readonly { readonly name: string; readonly periods: readonly Period[] }[];
   readonly arrows: readonly SequenceArrow[];
+  /** The facts in conflict. */
+  readonly facts?: readonly { step: number; lane: number; text: string }[];
 }
 
 /** The axis of a longer run follows the step. */
@@ -42,28 +47,82 @@ export function sequenceAt(
   effects: Effects,
   nodes: readonly number[],
   step: number,
+  first = Math.max(run.store.first, step + 1 - MOST_STEPS),
 ): Sequence {
   const { store, states } = run;
-  const first = Math.max(store.first, step + 1 - MOST_STEPS);
   const now = Math.max(first, step + 0.5);
   const arrows = arrowsIn(store, effects, first, step + 1).flatMap((arrow): SequenceArrow[] => {
     const { fromEvent: leaves, toEvent: arrives, type } = arrow;
     const from = nodes.indexOf(arrow.from);
     const to = nodes.indexOf(arrow.to);
     if (arrives === null || leaves < first || from < 0 || to < 0 || from === to) return [];
-    const { payload } = store.event(arrives);
+    const { payload, words = '' } = store.event(arrives);
     const vote = voteIn(payload);
     const rows = () => nodesOf(store.panel, store.header.nodes, states.at(leaves)).nodes;
-    const carries = vote === null ? carriedBy(payload, '') : votedValue(vote, arrow.from, rows());
+    const carries =
+      vote === null ? carriedBy(ownPayload(payload), '') : votedValue(vote, arrow.from, rows());
     const share = Math.min(1, (now - leaves) / (arrives - leaves));
-    return [{ from, to, leaves, arrives, share, type, carries }];
+    return [{ from, to, leaves, arrives, share, type, carries, words }];
   });
   const lanes = nodes.map((node) => ({
-    name: store.header.nodes[node] ?? '',
+    name: nameOf(store.header, node),
     periods: periodsOf(run, node, first, now),
   }));
-  return { first, last: Math.min(store.count, first + MOST_STEPS), now, lanes, arrows };
+  return { first, last: Math.min(store.count, first + MOST_STEPS), lanes, arrows };
 }
+
+/** This many messages have room for their names. They are looked for in `REACH` steps. */
+const MOST_NAMED = 8;
+const REACH = 200;
+
+/** The last messages up to a step. The axis leaves out the steps in which nothing is drawn. */
+export function recentSequence(
+  run: Run,
+  effects: Effects,
+  step: number,
+  hasFacts: boolean,
+): Sequence {
+  const { columns, violation, header, first } = run.store;
+  const earliest = Math.max(first, step - REACH);
+  const steps = Array.from({ length: step + 1 - earliest }, (_, i) => earliest + i);
+  const arrivals = steps.filter((i) => Number(columns.from[i]) >= 0).slice(-MOST_NAMED);
+  const sends = arrivals.map((i) => Number(columns.cause[i]));
+  const since = arrivals.length < MOST_NAMED ? earliest : Math.max(earliest, Math.min(...sends));
+  const facts = (hasFacts ? (violation?.facts ?? []) : []).flatMap(({ event = -1, node, text }) => {
+    const actor = node === undefined ? Number(columns.actor[event]) : header.nodes.indexOf(node);
+    const label = text.includes('\n') ? (violation?.message ?? '') : text;
+    return event < since || event > step || actor < 0 ? [] : { event, actor, text: label };
+  });
+  const ends = [...arrivals, step].flatMap((i) => [columns.from[i] ?? -1, columns.actor[i] ?? -1]);
+  const cluster = header.nodes.length <= MOST_NAMED ? membersOf(run.store) : [];
+  const actors = ascending([...cluster, ...ends, ...facts.map(({ actor }) => actor)]);
+  const whole = sequenceAt(run, effects, actors, step, since);
+  const arrows = whole.arrows.filter(({ arrives }) => arrivals.includes(arrives));
+  const axis = ascending([
+    ...arrows.flatMap(({ leaves, arrives }) => [leaves, arrives]),
+    ...whole.lanes.flatMap(({ periods }) => periods.flatMap((one) => [one.since, one.until])),
+    ...facts.map(({ event }) => event),
+  ]);
+  const at = (index: number): number => axis.indexOf(index);
+  return {
+    first: 0,
+    last: axis.length - 1,
+    arrows: arrows.map((one) => ({ ...one, leaves: at(one.leaves), arrives: at(one.arrives) })),
+    lanes: whole.lanes.map(({ name, periods }) => ({
+      name,
+      periods: periods.map((one) => ({ ...one, since: at(one.since), until: at(one.until) })),
+    })),
+    facts: facts.map(({ event, actor, text }) => ({
+      step: at(event),
+      lane: actors.indexOf(actor),
+      text,
+    })),
+  };
+}
+
+/** Without repeats, and without the -1 that stands for none. */
+const ascending = (numbers: readonly number[]): number[] =>
+  [...new Set(numbers)].filter((one) => one >= 0).sort((a, b) => a - b);
 
 function periodsOf({ store, states }: Run, node: number, first: number, now: number): Period[] {
   const periods: Period[] = [];

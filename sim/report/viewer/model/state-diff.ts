@@ -1,6 +1,7 @@
 /** What one event changed, path by path, and the tree of a node's state with the changes marked. */
 import { exactText } from '../../../engine/index.ts';
 import { differences, pathText, type ClusterState } from '../../../trace/index.ts';
+import { ownState } from './own-terms.ts';
 import { isFields } from './projection.ts';
 import type { States } from './states.ts';
 import type { Store } from './store.ts';
@@ -30,7 +31,8 @@ export function between(
   return names.flatMap((name, i) => {
     const node = after[i];
     if (node === before[i]) return [];
-    return differences(before[i], node).map(({ path, left, right }): FieldChange => {
+    const [old, now] = [before[i], node].map((one) => ({ ...one, state: ownState(one?.state) }));
+    return differences(old, now).map(({ path, left, right }): FieldChange => {
       const kind = left === undefined ? 'added' : right === undefined ? 'removed' : 'replaced';
       const shown = path[0] === 'state' && path.length > 1 ? path.slice(1) : path;
       return { node: name, path, text: pathText(shown), kind, before: left, after: right };
@@ -53,7 +55,7 @@ const WIDTH = 48;
 /** A state as tree lines. The paths in `changed`, and their ancestors, are marked. */
 export function treeOf(value: unknown, changed: ReadonlySet<string>): TreeLine[] {
   const lines: TreeLine[] = [];
-  walk(value, ['state'], 0);
+  walk(ownState(value), ['state'], 0);
   return lines;
 
   function walk(at: unknown, path: readonly (string | number)[], depth: number): void {

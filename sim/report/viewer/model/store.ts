@@ -72,7 +72,6 @@ export class Store {
     const last = frames.at(-1) as Frame;
     this.header = this.decode(header) as TraceHeader;
     this.start = this.decode(start) as TraceStart;
-    this.panel = panelFor(this.header.protocol);
     this.footer = last.type === FrameType.footer ? (this.decode(last) as TraceFooter) : null;
     const isSnapshot = ({ type }: Frame) => type === FrameType.snapshot;
     const [beginning] = frames.filter(isSnapshot) as [Frame];
@@ -94,7 +93,9 @@ export class Store {
     this.endAt = last500.at(-1)?.at ?? 0;
     this.columns = emptyColumns(this.count);
     this.scanned = this.first;
-    this.summary = new RunSummary(this.header, this.panel, this.snapshotAt(this.first - 1));
+    const initial = this.snapshotAt(this.first - 1);
+    this.panel = panelFor(this.header.protocol, initial.nodes.find(({ state }) => state)?.state);
+    this.summary = new RunSummary(this.header, this.panel, initial);
   }
 
   /** Scans blocks until `isEnough` returns true. Returns whether the whole trace is scanned. */

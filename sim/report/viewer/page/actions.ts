@@ -59,6 +59,12 @@ export function until(text: string): void {
   else go(found);
 }
 
+/** Scrolls a list to its current row. On a phone it is whole, and the page must not move. */
+export function revealCurrent(list: HTMLElement | null): void {
+  if (list === null || list.scrollHeight <= list.clientHeight) return;
+  list.querySelector('[aria-current=true]')?.scrollIntoView({ block: 'nearest' });
+}
+
 /** Copies text to the clipboard. */
 export async function copy(text: string, what: string): Promise<void> {
   try {

@@ -110,7 +110,7 @@ function placeFragment(): string | null {
     node: node.value,
     slice: unrelatedEvents.value,
     filter: filterText.value,
-    tab: tab.value === 'step' ? '' : tab.value,
+    tab: tab.value ?? '',
   });
 }
 

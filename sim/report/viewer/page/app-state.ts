@@ -14,7 +14,8 @@ export type Tab = (typeof tabs)[number];
 export const panes: Signal<readonly TracePane[]> = signal([]);
 /** The index of the pane that the keyboard shortcuts and the inspector apply to. */
 export const active = signal(0);
-export const tab = signal<Tab>('step');
+/** The open tab of the inspector. */
+export const tab = signal<Tab | null>(null);
 /** The node that the inspector shows; empty to follow the current event. */
 export const node = signal('');
 export const isHelpOpen = signal(false);

@@ -1,17 +1,8 @@
-/** The page: toolbar, overview, one or two space-time diagrams, inspector. */
+/** The page: the heading, one list of steps, and a picture of the selected step. */
+import { signal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
-import {
-  active,
-  goRows,
-  isPlaying,
-  lesson,
-  notice,
-  problem,
-  pane,
-  panes,
-  speed,
-} from './app-state.ts';
-import { Banners, Violation } from './banner.tsx';
+import { active, goRows, isPlaying, notice, problem, pane, panes, speed } from './app-state.ts';
+import { Banners } from './banner.tsx';
 import { screenReaderText } from './describe-event.ts';
 import { Help } from './help.tsx';
 import { Inspector } from './inspector/inspector.tsx';
@@ -19,16 +10,18 @@ import { onKey } from './keys.ts';
 import { LessonBar } from './lesson-bar.tsx';
 import { isNarrating, readingMs } from './lesson-state.ts';
 import { Overview } from './diagram/overview.tsx';
-import type { TracePane } from './pane.ts';
+import { filterText, unrelatedEvents, type TracePane } from './pane.ts';
 import { SpaceTime } from './diagram/space-time.tsx';
-import { SqlLanes } from './sql-lanes.tsx';
+import { Picture } from './picture/picture.tsx';
 import { LiveStage } from './stage/live-stage.tsx';
 import { isLive } from './stage/live-state.ts';
 import { narrationMs } from './stage/narration.tsx';
 import { isStageOpen } from './stage/playhead.ts';
 import { TraceStage } from './stage/trace-stage.tsx';
-import { Story } from './story.tsx';
-import { Toolbar } from './toolbar.tsx';
+import { linesOf, Story } from './story.tsx';
+import { Tabs } from './tabs.tsx';
+import { Title } from './title.tsx';
+import { countText, More, Steps } from './toolbar.tsx';
 
 export function App() {
   useEffect(() => {
@@ -52,16 +45,20 @@ export function App() {
     );
   }
   if (isStageOpen.value) return <TraceStage pane={current} />;
-  const phase = isNarrating.value ? 'telling' : '';
   return (
-    <div class={`app ${lesson.value === null ? '' : 'teaching'} ${phase}`}>
-      <Toolbar pane={current} />
+    <div class={`app ${isNarrating.value ? 'telling' : ''}`}>
+      <header>
+        <Title pane={current} />
+        <More />
+      </header>
       <main class="main">
-        <Violation pane={current} />
-        <Runs pane={current} />
-        <Inspector />
+        <List pane={current} />
+        <section class="inspector" aria-label="the selected step">
+          <Picture pane={current} />
+          <Inspector pane={current} />
+        </section>
+        <LiveRegions pane={current} />
       </main>
-      <LiveRegions pane={current} />
       <Help />
     </div>
   );
@@ -91,13 +88,45 @@ function usePlaying(): void {
   }, [isPlaying.value, step]);
 }
 
-function Runs({ pane: current }: { pane: TracePane }) {
+const chosenList = signal('story');
+
+function chooseList(name: string): void {
+  chosenList.value = name;
+  if (name !== 'story') return;
+  filterText.value = '';
+  unrelatedEvents.value = 0;
+}
+
+/** The story, unless the user asks for what only the events can show: a filter or a second run. */
+function List({ pane: current }: { pane: TracePane }) {
+  const lines = panes.value.length === 1 ? linesOf(current) : null;
+  const isFiltered = filterText.value !== '' || unrelatedEvents.value > 0;
+  const shown = lines === null || isFiltered ? 'all events' : chosenList.value;
   return (
     <div class="runs">
       <LessonBar />
-      <Story pane={current} />
-      <SqlLanes pane={current} />
+      <div class="strip">
+        {lines && (
+          <Tabs label="list" names={['story', 'all events']} shown={shown} choose={chooseList} />
+        )}
+        <span class="count" aria-live="polite">
+          {shown !== 'story' && !isNarrating.value && countText(current)}
+        </span>
+        <Steps pane={current} />
+      </div>
       <Banners pane={current} />
+      {lines && shown === 'story' ? (
+        <Story pane={current} lines={lines} />
+      ) : (
+        <Events pane={current} />
+      )}
+    </div>
+  );
+}
+
+function Events({ pane: current }: { pane: TracePane }) {
+  return (
+    <>
       {!isNarrating.value && <Overview pane={current} />}
       <div class="pair">
         {panes.value.map((one, number) => (
@@ -111,7 +140,7 @@ function Runs({ pane: current }: { pane: TracePane }) {
           </section>
         ))}
       </div>
-    </div>
+    </>
   );
 }
 

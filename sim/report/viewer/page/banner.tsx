@@ -1,9 +1,5 @@
-/** Banners for the violation and its facts, and for a damaged or partial trace. */
-import { milliseconds } from '../../../trace/index.ts';
+/** Banners for a damaged or partial trace, and for a comparison. */
 import { divergence, go, problem, panes } from './app-state.ts';
-import { isNarrating } from './lesson-state.ts';
-import { toViolation } from './actions.ts';
-import { OperationBars } from './operation-bars.tsx';
 import type { TracePane } from './pane.ts';
 import { PartialBanners } from './partial.tsx';
 
@@ -39,47 +35,5 @@ export function Banners({ pane }: { pane: TracePane }) {
         </p>
       )}
     </>
-  );
-}
-
-export function Violation({ pane }: { pane: TracePane }) {
-  const { violation } = pane.store;
-  if (violation === null || violation.event > pane.horizon.value) return null;
-  const { facts, message } = violation;
-  const { mutants } = pane.store.header;
-  const isSaid = facts.length === 1 && facts[0]?.text === message;
-  const operations = violation.operations ?? [];
-  const drawn = new Set(operations.map((one) => one.completeEvent ?? one.invokeEvent));
-  const isDrawn = facts.every(({ event }) => drawn.has(event));
-  return (
-    <section class="banner violation" aria-label="violation">
-      <h2>
-        <span aria-hidden="true">▲!</span> {violation.invariant} violated at{' '}
-        <button type="button" class="link" onClick={toViolation}>
-          step {violation.event}
-        </button>
-        , {milliseconds(violation.at)}
-      </h2>
-      <p>
-        {message}
-        {mutants.length > 0 && !isNarrating.value && (
-          <span class="quiet"> (the protocol ran with the bug {mutants.join(', ')})</span>
-        )}
-      </p>
-      {operations.length > 0 && <OperationBars operations={operations} />}
-      <ol class="facts" hidden={isSaid || isDrawn || isNarrating.value}>
-        {facts.map(({ text, node, event }, i) => (
-          <li key={i}>
-            {node !== undefined && !text.includes(node) ? `${node}: ` : ''}
-            {text}{' '}
-            {event !== undefined && event < pane.store.count && (
-              <button type="button" class="link" onClick={() => go(event)}>
-                step {event}
-              </button>
-            )}
-          </li>
-        ))}
-      </ol>
-    </section>
   );
 }

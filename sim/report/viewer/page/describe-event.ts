@@ -8,6 +8,7 @@ import {
   shownWords,
   type TraceEvent,
 } from '../../../trace/index.ts';
+import { withOwnChanges } from '../model/own-terms.ts';
 import { forgeryOf } from '../model/trace-scene.ts';
 import type { TracePane } from './pane.ts';
 
@@ -22,7 +23,7 @@ export interface EventDescription {
 export function describeEvent(pane: TracePane, event: TraceEvent): EventDescription {
   const { header, summary } = pane.store;
   const text = faultIn(pane, event) ?? withArrow(labelIn(pane, event));
-  const rest = consequences(header, event).join('  ');
+  const rest = consequences(header, withOwnChanges(event)).join('  ');
   const isLeader = summary.elections.includes(event.index);
   if (event.violation !== undefined) return { glyph: '▲!', text, rest, tone: 'violation' };
   if (event.kind === 'fault') return { glyph: '■', text, rest, tone: 'fault' };
@@ -58,15 +59,14 @@ function labelIn(pane: TracePane, event: TraceEvent): string {
   return `⚑ ${event.stem} (${forgery}) ${shownWords(event)}`.trimEnd();
 }
 
-/** `n2 ← n1 Vote`, without the content hash. */
+/** `n1 → n2 Vote` for the stored `n2<-n1 Vote`, without the content hash. */
 export function withArrow(label: string): string {
-  return label.replace('<-', ' ← ').replace(/#[0-9a-f]{8}\b/, '');
+  return label.replace(/(\S+)<-(\S+)/, '$2 → $1').replace(/#[0-9a-f]{8}\b/, '');
 }
 
 /** `step 61, 118.000ms, n1: violation raft/election-safety, …` */
 export function screenReaderText(pane: TracePane, event: TraceEvent): string {
-  const text = faultIn(pane, event) ?? labelIn(pane, event);
-  const { rest } = describeEvent(pane, event);
+  const { text, rest } = describeEvent(pane, event);
   const name = pane.nameOf(event.actor);
   const bad = event.violation === undefined ? '' : `violation ${event.violation.invariant}, `;
   return `step ${event.index}, ${milliseconds(event.at)}, ${name}: ${bad}${text} ${rest}`.trim();

@@ -29,7 +29,7 @@ export const keys: readonly Key[] = [
   { keys: ['g'], what: 'go to a step', run: () => focusOn('step') },
   { keys: ['u'], what: 'run until', run: () => focusOn('until') },
   { keys: ['f'], what: 'fork from here', run: () => openTab('fork') },
-  { keys: ['r'], what: 'the stage: the cluster on the whole screen', run: openStage },
+  { keys: ['r'], what: 'animate the cluster', run: openStage },
   { keys: ['i'], what: 'what this event did', run: () => openTab('step') },
   { keys: ['t'], what: 'state of the node', run: () => openTab('state') },
   { keys: ['c'], what: 'switch to the other trace', run: otherTrace },
@@ -71,6 +71,7 @@ export function onKey(event: KeyboardEvent): void {
 function focusOn(id: string): void {
   const suffix = id === 'rows' ? `-${active.value}` : '';
   const element = document.getElementById(`${id}${suffix}`);
+  element?.closest<HTMLElement>('[popover]')?.showPopover();
   element?.focus();
   if (element instanceof HTMLInputElement) element.select();
 }

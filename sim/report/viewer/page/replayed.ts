@@ -1,6 +1,9 @@
 /** The replayed world at the step that the page shows: timers, disks and cut links. */
 import { effect, signal, untracked, type Signal } from '@preact/signals';
 import type { Probed } from '../fork/request.ts';
+import { conflictOf } from '../model/conflict.ts';
+import { stateOnDisk } from '../model/grid.ts';
+import { nodesOf, type Scene } from '../model/scene.ts';
 import { pane, panes } from './app-state.ts';
 import type { TracePane } from './pane.ts';
 import { shownStep } from './stage/playhead.ts';
@@ -63,6 +66,30 @@ export function disksOf(run: TracePane): readonly unknown[] {
 export function isByzantine(run: TracePane, node: number): boolean {
   const since = run.store.summary.byzantineFrom.get(run.nameOf(node)) ?? Infinity;
   return since <= stepOf(run) || replayed(run)?.nodes[node]?.isByzantine === true;
+}
+
+/** The nodes and their logs after a step, without what moves. A crashed node shows its disk. */
+export function stillScene(run: TracePane, step: number): Scene {
+  const { store, states } = run;
+  const { panel, header, violation } = store;
+  const disks = disksOf(run);
+  const cluster = states.at(step).map((node, i) => {
+    if (disks[i] === undefined) return node;
+    return { ...node, state: stateOnDisk(panel, states.at(-1)[i]?.state, disks[i]) };
+  });
+  const more = (node: number) => ({ isByzantine: isByzantine(run, node), timer: null });
+  const isViolated = violation !== null && step >= Math.min(violation.event, store.count - 1);
+  return {
+    protocol: header.protocol,
+    at: step,
+    ...nodesOf(panel, header.nodes, cluster, more),
+    clients: header.clients,
+    messages: [],
+    cuts: [],
+    lamps: [],
+    violation: isViolated ? violation.message : null,
+    conflict: isViolated ? conflictOf(run) : null,
+  };
 }
 
 /** One request at a time, so that a moving cursor does not queue up steps. */

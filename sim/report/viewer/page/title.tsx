@@ -1,9 +1,12 @@
-/** The scenario's name and verdict. During a lesson, only the lesson's title. */
-import type { TraceFooter } from '../../../trace/index.ts';
-import { membersOf } from '../model/lanes.ts';
-import { lesson, source } from './app-state.ts';
+/** The page's heading: the violation and its facts, or else the name of the run or the lesson. */
+import type { TracedViolation, TraceFooter } from '../../../trace/index.ts';
+import { go, lesson, source } from './app-state.ts';
 import { isNarrating } from './lesson-state.ts';
 import type { TracePane } from './pane.ts';
+import { linesOf } from './story.tsx';
+
+/** A longer text, such as a server's crash report, is closed at first. */
+const MOST_LINES = 6;
 
 export function nameOfRun({ store }: TracePane): string {
   const { file, text } = store.header.scenario;
@@ -14,26 +17,66 @@ export function Title({ pane }: { pane: TracePane }) {
   const { header, footer } = pane.store;
   // The page may hold only events before the violation.
   const violation = footer?.violation ?? pane.store.violation;
-  const { file } = header.scenario;
-  const verdict = violation === null ? passText(footer) : `✗ ${violation.invariant}`;
   const playing = lesson.value;
-  const minutes = playing?.minutes ?? null;
+  const isViolated = violation !== null && violation.event <= pane.horizon.value;
+  const message = isViolated ? violation.message : '';
+  const [sentence = ''] = playing === null ? message.split(/(?<=\.) (?=[A-Z])|\n/, 1) : [];
+  const warning = linesOf(pane)?.find(({ isWarning }) => isWarning);
   return (
     <div class="title">
-      {source.value.index !== undefined && <a href={source.value.index}>← all lessons</a>}
-      <h1>{playing?.title ?? nameOfRun(pane)}</h1>
-      {/* Name and verdict of the scenario would answer the lesson's question. */}
-      {isNarrating.value ? (
-        <span class="about">{minutes === null ? '' : `${minutes} min`}</span>
-      ) : (
-        <>
-          <span class="about">
-            {file} · {header.protocol} · {membersOf(pane.store).length} nodes · seed {header.seed}
-          </span>
-          <b class={`verdict ${violation === null ? 'good' : 'bad'}`}>{verdict}</b>
-        </>
+      <p class="quiet">
+        {source.value.index !== undefined && <a href={source.value.index}>← all lessons</a>}
+        {/* Name and verdict of the scenario would answer the lesson's question. */}
+        {!isNarrating.value && (
+          <>
+            <b class={violation === null ? 'good' : 'bad'}>
+              {violation === null ? passText(footer) : `✗ ${violation.invariant}`}
+            </b>
+            {header.scenario.file} · {header.protocol}
+            {header.mutants.length > 0 && ` with the bug ${header.mutants.join(', ')}`} · seed{' '}
+            {header.seed}
+          </>
+        )}
+      </p>
+      <h1>{playing?.title ?? (sentence || nameOfRun(pane))}</h1>
+      {message !== sentence && <p>{message.slice(sentence.length).trim()}</p>}
+      {isViolated && !isNarrating.value && (
+        <ul class="facts" aria-label="facts in conflict">
+          {violation.facts.map((fact, i) => fact.text !== message && <Fact key={i} {...fact} />)}
+        </ul>
+      )}
+      {warning && (
+        <button type="button" class="warn-banner" onClick={() => go(warning.event ?? 0)}>
+          {[warning.text, ...warning.details].join('\n')}
+        </button>
       )}
     </div>
+  );
+}
+
+function Fact({ text, node, event }: TracedViolation['facts'][number]) {
+  const { length } = text.split('\n');
+  const named = node === undefined || text.includes(node) ? text : `${node}: ${text}`;
+  return (
+    <li>
+      {length > MOST_LINES ? (
+        <details>
+          <summary>
+            {length} lines of details{node && ` from ${node}`}
+          </summary>
+          <code>{text}</code>
+        </details>
+      ) : (
+        <button
+          type="button"
+          class="link"
+          disabled={event === undefined}
+          onClick={() => go(event ?? 0)}
+        >
+          <span class="bad">▶</span> {named}
+        </button>
+      )}
+    </li>
   );
 }
 

@@ -1,38 +1,18 @@
-/** The toolbar: title, playback controls and filter. */
+/** The controls for the selected step, and the menu "more". */
 import { signal } from '@preact/signals';
 import { filterHelp, parseFilter } from '../model/filter.ts';
 import { predicateHelp } from '../model/predicate.ts';
 import { go, goRows, isHelpOpen, isPlaying, speed, speeds } from './app-state.ts';
+import { currentLink } from './address.ts';
 import { isNarrating } from './lesson-state.ts';
 import { copyMermaid } from './mermaid.ts';
 import { copy, until } from './actions.ts';
 import { filterText, type TracePane } from './pane.ts';
-import { openStage } from './stage/playhead.ts';
 import { nextTheme, theme } from './theme.ts';
-import { Title } from './title.tsx';
 
 const untilText = signal('');
 
-export function Toolbar({ pane }: { pane: TracePane }) {
-  const problems = parseFilter(filterText.value).problems;
-  return (
-    <header class="toolbar">
-      <Title pane={pane} />
-      <div class="controls" role="toolbar" aria-label="steps">
-        <Steps />
-        {!isNarrating.value && <Navigation pane={pane} isWrong={problems.length > 0} />}
-        <Tools />
-      </div>
-      {problems.map((text) => (
-        <p key={text} class="bad" role="alert">
-          {text}
-        </p>
-      ))}
-    </header>
-  );
-}
-
-function Steps() {
+export function Steps({ pane }: { pane: TracePane }) {
   return (
     <>
       <span class="joined">
@@ -41,7 +21,6 @@ function Steps() {
         </button>
         <button
           type="button"
-          class="primary"
           aria-label={isPlaying.value ? 'pause' : 'play'}
           onClick={() => (isPlaying.value = !isPlaying.value)}
         >
@@ -51,56 +30,85 @@ function Steps() {
           <Icon path="M9 5l8 7-8 7z" />
         </button>
       </span>
-      <select
-        aria-label="playback speed"
-        title="playback speed"
-        value={speed.value}
-        onChange={(event) => (speed.value = Number(event.currentTarget.value))}
-      >
-        {speeds.map((one) => (
-          <option key={one} value={one}>
-            {one}/s
-          </option>
-        ))}
-      </select>
+      {!isNarrating.value && (
+        <label class="quiet">
+          step{' '}
+          <input
+            id="step"
+            type="number"
+            value={pane.step.value}
+            style={{ width: `${String(pane.store.count).length + 6}ch` }}
+            min={-1}
+            max={pane.store.count - 1}
+            onChange={(event) => go(event.currentTarget.valueAsNumber || 0)}
+          />
+        </label>
+      )}
     </>
   );
 }
 
-/** The inputs for step number, filter and "run until". */
-function Navigation({ pane, isWrong }: { pane: TracePane; isWrong: boolean }) {
+export function More() {
+  return (
+    <>
+      <button type="button" id="more" popovertarget="menu">
+        more
+      </button>
+      <div id="menu" popover="auto">
+        {!isNarrating.value && <Filter />}
+        {!isNarrating.value && <Until />}
+        <label>
+          <span>speed</span>
+          <select
+            aria-label="playback speed"
+            value={speed.value}
+            onChange={(event) => (speed.value = Number(event.currentTarget.value))}
+          >
+            {speeds.map((one) => (
+              <option key={one} value={one}>
+                {one}/s
+              </option>
+            ))}
+          </select>
+        </label>
+        <button type="button" onClick={() => void copy(currentLink() ?? '', 'a link to this step')}>
+          copy a link to this step
+        </button>
+        <button type="button" onClick={copyMermaid}>
+          copy a Mermaid diagram
+        </button>
+        <button type="button" onClick={nextTheme}>
+          colours: {theme.value}
+        </button>
+        <button type="button" onClick={() => (isHelpOpen.value = true)}>
+          keys and symbols
+        </button>
+      </div>
+    </>
+  );
+}
+
+function Filter() {
+  const { problems } = parseFilter(filterText.value);
   return (
     <>
       <label>
-        <span class="word">step </span>
-        <input
-          id="step"
-          aria-label="step"
-          type="number"
-          value={pane.step.value}
-          style={{ minWidth: `${String(pane.store.count).length + 5}ch` }}
-          min={-1}
-          max={pane.store.count - 1}
-          onChange={(event) => go(event.currentTarget.valueAsNumber || 0)}
-        />
-      </label>
-      <label class="grow">
-        <span class="word">filter </span>
+        <span>filter</span>
         <input
           id="filter"
-          aria-label="filter"
           type="search"
           value={filterText.value}
-          placeholder="node:n3 type:Append term>2 kind:drop -kind:disk"
+          placeholder="node:n3 type:Append term>2"
           title={filterHelp}
-          aria-invalid={isWrong}
+          aria-invalid={problems.length > 0}
           onInput={(event) => (filterText.value = event.currentTarget.value)}
         />
       </label>
-      <span class="count" aria-live="polite">
-        {countText(pane)}
-      </span>
-      <Until />
+      {problems.map((text) => (
+        <p key={text} class="bad" role="alert">
+          {text}
+        </p>
+      ))}
     </>
   );
 }
@@ -124,48 +132,8 @@ function Until() {
           title={predicateHelp}
           onInput={(event) => (untilText.value = event.currentTarget.value)}
         />
-      </label>{' '}
-      <button type="submit">go</button>
+      </label>
     </form>
-  );
-}
-
-function Tools() {
-  return (
-    <span class="joined tools">
-      <button type="button" id="stage" onClick={openStage}>
-        stage
-      </button>
-      {!isNarrating.value && (
-        <button type="button" onClick={() => void copy(location.href, 'a link to this step')}>
-          link
-        </button>
-      )}
-      {!isNarrating.value && (
-        <button
-          type="button"
-          title="copy the rows around this step as a Mermaid diagram"
-          onClick={copyMermaid}
-        >
-          mermaid
-        </button>
-      )}
-      <button
-        type="button"
-        aria-label={`colours: ${theme.value}`}
-        title={`colours: ${theme.value}`}
-        onClick={nextTheme}
-      >
-        ◐
-      </button>
-      <button
-        type="button"
-        aria-expanded={isHelpOpen.value}
-        onClick={() => (isHelpOpen.value = !isHelpOpen.value)}
-      >
-        ? keys
-      </button>
-    </span>
   );
 }
 
@@ -178,7 +146,7 @@ function Icon({ path }: { path: string }) {
 }
 
 /** How many events are shown, and out of how many if some are hidden. */
-function countText({ store, rowCount, scanned }: TracePane): string {
+export function countText({ store, rowCount, scanned }: TracePane): string {
   const all = store.count - store.first;
   const read = scanned.value - store.first;
   if (read < all) return `reading … ${Math.round((100 * read) / all)} %`;

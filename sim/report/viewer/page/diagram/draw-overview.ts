@@ -131,7 +131,7 @@ function drawNode(
     context.fillStyle = leads ? termColour(epoch) : colours.line;
     const thick = leads ? 9 : 2;
     context.fillRect(from, y - thick / 2, Math.max(1, to - from), thick);
-    if (!leads || to - from < 24) continue;
+    if (!leads || epoch < 0 || to - from < 24) continue;
     context.fillStyle = inkOn(epoch);
     context.font = 'bold 10px system-ui, sans-serif';
     context.fillText(store.panel.epochText(epoch), from + 3, y);

@@ -62,7 +62,9 @@ function Writes({ pane, number, path }: { pane: TracePane; number: number; path:
 
 /** Goes to the nearest event that wrote a field, before (-1) or after (1) the cursor. */
 export function toWrite(pane: TracePane, direction: -1 | 1, number: number, path: Path): void {
-  const found = writeOf(pane.store, pane.step.value, direction, number, path);
+  const find = (stored: Path) => writeOf(pane.store, pane.step.value, direction, number, stored);
+  // The `disk` of a class is stored as `$disk`.
+  const found = find(path) ?? (path[1] === 'disk' ? find(path.with(1, '$disk')) : null);
   const where = direction < 0 ? 'before' : 'after';
   if (found === null) showNotice(`${pathText(path)} is not written ${where} this step`);
   else go(found);

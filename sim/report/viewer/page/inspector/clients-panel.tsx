@@ -34,7 +34,7 @@ export function ClientsPanel({ pane }: { pane: TracePane }) {
               {commandText(operation)}
             </button>
             <span class="result"> {resultText(operation)}</span>
-            {inConflict(pane, operation) && <b class="mark"> ← in the violation</b>}
+            {inConflict(pane, operation) && <b class="mark"> ▶ in the violation</b>}
             <span class="track">
               <span
                 class={`bar ${operation.end?.type ?? 'open'}`}

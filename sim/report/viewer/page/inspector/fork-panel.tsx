@@ -130,10 +130,10 @@ function Edits({ pane }: { pane: TracePane }) {
       <ol>
         {list.map((edit, i) => (
           <li key={i}>
-            <code>{editText(edit)}</code>{' '}
+            <code>{withArrow(editText(edit))}</code>{' '}
             <button
               type="button"
-              aria-label={`remove ${editText(edit)}`}
+              aria-label={`remove ${withArrow(editText(edit))}`}
               onClick={() => (edits.value = list.filter((_, other) => other !== i))}
             >
               ✕
@@ -197,7 +197,7 @@ function Forked() {
       </p>
       {at >= 0 && edits.value.length > 0 && (
         <p>
-          After step {at}: {edits.value.map(editText).join(', ')}
+          After step {at}: {edits.value.map(editText).map(withArrow).join(', ')}
         </p>
       )}
       {notes.map((note) => (

@@ -2,6 +2,7 @@
 import { exactJson, exactText } from '../../../../engine/index.ts';
 import { milliseconds, dropReasonText, type TraceEvent } from '../../../../trace/index.ts';
 import { sentBy } from '../../model/arrows.ts';
+import { ownPayload } from '../../model/own-terms.ts';
 import { Changes } from './changes.tsx';
 import { describeEvent } from '../describe-event.ts';
 import { canFork, dropThis } from '../fork-state.ts';
@@ -13,7 +14,8 @@ export function StepPanel({ pane }: { pane: TracePane }) {
   const { event } = pane;
   if (event === null) return <p class="quiet">The run has not started.</p>;
   const { glyph, text, tone } = describeEvent(pane, event);
-  const { from, payload, kind, logs = [] } = event;
+  const { from, kind, logs = [] } = event;
+  const payload = ownPayload(event.payload);
   const canBeLost = kind === 'message' || kind === 'request' || kind === 'response';
   return (
     <div>

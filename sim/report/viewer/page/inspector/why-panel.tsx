@@ -59,7 +59,7 @@ export function WhyPanel({ pane }: { pane: TracePane }) {
               <button type="button" class="link" onClick={() => go(one)}>
                 {one} · {milliseconds(event.at)} · <span aria-hidden="true">{glyph}</span> {text}
               </button>
-              {marks.has(one) && <b class="mark"> ← {marks.get(one)}</b>}
+              {marks.has(one) && <b class="mark"> ▶ {marks.get(one)}</b>}
             </li>
           );
         })}

@@ -42,7 +42,7 @@ export function Legend({ scene, beat, showsNew }: Props) {
   );
 }
 
-function explanation({ symbol, meaning }: Seen) {
+export function explanation({ symbol, meaning }: Omit<Seen, 'since'>) {
   return (
     <span key={symbol}>
       {DRAWN.has(symbol) ? (

@@ -1,10 +1,11 @@
 /** The logs of all nodes side by side, with as many columns as there is room for. */
+import { useState } from 'preact/hooks';
 import type { Progress } from '../../model/grid.ts';
 import type { Scene, SceneNode } from '../../model/scene.ts';
 import { Cell, CHARACTER, widthOf } from './cell.tsx';
 import { CROWDED } from './geometry.ts';
 import { shortened } from './messages.tsx';
-import { foldedWord, isByValue, stateWord } from './notation.ts';
+import { epochWords, foldedWord, isByValue, stateWord } from './notation.ts';
 import { useSize } from './size.ts';
 
 /** Widths in em. */
@@ -61,21 +62,29 @@ function padded(scene: Scene, columns: readonly Column[], room: number): readonl
   return [...columns, ...Array.from({ length: room - columns.length }, (_, i) => last + i + 1)];
 }
 
-export function Logs({ scene, focus }: { scene: Scene; focus: ReadonlySet<string> }) {
+interface Props {
+  readonly scene: Scene;
+  readonly focus: ReadonlySet<string>;
+  /** No ring stands beside it, so it has the roles and epochs, and can show all columns. */
+  readonly isAlone?: boolean;
+}
+
+export function Logs({ scene, focus, isAlone = false }: Props) {
+  const [isWhole, setWhole] = useState(false);
   const { nodes, columnName } = scene;
   const kind = nodes.length <= 3 && scene.clients.length === 0 ? 'few' : '';
   const [ref, size] = useSize(kind);
   const width = cellWidth(scene);
-  const heads = nodes.map((node) => headOf(scene, node).length * CHARACTER + 1.6);
+  const heads = nodes.map((node) => headOf(scene, node, isAlone).length * CHARACTER + 1.6);
   const name = Math.min(WIDEST, Math.max(NAME, ...heads));
   const free = (taken: number) => (size === null ? 0 : size.width / size.em - taken - 3 * GAP);
   const roomBeside = (taken: number) => Math.max(1, Math.floor(free(taken) / (width + GAP)));
-  const hasRoom = roomBeside(name + PROGRESS) >= FEWEST;
+  const hasRoom = isWhole || roomBeside(name + PROGRESS) >= FEWEST;
   const progress = hasRoom ? scene.progress.toSorted((a, b) => b.epoch - a.epoch)[0] : undefined;
   const isReserved = progress !== undefined || (hasRoom && scene.protocol === 'raft');
   const used = name + (isReserved ? PROGRESS : 0);
   const room = roomBeside(used);
-  const columns = padded(scene, columnsFor(scene, room), room);
+  const columns = isWhole ? scene.columns : padded(scene, columnsFor(scene, room), room);
   const share = free(used) / Math.max(1, columns.length) - GAP;
   const stretched = Math.max(width, Math.min(WIDEST, share));
   const most = Math.floor((stretched - 0.9) / CHARACTER);
@@ -101,7 +110,8 @@ export function Logs({ scene, focus }: { scene: Scene; focus: ReadonlySet<string
           {nodes.map((node) => (
             <tr key={node.name} class={`${node.status} ${focus.has(node.name) ? 'focused' : ''}`}>
               <th scope="row">
-                <b>{shortened(headOf(scene, node), 21)}</b>
+                <b>{shortened(headOf(scene, node, isAlone), 21)}</b>
+                {isAlone && <span>{epochWords(scene, node.epochText)}</span>}
                 <span>{remarkOn(node, scene)}</span>
               </th>
               {columns.map((at) => (
@@ -113,13 +123,21 @@ export function Logs({ scene, focus }: { scene: Scene; focus: ReadonlySet<string
           ))}
         </tbody>
       </table>
+      {isAlone && (isWhole || scene.columns.length > room) && (
+        <button type="button" class="link" onClick={() => setWhole(!isWhole)}>
+          show {isWhole ? 'fewer' : scene.columns.length} columns
+        </button>
+      )}
     </div>
   );
 }
 
 /** A crowded ring has no room for the roles. */
-const headOf = (scene: Scene, node: SceneNode) =>
-  scene.nodes.length < CROWDED ? node.name : `${node.name} ${stateWord(scene, node).split(' ')[0]}`;
+function headOf(scene: Scene, node: SceneNode, isAlone: boolean): string {
+  if (!isAlone && scene.nodes.length < CROWDED) return node.name;
+  const star = isAlone && node.leads && node.status !== 'down' ? '★ ' : '';
+  return `${star}${node.name} ${stateWord(scene, node).split(' ')[0]}`;
+}
 
 function remarkOn(
   { status, cells, isByzantine, votedFor, support, applied }: SceneNode,

@@ -1,4 +1,4 @@
-/** The message diagram beside the ring: a lane for each node, and time from left to right. */
+/** The message diagram: a lane for each node, and time from left to right. */
 import type { Panel } from '../../../../engine/index.ts';
 import { termColour } from '../../model/palette.ts';
 import type { Scene } from '../../model/scene.ts';
@@ -13,17 +13,21 @@ interface Props {
   readonly scene: Scene;
   readonly sequence: Sequence;
   readonly panel: Panel;
+  /** No ring stands beside it, so it names everything in full. */
+  readonly isAlone?: boolean;
 }
 
 interface Label extends Point {
   readonly text: string;
-  readonly kind: 'name' | 'epoch' | 'type';
+  readonly kind: 'name' | 'epoch' | 'type' | 'fact';
 }
 
 type Scale = (step: number, lane: number) => Point;
 
 const LONGEST_NAME = 8;
 const LONGEST_LABEL = 14;
+const LONGEST_ALONE = 20;
+const LONGEST_FACT = 48;
 /** In em. */
 const MARGIN = 1.7;
 const LINE = 1.2;
@@ -31,7 +35,13 @@ const LINE = 1.2;
 export function SequenceDiagram(props: Props) {
   const [ref, size] = useSize();
   return (
-    <div ref={ref} class="sequence" role="img" aria-label="the messages so far, from left to right">
+    <div
+      ref={ref}
+      class="sequence"
+      style={props.isAlone ? { '--rows': props.sequence.lanes.length } : {}}
+      role="img"
+      aria-label="the messages so far, from left to right"
+    >
       {size !== null && <Drawing {...props} field={size} />}
     </div>
   );
@@ -39,9 +49,11 @@ export function SequenceDiagram(props: Props) {
 
 function Drawing({ field, ...props }: Props & { field: Field }) {
   const { scene, sequence } = props;
-  const { first, last, lanes, arrows } = sequence;
+  const { first, last, lanes, arrows, facts = [] } = sequence;
   const { width, height, em } = field;
-  const names = lanes.map(({ name }) => shortened(name, LONGEST_NAME));
+  const names = lanes.map(({ name }) =>
+    shortened(name, props.isAlone ? LONGEST_ALONE : LONGEST_NAME),
+  );
   const left = (Math.max(...names.map(({ length }) => length)) * CHARACTER + 3) * em;
   const place: Scale = (step, lane) => ({
     x: left + ((width - left - MARGIN * em) * (step - first)) / Math.max(1, last - first),
@@ -49,6 +61,11 @@ function Drawing({ field, ...props }: Props & { field: Field }) {
   });
   const labels = [
     ...names.map((text, i): Label => ({ text, kind: 'name', x: 0, y: place(first, i).y })),
+    ...facts.map(({ step, lane, text }): Label => {
+      const { x, y } = place(step, lane);
+      const side = lane === 0 ? -LINE : LINE;
+      return { text: shortened(text, LONGEST_FACT), kind: 'fact', x, y: y + side * em };
+    }),
     ...epochLabels(props, place, em),
     ...typeLabels(props, place),
   ];
@@ -69,6 +86,9 @@ function Drawing({ field, ...props }: Props & { field: Field }) {
       ))}
       {arrows.map((arrow) => (
         <Arrow key={arrow.arrives} scene={scene} arrow={arrow} place={place} />
+      ))}
+      {facts.map(({ step, lane }, i) => (
+        <circle key={i} class="fact" cx={place(step, lane).x} cy={place(step, lane).y} r="0.4em" />
       ))}
       {withRoom(labels, field).map(({ text, kind, x, y }) => (
         <text key={`${x} ${y}`} class={kind} x={x} y={y}>
@@ -121,12 +141,19 @@ function epochLabels({ scene, sequence, panel }: Props, place: Scale, em: number
 }
 
 /** Values and refusals are always named, and other messages at the first of their type. */
-function typeLabels({ scene, sequence: { arrows } }: Props, place: Scale): Label[] {
+function typeLabels({ scene, sequence: { arrows }, isAlone }: Props, place: Scale): Label[] {
   const named = new Set<string>();
-  return arrows.flatMap((arrow): Label[] => {
+  return arrows.flatMap((arrow, i): Label[] => {
     const { type, carries, from, to } = arrow;
     const share = 0.5 / Math.abs(to - from);
     if (arrow.share < share) return [];
+    if (isAlone) {
+      const content = scene.protocol === 'programs' ? arrow.words : carries;
+      const text = shortened(`${type} ${content}`.trim(), LONGEST_ALONE);
+      // Neighbours stand at different heights, so that each has room.
+      const shift = (Math.sign(to - from) * ((i % 3) - 1)) / 2;
+      return [{ text, kind: 'type', ...pointOn(arrow, share * (1 + shift), place) }];
+    }
     const name = named.has(type) ? '' : abbreviated(scene, type);
     named.add(type);
     const text = isRefusal(arrow) ? '✗' : shortened(`${name} ${carries}`.trim(), LONGEST_LABEL);

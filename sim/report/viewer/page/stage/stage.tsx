@@ -165,16 +165,16 @@ function valuesOf(scene: Scene, { sides }: Conflict): string {
   return texts.join(isOneNode ? ', then ' : ' ≠ ');
 }
 
+export function ConflictText({ scene }: { scene: Scene }) {
+  const { conflict, columnName } = scene;
+  return conflict ? <b>{`${columnName} ${conflict.at}: ${valuesOf(scene, conflict)}`}</b> : null;
+}
+
 function Harm({ scene }: { scene: Scene }) {
-  const { violation, conflict, columnName } = scene;
   return (
     <p class="harm" role="alert" tabIndex={0}>
-      {violation}
-      {conflict && (
-        <b>
-          {columnName} {conflict.at}: {valuesOf(scene, conflict)}
-        </b>
-      )}
+      {scene.violation}
+      <ConflictText scene={scene} />
     </p>
   );
 }

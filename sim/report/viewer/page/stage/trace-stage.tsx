@@ -3,13 +3,11 @@ import { useSignal } from '@preact/signals';
 import { useLayoutEffect } from 'preact/hooks';
 import { milliseconds } from '../../../../trace/index.ts';
 import type { Edit } from '../../fork/edit.ts';
-import { conflictOf } from '../../model/conflict.ts';
 import { membersOf } from '../../model/lanes.ts';
 import { withLostValue } from '../../model/lost-votes.ts';
 import { sentencesAt } from '../../model/sentences.ts';
 import { sequenceAt } from '../../model/sequence.ts';
-import { stateOnDisk } from '../../model/grid.ts';
-import { isElectionTimer, nodesOf, type Scene, type SceneNode } from '../../model/scene.ts';
+import { isElectionTimer, type Scene, type SceneNode } from '../../model/scene.ts';
 import { cutsAt, lampsAt, messagesAt, withNodes } from '../../model/trace-scene.ts';
 import { active, go, isPlaying, lesson, notice, show, source } from '../app-state.ts';
 import { describeEvent } from '../describe-event.ts';
@@ -17,7 +15,7 @@ import { canFork, forget, forkProblem, forkWith, isRunning } from '../fork-state
 import { LessonBar } from '../lesson-bar.tsx';
 import { beat, focused, isAsking, isNarrating, toBeat } from '../lesson-state.ts';
 import type { TracePane } from '../pane.ts';
-import { disksOf, isByzantine, replayed, replayProblem } from '../replayed.ts';
+import { replayed, replayProblem, stillScene } from '../replayed.ts';
 import { nameOfRun } from '../title.tsx';
 import { Keyed } from './action-bar.tsx';
 import { shortened } from './messages.tsx';
@@ -33,14 +31,8 @@ const harmText = (message: string) =>
   lesson.value === null ? message : message.replace(/(?<=\.) .*/s, '');
 
 function sceneOf(pane: TracePane, step: number): Scene {
-  const { store, states } = pane;
-  const { panel, header, violation } = store;
+  const { store } = pane;
   const world = replayed(pane);
-  const disks = disksOf(pane);
-  const cluster = states.at(step).map((node, i) => {
-    if (disks[i] === undefined) return node;
-    return { ...node, state: stateOnDisk(panel, states.at(-1)[i]?.state, disks[i]) };
-  });
   const timeOf = (index: number) => (index < store.first ? 0 : store.event(index).at);
   const [now, then] = [timeOf(step), timeOf(Math.min(step + 1, store.count - 1))];
   const timerOf = (node: number): SceneNode['timer'] => {
@@ -49,21 +41,15 @@ function sceneOf(pane: TracePane, step: number): Scene {
     const whole = Math.max(1, timer.deadline - timer.setAt);
     return { name: timer.name, left: (timer.deadline - now) / whole, rate: (then - now) / whole };
   };
-  const isViolated = violation !== null && step >= Math.min(violation.event, store.count - 1);
+  const still = stillScene(pane, step);
   return {
-    protocol: header.protocol,
-    at: step,
-    ...nodesOf(panel, header.nodes, cluster, (node) => ({
-      isByzantine: isByzantine(pane, node),
-      timer: timerOf(node),
-    })),
-    clients: header.clients,
+    ...still,
+    nodes: still.nodes.map((node, i) => ({ ...node, timer: timerOf(i) })),
     messages: messagesAt(store, pane.effects.value, step).map((one) => withLostValue(pane, one)),
     // The replay may still stand at a later step.
     cuts: world && world.step <= step ? world.cuts : cutsAt(store, step),
-    lamps: lampsAt(store, isViolated),
-    violation: isViolated ? harmText(violation.message) : null,
-    conflict: isViolated ? conflictOf(pane) : null,
+    lamps: lampsAt(store, still.violation !== null),
+    violation: still.violation && harmText(still.violation),
   };
 }
 
@@ -145,7 +131,7 @@ function Header({ pane }: { pane: TracePane }) {
         </Keyed>
       )}
       <Keyed keyName="r" id="events" run={() => (isStageOpen.value = false)}>
-        events
+        {playing === null ? 'report' : 'events'}
       </Keyed>
     </>
   );

@@ -1,9 +1,10 @@
 /** SQL statements in the server's order, in a lane for each connection. */
 import { useEffect, useRef } from 'preact/hooks';
-import type { SqlLog, SqlRow } from '../model/sql.ts';
-import { go, panes } from './app-state.ts';
-import type { TracePane } from './pane.ts';
-import { story } from './story.tsx';
+import type { SqlLog, SqlRow } from '../../model/sql.ts';
+import { go } from '../app-state.ts';
+import { revealCurrent } from '../actions.ts';
+import type { TracePane } from '../pane.ts';
+import { linesOf } from '../story.tsx';
 
 /** Rows that are listed: those around the step. */
 const LISTED = 80;
@@ -15,46 +16,43 @@ export function SqlLanes({ pane }: { pane: TracePane }) {
   const step = pane.step.value;
   const current = sql.rows.findLastIndex(({ index }) => index <= step);
   useEffect(() => {
-    box.current?.querySelector('[aria-current=true]')?.scrollIntoView({ block: 'nearest' });
+    revealCurrent(box.current);
   }, [current]);
-  if (sql.rows.length === 0 || panes.value.length > 1) return null;
   const from = Math.max(0, Math.min(current - LISTED / 2, sql.rows.length - LISTED));
   const rows = sql.rows.slice(from, from + LISTED);
   const used = new Set(rows.flatMap(({ busy }) => busy));
   const lanes = sql.lanes.filter((lane) => used.has(lane));
-  const lines = story.value?.pane === pane ? story.value.lines : [];
+  const lines = linesOf(pane) ?? [];
   const places = new Map(lines.map(({ statement, place }) => [statement, place]));
-  const part = `: rows ${from + 1} to ${from + rows.length} of ${sql.rows.length}`;
+  const part = `rows ${from + 1} to ${from + rows.length} of ${sql.rows.length}`;
   return (
-    <details class="banner sql" open>
-      <summary>SQL by connection{rows.length < sql.rows.length && part}</summary>
-      <div ref={box}>
-        <table>
-          <thead>
-            <tr>
-              <th scope="col">time</th>
-              {lanes.map((lane, i) => (
-                <th scope="col" key={i}>
-                  {sql.name(lane)} → {pane.nameOf(lane.server)}
-                </th>
+    <div ref={box} class="sql">
+      {rows.length < sql.rows.length && <p class="quiet">{part}</p>}
+      <table>
+        <thead>
+          <tr>
+            <th scope="col">time</th>
+            {lanes.map((lane, i) => (
+              <th scope="col" key={i}>
+                {sql.name(lane)} → {pane.nameOf(lane.server)}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map((row, i) => (
+            <tr key={from + i} aria-current={row.index === sql.rows[current]?.index}>
+              <td class="quiet">{Math.round(row.at / 1000)} ms</td>
+              {lanes.map((lane, j) => (
+                <td key={j} class={row.busy.includes(lane) ? 'busy' : ''}>
+                  {lane === row.lane && <Cell row={row} sql={sql} place={places.get(row.id)} />}
+                </td>
               ))}
             </tr>
-          </thead>
-          <tbody>
-            {rows.map((row, i) => (
-              <tr key={from + i} aria-current={row.index === sql.rows[current]?.index}>
-                <td class="quiet">{Math.round(row.at / 1000)} ms</td>
-                {lanes.map((lane, j) => (
-                  <td key={j} class={row.busy.includes(lane) ? 'busy' : ''}>
-                    {lane === row.lane && <Cell row={row} sql={sql} place={places.get(row.id)} />}
-                  </td>
-                ))}
-              </tr>
-            ))}
-          </tbody>
-        </table>
-      </div>
-    </details>
+          ))}
+        </tbody>
+      </table>
+    </div>
   );
 }
 

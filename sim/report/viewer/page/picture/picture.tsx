@@ -1,0 +1,98 @@
+/** One picture of the selected step. The first is the one that suits the violation. */
+import { signal } from '@preact/signals';
+import { useMemo } from 'preact/hooks';
+import { gridOf } from '../../model/grid.ts';
+import { membersOf } from '../../model/lanes.ts';
+import { recentSequence } from '../../model/sequence.ts';
+import { withNodes } from '../../model/trace-scene.ts';
+import { focused, isNarrating } from '../lesson-state.ts';
+import type { TracePane } from '../pane.ts';
+import { stillScene } from '../replayed.ts';
+import { explanation } from '../stage/legend.tsx';
+import { Logs } from '../stage/logs.tsx';
+import { openStage } from '../stage/playhead.ts';
+import { SequenceDiagram } from '../stage/sequence-diagram.tsx';
+import { ConflictText } from '../stage/stage.tsx';
+import { symbolsOf } from '../stage/symbols.ts';
+import { Tabs } from '../tabs.tsx';
+import { OperationBars } from './operation-bars.tsx';
+import { SqlLanes } from './sql-lanes.tsx';
+
+const pictures = {
+  operations: OperationBars,
+  SQL: SqlLanes,
+  logs: Table,
+  messages: Messages,
+  nodes: Table,
+};
+type Name = keyof typeof pictures;
+
+/** The table draws these marks itself. A user's panel may have others. */
+const DRAWN_MARKS = new Set(['commit', 'decided', 'applied', 'executed']);
+
+const chosen = signal<Name | null>(null);
+
+function namesFor({ store, states }: TracePane): Name[] {
+  const { panel, header, violation, summary } = store;
+  const [start, end] = [store.first - 1, store.count - 1].map((step) =>
+    gridOf(panel, header.nodes, states.at(step)),
+  );
+  const hasLogs = typeof end === 'object' && typeof end?.columns[0] === 'number';
+  const offered: Record<Name, boolean> = {
+    operations: Boolean(violation?.operations?.length) && !isNarrating.value,
+    SQL: summary.sql.rows.length > 0,
+    logs: hasLogs,
+    messages: true,
+    nodes: !hasLogs && (start ?? end) !== null,
+  };
+  return (Object.keys(pictures) as Name[]).filter((name) => offered[name]);
+}
+
+export function Picture({ pane }: { pane: TracePane }) {
+  const names = useMemo(() => namesFor(pane), [pane, pane.isScanned.value, isNarrating.value]);
+  const shown = names.find((name) => name === chosen.value) ?? names[0] ?? 'messages';
+  const Shown = pictures[shown];
+  return (
+    <>
+      <div class="strip">
+        <Tabs label="picture" names={names} shown={shown} choose={(to) => (chosen.value = to)} />
+        <button type="button" id="stage" onClick={openStage}>
+          animate
+        </button>
+      </div>
+      <div class="figure" role="tabpanel" aria-label={shown} tabIndex={0}>
+        <Shown pane={pane} />
+      </div>
+    </>
+  );
+}
+
+function Table({ pane }: { pane: TracePane }) {
+  const grid = gridOf(pane.store.panel, pane.store.header.nodes, pane.cluster.value);
+  if (typeof grid === 'string') return <p class="quiet">{grid}</p>;
+  const scene = withNodes(stillScene(pane, pane.step.value), membersOf(pane.store));
+  const marks = (grid?.rows ?? []).flatMap(({ node, own }) =>
+    Object.entries(own.marks ?? {})
+      .filter(([word]) => !DRAWN_MARKS.has(word))
+      .map(([word, at]) => `${node} ${word} ${at}`),
+  );
+  return (
+    <>
+      <Logs scene={scene} focus={focused.value} isAlone />
+      <p>{marks.join(' · ')}</p>
+      <p class="bad">
+        <ConflictText scene={scene} />
+      </p>
+      <p class="new-symbols">
+        {symbolsOf(scene).map(([symbol, meaning]) => explanation({ symbol, meaning }))}
+      </p>
+    </>
+  );
+}
+
+function Messages({ pane }: { pane: TracePane }) {
+  const step = pane.step.value;
+  const scene = stillScene(pane, step);
+  const sequence = recentSequence(pane, pane.effects.value, step, !isNarrating.value);
+  return <SequenceDiagram scene={scene} sequence={sequence} panel={pane.store.panel} isAlone />;
+}
