@@ -148,7 +148,7 @@ function compare(world: WorldView, commit: Commit, leader: Leader): Finding | nu
     formerMessage: `${name}, leader of term ${leader.term}, lacks index ${index}, ${when}`,
     facts: aboutEntry(index, [
       { text: `${who} commits ${entry}`, node: who, event: commit.event },
-      { text: `${name} is elected with ${instead}`, node: name, event: leader.event },
+      { text: `${name} now leads with ${instead}`, node: name, event: leader.event },
     ]),
     witness: index > log.lastIndex ? 'missing' : 'different',
   };

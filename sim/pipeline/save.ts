@@ -160,10 +160,7 @@ export function describe(shortest: ExaminedFailure, expecting: Subject): SavedFa
       before: requests.of(lasting(expecting.scenario, found?.timeline), seed).length,
       after: requests.of(lasting(subject.scenario, timeline), seed).length,
     },
-    nodes: subject.scenario.maelstrom && {
-      before: expecting.scenario.maelstrom?.node_count ?? 0,
-      after: subject.scenario.maelstrom.node_count,
-    },
+    nodes: clusterSizes(shortest, expecting),
     endsFaultFree: failure.faultFree !== undefined,
     lengths,
     tunedOptions: kept === null ? [] : tunedOptionsIn(subject, kept.text),
@@ -180,6 +177,19 @@ export function describe(shortest: ExaminedFailure, expecting: Subject): SavedFa
     ...(kept && toldOf(shortest, origin, expecting)),
     paths: null,
   };
+}
+
+/** The number of nodes before and after the shrink. */
+function clusterSizes(
+  { failure, shrunk }: ExaminedFailure,
+  written: Subject,
+): SavedFailure['nodes'] {
+  const { maelstrom, cluster_config: cluster } = written.scenario;
+  if (maelstrom !== undefined) {
+    const before = maelstrom.node_count;
+    return { before, after: failure.subject.scenario.maelstrom?.node_count ?? before };
+  }
+  return { before: cluster.nodes, after: shrunk?.variant.nodes ?? cluster.nodes };
 }
 
 /** `written` is the user's scenario, which does not skip the invariant of a first wrong step. */

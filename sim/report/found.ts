@@ -22,7 +22,7 @@ export interface Reported extends Cause {
   readonly faults: { readonly before: number; readonly after: number } | undefined;
   /** The scenario has a timeline or random faults, which `faults` does not count. */
   readonly hasOwnFaults?: boolean;
-  /** For a Maelstrom test: the number of requests, and of nodes, before and after shrinking. */
+  /** For a Maelstrom test: the number of requests before and after shrinking. */
   readonly requests?: { readonly before: number; readonly after: number } | undefined;
   readonly nodes?: { readonly before: number; readonly after: number } | undefined;
   /** After the last step, all faults end and time passes. */

@@ -39,9 +39,7 @@ describe('exit codes', () => {
     expect(out).toMatch(/▶ .*n1 commits entry 2 of term 2[^]*▶ .*n5 becomes leader of term 5/);
     expect(out).not.toContain('Why');
     const verbose = (await cli([bad, '--no-trace', '-v'])).out;
-    expect(verbose).toMatch(
-      /Facts in conflict\n +1 {2}n1 commits entry 2 .*\n +2 {2}n5 is elected/,
-    );
+    expect(verbose).toMatch(/Facts in conflict\n +1 {2}n1 commits entry 2 .*\n +2 {2}n5 now leads/);
     expect(verbose).toMatch(/Why {2}\(\d+ of \d+ events lead to the violation; /);
     expect(verbose).toMatch(/← fact 1/);
   });

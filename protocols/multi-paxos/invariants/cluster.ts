@@ -42,13 +42,13 @@ export function isSameValue(a: Value, b: Value): boolean {
   return a === b || plainKey(a) === plainKey(b);
 }
 
-/** `put key=x value=1 of c1`. */
+/** `put key=x value=1 of c1/2`. Two requests of a client may have the same command. */
 export function describeValue({ request, acceptors }: Value): string {
   if (request === null) return 'a no-op';
   if (acceptors !== undefined) return `the configuration ${acceptors.join(' ')}`;
   const { type, ...fields } = request.command;
   const words = Object.keys(fields).map((field) => ` ${field}=${JSON.stringify(fields[field])}`);
-  return `${type}${words.join('')} of ${request.client}`;
+  return `${type}${words.join('')} of ${request.client}/${request.sequence}`;
 }
 
 /** The highest slot that the invariants no longer need to remember. */

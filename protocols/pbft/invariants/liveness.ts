@@ -175,6 +175,6 @@ function describe(world: WorldView, node: number): Fact {
   const where = isActive ? `is in view ${view}` : `waits for view ${view}`;
   const text =
     `${name} ${where}, has executed ${lastExecuted}, ` +
-    `and has ${waiting.length} requests waiting`;
+    `and has ${waiting.length} ${waiting.length === 1 ? 'request' : 'requests'} waiting`;
   return { text, node: name, event: world.eventIndex };
 }

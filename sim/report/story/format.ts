@@ -30,7 +30,7 @@ export function ranges(numbers: readonly number[]): string {
 
 /** Capitalizes a line, unless it starts with the name of a node or client. */
 export function capital(text: string, names: readonly string[]): string {
-  const [first = ''] = text.split(/,? |#/, 1);
+  const [first = ''] = text.split(/,? |[#/]/, 1);
   return names.includes(first) || /^[a-z]+\d/.test(text)
     ? text
     : text.charAt(0).toUpperCase() + text.slice(1);

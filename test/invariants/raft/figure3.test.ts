@@ -176,7 +176,7 @@ describe('Leader Completeness', () => {
     expect(told(cluster.elect(2, 2))).toEqual([
       'n3 leads term 2 without entry 2 of term 1, which n1 committed in term 1',
       '2: n1 commits entry 2 of term 1',
-      '4: n3 is elected with a log up to entry 1',
+      '4: n3 now leads with a log up to entry 1',
     ]);
   });
 
@@ -186,7 +186,7 @@ describe('Leader Completeness', () => {
     cluster.append(0, put(1, 7));
     cluster.commit(0, 1);
     cluster.append(2, put(2, 9));
-    expect(told(cluster.elect(2, 3)).slice(2)).toEqual(['4: n3 is elected with entry 1 of term 2']);
+    expect(told(cluster.elect(2, 3)).slice(2)).toEqual(['4: n3 now leads with entry 1 of term 2']);
   });
 
   test('an entry committed in the same or a higher term need not be there', () => {
@@ -221,7 +221,7 @@ describe('Leader Completeness', () => {
     expect(told(cluster.commit(0, 1))).toEqual([
       'n3 leads term 2 without entry 1 of term 1, which n1 committed in term 1',
       '4: n1 commits entry 1 of term 1',
-      '3: n3 is elected with entry 1 of term 2',
+      '3: n3 now leads with entry 1 of term 2',
     ]);
   });
 
