@@ -167,10 +167,13 @@ async function many(
   if (problems.length > 0 || !runs || !jobs) throw new UsageError(problems.join('\n'));
   const { opened, options } = await openAll(files, flags, session);
   const [{ file, open }] = opened as [Usable];
-  const { verdict } = await withJunit(junit, { file, name: open.scenario.name }, session.io, () =>
-    runMany({ file, open, runs, jobs, options }, flags, session),
+  const { verdict, covered } = await withJunit(
+    junit,
+    { file, name: open.scenario.name },
+    session.io,
+    () => runMany({ file, open, runs, jobs, options }, flags, session),
   );
-  writeVerdict(session.io, verdict);
+  writeVerdict(session.io, { ...verdict, covered });
   return VERDICT_CODES[verdict.outcome];
 }
 

@@ -8,6 +8,7 @@ import {
   undecidedIn,
   tallyRun,
   wantsViolation,
+  type Covered,
   type Subject,
   type Tally,
 } from '../../load/run/index.ts';
@@ -84,7 +85,7 @@ export async function runMany(
   { file, open, runs, jobs, options }: Many,
   flags: RunFlags,
   session: Session,
-): Promise<{ readonly verdict: Verdict }> {
+): Promise<{ readonly verdict: Verdict; readonly covered: Covered }> {
   const { io } = session;
   const first = chooseSeed(flags.seed, open.scenario.seed, io.env['SCHISM_SEED']);
   const { expectation } = open.prepare(first);
@@ -212,7 +213,7 @@ export async function runMany(
     const counted = { file, first, last, done, violations, verdict, cutShort, unfinished, covered };
     io.print(manySeedsText(counted, flags, session));
   }
-  return { verdict };
+  return { verdict, covered };
 
   function throwWithLog(error: unknown, index: number): never {
     const seed = seedAfter(first, index);
