@@ -14,7 +14,13 @@ export type {
   Simulated,
   SimulateOptions,
 } from './frontends/simulate/index.ts';
-export type { CreateNode, Host, HostDisk, HostedNode } from './programs/classes/index.ts';
+export type {
+  CreateNode,
+  Host,
+  HostDisk,
+  HostedNode,
+  SimulatedHost,
+} from './programs/classes/index.ts';
 export type {
   CounterAdapter,
   ListAppendAdapter,

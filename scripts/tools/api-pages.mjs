@@ -14,6 +14,7 @@ const DESCRIBED_TYPES = {
     'SearchOptions',
     'Host',
     'HostDisk',
+    'SimulatedHost',
     'HostedNode',
     'ReplicaAdapter',
   ],

@@ -33,8 +33,10 @@ export interface KnownEntry extends KnownFailure {
  */
 export interface Doubt {
   readonly entry: number;
-  readonly about: 'anomaly' | 'fault' | 'key';
+  readonly about: 'anomaly' | 'fault';
   readonly name: string;
+  /** `name` is today's key of the failure. The released type of `about` has no word for that. */
+  readonly isNewKey?: true;
 }
 
 /** It is replaced and never changed, so forks share it. Entries are given by their index. */
@@ -116,7 +118,7 @@ export function doubtsAbout(
   const isRenamed = key !== undefined && key !== formerKey && formerKey !== undefined;
   const keys = isRenamed && !anomaly && own.key === formerKey && !isAccepted(key) ? [key] : [];
   return [
-    ...keys.map((name): Doubt => ({ entry, about: 'key', name })),
+    ...keys.map((name): Doubt => ({ entry, about: 'anomaly', name, isNewKey: true })),
     ...anomalies.map((name): Doubt => ({ entry, about: 'anomaly', name })),
     ...faults.map(({ name }): Doubt => ({ entry, about: 'fault', name })),
   ];

@@ -53,7 +53,7 @@ test.each([
      exports.invariants = [{ ...invariant, create: () => ({ afterEvent: () => null,
        atEnd: () => 'no' }) }];`,
   ],
-  ['"invariants"', 'exports.protocol = protocol; exports.invariants = invariant;'],
+  ['"invariants"', 'exports.protocol = protocol; exports.invariants = { id: 1 };'],
   ['no onTimer', 'exports.protocol = { ...protocol, onTimer: undefined };'],
   ['no optionsSchema', 'exports.entry = { create: () => protocol, options: () => ({}) };'],
 ])('%s is named, with the module: exit 2', async (what, change) => {

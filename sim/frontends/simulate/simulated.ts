@@ -26,7 +26,7 @@ import {
   withFields,
   exitRows,
 } from '../../load/run/index.ts';
-import type { Covered, Reason, Subject } from '../../load/run/index.ts';
+import type { Covered, ReleasedReason, Subject } from '../../load/run/index.ts';
 import { Draft, hasPhases, withAdapterClients, withClients } from '../../scenario/index.ts';
 import { firstSeedNear } from '../../search/index.ts';
 import { formatDuration } from '../../support/values/index.ts';
@@ -45,8 +45,11 @@ export interface Simulated {
   /** The seed of the first run. */
   readonly seed: number;
   readonly covered: Covered;
-  /** What the pass does not cover. They are also printed. Absent without any. */
-  readonly warnings?: readonly Reason[];
+  /**
+   * What the pass does not cover. They are also printed. Absent without any. The type lacks the
+   * codes that are newer than 0.7.0, so compare those with `String(code)`.
+   */
+  readonly warnings?: readonly ReleasedReason[];
 }
 
 /** A few seconds for small programs. */
@@ -92,7 +95,7 @@ export async function simulated(given: unknown, caller: string | null): Promise<
   }
   printPass(coveredText(covered));
   for (const message of messagesOf(verdict.warnings ?? [])) console.warn(`warning: ${message}`);
-  const { warnings = [] } = verdict;
+  const warnings = (verdict.warnings ?? []) as readonly ReleasedReason[];
   return { runs, seed, covered, ...(warnings.length > 0 && { warnings }) };
 }
 

@@ -1,7 +1,7 @@
 /** One scenario, from its text to a verdict. */
 export { coveredBy, coveredText, exitRows, type Covered } from './covered.ts';
 export { inconclusiveReasons, missingRules } from './inconclusive.ts';
-export { described, messagesOf, reason, type Reason } from './reasons.ts';
+export { described, messagesOf, reason, type Reason, type ReleasedReason } from './reasons.ts';
 export { addTally, countsOf, tallyRun, type Tally } from './tally.ts';
 export { mayViolate, undecidedIn, wantsViolation } from './outcome.ts';
 export { lateServersOf, openAsWritten, openScenario, withReady } from './open.ts';

@@ -276,6 +276,21 @@ export interface Reason {
   readonly message: string;
 }
 
+/** The type of 0.7.0. A `switch` over its codes must still compile, so it gains no member. */
+export interface ReleasedReason extends Omit<Reason, 'code'> {
+  readonly code: Exclude<
+    ReasonCode,
+    | 'end-unreached'
+    | 'faults-not-modelled'
+    | 'raft-old-term-committed'
+    | 'raft-votes-missing'
+    | 'restart-undecided'
+    | 'time-not-modelled'
+    | 'violated-while-node-down'
+    | 'write-invalid'
+  >;
+}
+
 /** The names in braces. `{leader}` is the syntax of scenarios. */
 type Fields<Text> = Text extends `${string}{${infer Name}}${infer Rest}`
   ? Exclude<Name, `${string} ${string}` | 'leader'> | Fields<Rest>

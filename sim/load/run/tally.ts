@@ -83,8 +83,8 @@ export function tallyRun(of: WithNodes, world: World, tally: Tally = {}): Tally 
 function knownMarks({ known, violation }: World): TallyKey[] {
   if (known === undefined) return [];
   const marks = known.entries.map((index): TallyKey => `coded known ${index}`);
-  for (const { entry, about, name } of Object.values(known.doubts ?? {}).flat()) {
-    marks.push(`coded doubt ${entry} ${about} ${name}`);
+  for (const { entry, about, name, isNewKey } of Object.values(known.doubts ?? {}).flat()) {
+    marks.push(`coded doubt ${entry} ${isNewKey ? 'key' : about} ${name}`);
   }
   if (!known.isEarly || violation?.isKnown !== true) return marks;
   return [...marks, `coded known ending ${known.ending}`, 'coded known endings'];

@@ -4,7 +4,7 @@ import { asHost, type Timer, type Timers } from '../node/index.ts';
 import { currentFrames } from './errors.ts';
 import { bodyOf, envelopeOf, replyTo, typeOf, type Envelope } from './messages.ts';
 import type { Output, Start } from './step.ts';
-import type { Host } from './types.ts';
+import type { SimulatedHost } from './types.ts';
 import { restored, stored, type Builtins } from './values.ts';
 import { FAILED_WRITE, type OpenWork } from './work.ts';
 
@@ -32,7 +32,7 @@ interface Call {
 }
 
 export class HostPorts {
-  readonly host: Host;
+  readonly host: SimulatedHost;
   private readonly owner: Owner;
   private readonly start: Start;
   private readonly calls = new Map<string, Call>();

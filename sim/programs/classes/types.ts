@@ -6,8 +6,6 @@ import type { Command, RequestId, Signature } from '../../engine/index.ts';
 export interface HostDisk<Stored = any> {
   /** A copy of the value that was last written, or null. */
   readonly read: () => Stored | null;
-  /** Like `read`, for asynchronous storage. Other events can come before it resolves. */
-  readonly readAsync: () => Promise<Stored | null>;
   /**
    * Copies the value at once, and resolves when it is durable. Other events can come between.
    * It rejects while a `disk` fault makes the disk fail.
@@ -35,6 +33,14 @@ export interface Host<Message = any, Stored = any> {
   readonly sign: (payload: unknown) => Signature;
   /** It accepts any signer, so compare `signature.signer` too. */
   readonly verify: (signature: Signature, payload: unknown) => boolean;
+}
+
+/** The host that Schism passes. A `Host` of your own, as in a unit test, needs no `readAsync`. */
+export interface SimulatedHost<Message = any, Stored = any> extends Host<Message, Stored> {
+  readonly disk: HostDisk<Stored> & {
+    /** Like `read`, for asynchronous storage. Other events can come before it resolves. */
+    readonly readAsync: () => Promise<Stored | null>;
+  };
 }
 
 /** How Schism reaches a node. Each function may be `async`. */

@@ -1,9 +1,9 @@
 /** Makes a node of the class. */
-import type { Host, HostedNode } from 'schism';
+import type { HostedNode, SimulatedHost } from 'schism';
 import { Election, type RequestVote, type Saved } from './election.ts';
 
 export default async function createNode(
-  host: Host<RequestVote, Saved>,
+  host: SimulatedHost<RequestVote, Saved>,
 ): Promise<HostedNode<RequestVote>> {
   const election = await Election.start({
     id: host.id,

@@ -74,7 +74,7 @@ describe.skipIf(chromiumPath === null)('the page', () => {
     const { page, complaints } = await open(written('why', [violated]));
     const banner = await page.textContent('.facts');
     expect(banner).toContain('n1 commits entry 2 of term 2');
-    expect(banner).toContain('n5 is elected with entry 2 of term 3');
+    expect(banner).toContain('n5 now leads with entry 2 of term 3');
     await page.click('.facts button >> nth=0');
     expect(await step(page)).toBe(26);
     await page.click('#tab-why');
