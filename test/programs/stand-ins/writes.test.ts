@@ -30,10 +30,20 @@ test.each([
 test.each([
   ['delete from u', [encode('P', '', 'delete from u', ''), encode('S')], []],
   ['begin; delete from u', [encode('Q', 'begin; delete from u')], [encode('C', 'BEGIN')]],
+  ['set a = b; delete from u', [encode('Q', 'set a = b; delete from u')], [encode('C', 'SET')]],
 ])('%j fails before it has a result', (sql, request, replies) => {
   const statements = new Statements(1, '', () => {});
   statements.onEnd = noteSql;
   statements.fromClient(Buffer.concat(request));
-  const reply = Buffer.concat([...replies, encode('E', 'C42P01', 'Mno', '')]);
+  const reply = Buffer.concat([...replies, encode('E', 'C42P01', 'Mno', ''), encode('Z')]);
   expect(notesOf(() => void statements.fromServer(reply))).toEqual([[sql, 'no']]);
+});
+
+test('a script succeeds when its last command has', () => {
+  const sql = 'begin; delete from u';
+  const statements = new Statements(1, '', () => {});
+  statements.onEnd = noteSql;
+  statements.fromClient(encode('Q', sql));
+  const reply = Buffer.concat([encode('C', 'BEGIN'), encode('C', 'DELETE 1'), encode('Z')]);
+  expect(notesOf(() => void statements.fromServer(reply))).toEqual([[sql, null]]);
 });

@@ -59,6 +59,8 @@ export class Statements {
   private count = 0;
   /** Some drivers prepare a statement first, and never run it if that fails. */
   private lastPrepared = '';
+  /** A simple query has a result for each of its commands, so it may still fail after the first. */
+  private openScript: string | null = null;
   private isInBlock = false;
   /** An autocommit statement can still fail at the sync that follows its result. */
   private lastAnswered: Statement | null = null;
@@ -112,6 +114,8 @@ export class Statements {
       else if (type === 'E') {
         this.end({ error: { code: errorField(body, 'C'), message: errorField(body, 'M') } });
       } else if (type === 'Z') {
+        if (this.openScript !== null) this.onEnd?.(this.openScript, undefined);
+        this.openScript = null;
         this.lastAnswered = null;
         // After an error the server skips all requests up to the next sync.
         this.requests.splice(0, this.requests.findIndex(({ isSync }) => isSync) + 1);
@@ -163,9 +167,11 @@ export class Statements {
     const { current, rows } = this;
     this.lastAnswered = current;
     this.rows = [];
-    if (this.requests[0]?.isSync === false) this.requests.shift();
-    // The `BEGIN` of a script has a result of its own, even if its write then fails.
-    if (ending.tag !== 'BEGIN') this.onEnd?.(current?.text ?? this.lastPrepared, ending.error);
+    const text = current?.text ?? this.lastPrepared;
+    const isExecute = this.requests[0]?.isSync === false;
+    if (isExecute) this.requests.shift();
+    this.openScript = isExecute || ending.error ? null : text;
+    if (this.openScript === null) this.onEnd?.(text, ending.error);
     if (current === null) return;
     const outcome = resultText({ ...ending, rows }, this.limits);
     const result: StatementResult = { ...current, ...ending, rows, outcome };
