@@ -106,6 +106,28 @@ function* untilChecked(
   return yield* untilChecked(player, once, next, round + 1);
 }
 
+/**
+ * The run without its wait for a restart, if an `always` rule fails in that wait and does so even
+ * without faults. Such a rule is written for the test's own duration.
+ */
+export function* withinDuration(
+  player: Player,
+  once: (play: Play) => Attempt,
+  run: Repeatable,
+  durationUs: number,
+): Attempt {
+  const { world, violation, timeline } = run;
+  if (!timeline || !violation?.invariant.startsWith('always/')) return run;
+  if (violation.at - world.readyAt <= durationUs) return run;
+  const exactly = (part: Partial<RunTimeline>): Attempt =>
+    once(player.fixed({ ...timeline, ...part }, () => false));
+  const cut = yield* exactly({ durationUs });
+  const awaitsRestart = wantedIn(cut.world, (id) => id === 'programs/comes-back') > 0;
+  if (cut.violation !== null || !awaitsRestart) return run;
+  const calm = yield* unlessLimited(exactly({ faults: [] }));
+  return calm?.violation?.invariant === violation.invariant ? cut : run;
+}
+
 /** Repeats a run that has ended before a rule or an operation has had its recovery time. */
 export function* withRecoveryTime(
   player: Player,

@@ -9,7 +9,7 @@ import type { Played, Watch } from '../search-strategy.ts';
 import { getsFailpoints, SHORT_US, shapeOf, type Shape } from '../shapes.ts';
 import { timeToNotice, untilNoticed } from './blackhole.ts';
 import { isEventually, playChecked, unlessLimited, withRecoveryTime } from './checked.ts';
-import type { Attempt, Play, Player } from './checked.ts';
+import { withinDuration, type Attempt, type Play, type Player } from './checked.ts';
 import { withFailpoints } from './failpoints.ts';
 import type { Setting } from './setting.ts';
 import { Traffic } from './traffic.ts';
@@ -106,6 +106,7 @@ export function* playShaped(player: Player, usual: Setting, watch?: Watch): Atte
     const timeline = withFailpoints(last, usual, player.draw);
     if (timeline !== null) last = yield* attempt(player.fixed(timeline), undefined, variesShape);
   }
+  last = yield* withinDuration(player, once, last, usual.durationUs);
   if (sequel === undefined && awaitsBlackhole(player, usual, last)) {
     const play = yield* unlessLimited(untilNoticed(player, once, last));
     if (play !== null) last = (yield* unlessLimited(confirmed(player, play, attempt))) ?? last;

@@ -26,6 +26,22 @@ export function restarting(failures: number, more = {}): ProgramTest {
   return { files: { 'app.cjs': app }, fields, runs: 4 };
 }
 
+/** Its restarts outlast the run. Then its rule fails: in any case, or only after a kill. */
+export function expiring(needsKill: boolean): ProgramTest {
+  const { files, ...test } = restarting(5);
+  const app = `const { observe } = require('schism/observe');
+    const disk = require('node:fs');
+    const isRestart = disk.existsSync('/tmp/starts');
+    const isLate = () => new Date().getUTCSeconds() >= 6;
+    const report = () => observe({ isWell: !isLate() || (${needsKill} && !isRestart) });
+    report();
+    setInterval(report, 1000);
+    ${files['app.cjs']}`;
+  const isNeverIll = ({ app: all = [] }: Programs): boolean =>
+    all.every((one) => one['isWell'] !== false);
+  return { ...test, files: { 'app.cjs': app }, rules: { always: { valid: isNeverIll } } };
+}
+
 /** A client with a heartbeat of 45 s, which must say where to resume when it reconnects. */
 export function subscribing(resumes: boolean): ProgramTest {
   const store = `require('node:net').createServer((socket) => {

@@ -2,7 +2,8 @@
 import { describe, expect } from 'vitest';
 import { temporaryFolder } from '../../cli/harness.ts';
 import { slow } from '../../helpers/slow.ts';
-import { polling, redirecting, restarting, subscribing, writing } from './corrected-programs.ts';
+import { expiring, polling, redirecting, restarting } from './corrected-programs.ts';
+import { subscribing, writing } from './corrected-programs.ts';
 import { subjectsIn } from './corrected-subjects.ts';
 import { campaignOf, columns, resultOf, type EntryName } from './entry-points.ts';
 import { cellOf, gapsOf, inFolder, shows, type Result } from './results.ts';
@@ -72,6 +73,9 @@ const rows: Row[] = [
     LOOP, UNDECIDED],
   ['fails at five restarts, with a quiet time', subjects.programs(restarting(5, QUIET)), 'passed',
     UNDECIDED],
+  ['its rule expires during the restarts', subjects.programs(expiring(false)), 'passed', UNDECIDED],
+  ['its rule fails because of the restarts', subjects.programs(expiring(true)),
+    'failed always/valid', UNDECIDED],
 
   ['starts anew after a blackhole', subjects.programs(subscribing(false)), 'failed always/ordered',
     { ...plainRuns('passed'), ...LONG }],
