@@ -21,4 +21,4 @@ export {
   type ClusterAnswer,
   type ClusterQuestion,
   type Context,
-} from '../load/advisor/index.ts';
+} from '../advisor/index.ts';

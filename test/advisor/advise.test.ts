@@ -1,12 +1,7 @@
 /** Which protocol and configuration are recommended, and that each has a reason. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import {
-  advise,
-  contextSchema,
-  outputOf,
-  type AdviceOutput,
-} from '../../sim/load/advisor/index.ts';
+import { advise, contextSchema, outputOf, type AdviceOutput } from '../../sim/advisor/index.ts';
 import { contexts } from '../helpers/contexts.ts';
 import { slow } from '../helpers/slow.ts';
 

@@ -6,9 +6,9 @@ import { ownersHere, type StoreState } from '../../protocols/partitioning/ring-s
 import type { SagaState } from '../../protocols/transactions/saga/state.ts';
 import { observe } from '../../sim/faults/nodes.ts';
 import { historyOf } from '../../sim/history/index.ts';
-import { servedWithin } from '../../sim/load/advisor/simulation/measure.ts';
-import { faultyScenario } from '../../sim/load/advisor/simulation/scenarios.ts';
-import { defaultSetup } from '../../sim/load/advisor/simulation/setups.ts';
+import { servedWithin } from '../../sim/frontends/advice/simulation/measure.ts';
+import { faultyScenario } from '../../sim/frontends/advice/simulation/scenarios.ts';
+import { defaultSetup } from '../../sim/advisor/setups.ts';
 import { runTrial, type TrialRun } from './trial-run.ts';
 
 export type Claim = (run: TrialRun) => void;

@@ -1,7 +1,7 @@
 /** Which contexts the advisor accepts, and its errors for the others. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { loadContext } from '../../sim/load/advisor/index.ts';
+import { loadContext } from '../../sim/advisor/index.ts';
 
 /** Returns each problem as `line:column message`. */
 function problems(text: string): string[] {

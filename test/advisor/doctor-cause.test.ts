@@ -1,7 +1,7 @@
 /** The doctor names the cause of a violation, and blames nothing else. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { ImpossibleStep, type Finding } from '../../sim/load/advisor/index.ts';
+import { ImpossibleStep, type Finding } from '../../sim/frontends/advice/index.ts';
 import { scriptScenario } from '../../sim/load/registry/mutant-scenarios.ts';
 import { mutants } from '../../sim/load/registry/catalogue.ts';
 import { scenarioSchema } from '../../sim/scenario/index.ts';

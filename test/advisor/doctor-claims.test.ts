@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { without } from '../../sim/load/advisor/doctor/families.ts';
+import { without } from '../../sim/frontends/advice/doctor/families.ts';
 import { catalogue } from '../../sim/load/registry/catalogue.ts';
 import { openScenario } from '../../sim/load/run/open.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';

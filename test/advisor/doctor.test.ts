@@ -1,7 +1,7 @@
 /** The doctor's six checks: correct scenarios pass, and each kind of defect is found. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { examine, type Finding } from '../../sim/load/advisor/index.ts';
+import { examine, type Finding } from '../../sim/frontends/advice/index.ts';
 import { catalogue } from '../../sim/load/registry/catalogue.ts';
 import { ask, scenarioOf } from '../helpers/doctor.ts';
 import { slow } from '../helpers/slow.ts';

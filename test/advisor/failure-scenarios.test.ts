@@ -1,9 +1,9 @@
 /** Each failure scenario that the advice prints is injected, and happens as it says (seed 2). */
 import { describe, expect, test } from 'vitest';
-import { advise, contextSchema, type Advice } from '../../sim/load/advisor/index.ts';
-import { recommendable, type ProtocolName } from '../../sim/load/advisor/protocols.ts';
-import { defaultSetup } from '../../sim/load/advisor/simulation/setups.ts';
-import { consistencyOf, recoveryOf } from '../../sim/load/advisor/simulation/summary.ts';
+import { advise, contextSchema, type Advice } from '../../sim/advisor/index.ts';
+import { recommendable, type ProtocolName } from '../../sim/advisor/protocols.ts';
+import { defaultSetup } from '../../sim/advisor/setups.ts';
+import { consistencyOf, recoveryOf } from '../../sim/frontends/advice/simulation/summary.ts';
 import { slow } from '../helpers/slow.ts';
 import { breaks, catchesUp, converges, electsInTime, electsNobody, holds } from './claims.ts';
 import { keepsRate, lastNodeHandsOver, lastNodeLags, oldLeaderStepsDown } from './claims.ts';

@@ -1,10 +1,11 @@
 /** Checks the advice for every combination of requirements, and simulates a random sample. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { advise, simulateAdvice, verdictOf, type Advice } from '../../sim/load/advisor/index.ts';
-import { scaleDown } from '../../sim/load/advisor/simulation/scale-down.ts';
-import { defaultSetup } from '../../sim/load/advisor/simulation/setups.ts';
-import { consistencyOf } from '../../sim/load/advisor/simulation/summary.ts';
+import { advise, type Advice } from '../../sim/advisor/index.ts';
+import { simulateAdvice, verdictOf } from '../../sim/frontends/advice/index.ts';
+import { scaleDown } from '../../sim/frontends/advice/simulation/scale-down.ts';
+import { defaultSetup } from '../../sim/advisor/setups.ts';
+import { consistencyOf } from '../../sim/frontends/advice/simulation/summary.ts';
 import { amount } from '../helpers/amount.ts';
 import { requests } from '../helpers/requests.ts';
 import { slow } from '../helpers/slow.ts';

@@ -1,11 +1,13 @@
 /** Simulating advice: correct predictions pass, and wrong ones are detected. */
 import * as fc from 'fast-check';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { advise, contextSchema, simulateAdvice, verdictOf } from '../../sim/load/advisor/index.ts';
-import type { Advice, AdviceSimulation } from '../../sim/load/advisor/index.ts';
-import { scaleDown } from '../../sim/load/advisor/simulation/scale-down.ts';
-import { faultyScenario, steadyScenario } from '../../sim/load/advisor/simulation/scenarios.ts';
-import { defaultSetup } from '../../sim/load/advisor/simulation/setups.ts';
+import { advise, contextSchema } from '../../sim/advisor/index.ts';
+import { simulateAdvice, verdictOf } from '../../sim/frontends/advice/index.ts';
+import type { Advice } from '../../sim/advisor/index.ts';
+import type { AdviceSimulation } from '../../sim/frontends/advice/index.ts';
+import { scaleDown } from '../../sim/frontends/advice/simulation/scale-down.ts';
+import { faultyScenario, steadyScenario } from '../../sim/frontends/advice/simulation/scenarios.ts';
+import { defaultSetup } from '../../sim/advisor/setups.ts';
 import { catalogue } from '../../sim/load/registry/catalogue.ts';
 import { loadScenario } from '../../sim/scenario/index.ts';
 import { contexts } from '../helpers/contexts.ts';

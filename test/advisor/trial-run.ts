@@ -1,11 +1,11 @@
 /** Injects a failure of the advice into the advised configuration, and records what happens. */
 import { payloadType, type Observation, type World } from '../../sim/engine/index.ts';
 import { observe } from '../../sim/faults/nodes.ts';
-import type { Advice } from '../../sim/load/advisor/index.ts';
-import { measure, type Measured } from '../../sim/load/advisor/simulation/measure.ts';
-import { faultyScenario, type Times } from '../../sim/load/advisor/simulation/scenarios.ts';
-import { defaultSetup } from '../../sim/load/advisor/simulation/setups.ts';
-import type { Trial } from '../../sim/load/advisor/trial.ts';
+import type { Advice } from '../../sim/advisor/index.ts';
+import { measure, type Measured } from '../../sim/frontends/advice/simulation/measure.ts';
+import { faultyScenario, type Times } from '../../sim/frontends/advice/simulation/scenarios.ts';
+import { defaultSetup } from '../../sim/advisor/setups.ts';
+import type { Trial } from '../../sim/advisor/trial.ts';
 import { catalogue } from '../../sim/load/registry/index.ts';
 import { loadScenario, prepare, type ScenarioInput } from '../../sim/scenario/index.ts';
 import type { RunObserver } from '../../sim/trace/index.ts';

@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync, renameSync, symlinkSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import { longestPause, type Measured } from '../../sim/load/advisor/simulation/measure.ts';
+import { longestPause, type Measured } from '../../sim/frontends/advice/simulation/measure.ts';
 import { admittedFiles } from '../../sim/cli/campaign/admit.ts';
 import type { Manifest } from '../../sim/frontends/campaign/index.ts';
 import { pathInRepository } from '../../sim/cli/campaign/history.ts';

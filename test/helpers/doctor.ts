@@ -1,13 +1,13 @@
 /** Runs a single check of `schism doctor`, without the runs that the others need. */
-import { Cause, causeOf } from '../../sim/load/advisor/doctor/cause.ts';
-import { clocks } from '../../sim/load/advisor/doctor/clocks.ts';
-import { fencing } from '../../sim/load/advisor/doctor/fencing.ts';
-import type { Finding } from '../../sim/load/advisor/doctor/finding.ts';
-import { idempotency } from '../../sim/load/advisor/doctor/idempotency.ts';
-import { partition } from '../../sim/load/advisor/doctor/partition.ts';
-import { VariantRunner } from '../../sim/load/advisor/doctor/variant-runner.ts';
-import { quorum } from '../../sim/load/advisor/doctor/quorum.ts';
-import { recovery } from '../../sim/load/advisor/doctor/recovery.ts';
+import { Cause, causeOf } from '../../sim/frontends/advice/doctor/cause.ts';
+import { clocks } from '../../sim/frontends/advice/doctor/clocks.ts';
+import { fencing } from '../../sim/frontends/advice/doctor/fencing.ts';
+import type { Finding } from '../../sim/frontends/advice/doctor/finding.ts';
+import { idempotency } from '../../sim/frontends/advice/doctor/idempotency.ts';
+import { partition } from '../../sim/frontends/advice/doctor/partition.ts';
+import { VariantRunner } from '../../sim/frontends/advice/doctor/variant-runner.ts';
+import { quorum } from '../../sim/frontends/advice/doctor/quorum.ts';
+import { recovery } from '../../sim/frontends/advice/doctor/recovery.ts';
 import { catalogue } from '../../sim/load/registry/catalogue.ts';
 import { loadScenario, type Scenario } from '../../sim/scenario/index.ts';
 

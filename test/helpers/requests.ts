@@ -1,5 +1,5 @@
 /** A request to the advisor for each combination of kinds. */
-import { contextSchema, type Context } from '../../sim/load/advisor/index.ts';
+import { contextSchema, type Context } from '../../sim/advisor/index.ts';
 
 const kinds = {
   problem: ['consensus', 'replication', 'partitioning', 'transaction', 'conflict_resolution'],

@@ -1,6 +1,7 @@
 /** Simulates the advice for random requests of every kind. */
 import * as fc from 'fast-check';
-import { advise, simulateAdvice, verdictOf } from '../../sim/load/advisor/index.ts';
+import { advise } from '../../sim/advisor/index.ts';
+import { simulateAdvice, verdictOf } from '../../sim/frontends/advice/index.ts';
 import { requests } from '../helpers/requests.ts';
 import type { Soak } from './soak.ts';
 

@@ -1,6 +1,6 @@
 /** Textbook behaviour of quorums and elections. */
 import { expect, test } from 'vitest';
-import { calculateQuorum, validateCluster } from '../../sim/load/advisor/index.ts';
+import { calculateQuorum, validateCluster } from '../../sim/advisor/index.ts';
 import { runText } from '../helpers/scenario-run.ts';
 
 test('a quorum is more than half', () => {

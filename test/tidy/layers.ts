@@ -23,9 +23,9 @@ const nested = {
   trace: 'metrics',
   search: 'shrink model-checker',
   programs: 'machine node linux stand-ins wire compose maelstrom replicas cluster classes',
-  load: 'registry run advisor',
+  load: 'registry run',
   report: 'story viewer',
-  frontends: 'simulate property try campaign action',
+  frontends: 'simulate property try campaign action advice',
 };
 export const nestedModules = Object.entries(nested).flatMap(([folder, names]) =>
   names.split(' ').map((name) => `sim/${folder}/${name}`),
@@ -138,7 +138,7 @@ export const layers: readonly Layer[] = [
     packages: ['fastest-levenshtein', 'tsx', 'zod'],
   },
   {
-    folder: 'sim/load/advisor',
+    folder: 'sim/advisor',
     may: sim('registry scenario trace faults history values engine'),
     packages: ['zod'],
   },
@@ -191,6 +191,11 @@ export const layers: readonly Layer[] = [
       'invariants',
     ],
     packages: ['fast-check', 'vitest'],
+  },
+  {
+    folder: 'sim/frontends/advice',
+    may: sim('advisor registry scenario trace faults history values engine'),
+    packages: ['zod'],
   },
   { folder: 'sim/trace/metrics', may: sim('history engine') },
   {

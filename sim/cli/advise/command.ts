@@ -1,18 +1,15 @@
 /** `schism advise`: prints a recommendation for a context, and optionally simulates it. */
 import { setImmediate } from 'node:timers/promises';
+import { advise, loadContext, outputOf, type Advice } from '../../advisor/index.ts';
 import {
-  advise,
-  loadContext,
   mutantProblems,
-  outputOf,
-  simulationSteps,
   reportPage,
   reportSvg,
+  simulationSteps,
   verdictOf,
-  type Advice,
   type AdviceSimulation,
   type SimulationOptions,
-} from '../../load/advisor/index.ts';
+} from '../../frontends/advice/index.ts';
 import type { AdviseFlags } from './flags.ts';
 import { adviceText } from './text.ts';
 import {

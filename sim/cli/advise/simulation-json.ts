@@ -1,5 +1,5 @@
 /** The results of `advise --simulate` as JSON. */
-import { verdictOf, type Figures, type AdviceSimulation } from '../../load/advisor/index.ts';
+import { verdictOf, type AdviceSimulation, type Figures } from '../../frontends/advice/index.ts';
 
 /** docs/generated/json.md is made from the inferred type of the result. */
 export function simulationJson(simulation: AdviceSimulation) {

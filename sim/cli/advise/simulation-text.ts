@@ -2,10 +2,10 @@
 import {
   outcomeText,
   verdictOf,
+  type AdviceSimulation,
   type Consistency,
   type Figures,
-  type AdviceSimulation,
-} from '../../load/advisor/index.ts';
+} from '../../frontends/advice/index.ts';
 import { wrapper, type Session } from '../terminal/index.ts';
 import { count } from '../../report/story/index.ts';
 

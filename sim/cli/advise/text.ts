@@ -1,5 +1,5 @@
 /** A recommendation as text. */
-import { outputOf, type Advice } from '../../load/advisor/index.ts';
+import { outputOf, type Advice } from '../../advisor/index.ts';
 import { wrapper, type Session } from '../terminal/index.ts';
 import { list } from '../../faults/index.ts';
 import { count } from '../../report/story/index.ts';

@@ -5,7 +5,7 @@ import {
   ImpossibleStep,
   type Diagnosis,
   type Finding,
-} from '../../load/advisor/index.ts';
+} from '../../frontends/advice/index.ts';
 import { protocolText, type Subject } from '../../load/run/index.ts';
 import { readSource } from '../../scenario/index.ts';
 import { ExitCode, Interruption, parseSeed, wrapper, type Session } from '../terminal/index.ts';

@@ -1,5 +1,5 @@
 /** Writes out what a user's file leaves to Schism: the protocol, clients, the end of the run. */
-import { contextIn, scenarioFor, type Context } from '../advisor/index.ts';
+import { contextIn, scenarioFor, type Context } from '../../advisor/index.ts';
 import { LONGEST_US } from '../../engine/index.ts';
 import { duration } from '../../support/values/index.ts';
 import { checkSource, Draft, impliedEdits, isMapping, SLOWEST_MS } from '../../scenario/index.ts';

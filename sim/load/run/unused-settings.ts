@@ -1,5 +1,5 @@
 /** Warns of each stated setting that had no effect on the runs. */
-import { availabilityLimits, isMadeFor } from '../advisor/index.ts';
+import { availabilityLimits, isMadeFor } from '../../advisor/index.ts';
 import { familyOf } from '../../faults/index.ts';
 import { hasOnlyOutages, networkAssumptions, type Scenario } from '../../scenario/index.ts';
 import { printable } from '../../support/values/index.ts';

@@ -1,11 +1,13 @@
 /** Builds scenarios from a recommendation: one for normal operation, and one for each failure. */
-import { catalogue } from '../../registry/index.ts';
+import { catalogue } from '../../../load/registry/index.ts';
 import type { ScenarioInput } from '../../../scenario/index.ts';
-import type { Advice } from '../advise.ts';
-import { retryOf } from '../availability.ts';
-import type { Trial } from '../trial.ts';
-import { roundTripMs } from '../situation.ts';
-import type { Setup } from './setups.ts';
+import {
+  retryOf,
+  roundTripMs,
+  type Advice,
+  type Setup,
+  type Trial,
+} from '../../../advisor/index.ts';
 
 /** Points in virtual time, in milliseconds. */
 export interface Times {

@@ -1,10 +1,14 @@
 /** Scales down advice whose cluster is too large, or whose network is too slow, to simulate. */
-import type { Advice } from '../advise.ts';
-import { configure } from '../configure.ts';
-import { failureScenarios } from '../failure-scenarios.ts';
-import { replicasPerKey, participantsOf, type Participants } from '../groups.ts';
-import { familyOf } from '../protocols.ts';
-import type { Situation } from '../situation.ts';
+import {
+  configure,
+  failureScenarios,
+  familyOf,
+  participantsOf,
+  replicasPerKey,
+  type Advice,
+  type Participants,
+  type Situation,
+} from '../../../advisor/index.ts';
 
 export interface ScaledAdvice {
   readonly advice: Advice;

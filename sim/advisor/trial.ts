@@ -1,5 +1,5 @@
 /** A failure scenario's description, and how to simulate it. */
-import type { ScenarioInput } from '../../scenario/index.ts';
+import type { ScenarioInput } from '../scenario/index.ts';
 
 /** A fault in scenario syntax, without its timing. */
 export type Fault = Omit<NonNullable<ScenarioInput['faults']>[number], 'at' | 'when' | 'for'>;

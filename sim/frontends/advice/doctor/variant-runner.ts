@@ -9,7 +9,7 @@ import {
 } from '../../../scenario/index.ts';
 import type { Catalogue, Prepared, ProtocolEntry, Scenario } from '../../../scenario/index.ts';
 import { measure, type Measured } from '../simulation/measure.ts';
-import type { Fault } from '../trial.ts';
+import type { Fault } from '../../../advisor/index.ts';
 import { RunMonitor } from './run-monitor.ts';
 
 export interface VariantRun {

@@ -1,6 +1,6 @@
 /** The quorum check: cluster size against f, quorum sizes, and the copies of committed entries. */
 import { brokenRules, factsOf, PROGRAMS } from '../../../scenario/index.ts';
-import { calculateQuorum } from '../cluster.ts';
+import { calculateQuorum } from '../../../advisor/index.ts';
 import type { Cause } from './cause.ts';
 import {
   withMoreMembers,

@@ -7,7 +7,7 @@ import { compare, type Comparison } from './comparison.ts';
 import { remedyOf } from './fixes.ts';
 import { finding, seen, type Evidence, type Finding, type Remedy } from './finding.ts';
 import { describeOutcome, type VariantRunner } from './variant-runner.ts';
-import type { Fault } from '../trial.ts';
+import type { Fault } from '../../../advisor/index.ts';
 import type { Overlap } from './run-monitor.ts';
 
 const QUESTION = 'Fencing mechanism in place?';

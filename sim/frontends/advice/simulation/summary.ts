@@ -1,10 +1,8 @@
 /** Summarizes the runs of one scenario: performance, recovery and consistency. */
-import { catalogue } from '../../registry/index.ts';
-import type { Advice } from '../advise.ts';
-import type { Trial } from '../trial.ts';
+import { catalogue } from '../../../load/registry/index.ts';
+import type { Advice, Setup, Trial } from '../../../advisor/index.ts';
 import { availability, longestPause, percentile, servedWithin, type Measured } from './measure.ts';
 import { lasts, clientTimeoutMs, type Times } from './scenarios.ts';
-import type { Setup } from './setups.ts';
 
 export interface Figures {
   /** The number of successful operations. */

@@ -1,5 +1,5 @@
 /** The faults that a problem says it tolerates: f nodes down at once, and a lost region. */
-import type { Outages } from '../../scenario/index.ts';
+import type { Outages } from '../scenario/index.ts';
 import type { Advice } from './advise.ts';
 import type { Participants } from './groups.ts';
 import { familyOf, type ProtocolName } from './protocols.ts';

@@ -1,6 +1,6 @@
 /** Renders a recommendation and its simulation as a self-contained HTML report or as an SVG. */
 import { escapeHtml } from '../../../engine/index.ts';
-import { outputOf, type Advice } from '../advise.ts';
+import { outputOf, type Advice } from '../../../advisor/index.ts';
 import type { Measured } from '../simulation/measure.ts';
 import { verdictOf, type AdviceSimulation } from '../simulation/simulate.ts';
 import type { Times } from '../simulation/scenarios.ts';

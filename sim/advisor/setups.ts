@@ -1,9 +1,9 @@
 /** Maps each recommendation to a registered protocol, with its options and workload. */
-import type { ScenarioInput } from '../../../scenario/index.ts';
-import type { Advice } from '../advise.ts';
-import type { ProtocolName } from '../protocols.ts';
-import { needsBoundedGossip } from '../timeouts.ts';
-import { firstNodes } from '../trial.ts';
+import type { ScenarioInput } from '../scenario/index.ts';
+import type { Advice } from './advise.ts';
+import type { ProtocolName } from './protocols.ts';
+import { needsBoundedGossip } from './timeouts.ts';
+import { firstNodes } from './trial.ts';
 
 type Workload = NonNullable<ScenarioInput['workload']>;
 

@@ -1,5 +1,5 @@
 /** The clock check: looks at the scenario's own skew, and runs a variant with more skew. */
-import type { Fault } from '../trial.ts';
+import type { Fault } from '../../../advisor/index.ts';
 import { evidenceOf, remediesOf } from './blame.ts';
 import type { Cause } from './cause.ts';
 import { compare } from './comparison.ts';

@@ -12,9 +12,9 @@ import {
   shapeProblems,
   sortProblems,
   coerceSpelling,
-} from '../../scenario/index.ts';
-import type { Located, Mapping, Problem, Source } from '../../scenario/index.ts';
-import { show } from '../../support/values/index.ts';
+} from '../scenario/index.ts';
+import type { Located, Mapping, Problem, Source } from '../scenario/index.ts';
+import { show } from '../support/values/index.ts';
 
 const network = networkAssumptions.shape;
 

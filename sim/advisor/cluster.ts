@@ -1,5 +1,5 @@
 /** Quorum sizes and cluster size checks, as exported by the library. */
-import { brokenRules } from '../../scenario/index.ts';
+import { brokenRules } from '../scenario/index.ts';
 
 /** Returns floor(n/2) + 1, the smallest size at which any two quorums intersect. */
 export function calculateQuorum(nodes: number): number {

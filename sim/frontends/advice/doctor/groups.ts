@@ -1,6 +1,6 @@
 /** Finds the group of nodes that decides, which is often not the whole cluster, and its quorums. */
 import { factsOf, type ProtocolEntry, type Scenario } from '../../../scenario/index.ts';
-import { calculateQuorum } from '../cluster.ts';
+import { calculateQuorum } from '../../../advisor/index.ts';
 
 export interface Group {
   readonly members: number;

@@ -1,5 +1,5 @@
 /** What clients do while nodes are down, and what service they can expect. */
-import { defaultAttemptMs, outageMs } from '../../scenario/index.ts';
+import { defaultAttemptMs, outageMs } from '../scenario/index.ts';
 import type { Configuration } from './configure.ts';
 import type { ProtocolName } from './protocols.ts';
 import type { Reason } from './reason.ts';

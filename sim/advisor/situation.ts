@@ -1,5 +1,5 @@
 /** Fills in the defaults of a context. */
-import { diskConfig, networkAssumptions } from '../../scenario/index.ts';
+import { diskConfig, networkAssumptions } from '../scenario/index.ts';
 import type { Context } from './context.ts';
 import type { Reason } from './reason.ts';
 import { toleranceOf } from './tolerance.ts';

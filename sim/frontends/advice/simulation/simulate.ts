@@ -1,14 +1,12 @@
 /** Simulates a recommendation, in normal operation and in each of its failure scenarios. */
-import { catalogue } from '../../registry/index.ts';
+import { catalogue } from '../../../load/registry/index.ts';
 import { assert } from '../../../engine/index.ts';
 import { checkSource, Draft, prepare } from '../../../scenario/index.ts';
 import type { Scenario, ScenarioInput } from '../../../scenario/index.ts';
-import type { Advice } from '../advise.ts';
-import type { Trial } from '../trial.ts';
+import { defaultSetup, type Advice, type Trial } from '../../../advisor/index.ts';
 import { measure, type Measured } from './measure.ts';
 import { scaleDown } from './scale-down.ts';
 import { faultyScenario, steadyScenario, type Times } from './scenarios.ts';
-import { defaultSetup } from './setups.ts';
 import { consistencyOf, figuresOf, recoveryOf } from './summary.ts';
 import type { Consistency, Figures, Recovery } from './summary.ts';
 

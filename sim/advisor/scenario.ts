@@ -1,13 +1,13 @@
 /** Makes a scenario of a file in the form of the specification. */
-import { catalogue } from '../registry/index.ts';
-import { isMapping, type Advised, type Mapping } from '../../scenario/index.ts';
+import { catalogue } from '../load/registry/index.ts';
+import { isMapping, type Advised, type Mapping } from '../scenario/index.ts';
 import { advise, type Advice } from './advise.ts';
 import { retryOf } from './availability.ts';
 import { configure } from './configure.ts';
 import type { Context } from './context.ts';
 import { outagesOf } from './outages.ts';
 import { familyOf } from './protocols.ts';
-import { defaultSetup, type Setup } from './simulation/setups.ts';
+import { defaultSetup, type Setup } from './setups.ts';
 
 interface ContextScenario extends Advised {
   readonly data: Mapping;

@@ -1,0 +1,14 @@
+/** The simulations behind `advise` and `doctor`, and their reports. */
+export { examine, findings, type Diagnosis } from './doctor/examine.ts';
+export type { Finding } from './doctor/finding.ts';
+export { ImpossibleStep } from './doctor/variant-runner.ts';
+export { reportPage, reportSvg } from './report/page.ts';
+export {
+  mutantProblems,
+  simulateAdvice,
+  simulationSteps,
+  verdictOf,
+  type AdviceSimulation,
+  type SimulationOptions,
+} from './simulation/simulate.ts';
+export { outcomeText, type Consistency, type Figures } from './simulation/summary.ts';
