@@ -12,9 +12,9 @@ import {
   type Variant,
 } from '../search/shrink/index.ts';
 import type { Step } from '../trace/index.ts';
-import { begin } from './notes.ts';
-import { tuned } from './tuning.ts';
-import { startupOf, variantWorld } from './variants.ts';
+import { begin } from './save/event-labels.ts';
+import { tuned } from './find/tuning.ts';
+import { startupOf, variantWorld } from './shrink/variants.ts';
 
 export interface Failure {
   readonly subject: Subject;

@@ -1,5 +1,5 @@
 /** From a scenario to a shrunk, saved failure. Every entry point that searches calls this. */
-export { drive } from './drive.ts';
+export { drive } from './interruptible.ts';
 export {
   checkingOnly,
   firstWrongStep,
@@ -11,30 +11,30 @@ export {
   passableIn,
   pastWarnings,
   warningsIn,
-} from './follow-through.ts';
-export { attackAfter, canBeAttacked, neededSteps } from './attacks.ts';
-export { flagsText } from './flags-text.ts';
-export { boundsText } from './bounds-text.ts';
-export { assertListed } from './listed.ts';
-export { exhaust, type Exhausted, type ExhaustTarget } from './exhaust.ts';
+} from './find/follow-through.ts';
+export { attackAfter, canBeAttacked, neededSteps } from './find/attacks.ts';
+export { flagsText } from './explain/flags-text.ts';
+export { boundsText } from './explain/bounds-text.ts';
+export { assertListed } from './verdict/listed.ts';
+export { exhaust, type Exhausted, type ExhaustTarget } from './find/exhaust.ts';
 export { failureOf, shrinkRequestOf, type Failure } from './failure.ts';
-export { withFaultModel } from './fault-model.ts';
-export { find, improve } from './find.ts';
-export { failureIn, openTrace } from './from-trace.ts';
-export { SearchTotals } from './totals.ts';
+export { withFaultModel } from './find/fault-model.ts';
+export { find, improve } from './find/find.ts';
+export { failureIn, openTrace } from './shrink/from-trace.ts';
+export { SearchTotals } from './find/totals.ts';
 export { limitsLateness } from './shrink/punctual.ts';
 export { confirmedNeeds } from './shrink/rare.ts';
 export { lengthOf, minimize, minimizeNow, type ShrunkFailure } from './shrink/minimize.ts';
-export { begin, Notes, type RecordedRun } from './notes.ts';
+export { begin, Notes, type RecordedRun } from './save/event-labels.ts';
 export {
   recordFailure,
   recordWholeRun,
   replayRecorded,
   withTimeline,
   type Recording,
-} from './record.ts';
-export { reopen, sourceOf, type SubjectSource } from './reopen.ts';
-export { drawRunSeed, integerSeed } from './run-seeds.ts';
+} from './save/record.ts';
+export { reopen, sourceOf, type SubjectSource } from './find/reopen.ts';
+export { drawRunSeed, integerSeed } from './find/run-seeds.ts';
 export {
   checkPlace,
   describe,
@@ -46,27 +46,49 @@ export {
   writeArtifacts,
   writeSaved,
   type SavedFailure,
-} from './save.ts';
-export { stemOf, type Place } from './place.ts';
-export { budgetOf, cutOf, moreTimeText, type SearchBudget, type TimeLimit } from './budget.ts';
-export { recordFound, saveFound } from './save-found.ts';
-export { search } from './search.ts';
-export { checkStrategy, EXHAUSTIVE, portfolioNamed, strategiesWithinModel } from './strategies.ts';
+} from './save/save.ts';
+export { stemOf, type Place } from './save/place.ts';
+export { budgetOf, cutOf, moreTimeText, type SearchBudget, type TimeLimit } from './find/budget.ts';
+export { recordFound, saveFound } from './save/save-found.ts';
+export { search } from './find/search.ts';
+export {
+  checkStrategy,
+  EXHAUSTIVE,
+  portfolioNamed,
+  strategiesWithinModel,
+} from './find/strategies.ts';
 export { expectsViolation, searchFor, searchOf, unsearchable, type Target } from './target.ts';
-export { coveredIn, summaryOf } from './summary.ts';
-export { tuned } from './tuning.ts';
-export { endsSearch, firstLimit, isLimit, limitedRun, type LimitedRun } from './limited-runs.ts';
-export { runVerdict, searchVerdict, stopVerdict, verdictOf, violatedIn } from './verdict.ts';
-export { violatedBy, withWrongStep, type Verdict, type ViolationSummary } from './verdict.ts';
+export { coveredIn, summaryOf } from './verdict/summary.ts';
+export { tuned } from './find/tuning.ts';
+export {
+  endsSearch,
+  firstLimit,
+  isLimit,
+  limitedRun,
+  type LimitedRun,
+} from './find/limited-runs.ts';
+export {
+  runVerdict,
+  searchVerdict,
+  stopVerdict,
+  verdictOf,
+  violatedIn,
+} from './verdict/verdict.ts';
+export {
+  violatedBy,
+  withWrongStep,
+  type Verdict,
+  type ViolationSummary,
+} from './verdict/verdict.ts';
 export {
   outcomeText,
   verdictAfterFailures,
   verdictText,
   warningsText,
   whyInconclusive,
-} from './verdict-text.ts';
-export { variantWorld } from './variants.ts';
-export { findDistinct } from './distinct.ts';
+} from './verdict/verdict-text.ts';
+export { variantWorld } from './shrink/variants.ts';
+export { findDistinct } from './find/distinct.ts';
 export {
   MOST_FAILURES,
   testOptions,
@@ -76,8 +98,8 @@ export {
 } from './options.ts';
 export { runTest, testBudget, type Test, type TestListener, type TestResult } from './run-test.ts';
 export { withBins, withOptions } from './with-options.ts';
-export { shapeOf } from './grouping.ts';
-export { failuresText } from './failures-text.ts';
+export { shapeOf } from './find/grouping.ts';
+export { failuresText } from './explain/failures-text.ts';
 export { regressionsFirst } from './recheck/first.ts';
 export { Regressions } from './recheck/folder.ts';
 export { knownIn, publicNames, type PastFailure, type Regression } from './recheck/known.ts';
@@ -91,7 +113,17 @@ export {
   mayDependOnMath,
   REPEATS_WITH_HOST_MATH,
   withHostDetails,
-} from './host-math.ts';
-export { saveWarning, saveWarningOfSeed, stoppingAt, warningInSearch } from './warning-runs.ts';
-export { warningPlace, withItsTime, withWarningRuns, type WarningRun } from './warning-runs.ts';
-export { addLogToError, checkSearchable, withLog } from './inconclusive-log.ts';
+} from './verdict/host-math.ts';
+export {
+  saveWarning,
+  saveWarningOfSeed,
+  stoppingAt,
+  warningInSearch,
+} from './save/warning-runs.ts';
+export {
+  warningPlace,
+  withItsTime,
+  withWarningRuns,
+  type WarningRun,
+} from './save/warning-runs.ts';
+export { addLogToError, checkSearchable, withLog } from './save/inconclusive-log.ts';

@@ -7,7 +7,7 @@ import { statedBounds, hint, machineConfig, statedFaults } from '../scenario/ind
 import type { MachineConfig, MachineName } from '../scenario/index.ts';
 import { MOST_JOBS } from '../support/threads/index.ts';
 import { duration } from '../support/values/index.ts';
-import { randomStrategies } from './strategies.ts';
+import { randomStrategies } from './find/strategies.ts';
 
 export const MOST_FAILURES = 1000;
 

@@ -5,22 +5,27 @@ import type { StoryData } from '../report/story/index.ts';
 import { nodeKindOf } from '../scenario/index.ts';
 import { during, RunError, type Style } from '../support/io/index.ts';
 import type { Jobs } from '../support/threads/index.ts';
-import { budgetOf, cutOf, type SearchBudget, type TimeLimit } from './budget.ts';
-import { findDistinct } from './distinct.ts';
+import { budgetOf, cutOf, type SearchBudget, type TimeLimit } from './find/budget.ts';
+import { findDistinct } from './find/distinct.ts';
 import { failureOf, type Failure } from './failure.ts';
-import type { FindOptions } from './find.ts';
-import { examineFinally } from './harm.ts';
-import { withLog } from './inconclusive-log.ts';
+import type { FindOptions } from './find/find.ts';
+import { examineFinally } from './explain/harm.ts';
+import { withLog } from './save/inconclusive-log.ts';
 import type { TestOptions } from './options.ts';
-import { addStory, recordFound, saveFound } from './save-found.ts';
-import { stemOf, type Place } from './place.ts';
-import { save, throwWithTrace, type SavedFailure } from './save.ts';
+import { addStory, recordFound, saveFound } from './save/save-found.ts';
+import { stemOf, type Place } from './save/place.ts';
+import { save, throwWithTrace, type SavedFailure } from './save/save.ts';
 import type { MinimizeOptions, ShrunkFailure } from './shrink/minimize.ts';
 import type { Target } from './target.ts';
-import type { SearchTotals } from './totals.ts';
-import { searchVerdict, type Verdict } from './verdict.ts';
-import { saveWarning, warningIdsOf, warningInSearch, withWarningRuns } from './warning-runs.ts';
-import type { WarningRun } from './warning-runs.ts';
+import type { SearchTotals } from './find/totals.ts';
+import { searchVerdict, type Verdict } from './verdict/verdict.ts';
+import {
+  saveWarning,
+  warningIdsOf,
+  warningInSearch,
+  withWarningRuns,
+} from './save/warning-runs.ts';
+import type { WarningRun } from './save/warning-runs.ts';
 
 export interface Test {
   /** Its subject has been through `withOptions`. */

@@ -23,11 +23,11 @@ import {
   SWARM_US,
 } from '../search/index.ts';
 import type { Portfolio, Probe, Scope, Search } from '../search/index.ts';
-import { listsProgress } from './listed.ts';
-import { begin } from './notes.ts';
-import { drawnRunSeeds } from './run-seeds.ts';
-import { portfolioNamed } from './strategies.ts';
-import { tuned, variesShape } from './tuning.ts';
+import { listsProgress } from './verdict/listed.ts';
+import { begin } from './save/event-labels.ts';
+import { drawnRunSeeds } from './find/run-seeds.ts';
+import { portfolioNamed } from './find/strategies.ts';
+import { tuned, variesShape } from './find/tuning.ts';
 
 export interface Target {
   readonly subject: Subject;

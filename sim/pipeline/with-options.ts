@@ -4,9 +4,9 @@ import { draftOf, readSubject, withFields, type Subject } from '../load/run/inde
 import { Draft, isServer, nodeKindOf, programsIn, setting, type Edit } from '../scenario/index.ts';
 import { takesBin, type ProgramConfig, type ProgramsConfig } from '../scenario/index.ts';
 import { attempts, UsageError } from '../support/io/index.ts';
-import { withFaultModel } from './fault-model.ts';
+import { withFaultModel } from './find/fault-model.ts';
 import type { TestOptions } from './options.ts';
-import { checkStrategy } from './strategies.ts';
+import { checkStrategy } from './find/strategies.ts';
 
 /** What precedes the name of an option in a message. */
 type Prefix = '' | '--';

@@ -7,7 +7,7 @@ import { catalogue } from '../../sim/load/registry/index.ts';
 import { openScenario } from '../../sim/load/run/index.ts';
 import { failureOf } from '../../sim/pipeline/failure.ts';
 import { failureIn, search } from '../../sim/pipeline/index.ts';
-import { saveFound } from '../../sim/pipeline/save-found.ts';
+import { saveFound } from '../../sim/pipeline/save/save-found.ts';
 import { replayStory } from '../../sim/report/index.ts';
 import { readTrace } from '../../sim/trace/index.ts';
 import { slow } from '../helpers/slow.ts';

@@ -4,10 +4,10 @@ import { expect, test } from 'vitest';
 import { catalogue } from '../../sim/load/registry/catalogue.ts';
 import { described, type Reason, type Tally } from '../../sim/load/run/index.ts';
 import { subjectOf } from '../../sim/load/run/subject.ts';
-import type { TimeLimit } from '../../sim/pipeline/budget.ts';
-import type { SavedFailure } from '../../sim/pipeline/save.ts';
-import { SearchTotals } from '../../sim/pipeline/totals.ts';
-import { searchVerdict, verdictOf, type Verdict } from '../../sim/pipeline/verdict.ts';
+import type { TimeLimit } from '../../sim/pipeline/find/budget.ts';
+import type { SavedFailure } from '../../sim/pipeline/save/save.ts';
+import { SearchTotals } from '../../sim/pipeline/find/totals.ts';
+import { searchVerdict, verdictOf, type Verdict } from '../../sim/pipeline/verdict/verdict.ts';
 import { everyOutcome, property } from './property.ts';
 
 type Code = Reason['code'];

@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { missingGo } from '../../scripts/wasm/toolchains.ts';
-import { search } from '../../sim/pipeline/search.ts';
+import { search } from '../../sim/pipeline/find/search.ts';
 import { catalogue } from '../../sim/load/registry/index.ts';
 import { openScenario } from '../../sim/load/run/index.ts';
 import { temporaryFolder } from '../cli/harness.ts';

@@ -5,7 +5,7 @@ import { join, resolve } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { eventually } from '../../scenarios/servers/hashicorp-raft/rules.ts';
 import { missingGo } from '../../scripts/wasm/toolchains.ts';
-import { search } from '../../sim/pipeline/search.ts';
+import { search } from '../../sim/pipeline/find/search.ts';
 import { temporaryFolder } from '../cli/harness.ts';
 import { amount } from '../helpers/amount.ts';
 import { opened } from '../linux/servers.ts';

@@ -12,7 +12,7 @@ import {
   type Failure,
 } from '../../sim/pipeline/index.ts';
 import { asLivenessFailure } from '../../sim/pipeline/shrink/liveness.ts';
-import { recordFailure } from '../../sim/pipeline/record.ts';
+import { recordFailure } from '../../sim/pipeline/save/record.ts';
 import * as ledger from '../bench/held-out/ledger.ts';
 import { slow } from '../helpers/slow.ts';
 

@@ -6,7 +6,7 @@ import { simulate } from 'schism';
 import { schedules, subject } from 'schism/property';
 import { expect, test } from 'vitest';
 import { Findings, goneFindings, noveltyOf } from '../../sim/frontends/campaign/findings.ts';
-import { mayHaveSameShape } from '../../sim/pipeline/grouping.ts';
+import { mayHaveSameShape } from '../../sim/pipeline/find/grouping.ts';
 import type { Verdict } from '../../sim/pipeline/index.ts';
 import { writeYaml } from '../../sim/scenario/index.ts';
 import type { Shrunk } from '../../sim/search/shrink/index.ts';

@@ -5,7 +5,7 @@ import { assert, expect, test } from 'vitest';
 import { catalogue } from '../../sim/load/registry/index.ts';
 import { openScenario } from '../../sim/load/run/index.ts';
 import { describe, failureIn, minimize, recordWholeRun } from '../../sim/pipeline/index.ts';
-import { drive } from '../../sim/pipeline/drive.ts';
+import { drive } from '../../sim/pipeline/interruptible.ts';
 import { Lookahead } from '../../sim/pipeline/shrink/lookahead.ts';
 import { Replayer } from '../../sim/pipeline/shrink/replay.ts';
 import { shrinkText } from '../../sim/report/index.ts';

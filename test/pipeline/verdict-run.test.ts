@@ -3,7 +3,12 @@ import { expect, test } from 'vitest';
 import { NotSimulatedError, run, timed, World } from '../../sim/engine/index.ts';
 import { catalogue } from '../../sim/load/registry/catalogue.ts';
 import { countsOf, subjectOf, tallyRun, undecidedIn } from '../../sim/load/run/index.ts';
-import { runVerdict, stopVerdict, violatedBy, withWrongStep } from '../../sim/pipeline/verdict.ts';
+import {
+  runVerdict,
+  stopVerdict,
+  violatedBy,
+  withWrongStep,
+} from '../../sim/pipeline/verdict/verdict.ts';
 import type { Expectation, Prepared } from '../../sim/scenario/index.ts';
 import { RunError } from '../../sim/support/io/index.ts';
 import type { ScenarioRun } from '../../sim/trace/index.ts';

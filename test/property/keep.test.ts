@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { timed, World } from '../../sim/engine/index.ts';
 import { shrinkRequestOf } from '../../sim/pipeline/index.ts';
-import { recordRun } from '../../sim/pipeline/record.ts';
-import { begin } from '../../sim/pipeline/notes.ts';
+import { recordRun } from '../../sim/pipeline/save/record.ts';
+import { begin } from '../../sim/pipeline/save/event-labels.ts';
 import { subject } from '../../sim/load/run/subject.ts';
 import { scheduleOf } from '../../sim/search/shrink/index.ts';
 

@@ -2,7 +2,7 @@
 import * as fc from 'fast-check';
 import { plugin, reportingTo, schedules, subject, type Schedule } from 'schism/property';
 import { expect, test } from 'vitest';
-import { drawnRunSeeds, drawRunSeed } from '../../sim/pipeline/run-seeds.ts';
+import { drawnRunSeeds, drawRunSeed } from '../../sim/pipeline/find/run-seeds.ts';
 import { Drafted } from '../../sim/frontends/property/drafted.ts';
 import { slow } from '../helpers/slow.ts';
 

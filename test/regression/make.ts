@@ -1,8 +1,8 @@
 /** Makes regression traces: finds violations of each mutant, shrinks them, keeps the shortest. */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { failureOf, searchOf, shrinkRequestOf, type Failure } from '../../sim/pipeline/index.ts';
-import { recordRun, type Recording } from '../../sim/pipeline/record.ts';
-import { begin } from '../../sim/pipeline/notes.ts';
+import { recordRun, type Recording } from '../../sim/pipeline/save/record.ts';
+import { begin } from '../../sim/pipeline/save/event-labels.ts';
 import { subjectOf } from '../../sim/load/run/subject.ts';
 import { editScenario } from '../../sim/scenario/index.ts';
 import { explore } from '../../sim/search/index.ts';

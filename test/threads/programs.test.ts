@@ -5,7 +5,7 @@ import { expect, test, vi } from 'vitest';
 import { catalogue } from '../../sim/load/registry/index.ts';
 import { openScenario } from '../../sim/load/run/index.ts';
 import { search } from '../../sim/pipeline/index.ts';
-import { partAt } from '../../sim/pipeline/parts.ts';
+import { partAt } from '../../sim/pipeline/find/thread-parts.ts';
 import { BLOCK, branch, defaultPortfolio, only } from '../../sim/search/index.ts';
 import { Pool } from '../../sim/support/threads/pool.ts';
 import { cliProcess, temporaryFolder } from '../cli/harness.ts';

@@ -5,11 +5,11 @@ import { knownReasons, type Subject, type Tally } from '../../load/run/index.ts'
 import { defaultPortfolio, type IsWanted } from '../../search/index.ts';
 import { Activity } from '../../support/io/index.ts';
 import { failureOf, type Failure } from '../failure.ts';
-import { goingPast, warningsIn } from '../follow-through.ts';
-import { search, type SearchOptions } from '../search.ts';
-import { randomStrategies, strategiesWithinModel } from '../strategies.ts';
+import { goingPast, warningsIn } from '../find/follow-through.ts';
+import { search, type SearchOptions } from '../find/search.ts';
+import { randomStrategies, strategiesWithinModel } from '../find/strategies.ts';
 import { unsearchable, type Target } from '../target.ts';
-import type { SearchTotals } from '../totals.ts';
+import type { SearchTotals } from '../find/totals.ts';
 import { isSameFailure, type PastFailure } from './known.ts';
 
 /** An equal search with k times the runs of the first misses the failure once in k + 1 cases. */

@@ -2,14 +2,14 @@
 import { failureId } from '../../engine/index.ts';
 import type { Found } from '../../search/index.ts';
 import type { Failure } from '../failure.ts';
-import { minimizeFailure, minimizeFound, type FindOptions } from '../find.ts';
-import { followThrough, warningsIn } from '../follow-through.ts';
-import { shapeOf } from '../grouping.ts';
-import { confirmWithHostMath } from '../host-math.ts';
-import { recordFailure } from '../record.ts';
+import { minimizeFailure, minimizeFound, type FindOptions } from '../find/find.ts';
+import { followThrough, warningsIn } from '../find/follow-through.ts';
+import { shapeOf } from '../find/grouping.ts';
+import { confirmWithHostMath } from '../verdict/host-math.ts';
+import { recordFailure } from '../save/record.ts';
 import { asKept, lengthOf, type ShrunkFailure } from '../shrink/minimize.ts';
 import { expectsViolation, type Target } from '../target.ts';
-import { SearchTotals } from '../totals.ts';
+import { SearchTotals } from '../find/totals.ts';
 import { Regressions } from './folder.ts';
 import { originOf, withOrigin, type TracedFailure } from './origin.ts';
 

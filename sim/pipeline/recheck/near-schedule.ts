@@ -10,7 +10,7 @@ import { Rng, UnderSearch } from '../../search/index.ts';
 import type { Failure } from '../failure.ts';
 import { limitsLateness } from '../shrink/punctual.ts';
 import type { Work } from '../shrink/play.ts';
-import { punctual } from '../variants.ts';
+import { punctual } from '../shrink/variants.ts';
 import { hostsOf } from './anchors.ts';
 import type { Regression } from './known.ts';
 import type { Player } from './player.ts';

@@ -6,7 +6,7 @@ import { isMapping, searchedModelOf } from '../../scenario/index.ts';
 import { Rng, type RunTimeline } from '../../search/index.ts';
 import { matchesHidden } from '../../support/io/index.ts';
 import type { Failure } from '../failure.ts';
-import { withTimelineApart } from '../from-trace.ts';
+import { withTimelineApart } from '../shrink/from-trace.ts';
 import type { Work } from '../shrink/play.ts';
 import { hostsOf, kindOfEvent, type Anchor } from './anchors.ts';
 import type { Regression } from './known.ts';

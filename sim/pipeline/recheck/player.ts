@@ -6,8 +6,8 @@ import { nodeKindOf, type Prepared } from '../../scenario/index.ts';
 import { StepNotes } from '../../search/index.ts';
 import { runInSlices } from '../../trace/index.ts';
 import type { Failure } from '../failure.ts';
-import { goingPast, isErrorAfterViolation, warningsIn } from '../follow-through.ts';
-import { prepareWith } from '../notes.ts';
+import { goingPast, isErrorAfterViolation, warningsIn } from '../find/follow-through.ts';
+import { prepareWith } from '../save/event-labels.ts';
 import type { Work } from '../shrink/play.ts';
 
 export type Candidate = Pick<Failure, 'subject' | 'seed' | 'timeline'>;

@@ -5,7 +5,7 @@ import { count } from '../../report/story/index.ts';
 import { mayBeEntryFor } from '../../scenario/index.ts';
 import { Activity } from '../../support/io/index.ts';
 import { printable } from '../../support/values/index.ts';
-import { drive } from '../drive.ts';
+import { drive } from '../interruptible.ts';
 import type { Failure } from '../failure.ts';
 import type { Work } from '../shrink/play.ts';
 import { settlerOf } from '../target.ts';

@@ -7,8 +7,8 @@ import { UnderSearch } from '../../search/index.ts';
 import { isSameKind, resolvedFault } from '../../search/shrink/index.ts';
 import { followSteps, type Step } from '../../trace/index.ts';
 import { shrinkRequestOf, type Failure } from '../failure.ts';
-import { Notes } from '../notes.ts';
-import { withNamedByzantineNodes } from '../variants.ts';
+import { Notes } from '../save/event-labels.ts';
+import { withNamedByzantineNodes } from './variants.ts';
 
 const FEWEST_EVENTS = 100_000;
 

@@ -7,9 +7,9 @@ import { draftOf, subjectOf } from '../../load/run/index.ts';
 import type { Edit } from '../../scenario/index.ts';
 import { isSameKind } from '../../search/shrink/index.ts';
 import { Pool, type Jobs, type Task } from '../../support/threads/index.ts';
-import { drive } from '../drive.ts';
+import { drive } from '../interruptible.ts';
 import type { Failure } from '../failure.ts';
-import { reopen, sourceOf, type SubjectSource } from '../reopen.ts';
+import { reopen, sourceOf, type SubjectSource } from '../find/reopen.ts';
 import { settlerOf } from '../target.ts';
 import { costOf, play, type Cost, type Shortcuts, type Work } from './play.ts';
 

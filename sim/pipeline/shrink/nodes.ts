@@ -4,7 +4,7 @@ import { draftOf, openAsWritten } from '../../load/run/index.ts';
 import { smallerClusters } from '../../scenario/index.ts';
 import { catalogue } from '../../load/registry/index.ts';
 import { StepNotes } from '../../search/index.ts';
-import { drive } from '../drive.ts';
+import { drive } from '../interruptible.ts';
 import { needsTime, type Failure } from '../failure.ts';
 import { until } from './cut.ts';
 import { play } from './play.ts';

@@ -2,7 +2,7 @@
 import { ModuleError, NotSimulatedError, timed, workOf, World } from '../../engine/index.ts';
 import { followSteps, runInSlices, type RunObserver } from '../../trace/index.ts';
 import type { Failure } from '../failure.ts';
-import { prepareWith } from '../notes.ts';
+import { prepareWith } from '../save/event-labels.ts';
 
 /** Yields between slices of runs, so that the caller can let the event loop turn. */
 export type Work<Result> = Generator<void, Result, unknown>;

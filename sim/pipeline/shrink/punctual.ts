@@ -9,8 +9,8 @@ import { searchedModelOf } from '../../scenario/index.ts';
 import { isSameKind } from '../../search/shrink/index.ts';
 import { followSteps, runScenario } from '../../trace/index.ts';
 import { needsTime, type Failure } from '../failure.ts';
-import { prepareWith } from '../notes.ts';
-import { punctual } from '../variants.ts';
+import { prepareWith } from '../save/event-labels.ts';
+import { punctual } from './variants.ts';
 
 /** Whether the scenario's fault model or its protocol limits how late an event may be. */
 export function limitsLateness({ scenario, catalogue }: Subject): boolean {

@@ -8,7 +8,7 @@ import {
 } from '../../search/shrink/index.ts';
 import { firstResult, type Jobs, type Task } from '../../support/threads/index.ts';
 import { shrinkRequestOf, type Failure } from '../failure.ts';
-import { reopen, sourceOf, type SubjectSource } from '../reopen.ts';
+import { reopen, sourceOf, type SubjectSource } from '../find/reopen.ts';
 
 export interface InThreads {
   readonly jobs: Jobs;

@@ -6,7 +6,7 @@ import type { RunTimeline } from '../../search/index.ts';
 import { variantOf, type Shrunk } from '../../search/shrink/index.ts';
 import { runScenario } from '../../trace/index.ts';
 import { needsTime, type Failure } from '../failure.ts';
-import { Notes, prepareWith } from '../notes.ts';
+import { Notes, prepareWith } from '../save/event-labels.ts';
 import { until } from './cut.ts';
 import { Patience } from './patience.ts';
 import type { Work } from './play.ts';

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { search as searchTarget } from '../../../sim/pipeline/search.ts';
+import { search as searchTarget } from '../../../sim/pipeline/find/search.ts';
 import type { IsWanted } from '../../../sim/search/index.ts';
 import { openPrograms } from '../../../sim/frontends/simulate/simulated.ts';
 import { simulatePair, testOf, type Pair } from './pair.ts';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { plainStyle } from '../../../sim/support/io/index.ts';
 import { causeText, replayStory, shrinkText } from '../../../sim/report/index.ts';
 import { subjectOf } from '../../../sim/load/run/index.ts';
-import { examineFinally } from '../../../sim/pipeline/harm.ts';
+import { examineFinally } from '../../../sim/pipeline/explain/harm.ts';
 import { bisect, play } from './guilty.ts';
 import { judge, storyIn } from './judge.ts';
 import type { Pair } from './pair.ts';

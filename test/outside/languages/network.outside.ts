@@ -2,7 +2,7 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { search } from '../../../sim/pipeline/search.ts';
+import { search } from '../../../sim/pipeline/find/search.ts';
 import { catalogue } from '../../../sim/load/registry/index.ts';
 import { openScenario } from '../../../sim/load/run/index.ts';
 import { cli } from '../../cli/harness.ts';

@@ -1,0 +1,78 @@
+/** Explores a scenario's whole state space within bounds. */
+import { setImmediate } from 'node:timers/promises';
+import type { Violation } from '../../engine/index.ts';
+import { BreadthFirst } from '../../search/model-checker/index.ts';
+import type { Exploration, WorldModel, WorldState } from '../../search/model-checker/index.ts';
+import { tryChanged } from '../../load/run/index.ts';
+import { removing, setting } from '../../scenario/index.ts';
+import type { ShrunkFailure } from '../shrink/minimize.ts';
+import { begin } from '../save/event-labels.ts';
+import type { Target } from '../target.ts';
+
+export interface ExhaustTarget extends Target {
+  /** Creates a model. With `forgetful`, it drops the messages that the protocol declares inert. */
+  makeModel(forgetful: boolean): WorldModel;
+  readonly maxStates: number;
+}
+
+export interface Exhausted {
+  readonly exploration: Exploration<WorldState, number>;
+  /** A message that the protocol declares inert although it has an effect, or null. */
+  readonly falseClaim: string | null;
+  /** The entries of `known` whose failures have occurred, by index. */
+  readonly knownEntries: ReadonlySet<number>;
+  /** The violation at the end of the path, or null. */
+  readonly violated: Violation | null;
+  /** The violating path as an ordinary run. Null if there is none or no schedule reproduces it. */
+  readonly shortest: ShrunkFailure | null;
+}
+
+export interface ExhaustOptions {
+  readonly isOver: () => boolean;
+  readonly onProgress: (states: number, depth: number) => void;
+}
+
+/** The number of states between two checks of the time limit and of signals. */
+const SLICE = 4096;
+
+/** Trusts the protocol's inert messages first. If that proves wrong, explores again with them. */
+export async function exhaust(
+  target: ExhaustTarget,
+  { isOver, onProgress }: ExhaustOptions,
+): Promise<Exhausted> {
+  let falseClaim: string | null = null;
+  for (const forgetful of [true, false]) {
+    const model = target.makeModel(forgetful);
+    const search = new BreadthFirst(model, { maxStates: target.maxStates });
+    let exploration: Exhausted['exploration'] | null = null;
+    while (exploration === null) {
+      exploration = isOver() ? search.stop() : search.advance(SLICE);
+      onProgress(search.distinct, search.levels);
+      // Node delivers signals only between ticks of the event loop.
+      await setImmediate();
+    }
+    const { violation } = exploration;
+    const { knownEntries } = model;
+    if (violation !== null) {
+      const violated = model.violationIn(violation.state) ?? null;
+      const shortest = violated === null ? null : asRun(target, violation.steps);
+      return { exploration, falseClaim, knownEntries, violated, shortest };
+    }
+    const claim = forgetful ? model.auditInert() : null;
+    if (claim === null)
+      return { exploration, falseClaim, knownEntries, violated: null, shortest: null };
+    falseClaim = claim;
+  }
+  throw new Error('a model that drops no inert messages cannot report a false claim');
+}
+
+function asRun({ subject, seed }: Target, schedule: readonly unknown[]): ShrunkFailure | null {
+  const edits = setting({ schedule, after_schedule: 'stop', expect: 'violates' });
+  const scheduled = tryChanged(subject, [...removing('faults', 'random_faults'), ...edits]);
+  if (scheduled === null) return null;
+  const { world, failure: refusal, steps } = begin(scheduled, seed);
+  const { violation } = world;
+  if (refusal !== null || violation === null) return null;
+  const failure = { subject, seed, steps, violation, atEnd: false };
+  return { failure, shrunk: null, found: null, lengths: [steps.length] };
+}

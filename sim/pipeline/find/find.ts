@@ -1,0 +1,158 @@
+/** Searches for a failure, shrinks it, and optionally tries further failures. */
+import { failureId, isSimulatorBug } from '../../engine/index.ts';
+import { BLOCK, type Found } from '../../search/index.ts';
+import { during } from '../../support/io/index.ts';
+import { failureOf, type Failure } from '../failure.ts';
+import { followThrough } from './follow-through.ts';
+import { outageOf } from '../explain/outage.ts';
+import type { SearchTotals } from './totals.ts';
+import {
+  lengthOf,
+  minimize,
+  type ShrunkFailure,
+  type MinimizeOptions,
+} from '../shrink/minimize.ts';
+import { search, type SearchOptions } from './search.ts';
+import { shorterRun, toldIn, workOfLong } from '../shrink/shorter-run.ts';
+import type { Target } from '../target.ts';
+
+export interface FindOptions extends SearchOptions {
+  /** Shrink this many runs with the same failure and keep the shortest; default 1. */
+  readonly attempts?: number;
+  /** Limits for shrinking. The search's `isOutOfTime` does not apply to it. */
+  readonly shrink?: Pick<MinimizeOptions, 'budget' | 'isOutOfTime' | 'until' | 'onShrink'>;
+  /** After an early warning, look for its harm and report that instead. */
+  readonly followsThrough?: boolean;
+  /** If the shrunk run is still long, look for a shorter run with the same failure. */
+  readonly triesShorterRun?: boolean;
+  /** Called between the search and the shrink. */
+  readonly onSearched?: (totals: SearchTotals) => void;
+  /** Called with an early warning before the search for its harm. */
+  readonly onWarning?: (failure: Failure, run: number) => Promise<void>;
+  /** Called with the first failure before it is shrunk; see `saveFound`. */
+  readonly onFound?: (failure: Failure, run: number) => void | Promise<void>;
+}
+
+export async function find(
+  given: Target,
+  options: FindOptions,
+): Promise<{ readonly totals: SearchTotals; readonly shortest: ShrunkFailure | null }> {
+  const totals = await search(given, options);
+  options.onSearched?.(totals);
+  if (totals.found === null) return { totals, shortest: null };
+  const { isOutOfTime = options.shrink?.isOutOfTime } = options;
+  const earliest = totals.found;
+  const onFollow = () => options.onWarning?.(failureOf(given.subject, earliest), earliest.run);
+  const { target, found, runs } = options.followsThrough
+    ? await followThrough(given, earliest, {
+        ...options,
+        onFollow,
+        ...(isOutOfTime && { isOutOfTime }),
+      })
+    : { target: given, found: earliest, runs: 0 };
+  await options.onFound?.(failureOf(target.subject, found), found.run);
+  const first = await minimizeFound(target, found, options);
+  const next = Math.floor(found.run / BLOCK) + 1;
+  const improved = await improve(first, target, next, options);
+  const best = options.triesShorterRun
+    ? await orShorter(improved, target, totals, options)
+    : improved;
+  return { totals, shortest: runs === 0 ? best : { ...best, furtherRuns: runs } };
+}
+
+/** Each stage of the further shrink gets this share of the work of one that has stopped early. */
+const SHRINK_SHARE = 0.5;
+
+async function orShorter(
+  first: ShrunkFailure,
+  target: Target,
+  totals: SearchTotals,
+  options: FindOptions,
+): Promise<ShrunkFailure> {
+  const { found } = first;
+  const work = workOfLong(first);
+  if (!found || work === 0) return first;
+  const isOver = (): boolean =>
+    options.signal?.aborted === true || options.isOutOfTime?.() === true;
+  const sooner = await during('looking for a shorter failing run', () =>
+    shorterRun(target, { ...first, found }, totals.work / totals.runs, isOver),
+  );
+  if (sooner === null) return first;
+  // After a finished shrink, a report must not get worse by saying that this one has stopped early.
+  const share = toldIn(first)?.isMinimal === true ? 1 : SHRINK_SHARE;
+  const shrink = { ...options.shrink, budget: share * work };
+  // The search is repeated by the run that has led here.
+  const other = await minimizeFound(
+    target,
+    { ...sooner, run: found.run, arm: found.arm },
+    { ...options, shrink },
+  );
+  return isBetter(other, first, toldLength) ? other : first;
+}
+
+function toldLength(one: ShrunkFailure): number {
+  return toldIn(one)?.steps.length ?? Infinity;
+}
+
+/**
+ * Searches from `firstBlock` on for other runs with the same failure, and keeps the shortest.
+ * Removing events cannot undo a detour that a run took; another run may not have taken it.
+ */
+export async function improve(
+  first: ShrunkFailure,
+  target: Target,
+  firstBlock: number,
+  options: Omit<FindOptions, 'runs'>,
+): Promise<ShrunkFailure> {
+  const { attempts = 1, signal } = options;
+  const id = failureId(first.failure.violation);
+  const lengths = [...(first.lengths ?? [])];
+  // Further failures should be about as frequent, so a few times the runs of the first suffice.
+  const runs = (firstBlock + Math.max(32, 4 * firstBlock) * (attempts - 1)) * BLOCK;
+  let best = first;
+  for (let next = firstBlock; lengths.length < attempts;) {
+    if (signal?.aborted === true || options.isOutOfTime?.() === true) break;
+    const further = { ...options, firstBlock: next, runs, returnsAtLimit: true };
+    const { found } = await search(target, further);
+    if (found === null) break;
+    next = Math.floor(found.run / BLOCK) + 1;
+    if (failureId(found.violation) !== id) continue;
+    const other = await minimizeFound(target, found, options);
+    if (other.shrunk === null) continue;
+    lengths.push(lengthOf(other));
+    if (isBetter(other, best)) best = other;
+  }
+  return { ...best, lengths };
+}
+
+/** A run that needs nothing rare comes before a shorter one. */
+function isBetter(one: ShrunkFailure, other: ShrunkFailure, length = lengthOf): boolean {
+  const [isRare, isOtherRare] = [one, other].map(({ failure }) => failure.hasRare === true);
+  return isRare === isOtherRare ? length(one) < length(other) : isRare === false;
+}
+
+export function minimizeFound(
+  { subject }: Target,
+  found: Found,
+  options: Omit<FindOptions, 'runs'>,
+): Promise<ShrunkFailure> {
+  return minimizeFailure(failureOf(subject, found), found, options);
+}
+
+export async function minimizeFailure(
+  failure: Failure,
+  found: Found,
+  { jobs, signal, shrink }: Omit<FindOptions, 'runs'>,
+): Promise<ShrunkFailure> {
+  const { until = Infinity, isOutOfTime } = shrink ?? {};
+  const isOver = () => signal?.aborted === true || performance.now() > until || !!isOutOfTime?.();
+  try {
+    const minimized = await minimize(failure, { jobs, signal, ...shrink });
+    const outage = await outageOf(minimized.failure, isOver);
+    return { ...minimized, ...(outage && { outage }), found, lengths: [lengthOf(minimized)] };
+  } catch (error) {
+    if (isSimulatorBug(error)) throw error;
+    const lengths = [failure.steps.length];
+    return { failure, shrunk: null, shrinkError: String(error), found, lengths };
+  }
+}

@@ -1,0 +1,101 @@
+/**
+ * Varies the options that a scenario leaves unset across the runs of a search. A Raft that sends
+ * one entry at a time has bugs that full batches hide, and a disk that syncs immediately leaves
+ * more of a run's events for the protocol. A failure report lists the tuned options. FoundationDB's
+ * simulator randomizes its knobs for the same reason (Zhou et al., SIGMOD 2021, §4.2).
+ */
+import {
+  hasPhases,
+  isWritten,
+  nodeKindOf,
+  removingOutages,
+  searchedModelOf,
+  setting,
+  type Edit,
+} from '../../scenario/index.ts';
+import { cutsWrites, shapeOf, startsSynced } from '../../search/index.ts';
+import { withoutDrawnFaults } from './fault-model.ts';
+import { changed, draftOf, perSubject, tryChanged, withFields } from '../../load/run/index.ts';
+import type { Subject } from '../../load/run/index.ts';
+
+const plain: readonly string[] = [];
+
+/** Runs cycle through these tunings. Null means the scenario as written, with its defaults. */
+const worlds = [null, plain, ['snapshot', 'pieces'], plain] as const;
+
+/** Returns the subject as tuned for this seed. Options that the scenario sets never change. */
+export function tuned(written: Subject, worldSeed: string): Subject {
+  const subject = withMachineChoices(
+    withOptions(written, worldSeed),
+    cutsWrites(worldSeed),
+    startsSynced(worldSeed),
+  );
+  const { client, load: stated } = subject.scenario;
+  const { load } = shapeOf(worldSeed);
+  return !client || stated || !load || !variesShape(written) ? subject : withLoad(subject, load);
+}
+
+/** These are written into the scenario of a run, so a stored run without them stays the same. */
+const withMachineChoices = perSubject((subject, cuts: boolean, isSynced: boolean): Subject => {
+  const { scenario } = subject;
+  const { machine = 'harsh', disk } = scenario;
+  // The times of a hand-written timeline or schedule suit the machine as the scenario states it.
+  const hasOwnTimes = scenario.faults.length + scenario.schedule.length > 0;
+  if (scenario.programs === undefined || scenario.maelstrom || hasOwnTimes) return subject;
+  const model = searchedModelOf(scenario);
+  const mayCrash = model === null || (model.crash ?? model['torn-write']) !== undefined;
+  const maySever = mayCrash || (model.partition ?? model['one-way'] ?? model.destroy) !== undefined;
+  const stated = typeof machine === 'string' ? {} : machine;
+  const edits: Edit[] = [];
+  if (cuts && maySever && machine !== 'mild' && stated.cut_writes === undefined)
+    edits.push({ path: ['machine'], value: { ...stated, cut_writes: true } });
+  if (isSynced && mayCrash && hasPhases(scenario) && disk.synced_start === undefined)
+    edits.push(...setting({ synced_start: true }, 'disk'));
+  return edits.length === 0 ? subject : withFields(subject, changed(subject, edits));
+});
+
+const withLoad = perSubject((subject, load: string) =>
+  withFields(subject, changed(subject, setting({ load }))),
+);
+
+/** Whether a search may choose the length and the load of each run. */
+export const variesShape = perSubject((subject): boolean => {
+  const { scenario, hasDefaultDuration = draftOf(subject).at('duration') === undefined } = subject;
+  const { isWrite, drawFaults } = nodeKindOf(subject);
+  const hasOwnTimes =
+    scenario.faults.length + scenario.schedule.length > 0 ||
+    (scenario.random_faults ?? scenario.calls) !== undefined;
+  const isOfPrograms = isWrite !== undefined && drawFaults === undefined;
+  return hasDefaultDuration && isOfPrograms && !hasOwnTimes && searchedModelOf(scenario) !== null;
+});
+
+function withOptions(written: Subject, worldSeed: string): Subject {
+  const subject = withoutDrawnFaults(written);
+  // A disk that syncs immediately would hide the windows that timed faults aim at.
+  if (nodeKindOf(subject).failsBy === 'faults' && subject.scenario.allowed_faults) return subject;
+  const number = Number(/\d+$/.exec(worldSeed)?.[0] ?? 0);
+  const needs = worlds[number % worlds.length] ?? null;
+  // The names of a schedule's events depend on the options.
+  return needs === null || subject.scenario.schedule.length > 0 ? subject : tune(subject, needs);
+}
+
+const tune = perSubject((subject, needs: readonly string[]): Subject => {
+  const [{ catalogue, scenario }, draft] = [subject, draftOf(subject)];
+  const options = catalogue.protocols.get(scenario.protocol)?.searchOptions?.(needs) ?? {};
+  const wanted = [...setting({ disk: { sync_ms: 0 } }), ...setting(options, 'options')];
+  const open = wanted.filter(({ path }) => draft.at(...path) === undefined);
+  // Liveness is not checked while an outage is still to come, so only untuned worlds have them.
+  const edits = [...open, ...removingOutages(scenario)];
+  // A tuned option may conflict with one that the scenario sets.
+  const other = edits.length === 0 ? null : tryChanged(subject, edits);
+  if (other === null) return subject;
+  const paths = open.map(({ path }) => path);
+  const tunedOptions = draft.at('options') === undefined ? [...paths, ['options']] : paths;
+  return withFields(other, { tunedOptions, knobs: tunedOptions });
+});
+
+/** The tuned options that remain in this text, such as `max_entries: 1`. */
+export function tunedOptionsIn({ tunedOptions = [], scenario }: Subject, text: string): string[] {
+  const left = tunedOptions.filter((path) => path.length > 1 && isWritten(text, path));
+  return left.map(([, name = '']) => `${name}: ${JSON.stringify(scenario.options[name])}`);
+}

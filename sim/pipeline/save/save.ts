@@ -1,0 +1,314 @@
+/** Saves a failed run: its trace, its scenario, its reports and its logs. */
+import { basename, dirname } from 'node:path';
+import {
+  EndlessError,
+  FINAL_CHECK,
+  NotSimulatedError,
+  type Violation,
+} from '../../engine/index.ts';
+import { familyOf, type TimedFault } from '../../faults/index.ts';
+import {
+  discard,
+  openOutput,
+  plainStyle,
+  UsageError,
+  writeWhole,
+  type Style,
+} from '../../support/io/index.ts';
+import { maskedValue, RunError } from '../../support/io/index.ts';
+import { packageVersion } from '../../support/package/index.ts';
+import { movedText } from '../../load/registry/index.ts';
+import {
+  markWrongStep,
+  rareNeeds,
+  replayStory,
+  saveWriteUp,
+  shrinkText,
+  writeHtmlReport,
+  writeUp,
+  type WriteUp,
+  type ArtifactPaths,
+  type Reported,
+  type Told,
+} from '../../report/index.ts';
+import { mayViolate, type Subject } from '../../load/run/index.ts';
+import { nodeKindOf } from '../../scenario/index.ts';
+import { runsOfErrors, type Found } from '../../search/index.ts';
+import { withoutAppendix, type FullStory, type Harm } from '../../report/story/index.ts';
+import { joinParts, runScenario, withStory } from '../../trace/index.ts';
+import { withoutDrawnFaults } from '../find/fault-model.ts';
+import { firstWrongStep, warningsIn } from '../find/follow-through.ts';
+import { addLogToError, type LoggedRun } from './inconclusive-log.ts';
+import { stemOf, type Place } from './place.ts';
+import type { FinallyExamined } from '../explain/harm.ts';
+import { passesWithMoreTime } from '../explain/more-time.ts';
+import type { ShrunkFailure } from '../shrink/minimize.ts';
+import { originOf, withOrigin, type Origin, type TracedFailure } from '../recheck/origin.ts';
+import { recordFailure, recordRun, withTimeline, type Recording } from './record.ts';
+import { machineNeeds } from '../shrink/machine.ts';
+import type { Target } from '../target.ts';
+import { tunedOptionsIn } from '../find/tuning.ts';
+
+interface Artifacts extends Pick<Recording, 'text' | 'hasSchedule' | 'bytes'> {
+  readonly storyData: FullStory | null;
+  readonly writeUp: WriteUp | null;
+}
+
+function artifactPaths(place: Place) {
+  return { scenario: `${stemOf(place)}.yaml`, trace: `${stemOf(place)}.msgpack` };
+}
+
+/** Throws if the files cannot be written or would replace `input`. Call it before the work. */
+export function checkPlace(place: Place, input: string): void {
+  for (const path of Object.values(artifactPaths(place))) discard(openOutput(path, [input]));
+}
+
+/**
+ * Writes the files and returns their paths. The scenario is written only if it reproduces the run.
+ * If writing fails, prints a note and returns null, so that the failure is still reported.
+ */
+export function writeArtifacts(
+  { text, hasSchedule, bytes, storyData, writeUp: texts }: Artifacts,
+  place: Place,
+  style: Style,
+  hasPage = true,
+): ArtifactPaths | null {
+  const { trace, scenario: beside } = artifactPaths(place);
+  const scenario = hasSchedule ? beside : null;
+  const story = storyData && withoutAppendix(storyData);
+  try {
+    if (scenario !== null) writeWhole(scenario, movedText(text, '.', dirname(scenario)));
+    writeWhole(trace, withStory(bytes, maskedValue(story)));
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    style.io.note(`${error.message}\n`);
+    return null;
+  }
+  const page = hasPage ? writeHtmlReport(trace, story, style) : null;
+  return { scenario, trace, page, ...(texts && saveWriteUp(trace, texts, style)) };
+}
+
+/** What is saved of a run that was not shrunk. It replays the run for its story. */
+export function artifactsOf(kept: Recording, subject: Subject): Artifacts {
+  const storyData = replayStory(kept.bytes, subject.catalogue);
+  const { invariants } = subject.prepare(kept.trace.header.seed).world;
+  return { ...kept, storyData, writeUp: writeUp(kept.trace, storyData, { invariants }) };
+}
+
+/** What is saved of `run`, which is the failure's own run or the one that is told. */
+export function shrunkArtifacts(
+  saved: SavedFailure,
+  run: { readonly kept: Recording; readonly storyData: FullStory | null },
+): Artifacts {
+  const { kept, storyData } = run;
+  const { told: _, ...timed } = saved;
+  const { title, violation } = saved;
+  const style = { ...plainStyle(), isVerbose: true };
+  const remarks = {
+    invariants: title === null ? [] : [{ id: violation.invariant, title }],
+    ...(saved.shrunk && { shrinking: shrinkText(kept === saved.kept ? timed : saved, style) }),
+  };
+  return { ...kept, storyData, writeUp: writeUp(kept.trace, storyData, remarks) };
+}
+
+/** Where the files of a search go. */
+export function placeOf(file: string, seed: string, out: string | undefined): Place {
+  const name = file === '-' ? 'stdin' : basename(file).replace(/\.ya?ml$/i, '');
+  return { name: `${name}-${seed}`, out };
+}
+
+/** A shrunk failure with its files and the data for its report. */
+export interface SavedFailure extends Reported, Pick<ShrunkFailure, 'failure' | 'outage'> {
+  readonly found: Found | null;
+  readonly kept: Recording | null;
+  readonly told?: Told & { readonly kept: Recording };
+  readonly paths: ArtifactPaths | null;
+}
+
+/** With what calls of `finally` at other moments of its run have shown. */
+type ExaminedFailure = TracedFailure & { readonly examined?: FinallyExamined | null };
+
+/** Records a failure and builds its story without writing any file. */
+export function describe(shortest: ExaminedFailure, expecting: Subject): SavedFailure {
+  const { failure, shrunk, found = null, lengths = [], furtherRuns = 0, examined } = shortest;
+  const { subject, seed, timeline } = failure;
+  const origin = originOf(shortest, expecting);
+  const kept = withOrigin(recordFailure(shortest), origin, subject);
+  const violation = (shrunk ?? failure).violation;
+  const { world, expectation } = expecting.prepare(seed);
+  const { failsBy, requests } = nodeKindOf(subject);
+  const lasting = (scenario: Subject['scenario'], run: typeof timeline): Subject['scenario'] => ({
+    ...scenario,
+    duration: run?.durationUs ?? scenario.duration,
+  });
+  const countFaults = (all: readonly TimedFault[]) =>
+    all.filter(({ fault }) => familyOf(fault.kind) !== null).length;
+  return {
+    failure,
+    ...(shortest.outage && { outage: shortest.outage }),
+    violation,
+    title: world.invariants.find(({ id }) => id === violation.invariant)?.title ?? null,
+    isExpected: mayViolate(expectation, violation.invariant),
+    ...(warningsIn(expecting).includes(violation.invariant) && { warning: { furtherRuns } }),
+    failsBy,
+    found,
+    shrunk,
+    shrinkError: shortest.shrinkError,
+    faults: timeline && {
+      before: countFaults((found?.timeline ?? timeline).faults),
+      after: countFaults(timeline.faults),
+    },
+    hasOwnFaults:
+      subject.scenario.faults.length + subject.scenario.network_assumptions.partition_probability >
+        0 || !!subject.scenario.random_faults,
+    requests: requests && {
+      before: requests.of(lasting(expecting.scenario, found?.timeline), seed).length,
+      after: requests.of(lasting(subject.scenario, timeline), seed).length,
+    },
+    nodes: clusterSizes(shortest, expecting),
+    endsFaultFree: failure.faultFree !== undefined,
+    lengths,
+    tunedOptions: kept === null ? [] : tunedOptionsIn(subject, kept.text),
+    machine:
+      kept === null
+        ? []
+        : machineNeeds(failure, kept.trace, shrunk?.isMinimal !== false && !shrunk?.isRough),
+    rare: kept === null ? [] : rareNeeds(kept.trace),
+    kept,
+    ...storyOf(kept, subject, expecting, examined?.harm),
+    passesWithMoreTime:
+      examined?.passesWithMoreTime ?? (kept !== null && passesWithMoreTime(kept, subject)),
+    ...(shortest.hasLongerWithLess && { hasLongerWithLess: true }),
+    ...(kept && toldOf(shortest, origin, expecting)),
+    paths: null,
+  };
+}
+
+/** The number of nodes before and after the shrink. */
+function clusterSizes(
+  { failure, shrunk }: ExaminedFailure,
+  written: Subject,
+): SavedFailure['nodes'] {
+  const { maelstrom, cluster_config: cluster } = written.scenario;
+  if (maelstrom !== undefined) {
+    const before = maelstrom.node_count;
+    return { before, after: failure.subject.scenario.maelstrom?.node_count ?? before };
+  }
+  return { before: cluster.nodes, after: shrunk?.variant.nodes ?? cluster.nodes };
+}
+
+/** `written` is the user's scenario, which does not skip the invariant of a first wrong step. */
+function storyOf(
+  kept: Recording | null,
+  ran: Subject,
+  written: Subject,
+  harm?: Harm | null,
+): Pick<SavedFailure, 'storyData'> & Pick<Told, 'firstWrongStep'> {
+  const step = kept && firstWrongStep(kept.trace, ran, written);
+  const story = kept && replayStory(kept.bytes, ran.catalogue, harm);
+  return { firstWrongStep: step, storyData: story && markWrongStep(story, step) };
+}
+
+function toldOf(
+  { anyOrder }: ShrunkFailure,
+  origin: Origin | null,
+  expecting: Subject,
+): Pick<SavedFailure, 'told'> {
+  if (anyOrder === undefined) return {};
+  const { failure, shrunk } = anyOrder;
+  const kept = withOrigin(
+    recordRun(failure.subject, shrunk, failure.seed),
+    origin,
+    failure.subject,
+  );
+  const story = storyOf(kept, failure.subject, expecting);
+  const { storyData } = story;
+  const violation = kept?.trace.footer?.violation as Violation | undefined;
+  return kept && storyData && violation
+    ? { told: { ...story, violation, shrunk, kept, storyData } }
+    : {};
+}
+
+/** Writes the files of a failure. The `expect` of `expecting` applies. */
+export function save(
+  shortest: ExaminedFailure,
+  expecting: Subject,
+  place: Place,
+  style: Style,
+): SavedFailure {
+  const saved = describe(shortest, expecting);
+  return { ...saved, paths: writeSaved(saved, shortest.failure.subject, place, style) };
+}
+
+/** Writes the files of a failure, and beside them those of the run that is told. */
+export function writeSaved(
+  saved: SavedFailure,
+  { scenario }: Subject,
+  place: Place,
+  style: Style,
+): ArtifactPaths | null {
+  const { kept, storyData, told, shrunk, violation } = saved;
+  const paths = kept && writeArtifacts(shrunkArtifacts(saved, { kept, storyData }), place, style);
+  if (paths === null) return null;
+  const beside = { name: '', out: `${stemOf(place)}.told.msgpack` };
+  const short = told && writeArtifacts(shrunkArtifacts(saved, told), beside, style);
+  const unfinished =
+    short && !told.shrunk.isMinimal ? short.trace : shrunk?.isMinimal === false && paths.trace;
+  // Only the test can evaluate a rule that could not be copied.
+  const isInTest =
+    /^(?:always|eventually)\//.test(violation.invariant) || violation.invariant === FINAL_CHECK;
+  const canContinue = !isInTest || (scenario.test?.rules.length ?? 0) === 0;
+  return {
+    ...paths,
+    ...(short && { told: short }),
+    ...(unfinished && canContinue && { unfinished }),
+  };
+}
+
+/** The run of a search that has thrown this error. Null if no scenario can express it. */
+function runOfError({ cause, data }: RunError, target: Target): LoggedRun | null {
+  // An untimed run has no timeline, but most limits are also reached without faults.
+  const known = cause instanceof Error ? runsOfErrors.get(cause) : undefined;
+  const { worldSeed: seed = data.seed ?? target.seed, timeline } = known ?? {};
+  const subject = timeline
+    ? withTimeline(withoutDrawnFaults(target.subject), seed, timeline)
+    : target.subject;
+  return subject && { subject, seed };
+}
+
+/**
+ * Saves the run in which a search reached one of Schism's limits, and returns the path of its
+ * trace. Returns null if the run does not reach the limit again.
+ */
+function saveLimit({ subject, seed }: LoggedRun, place: Place, style: Style): string | null {
+  const { text, file, scenario } = subject;
+  const about = { engine: packageVersion(), file, text, mutants: scenario.mutants };
+  const parts: Uint8Array[] = [];
+  let hasBegun = false;
+  const observers = [{ begin: () => void (hasBegun = true), afterEvent() {} }];
+  try {
+    runScenario(subject.prepare(seed), {
+      observers,
+      record: { about, sink: (part) => void parts.push(part) },
+    });
+    return null;
+  } catch (again) {
+    if (!(again instanceof EndlessError) || !hasBegun) return null;
+  }
+  const kept = { text, hasSchedule: true, bytes: joinParts(parts), storyData: null, writeUp: null };
+  return writeArtifacts(kept, place, style)?.trace ?? null;
+}
+
+/** Rethrows an error from a search, with the paths of its log and, for a limit, its trace. */
+export function throwWithTrace(error: unknown, target: Target, place: Place, style: Style): never {
+  if (!(error instanceof RunError && error.cause instanceof NotSimulatedError)) throw error;
+  const run = runOfError(error, target);
+  if (run === null) throw error;
+  const trace = error.cause instanceof EndlessError ? saveLimit(run, place, style) : null;
+  if (trace !== null) {
+    error.message += `\ntrace: ${trace}`;
+    error.data.trace = trace;
+  }
+  addLogToError(error, run, place, style);
+  throw error;
+}

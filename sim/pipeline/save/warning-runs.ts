@@ -1,0 +1,143 @@
+/**
+ * Gives each warning about the code under test its run. An entry point repeats the first run that
+ * had the warning, with `stop_at_warning`. That run ends in a violation, so it is recorded, told,
+ * replayed and shrunk like a failure.
+ */
+import { NODE_DOWN, WARNING_GROUP, type Violation } from '../../engine/index.ts';
+import { tryChanged, warningIdOf, type Reason, type Subject } from '../../load/run/index.ts';
+import type { ArtifactPaths } from '../../report/index.ts';
+import { setting, STEP_WARNINGS } from '../../scenario/index.ts';
+import { maskSecrets, type Style } from '../../support/io/index.ts';
+import { printable } from '../../support/values/index.ts';
+import { textHash } from '../../trace/index.ts';
+import { failureOf, type Failure } from '../failure.ts';
+import { isErrorAfterViolation } from '../find/follow-through.ts';
+import { violationOf } from '../shrink/from-trace.ts';
+import { recordWholeRun, type Recording } from './record.ts';
+import { stemOf, type Place } from './place.ts';
+import { artifactsOf, writeArtifacts } from './save.ts';
+import { repeatRun } from '../find/search.ts';
+import { asLivenessFailure } from '../shrink/liveness.ts';
+import type { Target } from '../target.ts';
+import type { Verdict } from '../verdict/verdict.ts';
+
+export interface WarningRun {
+  /** Names the node and the values. */
+  readonly message: string;
+  readonly paths: Pick<ArtifactPaths, 'trace' | 'markdown'> | null;
+}
+
+/** `place` is that of the test's own files, or null if the user wants none. */
+interface Destination {
+  readonly place: Place | null;
+  readonly style: Style;
+  /** Whether to write the HTML report. Default: true. */
+  readonly hasPage?: boolean;
+}
+
+const HASH_DIGITS = 6;
+
+/** The warnings of a verdict that have a run. With `strict`, some of them are reasons. */
+export function warningIdsOf({ reasons, warnings = [] }: Verdict): string[] {
+  return [...reasons, ...warnings].flatMap((one) => warningIdOf(one) ?? []);
+}
+
+/** Null if the subject already stops at a warning: its runs are what the user wants to see. */
+export function stoppingAt(subject: Subject, id: string): Subject | null {
+  if (subject.scenario.stop_at_warning !== undefined) return null;
+  return tryChanged(subject, setting({ stop_at_warning: id }));
+}
+
+/** `subject` comes from `stoppingAt`. */
+function isWarningOf({ scenario }: Subject, violation: Violation | null): violation is Violation {
+  if (violation === null) return false;
+  const { invariant } = violation;
+  const isOfNodeDown = scenario.stop_at_warning === `${NODE_DOWN}: ${invariant}`;
+  return isOfNodeDown || invariant.startsWith(WARNING_GROUP);
+}
+
+/** Steps alone do not repeat a lack of progress in a cluster that has no more events. */
+export function withItsTime(failure: Failure): Failure {
+  const isOfProgress = !failure.violation.invariant.startsWith(WARNING_GROUP);
+  return (isOfProgress ? asLivenessFailure(failure) : null) ?? failure;
+}
+
+/** The run of a search with this number, up to its warning. */
+export async function warningInSearch(
+  target: Target,
+  id: string,
+  run: number,
+  isOver: () => boolean,
+): Promise<Failure | null> {
+  const subject = stoppingAt(target.subject, id);
+  if (subject === null || isOver()) return null;
+  try {
+    const isWanted = (violation: Violation | null): boolean => isWarningOf(subject, violation);
+    const found = await repeatRun({ ...target, subject }, run, isWanted, isOver);
+    return found && withItsTime(failureOf(subject, found));
+  } catch (error) {
+    // A run that only illustrates a warning must not change the verdict.
+    if (isErrorAfterViolation(error)) return null;
+    throw error;
+  }
+}
+
+/** Saves the plain run of this seed, up to its warning. */
+export function saveWarningOfSeed(
+  subject: Subject,
+  id: string,
+  seed: string,
+  destination: Destination,
+): WarningRun | null {
+  const stopping = stoppingAt(subject, id);
+  const seeded = stopping && tryChanged(stopping, setting({ seed }));
+  return seeded && saveWarning(recordWholeRun(seeded, seed), seeded, destination);
+}
+
+/** `raft-1.raft-entry-lost.msgpack`, beside the files of the test. */
+export function warningPlace(place: Place, id: string): Place {
+  const [code = id] = id.split(':', 1);
+  // The id may come from a journal, so only a known code becomes a part of the path.
+  const word = STEP_WARNINGS.includes(code) ? code : 'warning';
+  const name = word === id ? word : `${word}-${textHash(id).slice(0, HASH_DIGITS)}`;
+  return { name: '', out: `${stemOf(place)}.${name}.msgpack` };
+}
+
+/** `subject` comes from `stoppingAt`. Null if the recorded run has not reached its warning. */
+export function saveWarning(
+  kept: Recording | null,
+  subject: Subject,
+  { place, style, hasPage }: Destination,
+): WarningRun | null {
+  const violation = kept && violationOf(kept.trace);
+  if (kept === null || !isWarningOf(subject, violation)) return null;
+  const beside = place && warningPlace(place, subject.scenario.stop_at_warning ?? '');
+  const paths = beside && writeArtifacts(artifactsOf(kept, subject), beside, style, hasPage);
+  return { message: violation.message, paths };
+}
+
+/** Adds its run to the message and the data of each warning. `runOf` gets the warning's id. */
+export function withWarningRuns(
+  verdict: Verdict,
+  runOf: (id: string) => WarningRun | null,
+): Verdict {
+  const completed = (one: Reason): Reason => {
+    const id = warningIdOf(one);
+    const run = id === null ? null : runOf(id);
+    return run === null ? one : withRun(one, run);
+  };
+  const { reasons, warnings } = verdict;
+  return {
+    ...verdict,
+    reasons: reasons.map(completed),
+    ...(warnings && { warnings: warnings.map(completed) }),
+  };
+}
+
+function withRun({ code, data, message }: Reason, run: WarningRun): Reason {
+  const { trace, markdown: story } = run.paths ?? {};
+  const example = printable(maskSecrets(run.message)).replaceAll('\n', ' ');
+  const fields = { example, ...(trace && { trace }), ...(story && { story }) };
+  const lines = Object.entries(fields).map(([name, text]) => `\n    ${name}: ${text}`);
+  return { code, data: { ...data, ...fields }, message: message + lines.join('') };
+}

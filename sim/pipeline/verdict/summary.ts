@@ -1,0 +1,116 @@
+/** The result of a search as data: what `schism search --json` prints and `search()` returns. */
+import { isSimulatorBug } from '../../engine/index.ts';
+import { toldJson, toldStory } from '../../report/index.ts';
+import { countsOf, coveredBy, messagesOf, type Covered } from '../../load/run/index.ts';
+import { nodeKindOf } from '../../scenario/index.ts';
+import { SearchContext, SHARED_SEED, strategiesOfSeed, type Found } from '../../search/index.ts';
+import { boundsText } from '../explain/bounds-text.ts';
+import { begin } from '../save/event-labels.ts';
+import type { SearchTotals } from '../find/totals.ts';
+import {
+  fastCheckPlace,
+  integerSeed,
+  sharesStarts,
+  type FastCheckPlace,
+} from '../find/run-seeds.ts';
+import type { SavedFailure } from '../save/save.ts';
+import { searchFor, type Target } from '../target.ts';
+import type { Verdict } from './verdict.ts';
+
+interface Result {
+  readonly totals: SearchTotals;
+  readonly saved: SavedFailure | null;
+  readonly verdict: Verdict;
+}
+
+/** The last tenth of a search shows whether a longer one is worthwhile. */
+const LAST_RUNS_FROM = 0.9;
+
+/** docs/generated/json.md is made from the inferred type of the result. */
+export function summaryOf(
+  target: Target & { readonly file: string },
+  { totals, saved, verdict }: Result,
+) {
+  const none = verdict.outcome === 'interrupted' ? 'interrupted' : 'none';
+  return {
+    scenario: target.file,
+    outcome: saved === null ? none : 'violated',
+    verdict,
+    seed: target.seed,
+    runs: totals.runs,
+    events: totals.events,
+    walks: totals.walks,
+    states: totals.states.size,
+    /** The work of each strategy. */
+    arms: Object.fromEntries(totals.arms),
+    probes: Object.fromEntries(totals.probes),
+    covered: coveredIn(target, totals),
+    bounds: boundsText(target.subject, searchFor(target)),
+    /** The messages of the verdict's reasons. */
+    doubts: messagesOf(verdict.reasons),
+    fastCheck: placeInFastCheck(target, totals),
+    // A released field: no block is lost, because a dead worker's block is run again.
+    lost: [],
+    story: saved && toldStory(saved),
+    /** Set if the story tells a second, shorter run. */
+    told: saved && toldJson(saved, saved.paths),
+    found: saved && {
+      run: saved.found?.run ?? 0,
+      strategy: saved.found?.arm ?? '',
+      invariant: saved.violation.invariant,
+      message: saved.violation.message,
+      expected: saved.isExpected,
+      events: saved.found?.steps.length ?? 0,
+      shrunkEvents: saved.shrunk?.steps.length ?? null,
+      minimal: saved.shrunk?.isMinimal ?? false,
+      replays: saved.shrunk?.replays ?? 0,
+      scenario: saved.paths?.scenario ?? null,
+      trace: saved.paths?.trace ?? null,
+    },
+  };
+}
+
+export function coveredIn(target: Target, totals: SearchTotals): Covered {
+  const { runs, tally, lastNewAt } = totals;
+  const hasNewStates = lastNewAt > LAST_RUNS_FROM * runs;
+  if (seesState(target, totals)) return coveredBy(tally, hasNewStates);
+  return coveredBy(tally, hasNewStates && nodeKindOf(target.subject).showsRoles ? true : null);
+}
+
+/** Whether states differ by more than roles and epochs, which say little about a protocol. */
+function seesState({ subject, seed }: Target, { tally }: SearchTotals): boolean {
+  if (!nodeKindOf(subject).showsRoles) {
+    // An observed field is `program.field`. The other marks are about operations.
+    return Object.keys(countsOf(tally, 'shown')).some((name) => name.includes('.'));
+  }
+  const { nodes, protocol } = begin(subject, seed).world;
+  return nodes.some(({ state }) => state !== null && protocol.observe(state).log !== null);
+}
+
+function placeInFastCheck(target: Target, { found }: SearchTotals): FastCheckPlace {
+  return found !== null && !sharesStarts(target) && isValueOfItsSeed(target, found)
+    ? fastCheckPlace(target.seed, found.run)
+    : { seed: integerSeed(target.seed), path: null };
+}
+
+/** A value of `schedules` is the first failing run among the strategies of its seed. */
+function isValueOfItsSeed(target: Target, found: Found): boolean {
+  const { portfolio, runSeedOf, makeWorld, scope } = searchFor(target);
+  const runSeed = runSeedOf?.(found.run) ?? found.run;
+  const strategies = strategiesOfSeed(portfolio, SHARED_SEED, runSeed);
+  const place = strategies.findIndex(({ name }) => name === found.arm);
+  if (place < 0) return false;
+  const context = new SearchContext(makeWorld, scope, SHARED_SEED);
+  try {
+    const earlier = strategies.slice(0, place);
+    return earlier.every((strategy) => {
+      const runs = strategy.begin(context);
+      if (strategy === portfolio.scout) return !runs.scout?.(runSeed)?.failure;
+      return runs.run(runSeed).violation === null;
+    });
+  } catch (error) {
+    if (isSimulatorBug(error)) throw error;
+    // The property would end with this error, which must not hide the search's own failure.
+    return false;
+  }
+}

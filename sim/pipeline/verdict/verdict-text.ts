@@ -1,0 +1,43 @@
+/** The line of a report that states its verdict. */
+import { noteText, widthOf, wrapped, type Style } from '../../support/io/index.ts';
+import { messagesOf } from '../../load/run/index.ts';
+import type { Verdict } from './verdict.ts';
+
+/** `✓ passed` */
+export function outcomeText(outcome: string, { paint }: Style): string {
+  if (outcome === 'passed') return paint.good(`${paint.yes} passed`);
+  if (outcome === 'failed') return paint.bad(`${paint.no} failed`);
+  return paint.warn(`${paint.open} ${outcome}`);
+}
+
+/** `passed` is the whole line for a pass without a violation. */
+export function verdictText(verdict: Verdict, passed: string, style: Style): string {
+  const { outcome, failures } = verdict;
+  if (outcome === 'passed' && failures.length === 0) return passed + warningsText(verdict);
+  const violated = failures.map(
+    ({ invariant, expected }) =>
+      `${invariant} is violated${expected ? ', as the scenario expects' : ''}`,
+  );
+  const why = outcome === 'inconclusive' ? messagesOf(verdict.reasons) : violated;
+  const none = `no violation ${outcome === 'interrupted' ? 'so far' : 'within these bounds'}`;
+  const text = why.join('\n  ') || none;
+  return `${outcomeText(outcome, style)}: ${text}${warningsText(verdict)}`;
+}
+
+/** What the report of the failures has not said: another outcome than theirs, and warnings. */
+export function verdictAfterFailures(verdict: Verdict, style: Style): string {
+  const { outcome, warnings = [] } = verdict;
+  if (outcome !== 'failed')
+    return `\n${wrapped('', verdictText(verdict, '', style), widthOf(style))}`;
+  return warnings.map(({ message }) => noteText(`warning: ${message}`, style)).join('');
+}
+
+/** A line for each reason, and then for each warning. */
+export function whyInconclusive({ reasons, warnings = [] }: Verdict): string[] {
+  return [...messagesOf(reasons), ...warnings.map(({ message }) => `warning: ${message}`)];
+}
+
+/** A line for each warning, to append to the line of the outcome. */
+export function warningsText({ warnings = [] }: Verdict): string {
+  return warnings.map(({ message }) => `\n  warning: ${message}`).join('');
+}

@@ -1,0 +1,208 @@
+/** Decides whether a test passed. Entry points only format the result of `verdictOf`. */
+import { NotSimulatedError, type Violation, failureKey, unlessKnown } from '../../engine/index.ts';
+import { RunError } from '../../support/io/index.ts';
+import type { RareNeed } from '../../report/index.ts';
+import {
+  described,
+  inconclusiveReasons,
+  isGap,
+  mayViolate,
+  reason,
+  refusalWarnings,
+  suspiciousSteps,
+  missingFieldReason,
+  warningsOf,
+  knownWarnings,
+} from '../../load/run/index.ts';
+import {
+  tallyRun,
+  undecidedIn,
+  wantsViolation,
+  type Reason,
+  type Tally,
+} from '../../load/run/index.ts';
+import type { Expectation, Prepared, Scenario } from '../../scenario/index.ts';
+import { count, some } from '../../report/story/index.ts';
+import type { ScenarioRun } from '../../trace/index.ts';
+import type { TimeLimit } from '../find/budget.ts';
+import { limitedRunsText } from '../find/limited-runs.ts';
+import { assertListed } from './listed.ts';
+import type { SavedFailure } from '../save/save.ts';
+import { expectsViolation, type Target } from '../target.ts';
+import type { SearchTotals } from '../find/totals.ts';
+
+/** The `verdict` of every command's JSON. docs/inconclusive.md describes it. */
+export interface Verdict {
+  readonly outcome: 'passed' | 'failed' | 'inconclusive' | 'interrupted';
+  /** The distinct violations, including those that the scenario expects. */
+  readonly failures: readonly ViolationSummary[];
+  /** What was not tested. A verdict with a reason is never `passed`. */
+  readonly reasons: readonly Reason[];
+  /** What was not tested, but does not keep the test from passing. Absent if there is none. */
+  readonly warnings?: readonly Reason[];
+}
+
+export interface ViolationSummary {
+  readonly invariant: string;
+  readonly message: string;
+  /** With `invariant`, the identity of the failure. Journals up to version 0.5.0 lack it. */
+  readonly key?: string;
+  readonly expected: boolean;
+  readonly trace: string | null;
+  /** What its run has that the contracts allow and Linux rarely shows. */
+  readonly needs: readonly RareNeed[];
+  /** The violation that its run went past, usually an early warning. */
+  readonly firstWrongStep?: Pick<Violation, 'invariant' | 'event' | 'message'>;
+}
+
+interface Evidence {
+  /** Absent if nothing could run, or if the verdicts of several scenarios are combined. */
+  readonly runs?: { readonly scenario: Scenario | undefined; readonly tally: Readonly<Tally> };
+  readonly expectsViolation?: boolean;
+  /** The runs are all that was asked for, as in `schism run`: a missing violation is a failure. */
+  readonly isComplete?: boolean;
+  readonly failures?: readonly ViolationSummary[];
+  /** The reasons that the runs do not show, such as a limit that ended the search. */
+  readonly reasons?: readonly Reason[];
+  /** The warnings that the runs do not show. */
+  readonly warnings?: readonly Reason[];
+  /** Whether a gap is a reason, and not a warning. Default: `strict` of the runs' scenario. */
+  readonly isStrict?: boolean | undefined;
+  readonly isInterrupted?: boolean;
+}
+
+export function verdictOf(evidence: Evidence): Verdict {
+  const { failures = [], isInterrupted, expectsViolation, isComplete } = evidence;
+  const { scenario, tally = {} } = evidence.runs ?? {};
+  const { isStrict = scenario?.strict === true } = evidence;
+  const isMissing = expectsViolation && isComplete && failures.length === 0;
+  // A violation ends a search, so what had not happened by then is no reason.
+  const reasons = [...(evidence.reasons ?? []), ...(failures.length > 0 ? [] : untested(evidence))];
+  const hasFinished = failures.length === 0 && !isMissing && !isInterrupted;
+  const ofRuns = scenario && hasFinished ? warningsOf(scenario, tally) : suspiciousSteps(tally);
+  const warnings = scenario ? knownWarnings(scenario, tally, hasFinished) : [];
+  for (const warning of [...ofRuns, ...refusalWarnings(tally), ...(evidence.warnings ?? [])]) {
+    if (isStrict && isGap(warning)) reasons.push(warning);
+    else warnings.push(warning);
+  }
+  const details = { failures, reasons, ...(warnings.length > 0 && { warnings }) };
+  if (isMissing || failures.some(({ expected }) => !expected)) {
+    return { outcome: 'failed', ...details };
+  }
+  if (isInterrupted) return { outcome: 'interrupted', ...details };
+  return { outcome: reasons.length > 0 ? 'inconclusive' : 'passed', ...details };
+}
+
+function untested({ runs, expectsViolation }: Evidence): Reason[] {
+  if (runs !== undefined && !runs.tally.runs) return [reason('no-runs', {})];
+  if (expectsViolation) return [reason('expected-violation-missing', {})];
+  return runs?.scenario === undefined ? [] : inconclusiveReasons(runs.scenario, runs.tally);
+}
+
+type Recorded = Pick<ViolationSummary, 'trace' | 'needs'>;
+
+/** A violation that was not shrunk. */
+export function violatedBy(
+  violation: Violation,
+  expectation: Expectation,
+  { trace, needs }: Recorded = { trace: null, needs: [] },
+): ViolationSummary {
+  const { invariant, message } = violation;
+  const key = failureKey(violation);
+  return { invariant, message, key, expected: mayViolate(expectation, invariant), trace, needs };
+}
+
+export function violatedIn(saved: SavedFailure): ViolationSummary {
+  const { violation, isExpected: expected, paths, rare: needs, firstWrongStep } = saved;
+  const { invariant, message } = violation;
+  const trace = paths?.trace ?? null;
+  const key = failureKey(violation);
+  return withWrongStep({ invariant, message, key, expected, trace, needs }, firstWrongStep);
+}
+
+export function withWrongStep(
+  failure: ViolationSummary,
+  step: ViolationSummary['firstWrongStep'] | null,
+): ViolationSummary {
+  if (!step) return failure;
+  const { invariant, event, message } = step;
+  return { ...failure, firstWrongStep: { invariant, event, message } };
+}
+
+interface Searched extends Pick<Evidence, 'reasons' | 'warnings' | 'isInterrupted'> {
+  readonly totals: SearchTotals;
+  readonly saved: SavedFailure | null;
+  /** Further distinct failures. */
+  readonly others?: readonly SavedFailure[];
+  /** Set if a time limit has ended the search early; see `cutOf`. */
+  readonly cut?: Reason | null;
+  readonly limit?: TimeLimit | null;
+  readonly requireAllRuns?: boolean | undefined;
+}
+
+export function searchVerdict(target: Target, searched: Searched): Verdict {
+  const { totals, saved, others = [], reasons = [], isInterrupted = false } = searched;
+  const { cut, limit } = searched;
+  const warnings = [...totals.warnings, ...(searched.warnings ?? [])];
+  const requireAllRuns =
+    searched.requireAllRuns === true || target.subject.scenario.strict === true;
+  const cuts = cut && !isInterrupted ? [cut] : [];
+  // A test that names no time must not turn red because its machine is busy.
+  const isStated = limit?.kind === 'flag' || limit?.kind === 'option';
+  const short = isStated && cuts.length > 0 && totals.runs === 1 ? [reason('one-run', {})] : [];
+  return verdictOf({
+    runs: { scenario: target.subject.scenario, tally: totals.tally },
+    expectsViolation: expectsViolation(target),
+    failures: saved === null ? [] : [saved, ...others].map(violatedIn),
+    reasons: [...totals.undecided, ...reasons, ...(requireAllRuns ? cuts : short)],
+    warnings: requireAllRuns ? warnings : [...warnings, ...cuts],
+    isInterrupted,
+  });
+}
+
+/** The verdict of a single run, which must cover everything that its scenario asks for. */
+export function runVerdict(run: ScenarioRun, prepared: Prepared, recorded: Recorded): Verdict {
+  const { scenario, expectation } = prepared;
+  const violation = unlessKnown(run.violation);
+  assertListed(violation, prepared.world);
+  const failures = violation === null ? [] : [violatedBy(violation, expectation, recorded)];
+  const evidence = {
+    runs: { scenario, tally: tallyRun(prepared, run.world) },
+    expectsViolation: wantsViolation(expectation),
+    isComplete: run.reason !== 'events' && run.reason !== 'interrupted',
+    isInterrupted: run.reason === 'interrupted',
+    failures,
+  };
+  // As with an expected violation, what would have come after it is no gap.
+  if (run.violation?.isKnown === true && !evidence.expectsViolation) {
+    return verdictOf({ warnings: knownWarnings(scenario, evidence.runs.tally, false) });
+  }
+  const verdict = verdictOf(evidence);
+  const open = undecidedIn(run, prepared);
+  // Any other reason says better why invariants are untested.
+  if (open.length === 0 || (verdict.outcome !== 'passed' && run.reason !== 'events'))
+    return verdict;
+  const why = described('invariants-untested', untestedText(run, open), { invariants: open });
+  const named = open.filter((id) => prepared.named.has(id));
+  const ofFields = named.flatMap((id) => missingFieldReason(id, evidence.runs.tally) ?? []);
+  return verdictOf({ ...evidence, reasons: [why, ...ofFields] });
+}
+
+/** Invariants that were never evaluated are named first. */
+function untestedText({ reason, events, violation, world }: ScenarioRun, open: readonly string[]) {
+  const never = open.filter((id) => world.unjudged.includes(id));
+  const names = some([...new Set([...never, ...open])], 5);
+  const still = `${names} ${open.length === 1 ? 'is' : 'are'} still untested`;
+  if (violation !== null) return `the run ended when ${violation.invariant} was violated; ${still}`;
+  if (reason === 'events') return `after ${count(events, 'event')} (max_events) ${still}`;
+  return `the run ended before ${names} ${open.length === 1 ? 'was' : 'were'} tested`;
+}
+
+/** The verdict of a test that Schism could not go on with. Rethrows any other error. */
+export function stopVerdict(error: unknown): Verdict {
+  const { cause, data: run } = error instanceof RunError ? error : { cause: error, data: {} };
+  if (!(cause instanceof NotSimulatedError)) throw error;
+  const files = [run.trace && `trace: ${run.trace}`, run.log && `log: ${run.log}`];
+  const message = [cause.message, limitedRunsText(run), ...files].filter(Boolean).join('\n');
+  return verdictOf({ reasons: [described(cause.reason, message, { ...cause.data, ...run })] });
+}
