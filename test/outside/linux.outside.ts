@@ -84,7 +84,7 @@ describe.skipIf(!canRun)('a Linux executable', () => {
       ? [['rdrand', /n0 is not deterministic: .* it printed "\d+" and "\d+"/] as const]
       : []),
     ['ptrace', /the system call ptrace/],
-    ['loop', /computes for more than 5 s without a system call/],
+    ['loop', /computes for more than 5 s without a system call[^]*on its stack: .*main/],
     ['memory', /more than 1,024 MB of memory/],
     ['threads', /more than 1,000 threads/],
     ['processes', /more than 64 processes/],

@@ -78,10 +78,11 @@ async function launch(): Promise<Stepper> {
     child.once('error', ({ message }) => refuse(message));
     child.once('close', (code, signal) => refuse(`it ended with ${signal ?? code}`));
   });
-  const [error = 0, threads = 0, settingsAt = 0, scratch = 0, traps = 0, ...clocks] = Array.from(
+  const [error = 0, threads = 0, settingsAt = 0, scratch = 0, traps = 0, ...rest] = Array.from(
     { length: greeting.length / 8 },
     (_, i) => wordAt(greeting, 8 * i),
   );
+  const [selectBudget = 0, ...clocks] = rest;
   if (error !== 0) throw forbidden(getSystemErrorName(error));
   const aheadArguments: number[][] = [];
   for (const [name, parts] of Object.entries(AHEAD))
@@ -92,7 +93,7 @@ async function launch(): Promise<Stepper> {
       `/proc/${pid}/fd/${COMMANDS_FAR_END}`,
       `/proc/${pid}/fd/${REPORTS_FAR_END}`,
     ] as const;
-    const layout = { threads, scratch, traps, clocks };
+    const layout = { threads, scratch, traps, selectBudget, clocks };
     const stepper = new Stepper(pipes, { layout, aheadArguments }, () => pid);
     await new Promise<void>((resolve) => void child.stdin.end('.', resolve));
     stepper.receive();

@@ -5,6 +5,7 @@ import { STACK_SIZE, STACK_TOP, STEPPER_BASE, VDSO } from './address-space.ts';
 import { callNumber } from './call-names.ts';
 import { PROGRAM_HEADER_SIZE, type Elf } from './elf.ts';
 import { notModelled } from './errors.ts';
+import { chargeSelects } from './go-select.ts';
 import { randomBytes, setRegisters, type Process, type Thread } from './kernel.ts';
 import { trapRandomDevice } from './random-device.ts';
 import { REG } from './stepper.ts';
@@ -51,6 +52,7 @@ export function load(thread: Thread, program: Image, linker: Image | null, call:
   process.imageBase = base;
   process.image = program.path;
   process.hasTraps = undefined;
+  chargeSelects(process, program.path, program.elf);
   const code = program.elf.segments.filter(({ protection }) => (protection & PROT.EXEC) !== 0);
   const [from, { address = 0, size = 0 } = {}] = [code[0]?.address ?? 0, code.at(-1)];
   const isTested = thread.kernel.options.isStandIn !== true;

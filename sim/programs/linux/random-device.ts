@@ -3,8 +3,7 @@
  * cannot be made to fault. So each is turned into an illegal instruction when its code is mapped.
  */
 import { finish, mix } from '../../engine/index.ts';
-import { PAGE, PROT, SIG } from './abi.ts';
-import { callNumber } from './call-names.ts';
+import { PROT, SIG } from './abi.ts';
 import { hostBytes, hostEntry } from './files/host.ts';
 import { setRegisters, type Mapping, type Process, type Thread } from './kernel.ts';
 import { REG } from './stepper.ts';
@@ -25,7 +24,6 @@ const FOLLOWING_BYTES = 18;
 const MARK = 'random_device::random_device';
 const ARITHMETIC_FLAGS = 0x8d5;
 const CARRY = 1;
-const MPROTECT = callNumber('mprotect');
 
 function registerOf(operand = 0): (typeof REGISTERS)[number] | undefined {
   return operand >= FIRST_OPERAND ? REGISTERS[operand & 7] : undefined;
@@ -66,14 +64,7 @@ export function trapRandomDevice(
   const range = `${offset} ${to - from}`;
   const draws = ranges.get(range) ?? findDraws(path, offset, to - from);
   known.set(entry, ranges.set(range, draws));
-  for (const draw of draws) {
-    const address = from + draw;
-    const page = address - (address % PAGE);
-    const length = address + LENGTH - page;
-    memory.callLater(MPROTECT, page, length, PROT.READ | PROT.WRITE);
-    memory.write(address, ILLEGAL);
-    memory.callLater(MPROTECT, page, length, protection);
-  }
+  for (const draw of draws) memory.patch(from + draw, ILLEGAL, protection);
 }
 
 /** If the thread has stopped at such a trap, does what the instruction does and returns true. */

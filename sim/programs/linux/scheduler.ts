@@ -10,6 +10,7 @@ import { stackOf } from './ending.ts';
 import { CallError, Refusal, refuse } from './errors.ts';
 import { quietEpoll } from './files/epoll.ts';
 import { collectStores } from './files/mappings.ts';
+import { withoutProject } from './files/places.ts';
 import { foresee } from './foresight.ts';
 import { isMonitor, wakeMonitors } from './go-monitor.ts';
 import { chargeSpin, isPrint, mayBeInterrupted, pausesAtCall } from './interruptions/pauses.ts';
@@ -19,6 +20,7 @@ import { draw, finish, WAITS, type Kernel, type Result, type Thread } from './ke
 import { limitReached } from './limits.ts';
 import { answerRandomDevice } from './random-device.ts';
 import { STOP } from './stepper.ts';
+import { functionsOnStack } from './symbols.ts';
 
 /** Where a thread is when one of these arrives says nothing. */
 const ASKS_TO_END: readonly number[] = [SIG.TERM, SIG.KILL];
@@ -151,10 +153,15 @@ function handleStop(thread: Thread): void {
   const [what = 0, code = 0, address = 0, instruction = 0] = call;
   if (what === STOP.OUT_OF_MEMORY) limitReached('memory');
   else if (what === STOP.STUCK) {
-    const place = `thread ${thread.id} of ${process.executable}, at 0x${instruction.toString(16)}`;
+    const names = functionsOnStack(thread);
+    const place =
+      names.length === 0
+        ? `is at 0x${instruction.toString(16)}`
+        : `has on its stack: ${names.join(', ')}`;
     limitReached(
       'computing',
-      ` (${place}): is there an infinite loop, or one that waits for another thread?`,
+      ': is there an infinite loop, or one that waits for another thread? ' +
+        `Thread ${thread.id} of ${withoutProject(process.executable)} ${place}`,
     );
   } else if (what > STOP.GAVE_WAY && !answerRandomDevice(thread))
     raiseFault(thread, -what, code, address);

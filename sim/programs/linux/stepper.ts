@@ -35,6 +35,7 @@ export interface Layout {
   readonly threads: number;
   readonly scratch: number;
   readonly traps: number;
+  readonly selectBudget: number;
   /** `clock_gettime`, `gettimeofday` and `time`. */
   readonly clocks: readonly number[];
 }
@@ -95,6 +96,15 @@ export class Stepper {
       this.queue.set(part, this.length);
       this.length += (part.length + 7) & ~7;
     }
+  }
+
+  /** Writes to code, whose pages then get `protection` again. */
+  patch(address: number, bytes: Uint8Array, protection: number): void {
+    const first = address - (address % PAGE);
+    const length = address + bytes.length - first;
+    this.callLater(MPROTECT, first, length, PROT.READ | PROT.WRITE);
+    this.write(address, bytes);
+    this.callLater(MPROTECT, first, length, protection);
   }
 
   allowStores(address: number, length: number): void {

@@ -3,7 +3,9 @@ import { PAGE, wordAt } from './abi.ts';
 import type { Bytes } from './elf.ts';
 import { CallError } from './errors.ts';
 import { bytesOf, find } from './files/tree.ts';
+import { goFunctionsIn } from './go-table.ts';
 import type { Thread } from './kernel.ts';
+import { records, sectionsIn, type FunctionSymbol, type Section } from './sections.ts';
 import { REG } from './stepper.ts';
 
 /** The instruction pointer and the stack pointer of an earlier moment. */
@@ -12,40 +14,10 @@ export interface StackTop {
   readonly rsp: number;
 }
 
-interface FunctionSymbol {
-  readonly start: number;
-  readonly size: number;
-  readonly name: () => string;
-}
-
-const [SECTION_SIZE, SYMBOL_SIZE, SYMBOL_TABLE, FUNCTION] = [64, 24, 2, 2];
+const [SYMBOL_SIZE, SYMBOL_TABLE, FUNCTION] = [24, 2, 2];
 const [STACK_PAGES, MOST_FRAMES] = [4, 12];
 
 const [RELOCATIONS, RELOCATION_SIZE, GLOBAL_DATA, JUMP_SLOT, RELATIVE] = [4, 24, 6, 7, 8];
-
-const records = (bytes: Buffer, size: number) =>
-  Array.from({ length: Math.floor(bytes.length / size) }, (_, i) => bytes.subarray(i * size));
-
-interface Section {
-  readonly type: number;
-  readonly link: number;
-  readonly read: () => Buffer;
-}
-
-export function sectionsIn(file: Bytes): Section[] {
-  const part = (offset: number, size: number) =>
-    offset >= 0 && size >= 0 && offset + size <= file.size
-      ? file.read(offset, size)
-      : Buffer.alloc(0);
-  const head = part(0, 64);
-  if (head.length === 0) return [];
-  const table = part(wordAt(head, 40), SECTION_SIZE * head.readUInt16LE(60));
-  return records(table, SECTION_SIZE).map((section) => ({
-    type: section.readUInt32LE(4),
-    link: section.readUInt32LE(40),
-    read: () => part(wordAt(section, 24), wordAt(section, 32)),
-  }));
-}
 
 function symbolsIn(sections: readonly Section[], index: number) {
   const table = sections[index];
@@ -120,7 +92,9 @@ export function functionsOnStack(
   const addresses = [from?.rip ?? memory.readWord(registers + REG.rip)];
   let functions: FunctionSymbol[] = [];
   try {
-    functions = functionsIn(bytesOf(kernel, find(kernel, process.executable).inode));
+    const file = bytesOf(kernel, find(kernel, process.executable).inode);
+    functions = functionsIn(file);
+    if (functions.length === 0) functions = [...goFunctionsIn(file)];
     let at = from?.rsp ?? memory.readWord(registers + REG.rsp);
     for (let page = 0; page < STACK_PAGES; page++, at += PAGE - (at % PAGE)) {
       const bytes = memory.read(at, PAGE - (at % PAGE));

@@ -1,20 +1,15 @@
 /** Reads the table of lines of Go 1.18 and later, whose DWARF is too new for many `addr2line`. */
-import { wordAt } from '../abi.ts';
 import type { Bytes } from '../elf.ts';
-import { functionsIn, sectionsIn } from '../symbols.ts';
+import { goTableIn, type GoTable } from '../go-table.ts';
 
-const MAGIC = /^f[01]ffffff00000108$/;
-/** Offsets in the table's header, and in the record of a function. */
-const HEADER = { count: 8, units: 40, files: 48, values: 56, functions: 64 };
+/** Offsets in the record of a function. */
 const FUNCTION = { files: 20, lines: 24, unit: 32 };
 
 /** `path:line` of an address, and then of the code before it in its function. */
 export function goLinesAt(file: Bytes, address: number): string[] {
-  const text = functionsIn(file).find(({ name }) => name() === 'runtime.text');
-  if (text === undefined) return [];
-  const table = sectionsIn(file).find(({ read }) => MAGIC.test(read().toString('hex', 0, 8)));
+  const table = goTableIn(file);
   try {
-    return table === undefined ? [] : linesIn(table.read(), address - text.start);
+    return table === null ? [] : linesIn(table, address - table.text);
   } catch (error) {
     // The table is damaged.
     if (error instanceof RangeError) return [];
@@ -22,10 +17,9 @@ export function goLinesAt(file: Bytes, address: number): string[] {
   }
 }
 
-function linesIn(table: Buffer, offset: number): string[] {
-  const part = (name: keyof typeof HEADER) => table.subarray(wordAt(table, HEADER[name]));
+function linesIn({ count, part }: GoTable, offset: number): string[] {
   const functions = part('functions');
-  let i = wordAt(table, HEADER.count) - 1;
+  let i = count - 1;
   while (functions.readUInt32LE(8 * i) > offset) i--;
   const record = functions.subarray(functions.readUInt32LE(8 * i + 4));
   const valuesOf = (field: number) =>

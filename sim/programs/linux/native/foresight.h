@@ -5,10 +5,11 @@ enum { EAGAIN = 11, MOST_WAITING_BYTES = 16384 };
 
 static struct foresight { long kinds, calls, until, call_time, drained_socket, idle_epoll; } foreseen;
 
-// The vDSO's clocks and the traps count from the start of a turn.
+// The vDSO's clocks, the selects and the traps count from the start of a turn.
 static void begin_turn(void) {
   free_reads = has_write_failed = has_polled = 0;
   clock_reads_left = is_tested ? TESTED_READS_PER_TURN : CLOCK_READS_PER_TURN;
+  select_budget = SELECT_NS_PER_TURN;
   choose_traps();
 }
 

@@ -56,6 +56,9 @@ static struct __attribute__((may_alias)) {
 } *report = (void *)reports;
 static long now, wall_offset, clock_shift, clock_reads_left, thread_pointer, ticks, has_write_failed, quiet_epoll;
 static long is_tested, free_reads, has_polled, has_spun;
+// What the selects of Go may still cost in this turn (../go-select.ts). It starts at the rest of a thread that spins.
+enum { SELECT_NS_PER_TURN = 10000000 };
+static long select_budget;
 static char scratch[8192], signal_stack[65536];
 
 #define HIDDEN __attribute__((visibility("hidden")))
@@ -285,6 +288,10 @@ static long classify(int signal, const siginfo_t *info, greg_t *r, const long *f
     if (watch.steps_left == 0) r[REG_EFL] &= ~TRAP_FLAG;
     return 0;
   }
+  if (signal == SIGILL && select_budget < 0) {
+    r[REG_RIP] = r[REG_R12]; // The entry of the function, where Go can read the stack.
+    return SPINNING;
+  }
   if (signal == SIGSEGV && info->si_code == SI_KERNEL && emulate_rdtsc(r)) return --clock_reads_left < 0 ? GAVE_WAY : 0;
   return -signal;
 }
@@ -385,7 +392,7 @@ __attribute__((used)) static void start(void) {
   REAL(setrlimit, RLIMIT_CORE, (&(struct rlimit){0, 0}), 0);
   catch_signals();
   long error = REAL(prctl, PR_SET_TSC, PR_TSC_SIGSEGV, 0) ?: install_filter();
-  long greeting[] = {error, (long)threads, (long)&settings, (long)scratch, (long)traps,
+  long greeting[] = {error, (long)threads, (long)&settings, (long)scratch, (long)traps, (long)&select_budget,
                      (long)vdso_clock_gettime, (long)vdso_gettimeofday, (long)vdso_time};
   REAL(write, 1, greeting, sizeof greeting);
   if (error || REAL(read, 0, scratch, 1) != 1) leave();
