@@ -51,9 +51,9 @@ slow(
   'an earlier trace replays, and one that diverges names what an install has added',
   async ({ skip }) => {
     needsExecutables(skip);
-    written('lists.sh', '#!/bin/sh\nls /usr\ncat /etc/schism-absent\nstat -c %i /usr\n');
+    written('lists.sh', '#!/bin/sh\nls /usr /proc\ncat /etc/schism-absent\nstat -c %i /usr\n');
     const path = join(folder, 'one.msgpack');
-    const setting = 'machine: { host_details: true }\n';
+    const setting = 'machine: { host_details: true, minimal_proc: true }\n';
     await cli(['run', scenarioOf('{ run: ./lists.sh }', setting), '--out', path]);
     const { trace } = readTrace(readFileSync(path)) as { trace: Trace };
     const { scenario } = trace.header;

@@ -151,7 +151,11 @@ export interface SimulateOptions<Name extends string = string> {
   readonly machine?:
     | 'harsh'
     | 'mild'
-    | { readonly [Behaviour in MachineBehaviour | 'linux' | 'host_details']?: boolean };
+    | {
+        readonly [
+          Behaviour in MachineBehaviour | 'linux' | 'host_details' | 'minimal_proc'
+        ]?: boolean;
+      };
   /**
    * A file or a command that runs once, with the variables of the first service: `'npm run
    * migrate'`. Every run starts from the databases and files that it leaves.

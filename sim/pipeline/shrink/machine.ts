@@ -225,6 +225,7 @@ export function withMachine(subject: Subject, plan: MachinePlan | MachineName): 
     plan.linux === undefined &&
     plan.spares_servers !== true &&
     plan.host_details !== true &&
+    plan.minimal_proc !== true &&
     behaviourNames.every((name) => plan[name] === false);
   return withFields(subject, changed(subject, setting({ machine: isMild ? 'mild' : plan })));
 }

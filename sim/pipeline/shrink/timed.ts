@@ -106,6 +106,7 @@ function adversityOf({ subject, seed, timeline }: Failure) {
     linux: _,
     spares_servers: __,
     host_details: ___,
+    minimal_proc: ____,
     ...plan
   } = nodeKindOf(subject).machine?.(subject.scenario, seed) ?? {};
   const counts = Object.values<MachinePlan[MachineBehaviour]>(plan).map((setting) => {

@@ -10,7 +10,7 @@ export const E = {
   DOM: -33, DESTADDRREQ: -89, MSGSIZE: -90, PROTOTYPE: -91, NOPROTOOPT: -92, PROTONOSUPPORT: -93,
   SOCKTNOSUPPORT: -94, OPNOTSUPP: -95, AFNOSUPPORT: -97, ADDRINUSE: -98, ADDRNOTAVAIL: -99,
   NETUNREACH: -101, CONNABORTED: -103, CONNRESET: -104, ISCONN: -106, NOTCONN: -107, TIMEDOUT: -110,
-  CONNREFUSED: -111, ALREADY: -114, INPROGRESS: -115, NOTDIR: -20,
+  CONNREFUSED: -111, ALREADY: -114, INPROGRESS: -115, NOTDIR: -20, TOOBIG: -7, FBIG: -27, IDRM: -43,
 } as const;
 
 // prettier-ignore
@@ -50,6 +50,16 @@ export const POLL = {
 export const S = {
   FIFO: 0o01_0000, CHR: 0o02_0000, DIR: 0o04_0000, REG: 0o10_0000, LNK: 0o12_0000, SOCK: 0o14_0000,
 } as const;
+/** The key, flags and commands that System V segments and semaphores share. */
+export const IPC = {
+  PRIVATE: 0,
+  CREAT: 0o1000,
+  EXCL: 0o2000,
+  NOWAIT: 0o4000,
+  RMID: 0,
+  SET: 1,
+  STAT: 2,
+};
 export const PROT = { READ: 1, WRITE: 2, EXEC: 4 } as const;
 // prettier-ignore
 export const MAP = {

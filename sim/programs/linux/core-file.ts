@@ -56,11 +56,12 @@ function threadNotes({ id, process, registers }: Thread, signal: number): Buffer
 }
 
 /** The auxiliary vector tells a debugger how to find the executable and its libraries. */
-function processNotes({ pid, imageBase, args }: Process, executable: string): Buffer[] {
+function processNotes({ pid, imageBase, memory, strings }: Process, executable: string): Buffer[] {
   const info = Buffer.alloc(136);
   info.writeInt32LE(pid, 24);
   info.write(basename(executable), 40, 15);
-  info.write(args.join(' '), 56, 79);
+  const args = memory.read(strings.args, strings.env - strings.args).toString();
+  info.write(args.replaceAll('\0', ' ').trimEnd(), 56, 79);
   const elf = readElf(hostBytes(executable));
   if ('problem' in elf) return [note(NOTE.PROCESS, info)];
   const [PHDR, PHENT, PHNUM, ENTRY] = [3, 4, 5, 9];

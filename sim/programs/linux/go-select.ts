@@ -30,7 +30,7 @@ const SKIP_UNLESS_NEGATIVE = code('79');
 const ILLEGAL = code('0f0b');
 const JUMP = code('e9');
 const JUMP_UNLESS_ABOVE = code('0f86');
-/** A function begins with the check of its stack: `lea r12, [rsp-N]`, or `cmp` and a short `jbe`. */
+/** A function first checks its stack: `lea r12, [rsp-N]`, or `cmp` and a short `jbe`. */
 const PROLOGUE = /^(?:4c8da424.{8}|4c8d6424..|(?<compare>493b6610)76..)/;
 const LONGEST_PROLOGUE = 8;
 const MMAP = callNumber('mmap');

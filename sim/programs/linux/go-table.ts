@@ -1,10 +1,11 @@
-/** Finds the table of functions and lines of Go 1.18 and later. A stripped executable has it too. */
+/** Finds the table of functions and lines of Go 1.18 and later. A stripped file has it too. */
 import { wordAt, words } from './abi.ts';
 import { HEAP } from './address-space.ts';
 import type { Bytes } from './elf.ts';
 import { sectionsIn, type FunctionSymbol, type Section } from './sections.ts';
 
-const BUILD_INFO = Buffer.from('\u00FF Go buildinf:', 'latin1');
+/** Its last byte is 0 before Go 1.18. */
+const BUILD_INFO = Buffer.from('\u00FF Go buildinf:\u0008\u0002', 'latin1');
 /** How the table begins from Go 1.20 on, and before. */
 const MAGICS = ['f1ffffff00000108', 'f0ffffff00000108'].map((hex) => Buffer.from(hex, 'hex'));
 /** Offsets in the table's header. */

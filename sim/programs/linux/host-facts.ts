@@ -12,10 +12,10 @@ type Facts = Readonly<Record<string, string>>;
 /** Libraries and compilers choose their code by the processor. No path has this form. */
 const PROCESSOR = 'processor';
 /** Raise the version when a change to the model moves runs. Traces without one have the first. */
-const KERNEL_VERSION = '3';
+const KERNEL_VERSION = '4';
 const KERNEL = 'kernel';
-/** With `host_details`, the model behaves as this version did. */
-const VERSION_WITH_HOST_DETAILS = '2';
+/** With `host_details` and `minimal_proc`, the model behaves as these versions did. */
+const EARLIER_VERSIONS = ['2', '3'];
 const CHUNK = 1 << 20;
 const digests = new WeakMap<object, string>();
 const facts = new WeakMap<object, Facts>();
@@ -88,10 +88,7 @@ export function hostDifferences(recorded: Facts): HostDifference[] {
   forgetHostFiles();
   const own = new Map([
     [PROCESSOR, processorModel()],
-    [
-      KERNEL,
-      recorded[KERNEL] === VERSION_WITH_HOST_DETAILS ? VERSION_WITH_HOST_DETAILS : KERNEL_VERSION,
-    ],
+    [KERNEL, EARLIER_VERSIONS.find((one) => one === recorded[KERNEL]) ?? KERNEL_VERSION],
   ]);
   return Object.entries({ [KERNEL]: '1', ...recorded })
     .map(([name, value]) => ({

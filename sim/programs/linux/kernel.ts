@@ -7,6 +7,7 @@ import { MICROSECOND, words } from './abi.ts';
 import type { DiskState } from './files/disk-state.ts';
 import type { Pauses } from './interruptions/state.ts';
 import type { Refusals } from './refusals.ts';
+import type { SemaphoreRequest, SemaphoreSet } from './semaphore-state.ts';
 import { REG, type Stepper } from './stepper.ts';
 
 export interface Kernel extends DiskState<Thread> {
@@ -49,6 +50,8 @@ export interface Kernel extends DiskState<Thread> {
   /** In this step, a process has ended with `code` in the handler of a fatal signal. */
   caughtCrash: { readonly end: End; readonly code: number } | null;
   locks: readonly FileLock[];
+  /** By their ids. Null for one that has been removed. */
+  readonly semaphoreSets: (SemaphoreSet | null)[];
   network: KernelNetwork;
   /** What the current step has done. */
   world: Outputs;
@@ -79,7 +82,12 @@ export interface Process {
   cwd: string;
   umask: number;
   executable: string;
-  args: readonly string[];
+  /** That of its first thread, which it keeps after its end. */
+  name: string;
+  /** The uptime of the machine at its start. */
+  readonly startedAt: number;
+  /** Where its arguments and its variables begin in its memory, and where they end. */
+  strings: Readonly<Record<'args' | 'env' | 'end', number>>;
   heapEnd: number;
   nextMapping: number;
   /** What has been added to the addresses in its executable. */
@@ -128,6 +136,7 @@ export interface Thread {
   readonly futex: { address: number; bits: number; since: number };
   /** What its call waits for, if that is a lock of `fcntl`. */
   wantedLock: FileLock | undefined;
+  semaphoreRequest: SemaphoreRequest | undefined;
   /** The list of its last `poll`. As in Linux, a call that waits reads it only once. */
   polled: Buffer | undefined;
   /** How many of its calls in a row were yields. */
@@ -330,6 +339,7 @@ export function finish(thread: Thread, result: number | typeof NO_RESULT): void 
   thread.progress = 0;
   thread.isOnlyPolling = false;
   thread.wantedLock = undefined;
+  thread.semaphoreRequest = undefined;
   if (result !== NO_RESULT) thread.process.memory.setResult(thread.slot, result);
 }
 

@@ -1,5 +1,6 @@
 /** Starts a process without a parent: a node's first one, or a command that runs beside it. */
 import { addThread, execute, firstSettings } from './calls/processes.ts';
+import { uptimeOf } from './choices.ts';
 import { shareCore } from './core.ts';
 import { CallError, notModelled } from './errors.ts';
 import { addDescriptor } from './files/open-file.ts';
@@ -26,7 +27,9 @@ export function launchProcess(
     cwd: call.cwd,
     umask: 0o022,
     executable: program.path,
-    args,
+    name: '',
+    startedAt: uptimeOf(kernel),
+    strings: { args: 0, env: 0, end: 0 },
     heapEnd: 0,
     nextMapping: 0,
     imageBase: 0,

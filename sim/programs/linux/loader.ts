@@ -106,6 +106,7 @@ function buildStack({ process, kernel }: Thread, call: Invocation, ofImage: numb
   const pushText = (text: string) => push(encodeText(`${text}\0`));
   const pushAll = (texts: readonly string[]) => texts.toReversed().map(pushText).reverse();
   const [name, env, args] = [pushText(call.name), pushAll(call.env), pushAll(call.args)];
+  process.strings = { args: top, env: env[0] ?? name, end: name };
   const auxiliary = [
     ...ofImage,
     ...[AUX.UID, AUX.EUID, AUX.GID, AUX.EGID].map((key) => [key, USER]),

@@ -107,6 +107,7 @@ export class Machine {
       segments: [],
       bytesWritten: 0,
       locks: [],
+      semaphoreSets: [],
       world,
       hostFiles: new Set(),
       network: null as never,

@@ -26,7 +26,7 @@ export const EPOCH = 1_767_225_600;
 export const THREAD_SIZE = 4096;
 // prettier-ignore
 export const REG = {
-  rdi: 64, rsi: 72, rbp: 80, rdx: 96, rax: 104, rcx: 112, rsp: 120, rip: 128, flags: 136,
+  r10: 16, rdi: 64, rsi: 72, rbp: 80, rdx: 96, rax: 104, rcx: 112, rsp: 120, rip: 128, flags: 136,
   threadPointer: 184, fpu: 192,
 } as const;
 

@@ -30,6 +30,7 @@ export function drawMachine(
     linux,
     spares_servers: sparesServers,
     host_details: hasHostDetails,
+    minimal_proc: hasMinimalProc,
     ...settings
   } = typeof machine === 'string' ? {} : machine;
   // A failure that was saved before the kernel had choices states all the other behaviours.
@@ -50,6 +51,9 @@ export function drawMachine(
   const plan = Object.fromEntries(behaviourNames.map((name) => [name, decide(name)]));
   // A saved failure without this key was found while servers under test were spared.
   const spared = testsServers && { spares_servers: sparesServers ?? isWhole };
-  const details = hasHostDetails === true && { host_details: true };
+  const details = {
+    ...(hasHostDetails === true && { host_details: true }),
+    ...(hasMinimalProc === true && { minimal_proc: true }),
+  };
   return { ...plan, ...(linux !== undefined && { linux }), ...spared, ...details } as MachinePlan;
 }

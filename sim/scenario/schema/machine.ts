@@ -142,6 +142,13 @@ const mapping = z.strictObject({
         "something, and programs get the host's Math. " +
         'Schism sets it to replay a trace of version 0.5.0 or earlier.',
     ),
+  minimal_proc: z
+    .boolean()
+    .optional()
+    .describe(
+      'true: an executable sees only itself in /proc, and has no System V semaphores. ' +
+        'Schism sets it to replay a trace of version 0.7.0 or earlier.',
+    ),
 });
 
 export const machineNames = ['harsh', 'linux', 'mild'] as const;
@@ -172,6 +179,7 @@ export type MachinePlan = Readonly<Record<MachineBehaviour, z.output<typeof sett
   readonly linux?: boolean;
   readonly spares_servers?: boolean;
   readonly host_details?: boolean;
+  readonly minimal_proc?: boolean;
 };
 
 /** What the contracts allow and `machine: linux` leaves out. A run logs each occurrence. */

@@ -1,6 +1,6 @@
 /** One C program makes every modelled system call. Linux and the model must print the same. */
 import { execFileSync } from 'node:child_process';
-import { chmodSync, readdirSync } from 'node:fs';
+import { chmodSync, existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { callName, callNumber } from '../../../sim/programs/linux/call-names.ts';
@@ -14,6 +14,7 @@ import { isSkipped, missingC } from './nodes.ts';
 const parts = [
   'files', 'folders', 'pipes', 'polling', 'sockets', 'signals', 'timers', 'threads', 'processes',
   'memory', 'machine', 'disk', 'tcp', 'udp', 'local', 'corners', 'aio', 'startup', 'flags',
+  'semaphores',
 ];
 const ABSENT_CALLS = support.flatMap(({ level, names }) => (level === 'absent' ? names : []));
 const REFUSED_CALLS = support.flatMap(({ level, names }) => (level === 'refused' ? names : []));
@@ -98,3 +99,16 @@ describe.skipIf(isSkipped('system calls', missingC))('system calls', () => {
     expect([lines, end]).toEqual([[], expect.objectContaining({ refused })]);
   });
 });
+
+const hasTools = ['/usr/lib/python3/dist-packages/psutil', '/usr/bin/pgrep'].every(existsSync);
+const missingTools = hasTools ? null : 'apt-get install python3-psutil procps';
+
+test.skipIf(isSkipped('/proc', missingC ?? missingTools))(
+  'psutil, ps and pgrep see other processes as on Linux (seed 1)',
+  async () => {
+    const args = [join(import.meta.dirname, 'calls/supervisor.py')];
+    const expected = execFileSync('/usr/bin/python3', args, { encoding: 'utf8', timeout: 60_000 });
+    const { lines, end } = await runAlone('/usr/bin/python3', { args });
+    expect([`${lines.join('\n')}\n`, end]).toEqual([expected, { code: 0 }]);
+  },
+);

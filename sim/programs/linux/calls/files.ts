@@ -5,6 +5,7 @@ import { expectModelled, fail, notModelled, refuse } from '../errors.ts';
 import { DiskFile, syncDisk, syncFile } from '../files/disk-file.ts';
 import { Device, openMadeUp, TextFile } from '../files/made-up.ts';
 import { addDescriptor, expectFlags, fileOf } from '../files/open-file.ts';
+import { pathOnDisk } from '../files/proc.ts';
 import { create, createIn, expectDisk, find, locate, noteAbsent } from '../files/tree.ts';
 import { give, wait, type Calls, type OpenFile, type Result, type Thread } from '../kernel.ts';
 import { OPTION, Socket } from '../net/socket.ts';
@@ -32,14 +33,11 @@ function openUnnamed(
   return file;
 }
 
-function openOnDisk(
-  { kernel, process }: Thread,
-  path: string,
-  flags: number,
-  mode: number,
-): DiskFile {
+function openOnDisk(thread: Thread, path: string, flags: number, mode: number): DiskFile {
   const has = (bits: number) => (flags & bits) === bits;
-  const place = locate(kernel, path, has(O.NOFOLLOW) || has(O.CREAT | O.EXCL) ? AT.NOFOLLOW : 0);
+  const { kernel, process } = thread;
+  const stored = pathOnDisk(thread, path);
+  const place = locate(kernel, stored, has(O.NOFOLLOW) || has(O.CREAT | O.EXCL) ? AT.NOFOLLOW : 0);
   const { inode } = place;
   if (!has(O.TRUNC)) disks.noteSought(kernel, place.path);
   if (inode === null) {
@@ -56,7 +54,7 @@ function openOnDisk(
   if ((inode.mode & S.SOCK) === S.SOCK && !has(O.PATH)) fail(E.NXIO);
   if (inode.kind === 'link' && !has(O.PATH)) fail(E.LOOP);
   if (inode.kind === 'directory' && (flags & (O.ACCMODE | O.CREAT | O.TRUNC)) !== 0) fail(E.ISDIR);
-  const file = new DiskFile(kernel, inode.number, place.path, flags);
+  const file = new DiskFile(kernel, inode.number, stored === path ? place.path : path, flags);
   if (has(O.TRUNC)) file.resize(kernel, 0);
   return file;
 }

@@ -16,6 +16,7 @@ import { nameCalls } from './names.ts';
 import { pollCalls } from './poll.ts';
 import { processCalls } from './processes.ts';
 import { segmentCalls } from './segments.ts';
+import { semaphoreCalls } from './semaphores.ts';
 import { signalCalls } from './signal-calls.ts';
 import { socketOptionCalls } from './socket-options.ts';
 import { socketCalls } from './sockets.ts';
@@ -30,7 +31,7 @@ import { userCalls } from './users.ts';
 export const implemented = Object.assign({},
   childCalls, counterCalls, descriptorCalls, fileCalls, futexCalls, lockCalls, memoryCalls,
   nameCalls, pollCalls, processCalls, signalCalls, socketCalls, statusCalls, systemCalls, timeCalls,
-  timerCalls, messageCalls, socketOptionCalls, aioCalls, userCalls, segmentCalls,
+  timerCalls, messageCalls, socketOptionCalls, aioCalls, userCalls, segmentCalls, semaphoreCalls,
 ) as Calls;
 
 function absent(name: string): Handler {

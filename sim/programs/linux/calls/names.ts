@@ -5,11 +5,11 @@ import { inFolderOrder } from '../choices.ts';
 import { expectModelled, fail } from '../errors.ts';
 import { DiskFile } from '../files/disk-file.ts';
 import { expectFlags, fileOf, fileOrPathOf, openFiles } from '../files/open-file.ts';
+import { pathOnDisk, procEntry } from '../files/proc.ts';
 import {
   changeNames,
   childOf,
   create,
-  DESCRIPTORS,
   find,
   locate,
   namesIn,
@@ -130,16 +130,17 @@ function readLink(thread: Thread, folder: number, name: number, to: number, size
   const target =
     linkTarget(thread, path) ??
     (file && labelOf(thread, file)) ??
-    find(kernel, path, AT.NOFOLLOW).inode.target;
+    (procEntry(thread, path) === null ? find(kernel, path, AT.NOFOLLOW).inode.target : '');
   if ((size | 0) <= 0) return E.INVAL;
   const bytes = encodeText(target).subarray(0, size | 0);
   return target === '' ? E.INVAL : give(thread, to, bytes, bytes.length);
 }
 
-function changeDirectory({ kernel, process }: Thread, to: string): number {
-  const { inode, path } = find(kernel, to);
+function changeDirectory(thread: Thread, to: string): number {
+  const stored = pathOnDisk(thread, to);
+  const { inode, path } = find(thread.kernel, stored);
   if (inode.kind !== 'directory') return E.NOTDIR;
-  process.cwd = path;
+  thread.process.cwd = stored === to ? path : to;
   return 0;
 }
 
@@ -147,10 +148,11 @@ function list(thread: Thread, descriptor: number, to: number, size: number): num
   const { kernel } = thread;
   const file = fileOf(thread, descriptor);
   if (!(file instanceof DiskFile) || file.inode(kernel).kind !== 'directory') return E.NOTDIR;
-  const isMadeUp = file.path === DESCRIPTORS;
+  const inProc = procEntry(thread, file.path);
+  const isMadeUp = inProc?.kind === 'directory';
   if (file.position === 0 || file.listing === null) {
     const names = isMadeUp
-      ? [...thread.process.descriptors.keys()].toSorted((a, b) => a - b).map(String)
+      ? inProc.names
       : inFolderOrder(kernel, file.path, namesIn(kernel.disk, file.number));
     file.listing = ['.', '..', ...names];
     file.noteAccess(kernel);
@@ -170,7 +172,8 @@ function list(thread: Thread, descriptor: number, to: number, size: number): num
     if (inode === null) continue;
     entry.set(words(serialOf(kernel, inode), file.position));
     entry.writeUInt16LE(entry.length, ENTRY.length);
-    entry[ENTRY.type] = ENTRY_TYPES[isMadeUp && !isDots ? 'link' : inode.kind];
+    const { kind } = procEntry(thread, `${file.path}/${name}`) ?? inode;
+    entry[ENTRY.type] = ENTRY_TYPES[kind];
     entry.set(bytes, ENTRY.name);
     used += give(thread, to + used, entry, entry.length);
   }

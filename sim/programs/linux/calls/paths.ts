@@ -2,13 +2,16 @@
 import { AT, E, S } from '../abi.ts';
 import { fail } from '../errors.ts';
 import { DiskFile } from '../files/disk-file.ts';
-import { Device, ownPath } from '../files/made-up.ts';
+import { Device } from '../files/made-up.ts';
 import { fileOrPathOf } from '../files/open-file.ts';
+import { procEntry } from '../files/proc.ts';
 import type { OpenFile, Thread } from '../kernel.ts';
 
-/** The open file that a path in /proc/self/fd stands for. */
-export const fileBehind = ({ process }: Thread, path: string): OpenFile | undefined =>
-  process.descriptors.get(Number(/^\/proc\/self\/fd\/(\d+)$/.exec(path)?.[1]))?.file;
+/** The open file that a path in /proc/PID/fd stands for. */
+export function fileBehind(thread: Thread, path: string): OpenFile | undefined {
+  const entry = procEntry(thread, path);
+  return entry?.kind === 'link' && typeof entry.target !== 'string' ? entry.target : undefined;
+}
 
 /** What `readlink` shows for an open file that has no path on the disk. */
 export function labelOf({ kernel }: Thread, file: OpenFile): string {
@@ -20,12 +23,11 @@ export function labelOf({ kernel }: Thread, file: OpenFile): string {
 
 /** The target of a symbolic link in /proc, if that is a path on the disk. */
 export function linkTarget(thread: Thread, path: string): string | null {
-  const { kernel, process } = thread;
-  if (!path.startsWith('/proc/self/')) return null;
-  if (path === '/proc/self/exe') return process.executable;
-  if (path === '/proc/self/cwd') return process.cwd;
-  const file = fileBehind(thread, path);
-  return file instanceof DiskFile && file.inode(kernel).links > 0 ? file.path : null;
+  const entry = procEntry(thread, path);
+  if (entry?.kind !== 'link') return null;
+  const { target } = entry;
+  if (typeof target === 'string') return target;
+  return target instanceof DiskFile && target.inode(thread.kernel).links > 0 ? target.path : null;
 }
 
 export function absolute(folder: string, name: string): string {
@@ -35,8 +37,7 @@ export function absolute(folder: string, name: string): string {
 
 /** The absolute form of a name that is relative to a descriptor, or to `AT_FDCWD`. */
 export function pathFrom(thread: Thread, folder: number, name: string): string {
-  if (name.startsWith('/') || (folder | 0) === AT.FDCWD)
-    return ownPath(thread, absolute(thread.process.cwd, name));
+  if (name.startsWith('/') || (folder | 0) === AT.FDCWD) return absolute(thread.process.cwd, name);
   const file = fileOrPathOf(thread, folder);
   return file instanceof DiskFile ? absolute(file.path, name) : fail(E.NOTDIR);
 }

@@ -1,10 +1,13 @@
 /** The start and the end of threads and processes. */
+import { basename } from 'node:path';
 import { allOf, E, ints, SIG, words } from '../abi.ts';
 import { STACK_SIZE } from '../address-space.ts';
+import { uptimeOf } from '../choices.ts';
 import { interpreterLine, readElf } from '../elf.ts';
 import { noteCaughtCrash } from '../ending.ts';
 import { fail, notModelled, refuse, refuseFlags } from '../errors.ts';
 import { collectStores, unmapFiles } from '../files/mappings.ts';
+import { hasMinimalProc } from '../files/minimal-proc.ts';
 import { closeDescriptor, MOST_DESCRIPTORS, RLIMIT_NOFILE } from '../files/open-file.ts';
 import { bytesOf, find } from '../files/tree.ts';
 import { finish, give, NO_RESULT, setRegisters, threadsOf, wait, WAITS } from '../kernel.ts';
@@ -15,7 +18,9 @@ import { REG, THREAD_SIZE } from '../stepper.ts';
 import { tellParent } from './children.ts';
 import { wakeFutex } from './futex.ts';
 import { absolute } from './paths.ts';
+import { undoSemaphores } from './semaphores.ts';
 import { IGNORE, NO_STACK, raiseInProcess, sentBy } from './signals.ts';
+import { setName } from './system.ts';
 import { deleteTimers } from './timers.ts';
 
 // prettier-ignore
@@ -73,6 +78,7 @@ export function addThread(kernel: Kernel, process: Process, id: number, blocked 
     progress: 0,
     futex: { address: 0, bits: 0, since: 0 },
     wantedLock: undefined,
+    semaphoreRequest: undefined,
     polled: undefined,
     polls: 0,
     isOnlyPolling: false,
@@ -129,6 +135,7 @@ export function endProcess(kernel: Kernel, process: Process, status: number): vo
   process.status = status;
   deleteTimers(kernel, process, true);
   removeThreads(kernel, threadsOf(kernel, process));
+  undoSemaphores(kernel, process);
   for (const descriptor of process.descriptors.keys()) closeDescriptor(kernel, process, descriptor);
   for (const other of kernel.processes) {
     if (other.parent !== process) continue;
@@ -186,13 +193,13 @@ export function execute(thread: Thread, call: Invocation, path = call.name, dept
   );
   Object.assign(process, {
     executable: file.path,
-    args: call.args,
     isDumpable: true,
     hasSharedMemory: false,
     shared: [],
     copies: [],
   });
   Object.assign(thread, { id: process.pid, caught: null, signalStack: NO_STACK, clearOnExit: 0 });
+  setName(thread, basename(hasMinimalProc(kernel) ? file.path : call.name));
   load(thread, program, linker, call);
   return NO_RESULT;
 }
@@ -209,7 +216,7 @@ function forkProcess(thread: Thread, pid: number, borrows: boolean): Process {
   const memory = borrows
     ? { lender: thread, hasSharedMemory: true }
     : { lender: null, memory: process.memory.fork() };
-  const child = { ...process, ...own, ...memory, orphanSignal: 0 };
+  const child = { ...process, ...own, ...memory, orphanSignal: 0, startedAt: uptimeOf(kernel) };
   kernel.processes.push(child);
   return child;
 }
@@ -233,6 +240,7 @@ function clone(thread: Thread, flags: number, stack: number): Result {
   const id = ++kernel.lastId;
   const process = has(CLONE.THREAD) ? thread.process : forkProcess(thread, id, borrows);
   const child = addThread(kernel, process, id, thread.blocked);
+  setName(child, thread.name);
   process.memory.write(child.registers, registers);
   setRegisters(child, {
     rax: 0,

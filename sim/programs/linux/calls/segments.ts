@@ -1,6 +1,6 @@
 /** System V shared memory. As in Linux, a segment is a file without a name, in memory. */
 import { disks } from '../../machine/index.ts';
-import { E, ints, PAGE, PROT, roundUp, USER, words } from '../abi.ts';
+import { E, ints, IPC, PAGE, PROT, roundUp, USER, words } from '../abi.ts';
 import { fail, refuse, refuseFlags } from '../errors.ts';
 import { createIn, dropIfUnused, find, setContent } from '../files/tree.ts';
 import { give, type Calls, type Kernel, type Thread } from '../kernel.ts';
@@ -8,7 +8,6 @@ import { mapShared, unmap } from './memory.ts';
 
 type Segment = Kernel['segments'][number];
 
-const IPC = { PRIVATE: 0, CREAT: 0o1000, EXCL: 0o2000, RMID: 0, STAT: 2 };
 const SHM = { DEST: 0o1000, HUGETLB: 0o4000, RDONLY: 0o1_0000, RND: 0o2_0000 };
 const PERMISSIONS = 0o777;
 const LARGEST_SEGMENT = 0x10_0000_0000;

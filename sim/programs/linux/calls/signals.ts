@@ -124,7 +124,7 @@ function interrupt(thread: Thread, signal: number): void {
 /** The calls that signal(7) lists as interrupted by a stop, even without a handler. */
 function endsAtStop({ call: [number = 0, descriptor = 0], process, deadline }: Thread): boolean {
   const [name, file] = [callName(number), process.descriptors.get(descriptor | 0)?.file];
-  if (name.startsWith('epoll_') || number === SIGTIMEDWAIT) return true;
+  if (/^(?:epoll_|sem)/.test(name) || number === SIGTIMEDWAIT) return true;
   return (
     /^(?:accept|connect|recv|send|read|write)/.test(name) &&
     file instanceof Socket &&

@@ -4,6 +4,7 @@ import { AT, E, HIGH, S, USER, wordAt, words } from '../abi.ts';
 import { fail, refuse } from '../errors.ts';
 import { openMadeUp } from '../files/made-up.ts';
 import { expectFlags, fileOf, fileOrPathOf } from '../files/open-file.ts';
+import { pathOnDisk } from '../files/proc.ts';
 import { find, statusOf, wallMs } from '../files/tree.ts';
 import { give, type Calls, type Status, type Thread } from '../kernel.ts';
 import { fileBehind, linkTarget, pathFrom } from './paths.ts';
@@ -14,8 +15,8 @@ const [UTIME_NOW, UTIME_OMIT] = [0x3fff_ffff, 0x3fff_fffe];
 
 const LOOKUP = AT.NOFOLLOW | AT.EMPTY_PATH;
 
-const statusOfPath = ({ kernel }: Thread, path: string, flags = 0): Status =>
-  statusOf(kernel, find(kernel, path, flags).inode);
+const statusOfPath = (thread: Thread, path: string, flags = 0): Status =>
+  statusOf(thread.kernel, find(thread.kernel, pathOnDisk(thread, path), flags).inode);
 
 function statusAt(thread: Thread, folder: number, name: number, flags = 0): Status {
   const { kernel, process } = thread;

@@ -29,6 +29,9 @@ const CAVEATS = {
     'shmget shmat shmdt shmctl':
       'refused: a given address; `SHM_EXEC`; commands but `IPC_STAT` and `IPC_RMID`. A segment ' +
       "has no times or last process, its mode forbids nothing, and it ends with the node's program",
+    'semget semop semtimedop semctl':
+      'refused: the commands that list all sets. The mode of a set forbids nothing, its owner ' +
+      "stays, and it ends with the node's program",
     pipe2: 'refused: a pipe of packets',
     clone: 'refused: namespaces; processes that share memory, descriptors or signal handlers',
     execve: 'inconclusive: an executable that the node has written',

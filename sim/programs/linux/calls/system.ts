@@ -1,11 +1,11 @@
 /** What a program can ask about its machine, and the settings of a process. */
-import { basename } from 'node:path';
 import { E, ints, SECOND, SIG, wordAt, words } from '../abi.ts';
 import { uptimeOf } from '../choices.ts';
 import { fail, refuse } from '../errors.ts';
 import { MEMORY_KB } from '../files/made-up.ts';
 import { expectFlags } from '../files/open-file.ts';
 import { give, PROCESSORS, randomBytes, type Calls, type Thread } from '../kernel.ts';
+import { decodeText, encodeText } from '../text.ts';
 import { processOf } from './children.ts';
 
 const PR = {
@@ -30,6 +30,11 @@ const [POLICIES, RESET_ON_FORK] = [[0, SCHED_FIFO, SCHED_RR, 3, 5], 1 << 30];
 const BARRIERS = 0b111_1000;
 const LAST_CAPABILITY = 40;
 const CAPABILITY_VERSIONS = [0x1998_0330, 0x2007_1026, 0x2008_0522];
+
+export function setName(thread: Thread, name: string): void {
+  thread.name = decodeText(encodeText(name).subarray(0, NAME_SIZE - 1));
+  if (thread.id === thread.process.pid) thread.process.name = thread.name;
+}
 
 const amount = (limit: number) => (limit < 0 ? Infinity : limit);
 
@@ -138,15 +143,10 @@ export const systemCalls = {
       case PR.GET_NO_NEW_PRIVS:
         return Number(process.hasNoNewPrivileges);
       case PR.SET_NAME:
-        thread.name = process.memory.readString(value);
+        setName(thread, process.memory.readString(value));
         return 0;
-      case PR.GET_NAME: {
-        const name = Buffer.from(thread.name || basename(process.executable)).subarray(
-          0,
-          NAME_SIZE - 1,
-        );
-        return give(thread, value, Buffer.concat([name], NAME_SIZE));
-      }
+      case PR.GET_NAME:
+        return give(thread, value, Buffer.concat([encodeText(thread.name)], NAME_SIZE));
       case PR.CAPBSET_READ:
         return value >>> 0 > LAST_CAPABILITY ? E.INVAL : 1;
       // Linux can be built without huge pages and without names for mappings.

@@ -1,15 +1,16 @@
 /** The devices, and the few files of /proc, /sys and /etc that runtimes read. */
-import { basename } from 'node:path';
 import { tcp } from '../../machine/index.ts';
 import { E, S, SECOND, USER } from '../abi.ts';
-import { STACK_SIZE, STACK_TOP } from '../address-space.ts';
 import { uptimeOf } from '../choices.ts';
-import { PROCESSORS, randomBytes, threadsOf } from '../kernel.ts';
+import { PROCESSORS, randomBytes } from '../kernel.ts';
 import type { Kernel, OpenFile, Status, Thread } from '../kernel.ts';
 import { NAME_SERVER } from '../net/dns.ts';
 import { networkOf } from '../net/network.ts';
+import { EPOCH } from '../stepper.ts';
 import { encodeText } from '../text.ts';
+import { hasMinimalProc } from './minimal-proc.ts';
 import { BaseFile } from './open-file.ts';
+import { procEntry } from './proc.ts';
 import { HOME } from './tree.ts';
 
 export const MEMORY_KB = 2 * 1024 * 1024;
@@ -70,26 +71,16 @@ export class TextFile extends BaseFile {
   }
 }
 
-const hex = (value: number) => value.toString(16);
 const cores = () => `0-${PROCESSORS - 1}\n`;
 const describeCore = (_: unknown, i: number) =>
   `processor\t: ${i}\nphysical id\t: 0\ncore id\t: ${i}\n\n`;
 
-/** As in `stat`, it uses no memory: the real amount would differ between runs. */
-function describeProcess({ kernel, process }: Thread): string {
-  const [{ pid, parent, umask }, threads] = [process, threadsOf(kernel, process)];
-  const [ids, none] = [`${USER}\t`.repeat(4).trim(), '0 kB'.padStart(11)];
-  // prettier-ignore
-  const fields = {
-    Name: (threads[0]?.name || basename(process.executable)).slice(0, 15),
-    Umask: umask.toString(8).padStart(4, '0'), State: 'R (running)', Tgid: pid, Pid: pid,
-    PPid: parent?.pid ?? 1, TracerPid: 0, Uid: ids, Gid: ids, VmPeak: none, VmSize: none,
-    VmHWM: none, VmRSS: none, Threads: threads.length, Cpus_allowed_list: cores().trim(),
-    voluntary_ctxt_switches: 0, nonvoluntary_ctxt_switches: 0,
-  };
-  return Object.entries(fields)
-    .map(([name, value]) => `${name}:\t${value}\n`)
-    .join('');
+/** Node counts its processors here. The start time of a process counts from `btime`. */
+function describeMachine({ kernel }: Thread): string {
+  const times = ['', ...Array(PROCESSORS).keys()].map((core) => `cpu${core}${' 0'.repeat(10)}\n`);
+  if (hasMinimalProc(kernel)) return times.join('');
+  const boot = EPOCH + Math.floor(kernel.wallOffset / SECOND) - kernel.clockShift;
+  return `${times.join('')}btime ${boot}\n`;
 }
 
 const texts = new Map<string, (thread: Thread) => string>(
@@ -106,20 +97,11 @@ const texts = new Map<string, (thread: Thread) => string>(
     '/etc/group': () => `root:x:0:\nnode:x:${USER}:\n`,
     '/etc/nsswitch.conf': () => 'passwd: files\ngroup: files\nhosts: files dns\n',
     '/proc/cpuinfo': () => Array.from({ length: PROCESSORS }, describeCore).join(''),
-    // Node counts the processors of `os.cpus()` here.
-    '/proc/stat': () =>
-      ['', ...Array(PROCESSORS).keys()].map((core) => `cpu${core}${' 0'.repeat(10)}\n`).join(''),
+    '/proc/stat': describeMachine,
     '/proc/meminfo': () =>
       `MemTotal: ${MEMORY_KB} kB\nMemFree: ${MEMORY_KB / 2} kB\n` +
       `MemAvailable: ${MEMORY_KB / 2} kB\n`,
     '/proc/uptime': ({ kernel }: Thread) => `${(uptimeOf(kernel) / SECOND).toFixed(2)} 0.00\n`,
-    '/proc/self/status': describeProcess,
-    '/proc/self/cmdline': ({ process }: Thread) => process.args.map((one) => `${one}\0`).join(''),
-    // The C library finds the main thread's stack here, and Java its start in field 28 of `stat`.
-    '/proc/self/maps': () =>
-      `${hex(STACK_TOP - STACK_SIZE)}-${hex(STACK_TOP)} rw-p 00000000 00:00 0 [stack]\n`,
-    '/proc/self/stat': ({ process }: Thread) =>
-      `${process.pid} (node) R ${'0 '.repeat(24)}${STACK_TOP - 4096}${' 0'.repeat(24)}\n`,
     '/sys/devices/system/cpu/online': cores,
     '/sys/devices/system/cpu/possible': cores,
   }),
@@ -127,18 +109,15 @@ const texts = new Map<string, (thread: Thread) => string>(
 
 const STANDARD = ['/dev/stdin', '/dev/stdout', '/dev/stderr'];
 
-/** Replaces the process's own id in a path of /proc. */
-export const ownPath = ({ process }: Thread, path: string): string =>
-  path.startsWith('/proc/') ? path.replace(`/proc/${process.pid}/`, '/proc/self/') : path;
-
 /** Opens an absolute path if it is made up. Opening has no effect, so `stat` may use it too. */
-export function openMadeUp(thread: Thread, given: string, flags: number): OpenFile | null {
-  const path = ownPath(thread, given);
+export function openMadeUp(thread: Thread, path: string, flags: number): OpenFile | null {
+  const entry = procEntry(thread, path);
+  if (entry?.kind === 'file') return new TextFile(entry.text(), flags);
+  if (entry?.kind === 'link' && typeof entry.target !== 'string') return entry.target;
   const text = texts.get(path);
   if (text !== undefined) return new TextFile(text(thread), flags, path.startsWith('/etc/'));
   const [, device] = /^\/dev\/(null|zero|full|u?random)$/.exec(path) ?? [];
   if (device !== undefined) return new Device(device, flags);
-  const [, descriptor = STANDARD.indexOf(path)] =
-    /^\/(?:dev|proc\/self)\/fd\/(\d+)$/.exec(path) ?? [];
+  const [, descriptor = STANDARD.indexOf(path)] = /^\/dev\/fd\/(\d+)$/.exec(path) ?? [];
   return thread.process.descriptors.get(Number(descriptor))?.file ?? null;
 }

@@ -32,7 +32,8 @@ const UNLISTED = new Set(['/tmp', '/var/tmp']);
 const SYSTEM = /^\/(?:usr|etc|lib|lib64|bin)(?:\/|$)/;
 /** A folder in /home would hide that of a real user: Docker's image of Node.js has /home/node. */
 export const HOME = '/run/home';
-export const DESCRIPTORS = '/proc/self/fd';
+/** The folders of all processes in /proc share the inode of this one. */
+export const PROC_FOLDER = '/proc/self/fd';
 
 /** A resolved path: its parent directory, its name there, and its inode if it exists. */
 export interface Place {
@@ -53,7 +54,7 @@ export function withHostFiles(given: Disk, needed: readonly string[]): Disk {
     const number = entryOf(inodeOf(disk, ROOT), name)?.inode;
     if (number) updateInode(disk, number, { shipped: `/${name}` });
   }
-  const folders = [HOME, '/dev/shm', DESCRIPTORS, '/sys'].map((path) => ({ path }));
+  const folders = [HOME, '/dev/shm', PROC_FOLDER, '/sys'].map((path) => ({ path }));
   const made = disks.withLayout(disk, folders);
   for (const [path, mode] of Object.entries({
     '/tmp': 0o1777,

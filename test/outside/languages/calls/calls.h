@@ -47,4 +47,4 @@ void ended(int pid);
 long now_ms(void);
 void files(void), folders(void), pipes(void), polling(void), sockets(void), signals(void), timers(void), corners(void), aio(void);
 void threads(void), processes(void), memory(void), machine(void), disk(void), tcp(void), udp(void), local(void);
-void startup(void), ignored_flags(void);
+void startup(void), ignored_flags(void), semaphores(void);

@@ -47,7 +47,8 @@ int main(int count, char **arguments) {
       {"files", files},     {"folders", folders}, {"pipes", pipes},     {"polling", polling},     {"sockets", sockets},
       {"signals", signals}, {"timers", timers},   {"threads", threads}, {"processes", processes}, {"memory", memory},
       {"machine", machine}, {"disk", disk},       {"tcp", tcp},         {"udp", udp},             {"local", local},
-      {"corners", corners}, {"aio", aio},         {"startup", startup}, {"flags", ignored_flags}};
+      {"corners", corners}, {"aio", aio},         {"startup", startup}, {"flags", ignored_flags},
+      {"semaphores", semaphores}};
   setvbuf(stdout, 0, _IOLBF, 0);
   if (!strcmp(arguments[1], "executed")) {
     for (int i = 2; i < count; i++) TEXT(arguments[i]);
