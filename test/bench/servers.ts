@@ -5,6 +5,7 @@ import { search } from '../../sim/pipeline/index.ts';
 import { runScenario } from '../../sim/trace/index.ts';
 import { processorSeconds, steppers } from '../linux/meter.ts';
 import { opened } from '../linux/servers.ts';
+import { failoverBench, isFailover } from './failovers.ts';
 import { BUILT, costOf } from './process.ts';
 import { etcdInRealTime, mariadbInRealTime } from './servers-in-real-time.ts';
 import { figure, type Row } from './table.ts';
@@ -130,13 +131,16 @@ function twoJobs(): Row {
   };
 }
 
-/** `--only jobs` compares one and two jobs, and nothing else. */
+/** `--only jobs` compares one and two jobs, and nothing else. `failovers.ts` has other names. */
 export async function serversBench({
   only,
+  runs,
 }: {
   readonly only?: string | undefined;
+  readonly runs?: string | undefined;
 }): Promise<object> {
   if (only === 'jobs') return { goals: [twoJobs()] };
+  if (isFailover(only)) return failoverBench(only, runs);
   const [etcd, mariadb] = [await etcdInRealTime(), await mariadbInRealTime()];
   return {
     goals: [

@@ -23,6 +23,8 @@ import { withHostDetails } from '../verdict/host-math.ts';
 
 /** Up to this version of the model of Linux, nodes saw the details of the host's files. */
 const LAST_KERNEL_WITH_HOST_DETAILS = 2;
+/** Up to this one, a process saw only itself in /proc. */
+const LAST_KERNEL_WITH_MINIMAL_PROC = 3;
 
 /** Opens the scenario stored in a trace. Throws if it is no longer valid. */
 export async function openTrace(trace: Trace): Promise<Subject> {
@@ -30,7 +32,7 @@ export async function openTrace(trace: Trace): Promise<Subject> {
   const opened = await openAsWritten(text, file, catalogue);
   if (opened.ok) {
     const subject = withHostAsRecorded(withServersAsRecorded(opened.open, trace), trace);
-    return withRecordedDraws(subject, trace);
+    return withRecordedDraws(withProcAsRecorded(subject, trace), trace);
   }
   const problems = formatProblems(opened.problems).trimEnd();
   const newer = newerRelease(trace.header.engine, packageVersion());
@@ -58,6 +60,16 @@ function sawHostDetails({ header, footer }: Trace): boolean {
 
 function withHostAsRecorded(subject: Subject, trace: Trace): Subject {
   return sawHostDetails(trace) ? withHostDetails(subject, trace.header.seed) : subject;
+}
+
+function withProcAsRecorded(subject: Subject, { header, footer }: Trace): Subject {
+  if (footer?.host === undefined) return subject;
+  if (Number(footer.host['kernel'] ?? 1) > LAST_KERNEL_WITH_MINIMAL_PROC) return subject;
+  const { scenario } = subject;
+  const isMild = scenario.machine === 'mild';
+  const stated = isMild ? nodeKindOf(subject).machine?.(scenario, header.seed) : scenario.machine;
+  const machine = { ...(typeof stated === 'object' && stated), minimal_proc: true };
+  return withFields(subject, changed(subject, [{ path: ['machine'], value: machine }]));
 }
 
 /** Returns the violating run of a trace, or null if the trace has no violation. */
