@@ -73,6 +73,9 @@ test('a link is found in any text around it', () => {
     `[${link.slice(0, 60)}…](${link})`,
     `<p><a href="${link}">${link}</a></p>`,
     link.replaceAll(/.{1,72}/g, '> $&\r\n'),
+    link.replaceAll(/.{1,72}/g, '&gt; $&<br />'),
+    new URL(link.replaceAll(/.{72}/g, '$& > ')).hash,
+    `100%ff https://example.org/redirect?url=${encodeURIComponent(link)}&id=1`,
   ];
   for (const text of pasted) expect(parseLink(text), text).toEqual(solution);
   const property = fc.property(fc.string(), fc.string(), (before, after) => {

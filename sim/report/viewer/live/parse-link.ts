@@ -8,6 +8,10 @@ const DAMAGED = 'The link is damaged. Copy it again, with all its characters.';
 const NO_LINK = 'This is not the link of a live session: it has no "#live=".';
 const NEWER = 'A later release of Schism made this link. Open it with that release.';
 const FRAGMENT = /#live=([\w-]+)\.([0-9a-f]{8})/g;
+/** An ASCII character that a browser's address bar or a mail service's redirect has encoded. */
+const PERCENT_ENCODED = /%[0-7][0-9a-f]/gi;
+/** A mail program wraps a long line, and quotes each part with ">", as text or as HTML. */
+const WRAPPING = /<w?br ?\/?>|&gt;|[\s>]/gi;
 
 const name = z.string().max(200);
 const time = z.int().min(0);
@@ -45,8 +49,7 @@ const link = z.object({
 
 /** Reads the link in a text. Returns a message if it refuses it. */
 export function parseLink(text: string): Link | string {
-  // A mail program wraps a long line, and quotes each part with ">".
-  const joined = text.replaceAll(/[\s>]/g, '');
+  const joined = text.replaceAll(PERCENT_ENCODED, decodeURIComponent).replaceAll(WRAPPING, '');
   if (!joined.includes('#live=')) return NO_LINK;
   const found = [...joined.matchAll(FRAGMENT)];
   const whole = found.filter(([, data = '', checksum]) => checksum === checksumOf(data));
