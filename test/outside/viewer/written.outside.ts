@@ -81,6 +81,10 @@ describe.skipIf(chromiumPath === null)('the page', () => {
     expect(await page.textContent('.story .events')).toMatch(/26 n\d → n1 AppendEntriesReply/);
     await page.click('#tab-all-events');
     expect(await page.getAttribute('.row[aria-selected=true]', 'id')).toBe('row-0-26');
+
+    await page.click('#more');
+    await page.keyboard.press('Escape');
+    expect(await page.isVisible('#menu')).toBe(false);
     expect(complaints).toEqual([]);
   });
 

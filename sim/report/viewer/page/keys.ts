@@ -57,6 +57,8 @@ export function onKey(event: KeyboardEvent): void {
     }
     return;
   }
+  // The browser closes an open menu.
+  if (event.key === 'Escape' && document.querySelector(':popover-open') !== null) return;
   // Space activates a button, and arrow keys move a slider: leave those to the browser.
   if (event.key === ' ' && target?.matches('button, summary, input, a') === true) return;
   const isArrow = event.key.startsWith('Arrow') || event.key === 'Home' || event.key === 'End';
