@@ -46,8 +46,8 @@ lesson:
       focus: [n1, n2]
     - when: event 10
       say: >
-        n3 times out, and n2 promises it the higher ballot 1.n3. n3 may propose any value, and
-        relies on n2 to reject n1 from now on.
+        n3 times out, and n2 promises it the higher ballot 1.n3. n2 reports no value, so n3 may
+        propose any, and relies on n2 to reject n1 from now on.
       focus: [n2, n3]
     - when: event 12
       say: >
