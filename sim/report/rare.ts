@@ -1,4 +1,7 @@
-/** How real a failure is: what its run has that the contracts allow and Linux rarely shows. */
+/**
+ * Lists the behaviours in a failing run that POSIX or TCP allows, but that are rare on Linux.
+ * They tell the reader how likely the failure is in production.
+ */
 import type { LogEvent } from '../engine/index.ts';
 import { noteText, number, type Style } from '../support/io/index.ts';
 import { readSource, type RareBehaviour } from '../scenario/index.ts';

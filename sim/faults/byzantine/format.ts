@@ -21,9 +21,12 @@ export function behaviourOf({ how, message }: Pick<Kind<'lie'>, 'how' | 'message
   return how === 'corrupt' && !message.includes(' ') ? 'invent' : how;
 }
 
+/** The name of a message ends with this hash: `n2<-n1 AppendEntries#1f2e3d4c`. */
+const CONTENT_HASH = /#[0-9a-f]{8}$/;
+
 /** `n1 lies to n2 (corrupt): AppendEntries term=4 +1, where term is 4 instead of 3`. */
 export function lieText(fault: Kind<'lie'>, done: FaultAction): string {
-  const [who = '', type = ''] = fault.message.replace(/#[0-9a-f]{8}$/, '').split(' ');
+  const [who = '', type = ''] = fault.message.replace(CONTENT_HASH, '').split(' ');
   const [to = '', from = ''] = who.split('<-');
   if (fault.silence === true) return `${from} withholds its ${type} from ${to}`;
   if (fault.byUs !== undefined) return `${from} sends its ${type} to ${to} late (${fault.how})`;

@@ -49,7 +49,7 @@ export interface ViolationSummary {
   readonly key?: string;
   readonly expected: boolean;
   readonly trace: string | null;
-  /** What its run has that the contracts allow and Linux rarely shows. */
+  /** The behaviours in its run that POSIX or TCP allows, but that are rare on Linux. */
   readonly needs: readonly RareNeed[];
   /** The violation that its run went past, usually an early warning. */
   readonly firstWrongStep?: Pick<Violation, 'invariant' | 'event' | 'message'>;

@@ -25,6 +25,9 @@ export interface Edit {
   readonly saved: Entry | null;
 }
 
+/** An edit that later entries of the journal still complete. */
+type OpenEdit = { -readonly [Field in keyof Edit]: Edit[Field] };
+
 export const isChange = ({ step }: Entry): boolean => ['gains', 'repeats', 'loses'].includes(step);
 
 const isSameSession = (one: Entry, other: Entry): boolean =>
@@ -32,17 +35,19 @@ const isSameSession = (one: Entry, other: Entry): boolean =>
 
 /** In the order in which they began. */
 export function editsIn(journal: readonly Entry[]): Edit[] {
-  const edits: { -readonly [Field in keyof Edit]: Edit[Field] }[] = [];
+  const edits: OpenEdit[] = [];
   /** By host: the edits that its latest `saved` is about. */
-  const saving = new Map<string, typeof edits>();
+  const saving = new Map<string, OpenEdit[]>();
   for (const entry of journal) {
     const { host, step, call, element = '' } = entry;
     const isOwn = ({ begins }: Edit): boolean => isSameSession(begins, entry);
     if (call === 'add' || call === 'remove') {
       if (step === 'begins') {
         edits.push({ type: call, element, begins: entry, hasReturned: false, saved: null });
-      } else if (step === 'returns')
-        (edits.findLast(isOwn) as (typeof edits)[0]).hasReturned = true;
+      } else if (step === 'returns') {
+        const openEdit = edits.findLast(isOwn) as OpenEdit;
+        openEdit.hasReturned = true;
+      }
     } else if (call === 'saved' && step === 'begins') {
       saving.set(
         host,

@@ -10,8 +10,9 @@ const SCORE = {
   turn: 175,
 } as const;
 const STEP = 6;
-/** What a turn loses for each other turn of its kind, and if it precedes all the operations. */
+/** A message of a common kind says less, so its score falls by this much for each other one. */
 const PER_REPEAT = 6;
+/** The score of a message falls by this much if it was sent before the operations in conflict. */
 const TOO_EARLY = 50;
 /** A kind with at most this share of the messages is rare. */
 const RARE_SHARE = 0.1;

@@ -77,7 +77,7 @@ export class Stage {
   ask(nodes: readonly number[]): void {
     const { driver } = this;
     const { world, fresh } = driver;
-    // A new request is a rival for the one that waits.
+    // An idle client is preferred, because its new request can conflict with one that is pending.
     const idle = world.clients.filter(({ open }) => open === null);
     const clients = idle.length > 0 ? idle : world.clients;
     const client = world.nodes.length + (clients[driver.below(clients.length)]?.index ?? 0);

@@ -2,7 +2,7 @@
 import { basename, delimiter, dirname, join, resolve } from 'node:path';
 import { z } from 'zod';
 import { isFile } from '../../../support/io/index.ts';
-import { hint } from '../../../scenario/index.ts';
+import { hint, nearest } from '../../../scenario/index.ts';
 import { Findings, own, readText, shown, type Env } from '../findings.ts';
 import { missingEnvFile, readDotenv, readEnvFile } from './env-file.ts';
 import { IGNORED, isMapping, merged, NOT_APPLIED, serviceSchema, type Service } from './service.ts';
@@ -182,8 +182,9 @@ function serviceIn(
   for (const [key, value] of Object.entries(isMapping(written) ? written : {})) {
     const place = yaml.placeOf([...at, key]);
     if (!known.includes(key) && !key.startsWith('x-')) {
-      const near = hint(key, known);
-      found.problem(place, `${name} has the unknown key "${key}"${near[0] === ';' ? near : ''}`);
+      // Compose has too many keys to list them, so only a typo gets a hint.
+      const suggestion = nearest(key, known) === null ? '' : hint(key, known);
+      found.problem(place, `${name} has the unknown key "${key}"${suggestion}`);
     }
     if (value === null) continue;
     // Key by key, so that one mistake does not hide what the other keys lead to.

@@ -6,9 +6,12 @@ import { sleepOf } from '../go-monitor.ts';
 import { give, wait, type Calls, type Kernel, type Result, type Thread } from '../kernel.ts';
 import { EPOCH } from '../stepper.ts';
 
-const WALL_CLOCKS = new Set([0, 5, 11]);
+const CLOCK_REALTIME = 0;
+const CLOCK_REALTIME_COARSE = 5;
+const CLOCK_TAI = 11;
+const WALL_CLOCKS = new Set([CLOCK_REALTIME, CLOCK_REALTIME_COARSE, CLOCK_TAI]);
 export const TIMER_ABSTIME = 1;
-const LAST_CLOCK = 11;
+const LAST_CLOCK = CLOCK_TAI;
 
 /** Fails for a clock that does not exist. Negative ones are those of a process or a thread. */
 export const isWallClock = (clock: number): boolean =>

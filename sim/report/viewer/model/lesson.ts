@@ -7,7 +7,7 @@ interface PlayedBeat {
   readonly say: string;
   readonly focus: readonly string[];
   readonly pause: boolean;
-  /** The question is a beat too, which keeps the picture of the one before it. */
+  /** This beat asks the lesson's question. The stage still shows the previous beat meanwhile. */
   readonly isQuestion?: true;
 }
 
