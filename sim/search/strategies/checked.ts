@@ -25,6 +25,7 @@ export type Attempt = Generator<void, Repeatable, void>;
 const EXCUSED_US = 10_000_000;
 /** How often a run is extended. Behind a rate limit, `recovery` doubles its wait each time. */
 export const ROUNDS = 5;
+const COMES_BACK = 'programs/comes-back';
 
 export function* playChecked(
   player: Player,
@@ -75,6 +76,8 @@ export function* unlessLimited<Result>(
 export const isEventually = (id: string): boolean => id.startsWith('eventually/');
 /** The checks of progress that the test's own rules and operations bring. */
 const isOfTest = (id: string): boolean => isEventually(id) || id === OPERATIONS_END;
+/** A crash loop may end too, as when each start fails until an old lease has expired. */
+const mayRecover = (id: string): boolean => isOfTest(id) || id === COMES_BACK;
 const isOfService = (id: string): boolean => id.startsWith('service/');
 
 function wantedIn(world: World, isAsked: (id: string) => boolean): number {
@@ -122,13 +125,13 @@ export function* withinDuration(
   const exactly = (part: Partial<RunTimeline>): Attempt =>
     once(player.fixed({ ...timeline, ...part }, () => false));
   const cut = yield* exactly({ durationUs });
-  const awaitsRestart = wantedIn(cut.world, (id) => id === 'programs/comes-back') > 0;
+  const awaitsRestart = wantedIn(cut.world, (id) => id === COMES_BACK) > 0;
   if (cut.violation !== null || !awaitsRestart) return run;
   const calm = yield* unlessLimited(exactly({ faults: [] }));
   return calm?.violation?.invariant === violation.invariant ? cut : run;
 }
 
-/** Repeats a run that has ended before a rule or an operation has had its recovery time. */
+/** Repeats a run that has ended before a rule, an operation or a restart has had its recovery time. */
 export function* withRecoveryTime(
   player: Player,
   attempt: (play: Play) => Attempt,
@@ -140,7 +143,7 @@ export function* withRecoveryTime(
     const { world, violation, timeline } = last;
     const isStated = world.config.recoveryUs !== undefined && world.config.quietUs !== undefined;
     const isAsked = (id: string) =>
-      isOfTest(id) && (violation ? id === violation.invariant : isStated);
+      violation ? id === violation.invariant && mayRecover(id) : isOfTest(id) && isStated;
     const leftUs = wantedIn(world, isAsked) - world.now;
     if (leftUs <= 0 || timeline === undefined) break;
     const durationUs = durationUntil(world, world.now + share * leftUs);
