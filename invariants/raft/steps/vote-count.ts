@@ -29,6 +29,8 @@ interface Counted {
   readonly votes: readonly string[];
   /** The last vote that a restart has taken from it. */
   readonly lost: Voter | null;
+  /** It has started in its term and has no vote. A safe server may refuse to vote in that term. */
+  readonly mayAbstain: boolean;
 }
 
 /** A vote that may be for anyone. No server has this name. */
@@ -37,7 +39,7 @@ const UNKNOWN = '';
 /** A leader whose voters could elect a second one. */
 export interface Shortfall {
   readonly finding: Finding;
-  /** False if the leader has not said who votes. */
+  /** False if the leader has not said who votes, or if a rival needs a voter that may abstain. */
   readonly isProven: boolean;
 }
 
@@ -58,10 +60,8 @@ export class VoteCount {
     }
     const { leader } = this;
     // A running server can only become bound, so the count falls only with a start or a new proof.
-    if (leader === null || (!voter.isStarting && voter.trueUntil === before?.voter.trueUntil)) {
-      return null;
-    }
-    return this.shortfallOf(leader);
+    const mayProve = voter.trueUntil !== before?.voter.trueUntil || before.mayAbstain;
+    return leader !== null && (voter.isStarting || mayProve) ? this.shortfallOf(leader) : null;
   }
 
   fork(): VoteCount {
@@ -87,7 +87,9 @@ export class VoteCount {
       // An arbiter has a vote but no log, so the lists leave it out.
       const listed = new Set(electorates.flat());
       if (servers.some((one) => !listed.has(nameOf(one)) && !unbound.has(one))) return null;
-      return { finding: findingOf(leader, missing), isProven: leader.electorates !== undefined };
+      const willing = missing.filter((one) => !one.mayAbstain || one.voter.term < leader.term);
+      const isProven = leader.electorates !== undefined && blocks(willing.length, voters);
+      return { finding: findingOf(leader, missing), isProven };
     }
     return null;
   }
@@ -112,7 +114,9 @@ function countedAfter(before: Counted | undefined, voter: Voter): Counted {
   const lost = isLost ? old : (before?.lost ?? null);
   const votes = isSameTerm && !isLost ? (before?.votes ?? []) : [];
   const vote = voteOf(voter);
-  return { voter, lost, votes: vote === null || votes.includes(vote) ? votes : [...votes, vote] };
+  const mayAbstain = vote === null && (isStarting || (isSameTerm && before?.mayAbstain === true));
+  const isNewVote = vote !== null && !votes.includes(vote);
+  return { voter, lost, mayAbstain, votes: isNewVote ? [...votes, vote] : votes };
 }
 
 function voteOf({ name, role, votedFor, isStarting }: Voter): string | null {

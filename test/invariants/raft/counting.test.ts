@@ -23,6 +23,7 @@ function judged(steps: readonly Step[], isCurrent: boolean, fields: object = {})
 const forA = (text: string): Step => [text, { votedFor: 'a' }];
 const elected = [forA('a candidate 1'), forA('b follower 1'), forA('a leader 1')];
 const forgotten = [...elected, 'b crashes', 'b follower 1'];
+const votesAgain: Step[] = [...forgotten, ['b follower 1', { votedFor: 'c' }]];
 const staleVote = [...elected.slice(0, 2), forA('a candidate 2'), forA('a leader 2')];
 const follows = (name: string): Step => [`${name} follower 1 1 1`, hears];
 const bothRestart = [...forgotten, forA('c follower 1'), 'c crashes', 'c follower 1'];
@@ -46,7 +47,8 @@ test.each<[string, string, ...Step[]]>([
   ['a vote that a running server clears', 'nothing',
     ...elected, 'b follower 1', 'c crashes', 'c follower 1'],
   ['an appointed leader', 'nothing', forA('a leader 1')],
-  ['a lost vote', VOTES, ...forgotten],
+  ['a server that may abstain after a restart', 'votes-missing', ...forgotten],
+  ['a lost vote that is given again', VOTES, ...votesAgain],
   ['a lost term', VOTES, ...elected, 'b crashes', 'b follower 0',
     ['b candidate 1', { votedFor: 'b' }]],
   ['a vote of an earlier term', VOTES, ...staleVote],
@@ -66,7 +68,8 @@ test.each<[string, string, ...Step[]]>([
 test.each<[string, string, ...Step[]]>([
   ['a vote', 'nothing', ...staleVote, forA('b follower 2')],
   ['a vote after a restart', 'nothing', ...bothRestart],
-  ['two voters that follow without a vote', VOTES, ...bothRestart, follows('b'), follows('c')],
+  ['two voters that follow without a vote', 'votes-missing',
+    ...bothRestart, follows('b'), follows('c')],
   ['two rivals in its term', VOTES, ...staleVote,
     ['b candidate 2', { votedFor: 'b' }], ['c candidate 2', { votedFor: 'c' }]],
   ['the last copy', 'nothing', ...counted, 'c follower 3 1'],
@@ -78,7 +81,7 @@ test.each<[string, string, ...Step[]]>([
 });
 
 test.each([
-  ['votes-missing', forgotten],
+  ['votes-missing', votesAgain],
   ['old-term-committed', counted],
 ])('%s is only a warning without the voters, and none with another quorum', (warning, steps) => {
   expect(judged(steps, true, { electorates: undefined })).toBe(warning);

@@ -130,10 +130,11 @@ slow.each(['before the sync', 'after the sync', 'on a timer'])(
   },
 );
 
-slow('a program that loses its vote fails once it follows its leader again', async () => {
+slow('a program that loses its vote gets a warning, because it may abstain', async () => {
   const faults = [{ at: '700ms', crash: '{followers}', for: '10ms' }];
-  const [failure] = (await verdictIn(folder, { ...asProgram('forgets'), faults })).failures;
-  expect(failure?.invariant).toBe('raft/leader-has-votes');
+  const verdict = await verdictIn(folder, { ...asProgram('forgets'), faults });
+  expect(verdict.failures).toEqual([]);
+  expect(verdict.warnings.map(({ code }) => code)).toContain('raft-votes-missing');
 });
 
 slow('a right module passes', async () => {
