@@ -77,7 +77,7 @@ class TerminationMonitor implements Monitor {
     if (world.faultsPending > 0) return null;
     const running = world.correctNodes.filter(isRunning);
     if (!this.areEnough(running, world)) return null;
-    const waiting = running.filter((node) => !this.hasDecided(node)).map(({ id }) => id);
+    const waiting = running.filter((node) => !this.hasDecided(node, world)).map(({ id }) => id);
     this.judged ||= waiting.length === 0;
     const { withinMs } = this.demand;
     if (waiting.length === 0 || world.now - world.lastFaultAt < 1000 * withinMs) return null;
@@ -107,7 +107,9 @@ class TerminationMonitor implements Monitor {
     return areAll || running.length >= (quorum ?? majority);
   }
 
-  private hasDecided({ state }: Running): boolean {
+  private hasDecided({ state }: Running, { protocol }: WorldView): boolean {
+    // Until a class has started, its fields are empty.
+    if (protocol.hasOpaqueState === true && 'isBlank' in protocol.observe(state)) return false;
     const answer = this.demand.hasDecided(state);
     if (typeof answer === 'boolean') return answer;
     throw new Error(`its function returned ${JSON.stringify(answer)}; expected true or false`);

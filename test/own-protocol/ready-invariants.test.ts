@@ -15,17 +15,18 @@ const cluster = { cluster_config: { nodes: 3 } };
 let modules = 0;
 
 /** A node is done once it has heard from `needed` nodes, itself included. */
-function greeters(needed: string, invariants: string, quorum = 'quorum: 2'): Subject {
+function greeters(needed: string, invariants: string, fields = 'quorum: 2', start = ''): Subject {
   const protocol = join(folder, `greeter-${modules++}.mjs`);
   writeFileSync(
     protocol,
     `import { termination } from 'schism/engine';
-    export default function createNode(host) {
+    export default async function createNode(host) {
+      ${start}
       const heard = new Set([host.id]);
       setInterval(() => host.peers.forEach((peer) => host.send(peer, { type: 'Hello' })), 3000);
       return {
         receive: (from) => void heard.add(from),
-        observe: () => ({ isDone: heard.size >= (${needed}), ${quorum} }),
+        observe: () => ({ isDone: heard.size >= (${needed}), ${fields} }),
       };
     }
     export const invariants = ${invariants};`,
@@ -53,6 +54,16 @@ slow.each([
 
 slow('termination with a bare quorum needs its size', () => {
   expect(() => resultOf(greeters('2', done(true), ''))).toThrow('the size of a `quorum`');
+});
+
+slow('termination does not ask a class that is still starting', () => {
+  const start = 'await new Promise((resolve) => setTimeout(resolve, 500));';
+  expect(resultOf(greeters('2', done(false), '', start))).toBe('holds');
+});
+
+slow("a plain function sees a class whose own role is 'starting'", () => {
+  const rule = '{ none: (nodes) => nodes.length === 0 }';
+  expect(resultOf(greeters('2', rule, "role: 'starting'"))).toContain('nodes/none');
 });
 
 test('termination names all that is wrong with its arguments', () => {

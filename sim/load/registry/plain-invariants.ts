@@ -24,7 +24,7 @@ function runningNodes({ correctNodes, protocol }: WorldView): object[] {
     const observation = protocol.observe(state);
     if (protocol.hasOpaqueState !== true) return { id, ...observation, ...state };
     // The state of a class is what it has observed, and until it has started the fields are empty.
-    return observation.role === 'starting' ? [] : { id, ...state };
+    return 'isBlank' in observation ? [] : { id, ...state };
   });
 }
 

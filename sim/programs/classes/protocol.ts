@@ -31,7 +31,8 @@ export function classProtocol(code: ClassCode, probed: Probed): ClassProtocol {
   const shape = shapeOf(probed.seen);
   const blank = blankLike(probed.seen, shape);
   read(probed.seen);
-  const starting = read(blank);
+  // The role cannot mark this observation, because a class may report 'starting' itself.
+  const starting = { ...read(blank), isBlank: true };
 
   function read(seen: Fields): ServerObservation {
     const observation = observationOf(seen, shape);
