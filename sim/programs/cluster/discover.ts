@@ -79,7 +79,13 @@ export class Listeners implements Observer {
 
 /** A world without faults or harsh behaviours, which is the same for every seed. */
 export function plainWorld(config: WorldConfig, scenario: Scenario): WorldConfig {
-  const options = { ...drawMachine({ ...scenario, machine: 'mild' }, ''), spares_servers: true };
+  const { machine } = scenario;
+  const options = {
+    ...drawMachine({ ...scenario, machine: 'mild' }, ''),
+    // The setup of an older trace must see the `/proc` of its release too.
+    ...(typeof machine === 'object' && machine.minimal_proc === true && { minimal_proc: true }),
+    spares_servers: true,
+  };
   const network = { ...config.network, lossPpm: 0, duplicatePpm: 0 };
   return { ...config, seed: TRIAL_SEED, options, network, director: null };
 }
