@@ -27,10 +27,11 @@ interface Learned {
 const learned = new WeakMap<object, Learned>();
 
 /** What a start without faults depends on, besides the programs. */
-const keyOf = (what: string, { network, disk, invariants }: WorldConfig) => [
+const keyOf = (what: string, { network, disk, options, invariants }: WorldConfig) => [
   what,
   network,
   disk,
+  options,
   invariants.some(({ id }) => id === nothingRefused.id),
 ];
 
