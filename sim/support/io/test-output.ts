@@ -1,8 +1,11 @@
 /** What a function of the package says when its test passes. */
 import { maskSecrets } from './secrets.ts';
 
-/** These runners capture the console, and show each line with its test. */
-const CAPTURING_RUNNERS = ['VITEST', 'JEST_WORKER_ID'];
+/**
+ * Vitest captures the console, and shows each line with its test. Its environment variable cannot
+ * tell that, because a script that a test starts inherits it.
+ */
+const VITEST_GLOBAL = '__vitest_worker__';
 
 /**
  * A script may print its own results to standard output, and a test may forbid warnings. So the
@@ -10,6 +13,6 @@ const CAPTURING_RUNNERS = ['VITEST', 'JEST_WORKER_ID'];
  */
 export function printPass(covered: string): void {
   const line = maskSecrets(`passed: ${covered}`);
-  if (CAPTURING_RUNNERS.some((name) => process.env[name] !== undefined)) console.log(line);
+  if (VITEST_GLOBAL in globalThis) console.log(line);
   else process.stderr.write(`${line}\n`);
 }
