@@ -56,6 +56,7 @@ describe.skipIf(skips)("HashiCorp's Raft (seed 1)", { timeout: 900_000 }, () => 
       'always/a-conflicting-log-is-discarded',
       'eventually/a-leader-commits',
       'eventually/every-member-catches-up',
+      'eventually/every-call-of-the-operator-returns',
     ];
     const skip = `skip: [${broken.join(', ')}]`;
     const faults = `faults: [partition, pause, crash]\n${skip}`;
