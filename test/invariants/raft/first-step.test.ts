@@ -134,7 +134,7 @@ slow('a program that loses its vote gets a warning, because it may abstain', asy
   const faults = [{ at: '700ms', crash: '{followers}', for: '10ms' }];
   const verdict = await verdictIn(folder, { ...asProgram('forgets'), faults });
   expect(verdict.failures).toEqual([]);
-  expect(verdict.warnings.map(({ code }) => code)).toContain('raft-votes-missing');
+  expect(verdict.warnings?.map(({ code }) => code)).toContain('raft-votes-missing');
 });
 
 slow('a right module passes', async () => {
