@@ -131,7 +131,7 @@ export function* withinDuration(
   return calm?.violation?.invariant === violation.invariant ? cut : run;
 }
 
-/** Repeats a run that has ended before a rule, an operation or a restart has had its recovery time. */
+/** Repeats a run that has ended before a check of progress has had its recovery time. */
 export function* withRecoveryTime(
   player: Player,
   attempt: (play: Play) => Attempt,
