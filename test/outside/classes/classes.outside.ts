@@ -81,7 +81,7 @@ test('two libraries pass, and liferaft counts a repeated vote twice', async () =
   const schism = `node "${join(checkout.folder, MAIN)}"`;
   await project.run(`${schism} search tinyraft.yaml --runs 30 --jobs 1`);
   const ticking = await project.run(`${schism} search coaty.yaml --runs 30 --jobs 1`);
-  expect(ticking).toContain('the five invariants were on');
+  expect(ticking).toContain('five invariants were on');
   const found = await project.run(`${schism} run liferaft.yaml --runs 200 --jobs 1`, 1);
   expect(found).toContain('raft/election-safety is violated');
   expect(await project.run('node liferaft-repeat.js', 1)).toBe('a leads term 1\nb leads term 1\n');
