@@ -26,6 +26,9 @@ type Result = 'passes' | 'same' | 'alike' | 'unknown';
 
 type Check = NonNullable<ProtocolEntry['finalCheck']>;
 
+/** Makes the run to compare with, if there is one. */
+type Control = () => Experiments | null;
+
 /**
  * Null for the failure of another check. `asFound` gives the failure before its shrink.
  * `isOver` ends the experiments without a result.
@@ -42,7 +45,18 @@ export async function examineFinally(
   const config = configOf(failure);
   if (config === null) return null;
   const experiments = new Experiments(config, violation, check, isOver);
-  const harm = await experiments.findHarm(shrunk?.isMinimal === true);
+  const withoutFaults = (): Experiments | null => {
+    const { timeline } = failure;
+    if (timeline === undefined || timeline.faults.length === 0) return null;
+    try {
+      const healthy = configOf({ ...failure, timeline: { ...timeline, faults: [] } });
+      return healthy && new Experiments(healthy, violation, check, isOver);
+    } catch {
+      // What cannot be simulated in another run must not cost the report of this one.
+      return null;
+    }
+  };
+  const harm = await experiments.findHarm(shrunk?.isMinimal === true, withoutFaults);
   if (isOver()) return null;
   // A shrink may have removed the very request that only needed more time.
   const isSlow =
@@ -94,25 +108,33 @@ class Experiments {
   }
 
   /** `needsEachFault`: the run passes without any one of its faults. */
-  async findHarm(needsEachFault: boolean): Promise<Harm | null> {
+  async findHarm(needsEachFault: boolean, withoutFaults: Control): Promise<Harm | null> {
     const end = this.world.eventIndex;
     const isDoneInRun = (await this.resultAfter(end)) === 'same';
     if (!isDoneInRun) this.check.wait(this.world);
     const last = await this.bisect(isDoneInRun ? -1 : end, this.world.eventIndex, ['same']);
     const hasGrown = (await this.resultAfter(last - 1)) === 'alike';
     const first = hasGrown ? await this.bisect(-1, last - 1, ['same', 'alike']) : last;
-    const isLasting = !(needsEachFault && last < this.lastFault) && (await this.isHarmful(first));
+    const isLasting =
+      !(needsEachFault && last < this.lastFault) && (await this.isHarmful(first, withoutFaults));
     const { result, at } = await this.probe(last);
     return result === 'same' ? { first, last, at, isLasting } : null;
   }
 
   /**
    * A check of progress fails after each step that begins some work, also in a healthy run. So a
-   * step has done harm only if `finally` passes after earlier steps of its kind.
+   * step has done harm only if `finally` passes after earlier steps of its kind. A shrink often
+   * leaves none, and the run without faults then supplies them.
    */
-  private async isHarmful(event: number): Promise<boolean> {
-    const { steps } = this;
-    const earlier = [...steps.keys()].filter((i) => i < event && steps[i] === steps[event]);
+  private async isHarmful(event: number, withoutFaults: Control): Promise<boolean> {
+    const step = this.steps[event] ?? '';
+    if (this.steps.indexOf(step) < event) return this.passesAfter(step, event);
+    return withoutFaults()?.passesAfter(step, Infinity) ?? false;
+  }
+
+  /** Samples the steps of one kind that come before the event `end`. False if there is none. */
+  private async passesAfter(step: string, end: number): Promise<boolean> {
+    const earlier = [...this.steps.keys()].filter((i) => i < end && this.steps[i] === step);
     for (const control of new Set([earlier[0], earlier[earlier.length >> 1], earlier.at(-1)])) {
       if (control === undefined || (await this.resultAfter(control)) !== 'passes') return false;
     }
