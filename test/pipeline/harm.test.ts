@@ -24,7 +24,7 @@ async function failureOf(text: string, checks: object) {
       new Promise((done) => socket.once('data', done).write(command + '\\r\\n'));
     ${text}`,
   );
-  const programs = { redis: { run: redis() }, worker: { run } };
+  const programs = { redis: redis(), worker: { run } };
   const options = { programs, faults: {}, duration: '1s', seed: 1, runs: 1, out: `${folder}/` };
   const { failures } = await testPrograms({ ...options, ...checks }, run, { warn() {} });
   const { storyData: story, paths, passesWithMoreTime } = failures[0] ?? {};
@@ -103,4 +103,23 @@ slow.each([
   ['eventually', 5e6, false, { eventually: isDone }],
 ])('whether more time helps %s with a delay of %i ms: %s', async (_, ms, helps, checks) => {
   expect((await failureOf(jobs(ms), checks)).passesWithMoreTime).toBe(helps);
+});
+
+/** The first push makes `finally` fail. Only after a pause does it fail for good. */
+const afterPause = (body: string) => `
+  await sleep(1500);
+  const isLate = performance.now() > 1600;
+  ${body}`;
+
+slow.each([
+  ['harm', `await ask('RPUSH ids ' + (isLate ? 1 : 2));`, 'now fails as it does at the end'],
+  ['a hang', `await ask('RPUSH ids 1'); if (!isLate) await ask('LPOP ids');`, 'still fails after'],
+])('the run without faults shows that the first step of a kind is %s', async (_, body, line) => {
+  const { told } = await failureOf(afterPause(body), {
+    faults: { pause: ['worker'] },
+    duration: '5s',
+    runs: 50,
+    finally: async (tools: FinalTools) => !(await ids(tools)).includes('1'),
+  });
+  expect(told).toContain(line);
 });

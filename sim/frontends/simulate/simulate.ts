@@ -1,9 +1,16 @@
 /** `simulate`: runs the user's programs under faults, from a test. */
 import type { FaultName } from '../../faults/index.ts';
 import type { MachineName } from '../../scenario/index.ts';
+import type { StandIn } from '../../programs/stand-ins/index.ts';
 import { callerOf } from './caller.ts';
 import type { ComposeOptions } from './compose.ts';
-import type { Faults, KeyedRuleOptions, ReplicasWorkload, SimulateOptions } from './options.ts';
+import type {
+  Faults,
+  KeyedRuleOptions,
+  ProgramOptions,
+  ReplicasWorkload,
+  SimulateOptions,
+} from './options.ts';
 // Loaded with the test file, so that loading does not count towards the test's timeout.
 import { simulated, type Simulated } from './simulated.ts';
 import { SimulationError } from './error.ts';
@@ -29,19 +36,27 @@ type WithReplicas<Options, Name extends string> = Omit<Options, 'workload' | 'fa
   readonly faults?: readonly FaultName[] | Faults<NoInfer<Name> | 'replica'>;
 };
 
+/** Programs read `programs` too, so only `simulate` takes a stand-in without `run`. */
+type WithStandIns<Options, Name extends string> = Omit<Options, 'programs'> & {
+  readonly programs: Readonly<Record<Name, StandIn | ProgramOptions>>;
+};
+
 /** As the other forms, for a sync engine. */
 export function simulate(
   options: WithReplicas<WithMachine<WithKeys<ComposeOptions, string>>, string>,
 ): Promise<Simulated>;
 export function simulate<const Name extends string>(
-  options: WithReplicas<WithMachine<WithKeys<SimulateOptions<Name>, Name>>, Name>,
+  options: WithReplicas<
+    WithMachine<WithKeys<WithStandIns<SimulateOptions<Name>, Name>, Name>>,
+    Name
+  >,
 ): Promise<Simulated>;
-/** As the other forms, with `machine: 'linux'`, or any kind of fault in a list. */
+/** As the other forms, with `db: postgres()`, `machine: 'linux'`, or any kind of fault in a list. */
 export function simulate(
   options: WithMachine<WithKeys<ComposeOptions, string>>,
 ): Promise<Simulated>;
 export function simulate<const Name extends string>(
-  options: WithMachine<WithKeys<SimulateOptions<Name>, Name>>,
+  options: WithMachine<WithKeys<WithStandIns<SimulateOptions<Name>, Name>, Name>>,
 ): Promise<Simulated>;
 /**
  * Runs the programs many times, with different faults at different times, until a rule is violated

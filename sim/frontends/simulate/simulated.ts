@@ -34,6 +34,7 @@ import { pathFrom } from './caller.ts';
 import { withServices } from './compose.ts';
 import { SimulationError } from './error.ts';
 import { failureText, fileNameOf, namingTest, reproduceText } from './failure.ts';
+import { withRunKeys } from './short-form.ts';
 import { invalidOptionsError, readOptions, type CheckedOptions } from './options.ts';
 import { misspeltNotes, phasesOf, withLateServers } from './phases.ts';
 import { runnerTimeout } from './runner-timeout.ts';
@@ -74,7 +75,7 @@ const folderOf = (caller: string | null) => (caller === null ? process.cwd() : d
 /** The scenario that a test with these options would search. */
 export async function openPrograms(given: unknown, caller: string): Promise<Subject> {
   const folder = folderOf(caller);
-  const filled = await withServices(given, folder, { warn() {} });
+  const filled = await withServices(withRunKeys(given), folder, { warn() {} });
   return scenarioOf(readOptions(filled, folder), folder, caller);
 }
 
@@ -125,7 +126,7 @@ export async function testPrograms(
   const timeout = isTest ? runnerTimeout(given) : null;
   const folder = folderOf(caller);
   const { SCHISM_SEED, SCHISM_TIME } = process.env;
-  const filled = await withServices(given, folder, watcher);
+  const filled = await withServices(withRunKeys(given), folder, watcher);
   const options = readOptions(SCHISM_TIME ? withTime(filled, SCHISM_TIME) : filled, folder);
   const seed = options.seed ?? seedOf(SCHISM_SEED);
   const asWritten = await scenarioOf(options, folder, caller);
