@@ -18,7 +18,7 @@ interface Judged {
   readonly reasons: readonly Reason[];
 }
 
-/** These say that the programs do not work even without faults. Their logs may say why. */
+/** These suggest that the programs do not work even without faults. Their logs may say why. */
 const NEED_A_LOG: ReadonlySet<Reason['code']> = new Set([
   'no-operation-confirmed',
   'no-request-succeeded',
@@ -28,6 +28,7 @@ const NEED_A_LOG: ReadonlySet<Reason['code']> = new Set([
   'history-writes-unread',
   'workload-undecided',
   'raft-no-leader',
+  'sometimes-never-true',
 ] as const);
 
 /** If the error has ended a run without a verdict, saves its log and names that in the error. */
