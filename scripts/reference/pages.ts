@@ -1,6 +1,7 @@
-/** The pages of docs/generated that come from values. scripts/tools has those from types. */
+/** The generated pages that come from values. scripts/tools has those from types. */
 import { flags, names } from './commands.ts';
 import { scenarioFields, serviceOptions } from './fields.ts';
+import { SKILL, skillText } from './skill.ts';
 import { codes, nodeModules, systemCalls } from './tables.ts';
 
 export interface GeneratedPage {
@@ -25,4 +26,5 @@ export const generatedPages: readonly GeneratedPage[] = [
   page('codes', 'Codes of reasons and warnings', codes),
   page('system-calls', 'System calls', systemCalls),
   page('node-modules', 'Modules of the simulated Node.js', nodeModules),
+  { path: SKILL, text: () => Promise.resolve(skillText()) },
 ];

@@ -27,6 +27,7 @@ export const quarters: readonly (readonly string[])[] = [
     'try/services',
     'guide/database',
     'sql/guide',
+    'guide/lock',
   ],
 ].map((names) => names.map((name) => `test/outside/${name}.outside.ts`));
 
