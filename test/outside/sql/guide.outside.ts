@@ -40,7 +40,7 @@ test.skipIf(!hasServer)(
   () => {
     const [install = '', run = ''] = blocks('sh');
     expect(shell('npm init -y').status).toBe(0);
-    const installed = shell(install.replace('/path/to/schism-0.7.0.tgz', inject('tarball')));
+    const installed = shell(install.replace('/path/to/schism-0.8.0.tgz', inject('tarball')));
     expect(installed.status, installed.text).toBe(0);
     const files = [...guide.matchAll(/`([\w.]+\.mjs)`.*\n\n```js\n([^]*?)```/g)];
     expect(files).toHaveLength(3);
