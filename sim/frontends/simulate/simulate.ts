@@ -51,7 +51,7 @@ export function simulate<const Name extends string>(
     Name
   >,
 ): Promise<Simulated>;
-/** As the other forms, with `db: postgres()`, `machine: 'linux'`, or any kind of fault in a list. */
+/** As the other forms, with `db: postgres()`, `machine: 'linux'`, or any fault in a list. */
 export function simulate(
   options: WithMachine<WithKeys<ComposeOptions, string>>,
 ): Promise<Simulated>;
