@@ -127,6 +127,14 @@ export type ConnectionFault =
   /** Drops all later traffic on those connections, without a reset. */
   | { readonly kind: 'blackhole'; readonly nodes: readonly NodeRef[] };
 
+/** Resets all connections at these nodes. For the other ends, they only go silent. */
+export type OneSidedBreakFault = {
+  readonly kind: 'one-sided-break';
+  readonly nodes: readonly NodeRef[];
+  /** Once it is performed: the nodes at the other ends. */
+  readonly peers?: readonly string[];
+};
+
 /** Like `wipe`, but no restart brings the node back. A `heal` replaces it by an empty one. */
 export type DestroyFault = { readonly kind: 'destroy'; readonly nodes: readonly NodeRef[] };
 
@@ -286,6 +294,7 @@ export type Fault =
   | DestroyFault
   | CorruptFault
   | StallFault
+  | OneSidedBreakFault
   | { readonly kind: 'expire'; readonly node: NodeRef; readonly timer: string }
   | FailpointFault
   | { readonly kind: 'end'; readonly what: 'failpoint'; readonly fault: FailpointFault }

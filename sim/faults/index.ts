@@ -63,7 +63,14 @@ export {
   writeFault,
 } from './kinds/table.ts';
 export type { WritableKind } from './kinds/table.ts';
-export { endsProcess, entriesOf, faultNames, isOnLinks, permits } from './model.ts';
+export {
+  endsProcess,
+  entriesOf,
+  faultNames,
+  isOnLinks,
+  permits,
+  withOneSidedBreaks,
+} from './model.ts';
 export type { FaultDraft, FaultModel, FaultName, ReleasedFaultName } from './model.ts';
 export { shuffled } from './nodes.ts';
 export {

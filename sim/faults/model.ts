@@ -19,7 +19,7 @@ export type FaultName = {
 /** Programs read this type, so it cannot gain members. */
 export type ReleasedFaultName = Exclude<
   FaultName,
-  'destroy' | 'wipe' | 'stall' | 'corrupt' | 'clock-bump' | 'clock-strobe'
+  'destroy' | 'wipe' | 'stall' | 'corrupt' | 'clock-bump' | 'clock-strobe' | 'one-sided-break'
 >;
 
 /** The nodes that each kind may hit. A kind that is absent is not allowed. */
@@ -82,6 +82,12 @@ export function endsProcess(name: FaultName): boolean {
   return name === 'torn-write' || modelled.get(name)?.row.endedBy === 'restart';
 }
 
+/** A one-sided break is a `break` for one end and a `blackhole` for the other. */
+export function withOneSidedBreaks(model: FaultModel): FaultModel {
+  const nodes = model.break?.filter((node) => model.blackhole?.includes(node)) ?? [];
+  return nodes.length === 0 ? model : { ...model, 'one-sided-break': nodes };
+}
+
 /** Whether the model allows a fault that an untimed strategy or the shrinker has made. */
 export function permits(model: FaultModel, fault: Fault): boolean {
   const hits = (name: string, nodes: readonly string[]) =>
@@ -97,6 +103,7 @@ export function permits(model: FaultModel, fault: Fault): boolean {
       return fault.nodes.some((node) => hits('break', [node]));
     case 'failpoint':
       return hits(kindOfEffect[fault.effect], fault.nodes);
+    case 'one-sided-break':
     case 'crash':
     case 'kill':
     case 'upgrade':

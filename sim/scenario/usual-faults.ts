@@ -14,6 +14,7 @@ export function usualFaultsOf(programs: ProgramsConfig, workload?: AdapterWorklo
   // every library that orders edits by time, and a blackhole every one without a heartbeat.
   return {
     break: [REPLICA],
+    'one-sided-break': [REPLICA],
     stall: [REPLICA],
     partition: [REPLICA],
     pause: [REPLICA],

@@ -234,6 +234,8 @@ export const footerSchema = z.object({
   host: z.record(z.string(), z.string()).optional(),
   /** For programs: the build of Node that ran them, such as `v20.19.0 linux-x64`. */
   nodeBuild: z.string().optional(),
+  /** For programs: the release that ran them knew Node's order of late timers. */
+  timerLists: z.boolean().optional(),
   /** In a trace without states: the hash of each node after the last event. */
   stateHashes: z.array(hash32).optional(),
   /** The rest of a run whose trace reached the size limit. The other fields end at that limit. */

@@ -51,6 +51,7 @@ const examples: { readonly [name: string]: Fault } = {
   'clock-step': { kind: 'clock-step', nodes, byUs: -70_000 },
   'clock-drift': { kind: 'clock-drift', nodes, ppm: 100_000 },
   break: { kind: 'break', nodes },
+  'one-sided-break': { kind: 'one-sided-break', nodes },
   blackhole: { kind: 'blackhole', nodes },
   dns: { kind: 'dns', nodes },
   'dns with another answer': { kind: 'dns', nodes, to: 'n3' },

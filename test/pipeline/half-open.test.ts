@@ -108,6 +108,17 @@ slow.each([
   },
 );
 
+slow('after a one-sided break, only a client that heard nothing gets the key', async () => {
+  const at = (node: string) => ({ eventually, faults: [{ at: '1s', 'one-sided-break': node }] });
+  const stuck = await verdictIn(folder, scenario(at('store')));
+  expect(stuck.failures).toMatchObject([{ key: HALF_OPEN }]);
+  expect(brief(await verdictIn(folder, scenario(at('app'))))).toBe('passed');
+  const single = file('single.cjs', SLOW_STORE.replace(/;$/, '.maxConnections = 1;'));
+  const programs = { store: { run: single }, app: { run } };
+  const refused = await verdictIn(folder, scenario({ ...at('app'), programs }));
+  expect(refused.failures).toMatchObject([{ key: otherKey }]);
+});
+
 slow('a hang that ends by itself is not put down to the connection', async () => {
   const { failures } = await verdictIn(folder, scenario({ eventually }, { STALL_MS: '11000' }));
   expect(failures).toMatchObject([{ key: otherKey }]);

@@ -23,6 +23,7 @@ slow.each([
   ['8fc1bea4/interest.msgpack', 2, 'a9c7d21d5c08706d', 'always/once'],
   ['e6be4aa7/forgets.msgpack', 6, 'be8bbb9e418721ab', 'consensus/agreement'],
   ['e6be4aa7/greeting.msgpack', 11, '147177980868d6b1', 'always/once'],
+  ['e6be4aa7/late.msgpack', 5, 'ea0b9c3d227129c6', 'programs/no-uncaught-error'],
 ])('the trace %s opens whole and replays', expectReplay);
 
 async function expectReplay(name: string, events: number, hash: string, invariant: string | null) {
@@ -116,6 +117,7 @@ slow.each([
   ['8fc1bea4', 'interest', 'always/once'],
   ['e6be4aa7', 'forgets', 'consensus/agreement'],
   ['e6be4aa7', 'greeting', 'always/once'],
+  ['e6be4aa7', 'late', 'programs/no-uncaught-error'],
 ])('the regression file of %s for %s still fails', async (release, name, invariant) => {
   const stored = fileOf(`${release}/regressions/${name}`);
   const copy = join(folder, name);

@@ -1,11 +1,21 @@
 /** Faults of connections, DNS names and addresses. */
 import { z } from 'zod';
 import { nodeRef, nodeRefs } from '../../support/values/index.ts';
-import { performBlackhole, performBreak } from '../effects/connections.ts';
+import { performBlackhole, performBreak, performOneSidedBreak } from '../effects/connections.ts';
 import { endDns, performDns, performNewAddress } from '../effects/dns.ts';
 import { endStall, performStall } from '../effects/stall.ts';
 import { list, verb } from '../format.ts';
-import { anyNode, asVerb, during, form, lasting, nodesForm, ofNodes, type Rows } from './row.ts';
+import {
+  anyNode,
+  asVerb,
+  during,
+  forGood,
+  form,
+  lasting,
+  nodesForm,
+  ofNodes,
+  type Rows,
+} from './row.ts';
 
 export const connectionKinds = {
   break: {
@@ -38,6 +48,23 @@ export const connectionKinds = {
     need: 'a broken connection',
     aimed: {
       blackhole: ({ node, atUs }) => [{ atUs, fault: { kind: 'blackhole', nodes: [node] } }],
+    },
+  },
+  'one-sided-break': {
+    title: 'the connections of a node are reset, and their other ends hear nothing',
+    ends: null,
+    family: 'messages',
+    form: nodesForm(
+      'one-sided-break',
+      'Resets all connections at these nodes. For the other ends, they only go silent.',
+    ),
+    write: asVerb,
+    perform: performOneSidedBreak,
+    text: ({ nodes, peers }) => `all connections of ${list(nodes)} break${unawareText(peers)}`,
+    endedBy: null,
+    need: 'a broken connection',
+    aimed: {
+      'one-sided-break': (aim) => forGood(aim, { kind: 'one-sided-break', nodes: [aim.node] }),
     },
   },
   stall: {
@@ -105,4 +132,10 @@ export const connectionKinds = {
 function connectionsText(nodes: readonly string[]): string {
   const where = nodes.length === 2 ? 'between' : nodes.length === 1 ? 'of' : 'among';
   return `all connections ${where} ${list(nodes)}`;
+}
+
+function unawareText(peers: readonly string[] | undefined): string {
+  if (peers === undefined) return ', but the other ends hear nothing';
+  if (peers.length === 0) return '';
+  return `, but ${list(peers)} ${verb(peers.length, 'hears', 'hear')} nothing`;
 }

@@ -17,7 +17,9 @@ export interface FaultPlansOptions {
   readonly withinMs?: number;
   /** The maximum number of faults. Default 4. */
   readonly most?: number;
-  /** Any kinds but `destroy`, `wipe`, `stall` and `corrupt`. Default `planKinds`. */
+  /**
+   * Any kinds but `destroy`, `wipe`, `stall`, `one-sided-break` and `corrupt`. Default `planKinds`.
+   */
   readonly kinds?: readonly ReleasedFaultName[];
 }
 

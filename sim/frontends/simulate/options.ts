@@ -153,7 +153,12 @@ export interface SimulateOptions<Name extends string = string> {
     | 'mild'
     | {
         readonly [
-          Behaviour in MachineBehaviour | 'linux' | 'host_details' | 'minimal_proc'
+          Behaviour in
+            | MachineBehaviour
+            | 'linux'
+            | 'host_details'
+            | 'minimal_proc'
+            | 'timers_by_time'
         ]?: boolean;
       };
   /**

@@ -5,7 +5,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import type { Subject } from '../../load/run/index.ts';
-import { isMapping, readSource, writeYaml, type Edit } from '../../scenario/index.ts';
+import { isMapping, nodeKindOf, readSource, writeYaml, type Edit } from '../../scenario/index.ts';
 import { maskedValue, maskSecrets, resolveSecrets } from '../../support/io/index.ts';
 import { secretReferrer, UsageError } from '../../support/io/index.ts';
 import { packageVersion } from '../../support/package/index.ts';
@@ -24,6 +24,8 @@ const schema = z.object({
   format: z.literal(FORMAT),
   /** The version of Schism that wrote the file. */
   release: z.string().optional(),
+  /** For programs: that version knew Node's order of late timers. */
+  timerLists: z.boolean().optional(),
   invariant: z.string(),
   key: z.string().optional(),
   kind: z.string().optional(),
@@ -66,6 +68,7 @@ export function regressionText(known: Regression, message: string, test: Subject
   const data = {
     format: FORMAT,
     release: packageVersion(),
+    ...(nodeKindOf(test).machine !== undefined && { timerLists: true }),
     invariant,
     key: known.key,
     kind,

@@ -22,6 +22,7 @@ import { warningsIn } from '../find/follow-through.ts';
 import { violationOf } from '../shrink/from-trace.ts';
 import { runsFor, searchAnew, type AnewOptions } from './anew.ts';
 import { withNodes } from './changes.ts';
+import { withEarlier } from '../earlier-machine.ts';
 import { editsOf, parseRegression, regressionText } from './file.ts';
 import { knownIn, type Regression } from './known.ts';
 import type { Origin } from './origin.ts';
@@ -248,7 +249,11 @@ export class Regressions {
       throw new UsageError(`${why}: ${read.problems[0]?.message}`);
     }
     const dropped = droppedKind(read.open, file.stated, test);
-    if (dropped === undefined) return withRuleUnmasked({ ...file, subject: read.open });
+    if (dropped === undefined) {
+      const subject =
+        file.timerLists === true ? read.open : withEarlier('timers_by_time', read.open, file.seed);
+      return withRuleUnmasked({ ...file, subject });
+    }
     const why = `its ${dropped} is no longer among the test's faults`;
     const message = `${path} was not tried: ${why}; allow that fault, or delete the file`;
     this.warnings.push(described('regression-outdated', shown(message), { file: path }));

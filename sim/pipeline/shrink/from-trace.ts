@@ -17,6 +17,7 @@ import {
 import { stepOf, stepsWithFaultTimes, type Trace } from '../../trace/index.ts';
 import { goingPast, onDemandWarningsIn } from '../find/follow-through.ts';
 import { withRecordedDraws } from './earlier-draws.ts';
+import { withEarlier } from '../earlier-machine.ts';
 import type { Failure } from '../failure.ts';
 import { withoutDrawnFaults } from '../find/fault-model.ts';
 import { withHostDetails } from '../verdict/host-math.ts';
@@ -32,7 +33,8 @@ export async function openTrace(trace: Trace): Promise<Subject> {
   const opened = await openAsWritten(text, file, catalogue);
   if (opened.ok) {
     const subject = withHostAsRecorded(withServersAsRecorded(opened.open, trace), trace);
-    return withRecordedDraws(withProcAsRecorded(subject, trace), trace);
+    const recorded = withTimersAsRecorded(withProcAsRecorded(subject, trace), trace);
+    return withRecordedDraws(recorded, trace);
   }
   const problems = formatProblems(opened.problems).trimEnd();
   const newer = newerRelease(trace.header.engine, packageVersion());
@@ -65,11 +67,12 @@ function withHostAsRecorded(subject: Subject, trace: Trace): Subject {
 function withProcAsRecorded(subject: Subject, { header, footer }: Trace): Subject {
   if (footer?.host === undefined) return subject;
   if (Number(footer.host['kernel'] ?? 1) > LAST_KERNEL_WITH_MINIMAL_PROC) return subject;
-  const { scenario } = subject;
-  const isMild = scenario.machine === 'mild';
-  const stated = isMild ? nodeKindOf(subject).machine?.(scenario, header.seed) : scenario.machine;
-  const machine = { ...(typeof stated === 'object' && stated), minimal_proc: true };
-  return withFields(subject, changed(subject, [{ path: ['machine'], value: machine }]));
+  return withEarlier('minimal_proc', subject, header.seed);
+}
+
+function withTimersAsRecorded(subject: Subject, { header, footer }: Trace): Subject {
+  if (footer === null || footer.timerLists === true) return subject;
+  return withEarlier('timers_by_time', subject, header.seed);
 }
 
 /** Returns the violating run of a trace, or null if the trace has no violation. */

@@ -226,6 +226,7 @@ export function withMachine(subject: Subject, plan: MachinePlan | MachineName): 
     plan.spares_servers !== true &&
     plan.host_details !== true &&
     plan.minimal_proc !== true &&
+    plan.timers_by_time !== true &&
     behaviourNames.every((name) => plan[name] === false);
   return withFields(subject, changed(subject, setting({ machine: isMild ? 'mild' : plan })));
 }

@@ -1,5 +1,5 @@
 /** The candidates of a timeline shrink: fewer, earlier and shorter faults. */
-import type { TimedFault } from '../../faults/index.ts';
+import { permits, type Fault, type FaultModel, type TimedFault } from '../../faults/index.ts';
 import { fewer } from '../../search/shrink/index.ts';
 
 /** An event other than a fault. */
@@ -28,10 +28,12 @@ export function* simpler(
   moments: readonly Moment[],
   calm: readonly Moment[],
   onlyRemoves = false,
+  model: FaultModel = {},
 ): Generator<Faults> {
   const byTime = groupsOf(faults);
   for (const groups of fewer(byTime)) yield groups.flat();
   if (onlyRemoves) return yield* fewer(faults);
+  yield* withPlainBreak(faults, model);
   // A fault is often needed only because it shifts the event at which a later one is aimed.
   for (const tail of earlyTails(faults, moments, calm, Math.min(TAIL, byTime.length - 1)))
     yield tail.faults;
@@ -52,6 +54,22 @@ export function* simpler(
       if (faults.some(isAfter)) yield shorter.map((one) => (isAfter(one) ? moved(one) : one));
       yield shorter;
     }
+  }
+}
+
+/** The number of faults, in which a one-sided break counts as a break and a blackhole. */
+export function weightOf(faults: Faults): number {
+  const oneSided = faults.filter(({ fault }) => (fault as Fault).kind === 'one-sided-break');
+  return faults.length + oneSided.length;
+}
+
+/** A report should say that a peer heard nothing only if the failure needs that. */
+function* withPlainBreak(faults: Faults, model: FaultModel): Generator<Faults> {
+  for (const [i, entry] of faults.entries()) {
+    const fault = entry.fault as Fault;
+    if (fault.kind !== 'one-sided-break') continue;
+    const plain = { kind: 'break', nodes: fault.nodes } as const;
+    if (permits(model, plain)) yield faults.with(i, { ...entry, fault: plain });
   }
 }
 

@@ -1,5 +1,5 @@
 /** The order in which a timed run loses its faults, requests, calls and machine behaviours. */
-import { nodeKindOf, type MachineBehaviour, type MachinePlan } from '../../scenario/index.ts';
+import { behaviourNames, nodeKindOf } from '../../scenario/index.ts';
 import { needsTime, type Failure } from '../failure.ts';
 import { searchAgain } from './again.ts';
 import { shrinkCalls } from './calls.ts';
@@ -102,14 +102,9 @@ export function* shrinkTimed(found: Failure, replayer: Replayer, effort: Effort)
 
 /** A behaviour of the machine that is not limited to some occasions may have any number. */
 function adversityOf({ subject, seed, timeline }: Failure) {
-  const {
-    linux: _,
-    spares_servers: __,
-    host_details: ___,
-    minimal_proc: ____,
-    ...plan
-  } = nodeKindOf(subject).machine?.(subject.scenario, seed) ?? {};
-  const counts = Object.values<MachinePlan[MachineBehaviour]>(plan).map((setting) => {
+  const plan = nodeKindOf(subject).machine?.(subject.scenario, seed);
+  const counts = behaviourNames.map((name) => {
+    const setting = plan?.[name] ?? false;
     if (typeof setting === 'boolean') return setting ? Infinity : 0;
     return Object.values(setting).flat().length;
   });

@@ -2,6 +2,7 @@
 import { EventKind, eventStem, FINAL_CHECK } from '../../engine/index.ts';
 import type { Observer, Violation, World } from '../../engine/index.ts';
 import { programOf } from '../../faults/index.ts';
+import { searchedModelOf } from '../../scenario/index.ts';
 import type { RunTimeline } from '../../search/index.ts';
 import { variantOf, type Shrunk } from '../../search/shrink/index.ts';
 import { runScenario } from '../../trace/index.ts';
@@ -11,7 +12,7 @@ import { until } from './cut.ts';
 import { Patience } from './patience.ts';
 import type { Work } from './play.ts';
 import { mapLazily, SLACK_US, type Attempt, type Replayer } from './replay.ts';
-import { earlyTails, simpler, type Faults, type Moment } from './simpler-timelines.ts';
+import { earlyTails, simpler, weightOf, type Faults, type Moment } from './simpler-timelines.ts';
 
 interface Run {
   readonly timeline: RunTimeline;
@@ -46,6 +47,7 @@ export function* shrinkTimeline(
   if (found === undefined) return null;
   const keepsDuration = needsTime(failure);
   const { invariant } = failure.violation;
+  const model = searchedModelOf(failure.subject.scenario) ?? {};
 
   function* attempt(
     timeline: RunTimeline,
@@ -106,7 +108,7 @@ export function* shrinkTimeline(
     const current: RunTimeline = best.timeline;
     const { moments }: Run = best;
     const untried = function* (): Generator<Faults> {
-      for (const faults of simpler(current.faults, moments, calm, onlyRemoves))
+      for (const faults of simpler(current.faults, moments, calm, onlyRemoves, model))
         if (!tried.has(JSON.stringify(faults))) yield faults;
     };
     const own = new Set(current.faults);
@@ -122,7 +124,7 @@ export function* shrinkTimeline(
       }));
       const trying = attempt({ ...current, faults }, [], { next });
       const run: Run | null = yield* isRemoval ? patience.apartFrom(trying) : trying;
-      const isFewer: boolean = faults.length < best.timeline.faults.length;
+      const isFewer: boolean = weightOf(faults) < weightOf(best.timeline.faults);
       if (run === null) continue;
       if (!isFewer && !keepsDuration && run.moments.length > best.moments.length) continue;
       if (isFewer || run.moments.length < GAIN * best.moments.length) patience.renew();

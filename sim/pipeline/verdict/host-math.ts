@@ -3,9 +3,10 @@
  * repeats a program's calculation may therefore fail a right program by its last digit.
  */
 import { failureId, NotSimulatedError, type Violation } from '../../engine/index.ts';
-import { changed, withFields, type Subject } from '../../load/run/index.ts';
-import { nodeKindOf, setting } from '../../scenario/index.ts';
+import type { Subject } from '../../load/run/index.ts';
+import { nodeKindOf } from '../../scenario/index.ts';
 import type { Jobs } from '../../support/threads/index.ts';
+import { withEarlier } from '../earlier-machine.ts';
 import { drive } from '../interruptible.ts';
 import type { Failure } from '../failure.ts';
 import { play, type Played } from '../shrink/play.ts';
@@ -25,11 +26,7 @@ export const REPEATS_WITH_HOST_MATH =
   "A failure disappears with your Node's Math; testing again with machine: { host_details: true }";
 
 export function withHostDetails(subject: Subject, seed: string): Subject {
-  const { scenario } = subject;
-  const stated =
-    scenario.machine === 'mild' ? nodeKindOf(subject).machine?.(scenario, seed) : scenario.machine;
-  const machine = { ...(typeof stated === 'object' && stated), host_details: true };
-  return withFields(subject, changed(subject, setting({ machine })));
+  return withEarlier('host_details', subject, seed);
 }
 
 /** False if the host's `Math` cannot change the runs that this thread has made. */

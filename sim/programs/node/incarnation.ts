@@ -259,6 +259,11 @@ function deliver({ inside }: Realm, it: Instance, input: Input): void {
 function fireTimers(realm: Realm, it: Instance, { wall, steady }: Moment): void {
   // The engine counts in microseconds, and rounds.
   const now = steady + 0.002;
+  const isLate = it.timers.next < steady - 1;
+  if (isLate && !it.harsh.isOn('timers_by_time')) {
+    for (const timer of it.timers.takeLate(now))
+      realm.run(it, EPOCH + wall, steady, () => it.fire(timer));
+  }
   for (let timer = it.timers.take(now); timer !== null; timer = it.timers.take(now)) {
     const due = timer;
     realm.run(it, EPOCH + wall, steady, () => it.fire(due));

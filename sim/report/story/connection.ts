@@ -75,6 +75,8 @@ export class Connection {
   private readonly unanswered: Exchange[] = [];
   private isAccepted = false;
   private isBroken = false;
+  /** Only one end has learned of the break. */
+  private isOneSided = false;
   /** When a client with open requests learned of the break. */
   private notice: Line | null = null;
   private closing: Line | null = null;
@@ -169,9 +171,10 @@ export class Connection {
   }
 
   /** A fault has destroyed what was in flight. */
-  break(): void {
+  break(isOneSided: boolean): void {
     if (this.isBroken) return;
     this.isBroken = true;
+    this.isOneSided = isOneSided;
     this.end();
     for (const side of [this.client, this.server]) {
       for (const message of side.inFlight.splice(0).flatMap(({ messages }) => messages)) {
@@ -224,9 +227,11 @@ export class Connection {
   private close(sender: Side, receiver: Side, isReset: boolean): void {
     const { timeline } = this;
     const isFirst = !sender.hasClosed && !receiver.hasClosed && !this.isBroken;
+    const endsHalfOpen = this.isOneSided && !sender.hasClosed;
     sender.hasClosed = true;
     this.end();
-    if (!isFirst || sender.isGone || receiver.isGone) return;
+    if (sender.isGone) return;
+    if (!endsHalfOpen && (!isFirst || receiver.isGone)) return;
     const open = this.exchanges.filter((one) => one.isRequest && one.isOpen);
     if (sender === this.client && open.length > 0) {
       for (const one of open) one.fail(`the client gave up after ${ms(timeline.now - one.sentAt)}`);
@@ -235,7 +240,8 @@ export class Connection {
     const idle = timeline.now - sender.activeAt;
     // A connection pool may open a connection and close it unused.
     if (!this.isAccepted || (sender === this.client && this.exchanges.length === 1)) return;
-    const what = `${isReset ? 'resets' : 'closes'} the connection`;
+    const which = endsHalfOpen ? 'the half-open connection' : 'the connection';
+    const what = `${isReset ? 'resets' : 'closes'} ${which}`;
     const peer = `${sender === this.client ? 'to' : 'from'} ${timeline.name(receiver.node)}`;
     const when = idle < IDLE_US ? '' : ` after ${ms(idle)} without traffic`;
     const text = `${timeline.name(sender.node)} ${what} ${peer}${when}`;

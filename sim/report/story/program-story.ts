@@ -298,7 +298,7 @@ export class ProgramStory extends Teller implements RunObserver {
     }
     for (const send of this.sends.splice(0)) {
       if (this.messages.send(send)) continue;
-      this.traffic.send(send, stopped.includes(send.from), this.fault?.kind === 'break');
+      this.traffic.send(send, stopped.includes(send.from), this.fault?.kind);
     }
     for (const node of stopped) if (!replaced.includes(node)) this.traffic.lose(node);
     for (const node of nodes) this.recordExit(node, before[node] ?? DOWN);

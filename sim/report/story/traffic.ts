@@ -28,8 +28,8 @@ export class Traffic {
     this.timeline = timeline;
   }
 
-  /** `isExiting`: the sender's process ends in this event. `isBreak`: a `break` fault sent it. */
-  send({ from, to, payload }: SendRecord, isExiting: boolean, isBreak: boolean): void {
+  /** `isExiting`: the sender's process ends in this event. `fault`: the kind that sent it. */
+  send({ from, to, payload }: SendRecord, isExiting: boolean, fault?: string): void {
     if (this.hidesPeers[from] && this.hidesPeers[to]) return;
     const { stream, datagram } = payload as Message;
     const describe = (port: number) => (sender: number, receiver: number) =>
@@ -48,7 +48,8 @@ export class Traffic {
       this.byClient.set(`${to} ${this.timeline.name(from)}:${ports?.from}`, opened);
     }
     const connection = this.connections.get(stream.key);
-    if (isBreak) connection?.break();
+    const isOneSided = fault === 'one-sided-break';
+    if (fault === 'break' || isOneSided) connection?.break(isOneSided);
     connection?.send(payload as Chunk, isExiting);
   }
 

@@ -31,6 +31,7 @@ export function drawMachine(
     spares_servers: sparesServers,
     host_details: hasHostDetails,
     minimal_proc: hasMinimalProc,
+    timers_by_time: hasTimersByTime,
     ...settings
   } = typeof machine === 'string' ? {} : machine;
   // A failure that was saved before the kernel had choices states all the other behaviours.
@@ -54,6 +55,7 @@ export function drawMachine(
   const details = {
     ...(hasHostDetails === true && { host_details: true }),
     ...(hasMinimalProc === true && { minimal_proc: true }),
+    ...(hasTimersByTime === true && { timers_by_time: true }),
   };
   return { ...plan, ...(linux !== undefined && { linux }), ...spared, ...details } as MachinePlan;
 }

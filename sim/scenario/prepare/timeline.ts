@@ -2,6 +2,7 @@
 import {
   combine,
   drawTimeline,
+  withOneSidedBreaks,
   FAULTY_SHARE,
   faultKinds,
   ordinaryFaults,
@@ -76,7 +77,13 @@ export function faultModelOf(scenario: Scenario): FaultModel | null {
 
 /** The model of a search. Untimed faults would hit clients and programs that are starting. */
 export function searchedModelOf(scenario: Scenario): FaultModel | null {
-  if (scenario.allowed_faults !== undefined || !hasPhases(scenario)) return faultModelOf(scenario);
+  const model = faultModelOf(scenario);
+  if (model !== null) {
+    // A mapping may give that kind other targets, or none.
+    const isStated = Object.hasOwn(scenario.allowed_faults ?? {}, 'one-sided-break');
+    return isStated ? model : withOneSidedBreaks(model);
+  }
+  if (!hasPhases(scenario)) return null;
   const usual = usualFaultsOf(scenario.programs ?? {}, scenario.adapter_workload);
   return faultModelOf({ ...scenario, allowed_faults: usual });
 }

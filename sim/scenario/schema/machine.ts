@@ -149,6 +149,13 @@ const mapping = z.strictObject({
       'true: an executable sees only itself in /proc, and has no System V semaphores. ' +
         'Schism sets it to replay a trace of version 0.7.0 or earlier.',
     ),
+  timers_by_time: z
+    .boolean()
+    .optional()
+    .describe(
+      "true: the late timers of a program fire by their times, and not in Node's order. " +
+        'Schism sets it for a trace or a regression file of version 0.7.0 or earlier.',
+    ),
 });
 
 export const machineNames = ['harsh', 'linux', 'mild'] as const;
@@ -180,6 +187,7 @@ export type MachinePlan = Readonly<Record<MachineBehaviour, z.output<typeof sett
   readonly spares_servers?: boolean;
   readonly host_details?: boolean;
   readonly minimal_proc?: boolean;
+  readonly timers_by_time?: boolean;
 };
 
 /** What the contracts allow and `machine: linux` leaves out. A run logs each occurrence. */

@@ -12,11 +12,22 @@ function deadlineOf({ lastFaultAt, config }: World): number {
   return lastFaultAt + (config.recoveryUs ?? NOTICE_US);
 }
 
-function holdsSilentConnection({ nodes, network, protocol }: World): boolean {
+function hasOneSidedBreak({ struck }: World): boolean {
+  for (let fault = struck; fault !== null; fault = fault.before) {
+    if (fault.done.kind === 'one-sided-break') return true;
+  }
+  return false;
+}
+
+function holdsSilentConnection(world: World): boolean {
+  const { nodes, network, protocol } = world;
   if (network.dropped.size === 0) return false;
+  // A server that ends the old session of a client may harm its new one.
+  const awaitsServers = hasOneSidedBreak(world);
   return nodes
     .flatMap(({ state }) => (state === null ? [] : (protocol.streams?.(state) ?? [])))
-    .some(({ key, up, isClosed }) => up && isClosed !== true && network.dropped.has(key));
+    .filter(({ up }) => up || awaitsServers)
+    .some(({ key, isClosed }) => isClosed !== true && network.dropped.has(key));
 }
 
 /** How much longer a finished run may have to last. A workload's driver waits by itself. */

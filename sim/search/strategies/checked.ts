@@ -1,5 +1,5 @@
 /** Plays a timed run, and the further ones that the checks of progress need for a verdict. */
-import { ModuleError, NotSimulatedError, OPERATIONS_END, type World } from '../../engine/index.ts';
+import { NotSimulatedError, OPERATIONS_END, type World } from '../../engine/index.ts';
 import type { Draw } from '../../faults/index.ts';
 import type { Played, RunTimeline, Watch } from '../search-strategy.ts';
 import type { Setting } from './setting.ts';
@@ -68,7 +68,7 @@ export function* unlessLimited<Result>(
   try {
     return yield* work;
   } catch (error) {
-    if (error instanceof NotSimulatedError || error instanceof ModuleError) return null;
+    if (error instanceof NotSimulatedError) return null;
     throw error;
   }
 }

@@ -20,7 +20,7 @@ export interface Pace {
 }
 
 const resets = (kind: FaultName) =>
-  endsProcess(kind) || ['break', 'upgrade', 'new-address'].includes(kind);
+  endsProcess(kind) || ['break', 'one-sided-break', 'upgrade', 'new-address'].includes(kind);
 const holds = (kind: FaultName) => ['pause', 'stall', 'partition', 'one-way'].includes(kind);
 const briefMs = (draw: Draw) => 1 + draw(2 << draw(9));
 const evenly = { write: 1, written: 1, midway: 1, reply: 1, other: 1 };

@@ -83,6 +83,33 @@ describe('keep-alive', () => {
   });
 });
 
+describe('a one-sided break', () => {
+  const server = serve(`socket.resume().on('close', () => say('closed')); say('accepted');`);
+  const client = `dial().on('close', () => at(3000, dial));`;
+  const fault = { at: '1s', 'one-sided-break': 'client' };
+
+  slow.each([
+    ['at once', [], 1],
+    ['in a partition too', [{ at: '500ms', ...cut, for: '2s' }], 1],
+    ['after its pause', [{ at: '500ms', pause: 'client', for: '2s' }], 2.5],
+  ])('reaches only the named node, %s', async (_, before, seconds) => {
+    expect(await said(server, client, [...before, fault])).toEqual([
+      'server: accepted at 0',
+      `client: ECONNRESET at ${seconds}`,
+      `server: accepted at ${seconds + 3}`,
+    ]);
+  });
+
+  slow('is a blackhole for the other end', async () => {
+    const probing = `dial().setKeepAlive(true, 2000).resume();`;
+    expect(await said(server, probing, [{ at: '1s', 'one-sided-break': 'server' }])).toEqual([
+      'server: accepted at 0',
+      'server: closed at 1',
+      'client: ETIMEDOUT at 12',
+    ]);
+  });
+});
+
 describe('a paused process', () => {
   const pause = [{ at: '100ms', pause: 'server', for: '2s' }];
 

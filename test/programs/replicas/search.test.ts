@@ -15,7 +15,7 @@ const faultsIn = (report: string) => /Bounds .*faults: (.*)/.exec(report)?.[1];
 slow('the right engine passes, and no fault restarts its server', async () => {
   const [code, report] = await search({}, 24, '-v');
   expect([code, report]).toEqual([0, expect.not.stringContaining('warning')]);
-  const kinds = ['break', 'stall', 'partition', 'pause', 'kill'];
+  const kinds = ['break', 'one-sided-break', 'stall', 'partition', 'pause', 'kill'];
   expect(faultsIn(report)).toBe(kinds.map((kind) => `${kind} (replica-1, replica-2)`).join(', '));
   const [, listed] = await search({ faults: ['crash', 'break'] }, 12, '-v');
   expect(faultsIn(listed)).toBe(

@@ -1,4 +1,5 @@
 /** The timers of one program, ordered by when they are due on its monotonic clock. */
+import { TimerLists } from './loop/timer-lists.ts';
 
 export type Call = (...args: unknown[]) => unknown;
 
@@ -86,7 +87,7 @@ export class Timer {
   }
   /** Restarts a timer that is set or has fired, but not one that was cleared. */
   refresh(): this {
-    this.#owner.timers.remove(this);
+    this.#owner.timers.remove(this, true);
     if (!this.isCleared) this.#owner.timers.add(this);
     return this;
   }
@@ -108,11 +109,18 @@ Object.defineProperty(Timer, 'name', { value: 'Timeout' });
 
 const isBefore = (a: Timer, b: Timer) => a.at < b.at || (a.at === b.at && a.order < b.order);
 
+/** The whole milliseconds that Node makes of a delay. */
+export function delayOf(ms: unknown): number {
+  const wanted = Number(ms);
+  return wanted >= 1 && wanted <= 2_147_483_647 ? Math.trunc(wanted) : 1;
+}
+
 export class Timers {
   private readonly owner: Owner;
   /** A binary heap, because every socket with a timeout has a timer. */
   private readonly heap: Timer[] = [];
   private readonly numbers = new Map<number, Timer>();
+  private readonly lists = new TimerLists();
   private added = 0;
   /** The number of timers that keep the process alive. */
   referenced = 0;
@@ -124,6 +132,10 @@ export class Timers {
   get next(): number {
     return this.heap[0]?.at ?? Infinity;
   }
+  /** A process whose next timer is overdue has not run its timers since then. */
+  private get awakeAt(): number {
+    return Math.min(this.owner.steady, this.next);
+  }
   /** The next timer comes first, and the others in no useful order. */
   get all(): readonly Timer[] {
     return this.heap;
@@ -133,26 +145,32 @@ export class Timers {
     return this.referenced > 0;
   }
   set(call: Call, ms: unknown, args: readonly unknown[] = [], repeats = false): Timer {
-    const wanted = Number(ms);
-    const delay = wanted >= 1 && wanted <= 2_147_483_647 ? Math.trunc(wanted) : 1;
-    const timer = new Timer(this.owner, call, delay, args, repeats);
+    const timer = new Timer(this.owner, call, delayOf(ms), args, repeats);
     this.add(timer);
     return timer;
   }
-  /** Sets an internal, unreferenced timer. Its delay may be less than a millisecond. */
-  soon(call: Call, ms: number): void {
-    this.add(new Timer(this.owner, call, ms, [], false).unref());
+  /** Sets an unreferenced timer that Node does not have. Its delay may be below a millisecond. */
+  soon(call: Call, ms: number): Timer {
+    const timer = new Timer(this.owner, call, ms, [], false).unref();
+    this.schedule(timer);
+    return timer;
   }
   add(timer: Timer): void {
+    this.schedule(timer);
+    this.lists.add(timer, this.awakeAt);
+  }
+  private schedule(timer: Timer): void {
     timer.at = this.owner.steady + timer.ms;
     timer.order = this.added++;
     if (timer.hasRef()) this.referenced++;
     this.place(timer, this.heap.length);
   }
-  remove(timer: Timer): void {
+  /** Node keeps the empty list of a timer that is unreferenced, or is being refreshed. */
+  remove(timer: Timer, keepsEmptyList = !timer.hasRef()): void {
     const { index } = timer;
     // A shared package may hold a timer of another node.
     if (index < 0 || this.heap[index] !== timer) return;
+    this.lists.remove(timer, this.awakeAt, keepsEmptyList);
     timer.index = -1;
     if (timer.hasRef()) this.referenced--;
     const last = this.heap.pop() as Timer;
@@ -186,8 +204,18 @@ export class Timers {
   take(now: number): Timer | null {
     const [first] = this.heap;
     if (first === undefined || first.at > now) return null;
-    this.remove(first);
+    this.remove(first, false);
     return first;
+  }
+  /** Removes and yields the timers that are due at `now`, in the order of Node's lists. */
+  *takeLate(now: number): Generator<Timer> {
+    const due = this.heap.filter(({ at }) => at <= now);
+    for (const timer of this.lists.inOrder(due, this.next)) {
+      // An earlier callback may have cleared or refreshed it.
+      if (timer.index < 0 || timer.at > now) continue;
+      this.remove(timer, false);
+      yield timer;
+    }
   }
   numberOf(timer: Timer): number {
     if (timer.number === 0) this.numbers.set((timer.number = this.numbers.size + 1), timer);
@@ -197,6 +225,7 @@ export class Timers {
     for (const timer of this.heap.splice(0)) timer.index = -1;
     this.referenced = 0;
     this.numbers.clear();
+    this.lists.clear();
   }
 }
 

@@ -4,7 +4,7 @@
  * machine that does not know the connection resets it.
  */
 import { running } from '../../runtime.ts';
-import type { Timer } from '../timer-queue.ts';
+import { delayOf, type Timer } from '../timer-queue.ts';
 import type { SocketEnd } from './socket-end.ts';
 
 export class KeepAlive {
@@ -22,7 +22,7 @@ export class KeepAlive {
     this.stop();
     if (!socket.holds || socket.pending || socket.destroyed) return;
     const probe = () => socket.link.probe() && this.restart();
-    this.timer = running().timers.set(probe, this.delayMs).unref();
+    this.timer = running().timers.soon(probe, delayOf(this.delayMs));
   }
   stop(): void {
     this.timer?.close();

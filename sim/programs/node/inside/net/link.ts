@@ -3,6 +3,7 @@ import type { NodeId, OpenStream } from '../../../../engine/index.ts';
 import { running } from '../../runtime.ts';
 import { PROBE, type Syn, type Segment } from '../../../machine/part.ts';
 import { setImmediate } from '../timers.ts';
+import { delayOf } from '../timer-queue.ts';
 import { Connection } from '../../../machine/net/connection.ts';
 import { networkError } from './errors.ts';
 import { Growth } from './growth.ts';
@@ -50,7 +51,7 @@ export class Link extends Connection {
   }
   later(ms: number, task: InboxTask): Alarm | null {
     const run = () => this.inbox[task]();
-    if (ms > 0) return running().timers.set(run, ms).unref();
+    if (ms > 0) return running().timers.soon(run, delayOf(ms));
     setImmediate(run);
     return null;
   }

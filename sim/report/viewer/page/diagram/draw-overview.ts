@@ -101,6 +101,7 @@ const GLYPHS: Readonly<Record<string, string>> = {
   disk: '▬',
   request: '◆',
   break: '≠',
+  'one-sided-break': '≠',
   blackhole: '≠',
   'new-address': '▴',
   heal: '+',

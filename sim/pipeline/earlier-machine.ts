@@ -1,0 +1,14 @@
+/** Makes the machines of programs behave as in an earlier release. */
+import { changed, withFields, type Subject } from '../load/run/index.ts';
+import { nodeKindOf, setting } from '../scenario/index.ts';
+
+type EarlierBehaviour = 'host_details' | 'minimal_proc' | 'timers_by_time';
+
+export function withEarlier(behaviour: EarlierBehaviour, subject: Subject, seed: string): Subject {
+  const { scenario } = subject;
+  const plan = nodeKindOf(subject).machine?.(scenario, seed);
+  if (plan === undefined) return subject;
+  const stated = scenario.machine === 'mild' ? plan : scenario.machine;
+  const machine = { ...(typeof stated === 'object' && stated), [behaviour]: true };
+  return withFields(subject, changed(subject, setting({ machine })));
+}
