@@ -25,21 +25,11 @@ export {
 } from './portfolio.ts';
 export type { Portfolio } from './portfolio.ts';
 export type { AboutWorld } from './traits.ts';
-export {
-  byzantineRounds,
-  follow,
-  pct,
-  pos,
-  quorums,
-  randomWalk,
-  rounds,
-  swarmWalks,
-} from './strategies/untimed.ts';
+export { follow, pct, pos, quorums, randomWalk, rounds, swarmWalks } from './strategies/untimed.ts';
 export { defaultProbes, type Probe } from './probes.ts';
 export { StepNotes, TapeStrategy } from './record.ts';
 export { defaultScope, faultless, scopeFor, type Scope } from './scope.ts';
-export { branch } from './strategies/branch.ts';
-export { coverageGuided } from './strategies/coverage-guided.ts';
+export { branch, byzantineRounds, coverageGuided } from './strategies/aliases.ts';
 export { CrashPoints, crashPoints } from './strategies/crash-points.ts';
 export { crashes } from './strategies/crashes.ts';
 export { Follow } from './strategies/follow.ts';

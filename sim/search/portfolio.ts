@@ -8,9 +8,8 @@ import { adversary, seededAdversary } from './adversary/index.ts';
 import { attack } from './attack/index.ts';
 import { walks } from './light/index.ts';
 import { aimed } from './strategies/aimed.ts';
-import { branch } from './strategies/branch.ts';
+import { branch, byzantineRounds, coverageGuided } from './strategies/aliases.ts';
 import { byzantineProgress } from './strategies/byzantine-progress.ts';
-import { coverageGuided } from './strategies/coverage-guided.ts';
 import { crashes } from './strategies/crashes.ts';
 import { crashPoints } from './strategies/crash-points.ts';
 import { leaderChanges } from './strategies/leader-changes.ts';
@@ -21,16 +20,7 @@ import { staleLeader } from './strategies/stale-leader.ts';
 import { swarm } from './strategies/swarm.ts';
 import { takeover } from './strategies/takeover.ts';
 import { timelines } from './strategies/timelines.ts';
-import {
-  byzantineRounds,
-  follow,
-  pct,
-  pos,
-  quorums,
-  randomWalk,
-  rounds,
-  swarmWalks,
-} from './strategies/untimed.ts';
+import { follow, pct, pos, quorums, randomWalk, rounds, swarmWalks } from './strategies/untimed.ts';
 import { rowsFor } from './table.ts';
 import type { AboutWorld } from './traits.ts';
 import { seededTurns, turns } from './turns/index.ts';
@@ -76,10 +66,7 @@ export const defaultPortfolio: Portfolio = {
     { arm: pos, weight: 9 },
     { arm: swarm, weight: 1 },
   ],
-  blocks: [
-    { arm: branch, first: 7, every: 24 },
-    { arm: coverageGuided, first: 11, every: 16 },
-  ],
+  blocks: [],
 };
 
 /** These inject faults of their own choice, so no fault model can limit them. */
@@ -127,12 +114,10 @@ export function portfolioFor(portfolio: Portfolio, about: AboutWorld): Portfolio
 /** All that `--strategy` accepts, whether or not the table has a row for it. */
 export const arms: readonly SearchStrategy[] = [
   ...defaultPortfolio.arms.map(({ arm }) => arm),
-  byzantineRounds,
   byzantineProgress,
   staleLeader,
   crashes,
   crashPoints,
-  ...defaultPortfolio.blocks.map(({ arm }) => arm),
   liveness,
   phases,
   phasesLiveness,
@@ -148,6 +133,9 @@ export const arms: readonly SearchStrategy[] = [
   walks,
   adversary,
   seededAdversary,
+  branch,
+  byzantineRounds,
+  coverageGuided,
 ];
 
 /** A portfolio that uses one strategy for all runs. */

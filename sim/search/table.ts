@@ -9,9 +9,7 @@ import { attack } from './attack/index.ts';
 import { walks } from './light/index.ts';
 import { isPaced } from './shapes.ts';
 import { aimed } from './strategies/aimed.ts';
-import { branch } from './strategies/branch.ts';
 import { byzantineProgress } from './strategies/byzantine-progress.ts';
-import { coverageGuided } from './strategies/coverage-guided.ts';
 import { crashes } from './strategies/crashes.ts';
 import { crashPoints } from './strategies/crash-points.ts';
 import { leaderChanges } from './strategies/leader-changes.ts';
@@ -22,16 +20,7 @@ import { staleLeader } from './strategies/stale-leader.ts';
 import { swarm } from './strategies/swarm.ts';
 import { takeover } from './strategies/takeover.ts';
 import { timelines } from './strategies/timelines.ts';
-import {
-  byzantineRounds,
-  follow,
-  pct,
-  pos,
-  quorums,
-  randomWalk,
-  rounds,
-  swarmWalks,
-} from './strategies/untimed.ts';
+import { follow, pct, pos, quorums, randomWalk, rounds, swarmWalks } from './strategies/untimed.ts';
 import { TRAITS, type AboutWorld, type Trait } from './traits.ts';
 import { turns } from './turns/index.ts';
 
@@ -143,11 +132,8 @@ const TABLE = {
     { arm: timelines, weight: 230, seeds: everyFourth, if: ['finalReads'] },
     { arm: staleLeader, weight: 1500, if: ['leases'] },
     { arm: phases, weight: 600, if: ['byzantine'] },
-    { arm: byzantineRounds, weight: 350, if: ['byzantine'] },
     { arm: swarm, weight: 3, if: ['byzantine'] },
     { arm: byzantineProgress, weight: 16, if: ['byzantine', 'toleratesLies', 'progress'] },
-    { arm: branch, blocks: { first: 7, every: 24 } },
-    { arm: coverageGuided, blocks: { first: 11, every: 16 } },
     { arm: crashPoints, blocks: { first: 5, every: 2 }, if: ['slowWrites'] },
   ],
 

@@ -1,5 +1,8 @@
 /** Searches with Byzantine nodes: lies are choices, with a budget and a name, and are shrunk. */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { openScenario } from '../../sim/load/run/index.ts';
 import { catalogue } from '../../sim/load/registry/catalogue.ts';
 import { ChoiceClass, Choices, timed, valueOf, type Enabled } from '../../sim/engine/index.ts';
 import { failureOf, searchOf, shrinkRequestOf } from '../../sim/pipeline/index.ts';
@@ -11,13 +14,12 @@ import {
   explore,
   SearchContext,
   only,
-  portfolioFor,
   RandomWalk,
   ScopedBounds,
   weightsOf,
 } from '../../sim/search/index.ts';
-import { ByzantineRounds } from '../../sim/search/strategies/byzantine-rounds.ts';
 import { slow } from '../helpers/slow.ts';
+import { temporaryFolder } from '../cli/harness.ts';
 
 const withByzantine = `
 name: a leader of four servers may lie
@@ -82,34 +84,38 @@ test('lies are offered for the messages of a Byzantine node, until the budget is
   expect(told).toBe(2);
 });
 
-test('round plans are in the portfolio only for Byzantine programs', () => {
-  const about = {
-    leansOnClocks: false,
-    promisesProgress: false,
-    assumesSynchrony: false,
-    writesTakeTime: false,
-  };
-  const names = (mayLie: boolean, runsPrograms = true) =>
-    portfolioFor(defaultPortfolio, { ...about, mayLie, runsPrograms }).arms.map(
-      ({ arm }) => arm.name,
-    );
-  expect(names(false)).not.toContain('byzantine-rounds');
-  expect(names(true, false)).not.toContain('byzantine-rounds');
-  expect(names(true)).toContain('byzantine-rounds');
-  const liveness = { ...about, mayLie: false, promisesProgress: true };
-  expect(portfolioFor(only(byzantineRounds), liveness).arms).toHaveLength(1);
-});
+const folder = temporaryFolder();
+const trustingPrograms = {
+  'leader.mjs': `import { createServer } from 'node:net';
+    createServer((socket) => {
+      socket.on('error', () => {}).write('one ');
+      setTimeout(() => socket.write('two'), 50);
+    }).listen(7000);`,
+  'follower.mjs': `import { connect } from 'node:net';
+    import { observe } from 'schism/observe';
+    let heard = '';
+    const socket = connect(7000, 'leader').on('error', () => {});
+    socket.on('data', (bytes) => observe({ heard: (heard += bytes) }));`,
+  'rules.mjs': `export const always = {
+    honest: ({ follower }) => follower.every(({ heard = '' }) => 'one two'.startsWith(heard)),
+  };`,
+};
 
-test('a round plan has at most two partitions and one to three lies, fixed by its seed', () => {
-  for (let seed = 0; seed < 50; seed++) {
-    const plan = new ByzantineRounds(seed);
-    const lies = plan.lies.filter((variant) => variant >= 0).length;
-    const cuts = plan.cuts.filter((sides) => sides !== 0).length;
-    expect(lies).toBeGreaterThan(0);
-    expect(lies).toBeLessThanOrEqual(3);
-    expect(cuts).toBeLessThanOrEqual(2);
-    expect(new ByzantineRounds(seed).lies).toEqual(plan.lies);
+slow('the portfolio finds that programs trust a Byzantine one', async () => {
+  for (const [name, code] of Object.entries(trustingPrograms)) {
+    writeFileSync(join(folder, name), code);
   }
+  const text = JSON.stringify({
+    programs: { leader: { run: './leader.mjs' }, follower: { run: './follower.mjs', count: 3 } },
+    network_assumptions: { byzantine: ['n1'] },
+    always: './rules.mjs',
+    duration: '1s',
+  });
+  const opened = await openScenario(text, join(folder, 'trust.yaml'), catalogue);
+  if (!opened.ok) throw new Error(opened.problems[0]?.message);
+  const { found } = explore(searchOf(opened.open, { seed: '1' }), { runs: 500 });
+  expect(found?.violation.invariant).toBe('always/honest');
+  expect(found?.steps.some(({ fault }) => fault?.kind === 'lie')).toBe(true);
 });
 
 slow.each(['portfolio', 'byzantine-rounds'])(

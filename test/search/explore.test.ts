@@ -3,10 +3,11 @@ import { describe, expect, test } from 'vitest';
 import type { RaftState } from '../../protocols/raft/state.ts';
 import { eventIdentity } from '../../sim/engine/index.ts';
 import {
-  strategyOf,
-  arms,
-  BLOCK,
   branch,
+  coverageGuided,
+  RandomWalk,
+  strategyOf,
+  BLOCK,
   defaultPortfolio,
   demandProgress,
   explore,
@@ -126,12 +127,31 @@ describe('the portfolio', () => {
   });
 });
 
-const learning: readonly SearchStrategy[] = [
-  branch,
-  ...arms.filter(({ name }) => name === 'coverage-guided'),
-];
+/** A user's strategy may return its choices. This one ignores `watch`, so only they can serve. */
+const taped: SearchStrategy = {
+  name: 'taped',
+  source: 'a test',
+  begin: (context) => ({
+    run(number) {
+      const tape: number[] = [];
+      const walk = new RandomWalk(context.seedOf(number));
+      const choose = walk.choose.bind(walk);
+      walk.choose = (enabled) => {
+        const choice = choose(enabled);
+        tape.push(choice);
+        return choice;
+      };
+      const world = context.copy(number, walk);
+      const { events } = context.play(world);
+      const worldSeed = context.worldSeedOf(number);
+      return { events, violation: world.violation, world, worldSeed, tape };
+    },
+  }),
+};
 
-describe.each([...learning, swarm].map((arm) => [arm.name, arm] as const))('%s', (_name, arm) => {
+const recorded = [taped, swarm, branch, coverageGuided];
+
+describe.each(recorded.map((arm) => [arm.name, arm] as const))('%s', (_name, arm) => {
   test('records its runs from the initial state', () => {
     const mutant = arm === swarm ? 'vote-skip-log-check' : 'append-without-conflict-check';
     const wanted = { mutant, portfolio: only(arm) };

@@ -90,9 +90,8 @@ describe.each(arms)('$name', (arm) => {
     const search = (scenario: Partial<SubjectInput>, runs: number) =>
       explore(searchOf(counter(isOutOfOrder, scenario), options), { runs }).found;
     expect(search(fifo, Math.ceil(clean))).toBeNull();
-    // Without Byzantine nodes, byzantine-rounds delivers in order anyway. So does
-    // attack, if one message is sent at a time and every quorum has both nodes.
-    expect(search({}, most) !== null).toBe(!['byzantine-rounds', 'attack'].includes(arm.name));
+    // attack delivers in order if one message is sent at a time and every quorum has both nodes.
+    expect(search({}, most) !== null).toBe(arm.name !== 'attack');
   });
 
   test('keeps the links of clients in order, and finds nothing wrong with Raft', () => {

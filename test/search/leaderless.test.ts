@@ -5,7 +5,8 @@ import { subject } from '../../sim/load/run/subject.ts';
 import { mutantScenario } from '../../sim/load/registry/mutant-scenarios.ts';
 import { catalogue, mutants } from '../../sim/load/registry/catalogue.ts';
 import type { MutantEntry, ProtocolEntry, ScenarioInput } from '../../sim/scenario/index.ts';
-import { branch, explore, only } from '../../sim/search/index.ts';
+import { explore, only } from '../../sim/search/index.ts';
+import { turns } from '../../sim/search/turns/index.ts';
 import { raft } from '../../protocols/raft/index.ts';
 import { paperRules } from '../../protocols/raft/rules.ts';
 import { amount } from '../helpers/amount.ts';
@@ -31,7 +32,7 @@ test('a run that branches under a leader without a log is recorded as it was', (
   };
   const scenario = { protocol: './raft.ts', cluster_config: { nodes: 4 } };
   for (const seed of ['1', '2', '3']) {
-    const search = searchOf(subject(scenario, { protocol }), { seed, portfolio: only(branch) });
+    const search = searchOf(subject(scenario, { protocol }), { seed, portfolio: only(turns) });
     expect(explore(search, { runs: 1000 }).found?.violation.invariant).toMatch(/^raft/);
   }
 });

@@ -16,7 +16,7 @@ export interface Part {
 }
 
 /** A run of these strategies depends on the earlier runs of its block. */
-const LEARNING = ['branch', 'coverage-guided', 'turns', 'adversary'];
+const LEARNING = ['turns', 'adversary'];
 
 export function countParts({ firstBlock, runs, isByRun }: Division): number {
   return Math.max(0, Math.ceil((runs - firstBlock * BLOCK) / (isByRun ? 1 : BLOCK)));

@@ -1,6 +1,5 @@
 /** The strategies that only pick each next event, with their names and sources. */
 import { untimedStrategy, type SearchStrategy } from '../search-strategy.ts';
-import { ByzantineRounds } from './byzantine-rounds.ts';
 import { commandWalks } from './command-walk.ts';
 import { Follow } from './follow.ts';
 import { Pct } from './pct.ts';
@@ -67,10 +66,4 @@ export const pos = untimedStrategy(
   'pos',
   'Yuan, Yang and Gu, Partial order aware concurrency sampling, CAV 2018',
   (seed, { scope }) => new Pos(seed, scope.horizon),
-);
-
-export const byzantineRounds = untimedStrategy(
-  'byzantine-rounds',
-  'Winter et al., ByzzFuzz, OOPSLA 2023',
-  (seed) => new ByzantineRounds(seed),
 );
