@@ -11,7 +11,7 @@ import type {
   Request,
   Response,
 } from '../../sim/engine/index.ts';
-import { defaultRetry, retryDelayMs, type RetryConfig } from './retry.ts';
+import { retryDelayMs, type RetryConfig } from './retry.ts';
 
 /** A type alias, not an interface, so that it type-checks as plain data. */
 export type ClientOptions = {
@@ -26,12 +26,6 @@ export type ClientOptions = {
   /** How long a client avoids a node that does not answer. Default: it avoids none. */
   readonly avoidMs?: number;
 };
-
-export const defaultClientOptions: ClientOptions = Object.freeze({
-  requestTimeoutMs: 1000,
-  retry: defaultRetry,
-  requestsMayDuplicate: false,
-});
 
 /** How a client picks a node. This differs between leader-based and leaderless protocols. */
 export interface ClientPolicy {

@@ -13,12 +13,6 @@ export type ArrivalsConfig =
   | { readonly kind: 'fixed-rate'; readonly perSecond: number }
   | { readonly kind: 'poisson'; readonly perSecond: number };
 
-export const defaultArrivals: ArrivalsConfig = Object.freeze({
-  kind: 'closed',
-  pauseMinMs: 5,
-  pauseMaxMs: 10,
-});
-
 export interface Arrivals {
   /** Microseconds until the client's next operation. `done` counts its finished operations. */
   pauseUs(client: number, done: number, choose: Choose, nowUs: number): number;

@@ -1,12 +1,12 @@
 /** A workload: the operations that clients issue, and when they issue them. */
 import { mix, type Command, type Completion, type Workload } from '../engine/index.ts';
-import { createArrivals, defaultArrivals, type Arrivals, type ArrivalsConfig } from './arrivals.ts';
+import { createArrivals, type Arrivals, type ArrivalsConfig } from './arrivals.ts';
 import { appendOperations, type AppendConfig } from './workloads/append.ts';
 import { bankOperations, type BankConfig } from './workloads/bank.ts';
 import { counterOperations, type CounterConfig } from './workloads/counter.ts';
 import { listAppendOperations, type ListAppendConfig } from './workloads/list-append.ts';
 import type { Choose, Operations } from './workloads/operations.ts';
-import { defaultRegister, Registers } from './workloads/registers.ts';
+import { Registers } from './workloads/registers.ts';
 import type { MapConfig, RegisterConfig } from './workloads/registers.ts';
 
 export type OperationsConfig =
@@ -27,13 +27,6 @@ export type WorkloadConfig = {
   readonly updates?: number | null;
   readonly finalReads?: Workload['finalReads'];
 };
-
-export const defaultWorkload: WorkloadConfig = Object.freeze({
-  clients: 1,
-  operations: defaultRegister,
-  arrivals: defaultArrivals,
-  limit: null,
-});
 
 export function createWorkload(config: WorkloadConfig): Workload {
   const { clients, limit, updates, finalReads } = config;

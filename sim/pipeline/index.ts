@@ -40,7 +40,6 @@ export {
   describe,
   placeOf,
   save,
-  throwWithTrace,
   artifactsOf,
   shrunkArtifacts,
   writeArtifacts,
@@ -48,15 +47,10 @@ export {
   type SavedFailure,
 } from './save/save.ts';
 export { stemOf, type Place } from './save/place.ts';
-export { budgetOf, cutOf, moreTimeText, type SearchBudget, type TimeLimit } from './find/budget.ts';
+export { budgetOf, moreTimeText, type TimeLimit } from './find/budget.ts';
 export { recordFound, saveFound } from './save/save-found.ts';
 export { search } from './find/search.ts';
-export {
-  checkStrategy,
-  EXHAUSTIVE,
-  portfolioNamed,
-  strategiesWithinModel,
-} from './find/strategies.ts';
+export { EXHAUSTIVE, portfolioNamed, strategiesWithinModel } from './find/strategies.ts';
 export { expectsViolation, searchFor, searchOf, unsearchable, type Target } from './target.ts';
 export { coveredIn, summaryOf } from './verdict/summary.ts';
 export { tuned } from './find/tuning.ts';

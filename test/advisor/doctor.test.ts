@@ -1,7 +1,7 @@
 /** The doctor's six checks: correct scenarios pass, and each kind of defect is found. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { examine, type Finding } from '../../sim/frontends/advice/index.ts';
+import { findings as findingsOf, type Finding } from '../../sim/frontends/advice/index.ts';
 import { catalogue } from '../../sim/load/registry/catalogue.ts';
 import { ask, scenarioOf } from '../helpers/doctor.ts';
 import { slow } from '../helpers/slow.ts';
@@ -19,11 +19,8 @@ duration: 4s
 ${more}`;
 
 describe('a sound scenario', () => {
-  const { findings } = examine(
-    scenarioOf(readFileSync('scenarios/split-brain.yaml', 'utf8')),
-    catalogue,
-    '1',
-  );
+  const sound = scenarioOf(readFileSync('scenarios/split-brain.yaml', 'utf8'));
+  const findings = [...findingsOf(sound, catalogue, '1')];
 
   test('passes all six checks', () => {
     expect(findings.map(({ name, answer }) => `${name} ${answer}`)).toEqual([

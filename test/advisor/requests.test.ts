@@ -2,13 +2,14 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { advise, type Advice } from '../../sim/advisor/index.ts';
-import { simulateAdvice, verdictOf } from '../../sim/frontends/advice/index.ts';
+import { verdictOf } from '../../sim/frontends/advice/index.ts';
 import { scaleDown } from '../../sim/frontends/advice/simulation/scale-down.ts';
 import { defaultSetup } from '../../sim/advisor/setups.ts';
 import { consistencyOf } from '../../sim/frontends/advice/simulation/summary.ts';
 import { amount } from '../helpers/amount.ts';
 import { requests } from '../helpers/requests.ts';
 import { slow } from '../helpers/slow.ts';
+import { simulateAdvice } from '../helpers/advice.ts';
 
 /** Applies `problemOf` to the advice for every request, and returns the problems. */
 function wrong(problemOf: (advice: Advice) => string | null): string[] {

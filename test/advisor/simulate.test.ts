@@ -2,7 +2,7 @@
 import * as fc from 'fast-check';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { advise, contextSchema } from '../../sim/advisor/index.ts';
-import { simulateAdvice, verdictOf } from '../../sim/frontends/advice/index.ts';
+import { verdictOf } from '../../sim/frontends/advice/index.ts';
 import type { Advice } from '../../sim/advisor/index.ts';
 import type { AdviceSimulation } from '../../sim/frontends/advice/index.ts';
 import { scaleDown } from '../../sim/frontends/advice/simulation/scale-down.ts';
@@ -12,6 +12,7 @@ import { catalogue } from '../../sim/load/registry/catalogue.ts';
 import { loadScenario } from '../../sim/scenario/index.ts';
 import { contexts } from '../helpers/contexts.ts';
 import { slow } from '../helpers/slow.ts';
+import { simulateAdvice } from '../helpers/advice.ts';
 
 function adviceOn(context: Parameters<typeof contextSchema.parse>[0]): Advice {
   return advise(contextSchema.parse(context));

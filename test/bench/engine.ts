@@ -7,10 +7,10 @@ import { raftInvariants } from '../../protocols/raft/invariants/index.ts';
 import { EventKind, kindNames, run, timed, type Invariant, World } from '../../sim/engine/index.ts';
 import { PendingEvents } from '../../sim/engine/pending-events.ts';
 import { Recorder } from '../../sim/trace/index.ts';
-import { defaultListAppend } from '../../sim/history/workloads/list-append.ts';
 import { entryWorld, type EntryWorld } from '../helpers/worlds/entry.ts';
 import { raftWorld } from '../helpers/worlds/raft.ts';
 import { figure, type Row } from './table.ts';
+import { defaultListAppend } from '../helpers/workloads.ts';
 
 const PENDING = 50;
 const ROUNDS = 5;

@@ -1,11 +1,8 @@
 /** Where a client with `avoidMs` sends its requests when nodes do not answer. */
 import { expect, test } from 'vitest';
-import {
-  clientOf,
-  defaultClientOptions,
-  type ClientPolicy,
-} from '../../protocols/common/client.ts';
+import { clientOf, type ClientPolicy } from '../../protocols/common/client.ts';
 import type { ClientEffects, Completion } from '../../sim/engine/index.ts';
+import { defaultClientOptions } from '../helpers/workloads.ts';
 
 const AVOID_MS = 5000;
 

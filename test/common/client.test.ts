@@ -2,9 +2,8 @@
 import { expect, test } from 'vitest';
 import { EventKind, fingerprintText, run } from '../../sim/engine/index.ts';
 import { defaultRetry } from '../../protocols/common/retry.ts';
-import { defaultAppend } from '../../sim/history/workloads/append.ts';
-import { defaultRegister } from '../../sim/history/workloads/registers.ts';
 import { createWorld, runClients, type Setup, type SingleState } from './single.ts';
+import { defaultAppend, defaultRegister } from '../helpers/workloads.ts';
 
 const appends = { ...defaultAppend, keys: 1, readPercent: 0 };
 /** 30 % of requests and of answers are lost. */

@@ -12,17 +12,10 @@ import {
 } from '../../sim/engine/index.ts';
 import type { Request } from '../../sim/engine/protocol.ts';
 import { Recorder, type ClientHistory } from '../../sim/history/recorder.ts';
-import {
-  createWorkload,
-  defaultWorkload,
-  type WorkloadConfig,
-} from '../../sim/history/workload.ts';
-import {
-  defaultClient,
-  defaultClientOptions,
-  type ClientOptions,
-} from '../../protocols/common/client.ts';
+import { createWorkload, type WorkloadConfig } from '../../sim/history/workload.ts';
+import { defaultClient, type ClientOptions } from '../../protocols/common/client.ts';
 import { Machine } from '../../protocols/common/state-machine.ts';
+import { defaultClientOptions, defaultWorkload } from '../helpers/workloads.ts';
 
 interface SingleOptions {
   /** The node that owns the store. If null, every node rejects requests. */

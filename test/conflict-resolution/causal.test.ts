@@ -6,8 +6,8 @@ import { Table } from '../../protocols/common/table.ts';
 import type { Item } from '../../protocols/conflict-resolution/messages.ts';
 import { run } from '../../sim/engine/index.ts';
 import type { WorldView } from '../../sim/engine/view.ts';
-import { defaultMap } from '../../sim/history/workloads/registers.ts';
 import { entryWorld } from '../helpers/worlds/entry.ts';
+import { defaultMap } from '../helpers/workloads.ts';
 
 function violationOf(seed: string, sessions: { readonly sessions?: 'causal' }) {
   const world = entryWorld({

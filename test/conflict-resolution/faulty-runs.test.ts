@@ -7,14 +7,12 @@ import { typeNames } from '../../protocols/conflict-resolution/types/index.ts';
 import { fingerprintText, run, type World } from '../../sim/engine/index.ts';
 import type { Fault } from '../../sim/faults/index.ts';
 import type { OperationsConfig } from '../../sim/history/workload.ts';
-import { defaultAppend } from '../../sim/history/workloads/append.ts';
-import { defaultCounter } from '../../sim/history/workloads/counter.ts';
-import { defaultMap } from '../../sim/history/workloads/registers.ts';
 import { amount } from '../helpers/amount.ts';
 import { entryWorld, type EntryWorld } from '../helpers/worlds/entry.ts';
 import { casesOf, findViolated, worldOf } from '../helpers/random-faults.ts';
 import { survivable } from '../helpers/survivable-faults.ts';
 import { slow } from '../helpers/slow.ts';
+import { defaultAppend, defaultCounter, defaultMap } from '../helpers/workloads.ts';
 
 const SEED = 20261128;
 const RUNS = amount(3, 8);

@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { Recorder } from '../../sim/history/recorder.ts';
 import { toModelOperations } from '../../sim/history/translate.ts';
-import { defaultMap } from '../../sim/history/workloads/registers.ts';
 import { runClients } from '../common/single.ts';
+import { defaultMap } from '../helpers/workloads.ts';
 
 const get = { type: 'get', key: 'k1' };
 const put = (value: number) => ({ type: 'put', key: 'k1', value });

@@ -3,15 +3,19 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Command, Plain } from '../../sim/engine/protocol.ts';
 import { exponential } from '../../sim/history/arrivals.ts';
-import { createWorkload, defaultWorkload } from '../../sim/history/workload.ts';
+import { createWorkload } from '../../sim/history/workload.ts';
 import type { OperationsConfig } from '../../sim/history/workload.ts';
-import { defaultAppend } from '../../sim/history/workloads/append.ts';
-import { defaultBank } from '../../sim/history/workloads/bank.ts';
-import { defaultCounter } from '../../sim/history/workloads/counter.ts';
-import { defaultListAppend } from '../../sim/history/workloads/list-append.ts';
-import { defaultMap, defaultRegister } from '../../sim/history/workloads/registers.ts';
 import { runClients } from '../common/single.ts';
 import { randomFrom } from './random.ts';
+import {
+  defaultAppend,
+  defaultBank,
+  defaultCounter,
+  defaultListAppend,
+  defaultMap,
+  defaultRegister,
+  defaultWorkload,
+} from '../helpers/workloads.ts';
 
 const kinds: readonly OperationsConfig[] = [
   { ...defaultRegister, casPercent: 30 },

@@ -4,8 +4,8 @@ import { liveness } from '../../protocols/quorum-register/invariants/liveness.ts
 import { registerInvariants } from '../../protocols/quorum-register/invariants/index.ts';
 import { run, type World } from '../../sim/engine/index.ts';
 import { Plan, type Fault } from '../../sim/faults/index.ts';
-import { defaultMap } from '../../sim/history/workloads/registers.ts';
 import { entryWorld, type EntryWorld } from '../helpers/worlds/entry.ts';
+import { defaultMap } from '../helpers/workloads.ts';
 
 const SEEDS = 8;
 /** The maximum number of seeds to try for a violation. */

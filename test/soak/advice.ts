@@ -1,9 +1,10 @@
 /** Simulates the advice for random requests of every kind. */
 import * as fc from 'fast-check';
 import { advise } from '../../sim/advisor/index.ts';
-import { simulateAdvice, verdictOf } from '../../sim/frontends/advice/index.ts';
+import { verdictOf } from '../../sim/frontends/advice/index.ts';
 import { requests } from '../helpers/requests.ts';
 import type { Soak } from './soak.ts';
+import { simulateAdvice } from '../helpers/advice.ts';
 
 export const simulatedAdvice: Soak = {
   what: 'requests for advice, each simulated',

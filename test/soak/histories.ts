@@ -3,14 +3,16 @@ import { historyInvariants } from '../../invariants/history/monitor.ts';
 import { run } from '../../sim/engine/index.ts';
 import { Plan, type PlannedFault } from '../../sim/faults/index.ts';
 import { Recorder } from '../../sim/history/recorder.ts';
-import { defaultAppend } from '../../sim/history/workloads/append.ts';
-import { defaultCounter } from '../../sim/history/workloads/counter.ts';
-import { defaultListAppend } from '../../sim/history/workloads/list-append.ts';
-import { defaultMap } from '../../sim/history/workloads/registers.ts';
 import type { ReadMode } from '../../protocols/raft/options.ts';
 import { raftWorld } from '../helpers/worlds/raft.ts';
 import { survivable, withinClockBound } from '../helpers/survivable-faults.ts';
 import type { Soak } from './soak.ts';
+import {
+  defaultAppend,
+  defaultCounter,
+  defaultListAppend,
+  defaultMap,
+} from '../helpers/workloads.ts';
 
 const kinds = [defaultMap, defaultAppend, defaultCounter, defaultListAppend];
 const reads: readonly ReadMode[] = ['log', 'read-index', 'lease', 'follower'];

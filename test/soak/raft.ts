@@ -5,13 +5,15 @@ import type { RaftOptions, ReadMode } from '../../protocols/raft/options.ts';
 import type { Observer, World } from '../../sim/engine/index.ts';
 import { Plan, type PlannedFault, type RequestFault } from '../../sim/faults/index.ts';
 import { Recorder } from '../../sim/history/recorder.ts';
-import { defaultAppend } from '../../sim/history/workloads/append.ts';
-import { defaultCounter } from '../../sim/history/workloads/counter.ts';
-import { defaultListAppend } from '../../sim/history/workloads/list-append.ts';
-import { defaultMap } from '../../sim/history/workloads/registers.ts';
 import { raftWorld } from '../helpers/worlds/raft.ts';
 import { survivable, withinClockBound } from '../helpers/survivable-faults.ts';
 import { judgedRun, type Soak } from './soak.ts';
+import {
+  defaultAppend,
+  defaultCounter,
+  defaultListAppend,
+  defaultMap,
+} from '../helpers/workloads.ts';
 
 const nodes = ['n1', 'n2', 'n3', 'n4', 'n5', 'n6'];
 

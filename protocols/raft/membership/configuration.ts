@@ -137,16 +137,6 @@ export function leaveJoint(configuration: Configuration): Configuration | Refusa
   });
 }
 
-/** Formats a configuration as `voters=n1 n2 n4 && n1 n2 n3 learners=n5`. */
-export function describeConfiguration(configuration: Configuration): string {
-  const { voters, outgoing, learners, learnersNext, autoLeave } = configuration;
-  const named = (name: string, servers: readonly NodeId[]) =>
-    servers.length === 0 ? '' : ` ${name}=${servers.join(' ')}`;
-  const old = outgoing.length === 0 ? '' : ` && ${outgoing.join(' ')}`;
-  const others = named('learners', learners) + named('learners-next', learnersNext);
-  return `voters=${voters.join(' ')}${old}${others}${autoLeave ? ' auto-leave' : ''}`;
-}
-
 function changeAll(configuration: Configuration, changes: readonly Change[]): Configuration {
   let changed = configuration;
   for (const { type, server } of changes) {

@@ -1,11 +1,10 @@
 /** The simulations behind `advise` and `doctor`, and their reports. */
-export { examine, findings, type Diagnosis } from './doctor/examine.ts';
+export { findings, type Diagnosis } from './doctor/examine.ts';
 export type { Finding } from './doctor/finding.ts';
 export { ImpossibleStep } from './doctor/variant-runner.ts';
 export { reportPage, reportSvg } from './report/page.ts';
 export {
   mutantProblems,
-  simulateAdvice,
   simulationSteps,
   verdictOf,
   type AdviceSimulation,

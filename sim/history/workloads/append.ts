@@ -9,15 +9,6 @@ export type AppendConfig = KeyChoice & {
   readonly putPercent: number;
 };
 
-export const defaultAppend: AppendConfig = Object.freeze({
-  kind: 'append',
-  keys: 5,
-  hotKeys: 0,
-  hotPercent: 0,
-  readPercent: 50,
-  putPercent: 0,
-});
-
 /** Each word is unique: `c2.7;` is what the second client's seventh operation wrote. */
 export function appendOperations(config: AppendConfig): Operations {
   const operations: Operations = {

@@ -13,14 +13,6 @@ export type BankConfig = {
   readonly readPercent: number;
 };
 
-export const defaultBank: BankConfig = Object.freeze({
-  kind: 'bank',
-  accounts: 5,
-  opening: 100,
-  maxAmount: 20,
-  readPercent: 50,
-});
-
 /** Accounts are a1, a2, … A transfer's two accounts differ, unless there is only one. */
 export function bankOperations(config: BankConfig): Operations {
   const { opening, maxAmount, readPercent } = config;

@@ -9,15 +9,6 @@ export type CounterConfig = KeyChoice & {
   readonly maxStep: number;
 };
 
-export const defaultCounter: CounterConfig = Object.freeze({
-  kind: 'counter',
-  keys: 1,
-  hotKeys: 0,
-  hotPercent: 0,
-  readPercent: 50,
-  maxStep: 1,
-});
-
 export function counterOperations(config: CounterConfig): Operations {
   const operations: Operations = {
     next(_client, _sequence, choose): Command {

@@ -17,14 +17,6 @@ export type ListAppendConfig = {
   readonly renewAfter: number;
 };
 
-export const defaultListAppend: ListAppendConfig = Object.freeze({
-  kind: 'list-append',
-  keys: 3,
-  maxSteps: 4,
-  readPercent: 50,
-  renewAfter: 20,
-});
-
 export function listAppendOperations(config: ListAppendConfig, clients: number): Operations {
   const { keys, maxSteps, readPercent, renewAfter } = config;
   const operations: Operations = {

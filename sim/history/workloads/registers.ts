@@ -25,22 +25,6 @@ export type MapConfig = Mix &
     readonly deletePercent: number;
   };
 
-export const defaultRegister: RegisterConfig = Object.freeze({
-  kind: 'register',
-  readPercent: 50,
-  casPercent: 0,
-  distinctValues: null,
-});
-
-export const defaultMap: MapConfig = Object.freeze({
-  ...defaultRegister,
-  kind: 'map',
-  keys: 10,
-  hotKeys: 1,
-  hotPercent: 50,
-  deletePercent: 0,
-});
-
 /**
  * A compare-and-swap expects the value that its client last saw, as in a read-modify-write. It
  * succeeds unless another client wrote in between.

@@ -1,9 +1,9 @@
 /** The conversation adapter for Raft. */
-import { describeCommand, erase } from '../../../sim/engine/index.ts';
+import { describeCommand, erase, type NodeId } from '../../../sim/engine/index.ts';
 import { administration } from '../../../protocols/raft/membership/administration.ts';
-import {
-  describeConfiguration,
-  type ConfigurationAt,
+import type {
+  Configuration,
+  ConfigurationAt,
 } from '../../../protocols/raft/membership/configuration.ts';
 import { Log } from '../../../protocols/common/log.ts';
 import { raft } from '../../../protocols/raft/index.ts';
@@ -232,4 +232,14 @@ function applications(state: RaftState, before: Memory): string[] {
 
 function range(first: number, last: number): string {
   return first === last ? `${first}` : `${first}..${last}`;
+}
+
+/** Formats a configuration as `voters=n1 n2 n4 && n1 n2 n3 learners=n5`. */
+function describeConfiguration(configuration: Configuration): string {
+  const { voters, outgoing, learners, learnersNext, autoLeave } = configuration;
+  const named = (name: string, servers: readonly NodeId[]) =>
+    servers.length === 0 ? '' : ` ${name}=${servers.join(' ')}`;
+  const old = outgoing.length === 0 ? '' : ` && ${outgoing.join(' ')}`;
+  const others = named('learners', learners) + named('learners-next', learnersNext);
+  return `voters=${voters.join(' ')}${old}${others}${autoLeave ? ' auto-leave' : ''}`;
 }

@@ -1,6 +1,6 @@
 /** Test clusters of any protocol in the catalogue, with defaults for all settings. */
 import { historyInvariants } from '../../../invariants/history/monitor.ts';
-import { defaultClient, defaultClientOptions } from '../../../protocols/common/client.ts';
+import { defaultClient } from '../../../protocols/common/client.ts';
 import {
   defaultNetwork,
   timed,
@@ -11,12 +11,9 @@ import {
 } from '../../../sim/engine/index.ts';
 import { performFault } from '../../../sim/faults/kinds/table.ts';
 import { Recorder } from '../../../sim/history/recorder.ts';
-import {
-  createWorkload,
-  defaultWorkload,
-  type WorkloadConfig,
-} from '../../../sim/history/workload.ts';
+import { createWorkload, type WorkloadConfig } from '../../../sim/history/workload.ts';
 import { catalogue } from '../../../sim/load/registry/catalogue.ts';
+import { defaultClientOptions, defaultWorkload } from '../workloads.ts';
 
 export interface EntryWorld {
   readonly protocol: string;

@@ -1,6 +1,6 @@
 /** Multi-Paxos clusters for tests, with defaults for all settings. */
 import { multiPaxosInvariants } from '../../../protocols/multi-paxos/invariants/index.ts';
-import { defaultClient, defaultClientOptions } from '../../../protocols/common/client.ts';
+import { defaultClient } from '../../../protocols/common/client.ts';
 import {
   multiPaxosMutants,
   mutatedMultiPaxos,
@@ -18,7 +18,8 @@ import {
   type Observer,
 } from '../../../sim/engine/index.ts';
 import { performFault } from '../../../sim/faults/kinds/table.ts';
-import { createWorkload, defaultWorkload } from '../../../sim/history/workload.ts';
+import { createWorkload } from '../../../sim/history/workload.ts';
+import { defaultClientOptions, defaultWorkload } from '../workloads.ts';
 
 export interface PaxosWorld {
   readonly seed?: string;

@@ -1,7 +1,6 @@
 /** PBFT clusters for tests, with defaults for all settings. */
 import { historyInvariants } from '../../../invariants/history/monitor.ts';
 import { pbftInvariants } from '../../../protocols/pbft/invariants/index.ts';
-import { defaultClientOptions } from '../../../protocols/common/client.ts';
 import { pbftClient } from '../../../protocols/pbft/client.ts';
 import { mutatedPbft, mutatedRules, pbftMutants } from '../../../protocols/pbft/mutants/index.ts';
 import { defaultOptions, type PbftOptions } from '../../../protocols/pbft/options.ts';
@@ -17,7 +16,8 @@ import {
   type Observer,
 } from '../../../sim/engine/index.ts';
 import { performFault } from '../../../sim/faults/kinds/table.ts';
-import { createWorkload, defaultWorkload } from '../../../sim/history/workload.ts';
+import { createWorkload } from '../../../sim/history/workload.ts';
+import { defaultClientOptions, defaultWorkload } from '../workloads.ts';
 
 export interface PbftWorld {
   readonly seed?: string;

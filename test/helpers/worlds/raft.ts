@@ -1,6 +1,6 @@
 /** Raft clusters for tests and benchmarks, with defaults for all settings. */
 import { raftInvariants } from '../../../protocols/raft/invariants/index.ts';
-import { defaultClient, defaultClientOptions } from '../../../protocols/common/client.ts';
+import { defaultClient } from '../../../protocols/common/client.ts';
 import { mutatedRaft, raftMutants } from '../../../protocols/raft/mutants/index.ts';
 import { defaultOptions, type RaftOptions } from '../../../protocols/raft/options.ts';
 import {
@@ -16,8 +16,9 @@ import {
   type Strategy,
 } from '../../../sim/engine/index.ts';
 import { performFault } from '../../../sim/faults/kinds/table.ts';
-import { createWorkload, defaultWorkload } from '../../../sim/history/workload.ts';
+import { createWorkload } from '../../../sim/history/workload.ts';
 import type { OperationsConfig } from '../../../sim/history/workload.ts';
+import { defaultClientOptions, defaultWorkload } from '../workloads.ts';
 
 export interface RaftWorld {
   readonly seed?: string;

@@ -1,7 +1,6 @@
 /** Register clusters for tests, with defaults for all settings. */
 import { historyInvariants } from '../../../invariants/history/monitor.ts';
 import { registerInvariants } from '../../../protocols/quorum-register/invariants/index.ts';
-import { defaultClientOptions } from '../../../protocols/common/client.ts';
 import { mutatedRegister } from '../../../protocols/quorum-register/mutants.ts';
 import {
   defaultOptions,
@@ -19,8 +18,9 @@ import {
 } from '../../../sim/engine/index.ts';
 import { performFault } from '../../../sim/faults/kinds/table.ts';
 import { Recorder } from '../../../sim/history/recorder.ts';
-import { createWorkload, defaultWorkload } from '../../../sim/history/workload.ts';
+import { createWorkload } from '../../../sim/history/workload.ts';
 import { checkedWith } from './entry.ts';
+import { defaultClientOptions, defaultWorkload } from '../workloads.ts';
 
 export interface RegisterWorld {
   readonly seed?: string;

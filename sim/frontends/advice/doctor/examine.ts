@@ -16,11 +16,6 @@ export interface Diagnosis {
   readonly findings: readonly Finding[];
 }
 
-/** Runs the scenario and variants of it; the same seed gives the same findings. */
-export function examine(scenario: Scenario, catalogue: Catalogue, seed: string): Diagnosis {
-  return { seed, findings: [...findings(scenario, catalogue, seed)] };
-}
-
 /**
  * Yields the findings one at a time, so that the caller can stop early. Throws `ImpossibleStep` if
  * the scenario's schedule cannot be performed.

@@ -61,14 +61,6 @@ export function mutantProblems(asked: Advice, mutants: readonly string[]): reado
   return loaded.ok ? [] : loaded.problems.map(({ message }) => message);
 }
 
-/** Runs the whole simulation. The same advice and options give the same result. */
-export function simulateAdvice(advice: Advice, options: SimulationOptions): AdviceSimulation {
-  const runs = simulationSteps(advice, options);
-  let step = runs.next();
-  while (step.done !== true) step = runs.next();
-  return step.value;
-}
-
 /** Yields before each run, so that the caller can show progress or stop. */
 export function* simulationSteps(
   asked: Advice,
