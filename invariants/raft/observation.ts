@@ -1,5 +1,10 @@
 /** Reads `{ role, term, commitIndex, log }`, as programs and protocol modules observe it. */
-import type { LogView, Observation, RaftObservation } from '../../sim/engine/index.ts';
+import {
+  isObject,
+  type LogView,
+  type Observation,
+  type RaftObservation,
+} from '../../sim/engine/index.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -46,7 +51,7 @@ export function isRaftObservation({ log }: Observation): boolean {
 
 /** What two servers must agree on: an entry's `command`, or else all but its term and index. */
 export function commandOf(entry: unknown): unknown {
-  if (!isFields(entry)) return null;
+  if (!isObject(entry)) return null;
   if ('command' in entry) return entry['command'];
   const { term: _term, index: _index, ...rest } = entry;
   return Object.keys(rest).length === 0 ? null : rest;
@@ -104,7 +109,6 @@ function isElectorates(value: unknown): value is readonly (readonly string[])[] 
   return Array.isArray(value) && value.every(isGroup);
 }
 
-const isFields = (value: unknown): value is Fields => typeof value === 'object' && value !== null;
 const isCount = (value: unknown): boolean => Number.isSafeInteger(value) && (value as number) >= 0;
 const COUNT = 'a whole number, 0 or more';
 
@@ -127,7 +131,7 @@ function fieldProblems(shown: Fields): string[] {
   expect('electorates', electorates, isElectorates(electorates), groups);
   if (snapshot === undefined || snapshot === null) return problems;
   for (const field of ['lastIncludedIndex', 'lastIncludedTerm']) {
-    const value = isFields(snapshot) ? snapshot[field] : undefined;
+    const value = isObject(snapshot) ? snapshot[field] : undefined;
     expect(`snapshot.${field}`, value, isCount(value), COUNT);
   }
   return problems;
@@ -140,7 +144,7 @@ function logProblem(entries: readonly unknown[], first: number, base: number): s
     return wrong('log[0].index', first, `${base + 1}, or ${snapshot} for the entries before it`);
   }
   for (const [i, entry] of entries.entries()) {
-    if (!isFields(entry)) return wrong(`log[${i}]`, entry, 'an entry with a term');
+    if (!isObject(entry)) return wrong(`log[${i}]`, entry, 'an entry with a term');
     const { term } = entry;
     const index = entry['index'] ?? first + i;
     if (index !== first + i) return wrong(`log[${i}].index`, index, `${first + i}`);

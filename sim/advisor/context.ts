@@ -1,12 +1,12 @@
 /** Parses and validates the advisor's input, a `distributed_context`. */
 import { z } from 'zod';
+import { isMapping } from '../engine/index.ts';
 import {
   brokenRules,
   clusterConfig,
   consistencyRequirement,
   networkAssumptions,
   problemType,
-  isMapping,
   readSource,
   scenarioSchema,
   shapeProblems,

@@ -1,6 +1,7 @@
 /** Makes a scenario of a file in the form of the specification. */
+import { isMapping } from '../engine/index.ts';
 import { catalogue } from '../load/registry/index.ts';
-import { isMapping, type Advised, type Mapping } from '../scenario/index.ts';
+import type { Advised, Mapping } from '../scenario/index.ts';
 import { advise, type Advice } from './advise.ts';
 import { retryOf } from './availability.ts';
 import { configure } from './configure.ts';

@@ -86,7 +86,7 @@ export { startClients, startNode } from './nodes/start.ts';
 export { switchTwin } from './nodes/twin.ts';
 export type { Panel, PanelCell, PanelRow } from './panel.ts';
 export { isTimer, PendingEvents } from './pending-events.ts';
-export { DEEPEST, isRecord, isScalar, oddityIn } from './plain.ts';
+export { DEEPEST, isMapping, isObject, isRecord, isScalar, oddityIn } from './plain.ts';
 export type {
   AnyProtocol,
   Authenticator,

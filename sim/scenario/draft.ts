@@ -1,6 +1,7 @@
 /** A scenario as its author states it: an immutable value, without defaults and not yet checked. */
+import { isMapping } from '../engine/index.ts';
 import { readSource, readValue, type Source } from './check/source.ts';
-import { isMapping, unwrap } from './check/unwrap.ts';
+import { unwrap } from './check/unwrap.ts';
 import { editScenario, type Edit } from './write/edit.ts';
 import { plainCopy, writeEscaped, writeYaml } from './write/yaml.ts';
 

@@ -94,7 +94,7 @@ export { searchedModelOf } from './prepare/timeline.ts';
 export { clientCount, setupCommand } from './schema/programs.ts';
 export { SERVICE_CHECKS, serviceChecks, type ServiceCheck } from './schema/programs.ts';
 export { schemaPathOf, setupProgram, type SetupProgram } from './phases.ts';
-export { isMapping, type Mapping } from './check/unwrap.ts';
+export type { Mapping } from './check/unwrap.ts';
 export { impliedEdits, SLOWEST_MS, type Advised } from './implied.ts';
 export { hasOnlyOutages, outageMs, removingOutages, type Outages } from './outages.ts';
 export { ALL_THREADS, EVERY_VISIT } from './schema/machine.ts';

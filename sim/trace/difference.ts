@@ -1,4 +1,5 @@
 /** Where two plain values differ, path by path. */
+import { isObject } from '../engine/index.ts';
 import { pathText, valueText } from './text/format.ts';
 
 export interface Difference {
@@ -36,7 +37,7 @@ function compare(
   found: Difference[],
 ): void {
   if (left === right) return;
-  if (!isContainer(left) || !isContainer(right) || Array.isArray(left) !== Array.isArray(right)) {
+  if (!isObject(left) || !isObject(right) || Array.isArray(left) !== Array.isArray(right)) {
     found.push({ path, left, right });
     return;
   }
@@ -46,8 +47,4 @@ function compare(
     const b = Object.hasOwn(right, field) ? right[field] : undefined;
     compare(a, b, [...path, isList ? Number(field) : field], found);
   }
-}
-
-function isContainer(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null;
 }

@@ -64,7 +64,7 @@ export type { Divergence, MakeWorld, ReplayReport } from './replay.ts';
 export { followPrepared, replayPrepared, runInSlices, runScenario } from './run-scenario.ts';
 export type { RunObserver, ScenarioRun } from './run-scenario.ts';
 export { stateAfter, stateAfterAll, stateAt, type ClusterState } from './state.ts';
-export { isNested, isSignature, messageFields, nestedText } from './text/nested.ts';
+export { isSignature, messageFields, nestedText } from './text/nested.ts';
 export { jsonTypeOf, shownWords, shownLabel } from './text/json-label.ts';
 export { changedFields, consequences, eventLine, resolvedLabel } from './text/line.ts';
 export {

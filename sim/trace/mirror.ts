@@ -2,10 +2,16 @@
  * Keeps a copy of one node's state and reports changes as patches. It skips what cannot have
  * changed: frozen objects, and forkable values whose version is the same.
  */
-import { isForkable, type Forkable, type NodeView, type PlainChange } from '../engine/index.ts';
+import {
+  isForkable,
+  isObject,
+  type Forkable,
+  type NodeView,
+  type PlainChange,
+} from '../engine/index.ts';
 import { addChild, childOf, removeChild } from './children.ts';
 import { own, same } from './own.ts';
-import { editOf, inOrder, isObject, newPart, partsOf, unsettle } from './part.ts';
+import { editOf, inOrder, newPart, partsOf, unsettle } from './part.ts';
 import type { Edit, Part } from './part.ts';
 import { comparerOf, STEADY } from './compiled-comparer.ts';
 

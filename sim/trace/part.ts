@@ -1,5 +1,5 @@
 /** A mirror's copy of a node's state: a tree of parts, expanded only as deep as needed. */
-import type { Forkable } from '../engine/index.ts';
+import { isObject, type Forkable } from '../engine/index.ts';
 import { Cached } from './file/packer.ts';
 import type { Patch } from './format.ts';
 
@@ -136,8 +136,4 @@ function objectOf<T>(parts: readonly Part[], content: (part: Part) => T): Record
   const fields: Record<string, T> = {};
   for (const part of parts.toSorted((a, b) => a.rank - b.rank)) fields[part.key] = content(part);
   return fields;
-}
-
-export function isObject(value: unknown): value is object {
-  return typeof value === 'object' && value !== null;
 }

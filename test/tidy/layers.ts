@@ -13,7 +13,7 @@ export interface Layer {
 }
 
 /** What protocols and invariants may call of the engine: assertions, copies, hashes. */
-const pureNames = 'clone|pick|merged|deepFreeze|hex32|finish|exactText|ModuleError';
+const pureNames = 'clone|pick|merged|deepFreeze|hex32|finish|exactText|isObject|ModuleError';
 const pure = new RegExp(`^(?:assert\\w*|\\w*[hH]ash\\w*|mix\\w*|${pureNames})$`);
 const contract = ['pure sim/engine'];
 const everything = ['sim', 'protocols', 'invariants'];
@@ -59,7 +59,7 @@ export const layers: readonly Layer[] = [
   },
   {
     folder: 'sim/programs/compose',
-    may: sim('scenario io'),
+    may: sim('scenario engine io'),
     packages: ['dockerfile-ast', 'unbash', 'yaml', 'zod'],
   },
   { folder: 'sim/programs/machine', may: ['type sim/scenario', 'sim/engine'] },

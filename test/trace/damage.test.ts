@@ -2,7 +2,7 @@
 import { encode } from '@msgpack/msgpack';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { isMapping } from '../../sim/scenario/index.ts';
+import { isMapping } from '../../sim/engine/index.ts';
 import { frame, frameHead, FrameType, magic } from '../../sim/trace/file/container.ts';
 import type { Trace, TraceEvent } from '../../sim/trace/format.ts';
 import { readPaged, readTrace } from '../../sim/trace/file/read.ts';

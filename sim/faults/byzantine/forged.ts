@@ -2,7 +2,7 @@
  * Which fields of a message a Byzantine node changed. They are logged and not added to the fault's
  * result, because that result is part of the run's hash and stored traces must still replay.
  */
-import type { FaultAction, Payload, World } from '../../engine/index.ts';
+import { isObject, type FaultAction, type Payload, type World } from '../../engine/index.ts';
 import { isEqual, isSeal, typeOf } from './structure.ts';
 
 const EVENT = 'message_forged';
@@ -52,7 +52,7 @@ function compare(was: unknown, is: unknown, path: string): Change[] {
       { text: `${path} has length ${is.length} instead of ${was.length}`, isSignature: false },
     ];
   }
-  if (!isContainer(was) || !isContainer(is)) {
+  if (!isObject(was) || !isObject(is)) {
     return [
       { text: `${path} is ${valueText(is)} instead of ${valueText(was)}`, isSignature: false },
     ];
@@ -60,10 +60,6 @@ function compare(was: unknown, is: unknown, path: string): Change[] {
   return [...new Set([...Object.keys(was), ...Object.keys(is)])].flatMap((key) =>
     compare(was[key], is[key], path === '' ? key : `${path}.${key}`),
   );
-}
-
-function isContainer(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null;
 }
 
 function valueText(value: unknown): string {

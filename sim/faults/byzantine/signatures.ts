@@ -5,7 +5,7 @@
  * This infers the signed content from the message's fields, which serves a receiver that verifies
  * only later. `signing.ts` then corrects whatever the receiver would reject now.
  */
-import { finish, mix, signAs, type Plain, type World } from '../../engine/index.ts';
+import { finish, isMapping, mix, signAs, type Plain, type World } from '../../engine/index.ts';
 import type { Memory } from './memory.ts';
 import { isEqual, isSeal, isSignature, valueAt } from './structure.ts';
 
@@ -124,17 +124,13 @@ const withoutSignatures = new WeakMap<object, object>();
 
 /** The object without its top-level signatures. */
 function unsigned(value: unknown): unknown {
-  if (!isRecord(value)) return value;
+  if (!isMapping(value)) return value;
   let bare = withoutSignatures.get(value);
   if (bare === undefined) {
     bare = Object.fromEntries(Object.entries(value).filter(([, item]) => !isSignature(item)));
     withoutSignatures.set(value, bare);
   }
   return bare;
-}
-
-function isRecord(value: unknown): value is object {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 /** A tag cannot be guessed, so this replaces it with an invalid one. */

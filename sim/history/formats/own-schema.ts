@@ -1,4 +1,5 @@
 /** The required fields of operations in Schism's own format, by object and type (vocabulary.ts). */
+import { isMapping } from '../../engine/index.ts';
 import type { Operation } from '../index.ts';
 import { agree } from './transactions.ts';
 import { microOperations } from './values.ts';
@@ -43,15 +44,13 @@ const kinds: Readonly<Record<string, Kind>> = {
   ops: [(value) => microOperations(value) !== null, 'a list such as [["append","x",1]]'],
 };
 
-const isMap = (value: unknown): value is Record<string, unknown> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 const anything: Kind = [(value) => value !== undefined, 'what it returned, or null for nothing'];
 const balances: Kind = [
-  (value) => isMap(value) && Object.values(value).every(isNumber),
+  (value) => isMapping(value) && Object.values(value).every(isNumber),
   'balances such as {"a":10}',
 ];
 const flag = (name: string): Kind => [
-  (value) => value === undefined || (isMap(value) && typeof value[name] === 'boolean'),
+  (value) => value === undefined || (isMapping(value) && typeof value[name] === 'boolean'),
   `{"${name}":true} or {"${name}":false}`,
 ];
 

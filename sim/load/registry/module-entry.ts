@@ -1,7 +1,7 @@
 /** Makes a catalogue entry of a user's module. */
 import { z } from 'zod';
 import { coreEntry, isCore, loadCore } from '../../compiled/index.ts';
-import { isSimulatorBug, type AnyProtocol, type Invariant } from '../../engine/index.ts';
+import { isObject, isSimulatorBug, type AnyProtocol, type Invariant } from '../../engine/index.ts';
 import type { LoadClass } from '../../programs/classes/index.ts';
 import type { Catalogue, ProtocolEntry } from '../../scenario/index.ts';
 import { guardedEntry, guardedProtocol } from './guard.ts';
@@ -161,8 +161,4 @@ function like(value: unknown): z.ZodType {
   if (typeof value === 'number') return z.number().optional();
   if (typeof value === 'boolean') return z.boolean().optional();
   return (typeof value === 'string' ? z.string() : z.unknown()).optional();
-}
-
-export function isObject(value: unknown): value is Record<string, unknown> {
-  return typeof value === 'object' && value !== null;
 }

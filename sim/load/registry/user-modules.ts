@@ -1,6 +1,7 @@
 /** Loads a user's protocol from the module that a scenario names. */
 import { dirname, resolve, sep } from 'node:path';
 import { z } from 'zod';
+import { isObject } from '../../engine/index.ts';
 import { isCore, loadCore } from '../../compiled/index.ts';
 import { guardedInvariants } from './guard-invariants.ts';
 import {
@@ -22,7 +23,7 @@ import { writtenPath } from '../../support/io/index.ts';
 import { isClassFile, isClassModule } from './class-module.ts';
 import { movedSetup, projectPathsIn } from './compose.ts';
 import { loadModule } from './load-module.ts';
-import { classEntry, entryOf, isObject } from './module-entry.ts';
+import { classEntry, entryOf } from './module-entry.ts';
 import { withStateMachine } from './state-machine/entry.ts';
 import { watchCalls } from './watchdog.ts';
 

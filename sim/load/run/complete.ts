@@ -1,8 +1,8 @@
 /** Writes out what a user's file leaves to Schism: the protocol, clients, the end of the run. */
 import { contextIn, scenarioFor, type Context } from '../../advisor/index.ts';
-import { LONGEST_US } from '../../engine/index.ts';
+import { isMapping, LONGEST_US } from '../../engine/index.ts';
 import { duration } from '../../support/values/index.ts';
-import { checkSource, Draft, impliedEdits, isMapping, SLOWEST_MS } from '../../scenario/index.ts';
+import { checkSource, Draft, impliedEdits, SLOWEST_MS } from '../../scenario/index.ts';
 import type {
   Advised,
   LoadOptions,

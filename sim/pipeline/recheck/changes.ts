@@ -1,8 +1,9 @@
 /** The differences between a test and one of its runs. They name neither code nor environment. */
 import { isDeepStrictEqual } from 'node:util';
+import { isMapping } from '../../engine/index.ts';
 import { catalogue } from '../../load/registry/index.ts';
 import { draftOf, openAsWritten, type Subject } from '../../load/run/index.ts';
-import { isMapping, type Edit } from '../../scenario/index.ts';
+import type { Edit } from '../../scenario/index.ts';
 
 /** The new value for each dotted key. Null removes a key. */
 export type Changes = Readonly<Record<string, unknown>>;

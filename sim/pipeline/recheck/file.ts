@@ -4,8 +4,9 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
+import { isMapping } from '../../engine/index.ts';
 import type { Subject } from '../../load/run/index.ts';
-import { isMapping, nodeKindOf, readSource, writeYaml, type Edit } from '../../scenario/index.ts';
+import { nodeKindOf, readSource, writeYaml, type Edit } from '../../scenario/index.ts';
 import { maskedValue, maskSecrets, resolveSecrets } from '../../support/io/index.ts';
 import { secretReferrer, UsageError } from '../../support/io/index.ts';
 import { packageVersion } from '../../support/package/index.ts';

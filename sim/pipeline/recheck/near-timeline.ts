@@ -1,8 +1,8 @@
 /** Runs near a timed failure: its faults and requests at the same kinds of moments. */
-import { eventStem, type World } from '../../engine/index.ts';
+import { eventStem, isMapping, type World } from '../../engine/index.ts';
 import { permits, type TimedFault } from '../../faults/index.ts';
 import { draftOf, perSubject, tryChanged, type Subject } from '../../load/run/index.ts';
-import { isMapping, searchedModelOf } from '../../scenario/index.ts';
+import { searchedModelOf } from '../../scenario/index.ts';
 import { Rng, type RunTimeline } from '../../search/index.ts';
 import { matchesHidden } from '../../support/io/index.ts';
 import type { Failure } from '../failure.ts';

@@ -1,5 +1,6 @@
 /** The parts of a stored scenario in which references take the place of secrets. */
-import { isMapping, type Draft, type Edit } from '../../scenario/index.ts';
+import { isMapping } from '../../engine/index.ts';
+import type { Draft, Edit } from '../../scenario/index.ts';
 import { maskedValue } from '../../support/io/index.ts';
 import type { Changes } from './changes.ts';
 

@@ -3,7 +3,13 @@
  * Such a field may be the content or only a cache, so decisions that differ only there can neither
  * agree nor conflict. The user has to say which it is.
  */
-import { ModuleError, type Monitor, type Plain, type WorldView } from '../../engine/index.ts';
+import {
+  isObject,
+  ModuleError,
+  type Monitor,
+  type Plain,
+  type WorldView,
+} from '../../engine/index.ts';
 
 /** The value of each hidden field as JSON, by the field's name. */
 type Hidden = Readonly<Record<string, string>>;
@@ -36,7 +42,7 @@ export function hiddenFieldsIn(
 }
 
 function inOrder(_key: string, part: unknown): unknown {
-  if (!isCopy(part) || Array.isArray(part)) return part;
+  if (!isObject(part) || Array.isArray(part)) return part;
   return Object.fromEntries(Object.entries(part).toSorted(([a], [b]) => (a < b ? -1 : 1)));
 }
 
@@ -49,13 +55,9 @@ export function hasHiddenFields(copy: object, hidden: Hidden | undefined): boole
   return JSON.stringify(hiddenOfCopy.get(copy)) === JSON.stringify(hidden);
 }
 
-function isCopy(value: unknown): value is Copy {
-  return typeof value === 'object' && value !== null;
-}
-
 /** The name of a hidden field that both have, with different values. */
 function differingField(one: unknown, other: unknown): string | undefined {
-  if (!isCopy(one) || !isCopy(other)) return undefined;
+  if (!isObject(one) || !isObject(other)) return undefined;
   const theirs = hiddenOfCopy.get(other) ?? {};
   for (const [name, text] of Object.entries(hiddenOfCopy.get(one) ?? {})) {
     if (Object.hasOwn(theirs, name) && theirs[name] !== text) return name;
@@ -69,7 +71,7 @@ function differingField(one: unknown, other: unknown): string | undefined {
 
 function expectComparable({ nodes, correctNodes }: WorldView, index: number): void {
   const decisionsOf = (state: unknown): Copy =>
-    isCopy(state) && isCopy(state['decisions']) ? state['decisions'] : {};
+    isObject(state) && isObject(state['decisions']) ? state['decisions'] : {};
   const node = nodes[index];
   for (const [position, value] of Object.entries(decisionsOf(node?.state))) {
     for (const other of correctNodes) {

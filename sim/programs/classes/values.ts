@@ -1,6 +1,6 @@
 /** Copies values between a node's objects and the engine's frozen plain data. */
 import { types } from 'node:util';
-import type { Plain } from '../../engine/index.ts';
+import { isMapping, type Plain } from '../../engine/index.ts';
 import { hasHiddenFields, hiddenFieldsIn, keepHiddenFields } from './hidden-fields.ts';
 
 export type Fields = { readonly [field: string]: Plain | undefined };
@@ -23,7 +23,7 @@ const FIELD_DEPTH = 1;
 export class UncopyableError extends Error {}
 
 export function isFields(value: unknown): value is Fields {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
+  return isMapping(value);
 }
 
 /** For messages and the disk: `restored` gives the value back. Equal parts of `old` are reused. */

@@ -1,5 +1,6 @@
 /** Reads a Compose project into programs. It needs no Docker, and executes nothing. */
 import { dirname, join, resolve } from 'node:path';
+import { isMapping } from '../../engine/index.ts';
 import {
   isFile,
   maskSecrets,
@@ -11,7 +12,7 @@ import { hint, isCommand, isFilePath, type ComposeConfig } from '../../scenario/
 import { placeOf, type Context } from './container.ts';
 import { missingEnvFile, readEnvFile } from './file/env-file.ts';
 import { filesWith, projectName, readProject } from './file/project.ts';
-import { isMapping, type Service } from './file/service.ts';
+import type { Service } from './file/service.ts';
 import { ComposeError, Findings, own, shown } from './findings.ts';
 import { refuseCluster } from './image/real-servers.ts';
 import { ownProgramOf, programOf, type ComposeProgram, type LeftOut } from './program.ts';

@@ -1,5 +1,6 @@
 /** Applies `compose` and command lines to the programs of a test or a scenario. */
 import { dirname, join, resolve } from 'node:path';
+import { isMapping } from '../../engine/index.ts';
 import { isFolder, passwordsIn, rememberSecrets, secretsAmong } from '../../support/io/index.ts';
 import { isCommand, isFilePath, schemaPathOf, type SetupProgram } from '../../scenario/index.ts';
 import type { ComposeConfig, ProgramConfig, ProgramsConfig } from '../../scenario/index.ts';
@@ -10,7 +11,7 @@ import { joinWords } from './command/words.ts';
 import type { Mount } from './container.ts';
 import { executableStep } from './executable.ts';
 import { readDotenv } from './file/env-file.ts';
-import { isMapping, merged } from './file/service.ts';
+import { merged } from './file/service.ts';
 import { ComposeError, Findings, own, shown } from './findings.ts';
 import { scriptsAt } from './image/sql-folder.ts';
 import { initScriptOf, loginIn } from './image/init.ts';

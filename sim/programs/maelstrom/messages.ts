@@ -1,5 +1,6 @@
 /** The lines that nodes read and write, and what Maelstrom demands of them. */
 import { z, type ZodType } from 'zod';
+import { isMapping } from '../../engine/index.ts';
 import { parseExactly, parseJson, withSent } from '../../support/values/index.ts';
 import { shortened } from './format.ts';
 import type { Body } from './workloads/workload.ts';
@@ -9,9 +10,6 @@ export interface Envelope {
   readonly dest: string;
   readonly body: Body;
 }
-
-const isObject = (value: unknown): value is Record<string, unknown> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** `parseJson` gives an integer of 64 bits as a string. */
 const messageId = z.custom((id) => Number.isInteger(id) || /^-?\d{16,}$/.test(String(id)), {
@@ -29,9 +27,9 @@ export function envelopeOf(line: string): Envelope | string {
   } catch {
     // It is refused below.
   }
-  if (!isObject(message)) return 'is not a JSON object (logs belong on standard error)';
+  if (!isMapping(message)) return 'is not a JSON object (logs belong on standard error)';
   const { src, dest, body, id } = message;
-  if (typeof src !== 'string' || typeof dest !== 'string' || !isObject(body)) {
+  if (typeof src !== 'string' || typeof dest !== 'string' || !isMapping(body)) {
     return 'lacks one of "src" (a string), "dest" (a string) and "body" (an object)';
   }
   const other = Object.keys(message).find((name) => !ENVELOPE.has(name));

@@ -1,6 +1,6 @@
 /** What changed in the state that a program passes to `observe`. */
 import { isDeepStrictEqual } from 'node:util';
-import type { Plain } from '../../engine/index.ts';
+import { isObject, type Plain } from '../../engine/index.ts';
 import { valueText } from '../../trace/index.ts';
 
 export type View = Readonly<Record<string, Plain>>;
@@ -46,5 +46,3 @@ function changes(name: string, before: Plain | undefined, now: Plain | undefined
   const parts = keys.flatMap((key) => changes(`${name}.${key}`, before[key], now[key]));
   return parts.length > MOST_FIELDS ? whole : parts;
 }
-
-const isObject = (value: unknown): value is View => typeof value === 'object' && value !== null;

@@ -1,4 +1,5 @@
 /** The specification puts its fields under `parameters` and `distributed_context`. */
+import { isMapping } from '../../engine/index.ts';
 import { show } from '../../support/values/index.ts';
 import type { Located, Path } from './issues.ts';
 
@@ -36,8 +37,4 @@ export function unwrap(whole: unknown): Unwrapped {
   }
   const written = (path: Path) => [...wrappers.slice(0, depths.get(path[0])), ...path];
   return { data, wrappers, problems, written };
-}
-
-export function isMapping(value: unknown): value is Mapping {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

@@ -2,7 +2,7 @@
  * Reads a node's state as flat records: one for the node, and one for each entry of a log or table.
  * It reads the state itself, because `observe` shows no votes, locks or certificates.
  */
-import { isForkable, mixString, type World } from '../../engine/index.ts';
+import { isForkable, isObject, mixString, type World } from '../../engine/index.ts';
 
 export type Scalar = string | number | boolean | null;
 
@@ -62,10 +62,6 @@ export function recordsOf(state: object, actors: World['actorIndex']): Map<numbe
 
   read(state, NODE_RECORD, 0, 0);
   return records;
-}
-
-function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null;
 }
 
 /** Of a list only the last indices, because it may be long. */

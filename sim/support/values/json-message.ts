@@ -1,4 +1,5 @@
 /** A JSON message as its type and its fields: `AppendEntries term=3 prevLogIndex=2`. */
+import { isMapping } from '../../engine/index.ts';
 
 export interface JsonMessage {
   /** '' if no field names it. */
@@ -39,9 +40,9 @@ export function readJsonMessage(text: string): JsonMessage | null {
   } catch {
     return null;
   }
-  if (isObject(value)) return jsonMessage(value);
+  if (isMapping(value)) return jsonMessage(value);
   const [type, content, ...more] = value as unknown[];
-  if (!isTypeName(type) || !isObject(content) || more.length > 0) return null;
+  if (!isTypeName(type) || !isMapping(content) || more.length > 0) return null;
   return { type, fields: fieldsText(Object.entries(content), 0) };
 }
 
@@ -49,10 +50,10 @@ export function jsonMessage(message: Fields): JsonMessage {
   let entries = Object.entries(message);
   const [[tag, tagged] = []] = entries;
   // `{"AppendEntries": {…}}`, as Rust's serde writes an enum.
-  if (entries.length === 1 && isTypeName(tag) && /^[A-Z]/.test(tag) && isObject(tagged)) {
+  if (entries.length === 1 && isTypeName(tag) && /^[A-Z]/.test(tag) && isMapping(tagged)) {
     return { type: tag, fields: fieldsText(Object.entries(tagged), 0) };
   }
-  const content = entries.find(([name, value]) => CONTENT_FIELD.test(name) && isObject(value));
+  const content = entries.find(([name, value]) => CONTENT_FIELD.test(name) && isMapping(value));
   const inner = Object.entries(content?.[1] ?? {});
   const typed = typeAmong(entries) ?? typeAmong(inner);
   if (typed === undefined) return { type: '', fields: fieldsText(entries, 0) };
@@ -91,10 +92,10 @@ export function valueText(value: unknown, depth: number): string {
   }
   if (typeof value !== 'object' || value === null) return String(value);
   if (depth >= DEEPEST) return '…';
-  if (isObject(value)) return `{${fieldsText(Object.entries(value), depth + 1)}}`;
+  if (isMapping(value)) return `{${fieldsText(Object.entries(value), depth + 1)}}`;
   const items = value as unknown[];
   const list = `[${items.map((item) => valueText(item, depth + 1)).join(', ')}]`;
-  return depth === 0 && items.some(isObject) ? `${items.length} ${list}` : list;
+  return depth === 0 && items.some(isMapping) ? `${items.length} ${list}` : list;
 }
 
 /** Control characters are escaped, so that a program's text cannot steer a terminal. */
@@ -105,9 +106,6 @@ function quoted(text: string): string {
 
 const isTypeName = (value: unknown): value is string =>
   typeof value === 'string' && TYPE_NAME.test(value);
-
-const isObject = (value: unknown): value is Fields =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** Checkers and stored traces have a large integer as a string. They do not see a symbol. */
 const SENT = Symbol('as sent');

@@ -1,8 +1,8 @@
 /** Labels for scripted requests, nested messages and JSON. Their stored names stay. */
-import { describeCommand, type Command, type FaultAction } from '../../engine/index.ts';
+import { describeCommand, isObject, type Command, type FaultAction } from '../../engine/index.ts';
 import { carriedBy, foldNames, jsonFrames, jsonMessageText } from '../../support/values/index.ts';
 import type { TraceEvent } from '../format.ts';
-import { isNested, messageFields } from './nested.ts';
+import { messageFields } from './nested.ts';
 
 const LONGEST = 300;
 
@@ -29,7 +29,7 @@ export function shownLabel(event: TraceEvent): string {
 
 /** The words after the stem. Without `describe`, the stored ones lack a message's nested fields. */
 export function shownWords({ kind, payload, words = '' }: TraceEvent): string {
-  if (kind !== 'message' || !isNested(payload)) return words;
+  if (kind !== 'message' || !isObject(payload)) return words;
   if ('stream' in payload || 'datagram' in payload) return words;
   const isDefault = describeCommand({ ...payload, type: '' }).slice(1) === words;
   return isDefault ? messageFields(payload) : words;

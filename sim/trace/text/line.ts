@@ -1,11 +1,11 @@
 /** Formats an event and its state changes as one line. */
 import { foldNames, withBallots } from '../../support/values/index.ts';
-import { describeCommand, type Command, type FaultAction } from '../../engine/index.ts';
+import { describeCommand, isObject, type Command, type FaultAction } from '../../engine/index.ts';
 import { nameOf, type Change, type Patch, type TraceEvent, type TraceHeader } from '../format.ts';
 import { shownLabel } from './json-label.ts';
 import { programWords } from './program-line.ts';
 import { milliseconds, pathText, dropReasonText, valueText } from './format.ts';
-import { isNested, nestedText } from './nested.ts';
+import { nestedText } from './nested.ts';
 
 /** The most lost messages, and the most changed nodes, that one line names. */
 const MOST = 9;
@@ -71,7 +71,7 @@ export function changedFields(change: Change): string[] {
 }
 
 function brief(value: unknown): string {
-  return isNested(value) ? nestedText(value, NESTED_LENGTH) : valueText(value, SCALAR_LENGTH);
+  return isObject(value) ? nestedText(value, NESTED_LENGTH) : valueText(value, SCALAR_LENGTH);
 }
 
 function fieldsOf(

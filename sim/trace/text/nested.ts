@@ -1,5 +1,5 @@
 /** Writes nested values briefly: `{view=2 signatures=[sig(n1),sig(n2)]}`. */
-import type { Signature } from '../../engine/index.ts';
+import { isObject, type Signature } from '../../engine/index.ts';
 
 /** No line has room for more levels. */
 const DEEPEST = 5;
@@ -9,10 +9,6 @@ const FIELD_LENGTH = 130;
 const WORD = /^[a-z_][\w./:-]*$/i;
 const KEYWORD = /^(?:true|false|null|NaN|Infinity)$/;
 const FIELD_NAME = /^[\w./:-]+$/;
-
-export function isNested(value: unknown): value is object {
-  return typeof value === 'object' && value !== null;
-}
 
 /** A value that is too long loses its innermost levels first, and only then its end. */
 export function nestedText(value: unknown, limit: number): string {
@@ -28,7 +24,7 @@ export function nestedText(value: unknown, limit: number): string {
 export function messageFields(message: object): string {
   return Object.entries(message)
     .filter(([name, value]) => name !== 'type' && value !== undefined)
-    .map(([name, value]) => `${name}=${isNested(value) ? nestedText(value, FIELD_LENGTH) : value}`)
+    .map(([name, value]) => `${name}=${isObject(value) ? nestedText(value, FIELD_LENGTH) : value}`)
     .join(' ');
 }
 
@@ -36,7 +32,7 @@ function textOf(value: unknown, levels: number): string {
   if (typeof value === 'string') {
     return WORD.test(value) && !KEYWORD.test(value) ? value : JSON.stringify(value);
   }
-  if (!isNested(value)) return String(value);
+  if (!isObject(value)) return String(value);
   if (isSignature(value)) return `sig(${textOf(value.signer, 0)})`;
   if (Array.isArray(value)) {
     if (levels === 0 && value.length > 0) return '[…]';
@@ -52,7 +48,7 @@ function textOf(value: unknown, levels: number): string {
 
 /** The tag of a signature is a hash, which tells a reader nothing. */
 export function isSignature(value: unknown): value is Signature {
-  if (!isNested(value)) return false;
+  if (!isObject(value)) return false;
   const { signer, tag } = value as Partial<Signature>;
   return typeof signer === 'string' && typeof tag === 'number' && Object.keys(value).length === 2;
 }

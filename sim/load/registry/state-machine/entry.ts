@@ -1,5 +1,5 @@
 /** The catalogue for a scenario whose replicas run a user's state machine (`state_machine`). */
-import { clientName, ModuleError } from '../../../engine/index.ts';
+import { clientName, isObject, ModuleError } from '../../../engine/index.ts';
 import type { Command, Workload, WorldConfig } from '../../../engine/index.ts';
 import { REPLICATING, type Catalogue, type ProtocolEntry } from '../../../scenario/index.ts';
 import { guardedInvariants } from '../guard-invariants.ts';
@@ -52,7 +52,6 @@ export function withStateMachine(catalogue: Catalogue, name: string, module: Exp
   }
 }
 
-const isObject = (value: unknown): value is Exports => typeof value === 'object' && value !== null;
 const isFunction = (value: unknown) => typeof value === 'function';
 
 function missingExports({ initial, apply, operation, invariants = {}, specification }: Exports) {

@@ -1,7 +1,7 @@
 /** The one process that PM2 would start, from its arguments or from its ecosystem file. */
 import { resolve } from 'node:path';
 import { parse } from 'yaml';
-import { isMapping } from '../file/service.ts';
+import { isMapping } from '../../../engine/index.ts';
 import { own, readText } from '../findings.ts';
 import { takeFlags, valuesOf } from './flags.ts';
 import type { Tool } from './state.ts';

@@ -1,11 +1,12 @@
 /** The services of a Compose project, with its override files, `extends` and `include` merged. */
 import { basename, delimiter, dirname, join, resolve } from 'node:path';
 import { z } from 'zod';
+import { isMapping } from '../../../engine/index.ts';
 import { isFile } from '../../../support/io/index.ts';
 import { hint, nearest } from '../../../scenario/index.ts';
 import { Findings, own, readText, shown, type Env } from '../findings.ts';
 import { missingEnvFile, readDotenv, readEnvFile } from './env-file.ts';
-import { IGNORED, isMapping, merged, NOT_APPLIED, serviceSchema, type Service } from './service.ts';
+import { IGNORED, merged, NOT_APPLIED, serviceSchema, type Service } from './service.ts';
 import { parseYaml, type Path, type YamlFile } from './yaml.ts';
 
 /** In the order in which Compose prefers them. */

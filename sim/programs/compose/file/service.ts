@@ -1,6 +1,7 @@
 /** The keys of a Compose service that matter to a simulation, each brought into one form. */
 import { resolve } from 'node:path';
 import { z } from 'zod';
+import { isMapping } from '../../../engine/index.ts';
 
 const text = z.string({ error: 'expected a text' });
 const list = <T extends z.ZodType>(item: T) => z.array(item, { error: 'expected a list' });
@@ -143,6 +144,3 @@ export function merged<T>(base: T, later: T, key = ''): T {
   const entries = Object.entries(later).map(([name, one]) => [name, merged(base[name], one, name)]);
   return { ...base, ...Object.fromEntries(entries) } as T;
 }
-
-export const isMapping = (value: unknown): value is Record<string, unknown> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);

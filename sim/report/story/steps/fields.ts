@@ -1,7 +1,7 @@
 /** What an event has changed in the state of a protocol that has no words for it. */
-import { exactJson, type World } from '../../../engine/index.ts';
+import { exactJson, isObject, type World } from '../../../engine/index.ts';
 import { list } from '../../../faults/index.ts';
-import { isNested, nestedText, own, pathText } from '../../../trace/index.ts';
+import { nestedText, own, pathText } from '../../../trace/index.ts';
 
 export type Fields = Readonly<Record<string, unknown>>;
 type Path = readonly (string | number)[];
@@ -61,7 +61,7 @@ function firstOf(texts: readonly string[]): readonly string[] {
 
 /** A table by node holds received votes, which the story shows as messages. */
 function isByNode({ nodeIds }: World, value: unknown): boolean {
-  if (!isNested(value) || Array.isArray(value)) return false;
+  if (!isObject(value) || Array.isArray(value)) return false;
   return Object.keys(value).every((key) => nodeIds.includes(key));
 }
 
@@ -74,7 +74,7 @@ interface Difference {
 function differences(path: Path, before: unknown, now: unknown): Difference[] {
   if (JSON.stringify(before) === JSON.stringify(now)) return [];
   const whole = [{ path, value: now }];
-  if (!isNested(before) || !isNested(now)) return whole;
+  if (!isObject(before) || !isObject(now)) return whole;
   if (Array.isArray(before) !== Array.isArray(now)) return whole;
   if (nestedText(now, Infinity).length <= WHOLE_LENGTH) return whole;
   const old = new Map(Object.entries(before));

@@ -1,7 +1,7 @@
 /** The state of all nodes as a table: a row per node, a column per position, transaction or key. */
-import type { Panel, PanelCell, PanelRow } from '../../../engine/index.ts';
+import { isMapping, type Panel, type PanelCell, type PanelRow } from '../../../engine/index.ts';
 import type { TracedNode } from '../../../trace/index.ts';
-import { isFields, projectionOf, type Projection } from './projection.ts';
+import { projectionOf, type Projection } from './projection.ts';
 
 export interface GridCell extends PanelCell {
   /** Another node has a different value in this column. */
@@ -132,7 +132,7 @@ function progressOf({ node, epoch }: GridRow, others: PanelRow['others'] = {}): 
  * ones as they were when the run began. Null if the panel cannot read it.
  */
 export function stateOnDisk(panel: Panel, initial: unknown, disk: unknown): object | null {
-  if (!isFields(disk) || !isFields(initial)) return null;
+  if (!isMapping(disk) || !isMapping(initial)) return null;
   const state = { ...initial, ...disk };
   try {
     panel.lead(state);

@@ -1,12 +1,11 @@
 /** The log panel for a user's code, drawn from what its nodes observe. */
 import { commandOf, isRaftState, readRaftState } from '../../../../invariants/index.ts';
 import { logPanel, requestText } from '../../../../protocols/common/index.ts';
-import type { Observation, Panel, PanelCell } from '../../../engine/index.ts';
-import { isFields } from './projection.ts';
+import { isMapping, type Observation, type Panel, type PanelCell } from '../../../engine/index.ts';
 
 /** Null unless `shown` is `{ role, term, commitIndex, log }`. */
 export function raftObservationIn(shown: unknown): Observation | null {
-  const seen = isFields(shown) && isRaftState(shown) ? readRaftState(shown) : null;
+  const seen = isMapping(shown) && isRaftState(shown) ? readRaftState(shown) : null;
   return typeof seen === 'string' ? null : seen;
 }
 
@@ -40,7 +39,7 @@ export function observedPanel(read: (state: unknown) => Observation | null): Pan
 
 function commandText(command: unknown): string {
   if (typeof command === 'string') return command;
-  return isFields(command) || (command ?? null) === null
+  return isMapping(command) || (command ?? null) === null
     ? requestText({ command: command ?? { type: 'no-op' } })
     : JSON.stringify(command);
 }

@@ -1,10 +1,10 @@
 /** Shows the states and messages of a user's code without the fields that its host adds. */
+import { isMapping } from '../../../engine/index.ts';
 import type { TraceEvent } from '../../../trace/index.ts';
-import { isFields } from './projection.ts';
 
 /** A class has what it observes, and its `disk`. A program also has its exit and lost writes. */
 export function ownState(state: unknown): unknown {
-  if (!isFields(state)) return state;
+  if (!isMapping(state)) return state;
   if ('life' in state && 'shown' in state) {
     const { shown, disk, losses, ended } = state;
     return { shown, disk, losses, ended };
@@ -16,7 +16,7 @@ export function ownState(state: unknown): unknown {
 
 /** The value that a class has sent, without its envelope. */
 export function ownPayload(payload: unknown): unknown {
-  if (!isFields(payload)) return payload;
+  if (!isMapping(payload)) return payload;
   const { $call: _, ...fields } = payload;
   return '$body' in fields ? fields['$body'] : fields;
 }

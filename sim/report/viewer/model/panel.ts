@@ -1,17 +1,23 @@
 /** The panel of a protocol: that of the user's own module, or the one that comes with Schism. */
 import { fieldsPanel, logPanel } from '../../../../protocols/common/index.ts';
-import type { AnyProtocol, Observation, Panel } from '../../../engine/index.ts';
-import { isNested, nestedText } from '../../../trace/index.ts';
+import {
+  isMapping,
+  isObject,
+  type AnyProtocol,
+  type Observation,
+  type Panel,
+} from '../../../engine/index.ts';
+import { nestedText } from '../../../trace/index.ts';
 import { panelOf } from './panels.ts';
 import { ownProtocolNamed } from './own-module.ts';
-import { isFields, valueAt } from './projection.ts';
+import { valueAt } from './projection.ts';
 import { observedPanel, raftObservationIn } from './observed-panel.ts';
 
 const CELL_LENGTH = 40;
 
 /** `protocol` is the `name` of the protocol, as the header of a trace has it. */
 export function panelFor(protocol: string, firstState?: unknown): Panel {
-  if (isFields(firstState) && '$disk' in firstState) return classPanel(firstState);
+  if (isMapping(firstState) && '$disk' in firstState) return classPanel(firstState);
   if (protocol === 'programs') {
     const panel = observedPanel((state) => raftObservationIn(valueAt(state, ['shown'])));
     return { ...panel, leadFields: ['shown'] };
@@ -57,7 +63,7 @@ function derivedPanel(protocol: AnyProtocol): Panel {
 function withDurableTexts({ durable }: AnyProtocol, state: unknown): object {
   const fields: Record<string, unknown> = { ...(state as object) };
   for (const name of durable as readonly string[]) {
-    if (isNested(fields[name])) fields[name] = nestedText(fields[name], CELL_LENGTH);
+    if (isObject(fields[name])) fields[name] = nestedText(fields[name], CELL_LENGTH);
   }
   return fields;
 }
@@ -66,7 +72,7 @@ function observationOf(protocol: AnyProtocol, state: unknown): Observation | nul
   const defaults = { role: '', epoch: -1, leads: false, leader: null, decided: 0, applied: 0 };
   try {
     const found: unknown = protocol.observe(state as object);
-    if (!isFields(found)) return null;
+    if (!isMapping(found)) return null;
     const seen: Observation = raftObservationIn(found) ?? { ...defaults, log: null, ...found };
     const { log } = seen;
     if (log === null) return seen;

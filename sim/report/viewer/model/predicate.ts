@@ -1,7 +1,7 @@
 /** "Run until": `n3.role = leader`, `commitIndex >= 5`, `violation`, `fault`, `leader`. */
-import { exactText } from '../../../engine/index.ts';
+import { exactText, isMapping } from '../../../engine/index.ts';
 import type { TracedNode } from '../../../trace/index.ts';
-import { isFields, projectionOf, valueAt } from './projection.ts';
+import { projectionOf, valueAt } from './projection.ts';
 import type { States } from './states.ts';
 import type { Store } from './store.ts';
 
@@ -62,7 +62,7 @@ function fieldOf({ panel }: Store, node: TracedNode, path: string): unknown {
   const value = valueAt(node.state, isLength ? steps.slice(0, -1) : steps);
   if (!isLength) return value;
   if (Array.isArray(value)) return value.length;
-  return isFields(value) ? Object.keys(value).length : undefined;
+  return isMapping(value) ? Object.keys(value).length : undefined;
 }
 
 function compares(actual: unknown, operator: string, wanted: string): boolean {

@@ -1,5 +1,5 @@
 /** A node's status, role and epoch, as its protocol's panel reads them from its state. */
-import type { Panel } from '../../../engine/index.ts';
+import { isMapping, type Panel } from '../../../engine/index.ts';
 import type { TracedNode } from '../../../trace/index.ts';
 
 export interface Projection {
@@ -12,12 +12,8 @@ export interface Projection {
 }
 
 export function projectionOf(panel: Panel, { status, state }: TracedNode): Projection {
-  if (!isFields(state)) return { status, role: '', epoch: -1, leads: false };
+  if (!isMapping(state)) return { status, role: '', epoch: -1, leads: false };
   return { status, ...panel.lead(state) };
-}
-
-export function isFields(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 /** The value at a path of a state, or undefined if the path does not exist. */

@@ -3,10 +3,10 @@
  * Times are on the stage's clock: microseconds in a live session, steps in a trace.
  */
 import { requestText } from '../../../../protocols/common/index.ts';
-import type { Panel, PanelRow } from '../../../engine/index.ts';
+import { isMapping, type Panel, type PanelRow } from '../../../engine/index.ts';
 import type { TracedNode, Verdict } from '../../../trace/index.ts';
 import { gridOf, type GridCell, type Progress } from './grid.ts';
-import { isFields, projectionOf, valueAt, type Projection } from './projection.ts';
+import { projectionOf, valueAt, type Projection } from './projection.ts';
 import type { Vote } from './votes.ts';
 
 export interface SceneNode extends Projection {
@@ -155,8 +155,8 @@ export function carriedBy(payload: unknown, details: string): string {
 
 function requestsIn(value: unknown): string[] {
   if (Array.isArray(value)) return value.flatMap(requestsIn);
-  if (!isFields(value)) return [];
-  if (isFields(value['command'])) return [requestText(value)];
+  if (!isMapping(value)) return [];
+  if (isMapping(value['command'])) return [requestText(value)];
   if (value['request'] === null) return ['no-op'];
   return ['entries', 'batch', 'value', 'request', 'accepted'].flatMap((key) =>
     requestsIn(value[key]),

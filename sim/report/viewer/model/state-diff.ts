@@ -1,8 +1,7 @@
 /** What one event changed, path by path, and the tree of a node's state with the changes marked. */
-import { exactText } from '../../../engine/index.ts';
+import { exactText, isMapping } from '../../../engine/index.ts';
 import { differences, pathText, type ClusterState } from '../../../trace/index.ts';
 import { ownState } from './own-terms.ts';
-import { isFields } from './projection.ts';
 import type { States } from './states.ts';
 import type { Store } from './store.ts';
 
@@ -61,7 +60,7 @@ export function treeOf(value: unknown, changed: ReadonlySet<string>): TreeLine[]
   function walk(at: unknown, path: readonly (string | number)[], depth: number): void {
     const entries = Array.isArray(at)
       ? at.map((item, i): [number, unknown] => [i, item])
-      : isFields(at)
+      : isMapping(at)
         ? Object.entries(at)
         : [];
     for (const [key, item] of entries) {

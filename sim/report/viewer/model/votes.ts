@@ -1,6 +1,5 @@
 /** A vote names a digest or a ballot. The picture shows the value that this stands for. */
-import type { PanelCell } from '../../../engine/index.ts';
-import { isFields } from './projection.ts';
+import { isMapping, type PanelCell } from '../../../engine/index.ts';
 
 export interface Vote {
   readonly at: number;
@@ -11,7 +10,7 @@ export interface Vote {
 
 /** PBFT's Prepare and Commit, and the Accepted of Paxos. Null for any other message. */
 export function voteIn(payload: unknown): Vote | null {
-  if (!isFields(payload)) return null;
+  if (!isMapping(payload)) return null;
   const { type, sequence, view, digest, slot, ballot } = payload;
   if (type === 'Accepted') return { at: Number(slot), epoch: Number(ballot), digest: '' };
   if ((type !== 'Prepare' && type !== 'Commit') || typeof digest !== 'string') return null;
