@@ -14,7 +14,9 @@ export interface StackTop {
   readonly rsp: number;
 }
 
-const [SYMBOL_SIZE, SYMBOL_TABLE, FUNCTION] = [24, 2, 2];
+const SYMBOL_SIZE = 24;
+const SYMBOL_TABLE = 2;
+const FUNCTION = 2;
 const [STACK_PAGES, MOST_FRAMES] = [4, 12];
 
 const [RELOCATIONS, RELOCATION_SIZE, GLOBAL_DATA, JUMP_SLOT, RELATIVE] = [4, 24, 6, 7, 8];

@@ -211,7 +211,8 @@ function dropsBetween(sides: readonly (readonly string[])[], world: World): Writ
   const sideOf = (actor: number) => sides.find((side) => side.includes(world.nodeIds[actor] ?? ''));
   const drops: WrittenStep[] = [];
   world.schedule.each((event) => {
-    const [from, to] = [event.from, event.actor].map(sideOf);
+    const from = sideOf(event.from);
+    const to = sideOf(event.actor);
     const crosses = from !== undefined && to !== undefined && from !== to;
     if (crosses && mayHappen(world, event)) drops.push(`drop ${eventIdentity(world, event)}`);
   });

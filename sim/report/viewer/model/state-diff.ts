@@ -30,7 +30,8 @@ export function between(
   return names.flatMap((name, i) => {
     const node = after[i];
     if (node === before[i]) return [];
-    const [old, now] = [before[i], node].map((one) => ({ ...one, state: ownState(one?.state) }));
+    const old = { ...before[i], state: ownState(before[i]?.state) };
+    const now = { ...node, state: ownState(node?.state) };
     return differences(old, now).map(({ path, left, right }): FieldChange => {
       const kind = left === undefined ? 'added' : right === undefined ? 'removed' : 'replaced';
       const shown = path[0] === 'state' && path.length > 1 ? path.slice(1) : path;

@@ -34,9 +34,8 @@ const chosen = signal<Name | null>(null);
 
 function namesFor({ store, states }: TracePane): Name[] {
   const { panel, header, violation, summary } = store;
-  const [start, end] = [store.first - 1, store.count - 1].map((step) =>
-    gridOf(panel, header.nodes, states.at(step)),
-  );
+  const start = gridOf(panel, header.nodes, states.at(store.first - 1));
+  const end = gridOf(panel, header.nodes, states.at(store.count - 1));
   const hasLogs = typeof end === 'object' && typeof end?.columns[0] === 'number';
   const offered: Record<Name, boolean> = {
     operations: Boolean(violation?.operations?.length) && !isNarrating.value,
