@@ -14,6 +14,11 @@ slow.each([
   ["{ n: 1, [Symbol.for('body')]: host.id }", 'Symbol(body)'],
   [hiding('{ from: host.id }'), 'body'],
   [`{ blocks: new Map([['first', [${hiding('host.id')}]]]) }`, 'body'],
+  ['new RegExp(host.id)', 'source'],
+  ['new (class { get body() { return host.id; } })()', 'body'],
+  ["Object.defineProperty({}, 'body', { get: () => host.id })", 'body'],
+  ["new Error('no', { cause: host.id })", 'cause'],
+  ["new Error('no', { cause: new Error('why', { cause: host.id }) })", 'cause'],
 ])('%s is refused', async (decision, field) => {
   const { code, text } = await decided(decision);
   expect(text).toContain(`differ only in the hidden field ${field}; give them a toJSON`);
@@ -26,6 +31,9 @@ slow.each([
   ['a field that only one node has', `host.id === 'n1' ? ${hiding('7')} : { n: 1 }`],
   ['a callback', hiding('() => host.id')],
   ['a toJSON', `Object.assign(${hiding('host.id')}, { toJSON: () => 1 })`],
+  ['an equal RegExp and cause', "[/a/i, new Error('no', { cause: new Error('why') })]"],
+  ['a getter that caches', 'new (class { get hash() { return (this.known ??= host.id); } })()'],
+  ['a getter that throws', 'new (class { get body() { throw new Error(host.id); } })()'],
 ])('%s passes', async (_, decision) => {
   const { code, text } = await decided(decision);
   expect(code, text).toBe(0);

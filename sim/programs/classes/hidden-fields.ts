@@ -1,7 +1,8 @@
 /**
- * The copy of a decision lacks the fields that are not enumerable or have a symbol as their key.
- * Such a field may be the content or only a cache, so decisions that differ only there can neither
- * agree nor conflict. The user has to say which it is.
+ * The copy of a decision lacks the fields that are not enumerable or have a symbol as their key,
+ * such as the getters of a class and the source of a RegExp. Such a field may be the content or
+ * only a cache, so decisions that differ only there can neither agree nor conflict. The user has to
+ * say which it is.
  */
 import {
   isObject,
@@ -26,19 +27,48 @@ export function hiddenFieldsIn(
   copy: (part: unknown) => Plain,
 ): Hidden | undefined {
   const keys = Reflect.ownKeys(value);
-  if (keys.length === visible) return hiddenOfCopy.get(value);
+  const inherited = inheritedGetters(Reflect.getPrototypeOf(value));
+  if (keys.length === visible && inherited.length === 0) return hiddenOfCopy.get(value);
   const hidden: Record<string, string> = {};
-  for (const key of keys) {
-    const { value: part, enumerable } = Reflect.getOwnPropertyDescriptor(value, key) ?? {};
-    // A cache is often empty at first.
-    if ((enumerable && typeof key === 'string') || part === undefined || part === null) continue;
+  for (const key of [...keys, ...inherited]) {
+    const own = Reflect.getOwnPropertyDescriptor(value, key);
+    if (own?.enumerable === true && typeof key === 'string') continue;
+    if (own?.get !== undefined && !isContentGetter(value, key)) continue;
     try {
+      const part: unknown = Reflect.get(value, key);
+      // A cache is often empty at first.
+      if (part === undefined || part === null) continue;
       hidden[String(key)] = JSON.stringify(copy(part), inOrder);
     } catch {
       // What is not data, such as a callback or a reference to the node, is no content either.
     }
   }
   return hidden;
+}
+
+const gettersOfPrototype = new WeakMap<object, readonly PropertyKey[]>();
+
+function inheritedGetters(prototype: object | null): readonly PropertyKey[] {
+  if (prototype === null) return [];
+  let keys = gettersOfPrototype.get(prototype);
+  if (keys === undefined) {
+    const own = Reflect.ownKeys(prototype).filter((key) => isContentGetter(prototype, key));
+    const above = inheritedGetters(Reflect.getPrototypeOf(prototype));
+    keys = [...own, ...above.filter((key) => !Object.hasOwn(prototype, key))];
+    gettersOfPrototype.set(prototype, keys);
+  }
+  return keys;
+}
+
+const USES_FIELDS = /\bthis\s*[.[]/;
+
+/**
+ * Whether a getter takes its value from outside the object, as from a closure or a WeakMap. One
+ * that uses the object's fields is never called, because it might cache its result in one of them.
+ */
+function isContentGetter(owner: object, key: PropertyKey): boolean {
+  const getter = Reflect.getOwnPropertyDescriptor(owner, key)?.get;
+  return getter !== undefined && key !== '__proto__' && !USES_FIELDS.test(String(getter));
 }
 
 function inOrder(_key: string, part: unknown): unknown {

@@ -150,7 +150,18 @@ function simplified(value: unknown, depth: number): unknown {
 
 /** As `simplified`. For decisions, `copyFields` also notes the fields that it leaves out. */
 function decided(value: unknown, depth: number): unknown {
-  return simplified(value, depth);
+  if (!types.isNativeError(value)) return simplified(value, depth);
+  const fields = errorFields(value);
+  if ('cause' in fields || value.cause === undefined) return fields;
+  // A message loses the cause of an error, so a visible one would differ at its receiver.
+  return Object.defineProperty(fields, 'cause', { value: causesOf(value) });
+}
+
+/** The cause of an error, the cause of that, and so on. */
+function causesOf(error: Error): unknown[] {
+  const causes = new Set([error.cause]);
+  for (const cause of causes) if (types.isNativeError(cause)) causes.add(cause.cause);
+  return [...causes];
 }
 
 /** Equal sets must have equal copies, in whatever order the nodes have filled them. */
