@@ -3,6 +3,7 @@ import { isByzantineGroup } from '../support/values/index.ts';
 import type { TimelineEntryConfig } from './schema/faults.ts';
 import type { Located, Path } from './check/issues.ts';
 import { plainNodeProblem } from './schema/nodes.ts';
+import { hostNames } from './schema/programs.ts';
 import type { Scenario } from './schema/scenario.ts';
 import type { ScheduleStepConfig } from './schema/schedule.ts';
 
@@ -84,8 +85,10 @@ export function checkByzantineNodes(written: Written): Located[] {
     return [...beside, { path: first, at: 'value', message }];
   }
   if (cluster === undefined) return beside;
+  const hosts = sections.programs && hostNames(sections.programs);
+  const names = { nodes: cluster.nodes, hosts, regions: [], clients: 0 };
   for (const { name, path } of listed) {
-    const message = plainNodeProblem(name, { nodes: cluster.nodes, regions: [], clients: 0 });
+    const message = plainNodeProblem(name, names);
     if (message !== null) beside.push({ path, at: 'value', message });
   }
   if (sections.beyond_tolerance === true) return beside;

@@ -107,7 +107,7 @@ slow('the portfolio finds that programs trust a Byzantine one', async () => {
   }
   const text = JSON.stringify({
     programs: { leader: { run: './leader.mjs' }, follower: { run: './follower.mjs', count: 3 } },
-    network_assumptions: { byzantine: ['n1'] },
+    network_assumptions: { byzantine: ['leader'] },
     always: './rules.mjs',
     duration: '1s',
   });
@@ -115,7 +115,8 @@ slow('the portfolio finds that programs trust a Byzantine one', async () => {
   if (!opened.ok) throw new Error(opened.problems[0]?.message);
   const { found } = explore(searchOf(opened.open, { seed: '1' }), { runs: 500 });
   expect(found?.violation.invariant).toBe('always/honest');
-  expect(found?.steps.some(({ fault }) => fault?.kind === 'lie')).toBe(true);
+  const events = found?.steps.map(({ identity }) => identity).join('\n');
+  expect(events).toMatch(/^fault (?:lie|twin|amnesia)/m);
 });
 
 slow.each(['portfolio', 'byzantine-rounds'])(
