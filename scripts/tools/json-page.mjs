@@ -4,8 +4,8 @@ import ts from 'typescript';
 import { checker, commentOf, isLibrary, program } from './public-names.mjs';
 
 const INTRODUCTION =
-  'Each list is one form of [the output of `--json`](../commands.md#json-output). ' +
-  'A field with `?` may be absent. The types that have names follow the commands.';
+  'These are the fields of [the output of `--json`](../commands.md#json-output), by command. ' +
+  'A field with `?` may be absent. The types that the fields link to are at the end.';
 
 /** A longer union of literals, such as the codes of reasons, is shown as `string`. */
 const MOST_LITERALS = 12;
@@ -20,12 +20,12 @@ export function jsonPage() {
     const place = /\/sim\/cli\/(?:([\w-]+)\/)?/.exec(file.fileName);
     if (place === null) continue;
     const command = place[1] ?? 'any command that ends early';
-    const forms = printedValues(file).map(formText);
+    const forms = printedValues(file);
     if (forms.length > 0) commands.set(command, [...(commands.get(command) ?? []), ...forms]);
   }
   const sections = [...commands]
     .toSorted(([a], [b]) => (a < b ? -1 : 1))
-    .map(([command, forms]) => `## ${command}\n\n${[...new Set(forms)].join('\nOr:\n\n')}`);
+    .map(([command, forms]) => `## ${command}\n\n${formsText(forms)}`);
   // Listing the fields of one interface may link to further ones, which this loop then visits.
   for (const [name, type] of linked) sections.push(`## Type ${name}\n\n${fieldList(type, [])}`);
   return `${INTRODUCTION}\n\n${sections.join('\n')}`;
@@ -44,6 +44,21 @@ function printedValues(node, found = []) {
   }
   ts.forEachChild(node, (child) => void printedValues(child, found));
   return found;
+}
+
+function formsText(forms) {
+  if (new Set(forms.map(formText)).size === 1) return formText(forms[0]);
+  const sections = forms.map((form) => `### ${formTitle(form)}\n\n${formText(form)}`);
+  return [...new Set(sections)].join('\n');
+}
+
+/** A command with several forms says when it prints each, in a comment above the statement. */
+function formTitle({ lineType, value }) {
+  const statement = ts.findAncestor(value, ({ parent }) => ts.isBlock(parent));
+  const title = /\/\/ JSON form: (.*)/.exec(statement.getFullText())?.[1];
+  if (title !== undefined) return title;
+  if (lineType !== undefined) return `A \`${lineType}\` line`;
+  throw new Error(`${value.getText()} needs a comment "// JSON form: TITLE" above its statement`);
 }
 
 function formText({ lineType, value }) {

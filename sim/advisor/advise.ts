@@ -5,7 +5,7 @@ import { configure, type Configuration } from './configure.ts';
 import type { Context } from './context.ts';
 import { failureScenarios } from './failure-scenarios.ts';
 import { participantsOf, type Participants } from './groups.ts';
-import type { Reason } from './reason.ts';
+import type { Rationale } from './reason.ts';
 import { recommendable, type ProtocolName } from './protocols.ts';
 import { manyVoters, spareNodes } from './quorums.ts';
 import { situationOf, type Situation } from './situation.ts';
@@ -20,7 +20,7 @@ export interface Advice {
   readonly protocol: ProtocolName;
   readonly configuration: Configuration;
   readonly failures: readonly FailureScenario[];
-  readonly rationale: readonly Reason[];
+  readonly rationale: readonly Rationale[];
 }
 
 /** The output of `advise --json`. */
@@ -36,7 +36,7 @@ export interface AdviceOutput {
     readonly behavior: string;
     readonly recovery: string;
   }[];
-  readonly rationale: readonly Reason[];
+  readonly rationale: readonly Rationale[];
 }
 
 /** Recommends a protocol and a configuration, with failure scenarios and reasons. Pure. */
@@ -46,7 +46,7 @@ export function advise(context: Context): Advice {
 }
 
 /** `reasons` explains the defaults that were filled in to get `situation`. */
-function adviceFor(situation: Situation, reasons: readonly Reason[] = []): Advice {
+function adviceFor(situation: Situation, reasons: readonly Rationale[] = []): Advice {
   const chosen = choose(situation);
   const { protocol } = chosen;
   const participants = participantsOf(protocol, situation);

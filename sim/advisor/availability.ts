@@ -2,7 +2,7 @@
 import { defaultAttemptMs, outageMs } from '../scenario/index.ts';
 import type { Configuration } from './configure.ts';
 import type { ProtocolName } from './protocols.ts';
-import type { Reason } from './reason.ts';
+import type { Rationale } from './reason.ts';
 import { roundTripMs, type Situation } from './situation.ts';
 
 type AdvisedRetry = { readonly avoid_ms: number; readonly attempt_timeout_ms?: number };
@@ -57,7 +57,7 @@ export function availabilityReasons(
   protocol: ProtocolName,
   situation: Situation,
   configuration: Configuration,
-): Reason[] {
+): Rationale[] {
   if (situation.failures === 0) return [];
   const limit = availabilityLimits.get(protocol);
   if (limit !== undefined) {

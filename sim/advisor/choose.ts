@@ -1,7 +1,7 @@
 /** Chooses the protocol. The first rule that applies wins. */
 import { groupCount, replicasPerKey } from './groups.ts';
 import type { ProtocolName } from './protocols.ts';
-import type { Reason } from './reason.ts';
+import type { Rationale } from './reason.ts';
 import type { Situation } from './situation.ts';
 
 interface ChoiceRule {
@@ -236,11 +236,11 @@ const whatIsAgreed: Readonly<Record<Situation['problem'], string>> = {
 /** Returns the protocol for a situation, with the rule that chose it and any alternative. */
 export function choose(situation: Situation): {
   readonly protocol: ProtocolName;
-  readonly reasons: readonly Reason[];
+  readonly reasons: readonly Rationale[];
 } {
   const rule = rules.find((candidate) => candidate.applies(situation)) as ChoiceRule;
   const because = rule.because(situation);
-  const reasons: Reason[] = [
+  const reasons: Rationale[] = [
     { rule: rule.rule, decides: 'protocol', because, source: rule.source },
   ];
   if (rule.instead !== undefined) reasons.push({ ...rule.instead, decides: 'alternative' });

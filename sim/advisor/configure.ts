@@ -1,6 +1,6 @@
 /** Computes the recommended configuration, with one rule per value. */
 import { apply } from './value-rule.ts';
-import type { Reason } from './reason.ts';
+import type { Rationale } from './reason.ts';
 import type { Participants } from './groups.ts';
 import type { ProtocolName } from './protocols.ts';
 import { quorumRule } from './quorums.ts';
@@ -16,7 +16,7 @@ export interface Configuration {
 export function configure(
   protocol: ProtocolName,
   participants: Participants,
-): { readonly configuration: Configuration; readonly reasons: readonly Reason[] } {
+): { readonly configuration: Configuration; readonly reasons: readonly Rationale[] } {
   const timing = timingOf(protocol);
   const quorum = apply(quorumRule(protocol), 'quorum_size', participants);
   const timeout = apply(timing.timeout, 'timeout_ms', participants);

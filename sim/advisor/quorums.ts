@@ -4,7 +4,7 @@
  */
 import { calculateQuorum } from './cluster.ts';
 import type { ValueRule } from './value-rule.ts';
-import type { Reason } from './reason.ts';
+import type { Rationale } from './reason.ts';
 import type { Participants } from './groups.ts';
 import { familyOf, type ProtocolName } from './protocols.ts';
 import type { Situation } from './situation.ts';
@@ -89,7 +89,7 @@ const oneNode: ValueRule = {
 };
 
 /** Explains why only some nodes take part. Returns nothing if all do. */
-export function spareNodes({ nodes }: Situation, participants: Participants): Reason[] {
+export function spareNodes({ nodes }: Situation, participants: Participants): Rationale[] {
   const { nodes: voters, failures, byzantine } = participants;
   if (nodes === voters) return [];
   const decides = 'quorum_size';
@@ -115,7 +115,7 @@ const MANY = 9;
 export function manyVoters(
   protocol: ProtocolName,
   { nodes: voters, failures }: Participants,
-): Reason[] {
+): Rationale[] {
   if (voters <= MANY || !['leader', 'quorum'].includes(familyOf(protocol))) return [];
   const few = Math.min(MANY, 2 * Math.max(1, failures) + 1);
   const because =

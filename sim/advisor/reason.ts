@@ -12,7 +12,7 @@ export type Decides =
   | 'alternative';
 
 /** One entry of the rationale. */
-export interface Reason {
+export interface Rationale {
   /** The rule's id. */
   readonly rule: string;
   readonly decides: Decides;

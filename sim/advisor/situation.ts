@@ -1,7 +1,7 @@
 /** Fills in the defaults of a context. */
 import { diskConfig, networkAssumptions } from '../scenario/index.ts';
 import type { Context } from './context.ts';
-import type { Reason } from './reason.ts';
+import type { Rationale } from './reason.ts';
 import { toleranceOf } from './tolerance.ts';
 
 export interface Situation {
@@ -30,7 +30,7 @@ const usual = {
 /** Fills in the defaults, and returns a reason for each assumption. */
 export function situationOf(context: Context): {
   readonly situation: Situation;
-  readonly reasons: readonly Reason[];
+  readonly reasons: readonly Rationale[];
 } {
   const { problem_type: problem, cluster_config: cluster, network_assumptions: network } = context;
   const { latency_ms: latencyMs = usual.latencyMs, partition_probability = 0 } = network;
@@ -50,7 +50,7 @@ export function situationOf(context: Context): {
     byzantine: network.byzantine,
   };
   if (network.latency_ms !== undefined) return { situation, reasons };
-  const assumed: Reason = {
+  const assumed: Rationale = {
     rule: 'usual-latency',
     decides: 'situation',
     because: `latency_ms is not set, so a one-way latency of ${latencyMs} ms is assumed`,

@@ -1,11 +1,11 @@
 /** Defaults for the cluster size and the failure tolerance. */
 import type { Context } from './context.ts';
-import type { Reason } from './reason.ts';
+import type { Rationale } from './reason.ts';
 
 export interface Tolerance {
   readonly nodes: number;
   readonly failures: number;
-  readonly reasons: readonly Reason[];
+  readonly reasons: readonly Rationale[];
 }
 
 /**
@@ -100,6 +100,6 @@ function usualMost(nodes: number, most: number, usual: number, from: string) {
   return { failures, reasons: [assumed(rule, because, from)] };
 }
 
-function assumed(rule: string, because: string, from: string): Reason {
+function assumed(rule: string, because: string, from: string): Rationale {
   return { rule, decides: 'situation', because, source: from };
 }

@@ -1,6 +1,6 @@
 /** Rules that compute a configuration value and explain it. */
 import type { Participants } from './groups.ts';
-import type { Decides, Reason } from './reason.ts';
+import type { Decides, Rationale } from './reason.ts';
 
 export interface ValueRule {
   readonly rule: string;
@@ -14,7 +14,7 @@ export function apply(
   rule: ValueRule,
   decides: Decides,
   situation: Participants,
-): { readonly value: number; readonly reason: Reason } {
+): { readonly value: number; readonly reason: Rationale } {
   const because = rule.because(situation);
   const reason = { rule: rule.rule, decides, because, source: rule.source };
   return { value: rule.value(situation), reason };

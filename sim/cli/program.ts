@@ -44,6 +44,7 @@ export async function runCli(args: readonly string[], io: Io): Promise<void> {
     const code = reportError(error, args, io);
     if (code === ExitCode.inconclusive && args.includes('--json')) {
       const { stopVerdict } = await import('../pipeline/index.ts');
+      // JSON form: If the code cannot be simulated
       io.print(`${JSON.stringify({ verdict: stopVerdict(error) })}\n`);
     }
     io.exit(code);
@@ -114,6 +115,7 @@ export function reportError(error: unknown, args: readonly string[], io: Io): Ex
     if (error.exitCode === 0) return ExitCode.ok;
     // commander has already printed the message as text.
     const mistake = new UsageError(error.message.replace(/^error: /, ''));
+    // JSON form: After a mistake in the input
     if (args.includes('--json')) io.print(`${JSON.stringify(inputErrorJson(mistake))}\n`);
     return ExitCode.usage;
   }
@@ -125,6 +127,7 @@ export function reportError(error: unknown, args: readonly string[], io: Io): Ex
   if (mistake instanceof UsageError) {
     annotate(io, mistake.problems);
     // With --json, errors are JSON too.
+    // JSON form: After a mistake in the input
     if (args.includes('--json')) io.print(`${JSON.stringify(inputErrorJson(mistake))}\n`);
     else io.note(`${mistake.message}\n`);
     if (isModule && args.includes('--debug')) io.note(`${cause.stack ?? ''}\n`);

@@ -48,12 +48,14 @@ export async function adviseCommand(
     flags.simulate === true ? await simulateWithProgress(advice, options, session) : null;
   if (simulation === 'interrupted') {
     const more = { rehearsal: { outcome: 'interrupted' } };
+    // JSON form: After an interruption
     if (flags.json === true) io.print(`${JSON.stringify({ ...outputOf(advice), ...more })}\n`);
     return ExitCode.interrupted;
   }
   if (flags.report !== undefined) report(flags.report, file, advice, simulation);
   if (flags.json === true) {
     const more = simulation === null ? {} : { rehearsal: simulationJson(simulation) };
+    // JSON form: The advice
     io.print(`${JSON.stringify({ ...outputOf(advice), ...more })}\n`);
   } else if (simulation !== null) io.print(`\n${simulationText(simulation, session)}`);
   return simulation === null ? ExitCode.ok : codes[verdictOf(simulation)];

@@ -35,6 +35,7 @@ const list: Run = (_none, flags, session) => {
     const { manifest, total, damage } = review.summary;
     const state = damage.length > 0 ? `${review.state}, damaged` : review.state;
     const facts = [state, runsText(total.runs, manifest), tallyText(review)];
+    // JSON form: A `result` line of `campaign list`
     if (flags.json === true) printLine('result', reviewJson(review), session);
     else io.print(`${paint.bold(headText(manifest))}\n  ${facts.join(' · ')}\n`);
   }

@@ -67,6 +67,7 @@ function notReplayed(
       events: 0,
       violation: null,
     };
+    // JSON form: If the replay cannot start
     io.print(`${JSON.stringify({ ...result, divergence, host })}\n`);
   } else {
     io.print(`${paint.bad(`${paint.no} diverged`)} since the trace was recorded:\n`);
@@ -94,6 +95,7 @@ function strict(
     const result = { trace: path, outcome, seed, events, hash, violation, divergence, needs };
     const open = notAsked === null ? {} : { notEvaluated: notAsked };
     const host = divergence === null ? undefined : other?.host;
+    // JSON form: An exact replay
     io.print(`${JSON.stringify({ ...result, ...open, host, nodeBuilds, ...seen?.json })}\n`);
   } else if (divergence !== null) {
     io.print(`${paint.bad(`${paint.no} diverged`)} ${printable(divergedText(divergence))}\n`);

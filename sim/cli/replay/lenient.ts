@@ -60,6 +60,7 @@ export async function lenient(
       repeated: asked.repeated ?? null,
     };
     const counts = { performed, inexact, skipped };
+    // JSON form: With `--lenient`
     io.print(`${JSON.stringify({ ...result, followed: counts, needs, answer, ...seen?.json })}\n`);
   } else {
     io.print(`followed ${performed} of ${count(trace.events.length, 'event')}: `);

@@ -111,6 +111,7 @@ export async function runCommand(
   }
   if (flags.json === true) {
     const values = outcomes.map(jsonOf);
+    // JSON form: One run, or a list of them for several files
     io.print(`${JSON.stringify(files.length === 1 ? values[0] : values)}\n`);
   } else if (outcomes.length > 1) io.print(summary(outcomes));
   return worst(outcomes);

@@ -207,6 +207,7 @@ export async function runMany(
     const undecided = cutShort.length === 0 ? {} : { inconclusive: cutShort.length };
     const gaps = unfinished.length === 0 ? {} : { unfinished };
     const doubts = messagesOf(verdict.reasons);
+    // JSON form: With `--runs`
     io.print(`${JSON.stringify({ ...result, doubts, ...undecided, ...gaps })}\n`);
   } else {
     const last = seedAfter(first, Math.max(0, done + unfinished.length - 1));

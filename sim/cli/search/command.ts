@@ -23,6 +23,7 @@ export async function searchCommand(
   });
   writeVerdict(io, { ...tested.verdict, covered: coveredIn(tested.plan, tested.totals) });
   const result = { ...tested, saved: tested.failures[0] ?? null };
+  // JSON form: A random search
   if (flags.json === true) io.print(`${JSON.stringify(summaryOf(tested.plan, result))}\n`);
   else printSearch(result, flags, session);
   return exitCodeOf(tested);

@@ -17,6 +17,7 @@ export function printModelCheck(
 ): void {
   const { io } = session;
   if (flags.json === true) {
+    // JSON form: With `--strategy exhaustive`
     io.print(`${JSON.stringify(modelCheckJson(result, verdict))}\n`);
     return;
   }

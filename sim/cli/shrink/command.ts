@@ -44,6 +44,7 @@ export async function shrinkCommand(
   }
   const { invariant } = failure.violation;
   const giveUp = (code: ExitCode, outcome: string, message: string) => {
+    // JSON form: If nothing was shrunk
     if (flags.json === true) io.print(`${JSON.stringify({ trace: path, outcome, invariant })}\n`);
     io.note(`${path}: ${message}\n`);
     return code;
@@ -117,6 +118,7 @@ function report(
       shrunk: paths?.trace ?? null,
       scenario: paths?.scenario ?? null,
     };
+    // JSON form: A shrunk trace
     io.print(`${JSON.stringify(result)}\n`);
     return;
   }
