@@ -9,8 +9,15 @@ export const configOf = ({ base, sidebar }) => ({
   base,
   metaChunk: true,
   head: [['link', { rel: 'icon', href: 'data:,' }]],
-  // The pages are plain Markdown: <file>, { … } and {{ … }} in them are text.
-  markdown: { html: false, attrs: { disable: true }, anchor: { slugify }, config: extendMarkdown },
+  markdown: {
+    // The default themes have too little contrast on the background of a code block.
+    theme: { light: 'github-light-high-contrast', dark: 'github-dark-high-contrast' },
+    // The pages are plain Markdown: <file>, { … } and {{ … }} in them are text.
+    html: false,
+    attrs: { disable: true },
+    anchor: { slugify },
+    config: extendMarkdown,
+  },
   themeConfig: {
     search: { provider: 'local' },
     sidebar,

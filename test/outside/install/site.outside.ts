@@ -1,4 +1,6 @@
 /** The documentation site is built, served on loopback below a path, and read in Chromium. */
+import { readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import type { Page } from 'playwright-core';
 import { preview } from 'vite';
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
@@ -24,6 +26,20 @@ test.each([
 const CLIPPED_CODE = `[...document.querySelectorAll('main pre')]
   .filter((block) => block.scrollWidth > block.clientWidth)
   .map((block) => block.textContent)`;
+
+const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
+const FAINT_TEXT = `axe.run({ runOnly: ['color-contrast'], resultTypes: ['violations'] })
+  .then(({ violations }) => violations.flatMap(({ nodes }) => nodes.map(({ html }) => html)))`;
+
+/** Checks both colour schemes. */
+async function expectContrast(page: Page): Promise<void> {
+  await page.evaluate(AXE);
+  // During a transition, axe would measure a colour between those of the two schemes.
+  await page.addStyleTag({ content: '* { transition: none !important }' });
+  expect(await page.evaluate(FAINT_TEXT)).toEqual([]);
+  await page.click('.VPNavBarAppearance button');
+  expect(await page.evaluate(FAINT_TEXT)).toEqual([]);
+}
 
 /** Its cluster runs and follows the switch for dark mode, and its three links lead on. */
 async function expectHomePage(page: Page): Promise<void> {
@@ -68,6 +84,7 @@ test.skipIf(chromiumPath === null)('the site is readable, and asks no other host
   await page.click('header a:has-text("Overview")');
   await page.waitForSelector('main h2');
   expect(await page.evaluate(CLIPPED_CODE)).toEqual([]);
+  await expectContrast(page);
   await page.click('.VPSidebar a[href*="/failures"]');
   await page.waitForSelector('main h2:has-text("A violation")');
   expect(await page.evaluate(CLIPPED_CODE)).toEqual([]);
