@@ -5,10 +5,13 @@ import { join, resolve } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { eventually } from '../../scenarios/servers/hashicorp-raft/rules.ts';
 import { missingGo } from '../../scripts/wasm/toolchains.ts';
+import type { World } from '../../sim/engine/index.ts';
 import { search } from '../../sim/pipeline/find/search.ts';
+import { stateOf } from '../../sim/programs/cluster/checks/observed-states.ts';
 import { temporaryFolder } from '../cli/harness.ts';
 import { amount } from '../helpers/amount.ts';
 import { opened } from '../linux/servers.ts';
+import { isHangAfterSnapshot, type Member } from './hashicorp-raft-hang.ts';
 import { isSkipped, missingC } from './languages/nodes.ts';
 
 const [GOPATH, SOURCES] = ['/usr/share/gocode', 'scenarios/servers/hashicorp-raft'];
@@ -24,13 +27,17 @@ const TIMELINE = `faults:
   - { at: 1500ms, disk: { nodes: ${ALL}, problem: slow, by: 50ms }, for: 1400ms }
   - { at: 3s, crash: ${ALL}, for: 10ms }`;
 
-async function searched(bug: string, runs: number, faults = `${TIMELINE}\nallowed_faults: []`) {
+async function targetWith(bug: string, faults: string) {
   const text = readFileSync(`${SOURCES}.yaml`, 'utf8')
     .replace('./hashicorp-raft/raft', built)
     .replace('args: [', `args: [-bug=${bug}, `)
     .replace(/^faults: .*/m, faults)
     .replace(/^duration: .*/m, 'duration: 5s');
-  return search({ subject: await opened('hashicorp-raft', text), seed: '1' }, { runs });
+  return { subject: await opened('hashicorp-raft', text), seed: '1' };
+}
+
+async function searched(bug: string, runs: number) {
+  return search(await targetWith(bug, `${TIMELINE}\nallowed_faults: []`), { runs });
 }
 
 const skips = isSkipped("HashiCorp's Raft", missingC ?? missingGo() ?? missingRaft);
@@ -49,18 +56,22 @@ describe.skipIf(skips)("HashiCorp's Raft (seed 1)", { timeout: 900_000 }, () => 
     expect(Object.keys(tally).filter((key) => /^(?:open|lacks) raft/.test(key))).toEqual([]);
   });
 
-  test('stays safe in a search with partitions, pauses and crashes', async () => {
-    // The library really breaks these rules: see the gallery. With this seed, a follower's log
-    // conflicts just after its snapshot. It cannot look up the previous entry, and refuses forever.
-    const broken = [
-      'always/a-conflicting-log-is-discarded',
-      'eventually/a-leader-commits',
-      'eventually/every-member-catches-up',
-      'eventually/every-call-of-the-operator-returns',
-    ];
-    const skip = `skip: [${broken.join(', ')}]`;
-    const faults = `faults: [partition, pause, crash]\n${skip}`;
-    const { found } = await searched('', amount(8, 300), faults);
+  test('has only its known bugs in a search with partitions, pauses and crashes', async () => {
+    // The library really breaks this rule: see the gallery.
+    const skip = 'skip: [always/a-conflicting-log-is-discarded]';
+    const target = await targetWith('', `faults: [partition, pause, crash]\n${skip}`);
+    let latest: World | undefined;
+    const { found } = await search(target, {
+      runs: amount(8, 300),
+      onWorld(world) {
+        latest = world;
+      },
+      isWanted(_run, violation) {
+        if (violation === null || latest?.violation !== violation) return true;
+        const members = latest.nodes.map((node) => ({ id: node.id, ...stateOf(node)?.shown }));
+        return !isHangAfterSnapshot(violation, members);
+      },
+    });
     expect(found?.violation).toBeUndefined();
   });
 
@@ -104,4 +115,38 @@ test.each([
 ])('only the rule "%s" refuses its wrong state', (title, raft) => {
   const broken = Object.entries(eventually).filter(([, rule]) => rule({ raft }) !== true);
   expect(broken.map(([name]) => name)).toEqual([title]);
+});
+
+describe('the hang after a snapshot', () => {
+  const shared = { term: 7, commitIndex: 17, snapshot: { lastIncludedIndex: 17 } };
+  const blocked: Member = { ...shared, id: 'a', role: 'leader', log: [{ term: 7 }] };
+  const stuck: Member = { ...shared, id: 'b', log: [{ term: 6 }] };
+
+  test.each([
+    ['eventually/a-leader-commits', '', true],
+    ['eventually/every-member-catches-up', 'b has not applied entry 18', true],
+    ['eventually/every-member-catches-up', 'c has not applied entry 18', false],
+    ['eventually/every-call-of-the-operator-returns', 'c still waits for Snapshot', false],
+    ['raft/log-matching', '', false],
+  ])('explains %s "%s": %s', (invariant, message, explains) => {
+    expect(isHangAfterSnapshot({ invariant, message }, [blocked, stuck])).toBe(explains);
+  });
+
+  test.each([
+    ['no leader', [{ ...blocked, role: 'candidate' }, stuck]],
+    ['a leader that has committed without the follower', [{ ...blocked, commitIndex: 18 }, stuck]],
+    [
+      'a later conflict',
+      [
+        { ...blocked, log: [{ term: 6 }, { term: 7 }] },
+        { ...stuck, log: [{ term: 6 }, { term: 6 }] },
+      ],
+    ],
+    ['no conflict', [blocked, { ...stuck, log: [{ term: 7 }] }]],
+    ['a follower that only lags', [blocked, { ...stuck, log: [] }]],
+    ['a follower that has not heard the leader', [blocked, { ...stuck, term: 6 }]],
+  ])('is not a hang with %s', (_, members) => {
+    const violation = { invariant: 'eventually/a-leader-commits', message: '' };
+    expect(isHangAfterSnapshot(violation, members)).toBe(false);
+  });
 });
