@@ -10,6 +10,8 @@ import { SLACK_US, type Replayer } from './replay.ts';
 const AFFORDABLE_WORK = 20_000;
 /** A pass over a costly run may spend this many times `budgets.costlyRun` without a gain. */
 const FAILED_WORK_FACTOR = 8;
+/** The same for any other run. Without it, moves that never succeed can take the whole budget. */
+const CHEAP_FAILED_WORK = 1_600_000;
 
 /** Also tells the replayer what the run costs, and what it consists of. */
 export function* cutAtViolation(found: Failure, replayer: Replayer): Work<Failure> {
@@ -19,7 +21,10 @@ export function* cutAtViolation(found: Failure, replayer: Replayer): Work<Failur
   const world = yield* replayer.fails(found, { isRequired: true });
   if (!world?.violation) return found;
   const work = workOf(world);
-  if (work > budgets.costlyRun) replayer.maxFailedWork = FAILED_WORK_FACTOR * budgets.costlyRun;
+  replayer.isCostly = work > budgets.costlyRun;
+  replayer.maxFailedWork = replayer.isCostly
+    ? FAILED_WORK_FACTOR * budgets.costlyRun
+    : CHEAP_FAILED_WORK;
   replayer.hasRemovableRequests = (removableRequests?.(world).length ?? 0) > 0;
   if (needsTime(found)) return found;
   const elapsedUs = Math.max(0, world.violation.at - world.readyAt);

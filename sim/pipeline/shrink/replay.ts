@@ -33,6 +33,8 @@ export class Replayer {
   work = 0;
   /** True once a candidate was skipped or interrupted. Then minimality has not been shown. */
   wasCutShort = false;
+  /** The failing run needs more work than `budgets.costlyRun`. */
+  isCostly = false;
   /** The work that a pass may spend without a gain; see `Patience`. */
   maxFailedWork = Infinity;
   /** True once a pass has ended for that reason. */
@@ -54,10 +56,6 @@ export class Replayer {
     this.budget = budget;
     this.isOutOfTime = isOutOfTime;
     this.lookahead = lookahead;
-  }
-
-  get isCostly(): boolean {
-    return this.maxFailedWork < Infinity;
   }
 
   /** Ask only with work left to do. A shrinker with a `share` leaves the rest to later ones. */
