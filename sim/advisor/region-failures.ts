@@ -88,7 +88,8 @@ function ofVoters({ nodes }: Participants, needed: number, lost: number): Loss {
     promise: 'stops',
     behavior: `${have} but ${needed} are needed, so operations block or fail`,
     recovery:
-      'wait for the region to return; with more regions, losing one would take down fewer nodes',
+      `wait for the region to return; to survive such a loss, ` +
+      `use enough regions that ${needed} nodes remain without any one of them`,
   };
 }
 

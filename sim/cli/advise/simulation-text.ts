@@ -63,9 +63,13 @@ function consistencyText(consistency: Consistency, session: Session): string {
 }
 
 function verdictText(simulation: AdviceSimulation, { paint }: Session): string {
+  const outages = simulation.failures
+    .filter(({ promise }) => promise === 'stops')
+    .map(({ scenario }) => `  by design, the service stops: ${scenario}\n`)
+    .join('');
   switch (verdictOf(simulation)) {
     case 'passed':
-      return `${paint.good(`${paint.yes} passed`)}: every guarantee held\n`;
+      return `${paint.good(`${paint.yes} passed`)}: every guarantee held\n${outages}`;
     case 'failed':
       return `${paint.bad(`${paint.no} failed`)}: a guarantee was violated\n`;
     case 'inconclusive':
