@@ -15,6 +15,7 @@ export type TallyName =
  * `coded raft`: runs in which Raft's five invariants were on. `lacks raft term`: a term was lost.
  * `coded known INDEX`: runs with the failure of that entry of `known`.
  * `coded doubt INDEX ABOUT NAME`: those of them with that `Doubt`.
+ * `coded list PROGRAM.FIELD`: a rule has read the field of the list, and not of an instance.
  * `coded exit CAUSE`: a server's own exits. The list is released, so it gets no further word.
  */
 export type TallyGroup =

@@ -169,6 +169,8 @@ const rules: Check = (_, tally) =>
   });
 
 const values: Check = (_, tally) => {
+  const names = Object.keys(countsOf(tally, 'coded list')).filter((one) => `shown ${one}` in tally);
+  if (names.length > 0) return [reason('value-read-of-list', { names })];
   const unseen = neverObserved(tally).filter((name) => !(`coded ${name}` in tally));
   return unseen.length === 0 ? [] : [reason('value-never-observed', { names: unseen })];
 };
@@ -186,6 +188,11 @@ export function missingRules({ test, name }: Scenario): Reason | null {
     );
   }
   if (test === undefined || test.rules.length === 0) return null;
+  if (test.rules.join() === 'finally') {
+    return described('rules-in-test', `only ${test.file} can call finally: run that test`, {
+      ...test,
+    });
+  }
   const rules = test.rules.map((title) => `"${title}"`).join(', ');
   const [what, uses] = test.rules.length === 1 ? ['rule', 'it uses'] : ['rules', 'they use'];
   const why = `the ${what} ${rules} cannot be evaluated here, because ${uses} variables of`;

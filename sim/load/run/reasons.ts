@@ -157,6 +157,8 @@ export const MESSAGES = {
   'value-never-observed': ['rules read {names}, which no program ever observed;',
     'check the spelling. For an optional field whose name the program computes,',
     "test `'name' in program`"],
+  'value-read-of-list': ['rules read {names}, but a program is a list of its instances;',
+    'use `every` or `some`'],
   'value-only-in-code': ['rules read {names}, which no run showed;',
     'unless that happens only on error, check the spelling, and that the program gets that far'],
   'raft-other-shape': ["Raft's invariants are off, because an observation does not fit them:",
@@ -287,6 +289,7 @@ export interface ReleasedReason extends Omit<Reason, 'code'> {
     | 'raft-votes-missing'
     | 'restart-undecided'
     | 'time-not-modelled'
+    | 'value-read-of-list'
     | 'violated-while-node-down'
     | 'write-invalid'
   >;

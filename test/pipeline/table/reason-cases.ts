@@ -47,6 +47,11 @@ const programs: [string, string, Record<string, unknown>?][] = [
     { eventually: { never: () => false }, duration: '500ms' },
   ],
   [
+    'inconclusive value-read-of-list',
+    observing('{ late: true }'),
+    { always: { early: ({ app }: { app: { late?: boolean } }) => !app.late } },
+  ],
+  [
     'inconclusive value-never-observed',
     observing('{ count: 1 }'),
     { always: { small: ({ app }: Programs) => app?.every((one) => one['cuont'] !== 2) } },

@@ -5,7 +5,7 @@ import type { Fact, NodeView, TallyKey, WorldView } from '../../../engine/index.
 import { nearest } from '../../../scenario/index.ts';
 import type { ProgramState } from '../protocol.ts';
 import { isInCode } from './fields-in-code.ts';
-import { programsMissed, valuesMissed } from './values-read.ts';
+import { programsMissed, readOfLists, valuesMissed } from './values-read.ts';
 
 /** The state that one running node has passed to `observe`, and its host name as `id`. */
 export type Shown = { readonly id: string } & Readonly<Record<string, unknown>>;
@@ -102,12 +102,17 @@ export class ObservedStates {
     const coded = values.filter((name) => !this.fields.has(name) && isInCode(world, name));
     return [
       ...[...programsMissed(call, programs), ...values].map((name) => `read ${name}` as const),
+      ...readOfLists(call, programs).map((name) => `coded list ${name}` as const),
       ...coded.map((name) => `coded ${name}` as const),
       ...[...this.fields].map((name) => `shown ${name}` as const),
     ];
   }
   /** A misspelt name makes a rule false as easily as a bug does. */
   spellingHint(rule: KeyedRule, programs: Programs, time: RuleTime): string {
+    const ofList = readOfLists((watched) => rule(watched, time), programs);
+    const misread = ofList.find((name) => this.fields.has(name));
+    if (misread !== undefined)
+      return ` (it reads ${misread}, but a program is a list of instances)`;
     const hints = valuesMissed((watched) => rule(watched, time), programs).flatMap((name) => {
       const dot = name.indexOf('.') + 1;
       const known = [...this.fields].filter((one) => one.startsWith(name.slice(0, dot)));

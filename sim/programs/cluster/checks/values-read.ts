@@ -19,6 +19,17 @@ export function valuesMissed(rule: Rule, programs: Lists): string[] {
   return [...missed];
 }
 
+/** What the rule reads of a program's list, and not of its members, as `program.name`. */
+export function readOfLists(rule: Rule, programs: Lists): string[] {
+  const read = new Set<string>();
+  const lists = Object.entries(programs).map(([program, list]) => [
+    program,
+    watched(list, (name) => Number.isNaN(Number(name)) && read.add(`${program}.${name}`)),
+  ]);
+  tryRule(rule, Object.fromEntries(lists) as object);
+  return [...read];
+}
+
 /** The fields that the rule reads, each with the `id` of its state. */
 export function fieldsRead(
   rule: Rule,

@@ -58,6 +58,9 @@ export interface Called {
   readonly unnoted: readonly string[];
 }
 
+const NOT_OBSERVED =
+  'To check what a program knows, let it write that to a store, or use an `eventually` rule';
+
 /** Rejects if the test itself has a mistake. */
 export async function callFinally(
   check: Finally,
@@ -78,7 +81,9 @@ export async function callFinally(
       get(all, name) {
         // `await` reads `then` of whatever `finally` returns.
         if (name in all || name === 'then' || typeof name === 'symbol') return all[name];
-        throw new QuestionError(`its argument has no ${name}, only ${Object.keys(all).join(', ')}`);
+        const lack = `its argument has no ${name}, only ${Object.keys(all).join(', ')}`;
+        const isOwnProgram = Object.hasOwn(programs, name) && !(`${name}-1` in all);
+        throw new QuestionError(isOwnProgram ? `${lack}. ${NOT_OBSERVED}` : lack);
       },
     },
   );
