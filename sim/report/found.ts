@@ -154,9 +154,11 @@ const STOPPED = 'stopped early, so a shorter run may exist';
 
 const ROUGH = '; a shorter run may exist';
 
-function toldLine({ shrunk: { steps, isMinimal } }: Told): string {
+function toldLine({ shrunk: { steps, isMinimal, variant, foundIn } }: Told): string {
+  const cluster = variant.nodes < foundIn.nodes ? ` on ${count(variant.nodes, 'node')}` : '';
   const result = isMinimal ? '' : `; ${STOPPED}`;
-  return `Shortest run: ${count(steps.length, 'event')}, if events may be delayed${result}`;
+  const events = count(steps.length, 'event');
+  return `Shortest run: ${events}${cluster}, if events may be delayed${result}`;
 }
 
 function shrunkLine(reported: Reported, isVerbose: boolean): string {

@@ -3,7 +3,7 @@ import { randomInt } from 'node:crypto';
 import { dirname, relative } from 'node:path';
 import { recordedHistory } from '../../../invariants/history/index.ts';
 import { ModuleError } from '../../engine/index.ts';
-import { plainStyle, printPass, RunError } from '../../support/io/index.ts';
+import { maskSecrets, plainStyle, printPass, RunError } from '../../support/io/index.ts';
 import {
   coveredIn,
   integerSeed,
@@ -29,7 +29,7 @@ import {
 import type { Covered, ReleasedReason, Subject } from '../../load/run/index.ts';
 import { Draft, hasPhases, withAdapterClients, withClients } from '../../scenario/index.ts';
 import { firstSeedNear } from '../../search/index.ts';
-import { formatDuration } from '../../support/values/index.ts';
+import { formatDuration, printable } from '../../support/values/index.ts';
 import { pathFrom } from './caller.ts';
 import { withServices } from './compose.ts';
 import { SimulationError } from './error.ts';
@@ -79,9 +79,15 @@ export async function openPrograms(given: unknown, caller: string): Promise<Subj
   return scenarioOf(readOptions(filled, folder), folder, caller);
 }
 
+const inTest: Watcher = {
+  warn: (text) => console.warn(text),
+  // A shrink may take minutes, and the user may not wait for it.
+  onStory: ({ message }) => console.warn(`  ${printable(maskSecrets(message))}`),
+};
+
 /** Formats the verdict for a test runner: throws unless the test passed. */
 export async function simulated(given: unknown, caller: string | null): Promise<Simulated> {
-  const tested = await testPrograms(given, caller, console, true).catch(throwStopped);
+  const tested = await testPrograms(given, caller, inTest, true).catch(throwStopped);
   const { verdict, failures, runs, seed, covered, cpuMs } = tested;
   for (const [, text] of exitRows(covered)) console.warn(`server exits: ${text}`);
   const [failure] = failures;
