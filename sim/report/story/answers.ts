@@ -8,6 +8,7 @@ const SCORE = {
   /** The messages from a request to its answer. Each step back loses `STEP`. */
   path: 200,
   turn: 175,
+  rareLog: 110,
 } as const;
 const STEP = 6;
 /** A message of a common kind says less, so its score falls by this much for each other one. */
@@ -17,6 +18,7 @@ const TOO_EARLY = 50;
 /** A kind with at most this share of the messages is rare. */
 const RARE_SHARE = 0.1;
 const LONGEST_PATH = 10;
+const MOST_RARE_LOGS = 8;
 const YES_OR_NO = /\b\w+"?[=:](?:true|false)/gi;
 
 interface Run {
@@ -57,6 +59,19 @@ export function followAnswers(operations: readonly ShownOperation[], run: Run, r
         for (const cause of inputs.get(line.event) ?? []) rate(cause, score);
       });
   }
+  for (const line of rareLogsSince(since, run)) rate(line, SCORE.rareLog);
+}
+
+/**
+ * The different lines that the servers have logged, if they are few. Where the messages between
+ * servers are hidden, only these show a failover.
+ */
+function rareLogsSince(since: number, { lines, isServer }: Run): Line[] {
+  const logs = lines.filter(
+    ({ kind, at, nodes }) => kind === 'log' && at >= since && nodes.every(isServer),
+  );
+  const same = [...groupBy(logs, ({ text }) => [text]).values()];
+  return same.length > MOST_RARE_LOGS ? [] : same.map(([first]) => first as Line);
 }
 
 /** An event, the one that caused it, and so on back to `first`. */
