@@ -2,11 +2,13 @@
 import { openProgram } from '../../sim/programs/linux/executable.ts';
 import { Machine } from '../../sim/programs/linux/machine.ts';
 import { Outputs, StoredDisk, type Input } from '../../sim/programs/machine/index.ts';
+import type { ProcessOptions } from '../../sim/programs/machine/index.ts';
 import { hostsOf } from '../../sim/programs/cluster/network/hosts.ts';
 
 interface Settings {
   readonly args?: readonly string[];
   readonly env?: Readonly<Record<string, string>>;
+  readonly harsh?: ProcessOptions['harsh'];
   readonly seed?: number;
   /** Without it, standard input is at its end. With it, it stays open. */
   readonly stdin?: string;
@@ -26,6 +28,7 @@ export async function runAlone(path: string, settings: Settings = {}) {
     args,
     env,
     isPiped: stdin !== undefined,
+    ...(settings.harsh && { harsh: settings.harsh }),
   };
   let outputs = new Outputs(() => '');
   const machine = new Machine(await openProgram(path), options, outputs);

@@ -60,6 +60,29 @@ describe.skipIf(!canRun)('a Linux executable', () => {
     expect(availableParallelism()).toBe(cores);
   });
 
+  test.each(['count-and-yield', 'count-and-read-clock'])(
+    'that waits by %s gives way, always in the same round',
+    async (how) => {
+      const run = () => runAlone(node, { args: [how], stdin: request, seed: 1 });
+      const first = await run();
+      expect(first.lines).toContainEqual(expect.stringMatching(/^\d+ rounds$/));
+      expect(await run()).toEqual(first);
+    },
+  );
+
+  test('has the names of Linux, and with minimal_proc those of Schism 0.7.0', async () => {
+    const script = source('names.py');
+    const real = execFileSync(script, { encoding: 'utf8' }).trimEnd().split('\n');
+    const linesWith = async (settings: Parameters<typeof runAlone>[1]): Promise<string[]> =>
+      (await runAlone(script, settings)).lines.join('\n').split('\n');
+    expect(await linesWith({})).toEqual(real);
+    expect(await linesWith({ harsh: { minimal_proc: true } })).toEqual([
+      '/usr/',
+      'child python python',
+      'successor chosen chosen',
+    ]);
+  });
+
   test.each([
     ['segfault', /n0 was killed by SIGSEGV[^]*follow_null\s+misbehave\s+main/],
     ['deadlock', /n0 is deadlocked: all of its 2 threads[^]*misbehave[^]*lock_backwards/],
@@ -84,7 +107,10 @@ describe.skipIf(!canRun)('a Linux executable', () => {
       ? [['rdrand', /n0 is not deterministic: .* it printed "\d+" and "\d+"/] as const]
       : []),
     ['ptrace', /the system call ptrace/],
-    ['loop', /computes for more than 5 s without a system call[^]*on its stack: .*main/],
+    [
+      'loop',
+      /computes for more than 5 s without a system call[^]*add a yield[^]*on its stack: .*main/,
+    ],
     ['memory', /more than 1,024 MB of memory/],
     ['threads', /more than 1,000 threads/],
     ['processes', /more than 64 processes/],

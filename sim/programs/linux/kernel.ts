@@ -82,6 +82,8 @@ export interface Process {
   cwd: string;
   umask: number;
   executable: string;
+  /** The arguments of its `execve`, whatever it has since written over them. */
+  args: readonly string[];
   /** That of its first thread, which it keeps after its end. */
   name: string;
   /** The uptime of the machine at its start. */

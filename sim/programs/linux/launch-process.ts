@@ -27,6 +27,7 @@ export function launchProcess(
     cwd: call.cwd,
     umask: 0o022,
     executable: program.path,
+    args,
     name: '',
     startedAt: uptimeOf(kernel),
     strings: { args: 0, env: 0, end: 0 },

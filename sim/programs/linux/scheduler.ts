@@ -160,7 +160,8 @@ function handleStop(thread: Thread): void {
         : `has on its stack: ${names.join(', ')}`;
     limitReached(
       'computing',
-      ': is there an infinite loop, or one that waits for another thread? ' +
+      ': is there an infinite loop? If the loop waits for another thread, add a yield or a sleep ' +
+        'to it, because Schism runs no other thread meanwhile. ' +
         `Thread ${thread.id} of ${withoutProject(process.executable)} ${place}`,
     );
   } else if (what > STOP.GAVE_WAY && !answerRandomDevice(thread))

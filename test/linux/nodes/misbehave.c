@@ -33,6 +33,7 @@ __attribute__((target("rdrnd"))) static void misbehave(const char *how, const ch
   static char line[1 << 20];
   pthread_t thread, other;
   unsigned random = 0;
+  long rounds = 0;
 #define ON(name) if (strcmp(how, name) == 0)
   ON("segfault") follow_null(NULL);
   ON("deadlock") {
@@ -53,6 +54,10 @@ __attribute__((target("rdrnd"))) static void misbehave(const char *how, const ch
     if (!flag) pthread_create(&thread, NULL, set_flag, NULL);
     while (!flag) continue;
   }
+  if (strncmp(how, "count-", 6) == 0) pthread_create(&thread, NULL, set_flag, NULL);
+  ON("count-and-yield") while (!flag) if (++rounds % 1000 == 0) sched_yield();
+  ON("count-and-read-clock") while (!flag) rounds++, rand(), time(NULL);
+  if (rounds > 0) fprintf(stderr, "%ld rounds\n", rounds);
   ON("loop") for (;;) flag++;
   ON("memory") for (;;) memset(malloc(sizeof line), 1, sizeof line);
   ON("threads") for (;;) pthread_create(&thread, NULL, idle, NULL);

@@ -193,13 +193,14 @@ export function execute(thread: Thread, call: Invocation, path = call.name, dept
   );
   Object.assign(process, {
     executable: file.path,
+    args: call.args,
     isDumpable: true,
     hasSharedMemory: false,
     shared: [],
     copies: [],
   });
   Object.assign(thread, { id: process.pid, caught: null, signalStack: NO_STACK, clearOnExit: 0 });
-  setName(thread, basename(hasMinimalProc(kernel) ? file.path : call.name));
+  if (!hasMinimalProc(kernel)) setName(thread, basename(call.name));
   load(thread, program, linker, call);
   return NO_RESULT;
 }
@@ -240,7 +241,7 @@ function clone(thread: Thread, flags: number, stack: number): Result {
   const id = ++kernel.lastId;
   const process = has(CLONE.THREAD) ? thread.process : forkProcess(thread, id, borrows);
   const child = addThread(kernel, process, id, thread.blocked);
-  setName(child, thread.name);
+  if (!hasMinimalProc(kernel)) setName(child, thread.name);
   process.memory.write(child.registers, registers);
   setRegisters(child, {
     rax: 0,
