@@ -1,4 +1,5 @@
-/** Searches with kills that are too long for CI. */
+/** Searches with kills that are too long for CI: a large Go server, and a supervised Postgres. */
+import { readFileSync } from 'node:fs';
 import { search } from '../../sim/pipeline/index.ts';
 import { processorSeconds } from '../linux/meter.ts';
 import { opened } from '../linux/servers.ts';
@@ -8,7 +9,9 @@ const RUNS = 30;
 
 /** `violates`: what the system's own manual leads one to expect. */
 const CLUSTERS = {
-  nomad: { name: 'nomad/cluster', violates: null },
+  nomad: { name: 'nomad/cluster', isSynchronous: false, violates: null },
+  patroni: { name: 'patroni/cluster', isSynchronous: false, violates: 'workload/set' },
+  'patroni-strict': { name: 'patroni/cluster', isSynchronous: true, violates: null },
 };
 
 type Failover = keyof typeof CLUSTERS;
@@ -18,7 +21,11 @@ export function isFailover(name: string | undefined): name is Failover {
 }
 
 export async function failoverBench(which: Failover, most: string | undefined): Promise<object> {
-  const { name, violates } = CLUSTERS[which];
+  const { name, isSynchronous, violates } = CLUSTERS[which];
+  const text = readFileSync(`scenarios/servers/${name}.yaml`, 'utf8').replaceAll(
+    /(?<=synchronous_mode\w*: )false/g,
+    String(isSynchronous),
+  );
   const before = processorSeconds();
   const spent = (): number => processorSeconds() - before;
   let runs = 0;
@@ -26,7 +33,7 @@ export async function failoverBench(which: Failover, most: string | undefined): 
     console.error(`run ${++runs}: ${figure(spent())} processor seconds`);
     return true;
   };
-  const target = { subject: await opened(name), seed: '1' };
+  const target = { subject: await opened(name, text), seed: '1' };
   const { found } = await search(target, { runs: Number(most ?? RUNS), isWanted });
   const { invariant = null, message = `no violation in ${runs} runs` } = found?.violation ?? {};
   if (invariant !== violates) throw new Error(`${which}: ${message}`);
