@@ -3,3 +3,10 @@ name: TinyBase over a reconnecting WebSocket
 programs:
   server: { run: ./tinybase/server.js }
 workload: { kind: replicas, adapter: ./tinybase/adapter.js, ordered: false }
+faults:
+  break: [replica]
+  one-sided-break: [replica]
+  stall: [replica]
+  partition: [replica]
+  pause: [replica]
+  kill: [replica]

@@ -4,3 +4,10 @@ name: Yjs over y-websocket
 programs:
   server: { run: ./yjs/server.js, runtime: node }
 workload: { kind: replicas, adapter: ./yjs/adapter.js, ordered: true }
+faults:
+  break: [replica]
+  one-sided-break: [replica]
+  stall: [replica]
+  partition: [replica]
+  pause: [replica]
+  kill: [replica]

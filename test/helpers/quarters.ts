@@ -3,7 +3,14 @@
  * half of CI, so a commit runs one quarter. The quarters take about the same time (seconds.json).
  */
 export const quarters: readonly (readonly string[])[] = [
-  ['services/services', 'help/examples', 'course/course', 'install/site', 'campaign/newcomer'],
+  [
+    'services/services',
+    'help/examples',
+    'course/course',
+    'install/site',
+    'campaign/newcomer',
+    'packages/sync-engines',
+  ],
   [
     'guide/guide',
     'try/try',

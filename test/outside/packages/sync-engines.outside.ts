@@ -1,11 +1,25 @@
-/** Six sync engines from npm, with seed 1. CI has only ShareDB, in the test of the guide. */
+/** Ten libraries from npm, with seed 1. CI has socket.io, and ShareDB in the test of the guide. */
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { isSoak } from '../../helpers/amount.ts';
+import { copyInstalled } from '../install/installed.ts';
 import { checkout, Project, tarball } from '../install/project.ts';
 
 const INSTALL = 'npm install --legacy-peer-deps --ignore-scripts';
+const FOLDER = join(checkout.folder, 'scenarios/sync-engines');
+
+test('a search finds the event that socket.io delivers twice', async () => {
+  const project = new Project();
+  cpSync(FOLDER, project.folder, { recursive: true });
+  const { dependencies } = JSON.parse(project.read('package.json'));
+  const packages = ['socket.io', 'socket.io-client'].map((name) => `${name}@${dependencies[name]}`);
+  // This replaces package.json, so that npm leaves out the other libraries.
+  copyInstalled(project.folder);
+  await project.run(`${INSTALL} ${packages.join(' ')}`);
+  const search = 'npx --no schism search socket-io.yaml --seed 1 --runs 1000 --max-failures 1';
+  expect(await project.run(search, 1)).toMatch(/recovered = true, repeated = \[\d/);
+});
 
 describe.runIf(isSoak)('sync engines', () => {
   const project = new Project();
@@ -13,7 +27,7 @@ describe.runIf(isSoak)('sync engines', () => {
     project.run(`npx --no schism search ${name}.yaml --seed 1 --runs 100 --max-failures 1`, code);
 
   beforeAll(async () => {
-    cpSync(join(checkout.folder, 'scenarios/sync-engines'), project.folder, { recursive: true });
+    cpSync(FOLDER, project.folder, { recursive: true });
     await project.run(`${INSTALL} "${tarball}"`);
   });
 
@@ -25,16 +39,25 @@ describe.runIf(isSoak)('sync engines', () => {
     ['tinybase', 'does not arrive'],
     ['rxdb', 'does not arrive'],
     ['automerge', 'ECONNRESET'],
+    ['pouchdb', 'FetchError: request to http://server:8080/notes/ failed'],
+    ['logux', 'is a duplicate'],
+    ['tldraw', 'stuck on a half-open connection'],
   ])('%s fails', async (name, text) => {
     expect(await search(name, 1)).toContain(text);
   });
 
-  test.each(['tinybase', 'rxdb', 'automerge', 'hocuspocus'])(
-    'plain Node shows the bug of %s',
-    async (name) => {
-      expect(await project.run(`node repeat.js ${name}`, 1)).toContain('the bug showed');
-    },
-  );
+  test.each([
+    'tinybase',
+    'rxdb',
+    'automerge',
+    'hocuspocus',
+    'socket-io',
+    'pouchdb',
+    'logux',
+    'tldraw',
+  ])('plain Node shows the bug of %s', async (name) => {
+    expect(await project.run(`node repeat.js ${name}`, 1)).toContain('the bug showed');
+  });
 
   test('the older Hocuspocus needs slow storage to fail', async () => {
     await project.run(`${INSTALL} @hocuspocus/server@3.2.4`);

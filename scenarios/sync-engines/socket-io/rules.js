@@ -1,0 +1,4 @@
+export const always = {
+  'a recovered session gets each event once': ({ app }) =>
+    app.every(({ recovered, repeated }) => !recovered || repeated.length === 0),
+};
