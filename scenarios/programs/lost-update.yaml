@@ -11,5 +11,6 @@ programs:
       schema: CREATE TABLE tickets (sold int); INSERT INTO tickets VALUES (0)
   worker: { run: ./lost-update/worker.ts, count: 2 }
 always: ./lost-update/rules.ts
+faults: [kill, break, partition, pause]
 duration: 2s
 seed: 1

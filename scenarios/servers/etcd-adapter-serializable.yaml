@@ -8,5 +8,5 @@ workload:
   adapter: ./clients/etcd-adapter.ts
   env: { READS: serializable }
   rate: 10
-faults: [partition, pause, crash]
+faults: [partition, pause, crash, kill, break]
 duration: 6s

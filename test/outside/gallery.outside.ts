@@ -34,7 +34,10 @@ test.each(searches)('a search of $name finds its fault from seed $seed', async (
   expect(report).toContain(`✗ ${rule}: `);
   const found = `${out}/${name}-${seed}`;
   const run = await cli([`${found}.yaml`, '--no-trace']);
-  expect(run.out).toContain(`✓ passed: ${rule} is violated, as the scenario expects`);
+  // A search with a fault model saves a timeline, which has no `expect`.
+  if (name === 'mqtt')
+    expect(run).toMatchObject({ code: 1, out: expect.stringContaining(`✗ ${rule}: `) });
+  else expect(run.out).toContain(`✓ passed: ${rule} is violated, as the scenario expects`);
   const replayed = await cli(['replay', `${found}.msgpack`]);
   expect(replayed.out).toContain('✓ the same run');
 });

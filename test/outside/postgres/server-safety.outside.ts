@@ -91,7 +91,7 @@ describe.skipIf(!hasServer)('the real server', () => {
       cli([scenario, `--seed=${seed}`, '-o', join(folder, 'found.msgpack')]);
     // Any failing run will do, and a search would also shrink it.
     let found = await run(3);
-    for (let seed = 4; seed < 100 && !found.out.includes('is sold twice'); seed++) {
+    for (let seed = 4; seed < 100 && found.code === 0; seed++) {
       found = await run(seed);
     }
     expect(found.out).toMatch(/ticket \d is sold twice/);
