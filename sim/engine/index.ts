@@ -112,7 +112,7 @@ export type {
   Signature,
   WriteToken,
 } from './protocol.ts';
-export { run, runPrefix, SLICE_WORK } from './run.ts';
+export { run, runPrefix, runWithPauses, SLICE_WORK } from './run.ts';
 export type { EndReason, Limits, PrefixFailure, PrefixStep, RunResult } from './run.ts';
 export { FINAL_CHECK, LEAST_HANG_US, OPERATIONS_END } from './bounds.ts';
 export { ensure, isSimulatorBug, latestBug, simulatorBug, throwBugSince } from './simulator-bug.ts';

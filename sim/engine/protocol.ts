@@ -249,6 +249,8 @@ export interface Protocol<
   readonly versions?: number;
   /** Calls `step` until it returns false. Throws an `EndlessError` if a step never returns. */
   takeSteps?(step: () => boolean): void;
+  /** Whether the current `takeSteps` has kept the process from its signals for long. */
+  isPauseDue?(): boolean;
   /** For programs: the build of Node that runs them. A trace records it. */
   readonly nodeBuild?: string;
   /** What a node has read from the host, such as hashes of files. A trace records it. */

@@ -13,6 +13,8 @@ export interface Limits {
   readonly maxEvents: number;
   /** A timed run also ends as at `maxEvents` when its programs have done this much work. */
   readonly maxProgramWork?: number;
+  /** Asked before each event of a timed run. If true, the run ends as at `maxEvents`. */
+  readonly pauses?: () => boolean;
   /** Polled regularly. If it returns true, the run ends early (Ctrl-C). */
   readonly interrupted?: () => boolean;
 }
@@ -77,6 +79,28 @@ export function run(world: World, limits: Limits, choices?: Choices): RunResult 
   };
 }
 
+/**
+ * Like `run`, but it yields whenever the protocol asks for a pause. It ends at the same event
+ * however often that is, so real time changes no result.
+ */
+export function* runWithPauses(world: World, limits: Limits): Generator<void, EndReason, void> {
+  const lastWork = programWorkOf(world) + (limits.maxProgramWork ?? Infinity);
+  let left = limits.maxEvents;
+  for (;;) {
+    const maxEvents = left;
+    const maxProgramWork = lastWork - programWorkOf(world);
+    let isPaused = false;
+    const pauses = (): boolean => {
+      isPaused = left < maxEvents && world.protocol.isPauseDue?.() === true;
+      if (!isPaused) left--;
+      return isPaused;
+    };
+    const { reason } = run(world, { ...limits, maxEvents, maxProgramWork, pauses });
+    if (!isPaused) return reason;
+    yield;
+  }
+}
+
 /** Performs the steps of a prefix in order; stops at the first that cannot be done. */
 export function runPrefix(world: World, steps: readonly PrefixStep[]): PrefixFailure | null {
   for (let step = 0; step < steps.length && world.violation === null; step++) {
@@ -87,7 +111,7 @@ export function runPrefix(world: World, steps: readonly PrefixStep[]): PrefixFai
 }
 
 function runTimed(world: World, limits: Limits): EndReason {
-  const { maxEvents, maxProgramWork = Infinity, interrupted } = limits;
+  const { maxEvents, maxProgramWork = Infinity, pauses, interrupted } = limits;
   const lastWork = programWorkOf(world) + maxProgramWork;
   const untilUs = endOf(world, limits.untilUs);
   // A caller that plays only a part of the run gets no more than that.
@@ -101,6 +125,7 @@ function runTimed(world: World, limits: Limits): EndReason {
   };
   takeSteps(world.protocol, () => {
     if (count >= maxEvents || programWorkOf(world) >= lastWork) return end('events');
+    if (pauses?.() === true) return end('events');
     if (count++ % POLL === 0 && interrupted?.() === true) return end('interrupted');
     const event = world.next();
     if (event === null) return end('quiet');

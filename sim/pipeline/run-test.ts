@@ -5,7 +5,7 @@ import type { StoryData } from '../report/story/index.ts';
 import { nodeKindOf } from '../scenario/index.ts';
 import { during, RunError, type Style } from '../support/io/index.ts';
 import type { Jobs } from '../support/threads/index.ts';
-import { budgetOf, cutOf, type SearchBudget, type TimeLimit } from './find/budget.ts';
+import { budgetOf, cutOf, passingMs, type SearchBudget, type TimeLimit } from './find/budget.ts';
 import { findDistinct } from './find/distinct.ts';
 import { failureOf, type Failure } from './failure.ts';
 import type { FindOptions } from './find/find.ts';
@@ -104,6 +104,14 @@ export async function runTest(test: Test, listener: TestListener): Promise<TestR
   const isOutOfTime = (): boolean => clock() - began >= searchMs - reserveMs;
   const lastMs = searchMs + (limit === null ? 0 : GRACE_MS[limit.kind]);
   const isOver = (): boolean => signal?.aborted === true || clock() - began >= lastMs;
+  const asked = { ...target, subject: test.asked ?? target.subject };
+  let hasEnough = false;
+  const wouldPass = (totals: SearchTotals): boolean => {
+    const cut = cutOf(totals, budget, limit, clock() - began);
+    const reasons = test.reasonsIn?.(totals.tally) ?? [];
+    const searched = { totals, saved: null, cut, limit, requireAllRuns, reasons };
+    return totals.runs > 0 && searchVerdict(asked, searched).outcome === 'passed';
+  };
   const announce = async (found: Failure, run: number, next: string): Promise<void> => {
     const violates = `Run ${run + 1} violates ${found.violation.invariant}`;
     // The report follows at once.
@@ -126,6 +134,10 @@ export async function runTest(test: Test, listener: TestListener): Promise<TestR
     maxFailures,
     regressions: { folder: options.regressions, tell: (line) => listener.tell(line) },
     isOutOfTime,
+    isEnough(soFar) {
+      hasEnough ||= limit !== null && clock() - began >= passingMs(limit) && wouldPass(soFar());
+      return hasEnough;
+    },
     shrink: { isOutOfTime, until: performance.now() + searchMs, ...(onShrink && { onShrink }) },
     isWanted(run) {
       listener.onRun?.(run);
@@ -151,16 +163,23 @@ export async function runTest(test: Test, listener: TestListener): Promise<TestR
     .catch((error: unknown) =>
       throwWithTrace(error, target, test.placeOf(runOf(error, target)), test.style),
     );
-  const cut = cutOf(totals, budget, limit, clock() - began);
+  const spentMs = clock() - began;
+  const cut = hasEnough || spentMs >= searchMs ? cutOf(totals, budget, limit, spentMs) : null;
   const reached = isOutOfTime() ? limit : null;
   const failures = await saveAll(shrunk, savedEarly, test, isOver);
   const [saved = null, ...others] = failures;
   const reasons = saved === null ? (test.reasonsIn?.(totals.tally) ?? []) : [];
   const isInterrupted = signal?.aborted === true;
-  const verdict = searchVerdict(
-    { ...target, subject: test.asked ?? target.subject },
-    { totals, saved, others, cut, limit, requireAllRuns, reasons, isInterrupted },
-  );
+  const verdict = searchVerdict(asked, {
+    totals,
+    saved,
+    others,
+    cut,
+    limit,
+    requireAllRuns,
+    reasons,
+    isInterrupted,
+  });
   const logged = isOver() ? verdict : await withLog(verdict, target, test.placeOf(0), test.style);
   return { verdict: await saveWarnings(logged, totals, test, isOver), totals, failures, reached };
 }

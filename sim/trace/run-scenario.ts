@@ -1,6 +1,6 @@
 /** Runs a prepared scenario: first its schedule, then freely, with optional recording. */
 import { EndlessError, FINAL_CHECK, run, runPrefix, timed, World } from '../engine/index.ts';
-import { SLICE_WORK } from '../engine/index.ts';
+import { runWithPauses, SLICE_WORK, type Limits } from '../engine/index.ts';
 import type { EndReason, EventRecord, FaultAction, LogEvent, Observer } from '../engine/index.ts';
 import type { Completion, PendingEvent, PrefixFailure, SendRecord } from '../engine/index.ts';
 import type { Strategy, Violation, WorldView } from '../engine/index.ts';
@@ -28,6 +28,8 @@ export interface RunOptions {
   readonly record?: { readonly about: About; readonly sink: Sink } & Extent;
   /** Polled regularly. If it returns true, the run ends early. */
   readonly interrupted?: () => boolean;
+  /** Called before a yield within a slice. Real time causes it, so it must change no result. */
+  readonly onPause?: () => void;
 }
 
 export interface ScenarioRun {
@@ -80,8 +82,7 @@ export function* runInSlices(
   let reason: EndReason = 'interrupted';
   try {
     script = yield* perform(prepared, world, interrupted);
-    if (script === null)
-      reason = yield* continued(prepared, world, options.interrupted, sliceEvents);
+    if (script === null) reason = yield* continued(prepared, world, options, sliceEvents);
   } catch (error) {
     // The events before a limit show how it was reached.
     if (error instanceof EndlessError) recorder?.finish(reason, settle(world, reason));
@@ -175,7 +176,7 @@ function* perform(
 function* continued(
   { continues, limits }: Prepared,
   world: World,
-  interrupted: (() => boolean) | undefined,
+  { interrupted, onPause }: RunOptions,
   sliceEvents: number,
 ): Generator<World, EndReason, void> {
   if (world.violation !== null) return 'violation';
@@ -187,13 +188,28 @@ function* continued(
   for (;;) {
     const left = last - world.counters.events;
     const maxEvents = Math.min(left, sliceEvents);
-    const { reason } = run(world, { ...limits, maxEvents, ...stops });
+    const slice = { ...limits, maxEvents, ...stops };
+    const reason =
+      isSliced && interrupted ? yield* pausing(world, slice, onPause) : run(world, slice).reason;
     if (reason !== 'events' && world.violation === null && world.unjudged.includes(FINAL_CHECK)) {
       // The caller runs the check during this pause.
       yield world;
       if (reason !== 'interrupted' && world.finish(true) !== null) return 'violation';
     }
     if (reason !== 'events' || world.counters.events >= last) return reason;
+    yield world;
+  }
+}
+
+function* pausing(
+  world: World,
+  limits: Limits,
+  onPause?: () => void,
+): Generator<World, EndReason, void> {
+  for (const parts = runWithPauses(world, limits); ;) {
+    const { done, value } = parts.next();
+    if (done === true) return value;
+    onPause?.();
     yield world;
   }
 }

@@ -4,9 +4,8 @@ import { ballotOf, describeBallot, epochOf } from '../../protocols/multi-paxos/b
 import { runCli } from '../../sim/cli/program.ts';
 import { Progress } from '../../sim/cli/run/progress.ts';
 import { perSecond, type Io } from '../../sim/cli/terminal/index.ts';
-import { ProgressDisplay } from '../../sim/cli/terminal/progress.ts';
 import type { World } from '../../sim/engine/index.ts';
-import { onActivity } from '../../sim/support/io/index.ts';
+import { onActivity, ProgressDisplay } from '../../sim/support/io/index.ts';
 import { epochText, foldNames, withBallots } from '../../sim/support/values/index.ts';
 import { cli } from './harness.ts';
 
@@ -103,7 +102,6 @@ test.each([
 
 test('the time before a command begins does not count as its silence', () => {
   vi.spyOn(process, 'uptime').mockReturnValue(60);
-  vi.spyOn(Date, 'now').mockReturnValue(60_000);
   const starts: number[] = [];
   class Worker {
     constructor(_code: string, { workerData }: { workerData: { since: number } }) {

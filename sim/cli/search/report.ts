@@ -75,11 +75,13 @@ export function verdictLine(verdict: Verdict, extent: string, session: Session):
   return `${verdictText(verdict, passed.trimEnd(), session)}\n`;
 }
 
-function explored({ totals, plan }: SearchResult, columns: number): string {
+function explored({ totals, plan, failures }: SearchResult, columns: number): string {
   const { runs, events, walks } = totals;
   const alone = `; also ${count(walks, 'random walk')} through the handlers alone`;
+  const made = `${count(runs, 'run')}, ${number(events)} events`;
+  const until = failures.length > 0 ? ' up to the first failure' : '';
   const rows = [
-    ['Explored', `${count(runs, 'run')}, ${number(events)} events${walks === 0 ? '' : alone}`],
+    ['Explored', `${made}${until}${walks === 0 ? '' : alone}`],
     ['Bounds', boundsText(plan.subject, searchFor(plan))],
   ] as const;
   return table(rows, undefined, columns);

@@ -1,9 +1,8 @@
 /** The streams, environment and signals of this process. */
 import { constants } from 'node:os';
-import { ExitCode } from '../../support/io/index.ts';
+import { ExitCode, ProgressDisplay } from '../../support/io/index.ts';
 import { codeOf, maskSecrets, readOpen, writingProblem } from '../../support/io/index.ts';
 import type { Io } from './io.ts';
-import { ProgressDisplay } from './progress.ts';
 
 /** Sent by Ctrl-C, by `timeout` or `docker stop`, and by a closed terminal. */
 const endings = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;

@@ -212,8 +212,9 @@ export interface SimulateOptions<Name extends string = string> {
    */
   readonly earlyWarnings?: readonly string[];
   /**
-   * A limit of real time for searching and shrinking, not counting loading. The result then depends
-   * on the machine's speed. Default: SCHISM_TIME, or only the timeout of the test.
+   * A limit of real time for searching and shrinking. In a test that passes, the check of
+   * determinism counts for up to half of it. The result then depends on the machine's speed.
+   * Default: SCHISM_TIME, or only the timeout of the test.
    */
   readonly time?: string;
   /** Default: a fixed amount of work, and at least 36 runs; with `time`, as many as fit. */

@@ -6,6 +6,7 @@ import {
   printPass,
   readBytes,
   UsageError,
+  withProgress,
 } from '../../support/io/index.ts';
 import {
   checkPlace,
@@ -102,7 +103,7 @@ async function searchFile(file: string, options: object, folder: string): Promis
 async function open(file: string, bin: readonly string[] | undefined): Promise<Subject> {
   const noInput = { readInput: () => new Uint8Array() };
   const text = withBins(decodeText(readBytes(file, noInput, '.yaml')), bin);
-  const opened = await openScenario(text, file, catalogue);
+  const opened = await withProgress(`loading ${file}`, () => openScenario(text, file, catalogue));
   if (!opened.ok) throw new UsageError(formatProblems(opened.problems).trimEnd());
   for (const warning of cutTextWarnings(text, file)) console.warn(`warning: ${warning}`);
   return opened.open;

@@ -3,7 +3,13 @@ import { randomInt } from 'node:crypto';
 import { dirname, relative } from 'node:path';
 import { recordedHistory } from '../../../invariants/history/index.ts';
 import { ModuleError } from '../../engine/index.ts';
-import { maskSecrets, plainStyle, printPass, RunError } from '../../support/io/index.ts';
+import {
+  maskSecrets,
+  plainStyle,
+  printPass,
+  RunError,
+  withProgress,
+} from '../../support/io/index.ts';
 import {
   coveredIn,
   integerSeed,
@@ -38,7 +44,7 @@ import { withRunKeys } from './short-form.ts';
 import { invalidOptionsError, readOptions, type CheckedOptions } from './options.ts';
 import { misspeltNotes, phasesOf, withLateServers } from './phases.ts';
 import { runnerTimeout } from './runner-timeout.ts';
-import { timeLimitOf } from './time-limit.ts';
+import { countingCheck, timeLimitOf } from './time-limit.ts';
 
 /** The result of a test that found no violation. */
 export interface Simulated {
@@ -76,7 +82,7 @@ const folderOf = (caller: string | null) => (caller === null ? process.cwd() : d
 export async function openPrograms(given: unknown, caller: string): Promise<Subject> {
   const folder = folderOf(caller);
   const filled = await withServices(withRunKeys(given), folder, { warn() {} });
-  return scenarioOf(readOptions(filled, folder), folder, caller);
+  return (await scenarioOf(readOptions(filled, folder), folder, caller)).subject;
 }
 
 const inTest: Watcher = {
@@ -135,11 +141,9 @@ export async function testPrograms(
   const filled = await withServices(withRunKeys(given), folder, watcher);
   const options = readOptions(SCHISM_TIME ? withTime(filled, SCHISM_TIME) : filled, folder);
   const seed = options.seed ?? seedOf(SCHISM_SEED);
-  const asWritten = await scenarioOf(options, folder, caller);
-  const withReady = withLateServers(options, asWritten);
-  const subject = withReady === null ? asWritten : await scenarioOf(withReady, folder, caller);
-  // Run the setup now at the latest, so that it does not count as search time.
-  subject.prepare(String(seed));
+  const { subject, checkMs } = await withProgress('loading the programs', () =>
+    load(options, seed, caller),
+  );
   const warning = obstacleWarning(subject);
   if (warning !== null) console.warn(warning);
   const { strategy, hasDefaultDuration, out } = options;
@@ -159,7 +163,7 @@ export async function testPrograms(
     target,
     options: { ...(!isTest && { maxFailures: 1 }), ...options, regressions },
     defaultBudget: DEFAULT_BUDGET,
-    limit: timeLimitOf(options.time, timeout, needsAllRuns),
+    limit: countingCheck(timeLimitOf(options.time, timeout, needsAllRuns), checkMs),
     placeOf: (run) => ({ name: (names[run] ??= fileNameOf(caller, seed + run)), out }),
     style: plainStyle(notes),
     standalone: (saved, place) => namingTest(saved, { options, caller, place }),
@@ -194,12 +198,29 @@ function seedOf(word: string | undefined): number {
     : integerSeed(word) >>> 0;
 }
 
+interface Loaded {
+  readonly subject: Subject;
+  /** The real time of the check that the programs are deterministic. */
+  readonly checkMs: number;
+}
+
+async function load(options: CheckedOptions, seed: number, caller: string | null): Promise<Loaded> {
+  const folder = folderOf(caller);
+  const asWritten = await scenarioOf(options, folder, caller);
+  const withReady = withLateServers(options, asWritten.subject);
+  const again = withReady && (await scenarioOf(withReady, folder, caller));
+  const { subject } = again ?? asWritten;
+  // Run the setup now at the latest, so that it does not count as search time.
+  subject.prepare(String(seed));
+  return { subject, checkMs: asWritten.checkMs + (again?.checkMs ?? 0) };
+}
+
 /** Builds a scenario from the options. Its paths are relative to the working directory. */
 async function scenarioOf(
   options: CheckedOptions,
   folder: string,
   caller: string | null,
-): Promise<Subject> {
+): Promise<Loaded> {
   const { written, programs, always, eventually, sometimes, consistency, faults, durationUs } =
     options;
   const phases = await phasesOf(options, folder);
@@ -250,13 +271,15 @@ async function scenarioOf(
     // The user has never seen this scenario, so its lines mean nothing to them.
     throw invalidOptionsError(read.problems.map(({ message }) => message));
   };
+  const unchecked = await open();
+  const began = performance.now();
   // A seed reproduces a run only if the programs are deterministic.
-  const opened = await openRepeatable(await open(), open).catch((error: unknown) => {
+  const opened = await openRepeatable(unchecked, open).catch((error: unknown) => {
     if (!(error instanceof ModuleError)) throw error;
     // A rule throws before any fault. The search hits the same error, and reports it with a seed.
     return open().then((subject) => ({ ok: true, open: subject }) as const);
   });
-  if (opened.ok) return opened.open;
+  if (opened.ok) return { subject: opened.open, checkMs: performance.now() - began };
   throw new SimulationError(opened.problems.map(({ message }) => message).join('\n'));
 }
 

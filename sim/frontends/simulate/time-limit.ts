@@ -7,6 +7,15 @@ const FOR_FILES_MS = 300;
 /** This share of a timeout's rest stays for the report and for the rest of the test. */
 const [RESERVE, MOST_RESERVE_MS] = [0.15, 10_000];
 
+/** However slow the check of determinism was, it takes at most this share of `time`. */
+const MOST_FOR_CHECK = 0.5;
+
+/** A runner's timeout counts the check of determinism by itself. */
+export function countingCheck(limit: TimeLimit | null, checkMs: number): TimeLimit | null {
+  if (limit?.kind !== 'option') return limit;
+  return { ...limit, usedMs: Math.min(checkMs, MOST_FOR_CHECK * limit.searchMs) };
+}
+
 /** The limit of a search that begins now, or null. */
 export function timeLimitOf(
   timeUs: number | undefined,

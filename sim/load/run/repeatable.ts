@@ -4,7 +4,7 @@
  * packages through which nodes affect each other, and each node then gets its own copy of those. A
  * program that still behaves differently is rejected.
  */
-import { during } from '../../support/io/index.ts';
+import { Activity, during } from '../../support/io/index.ts';
 import { ModuleError, NotSimulatedError, type World, type WorldView } from '../../engine/index.ts';
 import { drawMachine, loadScenario, nodeKindOf, prepare, PROGRAMS } from '../../scenario/index.ts';
 import { runInSlices } from '../../trace/index.ts';
@@ -12,6 +12,8 @@ import { draftOf, withFields, type Opened, type Subject } from './subject.ts';
 
 /** The number of events that are executed twice. */
 const EVENTS = 500;
+
+const CHECKING = 'checking that the programs are deterministic';
 
 const ADVICE =
   'Both runs had the same clock and random values, so look for state that outlives a run: on a ' +
@@ -35,10 +37,11 @@ function keyOf({ scenario }: Subject): object {
 }
 
 /** `again` reopens the scenario with the current set of shared packages. */
-export async function openRepeatable(
-  open: Subject,
-  again: () => Promise<Subject>,
-): Promise<Opened> {
+export function openRepeatable(open: Subject, again: () => Promise<Subject>): Promise<Opened> {
+  return during(CHECKING, () => check(open, again));
+}
+
+async function check(open: Subject, again: () => Promise<Subject>): Promise<Opened> {
   const runtime = await import('../../programs/cluster/index.ts');
   const name = `${open.file}\n${JSON.stringify(draftOf(open).data)}`;
   const shared = runtime.takeSharedPackages();
@@ -121,16 +124,23 @@ function seedWithDelays({ scenario }: Subject): string {
 
 /** The first events of a run. */
 function beginning(open: Subject): Beginning {
-  return during('checking that the programs are deterministic', () => runBeginning(open));
+  const activity = new Activity();
+  try {
+    return runBeginning(open, activity);
+  } finally {
+    activity.clear();
+  }
 }
 
-function runBeginning(open: Subject): Beginning {
+function runBeginning(open: Subject, activity: Activity): Beginning {
   const { drawsFaults: _, ...scenario } = open.scenario;
   const whole = prepare(scenario, { seed: seedWithDelays(open), catalogue: open.catalogue });
   // The user's rules and `finally` are called only for the runs that count.
   const prepared = { ...whole, world: { ...whole.world, invariants: [] } };
   const course: unknown[] = [];
+  let events = 0;
   const note = ({ nodes }: Pick<WorldView, 'nodes'>) => {
+    activity.show(`${CHECKING}: event ${++events}`);
     for (const { state } of nodes) course.push(nodeKindOf(open).fingerprint?.(state));
   };
   const slices = runInSlices(prepared, { observers: [{ begin: note, afterEvent: note }] }, EVENTS);

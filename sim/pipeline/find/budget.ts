@@ -30,7 +30,12 @@ export interface TimeLimit {
   readonly searchMs: number;
   /** The option `time`, if a timeout comes before it. */
   readonly wantedMs?: number;
+  /** A search that would pass ends this much sooner, because its start has used that time. */
+  readonly usedMs?: number;
 }
+
+/** When a search ends if it has all that a pass needs. */
+export const passingMs = ({ searchMs, usedMs = 0 }: TimeLimit): number => searchMs - usedMs;
 
 /** How to give a search `factor` times its time, and as much again for a busier machine. */
 export function moreTimeText({ kind, ms, searchMs }: TimeLimit, factor: number): string {
@@ -51,7 +56,8 @@ export function cutOf(
   limit: TimeLimit | null,
   spentMs: number,
 ): Reason | null {
-  if (limit === null || found !== null || runs === 0 || spentMs < limit.searchMs) return null;
+  if (limit === null || found !== null || runs === 0) return null;
+  if (spentMs < passingMs(limit)) return null;
   const isOpen = budget.runs === Infinity && budget.work === Infinity;
   const times = isOpen ? (limit.wantedMs ?? 0) / spentMs : budget.work / work;
   const wanted = Math.min(budget.runs, Math.max(SHAPE_CYCLE, Math.ceil(runs * times)));

@@ -12,7 +12,7 @@ import {
   type ShrunkFailure,
   type MinimizeOptions,
 } from '../shrink/minimize.ts';
-import { search, type SearchOptions } from './search.ts';
+import { search, type IsEnough, type SearchOptions } from './search.ts';
 import { shorterRun, toldIn, workOfLong } from '../shrink/shorter-run.ts';
 import type { Target } from '../target.ts';
 
@@ -25,6 +25,8 @@ export interface FindOptions extends SearchOptions {
   readonly followsThrough?: boolean;
   /** If the shrunk run is still long, look for a shorter run with the same failure. */
   readonly triesShorterRun?: boolean;
+  /** Applies only to the search for the first failure. */
+  readonly isEnough?: IsEnough;
   /** Called between the search and the shrink. */
   readonly onSearched?: (totals: SearchTotals) => void;
   /** Called with an early warning before the search for its harm. */
@@ -37,7 +39,7 @@ export async function find(
   given: Target,
   options: FindOptions,
 ): Promise<{ readonly totals: SearchTotals; readonly shortest: ShrunkFailure | null }> {
-  const totals = await search(given, options);
+  const totals = await search(given, options, options.isEnough);
   options.onSearched?.(totals);
   if (totals.found === null) return { totals, shortest: null };
   const { isOutOfTime = options.shrink?.isOutOfTime } = options;

@@ -1,6 +1,7 @@
 /** Runs the parts of a search, on several threads if asked, until a run fails. */
 import { warningIdsIn, type Violation, type World } from '../../engine/index.ts';
 import { RunError, UsageError } from '../../support/io/index.ts';
+import { addTally, type Tally } from '../../load/run/index.ts';
 import { nodeKindOf } from '../../scenario/index.ts';
 import { BLOCK, runBatch, SHAPE_CYCLE } from '../../search/index.ts';
 import type { Found, IsWanted, Probe, Search } from '../../search/index.ts';
@@ -44,6 +45,9 @@ export interface SearchOptions {
   readonly returnsAtLimit?: boolean;
 }
 
+/** Whether the search may end with the runs that it has finished so far. */
+export type IsEnough = (soFar: () => SearchTotals) => boolean;
+
 interface Input extends Omit<Target, 'subject'>, Division {
   readonly subject: SubjectSource;
   readonly work: number;
@@ -53,15 +57,28 @@ interface Input extends Omit<Target, 'subject'>, Division {
 const oneThread: Jobs = { threads: 1, isLazy: true };
 
 /** The result's `found` is the lowest-numbered failing run, for any number of threads. */
-export async function search(target: Target, options: SearchOptions): Promise<SearchTotals> {
+export async function search(
+  target: Target,
+  options: SearchOptions,
+  isEnough?: IsEnough,
+): Promise<SearchTotals> {
   const { runs, firstBlock = 0, jobs = oneThread, signal, isOutOfTime, probes = [] } = options;
   const { work = Infinity, seen = [] } = options;
   const isByRun = jobs.threads > 1 && nodeKindOf(target.subject).runsPrograms === true;
   const subject = sourceOf(target.subject);
   const input: Input = { ...target, subject, firstBlock, runs, isByRun, work, seen };
   const own = withSharedStarts(target, searchFor(target));
+  const totals = new SearchTotals();
+  let ofBlock: Readonly<Tally> = {};
+  const soFar = (): SearchTotals => {
+    const all = new SearchTotals();
+    all.runs = totals.runs + (ofBlock.runs ?? 0);
+    for (const tally of [totals.tally, ofBlock]) addTally(all.tally, tally);
+    return all;
+  };
   const isOver = (hasRun = true) =>
-    signal?.aborted === true || (hasRun && isOutOfTime?.() === true);
+    signal?.aborted === true ||
+    (hasRun && (isOutOfTime?.() === true || isEnough?.(soFar) === true));
   const withProbes = { ...own, probes: [...(own.probes ?? []), ...probes] };
   let firstFailing = Infinity;
   const parts = inOrder(task, input, {
@@ -72,6 +89,10 @@ export async function search(target: Target, options: SearchOptions): Promise<Se
       mustStop: (run) => run > firstFailing || isOver(run > 0),
       settle: settlerOf(target.subject),
       skipsLimits: true,
+      onTally(tally) {
+        // With several threads, a part counts only once those before it have ended.
+        if (jobs.threads === 1) ofBlock = tally;
+      },
     }),
     isOver,
     isLast({ found }) {
@@ -84,10 +105,10 @@ export async function search(target: Target, options: SearchOptions): Promise<Se
       options.onDeath?.(why, index === null ? null : `${which} of seed ${target.seed}`);
     },
   });
-  const totals = new SearchTotals();
   let workOfBlock = 0;
   for await (const part of parts) {
     totals.take(part);
+    ofBlock = {};
     options.onProgress?.(totals);
     // The work must end the search at the same run as if one thread had made the whole block.
     const runsOfBlock = totals.runs % BLOCK;
@@ -132,6 +153,8 @@ export const task: Task<Input, PartResult> = {
 interface Hooks extends Pick<SearchOptions, 'isWanted' | 'onWorld'> {
   /** Whether to abandon the run with this number. */
   readonly mustStop?: (run: number) => boolean;
+  /** Gets the tally of the current part after each run. */
+  readonly onTally?: (tally: Readonly<Tally>) => void;
   readonly settle: () => Promise<void> | null;
   /** A worker cannot pass on an error, so it throws, and the main thread repeats its part. */
   readonly skipsLimits?: boolean;
@@ -140,7 +163,7 @@ interface Hooks extends Pick<SearchOptions, 'isWanted' | 'onWorld'> {
 function partRunner(
   search: Search,
   input: Input,
-  { mustStop = () => false, isWanted = () => true, settle, onWorld, skipsLimits }: Hooks,
+  { mustStop = () => false, isWanted = () => true, settle, onWorld, onTally, skipsLimits }: Hooks,
 ): Perform<PartResult> {
   let next = 0;
   let warnedIn = new Map<string, number>();
@@ -156,6 +179,7 @@ function partRunner(
     count(world, tally) {
       latest = [world, next - 1];
       search.count?.(world, tally);
+      onTally?.(tally);
       for (const id of warningIdsIn(world)) if (!warnedIn.has(id)) warnedIn.set(id, next - 1);
     },
     skipsRun(error, run) {

@@ -86,8 +86,16 @@ export class Player {
   /** Shows the beginning of a run to an observer. */
   *look(candidate: Candidate, hasSeen: () => boolean, observer: Observer): Work<void> {
     const { subject, seed, timeline } = candidate;
-    const interrupted = () => hasSeen() || this.isOver();
-    yield* this.run(prepareWith(subject, seed, timeline), { observers: [observer], interrupted });
+    let isPause = false;
+    const onPause = (): void => void (isPause = true);
+    // The work of this run must not depend on its pauses.
+    const interrupted = (): boolean => {
+      const endsSlice = !isPause;
+      isPause = false;
+      return (endsSlice && hasSeen()) || this.isOver();
+    };
+    const options = { observers: [observer], interrupted, onPause };
+    yield* this.run(prepareWith(subject, seed, timeline), options);
   }
 
   private *run(prepared: Prepared, options: Parameters<typeof runInSlices>[1]): Work<World> {

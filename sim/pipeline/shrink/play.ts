@@ -56,11 +56,15 @@ export function* play(
     }
     const lastUs = Math.max(afterUs, timeline.durationUs);
     const observers = observer ? [observer] : [];
-    const slices = runInSlices(prepared, { observers, interrupted }, SLICE_EVENTS);
+    let isPause = false;
+    const onPause = (): void => void (isPause = true);
+    const slices = runInSlices(prepared, { observers, interrupted, onPause }, SLICE_EVENTS);
     for (;;) {
+      isPause = false;
       const slice = slices.next();
       yield;
       if (slice.done === true) return { world: slice.value.world, lookedRecovered };
+      if (isPause) continue;
       const world = slice.value;
       lookedRecovered ||= hasRecovered(world, violation.invariant);
       const isLate = !world.isStarting && world.now - world.readyAt > lastUs;

@@ -18,7 +18,7 @@ export function verdictText(verdict: Verdict, passed: string, style: Style): str
     ({ invariant, expected }) =>
       `${invariant} is violated${expected ? ', as the scenario expects' : ''}`,
   );
-  const why = outcome === 'inconclusive' ? messagesOf(verdict.reasons) : violated;
+  const why = outcome === 'inconclusive' ? messagesOf(verdict.reasons) : [...new Set(violated)];
   const none = `no violation ${outcome === 'interrupted' ? 'so far' : 'within these bounds'}`;
   const text = why.join('\n  ') || none;
   return `${outcomeText(outcome, style)}: ${text}${warningsText(verdict)}`;

@@ -108,11 +108,15 @@ export function allOwnHave(specs: readonly NodeSpec[], ability: keyof Executable
   return own.length > 0 && own.every((program) => program[ability]);
 }
 
+/** Work does not count what a program computes, so only real time shows that a run is busy. */
+const PAUSE_AFTER_MS = 250;
+
 export function programsProtocol(specs: readonly NodeSpec[]): AnyProtocol {
   const byId = new Map(specs.map((spec) => [spec.id, spec]));
   const cache = new TickCache(specs.length, nameOfPart);
   const slowness = Math.max(1, ...specs.map(({ versions }) => versions[0]?.ownStepLimit ?? 1));
   const explainTimeout = () => cache.explainTimeout?.() ?? 'a step of this run does not finish';
+  let stepsBeganMs = 0;
   const protocol = {
     name: 'programs',
     paper: 'programs as they are',
@@ -208,9 +212,11 @@ export function programsProtocol(specs: readonly NodeSpec[]): AnyProtocol {
     },
     takeSteps: (step: () => boolean) =>
       isolated(() => {
+        stepsBeganMs = performance.now();
         if (allOwnHave(specs, 'ownStepLimit')) while (step());
         else takeStepsInTime(step, explainTimeout, slowness);
       }),
+    isPauseDue: () => performance.now() - stepsBeganMs >= PAUSE_AFTER_MS,
     nodeBuild: NODE_BUILD,
     hostFacts: ({ life }: ProgramState) => life.hostFacts?.(),
     costs: ({ life }: ProgramState) => life.costs,

@@ -4,7 +4,7 @@ import {
   isEventual,
   checkAtStop,
   programWorkOf,
-  run,
+  runWithPauses,
   SLICE_WORK,
   takeSteps,
   timed,
@@ -149,7 +149,7 @@ export function* runUntil(
   const maxProgramWork = isSettled === undefined ? SLICE_WORK : Infinity;
   for (let left; (left = maxEvents - world.counters.events) > 0;) {
     const limits = { untilUs, maxEvents: Math.min(left, slice), maxProgramWork };
-    if (run(world, limits).reason !== 'events') return;
+    if ((yield* runWithPauses(world, limits)) !== 'events') return;
     if (isSettled?.(world) === true) return;
     yield;
   }
@@ -162,7 +162,8 @@ export function takeSlice(world: World, step: () => boolean): boolean {
   let goesOn = true;
   takeSteps(world.protocol, () => {
     goesOn = step();
-    return goesOn && ++count < SLICE && programWorkOf(world) < lastWork;
+    const isFull = ++count >= SLICE || programWorkOf(world) >= lastWork;
+    return goesOn && !isFull && world.protocol.isPauseDue?.() !== true;
   });
   return goesOn;
 }

@@ -1,4 +1,4 @@
-/** What the process is busy with. Any layer can say so; the command line shows it as progress. */
+/** What the process is busy with. Any layer can say so; ./progress.ts shows it as progress. */
 
 /** `isBlocking`: the work may keep this thread from its event loop for seconds. */
 type Listener = (text: string, isBlocking: boolean) => void;
@@ -10,6 +10,8 @@ const open: { text: string }[] = [];
 export function onActivity(next: Listener | null): void {
   listener = next;
 }
+
+export const isActivityShown = (): boolean => listener !== null;
 
 export class Activity {
   text = '';

@@ -3,10 +3,12 @@
  * thread draws it, because most of the work never returns to this thread's event loop.
  */
 import type { Worker } from 'node:worker_threads';
-import { maskSecrets, onActivity } from '../../support/io/index.ts';
+import { isActivityShown, onActivity } from './activity.ts';
+import { maskSecrets } from './secrets.ts';
 
 /** The cells that both threads share. They and the text change only under `LOCK`. */
 const [LOCK, IS_DRAWN, OUTPUTS, IS_PAUSED, LENGTH] = [0, 1, 2, 3, 4];
+const IS_OVER = 5;
 const MOST_BYTES = 400;
 const ERASE = '\r\u001b[2K';
 /** The thread costs more than a small run, so it starts only after this long, or when needed. */
@@ -21,7 +23,7 @@ const { cells, bytes, columns, since } = require('node:worker_threads').workerDa
 const { writeSync } = require('node:fs');
 let [outputs, quietSince] = [0, since];
 function draw() {
-  const now = Date.now();
+  const now = process.uptime() * 1000;
   if (cells[${OUTPUTS}] !== outputs) [outputs, quietSince] = [cells[${OUTPUTS}], now];
   const gap = columns > 0 ? 500 : Math.min(Math.max(2000, (now - since) / 4), 30000);
   if (cells[${IS_PAUSED}] === 1 || now - quietSince < gap) return;
@@ -31,7 +33,8 @@ function draw() {
   else quietSince = now;
   writeSync(2, columns > 0 ? ${JSON.stringify(ERASE)} + line.slice(0, columns - 1) : line + '\\n');
 }
-setInterval(() => {
+const timer = setInterval(() => {
+  if (Atomics.load(cells, ${IS_OVER}) === 1) return clearInterval(timer);
   if (Atomics.compareExchange(cells, ${LOCK}, 0, 1) !== 0) return;
   try {
     draw();
@@ -42,14 +45,16 @@ setInterval(() => {
   Atomics.notify(cells, ${LOCK});
 }, 100);`;
 
+/** All threads share this clock, and the fake timers of a test leave it alone. */
+const uptimeMs = (): number => process.uptime() * 1000;
+
 export class ProgressDisplay {
-  private readonly cells = new Int32Array(new SharedArrayBuffer(4 * (LENGTH + 1)));
+  private readonly cells = new Int32Array(new SharedArrayBuffer(4 * (IS_OVER + 1)));
   private readonly bytes = new Uint8Array(new SharedArrayBuffer(MOST_BYTES));
   private readonly columns: number;
   private worker: Worker | null = null;
   /** When the command began. The process is older if `npm run sim` had to bundle the sources. */
   private since = 0;
-  private isOver = false;
   private timer: NodeJS.Timeout | undefined;
 
   /** `columns`: the width of the terminal, or 0 for a log. */
@@ -59,13 +64,13 @@ export class ProgressDisplay {
 
   /** `fallback` is shown while no activity is. */
   begin(fallback: string, isBlocking: boolean): void {
-    this.since = Date.now();
+    this.since = uptimeMs();
     const show = (text: string, blocks: boolean) => {
       const line = maskSecrets(text || fallback).replaceAll(/\p{Cc}/gu, ' ');
       this.locked(() => {
         this.cells[LENGTH] = new TextEncoder().encodeInto(line, this.bytes).written;
       });
-      if (blocks || Date.now() - this.since >= START_MS) this.start();
+      if (blocks || uptimeMs() - this.since >= START_MS) this.start();
     };
     onActivity(show);
     show('', isBlocking || this.columns > 0);
@@ -73,10 +78,10 @@ export class ProgressDisplay {
   }
 
   end(): void {
-    this.isOver = true;
     onActivity(null);
     clearTimeout(this.timer);
     this.interrupt(() => {}, true);
+    Atomics.store(this.cells, IS_OVER, 1);
   }
 
   /** Erases the line, and then writes. `staysPaused`: nothing is drawn until the next call. */
@@ -84,7 +89,7 @@ export class ProgressDisplay {
     this.locked(() => {
       if (this.cells[IS_DRAWN] === 1) process.stderr.write(ERASE);
       this.cells[IS_DRAWN] = 0;
-      this.cells[IS_PAUSED] = Number(staysPaused || this.isOver);
+      this.cells[IS_PAUSED] = Number(staysPaused || this.cells[IS_OVER] === 1);
       Atomics.add(this.cells, OUTPUTS, 1);
       write();
     });
@@ -110,5 +115,20 @@ export class ProgressDisplay {
     this.worker = new threads.Worker(DRAWING, { eval: true, execArgv: [], env: {}, workerData });
     // The command goes on without progress.
     this.worker.on('error', () => {}).unref();
+  }
+}
+
+/** Shows the progress of a library call in plain lines, because its caller owns the terminal. */
+export async function withProgress<Result>(
+  fallback: string,
+  work: () => Promise<Result>,
+): Promise<Result> {
+  if (process.env['SCHISM_PROGRESS'] === '0' || isActivityShown()) return work();
+  const display = new ProgressDisplay(0);
+  display.begin(fallback, false);
+  try {
+    return await work();
+  } finally {
+    display.end();
   }
 }
