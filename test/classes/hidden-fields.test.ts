@@ -16,6 +16,7 @@ slow.each([
   [`{ blocks: new Map([['first', [${hiding('host.id')}]]]) }`, 'body'],
   ['new RegExp(host.id)', 'source'],
   ['new (class { get body() { return host.id; } })()', 'body'],
+  ['new (class { get body() { return new WeakMap().get(this) ?? host.id; } })()', 'body'],
   ["Object.defineProperty({}, 'body', { get: () => host.id })", 'body'],
   ["new Error('no', { cause: host.id })", 'cause'],
   ["new Error('no', { cause: new Error('why', { cause: host.id }) })", 'cause'],
@@ -49,4 +50,12 @@ slow('a hidden field that changes later is compared too', async () => {
 slow('a visible difference is still a violation', async () => {
   const { text } = await decided("{ n: host.id, [Symbol.for('body')]: host.id }");
   expect(text).toContain('✗ consensus/agreement');
+});
+
+slow('a getter that caches through a helper does not change the decision', async () => {
+  const body = `const hashOf = (block) => (block.known ??= 1);
+    setTimeout(() => decisions.push(new (class { get hash() { return hashOf(this); } })()), 100);
+    setInterval(() => {}, 200);`;
+  const { code, text } = await run(moduleWith(body));
+  expect(code, text).toBe(0);
 });

@@ -60,7 +60,8 @@ function inheritedGetters(prototype: object | null): readonly PropertyKey[] {
   return keys;
 }
 
-const USES_FIELDS = /\bthis\s*[.[]/;
+/** Any use of the object but as the key of a map. */
+const USES_FIELDS = /(?<!\.get\()\bthis\b/;
 
 /**
  * Whether a getter takes its value from outside the object, as from a closure or a WeakMap. One
