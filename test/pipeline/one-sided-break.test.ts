@@ -37,14 +37,18 @@ const app = file(
     socket = require('node:net').connect(80, 'server').on('error', () => {});
     socket.on('close', () => setTimeout(open, 500));
   })();
-  setInterval(() => socket.write('.'), 4000);`,
+  let ticks = 0;
+  setInterval(() => {
+    socket.write('.');
+    require('schism/observe').observe({ ticks: ++ticks });
+  }, 4000);`,
 );
 
-function search({ FIXED = '', faults = {}, onLost = (): boolean => false }) {
+function search({ FIXED = '', faults = {}, rules = {}, onLost = (): boolean => false }) {
   const run = () =>
     simulate({
       programs: { server: { run: server, env: { FIXED } }, app: { run: app } },
-      always: { kept: (all) => all.server.every(({ isLost }) => !isLost || onLost()) },
+      always: { kept: (all) => all.server.every(({ isLost }) => !isLost || onLost()), ...rules },
       faults: { break: ['app'], blackhole: ['app'], ...faults },
       duration: '5s',
       seed: 1,
@@ -76,6 +80,18 @@ slow('a rule that throws only in the extension of a run fails the test', async (
   });
   expect(outcome).toBe('refused');
   expect(text).toContain('a mistake in the rule');
+});
+
+slow('a rule that throws in any run of that length does not', async () => {
+  let hasThrown = false;
+  function early({ app: [one] }: { app: { ticks?: number }[] }): boolean {
+    if ((one?.ticks ?? 0) < 5) return true;
+    hasThrown = true;
+    throw new TypeError('the rule has no data for this tick');
+  }
+  const { outcome, text } = await search({ FIXED: '1', rules: { early } });
+  expect(outcome, text).toBe('passed');
+  expect(hasThrown).toBe(true);
 });
 
 test('only a node that both faults may hit gets one-sided breaks', () => {

@@ -1,7 +1,7 @@
 /** Plays a timed run, and the further ones that the checks of progress need for a verdict. */
-import { NotSimulatedError, OPERATIONS_END, type World } from '../../engine/index.ts';
+import { ModuleError, NotSimulatedError, OPERATIONS_END, type World } from '../../engine/index.ts';
 import type { Draw } from '../../faults/index.ts';
-import type { Played, RunTimeline, Watch } from '../search-strategy.ts';
+import { runsOfErrors, type Played, type RunTimeline, type Watch } from '../search-strategy.ts';
 import type { Setting } from './setting.ts';
 
 /** One run. Every call plays it anew, with the same result. */
@@ -34,7 +34,7 @@ export function* playChecked(
   watch?: Watch,
 ): Attempt {
   const first = yield* once(play, watch);
-  const second = yield* unlessLimited(untilChecked(player, once, first));
+  const second = yield* unlessLimited(player, untilChecked(player, once, first));
   // The test's own rules are written for its own duration.
   const violated = second?.violation?.invariant ?? '';
   const counts = isOfService(violated) || wantedIn(first.world, (id) => id === violated) > 0;
@@ -47,7 +47,7 @@ export function* playChecked(
 
   const exactly = (part: Partial<RunTimeline>) =>
     once(player.fixed({ ...timeline, ...part }, () => false));
-  const calm = yield* unlessLimited(exactly({ faults: [] }));
+  const calm = yield* unlessLimited(player, exactly({ faults: [] }));
   const twin = calm && accuserIn(calm.world);
   if (!twin || !accuser.isExcusedBy(twin, world)) return last;
   const hasStopped = twin.tallied?.(calm.world).some((key) => key.startsWith('lacks progress '));
@@ -61,15 +61,34 @@ export function* playChecked(
 export const durationUntil = ({ readyAt }: World, atUs: number): number =>
   1000 * Math.ceil((atUs - readyAt) / 1000);
 
-/** The test has not asked for a long run, so a limit that only such a run meets is no verdict. */
+/**
+ * The test has not asked for a long run, so a limit that only such a run meets is no verdict. Nor
+ * is an error in the test's own code that the length alone causes, as when it runs out of data.
+ */
 export function* unlessLimited<Result>(
+  player: Player,
   work: Generator<void, Result, void>,
 ): Generator<void, Result | null, void> {
   try {
     return yield* work;
   } catch (error) {
     if (error instanceof NotSimulatedError) return null;
+    if (error instanceof ModuleError && (yield* throwsWithoutFaults(player, error))) return null;
     throw error;
+  }
+}
+
+function* throwsWithoutFaults(player: Player, error: ModuleError): Generator<void, boolean, void> {
+  const timeline = runsOfErrors.get(error)?.timeline;
+  if (timeline === undefined) return false;
+  if (timeline.faults.length === 0) return true;
+  try {
+    yield* player.fixed({ ...timeline, faults: [] })();
+    return false;
+  } catch (other) {
+    if (other instanceof ModuleError) return true;
+    if (other instanceof NotSimulatedError) return false;
+    throw other;
   }
 }
 
@@ -127,7 +146,7 @@ export function* withinDuration(
   const cut = yield* exactly({ durationUs });
   const awaitsRestart = wantedIn(cut.world, (id) => id === COMES_BACK) > 0;
   if (cut.violation !== null || !awaitsRestart) return run;
-  const calm = yield* unlessLimited(exactly({ faults: [] }));
+  const calm = yield* unlessLimited(player, exactly({ faults: [] }));
   return calm?.violation?.invariant === violation.invariant ? cut : run;
 }
 
@@ -147,7 +166,7 @@ export function* withRecoveryTime(
     const leftUs = wantedIn(world, isAsked) - world.now;
     if (leftUs <= 0 || timeline === undefined) break;
     const durationUs = durationUntil(world, world.now + share * leftUs);
-    const next = yield* unlessLimited(attempt(player.fixed({ ...timeline, durationUs })));
+    const next = yield* unlessLimited(player, attempt(player.fixed({ ...timeline, durationUs })));
     if (next === null || (next.violation === null && next.world.now < durationUs)) break;
     last = next;
   }

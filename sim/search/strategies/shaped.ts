@@ -101,15 +101,17 @@ export function* playShaped(player: Player, usual: Setting, watch?: Watch): Atte
     last = yield* attempt(player.fixed({ faults, durationUs: usual.durationUs }), undefined, true);
   } else if (sequel !== undefined && last.violation === null) {
     const play = (sequel === 'outage' ? outage : repeats)(player, usual, { ...last, traffic });
-    if (play !== null) last = (yield* unlessLimited(confirmed(player, play, attempt))) ?? last;
+    if (play !== null)
+      last = (yield* unlessLimited(player, confirmed(player, play, attempt))) ?? last;
   } else if (aimsAtFiles && last.violation === null) {
     const timeline = withFailpoints(last, usual, player.draw);
     if (timeline !== null) last = yield* attempt(player.fixed(timeline), undefined, variesShape);
   }
   last = yield* withinDuration(player, once, last, usual.durationUs);
   if (sequel === undefined && awaitsBlackhole(player, usual, last)) {
-    const play = yield* unlessLimited(untilNoticed(player, once, last));
-    if (play !== null) last = (yield* unlessLimited(confirmed(player, play, attempt))) ?? last;
+    const play = yield* unlessLimited(player, untilNoticed(player, once, last));
+    if (play !== null)
+      last = (yield* unlessLimited(player, confirmed(player, play, attempt))) ?? last;
   }
   return watch === undefined ? { ...last, events } : yield* once(last.play, watch);
 }
