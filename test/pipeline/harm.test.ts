@@ -123,3 +123,19 @@ slow.each([
   });
   expect(told).toContain(line);
 });
+
+slow('a push is no harm if its consumer is stuck on a half-open connection', async () => {
+  const worker = `
+    function consume() {
+      const link = net.connect(6379, 'redis').on('error', () => {}).on('close', consume);
+      const take = () => link.write('BLPOP ids 0\\r\\n');
+      link.on('connect', take).on('data', take);
+    }
+    socket.destroy();
+    consume();
+    await sleep(6000);
+    net.connect(6379, 'redis').end('RPUSH ids 1\\r\\n').resume();`;
+  const options = { faults: { crash: ['redis'] }, duration: '5s', runs: 50, finally: isEmpty };
+  const { told } = await failureOf(worker, options);
+  expect(told).toMatch(/still fails after a wait of 90000 ms[^]*half-open/);
+});

@@ -94,6 +94,7 @@ class Experiments {
   private readonly steps: string[] = [];
   /** By node: the last message that it has received. */
   private readonly inputs: string[] = [];
+  private readonly messages: { readonly index: number; readonly label: string }[] = [];
   private lastFault = -1;
   /** The whole run, and after it the wait for recovery if an experiment needs that. */
   private readonly world: World;
@@ -129,7 +130,16 @@ class Experiments {
   private async isHarmful(event: number, withoutFaults: Control): Promise<boolean> {
     const step = this.steps[event] ?? '';
     if (this.steps.indexOf(step) < event) return this.passesAfter(step, event);
-    return withoutFaults()?.passesAfter(step, Infinity) ?? false;
+    const healthy = withoutFaults();
+    if (healthy === null) return false;
+    // A waiting consumer takes a job in the step that adds it. Its missing messages show the hang.
+    const usual = healthy.messagesAfter(healthy.steps.lastIndexOf(step));
+    const actual = new Set(this.messagesAfter(event));
+    return usual.every((label) => actual.has(label)) && healthy.passesAfter(step, Infinity);
+  }
+
+  private messagesAfter(event: number): string[] {
+    return this.messages.filter(({ index }) => index > event).map(({ label }) => label);
   }
 
   /** Samples the steps of one kind that come before the event `end`. False if there is none. */
@@ -181,7 +191,10 @@ class Experiments {
   private see({ index, event }: EventRecord): void {
     const { kind, actor, payload } = event;
     const label = withoutValues(eventLabel(this.world, event));
-    if (kind === EventKind.message) this.inputs[actor] = label;
+    if (kind === EventKind.message) {
+      this.inputs[actor] = label;
+      this.messages.push({ index, label });
+    }
     this.steps[index] = `${this.inputs[actor]} ${label}`;
     if (kind === EventKind.fault && familyOf((payload as FaultAction).kind)) this.lastFault = index;
   }
