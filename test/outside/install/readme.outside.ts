@@ -39,11 +39,11 @@ test.each(nodes)('the commands of the README work as printed on %s Node', async 
   expect(await runRow(2)).toContain('the same run');
   expect(await runRow(3)).toContain('stages');
   // The examples of the help and the guides run the other rows.
-  expect(rows.slice(4).map((row) => row.split(' ')[3])).toEqual([
-    'init',
-    'maelstrom',
-    'try',
-    'init',
+  expect(rows.slice(4)).toEqual([
+    'npx --no schism init --class',
+    'simulate({ programs, faults })',
+    'npx --no schism try',
+    'npx --no schism init --database',
   ]);
 });
 
