@@ -1,4 +1,5 @@
 /** Performs long synchronous work so that the process still gets its signals. */
+import { nextTurn, realMs } from '../support/io/index.ts';
 
 /** Node delivers signals only between ticks of the event loop. */
 const TURN_MS = 100;
@@ -12,14 +13,14 @@ export async function drive<Value, Result>(
   between?: (value: Value) => Promise<void> | null | undefined,
   onTurn?: () => void,
 ): Promise<Result> {
-  for (let since = performance.now(); ;) {
+  for (let since = realMs(); ;) {
     const step = work.next();
     if (step.done === true) return step.value;
     const pending = between?.(step.value);
     if (pending) await pending;
-    if (performance.now() - since < TURN_MS) continue;
-    await new Promise((resume) => setImmediate(resume));
+    if (realMs() - since < TURN_MS) continue;
+    await nextTurn();
     onTurn?.();
-    since = performance.now();
+    since = realMs();
   }
 }

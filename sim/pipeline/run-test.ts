@@ -3,7 +3,7 @@ import type { Violation } from '../engine/index.ts';
 import type { Reason, Subject, Tally } from '../load/run/index.ts';
 import type { StoryData } from '../report/story/index.ts';
 import { nodeKindOf } from '../scenario/index.ts';
-import { during, RunError, type Style } from '../support/io/index.ts';
+import { during, realMs, RunError, type Style } from '../support/io/index.ts';
 import type { Jobs } from '../support/threads/index.ts';
 import { budgetOf, cutOf, passingMs, type SearchBudget, type TimeLimit } from './find/budget.ts';
 import { findDistinct } from './find/distinct.ts';
@@ -36,7 +36,7 @@ export interface Test {
   readonly defaultJobs?: Jobs;
   /** It comes from the option `time`, or from the timeout of a test runner. */
   readonly limit: TimeLimit | null;
-  /** Milliseconds of real time. Default: `performance.now`. */
+  /** Milliseconds of real time. Default: `realMs`. */
   readonly clock?: () => number;
   /** Where the files of this run go. A further failure with the same place gets a number. */
   placeOf(run: number): Place;
@@ -92,7 +92,7 @@ export function testBudget({
 }
 
 export async function runTest(test: Test, listener: TestListener): Promise<TestResult> {
-  const { target, options, limit, clock = () => performance.now() } = test;
+  const { target, options, limit, clock = realMs } = test;
   const { signal, jobs: threads, shrinkAttempts = 1, maxFailures, requireAllRuns } = options;
   const { onShrink } = listener;
   const budget = testBudget(test);
@@ -138,7 +138,7 @@ export async function runTest(test: Test, listener: TestListener): Promise<TestR
       hasEnough ||= limit !== null && clock() - began >= passingMs(limit) && wouldPass(soFar());
       return hasEnough;
     },
-    shrink: { isOutOfTime, until: performance.now() + searchMs, ...(onShrink && { onShrink }) },
+    shrink: { isOutOfTime, until: realMs() + searchMs, ...(onShrink && { onShrink }) },
     isWanted(run) {
       listener.onRun?.(run);
       return true;

@@ -40,7 +40,7 @@ export const layers: readonly Layer[] = [
   { folder: 'sim/support/package', may: [] },
   { folder: 'sim/support/io', may: [], packages: ['fastest-levenshtein'] },
   { folder: 'sim/support/test-runner', may: sim('io') },
-  { folder: 'sim/support/threads', may: sim('package'), packages: ['tsx'] },
+  { folder: 'sim/support/threads', may: sim('package io'), packages: ['tsx'] },
   { folder: 'sim/engine', may: [], packages: ['seedrandom'], browser: true },
   { folder: 'sim/support/values', may: ['sim/engine'], packages: ['zod'], browser: true },
   { folder: 'sim/faults', may: sim('values engine'), packages: ['zod'], browser: true },

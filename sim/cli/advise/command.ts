@@ -1,5 +1,4 @@
 /** `schism advise`: prints a recommendation for a context, and optionally simulates it. */
-import { setImmediate } from 'node:timers/promises';
 import { advise, loadContext, outputOf, type Advice } from '../../advisor/index.ts';
 import {
   mutantProblems,
@@ -10,6 +9,7 @@ import {
   type AdviceSimulation,
   type SimulationOptions,
 } from '../../frontends/advice/index.ts';
+import { nextTurn } from '../../support/io/index.ts';
 import type { AdviseFlags } from './flags.ts';
 import { adviceText } from './text.ts';
 import {
@@ -127,7 +127,7 @@ async function simulateWithProgress(
     const { done, of } = step.value;
     line.show(() => `simulating: run ${done + 1} of ${of}`);
     // Node delivers signals only between ticks of the event loop.
-    await setImmediate();
+    await nextTurn();
     if (interruption.isOn) break;
     step = simulation.next();
   }

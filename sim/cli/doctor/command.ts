@@ -1,5 +1,4 @@
 /** `schism doctor`: examines a scenario and prints the findings. */
-import { setImmediate } from 'node:timers/promises';
 import {
   findings,
   ImpossibleStep,
@@ -9,6 +8,7 @@ import {
 import { protocolText, type Subject } from '../../load/run/index.ts';
 import { readSource } from '../../scenario/index.ts';
 import { ExitCode, Interruption, parseSeed, wrapper, type Session } from '../terminal/index.ts';
+import { nextTurn } from '../../support/io/index.ts';
 import type { DoctorFlags } from './flags.ts';
 import { InputError, inputErrorOf, openEach } from '../input/index.ts';
 
@@ -29,7 +29,7 @@ export async function doctorCommand(
     for (const finding of findingsOf(attempt.open, file, seed)) {
       found.push(finding);
       // Node delivers signals only between ticks of the event loop.
-      await setImmediate();
+      await nextTurn();
       if (interruption.isOn) break;
     }
   } finally {

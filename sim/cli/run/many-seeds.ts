@@ -26,6 +26,7 @@ import {
   type Session,
 } from '../terminal/index.ts';
 import { unshrunkText } from '../testing/index.ts';
+import { realMs } from '../../support/io/index.ts';
 import type { RunFlags } from './flags.ts';
 import { manySeedsText, type Counts } from './many-seeds-text.ts';
 import { scriptText } from './report.ts';
@@ -103,14 +104,14 @@ export async function runMany(
   const until = options.time === undefined ? null : io.clock() + options.time / 1000;
   const interruption = new Interruption(io, 'counting the runs that have finished');
   let deadline = Infinity;
-  interruption.passOn(() => void (deadline = performance.now() + GRACE_MS));
+  interruption.passOn(() => void (deadline = realMs() + GRACE_MS));
   const unfinished: string[] = [];
   const isOver = (): boolean => interruption.isOn || (until !== null && io.clock() >= until);
   const kept = (await regressions?.ask(isOver)) ?? [];
   const line = new LiveLine(io);
   const input = { subject: sourceOf(open), file, first };
   const perform = runnerOf(open, input, {
-    mustStop: () => performance.now() > deadline,
+    mustStop: () => realMs() > deadline,
     isLate: () => until !== null && io.clock() >= until + GRACE_MS,
   });
   const endings = inOrder<Input, Ending | LimitedRun | null>(task, input, {

@@ -1,7 +1,7 @@
 /** Runs one scenario once, recording its story and trace. The run can be interrupted. */
 import { existsSync, readFileSync } from 'node:fs';
 import { EndlessError, type World } from '../../engine/index.ts';
-import { maskSecrets } from '../../support/io/index.ts';
+import { maskSecrets, nextTurn } from '../../support/io/index.ts';
 import { LogWriter, Metrics } from '../../trace/metrics/index.ts';
 import {
   addLogToError,
@@ -184,7 +184,7 @@ async function drain(
     if (done === true) return value;
     progress.show(value);
     // Node delivers signals only between ticks of the event loop.
-    await new Promise((resume) => setImmediate(resume));
+    await nextTurn();
   }
 }
 

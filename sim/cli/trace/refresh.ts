@@ -14,6 +14,7 @@ import { packageVersion } from '../../support/package/index.ts';
 import { joinParts, replayPrepared, runScenario, type Trace } from '../../trace/index.ts';
 import { ExitCode, Interruption, UsageError, writeWhole } from '../terminal/index.ts';
 import type { Session } from '../terminal/index.ts';
+import { nextTurn } from '../../support/io/index.ts';
 import type { RefreshFlags } from './flags.ts';
 import { authorizeCode, readTraceFile } from '../input/index.ts';
 import { defaultJobs } from '../../support/threads/index.ts';
@@ -50,7 +51,7 @@ export async function refreshCommand(
       if (bytes !== null && flags.dryRun !== true) writeWhole(path, bytes);
       io.print(`${signs[outcome]} ${path}: ${text}\n`);
       // Node delivers signals only between ticks of the event loop.
-      await new Promise((resume) => setImmediate(resume));
+      await nextTurn();
     }
   } finally {
     interruption.ignore();

@@ -1,6 +1,7 @@
 /** Finds the timeouts that apply to the running test of `node:test`, which has no API for them. */
 import { createHook } from 'node:async_hooks';
 import { parseArgs } from 'node:util';
+import { realMs } from '../../support/io/index.ts';
 
 interface NodeTest {
   readonly timeout?: number | null;
@@ -17,7 +18,7 @@ export function nodeTestTimeout(): { readonly ms: number; readonly since: number
   const now = process.hrtime.bigint();
   for (let test = currentTest(); test; test = test.parent) {
     const passedMs = Number(now - (test.startTime ?? now)) / 1e6;
-    all.push({ ms: test.timeout ?? 0, since: performance.now() - passedMs });
+    all.push({ ms: test.timeout ?? 0, since: realMs() - passedMs });
   }
   return all.filter(({ ms }) => ms > 0).toSorted((a, b) => a.since + a.ms - b.since - b.ms)[0];
 }

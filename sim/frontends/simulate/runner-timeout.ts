@@ -1,9 +1,10 @@
 /** Reads the timeout of the running test from its runner. No runner has an API for that. */
+import { realMs, realMsAt } from '../../support/io/index.ts';
 import { nodeTestTimeout } from './node-test.ts';
 
 export interface RunnerTimeout {
   readonly ms: number;
-  /** The value of `performance.now()` from which it counts. */
+  /** The value of `realMs()` from which it counts. */
   readonly since: number;
   /** The runner has a timeout but does not reveal it, so this is the usual default. */
   readonly isAssumed: boolean;
@@ -48,7 +49,7 @@ export function runnerTimeout(options: unknown): RunnerTimeout | null {
   if (read !== null) return read.ms > 0 && read.ms < Infinity ? read : null;
   // Mocha and Jasmine define `it`.
   const hasRunner = (vitest ?? jest ?? globals['it']) !== undefined;
-  return hasRunner ? { ms: USUAL_MS, since: performance.now(), isAssumed: true } : null;
+  return hasRunner ? { ms: USUAL_MS, since: realMs(), isAssumed: true } : null;
 }
 
 /** Jest gives a test its own globals. An object that the test has made leads to them. */
@@ -68,12 +69,12 @@ function ofVitest(worker: VitestWorker | undefined): RunnerTimeout | null {
   if (hooks?.['beforeEach'] === 'run' || hooks?.['afterEach'] === 'run')
     return {
       ms: worker?.config?.hookTimeout ?? USUAL_MS,
-      since: performance.now(),
+      since: realMs(),
       isAssumed: true,
     };
   // The timeout leaves out hooks and earlier attempts, and `startTime` does not.
   const isExact = startTime !== undefined && attempt === 0 && hooks === undefined;
-  const since = isExact ? startTime - performance.timeOrigin : firstCallIn(task, attempt);
+  const since = isExact ? realMsAt(startTime) : firstCallIn(task, attempt);
   return { ms: task.timeout, since, isAssumed: false };
 }
 
@@ -94,5 +95,5 @@ const firstCalls = new WeakMap<object, number[]>();
 function firstCallIn(test: object, attempt: number): number {
   const times = firstCalls.get(test) ?? [];
   firstCalls.set(test, times);
-  return (times[attempt] ??= performance.now());
+  return (times[attempt] ??= realMs());
 }

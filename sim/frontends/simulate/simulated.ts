@@ -7,6 +7,7 @@ import {
   maskSecrets,
   plainStyle,
   printPass,
+  realMs,
   RunError,
   withProgress,
 } from '../../support/io/index.ts';
@@ -272,14 +273,14 @@ async function scenarioOf(
     throw invalidOptionsError(read.problems.map(({ message }) => message));
   };
   const unchecked = await open();
-  const began = performance.now();
+  const began = realMs();
   // A seed reproduces a run only if the programs are deterministic.
   const opened = await openRepeatable(unchecked, open).catch((error: unknown) => {
     if (!(error instanceof ModuleError)) throw error;
     // A rule throws before any fault. The search hits the same error, and reports it with a seed.
     return open().then((subject) => ({ ok: true, open: subject }) as const);
   });
-  if (opened.ok) return { subject: opened.open, checkMs: performance.now() - began };
+  if (opened.ok) return { subject: opened.open, checkMs: realMs() - began };
   throw new SimulationError(opened.problems.map(({ message }) => message).join('\n'));
 }
 

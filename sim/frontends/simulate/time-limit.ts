@@ -1,5 +1,6 @@
 /** The only real time that bounds a test: its option `time`, or the timeout of its runner. */
 import type { TimeLimit } from '../../pipeline/index.ts';
+import { realMs } from '../../support/io/index.ts';
 import type { RunnerTimeout } from './runner-timeout.ts';
 
 /** The time that is reserved for writing the files of a failure. */
@@ -30,7 +31,7 @@ export function timeLimitOf(
   // A test that says how long it searches has a timeout to match.
   if (timeout === null || (timeout.isAssumed && (stated !== null || requireAllRuns))) return stated;
   const { ms, since, isAssumed } = timeout;
-  const passedMs = performance.now() - since;
+  const passedMs = realMs() - since;
   // A test that loads for most of the assumed timeout must have a longer one.
   const leftMs = isAssumed && passedMs > 0.7 * ms ? ms : ms - passedMs;
   const searchMs = leftMs - Math.min(RESERVE * leftMs, MOST_RESERVE_MS) - FOR_FILES_MS;

@@ -11,6 +11,7 @@ import {
 import { prepare, removing, REPLICA, setting } from '../../scenario/index.ts';
 import { runInSlices } from '../../trace/index.ts';
 import { catalogue } from '../registry/index.ts';
+import { nextTurn } from '../../support/io/index.ts';
 import { openAsWritten } from './open.ts';
 import { draftOf, type Subject } from './subject.ts';
 
@@ -204,7 +205,7 @@ async function calmRun(subject: Subject, run: CalmRun): Promise<Ending> {
     // The caller has nothing to ask about a program that is not on the simulated Node.js.
     if (!isOnRealNode && life && !life.shared) return { outcome: 'stopped', world };
     // Node delivers signals only between ticks of the event loop.
-    await new Promise((resume) => setImmediate(resume));
+    await nextTurn();
     if (mustStop()) return { outcome: 'stopped', world };
   }
 }

@@ -1,6 +1,6 @@
 /** Goes on after the first failure, which may hide the one that matters more. */
 import { FINAL_CHECK, type Violation, failureId, isSimulatorBug } from '../../engine/index.ts';
-import { RunError } from '../../support/io/index.ts';
+import { realMs, RunError } from '../../support/io/index.ts';
 import { confirmCrash } from '../../load/run/index.ts';
 import { HALF_OPEN, nodeKindOf } from '../../scenario/index.ts';
 import { BLOCK } from '../../search/index.ts';
@@ -105,7 +105,7 @@ async function findNew(
   /** Kinds that came again in a known shape, as with faults of the scenario's own timeline. */
   const repeated: SeenFailure[] = [];
   const until = (options.shrink?.until ?? Infinity) - RESERVE_MS;
-  const isOutOfTime = () => performance.now() > until || options.isOutOfTime?.() === true;
+  const isOutOfTime = () => realMs() > until || options.isOutOfTime?.() === true;
   const isOver = () => options.signal?.aborted === true || isOutOfTime();
   for (let done = totals.runs, last = failures[0] as ShrunkFailure; failures.length < most;) {
     const runs =

@@ -1,5 +1,4 @@
 /** Explores a scenario's whole state space within bounds. */
-import { setImmediate } from 'node:timers/promises';
 import type { Violation } from '../../engine/index.ts';
 import { BreadthFirst } from '../../search/model-checker/index.ts';
 import type { Exploration, WorldModel, WorldState } from '../../search/model-checker/index.ts';
@@ -8,6 +7,7 @@ import { removing, setting } from '../../scenario/index.ts';
 import type { ShrunkFailure } from '../shrink/minimize.ts';
 import { begin } from '../save/event-labels.ts';
 import type { Target } from '../target.ts';
+import { nextTurn } from '../../support/io/index.ts';
 
 export interface ExhaustTarget extends Target {
   /** Creates a model. With `forgetful`, it drops the messages that the protocol declares inert. */
@@ -49,7 +49,7 @@ export async function exhaust(
       exploration = isOver() ? search.stop() : search.advance(SLICE);
       onProgress(search.distinct, search.levels);
       // Node delivers signals only between ticks of the event loop.
-      await setImmediate();
+      await nextTurn();
     }
     const { violation } = exploration;
     const { knownEntries } = model;

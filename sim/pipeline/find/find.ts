@@ -1,7 +1,7 @@
 /** Searches for a failure, shrinks it, and optionally tries further failures. */
 import { failureId, isSimulatorBug } from '../../engine/index.ts';
 import { BLOCK, type Found } from '../../search/index.ts';
-import { during } from '../../support/io/index.ts';
+import { during, realMs } from '../../support/io/index.ts';
 import { failureOf, type Failure } from '../failure.ts';
 import { followThrough } from './follow-through.ts';
 import { outageOf } from '../explain/outage.ts';
@@ -147,7 +147,7 @@ export async function minimizeFailure(
   { jobs, signal, shrink }: Omit<FindOptions, 'runs'>,
 ): Promise<ShrunkFailure> {
   const { until = Infinity, isOutOfTime } = shrink ?? {};
-  const isOver = () => signal?.aborted === true || performance.now() > until || !!isOutOfTime?.();
+  const isOver = () => signal?.aborted === true || realMs() > until || !!isOutOfTime?.();
   try {
     const minimized = await minimize(failure, { jobs, signal, ...shrink });
     const outage = await outageOf(minimized.failure, isOver);

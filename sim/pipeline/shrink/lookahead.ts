@@ -11,6 +11,7 @@ import { drive } from '../interruptible.ts';
 import type { Failure } from '../failure.ts';
 import { reopen, sourceOf, type SubjectSource } from '../find/reopen.ts';
 import { settlerOf } from '../target.ts';
+import { realMs } from '../../support/io/index.ts';
 import { costOf, play, type Cost, type Shortcuts, type Work } from './play.ts';
 
 export interface Candidate extends Failure {
@@ -49,7 +50,7 @@ export class Lookahead {
 
   constructor({ threads, isLazy }: Jobs) {
     this.threads = Math.min(threads, MOST_THREADS);
-    this.startsAt = performance.now() + (isLazy ? ALONE_MS : 0);
+    this.startsAt = realMs() + (isLazy ? ALONE_MS : 0);
     this.workers = null;
   }
 
@@ -62,8 +63,7 @@ export class Lookahead {
   ): Work<Cost | null> {
     // A worker cannot load a rule that is a function in a test.
     const isPortable = (current.subject.scenario.test?.rules.length ?? 0) === 0;
-    if (!isPortable || current.timeline === undefined || performance.now() < this.startsAt)
-      return null;
+    if (!isPortable || current.timeline === undefined || realMs() < this.startsAt) return null;
     const candidates = [current];
     for (const one of next) if (candidates.push(one) > OFFERS_PER_THREAD * this.threads) break;
     this.offer(candidates, shortcuts);

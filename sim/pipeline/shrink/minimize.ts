@@ -7,6 +7,7 @@ import { needsTime, shrinkRequestOf, type Failure } from '../failure.ts';
 import { drive } from '../interruptible.ts';
 import type { Outage } from '../explain/outage.ts';
 import { settlerOf } from '../target.ts';
+import { realMs } from '../../support/io/index.ts';
 import { inAnyOrder, isIndependentOfTime, SHORT_ENOUGH } from './any-order.ts';
 import { asLivenessFailure } from './liveness.ts';
 import { Lookahead } from './lookahead.ts';
@@ -50,7 +51,7 @@ export interface MinimizeOptions extends Omit<InThreads, 'jobs'> {
   readonly budget?: number;
   /** Checked before each candidate in this thread. True ends the shrink with the best so far. */
   readonly isOutOfTime?: (() => boolean) | undefined;
-  /** The value of `performance.now()` at which the shrink ends with the best so far. */
+  /** The value of `realMs()` at which the shrink ends with the best so far. */
   readonly until?: number | undefined;
 }
 
@@ -188,5 +189,5 @@ function shrinkHere({ failure, effort, isOutOfTime }: EventShrink): Shrunk | nul
 }
 
 function isOver({ signal, isOutOfTime, until = Infinity }: MinimizeOptions): boolean {
-  return isOutOfTime?.() === true || signal?.aborted === true || performance.now() > until;
+  return isOutOfTime?.() === true || signal?.aborted === true || realMs() > until;
 }

@@ -4,6 +4,7 @@ import { rareNeeds, type RareNeed } from '../../report/index.ts';
 import type { Subject } from '../../load/run/index.ts';
 import { nodeKindOf } from '../../scenario/index.ts';
 import type { Trace } from '../../trace/index.ts';
+import { nextTurn } from '../../support/io/index.ts';
 import { onLinux, withMachine } from './machine.ts';
 import { Replayer } from './replay.ts';
 
@@ -24,7 +25,7 @@ export async function confirmedNeeds(
   const work = replayer.fails({ ...run, steps: [], atEnd: false });
   let next = work.next();
   // Node delivers signals only between ticks of the event loop.
-  for (; next.done !== true; next = work.next()) await new Promise((go) => setImmediate(go));
+  for (; next.done !== true; next = work.next()) await nextTurn();
   if (next.value !== null) return [];
   return replayer.wasCutShort ? needs : needs.map((need) => ({ ...need, isNeeded: true }));
 }

@@ -9,6 +9,7 @@ import {
 import { firstResult, type Jobs, type Task } from '../../support/threads/index.ts';
 import { shrinkRequestOf, type Failure } from '../failure.ts';
 import { reopen, sourceOf, type SubjectSource } from '../find/reopen.ts';
+import { realMs } from '../../support/io/index.ts';
 
 export interface InThreads {
   readonly jobs: Jobs;
@@ -58,8 +59,8 @@ export async function shrinkInThreads(
   const { length } = failure.steps;
   const verdicts = sharedVerdicts();
   const request = { ...shrinkRequestOf(failure), ...effort, verdicts };
-  const until = performance.now() + HERE_MS;
-  const here = () => shrinkUntil(request, () => performance.now() > until || isOutOfTime());
+  const until = realMs() + HERE_MS;
+  const here = () => shrinkUntil(request, () => realMs() > until || isOutOfTime());
   const first = length > LONGEST_HERE ? undefined : here();
   if (first === null || first?.isMinimal === true) return first;
   if (first !== undefined && (first.events >= (effort.budget ?? Infinity) || isOutOfTime()))

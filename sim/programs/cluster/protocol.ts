@@ -8,7 +8,7 @@ import type { Disk, Hosts, Input, Moment, Note, Placed } from '../machine/index.
 import type { Process, Segment } from '../machine/index.ts';
 import { isolated, takeStepsInTime, TickCache } from '../node/index.ts';
 import { describePart, nameOfPart, shortText } from '../wire/index.ts';
-import { NODE_BUILD } from '../../support/io/index.ts';
+import { NODE_BUILD, realMs } from '../../support/io/index.ts';
 import { takeInput } from './checks/service/wire.ts';
 import { corruptAmong, diskAfterRefusal } from './corruption.ts';
 import { kernel, timeoutOf } from './network/kernel.ts';
@@ -212,11 +212,11 @@ export function programsProtocol(specs: readonly NodeSpec[]): AnyProtocol {
     },
     takeSteps: (step: () => boolean) =>
       isolated(() => {
-        stepsBeganMs = performance.now();
+        stepsBeganMs = realMs();
         if (allOwnHave(specs, 'ownStepLimit')) while (step());
         else takeStepsInTime(step, explainTimeout, slowness);
       }),
-    isPauseDue: () => performance.now() - stepsBeganMs >= PAUSE_AFTER_MS,
+    isPauseDue: () => realMs() - stepsBeganMs >= PAUSE_AFTER_MS,
     nodeBuild: NODE_BUILD,
     hostFacts: ({ life }: ProgramState) => life.hostFacts?.(),
     costs: ({ life }: ProgramState) => life.costs,

@@ -3,6 +3,7 @@
  * core takes longer than most calls. Node cannot set an affinity, so a stepper does it.
  */
 import { readlinkSync } from 'node:fs';
+import { realMs } from '../../support/io/index.ts';
 import { callNumber } from './call-names.ts';
 import type { Stepper } from './stepper.ts';
 
@@ -48,7 +49,7 @@ function acquire(empty: Stepper): NonNullable<typeof lease> {
   queueMicrotask(release);
   return {
     core,
-    until: performance.now() + LEASE_MS,
+    until: realMs() + LEASE_MS,
     release: () => setAffinity(empty, driver, allowed),
   };
 }
@@ -58,7 +59,7 @@ export function shareCore(
   empty: Stepper,
   processes: readonly { memory: Stepper; status: number | null }[],
 ): void {
-  if (lease !== null && performance.now() > lease.until) release();
+  if (lease !== null && realMs() > lease.until) release();
   const { core } = (lease ??= acquire(empty));
   for (const { memory, status } of processes) {
     if (status !== null || memory.core === core) continue;

@@ -6,6 +6,7 @@ import { executionAsyncId } from 'node:async_hooks';
 import { Session, type Profiler } from 'node:inspector';
 import vm from 'node:vm';
 import { EndlessError, NotSimulatedError } from '../../engine/index.ts';
+import { realMs } from '../../support/io/index.ts';
 import { abandonBuild } from './code/index.ts';
 import { watchAllocation } from './allocation.ts';
 import { runtime } from './runtime.ts';
@@ -68,9 +69,9 @@ export function takeStepsInTime(step: () => boolean, explain: () => string, slow
   try {
     let isOver = false;
     const slice = () => {
-      const end = performance.now() + limits.slice;
+      const end = realMs() + limits.slice;
       do isOver = !step();
-      while (!isOver && performance.now() < end);
+      while (!isOver && realMs() < end);
     };
     for (;;) {
       if (!endsWithin(limits.slice + slowness * limits.patience, slice)) throw cutOff(explain);

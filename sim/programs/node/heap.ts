@@ -4,6 +4,7 @@
  */
 import { getHeapStatistics, setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
+import { realMs } from '../../support/io/index.ts';
 
 const MB = 1024 * 1024;
 /** Node's limit includes the young generation, which holds no long-lived objects. */
@@ -15,10 +16,7 @@ const { heap_size_limit: whole } = getHeapStatistics();
 /** The limit in bytes, including buffers. */
 export const heap = { most: Math.max(whole / 2, 0.8 * (whole - YOUNG)) };
 
-let checkedAt = 0;
 let usedThen = 0;
-/** The live bytes after the last collection that got below the limit. */
-let alive = 0;
 
 export function used(): number {
   const { used_heap_size: objects, external_memory: buffers } = getHeapStatistics();
@@ -39,20 +37,23 @@ export function usedAfterCollecting(): number {
 /** Tracks which nodes of a cluster made the heap grow. */
 export class HeapWatch {
   private readonly grown = new Map<string, number>();
+  private checkedAt = 0;
+  /** The live bytes after the last collection that got below the limit. */
+  private alive = 0;
 
   /** Call this after each tick. Returns an error message if the heap is nearly full, else null. */
   afterTick(id: string): string | null {
-    const now = performance.now();
-    if (now - checkedAt < PAUSE) return null;
-    checkedAt = now;
+    const now = realMs();
+    if (now - this.checkedAt < PAUSE) return null;
+    this.checkedAt = now;
     const bytes = used();
     const growth = usedThen === 0 ? 0 : Math.max(0, bytes - usedThen);
     this.grown.set(id, (this.grown.get(id) ?? 0) + growth);
     usedThen = bytes;
     // The margin keeps a heap just below the limit from being collected after every tick.
-    if (bytes <= Math.max(heap.most, alive + heap.most / 20)) return null;
+    if (bytes <= Math.max(heap.most, this.alive + heap.most / 20)) return null;
     usedThen = usedAfterCollecting();
-    alive = usedThen <= heap.most ? usedThen : 0;
+    this.alive = usedThen <= heap.most ? usedThen : 0;
     if (usedThen <= heap.most) return null;
     const [largest] = [...this.grown].reduce((a, b) => (b[1] > a[1] ? b : a));
     return (

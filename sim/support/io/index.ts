@@ -17,6 +17,7 @@ export { cachedPath, compiledC, NativeError, shortHash } from './native.ts';
 export { discard, keep, openOutput, TextOutput, writeBytes, writeWhole } from './output-file.ts';
 export type { Output } from './output-file.ts';
 export { ProgressDisplay, withProgress } from './progress.ts';
+export { nextTurn, realMs, realMsAt } from './real-time.ts';
 export { chooseSeed, parseSeed } from './seed.ts';
 export { plainStyle, quoted, type Paint, type Style } from './style.ts';
 export { number, table } from './table.ts';

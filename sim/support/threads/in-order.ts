@@ -1,4 +1,5 @@
 /** Yields the results of a task's parts in order, whichever thread computed them. */
+import { nextTurn, realMs } from '../io/index.ts';
 import { Pool } from './pool.ts';
 import type { Perform, Reply, Task } from './task.ts';
 
@@ -56,13 +57,13 @@ export async function* inOrder<Input, Result>(
     wake();
   };
   const pool = new Pool(task, input, count, { onReply, onDeath });
-  const since = performance.now();
+  const since = realMs();
   let ownCount = 0;
   let isStopping = false;
   const tick = () => {
     if (isStopping || hasLast) return;
     while (pool.size + 1 < jobs.threads && pool.left > 0) {
-      if (jobs.isLazy && !needsWorker(pool, performance.now() - since, ownCount)) return;
+      if (jobs.isLazy && !needsWorker(pool, realMs() - since, ownCount)) return;
       pool.start(jobs.isLazy ? null : pool.take());
     }
   };
@@ -76,7 +77,7 @@ export async function* inOrder<Input, Result>(
     const [settled] = await Promise.allSettled([result]);
     if (settled.status === 'rejected' || isLast?.(settled.value) === true) hasLast = true;
     // Signals and replies are handled only between ticks of the event loop.
-    await new Promise((resume) => setImmediate(resume));
+    await nextTurn();
   };
   const wait = (resume: () => void) => {
     wake = resume;

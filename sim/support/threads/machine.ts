@@ -1,5 +1,6 @@
 /** The default number of threads, and a thread's processor time. */
 import { readFileSync } from 'node:fs';
+import { realMs } from '../io/index.ts';
 import type { Jobs } from './in-order.ts';
 
 export const MOST_JOBS = 256;
@@ -27,7 +28,7 @@ export function threadTimeMs(): number {
   // Reading the process's time makes Linux update the thread's.
   process.cpuUsage();
   const [ns = 0] = numbersIn('/proc/thread-self/schedstat');
-  return ns > 0 ? ns / 1e6 : performance.now();
+  return ns > 0 ? ns / 1e6 : realMs();
 }
 
 /** Empty if the file does not exist. */
