@@ -1,5 +1,5 @@
 /** The report of a test's failures, which every entry point prints. */
-import { list } from '../../faults/index.ts';
+import { list, rowOf } from '../../faults/index.ts';
 import { acceptText, causeText, keptText, printable, shrinkText } from '../../report/index.ts';
 import { noteText, table, widthOf, wrapped, type Style } from '../../support/io/index.ts';
 import { formatDuration } from '../../support/values/index.ts';
@@ -58,11 +58,13 @@ function conditionsText({ outage, failure }: SavedFailure, style: Style): string
   return lines.map((line) => (line ? noteText(line, style) : '')).join('');
 }
 
-/** Pauses and partitions are in one group with delays, but a reader looks for their own names. */
+/** Shapes count a pause as a delay and a kill as a crash, but a reader looks for their names. */
 function needsText({ shrunk, failure: { timeline } }: ShrunkFailure): string {
   const kinds = [...new Set(timeline?.faults.map(({ fault }) => fault.kind))];
-  const isVague = shrunk !== null && needsOf(shrunk.steps).length === 0 && kinds.length > 0;
-  return isVague ? `needs ${list(kinds)}` : shapeOf(shrunk);
+  if (shrunk === null || kinds.length === 0) return shapeOf(shrunk);
+  const named = new Set<string | undefined>(kinds.map((kind) => rowOf(kind)?.need));
+  const others = needsOf(shrunk.steps).filter((need) => !named.has(need));
+  return `${shrunk.isMinimal ? 'needs' : 'has'} ${list([...kinds, ...others])}`;
 }
 
 function distinctText(all: readonly SavedFailure[], style: Style, firstSeed?: number): string {
