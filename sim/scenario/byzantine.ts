@@ -86,9 +86,11 @@ export function checkByzantineNodes(written: Written): Located[] {
   }
   if (cluster === undefined) return beside;
   const hosts = sections.programs && hostNames(sections.programs);
-  const names = { nodes: cluster.nodes, hosts, regions: [], clients: 0 };
-  for (const { name, path } of listed) {
-    const message = plainNodeProblem(name, names);
+  const numbered = { nodes: cluster.nodes, regions: [], clients: 0 };
+  // Released scenarios of programs may list n1. No node lies then, which is inconclusive.
+  const isNumbered = listed.every(({ name }) => plainNodeProblem(name, numbered) === null);
+  for (const { name, path } of isNumbered ? [] : listed) {
+    const message = plainNodeProblem(name, { ...numbered, hosts });
     if (message !== null) beside.push({ path, at: 'value', message });
   }
   if (sections.beyond_tolerance === true) return beside;

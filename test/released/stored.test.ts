@@ -24,7 +24,14 @@ slow.each([
   ['e6be4aa7/forgets.msgpack', 6, 'be8bbb9e418721ab', 'consensus/agreement'],
   ['e6be4aa7/greeting.msgpack', 11, '147177980868d6b1', 'always/once'],
   ['e6be4aa7/late.msgpack', 5, 'ea0b9c3d227129c6', 'programs/no-uncaught-error'],
+  ['e6be4aa7/numbered.msgpack', 16, '79621c05675c354b', null],
 ])('the trace %s opens whole and replays', expectReplay);
+
+slow('programs with the Byzantine node n1 stay inconclusive, and are told the hosts', async () => {
+  const { code, out } = await cli([fileOf('e6be4aa7/numbered.yaml'), '--no-trace']);
+  expect(out).toContain('lists n1, so no program lied; choose among the hosts app-1, app-2');
+  expect(code).toBe(3);
+});
 
 async function expectReplay(name: string, events: number, hash: string, invariant: string | null) {
   const bytes = readFileSync(fileOf(name));

@@ -3,7 +3,14 @@
  * the scenario asks for happened in at least one of them.
  */
 import { knownReasons } from './known.ts';
-import { faultOf, hasOnlyOutages, liarsIn, mayLie, type Scenario } from '../../scenario/index.ts';
+import {
+  faultOf,
+  hasOnlyOutages,
+  hostNames,
+  liarsIn,
+  mayLie,
+  type Scenario,
+} from '../../scenario/index.ts';
 import { faultsIn, requestsText } from './covered.ts';
 import { raftReasons } from './raft-inconclusive.ts';
 import { described, reason, type Reason } from './reasons.ts';
@@ -155,6 +162,10 @@ const hangs: Check = ({ duration }, { runs, stalled, stopping }) => [
 const byzantineNodes: Check = (scenario, tally) => {
   if (!mayLie(scenario.network_assumptions) || tally.lied !== undefined) return [];
   const { named, drawn } = liarsIn(scenario);
+  const hosts = scenario.programs && hostNames(scenario.programs);
+  if (hosts !== undefined && named.some((name) => !hosts.includes(name))) {
+    return [reason('byzantine-not-a-host', { names: named, hosts })];
+  }
   if (named.length + drawn > 0) return [reason('no-byzantine-fault', {})];
   return [reason('no-byzantine-tolerance', { nodes: scenario.cluster_config.nodes })];
 };

@@ -146,6 +146,8 @@ export const MESSAGES = {
     'least 1, or name one and set beyond_tolerance: true'],
   'no-byzantine-fault': ['the scenario has Byzantine nodes, but none misbehaved:',
     'add a `byzantine` entry to faults, raise the duration, or search the scenario'],
+  'byzantine-not-a-host': ['`byzantine` lists {names}, so no program lied;',
+    'choose among the hosts {hosts}'],
   'finally-never-ran': ['finally never ran:',
     'at the end of every run, a fault was still active or a simulated service was down;',
     'raise the duration'],
@@ -283,6 +285,7 @@ export interface Reason {
 export interface ReleasedReason extends Omit<Reason, 'code'> {
   readonly code: Exclude<
     ReasonCode,
+    | 'byzantine-not-a-host'
     | 'end-unreached'
     | 'faults-not-modelled'
     | 'raft-old-term-committed'

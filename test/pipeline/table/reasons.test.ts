@@ -138,6 +138,7 @@ const exempt = {
   'it is in test/maelstrom/known-anomalies.test.ts': 'known-too-wide',
   'it takes many runs': 'fault-kinds-unused named-untested',
   'a search extends the run until it can decide': 'check-no-answer check-no-answer-after-fault',
+  'it is in test/released/stored.test.ts': 'byzantine-not-a-host',
   'a search adds what the scenario lacks': 'no-byzantine-fault',
   'only `simulate` has `finally`': 'finally-never-ran note-never-made',
   'only a property has it': 'plugin-missing',
