@@ -21,7 +21,8 @@ export function missingPeer(standIn: string, versionOf = installedVersion): stri
   const found = versionOf(name);
   if (found !== null && found.localeCompare(least, 'en', { numeric: true }) >= 0) return null;
   const needs = `${name} ${least} or later${found === null ? '' : `, not ${found}`}`;
-  return `the stand-in ${standIn} needs ${needs}: npm install --save-dev ${name}@latest`;
+  const remedy = `npm install --save-dev ${name}@latest, in the folder that installs schism`;
+  return `the stand-in ${standIn} needs ${needs}: ${remedy}`;
 }
 
 export function installedVersion(name: string): string | null {
