@@ -41,9 +41,13 @@ type WithStandIns<Options, Name extends string> = Omit<Options, 'programs'> & {
   readonly programs: Readonly<Record<Name, StandIn | ProgramOptions>>;
 };
 
+type ComposeWithStandIns = Omit<ComposeOptions, 'programs'> & {
+  readonly programs?: Readonly<Record<string, StandIn | Partial<ProgramOptions>>>;
+};
+
 /** As the other forms, for a sync engine. */
 export function simulate(
-  options: WithReplicas<WithMachine<WithKeys<ComposeOptions, string>>, string>,
+  options: WithReplicas<WithMachine<WithKeys<ComposeWithStandIns, string>>, string>,
 ): Promise<Simulated>;
 export function simulate<const Name extends string>(
   options: WithReplicas<
@@ -53,7 +57,7 @@ export function simulate<const Name extends string>(
 ): Promise<Simulated>;
 /** As the other forms, with `db: postgres()`, `machine: 'linux'`, or any fault in a list. */
 export function simulate(
-  options: WithMachine<WithKeys<ComposeOptions, string>>,
+  options: WithMachine<WithKeys<ComposeWithStandIns, string>>,
 ): Promise<Simulated>;
 export function simulate<const Name extends string>(
   options: WithMachine<WithKeys<WithStandIns<SimulateOptions<Name>, Name>, Name>>,
