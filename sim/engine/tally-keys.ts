@@ -16,6 +16,7 @@ export type TallyName =
  * `coded known INDEX`: runs with the failure of that entry of `known`.
  * `coded doubt INDEX ABOUT NAME`: those of them with that `Doubt`.
  * `coded list PROGRAM.FIELD`: a rule has read the field of the list, and not of an instance.
+ * `coded misread PROGRAM.FIELD`: such a rule has failed, which was not reported.
  * `coded exit CAUSE`: a server's own exits. The list is released, so it gets no further word.
  */
 export type TallyGroup =

@@ -39,3 +39,17 @@ test('an eventually rule fails at the end of a run in which nothing happens', as
   expect(code).toBe(1);
   expect(said).toContain('✗ eventually/it-is-done: "it is done" never became true in 3000 ms');
 });
+
+test.each([
+  ['eventually', 'idle.ready === true', 3],
+  ['sometimes', 'idle.ready === true', 3],
+  ['always', 'idle.ready === true', 3],
+  ['eventually', 'idle.ready', 2],
+  ['always', 'idle.ready.length > 0', 2],
+])('%s %s blames the rule, and not the program', async (kind, body, expected) => {
+  const name = `${kind}-${expected}`;
+  const rules = `export const ${kind} = { ready: ({ idle }) => ${body} };`;
+  const { code, said } = await runWith(name, rules, `${kind}: ./${name}.mjs\nduration: 3s`);
+  expect(said).toMatch(/reads? idle\.ready.*list of its.*`some`/);
+  expect(code).toBe(expected);
+});

@@ -25,6 +25,8 @@ export function inconclusiveReasons(scenario: Scenario, tally: Readonly<Tally>):
   const missing = missingRules(scenario);
   if (missing !== null) return [missing];
   if (tally.cut === tally.runs) return [reason('max-events', { events: scenario.max_events })];
+  const names = misreadFields(tally);
+  if (names.length > 0) return [reason('value-read-of-list', { names })];
   const ofKnown = knownReasons(tally);
   if (ofKnown.length > 0) return ofKnown;
   const [failure] = Object.keys(countsOf(tally, 'lacks progress'));
@@ -179,9 +181,13 @@ const rules: Check = (_, tally) =>
     return kind === 'eventually' ? [reason('eventually-had-no-time', { invariant })] : [];
   });
 
+/** The fields that rules read of a program's list. Such rules say nothing about the program. */
+function misreadFields(tally: Readonly<Tally>): string[] {
+  const read = Object.keys(countsOf(tally, 'coded list')).filter((one) => `shown ${one}` in tally);
+  return [...new Set([...read, ...Object.keys(countsOf(tally, 'coded misread'))])];
+}
+
 const values: Check = (_, tally) => {
-  const names = Object.keys(countsOf(tally, 'coded list')).filter((one) => `shown ${one}` in tally);
-  if (names.length > 0) return [reason('value-read-of-list', { names })];
   const unseen = neverObserved(tally).filter((name) => !(`coded ${name}` in tally));
   return unseen.length === 0 ? [] : [reason('value-never-observed', { names: unseen })];
 };

@@ -19,7 +19,13 @@ function add(tally: Tally, name: TallyKey, n = 1): void {
 /** Returns the counts named `word NAME`, keyed by NAME, the largest first. */
 export function countsOf(
   tally: Readonly<Tally>,
-  word: TallyGroup | 'coded exit' | 'coded list' | `coded doubt ${string}` | `lacks ${string}`,
+  word:
+    | TallyGroup
+    | 'coded exit'
+    | 'coded list'
+    | 'coded misread'
+    | `coded doubt ${string}`
+    | `lacks ${string}`,
 ): Record<string, number> {
   const found = Object.entries(tally).filter(([name, n]) => n > 0 && name.startsWith(`${word} `));
   const sorted = found.toSorted(([a, m], [b, n]) => n - m || (a < b ? -1 : 1));

@@ -6,12 +6,19 @@ import { placeOf } from '../phases/processes.ts';
 import type { ProgramState } from '../protocol.ts';
 
 /** Whether any version of a program may show the field. `name` is `program.field`. */
-export function isInCode({ nodes }: WorldView, name: string): boolean {
+export const isInCode = (world: WorldView, name: string): boolean =>
+  someVersion(world, name, mayShow);
+
+/** As `isInCode`, but false for a program whose code is unknown. */
+export const isInKnownCode = (world: WorldView, name: string): boolean =>
+  someVersion(world, name, (version, field) => Boolean(version.shared) && mayShow(version, field));
+
+function someVersion({ nodes }: WorldView, name: string, shows: typeof mayShow): boolean {
   return nodes.some(({ state }) => {
     const { program, life } = (state ?? {}) as Partial<ProgramState>;
     if (life === undefined || !name.startsWith(`${program}.`)) return false;
     const field = name.slice(`${program}.`.length);
-    return placeOf(life).spec.versions.some((version) => mayShow(version, field));
+    return placeOf(life).spec.versions.some((version) => shows(version, field));
   });
 }
 

@@ -4,7 +4,7 @@ import { finish, hashPlain } from '../../../engine/index.ts';
 import type { Fact, NodeView, TallyKey, WorldView } from '../../../engine/index.ts';
 import { nearest } from '../../../scenario/index.ts';
 import type { ProgramState } from '../protocol.ts';
-import { isInCode } from './fields-in-code.ts';
+import { isInCode, isInKnownCode } from './fields-in-code.ts';
 import { programsMissed, readOfLists, valuesMissed } from './values-read.ts';
 
 /** The state that one running node has passed to `observe`, and its host name as `id`. */
@@ -48,6 +48,8 @@ export class ObservedStates {
   private clockReadAt: number | null = null;
   /** Every `program.field` observed in this run. Replaced, never changed: forks share it. */
   private fields: ReadonlySet<string> = new Set();
+  /** A `program.field` that the rule has read of a program's list when it failed. */
+  private misread: string | undefined;
 
   /** Whether no program has observed anything in this run. */
   get isEmpty(): boolean {
@@ -103,16 +105,20 @@ export class ObservedStates {
     return [
       ...[...programsMissed(call, programs), ...values].map((name) => `read ${name}` as const),
       ...readOfLists(call, programs).map((name) => `coded list ${name}` as const),
+      ...(this.misread === undefined ? [] : [`coded misread ${this.misread}` as const]),
       ...coded.map((name) => `coded ${name}` as const),
       ...[...this.fields].map((name) => `shown ${name}` as const),
     ];
   }
+  /** Such a rule fails for a right program too, so the test is inconclusive instead. */
+  noteMisread(world: WorldView, rule: KeyedRule, programs: Programs, time: RuleTime): boolean {
+    this.misread ??= readOfLists((watched) => rule(watched, time), programs).find(
+      (name) => this.fields.has(name) || isInKnownCode(world, name),
+    );
+    return this.misread !== undefined;
+  }
   /** A misspelt name makes a rule false as easily as a bug does. */
   spellingHint(rule: KeyedRule, programs: Programs, time: RuleTime): string {
-    const ofList = readOfLists((watched) => rule(watched, time), programs);
-    const misread = ofList.find((name) => this.fields.has(name));
-    if (misread !== undefined)
-      return ` (it reads ${misread}, but a program is a list of instances)`;
     const hints = valuesMissed((watched) => rule(watched, time), programs).flatMap((name) => {
       const dot = name.indexOf('.') + 1;
       const known = [...this.fields].filter((one) => one.startsWith(name.slice(0, dot)));
@@ -139,6 +145,7 @@ export class ObservedStates {
     copy.since = this.since;
     copy.clockReadAt = this.clockReadAt;
     copy.fields = this.fields;
+    copy.misread = this.misread;
     return copy;
   }
   hash(): number {

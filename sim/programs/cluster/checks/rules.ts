@@ -9,10 +9,11 @@ import type {
   World,
   WorldView,
 } from '../../../engine/index.ts';
+import { isInCode } from './fields-in-code.ts';
 import type { KeyedRule, Programs, RuleTime, Shown, TimedRule } from './observed-states.ts';
 import { isRunning, ObservedStates, stateOf } from './observed-states.ts';
 import { recoveryUs, SLOW_US } from './progress.ts';
-import { fieldsRead, nonVacuous, programsMissed } from './values-read.ts';
+import { fieldsRead, nonVacuous, programsMissed, readOfLists } from './values-read.ts';
 
 export type { Programs, RuleTime, Shown, TimedRule };
 /** A rule that does not read the time. */
@@ -23,6 +24,7 @@ export type TimedRules = Readonly<Record<string, TimedRule>>;
 type KeyedRules = Readonly<Record<string, KeyedRule>>;
 
 const SOURCE = 'the rules of the scenario';
+const USE_LIST = 'A program is the list of its running instances, so use `some` or `every`';
 
 /** Evaluates a rule. A result of any other type is a bug in the rule, not a violation. */
 function evaluate(
@@ -36,13 +38,7 @@ function evaluate(
   try {
     result = rule(observedBy(world, names), time);
   } catch (error) {
-    const down = world.nodes.filter((node) => !isRunning(stateOf(node))).map(({ id }) => id);
-    const [unknown] = programsMissed((watched) => rule(watched, time), observedBy(world, names));
-    if (types.isNativeError(error) && unknown !== undefined) {
-      error.message += `. No program is called ${unknown}; the programs are ${names.join(', ')}`;
-    } else if (types.isNativeError(error) && down.length > 0) {
-      error.message += `. These nodes were down, so the rule did not get them: ${down.join(', ')}`;
-    }
+    if (types.isNativeError(error)) error.message += hintFor(rule, world, names, time);
     throw error;
   }
   // In a rule that waits for something, an empty list is more likely a `filter` without a match.
@@ -50,8 +46,28 @@ function evaluate(
   if (isRuleResult(result) && (mayBeEmpty || !isEmpty)) return result;
   throw new TypeError(
     'it must return true, false, or a string that describes the violation, ' +
-      'or { key, message }, or a list of violations',
+      `or { key, message }, or a list of violations${hintFor(rule, world, names, time)}`,
   );
+}
+
+/** The likely cause of a rule's error, or nothing. */
+function hintFor(
+  rule: KeyedRule,
+  world: WorldView,
+  names: readonly string[],
+  time: RuleTime,
+): string {
+  const call = (watched: Programs): RuleResult => rule(watched, time);
+  const programs = observedBy(world, names);
+  const [unknown] = programsMissed(call, programs);
+  if (unknown !== undefined) {
+    return `. No program is called ${unknown}; the programs are ${names.join(', ')}`;
+  }
+  const misread = readOfLists(call, programs).find((name) => isInCode(world, name));
+  if (misread !== undefined) return `. It reads ${misread}. ${USE_LIST}`;
+  const down = world.nodes.filter((node) => !isRunning(stateOf(node))).map(({ id }) => id);
+  if (down.length === 0) return '';
+  return `. These nodes were down, so the rule did not get them: ${down.join(', ')}. ${USE_LIST}`;
 }
 
 function observedBy(world: WorldView, names: readonly string[]): Programs {
@@ -89,7 +105,12 @@ abstract class RuleMonitor {
       new ObservedStates().time(world),
     );
   }
+  protected misreads(world: WorldView): boolean {
+    const time = new ObservedStates().time(world);
+    return this.states.noteMisread(world, this.rule, observedBy(world, this.names), time);
+  }
   protected finding(violations: readonly KeyedMessage[], world: WorldView): Finding | null {
+    if (this.misreads(world)) return null;
     const { states, rule, names } = this;
     const hint = states.spellingHint(
       rule,
@@ -188,7 +209,8 @@ class Eventually extends RuleMonitor implements Monitor {
   overtimeUntil(world: World): number {
     const { now, lastFaultAt, faultsPending, config } = world;
     const isDue = config.recoveryUs !== undefined || now >= lastFaultAt + SLOW_US;
-    return isDue && faultsPending === 0 && !this.holds(world) ? lastFaultAt + recoveryUs(world) : 0;
+    if (!isDue || faultsPending > 0 || this.holds(world) || this.misreads(world)) return 0;
+    return lastFaultAt + recoveryUs(world);
   }
   atEnd(world: World): Finding | null {
     if (this.states.isClockStale(world)) this.afterEvent(world);
