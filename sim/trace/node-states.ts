@@ -30,12 +30,13 @@ export class NodeStates {
     return this.snapshots.pack(this.world.eventIndex, roots);
   }
 
-  /** An event can change only its own node, but a fault can change any. */
+  /** A handler changes only its own node. A fault, the start-up and a driver can change any. */
   changes({ actor, kind }: PendingEvent): RecordedEvent['changes'] {
     let changes: RecordedEvent['changes'];
-    const isFault = kind === EventKind.fault;
-    const to = isFault ? this.mirrors.length : Math.min(actor + 1, this.mirrors.length);
-    for (let node = isFault ? 0 : actor; node < to; node++) {
+    const { isStarting, driver } = this.world;
+    const mayChangeAny = kind === EventKind.fault || isStarting || driver !== undefined;
+    const to = mayChangeAny ? this.mirrors.length : Math.min(actor + 1, this.mirrors.length);
+    for (let node = mayChangeAny ? 0 : actor; node < to; node++) {
       const patches = this.mirrors[node]?.update(this.world.nodes[node] as NodeView) ?? null;
       if (patches === null) continue;
       this.noteHostFacts(node);

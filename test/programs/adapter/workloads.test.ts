@@ -123,6 +123,26 @@ slow('a search removes requests, and saves a scenario and a trace that fail agai
   expect((await cli(['replay', `${saved}.msgpack`])).out).toContain('the same run');
 });
 
+slow('a loss at the final reads marks only its operations, and its trace replays', async () => {
+  // The clients wait for their next round of reads while the trace takes a snapshot.
+  project.write('ticks.ts', 'setInterval(() => {}, 2);');
+  const file = project.scenario({
+    kind: 'set',
+    programs: {
+      db: { run: './db.ts', count: 2, env: { BUG: 'forgets' } },
+      ticks: { run: './ticks.ts' },
+    },
+    workload: { program: 'db', requests: [request('0ms', { type: 'add', element: 1 })] },
+    faults: [{ at: '200ms', kill: 'db-1', for: '100ms' }],
+    duration: '500ms',
+    recovery_time: '1s',
+  });
+  const trace = `${project.folder}/loss.msgpack`;
+  const { out } = await cli([file, '--seed', '1', '--no-html', '-o', trace]);
+  expect.soft(out.match(/▶ \S+ \S+ \w+/g)).toEqual(['▶ client-1 ends add', '▶ client-1 ends read']);
+  expect((await cli(['replay', trace])).out).toContain('the same run');
+});
+
 slow('simulate takes a workload', async () => {
   const { covered } = await simulate({
     programs: { db: { run: './fixtures/db.ts', count: 2 } },
