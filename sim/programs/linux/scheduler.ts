@@ -10,6 +10,7 @@ import { stackOf } from './ending.ts';
 import { CallError, Refusal, refuse } from './errors.ts';
 import { quietEpoll } from './files/epoll.ts';
 import { collectStores } from './files/mappings.ts';
+import { lacksCall } from './files/minimal-proc.ts';
 import { withoutProject } from './files/places.ts';
 import { foresee } from './foresight.ts';
 import { isMonitor, wakeMonitors } from './go-monitor.ts';
@@ -212,7 +213,8 @@ function rest(thread: Thread): void {
 }
 
 function hashCall({ kernel, id, call }: Thread): void {
-  const count = HASHED_WORDS.get(call[0] as number) ?? 1;
+  const number = call[0] as number;
+  const count = lacksCall(kernel, number) ? 1 : (HASHED_WORDS.get(number) ?? 1);
   let hash = kernel.callsHash ^ id ^ Math.imul(kernel.now | 0, 0x9e37_79b1);
   for (let i = 0; i < count; i++) {
     const value = call[i] as number;
@@ -220,7 +222,7 @@ function hashCall({ kernel, id, call }: Thread): void {
   }
   kernel.callsHash = hash;
   kernel.calls++;
-  kernel.callLog?.push(call[0] as number, hash);
+  kernel.callLog?.push(number, hash);
 }
 
 function makeCall(thread: Thread): void {
@@ -229,7 +231,9 @@ function makeCall(thread: Thread): void {
   // A handler's return is a call from above its frame, so this forgets a survived signal.
   caughtBy(thread);
   try {
-    const handler = handlers[call[0]] ?? refuse(`the system call ${callName(call[0])}`, E.NOSYS);
+    const handler = handlers[call[0]];
+    if (handler === undefined || lacksCall(thread.kernel, call[0]))
+      refuse(`the system call ${callName(call[0])}`, E.NOSYS);
     result = handler(thread, call[1], call[2], call[3], call[4], call[5], call[6]);
   } catch (error) {
     if (!(error instanceof CallError)) throw error;

@@ -1,7 +1,6 @@
 /** System V semaphores. As in Linux, a call that changes a value completes those that wait. */
 import { E, ints, IPC, USER, words } from '../abi.ts';
 import { fail, refuse } from '../errors.ts';
-import { hasMinimalProc } from '../files/minimal-proc.ts';
 import { wallMs } from '../files/tree.ts';
 import { finish, give, wait, WAITS } from '../kernel.ts';
 import type { Calls, Kernel, Process, Result, Thread } from '../kernel.ts';
@@ -197,7 +196,6 @@ function inspect(kernel: Kernel, set: SemaphoreSet, semaphore: Semaphore, comman
 
 export const semaphoreCalls = {
   semget({ kernel }, given, size, flags) {
-    if (hasMinimalProc(kernel)) refuse('the system call semget', E.NOSYS);
     const sets = kernel.semaphoreSets;
     const key = given | 0;
     const length = size >>> 0;

@@ -48,7 +48,7 @@ const CAVEATS = {
     'preadv2 pwritev2': 'inconclusive: flags other than `RWF_NOWAIT`, `RWF_DSYNC` and `RWF_SYNC`',
     io_submit:
       'inconclusive: polls, priorities, pipes and sockets; `RWF_NOWAIT` for a buffered write',
-    getpriority: 'refused: the priority of a group or a user',
+    'getpriority ioprio_get': 'refused: the priority of a group or a user',
     'socket bind connect': 'refused: SCTP, and families other than IP, Unix and routing netlink',
     'sendto sendmsg sendmmsg':
       'refused: urgent data; `MSG_FASTOPEN`; `MSG_PROBE`; control data but `SCM_RIGHTS` and ' +

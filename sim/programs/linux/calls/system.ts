@@ -29,6 +29,8 @@ const [SCHED_FIFO, SCHED_RR, PRIO_PROCESS, PRIO_USER] = [1, 2, 0, 2];
 const [POLICIES, RESET_ON_FORK] = [[0, SCHED_FIFO, SCHED_RR, 3, 5], 1 << 30];
 /** Registering for the expedited private barrier, with and without a sync of the cores, and it. */
 const BARRIERS = 0b111_1000;
+/** `ioprio_get` counts its kinds from here, in the order of `getpriority`. */
+const IOPRIO_WHO_PROCESS = 1;
 const LAST_CAPABILITY = 40;
 const CAPABILITY_VERSIONS = [0x1998_0330, 0x2007_1026, 0x2008_0522];
 
@@ -101,6 +103,11 @@ export const systemCalls = {
   setpriority(thread, kind, id, niceness) {
     if ((niceness | 0) < 0) return E.ACCES;
     scheduled(thread, kind, id).niceness = Math.min(niceness | 0, 19);
+    return 0;
+  },
+  /** Nothing can set it, so it is the default. */
+  ioprio_get(thread, kind, id) {
+    scheduled(thread, kind - IOPRIO_WHO_PROCESS, id);
     return 0;
   },
   getcpu: (thread, core, node) => give(thread, core, ints(0)) + give(thread, node, ints(0)),

@@ -83,6 +83,16 @@ function describeMachine({ kernel }: Thread): string {
   return `${times.join('')}btime ${boot}\n`;
 }
 
+/** psutil prints a warning if one of the details is missing. */
+function describeMemory({ kernel }: Thread): string {
+  const half = MEMORY_KB / 2;
+  const totals = { MemTotal: MEMORY_KB, MemFree: half, MemAvailable: half };
+  const details = { Buffers: 0, Cached: 0, Active: half, Inactive: 0, Shmem: 0 };
+  return Object.entries(hasMinimalProc(kernel) ? totals : { ...totals, ...details })
+    .map(([name, kilobytes]) => `${name}: ${kilobytes} kB\n`)
+    .join('');
+}
+
 const texts = new Map<string, (thread: Thread) => string>(
   Object.entries({
     '/etc/hosts': ({ kernel }: Thread) =>
@@ -98,9 +108,7 @@ const texts = new Map<string, (thread: Thread) => string>(
     '/etc/nsswitch.conf': () => 'passwd: files\ngroup: files\nhosts: files dns\n',
     '/proc/cpuinfo': () => Array.from({ length: PROCESSORS }, describeCore).join(''),
     '/proc/stat': describeMachine,
-    '/proc/meminfo': () =>
-      `MemTotal: ${MEMORY_KB} kB\nMemFree: ${MEMORY_KB / 2} kB\n` +
-      `MemAvailable: ${MEMORY_KB / 2} kB\n`,
+    '/proc/meminfo': describeMemory,
     '/proc/uptime': ({ kernel }: Thread) => `${(uptimeOf(kernel) / SECOND).toFixed(2)} 0.00\n`,
     '/sys/devices/system/cpu/online': cores,
     '/sys/devices/system/cpu/possible': cores,

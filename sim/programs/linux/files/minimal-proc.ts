@@ -2,14 +2,22 @@
 import { basename } from 'node:path';
 import { PAGE } from '../abi.ts';
 import { STACK_TOP } from '../address-space.ts';
+import { callNumber } from '../call-names.ts';
 import { threadsOf, type Kernel, type Thread } from '../kernel.ts';
 import type { Subject } from './process-files.ts';
 
 const NAMES = new Set(['cmdline', 'cwd', 'exe', 'fd', 'maps', 'stat', 'status']);
 const LONGEST_NAME = 15;
+const LATER_CALLS = new Set(
+  ['ioprio_get', 'semctl', 'semget', 'semop', 'semtimedop'].map(callNumber),
+);
 
 export const hasMinimalProc = ({ options }: Kernel): boolean =>
   options.harsh?.minimal_proc !== undefined;
+
+/** Those versions refused these calls, and hashed none of their arguments. */
+export const lacksCall = (kernel: Kernel, number: number): boolean =>
+  hasMinimalProc(kernel) && LATER_CALLS.has(number);
 
 export const isInMinimalProc = ({ reader, id }: Subject, name = ''): boolean =>
   id === reader.process.pid && NAMES.has(name);

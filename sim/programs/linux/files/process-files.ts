@@ -1,6 +1,6 @@
 /**
  * The texts in a process's folder of /proc, as in proc(5). It uses no memory and no processor
- * time there, because the real amounts would differ between runs.
+ * time there, because the real amounts would differ between runs. Its I/O is not counted.
  */
 import { MILLISECOND, PAGE, SIG, USER } from '../abi.ts';
 import { STACK_SIZE, STACK_TOP } from '../address-space.ts';
@@ -18,6 +18,15 @@ export interface Subject {
 const TICK = 10 * MILLISECOND;
 const STAT_FIELDS = 52;
 const DEFAULT_PRIORITY = 20;
+const IO_COUNTERS = [
+  'rchar',
+  'wchar',
+  'syscr',
+  'syscw',
+  'read_bytes',
+  'write_bytes',
+  'cancelled_write_bytes',
+];
 
 const threadOf = ({ reader, id }: Subject): Thread | undefined =>
   reader.kernel.threads.find((thread) => thread.id === id);
@@ -103,6 +112,7 @@ export const processFiles = new Map<string, (subject: Subject) => string>([
   ['cmdline', cmdline],
   ['comm', (subject) => `${nameOf(subject)}\n`],
   ['environ', ({ process }) => textBetween(process, process.strings.env, process.strings.end)],
+  ['io', () => IO_COUNTERS.map((name) => `${name}: 0\n`).join('')],
   // The C library finds the main thread's stack here.
   [
     'maps',

@@ -154,5 +154,6 @@ void machine(void) {
   TRY(sched_getaffinity, 0, 128, empty()), SHOW(CPU_ISSET(core, (cpu_set_t *)text)), CALL(sched_getaffinity, 0, 1, text);
   CALL(sched_setaffinity, 0, 128, text), CALL(sched_setaffinity, 0, 128, empty());
   CALL(sched_setscheduler, 0, SCHED_OTHER, &(int){0}), CALL(sched_getscheduler, 0), CALL(sched_getparam, 0, &status), SHOW(status), CALL(sched_get_priority_max, SCHED_FIFO), CALL(sched_get_priority_min, SCHED_OTHER);
+  CALL(ioprio_get, 1, 0), CALL(ioprio_get, 0, 0), CALL(ioprio_get, 4, 0), CALL(ioprio_get, 1, 0x7fffffff);
   CALL(setpriority, PRIO_PROCESS, 0, 19), CALL(getpriority, PRIO_PROCESS, 0), CALL(getpriority, 9, 0);
 }

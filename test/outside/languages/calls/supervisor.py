@@ -28,12 +28,14 @@ after = time.time()
 pid = child.pid
 wait_for(child, "sleeping")
 child.nice(19)
-for name in "name cmdline exe cwd environ num_threads num_fds terminal is_running".split():
+for name in "name cmdline exe cwd environ num_threads num_fds terminal is_running ionice".split():
     print(name, getattr(child, name)())
 print(pid == popen.pid, child.parent() == me, child.uids().real == os.getuid())
 print(before - 2 < child.create_time() < after + 2, child.create_time() > me.create_time())
 print(len(child.memory_info()), len(child.cpu_times()), len(open(f"/proc/{pid}/stat").read().split()))
 print(os.readlink(f"/proc/{pid}/fd/0"), os.path.isdir(f"/proc/{pid}/"), os.path.exists(f"/proc/0{pid}"))
+print(child.io_counters().write_count, [line.split()[0] for line in open(f"/proc/{pid}/io")])
+print(child.as_dict()["name"])
 shell(f"ps -o stat,ni,pri,nlwp,tty,comm,args -p {pid}")
 shell(f"ps -o pid,pgid,sid -p {pid} | sed s/{pid}/child/g")
 shell(f"ps aux | awk '$2 == {pid} {{ print $8, $11 }}'")
