@@ -104,3 +104,13 @@ slow('all that needs Linux on x64 is inconclusive on another processor', async (
     expect(code).toBe(3);
   }
 });
+
+slow('a path with arguments is refused, with a form that runs', async ({ skip }) => {
+  needsExecutables(skip);
+  written('greets.sh', 'echo hello; sleep 9\n');
+  const { code, err } = await cli([scenarioOf('{ run: /bin/sh greets.sh }'), '--no-trace']);
+  expect([code, err]).toEqual([2, expect.stringContaining('a path takes no arguments')]);
+  const [, form = ''] = /write (\{.*\})/.exec(err) ?? [];
+  const fixed = await cli([scenarioOf(form), '--no-trace']);
+  expect([fixed.code, fixed.out]).toEqual([0, expect.stringContaining('hello')]);
+});

@@ -3,6 +3,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import { basename, dirname, relative, resolve } from 'node:path';
 import { z } from 'zod';
 import { isCommand, isFilePath, nearest, setupCommand } from '../../scenario/index.ts';
+import { pathWithArguments } from '../../programs/cluster/index.ts';
 import { standIns } from '../../programs/stand-ins/index.ts';
 
 /** Reports programs whose files do not exist, and suggests the closest name. */
@@ -12,7 +13,8 @@ export function missingFiles(options: unknown, folder: string): string[] {
     // With `start`, it may be a name on the PATH.
     const run = z.object({ run: z.string(), start: z.never().optional() }).safeParse(program)
       .data?.run;
-    const why = run === undefined ? null : whyMissing(run, folder);
+    const why =
+      run === undefined ? null : (pathWithArguments(run, folder) ?? whyMissing(run, folder));
     return why === null ? [] : [`programs.${name}.run: ${why}`];
   });
 }

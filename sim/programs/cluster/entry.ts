@@ -21,6 +21,7 @@ import type { Finally } from './phases/call-finally.ts';
 import { FinalCheck } from './phases/final-check.ts';
 import { hostsFor, hostsOf } from './network/hosts.ts';
 import { programsKind } from './kind.ts';
+import { pathWithArguments } from './path-with-arguments.ts';
 import { ownExecutable } from './runtimes.ts';
 import { rememberSecretsOf } from './secrets.ts';
 import { asClient, clientFilesOf } from './phases/clients.ts';
@@ -85,6 +86,9 @@ function runnable(
 ): Runnable {
   const { run, args, options } = config;
   if (run === CLIENT && client !== undefined) return { file: resolve(folder, client), args };
+  // The setup is one string, and has no `args`.
+  const mistake = host === 'setup' ? null : pathWithArguments(run, folder);
+  if (mistake !== null) throw new BundleError(`${host}: ${mistake}`);
   if (isFilePath(run) || isCommand(run)) return { file: resolve(folder, run), args };
   const schema = (standIns as Readonly<Record<string, ZodType>>)[run];
   if (schema === undefined) {

@@ -44,3 +44,4 @@ export type { LoadModule } from './servers/prepare.ts';
 export type { NodeSpec } from './protocol.ts';
 export type { KeyedRule } from './checks/observed-states.ts';
 export type { KeyedMessage, RuleResult } from './checks/rule-result.ts';
+export { pathWithArguments } from './path-with-arguments.ts';
