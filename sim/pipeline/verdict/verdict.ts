@@ -27,6 +27,7 @@ import type { ScenarioRun } from '../../trace/index.ts';
 import type { TimeLimit } from '../find/budget.ts';
 import { limitedRunsText } from '../find/limited-runs.ts';
 import { assertListed } from './listed.ts';
+import { ofSingleRun } from './single-run.ts';
 import type { SavedFailure } from '../save/save.ts';
 import { expectsViolation, type Target } from '../target.ts';
 import type { SearchTotals } from '../find/totals.ts';
@@ -150,7 +151,7 @@ export function searchVerdict(target: Target, searched: Searched): Verdict {
   // A test that names no time must not turn red because its machine is busy.
   const isStated = limit?.kind === 'flag' || limit?.kind === 'option';
   const short = isStated && cuts.length > 0 && totals.runs === 1 ? [reason('one-run', {})] : [];
-  return verdictOf({
+  const verdict = verdictOf({
     runs: { scenario: target.subject.scenario, tally: totals.tally },
     expectsViolation: expectsViolation(target),
     failures: saved === null ? [] : [saved, ...others].map(violatedIn),
@@ -158,6 +159,8 @@ export function searchVerdict(target: Target, searched: Searched): Verdict {
     warnings: requireAllRuns ? warnings : [...warnings, ...cuts],
     isInterrupted,
   });
+  if (totals.runs !== 1) return verdict;
+  return { ...verdict, reasons: verdict.reasons.map(ofSingleRun) };
 }
 
 /** The verdict of a single run, which must cover everything that its scenario asks for. */
