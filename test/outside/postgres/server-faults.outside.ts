@@ -55,6 +55,17 @@ describe.skipIf(!hasServer)('faults of the real server', () => {
     expect(covered.engines).toEqual([expect.stringMatching(/^Postgres 1\d\./)]);
   });
 
+  test('recovery ends when it replays dropped tables', async () => {
+    const text = `
+      const ask = await connect();
+      await ask('CREATE TABLE gone (n text PRIMARY KEY); DROP TABLE gone;'.repeat(200));
+      await ask('INSERT INTO t VALUES (1)');
+      await sleep(3000);
+      log(await (await connect())('TABLE t'));`;
+    const faults = [{ at: '2s', kill: 'db', for: '100ms' }];
+    expect((await runClient(text, { schema }, { faults })).said).toEqual(['1']);
+  });
+
   test('a retry after a lost answer inserts twice, unless it is idempotent', async () => {
     const env = { INSERT: 'INSERT INTO t VALUES ($1)' };
     expect(await found({ db, app: { run, env } }, ['break'])).toContain('twice');

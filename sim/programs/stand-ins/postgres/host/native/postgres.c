@@ -2,7 +2,7 @@
  * build serves every supported version. */
 #include "shared.h"
 
-enum { PRE_COMMIT = 5, WAITS_FOR_LOCK = 3 };
+enum { PRE_COMMIT = 5, WAITS_FOR_LOCK = 3, WAITS_FOR_TIMEOUT = 9 };
 enum { LONGEST_PAUSE_MS = 8, LONGEST_PATH = 1024 };
 
 typedef void ExecutorStart(void *query, int flags);
@@ -75,6 +75,12 @@ const char *share_folder(void) {
 void on_client_process(void) {
   pg.RegisterXactCallback(on_transaction, NULL);
   *pg.ExecutorStart_hook = on_executor_start;
+}
+
+/* Recovery polls for the checkpointer with a wait that only its timeout ends. */
+bool is_recovery_polling(void) {
+  if (**pg.my_wait_event_info >> 24 != WAITS_FOR_TIMEOUT) return false;
+  return strcmp(pg.GetBackendTypeDesc(*pg.MyBackendType), "startup") == 0;
 }
 
 void before_wait(void) {

@@ -87,6 +87,7 @@ void remove_folder(const char *path);
 /* postgres.c */
 const char *missing_symbol(void);
 void on_client_process(void);
+bool is_recovery_polling(void);
 void before_wait(void);
 const char *library_folder(void);
 const char *share_folder(void);

@@ -35,7 +35,8 @@ static int nap(int64_t us) {
 
 REPLACES int epoll_wait(int set, struct epoll_event *events, int most, int ms) {
   int ready = REAL(epoll_wait)(set, events, most, 0);
-  return ready || !ms ? ready : wait_once(ms * 1000LL);
+  if (ready || !ms) return ready;
+  return is_recovery_polling() ? nap(ms * 1000LL) : wait_once(ms * 1000LL);
 }
 
 REPLACES int select(int count, fd_set *in, fd_set *out, fd_set *errors, struct timeval *limit) {
