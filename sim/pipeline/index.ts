@@ -6,7 +6,6 @@ export {
   followRun,
   followThrough,
   goingPast,
-  isErrorAfterViolation,
   onDemandWarningsIn,
   passableIn,
   pastWarnings,

@@ -1,5 +1,5 @@
 /** A whole test: tries the kept failures, searches, shrinks, saves, and decides the verdict. */
-import type { Violation } from '../engine/index.ts';
+import { aside, type Violation } from '../engine/index.ts';
 import type { Reason, Subject, Tally } from '../load/run/index.ts';
 import type { StoryData } from '../report/story/index.ts';
 import { nodeKindOf } from '../scenario/index.ts';
@@ -244,7 +244,7 @@ async function saveOne(
     failure: await standalone(one.anyOrder.failure, place, test),
   };
   const asFound = () => (one.found ? failureOf(test.target.subject, one.found) : failure);
-  const examined = await examineFinally({ ...one, failure }, asFound, isOver);
+  const examined = await aside(() => examineFinally({ ...one, failure }, asFound, isOver));
   const whole = { ...one, failure, examined, ...(anyOrder && { anyOrder }) };
   return save(whole, test.target.subject, place, test.style);
 }

@@ -15,7 +15,7 @@ import {
 import { storyFor } from '../../report/index.ts';
 import { nodeKindOf, setting, type Prepared } from '../../scenario/index.ts';
 import { runInSlices, type ScenarioRun } from '../../trace/index.ts';
-import { failureId, unlessKnown, warningIdsIn, type Violation } from '../../engine/index.ts';
+import { aside, failureId, unlessKnown, warningIdsIn, type Violation } from '../../engine/index.ts';
 import {
   chooseSeed,
   Interruption,
@@ -154,8 +154,9 @@ export async function runMany(
       const isFurther = !expected && isFurtherFailure(failure, failures);
       if (!found.has(invariant) || isFurther) {
         const ran = (failure.firstWrongStep && pastWarnings(open)) ?? open;
-        if (!expected && !found.has(invariant) && flags.quiet !== true) await announce(ran, seed);
-        failures.push({ ...failure, ...(await examine(ran, seed)) });
+        if (!expected && !found.has(invariant) && flags.quiet !== true)
+          await aside(() => announce(ran, seed));
+        failures.push({ ...failure, ...(await aside(() => examine(ran, seed))) });
       }
       const violated = found.get(invariant) ?? { invariant, expected, runs: 0, seeds: [] };
       found.set(invariant, violated);

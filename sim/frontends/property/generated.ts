@@ -1,6 +1,6 @@
 /** A generated scenario. It runs the first time that its result is read. */
 import * as fc from 'fast-check';
-import { unlessKnown } from '../../engine/index.ts';
+import { aside, unlessKnown } from '../../engine/index.ts';
 import type { Violation, World } from '../../engine/index.ts';
 import { historyOf, type ClientHistory } from '../../history/index.ts';
 import { catalogue } from '../../load/registry/index.ts';
@@ -75,7 +75,7 @@ export class GeneratedScenario {
   /** The scenario, and a trace of its run. */
   keep(): Recording | null {
     const blamed = blamedIn(this);
-    return recordWholeRun(blamed.subject, blamed.seed);
+    return aside(() => recordWholeRun(blamed.subject, blamed.seed));
   }
 
   /** The scenario as YAML. */

@@ -2,13 +2,12 @@
  * Follows a wrong step to its harm, as a search does: with attacks from that step, and then with
  * new runs. These runs depend only on the seed of the run with the step.
  */
-import { AssertionError, isSimulatorBug, warningIdsIn } from '../../engine/index.ts';
+import { stepsAside, warningIdsIn } from '../../engine/index.ts';
 import { perSubject, tryChanged, type Subject } from '../../load/run/index.ts';
 import {
   attackAfter,
   begin,
   canBeAttacked,
-  isErrorAfterViolation,
   limitsLateness,
   neededSteps,
   onDemandWarningsIn,
@@ -70,16 +69,10 @@ export class HarmSearch {
     const spent = this.spent.get(evidence) ?? { follows: 0, misses: 0 };
     this.spent.set(evidence, spent);
     let harms = 0;
-    try {
-      for (const further of this.furtherRuns(run, spent)) {
-        if (further.violation === null) continue;
-        yield further;
-        if (++harms === MOST_HARMS) return;
-      }
-    } catch (error) {
-      if (isSimulatorBug(error)) throw error;
-      // Protocols and monitors may rely on the rule that the wrong step has broken.
-      if (!isErrorAfterViolation(error) && !(error instanceof AssertionError)) throw error;
+    for (const further of stepsAside(this.furtherRuns(run, spent))) {
+      if (further.violation === null) continue;
+      yield further;
+      if (++harms === MOST_HARMS) return;
     }
   }
 

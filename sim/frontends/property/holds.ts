@@ -2,18 +2,12 @@
  * `holds` of a schedule and of a generated scenario. A run ends at its first violation. To answer
  * for another invariant, it is repeated with only that invariant.
  */
-import { AssertionError, handlersDoNotThrow, isSimulatorBug } from '../../engine/index.ts';
+import { aside, handlersDoNotThrow } from '../../engine/index.ts';
 import type { Violation, World } from '../../engine/index.ts';
 import { coreMakesProgress } from '../../faults/index.ts';
 import { described, perSubject, tryChanged } from '../../load/run/index.ts';
 import type { Reason, Subject } from '../../load/run/index.ts';
-import {
-  checkingOnly,
-  goingPast,
-  isErrorAfterViolation,
-  warningsIn,
-  type Recording,
-} from '../../pipeline/index.ts';
+import { checkingOnly, goingPast, warningsIn, type Recording } from '../../pipeline/index.ts';
 import { hint, knownInvariants, setting } from '../../scenario/index.ts';
 import { InconclusiveError, warnOnce, type Evidence, type Source } from './evidence.ts';
 
@@ -132,19 +126,14 @@ function onwardFrom<T extends Run>(run: T, ending: string, asked: string): T | n
 
 function repeated<T extends Run>(run: T, change: Change): T | null {
   const runContext = runContextOf(run);
-  try {
+  return aside(() => {
     const again = runContext.repeat(change);
     if (again === null) return null;
     runContextOf(again).evidence = runContext.evidence;
     // A run is performed on first access, which has to happen inside this block.
     void again.world;
     return belongingTo(runContext.written, again);
-  } catch (error) {
-    if (isSimulatorBug(error)) throw error;
-    // Protocols and monitors may rely on the invariant that is now skipped.
-    if (isErrorAfterViolation(error) || error instanceof AssertionError) return null;
-    throw error;
-  }
+  });
 }
 
 const checking = perSubject((subject, invariant: string) => {

@@ -3,7 +3,7 @@
  * search`, and the value stands for the runs that the default search can make from that seed.
  */
 import * as fc from 'fast-check';
-import { isSimulatorBug } from '../../engine/index.ts';
+import { aside } from '../../engine/index.ts';
 import type { Subject } from '../../load/run/index.ts';
 import { drawRunSeed, limitsLateness, minimizeNow, withOptions } from '../../pipeline/index.ts';
 import type { ScenarioInput, StatedFaults } from '../../scenario/index.ts';
@@ -123,17 +123,17 @@ function firstFailing(kept: readonly Schedule[], fresh: Iterator<Schedule, void>
   return value;
 }
 
+function warnOfShrinker(error: unknown): void {
+  warn(`the shrinker failed with ${String(error)}`);
+}
+
 /** An error from here would make fast-check lose its counterexample. */
 function shortestOf(run: Schedule): Schedule | null {
-  try {
+  return aside(() => {
     const failure = run.caught();
     const shortest = failure && scheduleOf(run.minimized ?? minimizeNow(failure));
     return shortest && belongingTo(runContextOf(run).written, shortest);
-  } catch (error) {
-    if (isSimulatorBug(error)) throw error;
-    warn(`the shrinker failed with ${String(error)}`);
-    return null;
-  }
+  }, warnOfShrinker);
 }
 
 function* candidates(value: Schedule): Generator<fc.Value<Schedule>> {

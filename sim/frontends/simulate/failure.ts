@@ -1,7 +1,7 @@
 /** The error that a `simulate` test fails with, and the files that its trace needs. */
 import { readFileSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
-import { plainStyle, table, UsageError, writeWhole, writtenPath } from '../../support/io/index.ts';
+import { tryToWrite, plainStyle, table, writtenPath } from '../../support/io/index.ts';
 import { failuresText, moreTimeText, stemOf } from '../../pipeline/index.ts';
 import type { Place, SavedFailure, TestResult } from '../../pipeline/index.ts';
 import { rulesModule } from '../../programs/cluster/index.ts';
@@ -90,16 +90,6 @@ function copyOfClient({ scenario: { client } }: Subject, place: Place): Edit[] {
   if (client === undefined || !client.includes('node_modules/.cache/')) return [];
   const path = writtenPath('.', join(dirname(stemOf(place)), basename(client)));
   return tryToWrite(path, readFileSync(client, 'utf8')) ? [{ path: ['client'], value: path }] : [];
-}
-
-function tryToWrite(path: string, text: string): boolean {
-  try {
-    writeWhole(path, text);
-    return true;
-  } catch (error) {
-    if (error instanceof UsageError) return false;
-    throw error;
-  }
 }
 
 /** File names that this process has used, because two tests may fail with the same seed. */

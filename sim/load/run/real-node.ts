@@ -1,5 +1,6 @@
 /** Keeps a difference between the simulated Node.js and Node from being reported as a bug. */
 import {
+  aside,
   NotSimulatedError,
   type Finding,
   type Invariant,
@@ -65,7 +66,10 @@ export async function confirmCrash(
   violation: Violation,
   limits: Limits = {},
 ): Promise<void> {
-  if ((await isConfirmed(subject, violation, limits)) || limits.signal?.aborted === true) return;
+  // Where a run of the check cannot be made, as on the real `node`, the failure stands.
+  const confirmed = (await aside(() => isConfirmed(subject, violation, limits))) ?? true;
+  if (confirmed instanceof NotSimulatedError) throw confirmed;
+  if (confirmed || limits.signal?.aborted === true) return;
   const { message, facts } = violation;
   // The message of a crash loop lacks the error.
   const error = firstLine(facts[0]?.text ?? '') ?? '';
@@ -77,12 +81,12 @@ export async function confirmCrash(
   );
 }
 
-/** False if a limit has ended the check before its answer. */
+/** False if a limit has ended the check before its answer. An error says why the crash is in doubt. */
 async function isConfirmed(
   subject: Subject,
   violation: Violation,
   limits: Limits,
-): Promise<boolean> {
+): Promise<boolean | NotSimulatedError> {
   const isInterrupted = (): boolean => limits.signal?.aborted === true;
   const mustStop = (): boolean => isInterrupted() || limits.isOutOfTime?.() === true;
   const { invariant, message, at, facts } = violation;
@@ -93,55 +97,49 @@ async function isConfirmed(
   const program = programOf(node, programs);
   const sought = { violation, node, mustStop };
   const { programOn } = await import('../../programs/cluster/index.ts');
-  try {
-    let latest = 0;
-    for (const seed of SEEDS) {
-      const duration = Math.max(at + 1e6, subject.scenario.duration);
-      const { outcome, world } = await calmRun(subject, {
-        ...sought,
-        seed,
-        duration,
-        isOnRealNode: false,
-        // The first run settles every crash that needs a fault, so time does not cut it.
-        ...(seed === SEEDS[0] && { mustStop: isInterrupted }),
-      });
-      const life = programOn(world.nodes.find(({ id }) => id === node))?.life;
-      if (life && !life.shared) return true;
-      if (outcome !== 'crashed' || !life) return outcome !== 'stopped';
-      latest = Math.max(latest, world.now);
-    }
-    if (programs[program]?.run === REPLICA) throw new UncheckedCrash(message);
-    if (mustStop()) return false;
-    const draft = draftOf(subject);
-    const { text } = draft.with([
-      // The lists may name rules that only the test has.
-      ...removing('program', 'skip', 'known', 'independent_of_time', 'early_warnings'),
-      ...setting(
-        { run: draft.at('program') ?? draft.at('programs', program, 'run'), runtime: 'node' },
-        'programs',
-        program,
-      ),
-    ]);
-    // Nothing repeats these runs, and the check of determinism could not be interrupted.
-    const real = await openAsWritten(text, subject.file, catalogue, { skipsCheck: true });
-    if (!real.ok) return true;
-    for (const seed of SEEDS.slice(0, 3)) {
-      const duration = 2 * latest + 2e6;
-      const { outcome } = await calmRun(real.open, {
-        ...sought,
-        seed,
-        duration,
-        isOnRealNode: true,
-      });
-      if (outcome !== 'survived') return outcome !== 'stopped';
-    }
-  } catch (error) {
-    // Where the real `node` cannot run the program, the failure stands.
-    if (error instanceof NotSimulatedError && !(error instanceof UncheckedCrash)) return true;
-    throw error;
+  let latest = 0;
+  for (const seed of SEEDS) {
+    const duration = Math.max(at + 1e6, subject.scenario.duration);
+    const { outcome, world } = await calmRun(subject, {
+      ...sought,
+      seed,
+      duration,
+      isOnRealNode: false,
+      // The first run settles every crash that needs a fault, so time does not cut it.
+      ...(seed === SEEDS[0] && { mustStop: isInterrupted }),
+    });
+    const life = programOn(world.nodes.find(({ id }) => id === node))?.life;
+    if (life && !life.shared) return true;
+    if (outcome !== 'crashed' || !life) return outcome !== 'stopped';
+    latest = Math.max(latest, world.now);
+  }
+  if (programs[program]?.run === REPLICA) return new UncheckedCrash(message);
+  if (mustStop()) return false;
+  const draft = draftOf(subject);
+  const { text } = draft.with([
+    // The lists may name rules that only the test has.
+    ...removing('program', 'skip', 'known', 'independent_of_time', 'early_warnings'),
+    ...setting(
+      { run: draft.at('program') ?? draft.at('programs', program, 'run'), runtime: 'node' },
+      'programs',
+      program,
+    ),
+  ]);
+  // Nothing repeats these runs, and the check of determinism could not be interrupted.
+  const real = await openAsWritten(text, subject.file, catalogue, { skipsCheck: true });
+  if (!real.ok) return true;
+  for (const seed of SEEDS.slice(0, 3)) {
+    const duration = 2 * latest + 2e6;
+    const { outcome } = await calmRun(real.open, {
+      ...sought,
+      seed,
+      duration,
+      isOnRealNode: true,
+    });
+    if (outcome !== 'survived') return outcome !== 'stopped';
   }
   const why = `${message}, but only in the simulated Node.js: give ${program} runtime: 'node'`;
-  throw new NotSimulatedError(why, 'not-simulated', { needsRealNode: program });
+  return new NotSimulatedError(why, 'not-simulated', { needsRealNode: program });
 }
 
 const firstLine = (text: string): string | undefined => text.split('\n')[0];

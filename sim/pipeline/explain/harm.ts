@@ -2,7 +2,15 @@
  * `finally` sees harm long after it was done. These experiments call it at earlier moments of a
  * failed run, to find the event after which the story has nothing more to tell.
  */
-import { EventKind, eventLabel, failureKey, FINAL_CHECK, run, timed } from '../../engine/index.ts';
+import {
+  aside,
+  EventKind,
+  eventLabel,
+  failureKey,
+  FINAL_CHECK,
+  run,
+  timed,
+} from '../../engine/index.ts';
 import { withoutValues, World, type EventRecord, type Finding } from '../../engine/index.ts';
 import type { FaultAction, Violation, WorldConfig } from '../../engine/index.ts';
 import { familyOf } from '../../faults/index.ts';
@@ -48,20 +56,18 @@ export async function examineFinally(
   const withoutFaults = (): Experiments | null => {
     const { timeline } = failure;
     if (timeline === undefined || timeline.faults.length === 0) return null;
-    try {
+    return aside(() => {
       const healthy = configOf({ ...failure, timeline: { ...timeline, faults: [] } });
       return healthy && new Experiments(healthy, violation, check, isOver);
-    } catch {
-      // What cannot be simulated in another run must not cost the report of this one.
-      return null;
-    }
+    });
   };
   const harm = await experiments.findHarm(shrunk?.isMinimal === true, withoutFaults);
   if (isOver()) return null;
   // A shrink may have removed the very request that only needed more time.
   const isSlow =
-    harm?.isLasting !== true && (await passesLater(configOf(asFound()) ?? config, check));
-  return { harm, passesWithMoreTime: isSlow };
+    harm?.isLasting !== true &&
+    (await aside(() => passesLater(configOf(asFound()) ?? config, check)));
+  return { harm, passesWithMoreTime: isSlow === true };
 }
 
 /** The world of a failure's run, in which nothing is checked. */
@@ -71,16 +77,11 @@ function configOf({ subject, seed, timeline }: Failure): WorldConfig | null {
 }
 
 async function passesLater(config: WorldConfig, check: Check): Promise<boolean> {
-  try {
-    const world = new World(config, timed);
-    run(world, { untilUs: config.lastsUs ?? 0, maxEvents: Infinity });
-    check.wait(world);
-    giveMoreTime(world);
-    return (await check.call(world)) === null;
-  } catch {
-    // What cannot be simulated after the end of the run must not cost the report of its failure.
-    return false;
-  }
+  const world = new World(config, timed);
+  run(world, { untilUs: config.lastsUs ?? 0, maxEvents: Infinity });
+  check.wait(world);
+  giveMoreTime(world);
+  return (await check.call(world)) === null;
 }
 
 class Experiments {
@@ -169,10 +170,8 @@ class Experiments {
     if (known !== undefined || this.isOver()) return known ?? { result: 'unknown', at: 0 };
     const world = new World(this.config, timed);
     run(world, { untilUs: Infinity, maxEvents: event + 1 });
-    const result = await this.check.call(world).then(
-      (finding) => this.resultOf(finding),
-      (): Result => 'unknown',
-    );
+    const result =
+      (await aside(async () => this.resultOf(await this.check.call(world)))) ?? 'unknown';
     // The run goes on while an executable answers a query.
     const probed = { result, at: world.now };
     this.probes.set(event, probed);

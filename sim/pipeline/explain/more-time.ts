@@ -29,11 +29,6 @@ export function passesWithMoreTime({ text, trace }: Recording, subject: Subject)
   world.violation = null;
   world.observer = null;
   world.watchers = world.watchers.filter(({ id }) => id === invariant);
-  try {
-    giveMoreTime(world);
-    return world.finish(true) === null && !world.unjudged.includes(invariant);
-  } catch {
-    // What cannot be simulated after the end of the run must not cost the report of its failure.
-    return false;
-  }
+  giveMoreTime(world);
+  return world.finish(true) === null && !world.unjudged.includes(invariant);
 }

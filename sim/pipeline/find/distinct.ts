@@ -1,6 +1,6 @@
 /** Goes on after the first failure, which may hide the one that matters more. */
-import { FINAL_CHECK, type Violation, failureId, isSimulatorBug } from '../../engine/index.ts';
-import { realMs, RunError } from '../../support/io/index.ts';
+import { aside, FINAL_CHECK, type Violation, failureId } from '../../engine/index.ts';
+import { realMs } from '../../support/io/index.ts';
 import { confirmCrash } from '../../load/run/index.ts';
 import { HALF_OPEN, nodeKindOf } from '../../scenario/index.ts';
 import { BLOCK } from '../../search/index.ts';
@@ -177,19 +177,15 @@ async function searchAfter(target: Target, after: number, options: FindOptions) 
     : [0, Math.floor(after / BLOCK) + 1];
   const from = hasConsecutiveSeeds ? { ...target, seed: String(Number(seed) + skipped) } : target;
   const { onProgress: _, isWanted: __, jobs, ...rest } = options;
-  try {
-    const { found, runs } = await search(from, {
+  const totals = await aside(() =>
+    search(from, {
       ...rest,
       // These few runs may cost less than the start of a worker.
       ...(jobs && { jobs: { ...jobs, isLazy: true } }),
       firstBlock,
       runs: firstBlock * BLOCK + options.runs,
-    });
-    return found && { found: { ...found, run: skipped + found.run }, runs };
-  } catch (error) {
-    if (isSimulatorBug(error)) throw error;
-    // A run that cannot be simulated must not hide the failures that are known.
-    if (error instanceof RunError) return null;
-    throw error;
-  }
+    }),
+  );
+  if (!totals?.found) return null;
+  return { found: { ...totals.found, run: skipped + totals.found.run }, runs: totals.runs };
 }

@@ -1,5 +1,5 @@
 /** Explores a scenario's whole state space within bounds. */
-import type { Violation } from '../../engine/index.ts';
+import { aside, type Violation } from '../../engine/index.ts';
 import { BreadthFirst } from '../../search/model-checker/index.ts';
 import type { Exploration, WorldModel, WorldState } from '../../search/model-checker/index.ts';
 import { tryChanged } from '../../load/run/index.ts';
@@ -55,7 +55,7 @@ export async function exhaust(
     const { knownEntries } = model;
     if (violation !== null) {
       const violated = model.violationIn(violation.state) ?? null;
-      const shortest = violated === null ? null : asRun(target, violation.steps);
+      const shortest = violated === null ? null : aside(() => asRun(target, violation.steps));
       return { exploration, falseClaim, knownEntries, violated, shortest };
     }
     const claim = forgetful ? model.auditInert() : null;

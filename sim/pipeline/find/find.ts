@@ -1,5 +1,5 @@
 /** Searches for a failure, shrinks it, and optionally tries further failures. */
-import { failureId, isSimulatorBug } from '../../engine/index.ts';
+import { aside, failureId } from '../../engine/index.ts';
 import { BLOCK, type Found } from '../../search/index.ts';
 import { during, realMs } from '../../support/io/index.ts';
 import { failureOf, type Failure } from '../failure.ts';
@@ -77,7 +77,7 @@ async function orShorter(
   const isOver = (): boolean =>
     options.signal?.aborted === true || options.isOutOfTime?.() === true;
   const sooner = await during('looking for a shorter failing run', () =>
-    shorterRun(target, { ...first, found }, totals.work / totals.runs, isOver),
+    aside(() => shorterRun(target, { ...first, found }, totals.work / totals.runs, isOver)),
   );
   if (sooner === null) return first;
   // After a finished shrink, a report must not get worse by saying that this one has stopped early.
@@ -115,8 +115,8 @@ export async function improve(
   for (let next = firstBlock; lengths.length < attempts;) {
     if (signal?.aborted === true || options.isOutOfTime?.() === true) break;
     const further = { ...options, firstBlock: next, runs, returnsAtLimit: true };
-    const { found } = await search(target, further);
-    if (found === null) break;
+    const found = (await aside(() => search(target, further)))?.found;
+    if (!found) break;
     next = Math.floor(found.run / BLOCK) + 1;
     if (failureId(found.violation) !== id) continue;
     const other = await minimizeFound(target, found, options);
@@ -148,13 +148,11 @@ export async function minimizeFailure(
 ): Promise<ShrunkFailure> {
   const { until = Infinity, isOutOfTime } = shrink ?? {};
   const isOver = () => signal?.aborted === true || realMs() > until || !!isOutOfTime?.();
-  try {
-    const minimized = await minimize(failure, { jobs, signal, ...shrink });
-    const outage = await outageOf(minimized.failure, isOver);
-    return { ...minimized, ...(outage && { outage }), found, lengths: [lengthOf(minimized)] };
-  } catch (error) {
-    if (isSimulatorBug(error)) throw error;
-    const lengths = [failure.steps.length];
-    return { failure, shrunk: null, shrinkError: String(error), found, lengths };
-  }
+  let shrinkError: string | undefined;
+  const show = (error: unknown): void => void (shrinkError = String(error));
+  const minimized = await aside(() => minimize(failure, { jobs, signal, ...shrink }), show);
+  if (minimized === null)
+    return { failure, shrunk: null, shrinkError, found, lengths: [failure.steps.length] };
+  const outage = await outageOf(minimized.failure, isOver);
+  return { ...minimized, ...(outage && { outage }), found, lengths: [lengthOf(minimized)] };
 }

@@ -3,13 +3,7 @@
  * ends its run, so going on means running again with that invariant under `skip`. The saved
  * scenario then replays like any other.
  */
-import {
-  isEventual,
-  ModuleError,
-  NotSimulatedError,
-  unlessKnown,
-  isSimulatorBug,
-} from '../../engine/index.ts';
+import { aside, isEventual, unlessKnown } from '../../engine/index.ts';
 import type { Violation, World } from '../../engine/index.ts';
 import { perSubject, subjectOf, tryChanged, type Subject } from '../../load/run/index.ts';
 import type { WrongStep } from '../../report/index.ts';
@@ -17,7 +11,6 @@ import { chosenIds, earlyWarningsOf, mayLie, removing, setting } from '../../sce
 import type { Edit } from '../../scenario/index.ts';
 import { attack, BLOCK, exploreBatch, only, worldOf } from '../../search/index.ts';
 import type { Found, IsWanted } from '../../search/index.ts';
-import { RunError } from '../../support/io/index.ts';
 import { followPrepared, followSteps, type Trace } from '../../trace/index.ts';
 import { canBeAttacked } from './attacks.ts';
 import { search, type SearchOptions } from './search.ts';
@@ -99,12 +92,6 @@ export function pastWarnings(subject: Subject, mayBeRaft = true): Subject | null
   return ids.length === 0 ? null : goingPast(subject, ids);
 }
 
-/** Code that relies on a skipped rule may throw or never end, which must not hide the warning. */
-export function isErrorAfterViolation(error: unknown): boolean {
-  if (isSimulatorBug(error)) return false;
-  return [RunError, ModuleError, NotSimulatedError].some((kind) => error instanceof kind);
-}
-
 /**
  * Lets one run go on after the violation that has ended it. `repeat` performs that run for another
  * subject. Returns null if the violation is no warning to go past.
@@ -118,13 +105,8 @@ export async function followRun(
   if (!passableIn(written).includes(violation.invariant)) return null;
   const subject = pastWarnings(written);
   if (subject === null) return null;
-  try {
-    const later = unlessKnown(await repeat(subject));
-    return { subject, harm: later !== null && harmIn(written)(later) ? later : null };
-  } catch (error) {
-    if (!isErrorAfterViolation(error)) throw error;
-    return { subject, harm: null };
-  }
+  const later = unlessKnown(await aside(() => repeat(subject)));
+  return { subject, harm: later !== null && harmIn(written)(later) ? later : null };
 }
 
 interface Followed {
@@ -165,13 +147,8 @@ export async function followThrough(
     return violation !== null && isHarm(violation);
   };
   const limits = { isWanted, ...(signal && { signal }), ...(isOutOfTime && { isOutOfTime }) };
-  let harm: Found | null = null;
-  try {
-    if (!isKept) harm = continued(target, first, isWanted);
-    harm ??= await searchFrom(target, isKept ? 0 : first.run, limits);
-  } catch (error) {
-    if (!isErrorAfterViolation(error)) throw error;
-  }
+  const attacked = isKept ? null : aside(() => continued(target, first, isWanted));
+  const harm = attacked ?? (await aside(() => searchFrom(target, isKept ? 0 : first.run, limits)));
   if (harm === null) return { ...unchanged, runs };
   // The search is repeated by the run that has led here.
   return { target, found: { ...harm, run: first.run, arm: first.arm }, runs };
@@ -247,12 +224,7 @@ export function firstWrongStep(trace: Trace, ran: Subject, written: Subject): Wr
     ...setting({ invariants }),
   ]);
   if (watching === null) return null;
-  try {
-    const { violation } = followPrepared(trace, watching.prepare(seed)).world;
-    if (violation === null || !invariants.includes(violation.invariant)) return null;
-    return { ...violation, isEarlyWarning: warningsIn(written).includes(violation.invariant) };
-  } catch (error) {
-    if (!isErrorAfterViolation(error)) throw error;
-    return null;
-  }
+  const violation = aside(() => followPrepared(trace, watching.prepare(seed)).world.violation);
+  if (violation === null || !invariants.includes(violation.invariant)) return null;
+  return { ...violation, isEarlyWarning: warningsIn(written).includes(violation.invariant) };
 }

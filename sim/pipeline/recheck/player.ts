@@ -1,12 +1,12 @@
 /** Performs the runs of a recheck, and counts their work. */
-import { handlersDoNotThrow, workOf } from '../../engine/index.ts';
+import { stepsAside, handlersDoNotThrow, workOf } from '../../engine/index.ts';
 import type { KnownEntry, Observer, World } from '../../engine/index.ts';
 import type { Subject } from '../../load/run/index.ts';
 import { nodeKindOf, type Prepared } from '../../scenario/index.ts';
 import { StepNotes } from '../../search/index.ts';
 import { runInSlices } from '../../trace/index.ts';
 import type { Failure } from '../failure.ts';
-import { goingPast, isErrorAfterViolation, warningsIn } from '../find/follow-through.ts';
+import { goingPast, warningsIn } from '../find/follow-through.ts';
 import { prepareWith } from '../save/event-labels.ts';
 import type { Work } from '../shrink/play.ts';
 
@@ -41,17 +41,14 @@ export class Player {
    */
   *play(candidate: Candidate, adapt = (one: Prepared) => one): Work<Failure | null> {
     const others: Failure[] = [];
-    try {
-      for (let subject: Subject | null = candidate.subject; subject !== null;) {
-        const failure: Failure | null = yield* this.playOnce({ ...candidate, subject }, adapt);
-        if (failure === null) break;
-        if (failure.violation.invariant === this.invariant) return failure;
-        if (failure.violation.isKnown === true) break;
-        others.push(failure);
-        subject = this.past(failure);
-      }
-    } catch (error) {
-      if (others.length === 0 || !isErrorAfterViolation(error)) throw error;
+    for (let subject: Subject | null = candidate.subject; subject !== null;) {
+      const run = this.playOnce({ ...candidate, subject }, adapt);
+      const failure: Failure | null = yield* others.length === 0 ? run : stepsAside(run);
+      if (failure === null) break;
+      if (failure.violation.invariant === this.invariant) return failure;
+      if (failure.violation.isKnown === true) break;
+      others.push(failure);
+      subject = this.past(failure);
     }
     const warnings = warningsIn(candidate.subject);
     const harm = others.find(({ violation }) => !warnings.includes(violation.invariant));

@@ -1,5 +1,5 @@
 /** The artifacts of a violating run: a scenario that reproduces it, and a trace to replay. */
-import { timed, World, type FaultAction, type Violation } from '../../engine/index.ts';
+import { aside, timed, World, type FaultAction, type Violation } from '../../engine/index.ts';
 import { packageVersion } from '../../support/package/index.ts';
 import type { RunTimeline } from '../../search/index.ts';
 import { formatDuration } from '../../support/values/index.ts';
@@ -52,13 +52,13 @@ export interface Recording {
 /** The scenario and the trace of a failure; null when no scenario leads to the violation. */
 export function recordFailure({ failure, shrunk }: ShrunkFailure): Recording | null {
   const { subject, seed, steps, violation, timeline } = failure;
-  if (timeline !== undefined) return recordTimeline(failure, timeline);
+  if (timeline !== undefined) return aside(() => recordTimeline(failure, timeline));
   const { variant } = shrinkRequestOf(failure);
   const { faultFree } = failure;
   // An interrupted shrink may leave steps that depend on the timing of removed events.
   return (
-    (shrunk && recordRun(subject, { ...shrunk, faultFree }, seed)) ??
-    recordRun(subject, { steps, violation, variant, faultFree }, seed)
+    (shrunk && aside(() => recordRun(subject, { ...shrunk, faultFree }, seed))) ??
+    aside(() => recordRun(subject, { steps, violation, variant, faultFree }, seed))
   );
 }
 

@@ -1,8 +1,9 @@
 /** Saves a failure before it is shrunk, so that it stays if the process is killed. */
+import { aside } from '../../engine/index.ts';
 import { replayStory } from '../../report/index.ts';
 import type { StoryData } from '../../report/story/index.ts';
 import { recordSteps } from '../../search/shrink/index.ts';
-import { maskedValue, writeWhole } from '../../support/io/index.ts';
+import { tryToWrite, maskedValue } from '../../support/io/index.ts';
 import { packageVersion } from '../../support/package/index.ts';
 import { readTrace, withStory } from '../../trace/index.ts';
 import type { Failure } from '../failure.ts';
@@ -17,27 +18,16 @@ export interface FoundTrace {
 /** Writes the trace, which `save` later replaces. Null if that fails. */
 export function saveFound(failure: Failure, place: Place): FoundTrace | null {
   const path = `${stemOf(place)}.msgpack`;
-  try {
-    const bytes = traceOf(failure);
-    if (bytes === undefined) return null;
-    writeWhole(path, bytes);
-    return { path, bytes };
-  } catch {
-    // If the problem lasts, `save` reports it.
-    return null;
-  }
+  const bytes = traceOf(failure);
+  // If the file cannot be written later either, `save` reports that.
+  return bytes !== undefined && tryToWrite(path, bytes) ? { path, bytes } : null;
 }
 
 /** Repeats the run for its story, and adds that to the file for `explain`. Null if that fails. */
 export function addStory(failure: Failure, { path, bytes }: FoundTrace): StoryData | null {
-  try {
-    const story = replayStory(bytes, failure.subject.catalogue);
-    if (story !== null) writeWhole(path, withStory(bytes, maskedValue(story)));
-    return story;
-  } catch {
-    // If the problem lasts, `save` reports it.
-    return null;
-  }
+  const story = aside(() => replayStory(bytes, failure.subject.catalogue));
+  if (story !== null) tryToWrite(path, withStory(bytes, maskedValue(story)));
+  return story;
 }
 
 /** Records a run that is not shrunk. Its scenario repeats it, if a scenario can. */
@@ -58,6 +48,6 @@ function traceOfSteps(failure: Failure): Uint8Array | undefined {
   if (timeline !== undefined) return undefined;
   const { file, text, scenario } = subject;
   const about = { engine: packageVersion(), file, text, mutants: scenario.mutants };
-  const { bytes, world } = recordSteps(subject.prepare(seed).world, steps, about);
-  return world.violation?.invariant === violation.invariant ? bytes : undefined;
+  const recorded = aside(() => recordSteps(subject.prepare(seed).world, steps, about));
+  return recorded?.world.violation?.invariant === violation.invariant ? recorded.bytes : undefined;
 }

@@ -1,6 +1,7 @@
 /** Saves a failed run: its trace, its scenario, its reports and its logs. */
 import { basename, dirname } from 'node:path';
 import {
+  aside,
   EndlessError,
   FINAL_CHECK,
   NotSimulatedError,
@@ -90,7 +91,7 @@ export function writeArtifacts(
 
 /** What is saved of a run that was not shrunk. It replays the run for its story. */
 export function artifactsOf(kept: Recording, subject: Subject): Artifacts {
-  const storyData = replayStory(kept.bytes, subject.catalogue);
+  const storyData = aside(() => replayStory(kept.bytes, subject.catalogue));
   const { invariants } = subject.prepare(kept.trace.header.seed).world;
   return { ...kept, storyData, writeUp: writeUp(kept.trace, storyData, { invariants }) };
 }
@@ -177,7 +178,8 @@ export function describe(shortest: ExaminedFailure, expecting: Subject): SavedFa
     kept,
     ...storyOf(kept, subject, expecting, examined?.harm),
     passesWithMoreTime:
-      examined?.passesWithMoreTime ?? (kept !== null && passesWithMoreTime(kept, subject)),
+      examined?.passesWithMoreTime ??
+      (kept !== null && aside(() => passesWithMoreTime(kept, subject)) === true),
     ...(shortest.hasLongerWithLess && { hasLongerWithLess: true }),
     ...(kept && toldOf(shortest, origin, expecting)),
     paths: null,
@@ -205,7 +207,7 @@ function storyOf(
   harm?: Harm | null,
 ): Pick<SavedFailure, 'storyData'> & Pick<Told, 'firstWrongStep'> {
   const step = kept && firstWrongStep(kept.trace, ran, written);
-  const story = kept && replayStory(kept.bytes, ran.catalogue, harm);
+  const story = kept && aside(() => replayStory(kept.bytes, ran.catalogue, harm));
   return { firstWrongStep: step, storyData: story && markWrongStep(story, step) };
 }
 
@@ -217,7 +219,7 @@ function toldOf(
   if (anyOrder === undefined) return {};
   const { failure, shrunk } = anyOrder;
   const kept = withOrigin(
-    recordRun(failure.subject, shrunk, failure.seed),
+    aside(() => recordRun(failure.subject, shrunk, failure.seed)),
     origin,
     failure.subject,
   );

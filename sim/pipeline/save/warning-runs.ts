@@ -3,7 +3,7 @@
  * had the warning, with `stop_at_warning`. That run ends in a violation, so it is recorded, told,
  * replayed and shrunk like a failure.
  */
-import { NODE_DOWN, WARNING_GROUP, type Violation } from '../../engine/index.ts';
+import { aside, NODE_DOWN, WARNING_GROUP, type Violation } from '../../engine/index.ts';
 import { tryChanged, warningIdOf, type Reason, type Subject } from '../../load/run/index.ts';
 import type { ArtifactPaths } from '../../report/index.ts';
 import { setting, STEP_WARNINGS } from '../../scenario/index.ts';
@@ -11,7 +11,6 @@ import { maskSecrets, type Style } from '../../support/io/index.ts';
 import { printable } from '../../support/values/index.ts';
 import { textHash } from '../../trace/index.ts';
 import { failureOf, type Failure } from '../failure.ts';
-import { isErrorAfterViolation } from '../find/follow-through.ts';
 import { violationOf } from '../shrink/from-trace.ts';
 import { recordWholeRun, type Recording } from './record.ts';
 import { stemOf, type Place } from './place.ts';
@@ -71,15 +70,11 @@ export async function warningInSearch(
 ): Promise<Failure | null> {
   const subject = stoppingAt(target.subject, id);
   if (subject === null || isOver()) return null;
-  try {
+  return aside(async () => {
     const isWanted = (violation: Violation | null): boolean => isWarningOf(subject, violation);
     const found = await repeatRun({ ...target, subject }, run, isWanted, isOver);
     return found && withItsTime(failureOf(subject, found));
-  } catch (error) {
-    // A run that only illustrates a warning must not change the verdict.
-    if (isErrorAfterViolation(error)) return null;
-    throw error;
-  }
+  });
 }
 
 /** Saves the plain run of this seed, up to its warning. */
@@ -91,7 +86,14 @@ export function saveWarningOfSeed(
 ): WarningRun | null {
   const stopping = stoppingAt(subject, id);
   const seeded = stopping && tryChanged(stopping, setting({ seed }));
-  return seeded && saveWarning(recordWholeRun(seeded, seed), seeded, destination);
+  return (
+    seeded &&
+    saveWarning(
+      aside(() => recordWholeRun(seeded, seed)),
+      seeded,
+      destination,
+    )
+  );
 }
 
 /** `raft-1.raft-entry-lost.msgpack`, beside the files of the test. */

@@ -1,5 +1,5 @@
 /** Plays one candidate of a timed shrink. The result is the same in any thread. */
-import { ModuleError, NotSimulatedError, timed, workOf, World } from '../../engine/index.ts';
+import { stepsAside, timed, workOf, World } from '../../engine/index.ts';
 import { followSteps, runInSlices, type RunObserver } from '../../trace/index.ts';
 import type { Failure } from '../failure.ts';
 import { prepareWith } from '../save/event-labels.ts';
@@ -36,44 +36,43 @@ const SHOWS_US = 15_000_000;
 const SLICE_EVENTS = 128;
 
 /** Null if a rule throws, which it may do on a candidate though it did not in the run found. */
-export function* play(
+export function play(...how: Parameters<typeof playing>): Work<Played | null> {
+  return stepsAside(playing(...how));
+}
+
+function* playing(
   candidate: Failure,
   shortcuts: Shortcuts,
   interrupted: () => boolean,
   observer?: RunObserver,
-): Work<Played | null> {
+): Work<Played> {
   const { subject, seed, timeline, steps, atEnd, violation } = candidate;
   const { whenRecovered = false, afterUs = Infinity, afterEvents = Infinity } = shortcuts;
   let lookedRecovered = false;
-  try {
-    const prepared = prepareWith(subject, seed, timeline);
-    if (timeline === undefined) {
-      const world = new World(prepared.world, timed, observer);
-      followSteps(world, steps);
-      if (atEnd && world.violation === null) world.finish();
-      yield;
+  const prepared = prepareWith(subject, seed, timeline);
+  if (timeline === undefined) {
+    const world = new World(prepared.world, timed, observer);
+    followSteps(world, steps);
+    if (atEnd && world.violation === null) world.finish();
+    yield;
+    return { world, lookedRecovered };
+  }
+  const lastUs = Math.max(afterUs, timeline.durationUs);
+  const observers = observer ? [observer] : [];
+  let isPause = false;
+  const onPause = (): void => void (isPause = true);
+  const slices = runInSlices(prepared, { observers, interrupted, onPause }, SLICE_EVENTS);
+  for (;;) {
+    isPause = false;
+    const slice = slices.next();
+    yield;
+    if (slice.done === true) return { world: slice.value.world, lookedRecovered };
+    if (isPause) continue;
+    const world = slice.value;
+    lookedRecovered ||= hasRecovered(world, violation.invariant);
+    const isLate = !world.isStarting && world.now - world.readyAt > lastUs;
+    if (isLate || world.counters.events > afterEvents || (whenRecovered && lookedRecovered))
       return { world, lookedRecovered };
-    }
-    const lastUs = Math.max(afterUs, timeline.durationUs);
-    const observers = observer ? [observer] : [];
-    let isPause = false;
-    const onPause = (): void => void (isPause = true);
-    const slices = runInSlices(prepared, { observers, interrupted, onPause }, SLICE_EVENTS);
-    for (;;) {
-      isPause = false;
-      const slice = slices.next();
-      yield;
-      if (slice.done === true) return { world: slice.value.world, lookedRecovered };
-      if (isPause) continue;
-      const world = slice.value;
-      lookedRecovered ||= hasRecovered(world, violation.invariant);
-      const isLate = !world.isStarting && world.now - world.readyAt > lastUs;
-      if (isLate || world.counters.events > afterEvents || (whenRecovered && lookedRecovered))
-        return { world, lookedRecovered };
-    }
-  } catch (error) {
-    if (error instanceof ModuleError || error instanceof NotSimulatedError) return null;
-    throw error;
   }
 }
 

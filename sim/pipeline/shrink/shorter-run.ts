@@ -9,7 +9,6 @@ import type { Found } from '../../search/index.ts';
 import type { Shrunk } from '../../search/shrink/index.ts';
 import { followSteps } from '../../trace/index.ts';
 import { shrinkRequestOf } from '../failure.ts';
-import { isErrorAfterViolation } from '../find/follow-through.ts';
 import { repeatRun, search } from '../find/search.ts';
 import type { ShrunkFailure } from './minimize.ts';
 import { randomStrategies } from '../find/strategies.ts';
@@ -46,15 +45,9 @@ export async function shorterRun(
 ): Promise<Found | null> {
   // So the seed that repeats the first run also repeats this search.
   const target = { ...given, seed: `shorter/${long.found.worldSeed}`, hasConsecutiveSeeds: false };
-  try {
-    const bounded = await withFewerEpochs(target, long, isOver);
-    if (bounded !== null || toldIn(long)?.isMinimal !== false) return bounded;
-    return await soonest(target, long, workOfRun, isOver);
-  } catch (error) {
-    // A run that cannot be simulated must not hide the failure that is known.
-    if (isErrorAfterViolation(error)) return null;
-    throw error;
-  }
+  const bounded = await withFewerEpochs(target, long, isOver);
+  if (bounded !== null || toldIn(long)?.isMinimal !== false) return bounded;
+  return soonest(target, long, workOfRun, isOver);
 }
 
 /** The first run with the same failure within a lower bound. Its steps need no bound to repeat. */

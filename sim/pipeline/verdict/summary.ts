@@ -1,5 +1,5 @@
 /** The result of a search as data: what `schism search --json` prints and `search()` returns. */
-import { isSimulatorBug } from '../../engine/index.ts';
+import { aside } from '../../engine/index.ts';
 import { toldJson, toldStory } from '../../report/index.ts';
 import { countsOf, coveredBy, messagesOf, type Covered } from '../../load/run/index.ts';
 import { nodeKindOf } from '../../scenario/index.ts';
@@ -101,16 +101,13 @@ function isValueOfItsSeed(target: Target, found: Found): boolean {
   const place = strategies.findIndex(({ name }) => name === found.arm);
   if (place < 0) return false;
   const context = new SearchContext(makeWorld, scope, SHARED_SEED);
-  try {
-    const earlier = strategies.slice(0, place);
-    return earlier.every((strategy) => {
+  // The property would end with an error of these runs.
+  const passBefore = aside(() =>
+    strategies.slice(0, place).every((strategy) => {
       const runs = strategy.begin(context);
       if (strategy === portfolio.scout) return !runs.scout?.(runSeed)?.failure;
       return runs.run(runSeed).violation === null;
-    });
-  } catch (error) {
-    if (isSimulatorBug(error)) throw error;
-    // The property would end with this error, which must not hide the search's own failure.
-    return false;
-  }
+    }),
+  );
+  return passBefore === true;
 }

@@ -2,7 +2,7 @@
  * The state of one shrink: the shortest violating list of moves so far, with snapshots along it. A
  * candidate starts from the snapshot before its first difference.
  */
-import { NotSimulatedError, EventKind, ModuleError, takeSteps } from '../../engine/index.ts';
+import { aside, EventKind, takeSteps } from '../../engine/index.ts';
 import { programWorkOf, workOf } from '../../engine/index.ts';
 import type { FaultAction, Violation, World } from '../../engine/index.ts';
 import { byCause, type Find } from './causes.ts';
@@ -64,19 +64,6 @@ const HANDSHAKE = 3;
 /** How many candidates ahead threads may work. */
 const WINDOW = 64;
 
-/**
- * Returns null if a user's module fails on a candidate. The module may assume a cluster size or an
- * event order that the shrinker has changed.
- */
-export function ifUsable<Result>(candidate: () => Result): Result | null {
-  try {
-    return candidate();
-  } catch (error) {
-    if (error instanceof ModuleError || error instanceof NotSimulatedError) return null;
-    throw error;
-  }
-}
-
 export class Session {
   /** The best so far; empty before `begin`. */
   moves: readonly Move[] = [];
@@ -108,7 +95,7 @@ export class Session {
    * the violation and are no longer than the current best.
    */
   begin(moves: readonly Move[], variant: Variant): boolean {
-    return ifUsable(() => this.beginWith(moves, variant)) ?? false;
+    return aside(() => this.beginWith(moves, variant)) ?? false;
   }
 
   private beginWith(moves: readonly Move[], variant: Variant): boolean {
@@ -126,7 +113,7 @@ export class Session {
 
   /** The start of a variant of the world, or null if there is no such variant. */
   startOf(variant: Variant): World | null {
-    return ifUsable(() => this.options.makeWorld(variant));
+    return aside(() => this.options.makeWorld(variant));
   }
 
   /** Tries candidates in their order until one becomes the best; returns its number, or -1. */
@@ -178,7 +165,7 @@ export class Session {
 
   /** Like `tryMoves`, without accepting the run. */
   probe(moves: readonly Move[], shared: number, asLong = false, by?: 'cause'): Better | null {
-    return ifUsable(() => {
+    return aside(() => {
       const { world, at } = this.resume(shared);
       const performed = this.perform(world, moves.slice(at), by && byCause(this.moves, at, world));
       const length = at + performed.length - (asLong ? 1 : 0);

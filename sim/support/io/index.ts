@@ -14,7 +14,15 @@ export {
   writingProblem,
 } from './files.ts';
 export { cachedPath, compiledC, NativeError, shortHash } from './native.ts';
-export { discard, keep, openOutput, TextOutput, writeBytes, writeWhole } from './output-file.ts';
+export {
+  discard,
+  keep,
+  openOutput,
+  TextOutput,
+  writeBytes,
+  tryToWrite,
+  writeWhole,
+} from './output-file.ts';
 export type { Output } from './output-file.ts';
 export { ProgressDisplay, withProgress } from './progress.ts';
 export { nextTurn, realMs, realMsAt } from './real-time.ts';

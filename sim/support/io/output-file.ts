@@ -117,3 +117,14 @@ function hasDraft(path: string): boolean {
 function refusal(path: string, error: unknown): UsageError {
   return error instanceof UsageError ? error : new UsageError(writingProblem(path, codeOf(error)));
 }
+
+/** Like `writeWhole`, for a file that the caller can do without. False if it was not written. */
+export function tryToWrite(path: string, content: string | Uint8Array): boolean {
+  try {
+    writeWhole(path, content);
+    return true;
+  } catch (error) {
+    if (error instanceof UsageError) return false;
+    throw error;
+  }
+}

@@ -4,6 +4,7 @@
  * Outcomes are cached by end state, so a run that is repeated for its trace needs no second call.
  */
 import {
+  aside,
   FINAL_CHECK,
   ModuleError,
   NotSimulatedError,
@@ -58,7 +59,7 @@ export class FinalCheck {
 
   /** One call, at any moment of a run. It may change `world`. */
   async call(world: World): Promise<Finding | null> {
-    return (await callFinally(this.check, world, this.programs)).finding;
+    return (await callFinally(this.check, world, this.programs).catch(blameTest)).finding;
   }
 
   private outcomeOf(world: World): Outcome | undefined {
@@ -89,11 +90,8 @@ export class FinalCheck {
     const last = await callFinally(check, world, programs);
     if (last.finding === null) return last;
     // A query that fails in a fork is no mistake of the test, whose own call has had an answer.
-    const passes = (fork: World): Promise<boolean> =>
-      this.call(fork).then(
-        (finding) => finding === null,
-        (error: unknown) => (isSimulatorBug(error) ? Promise.reject(error) : false),
-      );
+    const passes = async (fork: World): Promise<boolean> =>
+      (await aside(async () => (await this.call(fork)) === null)) === true;
     return { ...last, finding: await diagnoseFinally(world, last.finding, passes) };
   }
 
@@ -106,6 +104,12 @@ export class FinalCheck {
   private areStandInsUp(world: World): boolean {
     return programStates(world).every(({ life, ended }) => isApplication(life) || ended === null);
   }
+}
+
+/** An error that is no failed assertion is a mistake in `finally`, unless it is Schism's own. */
+function blameTest(error: unknown): never {
+  if (error instanceof NotSimulatedError || isSimulatorBug(error)) throw error;
+  throw new ModuleError('the test', 'finally', error);
 }
 
 class Ending implements Monitor {
@@ -124,12 +128,7 @@ class Ending implements Monitor {
   atEnd(world: World): Finding | null {
     const outcome = isCalm(world) ? this.outcomeOf(world) : undefined;
     if (outcome === undefined || outcome === 'not quiet') return null;
-    if ('error' in outcome) {
-      const { error } = outcome;
-      throw error instanceof NotSimulatedError || isSimulatorBug(error)
-        ? error
-        : new ModuleError('the test', 'finally', error);
-    }
+    if ('error' in outcome) blameTest(outcome.error);
     this.judged = true;
     this.unnoted = outcome.unnoted;
     return outcome.finding;

@@ -3,12 +3,20 @@
  * of slots. If elections and retries happened to fill them, none of those can be removed, although
  * one leader would fill the slots in far fewer events.
  */
-import { byAge, EventKind, finish, mayHappen, mix, nodeName } from '../../../engine/index.ts';
+import {
+  aside,
+  byAge,
+  EventKind,
+  finish,
+  mayHappen,
+  mix,
+  nodeName,
+} from '../../../engine/index.ts';
 import { overdueBefore, takeSteps, valueOf, workOf } from '../../../engine/index.ts';
 import type { FaultAction, PendingEvent, World } from '../../../engine/index.ts';
 import { familyOf } from '../../../faults/index.ts';
 import { moveOf, type Move } from '../move.ts';
-import { ifUsable, type Session } from '../session.ts';
+import type { Session } from '../session.ts';
 import type { Variant } from '../variant.ts';
 
 /** A run of up to this many events is left as it is. */
@@ -56,7 +64,7 @@ function rebuildIn(variant: Variant, session: Session, parts: Parts): boolean {
   for (let attempt = 0; attempt * length < EVENTS && !session.isOver; attempt++) {
     const seed = finish(mix(attempt, length));
     // Describing events costs more than performing them, so only a run that fails is described.
-    if (ifUsable(() => session.check(play(session, start, parts, seed))) === null) continue;
+    if (aside(() => session.check(play(session, start, parts, seed))) === null) continue;
     const moves: Move[] = [];
     play(session, start, parts, seed, moves);
     if (session.begin(moves, variant)) return true;
