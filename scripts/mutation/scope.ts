@@ -10,7 +10,7 @@ export const AREAS: Readonly<Record<string, readonly RegExp[]>> = {
   disk: [/^sim\/programs\/machine\/disk\//],
   verdict: [
     /^sim\/pipeline\/verdict\.ts/,
-    /^sim\/load\/run\/(?:inconclusive|outcome|tally|untested|warnings)/,
+    /^sim\/evidence\/(?:inconclusive|outcome|tally|untested|warnings)/,
   ],
 };
 

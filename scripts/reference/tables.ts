@@ -1,6 +1,5 @@
 /** Tables of the source as Markdown: the codes of verdicts, system calls and Node's modules. */
-import { described, DESCRIBED, MESSAGES, type Reason } from '../../sim/load/run/reasons.ts';
-import { isGap } from '../../sim/load/run/warnings.ts';
+import { CODES, rowOf, type Code } from '../../sim/reasons/index.ts';
 import { support } from '../../sim/programs/linux/calls/support.ts';
 import { getRealm } from '../../sim/programs/node/host.ts';
 import { refusals } from '../../sim/programs/node/inside/modules/refusals.ts';
@@ -16,22 +15,21 @@ function table(head: Row, rows: readonly Row[]): string {
     .join('\n');
 }
 
+function codeCells(code: Code): Row {
+  const row = rowOf(code);
+  const parts = 'message' in row ? row.message : row.meaning;
+  return [quoted([code]), parts.join(' ')];
+}
+
 export function codes(): string {
-  const reasons = Object.entries({ ...MESSAGES, ...DESCRIBED })
-    .toSorted(([a], [b]) => byText(a, b))
-    .map(([code, parts]) => described(code as Reason['code'], parts.join(' ')));
-  const listed = (some: readonly Reason[]): string =>
-    table(
-      ['code', 'message'],
-      some.map(({ code, message }) => [quoted([code]), message]),
-    );
+  const listed = (some: readonly Code[]): string => table(['code', 'message'], some.map(codeCells));
   return [
     'These are the codes of [a verdict](../inconclusive.md#the-verdict-in-json). ' +
       'A name in braces, other than `{leader}`, is a field of `data`.',
     '## A strict test does not pass with these',
-    listed(reasons.filter(isGap)),
+    listed(CODES.filter((code) => rowOf(code).isGap)),
     '## A strict test passes with these warnings',
-    listed(reasons.filter((reason) => !isGap(reason))),
+    listed(CODES.filter((code) => !rowOf(code).isGap)),
   ].join('\n\n');
 }
 

@@ -2,7 +2,7 @@
 import { latestBug, throwBugSince } from './simulator-bug.ts';
 import type { AnyProtocol } from './protocol.ts';
 
-/** The codes of sim/load/run/reasons.ts that can end a run. */
+/** The codes of sim/reasons/codes that can end a run. */
 export type StopCode =
   | 'not-simulated'
   | 'limit'

@@ -1,6 +1,8 @@
 /** A whole test: tries the kept failures, searches, shrinks, saves, and decides the verdict. */
 import { aside, type Violation } from '../engine/index.ts';
-import type { Reason, Subject, Tally } from '../load/run/index.ts';
+import type { Tally } from '../evidence/index.ts';
+import type { Subject } from '../load/run/index.ts';
+import type { Reason } from '../reasons/index.ts';
 import type { StoryData } from '../report/story/index.ts';
 import { nodeKindOf } from '../scenario/index.ts';
 import { during, realMs, RunError, type Style } from '../support/io/index.ts';

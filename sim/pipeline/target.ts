@@ -2,7 +2,8 @@
 import { isEventual, nodeName, type Invariant } from '../engine/index.ts';
 import { needsWholePhase } from '../faults/index.ts';
 import { recorderOf } from '../history/index.ts';
-import { tallyRun, wantsViolation, type Subject } from '../load/run/index.ts';
+import { tallyRun, wantsViolation } from '../evidence/index.ts';
+import type { Subject } from '../load/run/index.ts';
 import {
   drawnTimeline,
   factsOf,

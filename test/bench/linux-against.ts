@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import type { Covered } from '../../sim/load/run/index.ts';
+import type { Covered } from '../../sim/evidence/index.ts';
 import { BUILT } from './process.ts';
 import { figure, type Row } from './table.ts';
 

@@ -2,7 +2,8 @@
 import assert from 'node:assert/strict';
 import { expect, test } from 'vitest';
 import { catalogue } from '../../sim/load/registry/catalogue.ts';
-import { described, type Reason, type Tally } from '../../sim/load/run/index.ts';
+import type { Tally } from '../../sim/evidence/index.ts';
+import { described, type Reason } from '../../sim/reasons/index.ts';
 import { subjectOf } from '../../sim/load/run/subject.ts';
 import type { TimeLimit } from '../../sim/pipeline/find/budget.ts';
 import type { SavedFailure } from '../../sim/pipeline/save/save.ts';

@@ -6,8 +6,9 @@ import type { Director, Finding, Invariant, Monitor, Observation } from '../../s
 import { Review, type Manifest } from '../../sim/frontends/campaign/index.ts';
 import { Summary } from '../../sim/frontends/campaign/summary.ts';
 import { plugin, schedules } from '../../sim/frontends/property/index.ts';
-import { protocolMarks } from '../../sim/load/run/evidence.ts';
-import { knownReasons, subject } from '../../sim/load/run/index.ts';
+import { protocolMarks } from '../../sim/evidence/protocol-facts.ts';
+import { knownReasons } from '../../sim/evidence/index.ts';
+import { subject } from '../../sim/load/run/index.ts';
 import { spareMonitorsOfAllNodes } from '../../sim/search/strategies/bare-quorum.ts';
 import { plainStyle } from '../../sim/support/io/index.ts';
 import { temporaryFolder } from '../cli/harness.ts';

@@ -1,8 +1,9 @@
 /** Each reason and warning with its data, beside the nearest counts that must not give it. */
 import { describe, expect, test } from 'vitest';
 import { catalogue } from '../../sim/load/registry/catalogue.ts';
-import { inconclusiveReasons, warningsOf } from '../../sim/load/run/index.ts';
-import { subjectOf, type Reason } from '../../sim/load/run/index.ts';
+import { inconclusiveReasons, warningsOf } from '../../sim/evidence/index.ts';
+import { subjectOf } from '../../sim/load/run/index.ts';
+import type { Reason } from '../../sim/reasons/index.ts';
 import type { Scenario } from '../../sim/scenario/index.ts';
 
 /** The counts of two runs, and by code either the data of a reason or a pattern for its message. */

@@ -2,7 +2,8 @@
 import { expect, test } from 'vitest';
 import { NotSimulatedError, run, timed, World } from '../../sim/engine/index.ts';
 import { catalogue } from '../../sim/load/registry/catalogue.ts';
-import { countsOf, subjectOf, tallyRun, undecidedIn } from '../../sim/load/run/index.ts';
+import { countsOf, tallyRun, undecidedIn } from '../../sim/evidence/index.ts';
+import { subjectOf } from '../../sim/load/run/index.ts';
 import {
   runVerdict,
   stopVerdict,

@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { inconclusiveReasons } from '../../sim/load/run/inconclusive.ts';
+import { inconclusiveReasons } from '../../sim/evidence/inconclusive.ts';
 import { find } from '../../sim/pipeline/index.ts';
 import { openPrograms } from '../../sim/frontends/simulate/simulated.ts';
 import { temporaryFolder } from '../cli/harness.ts';

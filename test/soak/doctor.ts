@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { catalogue } from '../../sim/load/registry/catalogue.ts';
 import { openScenario } from '../../sim/load/run/open.ts';
-import { wantsViolation } from '../../sim/load/run/outcome.ts';
+import { wantsViolation } from '../../sim/evidence/outcome.ts';
 import { ask } from '../helpers/doctor.ts';
 import { selfContainedScenarios } from '../helpers/scenarios.ts';
 import type { Soak } from './soak.ts';

@@ -2,7 +2,7 @@
 import { parseArgs } from 'node:util';
 import { jobsOf, wholeNumber } from '../../sim/cli/input/index.ts';
 import { attempts } from '../../sim/cli/terminal/index.ts';
-import { addTally, type Tally } from '../../sim/load/run/index.ts';
+import { addTally, type Tally } from '../../sim/evidence/index.ts';
 import { inOrder, type Jobs } from '../../sim/support/threads/index.ts';
 import type { Soak } from './soak.ts';
 import { soaks, task } from './soaks.ts';

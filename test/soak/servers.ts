@@ -2,7 +2,9 @@
 import { execFileSync } from 'node:child_process';
 import { dirname } from 'node:path';
 import { search, searchVerdict } from '../../sim/pipeline/index.ts';
-import { countsOf, messagesOf, type Subject } from '../../sim/load/run/index.ts';
+import { countsOf } from '../../sim/evidence/index.ts';
+import type { Subject } from '../../sim/load/run/index.ts';
+import { messagesOf } from '../../sim/reasons/index.ts';
 import { runScenario } from '../../sim/trace/index.ts';
 import { secondsOf, steppers } from '../linux/meter.ts';
 import { opened } from '../linux/servers.ts';

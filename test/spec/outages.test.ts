@@ -2,7 +2,8 @@
 import { expect, test } from 'vitest';
 import { timed } from '../../sim/engine/index.ts';
 import { resolve } from '../../sim/faults/nodes.ts';
-import { inconclusiveReasons, subject, warningsOf } from '../../sim/load/run/index.ts';
+import { inconclusiveReasons, warningsOf } from '../../sim/evidence/index.ts';
+import { subject } from '../../sim/load/run/index.ts';
 import { runVerdict, searchFor } from '../../sim/pipeline/index.ts';
 import { runScenario } from '../../sim/trace/index.ts';
 import { cli } from '../cli/harness.ts';

@@ -44,6 +44,7 @@ export const layers: readonly Layer[] = [
   { folder: 'sim/engine', may: [], packages: ['seedrandom'], browser: true },
   { folder: 'sim/support/values', may: ['sim/engine'], packages: ['zod'], browser: true },
   { folder: 'sim/faults', may: sim('values engine'), packages: ['zod'], browser: true },
+  { folder: 'sim/reasons', may: sim('values engine'), browser: true },
   { folder: 'sim/history', may: ['sim/engine'], browser: true },
   { folder: 'protocols/common', may: contract, browser: true },
   { folder: 'protocols', may: ['protocols/common', ...contract], browser: true },
@@ -54,7 +55,7 @@ export const layers: readonly Layer[] = [
   },
   {
     folder: 'sim/scenario',
-    may: sim('faults history values engine'),
+    may: sim('reasons faults history values engine'),
     packages: ['zod', 'yaml', 'fastest-levenshtein'],
   },
   {
@@ -150,6 +151,10 @@ export const layers: readonly Layer[] = [
     ],
   },
   {
+    folder: 'sim/evidence',
+    may: sim('advisor registry trace scenario reasons faults history values engine io'),
+  },
+  {
     folder: 'sim/report/story',
     may: [
       ...sim(
@@ -179,7 +184,7 @@ export const layers: readonly Layer[] = [
     folder: 'sim/pipeline',
     may: [
       ...sim('report story shrink search model-checker run registry trace scenario faults'),
-      ...sim('history values engine threads io package'),
+      ...sim('evidence reasons history values engine threads io package'),
     ],
     packages: ['pure-rand', 'zod'],
   },
@@ -187,7 +192,7 @@ export const layers: readonly Layer[] = [
     folder: 'sim/frontends/property',
     may: [
       ...sim('pipeline report shrink search run registry trace scenario faults history engine io'),
-      'sim/programs/classes',
+      ...sim('evidence reasons classes'),
       'invariants',
     ],
     packages: ['fast-check', 'vitest'],
@@ -200,9 +205,10 @@ export const layers: readonly Layer[] = [
   { folder: 'sim/trace/metrics', may: sim('history engine') },
   {
     folder: 'sim/frontends/campaign',
-    may: sim(
-      'pipeline report story shrink run registry trace scenario faults engine io package values',
-    ),
+    may: [
+      ...sim('pipeline report story shrink run registry trace scenario faults engine io'),
+      ...sim('evidence reasons package values'),
+    ],
     packages: ['bullmq', 'esbuild', 'ioredis', 'zod'],
   },
   { folder: 'sim/cli/terminal', may: sim('io package'), packages: ['commander'] },
@@ -211,12 +217,12 @@ export const layers: readonly Layer[] = [
     may: everything,
     packages: ['commander', 'fastest-levenshtein', 'tinyglobby', 'tsx', 'yaml', 'zod'],
   },
-  { folder: 'sim/frontends/action', may: ['sim/cli', 'sim/load/run'] },
+  { folder: 'sim/frontends/action', may: ['sim/cli', 'sim/evidence'] },
   {
     folder: 'sim/frontends/simulate',
     may: [
       ...sim('pipeline report story cluster compose run registry scenario search faults'),
-      ...sim('stand-ins values engine threads io'),
+      ...sim('evidence reasons stand-ins values engine threads io'),
       'invariants',
     ],
     packages: ['zod'],
@@ -225,7 +231,7 @@ export const layers: readonly Layer[] = [
     folder: 'sim/frontends/try',
     may: [
       ...sim('simulate pipeline report compose test-runner cluster story run trace scenario'),
-      ...sim('stand-ins wire'),
+      ...sim('evidence reasons stand-ins wire'),
       ...sim('faults engine io'),
     ],
     packages: ['fast-check', 'yaml'],

@@ -8,7 +8,7 @@ import { jsonOf } from '../../sim/cli/try/command.ts';
 import { readDotenv } from '../../sim/programs/compose/index.ts';
 import { maskSecrets, rememberSecrets, secretsAmong } from '../../sim/support/io/index.ts';
 import { junitText } from '../../sim/report/index.ts';
-import { reason } from '../../sim/load/run/index.ts';
+import { reason } from '../../sim/reasons/index.ts';
 import { SimulationError } from '../../sim/frontends/simulate/index.ts';
 import { clientOf } from '../../sim/frontends/try/client-text.ts';
 import type { HttpRequest } from '../../sim/frontends/try/openapi.ts';

@@ -1,5 +1,6 @@
 /** Machine-readable campaign results: JSON, JUnit, SARIF and GitHub annotations. */
-import { coveredBy, messagesOf, type Reason } from '../../load/run/index.ts';
+import { coveredBy } from '../../evidence/index.ts';
+import { messagesOf, type Reason } from '../../reasons/index.ts';
 import type { Finding, Review, Reviewed } from '../../frontends/campaign/index.ts';
 import { packageVersion } from '../../support/package/index.ts';
 import type { Session, UserProblem } from '../terminal/index.ts';

@@ -1,14 +1,8 @@
 /** Text about a campaign, shared by the terminal and the HTML report. */
 import { firstWrongStepLine, rareLines, knownEntryText } from '../../report/index.ts';
 import { outcomeText } from '../../pipeline/index.ts';
-import {
-  addTally,
-  coveredBy,
-  coveredText,
-  exitRows,
-  type Reason,
-  type Tally,
-} from '../../load/run/index.ts';
+import { addTally, coveredBy, coveredText, exitRows, type Tally } from '../../evidence/index.ts';
+import type { Reason } from '../../reasons/index.ts';
 import type {
   Finding,
   Manifest,

@@ -15,7 +15,7 @@ import type {
 } from '../../../invariants/history/index.ts';
 import { otherNames, promises } from '../../history/formats/index.ts';
 import { toJson } from '../../history/index.ts';
-import { reason } from '../../load/run/index.ts';
+import { reason } from '../../reasons/index.ts';
 import { during } from '../../support/io/index.ts';
 import { initialOf } from './initial.ts';
 import type { CheckFlags } from './flags.ts';

@@ -8,7 +8,7 @@ import {
   type TransactionResult,
 } from '../../../invariants/history/index.ts';
 import type { Operation } from '../../history/index.ts';
-import type { Reason } from '../../load/run/index.ts';
+import type { Reason } from '../../reasons/index.ts';
 import type { Session } from '../terminal/index.ts';
 import type { ReadHistory } from '../../history/formats/index.ts';
 

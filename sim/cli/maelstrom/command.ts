@@ -10,7 +10,8 @@ import {
 } from '../../pipeline/index.ts';
 import { coveredIn, summaryOf, verdictText, withOptions } from '../../pipeline/index.ts';
 import { catalogue } from '../../load/registry/index.ts';
-import { coveredText, openScenario } from '../../load/run/index.ts';
+import { coveredText } from '../../evidence/index.ts';
+import { openScenario } from '../../load/run/index.ts';
 import type { MaelstromConfig } from '../../scenario/index.ts';
 import { count } from '../../report/story/index.ts';
 import { InputError, MOST_RUNS, optionsOf, wholeNumber } from '../input/index.ts';

@@ -15,7 +15,7 @@ import { searchMutants, type MutantPlan, type MutantRow, type Wanted } from './s
 import type { MutantsFlags } from './flags.ts';
 import { jobsOf, milliseconds, wholeNumber } from '../input/index.ts';
 import { portfolioNamed, verdictOf } from '../../pipeline/index.ts';
-import { reason } from '../../load/run/index.ts';
+import { reason } from '../../reasons/index.ts';
 
 /** In a larger cluster, a search covers almost none of the possible behaviour. */
 const MOST_NODES = 100;

@@ -1,7 +1,7 @@
 /** `schism replay`: replays a trace, strictly or leniently. */
 import type { Violation } from '../../engine/index.ts';
 import { printable, rareNeeds, rareText } from '../../report/index.ts';
-import { missingRules } from '../../load/run/index.ts';
+import { missingRules } from '../../evidence/index.ts';
 import { moduleNamedIn, type Prepared } from '../../scenario/index.ts';
 import { momentOf, whenText } from '../../trace/index.ts';
 import type { Divergence, Moment, Trace } from '../../trace/index.ts';

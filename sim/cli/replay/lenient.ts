@@ -1,6 +1,7 @@
 /** `schism replay --lenient`: whether the failure of a trace is still there. */
 import { basename, dirname } from 'node:path';
-import { missingRules, type Subject } from '../../load/run/index.ts';
+import { missingRules } from '../../evidence/index.ts';
+import type { Subject } from '../../load/run/index.ts';
 import {
   answerText,
   failureIn,

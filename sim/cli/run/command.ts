@@ -1,5 +1,7 @@
 /** `schism run`: validates all scenario files, then runs them one by one. */
-import { coveredBy, described, obstacleWarning, tallyRun } from '../../load/run/index.ts';
+import { coveredBy, tallyRun } from '../../evidence/index.ts';
+import { obstacleWarning } from '../../load/run/index.ts';
+import { described } from '../../reasons/index.ts';
 import {
   saveWarningOfSeed,
   verdictOf,

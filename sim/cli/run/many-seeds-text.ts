@@ -1,5 +1,6 @@
 /** The result of `run --runs` as text. */
-import { coveredText, exitRows, messagesOf, type Covered } from '../../load/run/index.ts';
+import { coveredText, exitRows, type Covered } from '../../evidence/index.ts';
+import { messagesOf } from '../../reasons/index.ts';
 import { outcomeText, warningsText, type Verdict } from '../../pipeline/index.ts';
 import { acceptText, firstWrongStepLine, rareText } from '../../report/index.ts';
 import { count, some } from '../../report/story/index.ts';

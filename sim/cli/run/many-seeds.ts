@@ -1,17 +1,15 @@
 /** `run --runs`: runs one scenario with many seeds, and counts the violations of each invariant. */
 import {
   addTally,
-  changed,
   coveredBy,
-  described,
-  messagesOf,
-  undecidedIn,
   tallyRun,
+  undecidedIn,
   wantsViolation,
   type Covered,
-  type Subject,
   type Tally,
-} from '../../load/run/index.ts';
+} from '../../evidence/index.ts';
+import { changed, type Subject } from '../../load/run/index.ts';
+import { described, messagesOf } from '../../reasons/index.ts';
 import { storyFor } from '../../report/index.ts';
 import { nodeKindOf, setting, type Prepared } from '../../scenario/index.ts';
 import { runInSlices, type ScenarioRun } from '../../trace/index.ts';

@@ -1,6 +1,7 @@
 /** The result of a run as JSON. */
 import { markWrongStep, storyJson, storyLines } from '../../report/index.ts';
-import { coveredBy, messagesOf, tallyRun } from '../../load/run/index.ts';
+import { coveredBy, tallyRun } from '../../evidence/index.ts';
+import { messagesOf } from '../../reasons/index.ts';
 import type { RunReport } from './run-one.ts';
 
 /** docs/generated/json.md is made from the inferred type of the result. */

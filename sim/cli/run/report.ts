@@ -3,7 +3,8 @@ import type { Violation } from '../../engine/index.ts';
 import { widthOf } from '../../support/io/index.ts';
 import { flagsText, verdictAfterFailures, warningsIn } from '../../pipeline/index.ts';
 import { headText, quoted, table, thrownText, type Session } from '../terminal/index.ts';
-import { coveredBy, coveredText, exitRows, protocolText, tallyRun } from '../../load/run/index.ts';
+import { coveredBy, coveredText, exitRows, tallyRun } from '../../evidence/index.ts';
+import { protocolText } from '../../load/run/index.ts';
 import { eventLines } from './event-lines.ts';
 import {
   causeText,

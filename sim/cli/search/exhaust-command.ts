@@ -1,7 +1,8 @@
 /** `schism search --strategy exhaustive`: runs the model checker and prints the result. */
 import { checkPlace, exhaust, expectsViolation, placeOf, save } from '../../pipeline/index.ts';
 import { verdictOf, violatedBy, violatedIn, type Verdict } from '../../pipeline/index.ts';
-import { reason, requirementReasons, knownStateWarnings } from '../../load/run/index.ts';
+import { knownStateWarnings, requirementReasons } from '../../evidence/index.ts';
+import { reason } from '../../reasons/index.ts';
 import { type ExitCode, Interruption, LiveLine, number, RunError } from '../terminal/index.ts';
 import { UsageError, VERDICT_CODES, type Session } from '../terminal/index.ts';
 import { withJunit, writeVerdict } from '../testing/index.ts';

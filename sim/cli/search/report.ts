@@ -9,7 +9,8 @@ import {
 } from '../../pipeline/index.ts';
 import type { SearchTotals, SavedFailure, Verdict } from '../../pipeline/index.ts';
 import { widthOf, wrapped } from '../../support/io/index.ts';
-import { coveredText, exitRows, protocolText } from '../../load/run/index.ts';
+import { coveredText, exitRows } from '../../evidence/index.ts';
+import { protocolText } from '../../load/run/index.ts';
 import { headText, number, table, type Session } from '../terminal/index.ts';
 import { list } from '../../faults/index.ts';
 import { count } from '../../report/story/index.ts';

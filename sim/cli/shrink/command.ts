@@ -13,7 +13,8 @@ import {
 import type { Failure, SavedFailure, Target } from '../../pipeline/index.ts';
 import { shrinkProgressText, toldJson, toldStory } from '../../report/index.ts';
 import type { ShrinkProgress } from '../../report/index.ts';
-import { missingRules, tryChanged } from '../../load/run/index.ts';
+import { missingRules } from '../../evidence/index.ts';
+import { tryChanged } from '../../load/run/index.ts';
 import { removing } from '../../scenario/index.ts';
 import { storyOf, storyText, type Shrunk } from '../../search/shrink/index.ts';
 import { attempts, ExitCode, Interruption, LiveLine, UsageError } from '../terminal/index.ts';

@@ -1,5 +1,5 @@
 /** `--junit` for a command that has one verdict. */
-import { messagesOf } from '../../load/run/index.ts';
+import { messagesOf } from '../../reasons/index.ts';
 import type { Verdict } from '../../pipeline/index.ts';
 import { firstWrongStepLine, junitText, rareLines, type TestCase } from '../../report/index.ts';
 import { keep, openOutput, writeBytes, type Io } from '../terminal/index.ts';

@@ -1,6 +1,6 @@
 /** How `run` and `search` pass their verdict to the action, which also needs their text. */
 import { existsSync, readFileSync } from 'node:fs';
-import type { Covered } from '../../load/run/index.ts';
+import type { Covered } from '../../evidence/index.ts';
 import type { Verdict } from '../../pipeline/index.ts';
 import { maskedValue, writeWhole } from '../../support/io/index.ts';
 import type { Io } from '../terminal/index.ts';

@@ -2,7 +2,8 @@
 import { maskSecrets } from '../../support/io/index.ts';
 import { integerSeed, outcomeText } from '../../pipeline/index.ts';
 import { rareLines } from '../../report/index.ts';
-import { isGap, messagesOf, coveredText, type Reason } from '../../load/run/index.ts';
+import { coveredText } from '../../evidence/index.ts';
+import { isGap, messagesOf, type Reason } from '../../reasons/index.ts';
 import { count } from '../../report/story/index.ts';
 import { failedTexts, tryService, type Progress, type Report } from '../../frontends/try/index.ts';
 import { InputError, MOST_RUNS, optionsOf, wholeNumber } from '../input/index.ts';

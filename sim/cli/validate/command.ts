@@ -1,5 +1,6 @@
 /** Checks scenario files and reports on each. */
-import { protocolText, unusedSettings } from '../../load/run/index.ts';
+import { unusedSettings } from '../../evidence/index.ts';
+import { protocolText } from '../../load/run/index.ts';
 import { annotate, ExitCode, type Session } from '../terminal/index.ts';
 import { inputErrorOf, openEach, type Attempt } from '../input/index.ts';
 import type { ValidateFlags } from './flags.ts';

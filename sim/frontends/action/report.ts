@@ -1,6 +1,6 @@
 /** The outcome of the action as Markdown. */
 import { ExitCode } from '../../cli/terminal/index.ts';
-import { coveredText } from '../../load/run/index.ts';
+import { coveredText } from '../../evidence/index.ts';
 import type { Inputs } from './inputs.ts';
 import type { ScenarioResult } from './scenarios.ts';
 

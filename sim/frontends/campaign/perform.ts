@@ -15,7 +15,8 @@ import {
 import { nodeKindOf } from '../../scenario/index.ts';
 import { shrunkArtifacts, warningInSearch, type Target } from '../../pipeline/index.ts';
 import { causeText, withoutAppendix } from '../../report/index.ts';
-import { mayViolate, type Subject } from '../../load/run/index.ts';
+import { mayViolate } from '../../evidence/index.ts';
+import type { Subject } from '../../load/run/index.ts';
 import type { Failure, Job, JobResult, BatchResult, Shrunk } from './records.ts';
 import { sampled } from './state-sample.ts';
 

@@ -5,7 +5,7 @@
 import { createHash } from 'node:crypto';
 import { z } from 'zod';
 import type { StopCode } from '../../engine/index.ts';
-import type { Reason } from '../../load/run/index.ts';
+import type { Reason } from '../../reasons/index.ts';
 import type { RareNeed } from '../../report/index.ts';
 import type { Scenario } from '../../scenario/index.ts';
 

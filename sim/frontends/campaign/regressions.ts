@@ -1,7 +1,8 @@
 /** `campaign start --regressions`. Only the coordinator reads and writes the folder. */
 import { join } from 'node:path';
 import { failureId } from '../../engine/index.ts';
-import type { Reason, Subject } from '../../load/run/index.ts';
+import type { Subject } from '../../load/run/index.ts';
+import type { Reason } from '../../reasons/index.ts';
 import { Regressions } from '../../pipeline/index.ts';
 import { regressionsFirst, SearchTotals } from '../../pipeline/index.ts';
 import { readTrace } from '../../trace/index.ts';

@@ -16,7 +16,7 @@ import {
   type WarningRun,
 } from '../../pipeline/index.ts';
 import { replayStory, writeUpPaths, type ArtifactPaths } from '../../report/index.ts';
-import { described, type Reason } from '../../load/run/index.ts';
+import { described, type Reason } from '../../reasons/index.ts';
 import { count } from '../../report/story/index.ts';
 import { knownEntriesOf, mayBeEntryFor } from '../../scenario/index.ts';
 import { isSameRun } from '../../trace/index.ts';

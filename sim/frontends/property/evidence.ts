@@ -1,7 +1,8 @@
 /** What the runs of a property have tested. No generated value depends on its content. */
 import { warningIdsIn, type World } from '../../engine/index.ts';
-import { messagesOf, perSubject, tallyRun } from '../../load/run/index.ts';
-import type { Reason, Subject, Tally } from '../../load/run/index.ts';
+import { tallyRun, type Tally } from '../../evidence/index.ts';
+import { perSubject, type Subject } from '../../load/run/index.ts';
+import { messagesOf, type Reason } from '../../reasons/index.ts';
 import { verdictOf, withOptions, type Recording, type Verdict } from '../../pipeline/index.ts';
 import { maskSecrets } from '../../support/io/index.ts';
 

@@ -5,8 +5,8 @@
 import { aside, handlersDoNotThrow } from '../../engine/index.ts';
 import type { Violation, World } from '../../engine/index.ts';
 import { coreMakesProgress } from '../../faults/index.ts';
-import { described, perSubject, tryChanged } from '../../load/run/index.ts';
-import type { Reason, Subject } from '../../load/run/index.ts';
+import { perSubject, tryChanged, type Subject } from '../../load/run/index.ts';
+import { described, type Reason } from '../../reasons/index.ts';
 import { checkingOnly, goingPast, warningsIn, type Recording } from '../../pipeline/index.ts';
 import { hint, knownInvariants, setting } from '../../scenario/index.ts';
 import { InconclusiveError, warnOnce, type Evidence, type Source } from './evidence.ts';

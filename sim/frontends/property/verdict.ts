@@ -1,9 +1,14 @@
 /** The verdict of a property that has not failed. */
 import type * as fc from 'fast-check';
 import { handlersDoNotThrow } from '../../engine/index.ts';
-import { addTally, coveredBy, coveredText, described } from '../../load/run/index.ts';
-import { messagesOf, missingFieldReason } from '../../load/run/index.ts';
-import type { Reason, Tally } from '../../load/run/index.ts';
+import {
+  addTally,
+  coveredBy,
+  coveredText,
+  missingFieldReason,
+  type Tally,
+} from '../../evidence/index.ts';
+import { described, messagesOf, type Reason } from '../../reasons/index.ts';
 import { saveWarning, stoppingAt, verdictOf, withWarningRuns } from '../../pipeline/index.ts';
 import type { TestOptions, WarningRun } from '../../pipeline/index.ts';
 import { plainStyle, printPass } from '../../support/io/index.ts';

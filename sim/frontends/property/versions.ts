@@ -6,7 +6,7 @@
 import { createRequire } from 'node:module';
 import { resolve } from 'node:path';
 import * as fc from 'fast-check';
-import { described } from '../../load/run/index.ts';
+import { described } from '../../reasons/index.ts';
 import { InconclusiveError, warnOnce, type Source } from './evidence.ts';
 
 /** What `shrink` returns. Its name and type differ between the versions. */

@@ -5,7 +5,7 @@ export type { Faults, ProgramOptions, SimulateOptions } from './options.ts';
 export { search } from './search.ts';
 export type { Searched, SearchOptions } from './searched.ts';
 export { simulate } from './simulate.ts';
-export type { Covered } from '../../load/run/index.ts';
+export type { Covered } from '../../evidence/index.ts';
 export type { ClientTools, FinalTools } from '../../programs/cluster/index.ts';
 export { SimulationError } from './error.ts';
 export { seedOfFailure } from './failure.ts';

@@ -24,8 +24,9 @@ import {
   type Verdict,
 } from '../../pipeline/index.ts';
 import { catalogue } from '../../load/registry/index.ts';
-import { coveredText, messagesOf, openScenario } from '../../load/run/index.ts';
-import type { Covered, Subject } from '../../load/run/index.ts';
+import { coveredText, type Covered } from '../../evidence/index.ts';
+import { openScenario, type Subject } from '../../load/run/index.ts';
+import { messagesOf } from '../../reasons/index.ts';
 import { cutTextWarnings, formatProblems, shapeProblems } from '../../scenario/index.ts';
 import type { MachineName } from '../../scenario/index.ts';
 import { pathFrom } from './caller.ts';

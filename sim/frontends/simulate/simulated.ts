@@ -24,16 +24,15 @@ import {
 } from '../../pipeline/index.ts';
 import { alwaysInvariants } from '../../programs/cluster/index.ts';
 import { catalogue, movedDraft, withCluster } from '../../load/registry/index.ts';
+import { coveredText, exitRows, type Covered } from '../../evidence/index.ts';
 import {
-  coveredText,
-  messagesOf,
   obstacleWarning,
   openRepeatable,
   readSubject,
   withFields,
-  exitRows,
+  type Subject,
 } from '../../load/run/index.ts';
-import type { Covered, ReleasedReason, Subject } from '../../load/run/index.ts';
+import { messagesOf, type ReleasedReason } from '../../reasons/index.ts';
 import { Draft, hasPhases, withAdapterClients, withClients } from '../../scenario/index.ts';
 import { firstSeedNear } from '../../search/index.ts';
 import { formatDuration, printable } from '../../support/values/index.ts';

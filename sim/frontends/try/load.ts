@@ -1,6 +1,6 @@
 /** Finds out what the clients send, in one run without faults, and what that reaches. */
 import { unknownHostText } from '../../programs/cluster/index.ts';
-import { described, reason, type Reason } from '../../load/run/index.ts';
+import { described, reason, type Reason } from '../../reasons/index.ts';
 import { count } from '../../report/story/index.ts';
 import type { Plan } from './client-text.ts';
 import { Explorer, type Explored } from './explore.ts';

@@ -1,6 +1,6 @@
 /** What the requests reach in a run without faults, and whether a pass would mean anything. */
 import { maskSecrets } from '../../support/io/index.ts';
-import { reason, type Reason } from '../../load/run/index.ts';
+import { reason, type Reason } from '../../reasons/index.ts';
 import { isSuccess } from './probe.ts';
 
 export interface Attempt {

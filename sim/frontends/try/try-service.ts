@@ -6,7 +6,7 @@ import { codeOf, maskSecrets, UsageError, writingProblem } from '../../support/i
 import { foldersOf, unknownHostText } from '../../programs/cluster/index.ts';
 import { stopVerdict, verdictOf, violatedIn, type TestListener } from '../../pipeline/index.ts';
 import type { SavedFailure, TestOptions, Verdict, ViolationSummary } from '../../pipeline/index.ts';
-import { described, reason, type Reason } from '../../load/run/index.ts';
+import { described, reason, rowOf, type Reason } from '../../reasons/index.ts';
 import { SERVICE_CHECKS } from '../../scenario/index.ts';
 import { ClientSource, SimulationError, seedOfFailure, testPrograms } from '../simulate/index.ts';
 import {
@@ -224,12 +224,7 @@ async function work(
   const unused = load.isIsolated && isUnbroken ? reason('dependency-unused', {}) : null;
   const cause = load.inconclusiveReason ?? unused;
   if (cause !== null) {
-    const vague: Reason['code'][] = [
-      'no-request-succeeded',
-      'check-no-answer-after-fault',
-      'fault-kinds-unused',
-    ];
-    report.reasons = [cause, ...report.reasons.filter(({ code }) => !vague.includes(code))];
+    report.reasons = [cause, ...report.reasons.filter(({ code }) => !rowOf(code).isSymptom)];
   }
   const { outcome } = combined(report, signal);
   if (outcome !== 'passed' && outcome !== 'failed') return;

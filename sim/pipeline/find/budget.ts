@@ -1,5 +1,5 @@
 /** How much a search does, and what it says if the clock ends it sooner. */
-import { described, type Reason } from '../../load/run/index.ts';
+import { described, type Reason } from '../../reasons/index.ts';
 import { SHAPE_CYCLE } from '../../search/index.ts';
 import { number } from '../../support/io/index.ts';
 import type { SearchTotals } from './totals.ts';

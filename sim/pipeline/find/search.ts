@@ -1,7 +1,7 @@
 /** Runs the parts of a search, on several threads if asked, until a run fails. */
 import { warningIdsIn, type Violation, type World } from '../../engine/index.ts';
 import { RunError, UsageError } from '../../support/io/index.ts';
-import { addTally, type Tally } from '../../load/run/index.ts';
+import { addTally, type Tally } from '../../evidence/index.ts';
 import { nodeKindOf } from '../../scenario/index.ts';
 import { BLOCK, runBatch, SHAPE_CYCLE } from '../../search/index.ts';
 import type { Found, IsWanted, Probe, Search } from '../../search/index.ts';

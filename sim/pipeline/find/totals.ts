@@ -1,5 +1,6 @@
 /** The totals of a search so far, added up block by block. */
-import { addTally, type Reason, type Tally } from '../../load/run/index.ts';
+import { addTally, type Tally } from '../../evidence/index.ts';
+import type { Reason } from '../../reasons/index.ts';
 import type { Account, Exploration, Found } from '../../search/index.ts';
 import type { LimitedRun } from './limited-runs.ts';
 

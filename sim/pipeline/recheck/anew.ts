@@ -1,7 +1,8 @@
 /** A new search for past failures. After a change of the code, nearby runs prove little. */
 import type { Violation } from '../../engine/index.ts';
 import { PROGRESS } from '../../faults/index.ts';
-import { knownReasons, type Subject, type Tally } from '../../load/run/index.ts';
+import { knownReasons, type Tally } from '../../evidence/index.ts';
+import type { Subject } from '../../load/run/index.ts';
 import { defaultPortfolio, type IsWanted } from '../../search/index.ts';
 import { Activity } from '../../support/io/index.ts';
 import { failureOf, type Failure } from '../failure.ts';

@@ -3,14 +3,8 @@ import { createHash } from 'node:crypto';
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { accepts, failureId } from '../../engine/index.ts';
-import {
-  described,
-  draftOf,
-  readSubject,
-  subjectOf,
-  type Reason,
-  type Subject,
-} from '../../load/run/index.ts';
+import { draftOf, readSubject, subjectOf, type Subject } from '../../load/run/index.ts';
+import { described, type Reason } from '../../reasons/index.ts';
 import { decodeText, isFile, isFolder, maskSecrets, readBytes } from '../../support/io/index.ts';
 import { matchesHidden, UsageError, writeWhole } from '../../support/io/index.ts';
 import { packageVersion } from '../../support/package/index.ts';

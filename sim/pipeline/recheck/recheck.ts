@@ -1,6 +1,6 @@
 /** Asks whether a past failure is still there. Every entry point asks through this file. */
 import { WARNING_GROUP, type Violation } from '../../engine/index.ts';
-import { missingRules } from '../../load/run/index.ts';
+import { missingRules } from '../../evidence/index.ts';
 import { count } from '../../report/story/index.ts';
 import { mayBeEntryFor } from '../../scenario/index.ts';
 import { Activity } from '../../support/io/index.ts';

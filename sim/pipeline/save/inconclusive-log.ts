@@ -1,6 +1,7 @@
 /** Saves what programs have printed, for an inconclusive result that the user must debug. */
 import { ModuleError, NotSimulatedError, withoutValues, type LogLine } from '../../engine/index.ts';
-import type { Reason, Subject } from '../../load/run/index.ts';
+import type { Subject } from '../../load/run/index.ts';
+import { rowOf, type Reason } from '../../reasons/index.ts';
 import { saveLog } from '../../report/index.ts';
 import { nodeKindOf, RunLog } from '../../scenario/index.ts';
 import { RunError, type Style } from '../../support/io/index.ts';
@@ -17,19 +18,6 @@ interface Judged {
   readonly outcome: string;
   readonly reasons: readonly Reason[];
 }
-
-/** These suggest that the programs do not work even without faults. Their logs may say why. */
-const NEED_A_LOG: ReadonlySet<Reason['code']> = new Set([
-  'no-operation-confirmed',
-  'no-request-succeeded',
-  'check-no-answer',
-  'stops-without-faults',
-  'history-no-read',
-  'history-writes-unread',
-  'workload-undecided',
-  'raft-no-leader',
-  'sometimes-never-true',
-] as const);
 
 /** If the error has ended a run without a verdict, saves its log and names that in the error. */
 export function addLogToError(error: unknown, run: LoggedRun, place: Place, style: Style): void {
@@ -60,7 +48,7 @@ export async function withLog<Verdict extends Judged>(
   place: Place,
   style: Style,
 ): Promise<Verdict> {
-  const index = verdict.reasons.findIndex(({ code }) => NEED_A_LOG.has(code));
+  const index = verdict.reasons.findIndex(({ code }) => rowOf(code).needsLog);
   const reason = verdict.reasons[index];
   if (reason === undefined || verdict.outcome !== 'inconclusive') return verdict;
   const { lines } = repeat(run);

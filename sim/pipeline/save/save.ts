@@ -32,7 +32,8 @@ import {
   type Reported,
   type Told,
 } from '../../report/index.ts';
-import { mayViolate, type Subject } from '../../load/run/index.ts';
+import { mayViolate } from '../../evidence/index.ts';
+import type { Subject } from '../../load/run/index.ts';
 import { nodeKindOf } from '../../scenario/index.ts';
 import { runsOfErrors, type Found } from '../../search/index.ts';
 import { withoutAppendix, type FullStory, type Harm } from '../../report/story/index.ts';

@@ -4,9 +4,11 @@
  * replayed and shrunk like a failure.
  */
 import { aside, NODE_DOWN, WARNING_GROUP, type Violation } from '../../engine/index.ts';
-import { tryChanged, warningIdOf, type Reason, type Subject } from '../../load/run/index.ts';
+import { warningIdOf } from '../../evidence/index.ts';
+import { tryChanged, type Subject } from '../../load/run/index.ts';
+import { isCode, rowOf, type Reason } from '../../reasons/index.ts';
 import type { ArtifactPaths } from '../../report/index.ts';
-import { setting, STEP_WARNINGS } from '../../scenario/index.ts';
+import { setting } from '../../scenario/index.ts';
 import { maskSecrets, type Style } from '../../support/io/index.ts';
 import { printable } from '../../support/values/index.ts';
 import { textHash } from '../../trace/index.ts';
@@ -100,7 +102,7 @@ export function saveWarningOfSeed(
 export function warningPlace(place: Place, id: string): Place {
   const [code = id] = id.split(':', 1);
   // The id may come from a journal, so only a known code becomes a part of the path.
-  const word = STEP_WARNINGS.includes(code) ? code : 'warning';
+  const word = isCode(code) && rowOf(code).isAboutStep ? code : 'warning';
   const name = word === id ? word : `${word}-${textHash(id).slice(0, HASH_DIGITS)}`;
   return { name: '', out: `${stemOf(place)}.${name}.msgpack` };
 }

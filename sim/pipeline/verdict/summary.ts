@@ -1,7 +1,8 @@
 /** The result of a search as data: what `schism search --json` prints and `search()` returns. */
 import { aside } from '../../engine/index.ts';
 import { toldJson, toldStory } from '../../report/index.ts';
-import { countsOf, coveredBy, messagesOf, type Covered } from '../../load/run/index.ts';
+import { countsOf, coveredBy, type Covered } from '../../evidence/index.ts';
+import { messagesOf } from '../../reasons/index.ts';
 import { nodeKindOf } from '../../scenario/index.ts';
 import { SearchContext, SHARED_SEED, strategiesOfSeed, type Found } from '../../search/index.ts';
 import { boundsText } from '../explain/bounds-text.ts';

@@ -1,6 +1,6 @@
 /** The line of a report that states its verdict. */
 import { noteText, widthOf, wrapped, type Style } from '../../support/io/index.ts';
-import { messagesOf } from '../../load/run/index.ts';
+import { messagesOf } from '../../reasons/index.ts';
 import type { Verdict } from './verdict.ts';
 
 /** `✓ passed` */

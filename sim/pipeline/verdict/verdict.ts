@@ -3,31 +3,25 @@ import { NotSimulatedError, type Violation, failureKey, unlessKnown } from '../.
 import { RunError } from '../../support/io/index.ts';
 import type { RareNeed } from '../../report/index.ts';
 import {
-  described,
   inconclusiveReasons,
-  isGap,
+  knownWarnings,
   mayViolate,
-  reason,
+  missingFieldReason,
   refusalWarnings,
   suspiciousSteps,
-  missingFieldReason,
-  warningsOf,
-  knownWarnings,
-} from '../../load/run/index.ts';
-import {
   tallyRun,
   undecidedIn,
   wantsViolation,
-  type Reason,
+  warningsOf,
   type Tally,
-} from '../../load/run/index.ts';
+} from '../../evidence/index.ts';
+import { described, isGap, ofSingleRun, reason, type Reason } from '../../reasons/index.ts';
 import type { Expectation, Prepared, Scenario } from '../../scenario/index.ts';
 import { count, some } from '../../report/story/index.ts';
 import type { ScenarioRun } from '../../trace/index.ts';
 import type { TimeLimit } from '../find/budget.ts';
 import { limitedRunsText } from '../find/limited-runs.ts';
 import { assertListed } from './listed.ts';
-import { ofSingleRun } from './single-run.ts';
 import type { SavedFailure } from '../save/save.ts';
 import { expectsViolation, type Target } from '../target.ts';
 import type { SearchTotals } from '../find/totals.ts';

@@ -1,20 +1,8 @@
 /** The warnings about a step of the code under test. Each comes with its run. */
 import { z } from 'zod';
+import { CODES, rowOf } from '../../reasons/index.ts';
 
-export const STEP_WARNINGS: readonly string[] = [
-  'malformed-reply',
-  'raft-commit-on-minority',
-  'raft-entry-lost',
-  'raft-old-term-committed',
-  'raft-other-shape',
-  'raft-term-lost',
-  'raft-vote-changed',
-  'raft-votes-missing',
-  'report-unread',
-  'unhandled-exception',
-  'violated-beyond-bounds',
-  'violated-while-node-down',
-];
+export const STEP_WARNINGS = CODES.filter((code) => rowOf(code).isAboutStep);
 
 export const stopAtWarning = z
   .string()

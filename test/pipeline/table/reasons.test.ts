@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { search, simulate } from 'schism';
 import { expect, test } from 'vitest';
-import { DESCRIBED, MESSAGES } from '../../../sim/load/run/reasons.ts';
+import { CODES } from '../../../sim/reasons/index.ts';
 import { writeYaml } from '../../../sim/scenario/index.ts';
 import { cli } from '../../cli/harness.ts';
 import { brief, command, inFolder } from './results.ts';
@@ -156,9 +156,7 @@ const exempt = {
 test('every reason has a case, or an exemption', () => {
   const given = cases.flatMap(({ expected }) => /^inconclusive (.*)/.exec(expected)?.[1] ?? []);
   const excused = Object.values(exempt).flatMap((codes) => codes.split(' '));
-  expect([...given, ...excused].toSorted()).toEqual(
-    Object.keys({ ...MESSAGES, ...DESCRIBED }).toSorted(),
-  );
+  expect([...given, ...excused].toSorted()).toEqual(CODES);
 });
 
 test('mutants has a verdict', async () => {

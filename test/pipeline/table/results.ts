@@ -1,6 +1,6 @@
 /** Reads what a command or a function reports, and writes it as a cell of the table. */
 import { expect, vi } from 'vitest';
-import type { Reason } from '../../../sim/load/run/index.ts';
+import type { Reason } from '../../../sim/reasons/index.ts';
 import type { Verdict } from '../../../sim/pipeline/index.ts';
 import { cli } from '../../cli/harness.ts';
 

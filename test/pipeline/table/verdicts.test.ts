@@ -1,6 +1,6 @@
 /** Subjects × entry points: each cell has its verdict, and shows its gaps in every format. */
 import { describe, expect } from 'vitest';
-import type { Reason } from '../../../sim/load/run/index.ts';
+import type { Reason } from '../../../sim/reasons/index.ts';
 import { temporaryFolder } from '../../cli/harness.ts';
 import { isSoak } from '../../helpers/amount.ts';
 import { slow } from '../../helpers/slow.ts';

@@ -10,7 +10,7 @@ export const seconds = (us: number): string => `${Math.round(us / 1_000_000)} s`
 export const stateOf = (node: NodeView | undefined) => (node?.state ?? null) as ProgramState | null;
 
 /**
- * What a run lacked, so that a check had nothing to judge. sim/load/run/reasons.ts has the
+ * What a run lacked, so that a check had nothing to judge. sim/reasons/codes has the
  * remedies.
  */
 export type Lack = 'request' | 'answer' | 'fault' | 'stop' | 'late-answer';

@@ -1,57 +1,20 @@
 /** What a pass did not test, although the test may well be right as it is. */
-import { NODE_DOWN } from '../../engine/index.ts';
-import { entriesOf, type FaultName } from '../../faults/index.ts';
-import { faultModelOf, STEP_WARNINGS, USUAL_FAULTS, type Scenario } from '../../scenario/index.ts';
-import { printable } from '../../support/values/index.ts';
+import { NODE_DOWN } from '../engine/index.ts';
+import { entriesOf, type FaultName } from '../faults/index.ts';
+import { faultModelOf, USUAL_FAULTS, type Scenario } from '../scenario/index.ts';
+import { printable } from '../support/values/index.ts';
 import { faultsIn } from './covered.ts';
-import { catalogue } from '../registry/index.ts';
+import { catalogue } from '../load/registry/index.ts';
 import { raftReasons } from './raft-inconclusive.ts';
-import { reason, type Reason } from './reasons.ts';
+import { reason, rowOf, type Reason } from '../reasons/index.ts';
 import { suspiciousSteps } from './suspicious-steps.ts';
 import { countsOf, type Tally } from './tally.ts';
 import { unusedSettings } from './unused-settings.ts';
 
-/** These warnings leave no check untested, or the user has chosen that, or cannot change it. */
-const REMARKS: ReadonlySet<Reason['code']> = new Set([
-  'calls-refused',
-  'connections-unbroken',
-  'end-unreached',
-  'faults-not-modelled',
-  'known-failure',
-  'known-not-seen',
-  'known-too-wide',
-  'no-saved',
-  'no-traps',
-  'outages-unused',
-  'problem-type-unused',
-  'raft-commit-on-minority',
-  'raft-entry-lost',
-  'raft-old-term-committed',
-  'raft-term-lost',
-  'raft-vote-changed',
-  'raft-votes-missing',
-  'region-not-tolerated',
-  'regions-unused',
-  'requirement-skipped',
-  'restart-undecided',
-  'spread-unused',
-  'time-not-modelled',
-  'unavailable-by-design',
-  'unavailable-in-outage',
-  'unhandled-exception',
-  'violated-beyond-bounds',
-  'violated-while-node-down',
-]);
-
-/** Whether `strict` makes a result with this warning inconclusive. */
-export function isGap({ code }: Reason): boolean {
-  return !REMARKS.has(code);
-}
-
 /** The id of the engine's `Warning`. Null if the reason is about no step of the code under test. */
 export function warningIdOf({ code, data }: Reason): string | null {
   if (code === NODE_DOWN) return `${code}: ${String(data['invariant'])}`;
-  if (code !== 'unhandled-exception') return STEP_WARNINGS.includes(code) ? code : null;
+  if (code !== 'unhandled-exception') return rowOf(code).isAboutStep ? code : null;
   return `${code}: ${String(data['program'])} ${String(data['exception'])}`;
 }
 

@@ -1,7 +1,7 @@
 /** Whether clients were served during the outages that a stated problem tolerates. */
-import type { TallyKey, World } from '../../engine/index.ts';
-import { historyOf, serviceRates, type ClientHistory } from '../../history/index.ts';
-import { hasOnlyOutages, type Scenario } from '../../scenario/index.ts';
+import type { TallyKey, World } from '../engine/index.ts';
+import { historyOf, serviceRates, type ClientHistory } from '../history/index.ts';
+import { hasOnlyOutages, type Scenario } from '../scenario/index.ts';
 
 const LEAST_SHARE = 0.5;
 /** With fewer operations in half an outage, the clients' own pauses can halve the rate. */

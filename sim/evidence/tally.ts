@@ -1,10 +1,10 @@
 /** Counts what happened in a run. Tallies of many runs add up, across threads and machines. */
-import type { FaultAction, TallyGroup, TallyKey, TallyName, World } from '../../engine/index.ts';
-import { familyOf, isArming, isMiss, isUnreached } from '../../faults/index.ts';
-import { recorderOf } from '../../history/index.ts';
-import { entryIn, faultOf, nodeKindOf, requiredId, type WithNodes } from '../../scenario/index.ts';
+import type { FaultAction, TallyGroup, TallyKey, TallyName, World } from '../engine/index.ts';
+import { familyOf, isArming, isMiss, isUnreached } from '../faults/index.ts';
+import { recorderOf } from '../history/index.ts';
+import { entryIn, faultOf, nodeKindOf, requiredId, type WithNodes } from '../scenario/index.ts';
 import { availabilityMarks } from './availability.ts';
-import { protocolMarks } from './evidence.ts';
+import { protocolMarks } from './protocol-facts.ts';
 
 export type Tally = { [Name in TallyName]?: number } & Record<`${TallyGroup} ${string}`, number>;
 

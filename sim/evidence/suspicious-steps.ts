@@ -1,5 +1,5 @@
 /** Steps that look wrong but prove nothing. They may explain a failure, so it shows them too. */
-import { reason, type Reason } from './reasons.ts';
+import { reason, type Reason } from '../reasons/index.ts';
 import { countsOf, type Tally } from './tally.ts';
 
 const RAFT_STEPS = [

@@ -1,10 +1,10 @@
 /** Warns of each stated setting that had no effect on the runs. */
-import { availabilityLimits, isMadeFor } from '../../advisor/index.ts';
-import { familyOf } from '../../faults/index.ts';
-import { hasOnlyOutages, networkAssumptions, type Scenario } from '../../scenario/index.ts';
-import { printable } from '../../support/values/index.ts';
+import { availabilityLimits, isMadeFor } from '../advisor/index.ts';
+import { familyOf } from '../faults/index.ts';
+import { hasOnlyOutages, networkAssumptions, type Scenario } from '../scenario/index.ts';
+import { printable } from '../support/values/index.ts';
 import { faultsIn } from './covered.ts';
-import { reason, type Reason } from './reasons.ts';
+import { reason, type Reason } from '../reasons/index.ts';
 import { countsOf, type Tally } from './tally.ts';
 
 /** Without a tally, only those that no run can use. */

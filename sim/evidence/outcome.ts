@@ -1,6 +1,6 @@
 /** Compares the results of the invariants with the scenario's `expect`. */
-import type { Expectation, Prepared } from '../../scenario/index.ts';
-import type { ScenarioRun } from '../../trace/index.ts';
+import type { Expectation, Prepared } from '../scenario/index.ts';
+import type { ScenarioRun } from '../trace/index.ts';
 
 /** Returns the ids of the invariants that the run had to decide but did not. */
 export function undecidedIn(

@@ -10,10 +10,10 @@ import {
   liarsIn,
   mayLie,
   type Scenario,
-} from '../../scenario/index.ts';
+} from '../scenario/index.ts';
 import { faultsIn, requestsText } from './covered.ts';
 import { raftReasons } from './raft-inconclusive.ts';
-import { described, reason, type Reason } from './reasons.ts';
+import { described, reason, type Reason } from '../reasons/index.ts';
 import { countsOf, type Tally } from './tally.ts';
 import { namedReasons, requirementReasons, serviceReasons } from './untested.ts';
 import { isFaultless, neverObserved, unusedFaultKinds } from './warnings.ts';

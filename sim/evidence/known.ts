@@ -1,8 +1,8 @@
 /** What a result says about the scenario's known failures. */
-import type { KnownEntry } from '../../engine/index.ts';
-import { HALF_OPEN, isWideEntry, knownEntriesOf, type Scenario } from '../../scenario/index.ts';
-import { printable } from '../../support/values/index.ts';
-import { described, reason, type Reason } from './reasons.ts';
+import type { KnownEntry } from '../engine/index.ts';
+import { HALF_OPEN, isWideEntry, knownEntriesOf, type Scenario } from '../scenario/index.ts';
+import { printable } from '../support/values/index.ts';
+import { described, reason, type Reason } from '../reasons/index.ts';
 import { countsOf, type Tally } from './tally.ts';
 
 /** If known failures end this share of the runs early, the rest is too little for a pass. */

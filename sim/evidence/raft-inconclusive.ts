@@ -1,6 +1,6 @@
 /** A Raft that never elects a leader or commits violates nothing, so its test is inconclusive. */
-import type { Scenario } from '../../scenario/index.ts';
-import { reason, type Reason } from './reasons.ts';
+import type { Scenario } from '../scenario/index.ts';
+import { reason, type Reason } from '../reasons/index.ts';
 import { countsOf, type Tally } from './tally.ts';
 
 const NEEDS = ['server', 'leader', 'entry', 'commit'] as const;

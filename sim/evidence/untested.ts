@@ -1,7 +1,7 @@
 /** A check that the scenario asks for, and that no run judged, makes a test inconclusive. */
-import { isEventual } from '../../engine/index.ts';
-import type { Scenario } from '../../scenario/index.ts';
-import { described, reason, type Reason } from './reasons.ts';
+import { isEventual } from '../engine/index.ts';
+import type { Scenario } from '../scenario/index.ts';
+import { described, reason, type Reason } from '../reasons/index.ts';
 import { countsOf, type Tally } from './tally.ts';
 
 /** By what a service check lacked, the most specific first. */

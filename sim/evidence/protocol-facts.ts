@@ -1,9 +1,9 @@
 /** What a run must show before a check counts as tested. */
-import { endingIn, isEventual, omitsDecisions } from '../../engine/index.ts';
-import type { Invariant, TallyKey, World } from '../../engine/index.ts';
-import { needsWholePhase } from '../../faults/index.ts';
-import type { Scenario } from '../../scenario/index.ts';
-import { catalogue, invariants, RAFT_EARLY_WARNINGS } from '../registry/index.ts';
+import { endingIn, isEventual, omitsDecisions } from '../engine/index.ts';
+import type { Invariant, TallyKey, World } from '../engine/index.ts';
+import { needsWholePhase } from '../faults/index.ts';
+import type { Scenario } from '../scenario/index.ts';
+import { catalogue, invariants, RAFT_EARLY_WARNINGS } from '../load/registry/index.ts';
 
 /** Without `judged` a monitor's deadline is unknown. Less time than this is taken as too little. */
 const LEAST_QUIET_US = 5_000_000;

@@ -1,6 +1,6 @@
 /** What the runs covered, as data and as text. It tells the user how much a pass means. */
-import { number } from '../../support/io/index.ts';
-import { formatDuration } from '../../support/values/index.ts';
+import { number } from '../support/io/index.ts';
+import { formatDuration } from '../support/values/index.ts';
 import { countsOf, type Tally } from './tally.ts';
 import { untestedIn } from './untested.ts';
 

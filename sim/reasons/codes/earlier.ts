@@ -1,0 +1,54 @@
+/** The codes about failures that were found earlier: `known` and regression files. */
+import type { Row } from '../row.ts';
+
+export const earlierRows = {
+  'known-ends-runs': {
+    message: [
+      'known failures ended {ended} of {runs} runs early, so little was tested;',
+      'leave out the requests or faults that cause them, or give their entries `continue: true`',
+    ],
+    isGap: true,
+  },
+  'regression-undecided': {
+    meaning: [
+      'The runs near a regression file were cut short, or tested nothing.',
+      'Allow more time. If its rule is gone for good, delete the file.',
+    ],
+    isGap: true,
+  },
+  'regression-unread': {
+    meaning: [
+      'A regression file could not be read, or its failure could not be tried.',
+      'Repair the file as the message says, or delete it.',
+    ],
+    isGap: true,
+  },
+  'regression-outdated': {
+    meaning: [
+      'The test no longer allows a fault that a regression file needs.',
+      'Allow that fault again, or delete the file.',
+    ],
+    isGap: true,
+  },
+  'known-failure': {
+    meaning: [
+      'Runs had a failure that `known` accepts. This is only ever a warning.',
+      'Fix the bug, and then remove its entry.',
+    ],
+    isGap: false,
+  },
+  'known-not-seen': {
+    meaning: [
+      'No run had the failure of an entry of `known`. This is only ever a warning.',
+      'If the bug is fixed, remove its entry. If it is rare, keep it.',
+    ],
+    isGap: false,
+  },
+  'known-too-wide': {
+    meaning: [
+      'An entry of `known` accepts failures whatever their cause. Only a warning.',
+      'Replace it by the entry that a report prints without it, or by its key and a `message`.',
+    ],
+    isGap: false,
+  },
+} as const satisfies Record<string, Row>;

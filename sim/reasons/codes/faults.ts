@@ -1,0 +1,87 @@
+/** The codes about faults that did not happen. */
+import type { Row } from '../row.ts';
+
+export const faultRows = {
+  'fault-beyond-bounds': {
+    message: [
+      'a fault of the scenario did not happen: it exceeds `{bounds}`;',
+      'raise that number in `bounds`, or remove the fault',
+    ],
+    isGap: true,
+  },
+  'fault-matched-no-node': {
+    message: [
+      'entry {entry} of faults was never injected: it matched no node.',
+      '{leader} matches no node before an election ("when: leader elected" waits for one),',
+      'and a node that is down cannot fail again',
+    ],
+    isGap: true,
+  },
+  'fault-too-late': {
+    message: [
+      'entry {entry} of faults was never injected: no run reached {atMs};',
+      'move it earlier, or raise the duration',
+    ],
+    isGap: true,
+    variesByRun: true,
+  },
+  'fault-condition-unmet': {
+    message: [
+      'entry {entry} of faults was never injected:',
+      '"when: {when}" did not become true early enough in {durationMs};',
+      'use "at" instead, or raise the duration',
+    ],
+    isGap: true,
+    variesByRun: true,
+  },
+  'no-random-fault': {
+    message: [
+      'none of random_faults was injected in {durationMs};',
+      'lower "every", or raise the duration',
+    ],
+    isGap: true,
+    variesByRun: true,
+  },
+  'fault-kinds-unused': {
+    message: [
+      'no fault of these kinds was injected in {runs} runs: {kinds};',
+      'allow more runs or more time, or remove a kind that cannot affect this system',
+    ],
+    isGap: true,
+    isSymptom: true,
+  },
+  'connections-unbroken': {
+    message: [
+      'the default faults do not try {kinds};',
+      'to restart processes and reset connections too, write faults: [{faults}]',
+    ],
+    isGap: false,
+  },
+  'no-byzantine-tolerance': {
+    message: [
+      'the scenario has Byzantine nodes, but none misbehaved:',
+      '{nodes} nodes tolerate no Byzantine node; use 4 or more with a failure_tolerance of at',
+      'least 1, or name one and set beyond_tolerance: true',
+    ],
+    isGap: true,
+  },
+  'no-byzantine-fault': {
+    message: [
+      'the scenario has Byzantine nodes, but none misbehaved:',
+      'add a `byzantine` entry to faults, raise the duration, or search the scenario',
+    ],
+    isGap: true,
+  },
+  'byzantine-not-a-host': {
+    message: ['`byzantine` lists {names}, so no program lied;', 'choose among the hosts {hosts}'],
+    isGap: true,
+    since: '0.8.0',
+  },
+  'exited-before-faults': {
+    message: [
+      '{programs} had exited before the faults began, so that work was not tested with faults;',
+      "keep such a program running with a timer, or give it ready: 'exit' if it only prepares",
+    ],
+    isGap: true,
+  },
+} as const satisfies Record<string, Row>;

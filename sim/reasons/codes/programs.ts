@@ -1,0 +1,53 @@
+/** The codes about the processes of programs. */
+import type { Row } from '../row.ts';
+
+export const programRows = {
+  'report-unread': {
+    message: [
+      '{programs} printed a line that resembles a report, but was not read;',
+      'print the JSON directly after `schism:`;',
+      'if the line is no report, add programs/reports-are-read to `skip`',
+    ],
+    isGap: true,
+    isAboutStep: true,
+  },
+  'restart-undecided': {
+    message: [
+      '{nodes} had just failed when the run ended, and may never come back;',
+      'raise the duration, or use a search, which waits for the restart',
+    ],
+    isGap: false,
+    since: '0.8.0',
+  },
+  'still-stopping': {
+    message: [
+      'a program that received SIGTERM was still within its grace period after {durationMs};',
+      'raise the duration',
+    ],
+    isGap: true,
+    variesByRun: true,
+  },
+  'unhandled-exception': {
+    message: [
+      'an exception ended a thread or a callback of {program}: {exception};',
+      'list programs/no-unhandled-exception under `invariants` to fail the test,',
+      'or under `skip` if this is intended',
+    ],
+    isGap: false,
+    isAboutStep: true,
+  },
+  'calls-refused': {
+    message: [
+      'these calls are not simulated, so they returned an error: {calls};',
+      'test the code that needs them on Linux',
+    ],
+    isGap: false,
+  },
+  'no-traps': {
+    message: [
+      'threads of {file} changed only at system calls, because it is {why};',
+      'to find races at locks and channels, test a build with symbols whose code is read-only',
+    ],
+    isGap: false,
+  },
+} as const satisfies Record<string, Row>;

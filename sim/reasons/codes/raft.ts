@@ -1,0 +1,100 @@
+/** The codes about a Raft that reports its state. */
+import type { Row } from '../row.ts';
+
+export const raftRows = {
+  'raft-other-shape': {
+    message: ["Raft's invariants are off, because an observation does not fit them:", '{problem}'],
+    isGap: true,
+    isAboutStep: true,
+  },
+  'raft-term-lost': {
+    message: [
+      'a server came back with a lower term than it had reported;',
+      'store the term and the vote before reporting or sending them, and load them at the start',
+    ],
+    isGap: false,
+    isAboutStep: true,
+  },
+  'raft-commit-on-minority': {
+    message: [
+      'a leader committed an entry that most servers had not reported;',
+      'unless they report late or do not vote, check matchIndex and the commit rule',
+    ],
+    isGap: false,
+    isAboutStep: true,
+  },
+  'raft-entry-lost': {
+    message: [
+      'a server lost a committed entry that it had reported;',
+      'unless a report was late, store entries before acknowledging them,',
+      'and cut the log only at a conflict',
+    ],
+    isGap: false,
+    isAboutStep: true,
+  },
+  'raft-vote-changed': {
+    message: [
+      'a server reported a vote, and later another or none in the same term;',
+      'store the vote before reporting or sending it, and clear it only when the term rises',
+    ],
+    isGap: false,
+    isAboutStep: true,
+  },
+  'raft-votes-missing': {
+    message: [
+      'no majority of the servers held a vote for the leader;',
+      'store each vote and count it only in its term, or report `electorates` if some do not vote',
+    ],
+    isGap: false,
+    isAboutStep: true,
+    since: '0.8.0',
+  },
+  'raft-old-term-committed': {
+    message: [
+      'a leader committed up to an entry of an earlier term;',
+      'unless a report was late, count copies only for entries of the current term',
+    ],
+    isGap: false,
+    isAboutStep: true,
+    since: '0.8.0',
+  },
+  'raft-no-server': {
+    message: [
+      'no run tested {invariants}:',
+      'no node called observe({ role, term, commitIndex, log })',
+    ],
+    isGap: true,
+  },
+  'raft-no-leader': {
+    message: [
+      "no run tested {invariants}: no node observed the role 'leader';",
+      'raise the duration, or fix the election',
+    ],
+    isGap: true,
+    needsLog: true,
+    variesByRun: true,
+  },
+  'raft-no-entry': {
+    message: [
+      'no run tested {invariants}: no log had an entry;',
+      'add a client that sends commands',
+    ],
+    isGap: true,
+  },
+  'raft-no-commit': {
+    message: [
+      'no run tested {invariants}: no commitIndex rose above 0;',
+      'add a client that sends commands, or fix the commit rule',
+    ],
+    isGap: true,
+  },
+  'raft-liveness-untested': {
+    message: [
+      'no run tested raft/liveness:',
+      'it needs 10 election timeouts after the last fault, with a majority running;',
+      'raise the duration, or observe `electionTimeoutMs`',
+    ],
+    isGap: true,
+    variesByRun: true,
+  },
+} as const satisfies Record<string, Row>;

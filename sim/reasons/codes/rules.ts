@@ -1,0 +1,120 @@
+/** The codes about rules and invariants that had nothing to judge. */
+import type { Row } from '../row.ts';
+
+export const ruleRows = {
+  'named-untested': {
+    message: [
+      'no run tested {invariants}, which the scenario names;',
+      'add the faults or requests that exercise it, or raise the duration',
+    ],
+    isGap: true,
+  },
+  'liveness-untested': {
+    message: [
+      'no run gave {invariants} enough time without faults;',
+      'end the faults earlier, raise the duration, or allow more runs',
+    ],
+    isGap: true,
+  },
+  'never-exercised': {
+    message: [
+      'no run exercised {invariants}: there was never anything to check;',
+      'add the faults or requests that exercise it, or `skip` it',
+    ],
+    isGap: true,
+  },
+  'violated-while-node-down': {
+    message: [
+      '{invariant} is violated while a node stays down;',
+      'give it `needsOnlyQuorum: true` if it must hold then,',
+      'and otherwise `needsOnlyQuorum: false`',
+    ],
+    isGap: false,
+    isAboutStep: true,
+    since: '0.8.0',
+  },
+  'end-unreached': {
+    message: [
+      'no run reached its end, so `atEnd` of {invariants} was never called;',
+      'allow more runs, or use the strategy `timelines`',
+    ],
+    isGap: false,
+    since: '0.8.0',
+  },
+  'nothing-decided': {
+    message: [
+      'no node decided anything in any run: `decided` of observe() stayed 0;',
+      'add a workload if there is none, make the run longer,',
+      'or fix the election or the commit rule',
+    ],
+    isGap: true,
+  },
+  'finally-never-ran': {
+    message: [
+      'finally never ran:',
+      'at the end of every run, a fault was still active or a simulated service was down;',
+      'raise the duration',
+    ],
+    isGap: true,
+    variesByRun: true,
+  },
+  'sometimes-never-true': {
+    message: [
+      '{invariant} was true in no run;',
+      'check that the programs get that far within the duration, which is 10 s by default,',
+      'or allow more faults or runs',
+    ],
+    isGap: true,
+    needsLog: true,
+  },
+  'eventually-had-no-time': {
+    message: [
+      '{invariant} never became true, but had too little time to do so;',
+      'raise the duration',
+    ],
+    isGap: true,
+    variesByRun: true,
+  },
+  'value-never-observed': {
+    message: [
+      'rules read {names}, which no program ever observed;',
+      'check the spelling. For an optional field whose name the program computes,',
+      "test `'name' in program`",
+    ],
+    isGap: true,
+  },
+  'value-read-of-list': {
+    message: [
+      'rules read {names}, but a program is a list of its instances;',
+      'use `every` or `some`',
+    ],
+    isGap: true,
+    since: '0.8.0',
+  },
+  'value-only-in-code': {
+    message: [
+      'rules read {names}, which no run showed;',
+      'unless that happens only on error, check the spelling, and that the program gets that far.',
+      'Otherwise observe it as false at the start',
+    ],
+    isGap: true,
+  },
+  'note-never-made': {
+    message: ["finally reads noted('{name}'), but no client notes it;", 'check the spelling'],
+    isGap: true,
+  },
+  'rules-in-test': {
+    meaning: [
+      'A saved scenario has rules that use variables of the test that saved it.',
+      'Run that test.',
+    ],
+    isGap: true,
+  },
+  'invariants-untested': {
+    meaning: [
+      'A single run ended before invariants that it must decide were tested.',
+      'Raise the duration or `max_events`.',
+    ],
+    isGap: true,
+  },
+} as const satisfies Record<string, Row>;

@@ -1,0 +1,75 @@
+/** The codes about services, their requests and their stores. */
+import type { Row } from '../row.ts';
+
+export const serviceRows = {
+  'no-request-succeeded': {
+    message: [
+      'no client request succeeded ({clues});',
+      'check the host, port and path, and whether the service needs a setup',
+    ],
+    isGap: true,
+    needsLog: true,
+    isSymptom: true,
+  },
+  'late-server': {
+    message: [
+      '{program} listens only after the run has ended;',
+      'give it ready: { port: {port} }, so that the times of faults count from when it listens',
+    ],
+    isGap: true,
+  },
+  'check-no-request': {
+    message: [
+      'no run tested {invariant}: no program received an HTTP request;',
+      'add a client that sends requests',
+    ],
+    isGap: true,
+  },
+  'check-no-answer': {
+    message: [
+      'no run tested {invariant}: no request was answered;',
+      'raise the duration, so that Schism can distinguish a hang from a slow answer',
+    ],
+    isGap: true,
+    needsLog: true,
+    variesByRun: true,
+  },
+  'check-no-request-after-fault': {
+    message: [
+      'no run tested {invariant}: no request followed a fault;',
+      'add faults, or raise the duration',
+    ],
+    isGap: true,
+    variesByRun: true,
+  },
+  'check-no-answer-after-fault': {
+    message: [
+      'no run tested {invariant}:',
+      'no request succeeded after the last fault;',
+      'end every fault early enough for the service to recover before the run ends',
+    ],
+    isGap: true,
+    isSymptom: true,
+  },
+  'stops-without-faults': {
+    message: [
+      'the service stops working even without any fault: {failure};',
+      'fix that first, or raise `recoveryTime` if it comes back later',
+    ],
+    isGap: true,
+    needsLog: true,
+  },
+  'check-no-stop': {
+    message: ['no run tested {invariant}: no service received SIGTERM;', 'add the fault `stop`'],
+    isGap: true,
+  },
+  'write-invalid': {
+    message: [
+      'the write `{statement}` never succeeded: {error};',
+      'correct the statement or the schema;',
+      'if the error is intended, add programs/writes-are-valid to `skip`',
+    ],
+    isGap: true,
+    since: '0.8.0',
+  },
+} as const satisfies Record<string, Row>;

@@ -1,0 +1,96 @@
+/** The codes about settings that had no effect, or that the cluster cannot meet. */
+import type { Row } from '../row.ts';
+
+export const settingRows = {
+  'requirement-no-clients': {
+    message: [
+      '{level} consistency was not checked, because there are no clients;',
+      'add workload: { clients: 3 }, or remove consistency_requirement',
+    ],
+    isGap: true,
+  },
+  'requirement-no-operations': {
+    message: [
+      '{level} consistency was not checked: no operation was recorded;',
+      'call `operation` in a client, or remove the requirement',
+    ],
+    isGap: true,
+  },
+  'requirement-no-reads': {
+    message: [
+      '{level} consistency was not checked: no run had a successful write, ' +
+        'and reads well after its last write and fault;',
+      'allow more timed runs, or set workload.final_reads and a duration that leaves time for them',
+    ],
+    isGap: true,
+  },
+  'requirement-undecided': {
+    message: [
+      'the check of {level} consistency reached no result in any run;',
+      'use fewer clients, and operations with unique values, such as `register`',
+    ],
+    isGap: true,
+  },
+  'requirement-skipped': {
+    message: ['{level} consistency was not checked, because `skip` names it'],
+    isGap: false,
+  },
+  'regions-unused': {
+    message: [
+      'regions change nothing here, because every link has the same latency;',
+      'add network_assumptions.region_latency_ms, or a fault that names a region',
+    ],
+    isGap: false,
+  },
+  'region-not-tolerated': {
+    message: [
+      'the cluster cannot lose {regions}: such a region holds more nodes than may fail at once;',
+      'use more regions, or raise failure_tolerance',
+    ],
+    isGap: false,
+  },
+  'outages-unused': {
+    message: ['no run reached the crash of {groups};', 'allow more runs'],
+    isGap: false,
+  },
+  'unavailable-by-design': {
+    message: [
+      'the service may stop while the tolerated nodes are down: {cause};',
+      'to keep serving, {alternative}',
+    ],
+    isGap: false,
+  },
+  'unavailable-in-outage': {
+    message: [
+      'clients got less than half their earlier rate in the second half of the outage of {groups};',
+      'look in the story for repeated elections, and compare `retry` and `options` with the advice',
+    ],
+    isGap: false,
+  },
+  'problem-type-unused': {
+    message: [
+      'problem_type: {problem} changes nothing here, and {protocol} is made for another problem;',
+      'remove `protocol` to get the advised one',
+    ],
+    isGap: false,
+  },
+  'tolerance-unused': {
+    message: [
+      'no node failed, so failure_tolerance: {failures} was not tested;',
+      'run `schism search` on the scenario, or add faults: [crash]',
+    ],
+    isGap: true,
+  },
+  'partitions-unused': {
+    message: [
+      'no partition began with partition_probability: {probability};',
+      'run `schism search` on the scenario,',
+      'or raise that probability, the duration or the number of nodes',
+    ],
+    isGap: true,
+  },
+  'spread-unused': {
+    message: ['`spread` changes nothing with the latency shape {shape};', 'remove it'],
+    isGap: false,
+  },
+} as const satisfies Record<string, Row>;

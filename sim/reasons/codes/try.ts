@@ -1,0 +1,49 @@
+/** The codes about `schism try`. */
+import type { Row } from '../row.ts';
+
+export const tryRows = {
+  'dependency-unused': {
+    message: [
+      'no request reaches a dependency of the service.',
+      'Name a URL that does, as in: schism try /orders',
+    ],
+    isGap: true,
+  },
+  'only-health-check': {
+    message: [
+      'nothing but the health check or the home page succeeded: {operations} did not.',
+      'Name a request that succeeds, with valid data, as in: schism try /orders/1',
+    ],
+    isGap: true,
+  },
+  'behind-login': {
+    message: [
+      'no request got past the login: {operations}.',
+      "Say how to log in, with --login 'POST /login BODY' or --header 'x-api-key: KEY',",
+      'or name the URLs to test',
+    ],
+    isGap: true,
+  },
+  'no-write-succeeded': {
+    message: [
+      'no request that writes succeeded, apart from a login: {operations}.',
+      "Name a write that succeeds, with valid data, as in: schism try 'POST /orders BODY'",
+    ],
+    isGap: true,
+  },
+  'login-failed': {
+    message: [
+      'the login fails: {attempt}.',
+      "Say how to log in, with --login 'POST /login BODY' or --header 'x-api-key: KEY'.",
+      'If the user must sign up first, give that request as an earlier --login',
+    ],
+    isGap: true,
+  },
+  'routes-unknown': {
+    message: [
+      'only the health check succeeded; the routes of {program} are unknown.',
+      'Name URLs, as in: schism try /orders, or pass --openapi or --requests',
+    ],
+    isGap: true,
+  },
+} as const satisfies Record<string, Row>;

@@ -1,0 +1,109 @@
+/** The codes about workloads and their histories. */
+import type { Row } from '../row.ts';
+
+export const workloadRows = {
+  'no-checkable-operations': {
+    message: [
+      'no run recorded operations that can be checked as {level};',
+      'check the host names, and that both writes and reads get a response',
+    ],
+    isGap: true,
+  },
+  'no-operation-confirmed': {
+    message: [
+      'no operation was confirmed in {durationMs} with latency_ms {latency};',
+      'raise the duration or reduce the faults, or write `expect: standstill` if this is intended',
+    ],
+    isGap: true,
+    needsLog: true,
+    variesByRun: true,
+  },
+  'no-command': {
+    message: ['{machine} got no command;', 'add workload: { clients: 3 }'],
+    isGap: true,
+  },
+  'state-unchanged': {
+    message: [
+      'no command changed the state of {machine};',
+      'apply has to change its argument in place',
+    ],
+    isGap: true,
+  },
+  'replicas-not-compared': {
+    message: ['no two replicas applied the same command of {machine};', 'raise the duration'],
+    isGap: true,
+    variesByRun: true,
+  },
+  'history-undecided': {
+    message: [
+      'the check of {invariant} reached no result in any run;',
+      'use fewer clients, and make `apply` deterministic',
+    ],
+    isGap: true,
+  },
+  'history-no-read': {
+    message: [
+      'no run had a history with a confirmed read that could be checked;',
+      'let a client read what it has written',
+    ],
+    isGap: true,
+    needsLog: true,
+  },
+  'history-no-read-after-fault': {
+    message: [
+      'no run had a confirmed read after its last fault, so a lost write would not show;',
+      'let a client read after the faults have ended, and check that the service recovers',
+    ],
+    isGap: true,
+  },
+  'history-writes-unread': {
+    message: [
+      'writes were confirmed, but no read returned one, so a store that keeps nothing would pass;',
+      'check that writes are stored, and let a client read the same keys later',
+    ],
+    isGap: true,
+    needsLog: true,
+  },
+  'no-reconnect': {
+    message: [
+      'no replica reconnected with unsaved edits in {runs} runs;',
+      'allow more runs, and the fault `break` for the replicas',
+    ],
+    isGap: true,
+  },
+  'no-saved': {
+    message: [
+      'the adapter has no saved(), so an edit whose replica has left may vanish;',
+      'add it if the library can say that edits are safe',
+    ],
+    isGap: false,
+  },
+  'order-unstated': {
+    message: [
+      'the replicas had the same elements in different orders;',
+      'give the workload `ordered: true` if their order matters, and otherwise `ordered: false`',
+    ],
+    isGap: true,
+  },
+  'operation-pending': {
+    message: [
+      'an operation was pending for most of the {durationMs}:',
+      'the run was too short to call it a hang; raise the duration',
+    ],
+    isGap: true,
+    variesByRun: true,
+  },
+  'malformed-reply': {
+    message: ['some replies were malformed, so their requests count as indefinite:', '{reply}'],
+    isGap: true,
+    isAboutStep: true,
+  },
+  'workload-undecided': {
+    meaning: [
+      'A workload has no history that can be checked, or one of its operations never succeeded.',
+      'Correct the reply or the adapter that the message names, or make the runs longer.',
+    ],
+    isGap: true,
+    needsLog: true,
+  },
+} as const satisfies Record<string, Row>;

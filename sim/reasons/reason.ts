@@ -1,0 +1,56 @@
+/** Makes a reason or a warning from the row of its code. */
+import { formatDuration } from '../support/values/index.ts';
+import type { Templated } from './row.ts';
+import { rowOf, ROWS, type Code, type CodeWith } from './table.ts';
+
+type Value = string | number | readonly string[];
+
+/** Programs compare `code` and read `data`. The wording of `message` may change. */
+export interface Reason {
+  readonly code: Code;
+  readonly data: Readonly<Record<string, Value>>;
+  readonly message: string;
+}
+
+/** The type of 0.7.0. A `switch` over its codes must still compile, so it gains no member. */
+export interface ReleasedReason extends Omit<Reason, 'code'> {
+  readonly code: Exclude<Code, CodeWith<{ since: string }>>;
+}
+
+/** The names in braces. `{leader}` is the syntax of scenarios. */
+type Fields<Text> = Text extends `${string}{${infer Name}}${infer Rest}`
+  ? Exclude<Name, `${string} ${string}` | 'leader'> | Fields<Rest>
+  : never;
+
+export function reason<One extends CodeWith<Templated>>(
+  code: One,
+  data: Record<Fields<(typeof ROWS)[One]['message'][number]>, Value> & Reason['data'],
+): Reason {
+  const fields: Reason['data'] = data;
+  const message = ROWS[code].message.join(' ').replaceAll(/\{(\w+)\}/g, (text, name: string) => {
+    const value = fields[name] ?? text;
+    if (typeof value === 'object') return value.join(', ');
+    return name.endsWith('Ms') ? formatDuration(Math.round(1000 * Number(value))) : String(value);
+  });
+  return { code, data, message };
+}
+
+export function described(code: Code, message: string, data: Reason['data'] = {}): Reason {
+  return { code, data, message };
+}
+
+export function messagesOf(reasons: readonly Reason[]): string[] {
+  return reasons.map(({ message }) => message);
+}
+
+/** Whether `strict` makes a result with this warning inconclusive. */
+export function isGap({ code }: Reason): boolean {
+  return rowOf(code).isGap;
+}
+
+/** The reason as a search of one run gives it. What that run lacks, the next may have. */
+export function ofSingleRun(given: Reason): Reason {
+  const { code, data, message } = given;
+  if (!rowOf(code).variesByRun) return given;
+  return { code, data, message: `${message}; but first allow more runs: the search made only one` };
+}

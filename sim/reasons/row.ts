@@ -1,0 +1,34 @@
+/** All that Schism knows about one code of a reason or warning. */
+export type Row = Traits & (Templated | Described);
+
+export interface Templated {
+  /**
+   * What happened, and then the remedy, in parts that a space joins. `{name}` is a field of the
+   * reason's data. A name that ends in `Ms` is a virtual duration.
+   */
+  readonly message: readonly string[];
+}
+
+/** The message of such a code is written where its details are known. */
+interface Described {
+  /** What the manual says in place of the message. */
+  readonly meaning: readonly [what: string, remedy: string];
+}
+
+interface Traits {
+  /**
+   * Whether a strict test is inconclusive with it. False for a warning that leaves no check
+   * untested, or whose cause the user has chosen or cannot change.
+   */
+  readonly isGap: boolean;
+  /** The programs may not work even without faults, so Schism saves what they have printed. */
+  readonly needsLog?: true;
+  /** Its remedy is a longer duration, although the next run of a search may not need that. */
+  readonly variesByRun?: true;
+  /** `schism try` leaves it out if it knows why the requests have tested nothing. */
+  readonly isSymptom?: true;
+  /** It is about one step of a run, so `stop_at_warning` can name it. */
+  readonly isAboutStep?: true;
+  /** The release that added it, if that came after 0.7.0. `ReleasedReason` lacks such a code. */
+  readonly since?: `${number}.${number}.${number}`;
+}

@@ -1,0 +1,44 @@
+/** The row of every code. The manual lists them. */
+import { earlierRows } from './codes/earlier.ts';
+import { faultRows } from './codes/faults.ts';
+import { programRows } from './codes/programs.ts';
+import { raftRows } from './codes/raft.ts';
+import { ruleRows } from './codes/rules.ts';
+import { searchRows } from './codes/searches.ts';
+import { serviceRows } from './codes/services.ts';
+import { settingRows } from './codes/settings.ts';
+import { stopRows } from './codes/stops.ts';
+import { tryRows } from './codes/try.ts';
+import { workloadRows } from './codes/workloads.ts';
+import type { Row } from './row.ts';
+
+export const ROWS = {
+  ...earlierRows,
+  ...faultRows,
+  ...programRows,
+  ...raftRows,
+  ...ruleRows,
+  ...searchRows,
+  ...serviceRows,
+  ...settingRows,
+  ...stopRows,
+  ...tryRows,
+  ...workloadRows,
+};
+
+export type Code = keyof typeof ROWS;
+
+/** The codes whose rows have this shape. */
+export type CodeWith<Shape> = {
+  [One in Code]: (typeof ROWS)[One] extends Shape ? One : never;
+}[Code];
+
+export const CODES = (Object.keys(ROWS) as Code[]).toSorted((a, b) => (a < b ? -1 : 1));
+
+export function isCode(text: string): text is Code {
+  return Object.hasOwn(ROWS, text);
+}
+
+export function rowOf(code: Code): Row {
+  return ROWS[code];
+}
