@@ -129,6 +129,15 @@ describe('the built-in Raft', () => {
     expect(violatedBy('vote-not-persisted', { schedule })).toBe(invariant);
   });
 
+  test.each([
+    [{ problem: 'lying-fsync' }, undefined],
+    [{ problem: 'slow', by: '1ms' }, VOTES],
+  ])('that votes twice after the disk fault %j violates %s', (fault, invariant) => {
+    const { steps = [] } = raftMutants.find(({ id }) => id === 'vote-not-persisted')?.script ?? {};
+    const schedule = [{ disk: { nodes: ['n2'], ...fault } }, ...steps];
+    expect(violatedBy('vote-not-persisted', { schedule })).toBe(invariant);
+  });
+
   slow('passes if n1 alone is its quorum (seed 1)', () => {
     const protocol = raft({ ...paperRules, majorities: () => [['n1']] });
     const invariants = ['raft/election-safety', VOTES, OWN_TERM];
