@@ -13,7 +13,7 @@ export { raftProperties } from './raft/figure3.ts';
 export { commandOf, isRaftState, readRaftState, resemblesRaftState } from './raft/observation.ts';
 export { isRaftObservation } from './raft/observation.ts';
 export type { ServerObservation } from './raft/observation.ts';
-export { checkChange, hookNames as raftHooks, NONE } from './raft/server.ts';
+export { checkChange, hookNames as raftHooks, isSameData, NONE } from './raft/server.ts';
 export type { Before, Implementation } from './raft/server.ts';
 export { commitInOwnTerm } from './raft/steps/commit-term.ts';
 export { leaderHasVotes } from './raft/steps/leader-votes.ts';

@@ -1,4 +1,4 @@
-/** Decisions that differ only in a field which their copy lacks are refused, and no others. */
+/** Decisions and commands are refused only if they differ in a field that their copy lacks. */
 import { expect } from 'vitest';
 import { slow } from '../helpers/slow.ts';
 import { classProject, moduleWith } from './project.ts';
@@ -58,4 +58,19 @@ slow('a getter that caches through a helper does not change the decision', async
     setInterval(() => {}, 200);`;
   const { code, text } = await run(moduleWith(body));
   expect(code, text).toBe(0);
+});
+
+slow.each([
+  [`{ term: 1, command: ${hiding('host.id')} }`, 2],
+  ['{ term: 1, pattern: new RegExp(host.id) }', 2],
+  [`{ term: 1, command: ${hiding('7')} }`, 0],
+  ["{ term: 1, command: 'x', [Symbol.for('owner')]: host.id }", 0],
+  ["{ term: 1, command: { n: host.id, [Symbol.for('body')]: host.id } }", 1],
+])('a log with the entry %s exits with %i', async (entry, expected) => {
+  const body = `const log = [];
+    const role = host.id === 'n1' ? 'leader' : 'follower';
+    setTimeout(() => log.push(${entry}), 100);`;
+  const observe = 'observe: () => ({ role, term: 1, commitIndex: log.length, log })';
+  const { code, text } = await run(moduleWith(body, observe));
+  expect(code, text).toBe(expected);
 });

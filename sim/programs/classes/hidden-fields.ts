@@ -1,12 +1,14 @@
 /**
- * The copy of a decision lacks the fields that are not enumerable or have a symbol as their key,
- * such as the getters of a class and the source of a RegExp. Such a field may be the content or
- * only a cache, so decisions that differ only there can neither agree nor conflict. The user has to
- * say which it is.
+ * The copy of a decision or of a log's command lacks the fields that are not enumerable or have a
+ * symbol as their key, such as the getters of a class and the source of a RegExp. Such a field may
+ * be the content or only a cache, so values that differ only there can neither agree nor conflict.
+ * The user has to say which it is.
  */
+import { commandOf, isSameData } from '../../../invariants/index.ts';
 import {
   isObject,
   ModuleError,
+  type LogView,
   type Monitor,
   type Plain,
   type WorldView,
@@ -107,15 +109,47 @@ function expectComparable({ nodes, correctNodes }: WorldView, index: number): vo
   for (const [position, value] of Object.entries(decisionsOf(node?.state))) {
     for (const other of correctNodes) {
       const field = differingField(value, decisionsOf(other.state)[position]);
-      if (field === undefined) continue;
-      throw new ModuleError(
-        'observe',
-        'the comparison of decisions',
-        `those of ${other.id} and ${node?.id} differ only in the hidden field ${field}; ` +
-          'give them a toJSON that returns what the nodes must agree on',
-      );
+      if (field !== undefined) throw refusal('decisions', `${other.id} and ${node?.id}`, field);
     }
   }
+}
+
+function refusal(what: 'decisions' | 'commands', nodes: string, field: string): ModuleError {
+  return new ModuleError(
+    'observe',
+    `the comparison of ${what}`,
+    `those of ${nodes} differ only in the hidden field ${field}; ` +
+      'give them a toJSON that returns what the nodes must agree on',
+  );
+}
+
+/** Throws where Raft's invariants would take two different commands for the same one. */
+export function expectComparableCommands(
+  { nodeIds, correctNodes }: WorldView,
+  node: number,
+  logOf: (node: number) => LogView | null,
+): void {
+  const own = hasAny ? logOf(node) : null;
+  if (own === null) return;
+  for (const { id, index } of correctNodes) {
+    const theirs = index === node ? null : logOf(index);
+    const field = theirs === null ? undefined : differingFieldOfLogs(own, theirs);
+    if (field !== undefined) throw refusal('commands', `${id} and ${nodeIds[node]}`, field);
+  }
+}
+
+function differingFieldOfLogs(one: LogView, other: LogView): string | undefined {
+  // A field beside `command` belongs to its server.
+  const contentOf = (entry: unknown): unknown =>
+    isObject(entry) && 'command' in entry ? entry['command'] : entry;
+  for (let index = one.firstIndex; index <= one.lastIndex; index++) {
+    if (one.termAt(index) !== other.termAt(index)) continue;
+    const own = one.at?.(index);
+    const theirs = other.at?.(index);
+    const field = differingField(contentOf(own), contentOf(theirs));
+    if (field !== undefined && isSameData(commandOf(own), commandOf(theirs))) return field;
+  }
+  return undefined;
 }
 
 /** A monitor of agreement that throws where it would miss a difference. */

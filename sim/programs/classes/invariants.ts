@@ -1,7 +1,7 @@
 /** Chooses the invariants that the observation of a node allows. */
 import { agreement, anyRaft, everyNode, type Decisions } from '../../../invariants/index.ts';
 import type { Invariant, Monitor, WorldView } from '../../engine/index.ts';
-import { refusingHiddenDifferences } from './hidden-fields.ts';
+import { expectComparableCommands, refusingHiddenDifferences } from './hidden-fields.ts';
 import { shapeOf } from './observation.ts';
 import type { Probed } from './probe.ts';
 import type { ClassState } from './protocol.ts';
@@ -22,7 +22,14 @@ export function invariantsFor(probed: Probed): Checks {
   if (shape === 'other') return { invariants: agreed, unpromised: [] };
   const { invariants, unpromised } = anyRaft(true, {
     ...everyNode,
-    read: (world, node) => inputsAt(world, node)?.observation ?? null,
+    read(world, node) {
+      expectComparableCommands(
+        world,
+        node,
+        (one) => inputsAt(world, one)?.observation?.log ?? null,
+      );
+      return inputsAt(world, node)?.observation ?? null;
+    },
     isWriting: (world, node) => inputsAt(world, node)?.isWriting === true,
   });
   const applies = ({ id }: Invariant) => shape === 'raft' || id === 'raft/election-safety';

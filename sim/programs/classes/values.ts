@@ -90,8 +90,8 @@ function copyFields(value: Fields, old: Plain | undefined, replace: Replace, dep
     const part: unknown = value[name];
     if (part === undefined || typeof part === 'function' || name === '__proto__') continue;
     const known = before?.[name];
-    const isDecisions = replace === simplified && depth === FIELD_DEPTH && name === 'decisions';
-    const item = copy(part, known, isDecisions ? decided : replace, depth);
+    const isAgreed = replace === simplified && depth === FIELD_DEPTH && mustAgree(value, name);
+    const item = copy(part, known, isAgreed ? decided : replace, depth);
     if (fields === undefined && oldNames[same] === name && Object.is(item, known)) same++;
     else (fields ??= firstFields(before, oldNames, same))[name] = item;
   }
@@ -101,6 +101,11 @@ function copyFields(value: Fields, old: Plain | undefined, replace: Replace, dep
   const copied = Object.freeze(fields ?? firstFields(before, oldNames, same));
   if (hidden !== undefined) keepHiddenFields(copied, hidden);
   return copied;
+}
+
+/** Whether Schism's own invariants compare this field of an observation between nodes. */
+function mustAgree(observation: Fields, name: string): boolean {
+  return name === 'decisions' || (name === 'log' && 'commitIndex' in observation);
 }
 
 const PRIVATE_FIELD = /this\.#\w+\b(?!\()|PrivateField/;
@@ -148,7 +153,7 @@ function simplified(value: unknown, depth: number): unknown {
   return Object.fromEntries([...value].map(([key, item]) => [keyText(key), item]));
 }
 
-/** As `simplified`. For decisions, `copyFields` also notes the fields that it leaves out. */
+/** As `simplified`. For decisions and logs, `copyFields` also notes what it leaves out. */
 function decided(value: unknown, depth: number): unknown {
   if (!types.isNativeError(value)) return simplified(value, depth);
   const fields = errorFields(value);
