@@ -31,6 +31,14 @@ slow('a class that leaks is named before the heap is full', async () => {
   expect(code).toBe(3);
 });
 
+slow('a small class is not blamed for what its process holds', async () => {
+  leaveFree(40e6);
+  const held = [new ArrayBuffer(300e6), Array.from({ length: 100 }, () => Array(1e5).fill(0.5))];
+  const { code, text } = await run(leakingIf('false'));
+  expect(code, text).toBe(0);
+  expect(held).toHaveLength(2);
+});
+
 slow('the runs after a leak have its memory', async () => {
   leaveFree(80e6);
   const flags = ['-n12', '--strategy', 'timelines'];

@@ -58,7 +58,7 @@ slow('fake time does not use up the time of a search', async () => {
 slow('a full heap is noticed under fake timers, and after a clock that ran ahead', () => {
   const { most } = heap;
   onTestFinished(() => void (heap.most = most));
-  heap.most = 0;
+  heap.most = -Infinity;
   expect(new HeapWatch().afterTick('app')).toContain('app has allocated most');
   vi.useRealTimers();
   const later = performance.now() + HOUR_MS;

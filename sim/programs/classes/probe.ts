@@ -41,6 +41,7 @@ export function exportsOf(code: ClassCode): Exports {
 export function probe(code: ClassCode, count: number, options: Plain): Probed {
   const nodes = Array.from({ length: count }, (_, index) => nodeName(index));
   const first = { kind: 'start', nodes, options, disk: null, incarnation: 0, seed: 1 } as const;
+  code.heap.beginRun();
   // Nodes may start differently, and a short run would not notice one that hangs.
   const all = nodes
     .slice(0, MOST_NODES)

@@ -88,6 +88,7 @@ export function classProtocol(code: ClassCode, probed: Probed): ClassProtocol {
     }),
     start(durable, options, effects) {
       const { self: id, nodes, incarnation = 0 } = effects;
+      if (incarnation === 0 && id === nodes[0]) code.heap.beginRun();
       const disk = durable?.$disk ?? null;
       // Random ids stay unique even if a shrink makes all draws equal.
       const seed = finish(mixString(mix(effects.choose(SEEDS), incarnation), id));

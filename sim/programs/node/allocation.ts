@@ -6,7 +6,7 @@
  */
 import { writeSync } from 'node:fs';
 import { isMainThread, Worker } from 'node:worker_threads';
-import { heap, used, usedAfterCollecting, usedAfterLastTick } from './heap.ts';
+import { heap, used, usedAfterCollecting, usedAfterLastTick, usedByBuffers } from './heap.ts';
 import { asHost, runtime } from './runtime.ts';
 
 const MB = 1024 * 1024;
@@ -53,10 +53,12 @@ export const endTick = (): void => void (ticks[0] = -Math.abs(ticks[0] as number
 let isWatched = false;
 /** The host may have allocated much since the last tick. */
 let usedBeforeSteps = 0;
+let buffersBeforeSteps = 0;
 
 /** A worker thread needs no watcher: when its heap is full, the main thread repeats its runs. */
 export function watchAllocation(): void {
   usedBeforeSteps = used();
+  buffersBeforeSteps = usedByBuffers();
   if (isWatched || !isMainThread || !process.features.inspector) return;
   isWatched = true;
   Object.defineProperty(globalThis, Symbol.for('schism.allocation'), { value: inspect });
@@ -69,8 +71,9 @@ function inspect(): void {
   const { current } = runtime;
   if (current === null || current.startOptions.isStandIn === true) return;
   const before = Math.max(usedBeforeSteps, usedAfterLastTick());
+  const free = heap.most + buffersBeforeSteps - before;
   // A heap that fills over many ticks is left to `HeapWatch`, which keeps the trace.
-  const most = before + Math.min(MAX_PER_TICK, Math.max(heap.most - before, STEP));
+  const most = before + Math.min(MAX_PER_TICK, Math.max(free, STEP));
   if (asHost(() => used() <= most || usedAfterCollecting() <= most)) return;
   runtime.current = null;
   const limit = Math.round((most - before) / MB);
