@@ -6,6 +6,7 @@ import { classProject, moduleWith, type Outcome } from './project.ts';
 
 const { run, search } = classProject();
 const DIGEST = "crypto.subtle.digest('SHA-256', new Uint8Array(1))";
+const TURN = 'new Promise((done) => setImmediate(done))';
 const NO_CRASHES = { bounds: { crashes: 0 } };
 
 function expectExit({ code, text }: Outcome, expected: number, words = ''): void {
@@ -26,6 +27,7 @@ function arbiter(steps: string): string {
 slow.each([
   ['crypto.subtle.digest', DIGEST],
   ['disk.readAsync', 'host.disk.readAsync()'],
+  ['setImmediate', TURN],
   ['step of zlib', "promisify(gzip)('text')"],
 ])('a race across a %s is found, and its trace and scenario repeat it', async (name, work) => {
   expectExit(await search(arbiter(`first = from; await ${work};`), NO_CRASHES), 0);
@@ -41,6 +43,27 @@ slow('digests end in any order, and reads in the order of their calls', async ()
     moduleWith(`setTimeout(() => [1, 2].map((n) => ${work}.then(() => decisions.push(n))));`);
   expectExit(await search(twice(DIGEST)), 1, 'consensus/agreement');
   expectExit(await search(twice('host.disk.readAsync()')), 0);
+});
+
+slow('immediates keep their order, and no later timer overtakes them', async () => {
+  const body = `let isReady = false;
+    setImmediate(() => (isReady = true));
+    host.send(host.peers[0], { type: 'Go' });`;
+  const receive = `receive() {
+    assert.ok(isReady);
+    const order = [];
+    setTimeout(() => { assert.equal(order.join(), '1,2'); decisions[0] = 1; });
+    for (const n of [1, 2]) setImmediate(() => order.push(n));
+  }`;
+  expectExit(await search(moduleWith(body, receive)), 0);
+});
+
+slow('a long loop of immediates takes few events and little time', async () => {
+  const body = `setTimeout(async () => {
+    for (let i = 0; i < 2000; i++) await ${TURN};
+    decisions.push(1);
+  });`;
+  expectExit(await run(moduleWith(body), { strict: true, duration: '100ms', max_events: 200 }), 0);
 });
 
 slow('the start and `observe` may await work, and a schedule may leave it out', async () => {

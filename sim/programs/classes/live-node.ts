@@ -10,6 +10,7 @@ import { ClassProcess } from './process.ts';
 import { guardThis, saysFailure, shapeProblem } from './returned.ts';
 import type { Input, Output, Start, Step } from './step.ts';
 import { TICKS, TimerSlots } from './timers.ts';
+import { END_OF_TURN, Turns } from './turns.ts';
 import type { CreateNode, HostedNode } from './types.ts';
 import { isFields, restored, shown, stored, UncopyableError } from './values.ts';
 import type { Builtins, Fields } from './values.ts';
@@ -50,6 +51,9 @@ export class LiveNode implements Owner {
   private readonly code: ClassCode;
   private readonly start: Start;
   private readonly slots: TimerSlots;
+  private readonly turns = new Turns(this.work);
+  /** In this step no message could arrive between two turns of the event loop. */
+  private isUndisturbed = false;
   /** The messages and requests that have arrived before the node was ready. */
   private readonly early: Input[] = [];
   private outputs: Output[] = [];
@@ -65,13 +69,10 @@ export class LiveNode implements Owner {
     this.code = code;
     this.start = start;
     this.builtins = code.builtins;
-    this.process = new ClassProcess(
-      code,
-      start.id,
-      start.seed,
-      (text) => this.print(text),
-      this.work,
-    );
+    this.process = new ClassProcess(code, start.id, start.seed, (text) => this.print(text), {
+      deferWork: (what, done) => this.work.add(what, done),
+      mayRunImmediates: () => this.turns.mayRunImmediates(!this.isUndisturbed && !this.isObserving),
+    });
     this.timers = this.process.instance.timers;
     this.ports = new HostPorts(this, start);
     this.slots = new TimerSlots(this.timers, this.ports.onTimeout);
@@ -86,6 +87,8 @@ export class LiveNode implements Owner {
     this.used = 0;
     this.hasActed = false;
     this.hasChanged = false;
+    this.isUndisturbed = isStarting || (input.kind === 'timer' && input.name === TICKS);
+    if (input.kind !== 'timer' && !isEndOfTurn(input)) this.turns.noteInput();
     if (input.kind === 'written' || input.kind === 'work') {
       const resume = input.kind === 'work' ? this.work.take(input) : this.ports.writes.shift();
       if (resume) this.tick(step.steady, resume);
@@ -99,7 +102,7 @@ export class LiveNode implements Owner {
   }
 
   emit(output: Output): void {
-    this.hasActed = true;
+    this.hasActed ||= !isEndOfTurn(output);
     this.outputs.push(output);
   }
 
@@ -169,9 +172,13 @@ export class LiveNode implements Owner {
     }
   }
 
+  /** Runs the immediates that wait, or else the earliest timer. */
   private fireNext(now: number): void {
+    const { turns, process } = this;
+    if (turns.isPolling && process.failure === null) return this.tick(now, () => turns.end());
     const timer = this.timers.take(Infinity) as Timer;
-    this.tick(now, () => this.process.instance.fire(timer));
+    if (!process.instance.endsPause(timer)) turns.noteInput();
+    this.tick(now, () => process.instance.fire(timer));
   }
 
   private deliver(input: Input): void {
@@ -271,6 +278,10 @@ export class LiveNode implements Owner {
     if (typeof (result as PromiseLike<unknown> | null)?.then !== 'function') onValue(result);
     else (result as PromiseLike<unknown>).then(onValue, onError);
   }
+}
+
+function isEndOfTurn(event: Input | Output): boolean {
+  return event.kind === 'work' && event.name === END_OF_TURN;
 }
 
 function textOf(error: unknown): string {

@@ -6,7 +6,6 @@ import { runtime, type Instance } from '../node/index.ts';
 import type { ClassCode } from './code.ts';
 import { currentFrames, needsProgram, uncaught } from './errors.ts';
 import { guardModule } from './io-guard.ts';
-import type { OpenWork } from './work.ts';
 
 /** As for programs, the wall clock starts on 1 January 2026. */
 const EPOCH = Date.UTC(2026, 0, 1);
@@ -15,12 +14,16 @@ const NO_HOSTS = { address: () => null, node: () => null };
 
 export type Exports = Readonly<Record<string, unknown>>;
 
+type Scheduling = Pick<Instance['startOptions'], 'deferWork' | 'mayRunImmediates'>;
+
 const processes = new WeakMap<object, ClassProcess>();
 
 export class ClassProcess {
   readonly instance: Instance;
   /** What has ended it. It is kept here, because a library may catch what is thrown at it. */
   failure: Error | null = null;
+  /** The uncaught value behind `failure`, if there is one. */
+  thrown: unknown;
   private readonly code: ClassCode;
 
   constructor(
@@ -28,7 +31,7 @@ export class ClassProcess {
     id: string,
     seed: number,
     print: (text: string) => void,
-    work?: OpenWork,
+    scheduling: Scheduling = {},
   ) {
     this.code = code;
     const { realm, shared, folders } = code;
@@ -46,7 +49,8 @@ export class ClassProcess {
         args: [],
         disk: EMPTY_DISK,
         guardModule: (name, module) => guardModule(name, module, refuse),
-        ...(work && { deferWork: (what, done) => work.add(what, done) }),
+        onFatal: (error) => (this.thrown = error),
+        ...scheduling,
       },
       { ...silentWorld, print: (_stream, text) => print(text) },
     );

@@ -88,6 +88,10 @@ export class Instance extends EventLoop implements Running {
     this.woken = Infinity;
   }
 
+  protected mayRunImmediates(): boolean {
+    return this.startOptions.mayRunImmediates?.() ?? true;
+  }
+
   /** Handles an uncaught error as Node does: calls the handlers, or ends the process. */
   fail(error: unknown, origin = 'uncaughtException'): void {
     if (this.end !== null) return;
@@ -96,6 +100,7 @@ export class Instance extends EventLoop implements Running {
       const stack = stackOf(error);
       const assertion = assertionSourceOf(error);
       if (assertion !== null) this.world.failAssertion?.(assertion);
+      this.startOptions.onFatal?.(error);
       this.finish({ code: 1, error: stack });
     } catch (second) {
       this.hangUp({ code: 7, error: stackOf(second) });

@@ -37,6 +37,8 @@ export abstract class EventLoop extends Machine {
   abstract fail(error: unknown): void;
   /** Whether anything but immediates keeps the process alive. */
   protected abstract get isWaiting(): boolean;
+  /** If not, the immediates wait for a later tick. */
+  protected abstract mayRunImmediates(): boolean;
 
   /** Binds a callback to its async context, once a program uses one; see `async-context.ts`. */
   bound(call: Call, _type?: string): Call {
@@ -68,6 +70,10 @@ export abstract class EventLoop extends Machine {
     const ms = this.pause === null ? 1 : this.steady - this.pause.at;
     this.roundsLeft = Math.max(1, ROUNDS_PER_MS * Math.min(ms, LONGEST_PAUSE_MS));
     this.pause?.timer.close();
+  }
+  /** Whether this timer only resumes a loop of immediates. */
+  endsPause(timer: Timer): boolean {
+    return timer === this.pause?.timer;
   }
   fire(timer: Timer): void {
     this.areTimersNext = true;
@@ -126,6 +132,7 @@ export abstract class EventLoop extends Machine {
       this.pause = { since, at, timer };
       return false;
     }
+    if (!this.mayRunImmediates()) return false;
     this.isPaused = false;
     this.areTimersNext = true;
     this.round = this.immediates.reverse();
