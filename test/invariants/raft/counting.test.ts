@@ -134,7 +134,8 @@ describe('the built-in Raft', () => {
     [{ problem: 'slow', by: '1ms' }, VOTES],
   ])('that votes twice after the disk fault %j violates %s', (fault, invariant) => {
     const { steps = [] } = raftMutants.find(({ id }) => id === 'vote-not-persisted')?.script ?? {};
-    const schedule = [{ disk: { nodes: ['n2'], ...fault } }, ...steps];
+    const disk = { nodes: ['n2'], ...fault };
+    const schedule = steps.flatMap((step) => (step === 'crash n2' ? [{ disk }, step] : [step]));
     expect(violatedBy('vote-not-persisted', { schedule })).toBe(invariant);
   });
 
