@@ -102,9 +102,7 @@ function strict(
     io.print(`seed ${seed} · the first ${count(events, 'event')} are the same\n`);
     if (other !== null) io.print(`since the trace was recorded:\n  ${other.lines.join('\n  ')}\n`);
     if (nodeBuilds !== undefined) io.print(nodeBuildsText(nodeBuilds));
-    // A WebAssembly module cannot reach the real clock or real randomness.
-    if (moduleNamedIn(trace.header.scenario.text)?.endsWith('.wasm') === false)
-      io.print(nondeterminismHint);
+    io.print(likelyCause(trace));
     if (trace.footer?.violation) io.print(lenientHint);
   } else {
     const all = isAll
@@ -138,6 +136,19 @@ const nondeterminismHint = `
 Either the protocol has changed, or a handler is not deterministic: it reads Date, Math.random
 or a variable outside its state. Use effects.now() and effects.choose() instead.
 `;
+
+function likelyCause({ header }: Trace): string {
+  const version = packageVersion();
+  if (header.engine !== version) {
+    return (
+      `\nSchism ${header.engine} recorded this trace, and ${version} may run the same code ` +
+      `differently: see "Action needed"\nin CHANGELOG.md. If it diverges with ${header.engine} ` +
+      'too, the code has changed or is not deterministic.\n'
+    );
+  }
+  // A WebAssembly module cannot reach the real clock or real randomness.
+  return moduleNamedIn(header.scenario.text)?.endsWith('.wasm') === false ? nondeterminismHint : '';
+}
 
 function divergedText({ index, message }: Divergence): string {
   return index < 0 ? `at the start: ${message}` : `at event ${index}: ${message}`;
