@@ -70,6 +70,7 @@ export {
   isOnLinks,
   permits,
   withOneSidedBreaks,
+  withStalls,
 } from './model.ts';
 export type { FaultDraft, FaultModel, FaultName, ReleasedFaultName } from './model.ts';
 export { shuffled } from './nodes.ts';

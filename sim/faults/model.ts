@@ -50,7 +50,7 @@ function aimRandom(row: Row, { node, variant, atUs, forUs }: Aim): TimedFault[] 
 }
 
 /** A random fault, before the number of nodes is known. */
-export interface FaultDraft extends Pick<Aim, 'holds'> {
+export interface FaultDraft extends Pick<Aim, 'holds' | 'isSlight'> {
   readonly kind: FaultName;
   /** Modulo the number of targets, it selects the node. The quotient selects the variant. */
   readonly who: number;
@@ -60,14 +60,14 @@ export interface FaultDraft extends Pick<Aim, 'holds'> {
 
 /** The timeline entries of a draft that hits one of `targets`, in a cluster of `nodes`. */
 export function entriesOf(
-  { kind, who, atUs, forUs, holds }: FaultDraft,
+  { kind, who, ...how }: FaultDraft,
   targets: readonly string[],
   nodes: readonly string[],
 ): readonly TimedFault[] {
   const node = targets[who % targets.length] as string;
   const variant = Math.floor(who / targets.length);
   const [peers, others] = [targets, nodes].map((all) => all.filter((one) => one !== node));
-  const aim = { node, peers: peers ?? [], others: others ?? [], variant, atUs, forUs, holds };
+  const aim = { node, peers: peers ?? [], others: others ?? [], variant, ...how };
   return (modelled.get(kind) as Modelled).hit(aim);
 }
 
@@ -86,6 +86,11 @@ export function endsProcess(name: FaultName): boolean {
 export function withOneSidedBreaks(model: FaultModel): FaultModel {
   const nodes = model.break?.filter((node) => model.blackhole?.includes(node)) ?? [];
   return nodes.length === 0 ? model : { ...model, 'one-sided-break': nodes };
+}
+
+/** Between programs, a stall is a delay of one connection. */
+export function withStalls(model: FaultModel): FaultModel {
+  return model.delay === undefined ? model : { stall: model.delay, ...model };
 }
 
 /** Whether the model allows a fault that an untimed strategy or the shrinker has made. */

@@ -56,6 +56,7 @@ export { jsonSchema } from './schema/json-schema.ts';
 export {
   behaviourNames,
   machineBehaviours,
+  restartBehaviours,
   machineConfig,
   machineNames,
 } from './schema/machine.ts';

@@ -36,6 +36,7 @@ function namesOf(done: FaultAction): string[] {
   if (fault.kind === 'disk')
     return fault.problem === 'torn-write' ? ['torn-write', 'disk'] : ['disk'];
   if (fault.kind === 'one-sided-break') return [fault.kind, 'break', 'blackhole'];
+  if (fault.kind === 'stall') return ['stall', 'delay'];
   if (fault.kind === 'lose') return ['loss'];
   if (fault.kind === 'repeat') return ['duplicate'];
   if (familyOf(fault.kind) === 'partitions') return ['partition', fault.kind];

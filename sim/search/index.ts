@@ -50,4 +50,11 @@ export { StaleLeader, staleLeader } from './strategies/stale-leader.ts';
 export { HEAL_AT_US, swarm, SWARM_US, swarmPlan } from './strategies/swarm.ts';
 export { faultWeights, ordinaryWeights, weighted, weightsOf, type Weights } from './weights.ts';
 export { runsOfErrors } from './search-strategy.ts';
-export { cutsWrites, shapeOf, startsSynced, firstSeedNear, SHAPE_CYCLE } from './shapes.ts';
+export {
+  cutsWrites,
+  renumbersRestarts,
+  shapeOf,
+  startsSynced,
+  firstSeedNear,
+  SHAPE_CYCLE,
+} from './shapes.ts';

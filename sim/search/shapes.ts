@@ -3,6 +3,7 @@
  * run's seed alone, so that a seed reproduces its run. Consecutive seeds cycle through the shapes,
  * so even a search of a dozen runs has each.
  */
+import type { FaultModel } from '../faults/index.ts';
 
 export type PaceName = 'cut' | 'held' | 'recovery' | 'flapping';
 
@@ -59,6 +60,21 @@ export const startsSynced = (worldSeed: string): boolean => numberOf(worldSeed) 
 
 /** Eight seeds in eleven. In the others, a large write that is on its way outruns the fault. */
 export const cutsWrites = (worldSeed: string): boolean => numberOf(worldSeed) % 11 < 8;
+
+/** Seven seeds in thirteen. A process that gets its old pid again has bugs of its own. */
+export const renumbersRestarts = (worldSeed: string): boolean =>
+  (numberOf(worldSeed) % 13) % 2 === 0;
+
+/** Places in the cycle: the first two runs with seed 1 or without a seed, and a later one. */
+const MILD: readonly number[] = [1, 2, FIRST, FIRST + 1, 26];
+
+/**
+ * A mild run has only what any day in production has: late messages, and clocks that differ
+ * slightly. It comes early, or a failure in a handshake would always hide the races of usual work.
+ */
+export function isMild(worldSeed: string, model: FaultModel | undefined): boolean {
+  return model?.delay !== undefined && MILD.includes(numberOf(worldSeed) % SHAPES.length);
+}
 
 export function shapeOf(worldSeed: string): Shape {
   return SHAPES[numberOf(worldSeed) % SHAPES.length] as Shape;

@@ -7,7 +7,7 @@ import type { SearchStrategy } from './search-strategy.ts';
 import { adversary, seededAdversary } from './adversary/index.ts';
 import { attack } from './attack/index.ts';
 import { walks } from './light/index.ts';
-import { isPaced } from './shapes.ts';
+import { isMild, isPaced } from './shapes.ts';
 import { aimed } from './strategies/aimed.ts';
 import { byzantineProgress } from './strategies/byzantine-progress.ts';
 import { crashes } from './strategies/crashes.ts';
@@ -165,6 +165,6 @@ function everyFourth(): (seed: number) => boolean {
   return (seed) => seed % 4 === 0;
 }
 
-function pacedSeeds({ variesShape = false }: AboutWorld): (seed: number) => boolean {
-  return (seed) => isPaced(seed, variesShape);
+function pacedSeeds({ variesShape = false, faults }: AboutWorld): (seed: number) => boolean {
+  return (seed) => isMild(String(seed), faults) || isPaced(seed, variesShape);
 }

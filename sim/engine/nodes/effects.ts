@@ -113,6 +113,11 @@ export class NodeActions implements Effects<AnyMessage, string> {
     return this.node.clock.readMonotonic(this.world.now) / 1000;
   }
 
+  drift(): number {
+    const { now } = this.world;
+    return (this.node.clock.readMonotonic(now) - now) / 1000;
+  }
+
   get version(): number {
     return this.node.version;
   }

@@ -6,6 +6,11 @@ import type { Fault } from '../fault.ts';
 import { list, ms, percent, verb } from '../format.ts';
 import { anyNode, during, form, lasting, type Aim, type Rows, type TimedFault } from './row.ts';
 
+/** `clock` makes jumps of up to 5 s, or the skew of up to 40 ms that a time server leaves. */
+const JUMP_UNIT_US = 250_000;
+const SKEW_UNIT_US = 2000;
+const MOST_UNITS = 20;
+
 /** Jepsen's ranges: jumps of 4 ms to 262 s, and strobes that switch every 1 ms to 1 s. */
 const SMALLEST_JUMP_US = 4000;
 const JUMP_SIZES = 17;
@@ -35,7 +40,8 @@ export const clockKinds = {
     need: 'a wrong clock',
     aimed: {
       clock: (aim) => {
-        const byUs = (aim.variant & 1 ? 250_000 : -250_000) * (1 + ((aim.variant >> 1) % 20));
+        const unitUs = aim.isSlight === true ? SKEW_UNIT_US : JUMP_UNIT_US;
+        const byUs = (aim.variant & 1 ? unitUs : -unitUs) * (1 + ((aim.variant >> 1) % MOST_UNITS));
         return during(aim, { kind: 'clock-step', nodes: [aim.node], byUs });
       },
       'clock-bump': (aim) => during(aim, wideStep(aim)),

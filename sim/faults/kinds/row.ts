@@ -57,6 +57,8 @@ export interface Aim {
   readonly variant: number;
   /** It should make the node wait, and cause no error. */
   readonly holds?: boolean | undefined;
+  /** It should be as small as on any day in production. */
+  readonly isSlight?: boolean | undefined;
   readonly atUs: number;
   readonly forUs: number;
 }

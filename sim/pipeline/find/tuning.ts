@@ -9,11 +9,13 @@ import {
   isWritten,
   nodeKindOf,
   removingOutages,
+  restartBehaviours,
   searchedModelOf,
   setting,
   type Edit,
+  type MachineBehaviour,
 } from '../../scenario/index.ts';
-import { cutsWrites, shapeOf, startsSynced } from '../../search/index.ts';
+import { cutsWrites, renumbersRestarts, shapeOf, startsSynced } from '../../search/index.ts';
 import { withoutDrawnFaults } from './fault-model.ts';
 import { changed, draftOf, perSubject, tryChanged, withFields } from '../../load/run/index.ts';
 import type { Subject } from '../../load/run/index.ts';
@@ -25,11 +27,12 @@ const worlds = [null, plain, ['snapshot', 'pieces'], plain] as const;
 
 /** Returns the subject as tuned for this seed. Options that the scenario sets never change. */
 export function tuned(written: Subject, worldSeed: string): Subject {
-  const subject = withMachineChoices(
+  const chosen = withMachineChoices(
     withOptions(written, worldSeed),
     cutsWrites(worldSeed),
     startsSynced(worldSeed),
   );
+  const subject = renumbersRestarts(worldSeed) ? withRenumberedRestarts(chosen) : chosen;
   const { client, load: stated } = subject.scenario;
   const { load } = shapeOf(worldSeed);
   return !client || stated || !load || !variesShape(written) ? subject : withLoad(subject, load);
@@ -38,21 +41,36 @@ export function tuned(written: Subject, worldSeed: string): Subject {
 /** These are written into the scenario of a run, so a stored run without them stays the same. */
 const withMachineChoices = perSubject((subject, cuts: boolean, isSynced: boolean): Subject => {
   const { scenario } = subject;
-  const { machine = 'harsh', disk } = scenario;
-  // The times of a hand-written timeline or schedule suit the machine as the scenario states it.
-  const hasOwnTimes = scenario.faults.length + scenario.schedule.length > 0;
-  if (scenario.programs === undefined || scenario.maelstrom || hasOwnTimes) return subject;
+  if (!variesMachine(subject)) return subject;
   const model = searchedModelOf(scenario);
   const mayCrash = model === null || (model.crash ?? model['torn-write']) !== undefined;
   const maySever = mayCrash || (model.partition ?? model['one-way'] ?? model.destroy) !== undefined;
-  const stated = typeof machine === 'string' ? {} : machine;
-  const edits: Edit[] = [];
-  if (cuts && maySever && machine !== 'mild' && stated.cut_writes === undefined)
-    edits.push({ path: ['machine'], value: { ...stated, cut_writes: true } });
-  if (isSynced && mayCrash && hasPhases(scenario) && disk.synced_start === undefined)
+  const edits = cuts && maySever ? turningOn(subject, ['cut_writes']) : [];
+  if (isSynced && mayCrash && hasPhases(scenario) && scenario.disk.synced_start === undefined)
     edits.push(...setting({ synced_start: true }, 'disk'));
   return edits.length === 0 ? subject : withFields(subject, changed(subject, edits));
 });
+
+const withRenumberedRestarts = perSubject((subject): Subject => {
+  const edits = variesMachine(subject) ? turningOn(subject, restartBehaviours) : [];
+  return edits.length === 0 ? subject : withFields(subject, changed(subject, edits));
+});
+
+function variesMachine({ scenario }: Subject): boolean {
+  // The times of a hand-written timeline or schedule suit the machine as the scenario states it.
+  const hasOwnTimes = scenario.faults.length + scenario.schedule.length > 0;
+  return scenario.programs !== undefined && !scenario.maelstrom && !hasOwnTimes;
+}
+
+/** Turns on those of the behaviours about which the scenario says nothing. */
+function turningOn({ scenario }: Subject, behaviours: readonly MachineBehaviour[]): Edit[] {
+  const { machine = 'harsh' } = scenario;
+  const stated = typeof machine === 'string' ? {} : machine;
+  const open = behaviours.filter((name) => stated[name] === undefined);
+  if (machine === 'mild' || open.length === 0) return [];
+  const added = Object.fromEntries(open.map((name) => [name, true]));
+  return [{ path: ['machine'], value: { ...stated, ...added } }];
+}
 
 const withLoad = perSubject((subject, load: string) =>
   withFields(subject, changed(subject, setting({ load }))),

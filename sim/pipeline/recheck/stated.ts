@@ -1,6 +1,6 @@
 /** A regression must not inject a fault that its test no longer asks the code to survive. */
 import { z } from 'zod';
-import { permits, type Fault } from '../../faults/index.ts';
+import { permits, withStalls, type Fault } from '../../faults/index.ts';
 import type { Subject } from '../../load/run/index.ts';
 import { faultOf, searchedModelOf, USUAL_FAULTS } from '../../scenario/index.ts';
 
@@ -37,7 +37,8 @@ function injectedBy(subject: Subject): Stated[] {
 const CLOCK_STEPS = new Set(['clock', 'clock-bump', 'clock-strobe']);
 
 function statedBy(test: Subject): Stated[] {
-  const allowed = Object.entries(searchedModelOf(test.scenario) ?? {}).flatMap(([name, nodes]) =>
+  const model = withStalls(searchedModelOf(test.scenario) ?? {});
+  const allowed = Object.entries(model).flatMap(([name, nodes]) =>
     nodes.map((node) => ({
       kind: CLOCK_STEPS.has(name) ? 'clock-step' : name,
       node,

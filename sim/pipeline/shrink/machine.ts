@@ -4,6 +4,7 @@ import type { TimedFault } from '../../faults/index.ts';
 import { rareIn } from '../../report/index.ts';
 import { changed, draftOf, withFields, type Subject } from '../../load/run/index.ts';
 import { behaviourNames, machineBehaviours, nodeKindOf, setting } from '../../scenario/index.ts';
+import { restartBehaviours } from '../../scenario/index.ts';
 import type { MachineBehaviour, MachineName, MachinePlan } from '../../scenario/index.ts';
 import { shownLabel, type Trace, type TraceEvent } from '../../trace/index.ts';
 import type { Failure } from '../failure.ts';
@@ -181,6 +182,7 @@ export function machineNeeds(
     const hasSites = name === 'interruptions';
     if (hasSites && isOnlyDelay(plan)) return [ONLY_DELAY];
     const own = (hasSites ? distinct(all) : all).filter(({ behaviour }) => behaviour === name);
+    if (own.length === 0 && restartBehaviours.includes(name)) return [];
     if (!isFinished && (own.length === 0 || own.length > NAMED)) {
       unlisted.push(hasSites ? `${name} (which may only shift the timing)` : name);
       return [];

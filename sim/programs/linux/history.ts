@@ -38,6 +38,8 @@ export function optionsAtStart(run: ProcessOptions): ProcessOptions {
     ...((!run.isStandIn || start === undefined) && blocking_syncs && { blocking_syncs }),
     ...(!run.isStandIn && folder_order && { folder_order }),
     ...(!run.isStandIn && boot_clocks && { boot_clocks }),
+    // No other run shares a restart.
+    ...((run.incarnation ?? 0) > 0 && plan.new_ports && { new_ports: plan.new_ports }),
     ...(host_details && { host_details }),
     ...(minimal_proc && { minimal_proc }),
   };

@@ -20,6 +20,8 @@ export interface Kernel extends DiskState<Thread> {
   clockShift: number;
   /** `now + wallOffset` is the wall clock, in nanoseconds since `EPOCH`. */
   wallOffset: number;
+  /** `now + trueOffset` is the true time since the run began, in nanoseconds. */
+  trueOffset: number;
   /** No wait and no timer ends before this time. */
   deadline: number;
   /** A call that waits for `change` may now succeed. */

@@ -79,6 +79,7 @@ export class Machine {
       bootTime: UPTIME,
       clockShift: 0,
       wallOffset: 0,
+      trueOffset: 0,
       deadline: Infinity,
       hasChanged: false,
       threads: [],
@@ -166,7 +167,8 @@ export class Machine {
     }
   }
 
-  private prepare({ kind }: Input, { steady, wall, diskError, dns, failpoints }: Moment): void {
+  private prepare({ kind }: Input, moment: Moment): void {
+    const { steady, wall, drift = 0, diskError, dns, failpoints } = moment;
     const { kernel } = this;
     const { options } = kernel;
     // The draws of a step depend on its time, and not on the steps before it. So when the shrinker
@@ -186,6 +188,7 @@ export class Machine {
     const time = kernel.bootTime + Math.round(steady * MILLISECOND) + draw(kernel.schedule, 1000);
     kernel.now = Math.max(kernel.now, time);
     kernel.wallOffset = Math.round((wall - steady) * MILLISECOND) - kernel.bootTime;
+    kernel.trueOffset = -Math.round(drift * MILLISECOND) - kernel.bootTime;
     kernel.isFilling ||= diskError === null;
     kernel.diskError = diskError;
     kernel.failpoints = failpoints;

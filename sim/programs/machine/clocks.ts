@@ -12,6 +12,8 @@ export class Machine {
   wall = 0;
   /** Milliseconds on the monotonic clock, which timers and performance.now() use. */
   steady = 0;
+  /** How far `steady` has drifted ahead of the true time. */
+  drift = 0;
   started = 0;
   startedSteady = 0;
   /** How many random numbers it has drawn. */
@@ -47,6 +49,11 @@ export class Machine {
   uptime(): number {
     this.countClockRead();
     return this.steady - this.startedSteady;
+  }
+  /** The true time since the run began. */
+  trueNow(): number {
+    this.countClockRead();
+    return this.steady - this.drift;
   }
   private countClockRead(): void {
     if (++this.clockReads <= FREE_CLOCK_READS) return;

@@ -9,6 +9,7 @@ export * as disks from './disk/operations.ts';
 export { filesOf, StoredDisk } from './disk/stored.ts';
 export { syncAll, type Covered } from './disk/sync.ts';
 export { ALL_THREADS, EVERY_VISIT, Harsh, planFor, type HostPlan } from './harsh.ts';
+export { drawNewPort } from './restarts.ts';
 export * as tcp from './net/index.ts';
 export type { Forwarded, Hosts } from './net/names.ts';
 export { Operations, type Report, type Note } from './operations.ts';

@@ -76,7 +76,8 @@ export function hasCause(tick: Tick, input: Input, moment: Moment): boolean {
   const isSameTime = steady === moment.steady && wall === moment.wall && isSame(dns, moment.dns);
   const isSameDisk = diskError === moment.diskError && isSame(failpoints, moment.failpoints);
   const isSameSpeed = tick.moment.isStorageSlow === moment.isStorageSlow;
-  return isSameTime && isSameDisk && isSameSpeed && isSame(tick.input, input);
+  const isSameDrift = tick.moment.drift === moment.drift;
+  return isSameTime && isSameDrift && isSameDisk && isSameSpeed && isSame(tick.input, input);
 }
 
 /** Deep equality of plain data. */

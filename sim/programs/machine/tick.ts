@@ -33,6 +33,8 @@ export type Input =
 export interface Moment {
   readonly wall: number;
   readonly steady: number;
+  /** How far `steady` has drifted ahead of the true time. Default: 0. */
+  readonly drift?: number | undefined;
   readonly diskError: 'ENOSPC' | 'EIO' | null;
   readonly dns: DnsView | null;
   readonly failpoints?: readonly Failpoint[] | undefined;
@@ -44,7 +46,7 @@ const diskErrors = { full: 'ENOSPC', failing: 'EIO' } as const;
 
 /** `setupMs` is the duration of the setup. The wall clock of a run continues from there. */
 export function momentOf(
-  effects: Effects<AnyMessage, string> & FileEffects,
+  effects: Effects<AnyMessage, string> & FileEffects & { drift?(): number },
   setupMs = 0,
   hasFailpoints = false,
 ): Moment {
@@ -54,6 +56,7 @@ export function momentOf(
   return {
     wall: wall + setupMs,
     steady: effects.monotonic?.() ?? wall,
+    drift: effects.drift?.(),
     diskError,
     dns: effects.dns?.() ?? null,
     failpoints: hasFailpoints ? effects.failpoints?.() : undefined,

@@ -209,6 +209,7 @@ function runTick({ realm, cache }: Origin, it: Instance, input: Input, moment: M
   it.world = outputs;
   it.diskError = moment.diskError;
   it.dns = moment.dns;
+  it.drift = moment.drift ?? 0;
   it.isStorageSlow = moment.isStorageSlow === true;
   // A simulated service is not under test.
   const endFileCalls = it.startOptions.isStandIn ? null : watchFileCalls(it, moment, outputs);

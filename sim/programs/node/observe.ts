@@ -10,6 +10,7 @@ export interface Door {
   begin(input: Input): number;
   end(id: number, outcome: 'ok' | 'fail' | 'info', output: unknown): void;
   isRemoved?(id: string): boolean;
+  nowMs?(): number;
 }
 
 /** A client's request: `{ type: 'write', key: 'x', value: 1 }`. */
@@ -27,6 +28,14 @@ export const isSimulated = (): boolean => door() !== undefined;
 /** Exposes state to rules. Each field keeps its value until a later call sets it again. */
 export function observe(view: object): void {
   door()?.observe(view);
+}
+
+/**
+ * The true milliseconds since the run began, which rules get as `nowMs`. All programs read the same
+ * clock, and no fault moves it. Outside a simulation, it is `Date.now()`.
+ */
+export function nowMs(): number {
+  return door()?.nowMs?.() ?? Date.now();
 }
 
 /** An adapter or an `operation` throws this if its request has had no effect, and never will. */

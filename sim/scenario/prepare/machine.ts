@@ -12,7 +12,7 @@ import type { Scenario } from '../schema/scenario.ts';
 const ONLY_WITH_MODEL: readonly MachineBehaviour[] = ['late_chunks', 'proxied_ports'];
 
 /** Failures were saved before these existed. */
-const LATER: readonly MachineBehaviour[] = ['cut_writes', 'slow_storage'];
+const LATER: readonly MachineBehaviour[] = ['cut_writes', 'slow_storage', 'new_pids', 'new_ports'];
 
 /** Slow storage changes every step of a run, so most runs of replicas have the usual speed. */
 const SLOW_STORAGE_SHARE = 0.33;

@@ -29,6 +29,17 @@ export const machineBehaviours = {
     description:
       'While a process is down, its ports accept connections and close them, as behind a proxy.',
   },
+  // A search turns these two on, as it does `cut_writes`.
+  new_pids: {
+    share: 0,
+    description:
+      'A restarted process of the simulated Node.js has another pid, as under systemd or pm2. ' +
+      'Otherwise it has pid 1 again, as in a container.',
+  },
+  new_ports: {
+    share: 0,
+    description: 'A restarted process that binds port 0 gets another port than before.',
+  },
   async_delays: {
     share: 0.5,
     description: 'Asynchronous calls of fs, crypto, zlib and dns take time and overlap.',
@@ -82,6 +93,9 @@ export const machineBehaviours = {
 export type MachineBehaviour = keyof typeof machineBehaviours;
 
 export const behaviourNames = Object.keys(machineBehaviours) as MachineBehaviour[];
+
+/** Only a restarted process meets these, and only when it asks for the number. */
+export const restartBehaviours: readonly MachineBehaviour[] = ['new_pids', 'new_ports'];
 
 /** Only a user's Linux executables meet these. Real servers meet the first too. */
 export const kernelBehaviours: readonly MachineBehaviour[] = [

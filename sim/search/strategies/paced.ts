@@ -10,13 +10,14 @@ import {
   pick,
   programOf,
   replicasOf,
+  withStalls,
 } from '../../faults/index.ts';
 import type { Draw, FaultName } from '../../faults/index.ts';
-import { shapeOf, type PaceName } from '../shapes.ts';
+import { isMild, shapeOf, type PaceName } from '../shapes.ts';
 import { Absence, absencesIn } from './absence.ts';
 import { Aimer, type Gap } from './aimer.ts';
 import { Moments, roleOf, type Moment } from './moments.ts';
-import { paceFor, paces, type Pace } from './paces.ts';
+import { mildPace, paceFor, paces, type Pace } from './paces.ts';
 import { timedStrategy, type TimedRun } from './timed.ts';
 
 /** Only a member that stays away for long needs a snapshot or a full copy. */
@@ -48,14 +49,17 @@ export const paced = timedStrategy(
   'faults between the steps of requests (Schism)',
   (run) => {
     const { model, isWrite, testsServer, repeats } = run.setting;
-    const mayBeAbsent = testsServer && repeats === undefined && absencesIn(run.setting).length > 0;
+    const mayBeAbsent =
+      !isMildRun(run) && testsServer && repeats === undefined && absencesIn(run.setting).length > 0;
     if (mayBeAbsent && run.draw(ABSENCE_ONE_IN) === 0) return new Absence(run).play();
-    // Between programs, a stall is a delay of one connection.
-    const withStalls =
-      model.delay === undefined || !isWrite ? model : { stall: model.delay, ...model };
-    return new Pacer({ ...run, setting: { ...run.setting, model: withStalls } }).play();
+    const setting = { ...run.setting, model: isWrite ? withStalls(model) : model };
+    return new Pacer({ ...run, setting }).play();
   },
 );
+
+function isMildRun({ worldSeed, context, setting }: TimedRun): boolean {
+  return setting.isWrite !== undefined && isMild(worldSeed, context.scope.faults);
+}
 
 /** Each may be a restart, which costs a service more than the rest of its run. */
 const FAULTS = 20;
@@ -93,6 +97,8 @@ class Pacer extends Aimer {
   private readonly final: Pick<PlannedFault, 'kind' | 'atUs'> | null = null;
   /** Then callers keep what a restart would reset, such as leaked connections. */
   private readonly sparesCallers: boolean;
+  /** The nodes whose clocks will be slightly wrong for as long as the run has faults. */
+  private readonly toSkew: string[];
   /** No fault is aimed at an earlier event. */
   private fromUs: number;
   /** When the last fault ends, and the last second one. */
@@ -108,9 +114,12 @@ class Pacer extends Aimer {
   constructor(run: TimedRun) {
     super(run);
     const { setting, draw, worldSeed } = run;
-    const all = Object.keys(setting.model) as FaultName[];
+    const allowed = Object.keys(setting.model) as FaultName[];
+    const all = isMildRun(run) ? allowed.filter(mildPace.suits) : allowed;
     const wanted = shapeOf(worldSeed).pace ?? pick(draw, Object.keys(paces) as PaceName[]);
-    const pace = (this.pace = paceFor(wanted, all));
+    const pace = (this.pace = isMildRun(run) ? mildPace : paceFor(wanted, all));
+    const hasSkew = pace === mildPace || (wanted === 'flapping' && setting.isWrite !== undefined);
+    this.toSkew = hasSkew ? [...(setting.model.clock ?? [])] : [];
     const ending = all.filter((kind) => !ENDLESS.includes(kind));
     const suits = (kind: FaultName) => pace.suits(kind) || this.isHungDisk(kind);
     const suited = [ending.filter(suits), ending].find(({ length }) => length > 0) ?? all;
@@ -143,6 +152,7 @@ class Pacer extends Aimer {
 
   protected injectsIn(world: World, gap: Gap): boolean {
     const { nowUs, nextUs, next } = gap;
+    if (this.skewsClock(world, nowUs + 1)) return true;
     const endUs = Math.min(nextUs, this.windowUs);
     if (this.followsRule(world) && this.aimAt(world, this.lastEvent, nowUs + 1)) return true;
     const repeats = this.setting.repeats !== undefined;
@@ -180,6 +190,15 @@ class Pacer extends Aimer {
       this.lastEvent = event;
     }
     world.perform(event);
+  }
+
+  private skewsClock(world: World, atUs: number): boolean {
+    const node = this.toSkew.shift();
+    const forUs = 1000 * Math.floor((this.windowUs - atUs) / 1000);
+    if (node === undefined || forUs === 0) return false;
+    const who = this.draw(0x10_0000);
+    this.inject(world, { kind: 'clock', who, atUs, forUs, isSlight: true }, [node]);
+    return true;
   }
 
   /** A kind of event gets its share however often it occurs, and less after each fault at it. */

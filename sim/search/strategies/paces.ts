@@ -71,6 +71,14 @@ export const paces: Readonly<Record<PaceName, Pace>> = {
   },
 };
 
+/** One connection is held for a few round trips, so that others overtake it. See `isMild`. */
+export const mildPace: Pace = {
+  ...paces.flapping,
+  suits: (kind) => kind === 'stall' || kind === 'delay',
+  beforeTimerOfFour: 0,
+  lengthMs: (draw) => 10 + draw(pick(draw, [50, 250])),
+};
+
 /** A model without faults for the wanted pace gets one for which it has some. */
 export function paceFor(wanted: PaceName, kinds: readonly FaultName[]): Pace {
   const second = wanted === 'cut' ? paces.held : wanted === 'held' ? paces.cut : paces.flapping;

@@ -1,6 +1,6 @@
 /** The devices, and the few files of /proc, /sys and /etc that runtimes read. */
 import { tcp } from '../../machine/index.ts';
-import { E, S, SECOND, USER } from '../abi.ts';
+import { E, MILLISECOND, S, SECOND, USER } from '../abi.ts';
 import { uptimeOf } from '../choices.ts';
 import { PROCESSORS, randomBytes } from '../kernel.ts';
 import type { Kernel, OpenFile, Status, Thread } from '../kernel.ts';
@@ -110,6 +110,9 @@ const texts = new Map<string, (thread: Thread) => string>(
     '/proc/stat': describeMachine,
     '/proc/meminfo': describeMemory,
     '/proc/uptime': ({ kernel }: Thread) => `${(uptimeOf(kernel) / SECOND).toFixed(2)} 0.00\n`,
+    // The clock of rules, which `nowMs` of `schism/observe` reads.
+    '/proc/schism_now_ms': ({ kernel }: Thread) =>
+      `${((kernel.now + kernel.trueOffset) / MILLISECOND).toFixed(3)}\n`,
     '/sys/devices/system/cpu/online': cores,
     '/sys/devices/system/cpu/possible': cores,
   }),

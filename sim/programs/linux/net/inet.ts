@@ -1,5 +1,5 @@
 /** What TCP and UDP sockets share: IP addresses and ports. IPv6 has only the loopback interface. */
-import { tcp } from '../../machine/index.ts';
+import { drawNewPort, tcp } from '../../machine/index.ts';
 import { E } from '../abi.ts';
 import { fail } from '../errors.ts';
 import type { Kernel, Thread } from '../kernel.ts';
@@ -74,7 +74,8 @@ export abstract class InetSocket extends Socket {
     const isOnly6 = host === tcp.ANY && this.option(OPTION.V6ONLY) !== 0;
     const own = isOnly6 ? tcp.ANY_6 : tcp.bindable(host, network);
     if (own === null) return E.ADDRNOTAVAIL;
-    const port = wanted || network.freePort();
+    const port =
+      wanted || (drawNewPort(network, (one) => network.bound.has(one)) ?? network.freePort());
     if (port === null || this.isTaken(own, port)) return E.ADDRINUSE;
     [this.own, this.local] = [own, { host, port }];
     join(network.bound, port, this);

@@ -9,6 +9,7 @@ const door: Door = {
   observe(view) {
     running().observe(plain(view, 'observed') as Readonly<Record<string, Plain>>);
   },
+  nowMs: () => running().trueNow(),
   isRemoved(id) {
     const { own, startOptions } = running();
     if (startOptions.harsh?.keptRequests?.includes(id) === false) return true;

@@ -7,6 +7,7 @@ import type * as Fs from 'node:fs';
 import { constants } from 'node:os';
 import { resolve } from 'node:path';
 import { format, parseEnv } from 'node:util';
+import { drawNewPid } from '../../machine/restarts.ts';
 import { running, runtime } from '../runtime.ts';
 import type { Builtins } from './running.ts';
 import { keepConstructors } from './constructors.ts';
@@ -20,7 +21,14 @@ import { coded, expectInteger, expectType, outOfRange, wrongType } from './wrong
 
 const host = process;
 const own = (): Builtins => running().own;
-const ownPid = (): number => runtime.current?.startOptions.pid ?? 1;
+
+function ownPid(): number {
+  const it = runtime.current;
+  if (it === null) return 1;
+  // A package that reads the pid while it loads must not be shared.
+  it.own.changes++;
+  return it.startOptions.pid ?? perProcess('pid', () => drawNewPid(it) ?? 1);
+}
 
 function highResolution(before?: [number, number]): [number, number] {
   const now = running().uptime() + 1000;
@@ -70,7 +78,10 @@ function kill(pid: unknown, signal: string | number = 'SIGTERM'): true {
     if (Number.isInteger(signal)) throw signalError('kill', 'EINVAL', -22);
     throw coded('ERR_UNKNOWN_SIGNAL', `Unknown signal: ${signal}`, TypeError);
   }
-  if (![0, 1, ownPid()].includes(Math.abs(Number(pid)))) throw signalError('kill', 'ESRCH', -3);
+  // After a restart with a new pid, a pid file names the ended process 1.
+  const init = running().startOptions.pid === undefined ? [] : [1];
+  const alive = [0, -1, ownPid(), -ownPid(), ...init];
+  if (!alive.includes(Number(pid))) throw signalError('kill', 'ESRCH', -3);
   if (name === undefined) return true;
   if (/^SIG(?:STOP|TSTP)$/.test(name)) {
     throw refusal(`process.kill with ${name} is not simulated: use the fault pause`);

@@ -25,6 +25,7 @@ const nameOf = (id: number) => `${process.pid}.${threadId}.${id}`;
 
 const door: Door = {
   observe: (view) => report({ [OBSERVED]: plain(view, 'observed') }),
+  nowMs: () => Number(readFileSync('/proc/schism_now_ms', 'utf8')),
   begin(input) {
     report({ operation: nameOf(++operations), input: plain(input, 'the operation') });
     return operations;

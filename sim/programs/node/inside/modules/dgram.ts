@@ -8,6 +8,7 @@ import { networkError, addressesOf } from '../net/errors.ts';
 import { DELAY_MS } from '../net/loopback.ts';
 import { bindable, familyOf, loopbackFor, ownerOf, sourceOf } from '../../../machine/net/names.ts';
 import { ANY, ANY_4, ANY_6, findListener, isTaken, portKey } from '../../../machine/net/ports.ts';
+import { drawNewPort } from '../../../machine/restarts.ts';
 import { perProcess } from '../overlay.ts';
 import type { Datagram } from '../../../machine/part.ts';
 import { refusal, refuseOptions, refusing } from '../refusal.ts';
@@ -90,7 +91,8 @@ class Socket extends EventEmitter {
     const own =
       address === ANY && this.settings.ipv6Only === true ? ANY_6 : bindable(address, running());
     if (own === null) return networkError('EADDRNOTAVAIL', 'bind', address, wanted);
-    const port = wanted || running().ports++;
+    const it = running();
+    const port = wanted || (drawNewPort(it, (one) => isTaken(sockets(), own, one)) ?? it.ports++);
     const key = portKey(own, port);
     const isShared = this.settings.reuseAddr && sockets().get(key)?.settings.reuseAddr;
     if (!isShared && isTaken(sockets(), own, port)) {

@@ -5,6 +5,7 @@ import { isGiven, type Options } from './arguments.ts';
 import { networkError, addressesOf } from './errors.ts';
 import { bindable, familyOf } from '../../../machine/net/names.ts';
 import { ANY, ANY_4, ANY_6, isTaken, portKey } from '../../../machine/net/ports.ts';
+import { drawNewPort } from '../../../machine/restarts.ts';
 import { createSocketFile, hasSocketFile, removeSocketFile } from './socket-file.ts';
 
 export interface Binding {
@@ -33,7 +34,7 @@ export function bind(server: Listening, { host, port, path, ipv6Only }: Options)
   if (own === null) return networkError('EADDRNOTAVAIL', 'listen', address, wanted);
   if (isTaken(it.servers, own, wanted))
     return networkError('EADDRINUSE', 'listen', address, wanted);
-  let number = wanted;
+  let number = wanted || (drawNewPort(it, (one) => isTaken(it.servers, own, one)) ?? 0);
   while (number === 0 || isTaken(it.servers, own, number)) number = it.ports++;
   const key = portKey(own, number);
   it.servers.set(key, server);
