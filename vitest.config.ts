@@ -5,7 +5,6 @@ import { defaultExclude, defineConfig } from 'vitest/config';
 import manifest from './package.json' with { type: 'json' };
 import { noticeProtocols } from './scripts/protocol-lists.mjs';
 import { LongestFirst } from './test/helpers/longest-first.ts';
-import { leftOutFor } from './test/helpers/quarters.ts';
 import { hasOnlySlowTests, hasSlowTests } from './test/helpers/tiers.ts';
 
 noticeProtocols();
@@ -82,7 +81,7 @@ export default defineConfig({
           ...common,
           name: 'outside',
           include: ['test/outside/**/*.outside.ts'],
-          exclude: [...defaultExclude, ...leftOutFor(process.env['SCHISM_QUARTER_OF'])],
+          exclude: [...defaultExclude, ...(process.env['SCHISM_LEFT_OUT']?.match(/\S+/g) ?? [])],
           server: native('sim|protocols|invariants'),
           globalSetup: 'test/outside/setup.ts',
           setupFiles: 'test/outside/fresh-helpers.ts',

@@ -4,7 +4,8 @@ import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:
 import { resolve } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { temporaryFolder } from '../cli/harness.ts';
-import { leftOutFor, quarters } from '../helpers/quarters.ts';
+import { ROTATED } from '../helpers/rotated.ts';
+import { rotationFor, USUAL_SECONDS } from '../helpers/rotation.ts';
 import { slow } from '../helpers/slow.ts';
 
 const folder = temporaryFolder();
@@ -20,14 +21,28 @@ test.each([
   expect([status, stdout]).toEqual([code, expect.stringMatching(text)]);
 });
 
-test('four commits in a row run each rotating file once', () => {
-  const files = quarters.flat();
-  const ran = ['8fc0', '8fc1', '8fc2', '8fc3'].flatMap((commit) =>
-    files.filter((file) => !leftOutFor(commit).includes(file)),
-  );
-  expect(ran).toEqual([...new Set(files)].filter((file) => existsSync(file)));
-  expect(leftOutFor('')).toEqual([]);
-  expect(files.join()).not.toMatch(/readme|properties/);
+const calledFor = (...changed: string[]) =>
+  rotationFor('1', changed).chosen.flatMap(({ file, cause }) => (cause ? [file] : []));
+
+test('a change runs the rotated tests of its folder', () => {
+  const ofTry = ['test/outside/try/services.outside.ts', 'test/outside/try/try.outside.ts'];
+  expect(calledFor('sim/frontends/try/login.ts', 'LICENSE')).toEqual(ofTry);
+  expect(calledFor(...ofTry)).toEqual(ofTry);
+  expect(calledFor('test/outside/disk/app.js')).toEqual(['test/outside/disk/races.outside.ts']);
+});
+
+test('the remaining time rotates through all files', () => {
+  const rotations = Array.from({ length: 30 }, (_, commit) => rotationFor(String(commit), []));
+  const ran = new Set(rotations.flatMap(({ chosen }) => chosen.map(({ file }) => file)));
+  expect([...ran].filter((file) => existsSync(file))).toHaveLength(Object.keys(ROTATED).length);
+  expect(Math.max(...rotations.map(({ seconds }) => seconds))).toBeLessThanOrEqual(USUAL_SECONDS);
+  expect([...ran].join()).not.toMatch(/readme|properties/);
+});
+
+test('changes whose tests do not fit make CI longer', () => {
+  const paths = Object.values(ROTATED).flat();
+  expect(paths.filter((path) => !existsSync(path))).toEqual([]);
+  expect(rotationFor('1', paths)).toMatchObject({ leftOut: [], isOverTime: true });
 });
 
 const head = `import { beforeAll, describe, test } from 'vitest';

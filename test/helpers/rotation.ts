@@ -1,0 +1,56 @@
+/** Chooses the rotated tests of a CI run: those of the changed paths, and others while time remains. */
+import { createHash } from 'node:crypto';
+import { posix } from 'node:path';
+import { ROTATED } from './rotated.ts';
+import measured from './seconds.json' with { type: 'json' };
+
+/** With this many seconds of rotated tests, CI takes about 40 minutes, and about 45. */
+export const USUAL_SECONDS = 1000;
+const MOST_SECONDS = 1600;
+
+const OUTSIDE = 'test/outside';
+const seconds: Readonly<Record<string, number>> = measured;
+
+interface Chosen {
+  readonly file: string;
+  readonly seconds: number;
+  /** The changed path that calls for it. Without one, it is the file's turn. */
+  readonly cause: string | undefined;
+}
+
+export interface Rotation {
+  readonly chosen: readonly Chosen[];
+  readonly leftOut: readonly string[];
+  readonly seconds: number;
+  readonly isOverTime: boolean;
+}
+
+export function rotationFor(commit: string, changed: readonly string[]): Rotation {
+  const all = Object.entries(ROTATED).map(([name, tested]): Chosen => {
+    const file = `${OUTSIDE}/${name}.outside.ts`;
+    const isCause = (path: string): boolean =>
+      isPartOf(file, path) || tested.some((start) => path.startsWith(start));
+    return { file, seconds: seconds[`outside ${file}`] ?? 0, cause: changed.find(isCause) };
+  });
+  const turnOf = ({ file }: Chosen): number =>
+    createHash('sha256').update(`${commit} ${file}`).digest().readUInt32BE();
+  const chosen = all.filter(({ cause }) => cause !== undefined);
+  const others = all.filter(({ cause }) => cause === undefined);
+  const leftOut: string[] = [];
+  for (const one of others.toSorted((a, b) => turnOf(a) - turnOf(b))) {
+    if (sumOf(chosen) + one.seconds <= USUAL_SECONDS) chosen.push(one);
+    else leftOut.push(one.file);
+  }
+  return { chosen, leftOut, seconds: sumOf(chosen), isOverTime: sumOf(chosen) > MOST_SECONDS };
+}
+
+/** Whether `path` is the test itself, or a helper or an input in its own folder. */
+function isPartOf(file: string, path: string): boolean {
+  if (path.endsWith('.outside.ts')) return path === file;
+  const folder = posix.dirname(file);
+  return folder !== OUTSIDE && path.startsWith(`${folder}/`);
+}
+
+function sumOf(tests: readonly Chosen[]): number {
+  return tests.reduce((sum, one) => sum + one.seconds, 0);
+}
