@@ -47,26 +47,21 @@ test('aside swallows no bug of Schism', () => {
 const app = written(
   'app.cjs',
   `const fs = require('fs');
-const { note, observe } = require('schism/observe');
+const { observe } = require('schism/observe');
 const isRestart = fs.existsSync('/tmp/started');
 observe({ isRestart });
-note('restarts', isRestart);
 fs.writeFileSync('/tmp/started', '');
 setInterval(() => {}, 1000);`,
 );
 const isFresh = (seen: Record<'app', readonly Record<string, unknown>[]>) =>
   seen.app.every(({ isRestart }) => isRestart !== true);
-const common = { seed: 1, runs: 4, out, duration: '2s', recoveryTime: '2s' };
+const common = { seed: 1, runs: 6, out, recoveryTime: '2s' };
 const programs = { ...common, programs: { app: { run: app } }, faults: ['kill'] } as const;
 
 const TESTS = {
   always: () => simulate({ ...programs, always: { isFresh }, shrinkAttempts: 2 }),
   eventually: () => simulate({ ...programs, eventually: { isFresh } }),
-  finally: () =>
-    simulate({
-      ...programs,
-      finally: ({ noted }) => expect(noted['restarts']).not.toContain(true),
-    }),
+  finally: () => simulate({ ...programs, finally: () => false }),
 };
 
 /** Of the runs that begin after the search has found its failure, the `nth` throws. */
@@ -88,8 +83,8 @@ async function withThrow(start: () => Promise<unknown>, nth: number, error: () =
 const notSimulated = () => new NotSimulatedError('planted');
 
 slow.each(Object.entries(TESTS))('%s keeps its failure if any run throws', async (_, start) => {
-  const { count } = await withThrow(start, 0, notSimulated);
-  expect(count).toBeGreaterThan(10);
+  const { count, thrown: plain } = await withThrow(start, 0, notSimulated);
+  expect(count, String(plain)).toBeGreaterThan(10);
   for (let nth = 1; nth <= count; nth++) {
     const { thrown } = await withThrow(start, nth, notSimulated);
     expect(thrown, `run ${nth}`).toMatchObject({ verdict: { outcome: 'failed' } });
@@ -99,6 +94,7 @@ slow.each(Object.entries(TESTS))('%s keeps its failure if any run throws', async
 slow('a bug of Schism in any of those runs ends the test', async () => {
   const bug = () => simulatorBug('is planted');
   const { count } = await withThrow(TESTS.finally, 0, bug);
+  expect(count).toBeGreaterThan(10);
   for (let nth = 1; nth <= count; nth++) {
     const { thrown } = await withThrow(TESTS.finally, nth, bug);
     expect(String(thrown), `run ${nth}`).toContain('is planted');
