@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { expectExcerpt } from '../helpers/shown.ts';
 import { reportingTo, schedules } from '../../sim/frontends/property/index.ts';
 import { subject } from '../../sim/load/run/subject.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
@@ -20,7 +21,7 @@ test('the history of the guide has a stale read', async () => {
   writeFileSync(file, text);
   const { code, out } = await cli(['check', file]);
   expect(out).toContain("write 2 completed before process 1's read → 1");
-  expect(out).toContain(/```text\n([^]*?)```/.exec(page)?.[1] ?? 'the lines of the guide');
+  expectExcerpt('docs/histories.md', blocks('docs/histories.md', 'text')[0] ?? '', out);
   expect(code).toBe(1);
   expect((await cli(['check', file, '--consistency', 'sequential'])).code).toBe(0);
 });
@@ -44,17 +45,6 @@ slow('a failed property prints its story, its files and how to repeat it', () =>
   const golden = 'test/readme/failed-property.txt';
   if (process.env['UPDATE_GOLDEN'] === '1') writeFileSync(golden, `${said}\n`);
   expect(`${said}\n`).toBe(readFileSync(golden, 'utf8'));
-});
-
-slow("the README's Raft property fails with the lines that the README shows", async () => {
-  const readme = readFileSync('README.md', 'utf8');
-  const [, example = ''] = /```ts\n([^]*?)```/.exec(readme) ?? [];
-  const [, shown = 'none'] = /```text\n([^]*?)```/.exec(readme) ?? [];
-  const folder = resolve('out/readme-raft');
-  mkdirSync(folder, { recursive: true });
-  writeFileSync(join(folder, 'raft.ts'), example);
-  await expect(import(join(folder, 'raft.ts'))).rejects.toThrow(shown);
-  rmSync(folder, { recursive: true });
 });
 
 slow("the properties of the guide's state machine hold", async () => {

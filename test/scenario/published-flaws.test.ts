@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { assert, describe, expect, test } from 'vitest';
+import { expectExcerpt } from '../helpers/shown.ts';
 import { run, runPrefix, timed, World } from '../../sim/engine/index.ts';
 import { subject } from '../../sim/load/run/index.ts';
 import * as epaxos from '../../scenarios/published-flaws/epaxos.ts';
@@ -11,7 +12,8 @@ import { cli, temporaryFolder } from '../cli/harness.ts';
 import { amount } from '../helpers/amount.ts';
 import { slow } from '../helpers/slow.ts';
 
-const page = readFileSync('docs/published-flaws.md', 'utf8');
+const PAGE = 'docs/published-flaws.md';
+const page = readFileSync(PAGE, 'utf8');
 const folder = temporaryFolder();
 
 describe.each([
@@ -27,11 +29,11 @@ describe.each([
     expect(new Set(imports)).toEqual(new Set(['schism/engine']));
   });
 
-  slow('its shrunk run prints the lines that the page quotes', async () => {
+  test('its shrunk run prints the lines that the page quotes', async () => {
     const { code, out } = await cli(['run', `${stem}-shrunk.yaml`, '--out', file, '--no-html']);
     const quoted = /```text\n([^]*?)\n```/.exec(page.slice(page.indexOf(`${stem}.ts`)))?.[1];
     assert(quoted);
-    for (const line of quoted.split('\n')) expect(out).toContain(`${line}\n`);
+    for (const line of quoted.split('\n')) expectExcerpt(PAGE, `${line}\n`, out);
     expect(code).toBe(0);
   });
 

@@ -4,6 +4,7 @@ import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { simulate } from 'schism';
 import { afterAll, expect, test, vi } from 'vitest';
+import { expectShown } from '../helpers/shown.ts';
 import { programsExample } from '../../sim/cli/init/programs.ts';
 import { runnerNamed } from '../../sim/support/test-runner/index.ts';
 import { cli } from '../cli/harness.ts';
@@ -48,12 +49,7 @@ slow('the gallery shows an example and what it prints, and its run replays', asy
   );
   const message = await messageOf(oneWorker());
   const { replay, scenario } = leftBy(message);
-  if (process.env['UPDATE_GOLDEN'] === '1') {
-    writeFileSync(
-      'docs/gallery.md',
-      gallery.replace(printed, () => `${message}\n`),
-    );
-  } else expect(`${message}\n`).toBe(printed.exec(gallery)?.[0]);
+  expectShown('docs/gallery.md', printed.exec(gallery)?.[0] ?? '', message);
   const replayed = await cli(replay.split(' '));
   expect(replayed.out).toContain('the same run');
   expect(replayed.out).toContain('always/one-holder violated at event');

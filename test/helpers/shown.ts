@@ -1,0 +1,65 @@
+/** The outputs that the README and the manual show are golden: UPDATE_GOLDEN=1 rewrites them. */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { distance } from 'fastest-levenshtein';
+import { expect } from 'vitest';
+
+/** On a line of its own it stands for any lines, and within a line for any text. */
+const GAP = '…';
+/** How long a command took differs each time. */
+const SECONDS = /\d+\.\d s\b/g;
+
+const linesOf = (text: string): string[] => text.trimEnd().split('\n');
+
+/** `shown`, a block of `page`, is the output `real`, or an excerpt of it if it has a gap. */
+export function expectShown(page: string, shown: string, real: string): void {
+  if (linesOf(shown).includes(GAP)) expectExcerpt(page, shown, real);
+  else expectBlock(page, shown, `${renewed(linesOf(shown), linesOf(real)).join('\n')}\n`);
+}
+
+/** The passages of `shown` are in the output `real`, in their order. */
+export function expectExcerpt(page: string, shown: string, real: string): void {
+  expectBlock(page, shown, excerptLike(shown, real));
+}
+
+/** Replaces each passage of `shown` by the most similar one of `real`. */
+export function excerptLike(shown: string, real: string): string {
+  let rest = linesOf(real);
+  const passages = shown.split(/^…\n/m).map((passage) => {
+    const lines = passage.split('\n').slice(0, -1);
+    const costs = rest.map((_, start) =>
+      lines.reduce((sum, line, i) => sum + difference(line, rest[start + i] ?? ''), 0),
+    );
+    const start = costs.indexOf(Math.min(...costs));
+    const nearest = renewed(lines, rest.slice(start, start + lines.length));
+    rest = rest.slice(start + lines.length);
+    return nearest.map((line) => `${line}\n`).join('');
+  });
+  return passages.join(`${GAP}\n`);
+}
+
+/** The real lines, each as it is shown if that is still true. */
+function renewed(shown: readonly string[], real: readonly string[]): string[] {
+  return real.map(
+    (line, i) => (difference(shown[i] ?? line, line) === 0 ? shown[i] : line) ?? line,
+  );
+}
+
+function difference(shown: string, real: string): number {
+  const parts = shown.replaceAll(SECONDS, GAP).split(GAP);
+  const pattern = parts.map((part) => part.replaceAll(/\W/g, String.raw`\$&`)).join('.*');
+  // A test runner puts the name of an error before its first line.
+  return new RegExp(`^(?:\\w*Error: )?${pattern}$`).test(real) ? 0 : distance(shown, real);
+}
+
+function expectBlock(page: string, shown: string, current: string): void {
+  const file = join(import.meta.dirname, '../..', page);
+  expect(shown.trim(), `${page} has no such block`).not.toBe('');
+  expect(current.trim(), 'the command prints nothing').not.toBe('');
+  if (process.env['UPDATE_GOLDEN'] !== '1') expect(current, page).toBe(shown);
+  else
+    writeFileSync(
+      file,
+      readFileSync(file, 'utf8').replace(shown, () => current),
+    );
+}

@@ -1,0 +1,51 @@
+/** What the README and the manual show of a command or a property is what it prints. */
+import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { cli, temporaryFolder } from '../cli/harness.ts';
+import { withSlashes } from '../helpers/paths.ts';
+import { excerptLike, expectExcerpt, expectShown } from '../helpers/shown.ts';
+import { blocks } from './blocks.ts';
+
+const folder = temporaryFolder();
+
+/** A console block: a command behind `$ `, then its output up to the end of the block. */
+const BLOCK = /```console\n\$ npx --no schism ([^\n]+)\n([^]*?)```/g;
+/** A picture: the command that draws it is the last one in the sentence before. */
+const PICTURE = /`npx --no schism (trace export [^`]+)` draws:\n\n```mermaid\n([^]*?)```/g;
+
+/** In this order, because a command may read what an earlier one wrote. */
+const commands = ['scenarios', 'failures', 'saved-failures', 'search'].flatMap((name) => {
+  const page = `docs/${name}.md`;
+  const text = readFileSync(page, 'utf8');
+  const found = [...text.matchAll(BLOCK), ...text.matchAll(PICTURE)];
+  return found.map(([, command = '', shown = '']) => ({ page, command, shown }));
+});
+
+test('an excerpt follows a reworded output, and keeps its gaps', () => {
+  const shown = 'n1 is paused\n…\nn2 votes …\nfound in 0.3 s\n';
+  const real = 'title\nn1 is paused\nn3 starts\nn2 votes for n1\nfound in 1.2 s\nend\n';
+  expect(excerptLike(shown, real)).toBe(shown);
+  expect(excerptLike(shown, real.replace('is paused', 'pauses'))).toBe(
+    shown.replace('is paused', 'pauses'),
+  );
+  expect(commands.length).toBeGreaterThanOrEqual(3);
+});
+
+test.each(commands)('schism $command', async ({ page, command, shown }) => {
+  const args = command.split(' ');
+  for (const file of args.filter((one) => one.endsWith('.yaml'))) cpSync(file, join(folder, file));
+  const here = process.cwd();
+  process.chdir(folder);
+  onTestFinished(() => process.chdir(here));
+  const { out } = await cli(args, { env: { npm_command: 'exec' }, isWary: true });
+  expectShown(page, shown, withSlashes(out));
+});
+
+test("the README's Raft property", async () => {
+  const file = resolve('out/readme-raft.ts');
+  mkdirSync('out', { recursive: true });
+  writeFileSync(file, blocks('README.md', 'ts')[0] ?? '');
+  const printed = await import(file).then(() => '', String);
+  expectExcerpt('README.md', blocks('README.md', 'text')[0] ?? '', printed);
+});
