@@ -3,6 +3,7 @@ import { isEventual, type FaultAction, type NodeRuntime, type World } from '../e
 import { isLying } from './effects/byzantine.ts';
 import { decidersOf } from './electorate.ts';
 import { groups } from './reach.ts';
+import { refusesAllRequests } from './effects/error-replies.ts';
 import { LinkRule } from './effects/links.ts';
 import { StallRule } from './effects/stall.ts';
 import { activePartitions } from './effects/partitions.ts';
@@ -16,6 +17,7 @@ import { activePartitions } from './effects/partitions.ts';
  */
 export function faultsBlockProgress(world: World): boolean {
   if (isLying(world) && !toleratesLies(world)) return true;
+  if (refusesAllRequests(world)) return true;
   const counted = isLying(world) ? world.correctNodes : world.nodes;
   const running = counted.filter(({ status }) => status === 'up').map(({ index }) => index);
   const replaced = replacedByPeers(world);

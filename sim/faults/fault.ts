@@ -2,7 +2,7 @@
  * Faults as data: each kind with its parameters. Timelines, random plans, schedules and searches
  * all use these types, and `performFault` performs them.
  */
-import type { LatencyShape, Plain } from '../engine/index.ts';
+import type { ErrorHit, ErrorPlan, LatencyShape, Plain } from '../engine/index.ts';
 import type { FailpointFault } from './failpoint.ts';
 
 /**
@@ -143,6 +143,14 @@ export type CorruptFault = { readonly kind: 'corrupt'; readonly nodes: readonly 
 
 /** Holds the next connection on which a message is sent among these nodes, or to or by one. */
 export type StallFault = { readonly kind: 'stall'; readonly nodes: readonly NodeRef[] };
+
+/** Requests to these servers get errors, while their connections live. */
+export type ErrorReplyFault = Partial<ErrorPlan> & {
+  readonly kind: 'error-reply';
+  readonly nodes: readonly NodeRef[];
+  /** Set in the event of a hit. */
+  readonly hit?: ErrorHit;
+};
 
 /** The lookups of these nodes fail, or with `to` their names point to that node. */
 export type DnsFault = {
@@ -296,6 +304,8 @@ export type Fault =
   | StallFault
   | OneSidedBreakFault
   | { readonly kind: 'expire'; readonly node: NodeRef; readonly timer: string }
+  | ErrorReplyFault
+  | { readonly kind: 'end'; readonly what: 'error-reply'; readonly fault: ErrorReplyFault }
   | FailpointFault
   | { readonly kind: 'end'; readonly what: 'failpoint'; readonly fault: FailpointFault }
   | { readonly kind: 'end'; readonly what: 'stall'; readonly fault: StallFault };

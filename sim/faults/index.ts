@@ -30,7 +30,7 @@ export {
   type Draw,
 } from './draw.ts';
 export { isLying } from './effects/byzantine.ts';
-export { isArming, isUnreached } from './effects/failpoints.ts';
+export { isArming, isUnreached } from './arming.ts';
 export { kindOfEffect } from './failpoint.ts';
 export { activePartitions } from './effects/partitions.ts';
 export { decidersOf } from './electorate.ts';

@@ -19,7 +19,14 @@ export type FaultName = {
 /** Programs read this type, so it cannot gain members. */
 export type ReleasedFaultName = Exclude<
   FaultName,
-  'destroy' | 'wipe' | 'stall' | 'corrupt' | 'clock-bump' | 'clock-strobe' | 'one-sided-break'
+  | 'destroy'
+  | 'wipe'
+  | 'stall'
+  | 'corrupt'
+  | 'clock-bump'
+  | 'clock-strobe'
+  | 'one-sided-break'
+  | 'error-reply'
 >;
 
 /** The nodes that each kind may hit. A kind that is absent is not allowed. */
@@ -109,6 +116,7 @@ export function permits(model: FaultModel, fault: Fault): boolean {
     case 'failpoint':
       return hits(kindOfEffect[fault.effect], fault.nodes);
     case 'one-sided-break':
+    case 'error-reply':
     case 'crash':
     case 'kill':
     case 'upgrade':

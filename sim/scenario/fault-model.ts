@@ -56,8 +56,8 @@ export interface Cluster {
   readonly volatile?: readonly string[];
 }
 
-/** These faults need programs, because protocols do not use DNS. */
-const OF_PROGRAMS: readonly string[] = ['dns', 'new-address'];
+/** These faults need programs, because protocols use neither DNS nor servers. */
+const OF_PROGRAMS: readonly string[] = ['dns', 'new-address', 'error-reply'];
 
 /** Faults do not hit clients and jobs. */
 export const isSpared = ({ run, ready }: Target): boolean => run === CLIENT || ready === 'exit';

@@ -52,6 +52,7 @@ const examples: { readonly [name: string]: Fault } = {
   'clock-drift': { kind: 'clock-drift', nodes, ppm: 100_000 },
   break: { kind: 'break', nodes },
   'one-sided-break': { kind: 'one-sided-break', nodes },
+  'error-reply': { kind: 'error-reply', nodes, http: 502, redis: 'OOM', skip: 1 },
   blackhole: { kind: 'blackhole', nodes },
   dns: { kind: 'dns', nodes },
   'dns with another answer': { kind: 'dns', nodes, to: 'n3' },

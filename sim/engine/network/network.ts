@@ -1,4 +1,5 @@
 /** The network: a list of packet rules, on top of each link's own latency and loss. */
+import type { ErrorSource } from './error-replies.ts';
 import type { DnsView } from './kernel.ts';
 import { latencyOf, type LatencyShape } from './latency.ts';
 import type { EventKind, Payload } from '../event.ts';
@@ -42,6 +43,8 @@ export interface Rule {
   readonly name: string;
   /** Lookups fail at these nodes, or with `to` their names point to that node. */
   readonly dns?: { readonly nodes: readonly string[]; readonly to: string | null };
+  /** Requests to some nodes get errors. */
+  readonly errors?: ErrorSource;
   judge(packet: Packet): Verdict;
   /**
    * Edits the delays (microseconds, one per copy) of a message that no rule dropped, to delay or
@@ -193,6 +196,11 @@ export class Network {
       ),
       moved,
     };
+  }
+
+  /** The newest fault that still fails requests to this node. */
+  errorsAt(node: string): ErrorSource | undefined {
+    return this.rules.find(({ errors }) => errors?.planAt(node))?.errors;
   }
 
   /** The median latency of a link, in microseconds. */

@@ -8,6 +8,7 @@ import type { Disk, WithPageCache } from './disk.ts';
 import { EventKind, LONGEST_US, type Answer } from '../event.ts';
 import type { DnsView } from '../network/kernel.ts';
 import { keysUnderWay } from '../network/streams.ts';
+import type { ErrorHit, ErrorPlan } from '../network/error-replies.ts';
 import type { Failpoint, FileCallLog } from './failpoints.ts';
 import { kill } from './lifecycle.ts';
 import { disarm, type NodeRuntime } from './node.ts';
@@ -194,6 +195,16 @@ export class NodeActions implements Effects<AnyMessage, string> {
       }
       return point === undefined ? armed : { ...armed, point };
     });
+  }
+
+  errorPlan(): ErrorPlan | null {
+    return this.world.network.errorsAt(this.self)?.planAt(this.self) ?? null;
+  }
+
+  followedErrorPlan(requests: number, hits: readonly ErrorHit[]): void {
+    const { world, self } = this;
+    const faults = world.network.errorsAt(self)?.advance(self, requests, hits) ?? [];
+    for (const fault of faults) world.scheduleFault(world.now, fault);
   }
 
   dns(): DnsView | null {

@@ -1,5 +1,5 @@
 /** Arms failpoints. The engine makes a fault event of each hit. */
-import type { FaultAction, World } from '../../engine/index.ts';
+import type { World } from '../../engine/index.ts';
 import type { FailpointFault } from '../failpoint.ts';
 import { namesOf, resolveNodes } from '../nodes.ts';
 import type { Performed } from '../performed.ts';
@@ -34,14 +34,9 @@ export function performFailpoint(world: World, fault: FailpointFault): Performed
   return { done: { ...fault, nodes: namesOf(world, actors) }, undo: null };
 }
 
-/** Whether it only arms a failpoint, which is no fault yet. */
-export const isArming = ({ kind, hit }: FaultAction): boolean =>
-  kind === 'failpoint' && hit === undefined;
-
 /** Whether it has armed a failpoint whose call had to come, and has not. */
-export function isUnreached({ nodes }: World, done: FaultAction): boolean {
-  const fault = done as FailpointFault;
-  if (!isArming(done) || fault.withinUs !== undefined) return false;
+export function lacksItsCall({ nodes }: World, fault: FailpointFault): boolean {
+  if (fault.withinUs !== undefined) return false;
   return !nodes
     .flatMap(({ id, disk }) => (fault.nodes.includes(id) ? disk.failpoints : []))
     .some(({ point }) => point.left === 0 && point.id.startsWith(nameOf(fault)));

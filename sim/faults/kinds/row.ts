@@ -24,7 +24,7 @@ export interface Row<F extends Fault = Fault> {
   /** Describes the performed fault for a story. `nodes` is the size of the cluster. */
   text(fault: F, nodes: number): string | null;
   /** Undoes it, if `perform` returns an `undo` of the kind `end`. */
-  readonly end?: { perform(world: World, fault: F): void; text(fault: F): string };
+  readonly end?: { perform(world: World, fault: F): void; text(fault: F): string | null };
   /** The kind that ends it, besides `heal` and `end`. Null if it has no lasting effect. */
   readonly endedBy?: FaultKind | null;
   /** The effect that no reordering of events can produce. A campaign groups findings by it. */

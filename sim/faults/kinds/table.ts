@@ -4,6 +4,7 @@ import type { Fault, FaultKind } from '../fault.ts';
 import { clockKinds } from './clocks.ts';
 import { connectionKinds } from './connections.ts';
 import { diskKinds } from './disks.ts';
+import { errorReplyKinds } from './error-replies.ts';
 import { failpointKinds } from './failpoints.ts';
 import { byzantineKinds } from './byzantine.ts';
 import { linkKinds } from './links.ts';
@@ -41,6 +42,7 @@ export const faultKinds = {
   ...linkKinds,
   ...nodeKinds,
   ...connectionKinds,
+  ...errorReplyKinds,
   ...clockKinds,
   ...diskKinds,
   ...failpointKinds,

@@ -34,6 +34,7 @@ export function* simpler(
   for (const groups of fewer(byTime)) yield groups.flat();
   if (onlyRemoves) return yield* fewer(faults);
   yield* withPlainBreak(faults, model);
+  yield* withPlainerErrors(faults);
   // A fault is often needed only because it shifts the event at which a later one is aimed.
   for (const tail of earlyTails(faults, moments, calm, Math.min(TAIL, byTime.length - 1)))
     yield tail.faults;
@@ -70,6 +71,21 @@ function* withPlainBreak(faults: Faults, model: FaultModel): Generator<Faults> {
     if (fault.kind !== 'one-sided-break') continue;
     const plain = { kind: 'break', nodes: fault.nodes } as const;
     if (permits(model, plain)) yield faults.with(i, { ...entry, fault: plain });
+  }
+}
+
+/** One error in place of many, and no field that the failure does not need. */
+function* withPlainerErrors(faults: Faults): Generator<Faults> {
+  for (const [i, entry] of faults.entries()) {
+    const fault = entry.fault as Fault;
+    if (fault.kind !== 'error-reply') continue;
+    const plainer: Fault[] = fault.count === 1 ? [] : [{ ...fault, count: 1 }];
+    for (const field of ['skip', 'http', 'redis'] as const) {
+      const { [field]: stated, ...rest } = fault;
+      if (stated !== undefined) plainer.push(rest);
+    }
+    for (const one of plainer)
+      yield faults.with(i, { ...entry, fault: one as TimedFault['fault'] });
   }
 }
 

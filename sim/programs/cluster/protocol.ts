@@ -1,6 +1,7 @@
 /** Runs programs as a protocol of the engine. Each node runs one, and its id is its host name. */
 import type { AnyMessage, AnyProtocol, Effects, NodeId } from '../../engine/index.ts';
 import type { ExitEffects, FileEffects, Plain, PowerLoss, WorldView } from '../../engine/index.ts';
+import type { ErrorEffects } from '../../engine/index.ts';
 import type { MachinePlan } from '../../scenario/index.ts';
 import { losePower, momentOf, needsReset, Operations, planFor, tcp } from '../machine/index.ts';
 import { StoredDisk, type Datagram, type End, type Executable } from '../machine/index.ts';
@@ -11,6 +12,7 @@ import { describePart, nameOfPart, shortText } from '../wire/index.ts';
 import { NODE_BUILD, realMs } from '../../support/io/index.ts';
 import { takeInput } from './checks/service/wire.ts';
 import { corruptAmong, diskAfterRefusal } from './corruption.ts';
+import { ErrorReplies } from './network/error-replies.ts';
 import { kernel, timeoutOf } from './network/kernel.ts';
 import { checkSimulated } from './not-simulated.ts';
 import { begin, firstDisk, noticesPause, placeOf, serverOf } from './phases/processes.ts';
@@ -99,6 +101,7 @@ type Message = AnyMessage & {
 type Timer = 'wake' | 'restart' | 'retransmit' | 'begin' | 'quiet' | 'probe';
 type Actions = Effects<Message, Timer> &
   FileEffects &
+  ErrorEffects &
   ExitEffects & { readonly hasIntactStreams?: boolean; keysUnderWay?(): readonly string[] };
 
 const NOTHING = Object.freeze({});
@@ -116,6 +119,8 @@ export function programsProtocol(specs: readonly NodeSpec[]): AnyProtocol {
   const cache = new TickCache(specs.length, nameOfPart);
   const slowness = Math.max(1, ...specs.map(({ versions }) => versions[0]?.ownStepLimit ?? 1));
   const explainTimeout = () => cache.explainTimeout?.() ?? 'a step of this run does not finish';
+  const onMessage = (state: ProgramState, from: NodeId, message: Message, effects: Actions) =>
+    receive(state, from, message, effects, mayFail(byId.get(from), byId.get(effects.self)));
   let stepsBeganMs = 0;
   const protocol = {
     name: 'programs',
@@ -279,7 +284,19 @@ export function writeToInput(state: ProgramState, text: string, effects: Actions
 const isRunning = ({ ended, phase, life }: ProgramState): boolean =>
   ended === null && phase !== 'waiting' && life.lastTick.haltedBy === null;
 
-function onMessage(state: ProgramState, from: NodeId, message: Message, effects: Actions): void {
+/** `error-reply` spares probes, stand-ins, and what the servers of a cluster ask each other. */
+function mayFail(caller: NodeSpec | undefined, server: NodeSpec | undefined): boolean {
+  if (caller === undefined || caller === server || caller.versions[0]?.isStandIn) return false;
+  return caller.role?.server === undefined || server?.role?.server === undefined;
+}
+
+function receive(
+  state: ProgramState,
+  from: NodeId,
+  message: Message,
+  effects: Actions,
+  isCaller: boolean,
+): void {
   const { stream, items = [], got = 0, datagram } = message;
   if (state.life.lastTick.haltedBy === 'crash') return;
   if (datagram !== undefined) {
@@ -287,7 +304,8 @@ function onMessage(state: ProgramState, from: NodeId, message: Message, effects:
   } else if (stream !== undefined && isRunning(state)) {
     const { key, up, reset = false } = stream;
     const nextInMs = effects.nextPartInMs ?? Infinity;
-    take(state, { kind: 'part', from, part: { key, up, reset, items, got, nextInMs } }, effects);
+    const part = { key, up, reset, items, got, nextInMs };
+    take(state, { kind: 'part', from, part }, effects, up && isCaller);
   } else if (stream !== undefined && stream.reset !== true && needsReset({ items, got })) {
     // The process has exited, so its kernel resets the connection.
     effects.send(from, { type: 'Reset', stream: { key: stream.key, up: !stream.up, reset: true } });
@@ -295,7 +313,7 @@ function onMessage(state: ProgramState, from: NodeId, message: Message, effects:
 }
 
 /** Gives a program an input, and applies its outputs as effects of the engine. */
-function take(state: ProgramState, input: Input, effects: Actions): void {
+function take(state: ProgramState, input: Input, effects: Actions, isCall = false): void {
   if (!isRunning(state)) return;
   const isExposed = effects.isStarting !== true || isStartUnderTest(state);
   const { life } = state;
@@ -306,14 +324,16 @@ function take(state: ProgramState, input: Input, effects: Actions): void {
   if (input.kind === 'part' && effects.hasIntactStreams === true) {
     life.byteOrder?.checkReceived(input.from, input.part, input.part.items, life);
   }
-  const outputs = takeInput(life, input, moment);
+  const errors = new ErrorReplies(life, effects);
+  const passed = isCall && input.kind === 'part' ? errors.inputFor(input) : input;
+  const outputs = takeInput(life, passed, moment);
   effects.addWork?.(workOfStep(life, input, outputs));
-  const { acts, wakeAt, end, harsh, logs, fileCalls } = outputs;
+  const { wakeAt, end, harsh, logs, fileCalls } = outputs;
   const { said: lines, shown, notes } = readReports(state, outputs, effects.self);
   const server = serverOf(life);
   const briefs = server === undefined ? lines : readLog(state, server, lines);
   if (state.reports !== undefined) advancePhase(state, outputs);
-  for (const act of acts) {
+  for (const act of errors.actsOf(outputs)) {
     if (act.kind === 'part')
       life.byteOrder?.noteSent(act.to, act.message.stream, act.message.items);
     if (receiveLocal(state, act)) continue;

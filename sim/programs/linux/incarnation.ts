@@ -39,7 +39,7 @@ export class Incarnation extends RecordedProcess<Origin, Taken> implements Proce
   }
   fork(): Incarnation {
     const copy = new Incarnation(this.origin, this.last, this.isStarting);
-    copy.byteOrder.copyFrom(this.byteOrder);
+    this.copyConnectionsTo(copy);
     return copy;
   }
 

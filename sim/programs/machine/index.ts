@@ -2,6 +2,7 @@
 export { bytesOf, type Content } from './disk/content.ts';
 export { corrupted, repaired } from './disk/corrupt.ts';
 export type { Disk, Inode } from './disk/disk.ts';
+export { FailedRequests } from './failed-requests.ts';
 export { FileCalls } from './disk/file-calls.ts';
 export { withLayout, type Placed } from './disk/layout.ts';
 export { diskAtStart, withoutDiskBehaviours, losePower } from './disk/machine.ts';

@@ -2,6 +2,7 @@
 import type { LogEvent, NodeId, Plain } from '../../engine/index.ts';
 import type { RareBehaviour } from '../../scenario/index.ts';
 import type { Disk } from './disk/disk.ts';
+import type { FailedRequests } from './failed-requests.ts';
 import type { Note, Report } from './operations.ts';
 
 /** The SYN that opens a connection. */
@@ -121,6 +122,8 @@ export interface World {
   failAssertion?(source: string): void;
   /** See `Outputs.writes`. */
   noteWrite?(statement: string, error: string | null): void;
+  /** Set while a stand-in handles requests under the fault `error-reply`. */
+  readonly failedRequests?: FailedRequests | undefined;
   reportHarsh(report: HarshReport): void;
   /** Adds a structured event to the trace. Stand-ins use it, for example for SQL statements. */
   log(event: LogEvent): void;

@@ -91,6 +91,11 @@ export interface Executable extends Pick<ProcessOptions, 'isStandIn'> {
 /** Written inside `Executable`, this type would expand without end in the check of the API. */
 type EarlierStep = Executable & { readonly onFailure: number | undefined };
 
+/** State outside a process that each of its forks needs a copy of. */
+export interface Copyable {
+  fork(): Copyable;
+}
+
 /** One process, which is a function of its options and inputs. `version` counts the inputs. */
 export interface Process extends Forkable {
   /** Gives the process an input, and returns its outputs. */
@@ -120,6 +125,8 @@ export interface Process extends Forkable {
   /** What it has read from the host, if a trace should record that. */
   hostFacts?(): Readonly<Record<string, string>>;
   readonly byteOrder?: ByteOrder;
+  /** By connection: the gateway that the cluster has put in front of it. */
+  readonly gateways?: Map<string, Copyable>;
   /** Its ticks so far, the oldest first. */
   ticks?(): (Tick & { readonly servers: ReadonlyMap<string, unknown> })[];
   untrapped?(): Untrapped | undefined;

@@ -2,7 +2,7 @@
 import { ByteOrder } from './byte-order.ts';
 import { finish, hashPlain, mix, mixNumber } from '../../engine/index.ts';
 import type { HostPlan } from './harsh.ts';
-import type { ProcessOptions } from './process.ts';
+import type { Copyable, ProcessOptions } from './process.ts';
 import { wayTo, type Step } from './steps.ts';
 import { Outputs, type Input, type Moment, type NameOf, type Tick } from './tick.ts';
 
@@ -14,6 +14,7 @@ interface Origin {
 
 export abstract class RecordedProcess<Own extends Origin, Data extends Tick> {
   readonly byteOrder = new ByteOrder();
+  readonly gateways = new Map<string, Copyable>();
   protected readonly origin: Own;
   protected last: Step<Data>;
 
@@ -41,6 +42,12 @@ export abstract class RecordedProcess<Own extends Origin, Data extends Tick> {
   }
   get finalTick(): Outputs | undefined {
     return this.origin.finalTick;
+  }
+
+  /** Gives a fork what is known of the connections outside the process. */
+  protected copyConnectionsTo(fork: RecordedProcess<Own, Data>): void {
+    fork.byteOrder.copyFrom(this.byteOrder);
+    for (const [key, gateway] of this.gateways) fork.gateways.set(key, gateway.fork());
   }
 
   protected advanceTo(step: Step<Data>): Outputs {

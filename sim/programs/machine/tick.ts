@@ -1,9 +1,10 @@
 /** A tick: one input of a process, the moment at which it arrives, and the outputs it causes. */
 import type { AnyMessage, DnsView, Effects, LogEvent, NodeId, Plain } from '../../engine/index.ts';
-import type { Failpoint, FileEffects } from '../../engine/index.ts';
+import type { ErrorPlan, Failpoint, FileEffects } from '../../engine/index.ts';
 import type { FileCalls } from './disk/file-calls.ts';
 import type { Disk } from './disk/disk.ts';
 import { StoredDisk } from './disk/stored.ts';
+import type { FailedRequests } from './failed-requests.ts';
 import type { PlannedCall, RemovableIds } from './harsh.ts';
 import type { Note, Report } from './operations.ts';
 import type { Datagram, End, HarshReport, Item, Segment, World } from './part.ts';
@@ -21,7 +22,13 @@ export type Input =
       /** At a start, how many keys the node's earlier processes have used in this microsecond. */
       readonly connections?: number;
     }
-  | { readonly kind: 'part'; readonly from: NodeId; readonly part: Segment }
+  | {
+      readonly kind: 'part';
+      readonly from: NodeId;
+      readonly part: Segment;
+      /** For a stand-in: which of the requests in it fail. */
+      readonly errors?: ErrorPlan;
+    }
   | { readonly kind: 'datagram'; readonly from: NodeId; readonly datagram: Datagram }
   | { readonly kind: 'stdin'; readonly text: string }
   | { readonly kind: 'health'; readonly url: string }
@@ -140,6 +147,7 @@ export class Outputs implements World {
   /** The digest of its disk after the tick. */
   diskDigest: number | null = null;
   fileCalls: FileCalls | undefined;
+  failedRequests: FailedRequests | undefined;
   /** A fault of the disk has failed a call of a Linux process. */
   hasDiskError = false;
   /** A failpoint has stopped it in the middle of the tick. The fault's event follows. */

@@ -1,4 +1,5 @@
 /** The interface from a stand-in to a real server outside the simulation. Times are in µs. */
+import type { ErrorAnswer } from '../../engine/index.ts';
 
 /** One input to a server. The list of its steps determines everything that the server does. */
 export type Step = readonly [
@@ -48,6 +49,8 @@ export interface Bridge {
   readonly hostOf: (address: string) => string;
   /** A write has succeeded, or has this error, which says that its statement is wrong. */
   readonly noteWrite: (statement: string, error: string | null) => void;
+  /** Whether the fault `error-reply` gives the present request this answer. */
+  readonly failsWith: (answer: ErrorAnswer) => boolean;
   /** Adds an event to the trace. */
   readonly log: (event: 'sql' | 'sql_wait' | 'sql_result' | 'sql_closed', context: object) => void;
 }

@@ -11,7 +11,7 @@ import {
   latestBug,
   throwBugSince,
 } from '../../engine/index.ts';
-import { hasCause, Outputs, RecordedProcess, wayTo } from '../machine/index.ts';
+import { FailedRequests, hasCause, Outputs, RecordedProcess, wayTo } from '../machine/index.ts';
 import type { Disk, Divergence, Input, Moment, Process, Tick } from '../machine/index.ts';
 import type { TickCache } from './history.ts';
 import { placeOfLoop } from './endless.ts';
@@ -43,7 +43,7 @@ export class Incarnation extends RecordedProcess<Origin, Tick> implements Proces
   }
   fork(): Incarnation {
     const copy = new Incarnation(this.origin, this.last);
-    copy.byteOrder.copyFrom(this.byteOrder);
+    this.copyConnectionsTo(copy);
     return copy;
   }
   hash(lane: number): number {
@@ -206,6 +206,8 @@ function tryTick(origin: Origin, it: Instance, input: Input, moment: Moment): Ou
 
 function runTick({ realm, cache }: Origin, it: Instance, input: Input, moment: Moment): Outputs {
   const outputs = new Outputs(cache.nameOf);
+  if (input.kind === 'part' && input.errors !== undefined)
+    outputs.failedRequests = new FailedRequests(input.errors, input.from);
   it.world = outputs;
   it.diskError = moment.diskError;
   it.dns = moment.dns;

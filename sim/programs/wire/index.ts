@@ -1,6 +1,6 @@
 /** Decodes the data on a connection, for the most common wire protocols. */
 export { type Access } from './access.ts';
-export { headerOf, NEW_HTTP, parseHttp, type Head, type HttpState } from './http.ts';
+export { headerOf, headOf, NEW_HTTP, parseHttp, type Head, type HttpState } from './http.ts';
 export { cut, shortText, type DecodedMessage } from './message.ts';
 export { payloadText, type BinaryText } from './payload.ts';
 export { StreamDecoder } from './stream.ts';

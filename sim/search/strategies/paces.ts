@@ -31,7 +31,7 @@ const TIMEOUTS_MS = [1000, 1000, 2000, 2000, 2000, 3000, 4000, 5000];
 export const paces: Readonly<Record<PaceName, Pace>> = {
   // A request has done some of its writes, or has done them and not answered.
   cut: {
-    suits: resets,
+    suits: (kind) => resets(kind) || kind === 'error-reply',
     weights: { write: 16, written: 24, midway: 40, reply: 2, other: 1 },
     waitUs: 150_000,
     novelty: 0.15,

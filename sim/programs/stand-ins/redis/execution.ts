@@ -7,6 +7,7 @@ import type { TypeName } from './database.ts';
 import { refuseIfMissing } from './missing.ts';
 import { maxDelayMs } from './settings.ts';
 import type { Call, Command, Server } from './server.ts';
+import { refuseCommand } from './refusals.ts';
 import { errorReply, nothing, ReplyError, status, type Reply } from './reply.ts';
 
 /** The commands that run at once before AUTH, inside MULTI, and while subscribed. */
@@ -111,6 +112,7 @@ function admit(server: Server, client: Client, name: string, command: Command): 
     );
   }
   if (command.flags.includes('write')) checkWritable(server);
+  if (!server.isReplaying) refuseCommand(client, name, command);
 }
 
 /** Throws if the server accepts no writes from clients now. */

@@ -5,6 +5,7 @@
  */
 import { inconclusive } from '../../misuse.ts';
 import { noteSql } from '../../writes.ts';
+import type { Cancellations } from '../cancellations.ts';
 import type { Database } from './database.ts';
 import {
   definesRoutine,
@@ -25,6 +26,7 @@ export interface Connection {
   readonly channels: Set<string>;
   /** The text of its prepared statements, by name. */
   readonly prepared: Map<string, string>;
+  readonly cancellations: Cancellations;
 }
 
 /** On the real server a statement takes up to this long, so that the next one may overtake it. */
@@ -137,8 +139,9 @@ export class Session {
     if (this.last !== connection) this.run([RESET_SETTINGS, ...connection.settings].join('; '));
     this.last = connection;
     const request = Buffer.concat(messages.map((message) => this.translate(connection, message)));
-    const { bytes, hasWritten } = this.database.answer(request);
-    const answers = decode(bytes).messages;
+    const { cancellations } = connection;
+    const { bytes, hasWritten } = this.database.answer(cancellations.toServer(request));
+    const answers = decode(cancellations.toClient(bytes)).messages;
     const error = answers.find(({ type }) => type === 'E')?.body;
     const state = answers.findLast(({ type }) => type === 'Z')?.body.toString('latin1');
     const isPlain = this.holder === undefined && state === 'I' && error === undefined;

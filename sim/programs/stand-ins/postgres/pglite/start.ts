@@ -5,6 +5,7 @@ import { inconclusive } from '../../misuse.ts';
 import { answerQuestions } from '../../questions.ts';
 import { openBackend } from './backend.ts';
 import { Database } from './database.ts';
+import { Cancellations } from '../cancellations.ts';
 import { greet, isCancelRequest, parametersOf, refuseClient } from '../greeting.ts';
 import { limitationBehind, unsupportedIn, USE_THE_SERVER } from './limits.ts';
 import { encode, errorField, int32, MessageReader, type Message } from '../messages.ts';
@@ -77,6 +78,7 @@ function serve(session: Session, socket: Socket, id: number, greeting: Buffer): 
     settings: [],
     channels: new Set(),
     prepared: new Map(),
+    cancellations: new Cancellations(),
   };
   const reader = new MessageReader();
   let request: Message[] = [];

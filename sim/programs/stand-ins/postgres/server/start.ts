@@ -1,8 +1,9 @@
-/** Passes bytes between simulated sockets and a real Postgres server. It parses no SQL. */
+/** Passes bytes between simulated sockets and a real Postgres server. */
 import { createServer, type Socket } from 'node:net';
 import { observe } from '../../../node/observe.ts';
 import type { Output } from '../../../node/bridge.ts';
 import { inconclusive, misused } from '../../misuse.ts';
+import { Cancellations } from '../cancellations.ts';
 import { greet, parametersOf } from '../greeting.ts';
 import { encode, errorField } from '../messages.ts';
 import { answerQuestions } from '../../questions.ts';
@@ -34,6 +35,7 @@ export interface ServerSettings {
 interface Client {
   readonly socket: Socket;
   readonly statements: Statements;
+  readonly cancellations: Cancellations;
   /** User and database, as the client named them. */
   readonly parameters: ReadonlyMap<string, string>;
 }
@@ -82,14 +84,15 @@ function serve({ setup, keepAliveMs, login }: ServerSettings, log: StepLog): OnG
     const id = ++count;
     const statements = new Statements(id, `${socket.remoteAddress}:${socket.remotePort}`);
     statements.onEnd = noteSql;
-    clients.set(id, { socket, statements, parameters: parametersOf(greeting) });
+    const cancellations = new Cancellations();
+    clients.set(id, { socket, statements, cancellations, parameters: parametersOf(greeting) });
     if (keepAliveMs > 0) socket.setKeepAlive(true, keepAliveMs);
     socket.on('close', () => clients.has(id) && database.take('close', id));
     database.take('open', id, greeting);
     return (bytes) => {
       if (!clients.has(id)) return;
       statements.fromClient(bytes);
-      database.take('bytes', id, bytes);
+      database.take('bytes', id, cancellations.toServer(bytes));
     };
   };
 }
@@ -106,7 +109,7 @@ function deliver(output: Output, client: Client | undefined): void {
     socket.end();
   } else if (output.kind === 'blocked') statements.blocked(output.by);
   else {
-    const bytes = Buffer.from(output.bytes, 'latin1');
+    const bytes = client.cancellations.toClient(Buffer.from(output.bytes, 'latin1'));
     for (const { body } of statements.fromServer(bytes)) checkError(body, client);
     if (socket.writable) socket.write(bytes);
   }

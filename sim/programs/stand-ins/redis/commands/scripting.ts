@@ -7,6 +7,7 @@ import { Interpreter, type Script } from '../lua/interpreter.ts';
 import type { Host } from '../lua/host.ts';
 import { sha1 } from '../lua/redis-functions.ts';
 import { unknownSubcommand } from '../missing.ts';
+import { ScriptMemory } from '../refusals.ts';
 import { errorReply, ok, ReplyError, type Reply } from '../reply.ts';
 
 const shared = Symbol.for('schism.lua');
@@ -27,7 +28,12 @@ function interpreter(): Interpreter {
 }
 
 /** Runs a command for a script, with the error messages that Redis gives to scripts. */
-function callFrom({ server, client }: Call, readOnly: boolean, args: string[]): Reply {
+function callFrom(
+  { server, client }: Call,
+  readOnly: boolean,
+  memory: ScriptMemory,
+  args: string[],
+): Reply {
   const name = (args[0] ?? '').toLowerCase();
   try {
     const command = commandFor(server, name, args);
@@ -37,7 +43,10 @@ function callFrom({ server, client }: Call, readOnly: boolean, args: string[]): 
     if (readOnly && command.flags.includes('write')) {
       return errorReply('ERR Write commands are not allowed from read-only scripts.');
     }
-    if (command.flags.includes('write')) checkWritable(server);
+    if (command.flags.includes('write')) {
+      checkWritable(server);
+      memory.admit(name);
+    }
     return perform(server, client, command, args, false);
   } catch (error) {
     if (error instanceof ReplyError) return errorReply(error.message);
@@ -68,8 +77,9 @@ function run(call: Call, script: Script, count: string, words: readonly string[]
   const lua = interpreter();
   compile(lua, script);
   const readOnly = reads || /^#![^\n]*\bno-writes\b/.test(script.source);
+  const memory = new ScriptMemory(script.source);
   const host: Host = {
-    call: (args) => callFrom(call, readOnly, args),
+    call: (args) => callFrom(call, readOnly, memory, args),
     log: (_level, text) => console.log(text),
     version: 2,
     random: server.random,

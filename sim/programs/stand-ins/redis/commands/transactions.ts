@@ -3,6 +3,7 @@ import type { Client } from '../client.ts';
 import { allKeys, other } from '../command.ts';
 import type { Commands, Run, Server } from '../server.ts';
 import { checkWritable, findCommand, perform } from '../execution.ts';
+import { refuseTransaction } from '../refusals.ts';
 import { errorReply, noArray, ok, ReplyError, type Reply } from '../reply.ts';
 
 /** Ends a transaction and unwatches its keys. */
@@ -27,10 +28,11 @@ const exec: Run = ({ server, client, database }) => {
   }
   const { watchFailed } = client;
   forgetTransaction(server, client);
+  if (!server.isReplaying) abortIfRefused(() => refuseTransaction(queue));
   if (queueFailed) {
     throw new ReplyError('EXECABORT Transaction discarded because of previous errors.');
   }
-  abortUnlessWritable(server, queue);
+  abortIfRefused(() => checkQueuedWrites(server, queue));
   if (watchFailed) return noArray;
   return server.inTransaction(database.index, () =>
     queue.map((args) => runQueued(server, client, args)),
@@ -38,10 +40,14 @@ const exec: Run = ({ server, client, database }) => {
 };
 
 /** The server may have become a replica, or lost its replicas, since the writes were queued. */
-function abortUnlessWritable(server: Server, queue: readonly (readonly string[])[]): void {
+function checkQueuedWrites(server: Server, queue: readonly (readonly string[])[]): void {
   const rows = queue.map(([name = '']) => server.commands[name.toLowerCase()]);
+  if (rows.some((row) => row?.flags.includes('write'))) checkWritable(server);
+}
+
+function abortIfRefused(check: () => void): void {
   try {
-    if (rows.some((row) => row?.flags.includes('write'))) checkWritable(server);
+    check();
   } catch (error) {
     if (!(error instanceof ReplyError)) throw error;
     throw new ReplyError(`EXECABORT Transaction discarded because of: ${error.message}`);

@@ -1,0 +1,94 @@
+/** Lets requests to a server fail. The engine makes a fault event of each hit. */
+import { pass } from '../../engine/index.ts';
+import type { ErrorHit, ErrorPlan, ErrorSource, FaultAction } from '../../engine/index.ts';
+import type { Rule, Verdict, World } from '../../engine/index.ts';
+import type { ErrorReplyFault } from '../fault.ts';
+import { namesOf, resolveNodes } from '../nodes.ts';
+import type { Performed } from '../performed.ts';
+import { LINK_RULE } from './links.ts';
+
+const ALL_REQUESTS = Number.MAX_SAFE_INTEGER;
+
+function planOf(fault: ErrorReplyFault): ErrorPlan {
+  const { http = 503, redis = 'BUSY', skip = 0, count = ALL_REQUESTS } = fault;
+  return { http, redis, skip, count };
+}
+
+function ruleName(fault: ErrorReplyFault): string {
+  const { http, redis, skip } = planOf(fault);
+  const which = `${fault.count ?? 'all'} after ${skip}`;
+  return `${LINK_RULE}error-reply ${http} or ${redis} at ${fault.nodes.join(',')} for ${which}`;
+}
+
+/** It is a network rule that passes every packet, so that `heal: messages` ends it. */
+class ErrorReplyRule implements Rule, ErrorSource {
+  readonly name: string;
+  readonly fault: ErrorReplyFault;
+  /** How many requests it has skipped or hit. */
+  private requests: number;
+
+  constructor(fault: ErrorReplyFault, requests = 0) {
+    this.name = ruleName(fault);
+    this.fault = fault;
+    this.requests = requests;
+  }
+
+  get errors(): ErrorSource {
+    return this;
+  }
+
+  planAt(node: string): ErrorPlan | null {
+    if (!this.fault.nodes.includes(node)) return null;
+    const whole = planOf(this.fault);
+    const skip = Math.max(0, whole.skip - this.requests);
+    const count = whole.count - Math.max(0, this.requests - whole.skip);
+    return count > 0 ? { ...whole, skip, count } : null;
+  }
+
+  advance(node: string, requests: number, hits: readonly ErrorHit[]): FaultAction[] {
+    this.requests += requests;
+    return hits.map((hit) => ({ kind: 'error-reply', nodes: [node], hit }));
+  }
+
+  judge(): Verdict {
+    return pass;
+  }
+
+  hash(): number {
+    return this.requests;
+  }
+
+  fork(): ErrorReplyRule {
+    return new ErrorReplyRule(this.fault, this.requests);
+  }
+}
+
+export function performErrorReply(world: World, fault: ErrorReplyFault): Performed {
+  if (fault.hit !== undefined) return { done: fault, undo: null };
+  const done = { ...fault, nodes: namesOf(world, resolveNodes(world, fault.nodes)) };
+  if (done.nodes.length === 0) return { done, undo: null };
+  world.network.add(new ErrorReplyRule(done));
+  return { done, undo: { kind: 'end', what: 'error-reply', fault: done } };
+}
+
+export function endErrorReply(world: World, fault: ErrorReplyFault): void {
+  world.network.remove((name) => name === ruleName(fault));
+}
+
+/** Whether some server refuses requests however often they are repeated. */
+export function refusesAllRequests({ network }: World): boolean {
+  return network.inForce.some(
+    (rule) => rule instanceof ErrorReplyRule && rule.fault.count === undefined,
+  );
+}
+
+/** Whether one of the fault's servers has given an error since the fault began. */
+export function hasHitRequest({ struck }: World, done: FaultAction): boolean {
+  const { nodes } = done as ErrorReplyFault;
+  for (let link = struck; link !== null && link.done !== done; link = link.before) {
+    if (link.done.kind !== 'error-reply') continue;
+    const later = link.done as ErrorReplyFault;
+    if (later.hit !== undefined && later.nodes.some((node) => nodes.includes(node))) return true;
+  }
+  return false;
+}
