@@ -13,11 +13,14 @@ export class ModuleError extends Error {
   override readonly name = 'ModuleError';
   /** The function or invariant that failed. */
   readonly what: string;
+  /** The id of the invariant, if its check of a run has thrown. */
+  readonly invariant?: string | undefined;
 
-  constructor(module: string, what: string, cause: unknown) {
+  constructor(module: string, what: string, cause: unknown, invariant?: string) {
     const text = cause instanceof Error ? cause.message : String(cause);
     super(`${module}: ${what} failed: ${text}`, { cause });
     this.what = what;
+    this.invariant = invariant;
   }
 }
 

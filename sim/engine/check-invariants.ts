@@ -53,8 +53,15 @@ function isDecided({ violation, known }: World): boolean {
   return violation !== null && (violation.isKnown !== true || known?.isEarly === true);
 }
 
-function isSpent({ known }: World, watcher: string): boolean {
+function isSpent(world: World, watcher: string): boolean {
+  const { known, config } = world;
+  const untilUs = config.checkedUntil?.[watcher];
+  if (untilUs !== undefined && !world.isStarting && world.now > endOf(world, untilUs)) return true;
   return known !== undefined && known.spent.includes(watcher);
+}
+
+export function waitsForProgress({ config }: Pick<World, 'config'>, invariant: string): boolean {
+  return config.invariants.some((one) => one.id === invariant && one.waitsForProgress === true);
 }
 
 /** Checks every node. A violation is attributed to `blamed` (-1: to no node). */
@@ -248,6 +255,6 @@ function checkNode(world: World, node: number, blamed: number): void {
 function checkClients(world: World): void {
   if (world.usage.ignored !== null) return;
   for (const { id, monitor } of world.watchers) {
-    report(world, id, -1, monitor.afterClient?.(world) ?? null);
+    if (!isSpent(world, id)) report(world, id, -1, monitor.afterClient?.(world) ?? null);
   }
 }

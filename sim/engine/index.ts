@@ -126,7 +126,13 @@ export {
   type StopCode,
 } from './steps.ts';
 export type { TallyGroup, TallyKey, TallyName } from './tally-keys.ts';
-export { endingIn, checkAtStop, violationFrom } from './check-invariants.ts';
+export {
+  endingIn,
+  endOf,
+  checkAtStop,
+  violationFrom,
+  waitsForProgress,
+} from './check-invariants.ts';
 export type { NodeStatus, NodeView, Observer, SendRecord, WorldView } from './view.ts';
 export type { Adversary, Counters, Director, WorldConfig } from './world-interface.ts';
 export { World } from './world.ts';

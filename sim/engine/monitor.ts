@@ -151,6 +151,11 @@ export interface Invariant {
    * Without this field, a violation in such a run is a warning.
    */
   readonly needsOnlyQuorum?: boolean;
+  /**
+   * Its `atEnd` reports what has not happened yet. A search gives such a run the time that
+   * `overtimeUntil` asks for, and a report shows where programs wait. Default: false.
+   */
+  readonly waitsForProgress?: boolean;
   /** It waits for reports that the code may never make, so results omit it while it is untested. */
   readonly isOnDemand?: boolean;
   /** A run makes more requests for it, so a trace that does not list it replays without it. */

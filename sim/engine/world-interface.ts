@@ -149,6 +149,8 @@ export interface WorldConfig {
   readonly driver?: Driver;
   /** How long programs get to make progress after the last fault, if the user has set it. */
   readonly recoveryUs?: number;
+  /** By invariant: it is checked only as long as a run of this duration would last. */
+  readonly checkedUntil?: Readonly<Record<string, number>>;
   /**
    * Set under a fault model: by node, whether it may be paused. Only such a node may be late in
    * untimed order; see choices/in-time.ts. Default: any event may be late.

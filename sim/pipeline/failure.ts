@@ -2,7 +2,8 @@
 import { endingIn, EventKind, isEventual, run, timed } from '../engine/index.ts';
 import type { FaultAction, Violation, World } from '../engine/index.ts';
 import { needsWholePhase, permits, probe, PROBE_US, type Fault } from '../faults/index.ts';
-import type { Subject } from '../load/run/index.ts';
+import { changed, withFields, type Subject } from '../load/run/index.ts';
+import { formatDuration } from '../support/values/index.ts';
 import { nodeKindOf, searchedModelOf } from '../scenario/index.ts';
 import { UnderSearch, type Found, type RunTimeline } from '../search/index.ts';
 import {
@@ -50,10 +51,19 @@ export interface FaultFreePhase {
   readonly maxEvents: number;
 }
 
+/** Writes into the scenario which checks the run ends early, so that every shrunk run does too. */
+export function withEndedChecks(subject: Subject, timeline?: RunTimeline): Subject {
+  const edits = Object.entries(timeline?.checkedUntil ?? {}).map(([id, us]) => ({
+    path: ['checked_until', id],
+    value: formatDuration(us),
+  }));
+  return edits.length === 0 ? subject : withFields(subject, changed(subject, edits));
+}
+
 /** Converts a search result to a failure, prepending the events of the scenario's schedule. */
 export function failureOf(searched: Subject, found: Found): Failure {
   const { worldSeed: seed, violation, atEnd, faultFreeFrom, timeline } = found;
-  const subject = tuned(searched, seed);
+  const subject = withEndedChecks(tuned(searched, seed), timeline);
   const { steps } = begin(subject, seed, timed, timeline);
   const all = [...steps, ...found.steps];
   const faultFree =

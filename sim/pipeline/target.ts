@@ -105,13 +105,15 @@ export function searchOf(subject: Subject, options: SearchOptions): Search {
     promisesProgress: !hasTimeline(subject) && world.invariants.some(isEventual),
   };
   const { checksProgress = listsProgress(subject, portfolio) } = scope;
+  // An election takes most of a short run, and heartbeats make a long one costly.
+  const isShaped = variesShape(subject) && !about.runsRaft;
   const suited = {
     checksProgress,
     ...(faults && { faults }),
     ...((faults !== null || runsPrograms) && { topology: topologyOf(scenario) }),
     timed: { durationUs: scenario.duration, maxEvents: scenario.max_events },
-    // An election takes most of a short run, and heartbeats make a long one costly.
-    variesShape: variesShape(subject) && !about.runsRaft,
+    variesShape: isShaped,
+    dueAtDuration: isShaped ? [] : dueAtDuration(subject, world.invariants),
     ...(about.hasOnlyCommands && { hasOnlyCommands: true }),
     ...(isWrite && !drawFaults && { isWrite }),
     ...(drawFaults && { faultsOf: (worldSeed: string) => drawnTimeline(drawing, worldSeed) }),
@@ -131,6 +133,12 @@ export function searchOf(subject: Subject, options: SearchOptions): Search {
     ...(stateOf && { stateOf }),
     seed,
   };
+}
+
+/** In a test with runs of one length, `eventually` rules get no recovery time by default. */
+function dueAtDuration({ scenario }: Subject, invariants: readonly Invariant[]): string[] {
+  if (scenario.recovery_time !== undefined) return [];
+  return invariants.map(({ id }) => id).filter((id) => id.startsWith('eventually/'));
 }
 
 function probesOf(subject: Subject, hasClients: boolean): readonly Probe[] {

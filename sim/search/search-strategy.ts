@@ -21,6 +21,10 @@ export type MakeWorld = (seed: string, strategy: Strategy, timeline?: RunTimelin
 export interface RunTimeline {
   readonly faults: readonly TimedFault[];
   readonly durationUs: number;
+  /** See `WorldConfig`. */
+  readonly checkedUntil?: Readonly<Record<string, number>>;
+  /** The scenario's own timeline and random faults are left out. Such a run is never saved. */
+  readonly isCalm?: boolean;
 }
 
 /** By error: the timed run that threw it, with the faults injected until then. */

@@ -34,7 +34,9 @@ export function attempt<Result>(module: string, what: string, action: () => Resu
   }
 }
 
-export function errorIn(module: string, what: string, error: unknown): Error {
+export function errorIn(module: string, what: string, error: unknown, invariant?: string): Error {
   if (isSimulatorBug(error)) return error as Error;
-  return error instanceof NotSimulatedError ? error : new ModuleError(module, what, error);
+  return error instanceof NotSimulatedError
+    ? error
+    : new ModuleError(module, what, error, invariant);
 }

@@ -15,7 +15,7 @@ export function guardedInvariants(
     const { id, together } = invariant;
     const what = `the invariant ${id}`;
     const made = (make: () => Monitor): Monitor => {
-      const monitor = new GuardedMonitor(module, what, attempt(module, what, make));
+      const monitor = new GuardedMonitor(module, id, what, attempt(module, what, make));
       return needsWholePhase(invariant) ? checkedAtStop(monitor, invariant) : monitor;
     };
     const create = (world: WorldView) => made(() => invariant.create(world));
@@ -47,11 +47,13 @@ type Together = NonNullable<Invariant['together']>;
 /** A class, because every fork of a world makes one, and a literal with getters is slow. */
 class GuardedMonitor implements Monitor {
   private readonly module: string;
+  private readonly id: string;
   private readonly what: string;
   private readonly monitor: Monitor;
 
-  constructor(module: string, what: string, monitor: Monitor) {
+  constructor(module: string, id: string, what: string, monitor: Monitor) {
     this.module = module;
+    this.id = id;
     this.what = what;
     this.monitor = monitor;
     this.wrapOptionalMethods(this);
@@ -75,7 +77,7 @@ class GuardedMonitor implements Monitor {
     try {
       return verdictOf(this.monitor.afterEvent(world, node));
     } catch (error) {
-      throw errorIn(this.module, this.what, error);
+      throw errorIn(this.module, this.what, error, this.id);
     } finally {
       leave(isOutermost);
     }
@@ -87,7 +89,7 @@ class GuardedMonitor implements Monitor {
 
   fork(): Monitor {
     const copy = this.safely(() => this.monitor.fork());
-    return new GuardedMonitor(this.module, this.what, copy);
+    return new GuardedMonitor(this.module, this.id, this.what, copy);
   }
 
   /** Wraps only the methods that exist, because the engine skips monitors that lack a method. */

@@ -1,5 +1,5 @@
 /** Whether a check of progress would pass if the programs had more time. */
-import { LONGEST_US, OPERATIONS_END, run, type World } from '../../engine/index.ts';
+import { LONGEST_US, run, waitsForProgress, type World } from '../../engine/index.ts';
 import { subjectOf, type Subject } from '../../load/run/index.ts';
 import { runScenario } from '../../trace/index.ts';
 import type { Recording } from '../save/record.ts';
@@ -8,10 +8,6 @@ const MORE_US = 15 * 60_000_000;
 /** Programs that poll get less: this multiple of the events that they have had, or `FEW_EVENTS`. */
 const MORE_EVENTS = 2;
 const FEW_EVENTS = 500;
-
-const waitsForProgress = (invariant: string): boolean =>
-  invariant.startsWith('eventually/') ||
-  [OPERATIONS_END, 'service/recovery', 'service/no-hang'].includes(invariant);
 
 /** Lets a run go on after its end. */
 export function giveMoreTime(world: World): void {
@@ -22,8 +18,8 @@ export function giveMoreTime(world: World): void {
 /** For any check but `finally`, which is asynchronous. */
 export function passesWithMoreTime({ text, trace }: Recording, subject: Subject): boolean {
   const invariant = trace.footer?.violation?.invariant ?? '';
-  if (!waitsForProgress(invariant)) return false;
   const prepared = subjectOf(text, subject.file, subject.catalogue).prepare(trace.header.seed);
+  if (!waitsForProgress({ config: prepared.world }, invariant)) return false;
   const { world, violation } = runScenario(prepared);
   if (violation?.invariant !== invariant) return false;
   world.violation = null;

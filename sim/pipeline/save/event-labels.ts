@@ -39,7 +39,7 @@ export function prepareWith(subject: Subject, seed: string, timeline?: RunTimeli
   const prepared = subject.prepare(seed);
   if (timeline === undefined) return prepared;
   const { world, limits } = prepared;
-  const { faults, durationUs } = timeline;
+  const { faults, durationUs, checkedUntil, isCalm = false } = timeline;
   // As in the saved scenario, Byzantine faults in a timeline replace the random ones.
   const { scenario } = subject;
   const honest = { ...scenario.network_assumptions, byzantine: false as const };
@@ -48,7 +48,12 @@ export function prepareWith(subject: Subject, seed: string, timeline?: RunTimeli
     : world.director;
   return {
     ...prepared,
-    world: { ...world, director: withTimeline(own, faults), lastsUs: durationUs },
+    world: {
+      ...world,
+      director: withTimeline(isCalm ? null : own, faults),
+      lastsUs: durationUs,
+      ...(checkedUntil && { checkedUntil: { ...world.checkedUntil, ...checkedUntil } }),
+    },
     limits: { ...limits, untilUs: durationUs },
   };
 }

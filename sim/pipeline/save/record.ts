@@ -7,6 +7,7 @@ import {
   passTime,
   quietUntil,
   shrinkRequestOf,
+  withEndedChecks,
   type Failure,
   type FaultFreePhase,
 } from '../failure.ts';
@@ -100,7 +101,7 @@ export function withTimeline(
     ...own.filter((_, i) => (subject.scenario.faults[i]?.at ?? 0) < durationUs),
     ...faults.map(({ fault, atUs, forUs }) => writeEntry(fault, atUs, forUs)),
   ];
-  return tryChanged(subject, [
+  return tryChanged(withEndedChecks(subject, timeline), [
     { path: ['lesson'], value: undefined },
     { path: ['duration'], value: formatDuration(durationUs) },
     { path: ['seed'], value: /^\d{1,15}$/.test(seed) ? Number(seed) : seed },

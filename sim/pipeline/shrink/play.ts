@@ -1,5 +1,5 @@
 /** Plays one candidate of a timed shrink. The result is the same in any thread. */
-import { stepsAside, timed, workOf, World } from '../../engine/index.ts';
+import { FINAL_CHECK, stepsAside, timed, workOf, World } from '../../engine/index.ts';
 import { followSteps, runInSlices, type RunObserver } from '../../trace/index.ts';
 import type { Failure } from '../failure.ts';
 import { prepareWith } from '../save/event-labels.ts';
@@ -78,6 +78,8 @@ function* playing(
 
 /** Whether a monitor that waits long for its verdict, as for a hang, has nothing to wait for. */
 function hasRecovered(world: World, invariant: string): boolean {
+  // It knows nothing before the end of the run.
+  if (invariant === FINAL_CHECK) return false;
   const calmUs = world.now - Math.max(world.lastFaultAt, world.readyAt);
   if (world.isStarting || world.faultsPending > 0 || calmUs < SHOWS_US) return false;
   return world.watchers.find(({ id }) => id === invariant)?.monitor.overtimeUntil?.(world) === 0;

@@ -1,5 +1,5 @@
 /** Which programs run, have exited or are stalled when a run ends. */
-import { OPERATIONS_END, type Violation, type World } from '../../engine/index.ts';
+import type { World } from '../../engine/index.ts';
 import { list, ms, verb } from '../../faults/index.ts';
 import { programOn, type ProgramState } from '../../programs/cluster/index.ts';
 
@@ -34,8 +34,3 @@ export function stalls({ nodes, now }: World): string[] {
     return [`${id} is stalled: one of its timers has been due since ${ms(late.deadline)}`];
   });
 }
-
-/** These invariants are checked at the end of the run, but the cause may be much earlier. */
-export const isHang = ({ invariant }: Violation): boolean =>
-  invariant.startsWith('eventually/') ||
-  ['programs/comes-back', OPERATIONS_END, 'service/no-hang'].includes(invariant);

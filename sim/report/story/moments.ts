@@ -1,8 +1,7 @@
 /** Turns the lines of a run of programs into those of its story: cuts, folds and words them. */
-import { FINAL_CHECK, type Violation, type World } from '../../engine/index.ts';
+import { waitsForProgress, FINAL_CHECK, type Violation, type World } from '../../engine/index.ts';
 import { ms } from '../../faults/index.ts';
 import type { StoryLine } from '../../trace/index.ts';
-import { isHang } from './final-state.ts';
 import { fold, loopsOf, repeatsText } from './fold.ts';
 import { count } from './format.ts';
 import { omittedTexts } from './omitted.ts';
@@ -111,7 +110,9 @@ export function momentsOfFailure(run: Run, failure: Failure): Moments {
     waits,
     isShort: lastEvent < SHORT_RUN,
     held: failure.held,
-    followed: isHang(violation) ? [] : lines.filter(({ event }) => cut || event < steps.length),
+    followed: waitsForProgress(world, violation.invariant)
+      ? []
+      : lines.filter(({ event }) => cut || event < steps.length),
     rateSources: (rate) => sources.rate(world, events, lines, rate),
   };
   const selection = selectLines(lines, loops, question, failure.room - closing.length);

@@ -2,7 +2,13 @@
  * The story of a run of ordinary programs. It records a line for every message, log line, change
  * of state, file write, fault and exit; `moments.ts` makes a story of them.
  */
-import type { AnyMessage, EventRecord, FaultAction, LogEvent } from '../../engine/index.ts';
+import {
+  waitsForProgress,
+  type AnyMessage,
+  type EventRecord,
+  type FaultAction,
+  type LogEvent,
+} from '../../engine/index.ts';
 import { EventKind, FINAL_CHECK, type SendRecord, type World } from '../../engine/index.ts';
 import { faultText, list, ms, verb } from '../../faults/index.ts';
 import { describeOf, launchesOf, programOn, programStates } from '../../programs/cluster/index.ts';
@@ -20,7 +26,7 @@ import type { Connection } from './connection.ts';
 import { addEditLines } from './edits.ts';
 import { Files } from './files.ts';
 import { settingsTexts } from './settings.ts';
-import { finalState, isHang, isRoutineEnd, stalls, startsAtOnce } from './final-state.ts';
+import { finalState, isRoutineEnd, stalls, startsAtOnce } from './final-state.ts';
 import { joinBroadcasts } from './fold.ts';
 import { Held } from './held/index.ts';
 import { conflictOf } from './history.ts';
@@ -198,7 +204,9 @@ export class ProgramStory extends Teller implements RunObserver {
     const { world, timeline, programs, sources, harm } = this;
     const { violation, nodeIds, now } = world;
     const isFinal = violation?.invariant === FINAL_CHECK;
-    const waits = isFinal ? harm?.isLasting !== true : violation !== null && isHang(violation);
+    const waits = isFinal
+      ? harm?.isLasting !== true
+      : violation !== null && waitsForProgress(world, violation.invariant);
     timeline.now = now;
     const connections = this.traffic.write(waits);
     this.sql.write(connections.values());

@@ -95,6 +95,7 @@ export function prepare(scenario: Scenario, options: PrepareOptions): Prepared {
       maxEvents: scenario.max_events,
       ...(scenario.quiet !== undefined && { quietUs: scenario.quiet }),
       ...(scenario.recovery_time !== undefined && { recoveryUs: scenario.recovery_time }),
+      ...(scenario.checked_until && { checkedUntil: scenario.checked_until }),
       ...(scenario.stop_at_warning && { stopsAtWarning: scenario.stop_at_warning }),
       ...(scenario.bounds && { bounds: scenario.bounds }),
       ...pausableIn(scenario, entry),

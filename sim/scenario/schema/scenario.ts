@@ -122,6 +122,13 @@ export const scenarioSchema = z
     recovery_time: duration
       .optional()
       .describe('How long programs get to make progress after the last fault. Default: 90s.'),
+    checked_until: z
+      .record(z.string(), duration.describe('The duration for which the check was written.'))
+      .optional()
+      .describe(
+        'Written by a search that has lengthened a run: by id, the checks that end sooner, ' +
+          'because they fail at that length even without faults.',
+      ),
     max_events: z
       .int()
       .min(1)

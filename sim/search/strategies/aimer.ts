@@ -6,7 +6,7 @@ import { scheduleTimed, Timeline, withOneLoss } from '../../faults/index.ts';
 import type { Draw, FaultDraft, Topology } from '../../faults/index.ts';
 import { UnderSearch, type Played } from '../search-strategy.ts';
 import type { Setting } from './setting.ts';
-import { inOrder, overtime, runUntil, takeSlice, type TimedRun } from './timed.ts';
+import { inOrder, runUntil, takeSlice, type TimedRun } from './timed.ts';
 
 /** Some harm shows only long after its fault. */
 const FULL_LENGTH_ONE_IN = 4;
@@ -67,8 +67,7 @@ export abstract class Aimer {
       world.director = new UnderSearch(own).replacedBy(rest);
     }
     yield* runUntil(world, this.endUs(), setting.maxEvents);
-    const durationUs = yield* overtime(world, full, setting.maxEvents);
-    const timeline = { faults: inOrder(faults), durationUs };
+    const timeline = { faults: inOrder(faults), durationUs: full };
     const { counters, violation } = world;
     return { events: counters.events, violation, world, worldSeed, timeline };
   }

@@ -12,13 +12,14 @@ export interface Setting {
   readonly needsEnd: boolean;
   /** The time that a liveness invariant with an unknown deadline gets after the faults, or 0. */
   readonly wholePhaseUs: number;
-  /** These may need further runs for a verdict (./checked.ts). */
+  /** These may need further runs for a verdict (./added-time.ts). */
   readonly checksProgress: boolean;
   /** Its nodes are programs, whose file calls a fault can hit. */
   readonly hasFiles: boolean;
   /** A real server is under test. Its other threads go on while one waits for the disk. */
   readonly testsServer: boolean;
   readonly variesShape: boolean;
+  readonly dueAtDuration: readonly string[];
   readonly isWrite: Scope['isWrite'];
   /** The run has this many short faults. */
   readonly repeats?: number;

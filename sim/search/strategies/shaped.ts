@@ -1,16 +1,13 @@
-/**
- * Plays a timed run in its shape (../shapes.ts). A test is written for runs of the usual length, so
- * a failure in a shorter or a longer run counts only if it is not due to that length alone.
- */
-import type { World } from '../../engine/index.ts';
+/** Plays a timed run in its shape (../shapes.ts). */
+import { ModuleError, type World } from '../../engine/index.ts';
 import { entriesAt, hitsOneNode, pick, programOf, replicasOf } from '../../faults/index.ts';
 import type { FaultName, TimedFault } from '../../faults/index.ts';
 import type { Played, Watch } from '../search-strategy.ts';
 import { getsFailpoints, SHORT_US, shapeOf, type Shape } from '../shapes.ts';
-import { timeToNotice, untilNoticed } from './blackhole.ts';
-import { isEventually, playChecked, unlessLimited, withRecoveryTime } from './checked.ts';
-import { withinDuration, type Attempt, type Play, type Player } from './checked.ts';
+import { conclude, judgeAddedTime, outcomeOf } from './added-time.ts';
+import { blackholeWaitsUntil } from './blackhole.ts';
 import { withFailpoints } from './failpoints.ts';
+import type { Player, Playing, Run } from './player.ts';
 import type { Setting } from './setting.ts';
 import { Traffic } from './traffic.ts';
 
@@ -70,96 +67,73 @@ interface Prelude {
   readonly traffic: Traffic;
 }
 
-/** Returns the run that decides, with the events of all that were played. */
-export function* playShaped(player: Player, usual: Setting, watch?: Watch): Attempt {
-  const { model, variesShape } = usual;
-  const varies = variesShape && Object.keys(model).length > 0;
+/** Returns the run that decides. */
+export function* playShaped(player: Player, watch?: Watch): Playing {
+  const { usual } = player;
+  const varies = usual.variesShape && Object.keys(usual.model).length > 0;
   const { isShort, sequel }: Shape = varies ? shapeOf(player.worldSeed) : {};
-  let events = 0;
-  const once = function* (play: Play, watching?: Watch): Attempt {
-    const played = yield* play(watching);
-    events += played.events;
-    return { play, ...played };
-  };
   const isPlain = !isShort && !sequel && !usual.checksProgress;
   const aimsAtFiles = usual.hasFiles && !isShort && getsFailpoints(player.worldSeed);
-  if (isPlain && !aimsAtFiles) return yield* once(player.own(usual), watch);
-  const checked = (play: Play, watching?: Watch) => playChecked(player, once, play, watching);
-  const attempt = function* (play: Play, watching?: Watch, mayExtend = false): Attempt {
-    if (isPlain) return yield* once(play, watching);
-    const run = yield* checked(play, watching);
-    // A `duration` that the test states is its deadline.
-    return run.violation && !mayExtend ? run : yield* withRecoveryTime(player, checked, run);
-  };
+  if (isPlain && !aimsAtFiles) return yield* player.own(usual, watch);
 
   const traffic = new Traffic();
-  let last = yield* isShort
-    ? checked(player.own({ ...usual, durationUs: SHORT_US }))
-    : attempt(player.own(usual), sequel && ((world) => traffic.watch(world, usual)), variesShape);
-  if (isShort && (last.violation !== null || awaitsRule(last.world))) {
-    const { faults = [] } = last.timeline ?? {};
-    last = yield* attempt(player.fixed({ faults, durationUs: usual.durationUs }), undefined, true);
+  const setting = isShort ? { ...usual, durationUs: SHORT_US } : usual;
+  let last = yield* player.own(setting, sequel && ((world) => traffic.watch(world, usual)));
+  if (!isShort || last.violation === null) last = yield* conclude(player, last);
+  if (isShort && (last.violation !== null || last.world.unjudged.some(isEventually))) {
+    const timeline = { ...last.timeline, durationUs: usual.durationUs };
+    last = yield* conclude(player, yield* player.fixed(timeline));
   } else if (sequel !== undefined && last.violation === null) {
-    const play = (sequel === 'outage' ? outage : repeats)(player, usual, { ...last, traffic });
-    if (play !== null)
-      last = (yield* unlessLimited(player, confirmed(player, play, attempt))) ?? last;
+    const long = (sequel === 'outage' ? outage : repeats)(player, usual, { ...last, traffic });
+    if (long !== null) last = yield* unlessLimited(player, playSequel(player, long, last), last);
   } else if (aimsAtFiles && last.violation === null) {
     const timeline = withFailpoints(last, usual, player.draw);
-    if (timeline !== null) last = yield* attempt(player.fixed(timeline), undefined, variesShape);
+    if (timeline !== null) last = yield* conclude(player, yield* player.fixed(timeline));
   }
-  last = yield* withinDuration(player, once, last, usual.durationUs);
-  if (sequel === undefined && awaitsBlackhole(player, usual, last)) {
-    const play = yield* unlessLimited(player, untilNoticed(player, once, last));
-    if (play !== null)
-      last = (yield* unlessLimited(player, confirmed(player, play, attempt))) ?? last;
+  const untilUs = sequel || last.violation ? 0 : blackholeWaitsUntil(last.world);
+  if (untilUs > 0 && player.draw(100) < noticedPercentOf(last.world, untilUs, usual)) {
+    last = yield* unlessLimited(player, concludeLong(player, last, untilUs), last);
   }
-  return watch === undefined ? { ...last, events } : yield* once(last.play, watch);
+  return watch === undefined ? last : yield* last.again(watch);
 }
 
-function awaitsBlackhole(
-  { draw }: Player,
-  setting: Setting,
-  { world, violation }: Played,
-): boolean {
-  const leftUs = violation === null ? timeToNotice(world) : 0;
-  if (leftUs === 0) return false;
-  const percent = percentOf(world, world.now + leftUs, setting, false);
-  return draw(100) < Math.min(Math.max(percent, LEAST_NOTICED_PERCENT), MOST_NOTICED_PERCENT);
+const isEventually = (id: string): boolean => id.startsWith('eventually/');
+
+function noticedPercentOf(world: World, untilUs: number, setting: Setting): number {
+  const percent = percentOf(world, untilUs, setting, false);
+  return Math.min(Math.max(percent, LEAST_NOTICED_PERCENT), MOST_NOTICED_PERCENT);
 }
 
-/** Whether a run has ended too soon after its faults to judge a rule that does not hold. */
-const awaitsRule = ({ unjudged }: World) => unjudged.some(isEventually);
+/** The test has not asked for a long run, so a limit that only such a run meets is no verdict. */
+function* unlessLimited(player: Player, playing: Playing, usual: Run): Playing {
+  const long = yield* outcomeOf(playing);
+  if (!(long instanceof Error)) return long;
+  if (long instanceof ModuleError && (yield* judgeAddedTime(player, long)) === 'counts') throw long;
+  return yield* usual.again();
+}
 
-/**
- * The long run, with time to recover if it needs that. Null if it fails even without faults, or
- * only because a program gives up.
- */
-function* confirmed<Result extends Played>(
-  player: Player,
-  play: Play,
-  attempt: (play: Play) => Generator<void, Result, void>,
-): Generator<void, Result | null, void> {
-  const long = yield* attempt(play);
-  if (long.violation === null || long.timeline === undefined) return long;
-  const { timeline } = long;
-  // No program has to wait for minutes, and the test need not name the supervisor that restarts it.
-  if (shapeOf(player.worldSeed).sequel === 'outage' && hasExited(long)) {
-    if (long.world.faultsPending > 0 || timeline.faults[0]?.fault.kind === 'pause') return null;
-    // The last attempt may time out after the outage. Then it does so as well if that goes on.
-    const durationUs = long.violation.at - long.world.readyAt + SECOND;
-    const faults = timeline.faults.map((one) => (one.forUs ? { ...one, forUs: durationUs } : one));
-    const endless = yield* attempt(player.fixed({ faults, durationUs }));
-    if (hasExited(endless) && endless.world.faultsPending > 0) return null;
-  }
-  const { readyAt, config } = long.world;
-  if (config.recoveryUs === undefined && long.violation.at - readyAt >= timeline.durationUs) {
-    // A backoff without a cap waits about as long again as the outage has lasted.
-    const durationUs = 2 * timeline.durationUs + 60 * SECOND;
-    const patient = yield* attempt(player.fixed({ ...timeline, durationUs }));
-    if (patient.violation === null) return patient;
-  }
-  const calm = yield* attempt(player.fixed({ ...timeline, faults: [] }));
-  return calm.violation === null ? long : null;
+/** A backoff without a cap waits about as long again as the run has lasted. */
+function* concludeLong(player: Player, run: Run, untilUs: number): Playing {
+  const long = yield* conclude(player, run, untilUs);
+  const { world, violation, timeline } = long;
+  const isAtEnd = violation !== null && violation.at - world.readyAt >= timeline.durationUs;
+  if (!isAtEnd || world.config.recoveryUs !== undefined) return long;
+  const patient = yield* conclude(player, long, world.now + timeline.durationUs + 60 * SECOND);
+  const isChecked = patient.timeline.checkedUntil?.[violation.invariant] === undefined;
+  return patient.violation === null && isChecked ? patient : long;
+}
+
+/** No program has to wait for minutes, and the test need not name the supervisor that restarts it. */
+function* playSequel(player: Player, playing: Playing, usual: Run): Playing {
+  const long = yield* concludeLong(player, yield* playing, 0);
+  const { world, timeline } = long;
+  if (shapeOf(player.worldSeed).sequel !== 'outage' || !hasExited(long)) return long;
+  if (world.faultsPending > 0 || timeline.faults[0]?.fault.kind === 'pause') return usual;
+  // The last attempt may time out after the outage. Then it does so as well if that goes on.
+  const durationUs = world.now - world.readyAt + SECOND;
+  const faults = timeline.faults.map((one) => (one.forUs ? { ...one, forUs: durationUs } : one));
+  const endless = yield* player.fixed({ ...timeline, faults, durationUs });
+  return hasExited(endless) && endless.world.faultsPending > 0 ? usual : long;
 }
 
 const hasExited = ({ violation }: Played) => EXITS.includes(violation?.invariant ?? '');
@@ -183,7 +157,11 @@ function victimsOf(
 }
 
 /** One fault that lasts for up to minutes. Most begin at a write. */
-function outage(player: Player, setting: Setting, { world: usual, traffic }: Prelude): Play | null {
+function outage(
+  player: Player,
+  setting: Setting,
+  { world: usual, traffic }: Prelude,
+): Playing | null {
   const { draw } = player;
   const { model, nodes } = setting;
   const kinds = LASTING.filter((kind) => model[kind] !== undefined);
@@ -215,7 +193,7 @@ function outage(player: Player, setting: Setting, { world: usual, traffic }: Pre
 }
 
 /** The same fault at the same node, many times over. */
-function repeats(player: Player, setting: Setting, { world, traffic }: Prelude): Play | null {
+function repeats(player: Player, setting: Setting, { world, traffic }: Prelude): Playing | null {
   const { draw } = player;
   const kinds = (Object.keys(setting.model) as FaultName[]).filter(
     (one) => !UNREPEATED.includes(one),

@@ -1,6 +1,7 @@
 /** What `timelines`, `aimed` and `paced` share: runs as long as the scenario says. */
 import {
   endingIn,
+  endOf,
   isEventual,
   checkAtStop,
   programWorkOf,
@@ -30,7 +31,7 @@ import { isLeaderless } from '../bounds.ts';
 import { wholePhaseUs } from '../../faults/index.ts';
 import { Rng } from '../rng.ts';
 import type { Setting } from './setting.ts';
-import { durationUntil, ROUNDS, type Play, type Player } from './checked.ts';
+import type { Player, Playing, Run } from './player.ts';
 import { playShaped } from './shaped.ts';
 
 export interface TimedRun {
@@ -43,87 +44,114 @@ export interface TimedRun {
   readonly faults: TimedFault[];
 }
 
+type Play = (run: TimedRun) => Generator<void, Played, void>;
+
 /** The number of events between two points at which a run can be abandoned. */
 const SLICE = 512;
-
-/** The same for a run that may end early. */
-const SHORT_SLICE = 32;
 
 /** The faults of the fully asynchronous model. Only `swarm` adds clock and disk faults. */
 const ofProtocols: readonly FaultName[] = ['crash', 'pause'];
 const ofLinks: readonly FaultName[] = ['partition', 'one-way', 'loss', 'delay'];
 
-export function timedStrategy(
-  name: string,
-  source: string,
-  play: (run: TimedRun) => Generator<void, Played, void>,
-): SearchStrategy {
+export function timedStrategy(name: string, source: string, play: Play): SearchStrategy {
   /** A failure is played again to record it, which needs none of the runs that confirmed it. */
-  const lastFailures = new WeakMap<SearchContext, { number: number; play: Play }>();
+  const lastFailures = new WeakMap<SearchContext, { number: number; again: Run['again'] }>();
   return {
     name,
     source,
     begin(context) {
-      const usual = settingOf(context);
-      const drawFrom = (seed: number): Draw => {
-        const rng = new Rng(seed);
-        return (bound) => rng.below(bound);
-      };
-      const inSlices = function* (number: number, watching?: Watch): ReturnType<Play> {
+      const inSlices = function* (number: number, watch?: Watch): Generator<void, Played, void> {
         const known = lastFailures.get(context);
-        if (watching && known?.number === number) return yield* known.play(watching);
-        const seed = context.seedOf(number);
-        const worldSeed = context.timedSeedOf(number);
-        const playing = (how: typeof play, setting: Setting, given: readonly TimedFault[] = []) =>
-          function* (watch?: Watch) {
-            const faults = [...given];
-            try {
-              return yield* how({
-                context,
-                setting,
-                worldSeed,
-                draw: drawFrom(seed),
-                watch,
-                faults,
-              });
-            } catch (error) {
-              const timeline = { faults: inOrder(faults), durationUs: setting.durationUs };
-              if (error instanceof Error) runsOfErrors.set(error, { worldSeed, timeline });
-              throw error;
-            }
-          };
-        const player: Player = {
-          worldSeed,
-          draw: drawFrom(~seed),
-          own: (setting) => playing(play, setting),
-          fixed: ({ faults, durationUs }, isSettled) =>
-            playing(
-              (given) => playTimeline(given, { faults, durationUs }, isSettled),
-              { ...usual, durationUs },
-              faults,
-            ),
-        };
-        const { play: again, ...played } = yield* playShaped(player, usual, watching);
-        if (played.violation !== null) lastFailures.set(context, { number, play: again });
-        return played;
+        if (watch && known?.number === number) return yield* known.again(watch);
+        const player = new SeedPlayer(context, number, play);
+        const { again, ...played } = yield* playShaped(player, watch);
+        if (played.violation !== null) lastFailures.set(context, { number, again });
+        return watch ? played : { ...played, events: player.events };
       };
       return { inSlices, run: (number, watch) => drain(inSlices(number, watch)) };
     },
   };
 }
 
+function drawFrom(seed: number): Draw {
+  const rng = new Rng(seed);
+  return (bound) => rng.below(bound);
+}
+
+class SeedPlayer implements Player {
+  readonly worldSeed: string;
+  readonly usual: Setting;
+  readonly draw: Draw;
+  /** Of all runs that it has played. */
+  events = 0;
+  private readonly context: SearchContext;
+  private readonly seed: number;
+  private readonly strategy: Play;
+
+  constructor(context: SearchContext, number: number, strategy: Play) {
+    this.context = context;
+    this.seed = context.seedOf(number);
+    this.strategy = strategy;
+    this.worldSeed = context.timedSeedOf(number);
+    this.usual = settingOf(context);
+    this.draw = drawFrom(~this.seed);
+  }
+
+  own(setting: Setting, watch?: Watch): Playing {
+    return this.play(this.strategy, setting, { faults: [], durationUs: setting.durationUs }, watch);
+  }
+
+  fixed(timeline: RunTimeline, watch?: Watch): Playing {
+    return this.play((run) => playTimeline(run, timeline), this.usual, timeline, watch);
+  }
+
+  *resume(run: Run, durationUs: number, isSettled: (world: World) => boolean): Playing {
+    const timeline = { ...run.timeline, durationUs };
+    const how: Play = function* ({ setting }) {
+      yield* runUntil(run.world, durationUs, setting.maxEvents, isSettled);
+      return { ...run, timeline, events: run.world.counters.events };
+    };
+    this.events -= run.events;
+    const resume = (anew: Run): Playing => this.resume(anew, durationUs, isSettled);
+    return {
+      ...(yield* this.play(how, this.usual, timeline)),
+      *again(watch) {
+        return yield* resume(yield* run.again(watch));
+      },
+    };
+  }
+
+  private *play(how: Play, setting: Setting, given: RunTimeline, watch?: Watch): Playing {
+    const { context, worldSeed } = this;
+    const faults = [...given.faults];
+    const draw = drawFrom(this.seed);
+    try {
+      const played = yield* how({ context, setting, worldSeed, draw, watch, faults });
+      const { world, timeline = given } = played;
+      if (world.violation === null && world.unjudged.includes(FINAL_CHECK)) {
+        // The caller runs the check during this pause.
+        yield;
+        world.finish();
+      }
+      this.events += played.events;
+      const again = (other?: Watch): Playing => this.play(how, setting, given, other);
+      return { ...played, violation: world.violation, timeline, again };
+    } catch (error) {
+      const timeline = { ...given, faults: inOrder(faults) };
+      if (error instanceof Error) runsOfErrors.set(error, { worldSeed, timeline });
+      throw error;
+    }
+  }
+}
+
 /** Plays a run whose faults are known before it begins. */
 export function* playTimeline(
   { context, setting: { maxEvents }, worldSeed, watch }: TimedRun,
-  { faults, durationUs }: RunTimeline,
-  isSettled?: (world: World) => boolean,
+  timeline: RunTimeline,
 ): Generator<void, Played, void> {
-  const world = context.withTimeline(worldSeed, { faults, durationUs });
+  const world = context.withTimeline(worldSeed, timeline);
   watch?.(world);
-  yield* runUntil(world, durationUs, maxEvents, isSettled);
-  const timeline = { faults, durationUs };
-  if (isSettled === undefined) timeline.durationUs = yield* overtime(world, durationUs, maxEvents);
-  else if (!isSettled(world)) yield* finalCheck(world);
+  yield* runUntil(world, timeline.durationUs, maxEvents);
   return { events: world.counters.events, violation: world.violation, world, worldSeed, timeline };
 }
 
@@ -137,20 +165,26 @@ function drain<Result>(slices: Generator<void, Result, void>): Result {
   }
 }
 
-/** Runs the world in timed order until `untilUs`, or until it has had `maxEvents`. */
+/** Runs the world in timed order until `untilUs`, `maxEvents` or `isSettled`. */
 export function* runUntil(
   world: World,
   untilUs: number,
   maxEvents: number,
   isSettled?: (world: World) => boolean,
 ): Generator<void, void> {
-  const slice = isSettled === undefined ? SLICE : SHORT_SLICE;
-  // Where `isSettled` is asked decides where the run ends.
-  const maxProgramWork = isSettled === undefined ? SLICE_WORK : Infinity;
+  const hasNext = (): boolean =>
+    isSettled?.(world) === false &&
+    world.violation === null &&
+    world.nextTime() <= endOf(world, untilUs) &&
+    world.counters.events < maxEvents;
+  while (hasNext()) {
+    takeSlice(world, () => world.perform(world.next() as PendingEvent) === null && hasNext());
+    yield;
+  }
+  if (isSettled?.(world) === true) return checkAtStop(world);
   for (let left; (left = maxEvents - world.counters.events) > 0;) {
-    const limits = { untilUs, maxEvents: Math.min(left, slice), maxProgramWork };
+    const limits = { untilUs, maxEvents: Math.min(left, SLICE), maxProgramWork: SLICE_WORK };
     if ((yield* runWithPauses(world, limits)) !== 'events') return;
-    if (isSettled?.(world) === true) return;
     yield;
   }
 }
@@ -166,54 +200,6 @@ export function takeSlice(world: World, step: () => boolean): boolean {
     return goesOn && !isFull && world.protocol.isPauseDue?.() !== true;
   });
   return goesOn;
-}
-
-function* finalCheck(world: World): Generator<void, void> {
-  if (world.violation !== null || !world.unjudged.includes(FINAL_CHECK)) return;
-  // The caller runs the check during this pause.
-  yield;
-  world.finish();
-}
-
-/**
- * Extends a finished run while a monitor keeps waiting for the same thing, such as a call that may
- * hang. Returns the duration with which a timeline reproduces the run.
- */
-export function* overtime(
-  world: World,
-  durationUs: number,
-  maxEvents: number,
-  waiting = world.watchers,
-  round = 1,
-): Generator<void, number> {
-  yield* finalCheck(world);
-  // With a longer duration the clients would stop later, which would change the run.
-  if (world.config.quietUs !== undefined) return durationUs;
-  const wanted = () => waiting.map(({ monitor }) => monitor.overtimeUntil?.(world) ?? 0);
-  const first = wanted();
-  const endedUs = world.now;
-  const untilUs = world.violation === null ? Math.max(0, ...first) : 0;
-  if (untilUs <= world.now) return durationUs;
-  const isOpen = (us: number, i: number) => us > endedUs && us <= (first[i] ?? 0);
-  const isWaiting = () => world.violation === null && wanted().some(isOpen);
-  const hasNext = () =>
-    isWaiting() && world.nextTime() <= untilUs && world.counters.events < maxEvents;
-  while (hasNext()) {
-    takeSlice(world, () => {
-      world.perform(world.next() as PendingEvent);
-      return hasNext();
-    });
-    yield;
-  }
-  const longerUs = Math.max(durationUs, durationUntil(world, untilUs));
-  if (!isWaiting()) {
-    checkAtStop(world);
-    return longerUs;
-  }
-  const still = wanted().flatMap((us, i) => (isOpen(us, i) ? (waiting[i] ?? []) : []));
-  yield* runUntil(world, longerUs, maxEvents);
-  if (world.now < untilUs || round === ROUNDS) return longerUs;
-  return yield* overtime(world, longerUs, maxEvents, still, round + 1);
 }
 
 const settings = new WeakMap<SearchContext, Setting>();
@@ -240,6 +226,7 @@ function settingOf(context: SearchContext): Setting {
     hasFiles: 'onPowerLoss' in protocol,
     testsServer: 'testsExecutable' in protocol,
     variesShape: scope.variesShape === true,
+    dueAtDuration: scope.dueAtDuration ?? [],
     isWrite: scope.isWrite,
     // `programs/comes-back` needs only a second, and every program has it.
     needsEnd:

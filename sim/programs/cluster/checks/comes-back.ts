@@ -133,7 +133,8 @@ class CrashLoops implements Monitor {
 
   /** Even a loop gets the whole time, because a start may fail until an old lease has expired. */
   overtimeUntil(world: World): number {
-    if (world.faultsPending > 0 || this.awaited(world).length === 0) return 0;
+    const isWaiting = world.violation?.invariant === comesBack.id || this.awaited(world).length > 0;
+    if (world.faultsPending > 0 || !isWaiting) return 0;
     return world.lastFaultAt + recoveryUs(world) + LATE_EXIT_US;
   }
 
@@ -222,6 +223,7 @@ export const comesBack: Invariant = {
   id: 'programs/comes-back',
   title: 'a program that a supervisor restarts stays up once faults are over',
   source: 'the rules of supervisors',
+  waitsForProgress: true,
   create: () => new CrashLoops(),
 };
 

@@ -140,6 +140,7 @@ export const operationsEnd: Invariant = {
   id: OPERATIONS_END,
   title: 'every operation returns or throws once faults are over',
   source: 'the operations that programs record',
+  waitsForProgress: true,
   create: ({ nodes }) => new OpenOperations(nodes.map(() => null)),
 };
 

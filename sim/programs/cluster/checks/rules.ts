@@ -259,7 +259,8 @@ function invariantsOf(
       const reads = (world: WorldView) =>
         fieldsRead((all) => rule(all, new ObservedStates().time(world)), observedBy(world, names));
       const create = () => new RuleKind(title, rule, names);
-      return { id, title, source: SOURCE, reads, canContinue: true, create };
+      const waitsForProgress = RuleKind === Eventually;
+      return { id, title, source: SOURCE, reads, canContinue: true, waitsForProgress, create };
     });
   };
 }

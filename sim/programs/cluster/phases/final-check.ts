@@ -22,14 +22,34 @@ import { isApplication } from './processes.ts';
 
 const [MOST_EVENTS, MOST_OUTCOMES] = [200_000, 10_000];
 
-type Outcome = Called | { readonly error: unknown } | 'not quiet';
+/** By id: when each check first failed while `finally` waited. */
+type Alarms = ReadonlyMap<string, number>;
 
-/** Lets a finished run go on, unchecked, for the time that `finally` allows for retries. */
-export function waitForRecovery(world: World): void {
+type Outcome = (Called & { readonly alarms?: Alarms }) | { readonly error: unknown } | 'not quiet';
+
+/**
+ * Lets a copy of a finished run go on for the time that `finally` allows for retries. No trace has
+ * these events, so a check that fails in them only raises an alarm.
+ */
+export function waitForRecovery(world: World, watchers: World['watchers'] = []): Alarms {
+  const alarms = new Map<string, number>();
   world.violation = null;
-  world.watchers = [];
+  world.watchers = watchers.map((watcher) => {
+    const monitor: Monitor = {
+      afterEvent(view, node) {
+        if (!alarms.has(watcher.id) && aside(() => watcher.monitor.afterEvent(view, node))) {
+          alarms.set(watcher.id, view.now);
+        }
+        return null;
+      },
+      fork: () => monitor,
+    };
+    return { ...watcher, monitor };
+  });
   const untilUs = (world.config.lastsUs ?? 0) + recoveryUs(world);
   run(world, { untilUs, maxEvents: MOST_EVENTS * Math.ceil(recoveryUs(world) / RECOVERY_US) });
+  world.watchers = [];
+  return alarms;
 }
 
 export class FinalCheck {
@@ -82,13 +102,14 @@ export class FinalCheck {
 
   private async decide(world: World): Promise<Outcome> {
     const { check, programs } = this;
+    const watchers = world.watchers.filter(({ monitor }) => monitor.atEnd === undefined);
     const first = this.isQuiet(world) ? await callFinally(check, world, programs) : null;
     if (first?.finding === null) return first;
-    waitForRecovery(world);
+    const alarms = waitForRecovery(world, watchers);
     // A client that still waits now will not get its answer.
     if (!this.areStandInsUp(world)) return 'not quiet';
     const last = await callFinally(check, world, programs);
-    if (last.finding === null) return last;
+    if (last.finding === null) return { ...last, alarms };
     // A query that fails in a fork is no mistake of the test, whose own call has had an answer.
     const passes = async (fork: World): Promise<boolean> =>
       (await aside(async () => (await this.call(fork)) === null)) === true;
@@ -109,11 +130,12 @@ export class FinalCheck {
 /** An error that is no failed assertion is a mistake in `finally`, unless it is Schism's own. */
 function blameTest(error: unknown): never {
   if (error instanceof NotSimulatedError || isSimulatorBug(error)) throw error;
-  throw new ModuleError('the test', 'finally', error);
+  throw new ModuleError('the test', 'finally', error, FINAL_CHECK);
 }
 
 class Ending implements Monitor {
   judged = false;
+  private alarms: Alarms | undefined;
   private unnoted: readonly string[] = [];
   private readonly outcomeOf: (world: World) => Outcome | undefined;
 
@@ -131,7 +153,14 @@ class Ending implements Monitor {
     if ('error' in outcome) blameTest(outcome.error);
     this.judged = true;
     this.unnoted = outcome.unnoted;
+    this.alarms = outcome.alarms;
     return outcome.finding;
+  }
+
+  /** The run itself must reach each alarm, so that it is judged like any other late violation. */
+  overtimeUntil({ config }: World): number {
+    const open = [...(this.alarms ?? [])].filter(([id]) => config.checkedUntil?.[id] === undefined);
+    return Math.max(0, ...open.map(([, atUs]) => atUs));
   }
 
   tallied(): string[] {

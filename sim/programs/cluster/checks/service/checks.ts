@@ -156,6 +156,7 @@ export function serviceChecks(names: readonly ServiceCheck[]): Invariant[] {
     const [title, Check] = CHECKS[name];
     const id = `service/${name}`;
     const check = { id, title, source: '`checks`', create: () => new Check(id, isChosen) };
-    return name === 'recovery' || name === 'no-hang' ? namingHalfOpen(check) : check;
+    const waitsForProgress = name === 'recovery' || name === 'no-hang';
+    return waitsForProgress ? namingHalfOpen({ ...check, waitsForProgress }) : check;
   });
 }

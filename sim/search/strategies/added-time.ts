@@ -1,0 +1,99 @@
+/**
+ * The one judge of the time that a search adds to a run. A test is written for its own duration, so
+ * a later failure counts unless the run without faults has it too. Then that check ends at the
+ * duration, and the others go on.
+ */
+import { endOf, FINAL_CHECK, ModuleError, NotSimulatedError } from '../../engine/index.ts';
+import type { Monitor, World } from '../../engine/index.ts';
+import { runsOfErrors } from '../search-strategy.ts';
+import { lengthen, waitsIn } from './lengthen.ts';
+import type { Player, Playing, Run } from './player.ts';
+
+type Outcome = Run | ModuleError | NotSimulatedError;
+
+/** The run without faults is the verdict if the service stops working even there. */
+type Judgement = 'counts' | 'length-alone' | Run;
+
+export function* outcomeOf(playing: Playing): Generator<void, Outcome, void> {
+  try {
+    return yield* playing;
+  } catch (error) {
+    if (error instanceof ModuleError || error instanceof NotSimulatedError) return error;
+    throw error;
+  }
+}
+
+const monitorOf = ({ watchers }: World, invariant: string | undefined): Monitor | undefined =>
+  watchers.find(({ id }) => id === invariant)?.monitor;
+
+function accuserIn(outcome: Outcome): string | undefined {
+  if (outcome instanceof ModuleError) return outcome.invariant;
+  return outcome instanceof Error ? undefined : outcome.violation?.invariant;
+}
+
+export function* judgeAddedTime(player: Player, failed: Outcome): Generator<void, Judgement, void> {
+  const id = accuserIn(failed);
+  const timeline = (failed instanceof Error ? runsOfErrors.get(failed) : failed)?.timeline;
+  if (timeline === undefined) return 'counts';
+  // Another check must not end that run first.
+  const watch = (world: World): void => {
+    if (id !== undefined) world.watchers = world.watchers.filter((one) => one.id === id);
+  };
+  const calm = yield* outcomeOf(player.fixed({ ...timeline, faults: [], isCalm: true }, watch));
+  if (calm instanceof Error) {
+    return calm.constructor === failed.constructor ? 'length-alone' : 'counts';
+  }
+  // The faults of a `schedule` cannot be left out.
+  if (failed instanceof Error || calm.world.lastFault !== null) return 'counts';
+  const twin = monitorOf(calm.world, id);
+  if (twin === undefined) return 'counts';
+  const isExcused = monitorOf(failed.world, id)?.isExcusedBy?.(twin, failed.world);
+  if (!(isExcused ?? calm.violation !== null)) return 'counts';
+  const hasStopped = twin.tallied?.(calm.world).some((key) => key.startsWith('lacks progress '));
+  return hasStopped === true ? calm : 'length-alone';
+}
+
+/**
+ * Gives a run the time that its checks wait for, and returns the run that decides. `longUs` is set
+ * for a long run that the search has chosen itself, which lasts at least until then.
+ */
+export function* conclude(player: Player, run: Run, longUs?: number): Playing {
+  const { world, violation, timeline } = run;
+  const isLong = longUs !== undefined;
+  if (!isLong && violation && player.usual.dueAtDuration.includes(violation.invariant)) return run;
+  const durationUs = Math.max(player.usual.durationUs, isLong ? 0 : timeline.durationUs);
+  const addedFromUs = Math.max(endOf(world, durationUs), isLong ? 0 : world.now);
+  // These have no verdict at the duration, so they cannot end there.
+  const awaited = isLong ? [] : [...waitsIn(world).keys()];
+  const leastUs = Math.max(longUs ?? 0, monitorOf(world, FINAL_CHECK)?.overtimeUntil?.(world) ?? 0);
+  const last = yield* outcomeOf(lengthen(player, run, leastUs));
+  const id = accuserIn(last);
+  const hasEnded = timeline.checkedUntil?.[id ?? ''] !== undefined;
+  const mayEnd = id !== undefined && !hasEnded && !awaited.includes(id);
+
+  if (last instanceof Error) {
+    const isDueToLength = (yield* judgeAddedTime(player, last)) === 'length-alone';
+    if (!isDueToLength || !mayEnd) {
+      // A limit must not cost a failure that has been found.
+      const isDropped = isDueToLength || (violation !== null && last instanceof NotSimulatedError);
+      if (isLong || !isDropped) throw last;
+      return yield* run.again();
+    }
+  } else {
+    if (id === undefined || timeline.checkedUntil?.[id] === 0) return last;
+    const isAdded = mayEnd && (last.violation?.at ?? 0) > addedFromUs;
+    if (!isAdded && monitorOf(last.world, id)?.isExcusedBy === undefined) return last;
+    const judgement = yield* judgeAddedTime(player, last);
+    if (judgement !== 'length-alone') return judgement === 'counts' ? last : judgement;
+  }
+
+  // A check that was excused within the duration has to end before that.
+  const checkedUntil = { ...timeline.checkedUntil, [id]: hasEnded ? 0 : durationUs };
+  const first = yield* player.fixed({ ...timeline, checkedUntil });
+  const others = yield* conclude(player, first, longUs);
+  // A check of a run's end, such as `finally`, has its evidence only in the shorter run.
+  const passes = first.violation === null && others.violation === null;
+  return passes && others.world !== first.world && others.world.unjudged.includes(id)
+    ? first
+    : others;
+}

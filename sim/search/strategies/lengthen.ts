@@ -1,0 +1,60 @@
+/** The one place that lengthens a run. Everything else only says until when it waits. */
+import { FINAL_CHECK, waitsForProgress, type World } from '../../engine/index.ts';
+import type { Player, Playing, Run } from './player.ts';
+
+/** Behind a rate limit, `service/recovery` doubles its wait at each end of the run. */
+const ROUNDS = 6;
+/** Most leases end early, so a run that has to start again first gets this share of its wait. */
+const FIRST_SHARE = 1 / 4;
+
+/** By check of progress: the time until which it waits, if that is later than `afterUs`. */
+export function waitsIn(world: World, afterUs = world.now): Map<string, number> {
+  const waits = new Map<string, number>();
+  for (const { id, monitor } of world.watchers) {
+    if (id === FINAL_CHECK || world.config.checkedUntil?.[id] !== undefined) continue;
+    const untilUs = monitor.overtimeUntil?.(world) ?? 0;
+    if (untilUs > afterUs) waits.set(id, untilUs);
+  }
+  return waits;
+}
+
+/**
+ * The same faults, in a run that lasts until `leastUs` and until no check waits any more. A check
+ * that fails before its wait is over gets the rest of it. `run` is used up.
+ */
+export function* lengthen(player: Player, run: Run, leastUs: number): Playing {
+  let last = run;
+  let before = new Map<string, number>();
+  for (let round = 0; round < ROUNDS; round++) {
+    const { world, violation, timeline } = last;
+    const { now, readyAt } = world;
+    const all = waitsIn(world);
+    const waits = [...all].filter(([id, us]) => {
+      if (violation !== null) return id === violation.invariant && waitsForProgress(world, id);
+      // A later time is that of another call, and slow calls may follow each other for ever.
+      const beforeUs = before.get(id) ?? 0;
+      return us <= beforeUs || beforeUs <= now;
+    });
+    before = all;
+    const fixedUs = round === 0 ? leastUs : 0;
+    const waitUs = Math.max(now, ...waits.map(([, us]) => us)) - now;
+    // Clients that have stopped cannot start again, and a violation cannot be taken back.
+    const startsAgain = violation !== null || world.config.quietUs !== undefined;
+    const share = startsAgain && round === 0 ? FIRST_SHARE : 1;
+    const untilUs = Math.max(fixedUs, now + share * waitUs);
+    if (untilUs <= now) break;
+    const durationUs = Math.max(timeline.durationUs, 1000 * Math.ceil((untilUs - readyAt) / 1000));
+    const isSettled = (later: World): boolean => {
+      if (fixedUs > now) return false;
+      const left = waitsIn(later, now);
+      return waits.every(([id, us]) => (left.get(id) ?? Infinity) > us);
+    };
+    const next = yield* startsAgain
+      ? player.fixed({ ...timeline, durationUs })
+      : player.resume(last, durationUs, isSettled);
+    // A run that has started again and met its limit of events has judged nothing.
+    if (next.world.now < untilUs) return startsAgain && next.violation === null ? last : next;
+    last = next;
+  }
+  return last;
+}

@@ -1,0 +1,24 @@
+/** Plays the timed runs of one seed: the strategy's own, and those that its verdict needs. */
+import type { World } from '../../engine/index.ts';
+import type { Draw } from '../../faults/index.ts';
+import type { Played, RunTimeline, Watch } from '../search-strategy.ts';
+import type { Setting } from './setting.ts';
+
+export interface Run extends Played {
+  readonly timeline: RunTimeline;
+  /** Plays it anew, with the same result. */
+  again(watch?: Watch): Playing;
+}
+
+export type Playing = Generator<void, Run, void>;
+
+export interface Player {
+  readonly worldSeed: string;
+  readonly usual: Setting;
+  /** Independent of the draws of the runs themselves. */
+  readonly draw: Draw;
+  own(setting: Setting, watch?: Watch): Playing;
+  fixed(timeline: RunTimeline, watch?: Watch): Playing;
+  /** Goes on in the world of `run`, which it changes. It stops early once `isSettled` holds. */
+  resume(run: Run, durationUs: number, isSettled: (world: World) => boolean): Playing;
+}
