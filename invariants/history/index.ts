@@ -37,5 +37,5 @@ export { APPLIED_TWICE, DIRTY_READ, INVENTED_VALUE, LOST_WRITE } from './names/a
 export { firstOf, inWholeHistory, named, type Anomaly, type Question } from './names/anomaly.ts';
 export { acceptsFailures, findingOfAnomaly } from './names/finding.ts';
 export { anomalyOf, anomalyOfSet } from './names/name.ts';
-export { lastFaultIn, NO_FAULT, readMarks } from './read-after-fault.ts';
-export { writeEvidence, writeMarks, type Call } from './written-value.ts';
+export { lastFaultIn, NO_FAULT, readFacts } from './read-after-fault.ts';
+export { writeEvidence, writeFacts, type Call } from './written-value.ts';

@@ -1,6 +1,6 @@
 /** History checkers as invariants of a run. */
 import type { Finding, Invariant, Monitor, WorldView } from '../../sim/engine/index.ts';
-import type { TallyKey, World } from '../../sim/engine/index.ts';
+import type { RunFact, World } from '../../sim/engine/index.ts';
 import {
   dated,
   historyOf,
@@ -27,8 +27,8 @@ import {
   type Requirement,
   type Settling,
 } from './requirements.ts';
-import { lastFaultIn, NO_FAULT, readMarks } from './read-after-fault.ts';
-import { writeMarks } from './written-value.ts';
+import { lastFaultIn, NO_FAULT, readFacts } from './read-after-fault.ts';
+import { writeFacts } from './written-value.ts';
 
 /**
  * A history up to this length is checked after every response, so the run stops at the violation.
@@ -143,7 +143,7 @@ class HistoryMonitor implements Monitor {
   private seen = 0;
   private isJudged = false;
   private lastFault = NO_FAULT;
-  private marks: readonly TallyKey[] = [];
+  private facts: readonly RunFact[] = [];
 
   constructor(check: Requirement) {
     this.check = check;
@@ -170,18 +170,18 @@ class HistoryMonitor implements Monitor {
     return recorder === null ? null : this.judge(world, recorder, acceptsFailures(world));
   }
 
-  tallied(world: WorldView): readonly TallyKey[] {
-    if (this.marks.length === 0) return [];
+  tallied(world: WorldView): readonly RunFact[] {
+    if (this.facts.length === 0) return [];
     const kind = world.clientsConfig?.workload.kind as OperationsKind;
     const history = historyOf(world);
-    if (findMalformedAnswer(history, kind) !== null) return this.marks;
-    return [...this.marks, ...writeMarks(toModelOperations(history, kind))];
+    if (findMalformedAnswer(history, kind) !== null) return this.facts;
+    return [...this.facts, ...writeFacts(toModelOperations(history, kind))];
   }
 
   fork(): HistoryMonitor {
     const copy = new HistoryMonitor(this.check);
     copy.lastFault = this.lastFault;
-    copy.marks = this.marks;
+    copy.facts = this.facts;
     copy.seen = this.seen;
     copy.isJudged = this.isJudged;
     return copy;
@@ -205,7 +205,7 @@ class HistoryMonitor implements Monitor {
     const check = (some: ClientHistory) => this.check(some, kind, { settling: settlingOf(world) });
     const result = check(history);
     this.isJudged = result.verdict !== 'unknown' && isTelling(world, history, kind);
-    this.marks = readMarks(history, this.isJudged, this.lastFault);
+    this.facts = readFacts(history, this.isJudged, this.lastFault);
     if (result.verdict !== 'invalid') return null;
     const model = modelOf(kind) ?? undefined;
     const operations = toModelOperations(history, kind);

@@ -1,14 +1,15 @@
 /** Checks the history that programs record with `operation`. */
-import { ModuleError } from '../../sim/engine/index.ts';
-import type { Finding, Invariant, Monitor, World, WorldView } from '../../sim/engine/index.ts';
+import { ModuleError, runFact } from '../../sim/engine/index.ts';
+import type { Finding, Invariant, Monitor, RunFact, World } from '../../sim/engine/index.ts';
+import type { WorldView } from '../../sim/engine/index.ts';
 import { readJsonLines, writeJsonLines } from '../../sim/history/formats/index.ts';
 import { dated, type History, type Operation } from '../../sim/history/index.ts';
 import { anomalyAsRead, checkAsRead } from './as-read.ts';
 import { describeOperation } from './explain.ts';
 import { acceptsFailures, findingOfAnomaly } from './names/finding.ts';
-import { BLIND_WRITES, lastFaultIn, NO_FAULT, readMarks } from './read-after-fault.ts';
+import { BLIND_WRITES, lastFaultIn, NO_FAULT, readFacts } from './read-after-fault.ts';
 import type { CheckResult } from './result.ts';
-import { writeMarks } from './written-value.ts';
+import { writeFacts } from './written-value.ts';
 import { check, ConsistencyError, questionOf } from './check.ts';
 import { models } from './models/index.ts';
 import { type Model, show } from './model.ts';
@@ -31,7 +32,7 @@ interface Open {
   readonly lane: number;
 }
 
-const MARKS = { ok: 'operation ok', fail: 'operation failed', info: 'operation unknown' };
+const OUTCOMES = { ok: 'ok', fail: 'failed', info: 'unknown' } as const;
 
 class Recorded implements Monitor {
   judged = false;
@@ -40,7 +41,7 @@ class Recorded implements Monitor {
   /** Whether a fork has the same list. */
   private isShared = false;
   private lastAt = 0;
-  private writeMarks: readonly string[] = [];
+  private writeFacts: readonly RunFact[] = [];
   private lastFault = NO_FAULT;
   /** By node: its incarnation, its number of records, and its open operations. */
   private seen: readonly {
@@ -150,7 +151,7 @@ class Recorded implements Monitor {
         : error;
     }
     this.judged = result.verdict !== 'unknown' && history.some(({ outcome }) => outcome === 'ok');
-    this.writeMarks = writeMarks(read.history);
+    this.writeFacts = writeFacts(read.history);
     if (result.verdict !== 'invalid') return null;
     const question = questionOf(read.history, model, { consistency });
     return findingOfAnomaly(anomalyAsRead(read, result, { ...question, finalReads: 'inferred' }), {
@@ -161,12 +162,12 @@ class Recorded implements Monitor {
     });
   }
 
-  tallied(): string[] {
-    const outcomes = this.operations.map(({ outcome }) => MARKS[outcome]);
+  tallied(): RunFact[] {
+    const outcomes = this.operations.map(({ outcome }) => runFact('operation', OUTCOMES[outcome]));
     return [
       ...outcomes,
-      ...this.writeMarks,
-      ...readMarks(this.operations, this.judged, this.lastFault),
+      ...this.writeFacts,
+      ...readFacts(this.operations, this.judged, this.lastFault),
     ];
   }
 
@@ -175,7 +176,7 @@ class Recorded implements Monitor {
     copy.judged = this.judged;
     copy.operations = this.operations;
     [this.isShared, copy.isShared] = [true, true];
-    copy.writeMarks = this.writeMarks;
+    copy.writeFacts = this.writeFacts;
     copy.lastAt = this.lastAt;
     copy.lastFault = this.lastFault;
     copy.seen = this.seen;

@@ -1,5 +1,5 @@
 /** A history shows what outlasts a fault only if a client reads after it. */
-import type { TallyKey, World } from '../../sim/engine/index.ts';
+import type { RunFact, World } from '../../sim/engine/index.ts';
 import type { Operation, TransactionInput } from '../../sim/history/index.ts';
 
 /** The types of the operations whose result is ignored. */
@@ -34,16 +34,16 @@ export function lastFaultIn({ struck, eventIndex }: World, known: LastFault): La
 type Call = Pick<Operation, 'input' | 'outcome' | 'invokeEvent'>;
 
 /** Nothing if no operation succeeded, which has its own reason. */
-export function readMarks(
+export function readFacts(
   history: readonly Call[],
   isJudged: boolean,
   fault: LastFault,
-): TallyKey[] {
+): RunFact[] {
   if (!history.some(({ outcome }) => outcome === 'ok')) return [];
   const lastRead = isJudged ? history.findLast(isConfirmedRead) : undefined;
-  if (lastRead === undefined) return ['shown history'];
+  if (lastRead === undefined) return ['has-history'];
   const followsFault = fault.event >= 0 && (lastRead.invokeEvent ?? -1) >= fault.event;
-  return ['shown history', followsFault ? 'shown read after fault' : 'shown read'];
+  return ['has-history', followsFault ? 'has-read-after-fault' : 'has-read'];
 }
 
 function isConfirmedRead({ input, outcome }: Call): boolean {

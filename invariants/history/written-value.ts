@@ -1,5 +1,5 @@
 /** Weak levels allow a store that keeps nothing, so some read must return a written value. */
-import type { TallyKey } from '../../sim/engine/index.ts';
+import type { RunFact } from '../../sim/engine/index.ts';
 import type { MicroOperation, Operation, Value } from '../../sim/history/index.ts';
 import { canonical, valueKey } from './model.ts';
 
@@ -40,10 +40,10 @@ export function writeEvidence(
   return confirmed.some(isWrite) ? 'unread' : 'no write';
 }
 
-export function writeMarks(history: readonly Call[]): TallyKey[] {
+export function writeFacts(history: readonly Call[]): RunFact[] {
   const evidence = writeEvidence(history);
   if (evidence === 'no write') return [];
-  return [evidence === 'read' ? 'shown written value' : 'lacks written value'];
+  return [evidence === 'read' ? 'has-read-of-write' : 'no-read-of-write'];
 }
 
 function writtenBy({ input, outcome, output }: Call): Value[] {

@@ -1,16 +1,8 @@
 /** Raft's invariants for any implementation, checked on copies of what its servers observe. */
-import { clone, mix, ModuleError } from '../../sim/engine/index.ts';
-import type {
-  Finding,
-  Invariant,
-  LogView,
-  Monitor,
-  TallyKey,
-  Warning,
-  WarningSource,
-  World,
-  WorldView,
-} from '../../sim/engine/index.ts';
+import { clone, mix, ModuleError, runFact } from '../../sim/engine/index.ts';
+import type { Finding, Invariant, LogView, Monitor } from '../../sim/engine/index.ts';
+import type { RaftSuspicion, RunFact, Warning, WarningSource } from '../../sim/engine/index.ts';
+import type { World, WorldView } from '../../sim/engine/index.ts';
 import { Log } from '../../protocols/common/index.ts';
 import { hooksOf, type Hooks } from '../hooks.ts';
 import { nodeIdOf } from '../nodes.ts';
@@ -151,21 +143,24 @@ class Observed implements Monitor, WarningSource {
     return sum;
   }
 
-  tallied(): readonly TallyKey[] {
+  tallied(): readonly RunFact[] {
     const { guess } = this.source;
-    if (this.misfit !== null) return [`unfit ${this.misfit}`];
+    if (this.misfit !== null) return [runFact('unfit', this.misfit)];
     const open = this.properties.filter(({ needs }) => !this.seen.includes(needs));
-    if (this.clusters.size === 0)
-      return guess ? [] : open.map(({ id }) => `lacks ${id} server` as const);
-    const group = guess?.hasOtherChecks === true ? 'unreached' : 'lacks';
-    const keys: TallyKey[] = open.map(({ id, needs }) => `${group} ${id} ${needs}` as const);
-    if (this.properties.length === raftProperties.length) keys.push('coded raft');
-    for (const { id, needs } of this.lackingField) keys.push(`lacks field ${id} ${needs}`);
-    const suspicions = [...this.clusters.values()].flatMap(({ steps }) =>
-      Object.keys(steps.suspicions),
+    const hasServers = this.clusters.size > 0;
+    const isOptional = guess?.hasOtherChecks === true;
+    const keys = open.map(({ id, needs }) =>
+      runFact('raft-lacks', { invariant: id, needs: hasServers ? needs : 'server', isOptional }),
     );
-    for (const suspicion of new Set(suspicions)) keys.push(`lacks proof ${suspicion}`);
-    return this.lostTerm ? [...keys, 'lacks raft term'] : keys;
+    if (!hasServers) return guess ? [] : keys;
+    if (this.properties.length === raftProperties.length) keys.push('raft-checked');
+    for (const { id, needs } of this.lackingField)
+      keys.push(runFact('field-unreported', { invariant: id, field: String(needs) }));
+    const suspicions = [...this.clusters.values()].flatMap(
+      ({ steps }) => Object.keys(steps.suspicions) as RaftSuspicion[],
+    );
+    for (const suspicion of new Set(suspicions)) keys.push(runFact('raft-suspicion', suspicion));
+    return this.lostTerm ? [...keys, 'raft-term-lost'] : keys;
   }
 
   warningsSoFar(world: WorldView): readonly Warning[] {

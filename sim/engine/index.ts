@@ -125,7 +125,11 @@ export {
   type LogLine,
   type StopCode,
 } from './steps.ts';
-export type { TallyGroup, TallyKey, TallyName } from './tally-keys.ts';
+export type { NamedFacts, PlainKind, RecordFacts } from './run-facts/kinds.ts';
+export type { RaftSuspicion, ServiceLack } from './run-facts/kinds.ts';
+export type { TallyKey } from './run-facts/released.ts';
+export { addFact, countOf, countsOf, hasFact, namesIn, recordsIn } from './run-facts/tally.ts';
+export { runFact, tallyOf, type RunFact, type Tally } from './run-facts/tally.ts';
 export {
   endingIn,
   endOf,

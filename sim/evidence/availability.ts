@@ -1,5 +1,5 @@
 /** Whether clients were served during the outages that a stated problem tolerates. */
-import type { TallyKey, World } from '../engine/index.ts';
+import { runFact, type RunFact, type World } from '../engine/index.ts';
 import { historyOf, serviceRates, type ClientHistory } from '../history/index.ts';
 import { hasOnlyOutages, type Scenario } from '../scenario/index.ts';
 
@@ -7,11 +7,11 @@ const LEAST_SHARE = 0.5;
 /** With fewer operations in half an outage, the clients' own pauses can halve the rate. */
 const ENOUGH_OPERATIONS = 20;
 
-/** Marks each outage in which the rate of service stayed too low. */
-export function availabilityMarks(scenario: Scenario, world: World): TallyKey[] {
+/** A fact for each outage in which the rate of service stayed too low. */
+export function availabilityFacts(scenario: Scenario, world: World): RunFact[] {
   if (!hasOnlyOutages(scenario) || world.clients.length === 0) return [];
   const firstUs = scenario.faults[0]?.at ?? 0;
-  return scenario.faults.flatMap(({ at: fromUs = 0, for: forUs = Infinity }, i): TallyKey[] => {
+  return scenario.faults.flatMap(({ at: fromUs = 0, for: forUs = Infinity }, i): RunFact[] => {
     const toUs = fromUs + forUs;
     if (world.now < toUs) return [];
     const history = historyOf(world);
@@ -19,7 +19,7 @@ export function availabilityMarks(scenario: Scenario, world: World): TallyKey[] 
     if (during > 0 && during >= LEAST_SHARE * before) return [];
     const halfUs = forUs / 2;
     const isBusy = (before * halfUs) / 1_000_000 >= ENOUGH_OPERATIONS;
-    return isBusy || someoneWaited(history, toUs, halfUs) ? [`lacks service ${i}`] : [];
+    return isBusy || someoneWaited(history, toUs, halfUs) ? [runFact('outage-unserved', i)] : [];
   });
 }
 

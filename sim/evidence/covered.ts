@@ -1,7 +1,7 @@
 /** What the runs covered, as data and as text. It tells the user how much a pass means. */
+import { countsOf, namesIn, type Tally } from '../engine/index.ts';
 import { number } from '../support/io/index.ts';
 import { formatDuration } from '../support/values/index.ts';
-import { countsOf, type Tally } from './tally.ts';
 import { untestedIn } from './untested.ts';
 
 export interface Covered {
@@ -27,9 +27,9 @@ export interface Covered {
 }
 
 export function coveredBy(tally: Readonly<Tally>, newStates: boolean | null = null): Covered {
-  const engines = Object.keys(countsOf(tally, 'engine'));
+  const engines = namesIn(tally, 'engine');
   const requests = countsOf(tally, 'status');
-  const serverExits = countsOf(tally, 'coded exit');
+  const serverExits = countsOf(tally, 'server-exit');
   const untested = untestedIn(tally);
   return {
     runs: tally['runs'] ?? 0,
@@ -38,7 +38,7 @@ export function coveredBy(tally: Readonly<Tally>, newStates: boolean | null = nu
     operations: countsOf(tally, 'operation'),
     ...(Object.keys(requests).length > 0 && { requests }),
     ...(untested.length > 0 && { untested }),
-    ...(tally['coded raft'] !== undefined && { raftRuns: tally['coded raft'] }),
+    ...(tally['raft-checked'] !== undefined && { raftRuns: tally['raft-checked'] }),
     newStates,
     ...(engines.length > 0 && { engines }),
     ...(Object.keys(serverExits).length > 0 && { serverExits }),

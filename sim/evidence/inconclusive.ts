@@ -2,6 +2,7 @@
  * The single definition of "inconclusive": runs without a violation pass only if everything that
  * the scenario asks for happened in at least one of them.
  */
+import { countOf, countsOf, hasFact, namesIn, recordsIn, type Tally } from '../engine/index.ts';
 import { knownReasons } from './known.ts';
 import {
   faultOf,
@@ -14,7 +15,6 @@ import {
 import { faultsIn, requestsText } from './covered.ts';
 import { raftReasons } from './raft-inconclusive.ts';
 import { described, reason, type Reason } from '../reasons/index.ts';
-import { countsOf, type Tally } from './tally.ts';
 import { namedReasons, requirementReasons, serviceReasons } from './untested.ts';
 import { isFaultless, neverObserved, unusedFaultKinds } from './warnings.ts';
 
@@ -29,7 +29,7 @@ export function inconclusiveReasons(scenario: Scenario, tally: Readonly<Tally>):
   if (names.length > 0) return [reason('value-read-of-list', { names })];
   const ofKnown = knownReasons(tally);
   if (ofKnown.length > 0) return ofKnown;
-  const [failure] = Object.keys(countsOf(tally, 'lacks progress'));
+  const [failure] = namesIn(tally, 'stopped-without-faults');
   if (failure !== undefined) return [reason('stops-without-faults', { failure })];
   const checks = [
     operations,
@@ -62,12 +62,12 @@ const operations: Check = (scenario, tally) => {
   const unanswered = adapterReasons(tally);
   if (unanswered.length > 0) return unanswered;
   // A workload that judges its own runs, as Maelstrom's do, has the last word.
-  if ('conclusive' in tally) return [];
-  const [why] = Object.keys(countsOf(tally, 'inconclusive'));
+  if (tally.conclusive) return [];
+  const [why] = namesIn(tally, 'inconclusive');
   if (why !== undefined) return [described('workload-undecided', why)];
   const outcomes = countsOf(tally, 'operation');
   if (programs !== undefined) {
-    const isOpen = tally[`open programs/${level}`] === tally.runs;
+    const isOpen = countOf(tally, 'open', `programs/${level}`) === tally.runs;
     if (Object.keys(outcomes).length === 0 || (!isOpen && 'ok' in outcomes)) return [];
     return [reason('no-checkable-operations', { level })];
   }
@@ -84,13 +84,12 @@ const operations: Check = (scenario, tally) => {
 /** The adapter may be at fault in these cases, so they are no violation. */
 function adapterReasons(tally: Readonly<Tally>): Reason[] {
   const messages = new Map<string, string>();
-  for (const mark of Object.keys(countsOf(tally, 'lacks success'))) {
-    const [type = '', ...error] = mark.split(' ');
-    if (`shown success ${type}` in tally || messages.has(type)) continue;
+  for (const { type, error } of recordsIn(tally, 'request-failed')) {
+    if (hasFact(tally, 'request-succeeded', type) || messages.has(type)) continue;
     const remedy = 'correct the adapter, or raise the timeout or the duration';
-    messages.set(type, `no ${type} request succeeded: ${error.join(' ')}; ${remedy}`);
+    messages.set(type, `no ${type} request succeeded: ${error}; ${remedy}`);
   }
-  const unfinished = Object.keys(countsOf(tally, 'lacks answer'))
+  const unfinished = namesIn(tally, 'reads-unfinished')
     .slice(0, 1)
     .map((why) => `the final reads did not end: ${why}`);
   return [...messages.values(), ...unfinished].map((text) => described('workload-undecided', text));
@@ -102,10 +101,10 @@ const clients: Check = ({ client }, tally) => {
   const hasFetched = Object.keys(statuses).length > 0;
   const hasSuccess = hasFetched
     ? Object.keys(statuses).some((status) => Number(status) < 400)
-    : tally['call returned'] !== undefined;
+    : tally['client-returned'] !== undefined;
   if (hasSuccess) return [];
-  const [error] = Object.keys(countsOf(tally, 'unanswered'));
-  const silent = Object.keys(countsOf(tally, 'silent')).join(', ');
+  const [error] = namesIn(tally, 'unanswered');
+  const silent = namesIn(tally, 'silent').join(', ');
   const clues = [
     hasFetched ? requestsText(statuses) : 'no call of client returned',
     ...(error === undefined ? [] : [`most failed with ${error}`]),
@@ -115,22 +114,21 @@ const clients: Check = ({ client }, tally) => {
 };
 
 const lateServers: Check = (_, tally) =>
-  Object.entries(countsOf(tally, 'late')).flatMap(([key, runs]) => {
-    const [program = '', port] = key.split(' ');
-    return runs === tally.runs ? [reason('late-server', { program, port: Number(port) })] : [];
-  });
+  recordsIn(tally, 'listens-late')
+    .filter(({ count }) => count === tally.runs)
+    .map(({ program, port }) => reason('late-server', { program, port }));
 
 const stateMachine: Check = ({ state_machine: machine, cluster_config, workload }, tally) => {
-  if (machine === undefined || tally['machine watched'] === undefined) return [];
-  if (tally['machine applied'] === undefined) {
+  if (machine === undefined || tally['machine-watched'] === undefined) return [];
+  if (tally['machine-applied'] === undefined) {
     return workload?.clients ? [] : [reason('no-command', { machine })];
   }
-  if (tally['machine changed'] === undefined) return [reason('state-unchanged', { machine })];
-  if (tally['machine compared'] === undefined && cluster_config.nodes > 1) {
+  if (tally['machine-changed'] === undefined) return [reason('state-unchanged', { machine })];
+  if (tally['machine-compared'] === undefined && cluster_config.nodes > 1) {
     return [reason('replicas-not-compared', { machine })];
   }
   return ['history/linearizable', 'history/sequential']
-    .filter((id) => tally[`open ${id}`] === tally.runs)
+    .filter((id) => countOf(tally, 'open', id) === tally.runs)
     .map((invariant) => reason('history-undecided', { invariant }));
 };
 
@@ -140,14 +138,14 @@ const faults: Check = (scenario, tally) => {
   const { faults: entries, random_faults: random, duration } = scenario;
   const durationMs = duration / 1000;
   // Entries with a condition wait for the one before them, so the first is the cause.
-  const index = entries.findIndex((_, i) => tally[`entry ${i}`] === undefined);
+  const index = entries.findIndex((_, i) => !hasFact(tally, 'entry', i));
   const [missing, entry] = [entries[index], index + 1];
   if (missing === undefined) {
     const isMet = !random?.kinds.length || Object.keys(faultsIn(tally)).length > 0;
     return isMet ? [] : [reason('no-random-fault', { durationMs })];
   }
   const { when, at = 0 } = missing;
-  if (`missed ${faultOf(missing).kind}` in tally)
+  if (hasFact(tally, 'missed', faultOf(missing).kind))
     return [reason('fault-matched-no-node', { entry })];
   if (when === undefined) return [reason('fault-too-late', { entry, atMs: at / 1000 })];
   return [reason('fault-condition-unmet', { entry, when, durationMs })];
@@ -183,12 +181,14 @@ const rules: Check = (_, tally) =>
 
 /** The fields that rules read of a program's list. Such rules say nothing about the program. */
 function misreadFields(tally: Readonly<Tally>): string[] {
-  const read = Object.keys(countsOf(tally, 'coded list')).filter((one) => `shown ${one}` in tally);
-  return [...new Set([...read, ...Object.keys(countsOf(tally, 'coded misread'))])];
+  const read = namesIn(tally, 'field-of-list').filter((one) =>
+    hasFact(tally, 'field-observed', one),
+  );
+  return [...new Set([...read, ...namesIn(tally, 'field-misread')])];
 }
 
 const values: Check = (_, tally) => {
-  const unseen = neverObserved(tally).filter((name) => !(`coded ${name}` in tally));
+  const unseen = neverObserved(tally).filter((name) => !hasFact(tally, 'field-in-code', name));
   return unseen.length === 0 ? [] : [reason('value-never-observed', { names: unseen })];
 };
 

@@ -1,7 +1,8 @@
 /** What runs have tested, and the reasons and warnings for what they have not. */
 export { coveredBy, coveredText, exitRows, type Covered } from './covered.ts';
 export { inconclusiveReasons, missingRules } from './inconclusive.ts';
-export { addTally, countsOf, tallyRun, type Tally } from './tally.ts';
+export { addTally, tallyRun } from './tally.ts';
+export type { Tally } from '../engine/index.ts';
 export { mayViolate, undecidedIn, wantsViolation } from './outcome.ts';
 export { suspiciousSteps } from './suspicious-steps.ts';
 export { refusalWarnings, warningIdOf, warningsOf } from './warnings.ts';

@@ -1,9 +1,8 @@
 /** What a result says about the scenario's known failures. */
-import type { KnownEntry } from '../engine/index.ts';
+import { countOf, hasFact, recordsIn, type KnownEntry, type Tally } from '../engine/index.ts';
 import { HALF_OPEN, isWideEntry, knownEntriesOf, type Scenario } from '../scenario/index.ts';
 import { printable } from '../support/values/index.ts';
 import { described, reason, type Reason } from '../reasons/index.ts';
-import { countsOf, type Tally } from './tally.ts';
 
 /** If known failures end this share of the runs early, the rest is too little for a pass. */
 const NEARLY_ALL = 0.9;
@@ -14,7 +13,7 @@ function isSingleRun({ runs = 0, searched }: Readonly<Tally>): boolean {
 }
 
 export function knownReasons(tally: Readonly<Tally>): Reason[] {
-  const { runs = 0, 'coded known endings': ended = 0 } = tally;
+  const { runs = 0, 'ended-by-known': ended = 0 } = tally;
   const isNearlyAll = !isSingleRun(tally) && ended >= NEARLY_ALL * runs;
   return isNearlyAll ? [reason('known-ends-runs', { ended, runs })] : [];
 }
@@ -27,8 +26,8 @@ export function knownWarnings(
 ): Reason[] {
   const total = `${tally.runs} ${tally.runs === 1 ? 'run' : 'runs'}`;
   const counted = knownEntriesOf(scenario).flatMap((entry, index) => {
-    const runs = tally[`coded known ${index}`] ?? 0;
-    const endedEarly = tally[`coded known ending ${index}`] ?? 0;
+    const runs = countOf(tally, 'known-entry', index);
+    const endedEarly = countOf(tally, 'known-ending', index);
     const counts = { runs, endedEarly };
     if (runs > 0) {
       const early = endedEarly === 0 ? '' : `, and ended ${endedEarly} early`;
@@ -43,11 +42,12 @@ export function knownWarnings(
 
 /** What else the entry may have accepted. */
 function doubtsText(tally: Readonly<Tally>, index: number): string {
-  const anomalies = Object.entries(countsOf(tally, `coded doubt ${index} anomaly`));
-  const faults = Object.entries(countsOf(tally, `coded doubt ${index} fault`));
+  const doubts = recordsIn(tally, 'known-doubt').filter(({ entry }) => entry === index);
+  const anomalies = doubts.filter((one) => one.about === 'anomaly');
+  const faults = doubts.filter((one) => one.about === 'fault');
   return [
-    ...anomalies.map(([name, runs]) => `; in ${runs} it may be "${name}"`),
-    ...faults.map(([name, runs]) => `; in ${runs} the unlisted fault ${name} may be the cause`),
+    ...anomalies.map(({ name, count }) => `; in ${count} it may be "${name}"`),
+    ...faults.map(({ name, count }) => `; in ${count} the unlisted fault ${name} may be the cause`),
   ].join('');
 }
 
@@ -65,7 +65,7 @@ function halfOpenWarnings(scenario: Scenario, tally: Readonly<Tally>): Reason[] 
     'accepts a half-open connection, and also every other cause of that failure; ' +
     `to accept only the former, use the key "${HALF_OPEN}"`;
   return knownEntriesOf(scenario)
-    .filter((_, index) => `coded doubt ${index} key ${HALF_OPEN}` in tally)
+    .filter((_, entry) => hasFact(tally, 'known-doubt', { entry, about: 'key', name: HALF_OPEN }))
     .map((entry) => about(entry, 'known-too-wide', what));
 }
 

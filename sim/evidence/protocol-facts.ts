@@ -1,6 +1,6 @@
 /** What a run must show before a check counts as tested. */
-import { endingIn, isEventual, omitsDecisions } from '../engine/index.ts';
-import type { Invariant, TallyKey, World } from '../engine/index.ts';
+import { endingIn, isEventual, omitsDecisions, runFact } from '../engine/index.ts';
+import type { Invariant, RunFact, World } from '../engine/index.ts';
 import { needsWholePhase } from '../faults/index.ts';
 import type { Scenario } from '../scenario/index.ts';
 import { catalogue, invariants, RAFT_EARLY_WARNINGS } from '../load/registry/index.ts';
@@ -30,20 +30,20 @@ function hasEnded(world: World): boolean {
 }
 
 /** What a run of a protocol has left without evidence. */
-export function protocolMarks(scenario: Scenario, world: World): TallyKey[] {
+export function protocolFacts(scenario: Scenario, world: World): RunFact[] {
   const isOwn = !catalogue.protocols.has(scenario.protocol);
   if (!isOwn && scenario.strict !== true && scenario.invariants === undefined) return [];
   const open = [...world.unjudged, ...lackingPhase(world)];
-  const marks = world.config.invariants.flatMap((invariant): TallyKey[] => {
+  const facts = world.config.invariants.flatMap((invariant): RunFact[] => {
     const { id } = invariant;
     if (!open.includes(id)) return [];
     const isUsers = isOwn && !isBuiltIn(id);
-    if (!isEventual(invariant)) return isUsers ? [`lacks exercise ${id}`] : [];
+    if (!isEventual(invariant)) return isUsers ? [runFact('not-exercised', id)] : [];
     const isAsked = scenario.strict === true || scenario.invariants?.includes(id) === true;
-    return isUsers || isAsked || needsWholePhase(invariant) ? [`lacks phase ${id}`] : [];
+    return isUsers || isAsked || needsWholePhase(invariant) ? [runFact('no-quiet-phase', id)] : [];
   });
-  for (const id of endingIn(world)) if (!hasEnded(world)) marks.push(`lacks end ${id}`);
-  return isOwn ? [...marks, ...decisionMarks(world)] : marks;
+  for (const id of endingIn(world)) if (!hasEnded(world)) facts.push(runFact('end-unreached', id));
+  return isOwn ? [...facts, ...decisionFacts(world)] : facts;
 }
 
 /** Many built-in invariants are about a feature or a field that a subject need not have. */
@@ -58,12 +58,12 @@ function isBuiltIn(id: string): boolean {
 let builtInIds: ReadonlySet<string> | undefined;
 
 /** Nodes that decide nothing never disagree. Without a log, an election may be all that they do. */
-function decisionMarks({ correctNodes, protocol }: World): TallyKey[] {
+function decisionFacts({ correctNodes, protocol }: World): RunFact[] {
   const seen = correctNodes.flatMap(({ state }) => (state === null ? [] : protocol.observe(state)));
   if (seen.some(({ decided, leads, log }) => decided > 0 || (leads && log === null))) {
-    return ['shown decision'];
+    return ['has-decision'];
   }
   if (seen.every(omitsDecisions)) return [];
   const shouldDecide = seen.some(({ log, quorum }) => log !== null || quorum !== undefined);
-  return shouldDecide ? ['lacks decision'] : [];
+  return shouldDecide ? ['no-decision'] : [];
 }

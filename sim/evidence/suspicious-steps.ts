@@ -1,23 +1,18 @@
 /** Steps that look wrong but prove nothing. They may explain a failure, so it shows them too. */
-import { reason, type Reason } from '../reasons/index.ts';
-import { countsOf, type Tally } from './tally.ts';
+import { namesIn, recordsIn, type RaftSuspicion, type Tally } from '../engine/index.ts';
+import { isCode, reason, type Reason } from '../reasons/index.ts';
 
-const RAFT_STEPS = [
-  'commit-on-minority',
-  'entry-lost',
-  'old-term-committed',
-  'vote-changed',
-  'votes-missing',
-] as const;
 const MOST_EXCEPTIONS = 8;
 
 export function suspiciousSteps(tally: Readonly<Tally>): Reason[] {
-  const steps = RAFT_STEPS.filter((step) => `lacks proof ${step}` in tally);
-  const exceptions = Object.keys(countsOf(tally, 'lacks handler')).slice(0, MOST_EXCEPTIONS);
-  return [...steps.map((step) => reason(`raft-${step}`, {})), ...exceptions.map(exceptionWarning)];
-}
-
-function exceptionWarning(key: string): Reason {
-  const [program = '', ...words] = key.split(' ');
-  return reason('unhandled-exception', { program, exception: words.join(' ') });
+  const steps = namesIn(tally, 'raft-suspicion')
+    .toSorted((a, b) => (a < b ? -1 : 1))
+    .map((step) => `raft-${step as RaftSuspicion}` as const)
+    // The journal of a later release may have further kinds.
+    .filter(isCode)
+    .map((code) => reason(code, {}));
+  const exceptions = recordsIn(tally, 'unhandled-exception')
+    .slice(0, MOST_EXCEPTIONS)
+    .map(({ program, exception }) => reason('unhandled-exception', { program, exception }));
+  return [...steps, ...exceptions];
 }

@@ -1,8 +1,7 @@
 /** A check that the scenario asks for, and that no run judged, makes a test inconclusive. */
-import { isEventual } from '../engine/index.ts';
+import { countsOf, isEventual, recordsIn, type ServiceLack, type Tally } from '../engine/index.ts';
 import type { Scenario } from '../scenario/index.ts';
 import { described, reason, type Reason } from '../reasons/index.ts';
-import { countsOf, type Tally } from './tally.ts';
 
 /** By what a service check lacked, the most specific first. */
 const CODES = {
@@ -11,7 +10,7 @@ const CODES = {
   fault: 'check-no-request-after-fault',
   stop: 'check-no-stop',
   request: 'check-no-request',
-} as const;
+} as const satisfies Record<ServiceLack, Reason['code']>;
 
 /** The ids of the invariants that every run left untested. */
 export function untestedIn(tally: Readonly<Tally>): string[] {
@@ -22,10 +21,9 @@ export function untestedIn(tally: Readonly<Tally>): string[] {
 export function serviceReasons({ checks = [] }: Scenario, tally: Readonly<Tally>): Reason[] {
   return [...new Set(checks)].flatMap((name) => {
     const invariant = `service/${name}`;
-    const runsLacking = (what: string) => tally[`lacks ${invariant} ${what}`] ?? 0;
-    const lacks = Object.entries(CODES).filter(([what]) => runsLacking(what) > 0);
-    const [first] = lacks;
-    const runs = lacks.reduce((sum, [what]) => sum + runsLacking(what), 0);
+    const lacks = recordsIn(tally, 'check-lacks').filter((one) => one.invariant === invariant);
+    const first = Object.entries(CODES).find(([what]) => lacks.some(({ lack }) => lack === what));
+    const runs = lacks.reduce((sum, { count }) => sum + count, 0);
     return first !== undefined && runs === tally.runs ? [reason(first[1], { invariant })] : [];
   });
 }
@@ -49,8 +47,9 @@ export function namedReasons(scenario: Scenario, tally: Readonly<Tally>): Reason
 
 /** Null unless the invariant needs an optional field that no run has reported. */
 export function missingFieldReason(id: string, tally: Readonly<Tally>): Reason | null {
-  const [field, runs] = Object.entries(countsOf(tally, `lacks field ${id}`))[0] ?? [];
-  if (field === undefined || runs !== tally.runs) return null;
+  const unreported = recordsIn(tally, 'field-unreported').find(({ invariant }) => invariant === id);
+  if (unreported === undefined || unreported.count !== tally.runs) return null;
+  const { field } = unreported;
   const message = `no run tested ${id}: no node reported \`${field}\`; observe that field too`;
   return described('named-untested', message, { invariants: [id], field });
 }
@@ -59,7 +58,7 @@ export function missingFieldReason(id: string, tally: Readonly<Tally>): Reason |
 export function requirementReasons(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
   const { consistency_requirement: level, workload, skip = [] } = scenario;
   if (level === undefined || skip.some((id) => id.endsWith(`/${level}`))) return [];
-  if (tally['lacks requirement'] !== tally.runs) return [];
+  if (tally['requirement-unchecked'] !== tally.runs) return [];
   if (!workload?.clients) return [reason('requirement-no-clients', { level })];
   return [
     reason(level === 'eventual' ? 'requirement-no-reads' : 'requirement-undecided', { level }),

@@ -1,11 +1,11 @@
 /** Warns of each stated setting that had no effect on the runs. */
+import { hasFact, namesIn, type Tally } from '../engine/index.ts';
 import { availabilityLimits, isMadeFor } from '../advisor/index.ts';
 import { familyOf } from '../faults/index.ts';
 import { hasOnlyOutages, networkAssumptions, type Scenario } from '../scenario/index.ts';
 import { printable } from '../support/values/index.ts';
 import { faultsIn } from './covered.ts';
 import { reason, type Reason } from '../reasons/index.ts';
-import { countsOf, type Tally } from './tally.ts';
 
 /** Without a tally, only those that no run can use. */
 export function unusedSettings(scenario: Scenario, tally?: Readonly<Tally>): Reason[] {
@@ -20,7 +20,7 @@ export function unusedSettings(scenario: Scenario, tally?: Readonly<Tally>): Rea
   if (level !== undefined && skip.some((id) => id.endsWith(`/${level}`)))
     found.push(reason('requirement-skipped', { level }));
   // Released tests of programs state a level that they do not use, and must go on passing.
-  if (level && scenario.programs && tally && Object.keys(countsOf(tally, 'operation')).length === 0)
+  if (level && scenario.programs && tally && namesIn(tally, 'operation').length === 0)
     found.push(reason('requirement-no-operations', { level }));
   if (problem !== undefined && advised === undefined && !isMadeFor(protocol, problem))
     found.push(reason('problem-type-unused', { problem, protocol }));
@@ -45,7 +45,7 @@ export function unusedSettings(scenario: Scenario, tally?: Readonly<Tally>): Rea
 function unusedOutages(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
   if (!hasOnlyOutages(scenario)) return [];
   const groups = scenario.faults.flatMap(({ crash = [] }, i) =>
-    `entry ${i}` in tally ? [] : crash,
+    hasFact(tally, 'entry', i) ? [] : crash,
   );
   return groups.length === 0 ? [] : [reason('outages-unused', { groups: groups.map(printable) })];
 }
@@ -72,7 +72,7 @@ function unmetTolerance(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
   // A search adds faults and delays, so its rates say nothing about the outages.
   if (tally.searched !== undefined) return [];
   const groups = scenario.faults.flatMap(({ crash = [] }, i) =>
-    `lacks service ${i}` in tally ? crash : [],
+    hasFact(tally, 'outage-unserved', i) ? crash : [],
   );
   return groups.length === 0
     ? []

@@ -1,5 +1,6 @@
 /** What a pass did not test, although the test may well be right as it is. */
-import { NODE_DOWN } from '../engine/index.ts';
+import { countOf, countsOf, hasFact, namesIn, NODE_DOWN, recordsIn } from '../engine/index.ts';
+import type { NamedFacts, Tally } from '../engine/index.ts';
 import { entriesOf, type FaultName } from '../faults/index.ts';
 import { faultModelOf, USUAL_FAULTS, type Scenario } from '../scenario/index.ts';
 import { printable } from '../support/values/index.ts';
@@ -8,7 +9,6 @@ import { catalogue } from '../load/registry/index.ts';
 import { raftReasons } from './raft-inconclusive.ts';
 import { reason, rowOf, type Reason } from '../reasons/index.ts';
 import { suspiciousSteps } from './suspicious-steps.ts';
-import { countsOf, type Tally } from './tally.ts';
 import { unusedSettings } from './unused-settings.ts';
 
 /** The id of the engine's `Warning`. Null if the reason is about no step of the code under test. */
@@ -19,35 +19,29 @@ export function warningIdOf({ code, data }: Reason): string | null {
 }
 
 export function warningsOf(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
-  const names = neverObserved(tally).filter((name) => `coded ${name}` in tally);
-  const [problem] = Object.keys(countsOf(tally, 'unfit'));
-  const [reply] = Object.keys(countsOf(tally, 'malformed'));
-  const programs = Object.keys(countsOf(tally, 'early'));
-  const unread = Object.keys(countsOf(tally, 'lacks report'));
-  const runsWithoutSaved = tally['lacks saved'] ?? 0;
+  const names = neverObserved(tally).filter((name) => hasFact(tally, 'field-in-code', name));
+  const [problem] = namesIn(tally, 'unfit');
+  const [reply] = namesIn(tally, 'malformed');
+  const programs = namesIn(tally, 'early');
+  const unread = namesIn(tally, 'report-unread');
+  const runsWithoutSaved = tally['no-saved'] ?? 0;
   const isEarly = programs.length > 0 && Object.keys(faultsIn(tally)).length > 0;
   return [
     ...unusedSettings(scenario, tally),
     ...boundsWarnings(scenario, tally),
-    ...Object.keys(countsOf(tally, 'lacks node')).map((invariant) =>
-      reason(NODE_DOWN, { invariant }),
-    ),
+    ...namesIn(tally, 'violated-while-down').map((invariant) => reason(NODE_DOWN, { invariant })),
     ...connectionWarnings(scenario, tally),
     ...(runsWithoutSaved > 0 && runsWithoutSaved === tally.runs ? [reason('no-saved', {})] : []),
-    ...('lacks order' in tally ? [reason('order-unstated', {})] : []),
+    ...(tally['orders-differ'] ? [reason('order-unstated', {})] : []),
     ...(isEarly ? [reason('exited-before-faults', { programs })] : []),
     ...(isFaultless(tally) ? [] : unusedFaultKinds(scenario, tally)),
     ...(names.length === 0 ? [] : [reason('value-only-in-code', { names })]),
     ...(problem === undefined ? [] : [reason('raft-other-shape', { problem })]),
-    ...('lacks raft term' in tally ? [reason('raft-term-lost', {})] : []),
+    ...(tally['raft-term-lost'] ? [reason('raft-term-lost', {})] : []),
     ...suspiciousSteps(tally),
     ...(reply === undefined ? [] : [reason('malformed-reply', { reply })]),
-    ...(['stripped', 'self-modifying'] as const).flatMap((why) =>
-      Object.keys(countsOf(tally, `lacks traps ${why}`)).map((file) =>
-        reason('no-traps', { file, why }),
-      ),
-    ),
-    ...raftReasons(scenario, tally, 'unreached'),
+    ...recordsIn(tally, 'no-traps').map(({ file, why }) => reason('no-traps', { file, why })),
+    ...raftReasons(scenario, tally, { isOptional: true }),
     ...(unread.length === 0 ? [] : [reason('report-unread', { programs: unread })]),
     ...invalidWrites(tally),
     ...undecidedRestarts(tally),
@@ -63,9 +57,8 @@ const LONGEST_QUOTE = 160;
 
 function invalidWrites(tally: Readonly<Tally>): Reason[] {
   const errors = new Map<string, string>();
-  for (const mark of Object.keys(countsOf(tally, 'lacks statement'))) {
-    const [statement = '', error = ''] = mark.split('\n');
-    if (!(`coded statement ${statement}` in tally)) errors.set(statement, error);
+  for (const { statement, error } of recordsIn(tally, 'statement-failed')) {
+    if (!hasFact(tally, 'statement-succeeded', statement)) errors.set(statement, error);
   }
   const quote = (text: string): string =>
     printable(text.length > LONGEST_QUOTE ? `${text.slice(0, LONGEST_QUOTE)}…` : text);
@@ -76,15 +69,15 @@ function invalidWrites(tally: Readonly<Tally>): Reason[] {
 
 /** A search has gone on with each such run, and has seen the node come back. */
 function undecidedRestarts(tally: Readonly<Tally>): Reason[] {
-  const nodes = Object.keys(countsOf(tally, 'lacks restart'));
+  const nodes = namesIn(tally, 'restart-pending');
   const isUntested =
-    tally.searched === undefined && tally['open programs/comes-back'] === tally.runs;
+    tally.searched === undefined && countOf(tally, 'open', 'programs/comes-back') === tally.runs;
   return isUntested && nodes.length > 0 ? [reason('restart-undecided', { nodes })] : [];
 }
 
 /** Unlike other warnings, this one also belongs to a result with a violation. */
 export function refusalWarnings(tally: Readonly<Tally>): Reason[] {
-  const calls = Object.keys(countsOf(tally, 'lacks call'));
+  const calls = namesIn(tally, 'call-refused');
   return calls.length === 0 ? [] : [reason('calls-refused', { calls })];
 }
 
@@ -94,15 +87,15 @@ const NOT_USUAL: readonly FaultName[] = ['kill', 'break'];
 function connectionWarnings(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
   const { runs = 0, searched } = tally;
   if (searched === undefined) return [];
-  if ('lacks reconnect' in tally) {
-    return 'shown reconnect' in tally ? [] : [reason('no-reconnect', { runs })];
+  if (tally['no-reconnect']) {
+    return tally['has-reconnect'] ? [] : [reason('no-reconnect', { runs })];
   }
   const { programs: written, allowed_faults: stated, maelstrom } = scenario;
   if (written === undefined || stated !== undefined || maelstrom !== undefined) return [];
-  const kinds = NOT_USUAL.filter((kind) => !(`fault ${kind}` in tally));
+  const kinds = NOT_USUAL.filter((kind) => !hasFact(tally, 'fault', kind));
   if (kinds.length === 0) return [];
   // A short connection is open at the end of only a few runs.
-  const programs = Object.entries(countsOf(tally, 'lacks break'))
+  const programs = Object.entries(countsOf(tally, 'connection-unbroken'))
     .filter(([, count]) => count > runs / 2)
     .map(([program]) => program);
   // A default that has `kill` has `break` too, but these programs may have had nothing to break.
@@ -113,9 +106,9 @@ function connectionWarnings(scenario: Scenario, tally: Readonly<Tally>): Reason[
 
 function boundsWarnings({ faults, schedule }: Scenario, tally: Readonly<Tally>): Reason[] {
   const warnings: Reason[] = [];
-  const invariants = Object.keys(countsOf(tally, 'lacks verdict'));
+  const invariants = namesIn(tally, 'beyond-bounds');
   if (invariants.length > 0) warnings.push(reason('violated-beyond-bounds', { invariants }));
-  const bounds = Object.keys(countsOf(tally, 'lacks allowance'));
+  const bounds = namesIn(tally, 'bound-refused');
   // It is the purpose of the bounds to refuse the faults that a search draws.
   const isWritten = tally.searched === undefined && faults.length + schedule.length > 0;
   if (isWritten && bounds.length > 0) warnings.push(reason('fault-beyond-bounds', { bounds }));
@@ -126,33 +119,36 @@ function historyGaps(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
   // A scenario of a built-in protocol may only show its writes.
   const isTest = scenario.strict === true || !catalogue.protocols.has(scenario.protocol);
   if (!isTest) return [];
-  const hasRead = 'shown read' in tally || 'shown read after fault' in tally;
-  if ('shown history' in tally && !hasRead) return [reason('history-no-read', {})];
-  if ('lacks written value' in tally && !('shown written value' in tally)) {
+  const hasRead = tally['has-read'] || tally['has-read-after-fault'];
+  if (tally['has-history'] && !hasRead) return [reason('history-no-read', {})];
+  if (tally['no-read-of-write'] && !tally['has-read-of-write']) {
     return [reason('history-writes-unread', {})];
   }
-  if (!hasRead || 'shown read after fault' in tally) return [];
+  if (!hasRead || tally['has-read-after-fault']) return [];
   const hasFaults = Object.keys(faultsIn(tally)).some((kind) => kind !== 'lie');
   return hasFaults ? [reason('history-no-read-after-fault', {})] : [];
 }
 
 function protocolGaps(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
-  const alwaysLacking = (what: 'phase' | 'exercise' | 'end'): string[] =>
-    Object.entries(countsOf(tally, `lacks ${what}`))
+  const alwaysLacking = (kind: keyof NamedFacts): string[] =>
+    Object.entries(countsOf(tally, kind))
       .filter(([, runs]) => runs === tally.runs)
       .map(([id]) => id);
   const gaps: Reason[] = [];
-  const withoutPhase = alwaysLacking('phase');
+  const withoutPhase = alwaysLacking('no-quiet-phase');
   if (withoutPhase.length > 0) gaps.push(reason('liveness-untested', { invariants: withoutPhase }));
-  const unexercised = alwaysLacking('exercise');
+  const unexercised = alwaysLacking('not-exercised');
   if (unexercised.length > 0) gaps.push(reason('never-exercised', { invariants: unexercised }));
-  const unended = alwaysLacking('end').filter((id) => !withoutPhase.includes(id));
+  const unended = alwaysLacking('end-unreached').filter((id) => !withoutPhase.includes(id));
   if (unended.length > 0 && tally.searched !== undefined) {
     gaps.push(reason('end-unreached', { invariants: unended }));
   }
   // Raft's own reasons say more.
-  const ofRaft = [...raftReasons(scenario, tally), ...raftReasons(scenario, tally, 'unreached')];
-  if ('lacks decision' in tally && !('shown decision' in tally) && ofRaft.length === 0) {
+  const ofRaft = [
+    ...raftReasons(scenario, tally),
+    ...raftReasons(scenario, tally, { isOptional: true }),
+  ];
+  if (tally['no-decision'] && !tally['has-decision'] && ofRaft.length === 0) {
     gaps.push(reason('nothing-decided', {}));
   }
   return gaps;
@@ -160,7 +156,7 @@ function protocolGaps(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
 
 /** The `program.field` names that rules read and that no run had. */
 export function neverObserved(tally: Readonly<Tally>): string[] {
-  return Object.keys(countsOf(tally, 'read')).filter((name) => !(`shown ${name}` in tally));
+  return namesIn(tally, 'read').filter((name) => !hasFact(tally, 'field-observed', name));
 }
 
 /** With some seeds, fewer runs have no fault: a `break` strikes only while a connection is open. */
@@ -178,7 +174,7 @@ export function unusedFaultKinds(scenario: Scenario, tally: Readonly<Tally>): Re
   const absent = Object.entries(faultModelOf(scenario) ?? {}).filter(([kind, targets]) => {
     const draft = { kind: kind as FaultName, who: 0, atUs: 1_000_000, forUs: 1_000_000 };
     const entries = entriesOf(draft, targets, targets);
-    return entries.some(({ fault }) => tally[`fault ${fault.kind}`] === undefined);
+    return entries.some(({ fault }) => !hasFact(tally, 'fault', fault.kind));
   });
   if (absent.length === 0) return [];
   return [reason('fault-kinds-unused', { runs, kinds: absent.map(([kind]) => kind) })];

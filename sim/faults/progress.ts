@@ -1,7 +1,8 @@
 /** Bounded liveness for any protocol with a log and a leader, seen only through `observe()`. */
 import { epochText } from '../support/values/index.ts';
-import { omitsDecisions, type TallyKey } from '../engine/index.ts';
-import type { Fact, FaultAction, Finding, Invariant, Monitor, World } from '../engine/index.ts';
+import { omitsDecisions, runFact } from '../engine/index.ts';
+import type { Fact, FaultAction, Finding, Invariant, Monitor, RunFact } from '../engine/index.ts';
+import type { World } from '../engine/index.ts';
 import { decidersOf } from './electorate.ts';
 import type { Fault, RequestFault } from './fault.ts';
 import { observe } from './nodes.ts';
@@ -98,8 +99,10 @@ class CoreProgress implements Monitor {
     return noProgress(world, PROBES * PROBE_US);
   }
 
-  tallied(world: World): TallyKey[] {
-    return showsDecisions(world) ? [] : [`lacks field ${PROGRESS} decided`];
+  tallied(world: World): RunFact[] {
+    return showsDecisions(world)
+      ? []
+      : [runFact('field-unreported', { invariant: PROGRESS, field: 'decided' })];
   }
 
   fork(): CoreProgress {

@@ -1,4 +1,5 @@
 /** The probed states in which no run of a campaign has ended. */
+import { namesIn } from '../engine/index.ts';
 import { endsProcess, type FaultName } from '../faults/index.ts';
 import type { Scenario } from '../scenario/index.ts';
 
@@ -14,9 +15,7 @@ export function unreachedProbes<Probe extends { readonly id: string }>(
   tally: Readonly<Record<string, number>>,
   { scenario }: Setting = {},
 ): Probe[] {
-  const wentDown = Object.keys(tally).some(
-    (name) => name.startsWith('fault ') && endsProcess(name.slice('fault '.length) as FaultName),
-  );
+  const wentDown = namesIn(tally, 'fault').some((kind) => endsProcess(kind as FaultName));
   const isAlone = scenario?.cluster_config.nodes === 1;
   const isPossible: Readonly<Record<string, boolean>> = {
     restart: wentDown && scenario?.bounds?.restarts !== 0,

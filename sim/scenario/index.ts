@@ -109,5 +109,4 @@ export { knownEntriesOf } from './known.ts';
 export { knownFailures } from './schema/known.ts';
 export { cutTextWarnings } from './check/cut-texts.ts';
 export { defaultAttemptMs } from './prepare/clients.ts';
-export { STEP_WARNINGS } from './schema/warnings.ts';
 export { RunLog } from './run-log.ts';

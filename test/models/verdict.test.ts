@@ -31,7 +31,7 @@ const tallies = {
   whole: { runs: 2 },
   'all cut short': { runs: 2, cut: 2 },
   'with a gap': { runs: 2, 'malformed reply': 1 },
-  'with remarks': { runs: 2, 'lacks call fork': 1, 'lacks proof entry-lost': 1 },
+  'with remarks': { runs: 2, 'call-refused fork': 1, 'raft-suspicion entry-lost': 1 },
 } satisfies Record<string, Tally>;
 const kindsOfRuns = Object.keys(tallies) as (keyof typeof tallies)[];
 const violationLists = [[], [true], [false], [true, false], [false, true], [true, false, true]];

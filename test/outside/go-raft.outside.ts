@@ -59,13 +59,15 @@ describe.skipIf(missing !== null)('the Raft in Go', { timeout: 600_000 }, () => 
     expect(found?.violation.invariant).toBe('raft/commit-on-majority');
     const right = await searched([], 1, 2, './telling');
     expect(right.found).toBe(null);
-    expect(Object.keys(right.tally).filter((key) => key.startsWith('lacks proof'))).toEqual([]);
+    expect(Object.keys(right.tally).filter((key) => key.startsWith('raft-suspicion'))).toEqual([]);
   });
 
   test('without a mistake it passes, and all five invariants are tested', async () => {
     const { found, tally } = await searched([], 1, amount(3, 60));
     expect(found).toBe(null);
     expect(tally).toHaveProperty('conclusive');
-    expect(Object.keys(tally).filter((key) => /^(?:open|lacks) raft/.test(key))).toEqual([]);
+    expect(
+      Object.keys(tally).filter((key) => /^(?:open raft|raft-lacks|raft-term-lost)/.test(key)),
+    ).toEqual([]);
   });
 });

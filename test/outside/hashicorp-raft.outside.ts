@@ -53,7 +53,9 @@ describe.skipIf(skips)("HashiCorp's Raft (seed 1)", { timeout: 900_000 }, () => 
     const { found, tally } = await searched('', 2);
     expect(found?.violation).toBeUndefined();
     expect(tally).toHaveProperty('fault crash');
-    expect(Object.keys(tally).filter((key) => /^(?:open|lacks) raft/.test(key))).toEqual([]);
+    expect(
+      Object.keys(tally).filter((key) => /^(?:open raft|raft-lacks|raft-term-lost)/.test(key)),
+    ).toEqual([]);
   });
 
   test('has only its known bugs in a search with partitions, pauses and crashes', async () => {

@@ -2,11 +2,12 @@
 import { readFileSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { runFact } from '../../sim/engine/index.ts';
 import type { Director, Finding, Invariant, Monitor, Observation } from '../../sim/engine/index.ts';
 import { Review, type Manifest } from '../../sim/frontends/campaign/index.ts';
 import { Summary } from '../../sim/frontends/campaign/summary.ts';
 import { plugin, schedules } from '../../sim/frontends/property/index.ts';
-import { protocolMarks } from '../../sim/evidence/protocol-facts.ts';
+import { protocolFacts } from '../../sim/evidence/protocol-facts.ts';
 import { knownReasons } from '../../sim/evidence/index.ts';
 import { subject } from '../../sim/load/run/index.ts';
 import { spareMonitorsOfAllNodes } from '../../sim/search/strategies/bare-quorum.ts';
@@ -44,7 +45,7 @@ test.each([
   [89, []],
   [90, ['known-ends-runs']],
 ])('known failures that end %i of 100 runs give the reasons %j', (ended, codes) => {
-  const reasons = knownReasons({ runs: 100, 'coded known endings': ended });
+  const reasons = knownReasons({ runs: 100, 'ended-by-known': ended });
   expect(reasons.map(({ code }) => code)).toEqual(codes);
 });
 
@@ -89,17 +90,17 @@ test.each([
 test('a quiet time is no evidence of liveness while a fault is still to come', () => {
   const { world } = stage({ invariants: [invariant('eventually')] });
   world.perform(place(world, { at: 60e6 }));
-  expect(protocolMarks(ofUser, world)).not.toContain(`lacks phase ${ID}`);
+  expect(protocolFacts(ofUser, world)).not.toContain(runFact('no-quiet-phase', ID));
   world.director = { pending: 1 } as Director;
-  expect(protocolMarks(ofUser, world)).toContain(`lacks phase ${ID}`);
+  expect(protocolFacts(ofUser, world)).toContain(runFact('no-quiet-phase', ID));
 });
 
 test.each([
-  ['shown decision', null],
-  ['lacks decision', { firstIndex: 1, lastIndex: 0, termAt: () => 0 }],
+  ['has-decision', null],
+  ['no-decision', { firstIndex: 1, lastIndex: 0, termAt: () => 0 }],
 ])('a leader that decides nothing has the mark "%s" with the log %j', (mark, log) => {
   const { world } = stage({}, { observe: () => ({ ...follower, leads: true, log }) });
-  expect(protocolMarks(ofUser, world)).toContain(mark);
+  expect(protocolFacts(ofUser, world)).toContain(mark);
 });
 
 test.each([

@@ -1,5 +1,6 @@
 /** Each reason and warning with its data, beside the nearest counts that must not give it. */
 import { describe, expect, test } from 'vitest';
+import { runFact, type ServiceLack } from '../../sim/engine/index.ts';
 import { catalogue } from '../../sim/load/registry/catalogue.ts';
 import { inconclusiveReasons, warningsOf } from '../../sim/evidence/index.ts';
 import { subjectOf } from '../../sim/load/run/index.ts';
@@ -15,36 +16,41 @@ const base = subjectOf(text, 'test.yaml', catalogue).scenario;
 const durationMs = 5000;
 const workload = { clients: 1 };
 const machine = { machine: 'm.ts' };
-const watched = { 'machine watched': 2 };
-const changed = { ...watched, 'machine applied': 1, 'machine changed': 1 };
+const watched = { 'machine-watched': 2 };
+const changed = { ...watched, 'machine-applied': 1, 'machine-changed': 1 };
 const crash = { crash: ['n1'] };
 const byzantine = { network_assumptions: { ...base.network_assumptions, byzantine: true } };
 const oneNode = { cluster_config: { ...base.cluster_config, nodes: 1 } };
 const check = { invariant: 'service/a' };
-const unchecked = { 'lacks requirement': 2, 'operation ok': 1 };
+const unchecked = { 'requirement-unchecked': 2, 'operation ok': 1 };
+const late = runFact('listens-late', { program: 'web', port: 80 });
+const leaderless = runFact('raft-lacks', { invariant: 'a', needs: 'leader', isOptional: true });
+const failedPut = (error: string) => runFact('request-failed', { type: 'put', error });
+const lacking = (lack: ServiceLack) => runFact('check-lacks', { ...check, lack });
+const untrapped = (why: string) => runFact('no-traps', { file: 'a', why });
 const oldName = 'the programs of a.ts (its rules are judged by the test only)';
 
 // prettier-ignore
 const reasons: Group[] = [
   [{}, [
-    [{ cut: 1, stalled: 1, stopping: 1, 'late web 80': 1, 'open finally': 1, 'open a/b': 2 }, {}],
+    [{ cut: 1, stalled: 1, stopping: 1, [late]: 1, 'open finally': 1, 'open a/b': 2 }, {}],
     [{ ...watched, ...unchecked }, {}],
     [{ cut: 2, stalled: 2 }, { 'max-events': { events: 1000 } }],
-    [{ 'lacks progress a': 1, stalled: 2 }, { 'stops-without-faults': { failure: 'a' } }],
+    [{ 'stopped-without-faults a': 1, stalled: 2 }, { 'stops-without-faults': { failure: 'a' } }],
     [{ stalled: 2 }, { 'operation-pending': { durationMs } }],
     [{ stopping: 2 }, { 'still-stopping': { durationMs } }],
-    [{ 'late web 80': 2 }, { 'late-server': { program: 'web', port: 80 } }],
+    [{ [late]: 2 }, { 'late-server': { program: 'web', port: 80 } }],
     [{ 'open finally/a': 2 }, { 'finally-never-ran': {} }],
     [{ 'open sometimes/a': 2 }, { 'sometimes-never-true': { invariant: 'sometimes/a' } }],
     [{ 'open eventually/a': 2 }, { 'eventually-had-no-time': { invariant: 'eventually/a' } }],
-    [{ 'read a': 1, 'read b': 1, 'read c': 1, 'shown b': 1, 'coded c': 1 },
+    [{ 'read a': 1, 'read b': 1, 'read c': 1, 'field-observed b': 1, 'field-in-code c': 1 },
       { 'value-never-observed': { names: ['a'] } }],
     [{ 'inconclusive why': 1 }, { 'workload-undecided': /^why$/ }],
     [{ 'inconclusive why': 1, conclusive: 1 }, {}],
-    [{ 'lacks success put timed out': 2, 'lacks success put refused': 1 },
+    [{ [failedPut('timed out')]: 2, [failedPut('refused')]: 1 },
       { 'workload-undecided': /^no put request succeeded: timed out; correct the adapter/ }],
-    [{ 'lacks success put timed out': 1, 'shown success put': 1 }, {}],
-    [{ 'lacks answer a': 1, 'lacks answer b': 2 }, { 'workload-undecided': /did not end: b$/ }],
+    [{ [failedPut('timed out')]: 1, 'request-succeeded put': 1 }, {}],
+    [{ 'reads-unfinished a': 1, 'reads-unfinished b': 2 }, { 'workload-undecided': /did not end: b$/ }],
   ]],
   [{ workload }, [
     [{ 'operation ok': 0, 'operation failed': 1 },
@@ -60,9 +66,9 @@ const reasons: Group[] = [
     [{ 'operation failed': 1 }, { 'no-checkable-operations': { level: 'linearizable' } }],
   ]],
   [{ client: {} }, [
-    [{ 'call returned': 1 }, {}],
+    [{ 'client-returned': 1 }, {}],
     [{ 'status 399': 1, 'status 500': 1 }, {}],
-    [{ 'status 400': 1, 'call returned': 1 },
+    [{ 'status 400': 1, 'client-returned': 1 },
       { 'no-request-succeeded': { clues: '1 request: 400 × 100 %' } }],
     [{ 'unanswered EPIPE': 1, 'silent b': 1, 'silent a': 1, 'silent c': 1 },
       { 'no-request-succeeded': /returned; most failed with EPIPE; a, b, c never listened/ }],
@@ -70,9 +76,9 @@ const reasons: Group[] = [
   [{ state_machine: 'm.ts' }, [
     [{}, {}],
     [watched, { 'no-command': machine }],
-    [{ ...watched, 'machine applied': 1 }, { 'state-unchanged': machine }],
+    [{ ...watched, 'machine-applied': 1 }, { 'state-unchanged': machine }],
     [changed, { 'replicas-not-compared': machine }],
-    [{ ...changed, 'machine compared': 1, 'open history/sequential': 1 }, {}],
+    [{ ...changed, 'machine-compared': 1, 'open history/sequential': 1 }, {}],
   ]],
   [{ state_machine: 'm.ts', workload }, [[{ ...watched, 'operation ok': 1 }, {}]]],
   [{ state_machine: 'm.ts', ...oneNode },
@@ -100,12 +106,12 @@ const reasons: Group[] = [
   ]],
   [{ ...byzantine, ...oneNode }, [[{}, { 'no-byzantine-tolerance': { nodes: 1 } }]]],
   [{ checks: ['a', 'a'] }, [
-    [{ 'lacks service/a answer': 1 }, {}],
-    [{ 'lacks service/a request': 1, 'lacks service/a answer': 1 }, { 'check-no-answer': check }],
-    [{ 'lacks service/a late-answer': 2 }, { 'check-no-answer-after-fault': check }],
-    [{ 'lacks service/a fault': 2 }, { 'check-no-request-after-fault': check }],
-    [{ 'lacks service/a stop': 2 }, { 'check-no-stop': check }],
-    [{ 'lacks service/a request': 2 }, { 'check-no-request': check }],
+    [{ [lacking('answer')]: 1 }, {}],
+    [{ [lacking('request')]: 1, [lacking('answer')]: 1 }, { 'check-no-answer': check }],
+    [{ [lacking('late-answer')]: 2 }, { 'check-no-answer-after-fault': check }],
+    [{ [lacking('fault')]: 2 }, { 'check-no-request-after-fault': check }],
+    [{ [lacking('stop')]: 2 }, { 'check-no-stop': check }],
+    [{ [lacking('request')]: 2 }, { 'check-no-request': check }],
   ]],
   [{ invariants: ['a/b', 'a/liveness'], expect: { 'a/c': 'holds' } }, [
     [{ 'open a/b': 2, 'open a/c': 2 }, { 'named-untested': { invariants: ['a/b', 'a/c'] } }],
@@ -115,7 +121,7 @@ const reasons: Group[] = [
   ]],
   [{ consistency_requirement: 'causal', skip: ['a/b'] }, [
     [unchecked, { 'requirement-no-clients': { level: 'causal' } }],
-    [{ 'lacks requirement': 1 }, {}],
+    [{ 'requirement-unchecked': 1 }, {}],
   ]],
   [{ consistency_requirement: 'causal', skip: ['a/b', 'history/causal'] }, [[unchecked, {}]]],
   [{ consistency_requirement: 'causal', workload },
@@ -135,60 +141,60 @@ const reasons: Group[] = [
   ]],
 ];
 
-const read = { 'shown history': 1, 'shown read': 1 };
-const refused = { 'lacks allowance crashes': 1 };
+const read = { 'has-history': 1, 'has-read': 1 };
+const refused = { 'bound-refused crashes': 1 };
 const beyondBounds = { 'fault-beyond-bounds': { bounds: ['crashes'] } };
 
 // prettier-ignore
 const warnings: Group[] = [
   [{}, [
-    [{ 'early web': 1, 'read a': 1, 'shown history': 1, ...refused }, {}],
-    [{ 'lacks phase a': 1, 'lacks exercise a': 1, 'fault crash': 1 }, {}],
+    [{ 'early web': 1, 'read a': 1, 'has-history': 1, ...refused }, {}],
+    [{ 'no-quiet-phase a': 1, 'not-exercised a': 1, 'fault crash': 1 }, {}],
     [{ 'early web': 1, 'fault crash': 1 }, { 'exited-before-faults': { programs: ['web'] } }],
-    [{ 'read a': 1, 'coded a': 1 }, { 'value-only-in-code': { names: ['a'] } }],
+    [{ 'read a': 1, 'field-in-code a': 1 }, { 'value-only-in-code': { names: ['a'] } }],
     [{ 'unfit a': 1 }, { 'raft-other-shape': { problem: 'a' } }],
-    [{ 'lacks raft term': 1 }, { 'raft-term-lost': {} }],
+    [{ 'raft-term-lost': 1 }, { 'raft-term-lost': {} }],
     [{ 'malformed a': 1 }, { 'malformed-reply': { reply: 'a' } }],
-    [{ 'lacks traps stripped a': 1 }, { 'no-traps': { file: 'a', why: 'stripped' } }],
-    [{ 'lacks traps self-modifying a': 1 }, { 'no-traps': { file: 'a', why: 'self-modifying' } }],
-    [{ 'lacks saved': 2 }, { 'no-saved': {} }],
-    [{ 'lacks saved': 1 }, {}],
-    [{ 'lacks order': 1 }, { 'order-unstated': {} }],
-    [{ searched: 2, 'lacks reconnect': 2 }, { 'no-reconnect': { runs: 2 } }],
-    [{ searched: 2, 'lacks reconnect': 1, 'shown reconnect': 1 }, {}],
+    [{ [untrapped('stripped')]: 1 }, { 'no-traps': { file: 'a', why: 'stripped' } }],
+    [{ [untrapped('self-modifying')]: 1 }, { 'no-traps': { file: 'a', why: 'self-modifying' } }],
+    [{ 'no-saved': 2 }, { 'no-saved': {} }],
+    [{ 'no-saved': 1 }, {}],
+    [{ 'orders-differ': 1 }, { 'order-unstated': {} }],
+    [{ searched: 2, 'no-reconnect': 2 }, { 'no-reconnect': { runs: 2 } }],
+    [{ searched: 2, 'no-reconnect': 1, 'has-reconnect': 1 }, {}],
     [{ searched: 2 }, {}],
-    [{ 'lacks node a': 1 }, { 'violated-while-node-down': { invariant: 'a' } }],
-    [{ searched: 2, 'lacks end a': 2 }, { 'end-unreached': { invariants: ['a'] } }],
-    [{ searched: 2, 'lacks end a': 1 }, {}],
-    [{ searched: 2, 'lacks end a': 2, 'lacks phase a': 2 }, { 'liveness-untested': /./ }],
-    [{ 'lacks reconnect': 2, 'lacks break web': 2 }, {}],
-    [{ 'lacks report web': 1 }, { 'report-unread': { programs: ['web'] } }],
-    [{ 'lacks verdict a': 1 }, { 'violated-beyond-bounds': { invariants: ['a'] } }],
-    [{ 'lacks phase a': 2 }, { 'liveness-untested': { invariants: ['a'] } }],
-    [{ 'lacks exercise a': 2 }, { 'never-exercised': { invariants: ['a'] } }],
-    [{ 'lacks decision': 1 }, { 'nothing-decided': {} }],
-    [{ 'lacks decision': 1, 'shown decision': 1 }, {}],
-    [{ 'lacks decision': 1, 'unreached a leader': 2 }, { 'raft-no-leader': { invariants: ['a'] } }],
+    [{ 'violated-while-down a': 1 }, { 'violated-while-node-down': { invariant: 'a' } }],
+    [{ searched: 2, 'end-unreached a': 2 }, { 'end-unreached': { invariants: ['a'] } }],
+    [{ searched: 2, 'end-unreached a': 1 }, {}],
+    [{ searched: 2, 'end-unreached a': 2, 'no-quiet-phase a': 2 }, { 'liveness-untested': /./ }],
+    [{ 'no-reconnect': 2, 'connection-unbroken web': 2 }, {}],
+    [{ 'report-unread web': 1 }, { 'report-unread': { programs: ['web'] } }],
+    [{ 'beyond-bounds a': 1 }, { 'violated-beyond-bounds': { invariants: ['a'] } }],
+    [{ 'no-quiet-phase a': 2 }, { 'liveness-untested': { invariants: ['a'] } }],
+    [{ 'not-exercised a': 2 }, { 'never-exercised': { invariants: ['a'] } }],
+    [{ 'no-decision': 1 }, { 'nothing-decided': {} }],
+    [{ 'no-decision': 1, 'has-decision': 1 }, {}],
+    [{ 'no-decision': 1, [leaderless]: 2 }, { 'raft-no-leader': { invariants: ['a'] } }],
   ]],
   [{ programs: {} }, [
     [{}, {}],
     [{ searched: 2 }, { 'connections-unbroken': /kill, break; .*\[crash, .*, kill, break\]$/ }],
-    [{ searched: 2, 'fault kill': 1, 'lacks break web': 2, 'lacks break db': 1 }, {
+    [{ searched: 2, 'fault kill': 1, 'connection-unbroken web': 2, 'connection-unbroken db': 1 }, {
       'connections-unbroken': { kinds: ['break'], faults: expect.any(Array), programs: ['web'] },
     }],
     [{ searched: 2, 'fault kill': 1 }, {}],
     [{ searched: 2, 'fault kill': 1, 'fault break': 1 }, {}],
   ]],
   [{ programs: {}, allowed_faults: [] }, [[{ searched: 2 }, {}]]],
-  [{ expect: 'standstill' }, [[{ 'lacks decision': 2 }, {}]]],
+  [{ expect: 'standstill' }, [[{ 'no-decision': 2 }, {}]]],
   [{ faults: [crash] }, [[{}, {}], [refused, beyondBounds], [{ ...refused, searched: 2 }, {}]]],
   [{ schedule: ['heal'] }, [[refused, beyondBounds]]],
-  [{ protocol: './own.ts' }, [[{ 'shown history': 1 }, { 'history-no-read': {} }]]],
+  [{ protocol: './own.ts' }, [[{ 'has-history': 1 }, { 'history-no-read': {} }]]],
   [{ strict: true }, [
     [{}, {}],
     [{ ...read, 'fault lie': 1 }, {}],
     [{ ...read, 'fault lie': 1, 'fault crash': 1 }, { 'history-no-read-after-fault': {} }],
-    [{ ...read, 'fault crash': 1, 'shown read after fault': 1 }, {}],
+    [{ ...read, 'fault crash': 1, 'has-read-after-fault': 1 }, {}],
   ]],
   [{ allowed_faults: ['crash', 'pause'], drawsFaults: true }, [
     [{ 'fault crash': 1 }, { 'fault-kinds-unused': { runs: 2, kinds: ['pause'] } }],

@@ -1,8 +1,8 @@
 /** The counts and the verdict of a single run, and of a run that Schism could not finish. */
 import { expect, test } from 'vitest';
-import { NotSimulatedError, run, timed, World } from '../../sim/engine/index.ts';
+import { countsOf, NotSimulatedError, run, timed, World } from '../../sim/engine/index.ts';
 import { catalogue } from '../../sim/load/registry/catalogue.ts';
-import { countsOf, tallyRun, undecidedIn } from '../../sim/evidence/index.ts';
+import { tallyRun, undecidedIn } from '../../sim/evidence/index.ts';
 import { subjectOf } from '../../sim/load/run/index.ts';
 import {
   runVerdict,
@@ -109,16 +109,19 @@ test('a tally has the outcomes of operations, the bounds, and the known failures
   const counts = (group: Parameters<typeof countsOf>[1]) =>
     countsOf(tallyRun(prepared, world), group);
   expect(counts('operation')).toEqual({ ok: 3, failed: 2, unknown: 1 });
-  expect({ ...counts('lacks verdict'), ...counts('lacks allowance') }).toEqual({});
+  expect({ ...counts('beyond-bounds'), ...counts('bound-refused') }).toEqual({});
   world.usage = { ...world.usage, ignored: 'a', refusedBy: 'crashes' };
-  expect(counts('lacks')).toMatchObject({ 'verdict a': 1, 'allowance crashes': 1 });
+  expect([counts('beyond-bounds'), counts('bound-refused')]).toEqual([{ a: 1 }, { crashes: 1 }]);
   const marksOf = (isEarly: boolean, isKnown: boolean): string[] => {
     world.known = { entries: [4], ending: 4, isEarly, spent: [] };
     world.violation = { ...violation, ...(isKnown && { isKnown }) };
-    return Object.keys(counts('coded')).filter((mark) => mark.startsWith('known'));
+    return Object.keys(tallyRun(prepared, world)).filter((fact) => /\bknown/.test(fact));
   };
-  expect(marksOf(true, true)).toEqual(['known 4', 'known ending 4', 'known endings']);
-  expect([marksOf(true, false), marksOf(false, true)]).toEqual([['known 4'], ['known 4']]);
+  expect(marksOf(true, true)).toEqual(['known-entry 4', 'known-ending 4', 'ended-by-known']);
+  expect([marksOf(true, false), marksOf(false, true)]).toEqual([
+    ['known-entry 4'],
+    ['known-entry 4'],
+  ]);
 });
 
 test.each(['byzantine', 'lie', 'amnesia', 'twin', 'heal'])('whether %s counts as a lie', (kind) => {

@@ -1,8 +1,8 @@
 /** Each real server with its safe settings: a long search, and its hashes in several processes. */
 import { execFileSync } from 'node:child_process';
 import { dirname } from 'node:path';
+import { countsOf } from '../../sim/engine/index.ts';
 import { search, searchVerdict } from '../../sim/pipeline/index.ts';
-import { countsOf } from '../../sim/evidence/index.ts';
 import type { Subject } from '../../sim/load/run/index.ts';
 import { messagesOf } from '../../sim/reasons/index.ts';
 import { runScenario } from '../../sim/trace/index.ts';

@@ -1,5 +1,5 @@
 /** What a rule about single steps of a user's Raft reads and returns. */
-import type { Finding, Invariant, WorldView } from '../../../sim/engine/index.ts';
+import type { Finding, Invariant, RaftSuspicion, WorldView } from '../../../sim/engine/index.ts';
 import type { ServerObservation } from '../observation.ts';
 import type { Before, Entry, Server } from '../server.ts';
 
@@ -12,13 +12,7 @@ export interface Report {
   readonly observation: ServerObservation;
 }
 
-/** A step that looks wrong, but that a correct server could also have reported. */
-export type Suspicion =
-  | 'commit-on-minority'
-  | 'entry-lost'
-  | 'old-term-committed'
-  | 'vote-changed'
-  | 'votes-missing';
+export type Suspicion = RaftSuspicion;
 
 export interface Step {
   readonly world: WorldView;

@@ -69,7 +69,7 @@ function modelCheckVerdict(result: ExhaustResult, isInterrupted: boolean): Verdi
   // Final reads need a timed run.
   const isUnchecked = clients === 0 || final !== undefined;
   const unchecked = isUnchecked
-    ? requirementReasons(scenario, { runs: 1, 'lacks requirement': 1 })
+    ? requirementReasons(scenario, { runs: 1, 'requirement-unchecked': 1 })
     : [];
   const reasons =
     exploration.reason === 'complete'

@@ -1,6 +1,7 @@
 /** The data behind every campaign report: findings compared with earlier ones, and the verdict. */
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { hasFact } from '../../engine/index.ts';
 import { ExitCode, quoted, VERDICT_CODES, type Style } from '../../support/io/index.ts';
 import {
   placeOf,
@@ -88,7 +89,7 @@ export class Review {
     const { target, happened } = this.summary.scenarios.get(job.file) ?? {};
     const entries = target?.scenario ? knownEntriesOf(target.scenario) : [];
     return entries.some((entry, index) => {
-      const hasOccurred = (happened?.[`coded known ${index}`] ?? 0) > 0;
+      const hasOccurred = hasFact(happened ?? {}, 'known-entry', index);
       return hasOccurred && mayBeEntryFor(entry, { invariant, key });
     });
   }

@@ -1,4 +1,5 @@
 /** Aggregates the entries of a journal. */
+import { addFact } from '../../engine/index.ts';
 import { Findings } from './findings.ts';
 import type {
   Ending,
@@ -12,6 +13,7 @@ import type {
   TriedRegressions,
 } from './records.ts';
 import { StateSample } from './state-sample.ts';
+import { storedFact } from './older-facts.ts';
 
 export interface Tally {
   runs: number;
@@ -144,7 +146,7 @@ export class Summary {
       for (const { count } of played.failures) tally.failures += count;
     }
     for (const [name, n] of Object.entries(played.tally ?? {})) {
-      coverage.happened[name] = (coverage.happened[name] ?? 0) + n;
+      addFact(coverage.happened, storedFact(name), n);
     }
     coverage.states.take(played.states, job.level);
     for (const [id, runs] of Object.entries(played.probes)) {

@@ -87,7 +87,8 @@ async function findNew(
   // An early warning is no further failure.
   const target = {
     ...given,
-    subject: pastWarnings(given.subject, 'coded raft' in totals.tally) ?? given.subject,
+    subject:
+      pastWarnings(given.subject, totals.tally['raft-checked'] !== undefined) ?? given.subject,
   };
   // The invariants of a protocol imply each other, so further ones seldom show another bug.
   const isProtocol = nodeKindOf(target.subject).failsBy !== 'faults';

@@ -1,5 +1,5 @@
 /** A new search for past failures. After a change of the code, nearby runs prove little. */
-import type { Violation } from '../../engine/index.ts';
+import { countOf, type Violation } from '../../engine/index.ts';
 import { PROGRESS } from '../../faults/index.ts';
 import { knownReasons, type Tally } from '../../evidence/index.ts';
 import type { Subject } from '../../load/run/index.ts';
@@ -110,7 +110,7 @@ function countedSearch(
 }
 
 function hasTested(tally: Readonly<Tally>, invariant: string): boolean {
-  const isOpenInAll = (tally[`open ${invariant}`] ?? 0) === (tally.runs ?? 0);
+  const isOpenInAll = countOf(tally, 'open', invariant) === (tally.runs ?? 0);
   return !isOpenInAll && knownReasons(tally).length === 0;
 }
 

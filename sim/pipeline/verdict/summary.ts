@@ -1,7 +1,7 @@
 /** The result of a search as data: what `schism search --json` prints and `search()` returns. */
-import { aside } from '../../engine/index.ts';
+import { aside, namesIn } from '../../engine/index.ts';
 import { toldJson, toldStory } from '../../report/index.ts';
-import { countsOf, coveredBy, type Covered } from '../../evidence/index.ts';
+import { coveredBy, type Covered } from '../../evidence/index.ts';
 import { messagesOf } from '../../reasons/index.ts';
 import { nodeKindOf } from '../../scenario/index.ts';
 import { SearchContext, SHARED_SEED, strategiesOfSeed, type Found } from '../../search/index.ts';
@@ -81,8 +81,7 @@ export function coveredIn(target: Target, totals: SearchTotals): Covered {
 /** Whether states differ by more than roles and epochs, which say little about a protocol. */
 function seesState({ subject, seed }: Target, { tally }: SearchTotals): boolean {
   if (!nodeKindOf(subject).showsRoles) {
-    // An observed field is `program.field`. The other marks are about operations.
-    return Object.keys(countsOf(tally, 'shown')).some((name) => name.includes('.'));
+    return namesIn(tally, 'field-observed').length > 0;
   }
   const { nodes, protocol } = begin(subject, seed).world;
   return nodes.some(({ state }) => state !== null && protocol.observe(state).log !== null);

@@ -1,12 +1,6 @@
 /** Programs as a kind of node: what the search, the shrinker and the reports need of them. */
-import {
-  finish,
-  mix,
-  mixString,
-  type Plain,
-  type TallyKey,
-  type World,
-} from '../../engine/index.ts';
+import { finish, mix, mixString, runFact } from '../../engine/index.ts';
+import type { Plain, RunFact, TallyKey, World } from '../../engine/index.ts';
 import { sourceLineOf } from '../linux/index.ts';
 import { runtime, type ResultCache } from '../node/index.ts';
 import {
@@ -35,6 +29,22 @@ export function programsKind(
   /** Servers that listen only after the run. Runs wait for them, except under a timeline. */
   const missed = ({ config, violation, now }: World, scenario: Scenario) =>
     (violation === null && lateServers?.(config, scenario, Math.max(now, scenario.duration))) || [];
+  const countsIn = (world: World, scenario: Scenario): Count[] => [
+    ...engines.map((engine) => [runFact('engine', engine), 1] as const),
+    ...(scenario.client === undefined ? [] : programStates(world).flatMap(clientCounts)),
+    ...unansweredCounts(world),
+    ...unbrokenCounts(world, scenario),
+    ...exitCounts(world),
+    ...programStates(world)
+      .flatMap(({ life }) => life.untrapped?.() ?? [])
+      .map(({ file, why }): Count => [runFact('no-traps', { file, why }), 1]),
+    ...finishedEarly(world).map((name): Count => [runFact('early', name), 1]),
+    ...[...missed(world, scenario)].map(([program, port]): Count => [
+      runFact('listens-late', { program, port }),
+      1,
+    ]),
+    ...operationCounts(world, scenario),
+  ];
   return {
     runsPrograms: true,
     showsRoles: false,
@@ -66,19 +76,7 @@ export function programsKind(
       return [shown, operations.version, ended !== null];
     },
     cache,
-    tally: (world, scenario) => [
-      ...engines.map((engine) => [`engine ${engine}`, 1] as const),
-      ...(scenario.client === undefined ? [] : programStates(world).flatMap(clientCounts)),
-      ...unansweredCounts(world),
-      ...unbrokenCounts(world, scenario),
-      ...exitCounts(world),
-      ...programStates(world)
-        .flatMap(({ life }) => life.untrapped?.() ?? [])
-        .map(({ file, why }): Count => [`lacks traps ${why} ${file}`, 1]),
-      ...finishedEarly(world).map((name): Count => [`early ${name}`, 1]),
-      ...[...missed(world, scenario)].map(([name, port]): Count => [`late ${name} ${port}`, 1]),
-      ...operationCounts(world, scenario),
-    ],
+    tally: (world, scenario) => countsIn(world, scenario) as [TallyKey, number][],
     fingerprint(state) {
       const { life, said, shown } = (state ?? {}) as Partial<ProgramState>;
       return [life?.hash(0), said, shown];
@@ -92,13 +90,15 @@ function removableOn(node: World['nodes'][number]): { host: string; id: string }
   return [...new Set(ids.toReversed())].map((id) => ({ host: node.id, id }));
 }
 
-type Count = readonly [TallyKey, number];
+type Count = readonly [RunFact, number];
 
-/** `status 201`, `unanswered CAUSE` and `call returned` of a client; `silent PROGRAM`. */
+/** How the requests of a client ended, or that a program never listened. */
 function clientCounts({ reports, phase, program }: ProgramState): Count[] {
-  if (phase === 'starting') return [[`silent ${program}`, 1]];
-  const counted = reports?.since(0).filter(([kind]) => kind !== 'note' && kind !== 'health');
-  return counted?.map(([kind, text]) => [`${kind} ${text}` as TallyKey, 1]) ?? [];
+  if (phase === 'starting') return [[runFact('silent', program), 1]];
+  return (reports?.since(0) ?? []).flatMap(([kind, text]): Count[] => {
+    if (kind === 'status' || kind === 'unanswered') return [[runFact(kind, text), 1]];
+    return kind === 'call' && text === 'returned' ? [['client-returned', 1]] : [];
+  });
 }
 
 /** The user's programs that still hold a connection of their own, which no fault may break. */
@@ -112,7 +112,7 @@ function unbrokenCounts(world: World, scenario: Scenario): Count[] {
       life.streams().some(({ up, isOpening }) => up && isOpening !== true),
   );
   const programs = new Set(holders.map(({ program }) => program));
-  return [...programs].map((program): Count => [`lacks break ${program}`, 1]);
+  return [...programs].map((program): Count => [runFact('connection-unbroken', program), 1]);
 }
 
 /** A younger request was merely in flight when the run ended. */
@@ -125,7 +125,7 @@ function unansweredCounts({ nodes, now }: World): Count[] {
     const open = programOn(node)?.life.lastTick.openFetches ?? [];
     return open
       .filter((at) => steady - at >= UNANSWERED_MS)
-      .map((): Count => ['status no answer', 1]);
+      .map((): Count => [runFact('status', 'no answer'), 1]);
   });
 }
 
@@ -140,8 +140,11 @@ function operationCounts(world: World, { consistency_requirement: level }: Scena
     counts.info += input === null ? -1 : 1;
     if (input === null) counts[outcome]++;
   }
-  const named = { ok: counts.ok, failed: counts.fail, unknown: counts.info };
-  return Object.entries(named).map(([name, n]) => [`operation ${name}`, n]);
+  return [
+    [runFact('operation', 'ok'), counts.ok],
+    [runFact('operation', 'failed'), counts.fail],
+    [runFact('operation', 'unknown'), counts.info],
+  ];
 }
 
 /** Replicas of one program are interchangeable, so their hashes are added. */

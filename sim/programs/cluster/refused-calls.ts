@@ -1,6 +1,7 @@
 /** Keeps a program from being blamed for what a refused call may have caused. */
-import { isEventual, NotSimulatedError, OPERATIONS_END } from '../../engine/index.ts';
-import type { Invariant, Monitor, Violation, World } from '../../engine/index.ts';
+import { hasFact, isEventual, namesIn, NotSimulatedError } from '../../engine/index.ts';
+import { OPERATIONS_END, recordsIn, runFact, tallyOf } from '../../engine/index.ts';
+import type { Invariant, Monitor, RunFact, Tally, Violation, World } from '../../engine/index.ts';
 import { SERVICE_CHECKS } from '../../scenario/index.ts';
 import type { Act, Outputs } from '../machine/index.ts';
 import { noUncaughtError } from './checks/built-in.ts';
@@ -12,9 +13,6 @@ import { refusalText } from './refusal-text.ts';
 import { excuseOf, exitsIn, noCrash } from './servers/exits.ts';
 
 const NOTHING_REFUSED = 'programs/nothing-refused';
-const TALLY_PREFIX = 'lacks call ';
-/** With a program, and a refused call after which it has served no request. */
-const SUSPECT_PREFIX = 'lacks service ';
 
 /**
  * No real Node.js lacks the API, so a program that catches the error takes a path that it would not
@@ -70,10 +68,10 @@ interface Refusal {
   readonly isHarmless: boolean;
 }
 
-/** Whether a refusal may explain the failure of this process. `marks`: those of the monitor. */
-function isSuspect({ program, life }: ProgramState, marks: readonly string[]): boolean {
+/** Whether a refusal may explain the failure of this process. `tally`: that of the monitor. */
+function isSuspect({ program, life }: ProgramState, tally: Tally): boolean {
   const { refusedCalls = [] } = life.lastTick;
-  return refusedCalls.some((call) => marks.includes(`${SUSPECT_PREFIX}${program} ${call}`));
+  return refusedCalls.some((call) => hasFact(tally, 'suspect-call', { program, call }));
 }
 
 class RefusedCalls implements Monitor {
@@ -106,16 +104,16 @@ class RefusedCalls implements Monitor {
     if (refusedCalls === undefined) return null;
     for (const call of refusedCalls) this.note(state, index, call);
     const failure = failureOf(world, index, state);
-    if (failure !== null && isSuspect(state, this.tallied()))
+    if (failure !== null && isSuspect(state, tallyOf(this.tallied())))
       throw undecided(`${node} ${failure}`, this.calls);
     return null;
   }
 
-  tallied(): string[] {
+  tallied(): RunFact[] {
     const suspects = this.refusals.filter(({ isHarmless }) => !isHarmless);
     return [
-      ...this.calls.map((call) => TALLY_PREFIX + call),
-      ...suspects.map(({ program, call }) => `${SUSPECT_PREFIX}${program} ${call}`),
+      ...this.calls.map((call) => runFact('call-refused', call)),
+      ...suspects.map(({ program, call }) => runFact('suspect-call', { program, call })),
     ];
   }
 
@@ -127,17 +125,17 @@ class RefusedCalls implements Monitor {
 /** The engine calls it before it records any violation. */
 function review(world: World, violation: Violation): Violation {
   const watcher = world.watchers.find(({ id }) => id === NOTHING_REFUSED);
-  const marks = watcher?.monitor.tallied?.(world) ?? [];
-  const calls = marks
-    .filter((key) => key.startsWith(TALLY_PREFIX))
-    .map((key) => key.slice(TALLY_PREFIX.length));
+  const tallied = watcher?.monitor.tallied?.(world) ?? [];
+  const tally = tallyOf(tallied);
+  // One tally of them all would lose the order of the refusals.
+  const calls = tallied.flatMap((fact) => namesIn(tallyOf([fact]), 'call-refused'));
   if (calls.length === 0) return violation;
   const { invariant, node, message, facts } = violation;
   const state = programOn(world.nodes.find(({ id }) => id === node));
   const isExit = invariant === noUncaughtError.id || invariant === noCrash.id;
   const isInDoubt = isExit
-    ? state !== null && isSuspect(state, marks)
-    : isAboutProgress(world, invariant) && marks.some((key) => key.startsWith(SUSPECT_PREFIX));
+    ? state !== null && isSuspect(state, tally)
+    : isAboutProgress(world, invariant) && recordsIn(tally, 'suspect-call').length > 0;
   if (isInDoubt) throw undecided(message, calls);
   return { ...violation, facts: [...facts, { text: refusalText(calls) }] };
 }

@@ -1,12 +1,12 @@
 /** Whether a Maelstrom client has read what one wrote. */
-import { writeMarks, type Call } from '../../../invariants/history/index.ts';
-import type { TallyKey } from '../../engine/index.ts';
+import { writeFacts, type Call } from '../../../invariants/history/index.ts';
+import type { RunFact } from '../../engine/index.ts';
 import type { ClientHistory } from '../../history/index.ts';
 import type { Body, Workload } from './workloads/workload.ts';
 
 /** The checkers of the eventual workloads and of kafka demand such a read themselves. */
-export function writeMarksOf(history: ClientHistory, { isEventual }: Workload): TallyKey[] {
-  return isEventual ? [] : writeMarks(history.map(callOf));
+export function writeFactsOf(history: ClientHistory, { isEventual }: Workload): RunFact[] {
+  return isEventual ? [] : writeFacts(history.map(callOf));
 }
 
 function callOf({ input, outcome, output }: ClientHistory[number]): Call {

@@ -1,11 +1,13 @@
 /** A Maelstrom test checks for well-formed messages, a valid history, and enough successes. */
 import { acceptsFailures, findingOfAnomaly } from '../../../invariants/history/index.ts';
-import { lastFaultIn, NO_FAULT, readMarks } from '../../../invariants/history/index.ts';
-import type { Fact, Finding, Invariant, Monitor, World, WorldView } from '../../engine/index.ts';
+import { lastFaultIn, NO_FAULT, readFacts } from '../../../invariants/history/index.ts';
+import { runFact } from '../../engine/index.ts';
+import type { Fact, Finding, Invariant, Monitor, RunFact, World } from '../../engine/index.ts';
+import type { WorldView } from '../../engine/index.ts';
 import { dated, historyOf, recorderOf, type ClientHistory } from '../../history/index.ts';
 import { maelstromServices, RECOVERY_US, type MaelstromConfig } from '../../scenario/index.ts';
 import { finalUs } from './clients.ts';
-import { writeMarksOf } from './evidence.ts';
+import { writeFactsOf } from './evidence.ts';
 import { bodyText } from './format.ts';
 import type { NodeState } from './protocol.ts';
 import { nodeOf } from './topology.ts';
@@ -103,20 +105,20 @@ class HistoryMonitor implements Monitor {
   }
 
   /** The first reason why this run is inconclusive, if it has no violation. */
-  tallied(world: WorldView): string[] {
+  tallied(world: WorldView): RunFact[] {
     const history = historyOf(world);
     const why =
       whyNotReady(world) ??
       whyNoSuccess(history, this.config) ??
       this.whyUndecided?.replace(/^/, 'no verdict: ');
-    if (why !== undefined) return [`inconclusive ${why}`];
+    if (why !== undefined) return [runFact('inconclusive', why)];
     const reads = history
       .filter(
         ({ input, output }) => READS.has(input.type) && output && (output as Body).type !== 'error',
       )
       .map((one) => ({ ...one, input: { type: 'read' } }));
-    const written = writeMarksOf(history, workloads[this.config.workload]);
-    return ['conclusive', ...written, ...readMarks(reads, true, this.firstFault)];
+    const written = writeFactsOf(history, workloads[this.config.workload]);
+    return ['conclusive', ...written, ...readFacts(reads, true, this.firstFault)];
   }
 
   fork(): HistoryMonitor {

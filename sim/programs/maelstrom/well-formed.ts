@@ -1,6 +1,7 @@
 /** `maelstrom/protocol`: nodes keep running, and write messages that Maelstrom accepts. */
-import type { Finding, Monitor, TallyKey, World, WorldView } from '../../engine/index.ts';
-import type { Warning, WarningSource } from '../../engine/index.ts';
+import { runFact } from '../../engine/index.ts';
+import type { Finding, Monitor, RunFact, Warning, WarningSource } from '../../engine/index.ts';
+import type { World, WorldView } from '../../engine/index.ts';
 import { historyOf } from '../../history/index.ts';
 import type { MaelstromConfig } from '../../scenario/index.ts';
 import { finalUs, MALFORMED, type ClientState } from './clients.ts';
@@ -70,10 +71,10 @@ export class WellFormed implements Monitor, WarningSource {
     return null;
   }
 
-  tallied(world: WorldView): TallyKey[] {
+  tallied(world: WorldView): RunFact[] {
     return malformedIn(world)
       .slice(0, 1)
-      .map(([, message]) => `malformed ${message}` as const);
+      .map(([, message]) => runFact('malformed', message));
   }
 
   warningsSoFar(world: WorldView): Warning[] {

@@ -1,5 +1,6 @@
 /** Reports the driver's symptoms, and what the runs have exercised. */
-import type { Fact, Finding, Invariant, Monitor, TallyKey, World } from '../../engine/index.ts';
+import { runFact } from '../../engine/index.ts';
+import type { Fact, Finding, Invariant, Monitor, RunFact, World } from '../../engine/index.ts';
 import { ms } from '../../faults/index.ts';
 import { formatDuration } from '../../support/values/index.ts';
 import { recoveryUs } from '../cluster/index.ts';
@@ -34,7 +35,7 @@ class Convergence implements Monitor {
     return first === undefined ? null : { ...first, others };
   }
 
-  tallied(world: World): TallyKey[] {
+  tallied(world: World): RunFact[] {
     const driver = replicasDriverOf(world);
     if (driver === null) return [];
     const { journal, phase, symptoms, hasOrdersDiffer, test } = driver;
@@ -43,17 +44,17 @@ class Convergence implements Monitor {
         ? 'a fault has lasting effects, so the replicas could not converge'
         : 'the run ended before the replicas were compared';
     const hasReconnected = journal.some(({ step }) => step === 'reconnects');
-    const marks: TallyKey[] = [
-      phase === 'done' && symptoms !== null ? 'conclusive' : `inconclusive ${why}`,
-      ...editsIn(journal).map(
-        ({ hasReturned }): TallyKey => `operation ${hasReturned ? 'ok' : 'unknown'}`,
+    const facts: RunFact[] = [
+      phase === 'done' && symptoms !== null ? 'conclusive' : runFact('inconclusive', why),
+      ...editsIn(journal).map(({ hasReturned }) =>
+        runFact('operation', hasReturned ? 'ok' : 'unknown'),
       ),
     ];
-    if (!journal.some(({ call }) => call === 'saved')) marks.push('lacks saved');
+    if (!journal.some(({ call }) => call === 'saved')) facts.push('no-saved');
     // Replicas that sync by datagrams have nothing to reconnect.
-    if (driver.hasConnections) marks.push(hasReconnected ? 'shown reconnect' : 'lacks reconnect');
-    if (hasOrdersDiffer && test.config.ordered === undefined) marks.push('lacks order');
-    return marks;
+    if (driver.hasConnections) facts.push(hasReconnected ? 'has-reconnect' : 'no-reconnect');
+    if (hasOrdersDiffer && test.config.ordered === undefined) facts.push('orders-differ');
+    return facts;
   }
 
   fork(): Convergence {

@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { CODES, rowOf } from '../../reasons/index.ts';
 
-export const STEP_WARNINGS = CODES.filter((code) => rowOf(code).isAboutStep);
+const STEP_WARNINGS = CODES.filter((code) => rowOf(code).isAboutStep);
 
 export const stopAtWarning = z
   .string()

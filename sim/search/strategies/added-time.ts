@@ -3,7 +3,8 @@
  * a later failure counts unless the run without faults has it too. Then that check ends at the
  * duration, and the others go on.
  */
-import { endOf, FINAL_CHECK, ModuleError, NotSimulatedError } from '../../engine/index.ts';
+import { endOf, FINAL_CHECK, ModuleError, namesIn } from '../../engine/index.ts';
+import { NotSimulatedError, tallyOf } from '../../engine/index.ts';
 import type { Monitor, World } from '../../engine/index.ts';
 import { runsOfErrors } from '../search-strategy.ts';
 import { lengthen, waitsIn } from './lengthen.ts';
@@ -49,8 +50,9 @@ export function* judgeAddedTime(player: Player, failed: Outcome): Generator<void
   if (twin === undefined) return 'counts';
   const isExcused = monitorOf(failed.world, id)?.isExcusedBy?.(twin, failed.world);
   if (!(isExcused ?? calm.violation !== null)) return 'counts';
-  const hasStopped = twin.tallied?.(calm.world).some((key) => key.startsWith('lacks progress '));
-  return hasStopped === true ? calm : 'length-alone';
+  const hasStopped =
+    namesIn(tallyOf(twin.tallied?.(calm.world)), 'stopped-without-faults').length > 0;
+  return hasStopped ? calm : 'length-alone';
 }
 
 /**

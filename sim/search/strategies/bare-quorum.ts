@@ -2,8 +2,8 @@
  * A liveness invariant fails a test while a search keeps nodes down only if it has
  * `needsOnlyQuorum: true`. If it does not state that field, such a violation is a warning.
  */
-import { isEventual, NODE_DOWN, warningsOfMonitor } from '../../engine/index.ts';
-import type { Finding, Invariant, Monitor, TallyKey, Warning } from '../../engine/index.ts';
+import { isEventual, NODE_DOWN, runFact, warningsOfMonitor } from '../../engine/index.ts';
+import type { Finding, Invariant, Monitor, RunFact, Warning } from '../../engine/index.ts';
 import type { Watcher, World, WorldConfig, WorldView } from '../../engine/index.ts';
 
 export function needsAllNodes(invariant: Invariant): boolean {
@@ -94,8 +94,10 @@ class Spared implements Monitor {
     return this.warnings;
   }
 
-  tallied(): TallyKey[] {
-    return this.warnings.map(({ id }): TallyKey => `lacks node ${id.slice(NODE_DOWN.length + 2)}`);
+  tallied(): RunFact[] {
+    return this.setting.warned
+      .filter((invariant) => this.warnings.some(({ id }) => id === `${NODE_DOWN}: ${invariant}`))
+      .map((invariant) => runFact('violated-while-down', invariant));
   }
 
   fork(): Monitor {

@@ -1,7 +1,8 @@
 /** Shows written reports of three servers to Raft's invariants. */
 import { expect } from 'vitest';
 import { anyRaft, everyNode, readRaftState } from '../../../invariants/index.ts';
-import { createWatchers, type Monitor, type WorldView } from '../../../sim/engine/index.ts';
+import { createWatchers, namesIn, tallyOf } from '../../../sim/engine/index.ts';
+import type { Monitor, WorldView } from '../../../sim/engine/index.ts';
 
 /** `b follower 2 1,1 1`: the server, its role, term, the terms in its log, and its commit index. */
 export type Step = string | readonly [string, object];
@@ -39,8 +40,7 @@ export function outcome(steps: readonly Step[], isCurrent = false, skipped = '')
     const finding = monitor.afterEvent(world, node);
     if (finding !== null) return String(finding.invariant);
   }
-  const keys = monitor.tallied?.(world) ?? [];
-  const suspicions = keys.flatMap((key) => /^lacks proof (.*)/.exec(key)?.[1] ?? []);
+  const suspicions = namesIn(tallyOf(monitor.tallied?.(world)), 'raft-suspicion');
   expect(monitor.reached).toBe(suspicions.length);
   return suspicions.join(' ') || 'nothing';
 }

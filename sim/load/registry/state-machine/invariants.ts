@@ -1,7 +1,8 @@
 /** The invariants of a user's state machine: determinism, and the user's own rules. */
 import { Positions } from '../../../../invariants/index.ts';
-import { describeCommand, type Finding, type Invariant } from '../../../engine/index.ts';
-import type { Command, Monitor, Plain, WorldView } from '../../../engine/index.ts';
+import { describeCommand } from '../../../engine/index.ts';
+import type { Command, Finding, Invariant, Monitor, Plain } from '../../../engine/index.ts';
+import type { RunFact, WorldView } from '../../../engine/index.ts';
 import { appliedBy, type Applied } from './protocol.ts';
 
 interface Seen extends Applied {
@@ -54,13 +55,12 @@ class Determinism implements Monitor {
     return null;
   }
 
-  tallied(): string[] {
-    return [
-      'machine watched',
-      ...(this.first.last > 0 ? ['machine applied'] : []),
-      ...(this.hasChanged ? ['machine changed'] : []),
-      ...(this.judged ? ['machine compared'] : []),
-    ];
+  tallied(): RunFact[] {
+    const facts: RunFact[] = ['machine-watched'];
+    if (this.first.last > 0) facts.push('machine-applied');
+    if (this.hasChanged) facts.push('machine-changed');
+    if (this.judged) facts.push('machine-compared');
+    return facts;
   }
 
   fork(): Determinism {

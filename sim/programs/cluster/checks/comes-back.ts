@@ -1,8 +1,9 @@
 /** Checks that what a supervisor restarts stays up once the faults are over. */
 import { crashIdentity } from './crash-key.ts';
 import { RECOVERY_US, recoveryUs } from './progress.ts';
-import { NotSimulatedError, type TallyKey } from '../../../engine/index.ts';
-import type { Finding, Invariant, Monitor, NodeView, World } from '../../../engine/index.ts';
+import { NotSimulatedError, runFact } from '../../../engine/index.ts';
+import type { Finding, Invariant, Monitor, NodeView, RunFact } from '../../../engine/index.ts';
+import type { World } from '../../../engine/index.ts';
 import type { End, Outputs } from '../../machine/index.ts';
 import { isImpaired } from '../adapter/impaired.ts';
 import { isApplication, serverOf } from '../phases/processes.ts';
@@ -138,11 +139,11 @@ class CrashLoops implements Monitor {
     return world.lastFaultAt + recoveryUs(world) + LATE_EXIT_US;
   }
 
-  tallied(world: World): TallyKey[] {
+  tallied(world: World): RunFact[] {
     if (world.violation !== null || world.faultsPending > 0) return [];
     return world.nodes
       .filter((node) => failureOf(world, node.index) !== null && this.isOnTrial(world, node))
-      .map(({ id }): TallyKey => `lacks restart ${id}`);
+      .map(({ id }) => runFact('restart-pending', id));
   }
 
   atEnd(world: World): Finding | null {

@@ -1,6 +1,7 @@
 /** Notices an exception that ends a thread, a task or a callback, and leaves its process alive. */
-import type { Finding, Invariant, Monitor, TallyKey, WorldView } from '../../../engine/index.ts';
-import type { Warning, WarningSource } from '../../../engine/index.ts';
+import { runFact } from '../../../engine/index.ts';
+import type { Finding, Invariant, Monitor, RunFact, Warning } from '../../../engine/index.ts';
+import type { WarningSource, WorldView } from '../../../engine/index.ts';
 import { maskSecrets } from '../../../support/io/index.ts';
 import type { ProgramState } from '../protocol.ts';
 import { buriedExceptionIn, exceptionIn, exceptionOfStack, isHeading } from './exception-lines.ts';
@@ -25,7 +26,7 @@ class Exceptions implements Monitor, WarningSource {
   /** Whether an exception is a violation. Otherwise it is only tallied, for a warning. */
   readonly judged: boolean;
   private printed: (Printed | undefined)[] = [];
-  private seen: readonly (Warning & { readonly key: string })[] = [];
+  private seen: readonly (Warning & { readonly key: string; readonly fact: RunFact })[] = [];
   private headings = 0;
 
   constructor(isNamed: boolean) {
@@ -49,16 +50,18 @@ class Exceptions implements Monitor, WarningSource {
       if (this.judged) return finding;
       // Indexes, ports and times differ from run to run.
       const error = printable(exception.error).replaceAll(/\b(?:0x[\da-f]+|\d+)\b/g, '#');
-      const key = `${state.program} ${error}${placeText(exception)}`;
+      const text = error + placeText(exception);
+      const key = `${state.program} ${text}`;
       if (this.seen.some((one) => one.key === key)) continue;
-      const warning = { ...finding, key, id: `unhandled-exception: ${key}` };
+      const fact = runFact('unhandled-exception', { program: state.program, exception: text });
+      const warning = { ...finding, key, fact, id: `unhandled-exception: ${key}` };
       this.seen = [...this.seen, warning].slice(0, MOST_EXCEPTIONS);
     }
     return null;
   }
 
-  tallied(): readonly TallyKey[] {
-    return this.seen.map(({ key }): TallyKey => `lacks handler ${key}`);
+  tallied(): readonly RunFact[] {
+    return this.seen.map(({ fact }) => fact);
   }
 
   warningsSoFar(): readonly Warning[] {

@@ -4,7 +4,7 @@ import {
   LEAST_HANG_US,
   OPERATIONS_END,
   type Plain,
-  type TallyKey,
+  type RunFact,
   withoutValues,
 } from '../../../engine/index.ts';
 import { isApplication, stopSignalOf } from '../phases/processes.ts';
@@ -106,7 +106,7 @@ class OpenOperations implements Monitor {
     return world.now - since >= SLOW_US && patienceUs < Infinity ? since + patienceUs + 1 : 0;
   }
 
-  tallied(world: World): TallyKey[] {
+  tallied(world: World): RunFact[] {
     return this.stalledSince(world) < world.now / 2 ? ['stalled'] : [];
   }
 
@@ -174,7 +174,7 @@ class Shutdowns implements Monitor {
     return Math.max(0, ...ends.filter(Number.isFinite));
   }
 
-  tallied({ now }: World): TallyKey[] {
+  tallied({ now }: World): RunFact[] {
     return this.overtimeUntil() > now ? ['stopping'] : [];
   }
 

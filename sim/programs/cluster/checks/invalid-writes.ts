@@ -1,5 +1,6 @@
 /** Notices a write that a stand-in refuses because its statement is wrong. */
-import type { Invariant, Monitor, TallyKey, WorldView } from '../../../engine/index.ts';
+import { runFact } from '../../../engine/index.ts';
+import type { Invariant, Monitor, RunFact, WorldView } from '../../../engine/index.ts';
 import { maskSecrets } from '../../../support/io/index.ts';
 import { programOn } from '../protocol.ts';
 
@@ -17,11 +18,11 @@ class Writes implements Monitor {
     return null;
   }
 
-  tallied(): TallyKey[] {
-    return [...this.outcomes].map(([statement, error]): TallyKey => {
+  tallied(): RunFact[] {
+    return [...this.outcomes].map(([statement, error]): RunFact => {
       const text = maskSecrets(statement);
-      if (error === null) return `coded statement ${text}`;
-      return `lacks statement ${text}\n${maskSecrets(error)}`;
+      if (error === null) return runFact('statement-succeeded', text);
+      return runFact('statement-failed', { statement: text, error: maskSecrets(error) });
     });
   }
 

@@ -1,7 +1,7 @@
 /** What programs have passed to `observe`, as rules see it. */
 import type { RuleResult } from './rule-result.ts';
-import { finish, hashPlain } from '../../../engine/index.ts';
-import type { Fact, NodeView, TallyKey, WorldView } from '../../../engine/index.ts';
+import { finish, hashPlain, runFact } from '../../../engine/index.ts';
+import type { Fact, NodeView, RunFact, WorldView } from '../../../engine/index.ts';
 import { nearest } from '../../../scenario/index.ts';
 import type { ProgramState } from '../protocol.ts';
 import { isInCode, isInKnownCode } from './fields-in-code.ts';
@@ -98,16 +98,16 @@ export class ObservedStates {
     return true;
   }
   /** The observed fields, and the missing ones that the rule read: another run may have those. */
-  tallied(world: WorldView, rule: KeyedRule, programs: Programs, time: RuleTime): TallyKey[] {
+  tallied(world: WorldView, rule: KeyedRule, programs: Programs, time: RuleTime): RunFact[] {
     const call = (watched: Programs) => rule(watched, time);
     const values = valuesMissed(call, programs);
     const coded = values.filter((name) => !this.fields.has(name) && isInCode(world, name));
     return [
-      ...[...programsMissed(call, programs), ...values].map((name) => `read ${name}` as const),
-      ...readOfLists(call, programs).map((name) => `coded list ${name}` as const),
-      ...(this.misread === undefined ? [] : [`coded misread ${this.misread}` as const]),
-      ...coded.map((name) => `coded ${name}` as const),
-      ...[...this.fields].map((name) => `shown ${name}` as const),
+      ...[...programsMissed(call, programs), ...values].map((name) => runFact('read', name)),
+      ...readOfLists(call, programs).map((name) => runFact('field-of-list', name)),
+      ...(this.misread === undefined ? [] : [runFact('field-misread', this.misread)]),
+      ...coded.map((name) => runFact('field-in-code', name)),
+      ...[...this.fields].map((name) => runFact('field-observed', name)),
     ];
   }
   /** Such a rule fails for a right program too, so the test is inconclusive instead. */

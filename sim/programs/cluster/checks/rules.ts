@@ -1,14 +1,9 @@
 /** Turns the user's `always`, `eventually` and `sometimes` rules into invariants. */
 import { types } from 'node:util';
 import { isRuleResult, violationsIn, type KeyedMessage, type RuleResult } from './rule-result.ts';
-import type {
-  Finding,
-  Invariant,
-  Monitor,
-  TallyKey,
-  World,
-  WorldView,
-} from '../../../engine/index.ts';
+import { hasFact, namesIn, tallyOf } from '../../../engine/index.ts';
+import type { Finding, Invariant, Monitor, RunFact, World } from '../../../engine/index.ts';
+import type { WorldView } from '../../../engine/index.ts';
 import { isInCode } from './fields-in-code.ts';
 import type { KeyedRule, Programs, RuleTime, Shown, TimedRule } from './observed-states.ts';
 import { isRunning, ObservedStates, stateOf } from './observed-states.ts';
@@ -97,7 +92,7 @@ abstract class RuleMonitor {
     this.names = names;
     this.states = states;
   }
-  tallied(world: WorldView): TallyKey[] {
+  tallied(world: WorldView): RunFact[] {
     return this.states.tallied(
       world,
       this.rule,
@@ -169,9 +164,8 @@ class Always extends RuleMonitor implements Monitor {
   }
   /** A value that the code shows only on error is known: its absence is what the rule checks. */
   private readsUnknownValue(world: WorldView): boolean {
-    const keys = this.tallied(world);
-    const countOf = (kind: string) => keys.filter((key) => key.startsWith(kind)).length;
-    return countOf('read ') > countOf('coded ');
+    const tally = tallyOf(this.tallied(world));
+    return namesIn(tally, 'read').some((name) => !hasFact(tally, 'field-in-code', name));
   }
   fork(): Always {
     return new Always(this.title, this.rule, this.names, this.states.fork());

@@ -1,6 +1,7 @@
 /** Notices a printed line that looks like a report, but was not read as one. */
-import type { Invariant, Monitor, TallyKey, WorldView } from '../../../engine/index.ts';
-import type { Warning, WarningSource } from '../../../engine/index.ts';
+import { runFact } from '../../../engine/index.ts';
+import type { Invariant, Monitor, RunFact, Warning } from '../../../engine/index.ts';
+import type { WarningSource, WorldView } from '../../../engine/index.ts';
 import { maskSecrets } from '../../../support/io/index.ts';
 import type { ProgramState } from '../protocol.ts';
 import { isUnreadReport } from '../reports/scan.ts';
@@ -25,8 +26,8 @@ class UnreadReports implements Monitor, WarningSource {
     return null;
   }
 
-  tallied(): TallyKey[] {
-    return this.programs.map((program): TallyKey => `lacks report ${program}`);
+  tallied(): RunFact[] {
+    return this.programs.map((program) => runFact('report-unread', program));
   }
 
   warningsSoFar(): readonly Warning[] {

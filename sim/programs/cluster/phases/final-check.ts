@@ -3,15 +3,9 @@
  * run queues its check, and the pipeline awaits `settle` and then calls the monitors again.
  * Outcomes are cached by end state, so a run that is repeated for its trace needs no second call.
  */
-import {
-  aside,
-  FINAL_CHECK,
-  ModuleError,
-  NotSimulatedError,
-  run,
-  isSimulatorBug,
-} from '../../../engine/index.ts';
-import type { Finding, Invariant, Monitor, World } from '../../../engine/index.ts';
+import { aside, FINAL_CHECK, isSimulatorBug, ModuleError } from '../../../engine/index.ts';
+import { NotSimulatedError, run, runFact } from '../../../engine/index.ts';
+import type { Finding, Invariant, Monitor, RunFact, World } from '../../../engine/index.ts';
 import type { ProgramsConfig } from '../../../scenario/index.ts';
 import { isCalm } from '../checks/hangs.ts';
 import { RECOVERY_US, recoveryUs } from '../checks/progress.ts';
@@ -163,8 +157,8 @@ class Ending implements Monitor {
     return Math.max(0, ...open.map(([, atUs]) => atUs));
   }
 
-  tallied(): string[] {
-    return this.unnoted.map((name) => `unnoted ${name}`);
+  tallied(): RunFact[] {
+    return this.unnoted.map((name) => runFact('unnoted', name));
   }
 
   fork(): Ending {

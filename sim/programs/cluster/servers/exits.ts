@@ -1,8 +1,8 @@
 /** The exits that real servers make by themselves, and which of them are held against a server. */
-import { accepts, withoutValues, type Finding } from '../../../engine/index.ts';
+import { accepts, runFact, withoutValues } from '../../../engine/index.ts';
+import type { ExitEffects, ExitLog, Finding, Invariant, Monitor } from '../../../engine/index.ts';
+import type { RunFact, World } from '../../../engine/index.ts';
 import { crashKey, STACK_HEADING } from '../checks/crash-key.ts';
-import type { ExitEffects, ExitLog } from '../../../engine/index.ts';
-import type { Invariant, Monitor, TallyKey, World } from '../../../engine/index.ts';
 import type { End, Process } from '../../machine/index.ts';
 import type { PhaseState } from '../phases/state.ts';
 import { abortIn } from './abort-reason.ts';
@@ -168,16 +168,17 @@ export function excuseOf(world: World, logged: Logged): Excuse | null {
   return isDamaged(logged) ? 'damaged disk' : null;
 }
 
-export function exitCounts(world: World): (readonly [TallyKey, number])[] {
+export function exitCounts(world: World): (readonly [RunFact, number])[] {
   const exits = exitsIn(world);
-  const marks = exits.map((one): TallyKey => {
+  const facts = exits.map((one): RunFact => {
     const { program, text } = one.exit;
     const excuse = excuseOf(world, one);
-    return `coded exit ${program} ${withoutNumbers(text)}${excuse === null ? '' : ` (${excuse})`}`;
+    const note = excuse === null ? '' : ` (${excuse})`;
+    return runFact('server-exit', `${program} ${withoutNumbers(text)}${note}`);
   });
   const entries = new Set(exits.flatMap((one) => entriesFor(world, one)));
-  for (const index of entries) marks.push(`coded known ${index}`);
-  return marks.map((mark) => [mark, 1]);
+  for (const index of entries) facts.push(runFact('known-entry', index));
+  return facts.map((fact) => [fact, 1]);
 }
 
 export function evidenceOf({ exit, event }: Logged): Omit<Finding, 'message'> {

@@ -1,7 +1,7 @@
 /** What a workload over an adapter checks: the history, and that every node answers in the end. */
 import { acceptsFailures, findingOfAnomaly } from '../../../../invariants/history/index.ts';
-import { accepts, continuesAfter } from '../../../engine/index.ts';
-import type { Fact, Finding, Invariant, Monitor, TallyKey, World } from '../../../engine/index.ts';
+import { accepts, continuesAfter, runFact } from '../../../engine/index.ts';
+import type { Fact, Finding, Invariant, Monitor, RunFact, World } from '../../../engine/index.ts';
 import { dated, type ClientHistory } from '../../../history/index.ts';
 import { formatDuration } from '../../../support/values/index.ts';
 import { isCalm, namingHalfOpen, recoveryUs } from '../../cluster/index.ts';
@@ -78,15 +78,19 @@ class HistoryCheck implements Monitor {
     return first === undefined ? null : { ...first, others };
   }
 
-  tallied(world: World): TallyKey[] {
+  tallied(world: World): RunFact[] {
     const driver = driverOf(world);
     if (driver === null) return [];
-    const verdict: TallyKey = this.judged ? 'conclusive' : `inconclusive ${this.whyUndecided}`;
-    const marks = [verdict, ...outcomeMarks(driver)];
+    const verdict: RunFact = this.judged
+      ? 'conclusive'
+      : runFact('inconclusive', String(this.whyUndecided));
+    const facts = [verdict, ...outcomeFacts(driver)];
     if (driver.phase === 'final reads' && world.now > driver.finalUs + SUSPECT_US) {
-      marks.push('lacks answer a run reached its limit of events; lower recovery_time');
+      facts.push(
+        runFact('reads-unfinished', 'a run reached its limit of events; lower recovery_time'),
+      );
     }
-    return marks;
+    return facts;
   }
 
   fork(): HistoryCheck {
@@ -128,22 +132,23 @@ function mustWait({ config }: World, { test }: WorkloadDriver, finding: Finding 
   return entries.every((entry) => !accepts(entry, id, finding) || continuesAfter(entry, finding));
 }
 
-const OUTCOMES = { ok: 'ok', fail: 'failed', info: 'unknown' };
+const OUTCOMES = { ok: 'ok', fail: 'failed', info: 'unknown' } as const;
 
-function outcomeMarks(driver: WorkloadDriver): TallyKey[] {
+function outcomeFacts(driver: WorkloadDriver): RunFact[] {
   const { needed, config, kind } = driver.test;
   const history = driver.history();
-  const marks = history.map(({ outcome }): TallyKey => `operation ${OUTCOMES[outcome]}`);
+  const facts = history.map(({ outcome }) => runFact('operation', OUTCOMES[outcome]));
   for (const type of new Set(config.requests?.map(({ body }) => body.type) ?? needed)) {
     // Transactions that only read would pass on any database.
     const asked = history.filter(
       ({ input }) => input.type === type && (type !== 'txn' || kind.writtenBy(input).length > 0),
     );
     const error = asked.find((one) => one.error !== undefined)?.error;
-    if (asked.some(({ outcome }) => outcome === 'ok')) marks.push(`shown success ${type}`);
-    else marks.push(`lacks success ${type} ${error ?? 'none was sent'}`);
+    if (asked.some(({ outcome }) => outcome === 'ok'))
+      facts.push(runFact('request-succeeded', type));
+    else facts.push(runFact('request-failed', { type, error: error ?? 'none was sent' }));
   }
-  return marks;
+  return facts;
 }
 
 const recoveryText = (world: World): string => formatDuration(recoveryUs(world));
@@ -201,10 +206,11 @@ class AnswerCheck implements Monitor {
     };
   }
 
-  tallied(world: World): TallyKey[] {
+  tallied(world: World): RunFact[] {
     const client = driverOf(world)?.silence?.client;
     if (client === undefined || world.violation !== null) return [];
-    return [`lacks answer every read through ${client.host} failed with ${client.lastError}`];
+    const why = `every read through ${client.host} failed with ${client.lastError}`;
+    return [runFact('reads-unfinished', why)];
   }
 
   fork(): AnswerCheck {

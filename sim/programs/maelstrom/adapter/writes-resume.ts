@@ -1,5 +1,6 @@
 /** Checks that the write after the faults succeeds. The check of the history covers its reads. */
-import type { Finding, Invariant, Monitor, TallyKey, World } from '../../../engine/index.ts';
+import { runFact } from '../../../engine/index.ts';
+import type { Finding, Invariant, Monitor, RunFact, World } from '../../../engine/index.ts';
 import { formatDuration } from '../../../support/values/index.ts';
 import { namingHalfOpen, recoveryUs } from '../../cluster/index.ts';
 import type { Client } from './client.ts';
@@ -44,11 +45,11 @@ class WriteCheck implements Monitor {
     };
   }
 
-  tallied(world: World): TallyKey[] {
+  tallied(world: World): RunFact[] {
     const [client] = refusedClients(world);
     if (client === undefined || isDatabaseAtFault(world)) return [];
     const why = `every write through ${client.host} failed with ${client.lastError}`;
-    return [`lacks answer they wait for one write after the faults, but ${why}`];
+    return [runFact('reads-unfinished', `they wait for one write after the faults, but ${why}`)];
   }
 
   fork(): WriteCheck {

@@ -1,6 +1,8 @@
 /** The base class of the service checks. It tracks each user process and its open requests. */
 import type { Request } from '../../../machine/index.ts';
-import type { Finding, Monitor, NodeView, TallyKey, World } from '../../../../engine/index.ts';
+import { runFact } from '../../../../engine/index.ts';
+import type { Finding, Monitor, NodeView, RunFact } from '../../../../engine/index.ts';
+import type { ServiceLack, World } from '../../../../engine/index.ts';
 import { isApplication } from '../../phases/processes.ts';
 import type { ProgramState } from '../../protocol.ts';
 import { replierOf } from './wire.ts';
@@ -13,7 +15,7 @@ export const stateOf = (node: NodeView | undefined) => (node?.state ?? null) as 
  * What a run lacked, so that a check had nothing to judge. sim/reasons/codes has the
  * remedies.
  */
-export type Lack = 'request' | 'answer' | 'fault' | 'stop' | 'late-answer';
+export type Lack = ServiceLack;
 
 export interface Seen extends Request {
   /** When the request arrived, and by which event. */
@@ -52,10 +54,10 @@ export abstract class ServiceMonitor implements Monitor {
   protected abstract lack(world: World): Lack | null;
 
   /** With all checks on, one that the test gives no occasion is untested, but not inconclusive. */
-  tallied(world: World): TallyKey[] {
+  tallied(world: World): RunFact[] {
     const lack = this.lack(world);
     if (lack === null || (!this.isChosen && lack !== 'answer' && lack !== 'late-answer')) return [];
-    return [`lacks ${this.id} ${lack}`];
+    return [runFact('check-lacks', { invariant: this.id, lack })];
   }
 
   afterEvent(world: World, node: number): Finding | null {

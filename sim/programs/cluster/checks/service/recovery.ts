@@ -1,5 +1,6 @@
 /** The check that a request that has succeeded does so again within the recovery time. */
-import type { Finding, NodeView, TallyKey, World } from '../../../../engine/index.ts';
+import { runFact } from '../../../../engine/index.ts';
+import type { Finding, NodeView, RunFact, World } from '../../../../engine/index.ts';
 import { isCalm } from '../hangs.ts';
 import { lateUs, recoveryUs, SLOW_US } from '../progress.ts';
 import { seconds, ServiceMonitor, stateOf, type Lack, type Seen } from './monitor.ts';
@@ -155,10 +156,10 @@ export class Recovery extends ServiceMonitor {
     return this.closed(world, lateUs(world)).length === 0 && this.dead(world).every(isUsual);
   }
 
-  override tallied(world: World): TallyKey[] {
+  override tallied(world: World): RunFact[] {
     const dead = world.lastFault === null ? this.dead(world) : [];
     const route = dead.find(({ kind, isKind }) => isKind && !this.unreliable.has(kind));
-    return route ? [`lacks progress ${failureText(route)}`] : super.tallied(world);
+    return route ? [runFact('stopped-without-faults', failureText(route))] : super.tallied(world);
   }
 
   /** Overtime stops as soon as the service has recovered. */

@@ -1,0 +1,181 @@
+/**
+ * Every kind of fact that a run can have. sim/evidence derives the verdict from their counts.
+ * A kind has no space in its name. Journals store that name, so it never changes.
+ */
+
+/** Facts that have only a count. */
+export type PlainKind =
+  /** Every run has it. */
+  | 'runs'
+  /** Once for each microsecond of virtual time. */
+  | 'us'
+  /** The run used up `max_events`. */
+  | 'cut'
+  /** A search made the run. */
+  | 'searched'
+  /** A Byzantine node misbehaved. */
+  | 'lied'
+  /** An operation was pending for most of the run. */
+  | 'stalled'
+  /** A program was still within its grace period. */
+  | 'stopping'
+  /** A workload that judges its own runs reached a result. */
+  | 'conclusive'
+  /** A call of `client` returned. */
+  | 'client-returned'
+  /** The run had a user's state machine. */
+  | 'machine-watched'
+  /** That machine got a command. */
+  | 'machine-applied'
+  /** A command changed its state. */
+  | 'machine-changed'
+  /** Two replicas applied the same command. */
+  | 'machine-compared'
+  /** The stated level of consistency was not checked. */
+  | 'requirement-unchecked'
+  /** A known failure ended the run early. */
+  | 'ended-by-known'
+  /** Raft's five invariants were on. */
+  | 'raft-checked'
+  /** A server came back with a lower term. */
+  | 'raft-term-lost'
+  /** The history has a confirmed operation. */
+  | 'has-history'
+  /** It has a checked read, but none after a fault. */
+  | 'has-read'
+  /** It has a checked read after the last fault. */
+  | 'has-read-after-fault'
+  /** A read returned a written value. */
+  | 'has-read-of-write'
+  /** Writes were confirmed, but no read returned one. */
+  | 'no-read-of-write'
+  /** A node decided something. */
+  | 'has-decision'
+  /** No node did, although the protocol should. */
+  | 'no-decision'
+  /** A replica reconnected with unsaved edits. */
+  | 'has-reconnect'
+  /** No replica did, although they use connections. */
+  | 'no-reconnect'
+  /** The adapter of the replicas has no `saved`. */
+  | 'no-saved'
+  /** The replicas differ in order, and the test does not say whether they may. */
+  | 'orders-differ';
+
+/** Facts about one name, index or text, which no reader takes apart. */
+export interface NamedFacts {
+  /** A fault of this kind was injected. */
+  fault: string;
+  /** A fault of this kind hit no node. */
+  missed: string;
+  /** The entry of `faults` with this index was injected. */
+  entry: number;
+  /** An operation had this outcome. */
+  operation: 'ok' | 'failed' | 'unknown';
+  /** This invariant was left untested. */
+  open: string;
+  /** `postgres()` used this engine. */
+  engine: string;
+  /** Why a workload reached no result. */
+  inconclusive: string;
+  /** A request of `client` got this HTTP status, or `no answer`. */
+  status: string;
+  /** A request of `client` failed with this error. */
+  unanswered: string;
+  /** This program never listened. */
+  silent: string;
+  /** This program had exited before the faults began. */
+  early: string;
+  /** `finally` read this note, which no client had made. */
+  unnoted: string;
+  /** Why an observation does not fit Raft's invariants. */
+  unfit: string;
+  /** What is wrong with a reply. */
+  malformed: string;
+  /** A rule read this program or `program.field`, and did not find it. */
+  read: string;
+  /** A rule read this field of a program's list, and not of an instance. */
+  'field-of-list': string;
+  /** Such a rule failed, which was not reported. */
+  'field-misread': string;
+  /** The entry of `known` with this index ended the run early. */
+  'known-ending': number;
+  /** The failure of the entry of `known` with this index occurred. */
+  'known-entry': number;
+  /** A server exited by itself; `Covered.serverExits` shows this text. */
+  'server-exit': string;
+  /** This statement succeeded. */
+  'statement-succeeded': string;
+  /** An adapter's request of this type succeeded. */
+  'request-succeeded': string;
+  /** This field was not observed, but the program's code names it. */
+  'field-in-code': string;
+  /** A program observed this field. */
+  'field-observed': string;
+  /** This invariant was violated after the run had left its bounds. */
+  'beyond-bounds': string;
+  /** This bound refused a fault. */
+  'bound-refused': string;
+  /** This invariant was violated while a node stayed down. */
+  'violated-while-down': string;
+  /** This invariant had too little time without faults. */
+  'no-quiet-phase': string;
+  /** This invariant had nothing to check. */
+  'not-exercised': string;
+  /** The run stopped before `atEnd` of this invariant. */
+  'end-unreached': string;
+  /** Clients were hardly served during the entry of `faults` with this index. */
+  'outage-unserved': number;
+  /** How the service failed in a run without faults. */
+  'stopped-without-faults': string;
+  /** Why the final reads did not end. */
+  'reads-unfinished': string;
+  /** This program printed a line that only resembles a report. */
+  'report-unread': string;
+  /** This node had just failed when the run ended. */
+  'restart-pending': string;
+  /** This program held a connection that no fault could break. */
+  'connection-unbroken': string;
+  /** This call is not simulated, and returned an error. */
+  'call-refused': string;
+  /** A Raft server took a step of this suspicious kind. */
+  'raft-suspicion': RaftSuspicion;
+}
+
+/** Facts with several fields. Each field is a string, a number or a boolean. */
+export interface RecordFacts {
+  /** What a check of a service lacked, so that it had nothing to judge. */
+  'check-lacks': { invariant: string; lack: ServiceLack };
+  /** What no Raft server got to. `isOptional`: the test has its own checks, and asked for none. */
+  'raft-lacks': {
+    invariant: string;
+    needs: 'server' | 'leader' | 'entry' | 'commit';
+    isOptional: boolean;
+  };
+  /** The invariant needs an optional field that no node reported. */
+  'field-unreported': { invariant: string; field: string };
+  /** What else an entry of `known` may have accepted. */
+  'known-doubt': { entry: number; about: 'anomaly' | 'fault' | 'key'; name: string };
+  /** The program listens only after the run has ended. */
+  'listens-late': { program: string; port: number };
+  /** No request of this type succeeded through the adapter. */
+  'request-failed': { type: string; error: string };
+  /** The database refused the statement each time. */
+  'statement-failed': { statement: string; error: string };
+  /** The program served no request after this call was refused. */
+  'suspect-call': { program: string; call: string };
+  /** An exception ended a thread or a callback. */
+  'unhandled-exception': { program: string; exception: string };
+  /** The threads of this executable changed only at system calls. */
+  'no-traps': { file: string; why: string };
+}
+
+export type ServiceLack = 'request' | 'answer' | 'fault' | 'stop' | 'late-answer';
+
+/** A step that looks wrong, but that a correct server could also have reported. */
+export type RaftSuspicion =
+  | 'commit-on-minority'
+  | 'entry-lost'
+  | 'old-term-committed'
+  | 'vote-changed'
+  | 'votes-missing';
