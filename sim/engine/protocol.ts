@@ -251,6 +251,8 @@ export interface Protocol<
   takeSteps?(step: () => boolean): void;
   /** Whether the current `takeSteps` has kept the process from its signals for long. */
   isPauseDue?(): boolean;
+  /** What the nodes' code adds to the tally when a run has ended. */
+  tallied?(): readonly (readonly [key: string, count: number])[];
   /** For programs: the build of Node that runs them. A trace records it. */
   readonly nodeBuild?: string;
   /** What a node has read from the host, such as hashes of files. A trace records it. */

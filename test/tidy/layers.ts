@@ -67,7 +67,18 @@ export const layers: readonly Layer[] = [
   {
     folder: 'sim/programs/node',
     may: sim('machine compose scenario engine io'),
-    packages: ['@stdlib', 'esbuild', 'readable-stream', 'undici', 'web-streams-polyfill'],
+    packages: [
+      '@stdlib',
+      'acorn',
+      'acorn-walk',
+      'esbuild',
+      'istanbul-lib-coverage',
+      'istanbul-lib-report',
+      'istanbul-reports',
+      'readable-stream',
+      'undici',
+      'web-streams-polyfill',
+    ],
   },
   {
     folder: 'sim/programs/stand-ins',

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { agreement, termination } from '../../../invariants/index.ts';
 import * as engine from '../../engine/index.ts';
 import { codeNow, getRealmNow, HeapWatch } from '../node/index.ts';
-import type { Realm, Shared, Source } from '../node/index.ts';
+import type { Instrumented, Realm, Shared, Source } from '../node/index.ts';
 import type { Builtins } from './values.ts';
 
 export interface ClassCode {
@@ -20,6 +20,7 @@ export interface ClassCode {
   /** What the code gets in place of some packages, by name. */
   readonly replaced: Map<string, Source>;
   readonly heap: HeapWatch;
+  readonly instrumented: Instrumented;
   isCurrent(): boolean;
 }
 
@@ -63,6 +64,7 @@ export function compileClass(name: string, path: string): ClassCode {
     replaced,
     folders: code.folders,
     heap: new HeapWatch(),
+    instrumented: code,
     isCurrent: () => code.isCurrent,
   };
 }

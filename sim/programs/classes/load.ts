@@ -1,5 +1,6 @@
 /** Loads the user's module. */
 import { erase, type AnyProtocol } from '../../engine/index.ts';
+import { Coverage } from '../node/index.ts';
 import { compileClass, type ClassCode } from './code.ts';
 import { mistake } from './errors.ts';
 import { invariantsFor, type Checks } from './invariants.ts';
@@ -45,7 +46,7 @@ export function loadClass({ name, path, nodes, options }: ClassRequest): LoadedC
     stored({ ...(exported['defaultOptions'] as object), ...options }),
   );
   return {
-    protocol: erase(classProtocol(code, probed)),
+    protocol: new Coverage([code.instrumented]).watch(erase(classProtocol(code, probed))),
     exported,
     fields: Object.keys(probed.seen),
     ...invariantsFor(probed),

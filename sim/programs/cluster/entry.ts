@@ -12,6 +12,7 @@ import type { ProtocolEntry, SetupProgram } from '../../scenario/index.ts';
 import type { Resolved } from '../compose/index.ts';
 import { operationsEnd, stopsInTime } from './checks/hangs.ts';
 import { always, eventually, sometimes, type TimedRules } from './checks/rules.ts';
+import { withCoverage } from './coverage.ts';
 import { withDescribe, type Describe } from './describe.ts';
 import { collectObstacles } from './not-simulated.ts';
 import { nothingRefused } from './refused-calls.ts';
@@ -252,7 +253,7 @@ export async function programsEntry(
     cluster.arrange === undefined &&
     specs.some((spec) => meetsKernel(spec) && programs[spec.program]?.runtime === undefined);
   const protocol = {
-    ...withDescribe(programsProtocol(specs), cluster.describe),
+    ...withDescribe(withCoverage(programsProtocol(specs), specs), cluster.describe),
     ...(testsExecutable && { testsExecutable }),
   };
   const code = specs.flatMap(({ versions }) => versions);

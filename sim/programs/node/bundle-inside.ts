@@ -4,6 +4,7 @@ import { createRequire } from 'node:module';
 import { pathToFileURL } from 'node:url';
 import { BUILDER_URL, buildInside, pathOf, type Built } from './build-inside.ts';
 import { cached, recall, store } from './code/bundle-cache.ts';
+import type { Insertions } from './coverage/insertions.ts';
 
 /** CommonJS source, and the file name that its stack frames show. */
 export interface Bundle {
@@ -11,6 +12,8 @@ export interface Bundle {
   readonly file: string;
   /** The source map. */
   readonly map?: string;
+  /** Where the code has probes, which the source map does not know. */
+  readonly insertions?: Insertions;
   /** The real folders that contain its files. */
   readonly folders?: readonly string[];
 }

@@ -4,6 +4,7 @@ import type { Step } from '../compose/index.ts';
 import { during, expectBlocking } from '../../support/io/index.ts';
 import { bundleInside, bundleInsideNow } from './bundle-inside.ts';
 import { codeOf, cwdIn, type Code, type Command } from './code/index.ts';
+import type { Instrumented } from './coverage/index.ts';
 import type { TickCache } from './history.ts';
 import { Incarnation } from './incarnation.ts';
 import type { Instance } from './inside/instance.ts';
@@ -24,10 +25,11 @@ export function getRealmNow(): Realm {
   return (realm ??= new Realm(bundleInsideNow()));
 }
 
-/** Only this runtime has packages that processes share. */
+/** Only this runtime has packages that processes share, and code with probes. */
 declare module '../machine/process.ts' {
   interface Executable {
     readonly shared?: Shared | null;
+    readonly code?: Instrumented;
   }
   interface Process {
     readonly shared?: Shared | null;
@@ -79,7 +81,7 @@ export async function compileProgram(
   noteShared(shared.packages);
   const name = JSON.stringify([code.file, settings, command]);
   const inputs = { name, readAt: code.readAt, files: () => code.files };
-  return { ...common, realm: host, start, inputs, isClient, mayBeRaft, obstacles };
+  return { ...common, realm: host, code, start, inputs, isClient, mayBeRaft, obstacles };
 }
 
 /** The last process of a command, with those before it. */

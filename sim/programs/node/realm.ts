@@ -12,6 +12,7 @@ import type { StartOptions, Program } from './inside/running.ts';
 import { silentWorld, type World } from '../machine/part.ts';
 import type { Bundle, InsideBundle } from './bundle-inside.ts';
 import { newDisk } from '../machine/disk/disk.ts';
+import { installProbes } from './coverage/index.ts';
 import { patchCwd, patchHost } from './patches/install.ts';
 import { asKeeper, enter, isolated, leave } from './patches/isolation.ts';
 import { watch } from './patches/watched.ts';
@@ -69,6 +70,7 @@ export class Realm {
     runtime.context = context;
     runtime.sourcePlace = sourcePlace;
     runtime.sourceFrom = sourceFrom;
+    installProbes(context);
     const host = globalThis as unknown as Names;
     const shared = Object.fromEntries([...binary, ...errors].map((name) => [name, host[name]]));
     const own = vm.runInContext(`({ ${language.join(', ')} })`, context) as Names;

@@ -5,11 +5,15 @@ import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Bundle } from './bundle-inside.ts';
 import { placeOf } from './code/located.ts';
+import { columnWithout, withoutProbes } from './coverage/insertions.ts';
 import { runtime } from './runtime.ts';
 
-interface Script extends Bundle {
+export interface Mapped extends Bundle {
   /** Parsed on first use, because few programs throw. */
   parsed?: SourceMap;
+}
+
+interface Script extends Mapped {
   readonly places: Map<string, string>;
 }
 const scripts = new Map<string, Script>();
@@ -41,8 +45,8 @@ export function mapForDebuggers({ map, folders: [root = ''] = [] }: Bundle): str
   return ['\n//# sourceMappingURL', `data:application/json;base64,${text}`].join('=');
 }
 
-/** Lines and columns count from 0 here. */
-function mappingOf(script: Script, line: number, column: number): SourceMapping | null {
+/** Lines and columns count from 0 here, in the code without probes. */
+export function mappingOf(script: Mapped, line: number, column: number): SourceMapping | null {
   if (script.map === undefined) return null;
   script.parsed ??= new SourceMap(
     JSON.parse(script.map) as ConstructorParameters<typeof SourceMap>[0],
@@ -57,8 +61,9 @@ export function sourcePlace(name: string, line: number, column: number): string 
   const script = scripts.get(name);
   if (script?.folders === undefined) return null;
   const { file, map, folders, places } = script;
-  if (map === undefined) return `${file.slice('/app/'.length)}:${line}:${column}`;
-  const found = mappingOf(script, line - 1, column - 1);
+  const offset = columnWithout(script.insertions, line - 1, column - 1);
+  if (map === undefined) return `${file.slice('/app/'.length)}:${line}:${offset + 1}`;
+  const found = mappingOf(script, line - 1, offset);
   if (found === null) return null;
   const { originalSource: source, originalLine, originalColumn } = found;
   const place = places.get(source) ?? placeOf(resolve(folders[0] ?? '', source), folders);
@@ -73,8 +78,9 @@ const LONGEST_SOURCE = 1000;
 export function sourceFrom(name: string, line: number, column: number): string | null {
   const script = scripts.get(name);
   if (script?.folders === undefined) return null;
-  if (script.map === undefined) return textFrom(script.code, line - 1, column - 1);
-  const found = mappingOf(script, line - 1, column - 1);
+  const offset = columnWithout(script.insertions, line - 1, column - 1);
+  if (script.map === undefined) return textFrom(withoutProbes(script.code), line - 1, offset);
+  const found = mappingOf(script, line - 1, offset);
   if (found === null) return null;
   try {
     const text = readFileSync(resolve(script.folders[0] ?? '', found.originalSource), 'utf8');

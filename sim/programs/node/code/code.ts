@@ -7,6 +7,7 @@ import { createRequire } from 'node:module';
 import { dirname, extname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { cached } from './bundle-cache.ts';
+import { instrument, type Site } from '../coverage/index.ts';
 import type { Program, Source, Sources } from '../inside/running.ts';
 import type { Realm } from '../realm.ts';
 import { asHost } from '../runtime.ts';
@@ -61,6 +62,7 @@ export class Code implements Sources {
   readonly file: string;
   readonly readAt: number = Date.now();
   readonly read = new Set<string>();
+  readonly sites = new Set<Site>();
   private bundled: readonly string[] = [];
   private readonly realm: Realm;
   /** Schism's own files, which all incarnations share. */
@@ -268,7 +270,8 @@ export class Code implements Sources {
       const text = this.textOf(path, place);
       source.isModern = listed.get(path)?.isModern ?? isOurs;
       const code = source.isModern ? `"use strict";${text.code}` : text.code;
-      return this.realm.compile({ ...text, code: withHiddenImports(code), file: place, folders });
+      const bundle = { ...text, code: withHiddenImports(code), file: place, folders };
+      return this.realm.compile(SCRIPT.test(path) ? instrument(bundle, path, this.sites) : bundle);
     };
     const source: Source & { isModern: boolean } = {
       place,
