@@ -2,7 +2,7 @@
 import { changed, withFields, type Subject } from '../load/run/index.ts';
 import { nodeKindOf, setting } from '../scenario/index.ts';
 
-type EarlierBehaviour = 'host_details' | 'minimal_proc' | 'timers_by_time';
+type EarlierBehaviour = 'host_details' | 'minimal_proc' | 'timers_by_time' | 'early_deadlines';
 
 export function withEarlier(behaviour: EarlierBehaviour, subject: Subject, seed: string): Subject {
   const { scenario } = subject;
@@ -11,4 +11,20 @@ export function withEarlier(behaviour: EarlierBehaviour, subject: Subject, seed:
   const stated = scenario.machine === 'mild' ? plan : scenario.machine;
   const machine = { ...(typeof stated === 'object' && stated), [behaviour]: true };
   return withFields(subject, changed(subject, setting({ machine })));
+}
+
+/** A trace or a regression file lacks the marks of the releases after its own. */
+interface TimingMarks {
+  readonly timerLists?: boolean | undefined;
+  readonly redisDeadlines?: boolean | undefined;
+}
+
+export function withTimingOf(marks: TimingMarks, subject: Subject, seed: string): Subject {
+  const timed = marks.timerLists === true ? subject : withEarlier('timers_by_time', subject, seed);
+  const hasRedis = Object.values(subject.scenario.programs ?? {}).some(
+    ({ run }) => run === 'redis',
+  );
+  return marks.redisDeadlines === true || !hasRedis
+    ? timed
+    : withEarlier('early_deadlines', timed, seed);
 }

@@ -236,6 +236,8 @@ export const footerSchema = z.object({
   nodeBuild: z.string().optional(),
   /** For programs: the release that ran them knew Node's order of late timers. */
   timerLists: z.boolean().optional(),
+  /** The Redis stand-in acted after its deadlines; see `early_deadlines` of a machine. */
+  redisDeadlines: z.boolean().optional(),
   /** In a trace without states: the hash of each node after the last event. */
   stateHashes: z.array(hash32).optional(),
   /** The rest of a run whose trace reached the size limit. The other fields end at that limit. */

@@ -159,6 +159,7 @@ export interface SimulateOptions<Name extends string = string> {
             | 'host_details'
             | 'minimal_proc'
             | 'timers_by_time'
+            | 'early_deadlines'
         ]?: boolean;
       };
   /**

@@ -27,6 +27,8 @@ const schema = z.object({
   release: z.string().optional(),
   /** For programs: that version knew Node's order of late timers. */
   timerLists: z.boolean().optional(),
+  /** The Redis stand-in acted after its deadlines; see `early_deadlines` of a machine. */
+  redisDeadlines: z.boolean().optional(),
   invariant: z.string(),
   key: z.string().optional(),
   kind: z.string().optional(),
@@ -69,7 +71,7 @@ export function regressionText(known: Regression, message: string, test: Subject
   const data = {
     format: FORMAT,
     release: packageVersion(),
-    ...(nodeKindOf(test).machine !== undefined && { timerLists: true }),
+    ...(nodeKindOf(test).machine !== undefined && { timerLists: true, redisDeadlines: true }),
     invariant,
     key: known.key,
     kind,

@@ -16,7 +16,7 @@ import { warningsIn } from '../find/follow-through.ts';
 import { violationOf } from '../shrink/from-trace.ts';
 import { runsFor, searchAnew, type AnewOptions } from './anew.ts';
 import { withNodes } from './changes.ts';
-import { withEarlier } from '../earlier-machine.ts';
+import { withTimingOf } from '../earlier-machine.ts';
 import { editsOf, parseRegression, regressionText } from './file.ts';
 import { knownIn, type Regression } from './known.ts';
 import type { Origin } from './origin.ts';
@@ -244,8 +244,7 @@ export class Regressions {
     }
     const dropped = droppedKind(read.open, file.stated, test);
     if (dropped === undefined) {
-      const subject =
-        file.timerLists === true ? read.open : withEarlier('timers_by_time', read.open, file.seed);
+      const subject = withTimingOf(file, read.open, file.seed);
       return withRuleUnmasked({ ...file, subject });
     }
     const why = `its ${dropped} is no longer among the test's faults`;

@@ -17,7 +17,7 @@ import {
 import { stepOf, stepsWithFaultTimes, type Trace } from '../../trace/index.ts';
 import { goingPast, onDemandWarningsIn } from '../find/follow-through.ts';
 import { withRecordedDraws } from './earlier-draws.ts';
-import { withEarlier } from '../earlier-machine.ts';
+import { withEarlier, withTimingOf } from '../earlier-machine.ts';
 import type { Failure } from '../failure.ts';
 import { withoutDrawnFaults } from '../find/fault-model.ts';
 import { withHostDetails } from '../verdict/host-math.ts';
@@ -71,8 +71,7 @@ function withProcAsRecorded(subject: Subject, { header, footer }: Trace): Subjec
 }
 
 function withTimersAsRecorded(subject: Subject, { header, footer }: Trace): Subject {
-  if (footer === null || footer.timerLists === true) return subject;
-  return withEarlier('timers_by_time', subject, header.seed);
+  return footer === null ? subject : withTimingOf(footer, subject, header.seed);
 }
 
 /** Returns the violating run of a trace, or null if the trace has no violation. */

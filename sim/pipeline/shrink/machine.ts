@@ -229,6 +229,7 @@ export function withMachine(subject: Subject, plan: MachinePlan | MachineName): 
     plan.host_details !== true &&
     plan.minimal_proc !== true &&
     plan.timers_by_time !== true &&
+    plan.early_deadlines !== true &&
     behaviourNames.every((name) => plan[name] === false);
   return withFields(subject, changed(subject, setting({ machine: isMild ? 'mild' : plan })));
 }

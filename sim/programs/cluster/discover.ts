@@ -2,6 +2,7 @@
 import { EventKind, ModuleError, NotSimulatedError, timed, World } from '../../engine/index.ts';
 import type { Observer, PendingEvent, WorldConfig, WorldView } from '../../engine/index.ts';
 import type { Segment } from '../machine/index.ts';
+import { withoutCoverage } from '../node/index.ts';
 import { drawMachine, type Scenario } from '../../scenario/index.ts';
 import { isService, TRIAL_SEED } from './phases/shared-start.ts';
 import { runWhile, runWhileStarting, Startup, STARTUP_LIMITS } from './phases/startup.ts';
@@ -82,8 +83,10 @@ export function plainWorld(config: WorldConfig, scenario: Scenario): WorldConfig
   const { machine } = scenario;
   const options = {
     ...drawMachine({ ...scenario, machine: 'mild' }, ''),
-    // The setup of an older trace must see the `/proc` of its release too.
+    // The setup of an older trace must see the `/proc` and the Redis of its release too.
     ...(typeof machine === 'object' && machine.minimal_proc === true && { minimal_proc: true }),
+    ...(typeof machine === 'object' &&
+      machine.early_deadlines === true && { early_deadlines: true }),
     spares_servers: true,
   };
   const network = { ...config.network, lossPpm: 0, duplicatePpm: 0 };
@@ -92,7 +95,12 @@ export function plainWorld(config: WorldConfig, scenario: Scenario): WorldConfig
 
 const mayBeSilent = (spec: NodeSpec) => spec.role?.ready === 'listens' && !isService(spec);
 
+/** No rule checks the trial, so an error handler that runs only there has not been tested. */
 export function discover(specs: readonly NodeSpec[], plain: WorldConfig): Discovery {
+  return withoutCoverage(() => runTrial(specs, plain));
+}
+
+function runTrial(specs: readonly NodeSpec[], plain: WorldConfig): Discovery {
   const [silent, listeners] = [new Set<string>(), new Listeners()];
   const config = { ...plain, invariants: [] };
   try {

@@ -32,6 +32,7 @@ export function drawMachine(
     host_details: hasHostDetails,
     minimal_proc: hasMinimalProc,
     timers_by_time: hasTimersByTime,
+    early_deadlines: hasEarlyDeadlines,
     ...settings
   } = typeof machine === 'string' ? {} : machine;
   // A failure that was saved before the kernel had choices states all the other behaviours.
@@ -56,6 +57,7 @@ export function drawMachine(
     ...(hasHostDetails === true && { host_details: true }),
     ...(hasMinimalProc === true && { minimal_proc: true }),
     ...(hasTimersByTime === true && { timers_by_time: true }),
+    ...(hasEarlyDeadlines === true && { early_deadlines: true }),
   };
   return { ...plan, ...(linux !== undefined && { linux }), ...spared, ...details } as MachinePlan;
 }

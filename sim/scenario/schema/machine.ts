@@ -163,6 +163,13 @@ const mapping = z.strictObject({
       'true: an executable sees only itself in /proc, and has no System V semaphores. ' +
         'Schism sets it to replay a trace of version 0.7.0 or earlier.',
     ),
+  early_deadlines: z
+    .boolean()
+    .optional()
+    .describe(
+      'true: the Redis stand-in acts at a deadline, and not after it as Redis does. ' +
+        'Schism sets it for a trace or a regression file of version 0.8.0 or earlier.',
+    ),
   timers_by_time: z
     .boolean()
     .optional()
@@ -202,6 +209,7 @@ export type MachinePlan = Readonly<Record<MachineBehaviour, z.output<typeof sett
   readonly host_details?: boolean;
   readonly minimal_proc?: boolean;
   readonly timers_by_time?: boolean;
+  readonly early_deadlines?: boolean;
 };
 
 /** What the contracts allow and `machine: linux` leaves out. A run logs each occurrence. */

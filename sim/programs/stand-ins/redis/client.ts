@@ -1,5 +1,6 @@
 /** One connection, as the server sees it. */
 import { encode, type Reply, type Version } from './reply.ts';
+import type { Timeout } from './timing.ts';
 
 export interface Blocked {
   readonly keys: readonly string[];
@@ -7,7 +8,7 @@ export interface Blocked {
   readonly attempt: (keys: readonly string[]) => Reply | undefined;
   /** The reply on timeout. */
   readonly otherwise: () => Reply;
-  timer: ReturnType<typeof setTimeout> | undefined;
+  timeout: Timeout | undefined;
 }
 
 /** The part of a socket that a client needs. */

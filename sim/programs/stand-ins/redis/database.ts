@@ -1,6 +1,7 @@
 /** One numbered database: its keys, their values and their expiry times. */
 import { Deadlines } from './deadlines.ts';
 import { ReplyError } from './reply.ts';
+import type { Timing } from './timing.ts';
 import { SortedSet } from './values/sorted-set.ts';
 import { Stream } from './values/stream.ts';
 
@@ -30,7 +31,7 @@ const wrongType = 'WRONGTYPE Operation against a key holding the wrong kind of v
 
 /** The part of the server that a database uses. */
 export interface DatabaseHost {
-  readonly now: () => number;
+  readonly timing: Pick<Timing, 'hasPassed'>;
   /** Called when a key has changed. Clients may be watching it or blocked on it. */
   readonly changed: (database: Database, key: string) => void;
   /**
@@ -75,7 +76,8 @@ export class Database {
   /** Returns the entry of a key, unless it has expired. */
   find(key: string): Entry | undefined {
     const entry = this.entries.get(key);
-    if (entry?.expiresAt === undefined || entry.expiresAt > this.server.now()) return entry;
+    if (entry?.expiresAt === undefined || !this.server.timing.hasPassed(entry.expiresAt))
+      return entry;
     const fate = this.server.expired(this, key);
     if (fate === 'remove') this.remove(key);
     return fate === 'keep' ? entry : undefined;

@@ -5,7 +5,6 @@ import { noteCommand } from '../writes.ts';
 import type { Blocked, Client } from './client.ts';
 import type { TypeName } from './database.ts';
 import { refuseIfMissing } from './missing.ts';
-import { maxDelayMs } from './settings.ts';
 import type { Call, Command, Server } from './server.ts';
 import { refuseCommand } from './refusals.ts';
 import { errorReply, nothing, ReplyError, status, type Reply } from './reply.ts';
@@ -212,7 +211,7 @@ export function release(server: Server, client: Client, reply: Reply): void {
 }
 
 function unblock(server: Server, client: Client, reply: Reply): void {
-  clearTimeout(client.blocked?.timer);
+  client.blocked?.timeout?.cancel();
   client.blocked = undefined;
   client.offset = server.replication.writeOffset;
   server.blocked.delete(client);
@@ -256,12 +255,9 @@ export function waitFor(
     });
     return reply;
   };
-  const giveUp = () => {
-    release(server, client, otherwise());
-    server.flush();
-  };
-  const timer = timeoutMs === 0 ? undefined : setTimeout(giveUp, Math.min(timeoutMs, maxDelayMs));
-  client.blocked = { keys, attempt: again, otherwise, timer };
+  const giveUp = () => release(server, client, otherwise());
+  const timeout = timeoutMs === 0 ? undefined : server.timing.after(timeoutMs, giveUp);
+  client.blocked = { keys, attempt: again, otherwise, timeout };
   server.blocked.add(client);
   return nothing;
 }

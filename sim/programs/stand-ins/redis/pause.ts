@@ -1,13 +1,18 @@
 /** CLIENT PAUSE, and the pause of writes before a shutdown. */
 import type { Client } from './client.ts';
-import { maxDelayMs } from './settings.ts';
+import type { Timeout, Timing } from './timing.ts';
 
 export class Pause {
   /** The clients whose next command waits for the end of the pause. */
   private readonly waiting = new Set<Client>();
   private scope: 'write' | 'all' | undefined;
   private endsAt = -Infinity;
-  private timer: ReturnType<typeof setTimeout> | undefined;
+  private timeout: Timeout | undefined;
+  private readonly timing: Timing;
+
+  constructor(timing: Timing) {
+    this.timing = timing;
+  }
 
   get isOn(): boolean {
     return this.scope !== undefined;
@@ -19,13 +24,13 @@ export class Pause {
     const endsAt = performance.now() + ms;
     if (endsAt <= this.endsAt) return;
     this.endsAt = endsAt;
-    clearTimeout(this.timer);
-    this.timer = setTimeout(onTimeout, Math.min(ms, maxDelayMs));
+    this.timeout?.cancel();
+    this.timeout = this.timing.after(ms, onTimeout);
   }
 
   /** Returns the clients that have waited, in order. */
   end(): Client[] {
-    clearTimeout(this.timer);
+    this.timeout?.cancel();
     this.scope = undefined;
     this.endsAt = -Infinity;
     const clients = [...this.waiting];

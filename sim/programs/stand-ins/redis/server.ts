@@ -4,7 +4,8 @@ import { Database, type DatabaseHost } from './database.ts';
 import { Pause } from './pause.ts';
 import { DumpFile } from './persistence/dump-file.ts';
 import { Replication } from './replicas.ts';
-import { maxDelayMs, type Settings } from './settings.ts';
+import type { Settings } from './settings.ts';
+import { Timing } from './timing.ts';
 import type { Reply } from './reply.ts';
 import type { Listener } from './listener.ts';
 
@@ -33,7 +34,8 @@ export class Server implements DatabaseHost {
   readonly runId = randomId();
   readonly replication: Replication;
   readonly dump: DumpFile;
-  readonly pause = new Pause();
+  readonly timing: Timing;
+  readonly pause: Pause;
 
   readonly watching = new Set<Client>();
   /** Blocked clients, in the order in which they blocked. */
@@ -50,10 +52,12 @@ export class Server implements DatabaseHost {
   private nextExpiry = Infinity;
   private secondsTimer: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(settings: Settings, commands: Commands) {
+  constructor(settings: Settings, commands: Commands, hasEarlyDeadlines = false) {
     this.settings = settings;
     this.commands = commands;
     this.startedAt = this.now();
+    this.timing = new Timing(hasEarlyDeadlines, () => this.flush());
+    this.pause = new Pause(this.timing);
     this.dump = new DumpFile(this);
     this.replication = new Replication(this);
     this.listeners.push(this.replication);
@@ -79,7 +83,7 @@ export class Server implements DatabaseHost {
   disconnect(client: Client): void {
     client.closing = true;
     this.clients.delete(client.id);
-    clearTimeout(client.blocked?.timer);
+    client.blocked?.timeout?.cancel();
     this.blocked.delete(client);
     this.watching.delete(client);
     this.replication.replicas.delete(client);
@@ -159,6 +163,7 @@ export class Server implements DatabaseHost {
 
   /** Ends a batch of commands: persists the writes, sends the replies, and then sets timers. */
   flush(): void {
+    this.timing.endDue();
     for (const listener of this.listeners) listener.beforeReplies();
     for (const client of this.clientsWithOutput) client.flush();
     this.clientsWithOutput.clear();
@@ -184,7 +189,7 @@ export class Server implements DatabaseHost {
     if (next >= this.sweepAt) return;
     clearTimeout(this.sweepTimer);
     this.sweepAt = next;
-    const delay = Math.min(Math.max(1, next - this.now()), maxDelayMs);
+    const delay = this.timing.delayFor(Math.max(1, next - this.now()));
     this.sweepTimer = setTimeout(() => {
       this.sweepAt = Infinity;
       for (const database of this.databases) database.sweep();

@@ -28,6 +28,8 @@ test('a clock that jumps ahead expires a key early, and one set back delays expi
       clock.mockReturnValue(1_004_999);
       expect(await redis.pttl('short')).toBe(1);
       clock.mockReturnValue(1_005_000);
+      expect(await redis.pttl('short')).toBe(0);
+      clock.mockReturnValue(1_005_001);
       expect(await redis.mget('short', 'long')).toEqual([null, 'b']);
       clock.mockReturnValue(900_000);
       expect(await redis.ttl('long')).toBe(160);
@@ -59,7 +61,7 @@ test('a key that expires while it is watched aborts the transaction, too', async
     await withRedis(async ({ redis }) => {
       await redis.set('lease', 'x', 'PX', 50);
       await redis.watch('lease');
-      clock.mockReturnValue(1050);
+      clock.mockReturnValue(1051);
       expect(await redis.multi().set('a', 'b').exec()).toBeNull();
     });
   } finally {

@@ -40,7 +40,8 @@ test('a sweep removes exactly the keys whose last expiry has passed', () => {
   const step = fc.record({ key: fc.nat(30), ttl: fc.nat(400), wait: fc.nat(3) });
   const property = fc.property(fc.array(step, { minLength: 300, maxLength: 400 }), (steps) => {
     let now = 0;
-    const database = new Database(0, { now: () => now, changed() {}, expired: () => 'remove' });
+    const timing = { hasPassed: (at: number) => at <= now };
+    const database = new Database(0, { timing, changed() {}, expired: () => 'remove' });
     const times = new Map<number, number>();
     return steps.every(({ key, ttl, wait }) => {
       times.set(key, ttl === 0 ? Infinity : now + ttl);

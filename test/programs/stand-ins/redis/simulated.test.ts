@@ -43,6 +43,24 @@ test.each([
   expect(await replies(body, options, faults)).toEqual([expected]);
 });
 
+test.each([
+  [false, 'late'],
+  [true, '*-1'],
+])('with early_deadlines: %s, a push just after the timeout gives %s', async (isEarly, reply) => {
+  const app = `${prelude} await sleep(500);
+    ask('db', 'BLPOP k 0.02').then(console.log);
+    await sleep(50); await ask('db', 'LPUSH k late');`;
+  const { said } = await runPrograms(
+    { app },
+    {
+      programs: { db: { run: 'redis' }, app: { run: './app.ts' } },
+      network_assumptions: { latency_ms: 1 },
+      machine: { early_deadlines: isEarly },
+    },
+  );
+  expect(said).toEqual([`app: ${reply}`]);
+});
+
 test('min-replicas-to-write stops a cut-off primary until the partition heals', async () => {
   const body = `for (const ms of [500, 3000, 4000]) {
     await sleep(ms); console.log((await ask('primary', 'SET k v')).split(' ')[0]); }`;

@@ -129,10 +129,7 @@ const pause: Run = ({ server }, time = '', mode = 'ALL') => {
   }
   const ms = integer(time, 'ERR timeout is not an integer or out of range');
   if (ms < 0) throw new ReplyError('ERR timeout is negative');
-  server.pause.begin(scope, ms, () => {
-    unpause(server);
-    server.flush();
-  });
+  server.pause.begin(scope, ms, () => unpause(server));
   return ok;
 };
 

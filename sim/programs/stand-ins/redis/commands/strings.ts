@@ -52,6 +52,12 @@ const getAndExpire: Run = (call, key, ...rest) => {
   if (value === undefined) return null;
   const expiresAt = expiryFrom(given, server.now(), 'getex');
   if (expiresAt === undefined && given.PERSIST === undefined) return value;
+  // Unlike SET, GETEX gives no last millisecond to a key that is due now.
+  if (expiresAt === server.now() && !server.timing.hasPassed(expiresAt)) {
+    database.delete(key);
+    call.propagateAs = [['DEL', key]];
+    return value;
+  }
   database.expire(key, expiresAt);
   call.propagateAs = [
     expiresAt === undefined ? ['PERSIST', key] : ['PEXPIREAT', key, `${expiresAt}`],

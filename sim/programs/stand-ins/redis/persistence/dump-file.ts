@@ -4,12 +4,14 @@ import { replaceFile } from '../../durable.ts';
 import { pairs } from '../arguments.ts';
 import type { Database } from '../database.ts';
 import { maxDelayMs, type Settings } from '../settings.ts';
+import type { Timing } from '../timing.ts';
 import { snapshot } from './snapshot.ts';
 
 interface Server {
   readonly settings: Settings;
   readonly databases: readonly Database[];
   readonly changes: number;
+  readonly timing: Timing;
   readonly now: () => number;
 }
 
@@ -88,7 +90,7 @@ export class DumpFile {
   }
 
   private nextSave(): number {
-    const { settings, changes } = this.server;
+    const { settings, changes, timing } = this.server;
     if (this.parsed.text !== settings.save) {
       const points = pairs(settings.save.split(' ')).map(
         ([seconds, count]) => [1000 * Number(seconds), Number(count)] as const,
@@ -97,7 +99,8 @@ export class DumpFile {
     }
     let due = Infinity;
     for (const [ms, count] of this.parsed.points) {
-      if (changes - this.savedChanges >= count) due = Math.min(due, this.savedAt + ms);
+      if (changes - this.savedChanges >= count)
+        due = Math.min(due, timing.saveTime(this.savedAt, ms));
     }
     return Math.max(due, (this.failedAt ?? -Infinity) + RETRY_MS);
   }
