@@ -1,7 +1,8 @@
 /** The story of `finally` ends at the harm, or at the end of its wait. Every search has seed 1. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect } from 'vitest';
+import { assert, expect } from 'vitest';
+import { examineFinally } from '../../sim/pipeline/explain/harm.ts';
 import { testPrograms } from '../../sim/frontends/simulate/index.ts';
 import type { FinalTools } from '../../sim/programs/cluster/index.ts';
 import { redis } from '../../sim/programs/stand-ins/index.ts';
@@ -33,7 +34,13 @@ async function failureOf(text: string, checks: object) {
   expect(trace?.footer?.story?.moments).toEqual(story.moments);
   expect(eventsIn(story)).toEqual(trace?.events.map(({ index }) => index));
   const lines = [...story.moments.map((one) => one.text), ...story.ending.details];
-  return { story, told: lines.join('\n'), log: paths.log ?? '', passesWithMoreTime };
+  return {
+    saved: failures[0],
+    story,
+    told: lines.join('\n'),
+    log: paths.log ?? '',
+    passesWithMoreTime,
+  };
 }
 
 const ids = ({ redis: store }: FinalTools): Promise<string[]> => store.lrange('ids', 0, -1);
@@ -52,6 +59,21 @@ slow('lasting harm ends the story, and the log file has the whole run', async ()
   expect(told).not.toMatch(/ids 8|similar/);
   expect(readFileSync(log, 'utf8')).toContain('RPUSH ids 30');
   expect(passesWithMoreTime).toBe(false);
+});
+
+slow('the story does not end before a fault that the failure needs', async () => {
+  const { saved } = await failureOf(pushes('i'), {
+    finally: async (tools: FinalTools) => !(await ids(tools)).includes('3'),
+  });
+  assert(saved?.shrunk);
+  const fault = { kind: 'pause', nodes: ['worker'] } as const;
+  const timeline = { faults: [{ fault, atUs: 900_000, forUs: 1000 }], durationUs: 2_000_000 };
+  const failure = { ...saved.failure, timeline };
+  const violation = { ...saved.violation, event: Infinity };
+  for (const isMinimal of [false, true]) {
+    const shrunk = { ...saved.shrunk, violation, isMinimal };
+    expect((await examineFinally({ failure, shrunk }))?.harm?.isLasting).toBe(!isMinimal);
+  }
 });
 
 slow('harm that grows is told until it is complete', async () => {

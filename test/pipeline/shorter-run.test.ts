@@ -77,3 +77,15 @@ slow('a run that stays long is searched again with fewer epochs (seed 1)', async
   expect(short.failure.subject.scenario.bounds).toBeUndefined();
   expect(short.found?.run).toBe(long.found?.run);
 });
+
+slow('another failure within fewer epochs does not replace it (seed 1)', async () => {
+  const tick: typeof rounds.onTimer.tick = (state, effects) => {
+    if (++state.epoch === state.last) throw new Error(state.last > 60 ? 'late' : 'early');
+    effects.setTimer('tick', 1, 1);
+  };
+  const scenario = { protocol: './rounds.ts', cluster_config: { nodes: 1 } };
+  const twoBugs = subject(scenario, { protocol: { ...rounds, onTimer: { tick } } });
+  const target = { subject: twoBugs, seed: '1', strategy: 'swarm' };
+  const { shortest } = await find(target, { runs: 30, triesShorterRun: true });
+  expect(shortest?.failure.violation.message).toContain('late');
+});

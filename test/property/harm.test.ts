@@ -1,9 +1,11 @@
 /** A short property follows a wrong step of Raft to its harm. */
 import * as fc from 'fast-check';
-import { expect } from 'vitest';
+import { expect, test } from 'vitest';
 import { reportingTo, schedules, subject } from 'schism/property';
+import { Evidence } from '../../sim/frontends/property/evidence.ts';
+import { HarmSearch } from '../../sim/frontends/property/harm.ts';
 import { mutatedRaft } from '../../protocols/raft/mutants/index.ts';
-import { warningIdsIn } from '../../sim/engine/index.ts';
+import { timed, World, warningIdsIn } from '../../sim/engine/index.ts';
 import type { Subject } from '../../sim/load/run/index.ts';
 import { temporaryFolder } from '../cli/harness.ts';
 import { slow } from '../helpers/slow.ts';
@@ -50,4 +52,17 @@ slow.each([
   const runs = fc.sample(schedules(asClass(bug), { strategy: 'phases' }), { seed: 1, numRuns: 25 });
   const warnings = new Set(runs.flatMap(({ world }) => warningIdsIn(world)));
   expect([...warnings].filter((id) => /missing|old-term/.test(id))).toEqual(expected);
+});
+
+test('a seed that has led to harm does so again after the budget is spent', () => {
+  const cause = asMutant();
+  const failing = { violation: {}, caught: () => null };
+  const harms = new HarmSearch(cause, { strategyOf: () => null, play: () => failing } as never);
+  const evidence = new Evidence({ subject: cause, requireAllRuns: false });
+  const schedule = { violation: null, world: new World(cause.prepare('1').world, timed) };
+  const isFollowed = (runSeed: number) =>
+    harms.after({ schedule, runSeed } as never, evidence).next().done !== true;
+  const first = Array.from({ length: 20 }, (_, runSeed) => isFollowed(runSeed));
+  expect([first[0], first[19]]).toEqual([true, false]);
+  expect([isFollowed(0), isFollowed(19)]).toEqual([true, false]);
 });
