@@ -12,9 +12,9 @@ export interface Layer {
   readonly browser?: true;
 }
 
-/** What protocols and invariants may call of the engine: assertions, copies, hashes. */
+/** What protocols and invariants may call of the engine: assertions, copies, hashes, facts. */
 const pureNames = 'clone|pick|merged|deepFreeze|hex32|finish|exactText|isObject|ModuleError';
-const pure = new RegExp(`^(?:assert\\w*|\\w*[hH]ash\\w*|mix\\w*|${pureNames})$`);
+const pure = new RegExp(`^(?:assert\\w*|\\w*[hH]ash\\w*|mix\\w*|runFact|${pureNames})$`);
 const contract = ['pure sim/engine'];
 const everything = ['sim', 'protocols', 'invariants'];
 /** The modules that lie in a folder of `sim/`, by that folder. */

@@ -62,13 +62,18 @@ export function recordsIn<Kind extends keyof RecordFacts>(
   kind: Kind,
 ): (RecordFacts[Kind] & { count: number })[] {
   return textsOf(tally, kind).flatMap(([json, count]) => {
-    try {
-      return [{ ...(JSON.parse(json) as RecordFacts[Kind]), count }];
-    } catch {
-      // A user's monitor may count labels of its own, and one may begin with the same word.
-      return [];
-    }
+    const fields = fieldsIn(json) as RecordFacts[Kind] | null;
+    return fields === null ? [] : [{ ...fields, count }];
   });
+}
+
+/** A user's monitor may count labels of its own, and one may begin with the name of a kind. */
+function fieldsIn(json: string): unknown {
+  try {
+    return json.startsWith('{') ? JSON.parse(json) : null;
+  } catch {
+    return null;
+  }
 }
 
 function textsOf(tally: Readonly<Tally>, kind: keyof Values): [text: string, count: number][] {

@@ -34,7 +34,7 @@ export function adoptWarnings(world: World, twin: World): void {
   const adopted = twin.watchers.flatMap((watcher): Watcher[] => {
     if (!(watcher.monitor instanceof Spared)) return [];
     const warnings = warningsOfMonitor(watcher.monitor, twin);
-    const monitor = new Spared({ ids: [], warned: [], stopsAt: undefined }, null, warnings);
+    const monitor = new Spared({ ...watcher.monitor.setting, ids: [] }, null, warnings);
     return warnings.length === 0 ? [] : [{ ...watcher, monitor }];
   });
   world.watchers = [...world.watchers, ...adopted];
@@ -55,7 +55,7 @@ interface Setting {
 /** Turns a monitor's first finding into a warning. A run is no evidence once the monitor stops. */
 class Spared implements Monitor {
   readonly atEnd?: (world: WorldView) => Finding | null;
-  private readonly setting: Setting;
+  readonly setting: Setting;
   private monitor: Monitor | null;
   private warnings: readonly Warning[];
 
