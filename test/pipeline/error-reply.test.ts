@@ -1,0 +1,109 @@
+/** A search with `error-reply` finds code that mishandles an error, and passes right code. */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { simulate } from 'schism';
+import { redis } from 'schism/stand-ins';
+import { expect, test } from 'vitest';
+import { faultText, type TimedFault } from '../../sim/faults/index.ts';
+import { simpler } from '../../sim/pipeline/shrink/simpler-timelines.ts';
+import { temporaryFolder } from '../cli/harness.ts';
+import { slow } from '../helpers/slow.ts';
+import { called, inFolder } from './table/results.ts';
+
+const folder = temporaryFolder();
+const limits = { duration: '3s', seed: 1, runs: 30, maxFailures: 1 } as const;
+
+function file(name: string, text: string): string {
+  writeFileSync(join(folder, name), `import { observe } from 'schism/observe';\n${text}`);
+  return join(folder, name);
+}
+
+const bank = file(
+  'bank.mjs',
+  `import { createServer } from 'node:http';
+  const paid = new Set();
+  createServer(({ url, method }, response) => {
+    observe({ isTwice: method === 'POST' && paid.has(url) });
+    paid.add(url);
+    response.end();
+  }).listen(80);`,
+);
+const shop = file(
+  'shop.mjs',
+  `for (let id = 0; ; ) {
+    const response = await fetch('http://bank/' + id, { method: 'POST', body: '5' });
+    await response.text();
+    if (!process.env.RETRIES.includes(response.status)) id++;
+    await new Promise((resolve) => setTimeout(resolve, 200));
+  }`,
+);
+
+function pay(RETRIES: string, faults: object = { 'error-reply': true }) {
+  const run = () =>
+    simulate({
+      programs: { bank: { run: bank }, shop: { run: shop, env: { RETRIES } } },
+      always: { once: (all) => all.bank.every(({ isTwice }) => !isTwice) },
+      faults,
+      ...limits,
+    });
+  return inFolder(folder, () => called(run));
+}
+
+slow('a retry after 502 or 504 pays twice, and one after 429 or 503 does not', async () => {
+  const wrong = await pay('429 502 503 504');
+  expect(wrong.verdict?.failures, wrong.text).toMatchObject([{ invariant: 'always/once' }]);
+  const right = await pay('429 503');
+  expect(right.verdict?.outcome, right.text).toBe('passed');
+  expect(right.verdict?.covered.faults['error-reply']).toBeGreaterThan(0);
+});
+
+slow('a test in which no request can be hit has a gap', async () => {
+  const alone = await pay('', { 'error-reply': ['shop'] });
+  expect(alone.verdict?.outcome).toBe('inconclusive');
+  const beside = await pay('', { 'error-reply': ['shop'], pause: true });
+  expect(beside.verdict?.warnings.map(({ code }) => code)).toContain('no-request-hit');
+});
+
+const counter = file(
+  'counter.mjs',
+  `import { connect } from 'node:net';
+  const socket = connect(6379, 'db').resume();
+  const both = 'INCR a\\r\\nINCR b\\r\\n';
+  for (let i = 0; i < 10; i++) {
+    socket.write(process.env.MULTI ? 'MULTI\\r\\n' + both + 'EXEC\\r\\n' : both);
+    await new Promise((resolve) => setTimeout(resolve, 200));
+  }`,
+);
+
+slow.each([
+  ['', 'failed'],
+  ['yes', 'passed'],
+])('Redis refuses half a pipeline, but not half a transaction: %j', async (MULTI, outcome) => {
+  const run = () =>
+    simulate({
+      programs: { db: redis(), counter: { run: counter, env: { MULTI } } },
+      finally: async ({ db }) => (await db.get('a')) === (await db.get('b')),
+      faults: ['error-reply'],
+      ...limits,
+    });
+  const { verdict, text } = await inFolder(folder, () => called(run));
+  expect(verdict?.outcome, text).toBe(outcome);
+});
+
+test('a story tells only the hits', () => {
+  const fault = { kind: 'error-reply', nodes: ['bank'] };
+  expect(faultText(fault, 2)).toBeNull();
+  expect(faultText({ ...fault, hit: { caller: 'shop', answer: 502 } }, 2)).toBe(
+    'a gateway answers shop with 502, though bank has handled the request',
+  );
+});
+
+test('the shrinker tries one error, and the default answer', () => {
+  const timeline = (more: object) => {
+    const fault: object = { kind: 'error-reply', nodes: ['db'], ...more };
+    return [{ atUs: 0, fault } as TimedFault];
+  };
+  const candidates = [...simpler(timeline({ http: 502 }), [], [])];
+  expect(candidates).toContainEqual(timeline({ http: 502, count: 1 }));
+  expect(candidates).toContainEqual(timeline({}));
+});
