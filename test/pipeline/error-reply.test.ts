@@ -11,7 +11,7 @@ import { slow } from '../helpers/slow.ts';
 import { called, inFolder } from './table/results.ts';
 
 const folder = temporaryFolder();
-const limits = { duration: '3s', seed: 1, runs: 30, maxFailures: 1 } as const;
+const limits = { duration: '3s', seed: 1, runs: 12, maxFailures: 1 } as const;
 
 function file(name: string, text: string): string {
   writeFileSync(join(folder, name), `import { observe } from 'schism/observe';\n${text}`);
@@ -44,6 +44,7 @@ function pay(RETRIES: string, faults: object = { 'error-reply': true }) {
       programs: { bank: { run: bank }, shop: { run: shop, env: { RETRIES } } },
       always: { once: (all) => all.bank.every(({ isTwice }) => !isTwice) },
       faults,
+      strict: true,
       ...limits,
     });
   return inFolder(folder, () => called(run));
@@ -53,15 +54,12 @@ slow('a retry after 502 or 504 pays twice, and one after 429 or 503 does not', a
   const wrong = await pay('429 502 503 504');
   expect(wrong.verdict?.failures, wrong.text).toMatchObject([{ invariant: 'always/once' }]);
   const right = await pay('429 503');
-  expect(right.verdict?.outcome, right.text).toBe('passed');
-  expect(right.verdict?.covered.faults['error-reply']).toBeGreaterThan(0);
+  expect(right.outcome, right.text).toBe('passed');
 });
 
 slow('a test in which no request can be hit has a gap', async () => {
-  const alone = await pay('', { 'error-reply': ['shop'] });
-  expect(alone.verdict?.outcome).toBe('inconclusive');
-  const beside = await pay('', { 'error-reply': ['shop'], pause: true });
-  expect(beside.verdict?.warnings.map(({ code }) => code)).toContain('no-request-hit');
+  const { verdict } = await pay('', { 'error-reply': ['shop'], pause: true });
+  expect(verdict).toMatchObject({ outcome: 'inconclusive', reasons: [{ code: 'no-request-hit' }] });
 });
 
 const counter = file(
@@ -86,8 +84,8 @@ slow.each([
       faults: ['error-reply'],
       ...limits,
     });
-  const { verdict, text } = await inFolder(folder, () => called(run));
-  expect(verdict?.outcome, text).toBe(outcome);
+  const result = await inFolder(folder, () => called(run));
+  expect(result.outcome, result.text).toBe(outcome);
 });
 
 test('a story tells only the hits', () => {

@@ -10,7 +10,7 @@ import { during, form, type Aim, type Rows } from './row.ts';
 const STATUSES = [503, 429, 502, 504] as const;
 const REDIS_ERRORS = ['BUSY', 'OOM'] as const;
 /** The commands of a pipeline arrive at one time, so only a skip reaches the later ones. */
-const SKIPS = [0, 0, 0, 0, 1, 1, 2, 3];
+const SKIPS = [0, 0, 0, 0, 0, 1, 1, 2];
 /** One error lets the work go on with a part missing. More errors also hit its clean-up. */
 const COUNTS = [1, 1, 2, undefined];
 

@@ -1,7 +1,7 @@
 /** What `aimed` and `paced` share: a timed run that decides on its faults between its events. */
-import { mixString, payloadType } from '../../engine/index.ts';
-import type { PendingEvent, World } from '../../engine/index.ts';
-import { endsProcess, entriesAt, FAULTY_SHARE, programOf } from '../../faults/index.ts';
+import { EventKind, mixString, payloadType } from '../../engine/index.ts';
+import type { AnyMessage, PendingEvent, World } from '../../engine/index.ts';
+import { endsProcess, entriesAt, FAULTY_SHARE, pick, programOf } from '../../faults/index.ts';
 import { scheduleTimed, Timeline, withOneLoss } from '../../faults/index.ts';
 import type { Draw, FaultDraft, Topology } from '../../faults/index.ts';
 import { UnderSearch, type Played } from '../search-strategy.ts';
@@ -13,6 +13,9 @@ const FULL_LENGTH_ONE_IN = 4;
 
 /** Without an end-of-run rule, faults may occur until this fraction of the run. */
 const LATE_SHARE = 0.95;
+
+/** An error reply does nothing without a request, so it waits at least this long for one. */
+const REQUEST_WAIT_US = 500_000;
 
 /** The free time between two events. Both ends are excluded. */
 export interface Gap {
@@ -35,6 +38,8 @@ export abstract class Aimer {
   private reached = 0;
   /** The links on which a message has arrived, by `linkOf`. */
   private readonly usedLinks = new Set<number>();
+  /** The nodes that `error-reply` may hit, and that a client has called so far. */
+  private readonly servers = new Set<string>();
 
   constructor(run: TimedRun) {
     this.run = run;
@@ -85,7 +90,8 @@ export abstract class Aimer {
     const { model, nodes } = this.setting;
     const { faults } = this.run;
     const { kind, atUs, forUs } = draft;
-    const drawn = entriesAt(draft, hit, model[kind] ?? [], nodes, this.topologyOf(world));
+    const [aimed, victims] = kind === 'error-reply' ? this.atRequest(draft, hit) : [draft, hit];
+    const drawn = entriesAt(aimed, victims, model[kind] ?? [], nodes, this.topologyOf(world));
     // Drops preparatory entries, such as a slow disk, that would start in the past.
     const all = drawn.filter((one) => one.atUs >= atUs);
     const entries = withOneLoss(all, faults);
@@ -93,8 +99,24 @@ export abstract class Aimer {
     faults.push(...entries);
     this.hasInjected ||= entries.length > 0;
     const endUs = atUs + (entries.some((one) => 'forUs' in one) || endsProcess(kind) ? forUs : 0);
-    this.lastEndUs = Math.max(this.lastEndUs, endUs);
+    this.lastEndUs = Math.max(this.lastEndUs, endUs + aimed.forUs - forUs);
     return endUs;
+  }
+
+  /** Moves an error reply to where it can meet a request. Other faults need not wait for it. */
+  private atRequest(draft: FaultDraft, hit: readonly string[]): [FaultDraft, readonly string[]] {
+    const { servers } = this;
+    const leftUs = 1000 * Math.floor((this.windowUs - draft.atUs) / 1000);
+    const forUs = Math.max(draft.forUs, Math.min(REQUEST_WAIT_US, leftUs));
+    const isAmiss = servers.size > 0 && hit.some((node) => !servers.has(node));
+    return [{ ...draft, forUs }, isAmiss ? [pick(this.draw, [...servers])] : hit];
+  }
+
+  private noteServer({ nodeIds }: World, { kind, actor, payload }: PendingEvent): void {
+    const targets = this.setting.model['error-reply'];
+    if (targets === undefined || kind !== EventKind.message) return;
+    const node = nodeIds[actor] ?? '';
+    if ((payload as AnyMessage).stream?.up && targets.includes(node)) this.servers.add(node);
   }
 
   private topologyOf(world: World): Topology | undefined {
@@ -124,6 +146,7 @@ export abstract class Aimer {
     if (hasRoom && this.injectsIn(world, { nowUs, nextUs, next })) return true;
     if (next === null || nextUs >= this.windowUs) return false;
     if (next.from >= 0) this.usedLinks.add(linkOf(world, next.from, next.actor));
+    this.noteServer(world, next);
     this.perform(world, next);
     return true;
   }

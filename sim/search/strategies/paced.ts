@@ -323,12 +323,6 @@ function victimsAt(
   kind: FaultName,
   { callees }: Moments,
 ): number[] {
-  if (kind === 'error-reply') {
-    const up = from < 0 ? undefined : (payload as AnyMessage).stream?.up;
-    const callee = callees.get(actor) ?? actor;
-    const server = up === undefined ? callee : up ? actor : from;
-    return [server, server, server, callee];
-  }
   // A message arrives although its sender is paused or stalled.
   if (from < 0 || kind === 'pause' || kind === 'stall') return [actor, actor, actor, actor];
   if (!isOnLinks(kind)) return [actor, actor, from, from];

@@ -2,7 +2,6 @@
 import { execFileSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
-import { postgres } from '../../../sim/programs/stand-ins/index.ts';
 import { runFile } from '../../programs/run-programs.ts';
 import { isInstalled, startRealPostgres } from '../postgres/real-postgres.ts';
 
@@ -16,7 +15,7 @@ test.skipIf(!isInstalled)('a cancelled statement aborts its transaction', async 
   expect(real.match(/57014/g)).toHaveLength(3);
   for (const engine of ['server', 'pglite'] as const) {
     const scenario = {
-      programs: { db: postgres({ engine }), app: { run } },
+      programs: { db: { run: 'postgres', options: { engine } }, app: { run } },
       faults: [{ at: '0s', 'error-reply': { nodes: 'db', skip: 1, count: 3 } }],
     };
     const { said } = await runFile(JSON.stringify(scenario), `${run}.yaml`, '1');

@@ -11,7 +11,7 @@ const OOM = "OOM command not allowed when used memory > 'maxmemory'.";
 /** The commands of the stand-in that have the flag `denyoom` in Redis. */
 // prettier-ignore
 export const NEED_MEMORY: ReadonlySet<string> = new Set([
-  'append', 'bitfield', 'bitop', 'blmove', 'brpoplpush', 'copy', 'decr', 'decrby', 'getset',
+  'append', 'bitop', 'blmove', 'brpoplpush', 'copy', 'decr', 'decrby', 'getset',
   'hincrby', 'hincrbyfloat', 'hmset', 'hset', 'hsetnx', 'incr', 'incrby', 'incrbyfloat', 'linsert',
   'lmove', 'lpush', 'lpushx', 'lset', 'mset', 'msetnx', 'psetex', 'rpoplpush', 'rpush', 'rpushx',
   'sadd', 'sdiffstore', 'set', 'setbit', 'setex', 'setnx', 'setrange', 'sinterstore', 'sort',
@@ -42,7 +42,7 @@ export function refuseTransaction(queue: readonly (readonly string[])[]): void {
 export class ScriptMemory {
   private isFull: boolean | undefined;
 
-  /** For a script with flags, Redis decides before it begins. Here such a script always may. */
+  /** For a script with flags, Redis decides before it begins. The fault spares it. */
   constructor(source: string) {
     if (source.startsWith('#!')) this.isFull = false;
   }
