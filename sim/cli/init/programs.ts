@@ -63,7 +63,7 @@ export function programsExample(runner: TestRunner): Readonly<Record<string, str
           `    payments: ${run('payments')},`,
           `    shop: ${run('shop')},`,
           '  },',
-          "  faults: ['kill', 'partition', 'pause', 'break', 'delay', 'clock'],",
+          "  faults: ['kill', 'partition', 'pause', 'break', 'delay', 'clock', 'error-reply'],",
           "  recoveryTime: '30s',",
           '  runs: 100,',
           '  strict: true,',
