@@ -16,6 +16,7 @@ programs:
       ready: [{ port: 8080 }]
 # The other kinds are set, counter, log and list-append.
 workload: { kind: register, adapter: ./adapter.ts }
+# Remove error-reply if your server does not speak HTTP.
 faults: [partition, kill, crash, pause, break, delay, clock, error-reply]
 duration: 10s
 recovery_time: 30s

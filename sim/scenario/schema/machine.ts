@@ -22,7 +22,8 @@ export const machineBehaviours = {
   },
   retransmit_backoff: {
     share: 1,
-    description: 'After a partition or a crash, TCP retransmits only when its timer fires.',
+    description:
+      'After a partition, a stall or a crash, TCP retransmits only when its timer fires.',
   },
   proxied_ports: {
     share: 0.33,

@@ -1,9 +1,13 @@
-/** "Test a lock, a lease or a job" is followed step by step, with the packed package and seed 1. */
+/** "Test a lock, a lease or a job" is followed step by step, with the packed package and its seed. */
 import { expect, inject, test } from 'vitest';
+import { amount } from '../../helpers/amount.ts';
+import { expectExcerpt } from '../../helpers/shown.ts';
 import { blocks, Project } from '../install/project.ts';
 
 const page = 'docs/test-your-lock.md';
 const [install = '', run = ''] = blocks(page, 'sh');
+/** The guide names it. Its first run fails. */
+const SEED = 'SCHISM_SEED=2';
 const project = new Project();
 
 const linesOf = (language: string) => blocks(page, language).join('').trimEnd().split('\n');
@@ -21,9 +25,11 @@ test('a token that is checked before an await fails, and the fix passes', async 
     project.read('job.test.mjs'),
   );
 
-  const report = await project.run(`SCHISM_SEED=1 ${run}`, 1);
-  for (const line of linesOf('text').filter((one) => one !== '…')) expect(report).toContain(line);
+  const report = await project.run(`${SEED} ${run}`, 1);
+  expectExcerpt(page, blocks(page, 'text').join(''), report);
 
   project.write('job.mjs', project.read('job.mjs').replace(changed('-'), changed('+')));
-  expect(await project.run(`SCHISM_SEED=1 ${run}`)).toContain('100 runs');
+  const runs = `runs: ${amount(20, 100)}`;
+  project.write('job.test.mjs', project.read('job.test.mjs').replace('runs: 100', runs));
+  await project.run(`${SEED} ${run}`);
 });
