@@ -1,0 +1,85 @@
+/** What the runs of one test have reached of the user's code, in this thread. */
+import { dirname } from 'node:path';
+import type { AnyProtocol, TallyKey } from '../../../engine/index.ts';
+import { leadsOutside, relativePath } from '../../../support/io/index.ts';
+import { lcovFolder, updateLcov } from './lcov.ts';
+import { collectInto, type Site } from './sites.ts';
+
+/** The code of a program or a class. */
+export interface Instrumented {
+  /** The path of its main file. */
+  readonly file: string;
+  /** The first one is its project. */
+  readonly folders: readonly string[];
+  /** The set grows when a process loads a further file. */
+  readonly sites: ReadonlySet<Site>;
+}
+
+type Count = readonly [TallyKey, number];
+
+export class Coverage {
+  private readonly codes: readonly Instrumented[];
+  private readonly testFiles: readonly string[];
+  private readonly reached = new Set<number>();
+  private counts: readonly Count[] = [];
+  /** How many sites were known and reached when `counts` was made. Both only grow. */
+  private countedSize = 0;
+
+  /** The sites in `testFiles` do not count. */
+  constructor(codes: readonly Instrumented[], testFiles: readonly string[] = []) {
+    this.codes = codes;
+    this.testFiles = testFiles;
+  }
+
+  /** Returns a protocol whose runs count. */
+  watch(protocol: AnyProtocol): AnyProtocol {
+    const { reached } = this;
+    return {
+      ...protocol,
+      start(durable, options, effects) {
+        collectInto(reached);
+        return protocol.start(durable, options, effects);
+      },
+      takeSteps(step) {
+        // The tests of one thread may take turns.
+        collectInto(reached);
+        protocol.takeSteps?.(step);
+      },
+      tallied: () => this.afterRun(),
+    };
+  }
+
+  /**
+   * Counts 1 for each handler that has run so far, and 0 for the others. A run takes steps from
+   * the cache of earlier runs, so a count for that run alone would lack some. Also updates lcov.
+   */
+  private afterRun(): readonly Count[] {
+    const { codes, reached, testFiles } = this;
+    const size = codes.reduce((sum, { sites }) => sum + sites.size, reached.size);
+    if (size === this.countedSize) return this.counts;
+    const all = new Set(codes.flatMap((code) => [...code.sites]));
+    const sites = [...all].filter(({ path }) => !testFiles.includes(path));
+    const folder = lcovFolder();
+    if (folder !== null) updateLcov(folder, sites, reached);
+    const counted = codes.filter((code) => sites.some((site) => code.sites.has(site)));
+    const root = commonFolder(counted.flatMap(({ folders }) => folders[0] ?? []));
+    this.countedSize = size;
+    this.counts = sites
+      .filter(({ kind }) => kind === 'handler')
+      .map(({ id, path, line, column }) => [
+        `coded handler ${line} ${column} ${relativePath(root, path)}`,
+        Number(reached.has(id)),
+      ]);
+    return this.counts;
+  }
+}
+
+/** Services in separate projects may each have a `src/index.js`. */
+function commonFolder(folders: readonly string[]): string {
+  let [common = ''] = folders;
+  for (const folder of folders) {
+    while (leadsOutside(relativePath(common, folder)) && dirname(common) !== common)
+      common = dirname(common);
+  }
+  return common;
+}

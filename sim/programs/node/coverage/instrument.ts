@@ -1,0 +1,68 @@
+/**
+ * Adds probes to the compiled code of the user's files. V8's own coverage would need none, but a
+ * thread has only one set of its counters: reading them resets them, also for a test runner.
+ */
+import { resolve, sep } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { parse, type Node, type Program } from 'acorn';
+import { simple } from 'acorn-walk';
+import type { Bundle } from '../bundle-inside.ts';
+import { runtime } from '../runtime.ts';
+import { mappingOf, type Mapped } from '../source-places.ts';
+import { insert, type Wrapping } from './insertions.ts';
+import { lcovFolder } from './lcov.ts';
+import { siteAt, type Position, type Site } from './sites.ts';
+import { handlers, linesAndBranches, type Editor } from './visitors.ts';
+
+const SIMULATOR = fileURLToPath(new URL('../../../', import.meta.url));
+const MAY_HAVE_HANDLER = /\b(?:catch|then)\b/;
+
+const isUsers = (path: string): boolean =>
+  !path.startsWith(SIMULATOR) && !path.includes(`${sep}node_modules${sep}`);
+
+/** Returns the code of the file at `path` with probes, and adds their sites to `sites`. */
+export function instrument(bundle: Bundle, path: string, sites: Set<Site>): Bundle {
+  // A debugger reads the source map, which knows nothing of probes.
+  if (!isUsers(path) || runtime.isInspected) return bundle;
+  const wantsLines = lcovFolder() !== null;
+  const tree = wantsLines || MAY_HAVE_HANDLER.test(bundle.code) ? treeOf(bundle.code) : null;
+  if (tree === null) return bundle;
+  const mapped: Mapped = { ...bundle };
+  const wrappings: Wrapping[] = [];
+  const editor: Editor = {
+    site(node, kind, arm = 0) {
+      const position = positionOf(node, mapped, path);
+      if (position === null || !isUsers(position.path)) return null;
+      const site = siteAt(position, kind, arm);
+      sites.add(site);
+      return site.id;
+    },
+    wrap: ({ start, end }, before, after) => void wrappings.push({ start, end, before, after }),
+  };
+  simple(tree, { ...handlers, ...(wantsLines && linesAndBranches) }, undefined, editor);
+  return { ...bundle, ...insert(bundle.code, wrappings) };
+}
+
+/** Null for a syntax error, which V8 then reports to the program. */
+function treeOf(code: string): Program | null {
+  try {
+    return parse(code, { ecmaVersion: 'latest', sourceType: 'commonjs', locations: true });
+  } catch (error) {
+    if (error instanceof SyntaxError) return null;
+    throw error;
+  }
+}
+
+/** Null for the helpers that a compiler has added. */
+function positionOf({ loc }: Node, mapped: Mapped, path: string): Position | null {
+  if (!loc) return null;
+  const { line, column } = loc.start;
+  if (mapped.map === undefined) return { path, line, column };
+  const found = mappingOf(mapped, line - 1, column);
+  if (found === null) return null;
+  return {
+    path: resolve(mapped.folders?.[0] ?? '', found.originalSource),
+    line: found.originalLine + 1,
+    column: found.originalColumn,
+  };
+}
