@@ -29,6 +29,8 @@ function warningOf(rule: StepRule, check: () => Checker): RaftInvariant {
 }
 
 class Votes implements Checker {
+  /** A voter that has restarted without its vote may abstain, so only a second vote is proof. */
+  missingVotes: Finding | null = null;
   private readonly count: VoteCount;
 
   constructor(count: VoteCount) {
@@ -47,11 +49,16 @@ class Votes implements Checker {
       isStarting: before.incarnation === NONE,
       trueUntil: Infinity,
     });
-    return shortfall === null || isExcused(world) ? null : shortfall.finding;
+    if (shortfall === null || isExcused(world)) return null;
+    if (shortfall.isProven) return shortfall.finding;
+    this.missingVotes ??= shortfall.finding;
+    return null;
   }
 
   fork(): Checker {
-    return new Votes(this.count.fork());
+    const copy = new Votes(this.count.fork());
+    copy.missingVotes = this.missingVotes;
+    return copy;
   }
 }
 

@@ -5,10 +5,14 @@
 import {
   merged,
   mix,
+  runFact,
   type Finding,
   type Invariant,
   type Monitor,
   type NodeView,
+  type RunFact,
+  type Warning,
+  type WarningSource,
   type WorldView,
 } from '../../../sim/engine/index.ts';
 import {
@@ -71,6 +75,8 @@ export interface Checker {
   /** A leadership transfer started, advanced or ended. */
   onTransfer?(change: Change): Answer;
   onProgress?(change: ProgressChange): Answer;
+  /** The first leader that has seemed to lack votes. That is only a warning. */
+  readonly missingVotes?: Finding | null;
   fork(): Checker;
   /** Hashes the checker's state. Omit it if that state can be derived from the servers' states. */
   hash?(place?: (node: number) => number): number;
@@ -124,7 +130,7 @@ const hookNames = [
 ] as const;
 type RaftHooks = Hooks<Checker, (typeof hookNames)[number]>;
 
-class Watch implements Monitor {
+class Watch implements Monitor, WarningSource {
   private readonly hooks: RaftHooks;
   private readonly checkers: readonly Checker[];
   /** Indexed by server. */
@@ -169,6 +175,15 @@ class Watch implements Monitor {
     }
     if (leads === NONE || this.hooks.onProgress.length === 0) return null;
     return this.lookAtProgress(world, node, state);
+  }
+
+  warningsSoFar(): Warning[] {
+    const finding = this.checkers.find(({ missingVotes }) => missingVotes)?.missingVotes;
+    return finding ? [{ ...finding, id: 'raft-votes-missing' }] : [];
+  }
+
+  tallied(): RunFact[] {
+    return this.warningsSoFar().map(() => runFact('raft-suspicion', 'votes-missing'));
   }
 
   fork(): Monitor {

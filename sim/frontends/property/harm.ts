@@ -147,7 +147,8 @@ const checkingSteps = perSubject((subject): Subject | null => {
   const invariants = (subject.catalogue.protocols.get(protocol)?.invariants ?? [])
     .filter((one) => one.isEarlyWarning && one.isOnDemand && !skip.includes(one.id))
     .map(({ id }) => id);
-  return invariants.length === 0 ? null : tryChanged(subject, setting({ invariants }));
+  if (invariants.length === 0) return null;
+  return tryChanged(subject, setting({ invariants, stop_at_warning: 'raft-votes-missing' }));
 });
 
 const stoppingAt = perSubject((subject, warning: string) =>

@@ -117,16 +117,18 @@ describe('the built-in Raft', () => {
   ])('with %s violates %s', (id, invariant) => expect(violatedBy(id)).toBe(invariant));
 
   test.each([
-    ['crash', VOTES],
+    ['crash', 'warning/raft-votes-missing'],
     ['wipe', undefined],
-  ])('that loses a vote in a %s violates %s', (fault, invariant) => {
+  ])('that loses a vote in a %s, and gives no second one, has the warning %s', (fault, warning) => {
     const election = [
       'fire n1 election',
       'deliver n2<-n1 RequestVote',
       'deliver n1<-n2 RequestVoteReply',
     ];
     const schedule = [...election, `${fault} n2`, 'restart n2'];
-    expect(violatedBy('vote-not-persisted', { schedule })).toBe(invariant);
+    expect(violatedBy('vote-not-persisted', { schedule })).toBeUndefined();
+    const stopping = { schedule, stop_at_warning: 'raft-votes-missing' };
+    expect(violatedBy('vote-not-persisted', stopping)).toBe(warning);
   });
 
   test.each([
