@@ -1,5 +1,6 @@
 /** Steps of the code under test that look wrong, but fail no test. */
 import type { Finding, Monitor } from './monitor.ts';
+import { writeStopsIn } from './nodes/write-stops.ts';
 import type { WorldView } from './view.ts';
 import type { World } from './world-interface.ts';
 
@@ -26,20 +27,25 @@ export function warningsOfMonitor(monitor: Monitor, world: WorldView): readonly 
   return (monitor as Partial<WarningSource>).warningsSoFar?.(world) ?? [];
 }
 
-export function warningIdsIn(world: World): string[] {
-  const ids = world.usage.ignored === null ? [] : [BEYOND_BOUNDS];
-  for (const { monitor } of world.watchers) {
-    for (const { id } of warningsOfMonitor(monitor, world)) ids.push(id);
+function warningsIn(world: World): Warning[] {
+  const warnings = world.watchers.flatMap(({ monitor }) => warningsOfMonitor(monitor, world));
+  for (const { isExplained, key, text, node, event } of writeStopsIn(world)) {
+    if (isExplained) continue;
+    const message = `after a failed write, ${node} stopped with another error: ${key}`;
+    warnings.push({ id: `stop-unexplained: ${key}`, message, facts: [{ text, node, event }] });
   }
-  return ids;
+  return warnings;
 }
 
-/** Ends the run if a monitor has the warning at which the scenario stops. */
+export function warningIdsIn(world: World): string[] {
+  const ids = warningsIn(world).map(({ id }) => id);
+  return world.usage.ignored === null ? ids : [BEYOND_BOUNDS, ...ids];
+}
+
+/** Ends the run if it has the warning at which the scenario stops. */
 export function checkWarnings(world: World, actor: number): void {
   if (world.config.stopsAtWarning === undefined) return;
-  for (const { monitor } of world.watchers) {
-    for (const warning of warningsOfMonitor(monitor, world)) stopIfAsked(world, actor, warning);
-  }
+  for (const warning of warningsIn(world)) stopIfAsked(world, actor, warning);
 }
 
 /** The warning replaces a violation of the same event, which has its own report. */

@@ -2,6 +2,7 @@
 import { countsOf, namesIn, type Tally } from '../engine/index.ts';
 import { number } from '../support/io/index.ts';
 import { formatDuration } from '../support/values/index.ts';
+import { excusedIn, excusedText, type Excused } from './excused.ts';
 import { untestedIn } from './untested.ts';
 
 export interface Covered {
@@ -16,6 +17,8 @@ export interface Covered {
   readonly requests?: Readonly<Record<string, number>>;
   /** The ids of the invariants that no run exercised; absent without any. */
   readonly untested?: readonly string[];
+  /** The errors that failed no run; absent without any. */
+  readonly excused?: Excused;
   /** In how many runs Raft's five invariants read what servers reported; absent if in none. */
   readonly raftRuns?: number;
   /** Whether the last tenth of the runs still reached new states; null: Schism cannot tell. */
@@ -30,6 +33,7 @@ export function coveredBy(tally: Readonly<Tally>, newStates: boolean | null = nu
   const engines = namesIn(tally, 'engine');
   const requests = countsOf(tally, 'status');
   const serverExits = countsOf(tally, 'server-exit');
+  const excused = excusedIn(tally);
   const untested = untestedIn(tally);
   return {
     runs: tally['runs'] ?? 0,
@@ -37,6 +41,7 @@ export function coveredBy(tally: Readonly<Tally>, newStates: boolean | null = nu
     faults: faultsIn(tally),
     operations: countsOf(tally, 'operation'),
     ...(Object.keys(requests).length > 0 && { requests }),
+    ...(excused !== null && { excused }),
     ...(untested.length > 0 && { untested }),
     ...(tally['raft-checked'] !== undefined && { raftRuns: tally['raft-checked'] }),
     newStates,
@@ -74,6 +79,7 @@ export function coveredText(covered: Covered): string {
     `${played}, ${virtualTimeText(covered.virtualMs)} of virtual time`,
     faultsText(faults),
     requests === undefined ? operationsText(operations) : requestsText(requests),
+    covered.excused && excusedText(covered.excused),
     raftRuns !== undefined && `Raft's five invariants were on in ${number(raftRuns)} of ${played}`,
     engines?.join(', '),
     untested.length > 0 && `untested: ${untested.join(', ')}`,

@@ -1,5 +1,5 @@
 /** Counts what happened in a run. */
-import { addFact, runFact } from '../engine/index.ts';
+import { addFact, runFact, writeStopsIn } from '../engine/index.ts';
 import type { FaultAction, RunFact, Tally, World } from '../engine/index.ts';
 import { familyOf, isArming, isMiss, isUnreached } from '../faults/index.ts';
 import { recorderOf } from '../history/index.ts';
@@ -24,6 +24,9 @@ export function tallyRun(of: WithNodes, world: World, tally: Tally = {}): Tally 
   if (refusedBy !== null) addFact(tally, runFact('bound-refused', refusedBy));
   if (hasRefusedLoss === true) addFact(tally, runFact('bound-refused', 'losses'));
   for (const fact of knownFacts(world)) addFact(tally, fact);
+  for (const { isExplained, key } of writeStopsIn(world)) {
+    addFact(tally, isExplained ? 'stop-explained' : runFact('stop-unexplained', key));
+  }
   const struck: FaultAction[] = [];
   for (let link = world.struck; link !== null; link = link.before) {
     const { action, done } = link;

@@ -3,8 +3,8 @@ import { countOf, countsOf, hasFact, namesIn, NODE_DOWN, recordsIn } from '../en
 import type { NamedFacts, Tally } from '../engine/index.ts';
 import { entriesOf, type FaultName } from '../faults/index.ts';
 import { faultModelOf, USUAL_FAULTS, type Scenario } from '../scenario/index.ts';
-import { printable } from '../support/values/index.ts';
 import { faultsIn } from './covered.ts';
+import { unexplainedErrors } from './excused.ts';
 import { catalogue } from '../load/registry/index.ts';
 import { raftReasons } from './raft-inconclusive.ts';
 import { reason, rowOf, type Reason } from '../reasons/index.ts';
@@ -14,6 +14,7 @@ import { unusedSettings } from './unused-settings.ts';
 /** The id of the engine's `Warning`. Null if the reason is about no step of the code under test. */
 export function warningIdOf({ code, data }: Reason): string | null {
   if (code === NODE_DOWN) return `${code}: ${String(data['invariant'])}`;
+  if (code === 'stop-unexplained') return `${code}: ${String(data['error'])}`;
   if (code !== 'unhandled-exception') return rowOf(code).isAboutStep ? code : null;
   return `${code}: ${String(data['program'])} ${String(data['exception'])}`;
 }
@@ -43,28 +44,12 @@ export function warningsOf(scenario: Scenario, tally: Readonly<Tally>): Reason[]
     ...recordsIn(tally, 'no-traps').map(({ file, why }) => reason('no-traps', { file, why })),
     ...raftReasons(scenario, tally, { isOptional: true }),
     ...(unread.length === 0 ? [] : [reason('report-unread', { programs: unread })]),
-    ...invalidWrites(tally),
+    ...unexplainedErrors(tally),
     ...undecidedRestarts(tally),
     ...(scenario.expect === 'standstill'
       ? []
       : [...historyGaps(scenario, tally), ...protocolGaps(scenario, tally)]),
   ];
-}
-
-/** One missing table fails many statements. */
-const MOST_STATEMENTS = 3;
-const LONGEST_QUOTE = 160;
-
-function invalidWrites(tally: Readonly<Tally>): Reason[] {
-  const errors = new Map<string, string>();
-  for (const { statement, error } of recordsIn(tally, 'statement-failed')) {
-    if (!hasFact(tally, 'statement-succeeded', statement)) errors.set(statement, error);
-  }
-  const quote = (text: string): string =>
-    printable(text.length > LONGEST_QUOTE ? `${text.slice(0, LONGEST_QUOTE)}…` : text);
-  return [...errors]
-    .slice(0, MOST_STATEMENTS)
-    .map(([sql, error]) => reason('write-invalid', { statement: quote(sql), error: quote(error) }));
 }
 
 /** A search has gone on with each such run, and has seen the node come back. */

@@ -95,6 +95,20 @@ slow.each(['await host.disk.write(next)', 'host.disk.writeSync(next)'])(
   },
 );
 
+slow.each([
+  ["throw new Error('no disk', { cause: error })", 0],
+  ['setTimeout(() => { throw new AggregateError([error]); })', 0],
+  ["throw new Error('no disk: ' + error.message)", 0],
+  ['process.exit(1)', 0],
+  ["setTimeout(() => { throw new Error('a gap'); })", 3],
+  ['setTimeout(() => process.exit(1))', 3],
+])('after a failed write, `%s` ends a strict run with %i', async (reaction, code) => {
+  const body = `decisions.push(1);
+    setTimeout(() => host.disk.write(1).catch((error) => { ${reaction}; }), 200);`;
+  const faults = [{ at: '100ms', disk: { nodes: ['n1'], problem: 'failing' }, for: '200ms' }];
+  expectExit(await run(moduleWith(body), { faults, strict: true }), code);
+});
+
 slow('a node that a failed write has ended starts again', async () => {
   const body = `await host.disk.write(host.disk.read() + 1);
     decisions.push(host.disk.read());

@@ -4,6 +4,7 @@
  * its end is an event of the kind `disk`, with a name.
  */
 import { EventKind, type PendingEvent } from '../event.ts';
+import type { WriteStop } from './write-stops.ts';
 
 /** In timed order, work takes up to this long. */
 export const LONGEST_WORK_US = 1000;
@@ -18,6 +19,7 @@ export interface WorkEffects {
   beginWork(name: string, key: string): void;
   /** Like `exit`, under a supervisor. */
   exitAndRestart(afterUs: number): void;
+  noteExit(stop: WriteStop): void;
 }
 
 export function isWork({ kind, name }: PendingEvent): boolean {

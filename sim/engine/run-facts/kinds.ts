@@ -33,6 +33,8 @@ export type PlainKind =
   | 'machine-compared'
   /** The stated level of consistency was not checked. */
   | 'requirement-unchecked'
+  /** A node of a class stopped because its write had failed. */
+  | 'stop-explained'
   /** A known failure ended the run early. */
   | 'ended-by-known'
   /** Raft's five invariants were on. */
@@ -104,6 +106,14 @@ export interface NamedFacts {
   'known-entry': number;
   /** A server exited by itself; `Covered.serverExits` shows this text. */
   'server-exit': string;
+  /** After a failed write, a node of a class stopped with this other error. */
+  'stop-unexplained': string;
+  /** This database answered a statement or command. */
+  'command-answered': string;
+  /** That answer was an error. */
+  'command-refused': string;
+  /** A program fell back from this statement to another. */
+  'statement-replaced': string;
   /** This statement succeeded. */
   'statement-succeeded': string;
   /** An adapter's request of this type succeeded. */

@@ -27,12 +27,6 @@ export function isSlip(stack: string): boolean {
   return SLIP.test(stack);
 }
 
-/** Whether a node may have chosen to stop so. After a failed write, that is a right reaction. */
-export function isDeliberate(failure: Error): boolean {
-  if (failure instanceof ModuleError || failure instanceof NotSimulatedError) return false;
-  return !isSlip(failure.message) && !failure.message.startsWith('AssertionError');
-}
-
 /** For an error that would end the process. The engine makes a violation of a plain `Error`. */
 export function uncaught(code: ClassCode, stack: string): Error {
   const [, name, file, line] = FRAME.exec(stack) ?? [];

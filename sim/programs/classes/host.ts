@@ -9,6 +9,8 @@ import { restored, stored, type Builtins } from './values.ts';
 import { FAILED_WRITE, type OpenWork } from './work.ts';
 
 const DEFAULT_TIMEOUT_MS = 1000;
+/** The code of the error with which a write fails. */
+export const WRITE_ERROR = 'EIO';
 
 export type Signer = Pick<Effects<Envelope, string>, 'sign' | 'verify' | 'diskRefusal'>;
 
@@ -43,6 +45,8 @@ export class HostPorts {
   /** What resumes each open read, in order. */
   private readonly reads: (() => void)[] = [];
   hasFailedWrite = false;
+  /** The class has got the error of a write in its latest tick. */
+  hasJustFailed = false;
   hasTimedOut = false;
   /** The stack of a call takes longer than the event, so only a replay of a failure collects it. */
   keepsStacks = false;
@@ -72,11 +76,11 @@ export class HostPorts {
         write: (value) =>
           new builtins.Promise((resolve, reject) => {
             const error = this.write(value, resolve);
-            if (error !== null) owner.work.add(FAILED_WRITE, () => reject(error));
+            if (error !== null) owner.work.add(FAILED_WRITE, () => reject(this.delivered(error)));
           }),
         writeSync: (value) => {
           const error = this.write(value, null);
-          if (error !== null) throw error;
+          if (error !== null) throw this.delivered(error);
         },
       },
       sign: (payload) => ({
@@ -168,12 +172,17 @@ export class HostPorts {
   private write(value: unknown, resume: (() => void) | null): Error | null {
     if (this.owner.recorded('host.disk.write', (signer) => signer.diskRefusal?.() === 'failing')) {
       this.hasFailedWrite = true;
-      return systemError('EIO', 'EIO: i/o error, write');
+      return systemError(WRITE_ERROR, `${WRITE_ERROR}: i/o error, write`);
     }
     this.disk = this.owner.copied('host.disk.write', value ?? null, this.disk);
     this.writes.push(resume);
     this.owner.emit({ kind: 'write', value: this.disk, barrier: resume === null });
     return null;
+  }
+
+  private delivered(error: Error): Error {
+    this.hasJustFailed = true;
+    return error;
   }
 
   private withSigner<Result extends Plain>(

@@ -142,6 +142,7 @@ export class LiveNode implements Owner {
   private tick(steady: number, act: () => void): void {
     const { process, step } = this;
     const wall = step.wall + (steady - step.steady);
+    if (process.failure === null) this.ports.hasJustFailed = false;
     let next: (() => void) | null = act;
     for (let left = MOST_WORK; next !== null; left--) {
       if (!this.isObserving) process.instance.pendingOutput.push(this.observer);

@@ -4,7 +4,8 @@ import { finish, mix, mixString } from '../../engine/index.ts';
 import type { Effects, Plain, Protocol, WithWork, WorkEffects } from '../../engine/index.ts';
 import { cautiousClient } from './client.ts';
 import type { ClassCode } from './code.ts';
-import { isDeliberate, mistake } from './errors.ts';
+import { mistake } from './errors.ts';
+import { stopAfterWrite } from './failed-writes.ts';
 import { Inputs } from './inputs.ts';
 import { describeEnvelope, describeFields, type Envelope } from './messages.ts';
 import { blankLike, observationOf, shapeOf } from './observation.ts';
@@ -59,8 +60,10 @@ export function classProtocol(code: ClassCode, probed: Probed): ClassProtocol {
       perform(output, state, effects, steady);
     }
     const { failure, live } = state.$inputs;
-    if (failure !== null && live?.ports.hasFailedWrite === true && isDeliberate(failure)) {
-      effects.log({ event: 'printed', context: { text: failure.message } });
+    const stop = failure && live && stopAfterWrite(live, failure);
+    if (stop !== null) {
+      effects.log({ event: 'printed', context: { text: stop.text } });
+      effects.noteExit?.(stop);
       return effects.exitAndRestart?.(RESTART_US);
     }
     if (failure !== null) throw failure;

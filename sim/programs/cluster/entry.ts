@@ -39,7 +39,7 @@ import { serverSpecs, type LoadModule } from './servers/prepare.ts';
 import { noUnhandledException } from './checks/exceptions.ts';
 import { raftInvariants } from './checks/raft.ts';
 import { namingHalfOpen } from './checks/stuck.ts';
-import { writesAreValid } from './checks/invalid-writes.ts';
+import { writesAreValid } from './checks/refusals.ts';
 import { reportsAreRead } from './checks/unread-reports.ts';
 import { choosePostgres, missingPeer } from '../stand-ins/host.ts';
 import { standIns } from '../stand-ins/index.ts';

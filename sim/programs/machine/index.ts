@@ -23,3 +23,4 @@ export { Step, wayTo } from './steps.ts';
 export { momentOf, NO_REQUESTS, Outputs } from './tick.ts';
 export type { Act, Input, Moment, NameOf, Request, Tick } from './tick.ts';
 export type { Untrapped } from './process.ts';
+export type { Answer, Refusal } from './answers.ts';

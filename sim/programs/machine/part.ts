@@ -1,6 +1,7 @@
 /** The plain data that programs exchange with each other and with the simulator. */
 import type { LogEvent, NodeId, Plain } from '../../engine/index.ts';
 import type { RareBehaviour } from '../../scenario/index.ts';
+import type { Answer } from './answers.ts';
 import type { Disk } from './disk/disk.ts';
 import type { FailedRequests } from './failed-requests.ts';
 import type { Note, Report } from './operations.ts';
@@ -120,8 +121,8 @@ export interface World {
   swallow?(stack: string): void;
   /** An assertion without a message ends the process. `source` begins with its call. */
   failAssertion?(source: string): void;
-  /** See `Outputs.writes`. */
-  noteWrite?(statement: string, error: string | null): void;
+  /** See `Outputs.answers`. */
+  noteAnswer?(answer: Answer): void;
   /** Set while a stand-in handles requests under the fault `error-reply`. */
   readonly failedRequests?: FailedRequests | undefined;
   reportHarsh(report: HarshReport): void;

@@ -1,6 +1,7 @@
 /** A tick: one input of a process, the moment at which it arrives, and the outputs it causes. */
 import type { AnyMessage, DnsView, Effects, LogEvent, NodeId, Plain } from '../../engine/index.ts';
 import type { ErrorPlan, Failpoint, FileEffects } from '../../engine/index.ts';
+import type { Answer } from './answers.ts';
 import type { FileCalls } from './disk/file-calls.ts';
 import type { Disk } from './disk/disk.ts';
 import { StoredDisk } from './disk/stored.ts';
@@ -121,8 +122,8 @@ export class Outputs implements World {
   removable: RemovableIds | undefined;
   /** The names that it has looked up, and that the cluster does not have. */
   unknownHosts: readonly string[] | undefined;
-  /** The writes that a stand-in has performed (null), or has refused as invalid (the error). */
-  writes: Map<string, string | null> | undefined;
+  /** What the stand-in of a database has answered, in order. */
+  answers: Answer[] | undefined;
   /** The stack of the first uncaught error that a handler of the process has received. */
   swallowed: string | undefined;
   /** See `failAssertion`. It is not in `end`, which stored traces compare. */
@@ -205,9 +206,8 @@ export class Outputs implements World {
   lacksHost(hostname: string): void {
     this.unknownHosts = [...(this.unknownHosts ?? []), hostname];
   }
-  noteWrite(statement: string, error: string | null): void {
-    this.writes ??= new Map();
-    if (this.writes.get(statement) !== null) this.writes.set(statement, error);
+  noteAnswer(answer: Answer): void {
+    (this.answers ??= []).push(answer);
   }
   swallow(stack: string): void {
     this.swallowed ??= stack;

@@ -1,5 +1,8 @@
 /** The interface from a stand-in to a real server outside the simulation. Times are in µs. */
 import type { ErrorAnswer } from '../../engine/index.ts';
+import type { Answer } from '../machine/index.ts';
+
+export type { Answer, Refusal } from '../machine/index.ts';
 
 /** One input to a server. The list of its steps determines everything that the server does. */
 export type Step = readonly [
@@ -47,8 +50,8 @@ export interface Bridge {
   readonly takeStep: TakeStep;
   /** Returns the name of the node with this address, or the address if no node has it. */
   readonly hostOf: (address: string) => string;
-  /** A write has succeeded, or has this error, which says that its statement is wrong. */
-  readonly noteWrite: (statement: string, error: string | null) => void;
+  /** A database has answered a statement or command. */
+  readonly noteAnswer: (answer: Answer) => void;
   /** Whether the fault `error-reply` gives the present request this answer. */
   readonly failsWith: (answer: ErrorAnswer) => boolean;
   /** Adds an event to the trace. */

@@ -36,6 +36,16 @@ export const programRows = {
     isGap: false,
     isAboutStep: true,
   },
+  'stop-unexplained': {
+    message: [
+      'after a failed write, a node stopped with another error: {error};',
+      'look for state that the failed write has left wrong;',
+      "if the node stops on purpose, throw the write's error, or give it as the `cause`",
+    ],
+    isGap: true,
+    isAboutStep: true,
+    since: '0.9.0',
+  },
   'calls-refused': {
     message: [
       'these calls are not simulated, so they returned an error: {calls};',

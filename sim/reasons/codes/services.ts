@@ -65,7 +65,7 @@ export const serviceRows = {
   },
   'write-invalid': {
     message: [
-      'the write `{statement}` never succeeded: {error};',
+      '`{statement}` never succeeded: {error};',
       'correct the statement or the schema;',
       'if the error is intended, add programs/writes-are-valid to `skip`',
     ],

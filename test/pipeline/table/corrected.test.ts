@@ -86,7 +86,9 @@ const rows: Row[] = [
 
   ['a write that always fails', subjects.programs(writing('SET a 1', 'LPUSH a 1')),
     'inconclusive write-invalid'],
-  ['a write that also succeeds', subjects.programs(writing('SET a 1', 'LPUSH a 1', 'LPUSH b 1')),
+  ['a write with a fallback', subjects.programs(writing('SETEX a 1.5 x', 'PSETEX a 1500 x')),
+    'passed'],
+  ['a write that also succeeds', subjects.programs(writing('SET a1 1', 'LPUSH a1 1', 'LPUSH a2 1')),
     'passed'],
 
   ['has no new leader', subjects.programs(redirecting('none')), 'failed workload/writes-resume',

@@ -43,7 +43,7 @@ const bridge: Bridge = {
   },
   answer: (handlers) => void (running().own.handlers = handlers),
   hostOf: (address) => running().startOptions.hosts.node(address) ?? address,
-  noteWrite: (statement, error) => running().world.noteWrite?.(statement, error),
+  noteAnswer: (answer) => running().world.noteAnswer?.(answer),
   failsWith: (answer) => running().world.failedRequests?.fails(answer) ?? false,
   log(event, context) {
     running().world.log({ event, context: plain(context, event) as Record<string, Plain> });

@@ -94,7 +94,7 @@ export interface StartOptions extends Omit<ProcessOptions, 'runSeed' | 'start'> 
   readonly guardModule?: (name: string, module: unknown) => unknown;
   /** Takes the place of the thread pool, and calls `done` in a later tick. */
   readonly deferWork?: (what: string, done: () => void) => void;
-  /** Asked before each round of immediates. Whoever says no must begin a later tick. */
+  /** Asked before each round of immediates. After a no, the host must begin a later tick. */
   readonly mayRunImmediates?: () => boolean;
   /** Gets the uncaught error that ends the process. */
   readonly onFatal?: (error: unknown) => void;

@@ -1,7 +1,7 @@
 /**
  * Runs commands: checks whether they are allowed, propagates writes, and serves blocked clients.
  */
-import { noteCommand } from '../writes.ts';
+import { noteCommand } from './answers.ts';
 import type { Blocked, Client } from './client.ts';
 import type { TypeName } from './database.ts';
 import { refuseIfMissing } from './missing.ts';
@@ -24,6 +24,8 @@ const whileSubscribed = new Set([
   'reset',
 ]);
 
+const queued = status('QUEUED');
+
 /** Handles a command from a client. The caller flushes the server after the last one. */
 export function receive(server: Server, client: Client, args: string[]): void {
   if (client.blocked !== undefined || server.pause.holds(client)) {
@@ -35,6 +37,7 @@ export function receive(server: Server, client: Client, args: string[]): void {
     client.held.unshift(args);
     return;
   }
+  if (reply !== queued) noteCommand(server, client, args, reply);
   client.offset = server.replication.writeOffset;
   if (client.replies === 'on') client.send(reply);
   if (client.replies === 'skipping') client.replies = 'on';
@@ -54,7 +57,7 @@ function answer(server: Server, client: Client, args: string[]): Reply | undefin
     server.commandCount += 1;
     if (client.queue !== undefined && !notQueued.has(name)) {
       client.queue.push(args);
-      return status('QUEUED');
+      return queued;
     }
     return perform(server, client, command, args, client.queue === undefined);
   } catch (error) {
@@ -93,9 +96,7 @@ export function findCommand(server: Server, name: string, args: readonly string[
   }
   const { arity } = command;
   if (arity < 0 ? args.length < -arity : args.length !== arity) {
-    const message = `ERR wrong number of arguments for '${name}' command`;
-    if (command.flags.includes('write')) noteCommand(name, message);
-    throw new ReplyError(message);
+    throw new ReplyError(`ERR wrong number of arguments for '${name}' command`);
   }
   return command;
 }
@@ -138,18 +139,9 @@ export function perform(
   args: readonly string[],
   mayBlock: boolean,
 ): Reply {
-  const [name = '', ...rest] = args;
   const isWrite = command.flags.includes('write');
-  const isNoted = isWrite && !server.isReplaying;
-  try {
-    const run = (call: Call): Reply => command.run(call, ...rest);
-    const reply = runAndPropagate(server, client, args, mayBlock, isWrite, run);
-    if (isNoted) noteCommand(name, null);
-    return reply;
-  } catch (error) {
-    if (isNoted && error instanceof ReplyError) noteCommand(name, error.message);
-    throw error;
-  }
+  const run = (call: Call): Reply => command.run(call, ...args.slice(1));
+  return runAndPropagate(server, client, args, mayBlock, isWrite, run);
 }
 
 /** Calls `body`, and propagates the command if it changed any data. */

@@ -4,7 +4,7 @@
  * inconclusive.
  */
 import { inconclusive } from '../../misuse.ts';
-import { noteSql } from '../../writes.ts';
+import { noteSql } from '../answers.ts';
 import type { Cancellations } from '../cancellations.ts';
 import type { Database } from './database.ts';
 import {
@@ -19,6 +19,8 @@ import { decode, encode, errorField, textAt, type Message } from '../messages.ts
 
 export interface Connection {
   readonly id: number;
+  /** The client's address. */
+  readonly address: string;
   readonly send: (bytes: Buffer) => void;
   readonly end: () => void;
   /** The connection's SET statements, which are replayed whenever it gets the session back. */
@@ -156,7 +158,7 @@ export class Session {
     if (error === undefined) recordSettings(connection, sql);
     const limitation = error && limitationBehind(errorField(error, 'C'), errorField(error, 'M'));
     if (limitation !== undefined) return limitation;
-    noteOutcome(messages, sql, error);
+    noteOutcome(connection, messages, sql, error);
     const own = answers.filter(({ type }) => type !== 'A');
     connection.send(Buffer.concat(own.map(({ type, body }) => encode(type, body))));
     for (const message of answers) if (message.type === 'A') this.notify(message);
@@ -206,11 +208,16 @@ function sqlOf({ prepared }: Connection, { type, body }: Message): string[] {
 }
 
 /** Some drivers prepare a statement first, and never run it if that fails. */
-function noteOutcome(messages: readonly Message[], sql: string, error: Buffer | undefined): void {
-  if (error === undefined) return noteSql(sql);
+function noteOutcome(
+  { address }: Connection,
+  messages: readonly Message[],
+  sql: string,
+  error: Buffer | undefined,
+): void {
+  if (error === undefined) return noteSql(address, sql);
   const parse = messages.find(({ type }) => type === 'P')?.body;
   const text = sql === '' && parse ? textAt(parse, textAt(parse).end).text : sql;
-  noteSql(text, { code: errorField(error, 'C'), message: errorField(error, 'M') });
+  noteSql(address, text, { code: errorField(error, 'C'), message: errorField(error, 'M') });
 }
 
 const shortened = (sql: string) => sql.trim().replaceAll(/\s+/g, ' ').slice(0, 80);

@@ -73,6 +73,7 @@ const greetingOf = (version: string): Buffer =>
 function serve(session: Session, socket: Socket, id: number, greeting: Buffer): void {
   const connection: Connection = {
     id,
+    address: String(socket.remoteAddress),
     send: (bytes) => void socket.write(bytes),
     end: () => void socket.end(),
     settings: [],

@@ -11,7 +11,7 @@ import { Database } from './database.ts';
 import { limitAdvice } from './limits.ts';
 import { answerTest, type Login } from './questions.ts';
 import { feedReplica, isReplica, standBy, type Primary } from './replication.ts';
-import { noteSql } from '../../writes.ts';
+import { noteSql } from '../answers.ts';
 import { Statements } from './statements.ts';
 import { StepLog } from './step-log.ts';
 
@@ -83,7 +83,8 @@ function serve({ setup, keepAliveMs, login }: ServerSettings, log: StepLog): OnG
     }
     const id = ++count;
     const statements = new Statements(id, `${socket.remoteAddress}:${socket.remotePort}`);
-    statements.onEnd = noteSql;
+    const address = String(socket.remoteAddress);
+    statements.onEnd = (sql, error) => noteSql(address, sql, error);
     const cancellations = new Cancellations();
     clients.set(id, { socket, statements, cancellations, parameters: parametersOf(greeting) });
     if (keepAliveMs > 0) socket.setKeepAlive(true, keepAliveMs);

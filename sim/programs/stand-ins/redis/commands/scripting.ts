@@ -1,4 +1,5 @@
 /** EVAL and related commands. A script's writes are propagated as one transaction. */
+import { noteCommand } from '../answers.ts';
 import { integer } from '../arguments.ts';
 import { other } from '../command.ts';
 import type { Call, Commands, Run, Server } from '../server.ts';
@@ -79,7 +80,11 @@ function run(call: Call, script: Script, count: string, words: readonly string[]
   const readOnly = reads || /^#![^\n]*\bno-writes\b/.test(script.source);
   const memory = new ScriptMemory(script.source);
   const host: Host = {
-    call: (args) => callFrom(call, readOnly, memory, args),
+    call(args) {
+      const reply = callFrom(call, readOnly, memory, args);
+      noteCommand(server, client, args, reply);
+      return reply;
+    },
     log: (_level, text) => console.log(text),
     version: 2,
     random: server.random,

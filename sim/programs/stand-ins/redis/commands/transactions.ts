@@ -1,4 +1,5 @@
 /** Transactions: queued commands that run together, unless a watched key has changed. */
+import { noteCommand } from '../answers.ts';
 import type { Client } from '../client.ts';
 import { allKeys, other } from '../command.ts';
 import type { Commands, Run, Server } from '../server.ts';
@@ -35,7 +36,11 @@ const exec: Run = ({ server, client, database }) => {
   abortIfRefused(() => checkQueuedWrites(server, queue));
   if (watchFailed) return noArray;
   return server.inTransaction(database.index, () =>
-    queue.map((args) => runQueued(server, client, args)),
+    queue.map((args) => {
+      const reply = runQueued(server, client, args);
+      noteCommand(server, client, args, reply);
+      return reply;
+    }),
   );
 };
 
