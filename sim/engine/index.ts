@@ -72,7 +72,13 @@ export { retransmit, Transport } from './network/transport.ts';
 export { forkClients } from './nodes/clients.ts';
 export type { ClientsConfig, HistorySink, Workload } from './nodes/clients.ts';
 export { Clock } from './nodes/clock.ts';
-export type * from './network/error-replies.ts';
+export type {
+  ErrorAnswer,
+  ErrorEffects,
+  ErrorHit,
+  ErrorPlan,
+  ErrorSource,
+} from './network/error-replies.ts';
 export { fileCallNames, type FileCallName } from './nodes/failpoints.ts';
 export type { ExitEffects, ExitLog } from './world-interface.ts';
 export type { Failpoint, FileCall, FileEffects } from './nodes/failpoints.ts';

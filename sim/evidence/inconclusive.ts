@@ -145,8 +145,11 @@ const faults: Check = (scenario, tally) => {
     return isMet ? [] : [reason('no-random-fault', { durationMs })];
   }
   const { when, at = 0 } = missing;
-  if (hasFact(tally, 'missed', faultOf(missing).kind))
+  const fault = faultOf(missing);
+  if (hasFact(tally, 'missed', fault.kind)) {
+    if (fault.kind === 'error-reply') return [reason('no-request-hit', { servers: fault.nodes })];
     return [reason('fault-matched-no-node', { entry })];
+  }
   if (when === undefined) return [reason('fault-too-late', { entry, atMs: at / 1000 })];
   return [reason('fault-condition-unmet', { entry, when, durationMs })];
 };

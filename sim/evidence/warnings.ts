@@ -161,6 +161,10 @@ export function unusedFaultKinds(scenario: Scenario, tally: Readonly<Tally>): Re
     const entries = entriesOf(draft, targets, targets);
     return entries.some(({ fault }) => !hasFact(tally, 'fault', fault.kind));
   });
-  if (absent.length === 0) return [];
-  return [reason('fault-kinds-unused', { runs, kinds: absent.map(([kind]) => kind) })];
+  const { 'error-reply': servers, ...others } = Object.fromEntries(absent);
+  const kinds = Object.keys(others);
+  return [
+    ...(kinds.length === 0 ? [] : [reason('fault-kinds-unused', { runs, kinds })]),
+    ...(servers === undefined ? [] : [reason('no-request-hit', { servers })]),
+  ];
 }

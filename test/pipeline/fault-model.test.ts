@@ -133,7 +133,7 @@ describe('a failure detector that is right while heartbeats are on time', () => 
 
 slow('every kind of the table can be named, and is then injected', async () => {
   const idle = subject({ protocol: 'raft', cluster_config: { nodes: 3 }, duration: '100ms' });
-  const ofPrograms = new Set(['upgrade', 'dns', 'new-address']);
+  const ofPrograms = new Set(['upgrade', 'dns', 'new-address', 'error-reply']);
   for (const name of faultNames.filter((kind) => !ofPrograms.has(kind))) {
     const limited = withFaultModel(idle, [name], 'faults');
     const faults = { id: 'faults', title: '', holds: (world: World) => world.lastFaultAt > 0 };

@@ -50,6 +50,16 @@ export const faultRows = {
     isGap: true,
     isSymptom: true,
   },
+  'no-request-hit': {
+    message: [
+      'the fault error-reply hit no request to {servers};',
+      'it needs calls to an HTTP/1 server, the stand-in redis() or postgres() after the start-up.',
+      'Name the server and not its caller, allow more runs or time, or remove this fault',
+    ],
+    isGap: true,
+    isSymptom: true,
+    since: '0.9.0',
+  },
   'connections-unbroken': {
     message: [
       'the default faults do not try {kinds};',

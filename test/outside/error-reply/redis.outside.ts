@@ -75,8 +75,8 @@ describe.skipIf(!isInstalled)('compared with the real Redis', () => {
   test('the same commands need memory', async () => {
     const { ours, real } = await connect();
     type Row = [name: string, arity: number, flags: string[]];
-    const known = ((await ours.command()) as Row[]).map(([name]) => name);
-    const denied = ((await real.command()) as Row[])
+    const known = ((await ours.call('command')) as Row[]).map(([name]) => name);
+    const denied = ((await real.call('command')) as Row[])
       .filter(([name, , flags]) => known.includes(name) && flags.includes('denyoom'))
       .map(([name]) => name);
     expect(NEED_MEMORY).toEqual(new Set(denied));

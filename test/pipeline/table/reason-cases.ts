@@ -107,6 +107,7 @@ const machine = (name: string, apply: string, clients: number) => ({
 const scenarios: [string, object][] = [
   ['inconclusive max-events', { ...raft, max_events: 3 }],
   ['inconclusive no-byzantine-tolerance', { ...raft, network_assumptions: { byzantine: true } }],
+  ['inconclusive no-request-hit', timeline({ at: '1ms', for: '1ms', 'error-reply': 'n1' })],
   ['inconclusive fault-matched-no-node', timeline({ at: '1ms', crash: '{leader}' })],
   [
     'inconclusive fault-condition-unmet',
