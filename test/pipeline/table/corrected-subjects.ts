@@ -114,7 +114,7 @@ export function subjectsIn(root: string) {
   };
 }
 
-const rollCall = (wanted: number, needsOnlyQuorum: boolean | undefined): string => `
+export const rollCall = (wanted: number, needsOnlyQuorum: boolean | undefined): string => `
 function call(_state, effects) {
   for (const node of effects.nodes) effects.send(node, { type: 'Present' });
   effects.setTimer('call', 400, 500);

@@ -8,6 +8,8 @@ import { cli } from '../../cli/harness.ts';
 import { brief, command, inFolder } from './results.ts';
 import { budget, cases, file, folder, out, overflow, raft, RUNS } from './reason-cases.ts';
 import { slow } from '../../helpers/slow.ts';
+import { ofExecutables } from '../../reasons/examples/executables.ts';
+import { examples } from '../../reasons/examples/index.ts';
 
 const library = (call: Promise<unknown>) =>
   call.then(
@@ -102,61 +104,10 @@ slow('a search waits for a program that is still stopping, and a single run says
   ]);
 });
 
-/** The codes that `cases` cannot give to every entry point, by the reason why not. */
-const exempt = {
-  'it has a test of its own in this file':
-    'one-run still-stopping expected-violation-missing workload-undecided states-unexplored',
-  'it takes seconds to grow: test/outside/storms.outside.ts': 'storm',
-  'it is a warning: test/simulate/right-passes.test.ts': 'value-only-in-code raft-other-shape',
-  'it needs a compiler: test/outside/linux.outside.ts': 'not-deterministic',
-  'it is a warning: test/outside/report-lines.outside.ts': 'raft-term-lost',
-  'it is a warning: test/invariants/raft/first-step.test.ts':
-    'raft-commit-on-minority raft-entry-lost raft-vote-changed',
-  'it is a warning: test/property/harm.test.ts': 'raft-old-term-committed raft-votes-missing',
-  'it is a warning: test/programs/exceptions.test.ts': 'unhandled-exception',
-  'it is a warning: test/maelstrom/fidelity.test.ts': 'malformed-reply',
-  'it is a warning: test/outside/languages/threads.outside.ts': 'no-traps',
-  'it is a warning: test/outside/languages/refused.outside.ts': 'calls-refused',
-  'it is a warning: test/simulate/outages.test.ts': 'exited-before-faults',
-  'it is in test/programs/replicas': 'no-reconnect no-saved order-unstated connections-unbroken',
-  'it is in test/spec/outages.test.ts':
-    'region-not-tolerated outages-unused unavailable-by-design unavailable-in-outage',
-  'it is in test/spec/files.test.ts':
-    'requirement-no-clients requirement-no-reads requirement-undecided requirement-skipped ' +
-    'requirement-no-operations problem-type-unused regions-unused tolerance-unused ' +
-    'partitions-unused spread-unused',
-  'it depends on the clock: test/pipeline/same-verdict.test.ts': 'search-cut',
-  'it needs a folder: test/pipeline/regressions.test.ts':
-    'regression-undecided regression-unread regression-outdated',
-  'it is a warning: test/pipeline/evidence':
-    'history-no-read history-no-read-after-fault liveness-untested never-exercised ' +
-    'nothing-decided report-unread history-writes-unread',
-  'it is a warning: test/own-protocol/bounds.test.ts': 'violated-beyond-bounds fault-beyond-bounds',
-  'it is a warning: corrected.test.ts':
-    'violated-while-node-down end-unreached write-invalid restart-undecided',
-  'it is in test/pipeline/known.test.ts': 'known-ends-runs known-failure known-not-seen',
-  'it is in test/maelstrom/known-anomalies.test.ts': 'known-too-wide',
-  'it takes many runs': 'fault-kinds-unused named-untested',
-  'a search extends the run until it can decide': 'check-no-answer check-no-answer-after-fault',
-  'it is in test/released/stored.test.ts': 'byzantine-not-a-host',
-  'a search adds what the scenario lacks': 'no-byzantine-fault',
-  'only `simulate` has `finally`': 'finally-never-ran note-never-made',
-  'only a property has it': 'plugin-missing',
-  'only `run` has it': 'invariants-untested runs-undecided',
-  'only a campaign has it': 'no-runs batch-abandoned campaign-incomplete',
-  'only `try` has it':
-    'dependency-unused not-supported only-health-check behind-login ' +
-    'no-write-succeeded login-failed routes-unknown',
-  'only an exhaustive search has it': 'no-event-possible time-not-modelled faults-not-modelled',
-  'only `mutants` has it': 'mutant-not-caught',
-  'no small scenario is known that has it in every run':
-    'fault-too-late replicas-not-compared history-undecided',
-};
-
-test('every reason has a case, or an exemption', () => {
-  const given = cases.flatMap(({ expected }) => /^inconclusive (.*)/.exec(expected)?.[1] ?? []);
-  const excused = Object.values(exempt).flatMap((codes) => codes.split(' '));
-  expect([...given, ...excused].toSorted()).toEqual(CODES);
+test('every code has a case above, or an example in test/reasons/examples', () => {
+  const ofCases = cases.flatMap(({ expected }) => /^inconclusive (.*)/.exec(expected)?.[1] ?? []);
+  const given = new Set([...ofCases, ...Object.keys({ ...examples, ...ofExecutables })]);
+  expect(CODES.filter((code) => !given.has(code))).toEqual([]);
 });
 
 test('mutants has a verdict', async () => {

@@ -1,0 +1,119 @@
+/** The codes that only one command or function gives. */
+import { resolve } from 'node:path';
+import * as fc from 'fast-check';
+import { simulate } from 'schism';
+import { schedules, subject } from 'schism/property';
+import type { Verdict } from '../../../sim/pipeline/index.ts';
+import { cli, cliProcess } from '../../cli/harness.ts';
+import { called, command, verdictIn } from '../../pipeline/table/results.ts';
+import { echoNode, tickets } from '../../pipeline/table/sources.ts';
+import { IDLE, RAFT, write, writeScenario } from '../example.ts';
+import type { Example, Examples, Files } from '../example.ts';
+
+const BUDGET = ['--seed', '1', '--jobs', '1', '--runs', '2'];
+
+/** `schism try` on a service that answers all but its health check with this status. */
+function trying(status: string, args: readonly string[], files: Files = {}): Example {
+  const source = `require('node:http').createServer(({ url, method }, response) => {
+      response.writeHead(url === '/health' ? 200 : ${status}).end();
+    }).listen(80);`;
+  return () => {
+    write({
+      'package.json': '{ "scripts": { "start": "node app.js" } }',
+      'app.js': source,
+      ...files,
+    });
+    return command(['try', ...args, '--seed', '1', '--runs', '2'], 'verdictDetails');
+  };
+}
+
+const composeWith = (image: string): Files => ({
+  Dockerfile: 'FROM node:20\nCOPY . .\nCMD ["node", "app.js"]\n',
+  'compose.yaml': JSON.stringify({
+    services: { app: { build: '.', ports: ['80:80'], depends_on: ['store'] }, store: { image } },
+  }),
+});
+
+function maelstrom(node: string): Example {
+  return () => {
+    write({ 'node.cjs': node });
+    const flags = '-w echo --node-count 1 --time-limit 2 --seed 1'.split(' ');
+    return command(['maelstrom', 'test', '--bin', resolve('node.cjs'), ...flags]);
+  };
+}
+
+async function thrownBy(work: () => unknown): Promise<Verdict> {
+  const { verdict, text } = await called(work);
+  if (verdict === undefined) throw new Error(`no verdict was thrown: ${text}`);
+  return verdict;
+}
+
+function simulating(options: Partial<Parameters<typeof simulate>[0]>): Example {
+  return () => {
+    write({ 'app.cjs': IDLE });
+    const programs = { app: { run: resolve('app.cjs') } };
+    return thrownBy(() =>
+      simulate({ programs, faults: [], duration: '1s', seed: 1, runs: 2, ...options }),
+    );
+  };
+}
+
+/** A second passes whenever the command reads its clock. */
+async function onSlowMachine(args: readonly string[]): Promise<Verdict> {
+  let nowMs = 0;
+  return verdictIn(await cli([...args, '--json'], { clock: () => (nowMs += 1000) }));
+}
+
+const cutSearch: Example = () =>
+  onSlowMachine(['search', writeScenario(RAFT), ...BUDGET, '--time', '1ms']);
+
+const interruptedCampaign: Example = async () => {
+  await cli(['campaign', 'start', writeScenario(RAFT), ...BUDGET], { interrupt: true });
+  return command(['campaign', 'report']);
+};
+
+const brokenCampaign: Example = async () => {
+  const source = `${tickets('right')} protocol.onTimer.sell = () => process.exit(1);`;
+  const file = writeScenario({ ...RAFT, protocol: './own.mjs' }, { 'own.mjs': source });
+  return verdictIn(cliProcess(['campaign', 'start', file, ...BUDGET, '--json']));
+};
+
+/** These tests have fast-check 4. Version 5 passes a generator without `nextBoolean`. */
+function withoutPlugin(): void {
+  const runs = schedules(subject({ ...RAFT, strict: true }));
+  const generate = runs.generate.bind(runs);
+  runs.generate = (random, bias) =>
+    generate(new Proxy(random, { has: (all, key) => key !== 'nextBoolean' && key in all }), bias);
+  fc.sample(runs, { seed: 1, numRuns: 1 });
+}
+
+export const ofEntryPoints: Examples = {
+  'behind-login': trying('401', ['/orders']),
+  'only-health-check': trying('422', ['--requests', 'orders.http'], {
+    'orders.http': 'GET http://localhost/orders\n',
+  }),
+  'no-write-succeeded': trying("method === 'GET' ? 200 : 422", ['/orders', 'POST /orders {}']),
+  'login-failed': trying('401', ['/orders', '--login', 'POST /login {}']),
+  'dependency-unused': trying('200', ['/orders'], composeWith('redis:7')),
+  'not-supported': () => {
+    write({ 'app.js': IDLE, ...composeWith('rabbitmq:3') });
+    return thrownBy(() => simulate({ compose: resolve('compose.yaml'), seed: 1, runs: 2 }));
+  },
+
+  'workload-undecided': maelstrom(echoNode('never making progress')),
+  'malformed-reply': maelstrom(
+    echoNode('right').replace('reply.echo =', 'if (body.msg_id !== 2) reply.echo ='),
+  ),
+
+  'note-never-made': simulating({ finally: ({ noted }) => void noted('orders') }),
+  'finally-never-ran': simulating({ finally() {}, faults: ['crash'], strategy: 'random-walk' }),
+  'plugin-missing': () => thrownBy(withoutPlugin),
+
+  'campaign-incomplete': interruptedCampaign,
+  'no-runs': interruptedCampaign,
+  'batch-abandoned': brokenCampaign,
+  'mutant-not-caught': () =>
+    onSlowMachine('mutants --only vote-not-persisted --seeds 1 --budget 1ms -j1'.split(' ')),
+  'one-run': cutSearch,
+  'search-cut': cutSearch,
+};

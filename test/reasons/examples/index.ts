@@ -1,0 +1,15 @@
+/** The examples that need only Node. */
+import type { Examples } from '../example.ts';
+import { ofEntryPoints } from './entry-points.ts';
+import { ofModules } from './modules.ts';
+import { ofPrograms } from './programs.ts';
+import { ofRaft } from './raft.ts';
+import { ofScenarios } from './scenarios.ts';
+
+export const examples: Examples = {
+  ...ofScenarios,
+  ...ofModules,
+  ...ofPrograms,
+  ...ofRaft,
+  ...ofEntryPoints,
+};

@@ -1,0 +1,96 @@
+/** Protocols, classes and state machines of a user's own. */
+import { rollCall } from '../../pipeline/table/corrected-subjects.ts';
+import { tickets } from '../../pipeline/table/sources.ts';
+import { RAFT, run, schism, search, type Examples, type Files } from '../example.ts';
+
+const OWN = { protocol: './own.mjs', cluster_config: { nodes: 3 }, duration: '6s' };
+const ALONE = { ...OWN, cluster_config: { nodes: 1 } };
+const KNOWN = {
+  ...OWN,
+  skip: ['tickets/counted'],
+  known: [{ invariant: 'tickets/limited', message: 'not limited' }],
+};
+const MACHINE = { ...RAFT, state_machine: './own.mjs', workload: { clients: 1 } };
+const EXHAUST = 'search --strategy exhaustive';
+
+const own = (...parts: string[]): Files => ({ 'own.mjs': parts.join('\n') });
+const right = tickets('right');
+const wrong = tickets('wrong');
+const machine = (apply: string): Files =>
+  own(`export const initial = { n: 0 };
+    export const operation = () => ({ type: 'add' });
+    let calls = 0;
+    export function apply(state) { ${apply} }`);
+
+const multiplying = `
+  const flood = (effects) => effects.nodes.forEach((to) => effects.send(to, { type: 'Hi' }));
+  protocol.onTimer.sell = (_state, effects) => flood(effects);
+  protocol.onMessage.Hi = (_state, _from, _message, effects) => flood(effects);`;
+
+const electingItself = `export default (host) => {
+  const state = { role: 'follower', term: 0, votedFor: null, commitIndex: 0, log: [] };
+  setTimeout(() => Object.assign(state, { role: 'candidate', term: 1, votedFor: host.id }), 100);
+  if (host.id === 'n1') setTimeout(() => (state.role = 'leader'), 200);
+  return { receive() {}, observe: () => state };
+};`;
+
+const sharingCounter: Files = {
+  'node_modules/ids/index.js': 'let n = 0; module.exports = () => ++n;',
+  'own.mjs': `import nextId from 'ids';
+    export const sharedPackages = ['ids'];
+    export default (host) => {
+      const decisions = [];
+      host.send('n1', { id: nextId() });
+      setTimeout(() => decisions.push(1));
+      return { receive() {}, observe: () => ({ decisions }) };
+    };`,
+};
+
+export const ofModules: Examples = {
+  'never-exercised': run(OWN, own(tickets('never exercised'))),
+  'named-untested': search(
+    2,
+    { ...OWN, invariants: ['tickets/refunded'] },
+    own(tickets('never exercised')),
+  ),
+  'liveness-untested': run(
+    { ...OWN, faults: [{ at: '5s', crash: 'n1', for: '500ms' }] },
+    own(right),
+  ),
+  'nothing-decided': run(
+    OWN,
+    own(right, 'protocol.observe = () => ({ log: null, quorum: 2, decided: 0 });'),
+  ),
+  'end-unreached': search(
+    2,
+    { ...OWN, duration: '1h' },
+    own(
+      right,
+      "invariants.splice(0, 3, invariant('closed', () => true, {}, { atEnd: () => null }));",
+    ),
+  ),
+  'violated-while-node-down': search(64, OWN, own(rollCall(3, undefined))),
+  'violated-beyond-bounds': run(
+    { ...OWN, bounds: { epochs: 1 } },
+    own(wrong, 'protocol.observe = ({ sold }) => ({ log: null, epoch: sold });'),
+  ),
+  'time-not-modelled': schism(EXHAUST, ALONE, own(right)),
+  'no-event-possible': schism(
+    `${EXHAUST} --bounds crashes=0,requests=0`,
+    ALONE,
+    own(right, 'protocol.start = () => ({ sold: 0, left: 3 });'),
+  ),
+  'known-failure': run(KNOWN, own(wrong)),
+  'known-ends-runs': schism('run --jobs 1 --runs 2', KNOWN, own(wrong)),
+  'not-deterministic': search(32, OWN, sharingCounter),
+  'raft-votes-missing': run(OWN, own(electingItself)),
+  storm: run(OWN, own(right, multiplying)),
+  'replicas-not-compared': run(
+    { ...MACHINE, faults: [{ when: 'decided 2', crash: '{followers}' }] },
+    machine('state.n++;'),
+  ),
+  'history-undecided': run(
+    { ...MACHINE, cluster_config: { nodes: 1 } },
+    machine('state.n++; return calls++;'),
+  ),
+};

@@ -1,0 +1,88 @@
+/** Programs in the simulated Node.js. */
+import { readFileSync } from 'node:fs';
+import { restarting, writing } from '../../pipeline/table/corrected-programs.ts';
+import { optionsOf, steps } from '../../programs/replicas/engine.ts';
+import { APP, IDLE, run, search, type Example, type Examples, type Files } from '../example.ts';
+
+const app = (source: string): Files => ({ 'app.cjs': source });
+const SERVICE = { ...APP, client: './client.mjs', clients: 1 };
+const service = (handler: string): Files => ({
+  'app.cjs': `require('node:http').createServer((_, response) => { ${handler} }).listen(80);`,
+  'client.mjs': "export default async () => (await fetch('http://app/')).text();",
+});
+const FOUR = { ...APP, programs: { app: { run: './app.cjs', count: 4 } } };
+const PAUSE = { at: '800ms', pause: 'app', for: '10ms' };
+
+/** A client that makes these operations, one after the other. */
+function operating(calls: readonly string[], more: object = {}): Example {
+  const source = `const { operation } = require('schism/observe'); ${IDLE}
+    (async () => { ${calls.map((call) => `await operation(${call});`).join('\n')} })();`;
+  return run({ ...APP, ...more }, app(source));
+}
+const WRITE = "'write', 'x', 1, async () => {}";
+
+const replicas = (given: object): object =>
+  optionsOf({ machine: 'mild', duration: '3s', ...given });
+const adapter = readFileSync(optionsOf({}).workload.adapter, 'utf8');
+const failingWrite = writing('SET a 1', 'LPUSH a 1');
+const crashLoop = restarting(Infinity);
+
+export const ofPrograms: Examples = {
+  'requirement-no-operations': run({ ...APP, consistency_requirement: 'causal' }, app(IDLE)),
+  'connections-unbroken': search(2, SERVICE, service('response.end();')),
+  'fault-kinds-unused': search(2, { ...FOUR, faults: ['break'] }, app(IDLE)),
+  'byzantine-not-a-host': run({ ...FOUR, network_assumptions: { byzantine: ['n1'] } }, app(IDLE)),
+  'exited-before-faults': run(
+    {
+      programs: { app: { run: './app.cjs', ready: { port: 80 } }, job: { run: './job.cjs' } },
+      faults: [PAUSE],
+      duration: '1s',
+    },
+    {
+      'app.cjs': "setTimeout(() => require('node:net').createServer().listen(80), 500);",
+      'job.cjs': "console.log('done');",
+    },
+  ),
+  'still-stopping': run(
+    { ...APP, faults: [{ at: '500ms', stop: 'app' }] },
+    app(`process.on('SIGTERM', () => {}); ${IDLE}`),
+  ),
+  'restart-undecided': run(crashLoop.fields, crashLoop.files),
+  'report-unread': run(APP, app(`console.log('schism: now {"role":"leader"}'); ${IDLE}`)),
+  'unhandled-exception': run(
+    APP,
+    app(`process.on('uncaughtException', () => {}); ${IDLE}
+      setTimeout(() => { throw new TypeError('no order'); }, 10);`),
+  ),
+  'value-only-in-code': run(
+    { ...APP, always: './rules.mjs' },
+    {
+      'app.cjs': `const { observe } = require('schism/observe'); ${IDLE}
+        observe({ started: true });
+        process.on('SIGHUP', () => observe({ broken: true }));`,
+      'rules.mjs': 'export const always = { whole: ({ app }) => !app.some((one) => one.broken) };',
+    },
+  ),
+  'write-invalid': run(failingWrite.fields, failingWrite.files),
+
+  'check-no-answer': run({ ...SERVICE, checks: ['no-hang'] }, service('')),
+  'check-no-answer-after-fault': run(
+    { ...SERVICE, checks: ['recovery'], faults: [PAUSE], duration: '3s' },
+    service('response.writeHead(process.uptime() < 0.8 ? 200 : 503).end();'),
+  ),
+
+  'history-no-read': operating([WRITE]),
+  'history-writes-unread': operating([WRITE, "'read', 'y', async () => null"]),
+  'history-no-read-after-fault': operating([WRITE, "'read', 'x', async () => 1"], {
+    faults: [PAUSE],
+  }),
+
+  'no-saved': run(replicas({ workload: { adapter: './adapter.mjs', ...steps() } }), {
+    'adapter.mjs': adapter.replace('saved: ', 'save: '),
+  }),
+  'no-reconnect': search(
+    2,
+    replicas({ faults: { pause: ['replica'] }, workload: steps('100 1 add edit1') }),
+  ),
+  'order-unstated': run(replicas({ env: { BUG: 'own first' }, workload: { ordered: undefined } })),
+};

@@ -1,0 +1,90 @@
+/** Scenarios of the shipped protocols. */
+import { RAFT, run, schism, search, type Examples } from '../example.ts';
+
+const CRASH = { at: '500ms', crash: 'n1' };
+const ALONE = { ...RAFT, cluster_config: { nodes: 1 } };
+const CAUSAL = { ...RAFT, consistency_requirement: 'causal' };
+const EXHAUST = 'search --strategy exhaustive';
+const cluster = { nodes: 3, failure_tolerance: 1 };
+const problem = {
+  problem_type: 'consensus',
+  cluster_config: cluster,
+  network_assumptions: { latency_ms: 50 },
+};
+const outage = {
+  ...problem,
+  faults: [{ at: '2s', crash: '{nodes:2}', for: '1500ms' }],
+  outages: { uncovered_regions: [] },
+  duration: '4s',
+};
+const regression = (invariant: string, changes: object): string =>
+  JSON.stringify({ format: 1, invariant, message: '', changes, seed: '1' });
+const withKept = (text: string) =>
+  schism(
+    'run --no-html --regressions kept',
+    { ...RAFT, allowed_faults: [] },
+    { 'kept/a.regression': text },
+  );
+
+export const ofScenarios: Examples = {
+  'expected-violation-missing': search(2, { ...RAFT, expect: 'violates' }),
+  'invariants-untested': run({ ...RAFT, max_events: 3 }),
+  'runs-undecided': schism('run --jobs 1 --runs 2', { ...RAFT, max_events: 3 }),
+  'states-unexplored': schism(`${EXHAUST} --bounds states=2`, ALONE),
+  'faults-not-modelled': schism(EXHAUST, { ...ALONE, faults: [CRASH] }),
+
+  'fault-too-late': run({
+    ...RAFT,
+    faults: [CRASH],
+    schedule: ['run 10ms'],
+    after_schedule: 'stop',
+  }),
+  'fault-beyond-bounds': run({ ...RAFT, faults: [CRASH], bounds: { crashes: 0 } }),
+  'no-byzantine-fault': run({
+    protocol: 'pbft',
+    cluster_config: { nodes: 4 },
+    network_assumptions: { byzantine: true },
+    faults: [],
+    duration: '1ms',
+  }),
+
+  'requirement-no-clients': run({ ...CAUSAL, schedule: ['run 10ms'] }),
+  'requirement-undecided': run({ ...CAUSAL, workload: { operations: 'counter' } }),
+  'requirement-skipped': run({ ...CAUSAL, skip: ['history/causal'] }),
+  'requirement-no-reads': run({
+    problem_type: 'conflict_resolution',
+    cluster_config: { nodes: 3 },
+    workload: { operations: 'register' },
+    duration: '1s',
+  }),
+  'regions-unused': run({ ...RAFT, cluster_config: { nodes: 3, regions: ['east', 'west'] } }),
+  'region-not-tolerated': run({
+    ...problem,
+    cluster_config: { ...cluster, regions: ['east', 'west'] },
+  }),
+  'outages-unused': run({ ...outage, max_events: 10 }),
+  'unavailable-in-outage': run(outage),
+  'unavailable-by-design': run({
+    ...outage,
+    problem_type: 'transaction',
+    consistency_requirement: 'eventual',
+    cluster_config: { nodes: 5, failure_tolerance: 2 },
+  }),
+  'problem-type-unused': run({ ...RAFT, problem_type: 'transaction' }),
+  'tolerance-unused': run({ ...problem, faults: [], duration: '1s' }),
+  'partitions-unused': run({ ...ALONE, network_assumptions: { partition_probability: 0.1 } }),
+  'spread-unused': run({ ...RAFT, network_assumptions: { shape: 'fixed', spread: 0.9 } }),
+
+  'known-not-seen': search(2, {
+    ...RAFT,
+    known: [{ invariant: 'raft/election-safety', message: 'both' }],
+  }),
+  'known-too-wide': run({
+    ...RAFT,
+    workload: { clients: 1, operations: 'register' },
+    known: [{ invariant: 'history/linearizable', key: 'no valid order' }],
+  }),
+  'regression-unread': withKept('{'),
+  'regression-undecided': withKept(regression('always/gone', {})),
+  'regression-outdated': withKept(regression('raft/election-safety', { faults: [CRASH] })),
+};
