@@ -99,3 +99,8 @@ test('a new row is a fault that timelines and schedules can write, and stories t
     /n1 reboots[^]*n2 and n3 reboot/,
   );
 });
+
+test('a new warning is given by its example, and the manual lists it', async () => {
+  expect((await follow('Add a warning'))[1]).toEqual(passed);
+  expect(copy.read('docs/generated/codes.md')).toContain('network-unused');
+});
