@@ -12,8 +12,6 @@ export interface Report {
   readonly observation: ServerObservation;
 }
 
-export type Suspicion = RaftSuspicion;
-
 export interface Step {
   readonly world: WorldView;
   readonly report: Report;
@@ -30,7 +28,7 @@ export interface Step {
   readonly hasHeard: boolean;
   describe(this: void, entry: Entry): string;
   /** `explain` is called only the first time in a run. */
-  suspect(suspicion: Suspicion, explain: () => Finding): void;
+  suspect(suspicion: RaftSuspicion, explain: () => Finding): void;
 }
 
 export interface StepChecker {

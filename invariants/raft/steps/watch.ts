@@ -1,11 +1,11 @@
 /** Shows the reports of one cluster to the early warnings, and collects what they only suspect. */
-import type { Finding, Invariant, Warning } from '../../../sim/engine/index.ts';
+import type { Finding, Invariant, Warning, RaftSuspicion } from '../../../sim/engine/index.ts';
 import { commitOnMajority } from './commit-majority.ts';
 import { commitInOwnTerm } from './commit-term.ts';
 import { committedEntryStays } from './committed-entry.ts';
 import { leaderHasVotes } from './leader-votes.ts';
 import { oneVotePerTerm } from './one-vote.ts';
-import type { Report, Step, StepChecker, StepRule, Suspicion } from './rule.ts';
+import type { Report, Step, StepChecker, StepRule } from './rule.ts';
 
 export const stepRules: readonly StepRule[] = [
   committedEntryStays,
@@ -37,7 +37,7 @@ export function stepRulesAmong(invariants: readonly Invariant[]): StepRule[] {
 
 export class StepWatch {
   /** The term in which each suspicion last arose. Replaced, never changed. */
-  suspicions: Readonly<Partial<Record<Suspicion, number>>> = {};
+  suspicions: Readonly<Partial<Record<RaftSuspicion, number>>> = {};
   /** The first step of each suspicion. Replaced, never changed. */
   warnings: readonly Warning[] = [];
   /** Counts each suspicion once in a term, so that late reports do not attract every fault. */
@@ -78,7 +78,7 @@ export class StepWatch {
     return copy;
   }
 
-  private note(suspicion: Suspicion, term: number, explain: () => Finding): void {
+  private note(suspicion: RaftSuspicion, term: number, explain: () => Finding): void {
     if (this.suspicions[suspicion] === term) return;
     if (this.suspicions[suspicion] === undefined) {
       this.warnings = [...this.warnings, { ...explain(), id: `raft-${suspicion}` }];

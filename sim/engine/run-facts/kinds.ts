@@ -180,6 +180,7 @@ export interface RecordFacts {
   'no-traps': { file: string; why: string };
 }
 
+/** What a run lacked, so that a check of a service had nothing to judge. */
 export type ServiceLack = 'request' | 'answer' | 'fault' | 'stop' | 'late-answer';
 
 /** A step that looks wrong, but that a correct server could also have reported. */

@@ -84,6 +84,13 @@ export const ofModules: Examples = {
   'known-ends-runs': schism('run --jobs 1 --runs 2', KNOWN, own(wrong)),
   'not-deterministic': search(32, OWN, sharingCounter),
   'raft-votes-missing': run(OWN, own(electingItself)),
+  'stop-unexplained': run(
+    { ...ALONE, faults: [{ at: '1s', disk: { nodes: ['n1'], problem: 'failing' }, for: '1s' }] },
+    own(`export default (host) => {
+      setTimeout(() => host.disk.write(1).catch(() => { throw new Error('a gap'); }), 1500);
+      return { receive() {}, observe: () => ({ decisions: [1] }) };
+    };`),
+  ),
   storm: run(OWN, own(right, multiplying)),
   'replicas-not-compared': run(
     { ...MACHINE, faults: [{ when: 'decided 2', crash: '{followers}' }] },

@@ -1,5 +1,5 @@
 /** The checks for HTTP services that `checks` turns on. They need no rule and no `observe`. */
-import { withoutValues } from '../../../../engine/index.ts';
+import { withoutValues, type ServiceLack } from '../../../../engine/index.ts';
 import { crashIdentity } from '../crash-key.ts';
 import type { Finding, Invariant, NodeView, World } from '../../../../engine/index.ts';
 import { SERVICE_CHECKS, type ServiceCheck } from '../../../../scenario/index.ts';
@@ -8,7 +8,7 @@ import { isCalm, isHeldUp, isLastStopped } from '../hangs.ts';
 import { recoveryUs, SLOW_US } from '../progress.ts';
 import { namingHalfOpen } from '../stuck.ts';
 import { seconds, ServiceMonitor, stateOf } from './monitor.ts';
-import type { Lack, Seen } from './monitor.ts';
+import type { Seen } from './monitor.ts';
 import { Recovery } from './recovery.ts';
 
 /** An error this far into an outage is a retry budget that has run out. */
@@ -59,7 +59,7 @@ class NoExit extends ServiceMonitor {
 class NoHang extends ServiceMonitor {
   judged = false;
 
-  protected lack(): Lack | null {
+  protected lack(): ServiceLack | null {
     if (this.hasAnswers) return null;
     return this.hasRequests ? 'answer' : 'request';
   }
@@ -112,7 +112,7 @@ class GracefulShutdown extends ServiceMonitor {
   private wasStopped = false;
 
   /** A service that answers at once never has a request in flight. That is no lack. */
-  protected lack(): Lack | null {
+  protected lack(): ServiceLack | null {
     if (!this.wasStopped) return 'stop';
     return this.hasRequests ? null : 'request';
   }

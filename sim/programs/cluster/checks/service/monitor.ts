@@ -11,12 +11,6 @@ export const seconds = (us: number): string => `${Math.round(us / 1_000_000)} s`
 
 export const stateOf = (node: NodeView | undefined) => (node?.state ?? null) as ProgramState | null;
 
-/**
- * What a run lacked, so that a check had nothing to judge. sim/reasons/codes has the
- * remedies.
- */
-export type Lack = ServiceLack;
-
 export interface Seen extends Request {
   /** When the request arrived, and by which event. */
   readonly at: number;
@@ -51,7 +45,7 @@ export abstract class ServiceMonitor implements Monitor {
   abstract readonly judged: boolean;
 
   /** Null if the check had something to judge, even if it could not decide. */
-  protected abstract lack(world: World): Lack | null;
+  protected abstract lack(world: World): ServiceLack | null;
 
   /** With all checks on, one that the test gives no occasion is untested, but not inconclusive. */
   tallied(world: World): RunFact[] {

@@ -1,9 +1,9 @@
 /** The check that a request that has succeeded does so again within the recovery time. */
-import { runFact } from '../../../../engine/index.ts';
+import { runFact, type ServiceLack } from '../../../../engine/index.ts';
 import type { Finding, NodeView, RunFact, World } from '../../../../engine/index.ts';
 import { isCalm } from '../hangs.ts';
 import { lateUs, recoveryUs, SLOW_US } from '../progress.ts';
-import { seconds, ServiceMonitor, stateOf, type Lack, type Seen } from './monitor.ts';
+import { seconds, ServiceMonitor, stateOf, type Seen } from './monitor.ts';
 import { isConnected, isFailure, kindOf, mayBeIntended, type Route } from './routes.ts';
 
 /** A rare request may fail once or twice at random. */
@@ -30,7 +30,7 @@ export class Recovery extends ServiceMonitor {
   /** Since when the node of the last success has not listened: it only serves old connections. */
   private drainsSince: number | null = null;
 
-  protected lack(world: World): Lack | null {
+  protected lack(world: World): ServiceLack | null {
     if (!this.hasRequests) return 'request';
     if (world.lastFault === null) return 'fault';
     if (this.answeredAt >= world.lastFaultAt) return null;
