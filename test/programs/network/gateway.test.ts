@@ -1,5 +1,5 @@
 /** The gateway of `error-reply` keeps both ends of a connection in step. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Gateway, type Choose } from '../../../sim/programs/cluster/network/gateway.ts';
 import type { Item } from '../../../sim/programs/machine/index.ts';

@@ -1,5 +1,5 @@
 /** Which statements of Postgres the fault `error-reply` cancels. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Cancellations } from '../../../sim/programs/stand-ins/postgres/cancellations.ts';
 import { decode, encode } from '../../../sim/programs/stand-ins/postgres/messages.ts';
