@@ -120,3 +120,4 @@ export {
   type WarningRun,
 } from './save/warning-runs.ts';
 export { addLogToError, checkSearchable, withLog } from './save/inconclusive-log.ts';
+export { withTimeToRecover } from './time-to-recover.ts';

@@ -136,7 +136,7 @@ export function searchOf(subject: Subject, options: SearchOptions): Search {
 }
 
 /** In a test with runs of one length, `eventually` rules get no recovery time by default. */
-function dueAtDuration({ scenario }: Subject, invariants: readonly Invariant[]): string[] {
+export function dueAtDuration({ scenario }: Subject, invariants: readonly Invariant[]): string[] {
   if (scenario.recovery_time !== undefined) return [];
   return invariants.map(({ id }) => id).filter((id) => id.startsWith('eventually/'));
 }

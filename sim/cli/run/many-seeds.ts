@@ -44,6 +44,7 @@ import {
   followRun,
   mayDependOnMath,
   withHostDetails,
+  withTimeToRecover,
   pastWarnings,
   recordWholeRun,
   Regressions,
@@ -295,7 +296,7 @@ function runnerOf(
     if (mustStop() || (index > 0 && isLate())) return null;
     const play: Play = (prepared) =>
       drive(runInSlices(prepared, { interrupted: mustStop }, SLICE_EVENTS), undefined, tick);
-    return runSeed(seedAfter(first, index), file, open, play);
+    return runSeed(seedAfter(first, index), file, open, play, mustStop);
   };
 }
 
@@ -306,6 +307,7 @@ async function runSeed(
   file: string,
   open: Subject,
   play: Play,
+  mustStop: () => boolean,
 ): Promise<Ending | null> {
   try {
     const prepared = open.prepare(seed);
@@ -313,8 +315,11 @@ async function runSeed(
     if (run.script !== null)
       throw new UsageError(`${file}, seed ${seed}: ${scriptText(open, run)}`);
     if (run.reason === 'interrupted') return null;
+    const longer = await withTimeToRecover(open, seed, run.world, mustStop);
+    const recovered = longer && (await runSeed(seed, file, longer, play, mustStop));
+    if (recovered?.failure === null) return recovered;
     if (run.violation !== null && mayDependOnMath(open)) {
-      const onHost = await runSeed(seed, file, withHostDetails(open, seed), play);
+      const onHost = await runSeed(seed, file, withHostDetails(open, seed), play, mustStop);
       if (onHost?.failure === null) return onHost;
     }
     const { expectation } = prepared;

@@ -1,4 +1,4 @@
-/** A single run that goes on after an early warning. */
+/** A single run that goes on after an early warning, or while a program may still recover. */
 import type { Subject } from '../../load/run/index.ts';
 import {
   drive,
@@ -9,6 +9,7 @@ import {
   mayDependOnMath,
   REPEATS_WITH_HOST_MATH,
   withHostDetails,
+  withTimeToRecover,
 } from '../../pipeline/index.ts';
 import { runInSlices } from '../../trace/index.ts';
 import { isFile, openOutput, type Output, type Session } from '../terminal/index.ts';
@@ -26,6 +27,13 @@ export async function runToHarm(
   const first = await runOne(plan, flags, session, interrupted);
   const { violation } = first.run;
   if (violation === null) return first;
+  const longer = await withTimeToRecover(plan.open, plan.seed, first.run.world, interrupted);
+  if (longer !== null) {
+    session.io.note(
+      `${violation.invariant} needs its time to recover, so the run is repeated with it\n`,
+    );
+    return runToHarm(planWith(plan, longer), written, flags, session, interrupted);
+  }
   const repeat = async (subject: Subject) => {
     const run = await drive(runInSlices(subject.prepare(plan.seed), { interrupted }, SLICE));
     return run.violation;

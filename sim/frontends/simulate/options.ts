@@ -183,7 +183,10 @@ export interface SimulateOptions<Name extends string = string> {
   readonly finally?: (tools: FinalTools<NoInfer<Name>>) => unknown;
   /** The virtual time between the last calls of the clients and `finally`; default `'5s'`. */
   readonly quiet?: string;
-  /** The virtual time that programs get to make progress after the last fault; default `'90s'`. */
+  /**
+   * The virtual time that programs get to make progress after the last fault; default `'90s'`. In a
+   * test with a `duration`, `eventually` rules get it only if it is stated.
+   */
   readonly recoveryTime?: string;
   /** Rules that must hold at every moment (safety), by title. */
   readonly always?: Readonly<Record<string, RuleOf<NoInfer<Name>>>>;
@@ -230,7 +233,7 @@ export interface SimulateOptions<Name extends string = string> {
   readonly shrinkAttempts?: number;
   /** The folder for the files of a violation; end a new one with `/`. Default `out/`. */
   readonly out?: string;
-  /** How long each run lasts, in virtual time; default: runs of 2 s to several minutes. */
+  /** How long the load and the faults last, in virtual time; default: 2 s to several minutes. */
   readonly duration?: string;
   /**
    * The seed of the first run. Later runs count up from it. Default: SCHISM_SEED, or a random one.

@@ -82,7 +82,7 @@ function recordTimeline(
 }
 
 /** By default, random faults end at a time that moves with the duration. */
-function sameEndOfFaults({ scenario }: Subject): Edit[] {
+export function sameEndOfFaults({ scenario }: Subject): Edit[] {
   const until = formatDuration(randomFaultsEnd(scenario));
   return scenario.random_faults === undefined
     ? setting({ random_faults: { kinds: [], until } })

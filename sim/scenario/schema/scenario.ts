@@ -108,7 +108,10 @@ export const scenarioSchema = z
     disk: diskConfig.prefault({}),
     duration: duration
       .default(10_000_000)
-      .describe('How much virtual time the run lasts. Default: 10s, or 500 latencies if longer.'),
+      .describe(
+        'How much virtual time the run lasts; programs may get `recovery_time` after it. ' +
+          'Default: 10s, or 500 latencies if longer.',
+      ),
     setup: setupCommand.optional(),
     client: clientModule.optional(),
     clients: clientCount.optional(),

@@ -8,7 +8,7 @@ import { NotSimulatedError, tallyOf } from '../../engine/index.ts';
 import type { Monitor, World } from '../../engine/index.ts';
 import { runsOfErrors } from '../search-strategy.ts';
 import { lengthen, waitsIn } from './lengthen.ts';
-import type { Player, Playing, Run } from './player.ts';
+import type { Playing, Repeater, Run } from './player.ts';
 
 type Outcome = Run | ModuleError | NotSimulatedError;
 
@@ -32,7 +32,10 @@ function accuserIn(outcome: Outcome): string | undefined {
   return outcome instanceof Error ? undefined : outcome.violation?.invariant;
 }
 
-export function* judgeAddedTime(player: Player, failed: Outcome): Generator<void, Judgement, void> {
+export function* judgeAddedTime(
+  player: Repeater,
+  failed: Outcome,
+): Generator<void, Judgement, void> {
   const id = accuserIn(failed);
   const timeline = (failed instanceof Error ? runsOfErrors.get(failed) : failed)?.timeline;
   if (timeline === undefined) return 'counts';
@@ -59,7 +62,7 @@ export function* judgeAddedTime(player: Player, failed: Outcome): Generator<void
  * Gives a run the time that its checks wait for, and returns the run that decides. `longUs` is set
  * for a long run that the search has chosen itself, which lasts at least until then.
  */
-export function* conclude(player: Player, run: Run, longUs?: number): Playing {
+export function* conclude(player: Repeater, run: Run, longUs?: number): Playing {
   const { world, violation, timeline } = run;
   const isLong = longUs !== undefined;
   if (!isLong && violation && player.usual.dueAtDuration.includes(violation.invariant)) return run;

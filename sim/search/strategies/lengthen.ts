@@ -1,6 +1,6 @@
 /** The one place that lengthens a run. Everything else only says until when it waits. */
 import { FINAL_CHECK, waitsForProgress, type World } from '../../engine/index.ts';
-import type { Player, Playing, Run } from './player.ts';
+import type { Playing, Repeater, Run } from './player.ts';
 
 /** Behind a rate limit, `service/recovery` doubles its wait at each end of the run. */
 const ROUNDS = 6;
@@ -22,7 +22,7 @@ export function waitsIn(world: World, afterUs = world.now): Map<string, number> 
  * The same faults, in a run that lasts until `leastUs` and until no check waits any more. A check
  * that fails before its wait is over gets the rest of it. `run` is used up.
  */
-export function* lengthen(player: Player, run: Run, leastUs: number): Playing {
+export function* lengthen(player: Repeater, run: Run, leastUs: number): Playing {
   let last = run;
   let before = new Map<string, number>();
   for (let round = 0; round < ROUNDS; round++) {

@@ -12,13 +12,18 @@ export interface Run extends Played {
 
 export type Playing = Generator<void, Run, void>;
 
-export interface Player {
+/** All that it takes to lengthen a run and to judge it. */
+export interface Repeater {
+  readonly usual: Pick<Setting, 'durationUs' | 'dueAtDuration'>;
+  fixed(timeline: RunTimeline, watch?: Watch): Playing;
+  /** It may go on in the world of `run`, and may stop early once `isSettled` holds. */
+  resume(run: Run, durationUs: number, isSettled: (world: World) => boolean): Playing;
+}
+
+export interface Player extends Repeater {
   readonly worldSeed: string;
   readonly usual: Setting;
   /** Independent of the draws of the runs themselves. */
   readonly draw: Draw;
   own(setting: Setting, watch?: Watch): Playing;
-  fixed(timeline: RunTimeline, watch?: Watch): Playing;
-  /** Goes on in the world of `run`, which it changes. It stops early once `isSettled` holds. */
-  resume(run: Run, durationUs: number, isSettled: (world: World) => boolean): Playing;
 }
