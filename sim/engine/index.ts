@@ -27,6 +27,7 @@ export { MOST_PENDING } from './event-queue.ts';
 export { fingerprint, fingerprintText } from './fingerprint.ts';
 export { finish, hashPlain, hex32, mix, mixNumber, mixString } from './hash.ts';
 export { failureId, failureKey, legacyKindOf, withoutValues } from './identity.ts';
+export { isFormerKey, isNarrowedFrom, narrowedKey } from './identity.ts';
 export {
   accepts,
   continuesAfter,
@@ -36,7 +37,15 @@ export {
 } from './known.ts';
 export type { AnyMessage, StreamPart } from './message.ts';
 export { createWatchers, forkWatchers, handlersDoNotThrow, isEventual } from './monitor.ts';
-export type { Fact, Finding, Invariant, Monitor, Violation, Watcher } from './monitor.ts';
+export type {
+  Diagnoser,
+  Fact,
+  Finding,
+  Invariant,
+  Monitor,
+  Violation,
+  Watcher,
+} from './monitor.ts';
 export type { Mutant, MutantScript } from './mutant.ts';
 export {
   actorName,

@@ -1,5 +1,11 @@
 /** What a result says about the scenario's known failures. */
-import { countOf, hasFact, recordsIn, type KnownEntry, type Tally } from '../engine/index.ts';
+import {
+  countOf,
+  isNarrowedFrom,
+  recordsIn,
+  type KnownEntry,
+  type Tally,
+} from '../engine/index.ts';
 import { HALF_OPEN, isWideEntry, knownEntriesOf, type Scenario } from '../scenario/index.ts';
 import { printable } from '../support/values/index.ts';
 import { described, reason, type Reason } from '../reasons/index.ts';
@@ -37,7 +43,7 @@ export function knownWarnings(
     if (!hasFinished || isSingleRun(tally)) return [];
     return [about(entry, 'known-not-seen', `did not occur in ${total}; ${IF_FIXED}`, counts)];
   });
-  return [...counted, ...wideWarnings(scenario), ...halfOpenWarnings(scenario, tally)];
+  return [...counted, ...wideWarnings(scenario), ...hangWarnings(scenario, tally)];
 }
 
 /** What else the entry may have accepted. */
@@ -60,13 +66,19 @@ function wideWarnings(scenario: Scenario): Reason[] {
     .map((entry) => about(entry, 'known-too-wide', what));
 }
 
-function halfOpenWarnings(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
-  const what =
-    'accepts a half-open connection, and also every other cause of that failure; ' +
-    `to accept only the former, use the key "${HALF_OPEN}"`;
-  return knownEntriesOf(scenario)
-    .filter((_, entry) => hasFact(tally, 'known-doubt', { entry, about: 'key', name: HALF_OPEN }))
-    .map((entry) => about(entry, 'known-too-wide', what));
+/** For entries with the key that all hangs of a check have in common. */
+function hangWarnings(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
+  const renamed = recordsIn(tally, 'known-doubt').filter((doubt) => doubt.about === 'key');
+  return knownEntriesOf(scenario).flatMap((entry, index) => {
+    const keys = renamed
+      .filter((doubt) => doubt.entry === index)
+      .filter(({ name }) => name === HALF_OPEN || isNarrowedFrom(name, entry.key))
+      .map(({ name }) => JSON.stringify(name));
+    const what =
+      'accepts such a hang whatever its cause; to accept only what has occurred, ' +
+      `use the ${keys.length === 1 ? 'key' : 'keys'} ${keys.join(', ')}`;
+    return keys.length === 0 ? [] : [about(entry, 'known-too-wide', what)];
+  });
 }
 
 const IF_FIXED = 'if it is fixed, remove its entry';

@@ -5,6 +5,7 @@ import {
   type FaultAction,
   type Observer,
   type World,
+  isFormerKey,
 } from '../engine/index.ts';
 import type { SendRecord, Strategy, Violation } from '../engine/index.ts';
 import { describeDifferences, differences } from './difference.ts';
@@ -84,10 +85,11 @@ function asRecorded(
   const { message, facts } = footer.violation as Violation;
   const isReworded = isSameRun && REWORDED.test(violation.invariant);
   const worded = isReworded ? { ...violation, message, facts } : violation;
-  const { key: _key, formerKey, ...recorded } = worded;
-  const { key } = footer.violation;
+  const { key: _key, formerKey: _formerKey, ...recorded } = worded;
+  const { key, formerKey } = footer.violation;
   if (key === undefined) return recorded;
-  return key === formerKey && !('formerKey' in footer.violation) ? { ...recorded, key } : worded;
+  if (!isFormerKey(footer.violation, worded)) return worded;
+  return { ...recorded, key, ...(formerKey !== undefined && { formerKey }) };
 }
 
 /** Up to version 0.6.0, the violation of a history had no name, and may show other operations. */

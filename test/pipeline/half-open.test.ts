@@ -89,6 +89,7 @@ function scenario(more: object, env = {}): object {
 }
 
 const FOR_EVER = { STALL_MS: '1e9' };
+const WIDE = 'returned false';
 const otherKey = expect.not.stringContaining(HALF_OPEN);
 
 slow.each([
@@ -131,9 +132,10 @@ slow('the key of the rule still accepts it, with a notice', async () => {
     const known = keys.map((key) => ({ invariant, key }));
     return brief(await verdictIn(folder, scenario({ eventually, known }, env)));
   };
-  expect(await accepting([hang?.key])).toBe('passed (known-failure) (known-too-wide)');
+  expect(await accepting([WIDE])).toBe('passed (known-failure) (known-too-wide)');
+  expect(await accepting([WIDE], FOR_EVER)).toBe('passed (known-failure) (known-too-wide)');
   expect(await accepting([hang?.key], FOR_EVER)).toBe('passed (known-failure)');
-  expect(await accepting([hang?.key, HALF_OPEN])).toBe('passed (known-failure) (known-failure)');
+  expect(await accepting([WIDE, HALF_OPEN])).toBe('passed (known-failure) (known-failure)');
 });
 
 slow.each([

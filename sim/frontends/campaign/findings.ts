@@ -1,5 +1,5 @@
 /** Groups failing runs into findings, and compares them with earlier campaigns. */
-import { failureId } from '../../engine/index.ts';
+import { failureId, isFormerKey } from '../../engine/index.ts';
 import { printable } from '../../report/index.ts';
 import { digest, idOf, shrinkJob, type Failure, type Job, type Shrunk } from './records.ts';
 
@@ -118,14 +118,10 @@ function isBetter(one: Example, other: Example): boolean {
   return idOf(one.job) < idOf(other.job);
 }
 
-function isFormer(stored: Finding, present: Finding): boolean {
-  return stored.formerKey === undefined && stored.key === present.formerKey;
-}
-
 /** The names under which two findings can be compared. */
 function namesOf(one: Finding, other: Finding): readonly [Names, Names] {
   const haveKeys = one.key !== undefined && other.key !== undefined;
-  const isRenamed = one.key !== other.key && (isFormer(one, other) || isFormer(other, one));
+  const isRenamed = one.key !== other.key && (isFormerKey(one, other) || isFormerKey(other, one));
   return haveKeys && !isRenamed ? [one, other] : [one.legacy, other.legacy];
 }
 

@@ -74,17 +74,24 @@ export function sourcePlace(name: string, line: number, column: number): string 
 /** Enough for one statement. */
 const LONGEST_SOURCE = 1000;
 
-/** The source text from that place on. Null if it is not in a program's file that can be read. */
-export function sourceFrom(name: string, line: number, column: number): string | null {
+/** The source text from that place or its line on. Null if no readable file of a program has it. */
+export function sourceFrom(
+  name: string,
+  line: number,
+  column: number,
+  start: 'place' | 'line' = 'place',
+): string | null {
+  const isWhole = start === 'line';
   const script = scripts.get(name);
   if (script?.folders === undefined) return null;
   const offset = columnWithout(script.insertions, line - 1, column - 1);
-  if (script.map === undefined) return textFrom(withoutProbes(script.code), line - 1, offset);
+  if (script.map === undefined)
+    return textFrom(withoutProbes(script.code), line - 1, isWhole ? 0 : offset);
   const found = mappingOf(script, line - 1, offset);
   if (found === null) return null;
   try {
     const text = readFileSync(resolve(script.folders[0] ?? '', found.originalSource), 'utf8');
-    return textFrom(text, found.originalLine, found.originalColumn);
+    return textFrom(text, found.originalLine, isWhole ? 0 : found.originalColumn);
   } catch {
     return null;
   }

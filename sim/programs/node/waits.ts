@@ -4,12 +4,14 @@
  */
 import { promiseHooks } from 'node:v8';
 import type { Process } from '../machine/index.ts';
-import { sourcePlace } from './source-places.ts';
+import { sourceFrom, sourcePlace } from './source-places.ts';
 import { runtime } from './runtime.ts';
 
 interface Wait {
   /** `worker.ts:12` */
   readonly place: string;
+  /** The text of that line, or the place if its file cannot be read. */
+  readonly source: string;
   /** When it began, in milliseconds of the program's monotonic clock. */
   readonly since: number;
 }
@@ -27,6 +29,8 @@ export interface Waits {
 const AWAIT_FRAMES = 4;
 const SOCKET_FRAMES = 60;
 const LAST_USES = 3;
+/** A line is cut only between words, because a part of a secret could no longer be masked. */
+const MOST_WORDS = 12;
 
 export interface Frame {
   readonly place: string;
@@ -120,7 +124,18 @@ function ownAwait({ sites, since, awaits }: Mark): Await[] {
     awaits !== null &&
     awaits.awaits === undefined &&
     !awaits.sites.some((site) => site.getFunctionName() === 'Promise');
-  return [{ ...frame, since, callee: isResult ? firstFrame(awaits.sites)?.owner : undefined }];
+  const callee = isResult ? firstFrame(awaits.sites)?.owner : undefined;
+  return [{ ...frame, source: firstSource(sites) ?? frame.place, since, callee }];
+}
+
+function firstSource(sites: readonly NodeJS.CallSite[]): string | undefined {
+  const site = sites.find((one) => frameOf(one) !== null);
+  if (site === undefined) return undefined;
+  const file = site.getFileName() ?? '';
+  const text = sourceFrom(file, site.getLineNumber() ?? 1, site.getColumnNumber() ?? 1, 'line');
+  // Neither a comment nor the style of quotes and semicolons should change the key of a hang.
+  const [code] = text?.split(/\n|\s\/\//, 1) ?? [];
+  return code?.replaceAll('"', "'").replaceAll(';', '').trim().split(/\s+/, MOST_WORDS).join(' ');
 }
 
 const firstFrame = (sites: readonly NodeJS.CallSite[]): Frame | undefined =>

@@ -1,5 +1,12 @@
 /** Built-in checks for programs that hang: in a call, or in their shutdown. */
-import type { Finding, Invariant, Monitor, NodeView, World } from '../../../engine/index.ts';
+import type {
+  Diagnoser,
+  Finding,
+  Invariant,
+  Monitor,
+  NodeView,
+  World,
+} from '../../../engine/index.ts';
 import {
   LEAST_HANG_US,
   OPERATIONS_END,
@@ -9,6 +16,7 @@ import {
 } from '../../../engine/index.ts';
 import { isApplication, stopSignalOf } from '../phases/processes.ts';
 import type { ProgramState } from '../protocol.ts';
+import { withWaits } from './hang-key.ts';
 import { RECOVERY_US, SLOW_US } from './progress.ts';
 
 const ms = (us: number) => `${Math.round(us / 1000)} ms`;
@@ -124,9 +132,11 @@ class OpenOperations implements Monitor {
     const call = `${node}'s operation ${JSON.stringify(input)}`;
     const { type = 'an operation' } = Object(input) as { type?: string };
     const calm = lastFaultAt > 0 ? `, ${ms(now - lastFaultAt)} after the last fault` : '';
+    const key = withoutValues(`${node} does not end ${type}`);
     return {
       message: `${call} is still open after ${ms(now - at)}${calm}`,
-      key: withoutValues(`${node} does not end ${type}`),
+      key,
+      formerKey: key,
       facts: [{ text: `${call} began at ${ms(at)}`, node, ...(event < 0 ? {} : { event }) }],
     };
   }
@@ -136,11 +146,12 @@ class OpenOperations implements Monitor {
   }
 }
 
-export const operationsEnd: Invariant = {
+export const operationsEnd: Invariant & Diagnoser = {
   id: OPERATIONS_END,
   title: 'every operation returns or throws once faults are over',
   source: 'the operations that programs record',
   waitsForProgress: true,
+  diagnose: withWaits,
   create: ({ nodes }) => new OpenOperations(nodes.map(() => null)),
 };
 

@@ -1,10 +1,18 @@
 /** Turns the user's `always`, `eventually` and `sometimes` rules into invariants. */
 import { types } from 'node:util';
-import { isRuleResult, violationsIn, type KeyedMessage, type RuleResult } from './rule-result.ts';
+import {
+  isKeyedMessage,
+  isRuleResult,
+  violationsIn,
+  type KeyedMessage,
+  type RuleResult,
+} from './rule-result.ts';
 import { hasFact, namesIn, tallyOf } from '../../../engine/index.ts';
 import type { Finding, Invariant, Monitor, RunFact, World } from '../../../engine/index.ts';
 import type { WorldView } from '../../../engine/index.ts';
+import { narrowedKey } from '../../../engine/index.ts';
 import { isInCode } from './fields-in-code.ts';
+import { withWaits } from './hang-key.ts';
 import type { KeyedRule, Programs, RuleTime, Shown, TimedRule } from './observed-states.ts';
 import { isRunning, ObservedStates, stateOf } from './observed-states.ts';
 import { recoveryUs, SLOW_US } from './progress.ts';
@@ -104,7 +112,10 @@ abstract class RuleMonitor {
     const time = new ObservedStates().time(world);
     return this.states.noteMisread(world, this.rule, observedBy(world, this.names), time);
   }
-  protected finding(violations: readonly KeyedMessage[], world: WorldView): Finding | null {
+  protected finding(
+    violations: readonly (KeyedMessage & Pick<Finding, 'formerKey'>)[],
+    world: WorldView,
+  ): Finding | null {
     if (this.misreads(world)) return null;
     const { states, rule, names } = this;
     const hint = states.spellingHint(
@@ -113,8 +124,9 @@ abstract class RuleMonitor {
       new ObservedStates().time(world),
     );
     const facts = states.facts(world);
-    const [first, ...others] = violations.map(({ key, message }) => ({
+    const [first, ...others] = violations.map(({ key, formerKey, message }) => ({
       key,
+      ...(formerKey !== undefined && { formerKey }),
       message: message + hint,
       facts,
     }));
@@ -220,8 +232,13 @@ class Eventually extends RuleMonitor implements Monitor {
       this.heldUntil > lastFaultAt
         ? `has not been true since ${ms(this.heldUntil)}`
         : `never became true in ${calm}`;
+    const ownKeys = [this.result]
+      .flat()
+      .filter(isKeyedMessage)
+      .map(({ key }) => key);
+    const past = this.heldUntil < 0 ? 'never true' : 'true before';
     const violations = violationsIn(this.result, '').map(({ key, message }) => ({
-      key,
+      ...(ownKeys.includes(key) ? { key } : { key: narrowedKey(key, [past]), formerKey: key }),
       message: `"${this.title}" ${what}${message && `: ${message}`}`,
     }));
     return this.finding(violations, world);
@@ -253,8 +270,8 @@ function invariantsOf(
       const reads = (world: WorldView) =>
         fieldsRead((all) => rule(all, new ObservedStates().time(world)), observedBy(world, names));
       const create = () => new RuleKind(title, rule, names);
-      const waitsForProgress = RuleKind === Eventually;
-      return { id, title, source: SOURCE, reads, canContinue: true, waitsForProgress, create };
+      const ofHang = RuleKind === Eventually && { waitsForProgress: true, diagnose: withWaits };
+      return { id, title, source: SOURCE, reads, canContinue: true, create, ...ofHang };
     });
   };
 }

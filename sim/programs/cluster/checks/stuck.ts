@@ -5,7 +5,7 @@
  */
 import { EventKind, failureKey, ModuleError, NotSimulatedError } from '../../../engine/index.ts';
 import { removeParts, resetOf, timed } from '../../../engine/index.ts';
-import type { Finding, Invariant, World } from '../../../engine/index.ts';
+import type { Diagnoser, Finding, Invariant, World } from '../../../engine/index.ts';
 import { HALF_OPEN } from '../../../scenario/index.ts';
 import { halfOpenStreamsOf } from '../network/half-open.ts';
 import { runWhile } from '../phases/startup.ts';
@@ -56,9 +56,10 @@ function notShown(error: unknown): false {
 
 /** Every finding gets `formerKey`, or a shrink would take the two keys for one, renamed. */
 function keyed(finding: Finding, isStuck: boolean): Finding {
-  const formerKey = failureKey(finding);
+  const key = failureKey(finding);
+  const { formerKey = key } = finding;
   const others = finding.others?.map((other) => keyed(other, isStuck));
-  return { ...finding, key: isStuck ? HALF_OPEN : formerKey, formerKey, ...(others && { others }) };
+  return { ...finding, key: isStuck ? HALF_OPEN : key, formerKey, ...(others && { others }) };
 }
 
 function passesAtEnd(world: World): boolean {
@@ -66,7 +67,10 @@ function passesAtEnd(world: World): boolean {
 }
 
 /** For a check of progress. `resume` makes clients try again that have given up. */
-export function namingHalfOpen(invariant: Invariant, resume?: (fork: World) => void): Invariant {
+export function namingHalfOpen(
+  invariant: Invariant & Partial<Diagnoser>,
+  resume?: (fork: World) => void,
+): Invariant {
   function isStuck(world: World): boolean {
     const forks = experiment(world, () => {
       const fork = world.fork(timed);
@@ -84,7 +88,10 @@ export function namingHalfOpen(invariant: Invariant, resume?: (fork: World) => v
     }
   }
   const diagnosing = {
-    diagnose: (world: World, finding: Finding): Finding => keyed(finding, isStuck(world)),
+    diagnose(world: World, finding: Finding): Finding {
+      if (isStuck(world)) return keyed(finding, true);
+      return keyed(invariant.diagnose?.(world, finding) ?? finding, false);
+    },
   };
   return { ...invariant, ...diagnosing };
 }

@@ -1,0 +1,35 @@
+/** The key of a hang says where the programs wait, so that accepting one hang hides no other. */
+import { aside, failureKey, narrowedKey } from '../../../engine/index.ts';
+import type { Finding, World } from '../../../engine/index.ts';
+import { findWaits } from '../../node/index.ts';
+import { programStates } from '../protocol.ts';
+import { SLOW_US } from './progress.ts';
+
+/** The innermost wait may be in a helper that many callers share. */
+const MOST_WAITS = 3;
+
+/**
+ * A wait is known by its source text, which stays when lines move. One that began in the second half
+ * of the time after the last fault may be an ordinary sleep.
+ */
+function waitsIn(world: World): string[] {
+  const { now, lastFaultAt, readyAt } = world;
+  const beforeUs = Math.min(now - SLOW_US, (Math.max(lastFaultAt, readyAt) + now) / 2);
+  const waits = programStates(world).flatMap(({ program, life, ended }) => {
+    if (!life.isUserCode || ended !== null) return [];
+    const sources = new Set(findWaits(life, beforeUs / 1000).pending.map(({ source }) => source));
+    return [...sources].slice(0, MOST_WAITS).map((source) => `${program} waits at ${source}`);
+  });
+  return [...new Set(waits)].toSorted((a, b) => (a < b ? -1 : 1));
+}
+
+/** A finding without `formerKey` has a key that the user has chosen, and keeps it. */
+export function withWaits(world: World, finding: Finding): Finding {
+  let waits: string[] | undefined;
+  const keyed = (one: Finding): Finding => {
+    if (one.formerKey === undefined) return one;
+    waits ??= aside(() => waitsIn(world)) ?? [];
+    return { ...one, key: narrowedKey(failureKey(one), waits) };
+  };
+  return { ...keyed(finding), ...(finding.others && { others: finding.others.map(keyed) }) };
+}
