@@ -24,6 +24,11 @@ export function* outcomeOf(playing: Playing): Generator<void, Outcome, void> {
   }
 }
 
+function resultOf(outcome: Outcome): Run {
+  if (outcome instanceof Error) throw outcome;
+  return outcome;
+}
+
 const monitorOf = ({ watchers }: World, invariant: string | undefined): Monitor | undefined =>
   watchers.find(({ id }) => id === invariant)?.monitor;
 
@@ -72,33 +77,23 @@ export function* conclude(player: Repeater, run: Run, longUs?: number): Playing 
   const awaited = isLong ? [] : [...waitsIn(world).keys()];
   const leastUs = Math.max(longUs ?? 0, monitorOf(world, FINAL_CHECK)?.overtimeUntil?.(world) ?? 0);
   const last = yield* outcomeOf(lengthen(player, run, leastUs));
+  // A limit must not cost a failure that has been found.
+  if (last instanceof NotSimulatedError && violation !== null && !isLong) return run;
+
   const id = accuserIn(last);
-  const hasEnded = timeline.checkedUntil?.[id ?? ''] !== undefined;
-  const mayEnd = id !== undefined && !hasEnded && !awaited.includes(id);
+  if (id === undefined || timeline.checkedUntil?.[id] === 0) return resultOf(last);
+  const isAdded = last instanceof Error || (last.violation?.at ?? 0) > addedFromUs;
+  const isAboutFaults = monitorOf(world, id)?.isExcusedBy !== undefined;
+  const isJudged = isAboutFaults || (isAdded && !awaited.includes(id));
+  const judgement = isJudged ? yield* judgeAddedTime(player, last) : 'counts';
+  if (judgement !== 'length-alone') return judgement === 'counts' ? resultOf(last) : judgement;
 
-  if (last instanceof Error) {
-    const isDueToLength = (yield* judgeAddedTime(player, last)) === 'length-alone';
-    if (!isDueToLength || !mayEnd) {
-      // A limit must not cost a failure that has been found.
-      const isDropped = isDueToLength || (violation !== null && last instanceof NotSimulatedError);
-      if (isLong || !isDropped) throw last;
-      return yield* run.again();
-    }
-  } else {
-    if (id === undefined || timeline.checkedUntil?.[id] === 0) return last;
-    const isAdded = mayEnd && (last.violation?.at ?? 0) > addedFromUs;
-    if (!isAdded && monitorOf(last.world, id)?.isExcusedBy === undefined) return last;
-    const judgement = yield* judgeAddedTime(player, last);
-    if (judgement !== 'length-alone') return judgement === 'counts' ? last : judgement;
-  }
-
-  // A check that was excused within the duration has to end before that.
-  const checkedUntil = { ...timeline.checkedUntil, [id]: hasEnded ? 0 : durationUs };
-  const first = yield* player.fixed({ ...timeline, checkedUntil });
-  const others = yield* conclude(player, first, longUs);
+  // A check that is excused again, within the duration, is left out.
+  const untilUs = timeline.checkedUntil?.[id] === undefined ? durationUs : 0;
+  const checkedUntil = { ...timeline.checkedUntil, [id]: untilUs };
+  const shorter = yield* player.fixed({ ...timeline, checkedUntil });
+  const longer = yield* conclude(player, shorter, longUs);
   // A check of a run's end, such as `finally`, has its evidence only in the shorter run.
-  const passes = first.violation === null && others.violation === null;
-  return passes && others.world !== first.world && others.world.unjudged.includes(id)
-    ? first
-    : others;
+  const lacksEvidence = longer.world !== shorter.world && longer.world.unjudged.includes(id);
+  return lacksEvidence && !shorter.violation && !longer.violation ? shorter : longer;
 }
