@@ -1,7 +1,7 @@
 /** A single run gives a check of progress its recovery time too, before it reports a failure. */
-import { aside, waitsForProgress, type World } from '../engine/index.ts';
+import { aside, type World } from '../engine/index.ts';
 import { tryChanged, type Subject } from '../load/run/index.ts';
-import { conclude, type Repeater } from '../search/index.ts';
+import { conclude, waitsIn, type Repeater } from '../search/index.ts';
 import { runInSlices } from '../trace/index.ts';
 import { drive } from './interruptible.ts';
 import { prepareWith } from './save/event-labels.ts';
@@ -22,7 +22,7 @@ export async function withTimeToRecover(
   interrupted: () => boolean,
 ): Promise<Subject | null> {
   const { violation, config, counters } = world;
-  if (violation === null || !waitsForProgress(world, violation.invariant)) return null;
+  if (violation === null || !waitsIn(world).has(violation.invariant)) return null;
   const { duration: durationUs, random_faults: random } = written.scenario;
   const steady = (random && tryChanged(written, sameEndOfFaults(written))) ?? written;
   const apart = withTimelineApart(steady, seed);

@@ -50,6 +50,7 @@ export { StaleLeader, staleLeader } from './strategies/stale-leader.ts';
 export { HEAL_AT_US, swarm, SWARM_US, swarmPlan } from './strategies/swarm.ts';
 export { faultWeights, ordinaryWeights, weighted, weightsOf, type Weights } from './weights.ts';
 export { conclude } from './strategies/added-time.ts';
+export { waitsIn } from './strategies/lengthen.ts';
 export type { Repeater } from './strategies/player.ts';
 export { runsOfErrors } from './search-strategy.ts';
 export {

@@ -10,7 +10,7 @@ import {
 } from './cluster.ts';
 import { adapterWorkload } from './adapter.ts';
 import { workloadConfig } from './clients.ts';
-import { duration, prose, MODULE_PATH } from '../../support/values/index.ts';
+import { duration, pause, prose, MODULE_PATH } from '../../support/values/index.ts';
 import { statedFaults } from '../fault-model.ts';
 import { timelineEntry } from './faults.ts';
 import { lesson } from './lesson.ts';
@@ -126,7 +126,7 @@ export const scenarioSchema = z
       .optional()
       .describe('How long programs get to make progress after the last fault. Default: 90s.'),
     checked_until: z
-      .record(z.string(), duration.describe('The duration for which the check was written.'))
+      .record(z.string(), pause.describe('The duration for which the check was written.'))
       .optional()
       .describe(
         'Written by a search that has lengthened a run: by id, the checks that end sooner, ' +
