@@ -251,8 +251,8 @@ export interface Protocol<
   takeSteps?(step: () => boolean): void;
   /** Whether the current `takeSteps` has kept the process from its signals for long. */
   isPauseDue?(): boolean;
-  /** What the nodes' code adds to the tally when a run has ended. */
-  tallied?(): readonly (readonly [key: string, count: number])[];
+  /** Facts about the nodes' code, which are counted when a run has ended. */
+  tallied?(): readonly string[];
   /** For programs: the build of Node that runs them. A trace records it. */
   readonly nodeBuild?: string;
   /** What a node has read from the host, such as hashes of files. A trace records it. */

@@ -3,6 +3,7 @@ import { countsOf, namesIn, type Tally } from '../engine/index.ts';
 import { number } from '../support/io/index.ts';
 import { formatDuration } from '../support/values/index.ts';
 import { excusedIn, excusedText, type Excused } from './excused.ts';
+import { handlersIn, handlersText } from './handlers.ts';
 import { untestedIn } from './untested.ts';
 
 export interface Covered {
@@ -19,6 +20,10 @@ export interface Covered {
   readonly untested?: readonly string[];
   /** The errors that failed no run; absent without any. */
   readonly excused?: Excused;
+  /** How many `catch` blocks and rejection handlers the user's code has; absent without any. */
+  readonly handlers?: number;
+  /** Those of them that no run reached. A `file` is relative to the project of the programs. */
+  readonly unreachedHandlers?: readonly { readonly file: string; readonly line: number }[];
   /** In how many runs Raft's five invariants read what servers reported; absent if in none. */
   readonly raftRuns?: number;
   /** Whether the last tenth of the runs still reached new states; null: Schism cannot tell. */
@@ -43,6 +48,7 @@ export function coveredBy(tally: Readonly<Tally>, newStates: boolean | null = nu
     ...(Object.keys(requests).length > 0 && { requests }),
     ...(excused !== null && { excused }),
     ...(untested.length > 0 && { untested }),
+    ...handlersIn(tally),
     ...(tally['raft-checked'] !== undefined && { raftRuns: tally['raft-checked'] }),
     newStates,
     ...(engines.length > 0 && { engines }),
@@ -83,6 +89,7 @@ export function coveredText(covered: Covered): string {
     raftRuns !== undefined && `Raft's five invariants were on in ${number(raftRuns)} of ${played}`,
     engines?.join(', '),
     untested.length > 0 && `untested: ${untested.join(', ')}`,
+    handlersText(covered),
     newStates === true && 'the last runs still found new states',
   ];
   return parts.filter(Boolean).join('; ');

@@ -47,6 +47,7 @@ export function tallyRun(of: WithNodes, world: World, tally: Tally = {}): Tally 
   });
   for (const [name, n] of nodeKindOf(of).tally?.(world, scenario) ?? [])
     addFact(tally, name as RunFact, n);
+  for (const fact of world.protocol.tallied?.() ?? []) addFact(tally, fact as RunFact);
   const { ok = 0, fail = 0, info = 0 } = recorderOf(world)?.outcomes() ?? {};
   addFact(tally, runFact('operation', 'ok'), ok);
   addFact(tally, runFact('operation', 'failed'), fail);

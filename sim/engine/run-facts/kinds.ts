@@ -154,6 +154,8 @@ export interface NamedFacts {
 
 /** Facts with several fields. Each field is a string, a number or a boolean. */
 export interface RecordFacts {
+  /** The user's code has this handler. `hasRun`: in this run, or an earlier one of its thread. */
+  'error-handler': { file: string; line: number; column: number; hasRun: boolean };
   /** What a check of a service lacked, so that it had nothing to judge. */
   'check-lacks': { invariant: string; lack: ServiceLack };
   /** What no Raft server got to. `isOptional`: the test has its own checks, and asked for none. */

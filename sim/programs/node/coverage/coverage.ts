@@ -1,6 +1,6 @@
 /** What the runs of one test have reached of the user's code, in this thread. */
 import { dirname } from 'node:path';
-import type { AnyProtocol, TallyKey } from '../../../engine/index.ts';
+import { runFact, type AnyProtocol, type RunFact } from '../../../engine/index.ts';
 import { leadsOutside, relativePath } from '../../../support/io/index.ts';
 import { lcovFolder, updateLcov } from './lcov.ts';
 import { collectInto, type Site } from './sites.ts';
@@ -15,14 +15,12 @@ export interface Instrumented {
   readonly sites: ReadonlySet<Site>;
 }
 
-type Count = readonly [TallyKey, number];
-
 export class Coverage {
   private readonly codes: readonly Instrumented[];
   private readonly testFiles: readonly string[];
   private readonly reached = new Set<number>();
-  private counts: readonly Count[] = [];
-  /** How many sites were known and reached when `counts` was made. Both only grow. */
+  private facts: readonly RunFact[] = [];
+  /** How many sites were known and reached when `facts` was made. Both only grow. */
   private countedSize = 0;
 
   /** The sites in `testFiles` do not count. */
@@ -50,13 +48,13 @@ export class Coverage {
   }
 
   /**
-   * Counts 1 for each handler that has run so far, and 0 for the others. A run takes steps from
-   * the cache of earlier runs, so a count for that run alone would lack some. Also updates lcov.
+   * Says of each handler whether it has run so far. A run takes steps from the cache of earlier
+   * runs, so a list for that run alone would lack some. Also updates lcov.
    */
-  private afterRun(): readonly Count[] {
+  private afterRun(): readonly RunFact[] {
     const { codes, reached, testFiles } = this;
     const size = codes.reduce((sum, { sites }) => sum + sites.size, reached.size);
-    if (size === this.countedSize) return this.counts;
+    if (size === this.countedSize) return this.facts;
     const all = new Set(codes.flatMap((code) => [...code.sites]));
     const sites = [...all].filter(({ path }) => !testFiles.includes(path));
     const folder = lcovFolder();
@@ -64,13 +62,13 @@ export class Coverage {
     const counted = codes.filter((code) => sites.some((site) => code.sites.has(site)));
     const root = commonFolder(counted.flatMap(({ folders }) => folders[0] ?? []));
     this.countedSize = size;
-    this.counts = sites
+    this.facts = sites
       .filter(({ kind }) => kind === 'handler')
-      .map(({ id, path, line, column }) => [
-        `coded handler ${line} ${column} ${relativePath(root, path)}`,
-        Number(reached.has(id)),
-      ]);
-    return this.counts;
+      .map(({ id, path, line, column }) => {
+        const file = relativePath(root, path);
+        return runFact('error-handler', { file, line, column, hasRun: reached.has(id) });
+      });
+    return this.facts;
   }
 }
 
