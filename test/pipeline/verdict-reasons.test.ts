@@ -50,7 +50,8 @@ const reasons: Group[] = [
     [{ [failedPut('timed out')]: 2, [failedPut('refused')]: 1 },
       { 'workload-undecided': /^no put request succeeded: timed out; correct the adapter/ }],
     [{ [failedPut('timed out')]: 1, 'request-succeeded put': 1 }, {}],
-    [{ 'reads-unfinished a': 1, 'reads-unfinished b': 2 }, { 'workload-undecided': /did not end: b$/ }],
+    [{ 'reads-unfinished a': 1, 'reads-unfinished b': 2 },
+      { 'workload-undecided': /did not end: b$/ }],
   ]],
   [{ workload }, [
     [{ 'operation ok': 0, 'operation failed': 1 },
