@@ -85,6 +85,7 @@ export function keepHiddenFields(copy: object, hidden: Hidden): void {
 }
 
 export function hasHiddenFields(copy: object, hidden: Hidden | undefined): boolean {
+  if (hidden === undefined) return !hiddenOfCopy.has(copy);
   return JSON.stringify(hiddenOfCopy.get(copy)) === JSON.stringify(hidden);
 }
 

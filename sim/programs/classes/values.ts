@@ -90,22 +90,25 @@ function copyFields(value: Fields, old: Plain | undefined, replace: Replace, dep
     const part: unknown = value[name];
     if (part === undefined || typeof part === 'function' || name === '__proto__') continue;
     const known = before?.[name];
-    const isAgreed = replace === simplified && depth === FIELD_DEPTH && mustAgree(value, name);
-    const item = copy(part, known, isAgreed ? decided : replace, depth);
+    const isObserved = replace === simplified && depth === FIELD_DEPTH;
+    const item = copy(part, known, isObserved ? replaceFor(value, name) : replace, depth);
     if (fields === undefined && oldNames[same] === name && Object.is(item, known)) same++;
     else (fields ??= firstFields(before, oldNames, same))[name] = item;
   }
-  const hidden = replace === decided ? hiddenFieldsIn(value, names.length, shown) : undefined;
   const isSame = fields === undefined && before !== undefined && same === oldNames.length;
-  if (isSame && (replace !== decided || hasHiddenFields(before, hidden))) return before;
+  if (isSame && replace === logged && hasHiddenFields(before, undefined)) return before;
+  const mustAgree = replace === decided || replace === logged;
+  const hidden = mustAgree ? hiddenFieldsIn(value, names.length, shown) : undefined;
+  if (isSame && (!mustAgree || hasHiddenFields(before, hidden))) return before;
   const copied = Object.freeze(fields ?? firstFields(before, oldNames, same));
   if (hidden !== undefined) keepHiddenFields(copied, hidden);
   return copied;
 }
 
-/** Whether Schism's own invariants compare this field of an observation between nodes. */
-function mustAgree(observation: Fields, name: string): boolean {
-  return name === 'decisions' || (name === 'log' && 'commitIndex' in observation);
+/** Schism's own invariants compare decisions and Raft's logs between nodes. */
+function replaceFor(observation: Fields, name: string): Replace {
+  if (name === 'decisions') return decided;
+  return name === 'log' && 'commitIndex' in observation ? logged : simplified;
 }
 
 const PRIVATE_FIELD = /this\.#\w+\b(?!\()|PrivateField/;
@@ -153,13 +156,18 @@ function simplified(value: unknown, depth: number): unknown {
   return Object.fromEntries([...value].map(([key, item]) => [keyText(key), item]));
 }
 
-/** As `simplified`. For decisions and logs, `copyFields` also notes what it leaves out. */
+/** As `simplified`. For decisions, `copyFields` also notes what it leaves out. */
 function decided(value: unknown, depth: number): unknown {
   if (!types.isNativeError(value)) return simplified(value, depth);
   const fields = errorFields(value);
   if ('cause' in fields || value.cause === undefined) return fields;
   // A message loses the cause of an error, so a visible one would differ at its receiver.
   return Object.defineProperty(fields, 'cause', { value: causesOf(value) });
+}
+
+/** As `decided`. A log is long, so an unchanged part without hidden fields is examined once. */
+function logged(value: unknown, depth: number): unknown {
+  return decided(value, depth);
 }
 
 /** The cause of an error, the cause of that, and so on. */
