@@ -58,6 +58,8 @@ export function tallyRun(of: WithNodes, world: World, tally: Tally = {}): Tally 
     if (watcher === undefined || watcher.monitor.judged === false)
       addFact(tally, 'requirement-unchecked');
   }
+  for (const id of Object.keys(world.config.checkedUntil ?? {}))
+    addFact(tally, runFact('ended-early', id));
   const onDemand = world.config.invariants.filter((one) => one.isOnDemand).map(({ id }) => id);
   for (const id of world.unjudged) if (!onDemand.includes(id)) addFact(tally, runFact('open', id));
   if (nodeKindOf(of).runsPrograms !== true) {

@@ -46,6 +46,9 @@ export function warningsOf(scenario: Scenario, tally: Readonly<Tally>): Reason[]
     ...(unread.length === 0 ? [] : [reason('report-unread', { programs: unread })]),
     ...unexplainedErrors(tally),
     ...undecidedRestarts(tally),
+    ...namesIn(tally, 'ended-early').map((invariant) =>
+      reason('check-ended-early', { invariant, runs: countOf(tally, 'ended-early', invariant) }),
+    ),
     ...(scenario.expect === 'standstill'
       ? []
       : [...historyGaps(scenario, tally), ...protocolGaps(scenario, tally)]),

@@ -86,12 +86,13 @@ slow('rules are also checked while finally waits', async () => {
   const client = `${folder}/client.mjs`;
   writeFileSync(
     client,
-    `export default ({ note }) => new Promise((done) => setTimeout(done, 40_000, 'done')).then(note);`,
+    `export default ({ note }) =>
+      new Promise((done) => setTimeout(done, 40_000, 'done')).then(note);`,
   );
   const waiting = {
     client,
     eventually: {},
-    finally: ({ noted }: { noted(name: string): unknown[] }) => noted('done').length > 0,
+    finally: ({ noted }: { noted: (name: string) => unknown[] }) => noted('done').length > 0,
   };
   expect(await violatedBy({ ...optionsOf(NEVER, NEVER), ...waiting })).toBeUndefined();
   expect(await violatedBy({ ...optionsOf(NEVER, 30_000), ...waiting })).toBe('always/once');

@@ -130,6 +130,8 @@ export interface NamedFacts {
   'violated-while-down': string;
   /** This invariant had too little time without faults. */
   'no-quiet-phase': string;
+  /** This invariant was not checked in the time that was added to the run. */
+  'ended-early': string;
   /** This invariant had nothing to check. */
   'not-exercised': string;
   /** The run stopped before `atEnd` of this invariant. */

@@ -19,6 +19,15 @@ export const programRows = {
     isGap: false,
     since: '0.8.0',
   },
+  'check-ended-early': {
+    message: [
+      '{invariant} fails in a long run even without faults, so it was not checked to the end in',
+      '{runs} of the runs; if the test only runs out of data, give it more; otherwise raise the',
+      'duration to see that failure',
+    ],
+    isGap: false,
+    since: '0.9.0',
+  },
   'still-stopping': {
     message: [
       'a program that received SIGTERM was still within its grace period after {durationMs};',

@@ -7,7 +7,7 @@ import type { Setting } from './setting.ts';
 export interface Run extends Played {
   readonly timeline: RunTimeline;
   /** Plays it anew, with the same result. */
-  again(watch?: Watch): Playing;
+  readonly again: (watch?: Watch) => Playing;
 }
 
 export type Playing = Generator<void, Run, void>;

@@ -123,7 +123,7 @@ function* concludeLong(player: Player, run: Run, untilUs: number): Playing {
   return patient.violation === null && isChecked ? patient : long;
 }
 
-/** No program has to wait for minutes, and the test need not name the supervisor that restarts it. */
+/** No program has to wait for minutes, and the test need not name its supervisor. */
 function* playSequel(player: Player, playing: Playing, usual: Run): Playing {
   const long = yield* concludeLong(player, yield* playing, 0);
   const { world, timeline } = long;

@@ -48,6 +48,16 @@ export const ofPrograms: Examples = {
     app(`process.on('SIGTERM', () => {}); ${IDLE}`),
   ),
   'restart-undecided': run(crashLoop.fields, crashLoop.files),
+  'check-ended-early': search(
+    1,
+    { ...APP, always: './rules.mjs', eventually: './rules.mjs', recovery_time: '5s', faults: {} },
+    {
+      'app.cjs': `let ticks = 0;
+        setInterval(() => require('schism/observe').observe({ ticks: ++ticks }), 500);`,
+      'rules.mjs': `export const always = { few: ({ app }) => !app.some((one) => one.ticks > 4) };
+        export const eventually = { many: ({ app }) => app.some((one) => one.ticks > 6) };`,
+    },
+  ),
   'report-unread': run(APP, app(`console.log('schism: now {"role":"leader"}'); ${IDLE}`)),
   'unhandled-exception': run(
     APP,

@@ -9,8 +9,8 @@ import { SLOW_US } from './progress.ts';
 const MOST_WAITS = 3;
 
 /**
- * A wait is known by its source text, which stays when lines move. One that began in the second half
- * of the time after the last fault may be an ordinary sleep.
+ * A wait is known by its source text, which stays when lines move. One that began in the second
+ * half of the time after the last fault may be an ordinary sleep.
  */
 function waitsIn(world: World): string[] {
   const { now, lastFaultAt, readyAt } = world;
