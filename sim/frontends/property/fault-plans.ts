@@ -18,7 +18,8 @@ export interface FaultPlansOptions {
   /** The maximum number of faults. Default 4. */
   readonly most?: number;
   /**
-   * Any kinds but `destroy`, `wipe`, `stall`, `one-sided-break` and `corrupt`. Default `planKinds`.
+   * Any kinds but `destroy`, `wipe`, `stall`, `one-sided-break`, `error-reply` and `corrupt`.
+   * Default `planKinds`.
    */
   readonly kinds?: readonly ReleasedFaultName[];
 }

@@ -82,16 +82,19 @@ test('without WAIT the search finds a write that a failover loses', async () => 
 });
 
 test('an MQTT broker with sessions on disk delivers every acknowledged message', async () => {
-  await search({
-    programs: {
-      broker: { run: mqtt({ sessions: 'disk' }) },
-      app: { run: './clients/messages.ts' },
+  await search(
+    {
+      programs: {
+        broker: { run: mqtt({ sessions: 'disk' }) },
+        app: { run: './clients/messages.ts' },
+      },
+      eventually: {
+        'all messages arrive': ({ app = [] }) =>
+          (app[0]?.['acknowledged'] === 20 && app[0]['missing'] === '') || JSON.stringify(app),
+      },
     },
-    eventually: {
-      'all messages arrive': ({ app = [] }) =>
-        (app[0]?.['acknowledged'] === 20 && app[0]['missing'] === '') || JSON.stringify(app),
-    },
-  });
+    ['upgrade', 'error-reply'],
+  );
 });
 
 test('an HTTP service answers from its table', async () => {
