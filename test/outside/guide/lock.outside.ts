@@ -1,4 +1,4 @@
-/** "Test a lock, a lease or a job" is followed step by step, with the packed package and its seed. */
+/** "Test a lock, a lease or a job" is followed step by step, with the packed package. */
 import { expect, inject, test } from 'vitest';
 import { amount } from '../../helpers/amount.ts';
 import { expectExcerpt } from '../../helpers/shown.ts';
