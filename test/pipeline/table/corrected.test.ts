@@ -73,7 +73,8 @@ const rows: Row[] = [
     LOOP, UNDECIDED],
   ['fails at five restarts, with a quiet time', subjects.programs(restarting(5, QUIET)), 'passed',
     UNDECIDED],
-  ['its rule expires during the restarts', subjects.programs(expiring(false)), 'passed', UNDECIDED],
+  ['its rule expires during the restarts', subjects.programs(expiring(false)),
+    'passed check-ended-early', UNDECIDED],
   ['its rule fails because of the restarts', subjects.programs(expiring(true)),
     'failed always/valid', UNDECIDED],
 
