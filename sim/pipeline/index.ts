@@ -81,7 +81,6 @@ export {
   whyInconclusive,
 } from './verdict/verdict-text.ts';
 export { variantWorld } from './shrink/variants.ts';
-export { findDistinct } from './find/distinct.ts';
 export {
   MOST_FAILURES,
   testOptions,
@@ -89,7 +88,9 @@ export {
   type OptionName,
   type TestOptions,
 } from './options.ts';
-export { runTest, testBudget, type Test, type TestListener, type TestResult } from './run-test.ts';
+export { runTest } from './run-test.ts';
+export { testBudget, type Test, type TestListener, type TestResult } from './test.ts';
+export { unshrunkText } from './explain/unshrunk-text.ts';
 export { withBins, withOptions } from './with-options.ts';
 export { shapeOf } from './find/grouping.ts';
 export { failuresText } from './explain/failures-text.ts';

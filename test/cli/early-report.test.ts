@@ -62,15 +62,6 @@ slow.each([
   expect((await cli(['explain', copy])).out).toMatch(STORY);
 });
 
-slow('a slow search names the shrunk report before it looks for further ones', async () => {
-  const { out, err, code } = await searchUntil(/further failures/);
-  expect(code).toBe(130);
-  expect(err).toMatch(
-    /; shrinking .*too late.*is shrunk; its report is \S+found\..*further failures/s,
-  );
-  expect(JSON.parse(out)).toMatchObject({ found: { trace } });
-});
-
 slow('a run of programs has a story without a timeline or a schedule (seed 1)', async () => {
   writeFileSync(
     join(folder, 'once.cjs'),

@@ -13,7 +13,13 @@ import {
   scenarios,
   schedules,
 } from '../../sim/frontends/property/index.ts';
-import { findDistinct, recheck, Regressions, searchVerdict } from '../../sim/pipeline/index.ts';
+import {
+  recheck,
+  Regressions,
+  regressionsFirst,
+  search as searchTarget,
+  searchVerdict,
+} from '../../sim/pipeline/index.ts';
 import { changed, draftOf, subject } from '../../sim/load/run/index.ts';
 import { editsOf, parseRegression, regressionText } from '../../sim/pipeline/recheck/file.ts';
 import { knownIn, storedKindOf, type Regression } from '../../sim/pipeline/recheck/known.ts';
@@ -223,7 +229,9 @@ slow('a file that tests nothing is inconclusive at every entry point', async () 
 test('a file that is cut short is inconclusive', async () => {
   const regressions = { folder: folderWith('short', past.invariant), tell() {} };
   const target = { subject: subject(brief), seed: '1' };
-  const { totals } = await findDistinct(target, { runs: 1, regressions, isOutOfTime: () => true });
+  const options = { runs: 1, regressions, isOutOfTime: () => true };
+  const searchAnew = async () => ({ totals: await searchTarget(target, options), failures: [] });
+  const { totals } = await regressionsFirst(target, options, searchAnew);
   expect(searchVerdict(target, { totals, saved: null })).toMatchObject({
     outcome: 'inconclusive',
     reasons: [{ code: 'regression-undecided', data: { outcome: 'cut' } }],

@@ -8,7 +8,7 @@ import { reportingTo, schedules, subject } from 'schism/property';
 import { afterEach, expect, test, vi } from 'vitest';
 import { runnerTimeout } from '../../sim/frontends/simulate/runner-timeout.ts';
 import { timeLimitOf } from '../../sim/frontends/simulate/time-limit.ts';
-import { find, saveFound, search as searchTarget } from '../../sim/pipeline/index.ts';
+import { failureOf, saveFound, search as searchTarget } from '../../sim/pipeline/index.ts';
 import { Session } from '../../sim/search/shrink/session.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
 import { slow } from '../helpers/slow.ts';
@@ -172,14 +172,9 @@ slow('work ends a search, but not before a run of each shape', async () => {
 
 slow('the trace that is saved before the shrink can be replayed and shrunk', async () => {
   const trace = `${out}early.msgpack`;
-  await find(
-    { subject: subject(buggy), seed: '1' },
-    {
-      runs: 1000,
-      shrink: { until: 0 },
-      onFound: (one) => void saveFound(one, { name: 'early', out }),
-    },
-  );
+  const target = { subject: subject(buggy), seed: '1' };
+  const { found } = await searchTarget(target, { runs: 1000 });
+  if (found !== null) saveFound(failureOf(target.subject, found), { name: 'early', out });
   expect(await command('replay', trace)).toMatch(/^exit 0/);
   expect(await command('shrink', trace, '--out', out)).toContain('"minimal"');
 });

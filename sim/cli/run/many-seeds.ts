@@ -23,7 +23,6 @@ import {
   UsageError,
   type Session,
 } from '../terminal/index.ts';
-import { unshrunkText } from '../testing/index.ts';
 import { realMs } from '../../support/io/index.ts';
 import type { RunFlags } from './flags.ts';
 import { manySeedsText, type Counts } from './many-seeds-text.ts';
@@ -31,7 +30,7 @@ import { scriptText } from './report.ts';
 import { count, some } from '../../report/story/index.ts';
 import { inOrder, type Jobs, type Perform, type Task } from '../../support/threads/index.ts';
 import { confirmedNeeds, reopen, sourceOf } from '../../pipeline/index.ts';
-import { addLogToError, withLog } from '../../pipeline/index.ts';
+import { addLogToError, unshrunkText, withLog } from '../../pipeline/index.ts';
 import {
   endsSearch,
   firstLimit,

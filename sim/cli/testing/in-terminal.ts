@@ -1,12 +1,11 @@
 /** Runs a test of the pipeline with a line of progress, and ends it on Ctrl-C. */
-import { runTest, testBudget } from '../../pipeline/index.ts';
+import { runTest, testBudget, unshrunkText } from '../../pipeline/index.ts';
 import type { Place, SearchTotals, Test, TestListener, TestResult } from '../../pipeline/index.ts';
 import { shrinkProgressText } from '../../report/index.ts';
 import { nodeKindOf } from '../../scenario/index.ts';
 import { defaultJobs } from '../../support/threads/index.ts';
 import { ExitCode, Interruption, LiveLine, noteDeath } from '../terminal/index.ts';
 import { runProgressText, VERDICT_CODES, type Session } from '../terminal/index.ts';
-import { shrunkText, unshrunkText } from './early-report.ts';
 import { progressText } from './progress.ts';
 
 interface Command extends Pick<Test, 'target' | 'options' | 'defaultBudget'> {
@@ -51,23 +50,20 @@ export async function testInTerminal(command: Command, session: Session): Promis
       passedMs = io.clock() - since;
     },
     onWorld: (world, run) => line.show(() => totalsText() + runProgressText(world, run)),
-    onStory(violation, story) {
-      const isVerbose = session.isVerbose === true;
-      // The report of a protocol follows within moments.
-      if (!isVerbose && nodeKindOf(command.target.subject).runsPrograms !== true) return;
-      io.note(unshrunkText(violation, isVerbose ? story : null, session));
-    },
-    onShrunk: (saved) => io.note(shrunkText(saved)),
-    onFound() {
+    onFound({ violation, isCostly, tellStory }) {
       line.clear();
-      line.show(() => 'shrinking');
+      // Even if it is not printed, `explain` finds the story in the trace.
+      const story = tellStory();
+      const showsStory = isCostly || session.isVerbose === true;
+      // The report of a protocol follows within moments.
+      if (!showsStory && nodeKindOf(command.target.subject).runsPrograms !== true) return;
+      io.note(unshrunkText(violation, showsStory ? story : null, session));
     },
     onDeath: noteDeath<string>(io, String),
     onShrink: (progress) => line.show(() => shrinkProgressText(progress)),
-    onEnd: () => line.clear(),
   };
   try {
-    const result = await runTest(test, listener);
+    const result = await runTest(test, listener).finally(() => line.clear());
     await command.afterwards?.(result, interruption.signal);
     return { ...result, isInterrupted: interruption.isOn };
   } finally {

@@ -9,7 +9,8 @@ import { failedTexts, tryService, type Progress, type Report } from '../../front
 import { InputError, MOST_RUNS, optionsOf, wholeNumber } from '../input/index.ts';
 import { chooseSeed, type ExitCode, Interruption, LiveLine, quoted } from '../terminal/index.ts';
 import { attempts, VERDICT_CODES, type Session, type TestFlags } from '../terminal/index.ts';
-import { unshrunkText, withJunit } from '../testing/index.ts';
+import { unshrunkText } from '../../pipeline/index.ts';
+import { withJunit } from '../testing/index.ts';
 import type { TryFlags } from './flags.ts';
 
 export async function tryCommand(
@@ -27,8 +28,14 @@ export async function tryCommand(
       line.clear();
       if (flags.json !== true) io.print(`${text}\n`);
     },
-    onStory: (violation, story) =>
-      io.note(unshrunkText(violation, session.isVerbose === true ? story : null, session)),
+    onFound: ({ violation, isCostly, tellStory }) =>
+      io.note(
+        unshrunkText(
+          violation,
+          isCostly || session.isVerbose === true ? tellStory() : null,
+          session,
+        ),
+      ),
     onStep(step, run) {
       if (run !== undefined) return line.show(() => `${step}: ${count(run, 'run')}`);
       line.clear();

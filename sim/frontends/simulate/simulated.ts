@@ -17,6 +17,7 @@ import {
   lengthOf,
   runTest,
   stopVerdict,
+  unshrunkText,
   whyInconclusive,
   type Test,
   type TestListener,
@@ -63,7 +64,7 @@ export interface Simulated {
 const DEFAULT_BUDGET = { runs: Infinity, work: 600_000 };
 
 /** For a caller that reports a test in its own way, as `schism try` does. */
-interface Watcher extends Pick<TestListener, 'onStory'> {
+interface Watcher extends Pick<TestListener, 'onFound'> {
   warn(text: string): void;
   onRun?(run: number): void;
   onSearched?(covered: Covered, hasFound: boolean): void;
@@ -87,8 +88,10 @@ export async function openPrograms(given: unknown, caller: string): Promise<Subj
 
 const inTest: Watcher = {
   warn: (text) => console.warn(text),
-  // A shrink may take minutes, and the user may not wait for it.
-  onStory: ({ message }) => console.warn(`  ${printable(maskSecrets(message))}`),
+  onFound({ violation, isCostly, tellStory }) {
+    if (isCostly) console.warn(unshrunkText(violation, tellStory(), plainStyle()).trimEnd());
+    else console.warn(`  ${printable(maskSecrets(violation.message))}`);
+  },
 };
 
 /** Formats the verdict for a test runner: throws unless the test passed. */
@@ -174,7 +177,7 @@ export async function testPrograms(
   let cpuMs = 0;
   const result = await runTest(test, {
     tell: (line) => watcher.warn(line),
-    onStory: watcher.onStory,
+    onFound: watcher.onFound,
     onRun: (run) => watcher.onRun?.(run),
     onSearched(totals) {
       watcher.onSearched?.(coveredIn(target, totals), totals.found !== null);

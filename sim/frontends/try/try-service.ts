@@ -33,7 +33,7 @@ export interface TryOptions extends Wishes, Wanted, Omit<TestOptions, 'seed'> {
   readonly signal: AbortSignal;
 }
 
-export interface Progress extends Pick<TestListener, 'onStory'> {
+export interface Progress extends Pick<TestListener, 'onFound'> {
   /** What was read or decided. It is also in the report. */
   onSummary(text: string): void;
   /** `run`: how many runs of this step are done. */
@@ -258,7 +258,7 @@ async function search(
       addCounts(report.requests, requests);
       if (hasFound) progress.onStep('shrinking the failure');
     },
-    onStory: progress.onStory,
+    onFound: progress.onFound,
     warn() {},
   }).catch((error: unknown) => void report.reasons.push(...reasonsIn(error)));
   const reasons = tested?.verdict.outcome === 'inconclusive' ? tested.verdict.reasons : [];

@@ -49,12 +49,16 @@ export function moreTimeText({ kind, ms, searchMs }: TimeLimit, factor: number):
   }[kind];
 }
 
-/** Null unless the search has ended before its budget and without a failure, after `spentMs`. */
+/**
+ * Null unless the search has ended before its budget and without a failure, after `spentMs`.
+ * `startMs` of that went into a start which further runs would share.
+ */
 export function cutOf(
   { runs, work, found }: SearchTotals,
   budget: SearchBudget,
   limit: TimeLimit | null,
   spentMs: number,
+  startMs = 0,
 ): Reason | null {
   if (limit === null || found !== null || runs === 0) return null;
   if (spentMs < passingMs(limit)) return null;
@@ -63,7 +67,9 @@ export function cutOf(
   const wanted = Math.min(budget.runs, Math.max(SHAPE_CYCLE, Math.ceil(runs * times)));
   if (runs >= wanted) return null;
   const about = wanted === budget.runs ? '' : 'about ';
-  const remedy = moreTimeText({ ...limit, searchMs: spentMs }, wanted / runs);
+  const loadingMs = limit.ms - limit.searchMs;
+  const ms = Math.max(limit.ms, loadingMs + startMs);
+  const remedy = moreTimeText({ ...limit, ms, searchMs: spentMs - startMs }, wanted / runs);
   const done = `there was time for only ${number(runs)} of ${about}${number(wanted)} runs`;
   return described('search-cut', `${done}; ${remedy}`, { runs, wanted });
 }

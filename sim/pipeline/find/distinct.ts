@@ -1,24 +1,16 @@
 /** Goes on after the first failure, which may hide the one that matters more. */
 import { aside, FINAL_CHECK, type Violation, failureId } from '../../engine/index.ts';
-import { realMs } from '../../support/io/index.ts';
-import { confirmCrash } from '../../load/run/index.ts';
 import { HALF_OPEN, nodeKindOf } from '../../scenario/index.ts';
 import { BLOCK } from '../../search/index.ts';
-import { find, minimizeFound, type FindOptions } from './find.ts';
+import { minimizeFound, type FindOptions } from './find.ts';
 import { pastWarnings } from './follow-through.ts';
 import { mayHaveSameShape, needsOf, type SeenFailure } from './grouping.ts';
-import {
-  confirmWithHostMath,
-  disappearsWithHostMath,
-  MathDiffersError,
-  REPEATS_WITH_HOST_MATH,
-  withHostDetails,
-} from '../verdict/host-math.ts';
+import { disappearsWithHostMath } from '../verdict/host-math.ts';
 import { search } from './search.ts';
 import { lengthOf, type ShrunkFailure } from '../shrink/minimize.ts';
 import { expectsViolation, type Target } from '../target.ts';
-import { regressionsFirst, type Findings } from '../recheck/first.ts';
-import type { RegressionOptions } from '../recheck/first.ts';
+import type { Deadline } from '../deadline.ts';
+import type { SearchTotals } from './totals.ts';
 
 const FAILURES_OF_PROGRAMS = 5;
 /** One run of each shape. */
@@ -42,47 +34,21 @@ const violationOf = ({ failure }: ShrunkFailure) => failure.violation;
 const runOf = ({ found }: ShrunkFailure) => found?.run ?? 0;
 const idOf = (one: ShrunkFailure) => failureId(violationOf(one));
 
+interface DistinctOptions extends FindOptions {
+  readonly deadline: Deadline;
+  readonly maxFailures: number | undefined;
+}
+
 /**
- * Like `find`, with every distinct failure, those of the test's own rules first. The further runs
- * are in proportion to the work so far, so a quick failure is still reported quickly. `totals` are
- * those up to the first failure.
+ * Every distinct failure, those of the test's own rules first. `totals` are those up to `shortest`.
+ * The further runs are in proportion to them, so a quick failure is still reported quickly.
  */
-export async function findDistinct(target: Target, options: DistinctOptions): Promise<Findings> {
-  const findIn = (one: Target) => regressionsFirst(one, options, () => findNew(one, options));
-  try {
-    return await findIn(target);
-  } catch (error) {
-    if (!(error instanceof MathDiffersError)) throw error;
-    options.tell?.(REPEATS_WITH_HOST_MATH);
-    return findIn({ ...target, subject: withHostDetails(target.subject, target.seed) });
-  }
-}
-
-interface DistinctOptions extends RegressionOptions {
-  tell?(line: string): void;
-  readonly maxFailures?: number | undefined;
-  /** Called with the first failure when it is shrunk, if the search then goes on. */
-  readonly onShrunk?: (first: ShrunkFailure) => Promise<void>;
-}
-
-async function findNew(
+export async function withFurtherFailures(
+  shortest: ShrunkFailure,
   given: Target,
-  { maxFailures, ...options }: DistinctOptions,
-): Promise<Findings> {
-  const { totals, shortest } = await find(given, {
-    ...options,
-    followsThrough: true,
-    triesShorterRun: true,
-    async onFound(failure, run) {
-      await confirmWithHostMath(failure, options);
-      await confirmCrash(given.subject, failure.violation, options);
-      await options.onFound?.(failure, run);
-    },
-  });
-  if (shortest === null) return { totals, failures: [] };
-  // A shrink can turn a real failure into one that only `Math` causes.
-  if (await disappearsWithHostMath(shortest.failure, options.signal))
-    throw new MathDiffersError(violationOf(shortest));
+  totals: SearchTotals,
+  { deadline, maxFailures, ...options }: DistinctOptions,
+): Promise<ShrunkFailure[]> {
   const failures = [shortest];
   // An early warning is no further failure.
   const target = {
@@ -93,7 +59,7 @@ async function findNew(
   // The invariants of a protocol imply each other, so further ones seldom show another bug.
   const isProtocol = nodeKindOf(target.subject).failsBy !== 'faults';
   const most = maxFailures ?? (isProtocol ? 1 : FAILURES_OF_PROGRAMS);
-  if (most === 1 || expectsViolation(target)) return { totals, failures };
+  if (most === 1 || expectsViolation(target)) return failures;
   const { replays = 0, events: work = 0 } = shortest.shrunk ?? {};
   const workPerEvent = totals.work / Math.max(1, totals.events);
   const hasRules = target.subject
@@ -105,14 +71,12 @@ async function findNew(
   const usual = Math.max(LEAST_RUNS, Math.ceil(totals.runs / 2 + forShrink));
   /** Kinds that came again in a known shape, as with faults of the scenario's own timeline. */
   const repeated: SeenFailure[] = [];
-  const until = (options.shrink?.until ?? Infinity) - RESERVE_MS;
-  const isOutOfTime = () => realMs() > until || options.isOutOfTime?.() === true;
+  const isOutOfTime = () => deadline.isWithin(RESERVE_MS);
   const isOver = () => options.signal?.aborted === true || isOutOfTime();
   for (let done = totals.runs, last = failures[0] as ShrunkFailure; failures.length < most;) {
     const runs =
       Math.min(options.runs, totals.runs + usual * (lacksOwn() ? FOR_OWN_RULES : 1)) - done;
     if (runs <= 0 || isOver()) break;
-    if (done === totals.runs) await options.onShrunk?.(shortest);
     const seen = [...repeated, ...failures.map(seenOf)];
     const next = await searchAfter(target, runOf(last), { ...options, runs, seen, isOutOfTime });
     if (next === null) break;
@@ -132,7 +96,7 @@ async function findNew(
   }
   const rank = (one: ShrunkFailure) =>
     Number(!isMain(violationOf(one))) + Number(isHalfOpen(violationOf(one)));
-  return { totals, failures: failures.toSorted((a, b) => rank(a) - rank(b)) };
+  return failures.toSorted((a, b) => rank(a) - rank(b));
 }
 
 /** The failure of the first run stays, because the user may have given its seed to repeat it. */
@@ -177,7 +141,7 @@ async function searchAfter(target: Target, after: number, options: FindOptions) 
     ? [after + 1, 0]
     : [0, Math.floor(after / BLOCK) + 1];
   const from = hasConsecutiveSeeds ? { ...target, seed: String(Number(seed) + skipped) } : target;
-  const { onProgress: _, isWanted: __, jobs, ...rest } = options;
+  const { onProgress: _, jobs, ...rest } = options;
   const totals = await aside(() =>
     search(from, {
       ...rest,

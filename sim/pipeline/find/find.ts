@@ -1,9 +1,9 @@
 /** Searches for a failure, shrinks it, and optionally tries further failures. */
 import { aside, failureId } from '../../engine/index.ts';
 import { BLOCK, type Found } from '../../search/index.ts';
-import { during, realMs } from '../../support/io/index.ts';
+import { during } from '../../support/io/index.ts';
 import { failureOf, type Failure } from '../failure.ts';
-import { followThrough } from './follow-through.ts';
+import { followThrough, type Followed } from './follow-through.ts';
 import { outageOf } from '../explain/outage.ts';
 import type { SearchTotals } from './totals.ts';
 import {
@@ -12,7 +12,7 @@ import {
   type ShrunkFailure,
   type MinimizeOptions,
 } from '../shrink/minimize.ts';
-import { search, type IsEnough, type SearchOptions } from './search.ts';
+import { search, type SearchOptions } from './search.ts';
 import { shorterRun, toldIn, workOfLong } from '../shrink/shorter-run.ts';
 import type { Target } from '../target.ts';
 
@@ -20,46 +20,40 @@ export interface FindOptions extends SearchOptions {
   /** Shrink this many runs with the same failure and keep the shortest; default 1. */
   readonly attempts?: number;
   /** Limits for shrinking. The search's `isOutOfTime` does not apply to it. */
-  readonly shrink?: Pick<MinimizeOptions, 'budget' | 'isOutOfTime' | 'until' | 'onShrink'>;
+  readonly shrink?: Pick<MinimizeOptions, 'budget' | 'isOutOfTime' | 'onShrink'>;
   /** After an early warning, look for its harm and report that instead. */
   readonly followsThrough?: boolean;
   /** If the shrunk run is still long, look for a shorter run with the same failure. */
   readonly triesShorterRun?: boolean;
-  /** Applies only to the search for the first failure. */
-  readonly isEnough?: IsEnough;
-  /** Called between the search and the shrink. */
-  readonly onSearched?: (totals: SearchTotals) => void;
-  /** Called with an early warning before the search for its harm. */
-  readonly onWarning?: (failure: Failure, run: number) => Promise<void>;
-  /** Called with the first failure before it is shrunk; see `saveFound`. */
-  readonly onFound?: (failure: Failure, run: number) => void | Promise<void>;
 }
 
+/** The first two stages of a test, for a caller that needs no report. */
 export async function find(
   given: Target,
   options: FindOptions,
 ): Promise<{ readonly totals: SearchTotals; readonly shortest: ShrunkFailure | null }> {
-  const totals = await search(given, options, options.isEnough);
-  options.onSearched?.(totals);
+  const totals = await search(given, options);
   if (totals.found === null) return { totals, shortest: null };
   const { isOutOfTime = options.shrink?.isOutOfTime } = options;
-  const earliest = totals.found;
-  const onFollow = () => options.onWarning?.(failureOf(given.subject, earliest), earliest.run);
-  const { target, found, runs } = options.followsThrough
-    ? await followThrough(given, earliest, {
-        ...options,
-        onFollow,
-        ...(isOutOfTime && { isOutOfTime }),
-      })
-    : { target: given, found: earliest, runs: 0 };
-  await options.onFound?.(failureOf(target.subject, found), found.run);
+  const followed = options.followsThrough
+    ? await followThrough(given, totals.found, { ...options, ...(isOutOfTime && { isOutOfTime }) })
+    : { target: given, found: totals.found, runs: 0 };
+  return { totals, shortest: await shrinkFound(followed, totals, options) };
+}
+
+/** Shrinks the failure of the search with these `totals`, or a better run with the same failure. */
+export async function shrinkFound(
+  { target, found, runs }: Followed,
+  totals: SearchTotals,
+  options: FindOptions,
+): Promise<ShrunkFailure> {
   const first = await minimizeFound(target, found, options);
   const next = Math.floor(found.run / BLOCK) + 1;
   const improved = await improve(first, target, next, options);
   const best = options.triesShorterRun
     ? await orShorter(improved, target, totals, options)
     : improved;
-  return { totals, shortest: runs === 0 ? best : { ...best, furtherRuns: runs } };
+  return runs === 0 ? best : { ...best, furtherRuns: runs };
 }
 
 /** Each stage of the further shrink gets this share of the work of one that has stopped early. */
@@ -146,8 +140,7 @@ export async function minimizeFailure(
   found: Found,
   { jobs, signal, shrink }: Omit<FindOptions, 'runs'>,
 ): Promise<ShrunkFailure> {
-  const { until = Infinity, isOutOfTime } = shrink ?? {};
-  const isOver = () => signal?.aborted === true || realMs() > until || !!isOutOfTime?.();
+  const isOver = () => signal?.aborted === true || shrink?.isOutOfTime?.() === true;
   let shrinkError: string | undefined;
   const show = (error: unknown): void => void (shrinkError = String(error));
   const minimized = await aside(() => minimize(failure, { jobs, signal, ...shrink }), show);

@@ -109,7 +109,7 @@ export async function followRun(
   return { subject, harm: later !== null && harmIn(written)(later) ? later : null };
 }
 
-interface Followed {
+export interface Followed {
   /** The run with the harm and its target, which skips early warnings; or else the given ones. */
   readonly target: Target;
   readonly found: Found;
@@ -120,26 +120,27 @@ interface Followed {
 interface FollowOptions extends Pick<SearchOptions, 'signal' | 'isOutOfTime'> {
   /** `first` comes from a regression file, so the target's search cannot continue it. */
   readonly isKept?: boolean;
-  /** Called before the runs that look for harm. */
-  readonly onFollow?: () => Promise<void> | undefined;
+}
+
+/** Whether the violation of this run is an early warning that a search goes past. */
+export function looksForHarm(subject: Subject, { violation }: Found): boolean {
+  if (harmIn(subject)(violation)) return false;
+  const isNamed = warningsIn(subject).includes(violation.invariant)
+    ? !passableIn(subject).includes(violation.invariant)
+    : subject.scenario.invariants !== undefined;
+  return !isNamed && pastWarnings(subject) !== null;
 }
 
 /** Lets a search go on after `first`: from that run if possible, and then with new runs. */
 export async function followThrough(
   given: Target,
   first: Found,
-  { signal, isOutOfTime, isKept = false, onFollow }: FollowOptions,
+  { signal, isOutOfTime, isKept = false }: FollowOptions,
 ): Promise<Followed> {
   const unchanged = { target: given, found: first, runs: 0 };
-  const isHarm = harmIn(given.subject);
-  if (isHarm(first.violation)) return unchanged;
-  const { invariant } = first.violation;
-  const isNamed = warningsIn(given.subject).includes(invariant)
-    ? !passableIn(given.subject).includes(invariant)
-    : given.subject.scenario.invariants !== undefined;
-  const subject = isNamed ? null : pastWarnings(given.subject);
+  const subject = looksForHarm(given.subject, first) ? pastWarnings(given.subject) : null;
   if (subject === null || signal?.aborted === true || isOutOfTime?.() === true) return unchanged;
-  await onFollow?.();
+  const isHarm = harmIn(given.subject);
   const target = { ...given, subject };
   let runs = 0;
   const isWanted: IsWanted = (_run, violation) => {

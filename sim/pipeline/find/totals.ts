@@ -27,6 +27,8 @@ export class SearchTotals {
   readonly limited: LimitedRun[] = [];
   /** The number of runs after which the most recent new state was reached. */
   lastNewAt = 0;
+  /** Set if a time limit has ended the search before its budget. */
+  cut: Reason | null = null;
   /** The regression files that could not be tried before the search, or gave no answer. */
   undecided: readonly Reason[] = [];
   /** The regression files that need a fault which the test has dropped. */

@@ -18,11 +18,13 @@ export interface Findings {
   readonly failures: readonly TracedFailure[];
 }
 
-export interface RegressionOptions extends FindOptions {
+interface RegressionOptions extends FindOptions {
   /** `tell` gets a line for each file. */
   readonly regressions?: {
     readonly folder: string | undefined;
     readonly tell: (line: string) => void;
+    /** Gets the first failure before it is shrunk, unless a file holds that very run. */
+    readonly announce?: (failure: Failure) => Promise<void>;
   };
 }
 
@@ -66,7 +68,7 @@ async function findingsOf(
   failing: readonly Failure[],
   regressions: Regressions,
   target: Target,
-  options: FindOptions,
+  options: RegressionOptions,
 ): Promise<Findings> {
   const totals = new SearchTotals();
   const groups = new Map<string, TracedFailure>();
@@ -85,7 +87,8 @@ async function findingsOf(
         const kept = asKept(failure);
         return { ...kept, found, lengths: [lengthOf(kept)] };
       }
-      if (found.run === 0 && !regressions.has(failure)) await options.onFound?.(failure, found.run);
+      if (found.run === 0 && !regressions.has(failure))
+        await options.regressions?.announce?.(failure);
       return minimizeFailure(failure, found, options);
     };
     const shortest = await (isOnlyWarning ? harmOr(asItIs, target, found, options) : asItIs());

@@ -10,10 +10,10 @@ import { withEarlier } from '../earlier-machine.ts';
 import { drive } from '../interruptible.ts';
 import type { Failure } from '../failure.ts';
 import { play, type Played } from '../shrink/play.ts';
-import { settlerOf } from '../target.ts';
+import { settlerOf, type Target } from '../target.ts';
 
 /** The test is inconclusive, unless the caller repeats it with the host's `Math`. */
-export class MathDiffersError extends NotSimulatedError {
+class MathDiffersError extends NotSimulatedError {
   constructor({ invariant }: Violation) {
     super(
       `${invariant} fails with Schism's Math, but not with that of your Node: ` +
@@ -27,6 +27,21 @@ export const REPEATS_WITH_HOST_MATH =
 
 export function withHostDetails(subject: Subject, seed: string): Subject {
   return withEarlier('host_details', subject, seed);
+}
+
+/** Tests the target, and does so again with the host's `Math` if a failure disappears with that. */
+export async function orWithHostMath<Result>(
+  target: Target,
+  tell: (line: string) => void,
+  test: (target: Target) => Promise<Result>,
+): Promise<Result> {
+  try {
+    return await test(target);
+  } catch (error) {
+    if (!(error instanceof MathDiffersError)) throw error;
+    tell(REPEATS_WITH_HOST_MATH);
+    return test({ ...target, subject: withHostDetails(target.subject, target.seed) });
+  }
 }
 
 /** False if the host's `Math` cannot change the runs that this thread has made. */

@@ -8,7 +8,12 @@ import {
   recordWholeRun,
   save,
 } from '../../../sim/pipeline/index.ts';
-import type { Failure, Recording, ShrunkFailure } from '../../../sim/pipeline/index.ts';
+import type {
+  Failure,
+  Recording,
+  SearchTotals,
+  ShrunkFailure,
+} from '../../../sim/pipeline/index.ts';
 import { catalogue, catalogueFor } from '../../../sim/load/registry/index.ts';
 import { causeText, shrinkText } from '../../../sim/report/index.ts';
 import { openScenario, subjectOf, type Subject } from '../../../sim/load/run/index.ts';
@@ -66,9 +71,12 @@ async function searched(
   limit: Limit,
   onSearched: () => void,
 ): Promise<Found> {
+  const onProgress = ({ found }: SearchTotals): void => {
+    if (found !== null) onSearched();
+  };
   const { totals, shortest } = await find(
     { subject, seed: String(seed), hasConsecutiveSeeds: true },
-    { runs: Number.MAX_SAFE_INTEGER, isOutOfTime: limit.isOutOfTime, shrink: limit, onSearched },
+    { runs: Number.MAX_SAFE_INTEGER, isOutOfTime: limit.isOutOfTime, shrink: limit, onProgress },
   );
   return { shortest, run: totals.found?.run ?? 0, events: totals.found?.steps.length ?? 0 };
 }

@@ -1,6 +1,5 @@
-/** What a command prints about a failure while it is still working. It goes to standard error. */
+/** What a test prints about a failure while it is still working. It goes to standard error. */
 import type { Violation } from '../../engine/index.ts';
-import type { SavedFailure } from '../../pipeline/index.ts';
 import { causeText, headline } from '../../report/index.ts';
 import type { StoryData } from '../../report/story/index.ts';
 import { maskSecrets, plainStyle, type Style } from '../../support/io/index.ts';
@@ -18,13 +17,4 @@ export function unshrunkText(
   const plain = colourless(style);
   if (storyData === null) return maskSecrets(headline(cause, plain));
   return maskSecrets(`The run as it was found, not shrunk:\n${causeText(cause, plain)}`);
-}
-
-export function shrunkText({ paths }: SavedFailure): string {
-  const shown = paths?.told ?? paths;
-  const where = shown ? `; its report is ${shown.page ?? shown.trace}` : '';
-  return (
-    `The failure is shrunk${where}\n` +
-    'Looking for further failures; press Ctrl-C for the report now\n'
-  );
 }

@@ -1,0 +1,55 @@
+/** A test's search for its first failure, within its time. */
+import type { Reason } from '../../reasons/index.ts';
+import type { Deadline } from '../deadline.ts';
+import type { Target } from '../target.ts';
+import { testBudget, type Test, type TestListener } from '../test.ts';
+import { testVerdict } from '../verdict/test-verdict.ts';
+import { cutOf, passingMs } from './budget.ts';
+import { Pace } from './pace.ts';
+import { search, type IsEnough, type SearchOptions } from './search.ts';
+import type { SearchTotals } from './totals.ts';
+
+interface FirstSearch {
+  readonly test: Test;
+  readonly listener: TestListener;
+  readonly deadline: Deadline;
+  readonly options: SearchOptions;
+}
+
+export async function searchFirst(
+  target: Target,
+  { test, listener, deadline, options }: FirstSearch,
+): Promise<SearchTotals> {
+  const { limit } = test;
+  const budget = testBudget(test);
+  const pace = new Pace(budget, limit);
+  let startMs: number | undefined;
+  const cutAt = (totals: SearchTotals): Reason | null =>
+    cutOf(totals, budget, limit, deadline.spentMs(), startMs);
+  const wouldPass = (totals: SearchTotals): boolean =>
+    totals.runs > 0 && testVerdict(test, totals, [], cutAt(totals)).outcome === 'passed';
+  let hasEnough = false;
+  const isEnough: IsEnough = (soFar) => {
+    hasEnough ||= limit !== null && deadline.spentMs() >= passingMs(limit) && wouldPass(soFar());
+    return hasEnough;
+  };
+  const watched: SearchOptions = {
+    ...options,
+    onWorld(world, run) {
+      // A run has its first pause soon after its start.
+      startMs ??= world.config.startSeed === undefined ? 0 : deadline.spentMs();
+      options.onWorld?.(world, run);
+    },
+    isWanted(run, violation) {
+      listener.onRun?.(run);
+      const mayWarn = violation === null && limit?.kind === 'timeout';
+      const warning = mayWarn ? pace.warningAfter(run + 1, deadline.spentMs()) : null;
+      if (warning !== null) listener.tell(warning);
+      return true;
+    },
+  };
+  const totals = await search(target, watched, isEnough);
+  if (hasEnough || deadline.isOutOfTime()) totals.cut = cutAt(totals);
+  listener.onSearched?.(totals);
+  return totals;
+}
