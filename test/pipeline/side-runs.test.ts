@@ -10,6 +10,7 @@ import {
   NotSimulatedError,
   simulatorBug,
   World,
+  type PendingEvent,
 } from '../../sim/engine/index.ts';
 import { RunError } from '../../sim/support/io/index.ts';
 import { temporaryFolder } from '../cli/harness.ts';
@@ -70,7 +71,7 @@ async function withThrow(start: () => Promise<unknown>, nth: number, error: () =
   const take = vi.spyOn(SearchTotals.prototype, 'take').mockClear();
   const sideRuns = new Set<World>();
   vi.spyOn(console, 'warn').mockImplementation(() => {});
-  World.prototype.perform = function (this: World, event) {
+  World.prototype.perform = function (this: World, event: PendingEvent) {
     const isNew = !sideRuns.has(this) && take.mock.calls.some(([part]) => part.found !== null);
     if (isNew && sideRuns.add(this).size === nth) throw error();
     return perform.call(this, event);
