@@ -7,6 +7,7 @@ import {
   ExitCode,
   UserModuleError,
   RunError,
+  StartEndedError,
   UsageError,
 } from './terminal/index.ts';
 import type { Io } from './terminal/index.ts';
@@ -118,6 +119,10 @@ export function reportError(error: unknown, args: readonly string[], io: Io): Ex
     // JSON form: After a mistake in the input
     if (args.includes('--json')) io.print(`${JSON.stringify(inputErrorJson(mistake))}\n`);
     return ExitCode.usage;
+  }
+  if (error instanceof StartEndedError) {
+    io.note(`interrupted: ${error.message}\n`);
+    return ExitCode.interrupted;
   }
   const cause = error instanceof RunError ? error.cause : error;
   const text = error instanceof Error ? error.message : String(error);

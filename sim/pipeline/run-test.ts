@@ -67,7 +67,7 @@ async function findAndShrink(target: Target, running: Running): Promise<Findings
   const failure = failureOf(harm.target.subject, harm.found);
   await confirmWithHostMath(failure, options);
   await confirmCrash(target.subject, failure.violation, options);
-  const isCostly = hasCostlyRuns(target, totals);
+  const isCostly = isCostlyToShrink(failure, totals);
   await announce({ failure, run: harm.found.run, next: 'shrinking', isCostly }, running);
 
   const first = await during('shrinking', () => shrinkFound(harm, totals, options));
@@ -105,8 +105,12 @@ function optionsOf(test: Test, listener: TestListener, { isOutOfTime }: Deadline
   };
 }
 
-function hasCostlyRuns({ subject }: Target, { work, runs }: SearchTotals): boolean {
-  return work / runs > (nodeKindOf(subject).budgets.costlyRun ?? Infinity);
+/** Each planned request before the violation may take the shrink another run. */
+function isCostlyToShrink({ subject, seed, violation }: Failure, totals: SearchTotals): boolean {
+  const { requests, budgets } = nodeKindOf(subject);
+  const made = requests?.of(subject.scenario, seed).filter(({ at }) => at <= violation.at) ?? [];
+  const workOfRun = totals.work / totals.runs;
+  return workOfRun * (1 + made.length) > (budgets.costlyRun ?? Infinity);
 }
 
 interface Announcement {

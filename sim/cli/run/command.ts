@@ -3,6 +3,8 @@ import { coveredBy, tallyRun } from '../../evidence/index.ts';
 import { obstacleWarning } from '../../load/run/index.ts';
 import { described } from '../../reasons/index.ts';
 import {
+  limitingStarts,
+  placeOf,
   saveWarningOfSeed,
   verdictOf,
   withWarningRuns,
@@ -212,7 +214,10 @@ async function openAll(
   const { junit } = flags;
   const problems: string[] = [];
   const options = optionsOf(flags, problems);
-  const read = await openEach(files, session, options);
+  const place = () => placeOf(files[0] ?? '-', 'start', flags.out);
+  const read = await limitingStarts({ by: 'command', place, style: session }, () =>
+    openEach(files, session, options),
+  );
   const attempts = options.faults === undefined ? read : read.map(drawingFaults);
   attempts.push(...problems.map((refusal) => ({ file: files[0] ?? '-', refusal })));
   const opened = attempts.filter((attempt) => 'open' in attempt);

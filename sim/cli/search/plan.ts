@@ -2,6 +2,7 @@
 import {
   EXHAUSTIVE,
   checkSearchable,
+  limitingStarts,
   placeOf,
   type Target,
   type TestOptions,
@@ -28,14 +29,23 @@ export async function planSearch(
     problems.push('--until-fail: cannot be combined with --runs; remove one of them');
   }
   const options = optionsOf(flags, problems, [EXHAUSTIVE]);
-  const subject = await openSubject(file, session, problems, places, options);
+  const loading = {
+    by: 'command',
+    timeUs: options.time,
+    place: () => placeOf(file, 'start', options.out),
+    style: session,
+  } as const;
+  const subject = await limitingStarts(loading, () =>
+    openSubject(file, session, problems, places, options),
+  );
   const own = subject?.scenario.seed;
   const seed = attempts(problems)(() => chooseSeed(flags.seed, own, session.io.env['SCHISM_SEED']));
   if (subject !== null && seed !== null) {
     const place = placeOf(file, seed, options.out);
-    problems.push(
-      ...checkSearchable({ subject, seed }, place, session).map((why) => `${file}: ${why}`),
+    const whys = await limitingStarts(loading, () =>
+      checkSearchable({ subject, seed }, place, session),
     );
+    problems.push(...whys.map((why) => `${file}: ${why}`));
   }
   if (problems.length > 0 || !subject || !seed) throw new InputError(places, problems);
   return {

@@ -17,6 +17,7 @@ export {
   quoted,
   readBytes,
   RunError,
+  StartEndedError,
   table,
   TextOutput,
   UsageError,

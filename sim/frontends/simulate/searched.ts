@@ -11,6 +11,7 @@ import {
 import {
   checkPlace,
   failuresText,
+  limitingStarts,
   placeOf,
   runTest,
   stopVerdict,
@@ -57,11 +58,19 @@ async function searchFile(file: string, options: object, folder: string): Promis
     ),
   ];
   const given = testOptions.safeParse(options).data ?? {};
-  const written = await open(file, given.bin).catch((error: unknown) => {
-    if (!(error instanceof UsageError)) throw error;
-    mistakes.push(error.message);
-    return null;
-  });
+  const loading = {
+    by: 'test',
+    timeUs: given.time,
+    place: () => placeOf(file, 'start', given.out),
+    style: plainStyle(),
+  } as const;
+  const written = await limitingStarts(loading, () => open(file, given.bin)).catch(
+    (error: unknown) => {
+      if (!(error instanceof UsageError)) throw error;
+      mistakes.push(error.message);
+      return null;
+    },
+  );
   if (written === null || mistakes.length > 0) throw new UsageError(mistakes.join('\n'));
   const { time, out, strategy, signal } = given;
   const subject = withOptions(written, given);
@@ -73,7 +82,9 @@ async function searchFile(file: string, options: object, folder: string): Promis
   const place = placeOf(file, seed, out);
   const notes: string[] = [];
   const style = plainStyle(notes);
-  const problems = checkSearchable({ subject, seed }, place, style);
+  const problems = await limitingStarts(loading, () =>
+    checkSearchable({ subject, seed }, place, style),
+  );
   if (problems.length > 0) throw new UsageError(`${file}: ${problems.join('\n')}`);
   checkPlace(place, file);
   const target = { file, subject, seed, ...(strategy && { strategy }) };

@@ -15,6 +15,7 @@ import {
   coveredIn,
   integerSeed,
   lengthOf,
+  limitingStarts,
   runTest,
   stopVerdict,
   unshrunkText,
@@ -144,8 +145,14 @@ export async function testPrograms(
   const filled = await withServices(withRunKeys(given), folder, watcher);
   const options = readOptions(SCHISM_TIME ? withTime(filled, SCHISM_TIME) : filled, folder);
   const seed = options.seed ?? seedOf(SCHISM_SEED);
+  const loading = {
+    by: 'test',
+    timeUs: isTest ? options.time : undefined,
+    place: () => ({ name: fileNameOf(caller, seed), out: options.out }),
+    style: plainStyle(),
+  } as const;
   const { subject, checkMs } = await withProgress('loading the programs', () =>
-    load(options, seed, caller),
+    limitingStarts(loading, () => load(options, seed, caller)),
   );
   const warning = obstacleWarning(subject);
   if (warning !== null) console.warn(warning);

@@ -5,6 +5,7 @@ import type { Segment } from '../machine/index.ts';
 import { withoutCoverage } from '../node/index.ts';
 import { drawMachine, type Scenario } from '../../scenario/index.ts';
 import { isService, TRIAL_SEED } from './phases/shared-start.ts';
+import { StartWatch } from './phases/start-watch.ts';
 import { runWhile, runWhileStarting, Startup, STARTUP_LIMITS } from './phases/startup.ts';
 import { programOn, type NodeSpec, type ProgramState } from './protocol.ts';
 
@@ -110,6 +111,8 @@ function runTrial(specs: readonly NodeSpec[], plain: WorldConfig): Discovery {
       runWhile(world, STARTUP_LIMITS.untilUs, () => world.counters.events < most());
     } else if (specs.some(mayBeSilent)) findSilent(specs, config, silent);
   } catch (error) {
+    // A start that was stuck has its log, and is not repeated.
+    if (error instanceof NotSimulatedError && error.setupLog !== null) throw error;
     // Every run meets the same error, and reports it with its seed.
     if (!(error instanceof NotSimulatedError || error instanceof ModuleError)) throw error;
   }
@@ -123,14 +126,20 @@ function findSilent(specs: readonly NodeSpec[], config: WorldConfig, silent: Set
   const processes = () => world.nodes.map((node) => startingProcess(programOn(node)));
   const servers = specs.flatMap(({ role }, i) => (role?.server === undefined ? [] : [i]));
   const patienceUs = servers.length > 0 ? BESIDE_SERVERS_US : PATIENCE_US;
+  const watch = new StartWatch(world, startup);
   if (servers.length > 0) {
     const isStarting = (i: number) => programOn(world.nodes[i])?.phase !== 'ready';
     const isWithin = () => world.counters.events < STARTUP_LIMITS.events;
-    runWhile(world, STARTUP_LIMITS.untilUs, () => servers.some(isStarting) && isWithin());
+    const awaitsServers = () => servers.some(isStarting) && isWithin();
+    watch.follow((goesOn) =>
+      runWhile(world, STARTUP_LIMITS.untilUs, () => awaitsServers() && goesOn()),
+    );
+    if (startup.areServersStuck(world)) throw watch.errorWithLog();
     runWhile(world, world.now, isWithin);
   }
   for (let round = 0; round <= 2 * specs.length; round++) {
     const [before, events] = [processes(), world.counters.events + MOST_EVENTS];
+    // These rounds are not watched: a program that never listens is not stuck.
     if (runWhileStarting(world, { untilUs: world.now + patienceUs, events })) return;
     processes().forEach((process, i) => {
       const spec = specs[i] as NodeSpec;

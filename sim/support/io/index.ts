@@ -27,6 +27,7 @@ export type { Output } from './output-file.ts';
 export { ProgressDisplay, withProgress } from './progress.ts';
 export { nextTurn, realMs, realMsAt } from './real-time.ts';
 export { chooseSeed, parseSeed } from './seed.ts';
+export { StartEndedError, StartGuard, withStartLimit, type StartEnding } from './start-limit.ts';
 export { plainStyle, quoted, type Paint, type Style } from './style.ts';
 export { number, table } from './table.ts';
 export { printPass } from './test-output.ts';

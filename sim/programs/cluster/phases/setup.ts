@@ -81,7 +81,7 @@ export function runSetup(
         cached.store(bytes.toString('base64'));
       return preparedBy(result);
     } catch (error) {
-      if (error instanceof NotSimulatedError) error.setupLog = log.finish(error);
+      if (error instanceof NotSimulatedError) error.setupLog ??= log.finish(error);
       if (!(error instanceof Needed)) throw error;
       for (const name of awaitedBy(order, error.message)) started.add(name);
     }

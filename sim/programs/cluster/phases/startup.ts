@@ -1,6 +1,6 @@
 /** Starts programs in dependency order, and decides when all of them are ready. */
 import { EventKind, takeSteps } from '../../../engine/index.ts';
-import type { PendingEvent, World } from '../../../engine/index.ts';
+import type { NotSimulatedError, PendingEvent, World } from '../../../engine/index.ts';
 import { formatDuration } from '../../../support/values/index.ts';
 import type { ProgramState, NodeSpec } from '../protocol.ts';
 import { notStarted } from '../refusal-text.ts';
@@ -8,6 +8,7 @@ import { awaitsTurn, formingText, RETRY_US, type Forming } from '../servers/form
 import { probeText } from '../servers/local.ts';
 import { probesOf, failedStart, hasHadFault, logText } from '../servers/running.ts';
 import { isService } from './shared-start.ts';
+import { StartWatch } from './start-watch.ts';
 import type { Role } from './state.ts';
 
 export const STARTUP_LIMITS = { untilUs: 180_000_000, events: 200_000 };
@@ -26,6 +27,9 @@ export class Startup {
   private readonly specs: readonly NodeSpec[];
   /** The programs that never listen: they are ready as soon as they run. */
   private readonly excused: ReadonlySet<string>;
+  private hasEverStarted = false;
+  /** Real servers were stuck in the first start. Each further one would take as long to say so. */
+  private stuck: NotSimulatedError | null = null;
 
   constructor(specs: readonly NodeSpec[], excused: ReadonlySet<string>) {
     this.specs = specs;
@@ -96,7 +100,35 @@ export class Startup {
 
   /** Runs the world until all are ready, or until a violation. */
   finish(world: World, limits = STARTUP_LIMITS): void {
-    if (runWhileStarting(world, limits)) return;
+    if (this.stuck !== null) throw this.stuck;
+    const watch = new StartWatch(world, this);
+    if (watch.follow((goesOn) => runWhileStarting(world, limits, goesOn))) {
+      this.hasEverStarted = true;
+      return;
+    }
+    if (!this.hasEverStarted && this.areServersStuck(world)) this.stuck = watch.errorWithLog();
+    throw this.stuck ?? this.notReadyError(world);
+  }
+
+  /** For a start at its limit: whether real servers are to blame, and no fault or other program. */
+  areServersStuck(world: World): boolean {
+    const unready = this.unready(world);
+    const isServer = (i: number): boolean => this.roleAt(i).server !== undefined;
+    const hasBegun = (i: number): boolean => stateAt(world, i)?.phase === 'starting';
+    const areOnlyServers = unready.every((i) => isServer(i) || !hasBegun(i));
+    return unready.some(hasBegun) && areOnlyServers && !hasHadFault(world);
+  }
+
+  progressText(world: World): string {
+    const index = this.unready(world).find((i) => stateAt(world, i)?.phase === 'starting');
+    if (index === undefined) return 'starting the programs';
+    const { lastLine, lastLines } = stateAt(world, index) as ProgramState;
+    const line = lastLines?.at(-1) ?? lastLine;
+    const printed = line === undefined ? 'has printed nothing' : `last printed: ${line}`;
+    return `${this.specs[index]?.id} is not ready, and ${printed}`;
+  }
+
+  notReadyError(world: World): NotSimulatedError {
     const failed = this.unready(world).filter((i) => hasFailed(stateAt(world, i)));
     const causes = (failed.length > 0 ? failed : this.unready(world)).flatMap((i) => {
       const state = stateAt(world, i);
@@ -106,7 +138,7 @@ export class Startup {
         : [whyNotReady(this.specs[i] as NodeSpec, state, world)];
     });
     const states = world.nodes.flatMap(({ index }) => stateAt(world, index) ?? []);
-    throw notStarted(causes.join('\n'), states);
+    return notStarted(causes.join('\n'), states);
   }
 
   private begin(world: World, index: number): void {
@@ -167,10 +199,14 @@ export function runWhile(world: World, untilUs: number, holds: () => boolean): v
 }
 
 /** False if a program has failed, a limit was reached, or nothing is left to happen. */
-export function runWhileStarting(world: World, limits: typeof STARTUP_LIMITS): boolean {
+export function runWhileStarting(
+  world: World,
+  limits: typeof STARTUP_LIMITS,
+  goesOn = (): boolean => true,
+): boolean {
   const isHealthy = () => !world.nodes.some((_, i) => hasFailed(stateAt(world, i)));
   const isWithin = () => world.counters.events < limits.events;
-  runWhile(world, limits.untilUs, () => world.isStarting && isWithin() && isHealthy());
+  runWhile(world, limits.untilUs, () => world.isStarting && isWithin() && isHealthy() && goesOn());
   return !world.isStarting || world.violation !== null;
 }
 

@@ -1,0 +1,67 @@
+/** A start that does not end shows itself, and real time ends it. The clock is a mock. */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterEach, expect, vi } from 'vitest';
+import { StartWatch } from '../../../sim/programs/cluster/phases/start-watch.ts';
+import * as io from '../../../sim/support/io/index.ts';
+import { cli, temporaryFolder } from '../../cli/harness.ts';
+import { needsLinux } from '../../helpers/needs.ts';
+import { slow } from '../../helpers/slow.ts';
+
+const folder = temporaryFolder();
+const WAITS = 'waiting for the donor';
+writeFileSync(
+  join(folder, 'db.cjs'),
+  `console.log('${WAITS}');
+  setInterval(() => {}, 500);
+  if (process.argv[2]) require('net').createServer().listen(80);`,
+);
+afterEach(() => {
+  vi.restoreAllMocks();
+  io.onActivity(null);
+});
+
+async function searched(db: object, ...flags: string[]) {
+  const file = join(folder, 'test.yaml');
+  writeFileSync(file, JSON.stringify({ programs: { db }, faults: ['kill'], duration: '1s' }));
+  return cli([
+    'search',
+    file,
+    '--seed',
+    '1',
+    '--runs',
+    '2',
+    '-o',
+    `${folder}/`,
+    '--json',
+    ...flags,
+  ]);
+}
+
+function logIn(out: string): string {
+  const { verdict } = JSON.parse(out) as { verdict: { reasons: [{ data: { log: string } }] } };
+  expect(verdict.reasons).toMatchObject([{ code: 'not-started' }]);
+  return verdict.reasons[0].data.log;
+}
+
+slow('--time ends a stuck start with a log, and leaves a quick one alone (seed 1)', async () => {
+  let nowMs = 0;
+  vi.spyOn(io, 'realMs').mockImplementation(() => (nowMs += 100));
+  const shown: string[] = [];
+  io.onActivity((text) => void shown.push(text));
+  const db = { run: './db.cjs', ready: { port: 80 } };
+  const { code, out } = await searched(db, '--time', '10s');
+  expect([code, logIn(out)]).toEqual([3, join(folder, 'test-start.log.txt')]);
+  expect(readFileSync(logIn(out), 'utf8').split(WAITS)).toHaveLength(2);
+  expect(shown.join()).toContain(WAITS);
+  expect((await searched({ ...db, args: ['listens'] }, '--time', '10s')).code).toBe(0);
+});
+
+slow('a real server that never becomes ready is started once (seed 1)', async () => {
+  needsLinux();
+  const follow = vi.spyOn(StartWatch.prototype, 'follow');
+  const start = { args: ['-c', `echo ${WAITS}; sleep 1000`], ready: [{ port: 80 }] };
+  const { out } = await searched({ run: '/bin/sh', start });
+  expect(readFileSync(logIn(out), 'utf8')).toContain(WAITS);
+  expect(follow).toHaveBeenCalledOnce();
+});
