@@ -100,7 +100,14 @@ export { Regressions } from './recheck/folder.ts';
 export { knownIn, publicNames, type PastFailure, type Regression } from './recheck/known.ts';
 export { replacedInChanges, replacedInDraft } from './recheck/secrets.ts';
 export { openOrigin, withOrigin } from './recheck/origin.ts';
-export { answerText, isRepeated, recheck, telling, type Answer } from './recheck/recheck.ts';
+export {
+  answerText,
+  countsText,
+  isRepeated,
+  recheck,
+  telling,
+  type Answer,
+} from './recheck/recheck.ts';
 export { isSameFailure } from './recheck/known.ts';
 export {
   confirmWithHostMath,

@@ -63,6 +63,8 @@ export interface ArtifactPaths extends WriteUpPaths {
   readonly told?: ArtifactPaths;
   /** The trace from which `shrink` continues, if the shrink stopped early. */
   readonly unfinished?: string;
+  /** What can say whether the failure is still there. Absent if the trace has no violation. */
+  readonly checkedBy?: 'replay' | { readonly test: string };
 }
 
 /** The story in `causeText`, for JSON output. */
@@ -123,8 +125,24 @@ export function shrinkProgressText({ before, now, replays }: ShrinkProgress): st
 }
 
 /** The report, and commands that are ready to copy. */
-export function keptText(paths: ArtifactPaths, { call, isVerbose }: Style): string {
-  const { scenario, trace, told, unfinished } = paths;
+export function keptText(paths: ArtifactPaths, style: Style): string {
+  return filesText(paths, style) + recheckText(paths, style);
+}
+
+/** The last row of a report: how to learn whether the bug is still there. */
+export function recheckText(paths: ArtifactPaths, { call }: Style): string {
+  const { checkedBy, told = paths } = paths;
+  if (checkedBy === undefined) return '';
+  const how =
+    checkedBy === 'replay'
+      ? `${call} replay ${quoted(told.trace)} --lenient`
+      : `run ${checkedBy.test} again; only the test has all its checks`;
+  return table([['Check fix', how]]);
+}
+
+export function filesText(paths: ArtifactPaths, { call, isVerbose }: Style): string {
+  const { scenario, trace, told, unfinished, checkedBy } = paths;
+  const showsReplay = checkedBy !== 'replay' || isVerbose === true;
   const shown = told ?? paths;
   const further = [
     ['Trace', trace],
@@ -136,7 +154,7 @@ export function keptText(paths: ArtifactPaths, { call, isVerbose }: Style): stri
   ] as const;
   const rows = [
     ['Report', shown.page ?? shown.markdown ?? null],
-    ['Replay', `${call} replay ${quoted(shown.trace)}`],
+    ['Replay', showsReplay ? `${call} replay ${quoted(shown.trace)}` : null],
     ['Continue', unfinished === undefined ? null : `${call} shrink ${quoted(unfinished)}`],
     ...(isVerbose === true ? further : []),
   ] as const;

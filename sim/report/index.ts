@@ -2,7 +2,8 @@
 export { firstWrongStepLine, markWrongStep, type WrongStep } from './early-warning.ts';
 export { causeText, headline, type Cause } from './failure.ts';
 export { whyText } from './why.ts';
-export { keptText, shrinkProgressText, shrinkText, toldJson, toldStory } from './found.ts';
+export { filesText, keptText, recheckText } from './found.ts';
+export { shrinkProgressText, shrinkText, toldJson, toldStory } from './found.ts';
 export type { ArtifactPaths, Told, Reported, ShrinkProgress } from './found.ts';
 export { junitText, type TestCase } from './junit.ts';
 export { pageStory, writeHtmlReport } from './html-report.ts';

@@ -85,7 +85,10 @@ describe('what is found', () => {
     expect(Number(after)).toBeLessThan(Number(before));
     expect(found.out).toMatch(/(?:quorums|phases) +\d+ runs? of \d+ events on average/);
     const trace = join(folder, 'kept', 'broken-1.msgpack');
-    expect(found.out).toContain(`Replay    schism replay ${trace}`);
+    expect(found.out).toContain(`Check fix schism replay ${trace} --lenient`);
+    expect((await cli(['replay', trace])).out).toContain('✗ the bug happened again');
+    const { out: answer } = await cli(['replay', trace, '--lenient']);
+    expect(answer).toMatch(/It took \d+ runs? to find this failure. Now the saved run fails/);
     const replay = await cli(['replay', trace]);
     expect(replay.code).toBe(0);
     expect(replay.out).toContain(`· ${after} events`);

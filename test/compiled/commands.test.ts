@@ -18,7 +18,7 @@ slow('a search finds the lost write, and what it writes replays, shrinks and exp
   expect(Number(/Shrunk \d+ → (\d+) events/.exec(found.out)?.[1])).toBeLessThan(20);
   expect(found.code).toBe(1);
   const trace = join(folder, 'backup-1.msgpack');
-  expect((await cli(['replay', trace])).out).toContain('✓ the same run');
+  expect((await cli(['replay', trace])).out).toContain('the same run');
   expect((await cli(['shrink', trace, '-v', ...out])).out).toContain('each event is needed');
   const exported = await cli(['trace', 'export', '--format', 'vitest', trace]);
   expect(exported.out).toContain('await assertFixed(scenario, failure);');
@@ -70,7 +70,7 @@ slow('an endless loop is a violation whose trace replays', async () => {
   const file = scenarioFile(folder, { ...probe, schedule, options: { max_steps: 10_000 } });
   const ended = await cli([file, ...out]);
   expect(ended).toMatchObject({ code: 1, out: expect.stringContaining('it does not return') });
-  expect((await cli(['replay', join(folder, 'core-1.msgpack')])).out).toContain('✓ the same run');
+  expect((await cli(['replay', join(folder, 'core-1.msgpack')])).out).toContain('the same run');
 });
 
 test('a describe with effects is reported as a user error, not as a violation', async () => {

@@ -39,7 +39,7 @@ test.each(searches)('a search of $name finds its fault from seed $seed', async (
     expect(run).toMatchObject({ code: 1, out: expect.stringContaining(`✗ ${rule}: `) });
   else expect(run.out).toContain(`✓ passed: ${rule} is violated, as the scenario expects`);
   const replayed = await cli(['replay', `${found}.msgpack`]);
-  expect(replayed.out).toContain('✓ the same run');
+  expect(replayed.out).toContain('the same run');
 });
 
 test.each(['crash', 'pause', 'clock'] as const)('%s alone gives two holders', async (fault) => {

@@ -233,5 +233,5 @@ slow('an abort ends a search within a run, and a shrink with the failure that it
     return failure({ ...options, always: { rule } });
   };
   expect((await aborting((n) => n === 1000)).message).toBe('aborted');
-  expect((await aborting((n) => n === 3000)).message).toMatch(/n = 3000[\s\S]*Replay/);
+  expect((await aborting((n) => n === 3000)).message).toMatch(/n = 3000[\s\S]*replay /);
 });

@@ -1,5 +1,5 @@
 /** `schism replay`: replays a trace, strictly or leniently. */
-import type { Violation } from '../../engine/index.ts';
+import { WARNING_GROUP, type Violation } from '../../engine/index.ts';
 import { printable, rareNeeds, rareText } from '../../report/index.ts';
 import { missingRules } from '../../evidence/index.ts';
 import { moduleNamedIn, type Prepared } from '../../scenario/index.ts';
@@ -108,9 +108,11 @@ function strict(
     const all = isAll
       ? 'the same run'
       : `the ${isWhole ? 'recorded' : 'intact'} part is the same run`;
-    const sign = isAll && notAsked === null ? paint.good(paint.yes) : paint.warn(paint.open);
+    const calm = isAll && notAsked === null ? paint.good(paint.yes) : paint.warn(paint.open);
     const ends = trace.footer?.stateHashes ? 'final states' : 'initial states';
     const states = trace.header.states === false ? ends : 'states';
+    const what = violation?.invariant.startsWith(WARNING_GROUP) === true ? 'warning' : 'bug';
+    const sign = violation === null ? calm : `${paint.bad(paint.no)} the ${what} happened again\n `;
     io.print(`${sign} ${all}: times, messages, faults and ${states} match the trace\n`);
     if (violation !== null) io.print(`  ${violationText(violation, momentOf(trace, violation))}\n`);
     if (notAsked !== null) {

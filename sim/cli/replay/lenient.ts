@@ -4,6 +4,7 @@ import { missingRules } from '../../evidence/index.ts';
 import type { Subject } from '../../load/run/index.ts';
 import {
   answerText,
+  countsText,
   failureIn,
   knownIn,
   recheck,
@@ -76,9 +77,11 @@ export async function lenient(
       const sentence = `${violation.invariant} violated ${when}: ${printable(violation.message)}`;
       io.print(noteText(sentence, session));
     }
+    const counts = asked && missing === null ? countsText(known, asked) : null;
+    if (counts !== null) io.print(noteText(counts, session));
     io.print(rareText(needs, session));
     if (seen) io.print(seen.text);
-    if (asked?.paths) io.print(`\n${keptText(asked.paths, session)}`);
+    if (asked?.paths) io.print(`\n${keptText({ ...asked.paths, checkedBy: 'replay' }, session)}`);
   }
   if (violation !== null) return ExitCode.violated;
   if (asked?.outcome === 'cut') return ExitCode.interrupted;

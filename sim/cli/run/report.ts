@@ -116,10 +116,12 @@ function commands(
   if (plan.trace !== null) {
     const path = quoted(plan.trace.path);
     rows.push(page === null ? ['Trace', plan.trace.path] : ['Report', page]);
-    rows.push(['Replay', `${call} replay ${path}`]);
+    const hasBug = outcome === 'failed' && run.violation !== null;
+    if (!hasBug) rows.push(['Replay', `${call} replay ${path}`]);
     // Only a short run is told whole.
-    const isLong = outcome === 'failed' && run.violation !== null && run.events > SHORT_RUN;
+    const isLong = hasBug && run.events > SHORT_RUN;
     if (isLong) rows.push(['Shrink', `${call} shrink ${path}`]);
+    if (hasBug) rows.push(['Check fix', `${call} replay ${path} --lenient`]);
   } else if (plan.file !== '-') {
     const trace = flags.trace ? '' : ' --no-trace';
     rows.push([
@@ -127,7 +129,8 @@ function commands(
       `${call} ${quoted(plan.file)} --seed ${quoted(plan.seed)}${scenarioFlags(flags)}${trace}`,
     ]);
   }
-  return rows.map(([name, text]) => `  ${name.padEnd(8)} ${text}\n`).join('');
+  const width = Math.max(8, ...rows.map(([name]) => name.length));
+  return rows.map(([name, text]) => `  ${name.padEnd(width)} ${text}\n`).join('');
 }
 
 /** For a command that repeats the run. */

@@ -95,7 +95,8 @@ function scenarioText(
   const artifacts = kept && artifactsOf(kept, subject);
   const paths = artifacts && writeArtifacts(artifacts, place(kept), style);
   const storyData = artifacts?.storyData ?? null;
-  const files = table(rows) + (paths === null ? notes.join('') : keptText(paths, style));
+  const checked = paths && violation ? { ...paths, checkedBy: 'replay' as const } : paths;
+  const files = table(rows) + (checked === null ? notes.join('') : keptText(checked, style));
   if (violation === null)
     return `${scenario}${storyData ? `${formatStory(storyData, style)}\n` : ''}${files}`;
   const cause: Cause = {

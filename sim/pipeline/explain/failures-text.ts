@@ -1,6 +1,13 @@
 /** The report of a test's failures, which every entry point prints. */
 import { list, rowOf } from '../../faults/index.ts';
-import { acceptText, causeText, keptText, printable, shrinkText } from '../../report/index.ts';
+import {
+  acceptText,
+  causeText,
+  filesText,
+  printable,
+  recheckText,
+  shrinkText,
+} from '../../report/index.ts';
 import { noteText, table, widthOf, wrapped, type Style } from '../../support/io/index.ts';
 import { formatDuration } from '../../support/values/index.ts';
 import { needsOf, shapeOf } from '../find/grouping.ts';
@@ -40,8 +47,9 @@ export function failuresText(
     remarks,
     acceptAllText(all, style),
     table(rows),
-    first.paths === null ? notes.join('') : keptText(first.paths, style),
+    first.paths === null ? notes.join('') : filesText(first.paths, style),
     distinctText(all, style, firstSeed),
+    first.paths === null ? '' : recheckText(first.paths, style),
   ].join('');
 }
 

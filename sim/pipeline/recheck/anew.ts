@@ -22,6 +22,8 @@ export interface AnewOptions extends Pick<SearchOptions, 'jobs'> {
   readonly isOver?: (() => boolean) | undefined;
   /** The runs that the test's own search has just made. They count as part of the new search. */
   readonly runsDone?: number;
+  /** For costly runs, it lowers the least number of runs. */
+  readonly affordableRuns?: number;
   /** The strategy to which the test limits its search. */
   readonly strategy?: string | undefined;
   /** Without it, any failure ends the search, since the test fails whatever follows. */
@@ -38,8 +40,8 @@ export interface Searched {
   readonly tested: ReadonlySet<string>;
 }
 
-export const runsFor = (past: PastFailure): number =>
-  Math.max(LEAST_RUNS, TIMES * (past.search?.runs ?? 0));
+export const runsFor = (past: PastFailure, affordableRuns = Infinity): number =>
+  Math.max(Math.min(LEAST_RUNS, affordableRuns), TIMES * (past.search?.runs ?? 0));
 
 /** One search for all these failures of a test. Null if the test cannot be searched. */
 export async function searchAnew(
@@ -57,7 +59,7 @@ export async function searchAnew(
   const strategies = options.strategy ? [options.strategy] : strategiesFor(test, sought);
   const isPickedStrategy =
     !options.strategy && sought.every(({ invariant }) => invariant !== PROGRESS);
-  const wanted = Math.max(...sought.map(runsFor));
+  const wanted = Math.max(...sought.map((one) => runsFor(one, options.affordableRuns)));
   let runs = runsDone;
   let work = 0;
   let other: Failure | null = null;

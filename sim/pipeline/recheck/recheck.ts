@@ -3,7 +3,7 @@ import { WARNING_GROUP, type Violation } from '../../engine/index.ts';
 import { missingRules } from '../../evidence/index.ts';
 import { count } from '../../report/story/index.ts';
 import { mayBeEntryFor } from '../../scenario/index.ts';
-import { Activity } from '../../support/io/index.ts';
+import { Activity, number } from '../../support/io/index.ts';
 import { printable } from '../../support/values/index.ts';
 import { drive } from '../interruptible.ts';
 import type { Failure } from '../failure.ts';
@@ -64,7 +64,9 @@ export async function recheck(
 ): Promise<Answer> {
   const near = await recheckNear(known, isOver, options);
   const origin = needsSearch(known, near) ? await openOrigin(known.search, known.subject) : null;
-  const searched = origin && (await searchAnew(origin.test, [known], { ...options, isOver }));
+  // Work has limited the nearby runs. With as many new ones, both cost about one passing test.
+  const anew = { ...options, isOver, affordableRuns: near.runs };
+  const searched = origin && (await searchAnew(origin.test, [known], anew));
   const answer = afterSearch(known, near, searched);
   return searched?.isCut && answer.failure === null ? { ...answer, outcome: 'cut' } : answer;
 }
@@ -189,6 +191,18 @@ export function answerText(known: Regression, answer: Answer): string {
   if (failure === null) return `inconclusive: ${whyOpen(known, answer)}`;
   const now = failure.violation.invariant;
   return `fails differently: ${now} is violated; the saved violation of ${invariant} was ${missed}`;
+}
+
+/** The failing runs then and now. Each search ends at its first one. Null without an answer. */
+export function countsText({ search }: Regression, answer: Answer): string | null {
+  const { outcome, runs, searched = 0 } = answer;
+  if (outcome !== 'still-fails' && outcome !== 'not-found') return null;
+  const tried = runs + searched;
+  const failing = tried === 1 ? 'the saved run fails' : `it took ${count(tried, 'run')}`;
+  const now = outcome === 'not-found' ? `0 of ${number(tried)} runs fail` : failing;
+  // Only a search that has really happened has a strategy.
+  if (search?.strategy === undefined) return `Now ${now}.`;
+  return `It took ${count(search.runs, 'run')} to find this failure. Now ${now}.`;
 }
 
 export function whyOpen({ invariant, subject, isLost }: Regression, answer: Answer): string {

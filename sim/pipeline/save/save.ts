@@ -261,8 +261,10 @@ export function writeSaved(
   const isInTest =
     /^(?:always|eventually)\//.test(violation.invariant) || violation.invariant === FINAL_CHECK;
   const canContinue = !isInTest || (scenario.test?.rules.length ?? 0) === 0;
+  const { test } = scenario;
   return {
     ...paths,
+    checkedBy: test !== undefined && test.rules.length > 0 ? { test: test.file } : 'replay',
     ...(short && { told: short }),
     ...(unfinished && canContinue && { unfinished }),
   };

@@ -39,7 +39,7 @@ function build(commands: string): Promise<string> {
 
 async function expectReplay(report: string): Promise<void> {
   const [replay = ''] = /npx --no schism replay \S+/.exec(report) ?? [];
-  expect(await project.run(replay)).toContain('✓ the same run');
+  expect(await project.run(replay)).toContain('the same run');
 }
 
 for (const [title, remedy] of Object.entries(missing)) {

@@ -97,7 +97,7 @@ describe.skipIf(!hasServer)('the real server', () => {
     expect(found.out).toMatch(/ticket \d is sold twice/);
     closeServers();
     const replayed = await cli(['replay', join(folder, 'found.msgpack')]);
-    expect(replayed.out).toContain('✓ the same run');
+    expect(replayed.out).toContain('the same run');
 
     const [file, trace] = [join(folder, 'any.yaml'), join(folder, 'any.msgpack')];
     writeFileSync(file, 'name: any engine\nprograms: { db: { run: postgres } }\nduration: 1s\n');
