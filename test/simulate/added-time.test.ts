@@ -65,6 +65,18 @@ slow.each([
   expect(await violatedBy({ ...optionsOf(NEVER, NEVER), ...more })).toBe('eventually/leads');
 });
 
+slow(
+  'a failure counts if its rule fails without faults only later and with another key',
+  async () => {
+    const both = (all: Programs): string | boolean =>
+      once(all) ? stock(all) || 'out of stock' : 'paid twice';
+    expect(await violatedBy({ ...optionsOf(40_000, NEVER), always: { both } })).toBeUndefined();
+    expect(await violatedBy({ ...optionsOf(40_000, 15_000), always: { both } })).toBe(
+      'always/both',
+    );
+  },
+);
+
 slow("the run without faults also lacks the scenario's own", async () => {
   const subject = await openPrograms(optionsOf(40_000, 30_000), run);
   const faults = [{ at: '1s', kill: 'app', for: '100ms' }];

@@ -3,7 +3,7 @@
  * a later failure counts unless the run without faults has it too. Then that check ends at the
  * duration, and the others go on.
  */
-import { endOf, FINAL_CHECK, ModuleError, namesIn } from '../../engine/index.ts';
+import { endOf, failureKey, FINAL_CHECK, ModuleError, namesIn } from '../../engine/index.ts';
 import { NotSimulatedError, tallyOf } from '../../engine/index.ts';
 import type { Monitor, World } from '../../engine/index.ts';
 import { runsOfErrors } from '../search-strategy.ts';
@@ -37,6 +37,12 @@ function accuserIn(outcome: Outcome): string | undefined {
   return outcome instanceof Error ? undefined : outcome.violation?.invariant;
 }
 
+/** One check may report several failures. Once it has failed, its later reports prove nothing. */
+function hasItToo({ violation: calm }: Run, { violation: failed }: Run): boolean {
+  if (calm === null || failed === null) return false;
+  return calm.at <= failed.at || failureKey(calm) === failureKey(failed);
+}
+
 export function* judgeAddedTime(
   player: Repeater,
   failed: Outcome,
@@ -57,7 +63,7 @@ export function* judgeAddedTime(
   const twin = monitorOf(calm.world, id);
   if (twin === undefined) return 'counts';
   const isExcused = monitorOf(failed.world, id)?.isExcusedBy?.(twin, failed.world);
-  if (!(isExcused ?? calm.violation !== null)) return 'counts';
+  if (!(isExcused ?? hasItToo(calm, failed))) return 'counts';
   const hasStopped =
     namesIn(tallyOf(twin.tallied?.(calm.world)), 'stopped-without-faults').length > 0;
   return hasStopped ? calm : 'length-alone';
