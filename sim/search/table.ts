@@ -7,14 +7,15 @@ import type { SearchStrategy } from './search-strategy.ts';
 import { adversary, seededAdversary } from './adversary/index.ts';
 import { attack } from './attack/index.ts';
 import { walks } from './light/index.ts';
-import { isMild, isPaced } from './shapes.ts';
+import { isPaced } from './shapes.ts';
 import { aimed } from './strategies/aimed.ts';
 import { byzantineProgress } from './strategies/byzantine-progress.ts';
 import { crashes } from './strategies/crashes.ts';
 import { crashPoints } from './strategies/crash-points.ts';
 import { leaderChanges } from './strategies/leader-changes.ts';
 import { liveness } from './strategies/liveness.ts';
-import { paced } from './strategies/paced.ts';
+import { mildFirst } from './strategies/mild-first.ts';
+import { mildRuns, paced } from './strategies/paced.ts';
 import { phases, phasesLiveness, restarts } from './phases/index.ts';
 import { staleLeader } from './strategies/stale-leader.ts';
 import { swarm } from './strategies/swarm.ts';
@@ -147,13 +148,20 @@ const TABLE = {
   ],
 } satisfies Record<string, readonly Row[]>;
 
+/** The default search of programs has its mild runs whichever strategy gets their seeds. */
+const WITH_MILD_RUNS = new Map<SearchStrategy, SearchStrategy>(
+  [aimed, timelines].map((arm) => [arm, mildFirst(mildRuns, arm)]),
+);
+
 export function rowsFor(world: AboutWorld): Row[] {
   const has = (trait: Trait): boolean => TRAITS[trait](world) === true;
   const rows: Row[] = [
     ...(has('untimedRuns') ? TABLE[kindOf(world)] : []),
     ...(has('faultModel') ? TABLE.faultModel : []),
   ];
-  return rows.filter((row) => (row.if ?? []).every(has) && !(row.unless ?? []).some(has));
+  const chosen = rows.filter((row) => (row.if ?? []).every(has) && !(row.unless ?? []).some(has));
+  if (world.faults?.delay === undefined || !chosen.some(({ arm }) => arm === paced)) return chosen;
+  return chosen.map((row) => ({ ...row, arm: WITH_MILD_RUNS.get(row.arm) ?? row.arm }));
 }
 
 function kindOf(world: AboutWorld): keyof typeof TABLE {
@@ -165,6 +173,6 @@ function everyFourth(): (seed: number) => boolean {
   return (seed) => seed % 4 === 0;
 }
 
-function pacedSeeds({ variesShape = false, faults }: AboutWorld): (seed: number) => boolean {
-  return (seed) => isMild(String(seed), faults) || isPaced(seed, variesShape);
+function pacedSeeds({ variesShape = false }: AboutWorld): (seed: number) => boolean {
+  return (seed) => isPaced(seed, variesShape);
 }

@@ -98,7 +98,7 @@ describe('mild runs', () => {
     }
   });
 
-  /** The client ends at any error, so a kill or a break would fail it. */
+  /** A kill, a break or a jump of a clock would end the client with an uncaught error. */
   function asking(name: string, onReply: string): Promise<unknown> {
     const server = `import { createServer } from 'node:http';
       createServer((_, response) => response.end(String(Date.now()))).listen(80);`;
@@ -110,6 +110,7 @@ describe('mild runs', () => {
         const before = Date.now();
         const time = Number(await (await fetch('http://time')).text());
         const skew = Math.max(before - time, time - Date.now());
+        if (skew > 80) throw new Error('a clock has jumped');
         observe({ isWrong: ${onReply} });
         newest = number;
       }, 60);`;
@@ -121,13 +122,22 @@ describe('mild runs', () => {
     });
   }
 
+  const WRONG = { verdict: { failures: [{ invariant: 'always/right' }] } };
+
   slow('let a reply overtake another', async () => {
-    expect(await asking('in-order.mjs', 'number < newest')).toMatchObject(FAILED);
+    expect(await asking('in-order.mjs', 'number < newest')).toMatchObject(WRONG);
   });
 
-  slow('set clocks slightly wrong, and end no process or connection', async () => {
-    expect(await asking('exact.mjs', 'skew > 0')).toMatchObject(FAILED);
-    expect(await asking('tolerant.mjs', 'skew > 80')).toBe('passed');
+  slow('set clocks slightly wrong, before any other fault', async () => {
+    expect(await asking('exact.mjs', 'skew > 0')).toMatchObject(WRONG);
+  });
+
+  slow('take no fault from a search of two runs', async () => {
+    const run = file('idle.mjs', 'setInterval(() => {}, 500);');
+    const programs = { app: { run, count: 2 } };
+    const faults = ['kill', 'delay'] as const;
+    const result = await simulate({ programs, faults, seed: 1, runs: 2, out: folder });
+    expect(result).toMatchObject({ covered: { runs: 2, faults: { kill: expect.any(Number) } } });
   });
 });
 

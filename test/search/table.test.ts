@@ -42,7 +42,9 @@ test('every world has strategies for its first runs, and a user can name them al
   expect(all.filter((world) => portfolioFor(defaultPortfolio, world).arms.length === 0)).toEqual(
     [],
   );
-  expect(all.flatMap(strategiesOf).filter((arm) => !arms.includes(arm))).toEqual([]);
+  expect(
+    all.flatMap(strategiesOf).filter(({ name }) => !arms.some((arm) => arm.name === name)),
+  ).toEqual([]);
 });
 
 test('a world with a fault model gets no strategy that ignores it', () => {

@@ -13,9 +13,10 @@ import {
   withStalls,
 } from '../../faults/index.ts';
 import type { Draw, FaultName } from '../../faults/index.ts';
-import { isMild, shapeOf, type PaceName } from '../shapes.ts';
+import { shapeOf, type PaceName } from '../shapes.ts';
 import { Absence, absencesIn } from './absence.ts';
 import { Aimer, type Gap } from './aimer.ts';
+import { mildFirst } from './mild-first.ts';
 import { Moments, roleOf, type Moment } from './moments.ts';
 import { mildPace, paceFor, paces, type Pace } from './paces.ts';
 import { timedStrategy, type TimedRun } from './timed.ts';
@@ -44,21 +45,24 @@ const ALL_REPLICAS_ONE_IN = 6;
 /** Keeps every variant of a fault possible; see `variantOf`. */
 const ANY_VARIANT_ONE_IN = 5;
 
-export const paced = timedStrategy(
-  'paced',
-  'faults between the steps of requests (Schism)',
-  (run) => {
-    const { model, isWrite, testsServer, repeats } = run.setting;
-    const mayBeAbsent =
-      !isMildRun(run) && testsServer && repeats === undefined && absencesIn(run.setting).length > 0;
-    if (mayBeAbsent && run.draw(ABSENCE_ONE_IN) === 0) return new Absence(run).play();
-    const setting = { ...run.setting, model: isWrite ? withStalls(model) : model };
-    return new Pacer({ ...run, setting }).play();
-  },
+const SOURCE = 'faults between the steps of requests (Schism)';
+
+export const mildRuns = timedStrategy('paced', SOURCE, (run) =>
+  new Pacer(allowingStalls(run), true).play(),
 );
 
-function isMildRun({ worldSeed, context, setting }: TimedRun): boolean {
-  return setting.isWrite !== undefined && isMild(worldSeed, context.scope.faults);
+const usualRuns = timedStrategy('paced', SOURCE, (run) => {
+  const { testsServer, repeats } = run.setting;
+  const mayBeAbsent = testsServer && repeats === undefined && absencesIn(run.setting).length > 0;
+  if (mayBeAbsent && run.draw(ABSENCE_ONE_IN) === 0) return new Absence(run).play();
+  return new Pacer(allowingStalls(run), false).play();
+});
+
+export const paced = mildFirst(mildRuns, usualRuns);
+
+function allowingStalls(run: TimedRun): TimedRun {
+  const { model, isWrite } = run.setting;
+  return isWrite ? { ...run, setting: { ...run.setting, model: withStalls(model) } } : run;
 }
 
 /** Each may be a restart, which costs a service more than the rest of its run. */
@@ -111,13 +115,13 @@ class Pacer extends Aimer {
   /** When the messages of the recovery arrived, from the start of the last fault. */
   private recoveryUs: number[] = [];
 
-  constructor(run: TimedRun) {
+  constructor(run: TimedRun, isMild: boolean) {
     super(run);
     const { setting, draw, worldSeed } = run;
     const allowed = Object.keys(setting.model) as FaultName[];
-    const all = isMildRun(run) ? allowed.filter(mildPace.suits) : allowed;
+    const all = isMild ? allowed.filter(mildPace.suits) : allowed;
     const wanted = shapeOf(worldSeed).pace ?? pick(draw, Object.keys(paces) as PaceName[]);
-    const pace = (this.pace = isMildRun(run) ? mildPace : paceFor(wanted, all));
+    const pace = (this.pace = isMild ? mildPace : paceFor(wanted, all));
     const hasSkew = pace === mildPace || (wanted === 'flapping' && setting.isWrite !== undefined);
     this.toSkew = hasSkew ? [...(setting.model.clock ?? [])] : [];
     const ending = all.filter((kind) => !ENDLESS.includes(kind));

@@ -26,6 +26,7 @@ import {
   type RunTimeline,
   type SearchContext,
   type Watch,
+  type Runs,
 } from '../search-strategy.ts';
 import { isLeaderless } from '../bounds.ts';
 import { wholePhaseUs } from '../../faults/index.ts';
@@ -44,6 +45,10 @@ export interface TimedRun {
   readonly faults: TimedFault[];
 }
 
+export interface TimedStrategy extends SearchStrategy {
+  begin(context: SearchContext): Required<Pick<Runs, 'run' | 'inSlices'>>;
+}
+
 type Play = (run: TimedRun) => Generator<void, Played, void>;
 
 /** The number of events between two points at which a run can be abandoned. */
@@ -53,7 +58,7 @@ const SLICE = 512;
 const ofProtocols: readonly FaultName[] = ['crash', 'pause'];
 const ofLinks: readonly FaultName[] = ['partition', 'one-way', 'loss', 'delay'];
 
-export function timedStrategy(name: string, source: string, play: Play): SearchStrategy {
+export function timedStrategy(name: string, source: string, play: Play): TimedStrategy {
   /** A failure is played again to record it, which needs none of the runs that confirmed it. */
   const lastFailures = new WeakMap<SearchContext, { number: number; again: Run['again'] }>();
   return {
@@ -158,7 +163,7 @@ export function* playTimeline(
 export const inOrder = (faults: readonly TimedFault[]): TimedFault[] =>
   faults.toSorted((a, b) => a.atUs - b.atUs);
 
-function drain<Result>(slices: Generator<void, Result, void>): Result {
+export function drain<Result>(slices: Generator<void, Result, void>): Result {
   for (;;) {
     const { done, value } = slices.next();
     if (done === true) return value;
