@@ -96,9 +96,10 @@ slow.each(['await host.disk.write(next)', 'host.disk.writeSync(next)'])(
 );
 
 slow.each([
-  ["throw new Error('no disk', { cause: error })", 0],
+  ["throw new Error('cannot store the vote')", 0],
+  ["setTimeout(() => { throw new Error('no disk', { cause: error }); })", 0],
   ['setTimeout(() => { throw new AggregateError([error]); })', 0],
-  ["throw new Error('no disk: ' + error.message)", 0],
+  ["setTimeout(() => { throw new Error('no disk: ' + error.message); })", 0],
   ['process.exit(1)', 0],
   ["setTimeout(() => { throw new Error('a gap'); })", 3],
   ['setTimeout(() => process.exit(1))', 3],

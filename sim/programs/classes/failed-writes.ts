@@ -14,9 +14,8 @@ export function stopAfterWrite({ ports, process }: LiveNode, failure: Error): Wr
   const { message: text } = failure;
   const [line = ''] = text.split('\n', 1);
   const key = line.replaceAll(/\d+|\p{Cc}/gu, '#').slice(0, LONGEST_KEY);
-  // `process.exit` can name no cause, so its moment decides.
-  const { thrown } = process;
-  const isExplained = thrown === undefined ? ports.hasJustFailed : carriesWriteError(thrown);
+  // A node that stops in the tick of the write's error need not name that cause.
+  const isExplained = ports.hasJustFailed || carriesWriteError(process.thrown);
   return { isAfterFailedWrite: true, text, key, isExplained };
 }
 

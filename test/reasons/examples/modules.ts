@@ -87,7 +87,8 @@ export const ofModules: Examples = {
   'stop-unexplained': run(
     { ...ALONE, faults: [{ at: '1s', disk: { nodes: ['n1'], problem: 'failing' }, for: '1s' }] },
     own(`export default (host) => {
-      setTimeout(() => host.disk.write(1).catch(() => { throw new Error('a gap'); }), 1500);
+      const check = () => { throw new Error('a gap'); };
+      setTimeout(() => host.disk.write(1).catch(() => setTimeout(check, 100)), 1500);
       return { receive() {}, observe: () => ({ decisions: [1] }) };
     };`),
   ),
