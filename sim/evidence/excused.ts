@@ -13,6 +13,8 @@ export interface Excused {
   }[];
   /** The statements that never succeeded, and from which a program seemed to fall back. */
   readonly fallbacks: readonly string[];
+  /** The statements that never succeeded, because of a condition such as a `CHECK`. */
+  readonly forbidden: readonly string[];
   /** How often a node of a class stopped because its write had failed. */
   readonly stops: number;
 }
@@ -41,17 +43,23 @@ export function excusedIn(tally: Readonly<Tally>): Excused | null {
   const fallbacks = alwaysFailing(tally)
     .filter(({ hasFallback }) => hasFallback)
     .map(({ statement }) => statement);
-  return { refusals, fallbacks, stops };
+  const forbidden = namesIn(tally, 'statement-forbidden')
+    .filter((statement) => !hasFact(tally, 'statement-succeeded', statement))
+    .map(quote);
+  return { refusals, fallbacks, forbidden, stops };
 }
 
 /** `db refused 48 of 96 commands` */
-export function excusedText({ refusals, fallbacks, stops }: Excused): string {
+export function excusedText({ refusals, fallbacks, forbidden, stops }: Excused): string {
   const parts = refusals.map(
     ({ program, refused, answered }) =>
       `${program} refused ${number(refused)} of ${number(answered)} commands`,
   );
   for (const statement of fallbacks.slice(0, MOST_SHOWN)) {
     parts.push(`\`${statement}\` never succeeded, but seems to have a fallback`);
+  }
+  for (const statement of forbidden.slice(0, MOST_SHOWN)) {
+    parts.push(`\`${statement}\` never succeeded, which may be intended`);
   }
   if (stops > 0) parts.push(`${number(stops)} ${stops === 1 ? 'stop' : 'stops'} at a failed write`);
   return parts.join('; ');

@@ -114,6 +114,8 @@ export interface NamedFacts {
   'command-refused': string;
   /** A program fell back from this statement to another. */
   'statement-replaced': string;
+  /** A condition on the data, such as a CHECK, refused this statement. */
+  'statement-forbidden': string;
   /** This statement succeeded. */
   'statement-succeeded': string;
   /** An adapter's request of this type succeeded. */

@@ -16,7 +16,8 @@ export interface Refusal {
   readonly error: string;
   /**
    * `design`: programs ask in order to get this answer, as with a probe or a unique key. `server`:
-   * the server is in a state that a fault can cause. `statement`: all other errors.
+   * the server is in a state that a fault can cause. `condition`: the statement may be right, but
+   * a condition on the data forbids it. `statement`: all other errors.
    */
-  readonly cause: 'design' | 'server' | 'statement';
+  readonly cause: 'design' | 'server' | 'condition' | 'statement';
 }

@@ -1,5 +1,7 @@
 /** Which refusals count against a statement. The errors are those that the servers give. */
 import { expect, test, vi } from 'vitest';
+import { runFact, tallyOf } from '../../../sim/engine/index.ts';
+import { coveredBy, coveredText } from '../../../sim/evidence/index.ts';
 import { encode } from '../../../sim/programs/stand-ins/postgres/messages.ts';
 import { Statements } from '../../../sim/programs/stand-ins/postgres/server/statements.ts';
 import { replacedIn } from '../../../sim/programs/cluster/checks/refusals.ts';
@@ -23,6 +25,12 @@ test.each([
   ['select nme from t where id = 1 limit 1', '42703', 'statement'],
   ['select note from t limit 0', '42703', 'design'],
   ['select aurora_version()', '42883', 'design'],
+  ['update t set n = -1', '23514', 'condition'],
+  ['delete from "t"', '23503', 'condition'],
+  ['insert into t values (1)', '23503', 'statement'],
+  ['set transaction_timeout = 0', '42704', 'design'],
+  ['set transaction isolation level serialisable', '42601', 'statement'],
+  ['set search_path = app; delete from u', '42P01', 'statement'],
   ['drop table old', '42P01', 'design'],
   ['create index on t (nme)', '42703', 'statement'],
 ])('%j with the error %s is refused by %s', (sql, code, cause) => {
@@ -35,12 +43,25 @@ test.each([
   ['set job:17 done EXPIRE 60', 'ERR syntax error', 'SET job:* ? ? ?', 'statement'],
   ['get user-3f2a', 'WRONGTYPE Operation against a key', 'GET user-*', 'statement'],
   ['incr n', 'OOM command not allowed', 'INCR n', 'server'],
+  ['rename old new', 'ERR no such key', 'RENAME old', 'condition'],
   ['hello', 'NOPROTO unsupported protocol version', 'HELLO', 'design'],
   [`evalsha ${HASH} 1 k`, `ERR user_script:1: no script: ${HASH}`, 'EVAL aaaaaaaa… k', 'statement'],
   [`evalsha ${HASH} 0 k`, 'LOCKED by another', 'EVAL aaaaaaaa…', 'design'],
 ])('%j with the error %j', (command, error, statement, cause) => {
   const answer = answerTo('app', undefined, command.split(' '), errorReply(error));
   expect(answer).toMatchObject({ statement, refusal: { cause } });
+});
+
+test('a pass quotes a statement that a condition always refuses', () => {
+  const tally = tallyOf([
+    runFact('command-refused', 'db'),
+    runFact('statement-forbidden', 'always'),
+    runFact('statement-forbidden', 'sometimes'),
+    runFact('statement-succeeded', 'sometimes'),
+  ]);
+  const covered = coveredBy(tally);
+  expect(covered.excused?.forbidden).toEqual(['always']);
+  expect(coveredText(covered)).toContain('`always` never succeeded');
 });
 
 test.each<[boolean, ...string[]]>([

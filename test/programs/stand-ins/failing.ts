@@ -3,6 +3,6 @@ import { onTestFinished } from 'vitest';
 import { BRIDGE, type Bridge } from '../../../sim/programs/node/bridge.ts';
 
 export function failRequests(failsWith: Bridge['failsWith']): void {
-  Reflect.set(globalThis, BRIDGE, { failsWith, noteWrite() {} });
+  Reflect.set(globalThis, BRIDGE, { failsWith, noteAnswer() {} });
   onTestFinished(() => void Reflect.deleteProperty(globalThis, BRIDGE));
 }

@@ -54,6 +54,7 @@ function* countsIn(batches: readonly Batch[]): Generator<RunFact> {
 function* outcomesIn(batches: readonly Batch[]): Generator<RunFact> {
   const succeeded = new Set<string>();
   const errors = new Map<string, string>();
+  const forbidden = new Set<string>();
   // A server that lacks a script refuses it only until the client sends its text.
   const admitted = new Set<string>();
   const serverErrors = new Map<string, string>();
@@ -61,6 +62,7 @@ function* outcomesIn(batches: readonly Batch[]): Generator<RunFact> {
     for (const { statement, refusal } of answers) {
       if (refusal === null) succeeded.add(statement);
       else if (refusal.cause === 'statement') errors.set(statement, refusal.error);
+      else if (refusal.cause === 'condition') forbidden.add(statement);
       if (refusal?.cause !== 'server') admitted.add(statement);
       else if (!isAfterFault) serverErrors.set(statement, refusal.error);
     }
@@ -72,6 +74,7 @@ function* outcomesIn(batches: readonly Batch[]): Generator<RunFact> {
     errors.delete(statement);
     yield runFact('statement-succeeded', maskSecrets(statement));
   }
+  for (const statement of forbidden) yield runFact('statement-forbidden', maskSecrets(statement));
   if (errors.size === 0) return;
   const replaced = replacedIn(batches.flatMap(({ answers }) => answers));
   for (const [text, error] of errors) {

@@ -16,6 +16,10 @@ const BY_DESIGN: ReadonlySet<string> = new Set(
     raisedByOwnFunction: ['P0001'],
   }).flat(),
 );
+/** A test may be there to show that a RESTRICT, a CHECK or a privilege holds. */
+const OF_CONDITION = new Set(['23001', '23514', '42501', '44000']);
+const FOREIGN_KEY = '23503';
+const SYNTAX_ERROR = '42601';
 /** Connections, resources, shutdowns, I/O, and a standby that only reads. */
 const OF_SERVER = /^(?:08|53|57|58|25006)/;
 /** The database, schema, column, object, function or table does not exist. */
@@ -67,7 +71,10 @@ function purposeOf(statement: string): Pick<Answer, 'target' | 'action'> {
 }
 
 function causeOf(sql: string, statement: string, code: string): Refusal['cause'] {
-  if (BY_DESIGN.has(code) || PROBES_SERVER.test(statement)) return 'design';
+  const [, change] = CHANGES_ROWS.exec(statement.toLowerCase().replaceAll('"', '')) ?? [];
+  const isProbe = PROBES_SERVER.test(statement) && code !== SYNTAX_ERROR && change === undefined;
+  if (BY_DESIGN.has(code) || isProbe) return 'design';
+  if (OF_CONDITION.has(code) || (code === FOREIGN_KEY && change === 'delete')) return 'condition';
   if (MISSING.has(code) && (REMOVES.test(statement) || PROBES_SCHEMA.test(sql))) return 'design';
   return OF_SERVER.test(code) ? 'server' : 'statement';
 }

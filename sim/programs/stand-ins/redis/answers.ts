@@ -11,6 +11,8 @@ const PROBES = /^(?:AUTH|CLIENT|CLUSTER|COMMAND|CONFIG|HELLO|INFO|MODULE|READONL
 const BY_DESIGN = /^(?:BUSYGROUP|BUSYKEY|EXECABORT|UNBLOCKED) /;
 /** The server takes no commands now, or has lost what they need. */
 const OF_SERVER = /^(?:BUSY|LOADING|MISCONF|NOGROUP|NOREPLICAS|NOSCRIPT|OOM|READONLY) /;
+/** Programs rename a key in order to take it if it exists. */
+const OF_CONDITION = /^ERR no such key/;
 /** Redis has stopped or refused the script. Any other error is the script's own answer. */
 const SCRIPT_FAILED = / script: \w{40}|^NOAUTH|^ERR (?:Error compiling|Number of|value is|wrong n)/;
 
@@ -80,5 +82,6 @@ function actionOf(name: string, command: Command | undefined): string | null {
 function causeOf(name: string, error: string): Refusal['cause'] {
   if (PROBES.test(name) || BY_DESIGN.test(error)) return 'design';
   if (OF_SERVER.test(error)) return 'server';
+  if (OF_CONDITION.test(error)) return 'condition';
   return RUNS_SCRIPT.test(name) && !SCRIPT_FAILED.test(error) ? 'design' : 'statement';
 }
