@@ -25,7 +25,7 @@ export class NotSimulatedError extends Error {
   readonly data: Readonly<Record<string, string | number | readonly string[]>>;
   /** What a program has printed in the step that this error has ended. No observer has seen it. */
   unlogged: readonly Omit<LogLine, 'at'>[] = [];
-  /** Set if it has ended the setup of programs, or a start that must not be repeated for its log. */
+  /** Set if it has ended the setup of programs, or a start that is not repeated for its log. */
   setupLog: readonly LogLine[] | null = null;
 
   constructor(

@@ -88,7 +88,7 @@ export {
   type OptionName,
   type TestOptions,
 } from './options.ts';
-export { limitingStarts } from './limited-start.ts';
+export { limitingStarts, loadingOf } from './limited-start.ts';
 export { runTest } from './run-test.ts';
 export { testBudget, type Test, type TestListener, type TestResult } from './test.ts';
 export { unshrunkText } from './explain/unshrunk-text.ts';

@@ -1,7 +1,9 @@
-/** Loads a scenario so that `time` and Ctrl-C end a start of its programs, with a message and a log. */
+/** Lets `time` and Ctrl-C end the first start of programs, with a message and a log. */
 import type { NotSimulatedError } from '../engine/index.ts';
 import { saveLog } from '../report/index.ts';
 import { RunError, StartEndedError, withStartLimit, type Style } from '../support/io/index.ts';
+import type { TestOptions } from './options.ts';
+import { placeOf } from './save/save.ts';
 import { stemOf, type Place } from './save/place.ts';
 
 /** A shorter `time` is meant for the runs. That of a test does not count its loading. */
@@ -15,6 +17,11 @@ interface Loading {
   readonly style: Style;
 }
 
+/** For a command with a scenario file. */
+export function loadingOf(file: string, { time, out }: TestOptions, style: Style): Loading {
+  return { by: 'command', timeUs: time, place: () => placeOf(file, 'start', out), style };
+}
+
 export async function limitingStarts<Result>(
   { by, timeUs = Infinity, place, style }: Loading,
   load: () => Result | Promise<Result>,
@@ -22,13 +29,14 @@ export async function limitingStarts<Result>(
   const ms = Math.max(timeUs / 1000, LEAST_MS[by]);
   try {
     return await withStartLimit({ ms, takesCtrlC: by === 'command' }, load);
-  } catch (error) {
-    if (!(error instanceof StartEndedError)) throw error;
+  } catch (thrown) {
+    const error = thrown instanceof RunError ? thrown.cause : thrown;
+    if (!(error instanceof StartEndedError)) throw thrown;
     const cause = error.cause as NotSimulatedError;
     const log = saveLog(stemOf(place()), cause.setupLog ?? [], style);
     const option = by === 'command' ? '--time' : '`time`';
-    if (error.ending === 'time')
-      cause.message += `\nThe start was ended after ${ms / 1000} s of real time; if it is only slow, raise ${option}`;
+    const ended = `The start was ended after ${ms / 1000} s; if it is only slow, raise ${option}`;
+    if (error.ending === 'time') cause.message += `\n${ended}`;
     const stop = new RunError(cause, 'the start', log === null ? {} : { log });
     stop.message = log === null ? cause.message : `${cause.message}\nlog: ${log}`;
     throw error.ending === 'time' ? stop : new StartEndedError('interrupt', stop);

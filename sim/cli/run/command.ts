@@ -4,7 +4,7 @@ import { obstacleWarning } from '../../load/run/index.ts';
 import { described } from '../../reasons/index.ts';
 import {
   limitingStarts,
-  placeOf,
+  loadingOf,
   saveWarningOfSeed,
   verdictOf,
   withWarningRuns,
@@ -87,7 +87,9 @@ export async function runCommand(
       const warning = obstacleWarning(plan.open);
       if (warning !== null) io.note(`${warning}\n`);
       if (flags.verbose > 0) for (const remark of plan.open.remarks ?? []) io.note(`${remark}\n`);
-      const report = await runToHarm(plan, planned.open, flags, session, isOver);
+      const report = await limitingStarts(loadingOf(plan.file, options, session), () =>
+        runToHarm(plan, planned.open, flags, session, isOver),
+      );
       const isCut = report.outcome === 'interrupted' && !isInterrupted;
       const outcome = asked.conclude(
         isCut ? outOfTime(report) : saveWarnings(report, flags, session),
@@ -214,8 +216,7 @@ async function openAll(
   const { junit } = flags;
   const problems: string[] = [];
   const options = optionsOf(flags, problems);
-  const place = () => placeOf(files[0] ?? '-', 'start', flags.out);
-  const read = await limitingStarts({ by: 'command', place, style: session }, () =>
+  const read = await limitingStarts(loadingOf(files[0] ?? '-', options, session), () =>
     openEach(files, session, options),
   );
   const attempts = options.faults === undefined ? read : read.map(drawingFaults);

@@ -3,6 +3,7 @@ import {
   EXHAUSTIVE,
   checkSearchable,
   limitingStarts,
+  loadingOf,
   placeOf,
   type Target,
   type TestOptions,
@@ -29,12 +30,7 @@ export async function planSearch(
     problems.push('--until-fail: cannot be combined with --runs; remove one of them');
   }
   const options = optionsOf(flags, problems, [EXHAUSTIVE]);
-  const loading = {
-    by: 'command',
-    timeUs: options.time,
-    place: () => placeOf(file, 'start', options.out),
-    style: session,
-  } as const;
+  const loading = loadingOf(file, options, session);
   const subject = await limitingStarts(loading, () =>
     openSubject(file, session, problems, places, options),
   );

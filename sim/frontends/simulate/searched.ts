@@ -12,6 +12,7 @@ import {
   checkPlace,
   failuresText,
   limitingStarts,
+  loadingOf,
   placeOf,
   runTest,
   stopVerdict,
@@ -58,12 +59,7 @@ async function searchFile(file: string, options: object, folder: string): Promis
     ),
   ];
   const given = testOptions.safeParse(options).data ?? {};
-  const loading = {
-    by: 'test',
-    timeUs: given.time,
-    place: () => placeOf(file, 'start', given.out),
-    style: plainStyle(),
-  } as const;
+  const loading = { ...loadingOf(file, given, plainStyle()), by: 'test' } as const;
   const written = await limitingStarts(loading, () => open(file, given.bin)).catch(
     (error: unknown) => {
       if (!(error instanceof UsageError)) throw error;

@@ -18,6 +18,7 @@ import { checkSimulated } from './not-simulated.ts';
 import { begin, firstDisk, noticesPause, placeOf, serverOf } from './phases/processes.ts';
 import { isStartUnderTest, stepAfter, wakeIn } from './phases/processes.ts';
 import { advancePhase, firstPhase, healthUrlOf } from './phases/state.ts';
+import { noteStartLines } from './phases/start-lines.ts';
 import type { PhaseState, Role } from './phases/state.ts';
 import { readReports, type Reporter } from './reports/index.ts';
 import { noteExit } from './servers/exits.ts';
@@ -330,6 +331,7 @@ function take(state: ProgramState, input: Input, effects: Actions, isCall = fals
   effects.addWork?.(workOfStep(life, input, outputs));
   const { wakeAt, end, harsh, logs, fileCalls } = outputs;
   const { said: lines, shown, notes } = readReports(state, outputs, effects.self);
+  if (effects.isStarting === true) noteStartLines(state, lines);
   const server = serverOf(life);
   const briefs = server === undefined ? lines : readLog(state, server, lines);
   if (state.reports !== undefined) advancePhase(state, outputs);

@@ -44,7 +44,7 @@ interface Watchdog {
   stopSigintWatchdog(): boolean;
 }
 
-/** Null if this Node has none. Ctrl-C then ends the process without a message. */
+/** Null if this Node has none. Ctrl-C then gives no report of the start. */
 function startedWatchdog(): Watchdog | null {
   try {
     const found = (process as unknown as { binding(name: string): Watchdog }).binding('contextify');
@@ -59,10 +59,8 @@ export class StartGuard {
   private watchdog: Watchdog | null;
 
   constructor() {
-    // The watchdog would take the signal from a listener for good.
-    const isFree = process.listenerCount('SIGINT') === 0;
     const isWanted = [...limits].some(({ takesCtrlC }) => takesCtrlC);
-    this.watchdog = isFree && isWanted ? startedWatchdog() : null;
+    this.watchdog = isWanted ? startedWatchdog() : null;
   }
 
   endingAfter(passedMs: number): StartEnding | null {
@@ -74,6 +72,12 @@ export class StartGuard {
   close(): boolean {
     const { watchdog } = this;
     this.watchdog = null;
-    return watchdog?.stopSigintWatchdog() === true;
+    if (watchdog === null) return false;
+    const wasPressed = watchdog.stopSigintWatchdog();
+    // The watchdog has replaced Node's handler, which only a first listener installs again.
+    const listeners = process.rawListeners('SIGINT') as (() => void)[];
+    process.removeAllListeners('SIGINT');
+    for (const listener of listeners) process.on('SIGINT', listener);
+    return wasPressed;
   }
 }

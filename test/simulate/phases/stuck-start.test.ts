@@ -1,9 +1,10 @@
 /** A start that does not end shows itself, and real time ends it. The clock is a mock. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { performance } from 'node:perf_hooks';
 import { afterEach, expect, vi } from 'vitest';
 import { StartWatch } from '../../../sim/programs/cluster/phases/start-watch.ts';
-import * as io from '../../../sim/support/io/index.ts';
+import { onActivity } from '../../../sim/support/io/index.ts';
 import { cli, temporaryFolder } from '../../cli/harness.ts';
 import { needsLinux } from '../../helpers/needs.ts';
 import { slow } from '../../helpers/slow.ts';
@@ -18,7 +19,7 @@ writeFileSync(
 );
 afterEach(() => {
   vi.restoreAllMocks();
-  io.onActivity(null);
+  onActivity(null);
 });
 
 async function searched(db: object, ...flags: string[]) {
@@ -46,9 +47,9 @@ function logIn(out: string): string {
 
 slow('--time ends a stuck start with a log, and leaves a quick one alone (seed 1)', async () => {
   let nowMs = 0;
-  vi.spyOn(io, 'realMs').mockImplementation(() => (nowMs += 100));
+  vi.spyOn(performance, 'now').mockImplementation(() => (nowMs += 100));
   const shown: string[] = [];
-  io.onActivity((text) => void shown.push(text));
+  onActivity((text) => void shown.push(text));
   const db = { run: './db.cjs', ready: { port: 80 } };
   const { code, out } = await searched(db, '--time', '10s');
   expect([code, logIn(out)]).toEqual([3, join(folder, 'test-start.log.txt')]);

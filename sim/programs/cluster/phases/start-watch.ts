@@ -2,13 +2,15 @@
 import type { LogLine, NotSimulatedError, World } from '../../../engine/index.ts';
 import { Activity, realMs, StartEndedError, StartGuard } from '../../../support/io/index.ts';
 import type { StartEnding } from '../../../support/io/index.ts';
-import type { ProgramState } from '../protocol.ts';
+import { takeStartLines } from './start-lines.ts';
 
 /** A quicker start is neither shown nor ended. */
 const QUICK_MS = 500;
 const BETWEEN_UPDATES_MS = 100;
 
 interface Status {
+  /** A later start is never ended: it will succeed too, and a failure may need it. */
+  readonly hasEverStarted: boolean;
   /** One line about a node that is not ready. */
   progressText(world: World): string;
   notReadyError(world: World): NotSimulatedError;
@@ -20,8 +22,6 @@ export class StartWatch {
   private readonly began = realMs();
   private readonly activity = new Activity();
   private readonly log: LogLine[] = [];
-  /** By node: the lines of its latest step, which are in the log. */
-  private readonly logged: (readonly string[])[] = [];
   private nextUpdateMs = QUICK_MS;
   private guard: StartGuard | undefined;
   private ending: StartEnding | null = null;
@@ -55,6 +55,7 @@ export class StartWatch {
     if (passedMs < this.nextUpdateMs || !this.world.isStarting) return true;
     this.nextUpdateMs = passedMs + BETWEEN_UPDATES_MS;
     this.activity.show(this.status.progressText(this.world));
+    if (this.status.hasEverStarted) return true;
     this.guard ??= new StartGuard();
     this.ending = this.guard.endingAfter(passedMs);
     return this.ending === null;
@@ -69,10 +70,8 @@ export class StartWatch {
 
   private keepLines(): void {
     const { nodes, now } = this.world;
-    for (const { id, index, state } of nodes) {
-      const lines = (state as ProgramState | null)?.life.lastTick.said;
-      if (lines === undefined || lines === this.logged[index]) continue;
-      this.logged[index] = lines;
+    for (const { id, state } of nodes) {
+      const lines = state === null ? [] : takeStartLines(state as object);
       for (const text of lines) this.log.push({ at: now, node: id, text });
     }
   }

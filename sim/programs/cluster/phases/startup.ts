@@ -27,7 +27,7 @@ export class Startup {
   private readonly specs: readonly NodeSpec[];
   /** The programs that never listen: they are ready as soon as they run. */
   private readonly excused: ReadonlySet<string>;
-  private hasEverStarted = false;
+  hasEverStarted = false;
   /** Real servers were stuck in the first start. Each further one would take as long to say so. */
   private stuck: NotSimulatedError | null = null;
 
