@@ -155,14 +155,14 @@ function runBeginning(open: Subject, activity: Activity): Beginning {
   }
 }
 
-/** Finds a small subset of `all` for which `passes` is true, given that it is true for `all`. */
+/** Finds a small subset of `all` that passes, given that `all` does and the empty set does not. */
 async function smallest(
   all: readonly string[],
   passes: (some: readonly string[]) => Promise<boolean>,
 ): Promise<string[]> {
   const found: string[] = [];
   let rest = all;
-  while (rest.length > 0 && !(await passes(found))) {
+  while (rest.length > 0 && (found.length === 0 || !(await passes(found)))) {
     // The last element of the shortest sufficient prefix is necessary.
     let [low, high] = [1, rest.length];
     while (low < high) {
