@@ -146,6 +146,11 @@ const benches: Readonly<Record<string, Bench>> = {
     onRequest: true,
     run: async () => (await import('./shrink-cost/index.ts')).shrinkCostBench(values),
   },
+  verdict: {
+    what: 'processor time of six tests to their report and to their pass, beside another checkout',
+    onRequest: true,
+    run: async () => (await import('./verdict/index.ts')).verdictBench(values),
+  },
   exhaustive: {
     what: 'generated states per CPU second of exhaustive search',
     run: async () => (await import('./exhaustive.ts')).exhaustiveBench(),
