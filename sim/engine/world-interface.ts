@@ -149,6 +149,8 @@ export interface WorldConfig {
   readonly driver?: Driver;
   /** How long programs get to make progress after the last fault, if the user has set it. */
   readonly recoveryUs?: number;
+  /** A shrinker has shortened that time, and will confirm a failure with the whole of it. */
+  readonly isWaitShort?: boolean;
   /** By invariant: it is checked only as long as a run of this duration would last. */
   readonly checkedUntil?: Readonly<Record<string, number>>;
   /**

@@ -32,6 +32,8 @@ export interface Failure {
   readonly faultFreeFrom?: number;
   /** Set if the subject, the seed and this timeline are enough to reproduce the run. */
   readonly timeline?: RunTimeline;
+  /** Only in a candidate of a shrink: its programs get this long to recover. */
+  readonly shortWaitUs?: number | undefined;
   /** The shrinker found no way to do without behaviour that Linux rarely shows. */
   readonly hasRare?: boolean;
   /** How the world is simplified compared with the subject. Absent if it is not. */

@@ -75,11 +75,12 @@ export interface ProtocolEntry {
   ) => Map<string, number>;
   /** Runs the pending asynchronous checks of finished runs. Returns null if there are none. */
   readonly settle?: () => Promise<void> | null;
-  /** The `finally` of a test, for any moment of a run. Both functions change the world. */
+  /** The `finally` of a test, for any moment of a run. `call` and `wait` change the world. */
   readonly finalCheck?: {
     call(world: World): Promise<Finding | null>;
     /** Lets a finished run go on for the time that `finally` allows for retries. */
     wait(world: World): void;
+    waitUs(world: World): number;
   };
   readonly name: string;
   /** One sentence. */

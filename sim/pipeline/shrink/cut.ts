@@ -3,6 +3,7 @@ import { workOf } from '../../engine/index.ts';
 import { nodeKindOf } from '../../scenario/index.ts';
 import type { RunTimeline } from '../../search/index.ts';
 import { needsTime, type Failure } from '../failure.ts';
+import { endOfFaults, endsAtHarm, HARM_US } from './candidate.ts';
 import type { Work } from './play.ts';
 import { SLACK_US, type Replayer } from './replay.ts';
 
@@ -26,6 +27,7 @@ export function* cutAtViolation(found: Failure, replayer: Replayer): Work<Failur
     ? FAILED_WORK_FACTOR * budgets.costlyRun
     : CHEAP_FAILED_WORK;
   replayer.hasRemovableRequests = (removableRequests?.(world).length ?? 0) > 0;
+  if (endsAtHarm(found)) return yield* cutAtHarm(found, timeline, replayer);
   if (needsTime(found)) return found;
   const elapsedUs = Math.max(0, world.violation.at - world.readyAt);
   const stretch = replayer.isCostly ? 1 : Math.max(1, AFFORDABLE_WORK / work);
@@ -37,6 +39,27 @@ export function* cutAtViolation(found: Failure, replayer: Replayer): Work<Failur
   if (cut.timeline.durationUs === timeline.durationUs) return found;
   // Final reads and random faults move with the end of the run.
   return (yield* replayer.fails(cut, { isRequired: true })) === null ? found : cut;
+}
+
+/** `finally` does not say when the harm was done, so this bisects for the last fault before it. */
+function* cutAtHarm(found: Failure, timeline: RunTimeline, replayer: Replayer): Work<Failure> {
+  let best = timeline;
+  let passing = 0;
+  let failing = timeline.faults.length + 1;
+  while (failing - passing > 1) {
+    const middle = (passing + failing) >> 1;
+    const faults = timeline.faults.slice(0, middle);
+    const shorter = until({ ...timeline, faults }, endOfFaults(faults) + HARM_US);
+    if ((yield* replayer.fails({ ...found, timeline: shorter })) === null) passing = middle;
+    else {
+      failing = middle;
+      best = shorter;
+    }
+  }
+  if (best === timeline) return found;
+  // The check may only be missing the later requests.
+  const calm = { ...found, timeline: { ...best, faults: [] } };
+  return (yield* replayer.fails(calm)) === null ? { ...found, timeline: best } : found;
 }
 
 /** The timeline up to a time, which is rounded up to a millisecond. */

@@ -20,7 +20,7 @@ export interface Candidate extends Failure {
 }
 
 /** A candidate as it is sent to the workers. */
-interface Offer extends Pick<Failure, 'seed' | 'timeline' | 'violation'> {
+interface Offer extends Pick<Failure, 'seed' | 'timeline' | 'violation' | 'shortWaitUs'> {
   readonly text: string;
   readonly shortcuts: Shortcuts;
   /** Shared; indexed by `Field`. */
@@ -98,9 +98,9 @@ export class Lookahead {
     const earlier = this.offers;
     this.offers = new Map();
     for (const [i, candidate] of candidates.entries()) {
-      const { subject, seed, timeline, violation, unwritten } = candidate;
+      const { subject, seed, timeline, violation, shortWaitUs, unwritten } = candidate;
       const { text } = unwritten ? draftOf(subject).with(unwritten()) : subject;
-      const run = { text, seed, ...(timeline && { timeline }), shortcuts };
+      const run = { text, seed, ...(timeline && { timeline }), shortWaitUs, shortcuts };
       const key = JSON.stringify(run);
       if (this.offers.has(key)) continue;
       const known = earlier.get(key)?.offer;

@@ -8,6 +8,7 @@ import { drive } from '../interruptible.ts';
 import type { Outage } from '../explain/outage.ts';
 import { settlerOf } from '../target.ts';
 import { realMs } from '../../support/io/index.ts';
+import { UNLIMITED, type Allowance } from './allowance.ts';
 import { inAnyOrder, isIndependentOfTime, SHORT_ENOUGH } from './any-order.ts';
 import { asLivenessFailure } from './liveness.ts';
 import { Lookahead } from './lookahead.ts';
@@ -49,6 +50,8 @@ export interface MinimizeOptions extends Omit<InThreads, 'jobs'> {
   readonly jobs?: Jobs | undefined;
   /** The work that the candidates of each stage may do; see `workOf`. */
   readonly budget?: number;
+  /** Default: no limit but the budget. */
+  readonly allowance?: Allowance | undefined;
   /** Checked before each candidate in this thread. True ends the shrink with the best so far. */
   readonly isOutOfTime?: (() => boolean) | undefined;
   /** The value of `realMs()` at which the shrink ends with the best so far. */
@@ -140,12 +143,10 @@ function keepsTime({ subject: { scenario }, isPunctual, violation }: Failure): b
 
 function* shrinkOnce(given: Failure, effort: Effort, options: Options): Work<ShrunkFailure> {
   const { budgets } = nodeKindOf(given.subject);
-  const replayer = new Replayer(
-    options.budget ?? budgets.shrink,
-    () => isOver(options),
-    options.lookahead,
-  );
-  const timed = yield* shrinkTimed(given, replayer, effort);
+  const { budget = budgets.shrink, allowance = UNLIMITED, lookahead } = options;
+  const newReplayer = (): Replayer =>
+    Object.assign(new Replayer(budget, () => isOver(options), lookahead), { allowance });
+  const timed = yield* shrinkTimed(given, newReplayer, effort);
   // Removing an event delays its node, which amounts to a pause. Under a fault model the report
   // would list such pauses as if the bug needed them.
   if (timed.shrunk !== null && (keepsTime(given) || isOver(options) || needsTime(given)))

@@ -1,4 +1,5 @@
 /** Ends a pass of the shrinker that has gained nothing for a while. */
+import { CHEAP_SHRINK, type Allowance } from './allowance.ts';
 import type { Work } from './play.ts';
 
 /** The totals of a shrink, which change with each try. */
@@ -6,16 +7,18 @@ interface Replayer {
   readonly replays: number;
   readonly work: number;
   readonly maxFailedWork: number;
+  readonly allowance: Allowance;
   hasGivenUp: boolean;
+  canGoFurther: boolean;
 }
 
 export class Patience {
   private readonly replayer: Replayer;
   private readonly leastTries: number;
   private lastTry = 0;
-  private lastWork = 0;
+  private workAtGain = 0;
 
-  /** However costly they are, the pass gets `leastTries` tries after each gain. */
+  /** Within the allowance, the pass gets `leastTries` tries after each gain. */
   constructor(replayer: Replayer, leastTries: number) {
     this.replayer = replayer;
     this.leastTries = leastTries;
@@ -24,7 +27,7 @@ export class Patience {
 
   renew(): void {
     this.lastTry = this.replayer.replays + this.leastTries;
-    this.lastWork = this.replayer.work + this.replayer.maxFailedWork;
+    this.workAtGain = this.replayer.work;
   }
 
   /** Does work that does not belong to the pass. */
@@ -32,14 +35,19 @@ export class Patience {
     const { replays, work } = this.replayer;
     const result = yield* other;
     this.lastTry += this.replayer.replays - replays;
-    this.lastWork += this.replayer.work - work;
+    this.workAtGain += this.replayer.work - work;
     return result;
   }
 
   /** Ask only with a candidate left to try. */
   isOver(): boolean {
     const { replayer } = this;
-    const isOver = replayer.replays >= this.lastTry && replayer.work > this.lastWork;
+    const { replays, work, maxFailedWork, allowance } = replayer;
+    const inVain = replays >= this.lastTry ? work - this.workAtGain : 0;
+    const isHopeless = inVain > maxFailedWork;
+    const isSpent = work > allowance.total || (work > CHEAP_SHRINK && inVain > allowance.inVain);
+    const isOver = isHopeless || isSpent;
+    replayer.canGoFurther ||= isSpent && !isHopeless;
     replayer.hasGivenUp ||= isOver;
     return isOver;
   }

@@ -2,7 +2,7 @@
 import { FINAL_CHECK, stepsAside, timed, workOf, World } from '../../engine/index.ts';
 import { followSteps, runInSlices, type RunObserver } from '../../trace/index.ts';
 import type { Failure } from '../failure.ts';
-import { prepareWith } from '../save/event-labels.ts';
+import { prepareCandidate } from './candidate.ts';
 
 /** Yields between slices of runs, so that the caller can let the event loop turn. */
 export type Work<Result> = Generator<void, Result, unknown>;
@@ -46,10 +46,10 @@ function* playing(
   interrupted: () => boolean,
   observer?: RunObserver,
 ): Work<Played> {
-  const { subject, seed, timeline, steps, atEnd, violation } = candidate;
+  const { timeline, steps, atEnd, violation } = candidate;
   const { whenRecovered = false, afterUs = Infinity, afterEvents = Infinity } = shortcuts;
   let lookedRecovered = false;
-  const prepared = prepareWith(subject, seed, timeline);
+  const prepared = prepareCandidate(candidate);
   if (timeline === undefined) {
     const world = new World(prepared.world, timed, observer);
     followSteps(world, steps);

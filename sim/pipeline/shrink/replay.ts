@@ -2,6 +2,7 @@
 import { withoutValues, type Observer, type Violation, type World } from '../../engine/index.ts';
 import { isSameKind, rangesToRemove } from '../../search/shrink/index.ts';
 import type { Failure } from '../failure.ts';
+import { UNLIMITED, type Allowance } from './allowance.ts';
 import type { Candidate, Lookahead } from './lookahead.ts';
 import { Patience } from './patience.ts';
 import { costOf, play, type Cost, type Played, type Shortcuts, type Work } from './play.ts';
@@ -37,8 +38,11 @@ export class Replayer {
   isCostly = false;
   /** The work that a pass may spend without a gain; see `Patience`. */
   maxFailedWork = Infinity;
-  /** True once a pass has ended for that reason. */
+  allowance: Allowance = UNLIMITED;
+  /** True once a pass has ended for either reason. */
   hasGivenUp = false;
+  /** True once the allowance alone has ended a pass. */
+  canGoFurther = false;
   /** A program has called `isRemoved` in the failing run. */
   hasRemovableRequests = false;
   /** If set, candidates play the quiet time after their duration only up to this time. */

@@ -9,6 +9,7 @@ import type { Work } from './play.ts';
 import { Replayer } from './replay.ts';
 import { shrinkRemovable } from './removable.ts';
 import { shrinkRequests } from './requests.ts';
+import { confirm, isLongEnough, shortWaits } from './short-wait.ts';
 import { shrinkTimeline, type Timed } from './timeline.ts';
 
 type Result =
@@ -24,7 +25,28 @@ export interface Effort {
 }
 
 /** `shrunk` is null if the failure has no timeline that reproduces it. */
-export function* shrinkTimed(found: Failure, replayer: Replayer, effort: Effort): Work<Result> {
+export function* shrinkTimed(found: Failure, newReplayer: () => Replayer, effort: Effort): Work<Result> {
+  const waits = yield* shortWaits(found, newReplayer());
+  const start = waits.length === 0 ? found : yield* withoutFaults(found, newReplayer());
+  for (const shortWaitUs of waits) {
+    const replayer = newReplayer();
+    const hasty = { ...start, shortWaitUs };
+    if (!(yield* isLongEnough(hasty, replayer))) continue;
+    const result = yield* inPasses(hasty, replayer, effort);
+    // Only the whole run can show that Linux does not have the failure.
+    if (result.shrunk === null || result.failure.hasRare === true) break;
+    const confirmed = yield* confirm(result, withoutLimits(effort));
+    if (confirmed !== null) return confirmed;
+  }
+  return yield* inPasses(start, newReplayer(), effort);
+}
+
+/** For the runs that a report needs, even if the time is over. */
+function withoutLimits({ signal }: Effort): Replayer {
+  return new Replayer(Infinity, () => signal?.aborted === true);
+}
+
+function* inPasses(found: Failure, replayer: Replayer, effort: Effort): Work<Result> {
   const { before, onlyRemoves } = effort;
   /** The last failing run that is not longer than the one found. */
   let fallback = found;
@@ -48,9 +70,11 @@ export function* shrinkTimed(found: Failure, replayer: Replayer, effort: Effort)
   }
 
   const cut = yield* cutAtViolation(found, replayer);
-  const patient = new Replayer(Infinity, () => effort.signal?.aborted === true);
-  const calm = yield* withoutFaults(cut, replayer.isOutOfTime() ? patient : replayer);
-  let mild = yield* shrinkMachine(calm, replayer, found.timeline === undefined);
+  const hasShortWait = found.shortWaitUs !== undefined;
+  const patient = replayer.isOutOfTime() ? withoutLimits(effort) : replayer;
+  const calm = hasShortWait ? cut : yield* withoutFaults(cut, patient);
+  // With a short wait, earlier faults make each try cheap, so the machine is left to `settle`.
+  let mild = hasShortWait ? calm : yield* shrinkMachine(calm, replayer, found.timeline === undefined);
   if (mild.hasRare === true && cut !== found) {
     // On Linux the run may fail later, and whether it fails there is a part of the verdict.
     const whole = yield* shrinkMachine(found, replayer, false);
@@ -79,7 +103,7 @@ export function* shrinkTimed(found: Failure, replayer: Replayer, effort: Effort)
     const capped = yield* timeline(yield* shrinkRequests(milder, replayer));
     if (capped !== null) best = yield* settle(capped);
   }
-  const { replays, work, wasCutShort } = replayer;
+  const { replays, work, wasCutShort, canGoFurther } = replayer;
   const isRough =
     replayer.hasGivenUp ||
     (replayer.horizonUs !== undefined && found.subject.scenario.quiet !== undefined);
@@ -93,6 +117,7 @@ export function* shrinkTimed(found: Failure, replayer: Replayer, effort: Effort)
       events: work,
       isMinimal: !wasCutShort,
       ...(isRough && { isRough }),
+      ...(canGoFurther && { canGoFurther }),
     },
     ...((least.faults < kept.faults || least.occasions < kept.occasions) && {
       hasLongerWithLess: true,

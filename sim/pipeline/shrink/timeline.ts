@@ -1,13 +1,14 @@
 /** Shrinks a timed run by its faults: fewer, earlier and shorter ones. It stays a timed run. */
 import { EventKind, eventStem, FINAL_CHECK } from '../../engine/index.ts';
-import type { Observer, Violation, World } from '../../engine/index.ts';
+import type { Observer, PendingEvent, Violation, World } from '../../engine/index.ts';
 import { programOf } from '../../faults/index.ts';
 import { searchedModelOf } from '../../scenario/index.ts';
 import type { RunTimeline } from '../../search/index.ts';
 import { variantOf, type Shrunk } from '../../search/shrink/index.ts';
 import { runScenario } from '../../trace/index.ts';
 import { needsTime, type Failure } from '../failure.ts';
-import { Notes, prepareWith } from '../save/event-labels.ts';
+import { Notes } from '../save/event-labels.ts';
+import { endOfFaults, endsAtHarm, HARM_US, prepareCandidate } from './candidate.ts';
 import { until } from './cut.ts';
 import { Patience } from './patience.ts';
 import type { Work } from './play.ts';
@@ -46,6 +47,7 @@ export function* shrinkTimeline(
   const { timeline: found } = failure;
   if (found === undefined) return null;
   const keepsDuration = needsTime(failure);
+  const hasShortWait = failure.shortWaitUs !== undefined;
   const { invariant } = failure.violation;
   const model = searchedModelOf(failure.subject.scenario) ?? {};
 
@@ -55,7 +57,7 @@ export function* shrinkTimeline(
     more: Attempt = {},
   ): Work<Run | null> {
     const isRequired = timeline === found;
-    const how = { observer: momentsInto(moments), isRequired, isAnyLength: isRequired };
+    const how = { observer: momentsInto(moments, hasShortWait), isRequired, isAnyLength: isRequired };
     const world = yield* replayer.fails({ ...failure, timeline }, { ...how, ...more });
     if (!world?.violation) return null;
     const { violation, readyAt } = world;
@@ -70,6 +72,13 @@ export function* shrinkTimeline(
     return { timeline: ended, violation, isAtStop, moments };
   }
 
+  /** A run that ends at its harm lasts as long after its last fault as it did before. */
+  function withFaults(timeline: RunTimeline, faults: Faults): RunTimeline {
+    if (!endsAtHarm(failure) || faults.length === 0) return { ...timeline, faults };
+    const afterUs = Math.max(HARM_US, timeline.durationUs - endOfFaults(timeline.faults));
+    return until({ ...timeline, faults }, endOfFaults(faults) + afterUs);
+  }
+
   let best = yield* attempt(found);
   if (best === null) return replayer.isOutOfTime() ? withSteps(failure, replayer) : null;
   const calm: Moment[] = [];
@@ -77,7 +86,8 @@ export function* shrinkTimeline(
   if (found.faults.length > 0) best = (yield* attempt(faultFree, calm)) ?? best;
   const patience = new Patience(replayer, MAX_FAILED_MOVES);
   // A late failure mostly needs only its last faults. At the start of a run, each try is cheap.
-  const isLate = !keepsDuration && !onlyRemoves && best.moments.length > LONG_EVENTS;
+  const mayEndSooner = !keepsDuration || endsAtHarm(failure);
+  const isLate = mayEndSooner && !onlyRemoves && best.moments.length > LONG_EVENTS;
   for (const tail of isLate ? earlyTails(best.timeline.faults, best.moments, calm, 2) : []) {
     const durationUs: number = best.timeline.durationUs - 1000 * Math.floor(tail.savedUs / 1000);
     if (durationUs > best.timeline.durationUs / 2) continue;
@@ -91,9 +101,8 @@ export function* shrinkTimeline(
   function* withLessLoad(run: Run): Work<Run> {
     if (invariant !== FINAL_CHECK && !run.isAtStop) return run;
     const { faults } = run.timeline;
-    const endMs = Math.max(0, ...faults.map(({ atUs, forUs = 0 }) => (atUs + forUs) / 1000));
     for (let moreMs = 250; ; moreMs *= 2) {
-      const durationUs = 1000 * Math.ceil(endMs + moreMs);
+      const durationUs = endOfFaults(faults) + 1000 * moreMs;
       if (durationUs >= run.timeline.durationUs) return run;
       const shorter = yield* attempt({ faults, durationUs });
       if (shorter !== null) return shorter;
@@ -120,9 +129,9 @@ export function* shrinkTimeline(
       tried.add(JSON.stringify(faults));
       const next = mapLazily(untried(), (some) => ({
         ...failure,
-        timeline: { ...current, faults: some },
+        timeline: withFaults(current, some),
       }));
-      const trying = attempt({ ...current, faults }, [], { next });
+      const trying = attempt(withFaults(current, faults), [], { next });
       const run: Run | null = yield* isRemoval ? patience.apartFrom(trying) : trying;
       const isFewer: boolean = weightOf(faults) < weightOf(best.timeline.faults);
       if (run === null) continue;
@@ -143,10 +152,9 @@ export function* shrinkTimeline(
 
 /** Plays the failure's timeline once more, to name its events. */
 export function withSteps(failure: Failure, tries: Tries): Timed {
-  const { subject, seed, timeline } = failure;
   const notes = new Notes();
   const watch = Object.assign(notes, { begin: (world: World) => notes.follow(world) });
-  const { world } = runScenario(prepareWith(subject, seed, timeline), { observers: [watch] });
+  const { world } = runScenario(prepareCandidate(failure), { observers: [watch] });
   const violation = world.violation ?? failure.violation;
   const played = { ...failure, violation, steps: notes.steps, atEnd: notes.isOver };
   const shrunk = asShrunk(played, tries, notes.labels);
@@ -176,13 +184,23 @@ export function asShrunk(failure: Failure, tries: Tries, labels: readonly string
   };
 }
 
-function momentsInto(moments: Moment[]): Observer {
+/**
+ * Programs that never rest repeat a round whose replies and timers look alike. `namesRequests` adds
+ * the node's last request to each, so that a fault can move to the same step of an early round.
+ */
+function momentsInto(moments: Moment[], namesRequests: boolean): Observer {
+  const requests = new Map<number, string>();
   return {
     afterEvent(world, { at, event }) {
       const { isStarting, readyAt } = world as World;
       if (event.kind === EventKind.fault || isStarting) return;
       const what = eventStem(world as World, event).replaceAll(/[\w-]+/g, programOf);
-      moments.push({ atUs: at - readyAt, what });
+      if (namesRequests && isRequest(event)) requests.set(event.actor, what).set(event.from, what);
+      moments.push({ atUs: at - readyAt, what: what + (requests.get(event.actor) ?? '') });
     },
   };
+}
+
+function isRequest({ kind, payload }: PendingEvent): boolean {
+  return kind === EventKind.message && (payload as { stream?: { up?: boolean } }).stream?.up === true;
 }

@@ -65,6 +65,8 @@ export interface Shrunk {
   readonly isMinimal: boolean;
   /** Runs were costly, so passes ended early. Only the removal of each fault was surely tried. */
   readonly isRough?: boolean;
+  /** It is rough because its test is short. A shrink of its trace makes more tries. */
+  readonly canGoFurther?: boolean;
   /** The run comes from a regression file, and was not shrunk again. */
   readonly isKept?: boolean;
   /** The number of events before shrinking. */

@@ -15,6 +15,8 @@ import { callFinally, type Called, type Finally } from './call-finally.ts';
 import { isApplication } from './processes.ts';
 
 const [MOST_EVENTS, MOST_OUTCOMES] = [200_000, 10_000];
+/** `finally` is also called after these parts of a short wait. */
+const EARLY_SHARES = [0.05, 0.2, 0.5];
 
 /** By id: when each check first failed while `finally` waited. */
 type Alarms = ReadonlyMap<string, number>;
@@ -48,6 +50,7 @@ export function waitForRecovery(world: World, watchers: World['watchers'] = []):
 
 export class FinalCheck {
   readonly wait = waitForRecovery;
+  readonly waitUs = recoveryUs;
   private readonly check: Finally;
   private readonly programs: ProgramsConfig;
   private readonly outcomes = new Map<string, Outcome>();
@@ -80,7 +83,7 @@ export class FinalCheck {
     const { config, now } = world;
     const hashes = programStates(world).map(({ life }) => [life.hash(0), life.hash(1)]);
     const disks = programStates(world).map(({ life }) => life.diskAtStart.digest);
-    const key = JSON.stringify([config.seed, config.options, now, hashes, disks]);
+    const key = JSON.stringify([config.seed, config.options, config.recoveryUs, now, hashes, disks]);
     if (!this.outcomes.has(key)) this.queued.set(key, world.fork());
     return this.outcomes.get(key);
   }
@@ -99,6 +102,8 @@ export class FinalCheck {
     const watchers = world.watchers.filter(({ monitor }) => monitor.atEnd === undefined);
     const first = this.isQuiet(world) ? await callFinally(check, world, programs) : null;
     if (first?.finding === null) return first;
+    const early = world.config.isWaitShort === true ? await this.passEarly(world) : null;
+    if (early !== null) return early;
     const alarms = waitForRecovery(world, watchers);
     // A client that still waits now will not get its answer.
     if (!this.areStandInsUp(world)) return 'not quiet';
@@ -108,6 +113,20 @@ export class FinalCheck {
     const passes = async (fork: World): Promise<boolean> =>
       (await aside(async () => (await this.call(fork)) === null)) === true;
     return { ...last, finding: await diagnoseFinally(world, last.finding, passes) };
+  }
+
+  /** A run that has ended amid its work mostly needs only a part of its wait. */
+  private async passEarly(world: World): Promise<Called | null> {
+    world.violation = null;
+    world.watchers = [];
+    for (const share of EARLY_SHARES) {
+      const untilUs = (world.config.lastsUs ?? 0) + Math.ceil(share * recoveryUs(world));
+      run(world, { untilUs, maxEvents: MOST_EVENTS });
+      if (!this.isQuiet(world)) continue;
+      const called = await callFinally(this.check, world, this.programs);
+      if (called.finding === null) return called;
+    }
+    return null;
   }
 
   private isQuiet(world: World): boolean {
