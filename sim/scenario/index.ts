@@ -26,7 +26,7 @@ export {
   type Loaded,
   type LoadOptions,
 } from './load.ts';
-export { entryIn, nodeKindOf } from './node-kind.ts';
+export { classKind, entryIn, nodeKindOf } from './node-kind.ts';
 export type {
   CachedResult,
   ClientCall,

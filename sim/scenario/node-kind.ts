@@ -15,6 +15,8 @@ export interface NodeKind {
   readonly budgets: {
     /** The work of shrinking a timeline; see `workOf`. */
     readonly shrink: number;
+    /** Its tries are slow, so a test shrinks in proportion to its own work. */
+    readonly followsTest?: boolean;
     /** A failing run with more work than this is shrunk with fewer tries. Default: none is. */
     readonly costlyRun?: number;
     /** The work of shrinking by events, if it is less than usual. */
@@ -80,6 +82,12 @@ const protocolKind: NodeKind = {
   showsRoles: true,
   failsBy: 'events',
   budgets: { shrink: 5_000_000, batch: 60_000 },
+};
+
+/** A class cannot be copied, so each candidate of a shrink builds its nodes again. */
+export const classKind: NodeKind = {
+  ...protocolKind,
+  budgets: { ...protocolKind.budgets, followsTest: true },
 };
 
 interface Entry {

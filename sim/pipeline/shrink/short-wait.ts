@@ -55,12 +55,15 @@ export function* isLongEnough(failure: Failure, replayer: Replayer): Work<boolea
   return (yield* replayer.fails({ ...failure, timeline: { ...timeline, faults: [] } })) === null;
 }
 
-/** The result of a shrink with the whole wait. Null if the programs then recover. */
-export function* confirm(result: Timed, replayer: Replayer): Work<Timed | null> {
+/**
+ * The result of a shrink with the whole wait, which `patient` plays even if the time is over.
+ * Null if the programs then recover.
+ */
+export function* confirm(result: Timed, patient: Replayer, replayer: Replayer): Work<Timed | null> {
   const { shortWaitUs: _, ...whole } = result.failure;
-  const isConfirmed = (yield* replayer.fails(whole, { isRequired: true })) !== null;
+  const isConfirmed = (yield* patient.fails(whole, { isRequired: true })) !== null;
   if (!isConfirmed) return null;
-  const fewest = result.shrunk.isMinimal ? yield* withoutIdleFaults(whole, replayer) : whole;
+  const fewest = yield* withoutIdleFaults(whole, replayer);
   const { failure, shrunk } = withSteps(fewest, replayer);
   const { steps, violation } = shrunk;
   const isMinimal = result.shrunk.isMinimal && shrunk.isMinimal;

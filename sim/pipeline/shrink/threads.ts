@@ -81,7 +81,7 @@ export async function shrinkInThreads(
     const reply = await firstResult(task, input, threads, giveUp.signal);
     if (reply === null && giveUp.signal.aborted) return first ?? null;
     // If the workers failed, shrinking in this thread throws the original error.
-    const last = reply === null ? shrink(request) : reply.result;
+    const last = reply === null ? shrinkUntil(request, isOutOfTime) : reply.result;
     // Workers that are interrupted early may have made less progress than this thread.
     return first !== undefined && first.events > (last?.events ?? 0) ? first : last;
   } finally {

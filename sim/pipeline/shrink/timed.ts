@@ -35,7 +35,7 @@ export function* shrinkTimed(found: Failure, newReplayer: () => Replayer, effort
     const result = yield* inPasses(hasty, replayer, effort);
     // Only the whole run can show that Linux does not have the failure.
     if (result.shrunk === null || result.failure.hasRare === true) break;
-    const confirmed = yield* confirm(result, withoutLimits(effort));
+    const confirmed = yield* confirm(result, withoutLimits(effort), newReplayer());
     if (confirmed !== null) return confirmed;
   }
   return yield* inPasses(start, newReplayer(), effort);

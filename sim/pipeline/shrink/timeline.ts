@@ -1,6 +1,6 @@
 /** Shrinks a timed run by its faults: fewer, earlier and shorter ones. It stays a timed run. */
 import { EventKind, eventStem, FINAL_CHECK } from '../../engine/index.ts';
-import type { Observer, PendingEvent, Violation, World } from '../../engine/index.ts';
+import type { AnyMessage, Observer, PendingEvent, Violation, World } from '../../engine/index.ts';
 import { programOf } from '../../faults/index.ts';
 import { searchedModelOf } from '../../scenario/index.ts';
 import type { RunTimeline } from '../../search/index.ts';
@@ -202,5 +202,5 @@ function momentsInto(moments: Moment[], namesRequests: boolean): Observer {
 }
 
 function isRequest({ kind, payload }: PendingEvent): boolean {
-  return kind === EventKind.message && (payload as { stream?: { up?: boolean } }).stream?.up === true;
+  return kind === EventKind.message && (payload as AnyMessage).stream?.up === true;
 }
