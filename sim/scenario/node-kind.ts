@@ -15,8 +15,8 @@ export interface NodeKind {
   readonly budgets: {
     /** The work of shrinking a timeline; see `workOf`. */
     readonly shrink: number;
-    /** Its tries are slow, so a test shrinks in proportion to its own work. */
-    readonly followsTest?: boolean;
+    /** If set, a test shrinks in proportion to its own work, and may do at least this much. */
+    readonly leastAllowance?: number;
     /** A failing run with more work than this is shrunk with fewer tries. Default: none is. */
     readonly costlyRun?: number;
     /** The work of shrinking by events, if it is less than usual. */
@@ -87,7 +87,7 @@ const protocolKind: NodeKind = {
 /** A class cannot be copied, so each candidate of a shrink builds its nodes again. */
 export const classKind: NodeKind = {
   ...protocolKind,
-  budgets: { ...protocolKind.budgets, followsTest: true },
+  budgets: { ...protocolKind.budgets, leastAllowance: 80_000 },
 };
 
 interface Entry {

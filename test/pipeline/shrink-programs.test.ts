@@ -210,7 +210,7 @@ describe('a rule that is independent of time', () => {
   });
 
   slow('out of time, claims nothing and names the command that continues', async () => {
-    const { saved } = await shrunk(await failing(declared), 'cut', { until: 0 });
+    const { saved } = await shrunk(await failing(declared), 'cut', { isOutOfTime: () => true });
     expect(shrinkText(saved, verbose)).toContain('stopped early');
     assert(saved.paths);
     expect(keptText(saved.paths, style)).toMatch(/Continue +.* shrink \S+cut\.msgpack/);
@@ -226,7 +226,9 @@ describe('an idle fault', () => {
   });
 
   slow('goes even if there is no time at all', async () => {
-    const { saved } = await shrunk(await failing(idle('redis')), 'idle', { until: 0 });
+    const { saved } = await shrunk(await failing(idle('redis')), 'idle', {
+      isOutOfTime: () => true,
+    });
     expect(saved.faults?.after).toBe(0);
   });
 

@@ -3,8 +3,7 @@ import { z } from 'zod';
 import { coreEntry, isCore, loadCore } from '../../compiled/index.ts';
 import { isObject, isSimulatorBug, type AnyProtocol, type Invariant } from '../../engine/index.ts';
 import type { LoadClass } from '../../programs/classes/index.ts';
-import { classKind } from '../../scenario/index.ts';
-import type { Catalogue, ProtocolEntry } from '../../scenario/index.ts';
+import { classKind, type Catalogue, type ProtocolEntry } from '../../scenario/index.ts';
 import { guardedEntry, guardedProtocol } from './guard.ts';
 import { guardedInvariants } from './guard-invariants.ts';
 import type { Module } from './load-module.ts';
@@ -70,7 +69,13 @@ export function classEntry(
         'or add a workload'
       );
     }
-    return { ...own, consistency: 'linearizable', invariants: all, unpromised, nodeKind: classKind };
+    return {
+      ...own,
+      consistency: 'linearizable',
+      invariants: all,
+      unpromised,
+      nodeKind: classKind,
+    };
   } catch (error) {
     if (isSimulatorBug(error) || !(error instanceof Error)) throw error;
     if (error.name === 'ModuleError') return error.message;

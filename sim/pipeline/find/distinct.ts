@@ -2,7 +2,7 @@
 import { aside, FINAL_CHECK, type Violation, failureId } from '../../engine/index.ts';
 import { HALF_OPEN, nodeKindOf } from '../../scenario/index.ts';
 import { BLOCK } from '../../search/index.ts';
-import { minimizeFound, type FindOptions } from './find.ts';
+import { minimizeFound, shrinkLimits, type FindOptions } from './find.ts';
 import { pastWarnings } from './follow-through.ts';
 import { mayHaveSameShape, needsOf, type SeenFailure } from './grouping.ts';
 import { disappearsWithHostMath } from '../verdict/host-math.ts';
@@ -86,7 +86,7 @@ export async function withFurtherFailures(
       failures.some((known) => isFarSooner(violation, known));
     const least = Math.max(LEAST_SHRINK_EVENTS, LEAST_RUNS * next.found.steps.length);
     const budget = mayBeFirst ? {} : { budget: Math.max(least * workPerEvent, work / 2) };
-    const shrink = { ...options.shrink, ...budget };
+    const shrink = { ...shrinkLimits(target, totals, options), ...budget };
     done += next.runs;
     const found = { ...next.found, runsMade: done };
     last = await minimizeFound(target, found, { ...options, shrink });

@@ -1,11 +1,14 @@
 /** Searches for a failure, shrinks it, and optionally tries further failures. */
 import { aside, failureId } from '../../engine/index.ts';
+import { nodeKindOf } from '../../scenario/index.ts';
 import { BLOCK, type Found } from '../../search/index.ts';
 import { during } from '../../support/io/index.ts';
 import { failureOf, type Failure } from '../failure.ts';
 import { followThrough, type Followed } from './follow-through.ts';
 import { outageOf } from '../explain/outage.ts';
 import type { SearchTotals } from './totals.ts';
+import { allowanceOf } from '../shrink/allowance.ts';
+import { faultsIn, lessTangledRun } from '../shrink/fewer-faults.ts';
 import {
   lengthOf,
   minimize,
@@ -20,7 +23,7 @@ export interface FindOptions extends SearchOptions {
   /** Shrink this many runs with the same failure and keep the shortest; default 1. */
   readonly attempts?: number;
   /** Limits for shrinking. The search's `isOutOfTime` does not apply to it. */
-  readonly shrink?: Pick<MinimizeOptions, 'budget' | 'isOutOfTime' | 'onShrink'>;
+  readonly shrink?: Pick<MinimizeOptions, 'budget' | 'allowance' | 'isOutOfTime' | 'onShrink'>;
   /** After an early warning, look for its harm and report that instead. */
   readonly followsThrough?: boolean;
   /** If the shrunk run is still long, look for a shorter run with the same failure. */
@@ -45,15 +48,42 @@ export async function find(
 export async function shrinkFound(
   { target, found, runs }: Followed,
   totals: SearchTotals,
-  options: FindOptions,
+  given: FindOptions,
 ): Promise<ShrunkFailure> {
+  const options = { ...given, shrink: shrinkLimits(target, totals, given) };
   const first = await minimizeFound(target, found, options);
   const next = Math.floor(found.run / BLOCK) + 1;
   const improved = await improve(first, target, next, options);
   const best = options.triesShorterRun
-    ? await orShorter(improved, target, totals, options)
+    ? await orShorter(await orFewerFaults(improved, target, options), target, totals, options)
     : improved;
   return runs === 0 ? best : { ...best, furtherRuns: runs };
+}
+
+/** The limits of a shrink that follows the search with these `totals`. */
+export function shrinkLimits(
+  { subject }: Target,
+  totals: SearchTotals,
+  { runs, work = Infinity, shrink = {} }: FindOptions,
+): NonNullable<FindOptions['shrink']> {
+  const { leastAllowance } = nodeKindOf(subject).budgets;
+  if (leastAllowance === undefined) return shrink;
+  return { allowance: allowanceOf(totals, { runs, work }, leastAllowance), ...shrink };
+}
+
+const mustEnd = ({ signal, isOutOfTime }: FindOptions): boolean =>
+  signal?.aborted === true || isOutOfTime?.() === true;
+
+async function orFewerFaults(
+  first: ShrunkFailure,
+  target: Target,
+  options: FindOptions,
+): Promise<ShrunkFailure> {
+  const { found } = first;
+  const next = await aside(() => lessTangledRun(target, first, () => mustEnd(options)));
+  if (!found || next === null) return first;
+  const other = await minimizeFound(target, { ...next, run: found.run, arm: found.arm }, options);
+  return isBetter(other, first, faultsIn) ? other : first;
 }
 
 /** Each stage of the further shrink gets this share of the work of one that has stopped early. */
@@ -68,8 +98,7 @@ async function orShorter(
   const { found } = first;
   const work = workOfLong(first);
   if (!found || work === 0) return first;
-  const isOver = (): boolean =>
-    options.signal?.aborted === true || options.isOutOfTime?.() === true;
+  const isOver = (): boolean => mustEnd(options);
   const sooner = await during('looking for a shorter failing run', () =>
     aside(() => shorterRun(target, { ...first, found }, totals.work / totals.runs, isOver)),
   );

@@ -255,8 +255,8 @@ export function writeSaved(
   if (paths === null) return null;
   const beside = { name: '', out: `${stemOf(place)}.told.msgpack` };
   const short = told && writeArtifacts(shrunkArtifacts(saved, told), beside, style);
-  const unfinished =
-    short && !told.shrunk.isMinimal ? short.trace : shrunk?.isMinimal === false && paths.trace;
+  const isOpen = shrunk?.isMinimal === false || shrunk?.canGoFurther === true;
+  const unfinished = short && !told.shrunk.isMinimal ? short.trace : isOpen && paths.trace;
   // Only the test can evaluate a rule that could not be copied.
   const isInTest =
     /^(?:always|eventually)\//.test(violation.invariant) || violation.invariant === FINAL_CHECK;

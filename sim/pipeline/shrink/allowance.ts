@@ -16,8 +16,9 @@ export const CHEAP_SHRINK = 150_000;
 const SHARE_OF_TEST = 0.5;
 const SHARE_IN_VAIN = 0.1;
 /** A test of very few runs still gets a useful report. */
-const LEAST_WORK = 400_000;
 const LEAST_RUNS = 40;
+/** A longer search, or one that only the clock ends, counts as this many runs. */
+const MOST_RUNS = 2000;
 
 /** The work and the number of some runs. Both may be Infinity. */
 interface Amount {
@@ -26,9 +27,19 @@ interface Amount {
 }
 
 /** `done`: the search up to its failure. `budget`: where it would have ended with a pass. */
-export function allowanceOf(done: Amount, budget: Amount): Allowance {
+export function allowanceOf(done: Amount, budget: Amount, leastWork: number): Allowance {
   const workOfRun = Math.max(1, done.work / Math.max(1, done.runs));
-  const workOfPass = Math.min(budget.work, budget.runs * workOfRun);
-  const total = Math.max(SHARE_OF_TEST * workOfPass, LEAST_RUNS * workOfRun, LEAST_WORK);
+  const workOfPass = Math.min(budget.work, budget.runs * workOfRun, MOST_RUNS * workOfRun);
+  const total = Math.max(SHARE_OF_TEST * workOfPass, LEAST_RUNS * workOfRun, leastWork);
   return { total, inVain: SHARE_IN_VAIN * total };
+}
+
+/** A try repeats the earlier inputs of a class, which its work does not count. */
+const SHARE_FOR_CLASS = 0.5;
+/** The work of a program does count them, although most come from a cache. */
+const SHARE_FOR_PROGRAMS = 4;
+
+/** The budget of a shrink by events that takes about as long as the allowance. */
+export function workByEvents({ total }: Allowance, runsPrograms = false): number {
+  return total * (runsPrograms ? SHARE_FOR_PROGRAMS : SHARE_FOR_CLASS);
 }

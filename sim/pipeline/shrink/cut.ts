@@ -3,7 +3,7 @@ import { workOf } from '../../engine/index.ts';
 import { nodeKindOf } from '../../scenario/index.ts';
 import type { RunTimeline } from '../../search/index.ts';
 import { needsTime, type Failure } from '../failure.ts';
-import { endOfFaults, endsAtHarm, HARM_US } from './candidate.ts';
+import { endOfFaults, endsAtHarm } from './candidate.ts';
 import type { Work } from './play.ts';
 import { SLACK_US, type Replayer } from './replay.ts';
 
@@ -13,6 +13,8 @@ const AFFORDABLE_WORK = 20_000;
 const FAILED_WORK_FACTOR = 8;
 /** The same for any other run. Without it, moves that never succeed can take the whole budget. */
 const CHEAP_FAILED_WORK = 1_600_000;
+/** A retry or a new connection may do its harm this long after the end of a fault. */
+const LATE_HARM_US = 2_000_000;
 
 /** Also tells the replayer what the run costs, and what it consists of. */
 export function* cutAtViolation(found: Failure, replayer: Replayer): Work<Failure> {
@@ -49,7 +51,7 @@ function* cutAtHarm(found: Failure, timeline: RunTimeline, replayer: Replayer): 
   while (failing - passing > 1) {
     const middle = (passing + failing) >> 1;
     const faults = timeline.faults.slice(0, middle);
-    const shorter = until({ ...timeline, faults }, endOfFaults(faults) + HARM_US);
+    const shorter = until({ ...timeline, faults }, endOfFaults(faults) + LATE_HARM_US);
     if ((yield* replayer.fails({ ...found, timeline: shorter })) === null) passing = middle;
     else {
       failing = middle;

@@ -1,14 +1,13 @@
 /** Makes a failure as short as possible. Every entry point shrinks through this file. */
 import { nodeKindOf, searchedModelOf } from '../../scenario/index.ts';
 import type { Found } from '../../search/index.ts';
-import type { Shrunk } from '../../search/shrink/index.ts';
+import { BUDGET_BY_EVENTS, type Shrunk } from '../../search/shrink/index.ts';
 import type { Jobs } from '../../support/threads/index.ts';
 import { needsTime, shrinkRequestOf, type Failure } from '../failure.ts';
 import { drive } from '../interruptible.ts';
 import type { Outage } from '../explain/outage.ts';
 import { settlerOf } from '../target.ts';
-import { realMs } from '../../support/io/index.ts';
-import { UNLIMITED, type Allowance } from './allowance.ts';
+import { UNLIMITED, workByEvents, type Allowance } from './allowance.ts';
 import { inAnyOrder, isIndependentOfTime, SHORT_ENOUGH } from './any-order.ts';
 import { asLivenessFailure } from './liveness.ts';
 import { Lookahead } from './lookahead.ts';
@@ -54,8 +53,6 @@ export interface MinimizeOptions extends Omit<InThreads, 'jobs'> {
   readonly allowance?: Allowance | undefined;
   /** Checked before each candidate in this thread. True ends the shrink with the best so far. */
   readonly isOutOfTime?: (() => boolean) | undefined;
-  /** The value of `realMs()` at which the shrink ends with the best so far. */
-  readonly until?: number | undefined;
 }
 
 interface Options extends MinimizeOptions {
@@ -170,9 +167,11 @@ function* shrinkEvents(
   isBrief = false,
 ): Work<ByEvents | null> {
   const { timeline: _, ...found } = given;
-  const { budget = nodeKindOf(given.subject).budgets.byEvents } = options;
+  const { budgets, runsPrograms } = nodeKindOf(given.subject);
+  const { budget: most = budgets.byEvents ?? BUDGET_BY_EVENTS, allowance = UNLIMITED } = options;
+  const budget = Math.min(most, workByEvents(allowance, runsPrograms));
   const limits = {
-    effort: { ...(budget && { budget }), isBrief },
+    effort: { budget, isBrief, skipsDetours: allowance !== UNLIMITED },
     isOutOfTime: () => isOver(options),
   };
   const forms = needsTime(found) ? [true, false] : [false, true];
@@ -189,6 +188,6 @@ function shrinkHere({ failure, effort, isOutOfTime }: EventShrink): Shrunk | nul
   return shrinkUntil({ ...shrinkRequestOf(failure), ...effort }, isOutOfTime);
 }
 
-function isOver({ signal, isOutOfTime, until = Infinity }: MinimizeOptions): boolean {
-  return isOutOfTime?.() === true || signal?.aborted === true || realMs() > until;
+function isOver({ signal, isOutOfTime }: MinimizeOptions): boolean {
+  return isOutOfTime?.() === true || signal?.aborted === true;
 }

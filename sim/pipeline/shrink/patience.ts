@@ -39,13 +39,14 @@ export class Patience {
     return result;
   }
 
-  /** Ask only with a candidate left to try. */
-  isOver(): boolean {
+  /** Ask only with a candidate left to try. One that `savesFaults` may use the whole allowance. */
+  isOver(savesFaults = false): boolean {
     const { replayer } = this;
     const { replays, work, maxFailedWork, allowance } = replayer;
     const inVain = replays >= this.lastTry ? work - this.workAtGain : 0;
     const isHopeless = inVain > maxFailedWork;
-    const isSpent = work > allowance.total || (work > CHEAP_SHRINK && inVain > allowance.inVain);
+    const isWasteful = !savesFaults && work > CHEAP_SHRINK && inVain > allowance.inVain;
+    const isSpent = isWasteful || work > allowance.total;
     const isOver = isHopeless || isSpent;
     replayer.canGoFurther ||= isSpent && !isHopeless;
     replayer.hasGivenUp ||= isOver;

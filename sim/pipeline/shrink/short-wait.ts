@@ -12,7 +12,7 @@ import { withSteps, type Timed } from './timeline.ts';
 /** Every candidate can afford a wait of this much work. */
 const CHEAP_WAIT = 15_000;
 /** The first wait may do this share of the work that the run has done before its own wait. */
-const SHARE_OF_RUN = 0.5;
+const SHARE_OF_RUN = 1 / 3;
 const SHORTEST_US = 2_000_000;
 /** The second wait is this many times as long as the first. */
 const GROWTH = 4;
@@ -25,7 +25,9 @@ export function* shortWaits(found: Failure, replayer: Replayer): Work<number[]> 
   if (timeline === undefined || !nodeKindOf(subject).runsPrograms || !needsTime(found)) return [];
   const marks: { readonly at: number; readonly work: number }[] = [];
   const world = yield* replayer.fails(found, {
-    observer: { afterEvent: (view, { at }) => void marks.push({ at, work: workOf(view as World) }) },
+    observer: {
+      afterEvent: (view, { at }) => void marks.push({ at, work: workOf(view as World) }),
+    },
   });
   if (world === null) return [];
   const workUntil = (us: number): number => marks.findLast(({ at }) => at <= us)?.work ?? 0;

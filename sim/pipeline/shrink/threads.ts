@@ -1,5 +1,6 @@
 /** Shrinks a run by its events; a long shrink moves to worker threads and can be interrupted. */
 import type { ShrinkProgress } from '../../report/index.ts';
+import { nodeKindOf } from '../../scenario/index.ts';
 import {
   sharedVerdicts,
   shrink,
@@ -21,7 +22,7 @@ export interface InThreads {
 /** A failure to shrink by its events, and the limits of that. */
 export interface EventShrink {
   readonly failure: Failure;
-  readonly effort: Pick<ShrinkRequest, 'budget' | 'isBrief'>;
+  readonly effort: Pick<ShrinkRequest, 'budget' | 'isBrief' | 'skipsDetours'>;
   readonly isOutOfTime: () => boolean;
 }
 
@@ -40,6 +41,8 @@ const Status = { interrupted: 0, length: 1, replays: 2 } as const;
  * workers, which skip the candidates already rejected here. The timing does not affect the result.
  */
 const HERE_MS = 1000;
+/** A worker needs seconds to load programs or a class, and to repeat what was accepted here. */
+const HERE_WITH_SLOW_TRIES_MS = 4000;
 
 /** After an interruption, workers have this long to return their best result. */
 const GRACE_MS = 500;
@@ -59,7 +62,8 @@ export async function shrinkInThreads(
   const { length } = failure.steps;
   const verdicts = sharedVerdicts();
   const request = { ...shrinkRequestOf(failure), ...effort, verdicts };
-  const until = realMs() + HERE_MS;
+  const hasSlowTries = nodeKindOf(failure.subject).budgets.leastAllowance !== undefined;
+  const until = realMs() + (hasSlowTries ? HERE_WITH_SLOW_TRIES_MS : HERE_MS);
   const here = () => shrinkUntil(request, () => realMs() > until || isOutOfTime());
   const first = length > LONGEST_HERE ? undefined : here();
   if (first === null || first?.isMinimal === true) return first;

@@ -25,7 +25,11 @@ export interface Effort {
 }
 
 /** `shrunk` is null if the failure has no timeline that reproduces it. */
-export function* shrinkTimed(found: Failure, newReplayer: () => Replayer, effort: Effort): Work<Result> {
+export function* shrinkTimed(
+  found: Failure,
+  newReplayer: () => Replayer,
+  effort: Effort,
+): Work<Result> {
   const waits = yield* shortWaits(found, newReplayer());
   const start = waits.length === 0 ? found : yield* withoutFaults(found, newReplayer());
   for (const shortWaitUs of waits) {
@@ -74,7 +78,9 @@ function* inPasses(found: Failure, replayer: Replayer, effort: Effort): Work<Res
   const patient = replayer.isOutOfTime() ? withoutLimits(effort) : replayer;
   const calm = hasShortWait ? cut : yield* withoutFaults(cut, patient);
   // With a short wait, earlier faults make each try cheap, so the machine is left to `settle`.
-  let mild = hasShortWait ? calm : yield* shrinkMachine(calm, replayer, found.timeline === undefined);
+  let mild = hasShortWait
+    ? calm
+    : yield* shrinkMachine(calm, replayer, found.timeline === undefined);
   if (mild.hasRare === true && cut !== found) {
     // On Linux the run may fail later, and whether it fails there is a part of the verdict.
     const whole = yield* shrinkMachine(found, replayer, false);

@@ -57,7 +57,11 @@ export function* shrinkTimeline(
     more: Attempt = {},
   ): Work<Run | null> {
     const isRequired = timeline === found;
-    const how = { observer: momentsInto(moments, hasShortWait), isRequired, isAnyLength: isRequired };
+    const how = {
+      observer: momentsInto(moments, hasShortWait),
+      isRequired,
+      isAnyLength: isRequired,
+    };
     const world = yield* replayer.fails({ ...failure, timeline }, { ...how, ...more });
     if (!world?.violation) return null;
     const { violation, readyAt } = world;
@@ -125,7 +129,8 @@ export function* shrinkTimeline(
       if (replayer.mustStop()) break;
       // Every removal is tried, because the report says that each fault is needed.
       const isRemoval = faults.every((one) => own.has(one));
-      if (!isRemoval && patience.isOver()) continue;
+      const isFewer = weightOf(faults) < weightOf(current.faults);
+      if (!isRemoval && patience.isOver(isFewer)) continue;
       tried.add(JSON.stringify(faults));
       const next = mapLazily(untried(), (some) => ({
         ...failure,
@@ -133,7 +138,6 @@ export function* shrinkTimeline(
       }));
       const trying = attempt(withFaults(current, faults), [], { next });
       const run: Run | null = yield* isRemoval ? patience.apartFrom(trying) : trying;
-      const isFewer: boolean = weightOf(faults) < weightOf(best.timeline.faults);
       if (run === null) continue;
       if (!isFewer && !keepsDuration && run.moments.length > best.moments.length) continue;
       if (isFewer || run.moments.length < GAIN * best.moments.length) patience.renew();

@@ -52,7 +52,7 @@ export function programsKind(
     // Most steps of a candidate come from a cache, so a shrink may do more work.
     budgets: {
       shrink: 15_000_000,
-      followsTest: true,
+      leastAllowance: 400_000,
       costlyRun: hasExecutables || hasServers ? 5000 : 200_000,
       batch: 4000,
       anyOrder: 4_000_000,

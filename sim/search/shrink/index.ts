@@ -6,7 +6,7 @@ export { polish, type Polished } from './polish.ts';
 export { recordSteps, type Recording } from './record.ts';
 export { shrunkEdits, shrunkScenario } from './scenario.ts';
 export { requestsInFlight, scheduleOf } from './schedule.ts';
-export { shrink } from './shrink.ts';
+export { BUDGET_BY_EVENTS, shrink } from './shrink.ts';
 export type { Progress, ShrinkRequest, Shrunk, ShrunkStep } from './shrink.ts';
 export { storyOf, storyText, type Story, type StoryLine } from './story.ts';
 export { applyVariant, variantOf, worldsOf } from './variant.ts';

@@ -32,6 +32,8 @@ export interface ShrinkRequest {
   readonly budget?: number;
   /** Leaves out the passes that try pairs and slices of the run. Default: false. */
   readonly isBrief?: boolean;
+  /** Leaves out the pass that looks for other events, which forks many worlds. Default: false. */
+  readonly skipsDetours?: boolean;
   readonly onProgress?: (progress: Progress) => void;
   /** Polled before each candidate. True ends the shrink with the best run so far. */
   readonly interrupted?: () => boolean;
@@ -78,7 +80,7 @@ export interface Shrunk {
   readonly passes: readonly { readonly name: string; readonly removed: number }[];
 }
 
-const BUDGET = 50_000_000;
+export const BUDGET_BY_EVENTS = 50_000_000;
 
 /**
  * Shrinks a run while the same invariant is violated with the same key. The result is
@@ -86,7 +88,7 @@ const BUDGET = 50_000_000;
  * world. It is deterministic unless interrupted.
  */
 export function shrink(request: ShrinkRequest): Shrunk | null {
-  const { makeWorld, variant, steps, violation, budget = BUDGET } = request;
+  const { makeWorld, variant, steps, violation, budget = BUDGET_BY_EVENTS } = request;
   const { settle = () => null, interrupted = () => false, onProgress } = request;
   let pass = 'replay';
   const accepted = ({ moves, replays }: Session) => {
@@ -121,7 +123,7 @@ export function shrink(request: ShrinkRequest): Shrunk | null {
   // So do phases, but they can afford the check of a history at the end.
   const hasPhases = request.mustSettle !== true && !given.hasPrograms;
   const last = costly
-    .filter(({ name }) => name !== 'detours' || isCheap)
+    .filter(({ name }) => name !== 'detours' || (isCheap && request.skipsDetours !== true))
     .filter(({ name }) => name !== 'phases' || hasPhases);
   do {
     const isShorter = passes.map(perform).includes(true) || last.some(perform);

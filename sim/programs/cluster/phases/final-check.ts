@@ -83,7 +83,14 @@ export class FinalCheck {
     const { config, now } = world;
     const hashes = programStates(world).map(({ life }) => [life.hash(0), life.hash(1)]);
     const disks = programStates(world).map(({ life }) => life.diskAtStart.digest);
-    const key = JSON.stringify([config.seed, config.options, config.recoveryUs, now, hashes, disks]);
+    const key = JSON.stringify([
+      config.seed,
+      config.options,
+      config.recoveryUs,
+      now,
+      hashes,
+      disks,
+    ]);
     if (!this.outcomes.has(key)) this.queued.set(key, world.fork());
     return this.outcomes.get(key);
   }
