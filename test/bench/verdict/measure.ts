@@ -72,7 +72,7 @@ function commandOf(checkout: string, { test, seed, variant }: Trial, folder: str
 async function timed(args: string[], cwd: string, mostSeconds: number): Promise<Measured> {
   const child = spawn(process.execPath, args, { cwd, stdio: ['ignore', 'pipe', 'pipe'] });
   let seconds = 0;
-  // Nobody waits for a server that the test has started, so its time is visible only while it runs.
+  // The test does not wait for its servers to end, so their time is visible only while they run.
   const poll = setInterval(() => {
     seconds = Math.max(seconds, treeCpuMs(child.pid) / 1000);
     if (seconds >= mostSeconds) child.kill('SIGKILL');

@@ -1,6 +1,6 @@
 // Runs the test of one folder, and prints its result as a last line of JSON.
 const [name, seed, variant] = process.argv.slice(2);
-const { default: test } = await import(`./${name}/test.mjs`);
+const { test } = await import(`./${name}/test.mjs`);
 
 try {
   const env = variant === 'wrong' ? { BUG: '1' } : {};
