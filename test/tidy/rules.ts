@@ -45,6 +45,7 @@ function checkExports(file: Source): Finding[] {
     'scripts/mutation/runner.ts',
     'scripts/mutation/vitest.config.ts',
     'test/bench/class/as-class.ts',
+    'test/bench/verdict/project/paxos/node.mjs',
     'test/examples/election/node.ts',
     'test/helpers/tier-runner.ts',
     'test/released/e6be4aa7/forgets.mjs',
