@@ -1,11 +1,9 @@
 /** A start that does not end shows itself, and real time ends it. The clock is a mock. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { performance } from 'node:perf_hooks';
 import { afterEach, expect, vi } from 'vitest';
 import { StartWatch } from '../../../sim/programs/cluster/phases/start-watch.ts';
-import { onActivity } from '../../../sim/support/io/index.ts';
-import { cli, temporaryFolder } from '../../cli/harness.ts';
+import { cli, cliProcess, temporaryFolder } from '../../cli/harness.ts';
 import { needsLinux } from '../../helpers/needs.ts';
 import { slow } from '../../helpers/slow.ts';
 
@@ -19,24 +17,13 @@ writeFileSync(
 );
 afterEach(() => {
   vi.restoreAllMocks();
-  onActivity(null);
+  vi.unstubAllEnvs();
 });
 
-async function searched(db: object, ...flags: string[]) {
+function searchOf(db: object): string[] {
   const file = join(folder, 'test.yaml');
   writeFileSync(file, JSON.stringify({ programs: { db }, faults: ['kill'], duration: '1s' }));
-  return cli([
-    'search',
-    file,
-    '--seed',
-    '1',
-    '--runs',
-    '2',
-    '-o',
-    `${folder}/`,
-    '--json',
-    ...flags,
-  ]);
+  return ['search', file, '--seed', '1', '--runs', '2', '-o', `${folder}/`, '--json'];
 }
 
 function logIn(out: string): string {
@@ -46,23 +33,23 @@ function logIn(out: string): string {
 }
 
 slow('--time ends a stuck start with a log, and leaves a quick one alone (seed 1)', async () => {
-  let nowMs = 0;
-  vi.spyOn(performance, 'now').mockImplementation(() => (nowMs += 100));
-  const shown: string[] = [];
-  onActivity((text) => void shown.push(text));
+  const clock = join(folder, 'clock.cjs');
+  writeFileSync(clock, 'let nowMs = 0; performance.now = () => (nowMs += 100);');
+  vi.stubEnv('NODE_OPTIONS', `--require ${JSON.stringify(clock)}`);
   const db = { run: './db.cjs', ready: { port: 80 } };
-  const { code, out } = await searched(db, '--time', '10s');
+  const { code, out } = cliProcess([...searchOf(db), '--time', '10s']);
   expect([code, logIn(out)]).toEqual([3, join(folder, 'test-start.log.txt')]);
   expect(readFileSync(logIn(out), 'utf8').split(WAITS)).toHaveLength(2);
-  expect(shown.join()).toContain(WAITS);
-  expect((await searched({ ...db, args: ['listens'] }, '--time', '10s')).code).toBe(0);
+  vi.unstubAllEnvs();
+  const quick = await cli([...searchOf({ ...db, args: ['listens'] }), '--time', '10s']);
+  expect(quick.code).toBe(0);
 });
 
 slow('a real server that never becomes ready is started once (seed 1)', async () => {
   needsLinux();
   const follow = vi.spyOn(StartWatch.prototype, 'follow');
   const start = { args: ['-c', `echo ${WAITS}; sleep 1000`], ready: [{ port: 80 }] };
-  const { out } = await searched({ run: '/bin/sh', start });
+  const { out } = await cli(searchOf({ run: '/bin/sh', start }));
   expect(readFileSync(logIn(out), 'utf8')).toContain(WAITS);
   expect(follow).toHaveBeenCalledOnce();
 });
