@@ -71,7 +71,7 @@ export class StartWatch {
   private keepLines(): void {
     const { nodes, now } = this.world;
     for (const { id, state } of nodes) {
-      const lines = state === null ? [] : takeStartLines(state as object);
+      const lines = state === null ? [] : takeStartLines(state);
       for (const text of lines) this.log.push({ at: now, node: id, text });
     }
   }
