@@ -1,6 +1,6 @@
 /**
  * The rule for side runs, which shrink a failure, explain it or look for others. They may leave
- * what Schism simulates, or break an assumption of the user's module. That must not cost the failure.
+ * what Schism simulates, or break an assumption of a module. That must not cost the failure.
  */
 import { AssertionError, ModuleError } from './assert.ts';
 import { isSimulatorBug } from './simulator-bug.ts';
@@ -17,20 +17,19 @@ type Show = (error: unknown) => void;
  * Schism, and is thrown unless the caller can `show` it beside the failure. A broken invariant of
  * the simulator is always thrown, because it may have caused the failure.
  */
-export function aside<Result>(work: () => Promise<Result>, show?: Show): Promise<Result | null>;
-export function aside<Result>(work: () => Result, show?: Show): Result | null;
-export function aside(work: () => unknown, show?: Show): unknown {
-  const excuse = (error: unknown): null => {
-    if (isSimulatorBug(error) || (show === undefined && !isErrorOfRun(error))) throw error;
-    show?.(error);
-    return null;
-  };
+export function aside<Result>(work: () => Result, show?: Show): Result | null {
   try {
-    const result = work();
-    return result instanceof Promise ? result.catch(excuse) : result;
+    return work();
   } catch (error) {
-    return excuse(error);
+    return setAside(error, show);
   }
+}
+
+/** The rule itself. For asynchronous work, pass it to `catch`; `aside` sees no rejection. */
+export function setAside(error: unknown, show?: Show): null {
+  if (isSimulatorBug(error) || (show === undefined && !isErrorOfRun(error))) throw error;
+  show?.(error);
+  return null;
 }
 
 /** Takes each step of a generator `aside`. */

@@ -131,7 +131,7 @@ export type {
 export { run, runPrefix, runWithPauses, SLICE_WORK } from './run.ts';
 export type { EndReason, Limits, PrefixFailure, PrefixStep, RunResult } from './run.ts';
 export { FINAL_CHECK, LEAST_HANG_US, OPERATIONS_END } from './bounds.ts';
-export { aside, stepsAside } from './aside.ts';
+export { aside, setAside, stepsAside } from './aside.ts';
 export { ensure, isSimulatorBug, latestBug, simulatorBug, throwBugSince } from './simulator-bug.ts';
 export {
   EndlessError,

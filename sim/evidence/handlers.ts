@@ -24,7 +24,7 @@ export function handlersIn(tally: Readonly<Tally>): Handlers {
   return { handlers: reached.length + unreachedHandlers.length, unreachedHandlers };
 }
 
-/** `2 of 5 error handlers never ran: job.ts:19, job.ts:40` */
+/** `2 of 5 error handlers never ran`, and the first of their places. */
 export function handlersText({ handlers, unreachedHandlers = [] }: Handlers): string {
   if (handlers === undefined) return '';
   const all = `${number(handlers)} error ${handlers === 1 ? 'handler' : 'handlers'}`;

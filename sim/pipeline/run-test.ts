@@ -1,5 +1,5 @@
 /** A whole test, in its stages: find, shrink, explain, save, verdict. */
-import { aside } from '../engine/index.ts';
+import { setAside } from '../engine/index.ts';
 import { confirmCrash } from '../load/run/index.ts';
 import { nodeKindOf } from '../scenario/index.ts';
 import type { Found } from '../search/index.ts';
@@ -84,7 +84,7 @@ async function explain(
   const explained: Explained[] = [];
   for (const one of failures) {
     const asFound = () => (one.found ? failureOf(test.target.subject, one.found) : one.failure);
-    const examined = await aside(() => examineFinally(one, asFound, deadline.isOver));
+    const examined = await examineFinally(one, asFound, deadline.isOver).catch(setAside);
     explained.push({ ...one, examined });
   }
   return explained;

@@ -1,5 +1,5 @@
 /** A single run gives a check of progress its recovery time too, before it reports a failure. */
-import { aside, type World } from '../engine/index.ts';
+import { setAside, type World } from '../engine/index.ts';
 import { tryChanged, type Subject } from '../load/run/index.ts';
 import { conclude, waitsIn, type Repeater } from '../search/index.ts';
 import { runInSlices } from '../trace/index.ts';
@@ -41,7 +41,7 @@ export async function withTimeToRecover(
   };
   const again = (): ReturnType<Repeater['fixed']> => repeater.fixed(timeline);
   const first = { world, violation, events: counters.events, worldSeed: seed, timeline, again };
-  const last = await aside(() => drive(conclude(repeater, first)));
+  const last = await drive(conclude(repeater, first)).catch(setAside);
   if (last === null || interrupted() || last.timeline.isCalm === true) return null;
   const stands = last.violation?.invariant === violation.invariant;
   return stands ? null : withTimeline(subject, seed, last.timeline);

@@ -1,4 +1,4 @@
-/** Chooses the rotated tests of a CI run: those of the changed paths, and others while time remains. */
+/** Chooses CI's rotated tests: those of the changed paths, and others while time remains. */
 import { createHash } from 'node:crypto';
 import { posix } from 'node:path';
 import { ROTATED } from './rotated.ts';

@@ -5,6 +5,7 @@ import { simulate } from 'schism';
 import { afterEach, expect, test, vi } from 'vitest';
 import { SearchTotals } from '../../sim/pipeline/find/totals.ts';
 import {
+  setAside,
   aside,
   ModuleError,
   NotSimulatedError,
@@ -32,7 +33,7 @@ const throwing = (error: Error) => () => {
 test('aside excuses the error of a run, also under the name of its run', async () => {
   for (const error of [new NotSimulatedError('a call'), new ModuleError('lock', 'rule', 'x')]) {
     expect(aside(throwing(error))).toBeNull();
-    expect(await aside(() => Promise.reject(new RunError(error, 'seed 1')))).toBeNull();
+    expect(await Promise.reject(new RunError(error, 'seed 1')).catch(setAside)).toBeNull();
   }
 });
 

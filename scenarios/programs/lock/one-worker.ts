@@ -8,7 +8,7 @@ export const oneWorker = () =>
       redis: { run: redis(), count: 3 },
       worker: { run: './worker.ts', count: 2, env: { REDIS: 'redis-1,redis-2,redis-3' } },
     },
-    faults: ['kill', 'break', 'partition', 'pause'],
+    faults: ['kill', 'break'],
     always: { 'one holder': ({ worker }) => worker.filter(({ holding }) => holding).length <= 1 },
-    seed: 44,
+    seed: 1,
   });

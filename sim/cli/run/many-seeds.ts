@@ -13,7 +13,13 @@ import { described, messagesOf } from '../../reasons/index.ts';
 import { storyFor } from '../../report/index.ts';
 import { nodeKindOf, setting, type Prepared } from '../../scenario/index.ts';
 import { runInSlices, type ScenarioRun } from '../../trace/index.ts';
-import { aside, failureId, unlessKnown, warningIdsIn, type Violation } from '../../engine/index.ts';
+import {
+  setAside,
+  failureId,
+  unlessKnown,
+  warningIdsIn,
+  type Violation,
+} from '../../engine/index.ts';
 import {
   chooseSeed,
   Interruption,
@@ -153,8 +159,8 @@ export async function runMany(
       if (!found.has(invariant) || isFurther) {
         const ran = (failure.firstWrongStep && pastWarnings(open)) ?? open;
         if (!expected && !found.has(invariant) && flags.quiet !== true)
-          await aside(() => announce(ran, seed));
-        failures.push({ ...failure, ...(await aside(() => examine(ran, seed))) });
+          await announce(ran, seed).catch(setAside);
+        failures.push({ ...failure, ...(await examine(ran, seed).catch(setAside)) });
       }
       const violated = found.get(invariant) ?? { invariant, expected, runs: 0, seeds: [] };
       found.set(invariant, violated);

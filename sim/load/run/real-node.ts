@@ -1,6 +1,6 @@
 /** Keeps a difference between the simulated Node.js and Node from being reported as a bug. */
 import {
-  aside,
+  setAside,
   NotSimulatedError,
   type Finding,
   type Invariant,
@@ -67,7 +67,7 @@ export async function confirmCrash(
   limits: Limits = {},
 ): Promise<void> {
   // Where a run of the check cannot be made, as on the real `node`, the failure stands.
-  const confirmed = (await aside(() => isConfirmed(subject, violation, limits))) ?? true;
+  const confirmed = (await isConfirmed(subject, violation, limits).catch(setAside)) ?? true;
   if (confirmed instanceof NotSimulatedError) throw confirmed;
   if (confirmed || limits.signal?.aborted === true) return;
   const { message, facts } = violation;
@@ -81,7 +81,7 @@ export async function confirmCrash(
   );
 }
 
-/** False if a limit has ended the check before its answer. An error says why the crash is in doubt. */
+/** False if a limit has ended the check early. An error says why the crash is in doubt. */
 async function isConfirmed(
   subject: Subject,
   violation: Violation,

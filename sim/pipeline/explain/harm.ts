@@ -3,6 +3,7 @@
  * failed run, to find the event after which the story has nothing more to tell.
  */
 import {
+  setAside,
   aside,
   EventKind,
   eventLabel,
@@ -66,7 +67,7 @@ export async function examineFinally(
   // A shrink may have removed the very request that only needed more time.
   const isSlow =
     harm?.isLasting !== true &&
-    (await aside(() => passesLater(configOf(asFound()) ?? config, check)));
+    (await passesLater(configOf(asFound()) ?? config, check).catch(setAside));
   return { harm, passesWithMoreTime: isSlow === true };
 }
 
@@ -171,7 +172,8 @@ class Experiments {
     const world = new World(this.config, timed);
     run(world, { untilUs: Infinity, maxEvents: event + 1 });
     const result =
-      (await aside(async () => this.resultOf(await this.check.call(world)))) ?? 'unknown';
+      (await this.check.call(world).then((finding) => this.resultOf(finding), setAside)) ??
+      'unknown';
     // The run goes on while an executable answers a query.
     const probed = { result, at: world.now };
     this.probes.set(event, probed);

@@ -1,5 +1,5 @@
 /** Goes on after the first failure, which may hide the one that matters more. */
-import { aside, FINAL_CHECK, type Violation, failureId } from '../../engine/index.ts';
+import { setAside, FINAL_CHECK, type Violation, failureId } from '../../engine/index.ts';
 import { HALF_OPEN, nodeKindOf } from '../../scenario/index.ts';
 import { BLOCK } from '../../search/index.ts';
 import { minimizeFound, shrinkLimits, type FindOptions } from './find.ts';
@@ -142,15 +142,13 @@ async function searchAfter(target: Target, after: number, options: FindOptions) 
     : [0, Math.floor(after / BLOCK) + 1];
   const from = hasConsecutiveSeeds ? { ...target, seed: String(Number(seed) + skipped) } : target;
   const { onProgress: _, jobs, ...rest } = options;
-  const totals = await aside(() =>
-    search(from, {
-      ...rest,
-      // These few runs may cost less than the start of a worker.
-      ...(jobs && { jobs: { ...jobs, isLazy: true } }),
-      firstBlock,
-      runs: firstBlock * BLOCK + options.runs,
-    }),
-  );
+  const totals = await search(from, {
+    ...rest,
+    // These few runs may cost less than the start of a worker.
+    ...(jobs && { jobs: { ...jobs, isLazy: true } }),
+    firstBlock,
+    runs: firstBlock * BLOCK + options.runs,
+  }).catch(setAside);
   if (!totals?.found) return null;
   return { found: { ...totals.found, run: skipped + totals.found.run }, runs: totals.runs };
 }

@@ -1,5 +1,5 @@
 /** Searches for a failure, shrinks it, and optionally tries further failures. */
-import { aside, failureId } from '../../engine/index.ts';
+import { setAside, failureId } from '../../engine/index.ts';
 import { nodeKindOf } from '../../scenario/index.ts';
 import { BLOCK, type Found } from '../../search/index.ts';
 import { during } from '../../support/io/index.ts';
@@ -80,7 +80,7 @@ async function orFewerFaults(
   options: FindOptions,
 ): Promise<ShrunkFailure> {
   const { found } = first;
-  const next = await aside(() => lessTangledRun(target, first, () => mustEnd(options)));
+  const next = await lessTangledRun(target, first, () => mustEnd(options)).catch(setAside);
   if (!found || next === null) return first;
   const other = await minimizeFound(target, { ...next, run: found.run, arm: found.arm }, options);
   return isBetter(other, first, faultsIn) ? other : first;
@@ -100,7 +100,7 @@ async function orShorter(
   if (!found || work === 0) return first;
   const isOver = (): boolean => mustEnd(options);
   const sooner = await during('looking for a shorter failing run', () =>
-    aside(() => shorterRun(target, { ...first, found }, totals.work / totals.runs, isOver)),
+    shorterRun(target, { ...first, found }, totals.work / totals.runs, isOver).catch(setAside),
   );
   if (sooner === null) return first;
   // After a finished shrink, a report must not get worse by saying that this one has stopped early.
@@ -138,7 +138,7 @@ export async function improve(
   for (let next = firstBlock; lengths.length < attempts;) {
     if (signal?.aborted === true || options.isOutOfTime?.() === true) break;
     const further = { ...options, firstBlock: next, runs, returnsAtLimit: true };
-    const found = (await aside(() => search(target, further)))?.found;
+    const found = (await search(target, further).catch(setAside))?.found;
     if (!found) break;
     next = Math.floor(found.run / BLOCK) + 1;
     if (failureId(found.violation) !== id) continue;
@@ -172,7 +172,9 @@ export async function minimizeFailure(
   const isOver = () => signal?.aborted === true || shrink?.isOutOfTime?.() === true;
   let shrinkError: string | undefined;
   const show = (error: unknown): void => void (shrinkError = String(error));
-  const minimized = await aside(() => minimize(failure, { jobs, signal, ...shrink }), show);
+  const minimized = await minimize(failure, { jobs, signal, ...shrink }).catch((error: unknown) =>
+    setAside(error, show),
+  );
   if (minimized === null)
     return { failure, shrunk: null, shrinkError, found, lengths: [failure.steps.length] };
   const outage = await outageOf(minimized.failure, isOver);

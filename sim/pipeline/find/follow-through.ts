@@ -3,7 +3,7 @@
  * ends its run, so going on means running again with that invariant under `skip`. The saved
  * scenario then replays like any other.
  */
-import { aside, isEventual, unlessKnown } from '../../engine/index.ts';
+import { setAside, aside, isEventual, unlessKnown } from '../../engine/index.ts';
 import type { Violation, World } from '../../engine/index.ts';
 import { perSubject, subjectOf, tryChanged, type Subject } from '../../load/run/index.ts';
 import type { WrongStep } from '../../report/index.ts';
@@ -105,7 +105,7 @@ export async function followRun(
   if (!passableIn(written).includes(violation.invariant)) return null;
   const subject = pastWarnings(written);
   if (subject === null) return null;
-  const later = unlessKnown(await aside(() => repeat(subject)));
+  const later = unlessKnown(await repeat(subject).catch(setAside));
   return { subject, harm: later !== null && harmIn(written)(later) ? later : null };
 }
 
@@ -149,7 +149,8 @@ export async function followThrough(
   };
   const limits = { isWanted, ...(signal && { signal }), ...(isOutOfTime && { isOutOfTime }) };
   const attacked = isKept ? null : aside(() => continued(target, first, isWanted));
-  const harm = attacked ?? (await aside(() => searchFrom(target, isKept ? 0 : first.run, limits)));
+  const harm =
+    attacked ?? (await searchFrom(target, isKept ? 0 : first.run, limits).catch(setAside));
   if (harm === null) return { ...unchanged, runs };
   // The search is repeated by the run that has led here.
   return { target, found: { ...harm, run: first.run, arm: first.arm }, runs };

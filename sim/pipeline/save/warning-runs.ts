@@ -3,7 +3,7 @@
  * had the warning, with `stop_at_warning`. That run ends in a violation, so it is recorded, told,
  * replayed and shrunk like a failure.
  */
-import { aside, NODE_DOWN, WARNING_GROUP, type Violation } from '../../engine/index.ts';
+import { setAside, aside, NODE_DOWN, WARNING_GROUP, type Violation } from '../../engine/index.ts';
 import { warningIdOf } from '../../evidence/index.ts';
 import { tryChanged, type Subject } from '../../load/run/index.ts';
 import { isCode, rowOf, type Reason } from '../../reasons/index.ts';
@@ -72,11 +72,9 @@ export async function warningInSearch(
 ): Promise<Failure | null> {
   const subject = stoppingAt(target.subject, id);
   if (subject === null || isOver()) return null;
-  return aside(async () => {
-    const isWanted = (violation: Violation | null): boolean => isWarningOf(subject, violation);
-    const found = await repeatRun({ ...target, subject }, run, isWanted, isOver);
-    return found && withItsTime(failureOf(subject, found));
-  });
+  const isWanted = (violation: Violation | null): boolean => isWarningOf(subject, violation);
+  const found = await repeatRun({ ...target, subject }, run, isWanted, isOver).catch(setAside);
+  return found && aside(() => withItsTime(failureOf(subject, found)));
 }
 
 /** Saves the plain run of this seed, up to its warning. */

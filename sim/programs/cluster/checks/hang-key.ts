@@ -1,4 +1,5 @@
 /** The key of a hang says where the programs wait, so that accepting one hang hides no other. */
+import { programsKey } from '../programs-key.ts';
 import { aside, failureKey, narrowedKey } from '../../../engine/index.ts';
 import type { Finding, World } from '../../../engine/index.ts';
 import { findWaits } from '../../node/index.ts';
@@ -7,6 +8,17 @@ import { SLOW_US } from './progress.ts';
 
 /** The innermost wait may be in a helper that many callers share. */
 const MOST_WAITS = 3;
+
+/** Finding the waits costs two runs, and a report repeats its run many times in a row. */
+const latestWaits = new WeakMap<object, { readonly run: string; readonly waits: string[] }>();
+
+function rememberedWaits(world: World): string[] {
+  const run = `${world.lastFaultAt} ${programsKey(world)}`;
+  const known = latestWaits.get(world.protocol);
+  const waits = known?.run === run ? known.waits : waitsIn(world);
+  latestWaits.set(world.protocol, { run, waits });
+  return waits;
+}
 
 /**
  * A wait is known by its source text, which stays when lines move. One that began in the second
@@ -28,7 +40,7 @@ export function withWaits(world: World, finding: Finding): Finding {
   let waits: string[] | undefined;
   const keyed = (one: Finding): Finding => {
     if (one.formerKey === undefined) return one;
-    waits ??= aside(() => waitsIn(world)) ?? [];
+    waits ??= aside(() => rememberedWaits(world)) ?? [];
     return { ...one, key: narrowedKey(failureKey(one), waits) };
   };
   return { ...keyed(finding), ...(finding.others && { others: finding.others.map(keyed) }) };

@@ -3,7 +3,14 @@
  * run queues its check, and the pipeline awaits `settle` and then calls the monitors again.
  * Outcomes are cached by end state, so a run that is repeated for its trace needs no second call.
  */
-import { aside, FINAL_CHECK, isSimulatorBug, ModuleError } from '../../../engine/index.ts';
+import { programsKey } from '../programs-key.ts';
+import {
+  setAside,
+  aside,
+  FINAL_CHECK,
+  isSimulatorBug,
+  ModuleError,
+} from '../../../engine/index.ts';
 import { NotSimulatedError, run, runFact } from '../../../engine/index.ts';
 import type { Finding, Invariant, Monitor, RunFact, World } from '../../../engine/index.ts';
 import type { ProgramsConfig } from '../../../scenario/index.ts';
@@ -25,7 +32,7 @@ type Outcome = (Called & { readonly alarms?: Alarms }) | { readonly error: unkno
 
 /**
  * Lets a copy of a finished run go on for the time that `finally` allows for retries. No trace has
- * these events, so a check that fails in them only raises an alarm.
+ * these events, so a check that fails or throws in them only raises an alarm.
  */
 export function waitForRecovery(world: World, watchers: World['watchers'] = []): Alarms {
   const alarms = new Map<string, number>();
@@ -33,9 +40,9 @@ export function waitForRecovery(world: World, watchers: World['watchers'] = []):
   world.watchers = watchers.map((watcher) => {
     const monitor: Monitor = {
       afterEvent(view, node) {
-        if (!alarms.has(watcher.id) && aside(() => watcher.monitor.afterEvent(view, node))) {
-          alarms.set(watcher.id, view.now);
-        }
+        if (alarms.has(watcher.id)) return null;
+        const holds = aside(() => watcher.monitor.afterEvent(view, node) === null);
+        if (holds !== true) alarms.set(watcher.id, view.now);
         return null;
       },
       fork: () => monitor,
@@ -80,17 +87,7 @@ export class FinalCheck {
   }
 
   private outcomeOf(world: World): Outcome | undefined {
-    const { config, now } = world;
-    const hashes = programStates(world).map(({ life }) => [life.hash(0), life.hash(1)]);
-    const disks = programStates(world).map(({ life }) => life.diskAtStart.digest);
-    const key = JSON.stringify([
-      config.seed,
-      config.options,
-      config.recoveryUs,
-      now,
-      hashes,
-      disks,
-    ]);
+    const key = `${world.config.recoveryUs} ${programsKey(world)}`;
     if (!this.outcomes.has(key)) this.queued.set(key, world.fork());
     return this.outcomes.get(key);
   }
@@ -118,7 +115,7 @@ export class FinalCheck {
     if (last.finding === null) return { ...last, alarms };
     // A query that fails in a fork is no mistake of the test, whose own call has had an answer.
     const passes = async (fork: World): Promise<boolean> =>
-      (await aside(async () => (await this.call(fork)) === null)) === true;
+      (await this.call(fork).then((finding) => finding === null, setAside)) === true;
     return { ...last, finding: await diagnoseFinally(world, last.finding, passes) };
   }
 
