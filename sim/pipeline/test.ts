@@ -39,7 +39,7 @@ export interface Test {
 }
 
 /** The first failure, as it was found. */
-export interface Unshrunk {
+interface Unshrunk {
   readonly violation: Violation;
   /** Its shrink may take long, so the user should get its story now. */
   readonly isCostly: boolean;
