@@ -172,3 +172,12 @@ slow('a reported integer of 64 bits is shown as it was printed, and so is a stri
   const lines = await story({ a: `console.error('${report}'); setInterval(() => {}, 900);` }, SAFE);
   expect(lines.join()).toContain('id = 9007199254740993, name = "9007199254740995"');
 });
+
+test('a restart does not join the line of another fault at its node', async () => {
+  const app = `${UDP} observe({ bad: Date.now() % 1000 > 200 });`;
+  const faults = [
+    { at: '100ms', kill: 'app', for: '200ms' },
+    { at: '150ms', 'clock-step': { nodes: 'app', by: '1s' } },
+  ];
+  expect(await story({ app }, SAFE, faults)).toContain('app restarts');
+});

@@ -10,7 +10,7 @@ import {
   type LogEvent,
 } from '../../engine/index.ts';
 import { EventKind, FINAL_CHECK, type SendRecord, type World } from '../../engine/index.ts';
-import { faultText, list, ms, verb } from '../../faults/index.ts';
+import { familyOf, faultText, list, ms, verb } from '../../faults/index.ts';
 import { describeOf, launchesOf, programOn, programStates } from '../../programs/cluster/index.ts';
 import {
   waitForRecovery,
@@ -62,6 +62,8 @@ const DOWN: Seen = { process: null, shown: {}, ended: null };
 
 export class ProgramStory extends Teller implements RunObserver {
   private harm: Harm | null = null;
+  /** The latest fault has hit a node itself, and not its clock, disk or messages. */
+  private mayHaveStopped = false;
   private world!: World;
   private timeline!: Timeline;
   private traffic!: Traffic;
@@ -379,6 +381,7 @@ export class ProgramStory extends Teller implements RunObserver {
     const text = (isPartitionChange(fault) && overlapText(this.world, fault)) || own;
     if (fault.kind === 'restart') this.restart('fault', nodes);
     else this.timeline.add('fault', nodes, text);
+    this.mayHaveStopped = familyOf(fault.kind) === 'nodes';
   }
 
   /** When nothing came between them, a stop and the next start share a line. */
@@ -387,7 +390,8 @@ export class ProgramStory extends Teller implements RunObserver {
     const { last, now } = timeline;
     const what = verb(nodes.length, 'restarts', 'restart');
     this.tally.restarts.push(...nodes);
-    if (last?.kind === kind && last.nodes.join() === nodes.join()) {
+    const isStop = kind !== 'fault' || this.mayHaveStopped;
+    if (isStop && last?.kind === kind && last.nodes.join() === nodes.join()) {
       last.text += ` and ${what}${now === last.at ? '' : ` ${ms(now - last.at)} later`}`;
     } else timeline.add(kind, nodes, `${list(nodes.map((node) => timeline.name(node)))} ${what}`);
   }

@@ -91,8 +91,9 @@ describe('a bug in programs', () => {
         connect(80, 'server').on('error', () => {});`,
       faults: { kill: ['server'] },
       kind: 'eventually',
+      // Without its own key, a kill before and one after the connection would be two failures.
       rule: ({ server }: Record<string, readonly Record<string, unknown>[]>) =>
-        server?.[0]?.['connected'] === true,
+        server?.[0]?.['connected'] === true || { key: 'no client', message: 'it has no client' },
     },
   } as const;
 
