@@ -55,7 +55,7 @@ test.each(nodes)('the five properties judge four Rafts on %s Node', async (node)
   expect(failed).toContain('2 failed | 3 passed');
   expect(report.match(/becomes leader of term 1/g)).toHaveLength(2);
   expectExcerpt(page, report, failed);
-  expect(failed).toContain(replay);
+  expect(failed).toContain(replay.trim());
   expect(await project.run(replay)).toContain('the same run');
   if (node === 'this') await followReplayAndSearch(project);
 
