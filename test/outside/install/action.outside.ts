@@ -114,7 +114,7 @@ test('a failure is told in a comment, and its trace is the artefact', async () =
     join('2', 'a-b-1.msgpack'),
   ]);
   const [replay = ''] = /npx --no schism replay .*/.exec(body) ?? [];
-  expect(await project.run(replay)).toContain('the same run');
+  expect(await project.run(replay, 1)).toContain('raft/log-matching');
 });
 
 test('a later success rewrites that comment', async () => {
