@@ -1,22 +1,21 @@
 /** A class cannot fill the heap, and a run that would do so does not end its search. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished } from 'vitest';
+import { expect } from 'vitest';
 import { run as runWorld, timed, World, type AnyProtocol } from '../../sim/engine/index.ts';
 import { subject } from '../../sim/frontends/property/index.ts';
 import type { Envelope } from '../../sim/programs/classes/messages.ts';
 import type { Fields } from '../../sim/programs/classes/values.ts';
-import { heap, usedAfterCollecting } from '../../sim/programs/node/heap.ts';
+import { cliProcess, SMALL_HEAP } from '../cli/harness.ts';
 import { slow } from '../helpers/slow.ts';
 import { classProject, moduleWith } from './project.ts';
 
-const { folder, run, search } = classProject();
+const { folder, run, search } = classProject((args) => cliProcess(args, [SMALL_HEAP]));
 
-function leaveFree(bytes: number): void {
-  const { most } = heap;
-  onTestFinished(() => void (heap.most = most));
-  heap.most = usedAfterCollecting() + bytes;
-}
+const HOLD_MEMORY =
+  '--import=data:text/javascript,globalThis.held = ' +
+  '[new ArrayBuffer(300e6), Array.from({ length: 230 }, () => Array(1e5).fill(0.5))]';
+const crowded = classProject((args) => cliProcess(args, [SMALL_HEAP, HOLD_MEMORY]));
 
 const leakingIf = (condition: string): string =>
   moduleWith(`const kept = [];
@@ -25,22 +24,17 @@ const leakingIf = (condition: string): string =>
     setInterval(() => leaks && kept.push(new Array(2e6).fill(0.5)), 100);`);
 
 slow('a class that leaks is named before the heap is full', async () => {
-  leaveFree(80e6);
   const { code, text } = await run(leakingIf('true'));
   expect(text).toMatch(/more than \d+ MB of memory.* n2 has allocated most/);
   expect(code).toBe(3);
 });
 
 slow('a small class is not blamed for what its process holds', async () => {
-  leaveFree(40e6);
-  const held = [new ArrayBuffer(300e6), Array.from({ length: 100 }, () => Array(1e5).fill(0.5))];
-  const { code, text } = await run(leakingIf('false'));
+  const { code, text } = await crowded.run(leakingIf('false'));
   expect(code, text).toBe(0);
-  expect(held).toHaveLength(2);
 });
 
 slow('the runs after a leak have its memory', async () => {
-  leaveFree(80e6);
   const flags = ['-n12', '--strategy', 'timelines'];
   const { code, text } = await search(leakingIf('Math.random() < 0.25'), {}, flags);
   expect(text).toMatch(/\n[1-5] of 12 runs reached a limit/);

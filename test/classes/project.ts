@@ -1,7 +1,7 @@
 /** Writes a user's module and its scenario, and runs a command on them. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { cli, temporaryFolder } from '../cli/harness.ts';
+import { cli, temporaryFolder, type Result } from '../cli/harness.ts';
 
 export interface Outcome {
   readonly code: number;
@@ -15,7 +15,9 @@ interface Project {
   readonly search: (source: string, fields?: object, flags?: string[]) => Promise<Outcome>;
 }
 
-export function classProject(): Project {
+export function classProject(
+  runCommand: (args: string[]) => Result | Promise<Result> = cli,
+): Project {
   const folder = temporaryFolder();
   let written = 0;
   async function command(words: string[], source: string, fields: object): Promise<Outcome> {
@@ -25,7 +27,7 @@ export function classProject(): Project {
     writeFileSync(path, source);
     writeFileSync(`${path}.yaml`, JSON.stringify(scenario));
     const trace = `${path}-found.msgpack`;
-    const { code, out, err } = await cli([...words, `${path}.yaml`, '--out', trace]);
+    const { code, out, err } = await runCommand([...words, `${path}.yaml`, '--out', trace]);
     return { code, text: out + err, trace };
   }
   return {

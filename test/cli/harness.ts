@@ -78,7 +78,10 @@ ${more}`;
 export const main = [join(import.meta.dirname, '../../scripts/sim.mjs')];
 
 /** For a command that starts workers: they load ten times as fast from the bundle. */
-export function cliProcess(args: readonly string[]): Result {
-  const ran = spawnSync(process.execPath, [...main, ...args], { encoding: 'utf8' });
+export function cliProcess(args: readonly string[], nodeFlags: readonly string[] = []): Result {
+  const ran = spawnSync(process.execPath, [...nodeFlags, ...main, ...args], { encoding: 'utf8' });
   return { code: ran.status ?? -1, out: ran.stdout, err: ran.stderr };
 }
+
+/** Tests of memory need a process of their own: earlier tests have filled the heap of this one. */
+export const SMALL_HEAP = '--max-old-space-size=320';

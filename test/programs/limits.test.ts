@@ -1,17 +1,16 @@
 /** Past a limit a run is inconclusive, names the program and the limit, and keeps its trace. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { EventQueue } from '../../sim/engine/index.ts';
-import { heap, usedAfterCollecting } from '../../sim/programs/node/heap.ts';
-import { cli, temporaryFolder, type Result } from '../cli/harness.ts';
+import { cli, cliProcess, SMALL_HEAP, temporaryFolder, type Result } from '../cli/harness.ts';
 import { slow } from '../helpers/slow.ts';
 
 const folder = temporaryFolder();
 const trace = join(folder, 'run.msgpack');
 let files = 0;
 
-function run(text: string, more = '', command = ['run', '--no-html']): Promise<Result> {
+function scenarioWith(text: string, more = ''): string {
   const name = `greedy-${files++}`;
   const calm = `import net from 'net'; net.createServer().listen(80); setInterval(() => {}, 5);`;
   writeFileSync(join(folder, 'calm.mjs'), calm);
@@ -19,7 +18,11 @@ function run(text: string, more = '', command = ['run', '--no-html']): Promise<R
   const programs = `programs: { calm: { run: ./calm.mjs }, greedy: { run: ./${name}.mjs } }`;
   const file = join(folder, `${name}.yaml`);
   writeFileSync(file, `name: limits\n${programs}\nduration: 2s\nseed: 1\n${more}`);
-  return cli([...command, file, '--out', trace]);
+  return file;
+}
+
+function run(text: string, more = '', command = ['run', '--no-html']): Promise<Result> {
+  return cli([...command, scenarioWith(text, more), '--out', trace]);
 }
 
 slow.for([
@@ -41,14 +44,11 @@ slow.for([
   expect(await cli(['replay', trace])).toMatchObject({ code: 0 });
 });
 
-slow('a program that leaks is named before the heap is full', async () => {
-  const { most } = heap;
-  onTestFinished(() => void (heap.most = most));
-  // The garbage of earlier tests must not raise the limit.
-  heap.most = usedAfterCollecting() + 100e6;
-  const { code, err } = await run(
+slow('a program that leaks is named before the heap is full', () => {
+  const file = scenarioWith(
     'const kept = []; setInterval(() => kept.push(new Array(1e6).fill(0.5)), 10);',
   );
+  const { code, err } = cliProcess(['run', '--no-html', file, '--out', trace], [SMALL_HEAP]);
   expect(err).toMatch(/more than \d+ MB of memory.* greedy has allocated most/);
   expect(code).toBe(3);
 });
