@@ -2,7 +2,8 @@
 import { z } from 'zod';
 import { NotSimulatedError } from '../../engine/index.ts';
 import { composeConfig } from '../../scenario/index.ts';
-import { invalidOptionsError, type ProgramOptions, type SimulateOptions } from './options.ts';
+import type { ProgramOptions, SimulateOptions } from './options.ts';
+import { invalidOptionsError } from './read-options.ts';
 
 export interface ComposeOptions extends Omit<SimulateOptions, 'programs'> {
   /** A Compose file, relative to the test. Its services become the programs. */

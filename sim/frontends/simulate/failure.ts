@@ -7,7 +7,7 @@ import type { Place, SavedFailure, TestResult } from '../../pipeline/index.ts';
 import { rulesModule } from '../../programs/cluster/index.ts';
 import { changed, type Subject } from '../../load/run/index.ts';
 import { filesNamedIn, type Edit } from '../../scenario/index.ts';
-import type { CheckedOptions } from './options.ts';
+import type { CheckedOptions } from './read-options.ts';
 
 interface Test {
   readonly options: CheckedOptions;

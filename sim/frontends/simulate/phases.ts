@@ -10,7 +10,7 @@ import type { Scenario } from '../../scenario/index.ts';
 import { formatDuration } from '../../support/values/index.ts';
 import { writtenPath } from '../../support/io/index.ts';
 import { ClientSource } from './client-source.ts';
-import { invalidOptionsError, type CheckedOptions } from './options.ts';
+import { invalidOptionsError, type CheckedOptions } from './read-options.ts';
 
 interface PhaseKeys {
   readonly setup?: string;

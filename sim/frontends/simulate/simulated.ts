@@ -43,7 +43,7 @@ import { withServices } from './compose.ts';
 import { SimulationError } from './error.ts';
 import { failureText, fileNameOf, namingTest, reproduceText } from './failure.ts';
 import { withRunKeys } from './short-form.ts';
-import { invalidOptionsError, readOptions, type CheckedOptions } from './options.ts';
+import { invalidOptionsError, readOptions, type CheckedOptions } from './read-options.ts';
 import { misspeltNotes, phasesOf, withLateServers } from './phases.ts';
 import { runnerTimeout } from './runner-timeout.ts';
 import { countingCheck, timeLimitOf } from './time-limit.ts';
