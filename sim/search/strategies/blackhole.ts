@@ -1,8 +1,6 @@
 /** A blackhole tests nothing until a program notices it, and a heartbeat may take a minute. */
-import type { World } from '../../engine/index.ts';
+import { recoveryUs, type World } from '../../engine/index.ts';
 
-/** The default recovery time of programs. */
-const NOTICE_US = 90_000_000;
 /** A program reconnects and catches up within this time. */
 const REACTION_US = 10_000_000;
 
@@ -26,7 +24,7 @@ function holdsSilentConnection(world: World): boolean {
 
 /** Until when a finished run has to last for that, or 0. A workload's driver waits by itself. */
 export function blackholeWaitsUntil(world: World): number {
-  const noticedUs = world.lastFaultAt + (world.config.recoveryUs ?? NOTICE_US);
+  const noticedUs = world.lastFaultAt + recoveryUs(world);
   const isWaiting = !world.driver && world.now < noticedUs && holdsSilentConnection(world);
   return isWaiting ? noticedUs + REACTION_US : 0;
 }

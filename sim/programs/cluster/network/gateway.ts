@@ -15,7 +15,7 @@ export type Choose = (statuses: readonly Status[]) => Status | null;
 const BEFORE_EFFECT: readonly Status[] = [429, 503];
 const AFTER_EFFECT: readonly Status[] = [502, 504];
 /** The lines of a simulated TLS handshake, after which the data is plain. */
-// oxlint-disable-next-line no-control-regex
+// oxlint-disable-next-line no-control-regex -- a TLS handshake begins with the byte 0x16
 const HANDSHAKE = /^(?:\x16TLS[^\n]*\n)*/;
 
 export class Gateway {
