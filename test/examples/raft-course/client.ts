@@ -26,9 +26,7 @@ function ask(command: Command): Promise<number> {
 for (let sequence = 1; ; sequence++) {
   await sleep(Math.random() * mostPauseMs);
   if (Math.random() < 0.5) {
-    await operation('add', 'counter', 1, async () => {
-      await ask({ type: 'add', client: self, sequence });
-    });
+    await operation('add', 'counter', 1, () => ask({ type: 'add', client: self, sequence }));
   } else {
     await operation('read', 'counter', () => ask({ type: 'read', client: self, sequence }));
   }

@@ -116,7 +116,7 @@ test.each([
   // With these seeds, the stage's rule about counters fails before the logs are seen to differ.
   const byCounters = scenario === '2-replication' ? [3] : [];
   for (const seed of SEEDS) {
-    const expected = byCounters.includes(seed) ? /equal logs give equal counters/ : says;
+    const expected = byCounters.includes(seed) ? /their counters are/ : says;
     expect(await violationIn(file, 25, seed)).toMatch(expected);
   }
 });

@@ -174,9 +174,16 @@ export const mistakes: readonly Mistake[] = [
   {
     name: 'applies a retried command again',
     stage: 6,
-    says: /answered a read with/,
+    says: /answered (a read|an add) with/,
     right: 'sequence > (machine.sessions[client]?.sequence ?? 0)',
     wrong: 'true',
+  },
+  {
+    name: 'answers a retry with the current counter',
+    stage: 6,
+    says: /answered an add with 2, not 1/,
+    right: 'this.host.answer(command, session.answer)',
+    wrong: 'this.host.answer(command, machine.counter)',
   },
   {
     name: 'applies an older command of a client again',

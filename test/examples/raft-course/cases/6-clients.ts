@@ -3,6 +3,11 @@ import { b, c, clear, clients, d, forbid, next, play, sleep } from './peers.ts';
 import { answerTo, appends, elect, entries, follow, installs, leave } from './steps.ts';
 import { performs, sends, startsWith } from './steps.ts';
 
+async function adds(client: string, counter: number, because: string): Promise<void> {
+  const answer = await performs('add', 1, client);
+  forbid(answer !== counter, `answered an add with ${answer}, not ${counter}: ${because} (§8)`);
+}
+
 async function reads(counter: number, because: string): Promise<void> {
   const answer = await performs('read', 1, clients[1]);
   forbid(answer !== counter, `answered a read with ${answer}, not ${counter}: ${because} (§8)`);
@@ -21,6 +26,13 @@ await play({
     await performs('add', 1);
     await performs('add', 1);
     await reads(1, 'it got one add, and copies of it');
+  },
+  async 'a client retries after the command of another'() {
+    await elect();
+    majorityFollows();
+    await adds(clients[0], 1, 'that is the counter after the first add');
+    await adds(clients[1], 2, 'that is the counter after the second add');
+    await adds(clients[0], 1, 'a retry gets the answer that its command got the first time');
   },
   async 'a copy of an older command arrives'() {
     await elect();

@@ -1,8 +1,8 @@
 name: 'Stage 6: linearizable clients'
 description: >
-  Hint: read §8. Apply a retried command only once, also after a snapshot. A copy of a command may
-  arrive after later commands of its client. A leader may have been replaced without knowing it, so
-  it cannot answer a read from its own state alone.
+  Hint: read §8. Apply a retried command only once, also after a snapshot, and give it its first
+  answer. A copy of a command may arrive after later commands of its client. A leader may have been
+  replaced without knowing it, so it cannot answer a read from its own state alone.
 programs:
   raft:
     run: ../server.ts
