@@ -24,3 +24,4 @@ export { momentOf, NO_REQUESTS, Outputs } from './tick.ts';
 export type { Act, Input, Moment, NameOf, Request, Tick } from './tick.ts';
 export type { Untrapped } from './process.ts';
 export type { Answer, Refusal } from './answers.ts';
+export { UNSETTLED_WARNING } from './part.ts';

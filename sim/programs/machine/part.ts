@@ -70,6 +70,9 @@ export const HEALTH = {
   timeoutMs: 30_000,
 };
 
+/** What Node prints if its event loop is empty while the main file still waits. */
+export const UNSETTLED_WARNING = 'Warning: Detected unsettled top-level await';
+
 /** How a process ended: its exit code, and the error that caused the exit, if any. */
 export interface End {
   readonly code: number;
