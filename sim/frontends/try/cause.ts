@@ -72,7 +72,7 @@ function explain(saved: SavedFailure, node: string, ending: Ending | null, signa
     .map((frame) => /^ {4}at (?:.* \()?(.+:\d+):\d+\)?$/.exec(frame)?.[1])
     .find((one) => one?.includes('node_modules/') === false);
   const text = `${head}: uncaught ${maskSecrets(first).slice(0, 200)}`;
-  return { text, place: own ?? findWaits(life, Infinity).resumed };
+  return { text, place: own ?? findWaits(life, Infinity).thrownAt };
 }
 
 /** Repeats the shrunk run, and returns a node's latest process. Adds unknown hosts to `hosts`. */

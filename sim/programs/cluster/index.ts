@@ -4,7 +4,8 @@ export { rulesModule, foldersOf, inspectPrograms, alonePackages } from '../node/
 export { EVERY_PACKAGE, isKnownToRepeat, rememberThatRepeats } from '../node/index.ts';
 export { setAlonePackages, takeSharedPackages, findCallers, findHoldings } from '../node/index.ts';
 export { findWaits, findRoutes, PROBED, watchReads, unknownHostText } from '../node/index.ts';
-export type { Holdings, Origin, Sighting, Route, Served, Reads } from '../node/index.ts';
+export type { InputCallers, Origin, Output } from '../node/index.ts';
+export type { Holdings, Sighting, Route, Served, Reads } from '../node/index.ts';
 export type { ClientTools, Incarnation } from '../node/index.ts';
 export { coreOf, hostDifferences, isOnLinux, stacksOf } from '../linux/index.ts';
 export { fieldsReadBy } from './checks/rules.ts';

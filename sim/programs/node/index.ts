@@ -1,6 +1,6 @@
 /** The simulated Node.js: compiles a program, and runs its processes tick by tick. */
 export { beginTick, endTick } from './allocation.ts';
-export { findCallers, type Origin } from './callers.ts';
+export { findCallers, type InputCallers, type Origin, type Output } from './callers/index.ts';
 export { layoutOf } from './code/command.ts';
 export { codeNow } from './code/index.ts';
 export { foldersOf } from './code/located.ts';

@@ -9,6 +9,16 @@ import type { TakeStep } from './bridge.ts';
 /** @public The realm's bundle takes it from here, so that the host learns of a failed check. */
 export { ensure } from '../../engine/simulator-bug.ts';
 
+/** Learns what a program does, while its caller is on the stack. */
+interface Tracer {
+  readonly onStart: () => void;
+  /** These get the key of the connection. */
+  readonly onConnect: (key: string) => void;
+  readonly onWrite: (key: string, bytes: Buffer) => void;
+  /** Binds a write that must wait for its connection to the present caller. */
+  readonly carry: (work: () => void) => () => void;
+}
+
 interface Runtime {
   /** The program that is running; null while the host's own code runs. */
   current: Running | null;
@@ -44,6 +54,10 @@ interface Runtime {
   sourceFrom: (file: string, line: number, column: number) => string | null;
   /** Called when a program connects or writes to a socket; set only while `waits.ts` replays. */
   onSocketUse: ((link: { readonly key: string }) => void) | null;
+  /** Called for an uncaught error, with its promise if any; set only while `waits.ts` replays. */
+  onUncaught: ((promise: unknown) => void) | null;
+  /** Set only while `callers/` replays. */
+  tracer: Tracer | null;
   /** Called by `process.exit`; set only while `service/exit.ts` replays. */
   onExit: (() => void) | null;
   /** Called after a file is evaluated, and by `fetch`; set only while `held/` replays. */
@@ -72,6 +86,8 @@ export const runtime: Runtime = {
   sourcePlace: () => null,
   sourceFrom: () => null,
   onSocketUse: null,
+  onUncaught: null,
+  tracer: null,
   onExit: null,
   onEvaluate: null,
   onFetch: null,

@@ -2,6 +2,7 @@
  * Finds where in its source a program is waiting. Capturing stacks is too slow for a search, so
  * the program is replayed after the run, with promise hooks on.
  */
+import { inspect } from 'node:util';
 import { promiseHooks } from 'node:v8';
 import type { Process } from '../machine/index.ts';
 import { sourceFrom, sourcePlace } from './source-places.ts';
@@ -10,17 +11,19 @@ import { runtime } from './runtime.ts';
 interface Wait {
   /** `worker.ts:12` */
   readonly place: string;
-  /** The text of that line, or the place if its file cannot be read. */
-  readonly source: string;
+  /** `handler`: a `catch`, or the loser of a race, which need never run. */
+  readonly kind: 'await' | 'then' | 'handler';
   /** When it began, in milliseconds of the program's monotonic clock. */
   readonly since: number;
 }
 
 export interface Waits {
-  /** Each `await` or `then` of the user's code that has not continued, the latest first. */
+  /** Each `await` of the user's code that is stuck, or else each `then`; the latest first. */
   readonly pending: readonly Wait[];
-  /** The `await` that continued last, if it did so on the last input. */
-  readonly resumed: string | null;
+  /** The source text of the waits of every kind, of which the key of a hang is made. */
+  readonly sources: readonly string[];
+  /** The outermost `await` that threw the uncaught error of the last input. */
+  readonly thrownAt: string | null;
   /** By connection key: where the user's code last connected or wrote. */
   readonly sockets: ReadonlyMap<string, string>;
 }
@@ -39,6 +42,8 @@ export interface Frame {
 }
 
 interface Await extends Wait, Frame {
+  /** The text of that line, or the place if its file cannot be read. */
+  readonly source: string;
   /** The async function whose result it waits for, if it is one of the user's. */
   readonly callee: string | undefined;
 }
@@ -52,22 +57,27 @@ interface Mark {
   readonly sites: readonly NodeJS.CallSite[];
   /** For an `await` or `then`: what it waits for, or null if that has already settled. */
   awaits?: Mark | null;
+  /** That promise itself. */
+  parent?: Promise<unknown> | undefined;
 }
 
 /** `before`: waits that began later, in milliseconds, belong to code that still makes progress. */
 export function findWaits(life: Process, before: number): Waits {
   // Few marks are left at the end. The first replay finds them, the second captures their stacks.
   const first = replay(life, new Set());
-  const left = [...first.pending, ...first.resumed, ...[...first.uses.values()].flat()];
+  const left = [...first.pending, ...first.throwers, ...[...first.uses.values()].flat()];
   const wanted = left.flatMap(({ number, awaits }) => [number, awaits?.number ?? number]);
-  const { pending, resumed, uses } = replay(life, new Set(wanted));
+  const { pending, throwers, uses } = replay(life, new Set(wanted));
   const sockets = [...uses].flatMap(([{ key }, marks]) => {
     const frame = marks.map(({ sites }) => sites.map(frameOf).find(isOwn)).findLast(isOwn);
     return frame === undefined ? [] : [[key, frame.place] as const];
   });
+  const stuck = stuckAwaits(pending.flatMap(ownAwait), before);
+  const shown = stuck.some(({ kind }) => kind === 'await') ? 'await' : 'then';
   return {
-    pending: stuckAwaits(pending.flatMap(ownAwait), before),
-    resumed: resumed.flatMap(ownAwait).at(-1)?.place ?? null,
+    pending: stuck.filter(({ kind }) => kind === shown),
+    sources: stuck.map(({ source }) => source),
+    thrownAt: throwers.flatMap(ownAwait)[0]?.place ?? null,
     sockets: new Map(sockets),
   };
 }
@@ -75,7 +85,10 @@ export function findWaits(life: Process, before: number): Waits {
 function replay(life: Process, wanted: ReadonlySet<number>) {
   const pending = new Map<Promise<unknown>, Mark>();
   const uses = new Map<{ readonly key: string }, Mark[]>();
-  let resumed: Mark[] = [];
+  /** For each promise that has settled on this input, the reaction in which it did. */
+  const settlers = new Map<unknown, Mark | undefined>();
+  let reaction: Mark | undefined;
+  let throwers: Mark[] = [];
   let [since, number] = [0, 0];
   const mark = (above: (...given: never[]) => void, depth: number): Mark => {
     const sites = wanted.has(++number) ? callSites(above, depth) : [];
@@ -85,6 +98,7 @@ function replay(life: Process, wanted: ReadonlySet<number>) {
     if (runtime.current === null) return;
     const made = mark(init, AWAIT_FRAMES);
     if (parent !== undefined) made.awaits = pending.get(parent) ?? null;
+    made.parent = parent;
     pending.set(promise, made);
   };
   const onSocketUse = (link: { readonly key: string }) => {
@@ -96,23 +110,46 @@ function replay(life: Process, wanted: ReadonlySet<number>) {
   const stop = promiseHooks.createHook({
     init,
     before(promise) {
-      const continued = pending.get(promise);
-      if (continued !== undefined) resumed.push(continued);
+      reaction = pending.get(promise);
       pending.delete(promise);
     },
-    settled: (promise) => void pending.delete(promise),
+    after: () => void (reaction = undefined),
+    settled(promise) {
+      settlers.set(promise, reaction);
+      pending.delete(promise);
+    },
   }) as () => void;
   runtime.onSocketUse = onSocketUse;
+  runtime.onUncaught = (promise) => {
+    throwers = [];
+    let step = promise === undefined ? reaction : settlers.get(promise);
+    for (; step?.parent !== undefined && isRejected(step.parent); step = settlers.get(step.parent))
+      throwers.push(step);
+  };
   try {
     life.replay?.(({ steady }) => {
       since = steady;
-      resumed = [];
+      throwers = [];
+      settlers.clear();
     });
   } finally {
     runtime.onSocketUse = null;
+    runtime.onUncaught = null;
     stop();
   }
-  return { pending: [...pending.values()], resumed, uses };
+  return { pending: [...pending.values()], throwers, uses };
+}
+
+/** Only `inspect` tells the state of a promise at once. */
+const isRejected = (promise: Promise<unknown>): boolean =>
+  /^[^{]*\{\s*<rejected>/.test(inspect(promise, { depth: 0, customInspect: false }));
+
+/** The methods of `Promise` lie between the hook and the program's frame. */
+function kindOf(sites: readonly NodeJS.CallSite[]): Wait['kind'] {
+  const caller = sites.findIndex((site) => frameOf(site) !== null);
+  const methods = sites.slice(0, caller).map((site) => site.getFunctionName() ?? '');
+  if (methods.some((name) => /^(?:catch|race|any)$/.test(name))) return 'handler';
+  return methods.includes('then') ? 'then' : 'await';
 }
 
 /** The mark as an `await` of the user's code, if it is one. */
@@ -125,7 +162,9 @@ function ownAwait({ sites, since, awaits }: Mark): Await[] {
     awaits.awaits === undefined &&
     !awaits.sites.some((site) => site.getFunctionName() === 'Promise');
   const callee = isResult ? firstFrame(awaits.sites)?.owner : undefined;
-  return [{ ...frame, source: firstSource(sites) ?? frame.place, since, callee }];
+  return [
+    { ...frame, source: firstSource(sites) ?? frame.place, since, callee, kind: kindOf(sites) },
+  ];
 }
 
 function firstSource(sites: readonly NodeJS.CallSite[]): string | undefined {

@@ -9,8 +9,6 @@ import { STUCK_US } from './exchange.ts';
 
 type End = NonNullable<ProgramState['ended']>;
 
-/** Node's exit code for a top-level `await` that nothing can settle any more. */
-const UNSETTLED = 13;
 const MOST_WAITS = 3;
 /** The request also has a line of its own. */
 const LONGEST_QUOTE = 120;
@@ -46,17 +44,25 @@ export function waitTexts(
     if (ended?.error !== undefined) {
       // An error that a library created outside any call from user code has no user frame.
       const isPlaceless = id === violation?.node && ownFrame(ended.error) === undefined;
-      const place = isPlaceless ? findWaits(life, Infinity).resumed : null;
+      const place = isPlaceless ? findWaits(life, Infinity).thrownAt : null;
       return place === null ? [] : [`${id} got the error from the await at ${place}`];
     }
-    if (ended === null ? !isHang : ended.code !== UNSETTLED) return [];
+    if (ended === null ? !isHang : ended.isDone !== true) return [];
     const { pending, sockets } = findWaits(
       life,
       ended === null ? (now - STUCK_US) / 1000 : Infinity,
     );
     const awaits = pending
       .filter(({ place }, i) => pending.findIndex((other) => other.place === place) === i)
-      .map(({ place, since }) => `${id} has been waiting at ${place} since ${ms(since * 1000)}`);
+      .slice(0, MOST_WAITS)
+      .map(({ place, since, kind }) => {
+        const where = `at ${place} since ${ms(since * 1000)}`;
+        if (kind === 'then') return `${id} has had a pending \`then\` ${where}`;
+        return ended === null
+          ? `${id} has been waiting ${where}`
+          : `${id} had been waiting ${where} when it exited with nothing left to run`;
+      });
+    if (ended !== null) return awaits;
     const stuck = [...connections].flatMap(([key, connection]) => {
       if (connection.exchanges[0]?.from !== node) return [];
       const request = connection.exchanges.find(
@@ -70,6 +76,6 @@ export function waitTexts(
       const quote = cut(request.decoded.text(), LONGEST_QUOTE);
       return [`${id} has no reply to ${quote} on its connection${used}`];
     });
-    return [...awaits.slice(0, MOST_WAITS), ...stuck.slice(0, MOST_WAITS)];
+    return [...awaits, ...stuck.slice(0, MOST_WAITS)];
   });
 }

@@ -1,6 +1,7 @@
 /** The invariants that are checked for all programs, without any rule from the user. */
 import { crashIdentity } from './crash-key.ts';
 import type { Finding, Invariant, Monitor, NodeView } from '../../../engine/index.ts';
+import { UNSETTLED_WARNING } from '../../machine/index.ts';
 import { serverOf } from '../phases/processes.ts';
 import type { ProgramState } from '../protocol.ts';
 import { uncaughtAssertionText } from './assertions.ts';
@@ -46,7 +47,9 @@ export const noUncaughtError = atNode(
     const how = error === undefined ? `with code ${code}` : `with an uncaught error: ${first}`;
     const assertion = uncaughtAssertionText(error ?? '');
     const what = assertion === null ? `exited ${how}` : `failed its assertion ${assertion}`;
-    const message = `${node} ${summary ?? what}`;
+    const isStuck = ended.isDone === true && life.lastTick.stderr.includes(UNSETTLED_WARNING);
+    const why = isStuck ? ': it hangs in a top-level await, with nothing left to run' : '';
+    const message = `${node} ${summary ?? what}${why}`;
     const facts = [{ text: error ?? `exit code ${code}`, node, event }];
     const former = life.lastTick.crash && { formerMessage: `${node} ${ended.summary}` };
     return { message, facts, ...former, ...crashIdentity(program, ended, life.lastTick) };

@@ -29,7 +29,7 @@ function waitsIn(world: World): string[] {
   const beforeUs = Math.min(now - SLOW_US, (Math.max(lastFaultAt, readyAt) + now) / 2);
   const waits = programStates(world).flatMap(({ program, life, ended }) => {
     if (!life.isUserCode || ended !== null) return [];
-    const sources = new Set(findWaits(life, beforeUs / 1000).pending.map(({ source }) => source));
+    const sources = new Set(findWaits(life, beforeUs / 1000).sources);
     return [...sources].slice(0, MOST_WAITS).map((source) => `${program} waits at ${source}`);
   });
   return [...new Set(waits)].toSorted((a, b) => (a < b ? -1 : 1));

@@ -30,7 +30,10 @@ export class Hooks {
     this.undo.push(() => Reflect.set(owner, name, real));
   }
 
-  listen<Name extends 'onEvaluate' | 'onFetch'>(name: Name, call: (typeof runtime)[Name]): void {
+  listen<Name extends 'onEvaluate' | 'onFetch' | 'tracer'>(
+    name: Name,
+    call: (typeof runtime)[Name],
+  ): void {
     runtime[name] = call;
     this.undo.push(() => (runtime[name] = null));
   }

@@ -16,7 +16,7 @@ import { isWaiting } from './idle.ts';
 import { limits, type Limit } from './limits.ts';
 import { EventLoop } from './loop/event-loop.ts';
 import { emit } from './process.ts';
-import { silentWorld, type End, type World } from '../../machine/part.ts';
+import { silentWorld, UNSETTLED_WARNING, type End, type World } from '../../machine/part.ts';
 
 /** Thrown by process.exit(). The process has ended even if the program catches it. */
 const EXIT = Symbol('the process has ended');
@@ -93,8 +93,9 @@ export class Instance extends EventLoop implements Running {
   }
 
   /** Handles an uncaught error as Node does: calls the handlers, or ends the process. */
-  fail(error: unknown, origin = 'uncaughtException'): void {
+  fail(error: unknown, origin = 'uncaughtException', promise?: unknown): void {
     if (this.end !== null) return;
+    runtime.onUncaught?.(promise);
     try {
       if (this.catches(error, origin)) return this.noteSwallowed(error);
       const stack = stackOf(error);
@@ -124,7 +125,7 @@ export class Instance extends EventLoop implements Running {
   rejected(reason: unknown, promise: unknown): void {
     this.nextTick(() => {
       if (emit('unhandledRejection', reason, promise)) this.noteSwallowed(reason);
-      else this.fail(reason, 'unhandledRejection');
+      else this.fail(reason, 'unhandledRejection', promise);
     }, []);
   }
   exit(code: number): never {
@@ -196,6 +197,7 @@ export class Instance extends EventLoop implements Running {
   start(): void {
     this.started = this.wall;
     this.startedSteady = this.steady;
+    runtime.tracer?.onStart();
     const running = this.startOptions.program();
     this.main = 'running';
     const over = () => {
@@ -222,7 +224,7 @@ export class Instance extends EventLoop implements Running {
       if (this.own.events.emit('beforeExit', Number(exitCode ?? 0))) return;
     }
     const isOver = this.main === 'over';
-    if (!isOver) this.world.print('stderr', 'Warning: Detected unsettled top-level await');
+    if (!isOver) this.world.print('stderr', UNSETTLED_WARNING);
     this.finish({ code: Number(exitCode ?? (isOver ? 0 : 13)), isDone: true });
   }
   /** Delivers a signal. Most signals end a process that has no listener for them. */

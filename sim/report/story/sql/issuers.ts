@@ -1,7 +1,8 @@
-/** Which line of the user's code issued each SQL statement, and as part of which work. */
+/** Which line of the user's code issued each message and file call, and as part of which work. */
 import { findCallers, type Origin, type ProgramState } from '../../../programs/cluster/index.ts';
 import type { Connection } from '../connection.ts';
 import type { Exchange } from '../exchange.ts';
+import { likelyOrigins, sureOrigins, type Endpoint } from '../origins.ts';
 import type { Line } from '../timeline.ts';
 import { groupBy } from '../words.ts';
 
@@ -11,7 +12,21 @@ interface Process {
   /** For each of its inputs, the index of the event. */
   readonly events: number[];
   /** Known after its replay. */
-  origins?: Map<Exchange, Origin>;
+  replayed?: Replayed;
+}
+
+interface Replayed {
+  readonly inputs: Endpoint['inputs'];
+  readonly likely: Map<Exchange, Origin>;
+  readonly sure: Map<Exchange, Origin>;
+}
+
+/** A line of the story, and the lines of code behind it. */
+interface Issued {
+  readonly line: Line;
+  /** The statement, command or call, without its values. */
+  readonly kind: string;
+  readonly callers: Origin['callers'];
 }
 
 export class Issuers {
@@ -25,7 +40,7 @@ export class Issuers {
     const process = this.processes.get(life.id) ?? { node, life, events: [] };
     this.processes.set(life.id, process);
     process.life = life;
-    delete process.origins;
+    delete process.replayed;
     while (process.events.length < life.version) process.events.push(event);
   }
 
@@ -37,7 +52,7 @@ export class Issuers {
   /** The event with which the work that made a call began. The first use replays its process. */
   taskOf(call: Exchange, connections: ReadonlyMap<string, Connection>): number | undefined {
     const process = this.senderOf(call);
-    const origin = process && originsIn(process, connections).get(call);
+    const origin = process && replay(process, connections).likely.get(call);
     return origin && (process.events[origin.task] ?? -1);
   }
 
@@ -47,78 +62,41 @@ export class Issuers {
     );
   }
 
-  /** Replays each process that has a statement among `kept`, and gives those lines a place. */
+  /** Replays each process that has a line among `kept`, and gives its lines their places. */
   write(connections: ReadonlyMap<string, Connection>, kept: ReadonlySet<Line>): void {
-    const isStatement = ({ decoded }: Exchange) => decoded.statement !== undefined;
-    const shown = [...connections.values()].flatMap(({ exchanges }) =>
-      exchanges.filter((one) => isStatement(one) && kept.has(one.line)),
-    );
-    const found = [...new Set(shown.flatMap((one) => this.senderOf(one) ?? []))]
-      .flatMap((process) => [...originsIn(process, connections)])
-      .filter(([exchange, { callers }]) => isStatement(exchange) && callers.length > 0)
-      .map(([exchange, { callers }]) => [exchange, callers] as const);
-    const uses = groupBy(found, ([, callers]) => [callers[0]]);
-    for (const same of uses.values()) {
-      // A line that issues several statements for several callers is a helper.
-      const texts = new Set(same.map(([{ decoded }]) => decoded.statement?.text));
-      const outer = new Set(same.flatMap(([, callers]) => callers[1] ?? []));
-      const isHelper = texts.size > 1 && outer.size > 1;
-      for (const [{ line }, [place = '', caller = place]] of same) {
-        line.place = isHelper ? caller : place;
-      }
-    }
+    const all = [...connections.values()].flatMap(({ exchanges }) => exchanges);
+    const issued = [...groupBy(all, (one) => [this.senderOf(one)])].flatMap(([process, sent]) => {
+      if (process === undefined || !sent.some(({ line }) => kept.has(line))) return [];
+      const { likely, sure } = replay(process, connections);
+      return sent.map((one): Issued => {
+        const { statement, name } = one.decoded;
+        const callers = (statement === undefined ? sure : likely).get(one)?.callers ?? [];
+        return { line: one.line, kind: statement?.text ?? name, callers };
+      });
+    });
+    setPlaces(issued);
   }
 }
 
-function originsIn(
-  process: Process,
-  connections: ReadonlyMap<string, Connection>,
-): Map<Exchange, Origin> {
-  if (process.origins !== undefined) return process.origins;
+function setPlaces(issued: readonly Issued[]): void {
+  for (const [place, same] of groupBy(issued, ({ callers }) => callers.slice(0, 1))) {
+    // A line that issues several kinds of requests for several callers is a helper.
+    const kinds = new Set(same.map(({ kind }) => kind).filter((kind) => kind !== 'Connect'));
+    const outer = new Set(same.flatMap(({ callers }) => callers[1] ?? []));
+    const isHelper = kinds.size > 1 && outer.size > 1;
+    for (const { line, callers } of same) line.place = isHelper ? (callers[1] ?? place) : place;
+  }
+}
+
+function replay(process: Process, connections: ReadonlyMap<string, Connection>): Replayed {
+  if (process.replayed !== undefined) return process.replayed;
   const { node, life, events } = process;
-  const found = (process.origins = new Map<Exchange, Origin>());
-  const own = new Set(events);
   const inputs = groupBy(findCallers(life), (_, i) => [events[i]]);
-  for (const [key, { exchanges }] of connections) {
-    const calls = exchanges.filter(
-      (one) =>
-        one.from === node &&
-        own.has(one.events.sent) &&
-        one.isRequest &&
-        one.decoded.isRoutine !== true,
-    );
-    for (const [event, sent] of groupBy(calls, (one) => [one.events.sent])) {
-      const writes = (inputs.get(event) ?? []).flatMap((input) => input.writes);
-      match(
-        sent,
-        writes.filter((one) => one.key === key),
-        found,
-      );
-    }
-    // Prefer the promise that receives the reply, because a statement may have waited in a queue
-    // before it was written.
-    for (const [event, answered] of groupBy(calls, (one) => [one.events.answered])) {
-      if (event === undefined) continue;
-      match(
-        answered,
-        (inputs.get(event) ?? []).flatMap((input) => input.settled),
-        found,
-      );
-    }
-  }
-  return found;
-}
-
-/** A single call gets the last origin. Several are matched only if there is one origin for each. */
-function match(
-  calls: readonly Exchange[],
-  origins: readonly Origin[],
-  found: Map<Exchange, Origin>,
-): void {
-  if (calls.length > 1 && calls.length !== origins.length) return;
-  calls.forEach((call, i) => {
-    const origin = origins.at(i - calls.length);
-    const isWorse = origin?.callers.length === 0 && (found.get(call)?.callers.length ?? 0) > 0;
-    if (origin !== undefined && !isWorse) found.set(call, origin);
-  });
+  const ends = [...connections]
+    .filter(([, { exchanges }]) => exchanges.some(({ from }) => from === node))
+    .map(([key, { exchanges }]): Endpoint => ({ node, key, exchanges, inputs }));
+  const likely = new Map(ends.flatMap((end) => [...likelyOrigins(end)]));
+  const sure = new Map(ends.flatMap((end) => [...sureOrigins(end)]));
+  process.replayed = { inputs, likely, sure };
+  return process.replayed;
 }

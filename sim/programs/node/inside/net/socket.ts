@@ -115,6 +115,7 @@ export class Socket extends Duplex {
     }
     this.setEnds(ends);
     this.link.open(peer, connectionKey(it.id, it.startedSteady, ++it.connections), syn, true);
+    runtime.tracer?.onConnect(this.link.key);
   }
   /** What still arrives on the old connection must not reach the new one. */
   private replaceLink(): void {
@@ -193,9 +194,8 @@ export class Socket extends Duplex {
     if (this.connecting) {
       const message = 'Socket closed before the connection was established';
       const fail = () => done(coded('ERR_SOCKET_CLOSED_BEFORE_CONNECTION', message));
-      this.once('close', fail).once('connect', () => {
-        this.off('close', fail)._dispatch(bytes, done);
-      });
+      const retry = () => this.off('close', fail)._dispatch(bytes, done);
+      this.once('close', fail).once('connect', runtime.tracer?.carry(retry) ?? retry);
       return;
     }
     if (!this.link.isOpen || this.destroyed) {
@@ -203,6 +203,7 @@ export class Socket extends Duplex {
       return;
     }
     this.touch();
+    runtime.tracer?.onWrite(this.link.key, bytes);
     this.link.write(bytes.toString('latin1'), done);
   }
   override _writev(

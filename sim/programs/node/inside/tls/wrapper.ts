@@ -2,7 +2,7 @@
  * A socket on top of another stream. It exchanges a handshake as lines of JSON, and then raw bytes.
  */
 import { Duplex } from 'node:stream';
-import { running } from '../../runtime.ts';
+import { running, runtime } from '../../runtime.ts';
 import type { Options } from '../net/arguments.ts';
 import { Socket, streamOptions } from '../net/socket.ts';
 import { refusal } from '../refusal.ts';
@@ -109,9 +109,10 @@ export abstract class Wrapper<Message> extends Duplex {
     else this._start();
     const message = 'Socket closed before the connection was established';
     const fail = () => done(this.errored ?? coded('ERR_SOCKET_CLOSED_BEFORE_CONNECTION', message));
+    const resume = runtime.tracer?.carry(work) ?? work;
     this.once('close', fail).once('secure', () => {
       this.off('close', fail);
-      work();
+      resume();
     });
   }
 
