@@ -374,7 +374,10 @@ function take(state: ProgramState, input: Input, effects: Actions, isCall = fals
     if (server && next === null && input.kind !== 'hang up') noteExit(state, server, end, effects);
     const repaired = mayGoOn && next === null ? diskAfterRefusal(life, end, effects) : undefined;
     if (mayGoOn && (next !== null || repaired !== undefined)) {
-      if (end.error !== undefined) effects.log({ event: 'printed', context: { text: end.error } });
+      if (end.error !== undefined) {
+        effects.log({ event: 'printed', context: { text: end.error } });
+        if (effects.isStarting === true) noteStartLines(state, [end.error]);
+      }
       return replace(state, effects, next ?? undefined, repaired);
     }
     state.ended = end;
