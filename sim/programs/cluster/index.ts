@@ -46,3 +46,4 @@ export type { NodeSpec } from './protocol.ts';
 export type { KeyedRule } from './checks/observed-states.ts';
 export type { KeyedMessage, RuleResult } from './checks/rule-result.ts';
 export { pathWithArguments } from './path-with-arguments.ts';
+export { hasHadFault } from './servers/running.ts';

@@ -3,3 +3,4 @@ export { statisticsOf, type Outcomes, type Quantiles, type Statistics } from './
 export type { WorkloadDriver } from './adapter/driver.ts';
 export type { CounterAdapter, ListAppendAdapter, LogAdapter } from './adapter/types.ts';
 export type { RegisterAdapter, SetAdapter, TransactionStep } from './adapter/types.ts';
+export type { Attempt } from './adapter/attempts.ts';

@@ -6,6 +6,7 @@ import { fold, loopsOf, repeatsText } from './fold.ts';
 import { count } from './format.ts';
 import { omittedTexts } from './omitted.ts';
 import { ownersOf, tellersOf } from './owners.ts';
+import { cutByPhase, type Start } from './phases.ts';
 import { selectLines, type Question } from './select.ts';
 import { shortener } from './shorten.ts';
 import type { Sources } from './sources.ts';
@@ -42,8 +43,7 @@ export interface Failure {
   readonly waits: boolean;
   /** The lines that the final state refers to. */
   readonly held: readonly Line[];
-  /** Lines with a lower `order` are left out. */
-  readonly firstOrder: number;
+  readonly start: Start | null;
   /** The number of lines that the final state leaves for the story. */
   readonly room: number;
   /** The number of lines from the middle of very long logs, which the timeline lacks. */
@@ -85,9 +85,15 @@ export function momentsOfFailure(run: Run, failure: Failure): Moments {
   if (cut !== null) events.add(cut.last);
   // A history is checked later than the reply that violates it.
   const until = cut?.at ?? (waits ? world.now : violation.at);
-  const past = run.lines.filter(({ at, order }) => order >= failure.firstOrder && at <= until);
+  const past = run.lines.filter(({ at }) => at <= until);
+  const isCited = (line: Line): boolean =>
+    line.kind === 'operation' ||
+    failure.held.includes(line) ||
+    [line.event, ...line.inputs].some((event) => events.has(event));
+  const phases = cutByPhase(past, { world, start: failure.start, until, isCited });
   const hidesConnections = past.some(isUndecoded) && hidesBytes(world);
   const isNoise = (line: Line): boolean =>
+    phases.has(line) ||
     (hidesConnections && (isUndecoded(line) || line.kind === 'connection')) ||
     // A shrink by events has removed its arrival.
     (timeline.hasSlowNodes && line.isUnreceived === true);
@@ -125,7 +131,7 @@ export function momentsOfFailure(run: Run, failure: Failure): Moments {
     ...closing.map((line, i) => ({ ...line, details: [], events: i === 0 ? later : [] })),
   ];
   const left = [...omitted, ...past.filter(isNoise)];
-  return { moments, notes: omittedTexts(left, failure.flooded, selection.isScored) };
+  return { moments, notes: omittedTexts(left, failure.flooded, selection.isScored, phases) };
 }
 
 const isRule = ({ invariant }: Violation): boolean => /^(?:always|eventually)\//.test(invariant);

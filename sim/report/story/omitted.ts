@@ -1,12 +1,15 @@
 /** Says what a story leaves out, so that a reader can tell that from what did not happen. */
 import { list } from '../../faults/index.ts';
 import { count } from './format.ts';
+import type { Phase } from './phases.ts';
 import type { Line } from './timeline.ts';
 import { isUndecoded } from './undecoded.ts';
 import { groupBy } from './words.ts';
 
 /** Each in the singular and the plural. */
 const NAMES = {
+  start: ['line of the start', 'lines of the start'],
+  'earlier read': ['line of an earlier final read', 'lines of earlier final reads'],
   fault: ['fault', 'faults'],
   process: ['start or exit', 'starts and exits'],
   operation: ['start or end of an operation', 'starts and ends of operations'],
@@ -31,8 +34,15 @@ function kindOf(line: Line): keyof typeof NAMES {
  * `… 21 other lines omitted: 12 messages and 9 file writes`. `flooded`: the number of lines from
  * the middle of very long logs. `isScored`: scores have chosen the lines that are shown.
  */
-export function omittedTexts(omitted: readonly Line[], flooded = 0, isScored = false): string[] {
-  const groups: ReadonlyMap<string, Line[]> = groupBy(omitted, (line) => [kindOf(line)]);
+export function omittedTexts(
+  omitted: readonly Line[],
+  flooded = 0,
+  isScored = false,
+  phases?: ReadonlyMap<Line, Phase>,
+): string[] {
+  const groups: ReadonlyMap<string, Line[]> = groupBy(omitted, (line) => [
+    phases?.get(line) ?? kindOf(line),
+  ]);
   const parts = Object.entries(NAMES).flatMap(([kind, [one, many]]) => {
     const length = (groups.get(kind)?.length ?? 0) + (kind === 'log' ? flooded : 0);
     return length === 0 ? [] : [count(length, one, many)];

@@ -17,7 +17,6 @@ import {
   type HostLaunch,
   type ProgramState,
 } from '../../programs/cluster/index.ts';
-import { replicasDriverOf } from '../../programs/replicas/index.ts';
 import { maelstromServices, type Scenario } from '../../scenario/index.ts';
 import { briefLog, type RunObserver, type StoryLine } from '../../trace/index.ts';
 import { transcriptOf, type Appendix, type FullStory } from './appendix.ts';
@@ -36,6 +35,7 @@ import { JsonMessages } from './messages.ts';
 import { momentsOfFailure, momentsOfPass, PAGE, type Harm, type Run } from './moments.ts';
 import { addOperationLines } from './operation-lines.ts';
 import { endText, waitTexts } from './places.ts';
+import { startOf, type Start } from './phases.ts';
 import { RAFT_FIELDS, RaftLines } from './raft-lines.ts';
 import { linkRequests } from './requests.ts';
 import { isPartitionChange, overlapText, withoutClientBridge } from './sides.ts';
@@ -96,8 +96,7 @@ export class ProgramStory extends Teller implements RunObserver {
   private statements: { node: number; log: LogEvent }[] = [];
   private sends: SendRecord[] = [];
   private isStarting = false;
-  /** The end of the start-up. */
-  private readyOrder = 0;
+  private start: Start | null = null;
 
   private readonly hasSlowNodes: boolean;
   private readonly scenario: Partial<Scenario>;
@@ -178,7 +177,7 @@ export class ProgramStory extends Teller implements RunObserver {
     // A timer that does nothing visible is not worth a line, however late it is.
     if (timer !== null && timer === this.timeline.lines.at(-1)) timer.text = '';
     if (this.isStarting && !this.world.isStarting && this.world.now > 0) {
-      this.readyOrder = this.timeline.add('process', [], 'all programs are ready').order;
+      this.start = startOf(this.world, this.timeline.add('process', [], 'all programs are ready'));
     }
     this.isStarting = this.world.isStarting;
     this.fault = null;
@@ -246,8 +245,7 @@ export class ProgramStory extends Teller implements RunObserver {
       waits,
       flooded,
       held: held.lines,
-      // The first edit of replicas only tests their adapter.
-      firstOrder: replicasDriverOf(world) === null ? 0 : this.readyOrder,
+      start: this.start,
       // The final state and the note on omitted lines have one line each.
       room: PAGE - 2 - details.length,
     });

@@ -9,6 +9,7 @@ import { formatDuration } from '../../../support/values/index.ts';
 import { arm, isImpaired, recoveryUs } from '../../cluster/index.ts';
 import { bodyText } from '../format.ts';
 import type { Body, Verdict } from '../workloads/workload.ts';
+import { attemptIn, type Attempt, type Phase } from './attempts.ts';
 import { Client, type Task } from './client.ts';
 import { checkRound, writtenKeys } from './convergence.ts';
 import { mayBeReadOnly, mayHaveLeft } from './excuses.ts';
@@ -37,7 +38,6 @@ const LEAST_ROUND_GAP_US = 500_000;
 const WRITES: readonly string[] = ['write', 'cas', 'add', 'send', 'txn'];
 
 type Driver = NonNullable<World['driver']>;
-type Phase = 'start' | 'first reads' | 'load' | 'final reads' | 'done';
 
 /** A final read that never succeeded. */
 interface Silence {
@@ -50,6 +50,7 @@ export class WorkloadDriver implements Driver {
   phase: Phase = 'start';
   clients: readonly Client[];
   recorder = new Recorder();
+  readonly attempts: Attempt[] = [];
   /** Of the last round of final reads; its positions refer to `operations()`. */
   verdict: Verdict = 'the run ended before its final reads';
   silence: Silence | null = null;
@@ -144,6 +145,7 @@ export class WorkloadDriver implements Driver {
     return Object.assign(new WorkloadDriver(this.test), this, {
       clients: this.clients.map((client) => client.fork()),
       recorder: this.recorder.fork(),
+      attempts: [...this.attempts],
     });
   }
 
@@ -158,6 +160,8 @@ export class WorkloadDriver implements Driver {
 
   private follow(world: World, client: Client, event: PendingEvent): void {
     const { now, eventIndex } = world;
+    const attempt = attemptIn(world, event, client, this.phase);
+    if (attempt !== null) this.attempts.push(attempt);
     const { isBegun, outcome, wasSent } = client.follow(world, event);
     if (isBegun && outcome?.type === 'ok' && this.needsDatabase(client.request)) {
       const why = 'it returned before the database could answer; wait for the reply';
