@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { run as runWorld, timed, World } from '../../sim/engine/index.ts';
-import { differenceIn } from '../../sim/programs/cluster/index.ts';
+import { alonePackages, differenceIn } from '../../sim/programs/cluster/index.ts';
 import { catalogue } from '../../sim/load/registry/catalogue.ts';
 import { openScenario } from '../../sim/load/run/open.ts';
 import type { Opened } from '../../sim/load/run/subject.ts';
@@ -152,6 +152,32 @@ test('state in a package does not leak between nodes, and that package is named'
     'one-1: one-1',
     'one-2: one-2',
   ]);
+});
+
+const counter = 'let count = 0; exports.next = () => ++count;';
+const twoNodes = JSON.stringify({
+  name: 'two of a kind',
+  programs: { one: { run: './one.ts', count: 2 } },
+  duration: '400ms',
+});
+
+slow.each([
+  ['a', 'b'],
+  ['d', 'c'],
+])('the state of %s shows before that of %s, and both are found', async (early, late) => {
+  const names = [early, late, 'unused'].toSorted();
+  const file = folderWith({
+    ...packaged(`counts-${early}`, counter),
+    ...packaged(`counts-${late}`, counter),
+    ...packaged('counts-unused', counter),
+    'one.ts': `
+      ${names.map((name) => `const ${name} = require('counts-${name}');`).join('')}
+      setTimeout(() => console.log(${early}.next()), 10);
+      setTimeout(() => console.log(${late}.next()), 300);`,
+  });
+  const { said } = await runFile(twoNodes, file, '1');
+  expect(said.toSorted()).toEqual(['one-1: 1', 'one-1: 1', 'one-2: 1', 'one-2: 1']);
+  expect(names.map((name) => alonePackages().has(`counts-${name}`))).toEqual([true, true, false]);
 });
 
 slow('a package loads with the environment, name, randomness and timers of its node', async () => {

@@ -74,29 +74,29 @@ async function check(open: Subject, again: () => Promise<Subject>): Promise<Open
       cached?.storeIfSlow(checked);
       return accept(checked);
     };
-    const difference = ({ nodes, course }: Beginning) =>
-      runtime.differenceIn(nodes) ??
-      (course === truth.course ? null : 'sharing it changes the run');
-    const whenShared = (subject: Subject): string | null => {
+    const whenShared = (subject: Subject, events = EVENTS): Difference | null => {
       try {
-        return difference(beginning(subject));
+        const { nodes, course } = beginning(subject, events);
+        const deviation = deviationOf(course, truth.course, events);
+        const text = runtime.differenceIn(nodes);
+        if (deviation === null && text === null) return null;
+        return { text: text ?? 'sharing it changes the run', events: deviation ?? events };
       } catch (error) {
         if (!(error instanceof NotSimulatedError || error instanceof ModuleError)) throw error;
-        return 'sharing it ends the run with an error';
+        return { text: 'sharing it ends the run with an error', events };
       }
     };
-    const first = shared.length === 0 ? difference(truth) : whenShared(open);
-    if (first === null) return await conclude([], []);
-    const own = shared.length === 0 ? first : difference(truth);
+    const first = shared.length === 0 ? null : whenShared(open);
+    const mayBeOwn = shared.length === 0 || first !== null;
+    const own = mayBeOwn ? runtime.differenceIn(truth.nodes) : null;
     if (own !== null) return refusal(open, own);
+    if (first === null) return await conclude([], []);
 
-    const stateful = await smallest(
-      shared,
-      async (names) => whenShared(await openWith(names)) === null,
+    const stateful = await findStateful(shared, first, async (names, events) =>
+      whenShared(await openWith(names), events),
     );
-    const why = `loaded separately for each node, because it keeps state between ticks (${first})`;
-    const remarks = stateful.length === 0 ? [] : [`${stateful.join(', ')}: ${why}`];
-    return await conclude(stateful, remarks);
+    const why = 'loaded separately for each node, because it keeps state between ticks';
+    return await conclude(stateful, [`${stateful.join(', ')}: ${why} (${first.text})`]);
   } catch (error) {
     // The run itself reaches the same limit at once, and reports it.
     if (error instanceof NotSimulatedError) return { ok: true, open };
@@ -106,8 +106,8 @@ async function check(open: Subject, again: () => Promise<Subject>): Promise<Open
 
 interface Beginning {
   readonly nodes: World['nodes'];
-  /** Every input, printed line and observed value of the programs. */
-  readonly course: string;
+  /** Every input, printed line and observed value of the programs, after 0, 1, 2… events. */
+  readonly course: readonly string[];
   /** The limit on events has ended it, before the end of its duration. */
   readonly isFull: boolean;
 }
@@ -123,55 +123,82 @@ function seedWithDelays({ scenario }: Subject): string {
 }
 
 /** The first events of a run. */
-function beginning(open: Subject): Beginning {
+function beginning(open: Subject, length = EVENTS): Beginning {
   const activity = new Activity();
   try {
-    return runBeginning(open, activity);
+    return runBeginning(open, length, activity);
   } finally {
     activity.clear();
   }
 }
 
-function runBeginning(open: Subject, activity: Activity): Beginning {
+function runBeginning(open: Subject, length: number, activity: Activity): Beginning {
   const { drawsFaults: _, ...scenario } = open.scenario;
   const whole = prepare(scenario, { seed: seedWithDelays(open), catalogue: open.catalogue });
   // The user's rules and `finally` are called only for the runs that count.
   const prepared = { ...whole, world: { ...whole.world, invariants: [] } };
-  const course: unknown[] = [];
-  let events = 0;
+  const course: string[] = [];
   const note = ({ nodes }: Pick<WorldView, 'nodes'>) => {
-    activity.show(`${CHECKING}: event ${++events}`);
-    for (const { state } of nodes) course.push(nodeKindOf(open).fingerprint?.(state));
+    course.push(JSON.stringify(nodes.map(({ state }) => nodeKindOf(open).fingerprint?.(state))));
+    activity.show(`${CHECKING}: event ${course.length}`);
   };
-  const slices = runInSlices(prepared, { observers: [{ begin: note, afterEvent: note }] }, EVENTS);
+  const slices = runInSlices(prepared, { observers: [{ begin: note, afterEvent: note }] }, length);
   // The start-up of real servers has many events, and the programs come after it.
-  for (let most = whole.world.startSeed ? undefined : EVENTS; ;) {
+  for (let most = whole.world.startSeed ? undefined : length; ;) {
     const { done, value } = slices.next();
-    if (done !== true && value.counters.events < (most ??= value.counters.events + EVENTS))
+    if (done !== true && value.counters.events < (most ??= value.counters.events + length))
       continue;
     const { nodes, now, readyAt, isStarting } = done === true ? value.world : value;
     const isFull = done !== true && (isStarting || now - readyAt < scenario.duration);
-    return { nodes, course: JSON.stringify(course), isFull };
+    return { nodes, course, isFull };
   }
 }
 
-/** Finds a small subset of `all` that passes, given that `all` does and the empty set does not. */
-async function smallest(
-  all: readonly string[],
-  passes: (some: readonly string[]) => Promise<boolean>,
+/** The length of a beginning that shows how `course` differs from `truth`; null if they agree. */
+function deviationOf(
+  course: readonly string[],
+  truth: readonly string[],
+  length: number,
+): number | null {
+  // A whole beginning also has the start-up of real servers.
+  const last = length < EVENTS ? length : Math.max(course.length, truth.length);
+  for (let events = 0; events <= last; events++) {
+    if (course[events] !== truth[events]) return Math.min(Math.max(events, 1), length);
+  }
+  return null;
+}
+
+/** How a run changes when its nodes share packages. */
+interface Difference {
+  readonly text: string;
+  /** A beginning of this length shows it. */
+  readonly events: number;
+}
+
+/**
+ * Finds the packages that must be separate, one in each round. The runs of a bisection end at the
+ * difference that it explains. A whole beginning then shows whether another one remains.
+ */
+async function findStateful(
+  shared: readonly string[],
+  first: Difference,
+  whenAlone: (names: readonly string[], events: number) => Promise<Difference | null>,
 ): Promise<string[]> {
   const found: string[] = [];
-  let rest = all;
-  while (rest.length > 0 && (found.length === 0 || !(await passes(found)))) {
+  const rest = [...shared];
+  let difference: Difference | null = first;
+  while (difference !== null) {
     // The last element of the shortest sufficient prefix is necessary.
-    let [low, high] = [1, rest.length];
+    let low = 1;
+    let high = rest.length;
     while (low < high) {
       const middle = Math.floor((low + high) / 2);
-      if (await passes([...found, ...rest.slice(0, middle)])) high = middle;
+      const names = [...found, ...rest.slice(0, middle)];
+      if ((await whenAlone(names, difference.events)) === null) high = middle;
       else low = middle + 1;
     }
-    found.push(rest[low - 1] as string);
-    rest = rest.slice(0, low - 1);
+    found.push(...rest.splice(low - 1, 1));
+    difference = rest.length === 0 ? null : await whenAlone(found, EVENTS);
   }
   return found;
 }
