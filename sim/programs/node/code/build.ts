@@ -66,11 +66,18 @@ export const toRun = {
  * Corrects three conversions of esbuild. It treats every result of `require` as CommonJS, although
  * an ES module has its own default export. It turns `import()` into `require`, which may resolve
  * to another file of the package. And it turns `**` into `Math.pow`, which refuses a BigInt.
+ *
+ * Its imports also read the descriptor of each export. For `caller` and `arguments` of an exported
+ * function, V8 then searches the whole stack, at each start of a process.
  */
 export const withInterop = (code: string): string =>
   code
     .replaceAll('.then(() => __toESM(require(', '.then(() => __toESM(__loader.import(')
     .replace(/^(var __pow\d* = )Math\.pow;$/m, '$1__loader.power;')
+    .replace(
+      /!\((desc\d*) = __getOwnPropDesc\d*\((from\d*), (key\d*)\)\) \|\| \1\.enumerable/,
+      '{}.propertyIsEnumerable.call($2, $3) || !{}.hasOwnProperty.call($2, $3)',
+    )
     .replace(
       /^var __toESM = /m,
       '$&(one, asNode) => __loader.isModern(one) ? one : __fromCommonJS(one, asNode), ' +
