@@ -2,6 +2,7 @@
  * Lets real time and Ctrl-C end a start of programs. A start is synchronous and lies deep within
  * the loading of a scenario, so an entry point states its limit here, and the start asks for it.
  */
+import { CtrlCWatch } from './ctrl-c-watch.ts';
 
 export interface StartLimit {
   /** For one start, in real time. */
@@ -37,47 +38,23 @@ export async function withStartLimit<Result>(
   }
 }
 
-/** The REPL's means to notice Ctrl-C without a turn of the event loop. Node has no public one. */
-interface Watchdog {
-  startSigintWatchdog?(): boolean;
-  watchdogHasPendingSigint(): boolean;
-  stopSigintWatchdog(): boolean;
-}
-
-/** Null if this Node has none. Ctrl-C then gives no report of the start. */
-function startedWatchdog(): Watchdog | null {
-  try {
-    const found = (process as unknown as { binding(name: string): Watchdog }).binding('contextify');
-    return found.startSigintWatchdog?.() === true ? found : null;
-  } catch {
-    return null;
-  }
-}
-
 /** Applies the current limits to one start. */
 export class StartGuard {
-  private watchdog: Watchdog | null;
+  private readonly ctrlC: CtrlCWatch | null;
 
   constructor() {
     const isWanted = [...limits].some(({ takesCtrlC }) => takesCtrlC);
-    this.watchdog = isWanted ? startedWatchdog() : null;
+    this.ctrlC = isWanted ? new CtrlCWatch() : null;
   }
 
   endingAfter(passedMs: number): StartEnding | null {
-    if (this.watchdog?.watchdogHasPendingSigint() === true) return 'interrupt';
+    if (this.ctrlC?.wasPressed === true) return 'interrupt';
     return limits.size > 0 && [...limits].every(({ ms }) => passedMs >= ms) ? 'time' : null;
   }
 
   /** Returns whether Ctrl-C was pressed. */
   close(): boolean {
-    const { watchdog } = this;
-    this.watchdog = null;
-    if (watchdog === null) return false;
-    const wasPressed = watchdog.stopSigintWatchdog();
-    // The watchdog has replaced Node's handler, which only a first listener installs again.
-    const listeners = process.rawListeners('SIGINT') as (() => void)[];
-    process.removeAllListeners('SIGINT');
-    for (const listener of listeners) process.on('SIGINT', listener);
-    return wasPressed;
+    this.ctrlC?.close();
+    return this.ctrlC?.wasPressed === true;
   }
 }
