@@ -3,7 +3,12 @@ import channels from 'node:diagnostics_channel';
 import { EventEmitter } from 'node:events';
 import path from 'node:path';
 import { expect, test, vi } from 'vitest';
-import { acceptChanges, undoChanges, watch } from '../../../sim/programs/node/patches/watched.ts';
+import {
+  acceptChanges,
+  exchange,
+  undoChanges,
+  watch,
+} from '../../../sim/programs/node/patches/watched.ts';
 import { runPrograms } from '../run-programs.ts';
 import { slow } from '../../helpers/slow.ts';
 
@@ -66,6 +71,20 @@ test('the stack limit, which the realm sets in every tick, is no change by a pro
   acceptChanges();
   Object.assign(shared, { stackTraceLimit: 100, other: 2 });
   expect(undoChanges().map(({ key }) => key)).toEqual(['other']);
+});
+
+test('an object with many patches shows no trace of them', () => {
+  const shared = { first: 1, second: 2 };
+  const added = Object.fromEntries(Array.from({ length: 50 }, (_, i) => [`colour${i}`, i]));
+  watch(shared);
+  acceptChanges();
+  Object.assign(shared, added);
+  const patches = undoChanges();
+  expect(Reflect.ownKeys(shared)).toEqual(['first', 'second']);
+  patches.forEach(exchange);
+  expect(Reflect.ownKeys(shared)).toEqual(['first', 'second', ...Object.keys(added)]);
+  patches.forEach(exchange);
+  expect(shared).toStrictEqual({ first: 1, second: 2 });
 });
 
 test('a spy of the test stays in place', async () => {

@@ -1,6 +1,7 @@
 /** Snapshots of the classes, prototypes and modules that all programs share. */
 import { types } from 'node:util';
 import { asHost, runtime } from '../runtime.ts';
+import { keepAsDictionary } from './dictionary.ts';
 
 /** Undefined: the property does not exist. */
 type Property = PropertyDescriptor | undefined;
@@ -17,6 +18,8 @@ const OURS = /^Symbol\(schism\./;
 /** The realm sets and restores `Error.stackTraceLimit` in every tick, so no program owns it. */
 const STACK_LIMIT = 'stackTraceLimit';
 const UNCHECKED = new Set<unknown>(['length', 'name', STACK_LIMIT]);
+/** With this many patches, an object costs more in exchanges than in reads. */
+const MANY_PATCHES = 8;
 
 const { getOwnPropertyDescriptor, ownKeys } = Reflect;
 
@@ -76,6 +79,7 @@ class Snapshot {
       .map((key, i): Patch => ({ owner, key, other: properties[i] }))
       .filter(({ key }) => key !== STACK_LIMIT && !OURS.test(String(key)))
       .filter(({ key, other }) => !isSame(getOwnPropertyDescriptor(owner, key), other));
+    if (patches.length >= MANY_PATCHES) keepAsDictionary(owner);
     patches.forEach(exchange);
     // A property that cannot be deleted stays.
     this.take();
