@@ -111,7 +111,7 @@ function runTrial(specs: readonly NodeSpec[], plain: WorldConfig): Discovery {
       runWhile(world, STARTUP_LIMITS.untilUs, () => world.counters.events < most());
     } else if (specs.some(mayBeSilent)) findSilent(specs, config, silent);
   } catch (error) {
-    // A start that was stuck has its log, and is not repeated.
+    // A failed start of real servers has its log, and is not repeated.
     if (error instanceof NotSimulatedError && error.setupLog !== null) throw error;
     // Every run meets the same error, and reports it with its seed.
     if (!(error instanceof NotSimulatedError || error instanceof ModuleError)) throw error;
@@ -134,7 +134,7 @@ function findSilent(specs: readonly NodeSpec[], config: WorldConfig, silent: Set
     watch.follow((goesOn) =>
       runWhile(world, STARTUP_LIMITS.untilUs, () => awaitsServers() && goesOn()),
     );
-    if (startup.areServersStuck(world)) throw watch.errorWithLog();
+    if (startup.areServersToBlame(world)) throw watch.withLog(startup.notReadyError(world));
     runWhile(world, world.now, isWithin);
   }
   for (let round = 0; round <= 2 * specs.length; round++) {

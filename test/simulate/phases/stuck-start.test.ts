@@ -45,11 +45,22 @@ slow('--time ends a stuck start with a log, and leaves a quick one alone (seed 1
   expect(quick.code).toBe(0);
 });
 
-slow('a real server that never becomes ready is started once (seed 1)', async () => {
-  needsLinux();
+slow.each(['sleep 1000', 'sleep 1; exit 1'])(
+  'a real server that ends in `%s` is started once (seed 1)',
+  async (last) => {
+    needsLinux();
+    const follow = vi.spyOn(StartWatch.prototype, 'follow');
+    const start = { args: ['-c', `echo ${WAITS}; ${last}`], ready: [{ port: 80 }] };
+    const { out } = await cli(searchOf({ run: '/bin/sh', start }));
+    expect(readFileSync(logIn(out), 'utf8')).toContain(WAITS);
+    expect(follow).toHaveBeenCalledOnce();
+  },
+);
+
+slow('the failed start of a program is not repeated for its log (seed 1)', async () => {
   const follow = vi.spyOn(StartWatch.prototype, 'follow');
-  const start = { args: ['-c', `echo ${WAITS}; sleep 1000`], ready: [{ port: 80 }] };
-  const { out } = await cli(searchOf({ run: '/bin/sh', start }));
-  expect(readFileSync(logIn(out), 'utf8')).toContain(WAITS);
-  expect(follow).toHaveBeenCalledOnce();
+  const { out } = await cli(searchOf({ run: './db.cjs', ready: { port: 81 } }));
+  expect(readFileSync(logIn(out), 'utf8').split(WAITS)).toHaveLength(2);
+  // The check of determinism and the search each start it, with their own seeds.
+  expect(follow).toHaveBeenCalledTimes(2);
 });

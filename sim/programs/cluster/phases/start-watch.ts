@@ -1,7 +1,8 @@
 /** Follows a start in real time, because the user cannot wait for its limits in virtual time. */
-import type { LogLine, NotSimulatedError, World } from '../../../engine/index.ts';
+import { NotSimulatedError, type LogLine, type World } from '../../../engine/index.ts';
 import { Activity, realMs, StartEndedError, StartGuard } from '../../../support/io/index.ts';
 import type { StartEnding } from '../../../support/io/index.ts';
+import { hasHadFault } from '../servers/running.ts';
 import { takeStartLines } from './start-lines.ts';
 
 /** A quicker start is neither shown nor ended. */
@@ -14,6 +15,10 @@ interface Status {
   /** One line about a node that is not ready. */
   progressText(world: World): string;
   notReadyError(world: World): NotSimulatedError;
+}
+
+export function isFailedStart(error: unknown): error is NotSimulatedError {
+  return error instanceof NotSimulatedError && error.reason === 'not-started';
 }
 
 export class StartWatch {
@@ -35,17 +40,19 @@ export class StartWatch {
   follow<Result>(perform: (goesOn: () => boolean) => Result): Result {
     try {
       return perform(() => this.goesOn());
+    } catch (error) {
+      throw isFailedStart(error) ? this.withLog(error) : error;
     } finally {
       // Ctrl-C may also have failed a system call, and then its error gives way.
       this.end();
     }
   }
 
-  /** The error has the log so far, so nothing repeats the start for that. */
-  errorWithLog(): NotSimulatedError {
-    const error = this.status.notReadyError(this.world);
+  /** Adds the log, so that nothing repeats the start for it. Only a repeat can log a fault. */
+  withLog(error: NotSimulatedError): NotSimulatedError {
     this.keepLines();
-    error.setupLog = this.log;
+    const last = error.unlogged.map((line) => ({ ...line, at: this.world.now }));
+    if (!hasHadFault(this.world)) error.setupLog = [...this.log, ...last];
     return error;
   }
 
@@ -65,7 +72,11 @@ export class StartWatch {
     this.activity.clear();
     const ending = this.guard?.close() === true ? 'interrupt' : this.ending;
     this.guard = undefined;
-    if (ending !== null) throw new StartEndedError(ending, this.errorWithLog());
+    if (ending === null) return;
+    const error = this.status.notReadyError(this.world);
+    this.keepLines();
+    error.setupLog = this.log;
+    throw new StartEndedError(ending, error);
   }
 
   private keepLines(): void {

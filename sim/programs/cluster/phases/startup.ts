@@ -8,7 +8,7 @@ import { awaitsTurn, formingText, RETRY_US, type Forming } from '../servers/form
 import { probeText } from '../servers/local.ts';
 import { probesOf, failedStart, hasHadFault, logText } from '../servers/running.ts';
 import { isService } from './shared-start.ts';
-import { StartWatch } from './start-watch.ts';
+import { isFailedStart, StartWatch } from './start-watch.ts';
 import type { Role } from './state.ts';
 
 export const STARTUP_LIMITS = { untilUs: 180_000_000, events: 200_000 };
@@ -28,8 +28,8 @@ export class Startup {
   /** The programs that never listen: they are ready as soon as they run. */
   private readonly excused: ReadonlySet<string>;
   hasEverStarted = false;
-  /** Real servers were stuck in the first start. Each further one would take as long to say so. */
-  private stuck: NotSimulatedError | null = null;
+  /** Real servers have failed the first start. Each further one would take as long to say so. */
+  private failure: NotSimulatedError | null = null;
 
   constructor(specs: readonly NodeSpec[], excused: ReadonlySet<string>) {
     this.specs = specs;
@@ -100,18 +100,23 @@ export class Startup {
 
   /** Runs the world until all are ready, or until a violation. */
   finish(world: World, limits = STARTUP_LIMITS): void {
-    if (this.stuck !== null) throw this.stuck;
+    if (this.failure !== null) throw this.failure;
     const watch = new StartWatch(world, this);
-    if (watch.follow((goesOn) => runWhileStarting(world, limits, goesOn))) {
-      this.hasEverStarted = true;
-      return;
+    try {
+      watch.follow((goesOn) => {
+        if (!runWhileStarting(world, limits, goesOn)) throw this.notReadyError(world);
+      });
+    } catch (error) {
+      // Other programs start differently in each run, so their failure says nothing of the next.
+      if (isFailedStart(error) && !this.hasEverStarted && this.areServersToBlame(world))
+        this.failure = error;
+      throw error;
     }
-    if (!this.hasEverStarted && this.areServersStuck(world)) this.stuck = watch.errorWithLog();
-    throw this.stuck ?? this.notReadyError(world);
+    this.hasEverStarted = true;
   }
 
-  /** For a start at its limit: whether real servers are to blame, and no fault or other program. */
-  areServersStuck(world: World): boolean {
+  /** For a failed start: whether real servers are to blame, and no fault or other program. */
+  areServersToBlame(world: World): boolean {
     const unready = this.unready(world);
     const isServer = (i: number): boolean => this.roleAt(i).server !== undefined;
     const hasBegun = (i: number): boolean => stateAt(world, i)?.phase === 'starting';
