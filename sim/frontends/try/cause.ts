@@ -109,14 +109,21 @@ const EVENTS: Readonly<Record<string, (names: string, signal: string) => string>
   crash: (names) => `${names} crashes`,
   break: (names) => `the connections of ${names} are reset`,
   stall: (names) => `a connection ${names && `of ${names} `}stalls`,
+  isolate: (names) => `the network cuts off ${names}`,
 };
+
+/** A search puts the node at which it aims on the first side. */
+function splitText(fault: TimedFault['fault']): string {
+  const side = 'sides' in fault ? fault.sides[0] : undefined;
+  return side === undefined ? 'the network splits' : `the network cuts off ${side.join(' and ')}`;
+}
 
 function whenText(faults: readonly TimedFault[], signal: string): string {
   const events = faults
     .filter(({ fault }) => !/^(?:restart|heal|resume)$/.test(fault.kind))
     .map(({ fault }) => {
       const names = 'nodes' in fault ? [fault.nodes].flat().join(' and ') : '';
-      return EVENTS[fault.kind]?.(names, signal) ?? 'the network splits';
+      return EVENTS[fault.kind]?.(names, signal) ?? splitText(fault);
     });
   return events.length === 0 ? 'even without faults' : `when ${[...new Set(events)].join(' and ')}`;
 }

@@ -54,7 +54,7 @@ test.each([
   [
     'no-hang',
     { first: 'if (!(await redis.ping().catch(() => null))) return;' },
-    /^app never answers .* when [^:]*(?:redis|network)[^:]*$/,
+    /^app never answers .* when [^:]*redis[^:]*$/,
   ],
   [
     'recovery',
