@@ -88,7 +88,7 @@ describe('what is found', () => {
     expect(found.out).toContain(`Check fix schism replay ${trace} --lenient`);
     expect((await cli(['replay', trace])).out).toContain('✗ the bug happened again');
     const { out: answer } = await cli(['replay', trace, '--lenient']);
-    expect(answer).toMatch(/It took \d+ runs? to find this failure. Now the saved run fails/);
+    expect(answer).toMatch(/found this failure in run \d+\. Now the saved run fails/);
     const replay = await cli(['replay', trace]);
     expect(replay.code).toBe(0);
     expect(replay.out).toContain(`· ${after} events`);

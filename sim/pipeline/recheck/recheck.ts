@@ -193,16 +193,24 @@ export function answerText(known: Regression, answer: Answer): string {
   return `fails differently: ${now} is violated; the saved violation of ${invariant} was ${missed}`;
 }
 
-/** The failing runs then and now. Each search ends at its first one. Null without an answer. */
+/** The runs that it took to fail, then and now. Null without an answer. */
 export function countsText({ search }: Regression, answer: Answer): string | null {
-  const { outcome, runs, searched = 0 } = answer;
-  if (outcome !== 'still-fails' && outcome !== 'not-found') return null;
-  const tried = runs + searched;
-  const failing = tried === 1 ? 'the saved run fails' : `it took ${count(tried, 'run')}`;
-  const now = outcome === 'not-found' ? `0 of ${number(tried)} runs fail` : failing;
+  if (answer.outcome !== 'still-fails' && answer.outcome !== 'not-found') return null;
+  const now = `Now ${presentCounts(answer)}.`;
   // Only a search that has really happened has a strategy.
-  if (search?.strategy === undefined) return `Now ${now}.`;
-  return `It took ${count(search.runs, 'run')} to find this failure. Now ${now}.`;
+  if (search?.strategy === undefined) return now;
+  return `A search found this failure in run ${number(search.runs)}. ${now}`;
+}
+
+/** Runs near the saved one fail far more often than those of a search, so they count apart. */
+function presentCounts({ outcome, runs, searched }: Answer): string {
+  const near = `${count(runs, 'run')} near the saved one`;
+  if (outcome === 'not-found') {
+    const anew = searched === undefined ? '' : `, and 0 of ${number(searched)} in a new search`;
+    return `0 of ${near} have it${anew}`;
+  }
+  if (searched !== undefined) return `a new search finds it in run ${number(searched)}`;
+  return runs === 1 ? 'the saved run fails' : `it is found within ${near}`;
 }
 
 export function whyOpen({ invariant, subject, isLost }: Regression, answer: Answer): string {
