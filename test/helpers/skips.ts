@@ -11,6 +11,7 @@ const skips: Readonly<Record<string, Readonly<Record<string, RegExp>>>> = {
     'outside/packages/packages.outside.ts': /a second version of Node/,
     'outside/packages/sync-engines.outside.ts': /^sync engines/,
     'outside/real-node/real-node.outside.ts': /better-sqlite3 loses a commit/,
+    'outside/servers/adapters.outside.ts': /timeline of Patroni/,
     'outside/servers/databases.outside.ts': /> (?:a search of \S+ finds a lost write|\S+ passes)$/,
     'outside/services/services.outside.ts': /^NestJS|^Next\.js|plain try gets past a login/,
     'outside/stand-ins/faults.outside.ts': /writes resume after a failover/,
