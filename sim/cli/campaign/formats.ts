@@ -6,7 +6,7 @@ import { packageVersion } from '../../support/package/index.ts';
 import type { Session, UserProblem } from '../terminal/index.ts';
 import { junitText, type TestCase } from '../../report/index.ts';
 import { pathInRepository } from './history.ts';
-import { factsText, labelOf, noteLines } from './text.ts';
+import { commandLine, factsText, labelOf, noteLines } from './text.ts';
 
 export function printLine(type: string, fields: object, { exact }: Session): void {
   // GitHub treats `##[` as a command anywhere in a line. The escape keeps the JSON value unchanged.
@@ -132,11 +132,11 @@ export function sarifOf(review: Review): string {
 }
 
 function linesOf(finding: Reviewed): string[] {
-  const { invariant, message, replay } = finding;
+  const { invariant, message } = finding;
   return [
     `${invariant} is violated (${labelOf(finding)}): ${message}`,
     ...noteLines(finding),
     factsText(finding),
-    replay,
+    commandLine(finding),
   ];
 }

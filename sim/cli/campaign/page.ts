@@ -48,14 +48,15 @@ ${listPart('Not reached', unreached)}
 }
 
 function findingPart(finding: Reviewed, folder: string): Markup {
-  const { id, title, job, message, shrunk } = finding;
+  const { id, title, job, message, shrunk, recheck, replay } = finding;
   const label = labelOf(finding);
   const story = markup`<details ${label === 'new' ? 'open' : ''}><summary>Story</summary>
 <pre tabindex="0">${shrunk?.kept?.story ?? ''}</pre></details>`;
   return markup`<article id="${id}">
 <h3><span class="label ${label}">${label}</span> ${title}</h3>
 <p>${message}</p><p class="dim">${job.file} · ${factsText(finding)}</p>
-${shrunk?.kept ? story : ''}<pre class="command">${finding.replay}</pre>
+${shrunk?.kept ? story : ''}${recheck === null ? '' : markup`<p class="dim">Check fix</p>`}
+<pre class="command">${recheck ?? replay}</pre>
 ${shrunk?.kept ? filesPart(finding, shrunk.kept.trace, folder) : ''}</article>`;
 }
 

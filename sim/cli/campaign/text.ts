@@ -28,6 +28,11 @@ export function headText({ id, targets, seed, shard, commit, merged }: Manifest)
   ].join(' · ');
 }
 
+/** The last line of a finding. */
+export function commandLine({ recheck, replay }: Reviewed): string {
+  return recheck === null ? replay : `Check fix ${recheck}`;
+}
+
 /** `more` holds extra rows for the closing table. */
 export function reviewText(
   review: Review,
@@ -38,17 +43,17 @@ export function reviewText(
   const { findings, gone, summary, since } = review;
   const { outcome, reasons, warnings = [] } = review.verdict;
   const blocks = findings.map((finding) => {
-    const { job, title, key, message, replay, isExpected } = finding;
+    const { job, title, key, message, isExpected } = finding;
     const label = (isExpected ? paint.dim : paint.bad)(labelOf(finding).padEnd(9));
     const lines = [
       `${paint.bold(title)} in ${job.file}`,
       message,
       ...noteLines(finding),
       factsText(finding),
-      replay,
     ];
     const entry = key === undefined || isExpected ? null : knownEntryText({ ...finding, key });
     if (entry !== null) lines.push(`to accept it, add to \`known\`: ${entry}`);
+    lines.push(commandLine(finding));
     return `  ${label} ${lines.join(`\n${' '.repeat(12)}`)}\n`;
   });
   const shown = reasons.slice(0, SHOWN).map(reasonText);

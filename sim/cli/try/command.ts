@@ -142,8 +142,9 @@ function reportText(report: Report, session: Session): string {
     ...findings.flatMap(({ message, needs, trace, page }) => [
       `${paint.bad(paint.no)} ${message}`,
       ...rareLines(needs).map((line) => `  ${line}`),
-      ...(trace === null ? [] : [paint.dim(`  ${call} explain ${quoted(trace)}`)]),
-      ...(page === null ? [] : [paint.dim(`  ${page}`)]),
+      ...(trace === null ? [] : [paint.dim(`  Explain   ${call} explain ${quoted(trace)}`)]),
+      ...(page === null ? [] : [paint.dim(`  Report    ${page}`)]),
+      ...(trace === null ? [] : [`  Check fix ${call} replay ${quoted(trace)} --lenient`]),
     ]),
     ...(verdict.outcome === 'failed' ? reachedLines(report).map((one) => paint.dim(one)) : []),
     ...verdict.reasons.map(

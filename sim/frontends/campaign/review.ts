@@ -36,6 +36,8 @@ export interface Reviewed extends Finding {
   readonly paths: ArtifactPaths | null;
   /** The command that reproduces it: a replay, or a search of its batch if there is no trace. */
   readonly replay: string;
+  /** The command that checks a fix. Null without a trace, and for an expected violation. */
+  readonly recheck: string | null;
 }
 
 const CUT = 'the time limit came before the end of --runs; resume the campaign with more --time';
@@ -199,7 +201,8 @@ export class Review {
     const { job } = finding;
     const search = `search ${quoted(job.file)}${searchFlags(job, this.summary.manifest)}`;
     const replay = `${this.style.call} ${paths ? `replay ${quoted(paths.trace)}` : search}`;
-    return { ...finding, novelty: noveltyOf(finding, this.before), paths, replay };
+    const recheck = paths && !finding.isExpected ? `${replay} --lenient` : null;
+    return { ...finding, novelty: noveltyOf(finding, this.before), paths, replay, recheck };
   }
 
   /** Null unless the trace on disk matches the one in the journal. */

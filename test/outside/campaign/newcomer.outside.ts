@@ -40,7 +40,10 @@ test('one command leads to findings in a protocol and in programs, and each repl
   expect(said).toMatch(/new +always\/together.*new +lock\/mutual-exclusion/s);
   const replays = said.match(/npx --no schism replay .*/g) ?? [];
   expect(replays.length).toBeGreaterThanOrEqual(2);
-  for (const replay of replays) expect(shell(replay, 0)).toContain('violated');
+  for (const replay of replays) {
+    const checked = shell(`${replay} --json`, 1);
+    expect(checked).toMatch(/"outcome":"still-fails","runs":1,/);
+  }
 });
 
 test('a search of programs prints their story, without leaders or epochs', () => {
