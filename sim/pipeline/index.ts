@@ -73,13 +73,7 @@ export {
   type Verdict,
   type ViolationSummary,
 } from './verdict/verdict.ts';
-export {
-  outcomeText,
-  verdictAfterFailures,
-  verdictText,
-  warningsText,
-  whyInconclusive,
-} from './verdict/verdict-text.ts';
+export { outcomeText, verdictText, warningsText, whyInconclusive } from './verdict/verdict-text.ts';
 export { variantWorld } from './shrink/variants.ts';
 export {
   MOST_FAILURES,

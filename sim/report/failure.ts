@@ -51,10 +51,7 @@ export function causeText(given: Cause & { readonly told?: Partial<Cause> }, sty
 }
 
 /** A user's message may not name its rule, so the rule's title comes before it. */
-export function headline(
-  cause: Pick<Cause, 'violation' | 'title' | 'isExpected'>,
-  style: Style,
-): string {
+function headline(cause: Cause, style: Style): string {
   const { violation, title, isExpected } = cause;
   const { invariant, message } = violation;
   const { paint } = style;

@@ -14,6 +14,8 @@ export interface Reported extends Cause {
   readonly failsBy: 'events' | 'faults';
   /** Null when the run came from a trace. */
   readonly found: { readonly run: number; readonly runsMade?: number; readonly arm: string } | null;
+  /** The regression file that has led to it. */
+  readonly regressionFile?: string | undefined;
   /** Null when the run could not be repeated for shrinking. */
   readonly shrunk: Shrunk | null;
   /** The message of an error that has ended the shrink. */
@@ -86,14 +88,16 @@ export function toldJson({ told }: Reported, paths: ArtifactPaths | null) {
 
 /** How it was found and shrunk. */
 export function shrinkText(reported: Reported, style: Style): string {
-  const { found, kept, lengths, tunedOptions, told } = reported;
+  const { found, kept, lengths, tunedOptions, told, regressionFile } = reported;
   const { isVerbose = false } = style;
   // A shrink that was cut short has not tried to remove every behaviour.
   const isOpen = reported.shrunk?.isMinimal === false || reported.hasLongerWithLess === true;
   const needs = isOpen ? 'May need' : 'Needs';
   const strategy = isVerbose ? ` (strategy: ${found?.arm})` : '';
   const sentences = [
-    found && `Found in run ${number(found.runsMade ?? found.run + 1)}${strategy}`,
+    found &&
+      !regressionFile &&
+      `Found in run ${number(found.runsMade ?? found.run + 1)}${strategy}`,
     shrunkLine(reported, isVerbose),
     told && toldLine(told),
     tunedOptions.length > 0 && `Needs ${list(tunedOptions)}, which the scenario does not set`,
@@ -110,7 +114,22 @@ export function shrinkText(reported: Reported, style: Style): string {
       'The run passes with more time: set `recoveryTime` (in a scenario: `recovery_time`)',
     kept === null && 'No trace saved: no scenario reproduces this run',
   ];
-  return lines.map((line) => (line ? noteText(line, style) : '')).join('');
+  const notes = lines.map((line) => (line ? noteText(line, style) : ''));
+  return foundAgainText(regressionFile) + notes.join('');
+}
+
+/** Empty without a file. The line is not folded, because a path may have spaces. */
+export function foundAgainText(regressionFile: string | undefined): string {
+  return regressionFile === undefined
+    ? ''
+    : `  Found again by ${printable(regressionFile)}
+`;
+}
+
+/** Empty unless the shrink has stopped early. */
+export function continueText({ unfinished }: ArtifactPaths, { call }: Style): string {
+  if (unfinished === undefined) return '';
+  return table([['Continue', `${call} shrink ${quoted(unfinished)}`]]);
 }
 
 export interface ShrinkProgress {
@@ -130,19 +149,20 @@ export function keptText(paths: ArtifactPaths, style: Style): string {
 }
 
 /** The last row of a report: how to learn whether the bug is still there. */
-export function recheckText(paths: ArtifactPaths, { call }: Style): string {
+function recheckText(paths: ArtifactPaths, { call }: Style): string {
   const { checkedBy, told = paths } = paths;
   if (checkedBy === undefined) return '';
   const how =
     checkedBy === 'replay'
       ? `${call} replay ${quoted(told.trace)} --lenient`
-      : `run ${checkedBy.test} again; only the test has all its checks`;
+      : `run ${checkedBy.test} again`;
   return table([['Check fix', how]]);
 }
 
-export function filesText(paths: ArtifactPaths, { call, isVerbose }: Style): string {
-  const { scenario, trace, told, unfinished, checkedBy } = paths;
-  const showsReplay = checkedBy !== 'replay' || isVerbose === true;
+function filesText(paths: ArtifactPaths, style: Style): string {
+  const { call, isVerbose } = style;
+  const { scenario, trace, told, checkedBy } = paths;
+  const showsReplay = checkedBy === undefined || isVerbose === true;
   const shown = told ?? paths;
   const further = [
     ['Trace', trace],
@@ -155,13 +175,12 @@ export function filesText(paths: ArtifactPaths, { call, isVerbose }: Style): str
   const rows = [
     ['Report', shown.page ?? shown.markdown ?? null],
     ['Replay', showsReplay ? `${call} replay ${quoted(shown.trace)}` : null],
-    ['Continue', unfinished === undefined ? null : `${call} shrink ${quoted(unfinished)}`],
     ...(isVerbose === true ? further : []),
   ] as const;
   const files = table(
     rows.flatMap(([name, text]) => (text === null ? [] : [[name, text] as const])),
   );
-  return told !== undefined && isVerbose === true ? `${files}  ${TWO_RUNS}\n` : files;
+  return told !== undefined && isVerbose === true ? files + noteText(TWO_RUNS, style) : files;
 }
 
 const TWO_RUNS =
@@ -184,7 +203,7 @@ function shrunkLine(reported: Reported, isVerbose: boolean): string {
   if (reported.shrinkError !== undefined)
     return `Not shrunk: the shrinker failed with ${printable(reported.shrinkError)}`;
   if (shrunk === null) return 'Not shrunk: the run could not be reproduced from its events';
-  if (shrunk.isKept === true) return 'Not shrunk again: it comes from a regression file';
+  if (shrunk.isKept === true) return 'Not shrunk again';
   const { before, steps, replays, isMinimal, isRough = false } = shrunk;
   // The steps of a hang end at its last fault, but its run goes on.
   const after = (faults && reported.kept?.trace.events.length) ?? steps.length;

@@ -1,8 +1,9 @@
 /** Reports of a run for commands and tests: story, failure, HTML and JUnit. */
 export { firstWrongStepLine, markWrongStep, type WrongStep } from './early-warning.ts';
-export { causeText, headline, type Cause } from './failure.ts';
+export { causeText, type Cause } from './failure.ts';
 export { whyText } from './why.ts';
-export { filesText, keptText, recheckText } from './found.ts';
+export { layOutFailure, type FailureParts } from './layout.ts';
+export { foundAgainText, keptText } from './found.ts';
 export { shrinkProgressText, shrinkText, toldJson, toldStory } from './found.ts';
 export type { ArtifactPaths, Told, Reported, ShrinkProgress } from './found.ts';
 export { junitText, type TestCase } from './junit.ts';

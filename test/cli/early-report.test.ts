@@ -21,7 +21,7 @@ writeFileSync(
   file,
   '{ programs: { app: { run: ./late.cjs } }, faults: [{ at: 900ms, pause: app }], duration: 1s }',
 );
-const SENTENCE = /✗ programs\/no-uncaught-error: .*too late/;
+const INVARIANT = /violates programs\/no-uncaught-error/;
 const STORY = /\d+ ms {2}(?:▶ )?app exits with an uncaught Error: too late/;
 
 /** Presses Ctrl-C at the first note that matches, and keeps the trace as it is then. */
@@ -37,7 +37,8 @@ async function searchUntil(note: RegExp, ...flags: string[]) {
     note(text) {
       result.err += text;
       if (!note.test(text)) return;
-      copyFileSync(trace, result.copy);
+      // A signal's handler runs only when the current work yields.
+      queueMicrotask(() => copyFileSync(trace, result.copy));
       interrupt?.();
     },
     readInput: () => new Uint8Array(),
@@ -52,7 +53,7 @@ async function searchUntil(note: RegExp, ...flags: string[]) {
 }
 
 slow.each([
-  ['the violation', SENTENCE, []],
+  ['the invariant', INVARIANT, []],
   ['with -v, the story', STORY, ['-v']],
 ])('%s is printed before the shrink, and Ctrl-C then gives a report', async (_, note, flags) => {
   const { out, err, code, copy } = await searchUntil(note, ...flags);

@@ -11,6 +11,9 @@ const SECONDS = /\d+\.\d s\b/g;
 
 const linesOf = (text: string): string[] => text.trimEnd().split('\n');
 
+/** What a test runner has printed, on one line, so that no fold splits a phrase. */
+export const unfolded = (text: string): string => text.replaceAll(/\s+/g, ' ');
+
 /** `shown`, a block of `page`, is the output `real`, or an excerpt of it if it has a gap. */
 export function expectShown(page: string, shown: string, real: string): void {
   if (linesOf(shown).includes(GAP)) expectExcerpt(page, shown, real);

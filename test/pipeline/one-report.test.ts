@@ -16,6 +16,7 @@ import type { StoryLine } from '../../sim/report/story/index.ts';
 import { isBuilt } from '../../sim/report/viewer/index.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
 import { failureOf } from '../simulate/phases/project.ts';
+import { savedFiles } from '../helpers/saved-files.ts';
 import { slow } from '../helpers/slow.ts';
 
 expect.extend(runMatchers);
@@ -46,7 +47,7 @@ function storyInPage(trace: string): string[] {
 
 /** A report leaves out the last lines of a story if they only repeat it. */
 async function expectEverywhere(report: string) {
-  const trace = /replay (\S+)/.exec(report)?.[1] ?? '';
+  const trace = /replay (\S+)/.exec(report)?.[1] ?? savedFiles(report).trace;
   const story = storyIn((await cli(['explain', trace])).out);
   const told = storyIn(report);
   expect(told.length).toBeGreaterThan(2);
@@ -154,7 +155,7 @@ describe('a failed property', () => {
     const anyScenario = scenarios({ base: { protocol: 'raft', mutants: ['quorum-half'] } });
     const { message } = errorOf(fc.property(anyScenario, (run) => run.holds()));
     expect(message.match(/^ +protocol: raft$/gm)).toHaveLength(1);
-    expect(message.match(/were both elected/g)).toHaveLength(1);
+    expect(message.match(/n\d were both elected/g)).toHaveLength(1);
     expect(message).toMatch(/ ms +▶ .*becomes leader of term/);
   });
 

@@ -103,6 +103,8 @@ for (const kind of ['schedules', 'scenarios']) {
     expect([firstHolds(buggy, lucky), firstHolds(correct, lucky)]).toEqual([false, true]);
     const retry = () => fc.check(safe, { seed: lucky, numRuns: 1 }).failed;
     expect([retry(), retry()]).toEqual([true, true]);
+    const again = { seed: lucky, numRuns: 1, reporter: reportingTo(folder) };
+    expect(() => fc.assert(safe, again)).toThrow(readdirSync(regressions)[0]);
     expect(readdirSync(regressions)).toHaveLength(1);
     warn.mockRestore();
   });

@@ -5,6 +5,7 @@ import { simulate, type SimulateOptions } from 'schism';
 import { afterAll, expect, test } from 'vitest';
 import { rulesModule } from '../../sim/programs/cluster/index.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
+import { savedFiles } from '../helpers/saved-files.ts';
 import { slow } from '../helpers/slow.ts';
 
 const folder = temporaryFolder();
@@ -30,7 +31,7 @@ async function failure(options: Partial<SimulateOptions>) {
     () => 'passed',
     (error: unknown) => (error as Error).message,
   );
-  const stem = /(out\/\S+)\.msgpack/.exec(message)?.[1] ?? '';
+  const { stem } = savedFiles(message);
   stems.push(stem);
   return { message, scenario: `${stem}.yaml`, trace: `${stem}.msgpack` };
 }
@@ -43,13 +44,12 @@ const counter = program(
 );
 const killed = { programs: { counter }, faults: ['kill'] } as const;
 
-slow('the failure and the replay name the files that the trace needs', async () => {
-  const { trace, message } = await failure({
+slow('the replay names the files that the trace needs', async () => {
+  const { trace } = await failure({
     ...killed,
     always: { 'it runs once': ({ counter }) => !counter?.some(({ isAgain }) => isAgain) },
   });
   const rules = trace.replace('msgpack', 'rules.mjs');
-  expect(/^ +Needs +(\S+)/m.exec(message)?.[1]).toBe(rules);
   rmSync(rules);
   expect(await cli(['replay', trace])).toMatchObject({
     code: 2,
@@ -233,5 +233,5 @@ slow('an abort ends a search within a run, and a shrink with the failure that it
     return failure({ ...options, always: { rule } });
   };
   expect((await aborting((n) => n === 1000)).message).toBe('aborted');
-  expect((await aborting((n) => n === 3000)).message).toMatch(/n = 3000[\s\S]*replay /);
+  expect((await aborting((n) => n === 3000)).message).toMatch(/n = 3000[\s\S]*Report /);
 });

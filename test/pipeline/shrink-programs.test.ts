@@ -19,6 +19,7 @@ import { openScenario, subjectOf, type Subject } from '../../sim/load/run/index.
 import { recordSteps } from '../../sim/search/shrink/index.ts';
 import { followSteps, runScenario, stepOf } from '../../sim/trace/index.ts';
 import { temporaryFolder } from '../cli/harness.ts';
+import { failuresText } from '../../sim/pipeline/index.ts';
 import { slow } from '../helpers/slow.ts';
 
 const verbose = { ...plainStyle(), isVerbose: true };
@@ -213,7 +214,7 @@ describe('a rule that is independent of time', () => {
     const { saved } = await shrunk(await failing(declared), 'cut', { isOutOfTime: () => true });
     expect(shrinkText(saved, verbose)).toContain('stopped early');
     assert(saved.paths);
-    expect(keptText(saved.paths, style)).toMatch(/Continue +.* shrink \S+cut\.msgpack/);
+    expect(failuresText([saved], style)).toMatch(/Continue +.* shrink \S+cut\.msgpack/);
   });
 });
 

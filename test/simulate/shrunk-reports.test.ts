@@ -82,6 +82,6 @@ test('`describe` is saved for `shrink`, and a report has no control characters',
   expect(text.replaceAll('\n', '')).not.toMatch(/\p{Cc}/u);
   const scenario = readFileSync(savedFiles(text).scenario, 'utf8');
   expect(scenario).toMatch(/^describe: .*\.rules\.mjs$/m);
-  const rules = readFileSync(/Needs +(\S+\.rules\.mjs)/.exec(text)?.[1] ?? '', 'utf8');
+  const rules = readFileSync(`${savedFiles(text).stem}.rules.mjs`, 'utf8');
   expect(rules).toContain('export const describe = ');
 });

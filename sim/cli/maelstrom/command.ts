@@ -1,13 +1,7 @@
 /** `schism maelstrom test`: builds a scenario from the flags, runs it and prints the result. */
 import { basename } from 'node:path';
 import { statisticsOf } from '../../programs/maelstrom/index.ts';
-import {
-  checkPlace,
-  failuresText,
-  verdictAfterFailures,
-  integerSeed,
-  outcomeText,
-} from '../../pipeline/index.ts';
+import { checkPlace, failuresText, integerSeed, outcomeText } from '../../pipeline/index.ts';
 import { coveredIn, summaryOf, verdictText, withOptions } from '../../pipeline/index.ts';
 import { catalogue } from '../../load/registry/index.ts';
 import { coveredText } from '../../evidence/index.ts';
@@ -90,16 +84,17 @@ async function testNode(
     io.print(`${JSON.stringify({ valid, ...summary, statistics })}\n`);
   } else {
     const of = totals.runs > 1 ? `  The last of ${totals.runs} runs:\n` : '';
-    if (statistics !== null) io.print(`${of}${statisticsText(statistics)}\n`);
+    // The statistics are not those of the shrunk run, which the report of a failure tells.
+    const showsStatistics = saved === null || session.isVerbose === true;
+    if (statistics !== null && showsStatistics) io.print(`${of}${statisticsText(statistics)}\n`);
     const more = totals.runs === 1 ? '; use --test-count 100 to try more seeds' : '';
     const covered = coveredIn(target, totals);
     const isOff = flags.workload === 'lin-kv' && covered.raftRuns === undefined;
     const raft = isOff ? "; Raft's five invariants were off" : '';
     const done = coveredText(covered);
     const passed = `${outcomeText('passed', session)}: no violation in ${done}${raft}`;
-    io.print(failuresText(failures, session, { firstSeed: Number(seed) }));
+    io.print(failuresText(failures, session, { firstSeed: Number(seed), verdict }));
     if (saved === null) io.print(`${verdictText(verdict, passed + more, session)}\n`);
-    else io.print(verdictAfterFailures(verdict, session));
     // An error that ends only one thread or task shows as a timeout.
     if (verdict.outcome === 'inconclusive' && flags.logStderr === undefined)
       io.print('  --log-stderr prints what the nodes log, such as the error of a handler\n');

@@ -2,7 +2,7 @@
 import { coveredText, exitRows, type Covered } from '../../evidence/index.ts';
 import { messagesOf } from '../../reasons/index.ts';
 import { outcomeText, warningsText, type Verdict } from '../../pipeline/index.ts';
-import { acceptText, firstWrongStepLine, rareText } from '../../report/index.ts';
+import { acceptText, firstWrongStepLine, foundAgainText, rareText } from '../../report/index.ts';
 import { count, some } from '../../report/story/index.ts';
 import { quoted, table, type Session } from '../terminal/index.ts';
 import type { RunFlags } from './flags.ts';
@@ -28,6 +28,8 @@ interface Counted {
   /** The seeds of runs that were interrupted. They are not among `done`. */
   readonly unfinished: readonly string[];
   readonly covered: Covered;
+  /** Those that still lead to a failure. */
+  readonly regressionFiles: readonly string[];
 }
 
 export function manySeedsText(counted: Counted, flags: RunFlags, session: Session): string {
@@ -53,6 +55,7 @@ export function manySeedsText(counted: Counted, flags: RunFlags, session: Sessio
     const where = 'near a regression file; leave out --runs to see that run';
     lines.push(`  ${paint.bad(paint.no)} ${invariant} is violated ${where}\n`);
   }
+  lines.push(...counted.regressionFiles.map(foundAgainText));
   const head = `${file}: ${count(done, 'run')}, seeds ${first} to ${last}\n`;
   const hasKnown = verdict.warnings?.some(({ code }) => code === 'known-failure') === true;
   const clean = hasKnown ? 'no new failure' : 'no invariant is violated';

@@ -218,7 +218,8 @@ export async function runMany(
   } else {
     const last = seedAfter(first, Math.max(0, done + unfinished.length - 1));
     const counted = { file, first, last, done, violations, verdict, cutShort, unfinished, covered };
-    io.print(manySeedsText(counted, flags, session));
+    const regressionFiles = kept.flatMap((failure) => regressions?.fileOf(failure) ?? []);
+    io.print(manySeedsText({ ...counted, regressionFiles }, flags, session));
   }
   return { verdict, covered };
 

@@ -49,5 +49,5 @@ export async function askFirst(
     ? subjectOf(kept.text, subject.file, subject.catalogue)
     : subject;
   const open = changed(written, removing('expect'));
-  return { plan: { ...plan, open, seed }, conclude };
+  return { plan: { ...plan, open, seed, regressionFile: regressions.fileOf(failure) }, conclude };
 }

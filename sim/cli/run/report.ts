@@ -1,7 +1,7 @@
 /** The result of a run as text: the story, the verdicts and follow-up commands. */
 import type { Violation } from '../../engine/index.ts';
-import { widthOf } from '../../support/io/index.ts';
-import { flagsText, verdictAfterFailures, warningsIn } from '../../pipeline/index.ts';
+import { noteText, widthOf } from '../../support/io/index.ts';
+import { flagsText, warningsIn } from '../../pipeline/index.ts';
 import { headText, quoted, table, thrownText, type Session } from '../terminal/index.ts';
 import { coveredBy, coveredText, exitRows, tallyRun } from '../../evidence/index.ts';
 import { protocolText } from '../../load/run/index.ts';
@@ -10,6 +10,8 @@ import {
   causeText,
   type Cause,
   formatStory,
+  foundAgainText,
+  layOutFailure,
   rareText,
   type RareNeed,
   acceptText,
@@ -72,22 +74,41 @@ export function printResult(
   }
   const isVerbose = flags.verbose > 0;
   const { violation } = run;
+  const covered = coveredBy(tallyRun(plan.open, run.world));
+  const details = [
+    violation === null || isVerbose ? `${verdictTable(outcome, session, isVerbose)}\n` : '',
+    thrown === '' ? '' : `${thrown.replace(/^\n/, '')}\n`,
+    foundAgainText(plan.regressionFile),
+  ].join('');
+  if (outcome.outcome === 'failed' && violation !== null && !violation.isKnown) {
+    const parts = {
+      failures: [causeOf(outcome, violation)],
+      found: details + noteText(`Found with ${runIdLine(outcome)}`, session),
+      rows: shrinkRows(outcome, session),
+      notes: [table(repeatRows(plan, flags, session))],
+      besides: table(exitRows(covered), undefined, widthOf(session)),
+      warnings: outcome.verdict.warnings,
+      paths: plan.trace && {
+        trace: plan.trace.path,
+        scenario: null,
+        page,
+        checkedBy: 'replay' as const,
+      },
+    } as const;
+    io.print(layOutFailure(parts, session));
+    return;
+  }
   if (violation === null) io.print(`${formatStory(storyData, session)}\n`);
   else io.print(causeText(causeOf(outcome, violation), session));
-  if (violation === null || isVerbose) io.print(verdictTable(outcome, session, isVerbose) + '\n');
-  if (thrown !== '') io.print(`${thrown.replace(/^\n/, '')}\n`);
-  // The first line of a violation has said that the run fails.
-  const isSaid = outcome.outcome === 'failed' && violation !== null && !violation.isKnown;
-  if (isSaid) io.print(verdictAfterFailures(outcome.verdict, session));
-  else io.print(`${verdictLine(outcome, session)}\n\n`);
+  io.print(`${details}${verdictLine(outcome, session)}\n\n`);
   const isClean = outcome.outcome === 'passed' && violation === null;
-  const covered = coveredBy(tallyRun(plan.open, run.world));
   const rows = isClean ? [['Covered', coveredText(covered)] as const] : [];
   io.print(table([...rows, ...exitRows(covered)], 8, widthOf(session)));
   const unexpected = outcome.verdict.failures.filter(({ expected }) => !expected);
   const steps = outcome.firstWrongStep ? [outcome.firstWrongStep] : [];
   if (unexpected.length > 0) io.print(acceptText([...unexpected, ...steps], session));
-  io.print(`${commands(outcome, page, flags, session)}\n${runIdLine(outcome)}\n`);
+  const commands = [...traceRows(plan, page, session), ...repeatRows(plan, flags, session)];
+  io.print(`${table(commands, 8)}\n${runIdLine(outcome)}\n`);
 }
 
 function causeOf(report: RunReport, violation: Violation): Cause {
@@ -105,32 +126,27 @@ function causeOf(report: RunReport, violation: Violation): Cause {
   };
 }
 
-/** Follow-up commands, ready to copy. */
-function commands(
-  { plan, run, outcome }: RunReport,
-  page: string | null,
-  flags: RunFlags,
-  { call }: Session,
-): string {
-  const rows: (readonly [string, string])[] = [];
-  if (plan.trace !== null) {
-    const path = quoted(plan.trace.path);
-    rows.push(page === null ? ['Trace', plan.trace.path] : ['Report', page]);
-    const hasBug = outcome === 'failed' && run.violation !== null;
-    if (!hasBug) rows.push(['Replay', `${call} replay ${path}`]);
-    // Only a short run is told whole.
-    const isLong = hasBug && run.events > SHORT_RUN;
-    if (isLong) rows.push(['Shrink', `${call} shrink ${path}`]);
-    if (hasBug) rows.push(['Check fix', `${call} replay ${path} --lenient`]);
-  } else if (plan.file !== '-') {
-    const trace = flags.trace ? '' : ' --no-trace';
-    rows.push([
-      'Repeat',
-      `${call} ${quoted(plan.file)} --seed ${quoted(plan.seed)}${scenarioFlags(flags)}${trace}`,
-    ]);
-  }
-  const width = Math.max(8, ...rows.map(([name]) => name.length));
-  return rows.map(([name, text]) => `  ${name.padEnd(width)} ${text}\n`).join('');
+type Row = readonly [string, string];
+
+function traceRows({ trace }: Plan, page: string | null, { call }: Session): Row[] {
+  if (trace === null) return [];
+  return [
+    page === null ? ['Trace', trace.path] : ['Report', page],
+    ['Replay', `${call} replay ${quoted(trace.path)}`],
+  ];
+}
+
+/** Only a short run is told whole. */
+function shrinkRows({ plan: { trace }, run }: RunReport, { call }: Session): Row[] {
+  if (trace === null || run.events <= SHORT_RUN) return [];
+  return [['Shrink', `${call} shrink ${quoted(trace.path)}`]];
+}
+
+/** A run without a trace is repeated by its seed. */
+function repeatRows({ trace, file, seed }: Plan, flags: RunFlags, { call }: Session): Row[] {
+  if (trace !== null || file === '-') return [];
+  const more = scenarioFlags(flags) + (flags.trace ? '' : ' --no-trace');
+  return [['Repeat', `${call} ${quoted(file)} --seed ${quoted(seed)}${more}`]];
 }
 
 /** For a command that repeats the run. */
@@ -138,7 +154,7 @@ export function scenarioFlags({ machine, faults, bounds, skip, bin, strict }: Ru
   return flagsText({ machine, faults, bounds, skip, bin, strict });
 }
 
-/** The last line of the report, which identifies the run. */
+/** Identifies the run. */
 function runIdLine({ plan, run }: RunReport): string {
   const { events, virtualUs, hash } = run;
   return `seed ${plan.seed} · ${count(events, 'event')} · ${ms(virtualUs)} · hash ${hash}`;

@@ -29,6 +29,8 @@ export interface Plan {
   readonly file: string;
   readonly open: Subject;
   readonly seed: string;
+  /** The regression file that has supplied the scenario and the seed. */
+  readonly regressionFile?: string | undefined;
   /** Null with --no-trace. */
   readonly trace: Output | null;
   readonly log: Output | null;

@@ -1,8 +1,7 @@
 /** The result of an exhaustive search, as text and as JSON. */
 import type { Exhausted, SavedFailure, Verdict } from '../../pipeline/index.ts';
-import { verdictAfterFailures } from '../../pipeline/index.ts';
-import { causeText, keptText } from '../../report/index.ts';
-import { widthOf } from '../../support/io/index.ts';
+import { failuresText } from '../../pipeline/index.ts';
+import { noteText, widthOf } from '../../support/io/index.ts';
 import { number, table, type Session } from '../terminal/index.ts';
 import { count } from '../../report/story/index.ts';
 import type { SearchFlags } from './flags.ts';
@@ -21,11 +20,17 @@ export function printModelCheck(
     io.print(`${JSON.stringify(modelCheckJson(result, verdict))}\n`);
     return;
   }
-  io.print(violationText(result, verdict, session));
-  const paths = result.saved?.paths;
-  if (paths) io.print(keptText(paths, session) + verdictAfterFailures(verdict, session));
-  else io.print(verdictLine(verdict, 'within these bounds', session));
-  if (!paths || session.isVerbose === true) io.print(`\n${explored(result, widthOf(session))}`);
+  const { saved } = result;
+  const extent = explored(result, widthOf(session));
+  if (saved?.kept) {
+    // The path is a shortest one already, so no line tells of a shrink.
+    const told = { ...saved, found: null, shrunk: null, isExpected: verdict.outcome === 'passed' };
+    const remarks = shortestText(result, session) + (session.isVerbose === true ? extent : '');
+    io.print(failuresText([told], session, { remarks, verdict }));
+    return;
+  }
+  io.print(untracedText(result, session));
+  io.print(`${verdictLine(verdict, 'within these bounds', session)}\n${extent}`);
 }
 
 /** docs/generated/json.md is made from the inferred type of the result. */
@@ -61,16 +66,17 @@ function modelCheckJson(
   };
 }
 
-function violationText(result: ExhaustResult, verdict: Verdict, session: Session): string {
-  const { exploration, violated, saved } = result;
+function shortestText({ exploration }: ExhaustResult, session: Session): string {
+  const actions = count(exploration.violation?.path.length ?? 0, 'action');
+  return noteText(`A shortest path: ${actions}; no shorter path leads to a violation`, session);
+}
+
+/** The steps of a violation that no run reproduces, and that so has no story. */
+function untracedText(result: ExhaustResult, session: Session): string {
+  const { exploration, violated } = result;
   const { violation } = exploration;
   if (violated === null || violation === null) return '';
-  const least =
-    `  A shortest path: ${count(violation.path.length, 'action')}; no shorter path leads to a ` +
-    'violation\n';
-  if (saved?.kept !== null && saved !== null) {
-    return causeText({ ...saved, isExpected: verdict.outcome === 'passed' }, session) + least;
-  }
+  const least = shortestText(result, session);
   const steps = violation.steps.map((step) => `    ${step}\n`).join('');
   const why = '  No trace: in a normal run, the protocol makes different random choices\n';
   return `  ${violated.invariant} violated\n${steps}\n${least}${why}\n`;

@@ -5,7 +5,6 @@ import {
   verdictText,
   searchFor,
   failuresText,
-  verdictAfterFailures,
 } from '../../pipeline/index.ts';
 import type { SearchTotals, SavedFailure, Verdict } from '../../pipeline/index.ts';
 import { widthOf, wrapped } from '../../support/io/index.ts';
@@ -54,17 +53,23 @@ export function printSearch(result: SearchResult, flags: SearchFlags, session: S
   const { plan, totals, saved, failures, verdict } = result;
   const covered = coveredIn(plan, totals);
   const columns = widthOf(session);
-  if (saved === null) io.print(verdictLine(verdict, `in ${coveredText(covered)}`, session));
-  else io.print(failuresText(failures, session) + verdictAfterFailures(verdict, session));
+  const isVerbose = session.isVerbose === true;
+  const remarks = [
+    table(exitRows(covered), undefined, columns),
+    flags.coverage === true ? `\n${coverage(result)}` : '',
+    isVerbose ? `\n${explored(result, columns)}\n${searchIdLine(result)}\n` : '',
+  ].join('');
+  if (saved !== null) {
+    const gap = isVerbose || flags.coverage === true ? '\n' : '';
+    io.print(failuresText(failures, session, { remarks: remarks + gap, verdict }));
+    return;
+  }
+  io.print(verdictLine(verdict, `in ${coveredText(covered)}`, session));
   // The line of a pass has said what it covered.
-  if (saved === null && verdict.outcome !== 'passed') {
+  if (verdict.outcome !== 'passed') {
     io.print(table([['Covered', coveredText(covered)]], undefined, columns));
   }
-  io.print(table(exitRows(covered), undefined, columns));
-  if (flags.coverage === true) io.print(`\n${coverage(result)}`);
-  if (session.isVerbose === true) {
-    io.print(`\n${explored(result, columns)}\n${searchIdLine(result)}\n`);
-  }
+  io.print(remarks);
 }
 
 /** `extent` says how far a pass has looked. */

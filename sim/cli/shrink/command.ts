@@ -123,7 +123,7 @@ function report(
     io.print(`${JSON.stringify(result)}\n`);
     return;
   }
-  io.print(failuresText([saved], session));
   const byStep = faults === undefined && failsBy === 'events' && saved.told === undefined;
-  if (byStep && session.isVerbose === true) io.print(`\n${storyText(shrunk)}`);
+  const remarks = byStep && session.isVerbose === true ? `\n${storyText(shrunk)}\n` : '';
+  io.print(failuresText([saved], session, { remarks }));
 }

@@ -2,7 +2,6 @@
 import { runTest, testBudget, unshrunkText } from '../../pipeline/index.ts';
 import type { Place, SearchTotals, Test, TestListener, TestResult } from '../../pipeline/index.ts';
 import { shrinkProgressText } from '../../report/index.ts';
-import { nodeKindOf } from '../../scenario/index.ts';
 import { defaultJobs } from '../../support/threads/index.ts';
 import { ExitCode, Interruption, LiveLine, noteDeath } from '../terminal/index.ts';
 import { runProgressText, VERDICT_CODES, type Session } from '../terminal/index.ts';
@@ -55,9 +54,7 @@ export async function testInTerminal(command: Command, session: Session): Promis
       // Even if it is not printed, `explain` finds the story in the trace.
       const story = tellStory();
       const showsStory = isCostly || session.isVerbose === true;
-      // The report of a protocol follows within moments.
-      if (!showsStory && nodeKindOf(command.target.subject).runsPrograms !== true) return;
-      io.note(unshrunkText(violation, showsStory ? story : null, session));
+      if (showsStory && story !== null) io.note(unshrunkText(violation, story, session));
     },
     onDeath: noteDeath<string>(io, String),
     onShrink: (progress) => line.show(() => shrinkProgressText(progress)),

@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { isSimulatorBug } from '../../engine/index.ts';
-import { maskSecrets, plainStyle, table } from '../../support/io/index.ts';
+import { plainStyle, reportError, table, type Style } from '../../support/io/index.ts';
 import {
   artifactsOf,
   firstWrongStep,
@@ -12,17 +12,25 @@ import {
   failuresText,
 } from '../../pipeline/index.ts';
 import type { Place, Recording } from '../../pipeline/index.ts';
-import { causeText, formatStory, keptText, rareNeeds, type Cause } from '../../report/index.ts';
+import { formatStory, foundAgainText, keptText, layOutFailure } from '../../report/index.ts';
+import { rareNeeds, type Cause } from '../../report/index.ts';
 import { withStory } from '../../trace/index.ts';
 import { GeneratedScenario } from './generated.ts';
 import { InconclusiveError } from './evidence.ts';
 import { blamedIn, runContextOf } from './holds.ts';
-import { keepRegression } from './regressions.ts';
+import { keepRegression, regressionFileOf } from './regressions.ts';
 import { describeSchedule, Schedule } from './schedule.ts';
 
 type Run = Schedule | GeneratedScenario;
 
-type Rows = readonly (readonly [string, string])[];
+interface Circumstances {
+  readonly place: (kept: Recording) => Place;
+  readonly rows: readonly (readonly [string, string])[];
+  readonly regressionFile: string | undefined;
+}
+
+/** Writes the text of a run whose files are saved. */
+type Report = (style: Style) => string;
 
 /** Throws for a failed property. It returns if no argument of the predicate is a run. */
 export function throwCounterexample<T>(details: fc.RunDetails<T>, folder: string): void {
@@ -32,6 +40,7 @@ export function throwCounterexample<T>(details: fc.RunDetails<T>, folder: string
   const values: unknown[] = Array.isArray(details.counterexample) ? details.counterexample : [];
   const value = values.find((one) => one instanceof Schedule || one instanceof GeneratedScenario);
   if (value === undefined) return;
+  const regressionFile = regressionFileOf(value);
   keepRegression(value);
   const run = blamedIn(value);
   const place = (kept: Recording) => freePlace(run, seed, folder, kept);
@@ -42,14 +51,18 @@ export function throwCounterexample<T>(details: fc.RunDetails<T>, folder: string
   const others = values.filter((one) => one !== value).map((one) => fc.stringify(one));
   const rows = [
     ...(others.length === 0 ? [] : [['With', others.join(', ')] as const]),
-    ['Reproduce', `${optionsText(run, details)} in the options of fc.assert`] as const,
+    ['Reproduce', `${optionsText(run, details)} in fc.assert`] as const,
   ];
-  const message = [
-    addsNothing && run.violation !== null ? '' : `${own}\n\n`,
-    run instanceof Schedule ? scheduleText(run, place, rows) : scenarioText(run, place, rows),
-    details.verbose === fc.VerbosityLevel.None ? '' : `\n${fc.defaultReportMessage(details)}`,
-  ];
-  throw new Error(maskSecrets(message.join('').trimEnd()), addsNothing ? {} : { cause });
+  const circumstances = { place, rows, regressionFile };
+  const report =
+    run instanceof Schedule ? saveSchedule(run, circumstances) : saveScenario(run, circumstances);
+  const before = addsNothing && run.violation !== null ? '' : `${own}\n\n`;
+  const after =
+    details.verbose === fc.VerbosityLevel.None ? '' : `\n${fc.defaultReportMessage(details)}`;
+  throw reportError(
+    (style) => before + report(style) + after,
+    (message) => new Error(message, addsNothing ? {} : { cause }),
+  );
 }
 
 const RETURNED_FALSE = 'Property failed by returning false';
@@ -68,37 +81,36 @@ function optionsText<T>(run: Run, { seed, counterexamplePath }: fc.RunDetails<T>
   return `{ seed: ${seed}, path: "${path}", endOnFailure: true }`;
 }
 
-function scheduleText(run: Schedule, place: (kept: Recording) => Place, rows: Rows): string {
+function saveSchedule(run: Schedule, { place, rows, regressionFile }: Circumstances): Report {
   const saved = describeSchedule(run);
-  const notes: string[] = [];
-  const style = plainStyle(notes);
   if (!saved?.kept) {
     // The first line of a schedule's text has the seed of its world, which is of no use here.
-    const steps = run.toString().replace(/^.*\n/, '');
-    return `${saved === null ? '' : causeText(saved, style)}${steps}\n\n${table(rows)}`;
+    const steps = `${run.toString().replace(/^.*\n/, '')}\n\n`;
+    if (saved === null) return () => steps + table(rows);
+    const found = steps + foundAgainText(regressionFile);
+    return (style) => layOutFailure({ failures: [saved], found, rows, paths: null }, style);
   }
-  const paths = writeSaved(saved, run.subject, place(saved.kept), style);
-  return failuresText([{ ...saved, paths }], style, { rows, notes });
+  const notes: string[] = [];
+  const paths = writeSaved(saved, run.subject, place(saved.kept), plainStyle(notes));
+  return (style) => failuresText([{ ...saved, paths, regressionFile }], style, { rows, notes });
 }
 
 /** The scenario is the value that fast-check has generated, so it is shown with its story. */
-function scenarioText(
-  run: GeneratedScenario,
-  place: (kept: Recording) => Place,
-  rows: Rows,
-): string {
+function saveScenario(run: GeneratedScenario, circumstances: Circumstances): Report {
+  const { place, rows, regressionFile } = circumstances;
   const { violation, subject } = run;
   const scenario = `${run.toString().replaceAll(/^/gm, '  ')}\n\n`;
   const kept = run.keep();
   const notes: string[] = [];
-  const style = plainStyle(notes);
   const artifacts = kept && artifactsOf(kept, subject);
-  const paths = artifacts && writeArtifacts(artifacts, place(kept), style);
+  const paths = artifacts && writeArtifacts(artifacts, place(kept), plainStyle(notes));
   const storyData = artifacts?.storyData ?? null;
-  const checked = paths && violation ? { ...paths, checkedBy: 'replay' as const } : paths;
-  const files = table(rows) + (checked === null ? notes.join('') : keptText(checked, style));
-  if (violation === null)
-    return `${scenario}${storyData ? `${formatStory(storyData, style)}\n` : ''}${files}`;
+  if (violation === null) {
+    return (style) => {
+      const story = storyData ? `${formatStory(storyData, style)}\n` : '';
+      return scenario + story + table(rows) + (paths ? keptText(paths, style) : notes.join(''));
+    };
+  }
   const cause: Cause = {
     violation,
     title: null,
@@ -108,7 +120,9 @@ function scenarioText(
     kept,
     storyData,
   };
-  return causeText(cause, style) + scenario + files;
+  const found = scenario + foundAgainText(regressionFile);
+  const checked = paths && { ...paths, checkedBy: 'replay' as const };
+  return (style) => layOutFailure({ failures: [cause], found, rows, paths: checked, notes }, style);
 }
 
 /** Returns `lock-1`, or `lock-1-2` if another test has saved a different run under that name. */

@@ -2,14 +2,14 @@
 import type { ProtocolModule, Subject } from '../../load/run/index.ts';
 import {
   answerText,
+  failuresText,
   recheck,
   replacedInDraft,
   save,
   type PastFailure,
 } from '../../pipeline/index.ts';
-import { causeText, keptText } from '../../report/index.ts';
 import { Draft } from '../../scenario/index.ts';
-import { maskedValue, maskSecrets, plainStyle, resolveSecrets } from '../../support/io/index.ts';
+import { maskedValue, plainStyle, reportError, resolveSecrets } from '../../support/io/index.ts';
 import { GeneratedScenario } from './generated.ts';
 import { subject as subjectFrom } from './subject.ts';
 
@@ -38,7 +38,9 @@ export async function assertFixed(
   const place = { name: `${past.invariant}-${past.seed}`, out: undefined };
   const saved =
     failure && save({ failure, shrunk: null, found: null, lengths: [] }, subject, place, style);
-  const files = saved?.paths ? keptText(saved.paths, style) : notes.join('');
-  const story = saved === null ? '' : `\n\n${causeText(saved, style)}${files}`;
-  throw new Error(maskSecrets(answerText(known, answer) + story).trimEnd());
+  const failures = saved === null ? [] : [saved];
+  throw reportError(
+    (shown) => `${answerText(known, answer)}\n\n${failuresText(failures, shown, { notes })}`,
+    (message) => new Error(message),
+  );
 }

@@ -12,6 +12,11 @@ export function keepRegression(value: Run): void {
   owners.get(value)?.keep(blamedIn(value));
 }
 
+/** The file that has led to a counterexample. */
+export function regressionFileOf(value: Run): string | undefined {
+  return owners.get(value)?.fileOf(blamedIn(value));
+}
+
 /** Makes a new run of one failure each time, because a run remembers what it was asked. */
 type MakeRun<T> = () => T | null;
 
@@ -22,6 +27,8 @@ export class KeptFailures<T extends Run> {
   private readonly prepare: (failure: Failure) => MakeRun<T>;
   /** The answers of the folder, until a file is added to it. */
   private failing: { readonly failure: Failure; readonly make: MakeRun<T> }[] | null = null;
+  /** Those that the folder gave when it was last asked. A shrink resets `failing`. */
+  private foundAgain: readonly Failure[] = [];
 
   constructor(folder: string, test: Subject, prepare: (failure: Failure) => MakeRun<T>) {
     this.folder = new Regressions(folder, test, (line) => console.warn(line));
@@ -32,7 +39,10 @@ export class KeptFailures<T extends Run> {
   /** The runs that come before the generated ones in this value. It does not advance `random`. */
   runsFor(random: fc.Random, bias: number | undefined, evidence: Evidence): T[] {
     const { folder } = this;
-    this.failing ??= folder.askNow().map((failure) => ({ failure, make: this.prepare(failure) }));
+    if (this.failing === null) {
+      this.foundAgain = folder.askNow();
+      this.failing = this.foundAgain.map((failure) => ({ failure, make: this.prepare(failure) }));
+    }
     for (const gap of folder.warnings) evidence.addGap(gap);
     const own = random.clone();
     // An unbiased property does not reveal which values are its first.
@@ -55,6 +65,15 @@ export class KeptFailures<T extends Run> {
   /** Marks a value for `keepRegression`. */
   own(value: T): void {
     owners.set(value, this);
+  }
+
+  /** A shrink makes new runs, but keeps the seed and the invariant. */
+  fileOf({ world, violation }: Run): string | undefined {
+    const origin = this.foundAgain.find(
+      (failure) =>
+        failure.seed === world.config.seed && failure.violation.invariant === violation?.invariant,
+    );
+    return origin && this.folder.fileOf(origin);
   }
 
   keep(run: Run): void {

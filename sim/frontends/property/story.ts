@@ -1,7 +1,7 @@
 /** The story in the text of a failing value, which is all that a test without the plugin prints. */
 import { artifactsOf } from '../../pipeline/index.ts';
 import { formatLines, storyLines } from '../../report/index.ts';
-import { maskSecrets, plainStyle } from '../../support/io/index.ts';
+import { maskSecrets, testStyle } from '../../support/io/index.ts';
 import { blamedIn, type Run } from './holds.ts';
 
 /** `hasViolation`: `text` names the violation already. */
@@ -11,5 +11,5 @@ export function withStoryOf(value: Run, text: string, { hasViolation = false } =
   const story = kept && artifactsOf(kept, run.subject).storyData;
   if (story === null) return text;
   const lines = storyLines(story).filter(({ isRecap }) => !(hasViolation && isRecap));
-  return `${text}\n\n${maskSecrets(formatLines(lines, plainStyle([])))}`;
+  return `${text}\n\n${maskSecrets(formatLines(lines, testStyle()))}`;
 }

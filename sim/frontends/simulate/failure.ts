@@ -1,12 +1,12 @@
 /** The error that a `simulate` test fails with, and the files that its trace needs. */
 import { readFileSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
-import { tryToWrite, plainStyle, table, writtenPath } from '../../support/io/index.ts';
+import { noteText, tryToWrite, table, writtenPath, type Style } from '../../support/io/index.ts';
 import { failuresText, moreTimeText, stemOf } from '../../pipeline/index.ts';
 import type { Place, SavedFailure, TestResult } from '../../pipeline/index.ts';
 import { rulesModule } from '../../programs/cluster/index.ts';
 import { changed, type Subject } from '../../load/run/index.ts';
-import { filesNamedIn, type Edit } from '../../scenario/index.ts';
+import type { Edit } from '../../scenario/index.ts';
 import type { CheckedOptions } from './read-options.ts';
 
 interface Test {
@@ -30,6 +30,7 @@ export function seedOfFailure({ found }: SavedFailure, firstSeed: number): numbe
 export function failureText(
   failures: readonly SavedFailure[],
   circumstances: Circumstances,
+  style: Style,
 ): string {
   const { seed, reached, notes } = circumstances;
   const saved = failures[0] as SavedFailure;
@@ -37,28 +38,19 @@ export function failureText(
   const isCut = reached && [saved, saved.told].some((one) => one?.shrunk?.isMinimal === false);
   // Only the test can shrink a failure of `finally`. With the seed it begins at the failing run.
   const mustRerun = isCut && saved.paths?.unfinished === undefined;
-  const copies = saved.paths === null ? [] : copiesOf(saved.failure.subject, saved.paths.trace);
   const rows = [
     // No seed of the test leads to the run of a regression file.
-    saved.found?.arm === 'regressions'
-      ? ['Reproduce', 'run the test again, with its regression files']
-      : reproduceRow(String(runSeed)),
+    saved.regressionFile === undefined && reproduceRow(String(runSeed)),
     mustRerun && ['Continue', `seed: ${runSeed} in the options of the test, with more time`],
-    copies.length > 0 && ['Needs', `${copies.join(', ')} (keep with the trace and the scenario)`],
   ].filter((row): row is [string, string] => Array.isArray(row));
-  const remarks = isCut ? `  The shrink ran out of time; ${moreTimeText(reached, 3)}\n` : '';
-  return failuresText(failures, plainStyle(), { remarks, rows, notes, firstSeed: seed }).trimEnd();
-}
-
-/** The copies of the test's rules and client, which must travel with the trace. */
-function copiesOf({ text }: Subject, trace: string): string[] {
-  const files = [...new Set(filesNamedIn(text).map((name) => relative('.', name)))];
-  return files.filter((file) => relative(dirname(trace), dirname(file)) === '');
+  const remarks = isCut
+    ? noteText(`The shrink ran out of time; ${moreTimeText(reached, 3)}`, style)
+    : '';
+  return failuresText(failures, style, { remarks, rows, notes, firstSeed: seed });
 }
 
 function reproduceRow(seed: string): [string, string] {
-  const how = `SCHISM_SEED=${seed} in the environment of the test, or seed: ${seed} in its options`;
-  return ['Reproduce', how];
+  return ['Reproduce', `SCHISM_SEED=${seed} or the option seed: ${seed}`];
 }
 
 export function reproduceText(seed: string): string {

@@ -5,6 +5,7 @@ import {
   plainStyle,
   printPass,
   readBytes,
+  reportError,
   UsageError,
   withProgress,
 } from '../../support/io/index.ts';
@@ -96,10 +97,12 @@ async function searchFile(file: string, options: object, folder: string): Promis
   if (saved === null) signal?.throwIfAborted();
   if (verdict.outcome === 'inconclusive') throw inconclusiveError(file, verdict);
   if (saved !== null && verdict.outcome === 'failed') {
-    const rows = [['Reproduce', `${file} with seed ${seed}`] as const];
-    throw new SimulationError(failuresText(failures, style, { rows, notes }).trimEnd(), {
-      verdict,
-    });
+    const bySeed = ['Reproduce', `${file} with seed ${seed}`] as const;
+    const rows = saved.regressionFile === undefined ? [bySeed] : [];
+    throw reportError(
+      (shown) => failuresText(failures, shown, { rows, notes }),
+      (message) => new SimulationError(message, { verdict }),
+    );
   }
   const summary = summaryOf(target, { totals, saved, verdict });
   if (saved === null) printPass(`${file}: ${coveredText(summary.covered)}`);

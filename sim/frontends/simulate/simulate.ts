@@ -2,6 +2,7 @@
 import type { FaultName } from '../../faults/index.ts';
 import type { MachineName } from '../../scenario/index.ts';
 import type { StandIn } from '../../programs/stand-ins/index.ts';
+import { printedMessage } from '../../support/io/index.ts';
 import { callerOf } from './caller.ts';
 import type { ComposeOptions } from './compose.ts';
 import type {
@@ -81,7 +82,7 @@ export async function simulate(options: unknown): Promise<Simulated> {
     if (error instanceof errors.SimulationError) {
       // Make the stack point to the line of the test.
       const calls = (asked.stack ?? '').split('\n').filter((line) => /^ +at /.test(line));
-      error.stack = [`Error: ${error.message}`, ...calls].join('\n');
+      error.stack = [`Error: ${printedMessage(error)}`, ...calls].join('\n');
     }
     throw error;
   }

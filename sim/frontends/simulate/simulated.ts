@@ -4,11 +4,12 @@ import { dirname, relative } from 'node:path';
 import { recordedHistory } from '../../../invariants/history/index.ts';
 import { ModuleError } from '../../engine/index.ts';
 import {
-  maskSecrets,
   plainStyle,
   printPass,
   realMs,
+  reportError,
   RunError,
+  testStyle,
   withProgress,
 } from '../../support/io/index.ts';
 import {
@@ -37,7 +38,7 @@ import {
 import { messagesOf, type ReleasedReason } from '../../reasons/index.ts';
 import { Draft, hasPhases, withAdapterClients, withClients } from '../../scenario/index.ts';
 import { firstSeedNear } from '../../search/index.ts';
-import { formatDuration, printable } from '../../support/values/index.ts';
+import { formatDuration } from '../../support/values/index.ts';
 import { pathFrom } from './caller.ts';
 import { withServices } from './compose.ts';
 import { SimulationError } from './error.ts';
@@ -90,8 +91,8 @@ export async function openPrograms(given: unknown, caller: string): Promise<Subj
 const inTest: Watcher = {
   warn: (text) => console.warn(text),
   onFound({ violation, isCostly, tellStory }) {
-    if (isCostly) console.warn(unshrunkText(violation, tellStory(), plainStyle()).trimEnd());
-    else console.warn(`  ${printable(maskSecrets(violation.message))}`);
+    const story = isCostly ? tellStory() : null;
+    if (story !== null) console.warn(unshrunkText(violation, story, testStyle()).trimEnd());
   },
 };
 
@@ -103,7 +104,10 @@ export async function simulated(given: unknown, caller: string | null): Promise<
   const [failure] = failures;
   if (failure !== undefined) {
     const found = { runs, cpuMs, events: lengthOf(failure), faults: failure.faults?.after ?? 0 };
-    throw new SimulationError(failureText(failures, tested), { verdict, found });
+    throw reportError(
+      (style) => failureText(failures, tested, style),
+      (message) => new SimulationError(message, { verdict, found }),
+    );
   }
   (given as Pick<CheckedOptions, 'signal'>).signal?.throwIfAborted();
   if (verdict.outcome !== 'passed') {

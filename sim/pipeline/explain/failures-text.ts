@@ -1,18 +1,14 @@
 /** The report of a test's failures, which every entry point prints. */
 import { list, rowOf } from '../../faults/index.ts';
-import {
-  acceptText,
-  causeText,
-  filesText,
-  printable,
-  recheckText,
-  shrinkText,
-} from '../../report/index.ts';
-import { noteText, table, widthOf, wrapped, type Style } from '../../support/io/index.ts';
+import { foundAgainText, layOutFailure, printable, shrinkText } from '../../report/index.ts';
+import type { FailureParts } from '../../report/index.ts';
+import { noteText, widthOf, wrapped, type Style } from '../../support/io/index.ts';
 import { formatDuration } from '../../support/values/index.ts';
 import { needsOf, shapeOf } from '../find/grouping.ts';
 import type { SavedFailure } from '../save/save.ts';
 import { lengthOf, type ShrunkFailure } from '../shrink/minimize.ts';
+import { verdictText } from '../verdict/verdict-text.ts';
+import type { Verdict } from '../verdict/verdict.ts';
 
 const LOADS = {
   bursts: 'The clients call in bursts',
@@ -21,13 +17,11 @@ const LOADS = {
 };
 
 /** What an entry point adds. */
-interface Additions {
+interface Additions extends Pick<FailureParts, 'rows' | 'notes'> {
   /** Lines after the one that says how the failure was found. */
   readonly remarks?: string;
-  /** Rows above the files, such as how to repeat the test. */
-  readonly rows?: readonly (readonly [string, string])[];
-  /** Why files could not be written. */
-  readonly notes?: readonly string[];
+  /** Its warnings are shown, and its outcome unless that is `failed`. */
+  readonly verdict?: Verdict;
   /** With it, each further failure has the seed that repeats its run. */
   readonly firstSeed?: number;
 }
@@ -36,21 +30,23 @@ interface Additions {
 export function failuresText(
   all: readonly SavedFailure[],
   style: Style,
-  { remarks = '', rows = [], notes = [], firstSeed }: Additions = {},
+  { remarks = '', verdict, firstSeed, ...given }: Additions = {},
 ): string {
-  const [first] = all;
+  const [first, ...others] = all;
   if (first === undefined) return '';
-  return [
-    causeText(first, style),
-    first.found || first.shrunk ? shrinkText(first, style) : '',
-    conditionsText(first, style),
-    remarks,
-    acceptAllText(all, style),
-    table(rows),
-    first.paths === null ? notes.join('') : filesText(first.paths, style),
-    distinctText(all, style, firstSeed),
-    first.paths === null ? '' : recheckText(first.paths, style),
-  ].join('');
+  const origin =
+    first.found || first.shrunk ? shrinkText(first, style) : foundAgainText(first.regressionFile);
+  const parts: FailureParts = {
+    ...given,
+    failures: [first, ...others],
+    found: origin + conditionsText(first, style) + remarks,
+    besides: distinctText(all, style, firstSeed),
+    paths: first.paths,
+  };
+  if (verdict === undefined || verdict.outcome === 'failed')
+    return layOutFailure({ ...parts, warnings: verdict?.warnings }, style);
+  const outcome = wrapped('', verdictText(verdict, '', style), widthOf(style));
+  return `${layOutFailure(parts, style)}\n${outcome}`;
 }
 
 function conditionsText({ outage, failure }: SavedFailure, style: Style): string {
@@ -78,32 +74,23 @@ function needsText({ shrunk, failure: { timeline } }: ShrunkFailure): string {
 function distinctText(all: readonly SavedFailure[], style: Style, firstSeed?: number): string {
   if (all.length < 2) return '';
   const lines = all.map((saved, i) => {
-    const { violation, found, shrunk, paths } = saved;
+    const { violation, found, shrunk, paths, regressionFile } = saved;
     const { invariant } = violation;
     const message = printable(violation.message);
     const run = found?.run ?? 0;
     const details = [
-      `found in run ${found?.runsMade ?? run + 1}`,
+      regressionFile
+        ? `found again by ${printable(regressionFile)}`
+        : `found in run ${found?.runsMade ?? run + 1}`,
       `${lengthOf(saved)} events`,
       shrunk?.isMinimal === false && 'partly shrunk',
       needsText(saved),
-      firstSeed !== undefined && `seed ${firstSeed + run}`,
+      firstSeed !== undefined && !regressionFile && `seed ${firstSeed + run}`,
       paths?.page ?? paths?.trace,
     ];
     const sentence = i === 0 ? 'see above' : message.split('\n', 1).join('');
     const text = `${invariant}: ${sentence}\n${details.filter(Boolean).join('; ')}`;
     return wrapped(`  ${i + 1}  `, text, widthOf(style));
   });
-  return `\n${all.length} distinct failures\n${lines.join('')}`;
-}
-
-/** The entries of `known` for these failures. An early warning on the way needs one too. */
-function acceptAllText(all: readonly SavedFailure[], style: Style): string {
-  const violations = all
-    .filter(({ isExpected }) => !isExpected)
-    .flatMap(({ violation, firstWrongStep }) => [
-      violation,
-      ...(firstWrongStep ? [firstWrongStep] : []),
-    ]);
-  return acceptText(violations, style);
+  return `\n${all.length} distinct failures\n${lines.join('')}\n`;
 }

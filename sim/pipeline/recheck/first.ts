@@ -93,8 +93,9 @@ async function findingsOf(
     };
     const shortest = await (isOnlyWarning ? harmOr(asItIs, target, found, options) : asItIs());
     const group = `${failureId(shortest.failure.violation)} ${shapeOf(shortest.shrunk)}`;
-    if (!groups.has(group))
-      groups.set(group, { ...shortest, origin: regressions.originOf(failure) });
+    if (groups.has(group)) continue;
+    const origin = regressions.originOf(failure);
+    groups.set(group, { ...shortest, origin, regressionFile: regressions.fileOf(failure) });
   }
   return { totals, failures: [...groups.values()] };
 }

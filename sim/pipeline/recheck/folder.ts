@@ -1,7 +1,7 @@
 /** A test's folder of regression files. Files are only ever added to it. */
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, relative } from 'node:path';
 import { accepts, failureId } from '../../engine/index.ts';
 import { draftOf, readSubject, subjectOf, type Subject } from '../../load/run/index.ts';
 import { described, type Reason } from '../../reasons/index.ts';
@@ -57,7 +57,7 @@ export class Regressions {
   private readonly failing = new Set<string>();
   /** The files that wait for a new search. */
   private waiting: Asked[] = [];
-  private readonly leadingTo = new WeakMap<Failure, Regression>();
+  private readonly leadingTo = new WeakMap<Failure, Asked>();
 
   constructor(folder: string, test: Subject, tell: (line: string) => void) {
     if (folder === '' || (existsSync(folder) && !isFolder(folder)))
@@ -125,8 +125,16 @@ export class Regressions {
 
   /** The search that found the file which has led to this failure. */
   originOf(failure: Failure): Origin | null {
-    const search = this.leadingTo.get(failure)?.search;
+    const search = this.leadingTo.get(failure)?.known.search;
     return search === undefined ? null : { ...search, test: this.test };
+  }
+
+  /** The path of the file that has led to this failure. */
+  fileOf(failure: Failure): string | undefined {
+    const path = this.leadingTo.get(failure)?.path;
+    if (path === undefined) return undefined;
+    const fromHere = relative('.', path);
+    return fromHere.startsWith('..') ? path : fromHere;
   }
 
   askNow(): Failure[] {
@@ -186,7 +194,7 @@ export class Regressions {
       this.undecided.push(described('regression-undecided', message, { file: path, outcome }));
     } else this.tell(`${path}: ${answerText(known, answer)}`);
     if (failure === null) return answer;
-    this.leadingTo.set(failure, known);
+    this.leadingTo.set(failure, { path, known, answer });
     // What only a new search finds is shrunk, and gets a file of its own.
     if (outcome === 'still-fails' && answer.searched === undefined)
       this.failing.add(failureId(failure.violation));

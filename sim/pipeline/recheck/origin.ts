@@ -23,6 +23,8 @@ export interface Origin extends Omit<PastSearch, 'changes'> {
 export interface TracedFailure extends ShrunkFailure {
   /** It takes the place of `found` if an earlier search found the failure. Null: none did. */
   readonly origin?: Origin | null;
+  /** The regression file that has led to it. */
+  readonly regressionFile?: string | undefined;
 }
 
 /** A run in any order has no fault model, so the changes must bring that back too. */

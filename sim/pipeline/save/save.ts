@@ -154,6 +154,7 @@ export function describe(shortest: ExaminedFailure, expecting: Subject): SavedFa
     ...(warningsIn(expecting).includes(violation.invariant) && { warning: { furtherRuns } }),
     failsBy,
     found,
+    regressionFile: shortest.regressionFile,
     shrunk,
     shrinkError: shortest.shrinkError,
     faults: timeline && {

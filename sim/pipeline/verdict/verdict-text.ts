@@ -1,5 +1,5 @@
 /** The line of a report that states its verdict. */
-import { noteText, widthOf, wrapped, type Style } from '../../support/io/index.ts';
+import type { Style } from '../../support/io/index.ts';
 import { messagesOf } from '../../reasons/index.ts';
 import type { Verdict } from './verdict.ts';
 
@@ -22,14 +22,6 @@ export function verdictText(verdict: Verdict, passed: string, style: Style): str
   const none = `no violation ${outcome === 'interrupted' ? 'so far' : 'within these bounds'}`;
   const text = why.join('\n  ') || none;
   return `${outcomeText(outcome, style)}: ${text}${warningsText(verdict)}`;
-}
-
-/** What the report of the failures has not said: another outcome than theirs, and warnings. */
-export function verdictAfterFailures(verdict: Verdict, style: Style): string {
-  const { outcome, warnings = [] } = verdict;
-  if (outcome !== 'failed')
-    return `\n${wrapped('', verdictText(verdict, '', style), widthOf(style))}`;
-  return warnings.map(({ message }) => noteText(`warning: ${message}`, style)).join('');
 }
 
 /** A line for each reason, and then for each warning. */

@@ -31,6 +31,7 @@ export { StartEndedError, StartGuard, withStartLimit, type StartEnding } from '.
 export { plainStyle, quoted, type Paint, type Style } from './style.ts';
 export { number, table } from './table.ts';
 export { printPass } from './test-output.ts';
+export { printedMessage, reportError, testStyle } from './thrown-report.ts';
 export { noteText, widthOf, wrapped } from './wrap.ts';
 export {
   maskSecrets,

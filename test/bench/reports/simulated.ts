@@ -1,5 +1,6 @@
 /** A pair of Node programs, tested as `simulate` tests them. */
 import { join } from 'node:path';
+import { plainStyle } from '../../../sim/support/io/index.ts';
 import { timed, World } from '../../../sim/engine/index.ts';
 import { programStates } from '../../../sim/programs/cluster/index.ts';
 import { placeOf } from '../../../sim/programs/cluster/phases/processes.ts';
@@ -38,7 +39,7 @@ export function simulatedPair({ sources, test, ...about }: SimulatedPair): Pair 
       const [saved] = tested.failures;
       if (saved === undefined) return null;
       const seed = seedOfFailure(saved, tested.seed);
-      const report = failureText([saved], tested);
+      const report = failureText([saved], tested, plainStyle());
       const { subject } = saved.failure;
       const found = saved.found?.steps.length ?? NaN;
       return {

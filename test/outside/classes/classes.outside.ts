@@ -5,6 +5,7 @@ import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { WebSocket } from 'undici';
 import { expect, onTestFinished, test } from 'vitest';
+import { unfolded } from '../../helpers/shown.ts';
 import { blocks, checkout, Project, tarball } from '../install/project.ts';
 import { copyLock } from '../locked.ts';
 
@@ -64,7 +65,7 @@ test('the guide leads from a class to a failing property and its replay', async 
   );
   const failed = await project.run(runTests, 1);
   for (const part of ['were both elected leader', 'campaign', 'Reply granted=true', replay]) {
-    expect(failed).toContain(part);
+    expect(unfolded(failed)).toContain(part.trim());
   }
   expect(await project.run(replay)).toContain('the same run');
   expect(project.read('out/node-1.html')).toContain('were both elected leader');

@@ -29,7 +29,7 @@ test('try prints what the guide shows, and writes a test that fails at once', as
   for (const part of blocks(page, 'text')[0]?.split(/[…\n]/) ?? []) expect(printed).toContain(part);
   expect(printed + project.read('api.sim.test.ts')).not.toContain('correct-horse');
   const failed = await project.run('npx --no vitest run api.sim', 1);
-  expect(failed).toMatch(/no-exit[^]*Found (?:in|on) run 1\b[^]*graceful-shutdown/);
+  expect(failed).toMatch(/no-exit[^]*Found (?:in run 1|again)\b[^]*graceful-shutdown/);
 });
 
 test('the first two fixes leave only the race', async () => {
@@ -41,7 +41,7 @@ test('the first two fixes leave only the race', async () => {
 test('the rule finds the race, and passes after the last two fixes', async () => {
   project.write('users.sim.test.ts', blocks(page, 'ts')[0] ?? '');
   expect(await project.run('npx --no vitest run users.sim', 1, env)).toMatch(
-    /✗ finally\/passes[^]*insert into users/,
+    /✗ finally\/passes[^]*insert\s+into\s+users/,
   );
   fix(2);
   fix(3);

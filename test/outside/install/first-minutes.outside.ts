@@ -22,7 +22,7 @@ test('what init writes fails with the change that it names, and passes without',
   project.write(scenario, text.replace(/#(?=.*\n$)/, ''));
   for (const command of commands) {
     const said = await project.run(command, 1);
-    expect(said).toMatch(/✗ raft[^]*becomes leader/);
+    expect(said).toMatch(/✗ raft[^]*becomes\s+leader/);
     const [replay = ''] = /npx --no schism replay \S+/.exec(said) ?? [];
     expect(await project.run(replay)).toContain('the same run');
     const [page = ''] = /out.\S+\.html/.exec(said) ?? [];

@@ -1,6 +1,6 @@
 /** Follows the pages of Start in their order, in one folder with the packed package. */
 import { expect, test } from 'vitest';
-import { expectExcerpt } from '../../helpers/shown.ts';
+import { expectExcerpt, unfolded } from '../../helpers/shown.ts';
 import { nodes, projectOn } from './nodes.ts';
 import { blocks, tarball, type Project } from './project.ts';
 
@@ -53,7 +53,7 @@ test.each(nodes)('the five properties judge four Rafts on %s Node', async (node)
   save(votesTwice);
   const failed = await project.run(runTests, 1);
   expect(failed).toContain('2 failed | 3 passed');
-  expect(report.match(/becomes leader of term 1/g)).toHaveLength(2);
+  expect(unfolded(report).match(/becomes leader of term 1/g)).toHaveLength(2);
   expectExcerpt(page, report, failed);
   expect(failed).toContain(replay.trim());
   expect(await project.run(replay)).toContain('the same run');

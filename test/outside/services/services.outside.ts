@@ -2,6 +2,7 @@
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
+import { unfolded } from '../../helpers/shown.ts';
 import { Project, tarball } from '../install/project.ts';
 import { isSoak } from '../../helpers/amount.ts';
 import { addLogin, build, copyService, fix, install, type Service } from './services.ts';
@@ -22,7 +23,7 @@ beforeAll(() => install(project.folder, tarball, services));
 async function runBroken(service: Service, command: string): Promise<string> {
   copyService(project.folder, service);
   await build(project.folder);
-  return project.run(command, 1, env);
+  return unfolded(await project.run(command, 1, env));
 }
 
 /** Applies the fix, builds again, and returns the output of a test file that has to pass. */
@@ -34,7 +35,9 @@ async function runFixed(service: Service, file: string): Promise<string> {
 
 test('Express with Prisma: a lost update sells more than the stock', async () => {
   const report = await runBroken('shop', 'node --test shop.sim.test.mjs');
-  expect(report).toMatch(/UPDATE products.*waits for a lock[^]*finally fails at shop\.sim/);
+  expect(report).toMatch(
+    /UPDATE products(?:(?! \d+ ms ).)*waits for a lock[^]*finally fails at shop\.sim/,
+  );
   expect(report).toContain('it fails without any fault');
   expect(await runFixed('shop', 'shop.sim.test.mjs')).toMatch(/10 runs, .*201 ×/);
 });
@@ -44,7 +47,7 @@ test.runIf(isSoak)(
   async () => {
     const report = await runBroken('billing', 'node --test billing.sim.test.mjs');
     expect(report).toMatch(/INSERT INTO "invoices"[^]*finally fails at billing\.sim/);
-    expect(report).toMatch(/Shrunk \d+ → \d+ faults?[^;\n]*\.\n/);
+    expect(report).toMatch(/Shrunk \d+ → \d+ faults?[^;.]*\./);
     expect(await runFixed('billing', 'billing.sim.test.mjs')).toMatch(/10 runs, .*201 ×/);
   },
 );

@@ -32,7 +32,7 @@ function shell(command: string) {
 
 /** Which customer comes first, and when, depends on the seed. */
 const general = (text: string) =>
-  text.replaceAll(/customer-\d|\d+ ms|\d+\.\d+/g, '').replaceAll(/ +/g, ' ');
+  text.replaceAll(/customer-\d|\d+\s+ms|\d+\.\d+/g, '').replaceAll(/\s+/g, ' ');
 
 test.skipIf(!hasServer)(
   'it leads from a failing test to a passing one',

@@ -19,7 +19,7 @@ export interface Arrow {
   readonly sort: 'plain' | 'twin' | 'forged';
 }
 
-const isMessage = (kind: number) =>
+export const isMessage = (kind: number): boolean =>
   kind === EventKind.message || kind === EventKind.request || kind === EventKind.response;
 
 /** How many events after the window are searched for arrows that cross the whole window. */
@@ -101,6 +101,12 @@ export function sentBy(store: Store, effects: Effects, index: number): Arrow[] {
         ),
     );
   }
+}
+
+/** The message that arrives in this event. */
+export function arrowTo(store: Store, index: number): Arrow {
+  const sender = store.columns.cause[index] as number;
+  return arrival(store, sender, index, sortOf(store, sender));
 }
 
 /** A message sent by a fault is forged, or is a script's request, which has no lane. */

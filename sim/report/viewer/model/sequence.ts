@@ -1,7 +1,8 @@
 /** The message diagram, as plain data. Times are steps, and none is in the future. */
 import { nameOf } from '../../../trace/index.ts';
-import { arrowsIn } from './arrows.ts';
+import { arrowsIn, arrowTo, type Arrow } from './arrows.ts';
 import type { Effects } from './causes.ts';
+import { ascending, type DrawnSteps } from './drawn-steps.ts';
 import { membersOf } from './lanes.ts';
 import { ownPayload } from './own-terms.ts';
 import { projectionOf, type Projection } from './projection.ts';
@@ -47,15 +48,31 @@ export function sequenceAt(
   effects: Effects,
   nodes: readonly number[],
   step: number,
-  first = Math.max(run.store.first, step + 1 - MOST_STEPS),
 ): Sequence {
+  const { store } = run;
+  const first = Math.max(store.first, step + 1 - MOST_STEPS);
+  const steps = Array.from({ length: step + 1 - first }, (_, i) => first + i);
+  const messages = arrowsIn(store, effects, first, step + 1).filter(
+    ({ fromEvent }) => fromEvent >= first,
+  );
+  const drawn = drawing(run, nodes, messages, steps, Math.max(first, step + 0.5));
+  return { first, last: Math.min(store.count, first + MOST_STEPS), ...drawn };
+}
+
+/** The lanes show what the nodes are after each of `steps`. */
+function drawing(
+  run: Run,
+  nodes: readonly number[],
+  messages: readonly Arrow[],
+  steps: readonly number[],
+  now: number,
+): Pick<Sequence, 'lanes' | 'arrows'> {
   const { store, states } = run;
-  const now = Math.max(first, step + 0.5);
-  const arrows = arrowsIn(store, effects, first, step + 1).flatMap((arrow): SequenceArrow[] => {
+  const arrows = messages.flatMap((arrow): SequenceArrow[] => {
     const { fromEvent: leaves, toEvent: arrives, type } = arrow;
     const from = nodes.indexOf(arrow.from);
     const to = nodes.indexOf(arrow.to);
-    if (arrives === null || leaves < first || from < 0 || to < 0 || from === to) return [];
+    if (arrives === null || from < 0 || to < 0 || from === to) return [];
     const { payload, words = '' } = store.event(arrives);
     const vote = voteIn(payload);
     const rows = () => nodesOf(store.panel, store.header.nodes, states.at(leaves)).nodes;
@@ -66,41 +83,37 @@ export function sequenceAt(
   });
   const lanes = nodes.map((node) => ({
     name: nameOf(store.header, node),
-    periods: periodsOf(run, node, first, now),
+    periods: periodsOf(run, node, steps, now),
   }));
-  return { first, last: Math.min(store.count, first + MOST_STEPS), lanes, arrows };
+  return { lanes, arrows };
 }
 
-/** This many messages have room for their names. They are looked for in `REACH` steps. */
-const MOST_NAMED = 8;
-const REACH = 200;
+/** In a larger cluster, only the nodes that take part get a lane. */
+const MOST_LANES = 8;
 
-/** The last messages up to a step. The axis leaves out the steps in which nothing is drawn. */
-export function recentSequence(
+/** The diagram of a report. The axis leaves out the steps in which nothing is drawn. */
+export function reportSequence(
   run: Run,
-  effects: Effects,
+  { arrivals, steps }: DrawnSteps,
   step: number,
   hasFacts: boolean,
 ): Sequence {
   const { columns, violation, header, first } = run.store;
-  const earliest = Math.max(first, step - REACH);
-  const steps = Array.from({ length: step + 1 - earliest }, (_, i) => earliest + i);
-  const arrivals = steps.filter((i) => Number(columns.from[i]) >= 0).slice(-MOST_NAMED);
-  const sends = arrivals.map((i) => Number(columns.cause[i]));
-  const since = arrivals.length < MOST_NAMED ? earliest : Math.max(earliest, Math.min(...sends));
+  const [since = first] = steps;
   const facts = (hasFacts ? (violation?.facts ?? []) : []).flatMap(({ event = -1, node, text }) => {
     const actor = node === undefined ? Number(columns.actor[event]) : header.nodes.indexOf(node);
     const label = text.includes('\n') ? (violation?.message ?? '') : text;
     return event < since || event > step || actor < 0 ? [] : { event, actor, text: label };
   });
   const ends = [...arrivals, step].flatMap((i) => [columns.from[i] ?? -1, columns.actor[i] ?? -1]);
-  const cluster = header.nodes.length <= MOST_NAMED ? membersOf(run.store) : [];
+  const cluster = header.nodes.length <= MOST_LANES ? membersOf(run.store) : [];
   const actors = ascending([...cluster, ...ends, ...facts.map(({ actor }) => actor)]);
-  const whole = sequenceAt(run, effects, actors, step, since);
-  const arrows = whole.arrows.filter(({ arrives }) => arrivals.includes(arrives));
+  const messages = arrivals.map((index) => arrowTo(run.store, index));
+  const sampled = ascending([...steps, ...messages.map(({ fromEvent }) => fromEvent)]);
+  const { lanes, arrows } = drawing(run, actors, messages, sampled, step + 0.5);
   const axis = ascending([
     ...arrows.flatMap(({ leaves, arrives }) => [leaves, arrives]),
-    ...whole.lanes.flatMap(({ periods }) => periods.flatMap((one) => [one.since, one.until])),
+    ...lanes.flatMap(({ periods }) => periods.flatMap((one) => [one.since, one.until])),
     ...facts.map(({ event }) => event),
   ]);
   const at = (index: number): number => axis.indexOf(index);
@@ -108,7 +121,7 @@ export function recentSequence(
     first: 0,
     last: axis.length - 1,
     arrows: arrows.map((one) => ({ ...one, leaves: at(one.leaves), arrives: at(one.arrives) })),
-    lanes: whole.lanes.map(({ name, periods }) => ({
+    lanes: lanes.map(({ name, periods }) => ({
       name,
       periods: periods.map((one) => ({ ...one, since: at(one.since), until: at(one.until) })),
     })),
@@ -120,13 +133,14 @@ export function recentSequence(
   };
 }
 
-/** Without repeats, and without the -1 that stands for none. */
-const ascending = (numbers: readonly number[]): number[] =>
-  [...new Set(numbers)].filter((one) => one >= 0).sort((a, b) => a - b);
-
-function periodsOf({ store, states }: Run, node: number, first: number, now: number): Period[] {
+function periodsOf(
+  { store, states }: Run,
+  node: number,
+  steps: readonly number[],
+  now: number,
+): Period[] {
   const periods: Period[] = [];
-  for (let step = first; step < now; step++) {
+  for (const step of steps) {
     const state = states.at(step)[node];
     if (state === undefined) continue;
     const seen = projectionOf(store.panel, state);

@@ -1,9 +1,10 @@
 /** One picture of the selected step. The first is the one that suits the violation. */
 import { signal } from '@preact/signals';
 import { useMemo } from 'preact/hooks';
+import { drawnSteps } from '../../model/drawn-steps.ts';
 import { gridOf } from '../../model/grid.ts';
 import { membersOf } from '../../model/lanes.ts';
-import { recentSequence } from '../../model/sequence.ts';
+import { reportSequence } from '../../model/sequence.ts';
 import { withNodes } from '../../model/trace-scene.ts';
 import { focused, isNarrating } from '../lesson-state.ts';
 import type { TracePane } from '../pane.ts';
@@ -14,6 +15,7 @@ import { openStage } from '../stage/playhead.ts';
 import { SequenceDiagram } from '../stage/sequence-diagram.tsx';
 import { ConflictText } from '../stage/stage.tsx';
 import { symbolsOf } from '../stage/symbols.ts';
+import { linesOf } from '../story.tsx';
 import { Tabs } from '../tabs.tsx';
 import { OperationBars } from './operation-bars.tsx';
 import { SqlLanes } from './sql-lanes.tsx';
@@ -92,6 +94,10 @@ function Table({ pane }: { pane: TracePane }) {
 function Messages({ pane }: { pane: TracePane }) {
   const step = pane.step.value;
   const scene = stillScene(pane, step);
-  const sequence = recentSequence(pane, pane.effects.value, step, !isNarrating.value);
+  const { store } = pane;
+  // The story of a run without a violation is only an overview, and a lesson has its own words.
+  const isTold = pane.isScanned.value && store.violation !== null && !isNarrating.value;
+  const drawn = drawnSteps(store, (isTold ? linesOf(pane) : null) ?? [], step);
+  const sequence = reportSequence(pane, drawn, step, !isNarrating.value);
   return <SequenceDiagram scene={scene} sequence={sequence} panel={pane.store.panel} isAlone />;
 }
