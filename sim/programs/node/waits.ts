@@ -18,7 +18,7 @@ interface Wait {
 }
 
 export interface Waits {
-  /** Each `await` of the user's code that is stuck, or else each `then`; the latest first. */
+  /** Each `await` or `then` of the user's code that is stuck, the latest first. */
   readonly pending: readonly Wait[];
   /** The source text of the waits of every kind, of which the key of a hang is made. */
   readonly sources: readonly string[];
@@ -73,9 +73,8 @@ export function findWaits(life: Process, before: number): Waits {
     return frame === undefined ? [] : [[key, frame.place] as const];
   });
   const stuck = stuckAwaits(pending.flatMap(ownAwait), before);
-  const shown = stuck.some(({ kind }) => kind === 'await') ? 'await' : 'then';
   return {
-    pending: stuck.filter(({ kind }) => kind === shown),
+    pending: stuck.filter(({ kind }) => kind !== 'handler'),
     sources: stuck.map(({ source }) => source),
     thrownAt: throwers.flatMap(ownAwait)[0]?.place ?? null,
     sockets: new Map(sockets),

@@ -26,7 +26,7 @@ function outputsIn(end: Endpoint, event: number, kind: 'connects' | 'writes'): O
   return outputs.filter(({ key }) => key === end.key);
 }
 
-const settledIn = ({ inputs }: Endpoint, event: number | undefined): Origin[] =>
+const settledIn = ({ inputs }: Endpoint, event: number | undefined): InputCallers['settled'] =>
   (inputs.get(event) ?? []).flatMap(({ settled }) => settled);
 
 const sentBy = ({ node, exchanges, inputs }: Endpoint): Exchange[] =>
@@ -51,7 +51,8 @@ export function likelyOrigins(end: Endpoint): Map<Exchange, Origin> {
   // Prefer the promise that receives the reply, because a statement may have waited in a queue
   // before it was written.
   for (const [event, answered] of groupBy(calls, (one) => [one.events.answered])) {
-    match(answered, settledIn(end, event));
+    const settled = settledIn(end, event).filter(({ isLate }) => !isLate);
+    match(answered, settled);
   }
   return found;
 }

@@ -52,8 +52,11 @@ export function waitTexts(
       life,
       ended === null ? (now - STUCK_US) / 1000 : Infinity,
     );
-    const awaits = pending
-      .filter(({ place }, i) => pending.findIndex((other) => other.place === place) === i)
+    // Nobody need wait for a `then`, so it is shown only in a hang without an `await`.
+    const isAwaiting = pending.some(({ kind }) => kind === 'await');
+    const shown = pending.filter(({ kind }) => kind === 'await' || (!isAwaiting && isHang));
+    const awaits = shown
+      .filter(({ place }, i) => shown.findIndex((other) => other.place === place) === i)
       .slice(0, MOST_WAITS)
       .map(({ place, since, kind }) => {
         const where = `at ${place} since ${ms(since * 1000)}`;

@@ -16,7 +16,15 @@ export interface Output extends Origin {
   /** A package has done it later, and perhaps for another caller. */
   isDoubtful?: boolean;
   /** The key of its connection, if it has one. */
-  readonly key?: string;
+  readonly key: string;
+  /** How many outputs came before it. */
+  readonly number: number;
+}
+
+/** A promise that was settled outside any reaction, as a client does with a reply. */
+interface Settled extends Origin {
+  /** Reactions had already run for this input, as between two reads of one segment. */
+  readonly isLate: boolean;
 }
 
 /** What a program did with one input. Each list is in the order of the calls. */
@@ -25,8 +33,7 @@ export interface InputCallers {
   readonly writes: Output[];
   readonly datagrams: Output[];
   readonly fileCalls: Output[];
-  /** The origins of the promises that the input settled directly, as a driver does with a reply. */
-  readonly settled: Origin[];
+  readonly settled: Settled[];
 }
 
 /** Begins each line of a simulated TLS handshake, which is no message of the program. */
@@ -45,7 +52,7 @@ export function findCallers(life: Process): InputCallers[] {
     const origin = tracker.origin('output');
     for (const part of (kind === 'writes' && origin.parts) || [origin]) {
       if (part.call !== undefined) part.call.hasOutput = true;
-      inputs.at(-1)?.[kind].push({ ...part, key });
+      inputs.at(-1)?.[kind].push({ ...part, key, number: tracker.outputs++ });
     }
   };
   const noting = (kind: 'datagrams' | 'fileCalls') => (real: Work) =>
@@ -100,15 +107,16 @@ function callbackTracking(tracker: Tracker, { shared }: Process): () => void {
   };
 }
 
-/** Returns the function that stops it. `onSettled`: before any reaction has run for the input. */
+/** Returns the function that stops it. */
 function trackPromises(
   tracker: Tracker,
   onPromise: () => void,
-  onSettled: (origin: Origin) => void,
+  onSettled: (settled: Settled) => void,
 ): () => void {
   const origins = new WeakMap<Promise<unknown>, Origin>();
   const awaited = new WeakMap<Promise<unknown>, UserCall>();
   let reactedIn = -1;
+  let isReacting = false;
   return promiseHooks.createHook({
     init(promise, parent: Promise<unknown> | undefined) {
       if (runtime.current === null) return;
@@ -124,15 +132,20 @@ function trackPromises(
     before(promise) {
       tracker.context = inherited(origins.get(promise) ?? NO_ORIGIN);
       reactedIn = tracker.input;
+      isReacting = true;
     },
-    after: () => void (tracker.context = NO_ORIGIN),
+    after() {
+      tracker.context = NO_ORIGIN;
+      isReacting = false;
+    },
     settled(promise) {
       const origin = origins.get(promise);
-      if (origin !== undefined && reactedIn < tracker.input) onSettled(origin);
+      if (origin !== undefined && !isReacting)
+        onSettled({ ...origin, isLate: reactedIn === tracker.input });
       const call = awaited.get(promise);
       if (call === undefined) return;
       call.pending--;
-      call.settledIn = tracker.input;
+      call.settledAt = tracker.outputs;
     },
   }) as () => void;
 }
@@ -144,15 +157,15 @@ function trackPromises(
  */
 function markDoubts(inputs: readonly InputCallers[], calls: readonly UserCall[]): void {
   const silent = calls.filter(({ promises, hasOutput }) => promises > 0 && !hasOutput);
-  for (const [input, { connects, writes, datagrams, fileCalls }] of inputs.entries()) {
+  for (const { connects, writes, datagrams, fileCalls } of inputs) {
     for (const output of [...connects, ...writes, ...datagrams, ...fileCalls]) {
-      const { call, isInherited, isRelayed } = output;
+      const { call, isInherited, isRelayed, number } = output;
       if (call === undefined || isInherited !== true || isRelayed !== true) continue;
       const isRival = (other: UserCall) =>
         other.library === call.library &&
         other.place !== call.place &&
-        other.input <= input &&
-        (other.pending > 0 || other.settledIn >= input);
+        other.beganAt <= number &&
+        (other.pending > 0 || other.settledAt > number);
       output.isDoubtful = call.promises === 0 || silent.some(isRival);
     }
   }

@@ -10,12 +10,13 @@ export interface UserCall {
   readonly place: string;
   /** The package that it has called; undefined for Node itself. */
   readonly library: string | undefined;
-  readonly input: number;
+  /** The tracker's count of outputs when it began. */
+  readonly beganAt: number;
   /** The promises that its package has made for it, and how many of them are pending. */
   promises: number;
   pending: number;
-  /** The input on which one of them last settled. */
-  settledIn: number;
+  /** That count when one of them last settled. */
+  settledAt: number;
   /** Whether any output has been traced to it. */
   hasOutput: boolean;
 }
@@ -50,6 +51,8 @@ const PACKAGE = /.*node_modules\/((?:@[^/]+\/)?[^/]+)/;
 export class Tracker {
   /** The number of the input that is being replayed. */
   input = -1;
+  /** Counts the messages and file calls so far. */
+  outputs = 0;
   /** The origin of the promise reaction or callback that is running. */
   context = NO_ORIGIN;
   readonly calls = new Map<string, UserCall>();
@@ -102,10 +105,10 @@ export class Tracker {
   }
 
   private callAt(place: string, library: string | undefined): UserCall {
-    const { input, calls } = this;
+    const { input, calls, outputs } = this;
     const key = `${input} ${place} ${library}`;
-    const progress = { promises: 0, pending: 0, settledIn: input, hasOutput: false };
-    const call = calls.get(key) ?? { place, library, input, ...progress };
+    const progress = { promises: 0, pending: 0, settledAt: outputs, hasOutput: false };
+    const call = calls.get(key) ?? { place, library, beganAt: outputs, ...progress };
     calls.set(key, call);
     return call;
   }
