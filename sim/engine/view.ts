@@ -63,6 +63,8 @@ export interface Observer {
   beforeEvent?(event: PendingEvent): void;
   afterEvent(world: WorldView, record: EventRecord): void;
   onSend?(send: SendRecord): void;
+  /** A program has handled one input. Its messages and log events follow. */
+  onTick?(node: number, tick: object): void;
   onLog?(node: number, event: LogEvent): void;
   /** A fault was performed; names such as {leader} are resolved. */
   onFault?(done: FaultAction): void;

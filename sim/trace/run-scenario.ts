@@ -238,6 +238,9 @@ function everyone(all: readonly Observer[]): Observer {
     onSend(send: SendRecord) {
       for (const one of all) one.onSend?.(send);
     },
+    onTick(node: number, tick: object) {
+      for (const one of all) one.onTick?.(node, tick);
+    },
     onLog(node: number, event: LogEvent) {
       for (const one of all) one.onLog?.(node, event);
     },

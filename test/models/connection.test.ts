@@ -48,6 +48,7 @@ class End extends Connection {
   protected transmit(segment: Segment): void {
     this.outgoing.push(segment);
   }
+  protected noteQueued(): void {}
   protected flushLater(): void {
     this.mustFlush = true;
   }

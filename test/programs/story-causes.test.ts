@@ -196,8 +196,9 @@ describe('values', () => {
         await sleep(5000);
       }`;
     const lines = await story({ app }, SAFE, [{ at: '200ms', crash: 'app', for: '10ms' }]);
-    expect(lines.slice(1, 5)).toEqual([
+    expect(lines.slice(1, 6)).toEqual([
       'app writes /data/log: a;',
+      'app syncs /data',
       'app appends to /data/log: b; (not synced)',
       'app crashes and restarts 10 ms later',
       'app has lost or damaged data in /data/log (2 of 4 bytes are on disk): a;',

@@ -20,13 +20,13 @@ slow('the vote behind each election is shown, however long ago it came', async (
     setInterval(() => ['a', 'b'].forEach((to) => send(to, { type: 'Beat', n: n++ })), 20);`;
   const programs = { a: server('a', 305), b: server('b', 2005), voter };
   const lines = await story(programs, SAFE, [], { invariants: ['raft/election-safety'] });
-  expect(matching(lines, /Ask|Vote |becomes/)).toEqual(
-    ['a', 'b'].flatMap((name) => [
-      `${name} → voter Ask from=${name}`,
-      `voter → ${name} Vote term=1`,
-      `${name} becomes leader of term 1 with an empty log`,
-    ]),
-  );
+  expect(matching(lines, /Ask|Vote |becomes/)).toEqual([
+    // A beat that is shown reaches a while this message is under way.
+    'a → voter Ask from=a (sent at 305 ms)',
+    'voter → a Vote term=1: a becomes leader of term 1 with an empty log',
+    'b → voter Ask from=b',
+    'voter → b Vote term=1: b becomes leader of term 1 with an empty log',
+  ]);
   expect(lines.length).toBeLessThan(40);
 });
 

@@ -147,7 +147,7 @@ test.each([
 ])('a backtrace is one line: %s', (places, frames) => {
   const timeline = new Timeline(['n0']);
   const log = new NodeLog(timeline, 0);
-  for (const text of ['append(5)', ...frames, 'IndexError: 5']) log.tell(text);
+  for (const text of ['append(5)', ...frames, 'IndexError: 5']) log.tell(text, timeline.instant());
   expect(timeline.sorted().map(({ text }) => text)).toEqual([
     'n0 logs: append(5)',
     `n0 logs a backtrace: ${places}`,

@@ -288,6 +288,10 @@ export class NodeActions implements Effects<AnyMessage, string> {
     this.world.log(this.node.index, event);
   }
 
+  showTick(tick: object): void {
+    this.world.observer?.onTick?.(this.node.index, tick);
+  }
+
   /** Ends an event: reports writes that were durable immediately, then handles `exit`. */
   settle(): void {
     const { protocol } = this.world;

@@ -49,6 +49,8 @@ export interface FileEffects {
   /** The start-up is over, and the run's duration is not. */
   readonly isWithinDuration?: boolean;
   failpoints?(): readonly Failpoint[] | undefined;
+  /** Passes a tick to the observer. Unlike a log event, it is in no trace and no hash. */
+  showTick?(tick: object): void;
   /** `counted`: the failpoints after these calls. */
   madeFileCalls?(calls: FileCallLog['calls'], counted?: readonly Failpoint[]): void;
 }

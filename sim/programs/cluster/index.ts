@@ -1,5 +1,8 @@
 /** Runs the user's programs as nodes of a simulated cluster. */
-export { BundleError, bytesOf, filesOf, type Disk, type Process } from '../machine/index.ts';
+export { BundleError, filesOf, type Disk, type Process } from '../machine/index.ts';
+export { LONGEST_EXCERPT, MOST_ORDERED_CALLS } from '../machine/index.ts';
+export type { Excerpt, FileOperation, OrderedCall, ShownTick } from '../machine/index.ts';
+export { hasReport } from './reports/scan.ts';
 export { rulesModule, foldersOf, inspectPrograms, alonePackages } from '../node/index.ts';
 export { EVERY_PACKAGE, isKnownToRepeat, rememberThatRepeats } from '../node/index.ts';
 export { setAlonePackages, takeSharedPackages, findCallers, findHoldings } from '../node/index.ts';

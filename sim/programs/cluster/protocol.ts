@@ -6,7 +6,7 @@ import type { MachinePlan } from '../../scenario/index.ts';
 import { losePower, momentOf, needsReset, Operations, planFor, tcp } from '../machine/index.ts';
 import { StoredDisk, type Datagram, type End, type Executable } from '../machine/index.ts';
 import type { Disk, Hosts, Input, Moment, Note, Placed } from '../machine/index.ts';
-import type { Process, Segment } from '../machine/index.ts';
+import type { Process, Segment, ShownTick } from '../machine/index.ts';
 import { isolated, takeStepsInTime, TickCache } from '../node/index.ts';
 import { describePart, nameOfPart, shortText } from '../wire/index.ts';
 import { NODE_BUILD, realMs } from '../../support/io/index.ts';
@@ -328,6 +328,7 @@ function take(state: ProgramState, input: Input, effects: Actions, isCall = fals
   const errors = new ErrorReplies(life, effects);
   const passed = isCall && input.kind === 'part' ? errors.inputFor(input) : input;
   const outputs = takeInput(life, passed, moment);
+  effects.showTick?.({ life, index: life.version - 1, input, outputs } satisfies ShownTick);
   effects.addWork?.(workOfStep(life, input, outputs));
   const { wakeAt, end, harsh, logs, fileCalls } = outputs;
   const { said: lines, shown, notes } = readReports(state, outputs, effects.self);

@@ -1,4 +1,6 @@
 /** The machine under both runtimes: processes, TCP, names and the disk. */
+export { LONGEST_EXCERPT, MOST_ORDERED_CALLS } from './call-order.ts';
+export type { Excerpt, FileOperation, OrderedCall } from './call-order.ts';
 export { bytesOf, type Content } from './disk/content.ts';
 export { corrupted, repaired } from './disk/corrupt.ts';
 export type { Disk, Inode } from './disk/disk.ts';
@@ -22,6 +24,6 @@ export { emptyTick, hasCause, RecordedProcess } from './recorded.ts';
 export { Step, wayTo } from './steps.ts';
 export { momentOf, NO_REQUESTS, Outputs } from './tick.ts';
 export type { Act, Input, Moment, NameOf, Request, Tick } from './tick.ts';
-export type { Untrapped } from './process.ts';
+export type { ShownTick, Untrapped } from './process.ts';
 export type { Answer, Refusal } from './answers.ts';
 export { UNSETTLED_WARNING } from './part.ts';

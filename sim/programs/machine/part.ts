@@ -1,6 +1,7 @@
 /** The plain data that programs exchange with each other and with the simulator. */
 import type { LogEvent, NodeId, Plain } from '../../engine/index.ts';
 import type { RareBehaviour } from '../../scenario/index.ts';
+import type { OrderedCall } from './call-order.ts';
 import type { Answer } from './answers.ts';
 import type { Disk } from './disk/disk.ts';
 import type { FailedRequests } from './failed-requests.ts';
@@ -124,6 +125,8 @@ export interface World {
   swallow?(stack: string): void;
   /** An assertion without a message ends the process. `source` begins with its call. */
   failAssertion?(source: string): void;
+  /** See `Outputs.order`. */
+  noteCall?(call: OrderedCall): void;
   /** See `Outputs.answers`. */
   noteAnswer?(answer: Answer): void;
   /** Set while a stand-in handles requests under the fault `error-reply`. */

@@ -140,6 +140,13 @@ export interface Process extends Forkable {
   replay?(beforeInput: (moment: Moment) => void): void;
 }
 
+/** What an observer gets after each input of a process. */
+export interface ShownTick extends Pick<Tick, 'input' | 'outputs'> {
+  readonly life: Process;
+  /** The number of earlier inputs of this process. */
+  readonly index: number;
+}
+
 /** A tick whose outputs differed in a replay. */
 export interface Divergence {
   readonly entry: Tick;

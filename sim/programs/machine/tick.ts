@@ -2,6 +2,7 @@
 import type { AnyMessage, DnsView, Effects, LogEvent, NodeId, Plain } from '../../engine/index.ts';
 import type { ErrorPlan, Failpoint, FileEffects } from '../../engine/index.ts';
 import type { Answer } from './answers.ts';
+import { MOST_ORDERED_CALLS, type OrderedCall } from './call-order.ts';
 import type { FileCalls } from './disk/file-calls.ts';
 import type { Disk } from './disk/disk.ts';
 import { StoredDisk } from './disk/stored.ts';
@@ -105,6 +106,8 @@ export const NO_REQUESTS: readonly Request[] = Object.freeze([]);
 /** What a program did in one tick. */
 export class Outputs implements World {
   readonly acts: Act[] = [];
+  /** Its calls on files and sockets, its prints and its observations, as it has made them. */
+  readonly order: OrderedCall[] = [];
   readonly said: string[] = [];
   /** Its standard error, byte for byte. */
   stderr = '';
@@ -167,15 +170,20 @@ export class Outputs implements World {
   constructor(nameOf: NameOf) {
     this.nameOf = nameOf;
   }
+  noteCall(call: OrderedCall): void {
+    if (this.order.length < MOST_ORDERED_CALLS) this.order.push(call);
+  }
   send(to: NodeId, segment: Segment): void {
     const { key, up, reset, items, got, givesUpMs } = segment;
     const stream = reset === true ? { key, up, reset } : { key, up };
     const type = this.nameOf(segment);
     const message = { type, stream, items, got, ...(givesUpMs !== undefined && { givesUpMs }) };
     this.acts.push({ kind: 'part', to, message });
+    this.noteCall({ kind: 'segment', key });
   }
   sendDatagram(to: NodeId, datagram: Datagram): void {
     this.acts.push({ kind: 'datagram', to, datagram });
+    this.noteCall({ kind: 'datagram' });
   }
   persist(afterSync: Disk, beforeSync: Disk | null): void {
     const synced = new StoredDisk(afterSync);
@@ -187,15 +195,18 @@ export class Outputs implements World {
   print(stream: string, text: string, end = '\n'): void {
     if (stream === 'stderr') this.stderr += text + end;
     this.said.push(text);
+    this.noteCall({ kind: 'print', text });
   }
   pipe(text: string): void {
     this.acts.push({ kind: 'stdout', text });
+    this.noteCall({ kind: 'stdout', text });
   }
   ended(end: End): void {
     this.end = end;
   }
   observe(view: Readonly<Record<string, Plain>>): void {
     this.shown = view;
+    this.noteCall({ kind: 'observe' });
   }
   note(note: Note): void {
     this.notes.push(note);
@@ -217,6 +228,7 @@ export class Outputs implements World {
   }
   reportHarsh(report: HarshReport): void {
     this.harsh.push(report);
+    this.noteCall({ kind: 'harsh', text: report.text });
   }
   log(event: LogEvent): void {
     this.logs.push(event);

@@ -1,7 +1,7 @@
 /** Decodes the data on a connection, for the most common wire protocols. */
 export { type Access } from './access.ts';
 export { headerOf, headOf, NEW_HTTP, parseHttp, type Head, type HttpState } from './http.ts';
-export { cut, shortText, type DecodedMessage } from './message.ts';
+export { cut, shortText, textOf, type DecodedMessage } from './message.ts';
 export { payloadText, type BinaryText } from './payload.ts';
 export { StreamDecoder } from './stream.ts';
 export { describePart, isWrite, nameOfPart, type Item } from './parts.ts';

@@ -1,6 +1,7 @@
 /** What the Markdown report and the log file have beyond the story. A trace does not store it. */
 import type { HostLaunch } from '../../programs/cluster/index.ts';
 import type { StoryData } from '../../trace/index.ts';
+import { orderNotes } from './order.ts';
 import type { Line, Timeline } from './timeline.ts';
 
 export interface TranscriptLine {
@@ -32,16 +33,16 @@ export function transcriptOf(
   timeline: Timeline,
   programs: readonly string[],
 ): TranscriptLine[] {
-  return lines
-    .toSorted((a, b) => a.order - b.order)
-    .map((line) => {
-      const { at, kind, nodes } = line;
-      const [from = -1, to = -1] = nodes;
-      return {
-        at,
-        kind: kind === 'message' && programs[from] !== programs[to] ? 'request' : kind,
-        node: timeline.names[from] ?? '',
-        text: timeline.sentence(line),
-      };
-    });
+  const sorted = lines.toSorted((a, b) => a.order - b.order);
+  const notes = orderNotes(sorted);
+  return sorted.map((line) => {
+    const { at, kind, nodes } = line;
+    const [from = -1, to = -1] = nodes;
+    return {
+      at,
+      kind: kind === 'message' && programs[from] !== programs[to] ? 'request' : kind,
+      node: timeline.names[from] ?? '',
+      text: timeline.sentence(line) + (notes.get(line) ?? ''),
+    };
+  });
 }

@@ -4,7 +4,7 @@ import { ms } from '../../faults/index.ts';
 import type { Item } from '../../programs/cluster/index.ts';
 import { StreamDecoder, type BinaryText, type DecodedMessage } from '../../programs/wire/index.ts';
 import { Exchange } from './exchange.ts';
-import type { Line, Timeline } from './timeline.ts';
+import type { Instant, Line, Timeline } from './timeline.ts';
 
 /**
  * What one end sends in one tick. A reset that comes from the OS, not the program, has no items.
@@ -65,6 +65,13 @@ function takeArrived({ inFlight }: Side, chunk: Chunk): InFlight[] {
   return [...inFlight.splice(0, place), { ...sent, chunk }];
 }
 
+/** When a message of a chunk was written. Unless each has its write, the last one ends them all. */
+function instantOf(index: number, messages: number, writes: readonly Instant[]): Instant {
+  if (writes.length === messages) return writes[index] as Instant;
+  const last = writes.at(-1) as Instant;
+  return { ...last, order: last.order + index / messages };
+}
+
 export class Connection {
   readonly exchanges: Exchange[] = [];
   private readonly timeline: Timeline;
@@ -103,13 +110,17 @@ export class Connection {
     this.server = side(server, client);
   }
 
-  /** `isExiting`: the sender's process ends in this event, which closes its sockets. */
-  send(chunk: Chunk, isExiting: boolean): void {
+  /** `writes`: the calls that have made it. `isExiting`: the end of the process closes it. */
+  send(chunk: Chunk, writes: readonly Instant[], isExiting: boolean): void {
     const { stream, items } = chunk;
     const [sender, receiver] = this.sides(stream.up);
     const sent: InFlight = { chunk, messages: [], answered: [] };
     sender.inFlight.push(sent);
-    for (const decoded of (items ?? []).flatMap((item) => this.decode(item, stream.up))) {
+    const hasEnd = items?.includes(null) === true;
+    const messages = (items ?? []).flatMap((item) => this.decode(item, stream.up));
+    const ofData = hasEnd && writes.length > 1 ? writes.slice(0, -1) : writes;
+    for (const [i, decoded] of messages.entries()) {
+      const instant = instantOf(i, messages.length, ofData);
       sender.activeAt = this.timeline.now;
       const isRest = decoded.part === 'rest';
       const begun = isRest ? sender.last : decoded.part === 'answer' && this.takeAsked(decoded);
@@ -117,12 +128,13 @@ export class Connection {
         const isReply = !isRest || (sender === this.server && begun.reply !== null);
         if (!isRest) begun.reply = decoded;
         if (isReply) begun.events.replied = this.timeline.event;
+        if (isReply) begun.line.replied = instant;
         begun.piecesDue++;
         (isReply ? sent.answered : sent.messages).push(begun);
         sender.last = begun;
       }
       if (begun || isRest) continue;
-      const exchange = new Exchange(this.timeline, sender.node, receiver.node, decoded);
+      const exchange = new Exchange(this.timeline, sender.node, receiver.node, decoded, instant);
       const before = this.exchanges.at(-1);
       if (before?.isOpen === true && exchange.isRequest) before.isOvertaken = true;
       this.exchanges.push(exchange);
@@ -131,8 +143,8 @@ export class Connection {
       if (exchange.isRequest) this.unanswered.push(exchange);
     }
     const isReset = stream.reset === true;
-    if (items !== undefined && !isExiting && (isReset || items.includes(null))) {
-      this.close(sender, receiver, isReset);
+    if (items !== undefined && !isExiting && (isReset || hasEnd)) {
+      this.close(sender, receiver, isReset, writes.at(-1) as Instant);
     }
   }
 
@@ -165,9 +177,15 @@ export class Connection {
       ) {
         this.notice = this.timeline.add('connection', [receiver.node, sender.node], '');
       }
-      if (isReset) this.failAll(this.isAccepted ? 'connection reset' : 'refused');
+      const isRefused = !this.isAccepted && !this.isBroken && this.exchanges.length === 1;
+      if (isReset) this.failAll(isRefused ? 'refused' : 'connection reset');
       else this.failAll(`${this.timeline.name(sender.node)} closed the connection`);
     }
+  }
+
+  /** The chunk in flight that has these very items. */
+  chunkWith(items: readonly Item[], up: boolean): Chunk | undefined {
+    return this.sides(up)[0].inFlight.find(({ chunk }) => chunk.items === items)?.chunk;
   }
 
   /** A fault has destroyed what was in flight. */
@@ -224,7 +242,7 @@ export class Connection {
     return [step('Accept', 'accepted', 'answer', true)];
   }
 
-  private close(sender: Side, receiver: Side, isReset: boolean): void {
+  private close(sender: Side, receiver: Side, isReset: boolean, instant: Instant): void {
     const { timeline } = this;
     const isFirst = !sender.hasClosed && !receiver.hasClosed && !this.isBroken;
     const endsHalfOpen = this.isOneSided && !sender.hasClosed;
@@ -232,7 +250,7 @@ export class Connection {
     this.end();
     if (sender.isGone) return;
     if (!endsHalfOpen && (!isFirst || receiver.isGone)) return;
-    const open = this.exchanges.filter((one) => one.isRequest && one.isOpen);
+    const open = this.exchanges.filter((one) => one.isRequest && (one.isOpen || one.isCut));
     if (sender === this.client && open.length > 0) {
       for (const one of open) one.fail(`the client gave up after ${ms(timeline.now - one.sentAt)}`);
       return;
@@ -245,7 +263,10 @@ export class Connection {
     const peer = `${sender === this.client ? 'to' : 'from'} ${timeline.name(receiver.node)}`;
     const when = idle < IDLE_US ? '' : ` after ${ms(idle)} without traffic`;
     const text = `${timeline.name(sender.node)} ${what} ${peer}${when}`;
-    this.closing = timeline.add('connection', [sender.node, receiver.node], text, { tag: what });
+    this.closing = timeline.add('connection', [sender.node, receiver.node], text, {
+      ...instant,
+      tag: what,
+    });
   }
 
   private failAll(reason: string): void {

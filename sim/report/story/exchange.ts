@@ -1,7 +1,7 @@
 /** One message between two programs, its outcome, and its story line. */
 import { ms } from '../../faults/index.ts';
 import type { DecodedMessage } from '../../programs/wire/index.ts';
-import { LATE_US, type Line, type Timeline } from './timeline.ts';
+import { LATE_US, type Instant, type Line, type Timeline } from './timeline.ts';
 
 /**
  * In a hang, a shorter wait at the end of the run counts as one iteration of a loop, not as stuck.
@@ -39,16 +39,26 @@ export class Exchange {
   /** When it was sent, if that is worth saying. */
   private age = '';
   private answeredAt: number | null = null;
+  private isHalfAnswered = false;
   private failure: string | null = null;
 
-  constructor(timeline: Timeline, from: number, to: number, decoded: DecodedMessage) {
+  constructor(
+    timeline: Timeline,
+    from: number,
+    to: number,
+    decoded: DecodedMessage,
+    sent: Instant,
+  ) {
     this.timeline = timeline;
     this.from = from;
     this.to = to;
     this.decoded = decoded;
     this.sentAt = timeline.now;
     this.events = { sent: timeline.event, arrived: [] };
-    this.line = timeline.add('message', [from, to], decoded.isRoutine === true ? '' : decoded.name);
+    const text = decoded.isRoutine === true ? '' : decoded.name;
+    // What an SQL statement sees depends on when the server gets it.
+    const prefersSending = this.isRequest && decoded.statement === undefined;
+    this.line = timeline.add('message', [from, to], text, { ...sent, sent, prefersSending });
   }
 
   get isRequest(): boolean {
@@ -81,19 +91,18 @@ export class Exchange {
     this.piecesDue--;
     this.events.arrived.push(timeline.event);
     if (!this.isRequest && decoded.isRoutine !== true) {
-      this.age = timeline.deliver(line, this.sentAt);
+      this.age = timeline.deliver(line);
       return;
     }
     line.inputs.push(timeline.event);
     if (decoded.isRoutine === true) return;
-    // What an SQL statement sees depends on when the server gets it.
-    if (decoded.statement !== undefined) timeline.move(line);
-    else if (!hasArrived && (timeline.now - this.sentAt >= LATE_US || this.failure !== null)) {
+    const isLate = timeline.now - this.sentAt >= LATE_US || this.failure !== null;
+    if (!hasArrived && isLate && decoded.statement === undefined) {
       this.arrival = timeline.add('message', [to, from], decoded.name, { request: line });
       line.isSingle = true;
     } else if (this.arrival === null) {
-      timeline.receive(line, to);
-      if (line.at > this.sentAt && timeline.isOutdated(line))
+      line.arrived = timeline.instant();
+      if (line.prefersSending && timeline.isOutdated(line))
         this.age = ` (sent at ${ms(this.sentAt)})`;
     }
     this.arrival?.inputs.push(timeline.event);
@@ -104,6 +113,7 @@ export class Exchange {
     this.piecesDue--;
     this.answeredAt = timeline.now;
     this.events.answered = timeline.event;
+    line.answered = timeline.instant();
     line.inputs.push(timeline.event);
     if (decoded.isRoutine === true || decoded.statement !== undefined) return;
     if (timeline.isOutdated(line) || timeline.now - (this.arrival ?? line).at >= LATE_US) {
@@ -112,11 +122,21 @@ export class Exchange {
   }
   /** The first reason counts: a client that gave up does not see the reset that follows. */
   fail(reason: string): void {
+    if (this.isAnswered && this.isCut) this.takeBackAnswer();
     if (this.isOpen) this.failure = reason;
+  }
+  /** The rest of the reply will not come, and a part of it is no answer. */
+  private takeBackAnswer(): void {
+    this.isHalfAnswered = true;
+    this.answeredAt = null;
+    this.lateReply = null;
+    delete this.line.answered;
   }
 
   /** Writes its lines, now that the outcome is known. */
   write(isHang: boolean): void {
+    const isSilent = this.timeline.now - (this.answeredAt ?? Infinity) >= STUCK_US;
+    if (isSilent && this.isCut) this.takeBackAnswer();
     const { timeline, line, arrival, lateReply, reply, sentAt } = this;
     const text = this.decoded.text();
     const [from, to] = [timeline.name(this.from), timeline.name(this.to)];
@@ -130,7 +150,7 @@ export class Exchange {
     const isRefused = this.hasFailed && (isLost || isExpected !== true);
     line.hasFailed = isRefused && !/^4\d\d$/.test(reply?.name ?? '');
     line.isUnreceived = !this.isRequest && isLost;
-    line.repliedIn = this.events.replied;
+    line.saysAnswered = isLate;
     const isSlow = isLate || (isLost && !line.isUnfinished);
     line.isTrouble = isRefused || (isSlow && !(timeline.hasSlowNodes && this.decoded.isRoutine));
     const isRoutine = this.decoded.isRoutine || (isExpected && !isLost && !isReordered);
@@ -141,17 +161,19 @@ export class Exchange {
     // An outdated request is worth noting only if it changes something.
     const isChange = (event: number) =>
       event !== this.events.answered && timeline.changes.has(event);
-    const age = line.inputs.some(isChange) ? this.age : '';
+    const age = line.at > sentAt && line.inputs.some(isChange) ? this.age : '';
     const outcome = this.isRequest ? `${this.outcome(to)}${age}` : this.deliveryText();
     const quotes = reply === null ? [text] : [text, reply.text()];
     const tag = `${reply?.name} ${reply?.text() === '0'} ${isLost} ${this.hasArrived}`;
     Object.assign(line, { sender: from, quotes, tag });
     line.text = `${text}${outcome}${this.isCut ? ' (incomplete)' : ''}`;
     line.isStale ||= age !== '';
+    line.saysSent ||= age !== '';
     // The line of the request is far above the change that its reply makes.
     if (lateReply !== null && timeline.changes.has(lateReply.event)) {
       const request = `${text}, sent at ${ms(sentAt)}`;
       Object.assign(lateReply, { quotes, tag: 'reply', isStale: true, inputs: [lateReply.event] });
+      line.saysAnswered = true;
       lateReply.text = `${from} receives the reply of ${to} to ${request}: ${reply?.text()}`;
     }
     if (arrival === null) return;
@@ -182,8 +204,10 @@ export class Exchange {
       return reply === undefined ? ': no reply yet' : `: ${reply} (reply in flight)`;
     }
     const seen = `: ${this.failureText()}`;
+    if (this.isHalfAnswered) return `${seen} (only part of the reply arrived: ${reply})`;
     if (this.arrival !== null || this.decoded.name === 'Connect') return seen;
     if (!this.hasArrived) return `${seen} (${server} did not receive it)`;
+    if (this.isCut) return seen;
     if (reply === undefined) return `${seen} (${server} received it and did not reply)`;
     return `${seen} (${server} handled it, but the reply was not received: ${reply})`;
   }

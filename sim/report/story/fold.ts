@@ -1,5 +1,6 @@
 /** Folds lines that repeat: polling, heartbeats, and one request sent to several servers. */
 import { ms } from '../../faults/index.ts';
+import { isSentAfter } from './order.ts';
 import type { Line, Timeline } from './timeline.ts';
 import { groupBy } from './words.ts';
 
@@ -49,10 +50,16 @@ export function joinBroadcasts(timeline: Timeline): Line[] {
   const joined: Line[] = [];
   for (const line of timeline.sorted()) {
     const [from = 0, to = 0] = line.nodes;
-    const isTwin = (one: Line) => one.nodes[0] === from && one.text === line.text && mayJoin(one);
-    // Never move a line above another line about its receiver, which would misstate the order that
-    // the receiver saw.
-    const isBarrier = (one: Line) => line.at - one.at > TOGETHER_US || one.nodes.includes(to);
+    // One time of sending must hold for both, unless both stand where they were sent.
+    const isTogether = (one: Line) =>
+      one.event === line.event || (one.at === one.sent?.at && line.at === line.sent?.at);
+    const isTwin = (one: Line) =>
+      one.nodes[0] === from && one.text === line.text && mayJoin(one) && isTogether(one);
+    // A line must not pass one that comes before it at its receiver or its sender.
+    const isBarrier = (one: Line) =>
+      line.at - one.at > TOGETHER_US ||
+      one.nodes.includes(to) ||
+      (!isTwin(one) && isSentAfter(line, one));
     const place = mayJoin(line) ? joined.findLastIndex((one) => isBarrier(one) || isTwin(one)) : -1;
     const twin = joined[place];
     // A request that waited for the reply to another was not sent together with it.
@@ -61,7 +68,13 @@ export function joinBroadcasts(timeline: Timeline): Line[] {
       continue;
     }
     const nodes = [from, ...[...twin.nodes.slice(1), to].sort((a, b) => a - b)];
-    joined[place] = { ...twin, nodes, inputs: [...twin.inputs, ...line.inputs] };
+    const { answered } = (line.answered?.order ?? 0) > (twin.answered?.order ?? 0) ? line : twin;
+    joined[place] = {
+      ...twin,
+      ...(answered && { answered }),
+      nodes,
+      inputs: [...twin.inputs, ...line.inputs],
+    };
   }
   return joined;
 }

@@ -35,8 +35,8 @@ export function followValues(lines: readonly Line[], clues: Clues, rate: Rate): 
   const works = worksOf(lines);
   const calls = lines.filter(({ touch }) => touch !== undefined).slice(-MOST_CALLS);
   const latest = calls.toReversed();
-  const isFailing = ({ inputs, repliedIn = -1 }: Line) =>
-    [...inputs, repliedIn].some((event) => clues.events.has(event));
+  const isFailing = ({ inputs, replied }: Line) =>
+    [...inputs, replied?.event ?? -1].some((event) => clues.events.has(event));
   const failing = latest.filter((call) => works.get(call)?.some(isFailing));
   const related = latest.filter(
     (call) =>

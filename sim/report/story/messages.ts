@@ -2,7 +2,7 @@
 import type { Answer, Request, SendRecord } from '../../engine/index.ts';
 import type { Command, World } from '../../engine/index.ts';
 import { asSent, jsonMessage, jsonMessageText, parseExactly } from '../../support/values/index.ts';
-import type { Line, Timeline } from './timeline.ts';
+import type { Instant, Line, Timeline } from './timeline.ts';
 
 export class JsonMessages {
   private readonly timeline: Timeline;
@@ -21,7 +21,7 @@ export class JsonMessages {
   }
 
   /** False for a message of another kind. */
-  send({ from, to, payload, dropped }: SendRecord): boolean {
+  send({ from, to, payload, dropped }: SendRecord, sent: Instant): boolean {
     const { timeline } = this;
     const { command, response, line: json } = payload as Partial<Sent>;
     const body = command ?? (response?.type === 'ok' ? (response.value as Command) : undefined);
@@ -33,6 +33,8 @@ export class JsonMessages {
       [from, to],
       `${said} (${dropped === null ? 'in flight' : 'lost'})`,
       {
+        ...sent,
+        sent,
         sender: timeline.name(from),
         quotes: [said],
         // Each request of a client is an operation of its own.
@@ -60,7 +62,7 @@ export class JsonMessages {
     if (line.inputs.length > 0) return isDown ? undefined : timeline.repeat(line, said);
     Object.assign(line, { isUnfinished: false, isTrouble: isDown, isUnreceived: isDown });
     const asked = this.staleText(line);
-    line.text = isDown ? `${said} (lost)` : `${said}${asked}${timeline.deliver(line, line.at)}`;
+    line.text = isDown ? `${said} (lost)` : `${said}${asked}${timeline.deliver(line)}`;
     line.isStale ||= asked !== '';
   }
 

@@ -5,8 +5,10 @@ import type { StoryLine } from '../../trace/index.ts';
 import { fold, loopsOf, repeatsText } from './fold.ts';
 import { count } from './format.ts';
 import { omittedTexts } from './omitted.ts';
+import { orderNotes } from './order.ts';
 import { ownersOf, tellersOf } from './owners.ts';
 import { cutByPhase, type Start } from './phases.ts';
+import { joinSteps } from './raft-lines.ts';
 import { selectLines, type Question } from './select.ts';
 import { shortener } from './shorten.ts';
 import type { Sources } from './sources.ts';
@@ -155,15 +157,18 @@ function worded(run: Run, groups: readonly Line[][], owners: Map<number, Line>):
   const shorten = shortener(lines, world.violation ? namedBy(world.violation) : new Set());
   const owned = groupBy([...owners], ([, line]) => [line]);
   const hides = hidesBytes(world);
-  run.place(groups.map(([first]) => first as Line));
-  return groups.map((group) => {
+  const shown = groups.map(([first]) => first as Line);
+  const notes = orderNotes(shown);
+  run.place(shown);
+  const told = groups.map((group): StoryLine => {
     const first = group[0] as Line;
     const { at, place, statement, remark, isFact } = first;
     const text = timeline.sentence(first, hides ? withoutBytes(shorten(first)) : shorten(first));
+    const suffix = (notes.get(first) ?? '') + repeatsText(group);
     const events = group.flatMap((line) => owned.get(line) ?? []).map(([event]) => event);
     return {
       at,
-      text: `${text}${repeatsText(group)}${remark === undefined ? '' : `  ← ${remark}`}`,
+      text: `${text}${suffix}${remark === undefined ? '' : `  ← ${remark}`}`,
       details: [],
       events: events.sort((a, b) => a - b),
       ...(isFact && { mark: 'fact' }),
@@ -171,4 +176,5 @@ function worded(run: Run, groups: readonly Line[][], owners: Map<number, Line>):
       ...(statement && { statement }),
     };
   });
+  return joinSteps(told, groups);
 }

@@ -13,9 +13,10 @@ export function tellersOf(lines: readonly Line[]): Map<number, Line> {
   for (const kind of OWN_KINDS) {
     for (const line of lines) if (line.kind === kind) claim(line.event, line);
   }
+  for (const line of lines) for (const event of line.syncs ?? []) claim(event, line);
   // A late arrival has a line of its own, after that of its request.
   for (const line of lines.toReversed()) for (const event of line.inputs) claim(event, line);
-  for (const line of lines) claim(line.repliedIn, line);
+  for (const line of lines) claim(line.replied?.event, line);
   for (const line of lines) claim(line.event, line);
   return tellers;
 }

@@ -1,7 +1,8 @@
 /** Story lines for programs that implement Raft: terms, leaders and logs instead of raw JSON. */
 import type { LogView, Observation, Violation } from '../../engine/index.ts';
-import { list } from '../../faults/index.ts';
-import type { Timeline } from './timeline.ts';
+import type { StoryLine } from '../../trace/index.ts';
+import { repeatsText } from './fold.ts';
+import type { Line, Timeline } from './timeline.ts';
 
 /** The fields of `observe` that these lines replace. */
 export const RAFT_FIELDS = ['role', 'term', 'commitIndex', 'lastApplied', 'log', 'snapshot'];
@@ -37,26 +38,24 @@ export class RaftLines {
     this.timeline = timeline;
   }
 
-  /** Adds one line for all that an event has changed. */
-  see(node: number, now: Observation, isStart: boolean): void {
+  /** Returns all that an event has changed. */
+  see(node: number, now: Observation, isStart: boolean): Change[] {
     const { timeline } = this;
     const { log, epoch } = now;
     // A server may report nothing until its first election.
     const isFirstChange = !isStart && this.seen[node] === undefined && log?.lastIndex === 0;
     const before = isFirstChange ? { ...now, epoch: 0, leads: false } : this.seen[node];
     if (isStart) this.starting.add(node);
-    if (log === null || (now === before && !isStart)) return;
+    if (log === null || (now === before && !isStart)) return [];
     this.seen[node] = now;
     const isNew = (this.starting.delete(node) && !isFirstChange) || !before?.log;
-    if (before === undefined && epoch === 0 && log.lastIndex === 0) return;
+    if (before === undefined && epoch === 0 && log.lastIndex === 0) return [];
     const begins = before === undefined && !isStart ? 'first reports itself' : 'starts';
     const changes: Change[] = isNew
       ? [{ verb: 'starts', text: `${begins} in term ${epoch} with ${logText(log)}` }]
       : [...roleChange(before, now, log), ...logChanges(before.log, log), ...commit(before, now)];
-    if (changes.length === 0) return;
-    const sentence = `${timeline.name(node)} ${list(changes.map(({ text }) => text))}`;
-    timeline.add('state', [node], sentence, { tag: changes.map(({ verb }) => verb).join() });
     this.changes.push(...changes.map((change) => ({ ...change, event: timeline.event })));
+    return changes;
   }
 
   /** The events that changed a server, each with a score for this violation. */
@@ -67,6 +66,27 @@ export class RaftLines {
       return [event, TURNS.includes(verb) ? SCORE.turn : SCORE.other];
     });
   }
+}
+
+/** A server's step joins the line of the message that it handles. `groups`: those of the lines. */
+export function joinSteps(lines: readonly StoryLine[], groups: readonly Line[][]): StoryLine[] {
+  const handles = (step: Line, message: Line | undefined): boolean =>
+    step.syncs !== undefined && message?.arrived?.event === step.event && !message.prefersSending;
+  const joined: StoryLine[] = [];
+  for (const [i, line] of lines.entries()) {
+    const steps = groups[i] as Line[];
+    const messages = groups[i - 1] ?? [];
+    const input = handles(steps[0] as Line, messages[0]) ? joined.pop() : undefined;
+    if (input === undefined) {
+      joined.push(line);
+      continue;
+    }
+    const repeats = repeatsText(messages);
+    const head = repeats === repeatsText(steps) ? input.text.replace(repeats, '') : input.text;
+    const events = [...(input.events ?? []), ...(line.events ?? [])].sort((a, b) => a - b);
+    joined.push({ ...line, ...input, text: `${head}: ${line.text}`, events });
+  }
+  return joined;
 }
 
 function roleChange(before: Observation, now: Observation, log: LogView): Change[] {
@@ -84,8 +104,9 @@ function roleChange(before: Observation, now: Observation, log: LogView): Change
 function logChanges(old: LogView, log: LogView): Change[] {
   const changes: Change[] = [];
   if (log.firstIndex > old.firstIndex) {
-    const text = `has a snapshot up to entry ${log.firstIndex - 1}`;
-    changes.push({ verb: 'compacts', text, entries: [old.firstIndex, log.firstIndex - 1] });
+    const last = log.firstIndex - 1;
+    const text = `has a snapshot up to entry ${last} (term ${log.termAt(last)})`;
+    changes.push({ verb: 'compacts', text, entries: [old.firstIndex, last] });
   }
   let next = Math.max(old.firstIndex, log.firstIndex);
   const lastShared = Math.min(old.lastIndex, log.lastIndex);

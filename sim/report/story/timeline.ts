@@ -6,6 +6,9 @@ import type { Access } from '../../programs/wire/index.ts';
 /** A message, reply or timer that takes this long is reported as late. */
 export const LATE_US = 100_000;
 
+/** When something happened. */
+export type Instant = Readonly<Pick<Line, 'at' | 'order' | 'event'>>;
+
 export interface Line {
   /** In microseconds. */
   at: number;
@@ -15,8 +18,21 @@ export interface Line {
   readonly event: number;
   /** The events in which its message, and then the reply, arrived. */
   readonly inputs: number[];
-  /** The event in which its reply was sent. */
-  repliedIn?: number | undefined;
+  /** Of a message. `order.ts` lists it at one of the first two. */
+  sent?: Instant;
+  arrived?: Instant;
+  /** When the end of its reply was sent, and when that arrived. */
+  replied?: Instant;
+  answered?: Instant;
+  /** Its message is a request that is listed where it was sent, if that hides no order. */
+  prefersSending?: boolean;
+  /** Its text has the time of sending, or that of the reply. */
+  saysSent?: boolean;
+  saysAnswered?: boolean;
+  /** It tells all that a Raft server did with one input: these events ended its syncs. */
+  syncs?: number[];
+  /** Which input of which process made its file operation, and the number of those before it. */
+  fileCall?: { readonly process: object; readonly input: number; readonly index: number };
   readonly kind:
     | 'fault'
     | 'process'
@@ -74,8 +90,8 @@ export interface Line {
 export type Rate = (line: Line | undefined, score: number) => void;
 
 export interface Step extends EventRecord {
-  /** The last order before it. */
-  readonly order: number;
+  /** An order after its input, and before all that the node did. */
+  order: number;
   /** The previous event of the same node, or -1. */
   readonly previous: number;
 }
@@ -93,8 +109,6 @@ export class Timeline {
   readonly changes = new Set<number>();
   private orders = 0;
   private readonly lastEvents = new Map<number, number>();
-  /** For each node, the order of the latest line about something that it did or received. */
-  private readonly latest: number[] = [];
   /** For each node, the last event that changed its observed state. */
   private readonly changedIn: number[] = [];
 
@@ -111,12 +125,23 @@ export class Timeline {
     this.lastEvents.set(event.actor, index);
   }
 
+  /** The input of the current event has been recorded. Returns the instant after it. */
+  endInput(): Instant {
+    const instant = this.instant();
+    const step = this.steps[this.event];
+    if (step !== undefined) step.order = instant.order;
+    return instant;
+  }
+
+  /** An instant after all earlier ones. */
+  instant(): Instant {
+    return { at: this.now, order: ++this.orders, event: this.event };
+  }
+
   /** Adds a line to a past event: after the message that it received, and before what it did. */
   addOperation(event: number, node: number, text: string): Line {
     const { at = 0, order = 1 } = this.steps[event] ?? {};
-    const input = this.lines.findLast(({ inputs }) => inputs.at(-1) === event);
-    const between = Math.max(order, input?.order ?? 0) + 0.5;
-    const line = { ...this.draft('operation', [node], text), at, event, order: between };
+    const line = this.draft('operation', [node], text, { at, event, order });
     this.lines.push(line);
     return line;
   }
@@ -132,16 +157,14 @@ export class Timeline {
   }
 
   /** A line that has its place in the order, but is not among `lines`. */
-  draft(kind: Line['kind'], nodes: readonly number[], text: string): Line {
-    const { now: at, event } = this;
-    return { at, order: ++this.orders, event, inputs: [], kind, nodes, text, quotes: [] };
+  draft(kind: Line['kind'], nodes: readonly number[], text: string, more?: Partial<Line>): Line {
+    return { ...this.instant(), inputs: [], kind, nodes, text, quotes: [], ...more };
   }
 
   add(kind: Line['kind'], nodes: readonly number[], text: string, more?: Partial<Line>): Line {
     const { event } = this;
-    const line = Object.assign(this.draft(kind, nodes, text), more);
+    const line = this.draft(kind, nodes, text, more);
     this.lines.push(line);
-    if (nodes[0] !== undefined) this.latest[nodes[0]] = line.order;
     if (kind === 'state' && nodes[0] !== undefined) {
       this.changes.add(event);
       this.changedIn[nodes[0]] = event;
@@ -154,17 +177,14 @@ export class Timeline {
     return (this.changedIn[from] ?? -1) > event;
   }
 
-  /**
-   * A message that expects no reply is listed when it arrives, just above its effects. Returns
-   * ` (sent at 20 ms)` if it is late or outdated, and '' otherwise.
-   */
-  deliver(line: Line, sentAt: number): string {
-    const took = this.now - sentAt;
+  /** A message that expects no reply arrives. Returns ` (sent at 20 ms)` if it is stale. */
+  deliver(line: Line): string {
+    const took = this.now - line.at;
     line.isStale = took >= LATE_US || (took >= 1000 && this.isOutdated(line));
-    this.move(line);
-    this.receive(line, line.nodes[1] ?? -1);
+    line.saysSent = line.isStale;
+    line.arrived = this.instant();
     line.inputs.push(this.event);
-    return line.isStale ? ` (sent at ${ms(sentAt)})` : '';
+    return line.isStale ? ` (sent at ${ms(line.at)})` : '';
   }
 
   /** A copy of a message that has arrived before arrives now. */
@@ -173,24 +193,10 @@ export class Timeline {
     const copy = { event, sender, quotes: [said], inputs: [this.event], tag: 'duplicate' };
     this.add('message', nodes, `${said} (a duplicate)`, {
       ...copy,
+      arrived: this.instant(),
       isTrouble: true,
       isStale: true,
     });
-  }
-
-  /**
-   * A request is listed where it was sent, unless its receiver did something else in the meantime.
-   * Then it moves to its arrival, so that a story shows the order in which a server saw requests.
-   */
-  receive(line: Line, node: number): void {
-    if ((this.latest[node] ?? 0) > line.order) this.move(line);
-    this.latest[node] = line.order;
-  }
-
-  /** Moves a line to the current time. */
-  move(line: Line): void {
-    line.at = this.now;
-    line.order = ++this.orders;
   }
 
   /** The most recently added line that has text. */

@@ -1,11 +1,11 @@
 /** All traffic between programs: connections and datagrams. */
 import type { AnyMessage, SendRecord, WorldView } from '../../engine/index.ts';
-import { programOn, serverOf } from '../../programs/cluster/index.ts';
+import { programOn, serverOf, type ShownTick } from '../../programs/cluster/index.ts';
 import { payloadText } from '../../programs/wire/index.ts';
 import { Connection, type Chunk } from './connection.ts';
 import type { Describer } from './describer.ts';
 import { Exchange } from './exchange.ts';
-import type { Timeline } from './timeline.ts';
+import type { Instant, Timeline } from './timeline.ts';
 
 type Message = AnyMessage & {
   readonly datagram?: { readonly port: number; readonly data: string };
@@ -28,8 +28,12 @@ export class Traffic {
     this.timeline = timeline;
   }
 
-  /** `isExiting`: the sender's process ends in this event. `fault`: the kind that sent it. */
-  send({ from, to, payload }: SendRecord, isExiting: boolean, fault?: string): void {
+  /**
+   * `writes`: the calls that have made it. `isExiting`: the sender's process ends in this event.
+   * `fault`: the kind that sent it.
+   */
+  send(send: SendRecord, writes: readonly Instant[], isExiting: boolean, fault?: string): void {
+    const { from, to, payload } = send;
     if (this.hidesPeers[from] && this.hidesPeers[to]) return;
     const { stream, datagram } = payload as Message;
     const describe = (port: number) => (sender: number, receiver: number) =>
@@ -37,7 +41,8 @@ export class Traffic {
     if (datagram !== undefined) {
       const text = () => payloadText(datagram.data, describe(datagram.port)(from, to)) || '0 bytes';
       const decoded = { name: 'Datagram', words: '', text, part: 'notice' } as const;
-      this.datagrams.set(payload as Message, new Exchange(this.timeline, from, to, decoded));
+      const exchange = new Exchange(this.timeline, from, to, decoded, writes[0] as Instant);
+      this.datagrams.set(payload as Message, exchange);
     }
     if (stream === undefined) return;
     if (stream.up && !this.connections.has(stream.key)) {
@@ -50,7 +55,7 @@ export class Traffic {
     const connection = this.connections.get(stream.key);
     const isOneSided = fault === 'one-sided-break';
     if (fault === 'break' || isOneSided) connection?.break(isOneSided);
-    connection?.send(payload as Chunk, isExiting);
+    connection?.send(payload as Chunk, writes, isExiting);
   }
 
   /** A message has reached a node. `sends`: what the node sent in response. */
@@ -69,6 +74,13 @@ export class Traffic {
       return sent?.key === stream.key && sent.reset === true;
     });
     this.connections.get(stream.key)?.arrive(message as Chunk, isRejected);
+  }
+
+  /** The chunk that a user's program has read in this tick, if that is still in flight. */
+  inputOf({ input, life }: ShownTick): Chunk | undefined {
+    if (input.kind !== 'part' || !life.isUserCode) return undefined;
+    const { key, items, up } = input.part;
+    return this.connections.get(key)?.chunkWith(items, up);
   }
 
   /** The latest connection to a node from `worker-1:49152`. */

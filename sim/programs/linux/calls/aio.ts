@@ -63,7 +63,7 @@ function perform(thread: Thread, file: DiskFile, request: Request, parts: Parts)
   if (kind === 'read')
     return scatter(thread, parts, file.readAt(kernel, position, lengthOf(parts)));
   if (kind === 'sync') {
-    syncFile(kernel, file.number, command === COMMAND.FDSYNC);
+    syncFile(kernel, file, command === COMMAND.FDSYNC);
     return 0;
   }
   if ((flags & RWF.NOWAIT) !== 0) {
@@ -71,8 +71,7 @@ function perform(thread: Thread, file: DiskFile, request: Request, parts: Parts)
     if (position + lengthOf(parts) > file.content(kernel).size) return E.AGAIN;
   }
   const taken = file.writeAt(kernel, position, gather(thread, parts));
-  if ((flags & (RWF.DSYNC | RWF.SYNC)) !== 0)
-    syncFile(kernel, file.number, (flags & RWF.SYNC) === 0);
+  if ((flags & (RWF.DSYNC | RWF.SYNC)) !== 0) syncFile(kernel, file, (flags & RWF.SYNC) === 0);
   return taken;
 }
 

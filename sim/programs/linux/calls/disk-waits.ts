@@ -100,7 +100,10 @@ export function withDiskWaits(name: string, handler: Handler | undefined): Handl
     if (hit?.effect === 'stall') return waitForDisk(thread, Math.round(hit.stallMs * MILLISECOND));
     // The node ends after this step. Until then the other threads go on, and may reply too early.
     if (hit && hit.effect !== 'fail') return waitForDisk(thread);
-    if (hit) world.hasDiskError = true;
+    if (hit) {
+      world.hasDiskError = true;
+      world.noteCall({ kind: 'failure' });
+    }
     if (hit && hit.before !== 'sync' && name !== 'io_submit') return E.IO;
     // A sync that fails also drops its pages. A submitted request fails in its event.
     if (hit) kernel.diskError = 'EIO';

@@ -103,7 +103,7 @@ function writeAt(thread: Thread, descriptor: number, parts: Parts, position: num
 }
 
 function sync(thread: Thread, descriptor: number, isDataOnly: boolean): number {
-  syncFile(thread.kernel, onDisk(fileOf(thread, descriptor), E.INVAL).number, isDataOnly);
+  syncFile(thread.kernel, onDisk(fileOf(thread, descriptor), E.INVAL), isDataOnly);
   return 0;
 }
 

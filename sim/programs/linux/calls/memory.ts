@@ -247,8 +247,8 @@ export const memoryCalls = {
     expectMapped(thread, address, length);
     const parts =
       (flags & MS.SYNC) === 0 ? [] : mappingsIn(thread.process, address, address + length);
-    for (const number of new Set(parts.map(({ inode }) => inode)))
-      syncFile(thread.kernel, number, true);
+    for (const [number, path] of new Map(parts.map((part) => [part.inode, part.path])))
+      syncFile(thread.kernel, { number, path }, true);
     return 0;
   },
   mlock: lock,

@@ -18,11 +18,13 @@ const DAY_MS = 86_400_000;
  * With `blocking_syncs` the thread waits for `endSync`; see `calls/disk-waits.ts`. Otherwise it
  * continues at once, and the engine holds back the node's output until the sync ends.
  */
-function beginSync(kernel: Kernel, covered: Covered): void {
+function beginSync(kernel: Kernel, path: string, covered: Covered): void {
   const { disk, world, syncs, options } = kernel;
   const copy = { ...disk };
   kernel.network.flush();
-  if (options.harsh?.blocking_syncs === undefined) {
+  const isBlocking = options.harsh?.blocking_syncs === undefined;
+  world.noteCall({ kind: 'sync', path, isBlocking });
+  if (isBlocking) {
     syncs.push(null);
     disks.makeDurable(disk, covered);
     world.persist({ ...disk }, copy);
@@ -40,7 +42,11 @@ export function endSync(kernel: Kernel): void {
   if (caller?.thread.waitsFor === 'disk') finish(caller.thread, caller.result);
 }
 
-export function syncFile(kernel: Kernel, number: number, isDataOnly: boolean): void {
+export function syncFile(
+  kernel: Kernel,
+  { number, path }: Pick<DiskFile, 'number' | 'path'>,
+  isDataOnly: boolean,
+): void {
   collectStores(kernel);
   if (disks.inodeOf(kernel.disk, number).tmpfs) return;
   const isStrict = kernel.options.harsh?.strict_sync !== undefined;
@@ -51,13 +57,13 @@ export function syncFile(kernel: Kernel, number: number, isDataOnly: boolean): v
     disks.record(kernel.disk, 'failed sync');
   }
   expectDisk(kernel);
-  beginSync(kernel, disks.coveredBy(kernel.disk, number, { isStrict, isDataOnly }));
+  beginSync(kernel, path, disks.coveredBy(kernel.disk, number, { isStrict, isDataOnly }));
 }
 
 export function syncDisk(kernel: Kernel): void {
   collectStores(kernel);
   expectDisk(kernel);
-  beginSync(kernel, disks.coveredByAll(kernel.disk));
+  beginSync(kernel, '/', disks.coveredByAll(kernel.disk));
 }
 
 export class DiskFile extends BaseFile {
@@ -93,7 +99,11 @@ export class DiskFile extends BaseFile {
     // Disk faults do not affect the host's files.
     if (inode.shipped === null) expectDisk(kernel, this.number);
     this.noteAccess(kernel);
-    return bytes.read(position, length);
+    const read = bytes.read(position, length);
+    if (inode.shipped === null && read.length === bytes.size) {
+      kernel.world.noteCall({ kind: 'read', path: this.path, data: disks.excerptOf(read) });
+    }
+    return read;
   }
 
   /** `relatime`, the default of mount(8). */
@@ -135,9 +145,9 @@ export class DiskFile extends BaseFile {
         : given.subarray(0, partThatFits(kernel, this.path, [at, length], room) || fail(E.NOSPC));
     checkLimit('written', (kernel.bytesWritten += bytes.length));
     disks.record(kernel.disk, `write ${this.path} ${at}`, bytes);
+    kernel.world.noteCall(disks.writeOf(this.path, bytes, at, content.size));
     changeFile(kernel, this.number, disks.withBytes(content, at, bytes), [at, at + bytes.length]);
-    if ((this.flags & O.DSYNC) !== 0)
-      syncFile(kernel, this.number, (this.flags & O.SYNC) !== O.SYNC);
+    if ((this.flags & O.DSYNC) !== 0) syncFile(kernel, this, (this.flags & O.SYNC) !== O.SYNC);
     return bytes.length;
   }
 
@@ -145,6 +155,7 @@ export class DiskFile extends BaseFile {
     checkLimit('fileSize', size);
     const content = this.content(kernel);
     disks.record(kernel.disk, `truncate ${size}`);
+    kernel.world.noteCall({ kind: 'truncate', path: this.path, size });
     if (size <= content.size) disks.unreserve(kernel.disk, this.number, size);
     const now = wallMs(kernel);
     if (size === content.size)

@@ -114,6 +114,7 @@ export function collectStores(kernel: Kernel, running?: Process): void {
       protect(kernel, process, page);
       if (bytes.equals(disks.bytesOf(content, offset, offset + bytes.length))) continue;
       disks.record(kernel.disk, `store ${page.path} ${offset}`, bytes);
+      kernel.world.noteCall(disks.writeOf(page.path, bytes, offset, content.size));
       changeFile(kernel, inode, disks.withBytes(content, offset, bytes), [offset, offset + PAGE]);
     }
   }

@@ -268,6 +268,7 @@ export function changeNames(
   const { disk } = kernel;
   const edits = changes.map(([{ directory, name }, inode]) => ({ directory, name, inode }));
   const freed = disks.changeNames(disk, text, edits, steadyMs(kernel));
+  kernel.world.noteCall(disks.namingOf(changes));
   const time = wallMs(kernel);
   for (const number of changes.flatMap(([{ inode }, named]) => [inode?.number, named]))
     if (number) updateInode(disk, number, { changed: time });

@@ -155,6 +155,10 @@ export class Link extends tcp.Connection {
     const givesUpMs = segment.got === PROBE ? probeMs : dataMs;
     this.network.transmit(this.peer, givesUpMs === 0 ? segment : { ...segment, givesUpMs });
   }
+  protected noteQueued(): void {
+    const { network, peer, key } = this;
+    if (peer !== network.id) network.kernel.world.noteCall({ kind: 'queue', key });
+  }
   protected flushLater(): void {
     const { network } = this;
     if (this.peer !== network.id) return void network.pending.push(this);

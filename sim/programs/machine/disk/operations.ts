@@ -1,4 +1,5 @@
 /** What another runtime needs to give its programs this disk. */
+export { excerptOf, namingOf, writeOf } from '../call-order.ts';
 export { bytesOf, changedBlocks, contentOf, NO_CONTENT } from './content.ts';
 export { withBytes, withHole, withSize } from './content.ts';
 export { addInode, dropInode, entriesIn, entryOf, inodeOf, record, ROOT } from './disk.ts';

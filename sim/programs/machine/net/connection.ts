@@ -67,6 +67,8 @@ export abstract class Connection {
   abstract deliverEntry(entry: Entry): boolean;
   abstract later(ms: number, task: InboxTask): Alarm | null;
   protected abstract transmit(segment: Segment): void;
+  /** Records the place of a write among the calls of the tick. */
+  protected abstract noteQueued(): void;
   /** Has `flush` called at the end of the tick. */
   protected abstract flushLater(): void;
   /** Removes it from the table of its machine. */
@@ -120,6 +122,7 @@ export abstract class Connection {
     const canJoin = typeof item === 'string' && typeof before === 'string';
     if (canJoin && !this.host.harsh.isOn('linux')) this.queued[last] = before + item;
     else this.queued.push(item);
+    this.noteQueued();
     this.scheduleFlush();
   }
   private scheduleFlush(): void {

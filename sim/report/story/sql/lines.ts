@@ -62,14 +62,14 @@ export class SqlLines {
     if (log.event === 'sql') {
       line.statement = `${timeline.event} ${logged.connection} ${logged.statement}`;
     } else if (log.event === 'sql_wait') {
-      if (run.waitsSince === null) timeline.move(line);
+      if (run.waitsSince === null) line.arrived = timeline.instant();
       run.waitsSince ??= timeline.now;
       const holders = logged.by.flatMap((one) => this.connections.get(`${node} ${one}`) ?? []);
       for (const holder of holders) run.holders.add(holder);
       const times = { since: run.waitsSince, namedAt: timeline.now };
       run.wait = { statement: exchange, connection, holders, ...times };
     } else {
-      if (run.waitsSince === null && actsAtItsEnd(logged)) timeline.move(line);
+      if (run.waitsSince === null && actsAtItsEnd(logged)) line.arrived = timeline.instant();
       run.end = timeline.add('message', [from, to], '');
     }
   }
@@ -155,5 +155,8 @@ export class SqlLines {
     end.isTrouble = exchange.hasFailed;
     end.quotes = line.quotes.slice(1);
     end.tag = 'waited';
+    // The reply is in the second line.
+    if (line.answered !== undefined) end.answered = line.answered;
+    delete line.answered;
   }
 }

@@ -1,5 +1,6 @@
-/** The places in `fs` at which a failpoint can strike. */
+/** The places in `fs` at which a failpoint can strike, and the record of the calls. */
 import type { FileCallName } from '../../../../engine/index.ts';
+import type { FileOperation } from '../../../machine/call-order.ts';
 import { running } from '../../runtime.ts';
 import { fileError } from './errors.ts';
 
@@ -26,7 +27,13 @@ export function failsAt(call: FileCallName, path: string): boolean {
   if (it.end !== null) return false;
   const hit = it.onFileCall?.(call, path, current !== null);
   if (hit?.effect === 'stall' && current !== null) current.stallMs += hit.stallMs;
+  if (hit?.effect === 'fail') it.world.noteCall?.({ kind: 'failure' });
   return hit?.effect === 'fail';
+}
+
+/** Call it when an operation has taken effect. */
+export function noteFile(operation: FileOperation): void {
+  running().world.noteCall?.(operation);
 }
 
 export function reach(call: FileCallName, path: string, syscall: string = call): void {

@@ -1,5 +1,6 @@
 /** The system calls on open files. */
 import { constants } from 'node:fs';
+import { excerptOf, writeOf } from '../../../machine/call-order.ts';
 import { readInto, withBytes, withSize, type Content } from '../../../machine/disk/content.ts';
 import { inodeOf, record, updateInode, type Inode } from '../../../machine/disk/disk.ts';
 import {
@@ -14,7 +15,7 @@ import { running } from '../../runtime.ts';
 import { SYNC_FLAGS, type Transfer } from './arguments.ts';
 import { deviceInode, devices, type Device } from './devices.ts';
 import { fileError } from './errors.ts';
-import { failsAt, reach } from './failpoints.ts';
+import { failsAt, noteFile, reach } from './failpoints.ts';
 import { contentOf, countOpen, create, expectSpace, locate, now } from './tree.ts';
 import { ownMap, withUmask } from './tree.ts';
 import { reportChange } from './watchers.ts';
@@ -104,6 +105,9 @@ export function read(descriptor: number, { bytes, position }: Transfer): number 
   const from = position ?? file.position;
   const count = Math.max(Math.min(bytes.length, content.size - from), 0);
   readInto(content, from, bytes.subarray(0, count));
+  if (inode.shipped === null && count === content.size) {
+    noteFile({ kind: 'read', path: file.path, data: excerptOf(bytes.subarray(0, count)) });
+  }
   if (position === null) file.position += count;
   return count;
 }
@@ -134,6 +138,7 @@ export function write(descriptor: number, { bytes, position }: Transfer): number
   reach('write', file.path);
   record(it.disk, `write ${file.path} ${at}`, bytes);
   replaceContent(inode, withBytes(content, at, bytes));
+  noteFile(writeOf(file.path, bytes, at, content.size));
   reportChange('change', file.path);
   if (position === null) file.position = at + bytes.length;
   return bytes.length;
@@ -156,6 +161,7 @@ function resize(inode: Inode, size: number, path: string, syscall: string): void
   it.checkLimit('fileSize', size);
   const content = contentOf(inode);
   record(it.disk, `truncate ${size}`);
+  noteFile({ kind: 'truncate', path, size });
   reportChange('change', path);
   if (size !== content.size) replaceContent(inode, withSize(content, size));
   else updateInode(it.disk, inode.number, { modified: now(), changed: now() });
@@ -183,4 +189,5 @@ export function sync(descriptor: number, syscall: string, done: (() => void) | n
   }
   if (fails) throw fileError('EIO', syscall);
   it.syncs.begin(number, { isStrict, isDataOnly: syscall === 'fdatasync' }, done);
+  noteFile({ kind: 'sync', path: pathBehind(descriptor), isBlocking: done === null });
 }

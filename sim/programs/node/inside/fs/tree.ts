@@ -16,10 +16,12 @@ import {
   type Inode,
   type Kind,
 } from '../../../machine/disk/disk.ts';
+import { namingOf } from '../../../machine/call-order.ts';
 import { changeNames } from '../../../machine/disk/names.ts';
 import { noteSought } from '../../../machine/disk/sought.ts';
 import { running } from '../../runtime.ts';
 import { fileError } from './errors.ts';
+import { noteFile } from './failpoints.ts';
 import { packagedContent, packagedKind, packagedNames } from './packaged.ts';
 import { reportChange } from './watchers.ts';
 
@@ -139,6 +141,7 @@ export function rename(text: string, ...changes: (readonly [Place, number])[]): 
   const { disk, steady } = running();
   const edits = changes.map(([{ directory, name }, inode]): Edit => ({ directory, name, inode }));
   const freed = changeNames(disk, text, edits, steady);
+  noteFile(namingOf(changes));
   const time = now();
   for (const { directory } of edits) {
     updateInode(disk, directory, { modified: time, changed: time });

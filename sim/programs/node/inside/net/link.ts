@@ -42,6 +42,9 @@ export class Link extends Connection {
     super.open(peer, key, syn, isOpener);
     it.sockets.set(this.name, this.socket);
   }
+  protected noteQueued(): void {
+    running().world.noteCall?.({ kind: 'queue', key: this.key });
+  }
   protected flushLater(): void {
     running().pendingOutput.push(this);
   }

@@ -1,0 +1,131 @@
+/**
+ * The law of order: the lines about a node are in that node's own order, or else a line gives its
+ * time. A message has one line, but a place in the order of each of its two nodes.
+ */
+import { ms } from '../../faults/index.ts';
+import type { Instant, Line } from './timeline.ts';
+import { groupBy, typeOf } from './words.ts';
+
+/** The part of a line that happened at one node. */
+interface Part extends Instant {
+  readonly line: Line;
+  readonly node: number;
+  readonly role: 'own' | 'sent' | 'arrived' | 'replied' | 'answered';
+}
+
+function partsOf(line: Line): Part[] {
+  const [first = -1, ...others] = line.nodes;
+  const parts = (role: Part['role'], nodes: readonly number[]): Part[] => {
+    const instant = role === 'own' ? line : line[role];
+    if (instant === undefined) return [];
+    const { at, order, event } = instant;
+    return nodes.map((node) => ({ at, order, event, line, node, role }));
+  };
+  if (line.kind === 'fault') return parts('own', line.nodes);
+  return [
+    ...parts((line.sent ?? line.arrived) ? 'sent' : 'own', [first]),
+    ...parts('arrived', others),
+    ...parts('replied', others),
+    ...parts('answered', [first]),
+  ];
+}
+
+const byOrder = (a: Instant, b: Instant): number => a.order - b.order;
+
+/**
+ * Gives each message its place: its arrival, just above what the receiver did. A request stands
+ * where it was sent if its receiver did nothing in between.
+ */
+export function placeMessages(lines: readonly Line[]): void {
+  const latest = new Map<number, number>();
+  for (const { line, node, role, at, order } of lines.flatMap(partsOf).sort(byOrder)) {
+    if (role === 'replied' || role === 'answered') continue;
+    const staysAtSending = line.prefersSending === true && (latest.get(node) ?? 0) <= line.order;
+    if (role === 'arrived' && !staysAtSending) Object.assign(line, { at, order });
+    latest.set(node, line.order);
+  }
+}
+
+/** The copies of a broadcast have no order that matters. */
+function isBroadcast(a: Line, b: Line): boolean {
+  const isSameType = typeOf(a.quotes[0] ?? '') === typeOf(b.quotes[0] ?? '');
+  return a.sent?.event === b.sent?.event && a.nodes[1] !== b.nodes[1] && isSameType;
+}
+
+/** Whether the sender of a line's message had its part in `other` before it sent that message. */
+export function isSentAfter(line: Line, other: Line): boolean {
+  const isEarlier = ({ node, order }: Part): boolean =>
+    node === line.nodes[0] && order < (line.sent ?? line).order;
+  return !isBroadcast(line, other) && partsOf(other).some(isEarlier);
+}
+
+/**
+ * What each line must add so that the list misstates no order: ` (sent at 20 ms, reply at 31 ms)`.
+ * `lines`: those that the reader gets, in their order.
+ */
+export function orderNotes(lines: readonly Line[]): Map<Line, string> {
+  const notes: [Line, string][] = [];
+  for (const listed of groupBy(lines.flatMap(partsOf), ({ node }) => [node]).values()) {
+    for (const { line, at } of overtakenSends(listed)) {
+      if (line.saysSent !== true) notes.push([line, `sent at ${ms(at)}`]);
+    }
+    for (const { line } of crossedReplies(listed)) {
+      const { answered, saysAnswered } = line;
+      if (answered && saysAnswered !== true) notes.push([line, `reply at ${ms(answered.at)}`]);
+    }
+    for (const { line } of writesAfterReplies(listed)) notes.push([line, 'after its reply']);
+  }
+  const texts = [...groupBy(notes, ([line]) => [line])].map(([line, own]): [Line, string] => {
+    const sendingFirst = [...new Set(own.map(([, note]) => note))].sort((a, b) => (a < b ? 1 : -1));
+    return [line, ` (${sendingFirst.join(', ')})`];
+  });
+  return new Map(texts);
+}
+
+const isReply = ({ role }: Part): boolean => role === 'replied' || role === 'answered';
+
+/** The messages of a node that are listed below something that it did or received later. */
+function overtakenSends(listed: readonly Part[]): Part[] {
+  const parts = listed.filter((part) => !isReply(part));
+  return parts.filter(({ role, line, order }, i) => {
+    if (role !== 'sent') return false;
+    for (let j = i - 1; (parts[j]?.line.order ?? 0) > order; j--) {
+      const above = parts[j] as Part;
+      const isCopy = above.role === 'sent' && isBroadcast(line, above.line);
+      if (above.order > order && !isCopy) return true;
+    }
+    return false;
+  });
+}
+
+/**
+ * The replies that are listed above something that happened earlier at the node. What it did in
+ * the step of the request is plainly before the reply, and so is a server's work for the request.
+ */
+function crossedReplies(listed: readonly Part[]): Part[] {
+  return listed.filter((reply, i) => {
+    const { line, role, order } = reply;
+    // `sql/lines.ts` says how statements overlap at their server.
+    if (!isReply(reply) || (role === 'replied' && line.transaction)) return false;
+    const crosses = (below: Part): boolean =>
+      role === 'replied'
+        ? below.role === 'arrived' && below.event !== reply.event
+        : below.event !== line.sent?.event && below.role !== 'replied';
+    for (let j = i + 1; (listed[j]?.line.order ?? Infinity) < order; j++) {
+      const below = listed[j] as Part;
+      if (below.line !== line && below.order < order && crosses(below)) return true;
+    }
+    return false;
+  });
+}
+
+/** A file operation below a request would seem to be work that the reply has waited for. */
+function writesAfterReplies(listed: readonly Part[]): Part[] {
+  let repliedAt = Infinity;
+  return listed.filter(({ role, order, line }) => {
+    const isFirstAfter = line.fileCall !== undefined && order > repliedAt;
+    if (role === 'replied') repliedAt = order;
+    else if (isFirstAfter || role === 'arrived' || line.kind === 'fault') repliedAt = Infinity;
+    return isFirstAfter;
+  });
+}
