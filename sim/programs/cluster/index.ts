@@ -1,5 +1,5 @@
 /** Runs the user's programs as nodes of a simulated cluster. */
-export { BundleError, filesOf, type Disk, type Process } from '../machine/index.ts';
+export { BundleError, filesOf, type Process } from '../machine/index.ts';
 export { LONGEST_EXCERPT, MOST_ORDERED_CALLS } from '../machine/index.ts';
 export type { Excerpt, FileOperation, OrderedCall, ShownTick } from '../machine/index.ts';
 export { hasReport } from './reports/scan.ts';

@@ -57,7 +57,10 @@ export class States {
     // A server that sends before it has saved must show that order.
     const savedAt = files.lines.at(-1)?.order ?? 0;
     const saves = files.isSave && savedAt < (calls.firstSend?.order ?? Infinity);
-    this.addStep(node, saves ? [...changes, { verb: 'saves', text: 'saves' }] : changes, work);
+    // Beside file operations that keep their lines, the step stands where it was observed.
+    const began = saves || files.lines.length === 0 ? work.began : (calls.observed ?? work.began);
+    const all = saves ? [...changes, { verb: 'saves', text: 'saves' }] : changes;
+    this.addStep(node, all, { ...work, began });
     return saves || (isStart && files.lines.every(({ tag }) => tag === 'syncs'));
   }
 
