@@ -154,8 +154,13 @@ const faults: Check = (scenario, tally) => {
   return [reason('fault-condition-unmet', { entry, when, durationMs })];
 };
 
-const faultKinds: Check = (scenario, tally) =>
-  isFaultless(tally) ? unusedFaultKinds(scenario, tally) : [];
+const faultKinds: Check = (scenario, tally) => {
+  const unused = isFaultless(tally) ? unusedFaultKinds(scenario, tally) : [];
+  const programs = namesIn(tally, 'early');
+  // More runs do not help if the programs that faults could hit have exited.
+  const hasCause = unused.length > 0 && programs.length > 0;
+  return hasCause ? [...unused, reason('exited-before-faults', { programs })] : unused;
+};
 
 const hangs: Check = ({ duration }, { runs, stalled, stopping }) => [
   ...(stalled === runs ? [reason('operation-pending', { durationMs: duration / 1000 })] : []),

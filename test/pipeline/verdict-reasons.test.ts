@@ -97,6 +97,10 @@ const reasons: Group[] = [
   ]],
   [{ allowed_faults: ['crash'] }, [
     [{ runs: 20, searched: 20 }, { 'fault-kinds-unused': { runs: 20, kinds: ['crash'] } }],
+    [{ runs: 20, searched: 20, 'early web': 20 }, {
+      'fault-kinds-unused': { runs: 20, kinds: ['crash'] },
+      'exited-before-faults': { programs: ['web'] },
+    }],
     [{ runs: 19, searched: 19 }, {}],
     [{ runs: 20, searched: 20, 'fault pause': 1 }, {}],
     [{ runs: 20 }, {}],
