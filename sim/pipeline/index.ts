@@ -116,11 +116,7 @@ export {
   stoppingAt,
   warningInSearch,
 } from './save/warning-runs.ts';
-export {
-  warningPlace,
-  withItsTime,
-  withWarningRuns,
-  type WarningRun,
-} from './save/warning-runs.ts';
+export { warningPlace, withWarningRuns, type WarningRun } from './save/warning-runs.ts';
+export { shrinkWarning, shrinkWarningNow } from './shrink/warning.ts';
 export { addLogToError, checkSearchable, withLog } from './save/inconclusive-log.ts';
 export { withTimeToRecover } from './time-to-recover.ts';

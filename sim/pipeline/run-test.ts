@@ -40,7 +40,7 @@ export async function runTest(test: Test, listener: TestListener): Promise<TestR
   const explained = await during('explaining the failure', () => explain(shrunk, running));
   const failures = await during('writing the report', () => saveFailures(explained, test));
   const bare = testVerdict(test, totals, failures);
-  const verdict = await withEvidence(bare, totals, test, deadline.isOver);
+  const verdict = await withEvidence(bare, totals, test, deadline);
   return { verdict, totals, failures, reached };
 }
 

@@ -4,7 +4,11 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import * as fc from 'fast-check';
 import { plugin, schedules, subject } from 'schism/property';
-import { expect, vi } from 'vitest';
+import { expect, test, vi } from 'vitest';
+import { parse } from 'yaml';
+import type { Failure } from '../../sim/pipeline/failure.ts';
+import { budgetOfWarning } from '../../sim/pipeline/shrink/warning.ts';
+import { readTrace } from '../../sim/trace/index.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
 import { slow } from '../helpers/slow.ts';
 import { examplesIn, verdictIn } from './evidence/verdict-of.ts';
@@ -97,4 +101,25 @@ slow('the run of a warning can be shrunk, and checks a fix', async () => {
   const after = await cli(['replay', trace, '--lenient']);
   expect(after.err).toContain('the saved run no longer fails');
   expect(after.code).toBe(0);
+});
+
+slow('a search removes the faults that a warning does not need', async () => {
+  const code = `import fs from 'node:fs';
+    process.on('uncaughtException', () => {});
+    fs.appendFileSync('starts', '+');
+    setTimeout(() => fs.readFileSync('starts').length > 1 && null.term, 3000);`;
+  const scenario = { ...app('restarts.mjs', code), faults: ['kill', 'pause'], duration: '6s' };
+  const verdict = await verdictIn(folder, scenario, 10);
+  expect(await examplesIn(verdict)).toContain('TypeError');
+  const path = verdict.warnings?.find(({ data }) => 'trace' in data)?.data['trace'];
+  const { text = '' } = readTrace(readFileSync(String(path))).trace?.header.scenario ?? {};
+  expect(parse(text).faults).toHaveLength(1);
+});
+
+test('warnings share a part of the work of their search, and a costly run gets none', () => {
+  const run = { steps: Array.from({ length: 100 }) } as unknown as Failure;
+  const searched = { work: 4_000_000, events: 100_000 };
+  expect(budgetOfWarning(run, searched, 1)).toBe(1_000_000);
+  expect(budgetOfWarning(run, searched, 2)).toBe(500_000);
+  expect(budgetOfWarning(run, { ...searched, events: 1000 }, 1)).toBe(0);
 });

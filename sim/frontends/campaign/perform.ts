@@ -13,7 +13,12 @@ import {
   type ShrunkFailure,
 } from '../../pipeline/index.ts';
 import { nodeKindOf } from '../../scenario/index.ts';
-import { shrunkArtifacts, warningInSearch, type Target } from '../../pipeline/index.ts';
+import {
+  shrinkWarning,
+  shrunkArtifacts,
+  warningInSearch,
+  type Target,
+} from '../../pipeline/index.ts';
 import { causeText, withoutAppendix } from '../../report/index.ts';
 import { mayViolate } from '../../evidence/index.ts';
 import type { Subject } from '../../load/run/index.ts';
@@ -22,6 +27,8 @@ import { sampled } from './state-sample.ts';
 
 /** A campaign shrinks many failures, so each gets less work than that of a search. */
 export const SHRINK_WORK = 3_600_000;
+/** A warning proves no bug, so its shrink takes less from the search. */
+const WARNING_WORK = SHRINK_WORK / 10;
 
 /**
  * `onRun` is called after each run, and before each shrink attempt. `strategy` is that of the whole
@@ -45,8 +52,10 @@ export async function perform(
       onRun();
       return false;
     });
-    if (failure !== null) return shrunkRecord({ failure, shrunk: null }, failure.subject);
-    return { type: 'lost', why: 'the run of a warning was not repeated', isOurs: false };
+    if (failure === null)
+      return { type: 'lost', why: 'the run of a warning was not repeated', isOurs: false };
+    const shortest = await shrinkWarning(failure, { budget: WARNING_WORK, isOutOfTime });
+    return shrunkRecord(shortest, failure.subject);
   }
   if (job.shrink === undefined) return runBatch(job, target, onRun);
   const { run } = job.shrink;

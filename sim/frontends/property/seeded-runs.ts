@@ -8,8 +8,8 @@ import {
   recordFound,
   searchFor,
   searchOf,
+  shrinkWarningNow,
   tuned,
-  withItsTime,
   type RecordedRun,
   type Recording,
 } from '../../pipeline/index.ts';
@@ -111,7 +111,7 @@ export class SeededRuns {
     assertListed(violation, world.config, context.scope.checksProgress);
     const record = (changed: Subject): Recording | null => {
       const failure = this.play(changed, strategy, runSeed, new Evidence(evidence.source)).caught();
-      return failure && recordFound(withItsTime(failure));
+      return failure && recordFound(shrinkWarningNow(failure));
     };
     evidence.addRun({ subject: untuned, seed: String(runSeed), record }, world);
     evidence.tally.searched = (evidence.tally.searched ?? 0) + 1;

@@ -7,6 +7,7 @@ import { tryToWrite, maskedValue } from '../../support/io/index.ts';
 import { packageVersion } from '../../support/package/index.ts';
 import { readTrace, withStory } from '../../trace/index.ts';
 import type { Failure } from '../failure.ts';
+import type { ShrunkFailure } from '../shrink/minimize.ts';
 import { recordFailure, type Recording } from './record.ts';
 import { stemOf, type Place } from './place.ts';
 
@@ -30,9 +31,10 @@ export function addStory(failure: Failure, { path, bytes }: FoundTrace): StoryDa
   return story;
 }
 
-/** Records a run that is not shrunk. Its scenario repeats it, if a scenario can. */
-export function recordFound(failure: Failure): Recording | null {
-  const scheduled = recordFailure({ failure, shrunk: null });
+/** Records a run, shrunk or not. Its scenario repeats it, if a scenario can. */
+export function recordFound(run: ShrunkFailure): Recording | null {
+  const { failure } = run;
+  const scheduled = recordFailure(run);
   const bytes = scheduled === null ? traceOfSteps(failure) : undefined;
   const trace = bytes && readTrace(bytes).trace;
   return trace ? { text: failure.subject.text, hasSchedule: false, bytes, trace } : scheduled;

@@ -1,7 +1,9 @@
 /** Writes the files of a test: those of its failures, of its warnings, and of an error. */
 import { during, RunError } from '../../support/io/index.ts';
+import type { Deadline } from '../deadline.ts';
 import type { Failure } from '../failure.ts';
 import type { SearchTotals } from '../find/totals.ts';
+import { budgetOfWarning, shrinkWarning } from '../shrink/warning.ts';
 import type { Target } from '../target.ts';
 import type { Test } from '../test.ts';
 import type { Verdict } from '../verdict/verdict.ts';
@@ -45,22 +47,28 @@ export async function standalone(failure: Failure, place: Place, test: Test): Pr
 /** Saves the log and the runs that the verdict's reasons and warnings call for, and names them. */
 export async function withEvidence(
   bare: Verdict,
-  { warnedIn }: SearchTotals,
+  totals: SearchTotals,
   test: Test,
-  isOver: () => boolean,
+  { isOver, isOutOfTime }: Deadline,
 ): Promise<Verdict> {
   const verdict = isOver() ? bare : await withLog(bare, test.target, test.placeOf(0), test.style);
   const saved = new Map<string, WarningRun | null>();
-  for (const id of warningIdsOf(verdict)) {
-    const run = warnedIn.get(id);
+  const ids = warningIdsOf(verdict);
+  for (const id of ids) {
+    const run = totals.warnedIn.get(id);
     if (run === undefined) continue;
     const found = await during(`repeating run ${run + 1} for its warning`, () =>
       warningInSearch(test.target, id, run, isOver),
     );
     if (found === null) continue;
+    const budget = budgetOfWarning(found, totals, ids.length);
+    const shortest = await during(`shrinking run ${run + 1} for its warning`, () =>
+      shrinkWarning(found, { budget, isOutOfTime: () => isOver() || isOutOfTime() }),
+    );
     const place = test.placeOf(run);
-    const failure = await standalone(found, place, test);
-    saved.set(id, saveWarning(recordFound(failure), failure.subject, { place, style: test.style }));
+    const failure = await standalone(shortest.failure, place, test);
+    const kept = recordFound({ ...shortest, failure });
+    saved.set(id, saveWarning(kept, failure.subject, { place, style: test.style }));
   }
   return withWarningRuns(verdict, (id) => saved.get(id) ?? null);
 }

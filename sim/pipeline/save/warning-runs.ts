@@ -18,7 +18,6 @@ import { recordWholeRun, type Recording } from './record.ts';
 import { stemOf, type Place } from './place.ts';
 import { artifactsOf, writeArtifacts } from './save.ts';
 import { repeatRun } from '../find/search.ts';
-import { asLivenessFailure } from '../shrink/liveness.ts';
 import type { Target } from '../target.ts';
 import type { Verdict } from '../verdict/verdict.ts';
 
@@ -57,12 +56,6 @@ function isWarningOf({ scenario }: Subject, violation: Violation | null): violat
   return isOfNodeDown || invariant.startsWith(WARNING_GROUP);
 }
 
-/** Steps alone do not repeat a lack of progress in a cluster that has no more events. */
-export function withItsTime(failure: Failure): Failure {
-  const isOfProgress = !failure.violation.invariant.startsWith(WARNING_GROUP);
-  return (isOfProgress ? asLivenessFailure(failure) : null) ?? failure;
-}
-
 /** The run of a search with this number, up to its warning. */
 export async function warningInSearch(
   target: Target,
@@ -74,7 +67,7 @@ export async function warningInSearch(
   if (subject === null || isOver()) return null;
   const isWanted = (violation: Violation | null): boolean => isWarningOf(subject, violation);
   const found = await repeatRun({ ...target, subject }, run, isWanted, isOver).catch(setAside);
-  return found && aside(() => withItsTime(failureOf(subject, found)));
+  return found && aside(() => failureOf(subject, found));
 }
 
 /** Saves the plain run of this seed, up to its warning. */
