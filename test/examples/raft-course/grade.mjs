@@ -52,7 +52,7 @@ async function verdictOf(file, runs = runsOf(file)) {
   // Fewer runs than usual are a quick look, which only warns of what it has left untested.
   const strict = Number(values.runs ?? RUNS) >= RUNS;
   try {
-    await search(file, { runs, strict, seed: values.seed ?? 1 });
+    await search(file, { runs, strict, seed: values.seed ?? 1, maxFailures: 1 });
     return 'passed';
   } catch (error) {
     const { message, verdict } = /** @type {Error & { verdict?: Verdict }} */ (error);
