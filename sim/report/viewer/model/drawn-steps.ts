@@ -25,7 +25,7 @@ export function drawnSteps(store: Store, lines: readonly StoryLine[], step: numb
   const told = lines.filter(({ isRecap }) => !isRecap);
   const messages = told.flatMap((line) => messagesOf(store, line));
   if (messages.length === 0) return recentSteps(store, step);
-  const own = told.flatMap(({ event }) => event ?? []);
+  const own = told.flatMap(({ event, events }) => event ?? events?.at(-1) ?? []);
   // The reader may select a message that the story omits. The page itself opens at the violation.
   const isChosen = step !== store.violation?.event && !own.includes(step) && isArrival(store, step);
   const past = ascending(isChosen ? [...messages, step] : messages).filter((i) => i <= step);
@@ -37,12 +37,12 @@ export function drawnSteps(store: Store, lines: readonly StoryLine[], step: numb
   return { arrivals, steps: steps.filter((i) => i >= since && i <= step) };
 }
 
-function messagesOf(store: Store, { events = [] }: StoryLine): number[] {
-  const isHandshake = (index: number): boolean =>
-    store.header.protocol === 'programs' && HANDSHAKES.has(arrowTo(store, index).type);
-  return events
-    .filter((index) => isArrival(store, index) && !isHandshake(index))
-    .slice(0, MOST_OF_LINE);
+function messagesOf(store: Store, { at, events = [] }: StoryLine): number[] {
+  // A line of programs also holds the untold events before it, such as a client's login.
+  const isTold = (index: number): boolean =>
+    store.header.protocol !== 'programs' ||
+    (Number(store.columns.at[index]) >= at && !HANDSHAKES.has(arrowTo(store, index).type));
+  return events.filter((index) => isArrival(store, index) && isTold(index)).slice(0, MOST_OF_LINE);
 }
 
 function recentSteps(store: Store, step: number): DrawnSteps {
