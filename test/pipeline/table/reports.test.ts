@@ -82,18 +82,16 @@ describe('a bug in programs', () => {
         server?.[0]?.['applied'] !== 2,
     },
     'a client does not connect again': {
-      server: `${observe} import { createServer } from 'node:net';
-        createServer((socket) => {
-          observe({ connected: true });
-          socket.on('error', () => {});
-        }).listen(80);`,
-      client: `import { connect } from 'node:net';
-        connect(80, 'server').on('error', () => {});`,
+      server: `import { createServer } from 'node:net';
+        createServer((socket) => socket.on('error', () => {})).listen(80);`,
+      // The rule holds at the start, so a kill at any time has the same key and can move to 0 ms.
+      client: `${observe} import { connect } from 'node:net';
+        observe({ lost: false });
+        connect(80, 'server').on('error', () => {}).on('close', () => observe({ lost: true }));`,
       faults: { kill: ['server'] },
       kind: 'eventually',
-      // Without its own key, a kill before and one after the connection would be two failures.
-      rule: ({ server }: Record<string, readonly Record<string, unknown>[]>) =>
-        server?.[0]?.['connected'] === true || { key: 'no client', message: 'it has no client' },
+      rule: ({ client }: Record<string, readonly Record<string, unknown>[]>) =>
+        client?.[0]?.['lost'] === false,
     },
   } as const;
 
