@@ -1,5 +1,5 @@
 /** Lenient replay: follows a list of event names as far as possible. The shrinker builds on it. */
-import { eventIdentity, type FaultAction, type World } from '../engine/index.ts';
+import { eventIdentity, takeSteps, type FaultAction, type World } from '../engine/index.ts';
 import { findOldest, wantedOf } from './find.ts';
 import { identityOf, type TraceEvent } from './format.ts';
 
@@ -48,7 +48,11 @@ export function followSteps(world: World, steps: readonly Step[]): Followed {
   const performed: string[] = [];
   const inexact: number[] = [];
   const skipped: number[] = [];
-  for (let i = 0; i < steps.length && world.violation === null; i++) {
+  let next = 0;
+  // To supervise the user's code costs as much as many events, so it is done once for all.
+  takeSteps(world.protocol, () => {
+    const i = next++;
+    if (i === steps.length || world.violation !== null) return false;
     // Clears away stale timers, so that long runs stay fast.
     world.next();
     const { identity, nth, fault, at = 0 } = steps[i] as Step;
@@ -63,10 +67,11 @@ export function followSteps(world: World, steps: readonly Step[]): Followed {
     }
     if (pending === null) {
       skipped.push(i);
-      continue;
+      return true;
     }
     performed.push(eventIdentity(world, pending));
     world.perform(pending);
-  }
+    return true;
+  });
   return { performed, inexact, skipped };
 }

@@ -36,6 +36,9 @@ interface Origin {
   readonly options: StartOptions;
 }
 
+/** By tick. Otherwise each break in a repeated run would replay the programs to list them. */
+const knownStreams = new WeakMap<Outputs, readonly OpenStream[]>();
+
 export class Incarnation extends RecordedProcess<Origin, Tick> implements Process {
   static begin(realm: Realm, cache: TickCache, options: StartOptions): Incarnation {
     const { startOptions, entry } = cache.begin(options);
@@ -87,6 +90,11 @@ export class Incarnation extends RecordedProcess<Origin, Tick> implements Proces
   }
 
   streams(): OpenStream[] {
+    const streams = knownStreams.get(this.lastTick) ?? this.listStreams();
+    knownStreams.set(this.lastTick, streams);
+    return [...streams];
+  }
+  private listStreams(): OpenStream[] {
     // Loopback connections are not on the simulated network.
     return this.withInstance(({ id, sockets }) =>
       [...sockets.values()]

@@ -25,6 +25,10 @@ function isLost(world: World, { key, peer, isOpening }: OpenStream): boolean {
 
 /** The connections of this kind that a host has opened, and still holds. */
 export function halfOpenStreamsOf(world: World, host: string): OpenStream[] {
+  // To list its streams, a process may have to repeat all its inputs.
+  const mayHaveLost =
+    world.network.dropped.size > 0 || world.nodeIds.some((id) => hasEndedSilently(world, id));
+  if (!mayHaveLost) return [];
   return streamsOf(world, host).filter(
     (one) => one.up && one.isClosed !== true && isLost(world, one),
   );
