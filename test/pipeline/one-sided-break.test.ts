@@ -103,7 +103,7 @@ test('only a node that both faults may hit gets one-sided breaks', () => {
 test('a shrink tries a plain break, if the model allows it', () => {
   const faults = entriesOf({ kind: 'one-sided-break', who: 0, atUs: 0, forUs: 0 }, ['a'], ['a']);
   const tried = (model: FaultModel): string[] =>
-    [...simpler(faults, [], [], false, model)].flat().map(({ fault }) => fault.kind);
+    [...simpler(faults, [], [], { model })].flat().map(({ fault }) => fault.kind);
   expect(tried({ break: ['a'] })).toContain('break');
   expect(tried({ break: ['b'] })).not.toContain('break');
 });

@@ -6,6 +6,7 @@ import { testPrograms } from '../../sim/frontends/simulate/index.ts';
 import { drive } from '../../sim/pipeline/interruptible.ts';
 import { allowanceOf } from '../../sim/pipeline/shrink/allowance.ts';
 import { Replayer } from '../../sim/pipeline/shrink/replay.ts';
+import { simpler } from '../../sim/pipeline/shrink/simpler-timelines.ts';
 import type { FinalTools } from '../../sim/programs/cluster/index.ts';
 import { redis } from '../../sim/programs/stand-ins/index.ts';
 import { temporaryFolder } from '../cli/harness.ts';
@@ -84,4 +85,17 @@ test('a pass ends with its allowance, and says that a shrink can go further', as
   }
   await drive(replayer.fewest([1, 2, 3, 4, 5, 6, 7, 8], passes));
   expect(replayer).toMatchObject({ replays: 5, canGoFurther: true, wasCutShort: false });
+});
+
+test('the longer of two faults is tried alone before each of the preceding events', () => {
+  const pause = { atUs: 9000, forUs: 500_000, fault: { kind: 'pause', nodes: ['a'] } } as const;
+  const partner = { atUs: 9000, fault: { kind: 'break', nodes: ['a'] } } as const;
+  const moments = [3000, 6000, 12_000].map((atUs) => ({ atUs, what: 'reply' }));
+  const drawn = [{ ...pause, atUs: 0, forUs: 800_000 }, partner, pause];
+  const alone = [...simpler([partner, pause], moments, [], { drawn })]
+    .filter((faults) => faults.length === 1)
+    .flat()
+    .filter(({ fault }) => fault === pause.fault);
+  expect(alone.map(({ atUs }) => atUs)).toEqual([9000, 5999, 2999]);
+  expect(alone.map(({ forUs }) => forUs)).toEqual([500_000, 800_000, 800_000]);
 });

@@ -7,8 +7,7 @@ import { failureOf, type Failure } from '../failure.ts';
 import { followThrough, type Followed } from './follow-through.ts';
 import { outageOf } from '../explain/outage.ts';
 import type { SearchTotals } from './totals.ts';
-import { allowanceOf } from '../shrink/allowance.ts';
-import { faultsIn, lessTangledRun } from '../shrink/fewer-faults.ts';
+import { allowanceOf, FEW_FAULTS } from '../shrink/allowance.ts';
 import {
   lengthOf,
   minimize,
@@ -16,14 +15,17 @@ import {
   type MinimizeOptions,
 } from '../shrink/minimize.ts';
 import { search, type SearchOptions } from './search.ts';
-import { shorterRun, toldIn, workOfLong } from '../shrink/shorter-run.ts';
+import { anotherRun, shorterRun, toldIn, workOfLong } from '../shrink/shorter-run.ts';
 import type { Target } from '../target.ts';
 
 export interface FindOptions extends SearchOptions {
   /** Shrink this many runs with the same failure and keep the shortest; default 1. */
   readonly attempts?: number;
   /** Limits for shrinking. The search's `isOutOfTime` does not apply to it. */
-  readonly shrink?: Pick<MinimizeOptions, 'budget' | 'allowance' | 'isOutOfTime' | 'onShrink'>;
+  readonly shrink?: Pick<
+    MinimizeOptions,
+    'budget' | 'allowance' | 'isOutOfTime' | 'onShrink' | 'replaceTangled'
+  >;
   /** After an early warning, look for its harm and report that instead. */
   readonly followsThrough?: boolean;
   /** If the shrunk run is still long, look for a shorter run with the same failure. */
@@ -51,11 +53,13 @@ export async function shrinkFound(
   given: FindOptions,
 ): Promise<ShrunkFailure> {
   const options = { ...given, shrink: shrinkLimits(target, totals, given) };
-  const first = await minimizeFound(target, found, options);
+  const first = options.triesShorterRun
+    ? await withFewFaults(target, found, options)
+    : await minimizeFound(target, found, options);
   const next = Math.floor(found.run / BLOCK) + 1;
   const improved = await improve(first, target, next, options);
   const best = options.triesShorterRun
-    ? await orShorter(await orFewerFaults(improved, target, options), target, totals, options)
+    ? await orShorter(improved, target, totals, options)
     : improved;
   return runs === 0 ? best : { ...best, furtherRuns: runs };
 }
@@ -74,16 +78,34 @@ export function shrinkLimits(
 const mustEnd = ({ signal, isOutOfTime }: FindOptions): boolean =>
   signal?.aborted === true || isOutOfTime?.() === true;
 
-async function orFewerFaults(
-  first: ShrunkFailure,
+/** The search for a run with fewer faults gets this share of the work of a finished shrink. */
+const SEARCH_SHARE = 0.5;
+
+function faultsIn({ failure }: ShrunkFailure): number {
+  return failure.timeline?.faults.length ?? Infinity;
+}
+
+/** Shrinks the run. If it keeps many faults, one other run often costs less than further moves. */
+async function withFewFaults(
   target: Target,
+  found: Found,
   options: FindOptions,
 ): Promise<ShrunkFailure> {
-  const { found } = first;
-  const next = await lessTangledRun(target, first, () => mustEnd(options)).catch(setAside);
-  if (!found || next === null) return first;
-  const other = await minimizeFound(target, { ...next, run: found.run, arm: found.arm }, options);
-  return isBetter(other, first, faultsIn) ? other : first;
+  let other = null as ShrunkFailure | null;
+  async function shrinkAnother(work: number): Promise<ShrunkFailure | null> {
+    const next = await anotherRun(target, found, work, () => mustEnd(options)).catch(setAside);
+    return next && minimizeFound(target, { ...next, run: found.run, arm: found.arm }, options);
+  }
+  async function replaceTangled(work: number): Promise<ShrunkFailure | null> {
+    other = await shrinkAnother(work);
+    if (other?.shrunk?.isMinimal !== true || other.failure.hasRare === true) return null;
+    return faultsIn(other) <= FEW_FAULTS ? other : null;
+  }
+  const shrink = { ...options.shrink, replaceTangled };
+  const first = await minimizeFound(target, found, { ...options, shrink });
+  if (first.shrunk?.canGoFurther === true && faultsIn(first) > FEW_FAULTS)
+    other ??= await shrinkAnother(SEARCH_SHARE * first.shrunk.events);
+  return other !== null && isBetter(other, first, faultsIn) ? other : first;
 }
 
 /** Each stage of the further shrink gets this share of the work of one that has stopped early. */
@@ -177,6 +199,8 @@ export async function minimizeFailure(
   );
   if (minimized === null)
     return { failure, shrunk: null, shrinkError, found, lengths: [failure.steps.length] };
+  // The result of `replaceTangled` has been through this function with its own run.
+  if (minimized.found) return minimized;
   const outage = await outageOf(minimized.failure, isOver);
   return { ...minimized, ...(outage && { outage }), found, lengths: [lengthOf(minimized)] };
 }

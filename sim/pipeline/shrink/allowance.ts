@@ -12,6 +12,9 @@ export const UNLIMITED: Allowance = { total: Infinity, inVain: Infinity };
 /** A shrink does not economize until it has done this much, which takes a few seconds. */
 export const CHEAP_SHRINK = 150_000;
 
+/** Few bugs need more faults than this. Any others mostly only keep the timing of a run. */
+export const FEW_FAULTS = 2;
+
 /** The rest is for the search before the shrink, and for the report. */
 const SHARE_OF_TEST = 0.5;
 const SHARE_IN_VAIN = 0.1;

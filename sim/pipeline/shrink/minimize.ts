@@ -53,9 +53,15 @@ export interface MinimizeOptions extends Omit<InThreads, 'jobs'> {
   readonly allowance?: Allowance | undefined;
   /** Checked before each candidate in this thread. True ends the shrink with the best so far. */
   readonly isOutOfTime?: (() => boolean) | undefined;
+  /**
+   * Called at most once, with the work so far, if a costly shrink cannot remove many of its faults.
+   * The shrink then ends with this result, or goes on if that is null.
+   */
+  readonly replaceTangled?: (work: number) => Promise<ShrunkFailure | null>;
 }
 
 interface Options extends MinimizeOptions {
+  readonly onTangled?: Replayer['onTangled'];
   readonly lookahead?: Lookahead | undefined;
 }
 
@@ -65,18 +71,28 @@ export async function minimize(found: Failure, options: MinimizeOptions): Promis
   if (failure.timeline !== undefined && options.signal?.aborted === true)
     return { failure, shrunk: { ...asShrunk(failure, NO_TRIES), before: found.steps.length } };
   const lookahead = jobs !== undefined && jobs.threads > 1 ? new Lookahead(jobs) : undefined;
-  const work = minimizing(failure, found.steps.length, { ...options, lookahead });
+  let tangledAfter: number | undefined;
+  const onTangled = (spent: number): void => void (tangledAfter = spent);
+  const work = minimizing(failure, found.steps.length, { ...options, lookahead, onTangled });
   const settle = settlerOf(failure.subject);
-  let answer: ReturnType<typeof shrinkHere> | undefined;
-  return drive({ next: () => work.next(answer) }, async (asked) => {
+  let answer: Shrunk | null = null;
+  let replacement: ShrunkFailure | null | undefined;
+
+  async function answerTo(asked: EventShrink): Promise<void> {
     await settle();
-    lookahead?.startWorkers();
-    if (asked === undefined) answer = undefined;
-    else if (jobs === undefined) answer = shrinkHere(asked);
-    else {
-      await lookahead?.close();
-      answer = await shrinkInThreads(asked, { ...options, jobs });
-    }
+    await lookahead?.close();
+    answer = jobs ? await shrinkInThreads(asked, { ...options, jobs }) : shrinkHere(asked);
+  }
+  async function replace(spent: number): Promise<void> {
+    await settle();
+    replacement = (await options.replaceTangled?.(spent)) ?? null;
+  }
+  const next = () => (replacement ? work.return(replacement) : work.next(answer));
+  // After each `await`, the simulated Node.js must scan all shared objects for changes by the test.
+  return drive({ next }, (asked) => {
+    if (asked !== undefined) return answerTo(asked);
+    if (tangledAfter !== undefined && replacement === undefined) return replace(tangledAfter);
+    return lookahead ? Promise.resolve(settle()).then(() => lookahead.startWorkers()) : settle();
   }).finally(() => lookahead?.close());
 }
 
@@ -140,9 +156,9 @@ function keepsTime({ subject: { scenario }, isPunctual, violation }: Failure): b
 
 function* shrinkOnce(given: Failure, effort: Effort, options: Options): Work<ShrunkFailure> {
   const { budgets } = nodeKindOf(given.subject);
-  const { budget = budgets.shrink, allowance = UNLIMITED, lookahead } = options;
+  const { budget = budgets.shrink, allowance = UNLIMITED, lookahead, onTangled } = options;
   const newReplayer = (): Replayer =>
-    Object.assign(new Replayer(budget, () => isOver(options), lookahead), { allowance });
+    Object.assign(new Replayer(budget, () => isOver(options), lookahead), { allowance, onTangled });
   const timed = yield* shrinkTimed(given, newReplayer, effort);
   // Removing an event delays its node, which amounts to a pause. Under a fault model the report
   // would list such pauses as if the bug needed them.

@@ -49,6 +49,8 @@ export class Replayer {
   horizonUs: number | undefined;
   /** A failing candidate with more events than this is rejected. */
   longest = Infinity;
+  /** Called with the work so far, if many faults are left that cannot simply be removed. */
+  onTangled: ((work: number) => void) | undefined;
   readonly isOutOfTime: () => boolean;
   /** The failure never looked recovered, so a candidate that does is not played to its end. */
   private showsEarly = false;

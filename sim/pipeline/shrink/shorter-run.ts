@@ -1,6 +1,6 @@
 /**
- * A run may stay long although another one reaches the same failure much sooner. Its shrink may
- * have used up the budget, or hashes may tie each of its rounds to the one before.
+ * Searches for another run with the same failure, if one does not shrink well. Its faults may
+ * depend on each other's timing, hashes may tie its rounds together, or the budget may have ended.
  */
 import { failureId, type Violation } from '../../engine/index.ts';
 import { tryChanged, withFields } from '../../load/run/index.ts';
@@ -36,6 +36,37 @@ export function workOfLong(one: ShrunkFailure): number {
   return told !== null && told.steps.length > READABLE_EVENTS ? told.events : 0;
 }
 
+/** The seed that repeats the first run also repeats a search of this target. */
+function targetAfter({ worldSeed }: Found, given: Target, purpose: string): Target {
+  return { ...given, seed: `${purpose}/${worldSeed}`, hasConsecutiveSeeds: false };
+}
+
+async function firstAlike(
+  target: Target,
+  first: Found,
+  work: number,
+  isOver: () => boolean,
+): Promise<Found | null> {
+  const id = failureId(first.violation);
+  const { found } = await search(target, {
+    runs: Infinity,
+    work,
+    isOutOfTime: isOver,
+    isWanted: (_, violation) => violation !== null && failureId(violation) === id,
+  });
+  return isOver() ? null : found;
+}
+
+/** Any other run with the same failure. Only its shrink can show whether it needs fewer faults. */
+export function anotherRun(
+  given: Target,
+  first: Found,
+  work: number,
+  isOver: () => boolean,
+): Promise<Found | null> {
+  return firstAlike(targetAfter(first, given, 'fewer'), first, work, isOver);
+}
+
 /** `workOfRun`: that of an average run of the first search. Null if no better run is found. */
 export async function shorterRun(
   given: Target,
@@ -43,8 +74,7 @@ export async function shorterRun(
   workOfRun: number,
   isOver: () => boolean,
 ): Promise<Found | null> {
-  // So the seed that repeats the first run also repeats this search.
-  const target = { ...given, seed: `shorter/${long.found.worldSeed}`, hasConsecutiveSeeds: false };
+  const target = targetAfter(long.found, given, 'shorter');
   const bounded = await withFewerEpochs(target, long, isOver);
   if (bounded !== null || toldIn(long)?.isMinimal !== false) return bounded;
   return soonest(target, long, workOfRun, isOver);
@@ -59,18 +89,12 @@ async function withFewerEpochs(
   const epochs = readableEpochs(long);
   const edited = epochs > 0 && tryChanged(target.subject, setting({ epochs }, 'bounds'));
   if (!edited || isOver()) return null;
-  const { arm, violation: first } = long.found;
+  const { arm } = long.found;
   // The strategy that has found the failure is the likeliest to find it again.
   const isPicked = arm !== target.strategy && randomStrategies.includes(arm);
   const strategy = isPicked && { strategy: arm, isPickedStrategy: true };
   const bounded = { ...target, ...strategy, subject: withFields(target.subject, edited) };
-  const { found } = await search(bounded, {
-    runs: Infinity,
-    work: SHARE_FOR_FEWER_EPOCHS * workOfLong(long),
-    isOutOfTime: isOver,
-    isWanted: (_, violation) => violation !== null && failureId(violation) === failureId(first),
-  });
-  return isOver() ? null : found;
+  return firstAlike(bounded, long.found, SHARE_FOR_FEWER_EPOCHS * workOfLong(long), isOver);
 }
 
 /** How many epochs of the told run's average length are readable. It is 0 if no bound can help. */

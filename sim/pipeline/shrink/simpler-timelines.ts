@@ -19,6 +19,13 @@ const NEIGHBOURS = 12;
 /** Up to this many of the last faults are tried without the earlier ones. */
 const TAIL = 4;
 
+interface Options {
+  readonly onlyRemoves?: boolean;
+  readonly model?: FaultModel;
+  /** The faults that were found. With them, one of two faults is tried alone for longer. */
+  readonly drawn?: Faults | undefined;
+}
+
 /**
  * Generates simpler timelines, the largest reduction first. `moments` are the events of the run,
  * and `calm` are the events of the same run without faults.
@@ -27,8 +34,7 @@ export function* simpler(
   faults: Faults,
   moments: readonly Moment[],
   calm: readonly Moment[],
-  onlyRemoves = false,
-  model: FaultModel = {},
+  { onlyRemoves = false, model = {}, drawn }: Options = {},
 ): Generator<Faults> {
   const byTime = groupsOf(faults);
   for (const groups of fewer(byTime)) yield groups.flat();
@@ -39,6 +45,7 @@ export function* simpler(
   for (const tail of earlyTails(faults, moments, calm, Math.min(TAIL, byTime.length - 1)))
     yield tail.faults;
   if (byTime.length < faults.length) yield* fewer(faults);
+  if (drawn !== undefined) yield* withoutPartner(faults, moments, drawn);
   for (const [i, { atUs }] of faults.entries()) {
     const afterUs = faults[i - 1]?.atUs ?? -1;
     for (const toUs of earlierTimes(atUs, afterUs, moments)) yield shifted(faults, i, toUs - atUs);
@@ -62,6 +69,24 @@ export function* simpler(
 export function weightOf(faults: Faults): number {
   const oneSided = faults.filter(({ fault }) => (fault as Fault).kind === 'one-sided-break');
   return faults.length + oneSided.length;
+}
+
+/**
+ * The longer of two faults alone, which may need the other only because it is a step late or too
+ * short. It gets a length that the search has drawn for its kind, so the fault model allows it.
+ */
+function* withoutPartner(
+  faults: Faults,
+  moments: readonly Moment[],
+  drawn: Faults,
+): Generator<Faults> {
+  const [longer] = faults.toSorted((a, b) => (b.forUs ?? 0) - (a.forUs ?? 0));
+  if (faults.length !== 2 || longer?.forUs === undefined) return;
+  const alike = drawn.filter(({ fault }) => fault.kind === longer.fault.kind);
+  const forUs = Math.max(longer.forUs, ...alike.map((one) => one.forUs ?? 0));
+  const earlier = moments.filter(({ atUs }) => atUs > 0 && atUs < longer.atUs);
+  for (const { atUs } of earlier.slice(-NEIGHBOURS / 2).toReversed())
+    yield [{ ...longer, atUs: atUs - 1, forUs }];
 }
 
 /** A report should say that a peer heard nothing only if the failure needs that. */

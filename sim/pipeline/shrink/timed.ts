@@ -2,6 +2,7 @@
 import { behaviourNames, nodeKindOf } from '../../scenario/index.ts';
 import { needsTime, type Failure } from '../failure.ts';
 import { searchAgain } from './again.ts';
+import { UNLIMITED } from './allowance.ts';
 import { shrinkCalls } from './calls.ts';
 import { cutAtViolation } from './cut.ts';
 import { shrinkMachine } from './machine.ts';
@@ -57,7 +58,9 @@ function* inPasses(found: Failure, replayer: Replayer, effort: Effort): Work<Res
   const onFailing = (failure: Failure, events: number) => {
     if (events <= before) fallback = failure;
   };
-  const timeline = (failure: Failure) => shrinkTimeline(failure, replayer, onFailing, onlyRemoves);
+  const hasShortWait = found.shortWaitUs !== undefined;
+  const timeline = (failure: Failure, skipsMoves = false) =>
+    shrinkTimeline(failure, replayer, onFailing, onlyRemoves || skipsMoves);
 
   /** Alternates: fewer faults may allow less of everything else, and that fewer faults. */
   function* settle(first: Timed): Work<Timed> {
@@ -70,11 +73,13 @@ function* inPasses(found: Failure, replayer: Replayer, effort: Effort): Work<Res
     const called = isDone ? failure : yield* shrinkCalls(failure, replayer);
     const fewer = yield* shrinkRemovable(called, replayer);
     const milder = yield* shrinkMachine(fewer, replayer, true);
-    return (milder === first.failure ? null : yield* timeline(milder)) ?? first;
+    // Each try pays for a wait, and a milder machine rarely lets a single fault move further.
+    const isPlaced = hasShortWait && fewer === failure && failure.timeline?.faults.length === 1;
+    const skipsMoves = isPlaced && replayer.allowance !== UNLIMITED;
+    return (milder === first.failure ? null : yield* timeline(milder, skipsMoves)) ?? first;
   }
 
   const cut = yield* cutAtViolation(found, replayer);
-  const hasShortWait = found.shortWaitUs !== undefined;
   const patient = replayer.isOutOfTime() ? withoutLimits(effort) : replayer;
   const calm = hasShortWait ? cut : yield* withoutFaults(cut, patient);
   // With a short wait, earlier faults make each try cheap, so the machine is left to `settle`.

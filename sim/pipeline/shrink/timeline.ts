@@ -8,6 +8,7 @@ import { variantOf, type Shrunk } from '../../search/shrink/index.ts';
 import { runScenario } from '../../trace/index.ts';
 import { needsTime, type Failure } from '../failure.ts';
 import { Notes } from '../save/event-labels.ts';
+import { CHEAP_SHRINK, FEW_FAULTS } from './allowance.ts';
 import { endOfFaults, endsAtHarm, HARM_US, prepareCandidate } from './candidate.ts';
 import { until } from './cut.ts';
 import { Patience } from './patience.ts';
@@ -48,6 +49,7 @@ export function* shrinkTimeline(
   if (found === undefined) return null;
   const keepsDuration = needsTime(failure);
   const hasShortWait = failure.shortWaitUs !== undefined;
+  const drawn = hasShortWait ? found.faults : undefined;
   const { invariant } = failure.violation;
   const model = searchedModelOf(failure.subject.scenario) ?? {};
 
@@ -120,18 +122,25 @@ export function* shrinkTimeline(
     isBetter = false;
     const current: RunTimeline = best.timeline;
     const { moments }: Run = best;
+    const keyOf = (faults: Faults): string =>
+      hasShortWait ? roughKeyOf(faults, current.faults) : JSON.stringify(faults);
     const untried = function* (): Generator<Faults> {
-      for (const faults of simpler(current.faults, moments, calm, onlyRemoves, model))
-        if (!tried.has(JSON.stringify(faults))) yield faults;
+      for (const faults of simpler(current.faults, moments, calm, { onlyRemoves, model, drawn }))
+        if (!tried.has(keyOf(faults))) yield faults;
     };
     const own = new Set(current.faults);
+    const hasMany = hasShortWait && current.faults.length > FEW_FAULTS;
     for (const faults of untried()) {
       if (replayer.mustStop()) break;
       // Every removal is tried, because the report says that each fault is needed.
       const isRemoval = faults.every((one) => own.has(one));
       const isFewer = weightOf(faults) < weightOf(current.faults);
+      if (!isRemoval && hasMany && replayer.work > CHEAP_SHRINK) {
+        replayer.onTangled?.(replayer.work);
+        yield;
+      }
       if (!isRemoval && patience.isOver(isFewer)) continue;
-      tried.add(JSON.stringify(faults));
+      tried.add(keyOf(faults));
       const next = mapLazily(untried(), (some) => ({
         ...failure,
         timeline: withFaults(current, some),
@@ -152,6 +161,12 @@ export function* shrinkTimeline(
     tried.clear();
   }
   return withSteps({ ...failure, timeline: best.timeline, violation: best.violation }, replayer);
+}
+
+/** A move that has failed is not worth another wait just because a fault has become shorter. */
+function roughKeyOf(faults: Faults, current: Faults): string {
+  const isMove = faults.some(({ atUs }) => current.every((one) => one.atUs !== atUs));
+  return JSON.stringify(isMove ? faults.map(({ atUs, fault }) => [atUs, fault]) : faults);
 }
 
 /** Plays the failure's timeline once more, to name its events. */
