@@ -61,8 +61,28 @@ interface Mark {
   parent?: Promise<unknown> | undefined;
 }
 
+interface Replayed extends Pick<Waits, 'thrownAt' | 'sockets'> {
+  readonly awaits: readonly Await[];
+}
+
+/** By the last tick of a process. The key of a hang and its story ask about the same ones. */
+const replayed = new WeakMap<object, Replayed>();
+
 /** `before`: waits that began later, in milliseconds, belong to code that still makes progress. */
 export function findWaits(life: Process, before: number): Waits {
+  const known = replayed.get(life.lastTick) ?? replayTwice(life);
+  replayed.set(life.lastTick, known);
+  const { awaits, thrownAt, sockets } = known;
+  const stuck = stuckAwaits(awaits, before);
+  return {
+    pending: stuck.filter(({ kind }) => kind !== 'handler'),
+    sources: stuck.map(({ source }) => source),
+    thrownAt,
+    sockets,
+  };
+}
+
+function replayTwice(life: Process): Replayed {
   // Few marks are left at the end. The first replay finds them, the second captures their stacks.
   const first = replay(life, new Set());
   const left = [...first.pending, ...first.throwers, ...[...first.uses.values()].flat()];
@@ -72,10 +92,8 @@ export function findWaits(life: Process, before: number): Waits {
     const frame = marks.map(({ sites }) => sites.map(frameOf).find(isOwn)).findLast(isOwn);
     return frame === undefined ? [] : [[key, frame.place] as const];
   });
-  const stuck = stuckAwaits(pending.flatMap(ownAwait), before);
   return {
-    pending: stuck.filter(({ kind }) => kind !== 'handler'),
-    sources: stuck.map(({ source }) => source),
+    awaits: pending.flatMap(ownAwait),
     thrownAt: throwers.flatMap(ownAwait)[0]?.place ?? null,
     sockets: new Map(sockets),
   };
