@@ -31,7 +31,6 @@ beforeAll(() => {
 /** For each word, the line number in the place of the first story line that has it. */
 async function linesOf(words: string, programs: Record<string, string>, more = {}) {
   const { moments } = await told(programs, SAFE, [], more);
-  if (process.env['SHOW']) console.log(moments.map((m) => `${m.text}  ${m.place}`).join('\n'));
   return words.split(' ').map((word) => {
     const found = moments.find(({ text }) => text.includes(word));
     if (found === undefined) return `no line has ${word}`;
@@ -94,6 +93,29 @@ describe('requests', () => {
       socket.send('right'); ${FAIL}`;
     expect(await linesOf('welcome left right', { hub, app })).toEqual([3, 2, 3]);
   });
+});
+
+test('datagrams, and a broadcast from one line', async () => {
+  const peer = "dgram.createSocket('udp4').bind(53);";
+  const app = `const socket = dgram.createSocket('udp4'); await sleep(10);
+    socket.send('single', 53, 'a'); await sleep(50);
+    for (const to of ['a', 'b']) socket.send('both', 53, to); ${FAIL}`;
+  expect(await linesOf('single both', { a: peer, b: peer, app })).toEqual([2, 3]);
+});
+
+test('file operations in every form, but not writes that several lines share', async () => {
+  const app = `fs.writeFileSync('/data/a', 'blocking');
+    await new Promise((done) => fs.writeFile('/data/b', 'callback', done));
+    await fs.promises.rename('/data/b', '/data/c');
+    const handle = await fs.promises.open('/data/d', 'w');
+    await handle.write('handle');
+    const log = fs.createWriteStream('/data/e');
+    log.write('buffered'); await sleep(50); log.cork();
+    log.write('joi');
+    log.end('ned'); await sleep(50); const source = fs.createReadStream('/data/a');
+    source.pipe(fs.createWriteStream('/data/f')); ${FAIL}`;
+  const lines = await linesOf('blocking callback renames handle buffered joined /f:', { app });
+  expect(lines).toEqual([1, 2, 3, 5, 7, null, 10]);
 });
 
 describe('waits', () => {

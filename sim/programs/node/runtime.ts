@@ -12,6 +12,8 @@ export { ensure } from '../../engine/simulator-bug.ts';
 /** Learns what a program does, while its caller is on the stack. */
 interface Tracer {
   readonly onStart: () => void;
+  readonly onFileCall: () => void;
+  readonly onDatagram: () => void;
   /** These get the key of the connection. */
   readonly onConnect: (key: string) => void;
   readonly onWrite: (key: string, bytes: Buffer) => void;

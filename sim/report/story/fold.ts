@@ -71,6 +71,7 @@ export function joinBroadcasts(timeline: Timeline): Line[] {
     const { answered } = (line.answered?.order ?? 0) > (twin.answered?.order ?? 0) ? line : twin;
     joined[place] = {
       ...twin,
+      parts: [...(twin.parts ?? [twin]), line],
       ...(answered && { answered }),
       nodes,
       inputs: [...twin.inputs, ...line.inputs],

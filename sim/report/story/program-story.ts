@@ -108,7 +108,8 @@ export class ProgramStory extends Teller implements RunObserver {
       this.linkRequests(connections);
       markWrites(connections.values(), programs);
     }
-    const place = (lines: Iterable<Line>) => this.issuers.write(connections, new Set(lines));
+    const datagrams = [...traffic.datagrams.values()];
+    const place = (lines: Iterable<Line>) => this.issuers.write(connections, datagrams, [...lines]);
     const run: Run = { world, timeline, programs, place, lines: joinBroadcasts(timeline) };
     const details = [...describer.problems, ...states.engines.values(), ...this.settings];
     if (!this.hasSlowNodes) details.push(...stalls(world));

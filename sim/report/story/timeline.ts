@@ -31,8 +31,10 @@ export interface Line {
   saysAnswered?: boolean;
   /** It tells all that a Raft server did with one input: these events ended its syncs. */
   syncs?: number[];
-  /** Which input of which process made its file operation, and the number of those before it. */
-  fileCall?: { readonly process: object; readonly input: number; readonly index: number };
+  /** Which input of which process made its file operations, and their positions in it. */
+  fileCall?: { readonly process: object; readonly input: number; readonly indexes: number[] };
+  /** For a broadcast, the lines of its messages. */
+  parts?: readonly Line[];
   readonly kind:
     | 'fault'
     | 'process'

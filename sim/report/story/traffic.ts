@@ -15,7 +15,7 @@ export class Traffic {
   private readonly timeline: Timeline;
   private readonly connections = new Map<string, Connection>();
   private readonly byClient = new Map<string, Connection>();
-  private readonly datagrams = new Map<Message, Exchange>();
+  readonly datagrams = new Map<Message, Exchange>();
   private readonly describer: Describer;
   /** By node: it is a real server, whose traffic with other such servers is left out. */
   private readonly hidesPeers: readonly boolean[];

@@ -3,9 +3,8 @@
  * replayed with hooks that a search never has.
  */
 import { promiseHooks } from 'node:v8';
-import { FileCalls, Outputs, type Process } from '../../machine/index.ts';
+import type { Process } from '../../machine/index.ts';
 import { Hooks } from '../held/hooks.ts';
-import type { Work } from '../patches/swap.ts';
 import { runtime } from '../runtime.ts';
 import { trackAgents, trackStreams } from './streams.ts';
 import { inherited, NO_ORIGIN, Tracker, type Origin, type UserCall } from './tracker.ts';
@@ -55,15 +54,10 @@ export function findCallers(life: Process): InputCallers[] {
       inputs.at(-1)?.[kind].push({ ...part, key, number: tracker.outputs++ });
     }
   };
-  const noting = (kind: 'datagrams' | 'fileCalls') => (real: Work) =>
-    function (this: unknown, ...given: unknown[]) {
-      note(kind);
-      return real.apply(this, given);
-    };
-  hooks.wrap(Outputs.prototype, 'sendDatagram', noting('datagrams'));
-  hooks.wrap(FileCalls.prototype, 'add', noting('fileCalls'));
   hooks.listen('tracer', {
     onStart: trackCallbacks,
+    onFileCall: () => note('fileCalls'),
+    onDatagram: () => note('datagrams'),
     onConnect: (key) => note('connects', key),
     onWrite(key, bytes) {
       const isHandshake = bytes.toString('latin1', 0, HANDSHAKE.length) === HANDSHAKE;

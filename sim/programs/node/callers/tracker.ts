@@ -34,7 +34,7 @@ export interface Origin {
   /** How often the chain has passed from the opening of a socket to one of its events. */
   readonly sockets?: number;
   /** The writes that a stream has joined into this one. */
-  readonly parts?: readonly Origin[];
+  readonly parts?: readonly Origin[] | undefined;
 }
 
 export const NO_ORIGIN: Origin = { callers: [], task: -1 };
@@ -115,7 +115,8 @@ export class Tracker {
 }
 
 /** The origin as a later promise reaction or callback has it. */
-export const inherited = ({ parts: _, ...origin }: Origin): Origin => ({
+export const inherited = (origin: Origin): Origin => ({
   ...origin,
+  parts: undefined,
   isInherited: true,
 });

@@ -64,7 +64,7 @@ export class Files {
     if (!life.isUserCode || this.isLarge) return;
     const { kind, path } = operation;
     const instant = this.timeline.instant();
-    const fileCall = { process: life.id, input: tick, index };
+    const fileCall = { process: life.id, input: tick, indexes: [index] };
     const entry = { operation, instant, fileCall, until: instant.order };
     if (kind === 'sync') this.syncs.push(operation.isBlocking ? null : entry);
     if (kind === 'sync' && !operation.isBlocking) return;
@@ -74,8 +74,11 @@ export class Files {
     const last = this.entries.at(-1);
     const isNext = last?.until === instant.order - 1 && last.operation.path === path;
     const both = isNext && last.isSynced !== true ? joined(last.operation, operation) : null;
-    if (last === undefined || both === null) this.entries.push(entry);
-    else Object.assign(last, { operation: both, until: entry.until, isSynced: kind === 'sync' });
+    if (last === undefined || both === null) return void this.entries.push(entry);
+    // The line has the place of its writes, and not that of the opening or the sync.
+    if (last.operation.kind !== 'write') last.fileCall.indexes.pop();
+    if (kind === 'write') last.fileCall.indexes.push(index);
+    Object.assign(last, { operation: both, until: entry.until, isSynced: kind === 'sync' });
   }
 
   /** The lines of the current event, which are not in the timeline yet. */

@@ -1,10 +1,13 @@
 /** Which line of the user's code issued each message and file call, and as part of which work. */
-import { findCallers, type Origin, type ProgramState } from '../../../programs/cluster/index.ts';
+import { findCallers, type InputCallers } from '../../../programs/cluster/index.ts';
+import type { Origin, Output, ProgramState } from '../../../programs/cluster/index.ts';
 import type { Connection } from '../connection.ts';
 import type { Exchange } from '../exchange.ts';
-import { likelyOrigins, sureOrigins, type Endpoint } from '../origins.ts';
+import { isSure, likelyOrigins, sureOrigins, type Endpoint } from '../origins.ts';
 import type { Line } from '../timeline.ts';
 import { groupBy } from '../words.ts';
+
+type Connections = ReadonlyMap<string, Connection>;
 
 interface Process {
   readonly node: number;
@@ -16,6 +19,7 @@ interface Process {
 }
 
 interface Replayed {
+  readonly inOrder: readonly InputCallers[];
   readonly inputs: Endpoint['inputs'];
   readonly likely: Map<Exchange, Origin>;
   readonly sure: Map<Exchange, Origin>;
@@ -50,7 +54,7 @@ export class Issuers {
   }
 
   /** The event with which the work that made a call began. The first use replays its process. */
-  taskOf(call: Exchange, connections: ReadonlyMap<string, Connection>): number | undefined {
+  taskOf(call: Exchange, connections: Connections): number | undefined {
     const process = this.senderOf(call);
     const origin = process && replay(process, connections).likely.get(call);
     return origin && (process.events[origin.task] ?? -1);
@@ -62,8 +66,45 @@ export class Issuers {
     );
   }
 
-  /** Replays each process that has a line among `kept`, and gives its lines their places. */
-  write(connections: ReadonlyMap<string, Connection>, kept: ReadonlySet<Line>): void {
+  /** Replays each process that has a line among `shown`, and gives its lines their places. */
+  write(connections: Connections, datagrams: readonly Exchange[], shown: readonly Line[]): void {
+    const kept = new Set(shown.flatMap((line) => line.parts ?? line));
+    this.placeMessages(connections, kept);
+    this.placeDatagrams(connections, datagrams, kept);
+    for (const line of shown) {
+      const places = line.parts?.map(({ place }) => place) ?? this.filePlaces(line, connections);
+      const [first] = places;
+      if (first !== undefined && places.every((place) => place === first)) line.place = first;
+    }
+  }
+
+  private filePlaces({ fileCall }: Line, connections: Connections): (string | undefined)[] {
+    const process = fileCall && this.processes.get(fileCall.process);
+    if (fileCall === undefined || process === undefined) return [];
+    const input = replay(process, connections).inOrder[fileCall.input];
+    return fileCall.indexes.map((index) => placeOf(input?.fileCalls[index]));
+  }
+
+  private placeDatagrams(
+    connections: Connections,
+    datagrams: readonly Exchange[],
+    kept: ReadonlySet<Line>,
+  ): void {
+    for (const sent of groupBy(datagrams, (one) => [`${one.from} ${one.events.sent}`]).values()) {
+      const shown = sent.find(({ line }) => kept.has(line));
+      const process = shown && this.senderOf(shown);
+      if (shown === undefined || process === undefined) continue;
+      const inputs = replay(process, connections).inputs.get(shown.events.sent) ?? [];
+      const places = inputs.flatMap((input) => input.datagrams).map(placeOf);
+      if (places.length !== sent.length) continue;
+      for (const [i, { line }] of sent.entries()) {
+        const place = places[i];
+        if (place !== undefined) line.place = place;
+      }
+    }
+  }
+
+  private placeMessages(connections: Connections, kept: ReadonlySet<Line>): void {
     const all = [...connections.values()].flatMap(({ exchanges }) => exchanges);
     const issued = [...groupBy(all, (one) => [this.senderOf(one)])].flatMap(([process, sent]) => {
       if (process === undefined || !sent.some(({ line }) => kept.has(line))) return [];
@@ -78,6 +119,9 @@ export class Issuers {
   }
 }
 
+const placeOf = (output: Output | undefined): string | undefined =>
+  output !== undefined && isSure(output) ? output.callers[0] : undefined;
+
 function setPlaces(issued: readonly Issued[]): void {
   for (const [place, same] of groupBy(issued, ({ callers }) => callers.slice(0, 1))) {
     // A line that issues several kinds of requests for several callers is a helper.
@@ -88,15 +132,16 @@ function setPlaces(issued: readonly Issued[]): void {
   }
 }
 
-function replay(process: Process, connections: ReadonlyMap<string, Connection>): Replayed {
+function replay(process: Process, connections: Connections): Replayed {
   if (process.replayed !== undefined) return process.replayed;
   const { node, life, events } = process;
-  const inputs = groupBy(findCallers(life), (_, i) => [events[i]]);
+  const inOrder = findCallers(life);
+  const inputs = groupBy(inOrder, (_, i) => [events[i]]);
   const ends = [...connections]
     .filter(([, { exchanges }]) => exchanges.some(({ from }) => from === node))
     .map(([key, { exchanges }]): Endpoint => ({ node, key, exchanges, inputs }));
   const likely = new Map(ends.flatMap((end) => [...likelyOrigins(end)]));
   const sure = new Map(ends.flatMap((end) => [...sureOrigins(end)]));
-  process.replayed = { inputs, likely, sure };
+  process.replayed = { inOrder, inputs, likely, sure };
   return process.replayed;
 }

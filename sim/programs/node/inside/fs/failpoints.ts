@@ -1,7 +1,7 @@
 /** The places in `fs` at which a failpoint can strike, and the record of the calls. */
 import type { FileCallName } from '../../../../engine/index.ts';
 import type { FileOperation } from '../../../machine/call-order.ts';
-import { running } from '../../runtime.ts';
+import { running, runtime } from '../../runtime.ts';
 import { fileError } from './errors.ts';
 
 /** An asynchronous call. Only these can stall, because JavaScript cannot be suspended. */
@@ -33,6 +33,7 @@ export function failsAt(call: FileCallName, path: string): boolean {
 
 /** Call it when an operation has taken effect. */
 export function noteFile(operation: FileOperation): void {
+  runtime.tracer?.onFileCall();
   running().world.noteCall?.(operation);
 }
 

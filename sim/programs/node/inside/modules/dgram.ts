@@ -1,7 +1,7 @@
 /** node:dgram. Datagrams are messages of the engine, which may lose, duplicate and reorder them. */
 import { EventEmitter } from 'node:events';
 import type { NodeId } from '../../../../engine/index.ts';
-import { running } from '../../runtime.ts';
+import { running, runtime } from '../../runtime.ts';
 import { expectOptions, isGiven, type Options } from '../net/arguments.ts';
 import { expectBufferSize, expectRemotePort, joined, slice } from '../net/datagram-arguments.ts';
 import { networkError, addressesOf } from '../net/errors.ts';
@@ -173,7 +173,10 @@ class Socket extends EventEmitter {
     const datagram = { port, from: this.bound?.port ?? 0, data: bytes.toString('latin1') };
     if (peer === it.id) {
       it.timers.soon(() => receiveDatagram(peer, { ...datagram, ...(to && { to }) }), DELAY_MS);
-    } else if (peer !== null) it.world.sendDatagram(peer, datagram);
+    } else if (peer !== null) {
+      runtime.tracer?.onDatagram();
+      it.world.sendDatagram(peer, datagram);
+    }
     return null;
   }
   private resolve(host: string | undefined, then: (found: string | Error) => unknown): void {
