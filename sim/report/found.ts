@@ -148,14 +148,17 @@ export function keptText(paths: ArtifactPaths, style: Style): string {
   return filesText(paths, style) + recheckText(paths, style);
 }
 
+/** The command that says whether the bug of a trace is still there. */
+export function recheckCommand(trace: string, { call }: Style): string {
+  return `${call} replay ${quoted(trace)} --lenient`;
+}
+
 /** The last row of a report: how to learn whether the bug is still there. */
-function recheckText(paths: ArtifactPaths, { call }: Style): string {
+function recheckText(paths: ArtifactPaths, style: Style): string {
   const { checkedBy, told = paths } = paths;
   if (checkedBy === undefined) return '';
   const how =
-    checkedBy === 'replay'
-      ? `${call} replay ${quoted(told.trace)} --lenient`
-      : `run ${checkedBy.test} again`;
+    checkedBy === 'replay' ? recheckCommand(told.trace, style) : `run ${checkedBy.test} again`;
   return table([['Check fix', how]]);
 }
 

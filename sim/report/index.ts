@@ -3,7 +3,7 @@ export { firstWrongStepLine, markWrongStep, type WrongStep } from './early-warni
 export { causeText, type Cause } from './failure.ts';
 export { whyText } from './why.ts';
 export { layOutFailure, type FailureParts } from './layout.ts';
-export { foundAgainText, keptText } from './found.ts';
+export { foundAgainText, keptText, recheckCommand } from './found.ts';
 export { shrinkProgressText, shrinkText, toldJson, toldStory } from './found.ts';
 export type { ArtifactPaths, Told, Reported, ShrinkProgress } from './found.ts';
 export { junitText, type TestCase } from './junit.ts';

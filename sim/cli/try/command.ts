@@ -1,7 +1,7 @@
 /** Runs `schism try`, and prints its progress and its result. */
 import { maskSecrets } from '../../support/io/index.ts';
 import { integerSeed, outcomeText } from '../../pipeline/index.ts';
-import { rareLines } from '../../report/index.ts';
+import { rareLines, recheckCommand } from '../../report/index.ts';
 import { coveredText } from '../../evidence/index.ts';
 import { isGap, messagesOf, type Reason } from '../../reasons/index.ts';
 import { count } from '../../report/story/index.ts';
@@ -144,7 +144,7 @@ function reportText(report: Report, session: Session): string {
       ...rareLines(needs).map((line) => `  ${line}`),
       ...(trace === null ? [] : [paint.dim(`  Explain   ${call} explain ${quoted(trace)}`)]),
       ...(page === null ? [] : [paint.dim(`  Report    ${page}`)]),
-      ...(trace === null ? [] : [`  Check fix ${call} replay ${quoted(trace)} --lenient`]),
+      ...(trace === null ? [] : [`  Check fix ${recheckCommand(trace, session)}`]),
     ]),
     ...(verdict.outcome === 'failed' ? reachedLines(report).map((one) => paint.dim(one)) : []),
     ...verdict.reasons.map(

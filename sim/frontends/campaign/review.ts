@@ -16,7 +16,12 @@ import {
   type ViolationSummary,
   type WarningRun,
 } from '../../pipeline/index.ts';
-import { replayStory, writeUpPaths, type ArtifactPaths } from '../../report/index.ts';
+import {
+  recheckCommand,
+  replayStory,
+  writeUpPaths,
+  type ArtifactPaths,
+} from '../../report/index.ts';
 import { described, type Reason } from '../../reasons/index.ts';
 import { count } from '../../report/story/index.ts';
 import { knownEntriesOf, mayBeEntryFor } from '../../scenario/index.ts';
@@ -201,7 +206,7 @@ export class Review {
     const { job } = finding;
     const search = `search ${quoted(job.file)}${searchFlags(job, this.summary.manifest)}`;
     const replay = `${this.style.call} ${paths ? `replay ${quoted(paths.trace)}` : search}`;
-    const recheck = paths && !finding.isExpected ? `${replay} --lenient` : null;
+    const recheck = paths && !finding.isExpected ? recheckCommand(paths.trace, this.style) : null;
     return { ...finding, novelty: noveltyOf(finding, this.before), paths, replay, recheck };
   }
 
