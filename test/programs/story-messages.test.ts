@@ -99,7 +99,8 @@ describe('a response in pieces', () => {
   slow('says when its end never comes', async () => {
     const lines = await story({ server: server('', 'response.destroy()'), client }, SAFE);
     expect(matching(lines, /→|closes/)).toEqual([
-      'client → server GET /: server closed the connection (only part of the reply arrived: 200 {"user":"ada")',
+      'client → server GET /: server closed the connection ' +
+        '(only part of the reply arrived: 200 {"user":"ada")',
       'server closes the connection from client',
     ]);
   });

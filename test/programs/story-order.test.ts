@@ -119,7 +119,8 @@ describe('files', () => {
     const app = `fs.writeFileSync('/data/old', '1'); await sleep(10);
       fs.unlinkSync('/data/old'); console.log('gone'); observe({ bad: true });
       const file = fs.openSync('/data/tmp', 'w'); fs.writeSync(file, 'ab'); fs.writeSync(file, 'c');
-      fs.renameSync('/data/tmp', '/data/new'); fs.writeSync(fs.openSync('/data/new', 'r+'), 'x', 1);`;
+      fs.renameSync('/data/tmp', '/data/new');
+      fs.writeSync(fs.openSync('/data/new', 'r+'), 'x', 1);`;
     expect((await story({ app }, SAFE)).slice(2, 8)).toEqual([
       'app deletes /data/old',
       'app logs: gone',
@@ -147,7 +148,8 @@ describe('files', () => {
         await sleep(5);
         fs.writeFileSync('/data/n', String(n + 1));
       }
-      for (let i = 0; i < 80; i++) await Promise.all(i === 40 ? [add(), sleep(2).then(add)] : [add()]);
+      for (let i = 0; i < 80; i++)
+        await Promise.all(i === 40 ? [add(), sleep(2).then(add)] : [add()]);
       observe({ bad: true });`;
     expect(matching(await story({ app }, SAFE), /n: 4[01]\b/)).toEqual([
       'app reads /data/n: 40',

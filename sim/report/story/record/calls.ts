@@ -38,7 +38,7 @@ export class Calls {
     } else append(this.awaited, `${kind} ${'text' in call ? call.text : ''}`, [instant]);
   }
 
-  /** The writes behind a message. One that a sync has held back, or no call has made, leaves now. */
+  /** The writes behind a message. One that a sync has held back leaves now. */
   takeWrites({ payload }: SendRecord): Instant[] {
     const message = payload as AnyMessage;
     if (message.stream !== undefined) return this.takeAll('segment', message.stream.key);

@@ -142,7 +142,7 @@ export class Recorder {
       else this.callsOf(node).add(call);
     }
     if (order.length < MOST_ORDERED_CALLS || fileCalls === undefined) return;
-    const text = `makes over ${MOST_ORDERED_CALLS} calls in one step; later ones on files are omitted`;
+    const text = `makes over ${MOST_ORDERED_CALLS} calls at once; later file calls are omitted`;
     this.timeline.add('disk', [node], `${this.timeline.name(node)} ${text}`);
   }
 

@@ -155,7 +155,8 @@ export class SqlLines {
     end.isTrouble = exchange.hasFailed;
     end.quotes = line.quotes.slice(1);
     end.tag = 'waited';
-    // The reply is in the second line.
+    // This line happens at the server, and has the reply.
+    end.arrived = { at: end.at, order: end.order, event: end.event };
     if (line.answered !== undefined) end.answered = line.answered;
     delete line.answered;
   }
