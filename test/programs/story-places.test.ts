@@ -72,7 +72,8 @@ describe('requests', () => {
 
   slow.each([
     "import Redis from 'ioredis'; const db = new Redis('redis://db');",
-    "import { createClient } from 'redis'; const db = await createClient({ url: 'redis://db' }).connect();",
+    "import { createClient } from 'redis';" +
+      "const db = await createClient({ url: 'redis://db' }).connect();",
   ])('queued and batched commands: %s', async (start) => {
     const app = `${start}
       await db.set('early', '1');
@@ -130,7 +131,7 @@ describe('waits', () => {
     ]);
   });
 
-  test('nobody waits at a `catch`, a `then`, or for the loser of a race', async () => {
+  test('no program waits at a `catch`, a `then`, or for the loser of a race', async () => {
     const app = `const never = new Promise(() => {}); setInterval(() => {}, 1000);
       never.catch(() => {});
       await Promise.race([never, sleep(1)]);

@@ -52,7 +52,7 @@ export function waitTexts(
       life,
       ended === null ? (now - STUCK_US) / 1000 : Infinity,
     );
-    // Nobody need wait for a `then`, so it is shown only in a hang without an `await`.
+    // A `then` may hold nothing up, so it is shown only in a hang without an `await`.
     const isAwaiting = pending.some(({ kind }) => kind === 'await');
     const shown = pending.filter(({ kind }) => kind === 'await' || (!isAwaiting && isHang));
     const awaits = shown
