@@ -38,11 +38,23 @@ export function drawnSteps(store: Store, lines: readonly StoryLine[], step: numb
 }
 
 function messagesOf(store: Store, { at, events = [] }: StoryLine): number[] {
-  // A line of programs also holds the untold events before it, such as a client's login.
-  const isTold = (index: number): boolean =>
-    store.header.protocol !== 'programs' ||
-    (Number(store.columns.at[index]) >= at && !HANDSHAKES.has(arrowTo(store, index).type));
-  return events.filter((index) => isArrival(store, index) && isTold(index)).slice(0, MOST_OF_LINE);
+  const all = events.filter((index) => isArrival(store, index));
+  const told = store.header.protocol === 'programs' ? toldOfProgram(store, all, at) : all;
+  return told.slice(0, MOST_OF_LINE);
+}
+
+/**
+ * A line of programs also holds the untold messages that led to it, such as a client's login. A
+ * request arrives after the line's time. Any other line tells the input at that very time.
+ */
+function toldOfProgram(store: Store, arrivals: readonly number[], at: number): number[] {
+  const { at: times, cause } = store.columns;
+  const withData = arrivals.filter(
+    (index) => Number(times[index]) >= at && !HANDSHAKES.has(arrowTo(store, index).type),
+  );
+  const isPrompt = (index: number): boolean =>
+    times[index] === at && withData.some((next) => cause[next] === index && times[next] !== at);
+  return withData.filter((index) => !isPrompt(index));
 }
 
 function recentSteps(store: Store, step: number): DrawnSteps {
