@@ -131,7 +131,7 @@ test('a search finds the lost term, and the story has decoded and described mess
   write(forgetful.replace('sock.sendto(', describes));
   const how = { strategy: 'leader-changes', budget: 1 };
   const said = await briefSearch(join(folder, 'raft.yaml'), 1, folder, how);
-  expect(said).toMatch(/✗ raft\/.*RequestVote from=/s);
+  expect(said).toMatch(/✗ raft\/.*RequestVote\s+term=/s);
   // A ping changes nothing, so only the log has its line.
   expect(readFileSync(join(folder, 'raft-1.log.txt'), 'utf8')).toMatch(/→ .*Ping n=3/);
   const trace = join(folder, 'raft-1.msgpack');

@@ -22,9 +22,9 @@ slow('the vote behind each election is shown, however long ago it came', async (
   const lines = await story(programs, SAFE, [], { invariants: ['raft/election-safety'] });
   expect(matching(lines, /Ask|Vote |becomes/)).toEqual([
     // A beat that is shown reaches a while this message is under way.
-    'a → voter Ask from=a (sent at 305 ms)',
+    'a → voter Ask (sent at 305 ms)',
     'voter → a Vote term=1: a becomes leader of term 1 with an empty log',
-    'b → voter Ask from=b',
+    'b → voter Ask',
     'voter → b Vote term=1: b becomes leader of term 1 with an empty log',
   ]);
   expect(lines.length).toBeLessThan(40);

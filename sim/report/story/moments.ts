@@ -9,6 +9,7 @@ import { orderNotes } from './order.ts';
 import { ownersOf, tellersOf } from './owners.ts';
 import { cutByPhase, type Start } from './phases.ts';
 import { joinSteps } from './raft-lines.ts';
+import { raftAbridger } from './raft-messages.ts';
 import { selectLines, type Question } from './select.ts';
 import { shortener } from './shorten.ts';
 import type { Sources } from './sources.ts';
@@ -159,11 +160,13 @@ function worded(run: Run, groups: readonly Line[][], owners: Map<number, Line>):
   const hides = hidesBytes(world);
   const shown = groups.map(([first]) => first as Line);
   const notes = orderNotes(shown);
+  const abridge = raftAbridger(shown);
   run.place(shown);
   const told = groups.map((group): StoryLine => {
     const first = group[0] as Line;
     const { at, place, statement, remark, isFact } = first;
-    const text = timeline.sentence(first, hides ? withoutBytes(shorten(first)) : shorten(first));
+    const short = shorten(abridge(first));
+    const text = timeline.sentence(first, hides ? withoutBytes(short) : short);
     const suffix = (notes.get(first) ?? '') + repeatsText(group);
     const events = group.flatMap((line) => owned.get(line) ?? []).map(([event]) => event);
     return {

@@ -53,7 +53,11 @@ export class RaftLines {
     const begins = before === undefined && !isStart ? 'first reports itself' : 'starts';
     const changes: Change[] = isNew
       ? [{ verb: 'starts', text: `${begins} in term ${epoch} with ${logText(log)}` }]
-      : [...roleChange(before, now, log), ...logChanges(before.log, log), ...commit(before, now)];
+      : [
+          ...roleChange(before, now, log),
+          ...logChanges(before.log, log, now),
+          ...commit(before, now),
+        ];
     this.changes.push(...changes.map((change) => ({ ...change, event: timeline.event })));
     return changes;
   }
@@ -92,7 +96,10 @@ export function joinSteps(lines: readonly StoryLine[], groups: readonly Line[][]
 function roleChange(before: Observation, now: Observation, log: LogView): Change[] {
   const { epoch, leads, role } = now;
   if (leads && !(before.leads && before.epoch === epoch)) {
-    return [{ verb: 'leads', text: `becomes leader of term ${epoch} with ${logText(log)}` }];
+    // The entry that it appends shows where its log ends.
+    const appends = log.lastIndex > (before.log?.lastIndex ?? 0);
+    const text = `becomes leader of term ${epoch}${appends ? '' : ` with ${logText(log)}`}`;
+    return [{ verb: 'leads', text }];
   }
   if (before.leads && !leads) return [{ verb: 'follows', text: `steps down in term ${epoch}` }];
   if (role === 'candidate' && epoch !== before.epoch) {
@@ -101,7 +108,7 @@ function roleChange(before: Observation, now: Observation, log: LogView): Change
   return [];
 }
 
-function logChanges(old: LogView, log: LogView): Change[] {
+function logChanges(old: LogView, log: LogView, { leads, epoch }: Observation): Change[] {
   const changes: Change[] = [];
   if (log.firstIndex > old.firstIndex) {
     const last = log.firstIndex - 1;
@@ -116,9 +123,12 @@ function logChanges(old: LogView, log: LogView): Change[] {
     ['appends', log],
   ] as const) {
     if (next > one.lastIndex) continue;
+    const isOwn = [next, one.lastIndex].every((index) => one.termAt(index) === epoch);
+    // A leader's new entries have its term, so only another one is worth saying.
+    const terms = verb === 'appends' && leads && isOwn ? '' : ` (${termsText(one, next)})`;
     changes.push({
       verb,
-      text: `${verb} ${entriesText(one, next)}`,
+      text: `${verb} ${entriesText(next, one.lastIndex)}${terms}`,
       entries: [next, one.lastIndex],
     });
   }
@@ -126,7 +136,7 @@ function logChanges(old: LogView, log: LogView): Change[] {
 }
 
 function commit({ decided: before }: Observation, { decided }: Observation): Change[] {
-  const text = `commits up to entry ${decided}`;
+  const text = `commits ${entriesText(before + 1, decided)}`;
   return decided > before ? [{ verb: 'commits', text, entries: [before + 1, decided] }] : [];
 }
 
@@ -136,10 +146,13 @@ function logText(log: LogView): string {
   return `a log up to entry ${lastIndex} (term ${log.termAt(lastIndex)})`;
 }
 
-/** `entries 3–5 (terms 1 to 2)`: from an index to the end of the log. */
-function entriesText(log: LogView, from: number): string {
-  const { lastIndex } = log;
-  const [first, last] = [log.termAt(from), log.termAt(lastIndex)];
-  const terms = first === last ? `term ${first}` : `terms ${first} to ${last}`;
-  return `${from === lastIndex ? `entry ${from}` : `entries ${from}–${lastIndex}`} (${terms})`;
+function entriesText(first: number, last: number): string {
+  return first === last ? `entry ${first}` : `entries ${first}–${last}`;
+}
+
+/** `terms 1 to 2`: from an index to the end of the log. */
+function termsText(log: LogView, from: number): string {
+  const first = log.termAt(from);
+  const last = log.termAt(log.lastIndex);
+  return first === last ? `term ${first}` : `terms ${first} to ${last}`;
 }

@@ -33,7 +33,7 @@ describe('programs', () => {
     const { exit, text } = await play(`show('follower', 0);
       if (isFirst) setTimeout(() => show('leader', 1, [1], 1), 100);
       else setTimeout(() => show('leader', 2), 200);`);
-    expect(text).toMatch(/n-1 becomes leader of term 1 .* and commits up to entry 1/);
+    expect(text).toMatch(/n-1 becomes leader of term 1\b.* and commits entry 1/);
     expect(text).toContain('n-2 becomes leader of term 2 with an empty log');
     expect(text).toContain('✗ raft/leader-completeness: ');
     expect(exit).toBe(1);
