@@ -35,9 +35,9 @@ slow.each([
 });
 
 test.each([
-  ['Vote lastLogIndex=3 lastLogTerm=1 from=a', false, 'Vote lastLog=3/1'],
+  ['Vote term=1 from=a', false, 'Vote term=1'],
   ['Vote from=b votedFor=a of={x=1 from=a y=2}', false, null],
-  ['Put text="x from=a prevLogIndex=1 prevLogTerm=1"', true, null],
+  ['Put text="x from=a y"', true, null],
   ['Append entries=1 [{term=1 text="] "}] commit=0', true, 'Append entries=1 commit=0'],
   ['Append entries=1 [{term=1}] commit=0', false, null],
   ['from=a', false, null],

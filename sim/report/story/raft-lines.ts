@@ -88,7 +88,9 @@ export function joinSteps(lines: readonly StoryLine[], groups: readonly Line[][]
     const repeats = repeatsText(messages);
     const head = repeats === repeatsText(steps) ? input.text.replace(repeats, '') : input.text;
     const events = [...(input.events ?? []), ...(line.events ?? [])].sort((a, b) => a - b);
-    joined.push({ ...line, ...input, text: `${head}: ${line.text}`, events });
+    // After the receiver's step, the sender's place would seem to be that of the step.
+    const { place: _, ...message } = input;
+    joined.push({ ...line, ...message, text: `${head}: ${line.text}`, events });
   }
   return joined;
 }

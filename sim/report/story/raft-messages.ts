@@ -7,9 +7,6 @@ const TOKEN = /"(?:[^"\\]|\\.)*"|[^"[\]{} ]+|./gs;
 /** A list of objects follows its length. */
 const ENTRY_COUNT = /^entries=\d+$/i;
 
-/** The paper's two fields for a place in the log, or a string, which stays as it is. */
-const PLACE = /"(?:[^"\\]|\\.)*"|\b(prevLog|lastLog)Index=(\d+) \1Term=(\d+)/gi;
-
 /** Returns a line as it is shown. `shown`: the lines that get their own words. */
 export function raftAbridger(shown: readonly Line[]): (line: Line) => Line {
   const steps = shown.filter(({ syncs }) => syncs !== undefined);
@@ -28,17 +25,12 @@ export function raftAbridger(shown: readonly Line[]): (line: Line) => Line {
 
 /** The arrow names the sender, and the receiver's step names the entries that it appends. */
 export function abridged(message: string, sender: string, isAppended: boolean): string {
-  const parts = partsOf(message.replaceAll(PLACE, placeText));
+  const parts = partsOf(message);
   const isSender = (part: string): boolean =>
     SENDER_FIELDS.some((field) => part === `${field}=${sender}`);
   const isEntries = (part: string, i: number): boolean =>
     isAppended && /^\[.*\]$/.test(part) && ENTRY_COUNT.test(parts[i - 1] ?? '');
   return parts.filter((part, i) => !isSender(part) && !isEntries(part, i)).join(' ') || message;
-}
-
-/** `prevLog=3/1`: the index and the term, as in the story of the built-in Raft. */
-function placeText(whole: string, name?: string, index?: string, term?: string): string {
-  return name === undefined ? whole : `${name}=${index}/${term}`;
 }
 
 /** Splits at the spaces outside of strings and brackets. */

@@ -35,7 +35,7 @@ for (const { stage, file } of scenarios) {
   const [, hint = ''] = /^description: >\r?\n((?: .*\r?\n)+)/m.exec(read(file)) ?? [];
   console.log(`Searching ${file}`);
   const verdict = await verdictOf(file);
-  results.push(`${verdict}  ${name}\n${verdict === 'passed' ? '' : hint}`);
+  results.push(`${verdict}  ${name}\n${verdict === 'passed' ? '' : folded(hint)}`);
   if (verdict === 'passed') continue;
   process.exitCode = 1;
   if (values.all !== true) break;
@@ -63,6 +63,15 @@ async function verdictOf(file, runs = runsOf(file)) {
     // An inconclusive search has shown nothing, so it is no pass.
     return verdict?.outcome.toUpperCase() ?? 'ERROR';
   }
+}
+
+/**
+ * Indented rows that fit into 80 columns.
+ * @param {string} text
+ */
+function folded(text) {
+  const rows = text.replaceAll(/\s+/g, ' ').match(/\S.{0,77}(?= |$)|\S+/g) ?? [];
+  return rows.map((row) => `  ${row.trimEnd()}\n`).join('');
 }
 
 /** @param {string} file */
