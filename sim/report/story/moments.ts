@@ -4,6 +4,7 @@ import { ms } from '../../faults/index.ts';
 import type { StoryLine } from '../../trace/index.ts';
 import { fold, loopsOf, repeatsText } from './fold.ts';
 import { count } from './format.ts';
+import { conflictOf } from './history.ts';
 import { omittedTexts } from './omitted.ts';
 import { orderNotes } from './order.ts';
 import { ownersOf, tellersOf } from './owners.ts';
@@ -89,10 +90,11 @@ export function momentsOfFailure(run: Run, failure: Failure): Moments {
   // A history is checked later than the reply that violates it.
   const until = cut?.at ?? (waits ? world.now : violation.at);
   const past = run.lines.filter(({ at }) => at <= until);
+  const cited = new Set([...events, ...conflictOf(world).map(({ invokeEvent }) => invokeEvent)]);
   const isCited = (line: Line): boolean =>
-    line.kind === 'operation' ||
+    line.isFact === true ||
     failure.held.includes(line) ||
-    [line.event, ...line.inputs].some((event) => events.has(event));
+    [line.event, ...line.inputs].some((event) => cited.has(event));
   const phases = cutByPhase(past, { world, start: failure.start, until, isCited });
   const hidesConnections = past.some(isUndecoded) && hidesBytes(world);
   const isNoise = (line: Line): boolean =>

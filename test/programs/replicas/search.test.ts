@@ -25,10 +25,12 @@ slow('the right engine passes, and no fault restarts its server', async () => {
 
 slow('a failure is shrunk to one edit, told by that edit, and replayed', async () => {
   const [code, report] = await search({ env: { BUG: 'applies twice' } }, 24, ...FIRST_ONLY);
-  const story = report.slice(report.lastIndexOf('All programs are ready'));
+  // The notes follow the report, and may tell the run as it was found.
+  const [story = ''] = report.split(/^Run \d+ violates/m);
   expect(code).toBe(1);
   expect(story).toMatch(/(replica-\d) adds (edit\d+)[^]*\1 reconnects[^]*has \2 a second time/);
   expect(story).toMatch(/→ 1 fault, \d+ → 1 request\./);
+  expect(story.match(/ adds edit/g)).toHaveLength(1);
   expect(story).toContain('key: "duplicate"');
   const { trace, scenario } = savedFiles(story);
   expect((await cli(['replay', trace])).out).toContain('the same run');
