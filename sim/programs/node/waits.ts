@@ -140,8 +140,11 @@ function replay(life: Process, wanted: ReadonlySet<number>) {
   runtime.onUncaught = (promise) => {
     throwers = [];
     let step = promise === undefined ? reaction : settlers.get(promise);
-    for (; step?.parent !== undefined && isRejected(step.parent); step = settlers.get(step.parent))
+    // The promise around an awaited thenable has the async function's as its parent: a cycle.
+    while (step?.parent !== undefined && isRejected(step.parent) && !throwers.includes(step)) {
       throwers.push(step);
+      step = settlers.get(step.parent);
+    }
   };
   try {
     life.replay?.(({ steady }) => {
