@@ -16,6 +16,8 @@ export interface Covered {
   readonly operations: Readonly<Record<string, number>>;
   /** The `fetch` calls of `client` by HTTP status or `no answer`; absent without any. */
   readonly requests?: Readonly<Record<string, number>>;
+  /** The highest `decided` of a correct node at a run's end; absent if 0, and for programs. */
+  readonly highestDecided?: number;
   /** The ids of the invariants that no run exercised; absent without any. */
   readonly untested?: readonly string[];
   /** The errors that failed no run; absent without any. */
@@ -40,12 +42,15 @@ export function coveredBy(tally: Readonly<Tally>, newStates: boolean | null = nu
   const serverExits = countsOf(tally, 'server-exit');
   const excused = excusedIn(tally);
   const untested = untestedIn(tally);
+  const positions = namesIn(tally, 'decided-up-to').map(Number);
+  const highestDecided = positions.reduce((highest, one) => Math.max(highest, one), 0);
   return {
     runs: tally['runs'] ?? 0,
     virtualMs: Math.round((tally['us'] ?? 0) / 1000),
     faults: faultsIn(tally),
     operations: countsOf(tally, 'operation'),
     ...(Object.keys(requests).length > 0 && { requests }),
+    ...(highestDecided > 0 && { highestDecided }),
     ...(excused !== null && { excused }),
     ...(untested.length > 0 && { untested }),
     ...handlersIn(tally),
@@ -77,7 +82,7 @@ export function requestsText(requests: Readonly<Record<string, number>>): string
 
 /** The line of a pass: `200 runs, 68m of virtual time; faults: 473 crash, 35 partition` */
 export function coveredText(covered: Covered): string {
-  const { runs, faults, operations, requests, raftRuns, engines, newStates } = covered;
+  const { runs, faults, operations, requests, highestDecided, raftRuns, engines, newStates } = covered;
   // Every test of programs has these checks, most of them for faults that it may not allow.
   const untested = (covered.untested ?? []).filter((id) => !id.startsWith('programs/'));
   const played = `${number(runs)} ${runs === 1 ? 'run' : 'runs'}`;
@@ -85,6 +90,7 @@ export function coveredText(covered: Covered): string {
     `${played}, ${virtualTimeText(covered.virtualMs)} of virtual time`,
     faultsText(faults),
     requests === undefined ? operationsText(operations) : requestsText(requests),
+    highestDecided !== undefined && `decided up to position ${number(highestDecided)}`,
     covered.excused && excusedText(covered.excused),
     raftRuns !== undefined && `Raft's five invariants were on in ${number(raftRuns)} of ${played}`,
     engines?.join(', '),

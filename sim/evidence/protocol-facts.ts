@@ -1,6 +1,6 @@
 /** What a run must show before a check counts as tested. */
 import { endingIn, isEventual, omitsDecisions, runFact } from '../engine/index.ts';
-import type { Invariant, RunFact, World } from '../engine/index.ts';
+import type { Invariant, Observation, RunFact, World } from '../engine/index.ts';
 import { needsWholePhase } from '../faults/index.ts';
 import type { Scenario } from '../scenario/index.ts';
 import { catalogue, invariants, RAFT_EARLY_WARNINGS } from '../load/registry/index.ts';
@@ -57,9 +57,19 @@ function isBuiltIn(id: string): boolean {
 
 let builtInIds: ReadonlySet<string> | undefined;
 
+function observationsIn({ correctNodes, protocol }: World): Observation[] {
+  return correctNodes.flatMap(({ state }) => (state === null ? [] : protocol.observe(state)));
+}
+
+/** How far a run has got. It has not tested a buffer or a threshold beyond that position. */
+export function positionFacts(world: World): RunFact[] {
+  const highest = Math.max(0, ...observationsIn(world).map(({ decided }) => decided));
+  return highest > 0 ? [runFact('decided-up-to', highest)] : [];
+}
+
 /** Nodes that decide nothing never disagree. Without a log, an election may be all that they do. */
-function decisionFacts({ correctNodes, protocol }: World): RunFact[] {
-  const seen = correctNodes.flatMap(({ state }) => (state === null ? [] : protocol.observe(state)));
+function decisionFacts(world: World): RunFact[] {
+  const seen = observationsIn(world);
   if (seen.some(({ decided, leads, log }) => decided > 0 || (leads && log === null))) {
     return ['has-decision'];
   }

@@ -5,7 +5,7 @@ import { familyOf, isArming, isMiss, isUnreached } from '../faults/index.ts';
 import { recorderOf } from '../history/index.ts';
 import { entryIn, faultOf, nodeKindOf, requiredId, type WithNodes } from '../scenario/index.ts';
 import { availabilityFacts } from './availability.ts';
-import { protocolFacts } from './protocol-facts.ts';
+import { positionFacts, protocolFacts } from './protocol-facts.ts';
 
 export function addTally(sum: Tally, part: Readonly<Record<string, number>>): void {
   for (const [name, n] of Object.entries(part)) addFact(sum, name as RunFact, n);
@@ -64,6 +64,7 @@ export function tallyRun(of: WithNodes, world: World, tally: Tally = {}): Tally 
   for (const id of world.unjudged) if (!onDemand.includes(id)) addFact(tally, runFact('open', id));
   if (nodeKindOf(of).runsPrograms !== true) {
     for (const fact of availabilityFacts(scenario, world)) addFact(tally, fact);
+    for (const fact of positionFacts(world)) addFact(tally, fact);
     for (const fact of protocolFacts(scenario, world)) addFact(tally, fact);
   }
   for (const { monitor } of world.watchers) {

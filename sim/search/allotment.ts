@@ -4,6 +4,7 @@
  */
 import { finish, mix, mixString } from '../engine/index.ts';
 import { adversary, seededAdversary } from './adversary/index.ts';
+import { phases, phasesWithSeries } from './phases/index.ts';
 import { BLOCK, type Portfolio } from './portfolio.ts';
 import { Rng, entryAt } from './rng.ts';
 import type { SearchStrategy } from './search-strategy.ts';
@@ -15,6 +16,9 @@ export const FIXED_RUNS = 256;
 
 /** After those, the scout follows one run in this many, because deep bugs need the others. */
 export const SCOUT_EVERY = 8;
+
+/** After those, one run of `phases` in this many has series of requests, which make it long. */
+const SERIES_EVERY = 8;
 
 /** The yield of a strategy whose runs all end in new states. */
 const FULL = 1024;
@@ -70,7 +74,9 @@ export class Allotment {
       // It steers by what an abstract state hides, so it neither gains nor loses runs by yields.
       const learner = formsOf(arm)?.learning;
       if (learner !== undefined && isFirst) return learner;
-      if (learner === undefined && hasYield) return arm;
+      if (learner === undefined && hasYield) {
+        return arm === phases && hasSeries(number) ? phasesWithSeries : arm;
+      }
     }
   }
 
@@ -86,6 +92,16 @@ export class Allotment {
     this.states.add(state);
     this.yields.set(arm, before + Math.round((gain - before) / MEMORY));
   }
+}
+
+/** Whether a default search of a protocol gives this run series, if `phases` gets it. */
+function hasSeries(number: number): boolean {
+  return number >= FIXED_RUNS && number % SERIES_EVERY === 0;
+}
+
+/** Whether this run may have had series, which its seed alone does not repeat. */
+export function hadSeries({ later }: Portfolio, number: number, strategy: string): boolean {
+  return later !== undefined && strategy === phases.name && hasSeries(number);
 }
 
 function allotmentRng(seed: string, runSeed: number): Rng {

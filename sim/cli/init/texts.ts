@@ -12,7 +12,8 @@ protocol: raft
 cluster_config: { nodes: 3 }
 network_assumptions: { latency_ms: 10 }
 # Two clients read and write all the time; what they see must be linearizable.
-workload: { clients: 2, operations: register }
+# They use several keys, because with one the next write would hide a lost one.
+workload: { clients: 2, operations: { kind: map, keys: 3 } }
 # Virtual time. The same seed gives the same run on every machine.
 duration: 5s
 seed: 1

@@ -74,6 +74,8 @@ export interface NamedFacts {
   entry: number;
   /** An operation had this outcome. */
   operation: 'ok' | 'failed' | 'unknown';
+  /** The highest position that a correct node knew to be decided at the end. */
+  'decided-up-to': number;
   /** This invariant was left untested. */
   open: string;
   /** `postgres()` used this engine. */

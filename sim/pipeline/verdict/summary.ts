@@ -4,7 +4,8 @@ import { toldJson, toldStory } from '../../report/index.ts';
 import { coveredBy, type Covered } from '../../evidence/index.ts';
 import { messagesOf } from '../../reasons/index.ts';
 import { nodeKindOf } from '../../scenario/index.ts';
-import { SearchContext, SHARED_SEED, strategiesOfSeed, type Found } from '../../search/index.ts';
+import { hadSeries, SearchContext, SHARED_SEED, strategiesOfSeed } from '../../search/index.ts';
+import type { Found } from '../../search/index.ts';
 import { boundsText } from '../explain/bounds-text.ts';
 import { begin } from '../save/event-labels.ts';
 import type { SearchTotals } from '../find/totals.ts';
@@ -99,7 +100,7 @@ function isValueOfItsSeed(target: Target, found: Found): boolean {
   const runSeed = runSeedOf?.(found.run) ?? found.run;
   const strategies = strategiesOfSeed(portfolio, SHARED_SEED, runSeed);
   const place = strategies.findIndex(({ name }) => name === found.arm);
-  if (place < 0) return false;
+  if (place < 0 || hadSeries(portfolio, found.run, found.arm)) return false;
   const context = new SearchContext(makeWorld, scope, SHARED_SEED);
   // The property would end with an error of these runs.
   const passBefore = aside(() =>

@@ -15,23 +15,35 @@ import type { Scope } from '../scope.ts';
 import { Chooser } from './chooser.ts';
 import { interruptBroadcast, loseMessages } from './losses.ts';
 import { Phases } from './phases.ts';
+import { allowsSeries, Series, SERIES_REQUESTS } from './series.ts';
+
+type Variant = 'plain' | 'restarts' | 'series';
 
 export const phases: SearchStrategy = {
   name: 'phases',
   source: 'filters by type of message, and faults at changes of state (Schism)',
-  begin: (context) => safetyRuns(context, false),
+  begin: (context) => safetyRuns(context, 'plain'),
+};
+
+/**
+ * The form of `phases` that a few later runs take. It checks no liveness, because a correct node
+ * may need longer to catch up with a series than a check allows.
+ */
+export const phasesWithSeries: SearchStrategy = {
+  ...phases,
+  begin: (context) => safetyRuns(context, 'series'),
 };
 
 export const restarts: SearchStrategy = {
   name: 'restarts',
   source: 'phases, with contested elections and restarts right after a promise (Schism)',
-  begin: (context) => safetyRuns(context, true),
+  begin: (context) => safetyRuns(context, 'restarts'),
 };
 
-function safetyRuns(context: SearchContext, aimsRestarts: boolean): Runs {
-  const play = runnerOf(context, aimsRestarts);
+function safetyRuns(context: SearchContext, variant: Variant): Runs {
+  const play = runnerOf(context, variant);
   // The crashes are soon used up.
-  const horizon = context.scope.horizon / (aimsRestarts ? 2 : 1);
+  const horizon = context.scope.horizon / (variant === 'restarts' ? 2 : 1);
   return {
     run(number, watch) {
       const { world, events } = play(number, horizon, watch);
@@ -70,34 +82,41 @@ export const phasesLiveness: SearchStrategy = {
 };
 
 /** Raises the budgets: progress uses up operations, and a consistent deception takes many lies. */
-function widened(scope: Scope): Scope {
+function widened(scope: Scope, variant: Variant): Scope {
   const { operations, crashes, lies } = scope;
+  const ofSeries = variant === 'series' && operations > 0 ? SERIES_REQUESTS : 0;
   return {
     ...scope,
-    operations: 8 * operations,
+    operations: 8 * operations + ofSeries,
     crashes: 2 * crashes,
     lies: 8 * lies,
   };
 }
 
-function runnerOf(context: SearchContext, aimsRestarts = false) {
-  const choices = new Choices(new ScopedBounds(widened(context.scope), true));
+function runnerOf(context: SearchContext, variant: Variant = 'plain') {
+  const aimsRestarts = variant === 'restarts';
+  const choices = new Choices(new ScopedBounds(widened(context.scope, variant), true));
   return (number: number, horizon: number, watch?: Watch) => {
     const seed = context.seedOf(number);
     const chooser = new Chooser(seed, choices);
-    const { world } = new Phases(
+    const strategy = new Phases(
       chooser,
       context.quorum,
       (by) => context.copy(number, by),
       aimsRestarts,
     );
+    const { world } = strategy;
     const before = world.counters.events;
     watch?.(world);
     driftClocks(world, new Rng(~seed), context.scope.faults);
     if (aimsRestarts && context.scope.faults === undefined) skewClocks(world, chooser);
     // Longer runs would leave no time after their faults for end-of-run invariants.
     const longest = endingIn(world).length > 0 ? 100 : Infinity;
-    const maxEvents = Math.ceil((horizon * Math.min(chooser.settings.length, longest)) / 100);
+    const length = Math.ceil((horizon * Math.min(chooser.settings.length, longest)) / 100);
+    if (variant === 'series' && allowsSeries(world)) {
+      strategy.series = new Series(new Rng(chooser.salt), world, length);
+    }
+    const maxEvents = strategy.series === null ? length : Infinity;
     run(world, { untilUs: forever, maxEvents }, choices);
     return { world, events: world.counters.events - before };
   };

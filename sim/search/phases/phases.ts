@@ -23,6 +23,7 @@ import { Deliveries } from './deliveries.ts';
 import { Filter } from './filter.ts';
 import { leadershipOf } from './leadership.ts';
 import { Restarts } from './restarts.ts';
+import type { Series } from './series.ts';
 
 /** Most phases leave the choice of the minority to chance, so that logs can grow. */
 const ISOLATE_LEADER_PERCENT = 30;
@@ -51,6 +52,8 @@ export class Phases implements Strategy {
   readonly order = 'untimed';
   readonly draw = valueOf;
   readonly world: World;
+  /** If set before the run, it decides when the run ends. */
+  series: Series | null = null;
   private readonly chooser: Chooser;
   private readonly deliveries: Deliveries;
   private readonly restarts: Restarts | null;
@@ -87,7 +90,7 @@ export class Phases implements Strategy {
     this.marks = world.nodes.map(({ index }) => this.markOf(index));
     this.filter = this.drawFilter();
     const actions: readonly (readonly [weight: number, Move])[] = [
-      [settings.operation, () => this.operations()],
+      [settings.operation, () => this.operationOrSeries()],
       [settings.clientTimer, () => clientTimer(chooser)],
       [settings.timer, () => timer(chooser, world)],
       [settings.release, () => this.deliveries.releaseSome()],
@@ -105,14 +108,16 @@ export class Phases implements Strategy {
   choose(): number {
     const { chooser, deliveries } = this;
     const { choices, settings } = chooser;
-    if (this.world.now > this.untilUs) return -1;
+    if (this.world.now > this.untilUs || this.series?.takeEvent() === false) return -1;
+    const isInSeries = this.series?.isUnderWay === true;
     const changed = this.changed();
-    if (changed >= 0) this.onChange(changed);
+    if (changed >= 0 && !isInSeries) this.onChange(changed);
     if (this.last !== null) this.restarts?.after(this.last);
     let choice = chooser.nextPlanned();
     deliveries.collect();
     if (choice < 0 && !chooser.percent(settings.haste)) choice = deliveries.next(this.filter);
     if (choice < 0 && this.settles) choice = this.settle();
+    if (choice < 0 && isInSeries) choice = this.nextOfSeries();
     if (choice < 0) choice = this.restarts?.campaign() ?? -1;
     if (choice < 0) choice = this.whenQuiet();
     for (let i = 0; choice < 0 && i < TRIES; i++) choice = this.action();
@@ -153,6 +158,20 @@ export class Phases implements Strategy {
 
   private action(): number {
     return (this.actions[this.chooser.byWeight(this.weights)] as Move)();
+  }
+
+  private operationOrSeries(): number {
+    const choice = this.operations();
+    if (choice >= 0 && !this.lacksLeader) this.series?.afterOperation();
+    return choice;
+  }
+
+  /** If all clients wait, one of them retries. */
+  private nextOfSeries(): number {
+    let choice = this.operations();
+    if (choice < 0) choice = clientTimer(this.chooser);
+    this.series?.afterRequest(choice >= 0);
+    return choice;
   }
 
   /** Starts one operation, or several concurrent ones. */
