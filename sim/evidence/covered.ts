@@ -82,7 +82,8 @@ export function requestsText(requests: Readonly<Record<string, number>>): string
 
 /** The line of a pass: `200 runs, 68m of virtual time; faults: 473 crash, 35 partition` */
 export function coveredText(covered: Covered): string {
-  const { runs, faults, operations, requests, highestDecided, raftRuns, engines, newStates } = covered;
+  const { runs, faults, operations, requests, highestDecided, raftRuns, engines, newStates } =
+    covered;
   // Every test of programs has these checks, most of them for faults that it may not allow.
   const untested = (covered.untested ?? []).filter((id) => !id.startsWith('programs/'));
   const played = `${number(runs)} ${runs === 1 ? 'run' : 'runs'}`;

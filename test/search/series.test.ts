@@ -1,72 +1,78 @@
 /** Later runs of `phases` send series of requests, and a pass says how far its runs got. */
-import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { runFact, tallyOf } from '../../sim/engine/index.ts';
+import { runFact, tallyOf, type Effects } from '../../sim/engine/index.ts';
 import { coveredBy, coveredText } from '../../sim/evidence/index.ts';
-import { Allotment, BLOCK, FIXED_RUNS, only } from '../../sim/search/index.ts';
+import { subject } from '../../sim/load/run/subject.ts';
+import { searchOf } from '../../sim/pipeline/index.ts';
+import { Allotment, BLOCK, explore, FIXED_RUNS, hadSeries, only } from '../../sim/search/index.ts';
+import type { Exploration, SearchStrategy } from '../../sim/search/index.ts';
 import { phases, phasesWithSeries } from '../../sim/search/phases/index.ts';
-import { cli, temporaryFolder } from '../cli/harness.ts';
 import { slow } from '../helpers/slow.ts';
 
-const folder = temporaryFolder();
+interface State {
+  used: number;
+}
 
-/** A leader that fails at the request after `places`. With `echoes`, it never falls quiet. */
-const BUFFER = `
-export const defaultOptions = { places: 100000, echoes: false };
-export const protocol = {
-  name: 'buffer',
-  takesPuts: true,
-  durable: [],
-  start: (durable, options) => ({ ...options, used: 0 }),
-  onRequest(state, request, effects) {
-    state.used++;
-    if (state.echoes && state.used === 1) effects.send(effects.self, { type: 'Echo' });
-  },
-  onMessage: { Echo: (state, from, message, effects) => effects.send(from, { type: 'Echo' }) },
-  onTimer: {},
-  observe: (state) => ({ leads: true, decided: state.used, log: null }),
-};
-export const invariants = { fits: (nodes) => nodes.every((node) => node.used <= node.places) };
-`;
+interface Setup {
+  readonly places?: number;
+  readonly bounds?: { readonly requests: number };
+  /** After the first request, the network never falls quiet. */
+  readonly echoes?: boolean;
+}
 
-async function searched(more: object) {
-  const file = join(folder, 'buffer.yaml');
-  const scenario = { protocol: './buffer.mjs', cluster_config: { nodes: 1 }, seed: 1, ...more };
-  writeFileSync(join(folder, 'buffer.mjs'), BUFFER);
-  writeFileSync(file, JSON.stringify(scenario));
-  const flags = ['--runs', '600', '--shrink-attempts', '1', '-j1', '--json'];
-  const { code, out, err } = await cli(['search', file, ...flags, '--out', `${folder}/out/`]);
-  expect(code, out + err).toBeLessThan(2);
-  return JSON.parse(out) as {
-    found: { run: number; strategy: string } | null;
-    covered: { highestDecided: number };
-    fastCheck: { path: string | null };
+const RUNS = 30;
+
+/** Searches a leader that throws when its buffer overflows. */
+function searched(strategy: SearchStrategy, setup: Setup): Exploration {
+  const { places = Infinity, bounds, echoes = false } = setup;
+  type Sender = Pick<Effects<{ type: 'Echo' }, never>, 'send'>;
+  const echo = (effects: Sender): void => effects.send('n1', { type: 'Echo' });
+  const protocol = {
+    name: 'buffer',
+    takesPuts: true,
+    durable: [],
+    start: (): State => ({ used: 0 }),
+    onRequest(state: State, _request: unknown, effects: Sender): void {
+      if (++state.used > places) throw new Error('overflow');
+      if (echoes && state.used === 1) echo(effects);
+    },
+    onMessage: {
+      Echo: (_state: State, _from: string, _message: unknown, effects: Sender) => echo(effects),
+    },
+    onTimer: {},
+    observe: ({ used }: State) => ({ leads: true, decided: used, log: null }),
   };
+  const tested = subject(
+    { protocol: './buffer.ts', cluster_config: { nodes: 1 }, bounds: { crashes: 0, ...bounds } },
+    { protocol },
+  );
+  return explore(searchOf(tested, { seed: '1', portfolio: only(strategy) }), { runs: RUNS });
 }
 
 test('only later runs have series', () => {
-  const allotment = new Allotment({ ...only(phases), later: [] }, '1');
+  const portfolio = { ...only(phases), later: [] };
+  const allotment = new Allotment(portfolio, '1');
   const strategies = Array.from({ length: BLOCK }, (_, number) => allotment.strategyOf(number));
   expect(strategies.indexOf(phasesWithSeries)).toBe(FIXED_RUNS);
   expect(strategies.filter((one) => one !== phases)).toHaveLength((BLOCK - FIXED_RUNS) / 8);
+  const reported = strategies.map(({ name }, number) => hadSeries(portfolio, number, name));
+  expect(reported).toEqual(strategies.map((one) => one === phasesWithSeries));
 });
 
-slow('a series fills a buffer of 100, in a run that no property repeats', async () => {
-  const { found, fastCheck } = await searched({ options: { places: 100 } });
-  expect(found?.strategy).toBe('phases');
-  expect(found?.run).toBeGreaterThanOrEqual(FIXED_RUNS);
-  expect(fastCheck.path).toBeNull();
+slow('only a series fills a buffer of 128', () => {
+  expect(searched(phases, { places: 128 }).found).toBeNull();
+  const { found } = searched(phasesWithSeries, { places: 128 });
+  expect(found?.violation.message).toContain('overflow');
 });
 
-slow('series reach a high bound on requests, and stop there', async () => {
-  const { found, covered } = await searched({ bounds: { requests: 500 } });
+slow('series reach a high bound on requests, and stop there', () => {
+  const { found, tally = {} } = searched(phasesWithSeries, { bounds: { requests: 1000 } });
   expect(found).toBeNull();
-  expect(covered.highestDecided).toBe(500);
+  expect(coveredBy(tally).highestDecided).toBe(1000);
 });
 
-slow('a series ends although the network never falls quiet', async () => {
-  expect((await searched({ options: { echoes: true } })).found).toBeNull();
+slow('a series ends although the network never falls quiet', () => {
+  expect(searched(phasesWithSeries, { echoes: true })).toMatchObject({ runs: RUNS, found: null });
 });
 
 test('a pass names the highest position of all runs, if any', () => {
