@@ -21,7 +21,7 @@ slow('the vote behind each election is shown, however long ago it came', async (
   const programs = { a: server('a', 305), b: server('b', 2005), voter };
   const lines = await story(programs, SAFE, [], { invariants: ['raft/election-safety'] });
   expect(matching(lines, /Ask|Vote |becomes/)).toEqual([
-    // A beat that is shown reaches a while this message is under way.
+    // A beat that is shown reaches a while this message is in flight.
     'a → voter Ask (sent at 305 ms)',
     'voter → a Vote term=1: a becomes leader of term 1 with an empty log',
     'b → voter Ask',
