@@ -74,6 +74,9 @@ export function searchOf(subject: Subject, options: SearchOptions): Search {
     scenario: { ...scenario, drawsFaults: true as const },
   };
   const faults = searchedModelOf(scenario);
+  // A class that shows terms or views has leaders, even if it has none at first and shows no log.
+  const isClassWithElections =
+    world.protocol.hasOpaqueState === true && world.protocol.epochName !== 'epoch';
   const about = {
     ...(faults && { faults }),
     hasTimeline: hasTimeline(subject),
@@ -98,7 +101,7 @@ export function searchOf(subject: Subject, options: SearchOptions): Search {
     mayServeStale:
       showsRoles &&
       (scenario.workload?.clients ?? 0) > 1 &&
-      !isLeaderless(begin(subject, seed).world),
+      (isClassWithElections || !isLeaderless(begin(subject, seed).world)),
     writesTakeTime: world.disk.syncUs > 0,
     needsWholePhase: world.invariants.some(needsWholePhase),
     // Bounded liveness is checked, and no timeline injects a fault after everything is healed.

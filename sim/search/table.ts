@@ -72,6 +72,8 @@ const TABLE = {
     { arm: timelines, weight: 70, if: ['wholePhase'], unless: ['progress'] },
     { arm: timelines, weight: 230, seeds: everyFourth, if: ['finalReads'], unless: ['faultModel'] },
     { arm: staleLeader, weight: 1500, if: ['leases'] },
+    // A class is slow, so a short search of it ends before the later runs.
+    { arm: takeover, weight: 100, if: ['staleReads', 'classes'] },
     // Without terms and logs, `phases` has little to aim at.
     { arm: randomWalk, weight: 600, if: ['onlyCommands'] },
 

@@ -1,6 +1,7 @@
 /** Promises that a restart or a change of leader breaks, and the invariants that see it. */
 import { expect, test } from 'vitest';
-import { World, type AnyProtocol } from '../../sim/engine/index.ts';
+import { World } from '../../sim/engine/index.ts';
+import type { AnyProtocol, Invariant, Monitor, WorldView } from '../../sim/engine/index.ts';
 import { searchOf } from '../../sim/pipeline/index.ts';
 import { subject } from '../../sim/load/run/index.ts';
 import { explore, only, worldOf } from '../../sim/search/index.ts';
@@ -40,9 +41,31 @@ test.each([
   ['multi-paxos', 'lease'],
 ])('takeover gives correct %s with %s two leaders, and no stale read', (protocol, reads) => {
   const runs = amount(60, 5000);
-  const { found, probes } = explore(searchIn(protocol, takeover, { options: { reads } }), { runs });
-  expect(found).toBeNull();
-  expect(probes.get('two-leaders')).toBeGreaterThan(runs / 2);
+  const search = searchIn(protocol, takeover, { options: { reads } });
+  // The old leader has stepped down by the end of a run, where a probe would look.
+  const withTwoLeaders = new Set<WorldView>();
+  const makeWorld: Search['makeWorld'] = (seed, strategy) => {
+    const { config } = search.makeWorld(seed, strategy);
+    const monitor: Monitor = {
+      afterEvent(world) {
+        const leaders = world.nodes.filter(
+          ({ state }) => state !== null && config.protocol.observe(state).leads,
+        );
+        if (leaders.length > 1) withTwoLeaders.add(world);
+        return null;
+      },
+      fork: () => monitor,
+    };
+    const counting: Invariant = {
+      id: 'count',
+      title: 'Counts leaders',
+      source: 'this test',
+      create: () => monitor,
+    };
+    return new World({ ...config, invariants: [...config.invariants, counting] }, strategy);
+  };
+  expect(explore({ ...search, makeWorld }, { runs }).found).toBeNull();
+  expect(withTwoLeaders.size).toBeGreaterThan(runs / 2);
 });
 
 test('no progress is demanded of a lone server that the search has kept from acting', () => {

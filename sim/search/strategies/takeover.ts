@@ -9,6 +9,7 @@
  * 3. `election`: the successor's campaign reaches the others, and the writer works with the new
  *    leader.
  * 4. `asking`: the other clients, who were idle, return to the old leader.
+ * 5. `healing`: its links work again, so it learns of its successor while their requests are open.
  *
  * Whatever is not held happens in the order in which it is due, so little time is wasted.
  */
@@ -60,6 +61,8 @@ export const takeover: SearchStrategy = {
 const ROUNDS = 4;
 /** The events for each node that the old leader gets to answer. */
 const LAST_EVENTS = 6;
+/** Once its links heal, all that it has sent in that time must arrive and be answered. */
+const HEALING_EVENTS = 3 * LAST_EVENTS;
 
 /** When a follower stops hearing the leader and when its replies stop arriving, in rounds. */
 interface Link {
@@ -91,7 +94,7 @@ class Takeover implements Strategy {
   private readonly pauses: boolean;
   /** For each round that has begun: the index of its first event. */
   private readonly rounds: number[] = [];
-  private stage: 'serving' | 'isolating' | 'election' | 'asking' = 'serving';
+  private stage: 'serving' | 'isolating' | 'election' | 'asking' | 'healing' = 'serving';
   /** Operations that may still begin in this stage. */
   private operations: number;
   private successor = -1;
@@ -101,7 +104,13 @@ class Takeover implements Strategy {
   private hasCampaigned = false;
   private last: PendingEvent | null = null;
   private leader = -1;
+  /** The clients that await an answer to a read. Without any, healing has nothing to show. */
+  private readonly readers = new Set<number>();
   private wasAsked = false;
+  /** The first events of `asking` and of `healing`. */
+  private askedFrom = Infinity;
+  private healedFrom = Infinity;
+  /** The last event of either stage. */
   private endsAt = Infinity;
 
   constructor(
@@ -143,8 +152,10 @@ class Takeover implements Strategy {
     const { choices, world } = this;
     if (this.last !== null) this.note(this.last);
     const lacksWriter = this.writer < 0 && this.operations === 0;
-    if (lacksWriter || world.eventIndex > this.endsAt) return -1;
+    if (lacksWriter) return -1;
     this.advance();
+    if (this.stage === 'healing' && (world.eventIndex > this.endsAt || this.readers.size === 0))
+      return -1;
     let choice = this.restart();
     if (choice < 0) choice = this.invocation();
     if (choice < 0) choice = this.firstDue();
@@ -162,9 +173,10 @@ class Takeover implements Strategy {
     const { world, stage, leader } = this;
     const choice = this.find(ChoiceClass.deliver, (_, event) => event?.cause === world.eventIndex);
     const sent = choice < 0 ? null : this.choices.delivery(choice);
-    if (this.writer < 0 && sent?.kind === EventKind.request && !this.leads(sent.actor)) {
-      const isRead = (sent.payload as Request).command.type === 'get';
-      if (!isRead) {
+    if (kind === EventKind.response) this.readers.delete(actor);
+    if (sent?.kind === EventKind.request) {
+      if ((sent.payload as Request).command.type === 'get') this.readers.add(actor);
+      else if (this.writer < 0 && !this.leads(sent.actor)) {
         this.writer = actor;
         this.successor = sent.actor;
       }
@@ -197,6 +209,8 @@ class Takeover implements Strategy {
       if (!isServed) return;
       if (this.isSuccessorReady) {
         this.successorCutAt = Math.min(this.successorCutAt, world.eventIndex + 1);
+        // A candidate that awaits its disk sends nothing when its timer fires.
+        this.hasCampaigned ||= this.epochOf(this.successor) > this.epochOf(this.leader);
         if (!this.hasCampaigned && this.hasTimer(this.successor)) return;
       }
       this.stage = 'isolating';
@@ -207,7 +221,12 @@ class Takeover implements Strategy {
     } else if (stage === 'election' && this.operations === 0 && this.invocationOf(writer) >= 0) {
       this.stage = 'asking';
       this.operations = 2 * world.clients.length;
+      this.askedFrom = world.eventIndex + 1;
       this.endsAt = world.eventIndex + LAST_EVENTS * world.nodes.length;
+    } else if (stage === 'asking' && world.eventIndex > this.endsAt) {
+      this.stage = 'healing';
+      this.healedFrom = world.eventIndex + 1;
+      this.endsAt = world.eventIndex + HEALING_EVENTS * world.nodes.length;
     }
   }
 
@@ -275,8 +294,11 @@ class Takeover implements Strategy {
     }
     if (from === writer || actor === writer) return isEarly || !this.hasRival();
     // A node that knows no leader would make the client back off.
-    if (kind === EventKind.request && stage === 'serving')
-      return observationOf(this.world, actor)?.leader === null;
+    if (kind === EventKind.request && stage === 'serving') return !this.knowsLeader(actor);
+    if (kind === EventKind.message && stage === 'healing') {
+      // The successor's earlier messages would bring the old leader up to date before it answers.
+      return from === leader ? cause < this.askedFrom : actor === leader && cause < this.healedFrom;
+    }
     const isCut = from === successor ? isEarly : from === leader && actor === successor;
     if (isCut && cause >= this.successorCutAt) return true;
     if (kind !== EventKind.message || stage === 'serving') return false;
@@ -289,8 +311,18 @@ class Takeover implements Strategy {
     return stage !== 'asking' || (this.repliesFollowRequest && !this.wasAsked);
   }
 
+  /** Where not even the leader names one, as in a class, a node knows it once there is one. */
+  private knowsLeader(node: number): boolean {
+    const namesNone = (index: number) => observationOf(this.world, index)?.leader === null;
+    return !namesNone(node) || namesNone(this.leader);
+  }
+
   private hasRival(): boolean {
-    return this.bounds.leaders > Number(this.leads(this.leader));
+    return this.world.nodes.some(({ index }) => index !== this.leader && this.leads(index));
+  }
+
+  private epochOf(node: number): number {
+    return observationOf(this.world, node)?.epoch ?? 0;
   }
 
   private leads(node: number): boolean {
