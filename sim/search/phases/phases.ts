@@ -109,7 +109,7 @@ export class Phases implements Strategy {
     const { chooser, deliveries } = this;
     const { choices, settings } = chooser;
     if (this.world.now > this.untilUs || this.series?.takeEvent() === false) return -1;
-    const isInSeries = this.series?.isUnderWay === true;
+    const isInSeries = this.series?.isInProgress === true;
     const changed = this.changed();
     if (changed >= 0 && !isInSeries) this.onChange(changed);
     if (this.last !== null) this.restarts?.after(this.last);

@@ -49,13 +49,13 @@ export class Series {
     this.eventsLeft = usualEvents;
   }
 
-  get isUnderWay(): boolean {
+  get isInProgress(): boolean {
     return this.requestsLeft > 0;
   }
 
   /** Counts the next event. False if the run has none left. */
   takeEvent(): boolean {
-    if (this.isUnderWay) {
+    if (this.isInProgress) {
       this.eventsLeft += EVENTS_PER_EVENT;
       // A network that never falls quiet would make the run endless.
       if (++this.eventsSinceRequest > this.usualEvents) this.requestsLeft = 0;
