@@ -74,7 +74,16 @@ async function findAndShrink(target: Target, running: Running): Promise<Findings
   // A shrink can turn a real failure into one that only `Math` causes.
   await confirmWithHostMath(first.failure, options.signal && { signal: options.signal });
   const further = { ...options, deadline, maxFailures: test.options.maxFailures };
-  return { totals, failures: await withFurtherFailures(first, target, totals, further) };
+  const failures = await withFurtherFailures(first, target, totals, further);
+  announceReplacement(failures[0] ?? first, running);
+  return { totals, failures };
+}
+
+/** A further failure may take the place of the one whose run `announce` has named. */
+function announceReplacement({ found, failure }: ShrunkFailure, { listener }: Running): void {
+  if (found?.runsMade === undefined) return;
+  const { invariant } = failure.violation;
+  listener.tell(`Run ${found.runsMade} violates ${invariant}; the report tells this run instead`);
 }
 
 async function explain(

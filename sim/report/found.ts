@@ -120,10 +120,7 @@ export function shrinkText(reported: Reported, style: Style): string {
 
 /** Empty without a file. The line is not folded, because a path may have spaces. */
 export function foundAgainText(regressionFile: string | undefined): string {
-  return regressionFile === undefined
-    ? ''
-    : `  Found again by ${printable(regressionFile)}
-`;
+  return regressionFile === undefined ? '' : `  Found again by ${printable(regressionFile)}\n`;
 }
 
 /** Empty unless the shrink has stopped early. */
@@ -210,10 +207,12 @@ function shrunkLine(reported: Reported, isVerbose: boolean): string {
   const { before, steps, replays, isMinimal, isRough = false } = shrunk;
   // The steps of a hang end at its last fault, but its run goes on.
   const after = (faults && reported.kept?.trace.events.length) ?? steps.length;
-  const events = requests
-    ? `${requests.before} → ${count(requests.after, 'request')}`
-    : `${before} → ${count(after, 'event')}`;
-  const injected = faults && `${faults.before} → ${count(faults.after, 'fault')}`;
+  // A run with fewer or simpler faults can have more events.
+  const change = faults && after > before ? 'in a run of' : `${before} →`;
+  const length = `${change} ${count(after, 'event')}`;
+  const events = requests ? `${requests.before} → ${count(requests.after, 'request')}` : length;
+  const hadNone = faults?.before === 0 && faults.after === 0 && after <= before;
+  const injected = faults && !hadNone && `${faults.before} → ${count(faults.after, 'fault')}`;
   // A hang may need no event at all, only time.
   const what = injected
     ? injected + (steps.length === 0 && !requests ? '' : `, ${events}`)

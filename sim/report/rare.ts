@@ -3,7 +3,7 @@
  * They tell the reader how likely the failure is in production.
  */
 import type { LogEvent } from '../engine/index.ts';
-import { noteText, number, type Style } from '../support/io/index.ts';
+import { widthOf, wrapped, number, type Style } from '../support/io/index.ts';
 import { readSource, type RareBehaviour } from '../scenario/index.ts';
 import type { Trace } from '../trace/index.ts';
 import { printable } from './story-text.ts';
@@ -104,6 +104,9 @@ export function rareLines(needs: readonly RareNeed[]): string[] {
 /** `rareLines` for a terminal. */
 export function rareText(needs: readonly RareNeed[], style: Pick<Style, 'io'>): string {
   return rareLines(needs)
-    .map((line) => noteText(printable(line), style))
+    .map((line) => {
+      const lead = line.startsWith(' ') ? '    ' : '  ';
+      return wrapped(lead, printable(line.trimStart()), widthOf(style));
+    })
     .join('');
 }

@@ -238,5 +238,7 @@ describe('an idle fault', () => {
     const { shortest, saved } = await shrunk(failure, 'busy');
     expect(lengthOf(shortest)).toBeLessThanOrEqual(failure.steps.length);
     expect(shrinkText(saved, verbose)).toMatch(/→ 1 fault,.*a longer run may need fewer/);
+    const grown = { ...saved, shrunk: saved.shrunk && { ...saved.shrunk, before: 0 } };
+    expect(shrinkText(grown, verbose)).toMatch(/→ 1 fault, in a run of \d+ events/);
   });
 });

@@ -131,6 +131,14 @@ describe('files', () => {
     ]);
   });
 
+  test('a large disk keeps its lines', async () => {
+    const app = `for (let i = 0; i < 101; i++) fs.writeFileSync('/data/' + i, Buffer.alloc(1000));
+      await sleep(10); fs.unlinkSync('/data/7'); observe({ bad: true });`;
+    const lines = await story({ app }, SAFE);
+    expect(lines).toContain('app deletes /data/7');
+    expect(lines.length).toBeLessThan(10);
+  });
+
   test('a sync in the background is told when it ends', async () => {
     const app = `const file = fs.openSync('/data/a', 'w'); fs.writeSync(file, '1');
       fs.fsync(file, () => observe({ bad: true })); console.log('saved');`;
@@ -172,6 +180,38 @@ describe('a request and its reply', () => {
     expect(await story({ server, client }, SAFE)).toContain(
       `server writes /data/a: 1 (not synced)${note}`,
     );
+  });
+
+  slow.each([
+    ['save(); answer.end();', ''],
+    ['answer.end(); save();', ' (after its reply)'],
+  ])('hide no order if a sync holds the reply back: %s', async (handler, note) => {
+    const server = `const save = () => fs.writeFileSync('/data/a', '1', { flush: true });
+      http.createServer((_, answer) => { ${handler} }).listen(80);`;
+    expect(await story({ server, client }, SAFE)).toContain(`server writes /data/a: 1${note}`);
+  });
+
+  slow('name the client that has its reply while another waits', async () => {
+    const server = `http.createServer(async ({ url }, answer) => {
+      if (url === '/') await sleep(50), fs.writeFileSync('/data/a', '1');
+      answer.end();
+    }).listen(80);`;
+    const other = "await sleep(20); await fetch('http://server/quick');";
+    expect(await story({ server, client, other }, SAFE)).toContain(
+      'server writes /data/a: 1 (not synced) (after its reply to other)',
+    );
+  });
+
+  slow('are not the opening of a connection', async () => {
+    const server = `net.createServer((socket) => {
+      socket.resume();
+      setTimeout(() => fs.appendFileSync('/data/a', '1'), 1);
+    }).listen(80);`;
+    const visitor = `for (const _ of [1, 2]) net.connect(80, 'server').end(), await sleep(100);
+      observe({ bad: true });`;
+    const lines = await story({ server, visitor }, SAFE);
+    expect(lines).toContain('visitor reconnects to server');
+    expect(lines).toContain('server appends to /data/a: 1 (not synced)');
   });
 
   slow('hide no order at the client', async () => {

@@ -1,6 +1,6 @@
 /** Runs differ in shape without blaming a correct program, and a search goes on after a failure. */
 import { writeFileSync } from 'node:fs';
-import { expect, test, vi } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { shapeOf } from '../../sim/search/index.ts';
 import { simulate } from '../../sim/index.ts';
 import type { Programs } from '../../sim/programs/cluster/index.ts';
@@ -142,7 +142,11 @@ test("the search goes on after a failure, and puts the test's own rule first", a
     setTimeout(() => observe({ lost: true }), 200);`,
   );
   const always = { kept: ({ app }: Programs) => !app?.[0]?.['lost'] };
+  const warn = vi.spyOn(console, 'warn');
+  onTestFinished(() => warn.mockRestore());
   const text = await said({ programs: { app }, always, faults: [], seed: 1, runs: 30 });
+  const run = /Found in run (\d+)/.exec(text)?.[1];
+  expect(warn).toHaveBeenCalledWith(expect.stringContaining(`Run ${run} violates always/kept`));
   expect(text).toMatch(/^✗ always\/kept: the rule "kept" returned false[^]*Found in run (?!1 )/);
   expect(text).toMatch(
     /2 distinct failures\n +1 +always\/kept.*\n +found in run \d+.*\n +2 +programs.*early/,

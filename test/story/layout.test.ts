@@ -3,7 +3,7 @@ import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { assert, expect, onTestFinished, test, vi } from 'vitest';
 import { simulate } from '../../sim/index.ts';
-import { noteText, printedMessage, reportError } from '../../sim/support/io/index.ts';
+import { noteText, printedMessage, reportError, wrapped } from '../../sim/support/io/index.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
 import { slow } from '../helpers/slow.ts';
 
@@ -32,6 +32,10 @@ test('a runner prints folded lines, and `toThrow` still finds a whole sentence',
   expect(error.stack).toContain(folded);
   error.message = `in the shop:\n${error.message}`;
   expect(JSON.parse(JSON.stringify(error)).message).toBe(`in the shop:\n${folded}`);
+});
+
+test.each([4, 5, 6])('a fold at a double space leaves no space behind (%i columns)', (width) => {
+  expect(wrapped('', 'sync  a.js:1', width)).toBe('sync\na.js:1\n');
 });
 
 test('without a runner, a pipe gets whole lines and a terminal its own width', () => {

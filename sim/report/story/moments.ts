@@ -161,7 +161,7 @@ function worded(run: Run, groups: readonly Line[][], owners: Map<number, Line>):
   const owned = groupBy([...owners], ([, line]) => [line]);
   const hides = hidesBytes(world);
   const shown = groups.map(([first]) => first as Line);
-  const notes = orderNotes(shown);
+  const notes = orderNotes(shown, run.lines);
   const abridge = raftAbridger(shown);
   run.place(shown);
   const told = groups.map((group): StoryLine => {

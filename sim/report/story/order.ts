@@ -13,6 +13,12 @@ interface Part extends Instant {
   readonly role: 'own' | 'sent' | 'arrived' | 'replied' | 'answered';
 }
 
+interface LateWrite {
+  readonly line: Line;
+  readonly request: Line;
+  readonly isAmbiguous: boolean;
+}
+
 function partsOf(line: Line): Part[] {
   const [first = -1, ...others] = line.nodes;
   const parts = (role: Part['role'], nodes: readonly number[]): Part[] => {
@@ -28,6 +34,10 @@ function partsOf(line: Line): Part[] {
     ...parts('replied', others),
     ...parts('answered', [first]),
   ];
+}
+
+function partsByNode(lines: readonly Line[]): Part[][] {
+  return [...groupBy(lines.flatMap(partsOf), ({ node }) => [node]).values()];
 }
 
 const byOrder = (a: Instant, b: Instant): number => a.order - b.order;
@@ -61,25 +71,27 @@ export function isSentAfter(line: Line, other: Line): boolean {
 
 /**
  * What each line must add so that the list misstates no order: ` (sent at 20 ms, reply at 31 ms)`.
- * `lines`: those that the reader gets, in their order.
+ * `lines`: those that the reader gets, in their order. `all` includes those left out.
  */
-export function orderNotes(lines: readonly Line[]): Map<Line, string> {
-  const notes: [Line, string][] = [];
-  for (const listed of groupBy(lines.flatMap(partsOf), ({ node }) => [node]).values()) {
-    for (const { line, at } of overtakenSends(listed)) {
-      if (line.saysSent !== true) notes.push([line, `sent at ${ms(at)}`]);
-    }
-    for (const { line } of crossedReplies(listed)) {
-      const { answered, saysAnswered } = line;
-      if (answered && saysAnswered !== true) notes.push([line, `reply at ${ms(answered.at)}`]);
-    }
-    for (const { line } of writesAfterReplies(listed)) notes.push([line, 'after its reply']);
+export function orderNotes(lines: readonly Line[], all = lines): Map<Line, string> {
+  const byNode = partsByNode(lines);
+  const notes = new Map<Line, Set<string>>();
+  const add = (line: Line, note: string): void => {
+    notes.set(line, (notes.get(line) ?? new Set<string>()).add(note));
+  };
+  for (const { line, at } of byNode.flatMap(overtakenSends)) {
+    if (line.saysSent !== true) add(line, `sent at ${ms(at)}`);
   }
-  const texts = [...groupBy(notes, ([line]) => [line])].map(([line, own]): [Line, string] => {
-    const sendingFirst = [...new Set(own.map(([, note]) => note))].sort((a, b) => (a < b ? 1 : -1));
-    return [line, ` (${sendingFirst.join(', ')})`];
-  });
-  return new Map(texts);
+  for (const { line } of byNode.flatMap(crossedReplies)) {
+    if (line.answered && line.saysAnswered !== true) add(line, `reply at ${ms(line.answered.at)}`);
+  }
+  // A request that is left out may stand between a reply and a file operation.
+  const shown = new Set(lines);
+  for (const { line, request, isAmbiguous } of partsByNode(all).flatMap(writesAfterReplies)) {
+    const client = isAmbiguous ? ` to ${request.sender}` : '';
+    if (shown.has(request)) add(line, `after its reply${client}`);
+  }
+  return new Map([...notes].map(([line, own]) => [line, ` (${[...own].join(', ')})`]));
 }
 
 const isReply = ({ role }: Part): boolean => role === 'replied' || role === 'answered';
@@ -119,13 +131,26 @@ function crossedReplies(listed: readonly Part[]): Part[] {
   });
 }
 
-/** A file operation below a request would seem to be work that the reply has waited for. */
-function writesAfterReplies(listed: readonly Part[]): Part[] {
-  let repliedAt = Infinity;
-  return listed.filter(({ role, order, line }) => {
-    const isFirstAfter = line.fileCall !== undefined && order > repliedAt;
-    if (role === 'replied') repliedAt = order;
-    else if (isFirstAfter || role === 'arrived' || line.kind === 'fault') repliedAt = Infinity;
-    return isFirstAfter;
-  });
+/**
+ * A file operation below a request would seem to be work that the reply has waited for. Returns the
+ * first one after each reply. `isAmbiguous`: the node has yet to answer another request.
+ */
+function writesAfterReplies(listed: readonly Part[]): LateWrite[] {
+  const found: LateWrite[] = [];
+  let request: Line | null = null;
+  let lastReply = 0;
+  for (const { role, order, line } of listed) {
+    if (role === 'arrived' || line.kind === 'fault') request = null;
+    // The kernel, and not the program, accepts a connection.
+    else if (role === 'replied' && line.kind === 'message' && line.arrived) {
+      request = line;
+      lastReply = Math.max(lastReply, replyOrder(line));
+    } else if (line.fileCall !== undefined && request !== null && order > replyOrder(request)) {
+      found.push({ line, request, isAmbiguous: lastReply > order });
+      request = null;
+    }
+  }
+  return found;
 }
+
+const replyOrder = ({ replied }: Line): number => replied?.written ?? replied?.order ?? Infinity;

@@ -7,7 +7,10 @@ import type { Access } from '../../programs/wire/index.ts';
 export const LATE_US = 100_000;
 
 /** When something happened. */
-export type Instant = Readonly<Pick<Line, 'at' | 'order' | 'event'>>;
+export interface Instant extends Readonly<Pick<Line, 'at' | 'order' | 'event'>> {
+  /** Of a message that a sync has held back: the order of the program's last write to it. */
+  readonly written?: number;
+}
 
 export interface Line {
   /** In microseconds. */

@@ -19,10 +19,10 @@ export function wrapped(lead: string, text: string, width: number): string {
     for (const word of maskSecrets(paragraph).split(' ')) {
       const last = own.at(-1);
       const isFull = last !== undefined && indent + lengthOf(`${last} ${word}`) > width;
-      if (last === undefined || (isFull && last.trim() !== '')) own.push(word);
+      if (last === undefined || (isFull && word !== '' && last.trim() !== '')) own.push(word);
       else own[own.length - 1] = `${last} ${word}`;
     }
-    return own;
+    return own.map((row) => row.trimEnd());
   });
   return rows.map((row, i) => `${i === 0 ? lead : ' '.repeat(indent)}${row}\n`).join('');
 }

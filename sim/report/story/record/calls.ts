@@ -38,6 +38,11 @@ export class Calls {
     } else append(this.awaited, `${kind} ${'text' in call ? call.text : ''}`, [instant]);
   }
 
+  /** The last write to a connection that no segment has taken yet. */
+  lastQueued(key: string): Instant | undefined {
+    return this.queued.get(key)?.at(-1);
+  }
+
   /** The writes behind a message. One that a sync has held back leaves now. */
   takeWrites({ payload }: SendRecord): Instant[] {
     const message = payload as AnyMessage;

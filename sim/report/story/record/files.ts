@@ -1,11 +1,11 @@
 /** The file operations of one node, in the order of its calls. */
-import { filesOf, LONGEST_EXCERPT } from '../../../programs/cluster/index.ts';
+import { filesOf, LONGEST_EXCERPT, MOST_ORDERED_CALLS } from '../../../programs/cluster/index.ts';
 import type { Excerpt, FileOperation, ShownTick } from '../../../programs/cluster/index.ts';
 import { textOf } from '../../../programs/wire/index.ts';
 import { count } from '../format.ts';
 import type { Instant, Line, Timeline } from '../timeline.ts';
 
-/** A larger disk is that of a database, whose pages would fill the story and explain nothing. */
+/** An executable with a larger disk is a database, whose pages would explain nothing. */
 const MOST_FILES = 100;
 const MOST_BYTES = 100_000;
 /** Python caches its compiled modules by itself. */
@@ -37,8 +37,11 @@ export class Files {
   private entries: Entry[] = [];
   /** The syncs that have not ended, the oldest first; null for one that has been told. */
   private syncs: (Entry | null)[] = [];
-  private sizes = new Map<string, number>();
+  /** By path. Null for a program in the simulated Node.js, whose disk may have any size. */
+  private sizes: Map<string, number> | null = null;
   private isLarge = false;
+  /** A tick of the current event has made more calls than it could record. */
+  private isCut = false;
   /** By path: its latest reads and writes, up to its first race. */
   private readonly uses = new Map<string, { kind: string; line: Line }[]>();
 
@@ -47,10 +50,10 @@ export class Files {
     this.node = node;
   }
 
-  beginTick({ life, input }: ShownTick): void {
+  beginTick({ life, input, outputs }: ShownTick): void {
+    this.isCut ||= outputs.order.length === MOST_ORDERED_CALLS && outputs.fileCalls !== undefined;
     if (input.kind === 'start' && !this.isLarge) {
-      const files = filesOf(life.diskAtStart).filter(([path]) => !NOISE.test(path));
-      this.sizes = new Map(files.map(([path, { data }]) => [path, data.cached.content.size]));
+      this.sizes = life.replay === undefined ? sizesAtStart(life) : null;
       this.syncs = [];
       this.uses.clear();
     }
@@ -83,19 +86,28 @@ export class Files {
 
   /** The lines of the current event, which are not in the timeline yet. */
   endEvent(): FileWork {
-    const { sizes } = this;
+    const { sizes, isCut } = this;
     const entries = this.entries.splice(0);
-    const bytes = entries.length === 0 ? 0 : [...sizes.values()].reduce((sum, n) => sum + n, 0);
-    this.isLarge ||= sizes.size > MOST_FILES || bytes > MOST_BYTES;
+    this.isCut = false;
+    this.isLarge ||= entries.length > 0 && sizes !== null && isLarge(sizes);
     if (this.isLarge) return { lines: [], isSave: false };
+    const lines = entries.map((entry) => this.lineOf(entry));
+    if (isCut) return { lines: [...lines, this.cutLine()], isSave: false };
     const writes = entries.filter(({ operation }) => operation.kind === 'write');
     const endsSynced = entries.at(-1)?.isSynced ?? entries.at(-1)?.operation.kind === 'sync';
     const isSave = writes.length > 0 && endsSynced && writes.every(({ isSynced }) => isSynced);
-    return { lines: entries.map((entry) => this.lineOf(entry)), isSave };
+    return { lines, isSave };
+  }
+
+  private cutLine(): Line {
+    const { timeline, node } = this;
+    const text = `makes over ${MOST_ORDERED_CALLS} calls at once; later file calls are omitted`;
+    return timeline.draft('disk', [node], `${timeline.name(node)} ${text}`);
   }
 
   private resize(operation: FileOperation): void {
     const { sizes } = this;
+    if (sizes === null) return;
     const { kind, path } = operation;
     if (kind === 'write') {
       sizes.set(path, Math.max(operation.oldSize, operation.at + operation.data.length));
@@ -132,6 +144,15 @@ export class Files {
     for (const [i, use] of uses.entries())
       Object.assign(use.line, { isMishap: true, tag: `race ${i}` });
   }
+}
+
+function sizesAtStart({ diskAtStart }: ShownTick['life']): Map<string, number> {
+  const files = filesOf(diskAtStart).filter(([path]) => !NOISE.test(path));
+  return new Map(files.map(([path, { data }]) => [path, data.cached.content.size]));
+}
+
+function isLarge(sizes: ReadonlyMap<string, number>): boolean {
+  return sizes.size > MOST_FILES || [...sizes.values()].reduce((sum, n) => sum + n, 0) > MOST_BYTES;
 }
 
 /** One operation that says the same as two on one file, if there is one. */

@@ -1,12 +1,7 @@
 /** Records each event of a run of programs: its input, and then the node's calls in order. */
 import { EventKind, type AnyMessage, type EventRecord, type World } from '../../../engine/index.ts';
 import type { FaultAction, LogEvent, SendRecord } from '../../../engine/index.ts';
-import {
-  describeOf,
-  MOST_ORDERED_CALLS,
-  programOn,
-  type ShownTick,
-} from '../../../programs/cluster/index.ts';
+import { describeOf, programOn, type ShownTick } from '../../../programs/cluster/index.ts';
 import { briefLog } from '../../../trace/index.ts';
 import type { Chunk } from '../connection.ts';
 import { Describer, Descriptions } from '../describer.ts';
@@ -48,6 +43,8 @@ export class Recorder {
   private calls: Calls[] = [];
   /** An event may bring several chunks of a connection. A program handles them one by one. */
   private arriving: AnyMessage[] = [];
+  /** By the items of a segment: its last write. */
+  private readonly lastWrites = new WeakMap<object, Instant | undefined>();
 
   constructor(world: World, hasSlowNodes: boolean) {
     const { nodes, nodeIds, clients } = world;
@@ -133,23 +130,27 @@ export class Recorder {
   }
 
   private addTick(node: number, tick: ShownTick): void {
-    const { order, fileCalls } = tick.outputs;
     const files = this.files[node] as Files;
+    const segments = tick.outputs.acts.filter((act) => act.kind === 'part');
+    const calls = this.callsOf(node);
     let operations = 0;
     files.beginTick(tick);
-    for (const call of order) {
+    for (const call of tick.outputs.order) {
+      if (call.kind === 'segment') {
+        this.lastWrites.set(segments.shift()?.message.items ?? [], calls.lastQueued(call.key));
+      }
       if ('path' in call) files.add(call, tick, operations++);
-      else this.callsOf(node).add(call);
+      else calls.add(call);
     }
-    if (order.length < MOST_ORDERED_CALLS || fileCalls === undefined) return;
-    const text = `makes over ${MOST_ORDERED_CALLS} calls at once; later file calls are omitted`;
-    this.timeline.add('disk', [node], `${this.timeline.name(node)} ${text}`);
   }
 
   private addSend(send: SendRecord, isExiting: boolean, fault: FaultAction | null): void {
     const writes = this.callsOf(send.from).takeWrites(send);
     if (this.messages.send(send, writes[0] as Instant)) return;
-    this.traffic.send(send, writes, isExiting, fault?.kind);
+    const last = this.lastWrites.get((send.payload as Partial<Chunk>).items ?? []);
+    const wasHeld = last !== undefined && last.event < this.timeline.event;
+    const dated = wasHeld ? writes.map((write) => ({ ...write, written: last.order })) : writes;
+    this.traffic.send(send, dated, isExiting, fault?.kind);
   }
 
   private addLog(node: number, log: LogEvent): void {

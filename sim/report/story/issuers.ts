@@ -1,11 +1,11 @@
 /** Which line of the user's code issued each message and file call, and as part of which work. */
-import { findCallers, type InputCallers } from '../../../programs/cluster/index.ts';
-import type { Origin, Output, ProgramState } from '../../../programs/cluster/index.ts';
-import type { Connection } from '../connection.ts';
-import type { Exchange } from '../exchange.ts';
-import { isSure, likelyOrigins, sureOrigins, type Endpoint } from '../origins.ts';
-import type { Line } from '../timeline.ts';
-import { groupBy } from '../words.ts';
+import { findCallers, type InputCallers } from '../../programs/cluster/index.ts';
+import type { Origin, Output, ProgramState } from '../../programs/cluster/index.ts';
+import type { Connection } from './connection.ts';
+import type { Exchange } from './exchange.ts';
+import { isSure, likelyOrigins, sureOrigins, type Endpoint } from './origins.ts';
+import type { Line } from './timeline.ts';
+import { groupBy } from './words.ts';
 
 type Connections = ReadonlyMap<string, Connection>;
 
