@@ -98,6 +98,7 @@ export function multiPaxos(rules: MultiPaxosRules = paperRules): MultiPaxos {
     onPersisted: (state, token, effects) => onPersisted(rules, state, token, effects),
     client: defaultClient,
     leaseTimers: ['master'],
+    hasLocalLeases: true,
     driftBoundPpm,
     observe,
     describe: describeMessage,

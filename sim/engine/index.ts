@@ -2,7 +2,7 @@
 export { assert, AssertionError, ModuleError } from './assert.ts';
 export { Choices, type Bounds } from './choices/choices.ts';
 export { ChoiceClass, choiceClasses } from './choices/classes.ts';
-export { expireLeases, overdueBefore } from './choices/lateness.ts';
+export { expireLeases, hasOverdueLease, overdueBefore } from './choices/lateness.ts';
 export type { DnsView, Kernel } from './network/kernel.ts';
 export { enabled, mayHappen, waitsFor } from './choices/may-happen.ts';
 export { timed, valueOf } from './choices/strategy.ts';

@@ -302,10 +302,14 @@ export interface Protocol<
   readonly takesPuts?: boolean;
   /**
    * With `driftBoundPpm`: the timers that end a lease. Even when a search reorders events, each
-   * fires before any event at its node that is due after it. All other timers may be arbitrarily
-   * late.
+   * fires before any event that is due after it. All other timers may be arbitrarily late.
    */
   readonly leaseTimers?: readonly Timer[];
+  /**
+   * No monitor compares the leases of two nodes. A search may then let a holder fall behind the
+   * others: a lease timer fires only before the later events of its own node.
+   */
+  readonly hasLocalLeases?: true;
   /**
    * Message types whose fields have changed. Saved schedules identify a message by a hash of its
    * fields. For these types an outdated hash is ignored, if only one pending message fits.

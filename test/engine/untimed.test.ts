@@ -184,7 +184,9 @@ property('leases expire first, in order', { runs: 100, reaches: ['several'] }, (
   for (let left = 30; left > 0; left--) addEvent(trial, world);
   const leases = possibleIn(world)
     .filter(({ kind, name }) => kind === timer && name === LEASE)
-    .filter(({ actor, at }) => actor === event.actor && at < event.at)
+    .filter(({ actor }) => actor === event.actor || world.nodes[actor]?.status === 'up')
+    .filter(({ actor }) => actor === event.actor || event.at > world.now)
+    .filter(({ at }) => at < event.at)
     .toSorted((a, b) => a.at - b.at);
   assert.equal(overdueBefore(world, event)?.id, leases[0]?.id);
   assert.deepEqual(idsOf(expireLeases(world, event)), idsOf(leases));

@@ -1,4 +1,5 @@
 /** Makes invariants of a module's plain functions, which it exports as `{ title: function }`. */
+import { hasOverdueLease } from '../../engine/index.ts';
 import type { Finding, Invariant, Monitor, WorldView } from '../../engine/index.ts';
 
 type Rule = (nodes: readonly object[]) => unknown;
@@ -18,9 +19,12 @@ export function plainInvariants(module: string, rules: unknown): Invariant[] | n
   });
 }
 
-function runningNodes({ correctNodes, protocol }: WorldView): object[] {
-  return correctNodes.flatMap(({ id, state }) => {
-    if (state === null) return [];
+function runningNodes(world: WorldView): object[] {
+  const { correctNodes, protocol } = world;
+  return correctNodes.flatMap((node) => {
+    const { id, state } = node;
+    // A function has no clock, so it would take a paused node for the holder of an expired lease.
+    if (state === null || hasOverdueLease(world, node)) return [];
     const observation = protocol.observe(state);
     if (protocol.hasOpaqueState !== true) return { id, ...observation, ...state };
     // The state of a class is what it has observed, and until it has started the fields are empty.

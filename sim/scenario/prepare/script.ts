@@ -115,9 +115,13 @@ function actOn(
 /** The lease timers that fired without a step. A later step that names one is already done. */
 const expired = new WeakMap<World, Set<string>>();
 
-/** A lease ends on time, as in a search, even if the schedule leaves its timer out. */
+/**
+ * A lease ends before the later events of its node, even if the schedule leaves its timer out. A
+ * node without steps is paused, as the schedule says.
+ */
 function performAfterLeases(world: World, event: PendingEvent): void {
-  const fired = expireLeases(world, event).map((lease) => eventStem(world, lease));
+  const leases = expireLeases(world, event, { isLocal: true });
+  const fired = leases.map((lease) => eventStem(world, lease));
   if (fired.length > 0) {
     expired.set(world, new Set([...(expired.get(world) ?? []), ...fired]));
     if (world.violation !== null || !world.schedule.has(event) || !mayHappen(world, event)) return;

@@ -178,7 +178,7 @@ export class LightWorld implements WorldView {
   serve(event: PendingEvent): void {
     const { clients } = this;
     const node = this.nodes[event.actor];
-    if (node !== undefined) this.expireLeases(node, event.at);
+    this.expireLeases(node, event.at);
     if (clients === null || this.isOver) return;
     if (event.kind === EventKind.invoke && !this.spend('requests')) return;
     const step = { kind: 'client', event } as const;
@@ -282,12 +282,14 @@ export class LightWorld implements WorldView {
     return { client, sequence, command, attempt: 1, signature };
   }
 
-  /** A lease ends before any event of its node that is due later. */
-  private expireLeases(node: LightNode, at: number): void {
-    const { leaseTimers } = this.protocol;
+  /** A lease ends before any event that is due later. A client's event has no `node`. */
+  private expireLeases(node: LightNode | undefined, at: number): void {
+    const { leaseTimers, hasLocalLeases } = this.protocol;
     if (leaseTimers === undefined) return;
+    const holders = hasLocalLeases ? [node] : [node, ...this.correctNodes];
     for (let left = this.origin.scope.horizon; left > 0 && !this.isOver; left--) {
-      const lease = node.timers.find((one) => one.at < at && leaseTimers.includes(one.name));
+      const timers = holders.flatMap((holder) => holder?.timers ?? []);
+      const lease = timers.find((one) => one.at < at && leaseTimers.includes(one.name));
       if (lease === undefined) return;
       this.fire(lease);
     }
