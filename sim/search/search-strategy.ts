@@ -197,11 +197,29 @@ export class SearchContext {
   }
 }
 
+/** Ends run `number`, which has had `events` events, with the end-of-run checks. */
+export function finishRun(
+  context: SearchContext,
+  number: number,
+  world: World,
+  events: number,
+): Played {
+  const violation = world.violation ?? world.finish();
+  return { events, violation, world, worldSeed: context.worldSeedOf(number) };
+}
+
 /** Wraps an untimed `Strategy`. Its runs are independent, and each goes to the horizon. */
 export function untimedStrategy(
   name: string,
   source: string,
   create: (seed: number, context: SearchContext) => Strategy,
+  end: (
+    context: SearchContext,
+    number: number,
+    world: World,
+    events: number,
+    watch?: Watch,
+  ) => Played = finishRun,
 ): SearchStrategy {
   return {
     name,
@@ -214,9 +232,7 @@ export function untimedStrategy(
         watch?.(world);
         driftClocks(world, new Rng(~seed), context.scope.faults);
         const { events } = context.play(world);
-        if (world.violation === null) world.finish();
-        const { violation } = world;
-        return { events, violation, world, worldSeed: context.worldSeedOf(number) };
+        return end(context, number, world, events, watch);
       },
     }),
   };

@@ -7,7 +7,7 @@ import { Drafted } from '../../sim/frontends/property/drafted.ts';
 import { slow } from '../helpers/slow.ts';
 
 const raft = subject({ protocol: 'raft', cluster_config: { nodes: 3 } });
-const idle = (of = raft) => schedules(of, { strategy: 'random-walk', scope: { horizon: 1 } });
+const idle = () => schedules(raft, { strategy: 'random-walk', scope: { horizon: 1 } });
 const holding = (runs: fc.Arbitrary<Schedule>) => fc.property(runs, (run) => run.holds());
 const strict = plugin({ strict: true });
 const options = { seed: 1, numRuns: 30, plugins: [strict] };
@@ -46,7 +46,9 @@ test('a reporter beside the plugin gets the evidence of the plugin', () => {
     invariants: ['raft/liveness'],
   });
   const judges = { plugins: [plugin()], reporter: reportingTo('out', { strict: true }) };
-  expect(() => fc.assert(holding(idle(named)), { ...options, ...judges })).toThrow(/^inconclusive/);
+  // A random walk would end with a liveness check.
+  const runs = schedules(named, { strategy: 'pct', scope: { horizon: 1 } });
+  expect(() => fc.assert(holding(runs), { ...options, ...judges })).toThrow(/^inconclusive/);
 });
 
 test('a property without runs keeps the report of fast-check', () => {

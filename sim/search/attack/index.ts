@@ -1,6 +1,7 @@
 /** The `attack` strategy: it tries to make two quorums decide differently. */
 import { isEventual, timed, type Strategy, type World } from '../../engine/index.ts';
-import type { SearchStrategy } from '../search-strategy.ts';
+import { finishRun, type SearchStrategy } from '../search-strategy.ts';
+import { endRun } from '../strategies/end-run.ts';
 import { withProgressCheck } from '../strategies/liveness.ts';
 import { Attack } from './attack.ts';
 import { Driver } from './driver.ts';
@@ -10,7 +11,7 @@ const planned: Strategy = { ...timed, name: 'attack', order: 'untimed' };
 
 /** A plan mostly ends long before this many horizons. */
 const HORIZONS = 3;
-/** The share of runs, in percent, after which the correct nodes must make progress. */
+/** The least share of runs, in percent, after which the correct nodes must make progress. */
 const PROGRESS_CHECKS = { usual: 5, stalled: 60 };
 
 export const attack: SearchStrategy = {
@@ -25,14 +26,11 @@ export const attack: SearchStrategy = {
       const plan = new Attack(driver, context);
       driver.during(() => plan.play());
       const events = world.counters.events - before;
-      if (
-        owesProgress(world) &&
-        driver.percent(PROGRESS_CHECKS[plan.hasStalled ? 'stalled' : 'usual'])
-      ) {
+      if (!owesProgress(world)) return finishRun(context, number, world, events);
+      if (driver.percent(PROGRESS_CHECKS[plan.hasStalled ? 'stalled' : 'usual'])) {
         return withProgressCheck(context, number, world, events, watch);
       }
-      const violation = world.violation ?? world.finish();
-      return { events, violation, world, worldSeed: context.worldSeedOf(number) };
+      return endRun(context, number, world, events, watch);
     },
   }),
 };

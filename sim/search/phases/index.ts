@@ -1,6 +1,7 @@
-/** The `phases` strategies: long runs for safety, and short ones that end in a liveness check. */
+/** The `phases` strategies: long runs, and short ones that always end in a liveness check. */
 import { Choices, endingIn, run } from '../../engine/index.ts';
 import {
+  finishRun,
   forever,
   type Runs,
   type SearchStrategy,
@@ -9,6 +10,7 @@ import {
 } from '../search-strategy.ts';
 import { Rng } from '../rng.ts';
 import { driftClocks, skewClocks } from '../clocks.ts';
+import { endRun } from '../strategies/end-run.ts';
 import { withProgressCheck } from '../strategies/liveness.ts';
 import { ScopedBounds } from '../bounds.ts';
 import type { Scope } from '../scope.ts';
@@ -47,8 +49,9 @@ function safetyRuns(context: SearchContext, variant: Variant): Runs {
   return {
     run(number, watch) {
       const { world, events } = play(number, horizon, watch);
-      const violation = world.violation ?? world.finish();
-      return { events, violation, world, worldSeed: context.worldSeedOf(number) };
+      // `restarts` may set a clock ahead, which a liveness check would set back.
+      if (variant !== 'plain') return finishRun(context, number, world, events);
+      return endRun(context, number, world, events, watch);
     },
   };
 }

@@ -11,6 +11,7 @@ import { ScopedBounds } from '../bounds.ts';
 import { Rng } from '../rng.ts';
 import type { Scope } from '../scope.ts';
 import { forever, type Runs, type SearchContext } from '../search-strategy.ts';
+import { endRun } from './end-run.ts';
 import { ordinaryWeights, weighted } from '../weights.ts';
 
 /** How many nodes a command reaches beyond a quorum. With -1, it is left half done. */
@@ -45,8 +46,7 @@ export function commandWalks(context: SearchContext): Runs {
       const world = context.copy(number, walk);
       watch?.(world);
       const { events } = run(world, { untilUs: forever, maxEvents: scope.horizon }, choices);
-      const violation = world.violation ?? world.finish();
-      return { events, violation, world, worldSeed: context.worldSeedOf(number) };
+      return endRun(context, number, world, events, watch);
     },
   };
 }

@@ -12,6 +12,7 @@ import {
 } from '../../engine/index.ts';
 import { Rng } from '../rng.ts';
 import { untimedStrategy } from '../search-strategy.ts';
+import { endRun } from './end-run.ts';
 import { Follow } from './follow.ts';
 import { weighted, weightsOf } from '../weights.ts';
 
@@ -26,6 +27,7 @@ export const crashPoints = untimedStrategy(
   'crash-points',
   'after Alagappan et al., Correlated crash vulnerabilities, OSDI 2016',
   (seed) => new CrashPoints(seed),
+  endRun,
 );
 
 export class CrashPoints implements Strategy {

@@ -9,6 +9,7 @@ import { ChoiceClass, EventKind, mix, valueOf } from '../../engine/index.ts';
 import type { Enabled, PendingEvent, RunInfo, Strategy } from '../../engine/index.ts';
 import { Rng } from '../rng.ts';
 import { untimedStrategy } from '../search-strategy.ts';
+import { endRun } from './end-run.ts';
 import { swarmWeights } from './random-walk.ts';
 import type { ScopedBounds } from '../bounds.ts';
 import { weighted, weightsOf, type Weights } from '../weights.ts';
@@ -56,6 +57,7 @@ export const staleLeader = untimedStrategy(
   'stale-leader',
   'after Alquraan et al., Network-partitioning failures in cloud systems, OSDI 2018',
   (seed, { bounds }) => new StaleLeader(seed, bounds),
+  endRun,
 );
 
 export class StaleLeader implements Strategy {

@@ -1,6 +1,7 @@
 /** The strategies that only pick each next event, with their names and sources. */
 import { untimedStrategy, type SearchStrategy } from '../search-strategy.ts';
 import { commandWalks } from './command-walk.ts';
+import { endRun } from './end-run.ts';
 import { Follow } from './follow.ts';
 import { Pct } from './pct.ts';
 import { Pos } from './pos.ts';
@@ -12,6 +13,7 @@ const ordinaryWalk = untimedStrategy(
   'random-walk',
   'Thomson, Donaldson and Betts, Concurrency testing using controlled schedulers, TOPC 2016',
   (seed) => new RandomWalk(seed),
+  endRun,
 );
 
 /** Where walks go command by command, some stay ordinary. */

@@ -1,8 +1,7 @@
 /** Makes attempts: a few turns each, from the initial world or from a kept one. */
-import { isEventual, timed } from '../../engine/index.ts';
-import { needsWholePhase } from '../../faults/index.ts';
 import type { Rng } from '../rng.ts';
 import type { Played, SearchContext, Watch } from '../search-strategy.ts';
+import { LATEST_CHECK_US, owesProgress } from '../strategies/end-run.ts';
 import { withProgressCheck } from '../strategies/liveness.ts';
 import { Player, type Position } from './player.ts';
 import { Store } from './store.ts';
@@ -22,8 +21,6 @@ const FEATURES_PER_EVENT = 32;
 
 /** Liveness checks get one event in this many. */
 const CHECK_SHARE = 5;
-/** After a longer time, a correct protocol's backoff may exceed the time that a check allows. */
-const LATEST_CHECK_US = 10_000_000;
 
 export class Explorer {
   private readonly context: SearchContext;
@@ -100,15 +97,4 @@ export class Explorer {
     const isEarly = events <= this.context.scope.horizon && world.now <= LATEST_CHECK_US;
     return this.checksProgress && isEarly && this.checkEvents * CHECK_SHARE < this.events;
   }
-}
-
-/** A liveness check crashes nodes and ends all faults, which a fault model or timeline forbids. */
-function owesProgress(context: SearchContext): boolean {
-  const { config, adversary, faultsPending } = context.copy(0, timed);
-  // The search itself counts as one pending fault.
-  if (context.scope.faults !== undefined || faultsPending !== 1) return false;
-  return config.invariants.some(
-    (one) =>
-      isEventual(one) && (adversary === null || one.correctOnly === true || needsWholePhase(one)),
-  );
 }

@@ -42,7 +42,7 @@ const results = {
   bare: await result(kept(), {}),
   scenario: await result(scenarios({ base: { protocol: 'raft' } }), judged, () => false),
   ignored: await result(
-    schedules(subject({ ...cluster, invariants: ['raft/liveness'] }), idle),
+    schedules(subject({ ...cluster, invariants: ['raft/liveness'] }), { ...idle, strategy: 'pct' }),
     hasPlugins
       ? { reporter: reportingTo('out', { strict: true }) }
       : { plugins: [plugin({ strict: true })] },

@@ -1,0 +1,61 @@
+/** The rule for the end of an untimed run: if the test promises liveness, the run checks it. */
+import { isEventual, timed, type World } from '../../engine/index.ts';
+import { needsWholePhase, PROGRESS } from '../../faults/index.ts';
+import { finishRun, type Played, type SearchContext, type Watch } from '../search-strategy.ts';
+import { observationOf, withProgressCheck } from './liveness.ts';
+
+/** After a longer time, a correct protocol's backoff may exceed the time that a check allows. */
+export const LATEST_CHECK_US = 10_000_000;
+
+/** Ends run `number`, which has had `events` events. */
+export function endRun(
+  context: SearchContext,
+  number: number,
+  world: World,
+  events: number,
+  watch?: Watch,
+): Played {
+  const isChecked =
+    world.violation === null &&
+    promisesLiveness(context, world) &&
+    owesProgress(context) &&
+    !mayHaveBackedOff(context, world) &&
+    // The check may exceed a bound, after which an end-of-run violation would only warn.
+    world.fork(timed).finish() === null;
+  return isChecked
+    ? withProgressCheck(context, number, world, events, watch)
+    : finishRun(context, number, world, events);
+}
+
+/** A liveness check crashes nodes and ends all faults, which a fault model or timeline forbids. */
+export function owesProgress(context: SearchContext): boolean {
+  const { config, adversary, faultsPending } = context.copy(0, timed);
+  // The search itself counts as one pending fault.
+  if (context.scope.faults !== undefined || faultsPending !== 1) return false;
+  return config.invariants.some(
+    (one) =>
+      isEventual(one) && (adversary === null || one.correctOnly === true || needsWholePhase(one)),
+  );
+}
+
+/**
+ * Whether the test itself has asked for liveness. A built-in protocol has one such invariant among
+ * many of safety, and the table gives that a share of the runs.
+ */
+function promisesLiveness({ scope }: SearchContext, { config, protocol }: World): boolean {
+  // Without a scenario nothing says what is promised. Programs check liveness in timed runs.
+  if (scope.checksProgress === undefined || scope.topology !== undefined) return false;
+  const eventual = config.invariants.filter(isEventual);
+  if (eventual.length === 0) return false;
+  // A class has no liveness invariant by default.
+  if (protocol.hasOpaqueState === true || eventual.length === config.invariants.length) return true;
+  return eventual.some((one) => needsWholePhase(one) || one.id === PROGRESS);
+}
+
+/** Some strategies go past the last epoch of the scope, and timeouts may double with each. */
+function mayHaveBackedOff({ scope }: SearchContext, world: World): boolean {
+  if (world.now <= LATEST_CHECK_US) return false;
+  return world.correctNodes.some(
+    ({ index }) => (observationOf(world, index)?.epoch ?? 0) > scope.maxEpoch,
+  );
+}
