@@ -98,6 +98,7 @@ export const layers: readonly Layer[] = [
     may: sim('stand-ins machine node values'),
     packages: ['@msgpack/msgpack'],
   },
+  { folder: 'sim/programs/stand-ins/check', may: sim('scenario'), packages: ['zod'] },
   {
     folder: 'sim/programs/stand-ins/postgres/host',
     may: sim('stand-ins machine node scenario engine io'),

@@ -32,6 +32,8 @@ export interface NetworkEffects {
   dns?(): DnsView | null;
   /** Adds to the cost of this event, in events of a protocol. Budgets count it. */
   addWork?(work: number): void;
+  /** Keeps texts for a check at the end of the run. No fault erases them. */
+  archive?(texts: readonly string[]): void;
 }
 
 /** How a kernel retransmits a part that does not get through. Times are in microseconds. */

@@ -58,6 +58,10 @@ export class NodeActions implements Effects<AnyMessage, string> {
     this.world.counters.programWork = programWorkOf(this.world) + work;
   }
 
+  archive(texts: readonly string[]): void {
+    this.node.archive = { texts, before: this.node.archive };
+  }
+
   /** Binds the effects to a node. */
   of(node: NodeRuntime): this {
     this.node = node;

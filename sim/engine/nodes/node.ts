@@ -21,6 +21,12 @@ export interface TimerRecord {
 
 export type Timers = Map<string, TimerRecord>;
 
+/** A list that forks share, with the newest texts at its head. */
+interface Archive {
+  readonly texts: readonly string[];
+  readonly before: Archive | undefined;
+}
+
 export class NodeRuntime implements NodeView {
   readonly id: NodeId;
   readonly index: number;
@@ -40,6 +46,8 @@ export class NodeRuntime implements NodeView {
   held: number[] = [];
   /** The inactive instance with this identity; see twin.ts. */
   twin: Twin | null = null;
+  /** What it has kept for checks. The node cannot read this, so it is no part of its state. */
+  archive?: Archive | undefined = undefined;
   /** The world that may change this object; others must copy it first. */
   owner: object;
   /** The two cached lanes of the state's hash; see fingerprint.ts. */
@@ -72,6 +80,7 @@ export class NodeRuntime implements NodeView {
     copy.disk = this.disk.fork();
     copy.held = this.held.slice();
     copy.twin = this.twin === null ? null : forkTwin(this.twin);
+    copy.archive = this.archive;
     copy.hashes = this.hashes;
     return copy;
   }

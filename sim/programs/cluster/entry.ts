@@ -41,7 +41,7 @@ import { raftInvariants } from './checks/raft.ts';
 import { namingHalfOpen } from './checks/stuck.ts';
 import { writesAreValid } from './checks/refusals.ts';
 import { reportsAreRead } from './checks/unread-reports.ts';
-import { choosePostgres, missingPeer } from '../stand-ins/host.ts';
+import { choosePostgres, missingPeer, optionsMessage } from '../stand-ins/host.ts';
 import { standIns } from '../stand-ins/index.ts';
 
 export interface Cluster {
@@ -101,10 +101,7 @@ function runnable(
   if (config.runtime !== undefined)
     throw new BundleError(`${host}: a stand-in has no runtime; remove that key`);
   const checked = schema.safeParse(options);
-  if (!checked.success) {
-    const [issue] = checked.error.issues;
-    throw new BundleError(`options of ${run}: ${issue?.path.join('.')}: ${issue?.message}`);
-  }
+  if (!checked.success) throw new BundleError(optionsMessage(run, schema, options));
   if (run !== 'postgres' && options['bin'] !== undefined)
     throw new BundleError(`options of ${run}: bin needs engine: 'server'`);
   const missing = run === 'postgres' ? null : missingPeer(run);

@@ -361,6 +361,7 @@ function take(state: ProgramState, input: Input, effects: Actions, isCall = fals
     effects.log({ event: 'printed', context: brief === text ? { text } : { text, brief } });
   }
   for (const one of logs) effects.log(one);
+  if (outputs.received !== undefined) effects.archive?.(outputs.received);
   for (const note of notes) {
     const sync = note.input === null ? state.blocked.at(-1) : undefined;
     if (sync === undefined) state.operations.add(note);

@@ -127,6 +127,8 @@ export interface World {
   failAssertion?(source: string): void;
   /** See `Outputs.order`. */
   noteCall?(call: OrderedCall): void;
+  /** See `Outputs.received`. */
+  noteReceived?(json: string): void;
   /** See `Outputs.answers`. */
   noteAnswer?(answer: Answer): void;
   /** Set while a stand-in handles requests under the fault `error-reply`. */

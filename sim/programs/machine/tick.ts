@@ -127,6 +127,8 @@ export class Outputs implements World {
   unknownHosts: readonly string[] | undefined;
   /** What the stand-in of a database has answered, in order. */
   answers: Answer[] | undefined;
+  /** What the HTTP stand-in has received, as JSON. The node's archive keeps it for `finally`. */
+  received?: string[];
   /** The stack of the first uncaught error that a handler of the process has received. */
   swallowed: string | undefined;
   /** See `failAssertion`. It is not in `end`, which stored traces compare. */
@@ -219,6 +221,9 @@ export class Outputs implements World {
   }
   noteAnswer(answer: Answer): void {
     (this.answers ??= []).push(answer);
+  }
+  noteReceived(json: string): void {
+    (this.received ??= []).push(json);
   }
   swallow(stack: string): void {
     this.swallowed ??= stack;

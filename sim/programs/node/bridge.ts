@@ -52,6 +52,8 @@ export interface Bridge {
   readonly hostOf: (address: string) => string;
   /** A database has answered a statement or command. */
   readonly noteAnswer: (answer: Answer) => void;
+  /** See `Outputs.received`. */
+  readonly noteReceived: (json: string) => void;
   /** Whether the fault `error-reply` gives the present request this answer. */
   readonly failsWith: (answer: ErrorAnswer) => boolean;
   /** Adds an event to the trace. */

@@ -1,4 +1,6 @@
 /** What the code that runs programs needs of the stand-ins. `index.ts` is what users import. */
+export { optionsMessage } from './check/options.ts';
+export type { Received } from './http/received.ts';
 export { missingPeer } from './peers.ts';
 export type { Statement } from './postgres/server/statements.ts';
 export { decode, encode, errorField, int32, textAt } from './postgres/messages.ts';

@@ -1,4 +1,5 @@
 /** Stand-ins are simulated services (fakes) that run as nodes. These functions configure them. */
+import { optionsMessage } from './check/options.ts';
 import { httpOptions, type HttpRoutes } from './http/options.ts';
 import { mqttOptions, type MqttOptions } from './mqtt/options.ts';
 import { postgresOptions, type PostgresOptions } from './postgres/options.ts';
@@ -34,68 +35,43 @@ export const standIns = {
   smtp: smtpOptions,
 } as const;
 
+function configured(standIn: keyof typeof standIns, given: unknown): StandIn {
+  const schema = standIns[standIn];
+  const { data: options } = schema.safeParse(given);
+  if (options === undefined) throw new TypeError(optionsMessage(standIn, schema, given));
+  return { standIn, options };
+}
+
 /** Redis: an imitation that needs no install, or with `engine: 'server'` the installed one. */
-export const redis = (options: RedisOptions = {}): StandIn => ({
-  standIn: 'redis',
-  options: redisOptions.parse(options),
-});
+export const redis = (options: RedisOptions = {}): StandIn => configured('redis', options);
 
 /** A Redis Sentinel, which promotes a replica when the primary is down. */
-export const sentinel = (options: SentinelOptions): StandIn => ({
-  standIn: 'sentinel',
-  options: sentinelOptions.parse(options),
-});
+export const sentinel = (options: SentinelOptions): StandIn => configured('sentinel', options);
 
 /** An HTTP service that answers from a table. */
-export const http = (routes: HttpRoutes, port = 80): StandIn => ({
-  standIn: 'http',
-  options: httpOptions.parse({ port, routes }),
-});
+export const http = (routes: HttpRoutes, port = 80): StandIn =>
+  configured('http', { port, routes });
 
 /** An MQTT broker. It needs the package aedes. */
-export const mqtt = (options: MqttOptions = {}): StandIn => ({
-  standIn: 'mqtt',
-  options: mqttOptions.parse(options),
-});
+export const mqtt = (options: MqttOptions = {}): StandIn => configured('mqtt', options);
 
 /** Postgres: the installed server if there is one, else the package @electric-sql/pglite. */
-export const postgres = (options: PostgresOptions = {}): StandIn => ({
-  standIn: 'postgres',
-  options: postgresOptions.parse(options),
-});
+export const postgres = (options: PostgresOptions = {}): StandIn => configured('postgres', options);
 
 /** A mail server, in place of MailDev, MailHog, Mailpit or a provider's relay. */
-export const smtp = (options: SmtpOptions = {}): StandIn => ({
-  standIn: 'smtp',
-  options: smtpOptions.parse(options),
-});
+export const smtp = (options: SmtpOptions = {}): StandIn => configured('smtp', options);
 
 /** An object store with the API of S3, in place of AWS, MinIO or LocalStack. */
-export const s3 = (options: S3Options = {}): StandIn => ({
-  standIn: 's3',
-  options: s3Options.parse(options),
-});
+export const s3 = (options: S3Options = {}): StandIn => configured('s3', options);
 
 /** The installed etcd. With `count`, a cluster. */
-export const etcd = (options: EtcdOptions = {}): StandIn => ({
-  standIn: 'etcd',
-  options: etcdOptions.parse(options),
-});
+export const etcd = (options: EtcdOptions = {}): StandIn => configured('etcd', options);
 
 /** The installed NATS server, with JetStream. With `count`, a cluster. */
-export const nats = (options: NatsOptions = {}): StandIn => ({
-  standIn: 'nats',
-  options: natsOptions.parse(options),
-});
+export const nats = (options: NatsOptions = {}): StandIn => configured('nats', options);
 
 /** The installed MariaDB or MySQL. With `count`, a primary and its replicas. */
-export const mysql = (options: MysqlOptions = {}): StandIn => ({
-  standIn: 'mysql',
-  options: mysqlOptions.parse(options),
-});
+export const mysql = (options: MysqlOptions = {}): StandIn => configured('mysql', options);
 
 /** The installed MongoDB. With `count`, a replica set. */
-export const mongodb = (options: MongodbOptions = {}): StandIn => ({
-  standIn: 'mongodb',
-  options: mongodbOptions.parse(options),
-});
+export const mongodb = (options: MongodbOptions = {}): StandIn => configured('mongodb', options);

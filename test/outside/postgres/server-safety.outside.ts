@@ -120,6 +120,26 @@ describe.skipIf(!hasServer)('the real server', () => {
     ]);
   });
 
+  test('delays commits in virtual time, while new users log in', async () => {
+    const settings = { commit_delay: 100_000, commit_siblings: 0 };
+    const { said } = await runClient(
+      `const ask = await connect();
+      const insert = async () => {
+        for (let i = 0; i < 10; i++) await ask('INSERT INTO t VALUES (1)');
+      };
+      const began = performance.now();
+      await insert();
+      log(performance.now() - began >= 1000);
+      const inserting = insert();
+      for (const user of ['a', 'b', 'c'])
+        await (await connect({ user }))('INSERT INTO t VALUES (2)');
+      await inserting;
+      log(await ask('SELECT count(*) FROM t'));`,
+      { schema: 'CREATE TABLE t (n int)', settings },
+    );
+    expect(said).toEqual(['true', '23']);
+  });
+
   test('names what replication lacks', async () => {
     const slot =
       "await (await connect())(`SELECT pg_create_logical_replication_slot('s', 'pgoutput')`)";

@@ -26,6 +26,7 @@ import {
 import { programOn, programStates } from '../protocol.ts';
 import { executableView } from '../servers/view.ts';
 import { StandInFork, QuestionError } from './ask.ts';
+import { httpView } from './http-view.ts';
 import { serverOf } from './processes.ts';
 import { strict, viewOf, type StandInView } from './views.ts';
 
@@ -122,6 +123,10 @@ function keyedFinding(result: unknown): Finding | null {
 function viewsIn(world: World, programs: ProgramsConfig): Record<string, object> {
   const views = Object.entries(programs).flatMap(([name, config]) =>
     hostNames({ [name]: config }).flatMap((host) => {
+      if (config.run === 'http') {
+        const node = world.nodes[world.nodeIds.indexOf(host)];
+        return [[host, strict(httpView(node), host)] as const];
+      }
       // A peer answers for a machine that was destroyed.
       const indexes = [host, ...(world.config.peersOf?.(host) ?? [])].map((id) =>
         world.nodeIds.indexOf(id),

@@ -3,6 +3,7 @@ import type { Plain } from '../../../engine/index.ts';
 import { redisView, type EtcdView, type MongodbView, type NatsView } from '../../stand-ins/host.ts';
 import type { ExecutableView } from '../servers/view.ts';
 import { QuestionError } from './ask.ts';
+import type { HttpView } from './http-view.ts';
 import { s3View, smtpView, type S3View, type SmtpView } from './mail-and-s3-views.ts';
 import { postgresView, type PostgresView } from './postgres-view.ts';
 
@@ -35,6 +36,7 @@ export type StandInView = PostgresView &
   S3View &
   RedisView &
   SmtpView &
+  HttpView &
   Omit<EtcdView, 'get'> &
   NatsView &
   ExecutableView &

@@ -20,7 +20,7 @@ import {
   type ProgramsConfig,
 } from '../../../scenario/index.ts';
 import { isFolder } from '../../../support/io/index.ts';
-import { servers } from '../../stand-ins/host.ts';
+import { optionsMessage, servers } from '../../stand-ins/host.ts';
 import type { Launch, Server, ServerNode } from '../../stand-ins/index.ts';
 import type { Role } from '../phases/state.ts';
 import type { NodeSpec } from '../protocol.ts';
@@ -113,6 +113,9 @@ async function definitionOf(config: ProgramConfig, place: Place): Promise<Server
   if (isWrittenServer(config)) return writtenServer(run, start);
   const readyMade = servers[run];
   if (readyMade === undefined) throw new BundleError(`there is no server "${run}"`);
+  const schema = readyMade.options;
+  if (schema instanceof z.ZodType && !schema.safeParse(config.options).success)
+    throw new BundleError(optionsMessage(run, schema, config.options));
   return readyMade;
 }
 

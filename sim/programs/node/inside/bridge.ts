@@ -44,6 +44,7 @@ const bridge: Bridge = {
   answer: (handlers) => void (running().own.handlers = handlers),
   hostOf: (address) => running().startOptions.hosts.node(address) ?? address,
   noteAnswer: (answer) => running().world.noteAnswer?.(answer),
+  noteReceived: (json) => running().world.noteReceived?.(json),
   failsWith: (answer) => running().world.failedRequests?.fails(answer) ?? false,
   log(event, context) {
     running().world.log({ event, context: plain(context, event) as Record<string, Plain> });

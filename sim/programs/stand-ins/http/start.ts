@@ -5,22 +5,19 @@ import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import { misused } from '../misuse.ts';
 import { serveHttp } from '../ports.ts';
 import type { HttpSettings } from './options.ts';
+import { noteRequest } from './received.ts';
 
 type Route = HttpSettings['routes'][number];
 type Answer = Route['answers'][number];
 
 export function start({ routes, ...ports }: HttpSettings): Server[] {
   const tables = routes.map((route) => ({ fits: matcher(route), next: inTurn(route.answers) }));
+  let count = 0;
   return serveHttp(ports, (request, response) => {
-    // Discard the body, so that the connection can carry the next request.
-    request.resume();
-    const found = tables.find(({ fits }) => fits(request));
-    if (found === undefined) refuse(request, response);
-    else {
-      const answer = found.next();
-      if (answer.delay_ms === 0) send(response, answer);
-      else setTimeout(() => send(response, answer), answer.delay_ms);
-    }
+    const answer = tables.find(({ fits }) => fits(request))?.next() ?? refuse(request);
+    noteRequest(count++, request, answer.status);
+    if (answer.delay_ms === 0) send(response, answer);
+    else setTimeout(() => send(response, answer), answer.delay_ms);
   });
 }
 
@@ -58,8 +55,8 @@ function send(response: ServerResponse, { status, headers, body }: Answer): void
 const lowerCase = (headers: Readonly<Record<string, string>>) =>
   Object.fromEntries(Object.entries(headers).map(([name, value]) => [name.toLowerCase(), value]));
 
-function refuse({ method, url }: IncomingMessage, response: ServerResponse): void {
+function refuse({ method, url }: IncomingMessage): Answer {
   const sentence = `${method} ${url} matches no route of this service`;
   misused(sentence);
-  send(response, { status: 501, headers: {}, body: sentence, delay_ms: 0 });
+  return { status: 501, headers: {}, body: sentence, delay_ms: 0 };
 }

@@ -1,14 +1,7 @@
 /** The options of the Postgres server. */
 import { z } from 'zod';
+import { whyRefused } from './settings.ts';
 
-/** The settings that a user may change. Others could expose the host's files or real time. */
-const SETTINGS = [
-  'default_transaction_\\w+',
-  '(?:statement|lock|deadlock|transaction|idle_session|idle_in_transaction_session)_timeout',
-  'synchronous_commit|tcp_keepalives_idle|timezone|search_path|wal_level|work_mem|enable_\\w+',
-  'max_(?:connections|prepared_transactions|locks_per_transaction)|\\w+\\.\\w+',
-];
-const isSetting = (name: string) => new RegExp(`^(?:${SETTINGS.join('|')})$`).test(name);
 const name = z.string().regex(/^[^\0]{1,63}$/, 'a name of 1 to 63 characters');
 
 /** A script for psql, as sim/programs/compose reads it. */
@@ -61,11 +54,10 @@ export const postgresOptions = z.strictObject({
       }),
     )
     .superRefine((settings, context) => {
-      for (const key of Object.keys(settings).filter((one) => !isSetting(one))) {
-        const message =
-          'not a setting that can be changed here; allowed are default_transaction_*, *_timeout, ' +
-          'enable_*, synchronous_commit, tcp_keepalives_idle, timezone, search_path, work_mem, ' +
-          'wal_level, max_connections, max_prepared_transactions, max_locks_per_transaction';
+      for (const key of Object.keys(settings)) {
+        const why = whyRefused(key);
+        if (why === null) continue;
+        const message = `"${key}" is not a setting that can be changed here: ${why}`;
         context.addIssue({ code: 'custom', path: [key], message });
       }
     })

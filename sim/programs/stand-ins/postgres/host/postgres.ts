@@ -48,6 +48,7 @@ export class PostgresServer implements Server {
   /** The steady clock of the setup. */
   private elapsed = 1;
   private readonly superuser: string;
+  private readonly delaysCommits: boolean;
   /** The database with the schema. Null until the test or a connection has named it. */
   private database: string | null;
   private frozenDatabase: string | null = null;
@@ -56,6 +57,7 @@ export class PostgresServer implements Server {
     const { bin, major } = setup.installation;
     this.superuser = setup.user ?? DEFAULT_NAME;
     this.database = setup.database ?? null;
+    this.delaysCommits = 'commit_delay' in setup.settings;
     const settings = [
       ...SETTINGS,
       ...(major >= 18 ? ['io_method=sync'] : []),
@@ -132,7 +134,12 @@ export class PostgresServer implements Server {
       ...(user === null ? [] : [`CREATE ROLE ${quotedName(user)} ${SUPERUSER}`]),
       ...(this.database === null ? [rename] : []),
     ];
-    const parameters = { user: this.superuser, database: this.mainDatabase, ...UNHINDERED };
+    // A delayed commit holds the log's lock while it sleeps, and this step cannot wait for that.
+    // Only a database's new name must be flushed: the next connection creates a lost role again.
+    const mayRename = this.database === null && database !== DEFAULT_NAME;
+    const undelayed = { commit_delay: '0', synchronous_commit: mayRename ? 'on' : 'off' };
+    const settings = this.delaysCommits ? { ...UNHINDERED, ...undelayed } : UNHINDERED;
+    const parameters = { user: this.superuser, database: this.mainDatabase, ...settings };
     const all = [
       startupMessage(Object.entries(parameters)),
       encode('Q', sql.join(';')),
