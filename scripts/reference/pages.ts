@@ -1,8 +1,10 @@
 /** The generated pages that come from values. scripts/tools has those from types. */
+import { checks } from './checks.ts';
 import { flags, names } from './commands.ts';
 import { scenarioFields, serviceOptions } from './fields.ts';
 import { SKILL, skillText } from './skill.ts';
-import { codes, nodeModules, systemCalls } from './tables.ts';
+import { strategies } from './strategies.ts';
+import { campaignMetrics, codes, compose, nodeModules, systemCalls } from './tables.ts';
 
 export interface GeneratedPage {
   readonly path: string;
@@ -23,6 +25,10 @@ export const generatedPages: readonly GeneratedPage[] = [
   page('fields', 'Scenario fields', scenarioFields),
   page('service-options', 'Options of services', serviceOptions),
   page('names', 'Names', names),
+  page('checks', 'Ids of checks', checks),
+  page('strategies', 'Search strategies', strategies),
+  page('compose', 'Images and keys of Compose', compose),
+  page('metrics', 'Metrics of a campaign', campaignMetrics),
   page('codes', 'Codes of reasons and warnings', codes),
   page('system-calls', 'System calls', systemCalls),
   page('node-modules', 'Modules of the simulated Node.js', nodeModules),

@@ -1,19 +1,12 @@
-/** Tables of the source as Markdown: the codes of verdicts, system calls and Node's modules. */
+/** Tables of the source as Markdown: codes, system calls, Node's modules, Compose and metrics. */
+import { familyOf, METRICS } from '../../sim/cli/campaign/metrics.ts';
+import { IGNORED, NOT_APPLIED, serviceSchema } from '../../sim/programs/compose/file/service.ts';
+import { KNOWN, UNSUPPORTED } from '../../sim/programs/compose/image/stand-ins.ts';
 import { CODES, rowOf, type Code } from '../../sim/reasons/index.ts';
 import { support } from '../../sim/programs/linux/calls/support.ts';
 import { getRealm } from '../../sim/programs/node/host.ts';
 import { refusals } from '../../sim/programs/node/inside/modules/refusals.ts';
-
-type Row = readonly string[];
-
-const byText = (a: string, b: string): number => (a < b ? -1 : 1);
-const quoted = (names: readonly string[]): string => `\`${names.join('`, `')}\``;
-
-function table(head: Row, rows: readonly Row[]): string {
-  return [head, head.map(() => '---'), ...rows]
-    .map((cells) => `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`)
-    .join('\n');
-}
+import { byText, quoted, table, type Row } from './markdown.ts';
 
 function codeCells(code: Code): Row {
   const row = rowOf(code);
@@ -52,5 +45,38 @@ export async function nodeModules(): Promise<string> {
     '## Refused',
     'A program may load these modules, but not call them.',
     table(['module', 'why, and what to do'], rows),
+  ].join('\n\n');
+}
+
+export function compose(): string {
+  const replaced = KNOWN.map(({ images, standIn }) => [quoted(images), quoted([standIn])]);
+  const leftOut = UNSUPPORTED.map(([images, server]) => [
+    quoted(images),
+    `nothing: ${server} is not supported`,
+  ]);
+  const read = Object.keys(serviceSchema('.').shape).toSorted(byText);
+  const keys = [
+    ['reads them', quoted(read)],
+    ['does not apply them, and says so', quoted(NOT_APPLIED)],
+    ['ignores them', quoted(IGNORED)],
+  ];
+  return [
+    '## Images',
+    'In [a Compose file](../compose.md#services), [a service](../services.md) or ' +
+      '[a real server](../real-servers.md) replaces these images. Only the last part of a name counts: ' +
+      '`bitnami/redis:7` is `redis`.',
+    table(['images', 'what runs'], [...replaced, ...leftOut]),
+    '## Keys of a service',
+    'Schism also ignores keys that begin with `x-`. Any other key is an error.',
+    table(['what Schism does', 'keys'], keys),
+  ].join('\n\n');
+}
+
+export function campaignMetrics(): string {
+  const rows = METRICS.map(familyOf).map(({ name, type, help }) => [quoted([name]), type, help]);
+  return [
+    'With `--metrics`, [a campaign](../campaigns.md) publishes these for Prometheus. ' +
+      'The label `campaign` holds its id.',
+    table(['metric', 'type', 'meaning'], rows),
   ].join('\n\n');
 }

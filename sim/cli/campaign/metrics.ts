@@ -35,28 +35,49 @@ export async function openMetrics(
   };
 }
 
+const HELP = {
+  runs_total: 'Runs completed.',
+  events_total: 'Events of all runs.',
+  failing_runs_total: 'Runs that violated an invariant.',
+  lost_jobs_total: 'Jobs that were abandoned.',
+  runs_per_second: 'Runs per second over the last ten seconds.',
+  states: 'Distinct abstract states in which runs ended.',
+  findings: 'Findings that no scenario expects.',
+  new_findings: 'Unexpected findings that earlier campaigns did not have.',
+  workers: 'Worker processes on all machines.',
+  open_jobs: 'Jobs that are queued or running.',
+  lag_seconds: 'The age of the oldest open job.',
+};
+
+type Metric = keyof typeof HELP;
+
+export const METRICS = Object.keys(HELP) as readonly Metric[];
+
+export function familyOf(metric: Metric): Pick<Family, 'name' | 'type' | 'help'> {
+  const type = metric.endsWith('_total') ? 'counter' : 'gauge';
+  return { name: `schism_campaign_${metric}`, type, help: HELP[metric] };
+}
+
 export function metricsText({ summary, load }: Coordinator, rate: number, fresh: number): string {
   const { total, findings, lost, now, manifest } = summary;
   const unexpected = findings.all.filter(({ isExpected }) => !isExpected);
-  const rows = [
-    ['runs_total', 'Runs completed.', total.runs],
-    ['events_total', 'Events of all runs.', total.events],
-    ['failing_runs_total', 'Runs that violated an invariant.', total.failures],
-    ['lost_jobs_total', 'Jobs that were abandoned.', lost.length],
-    ['runs_per_second', 'Runs per second over the last ten seconds.', rate],
-    ['states', 'Distinct abstract states in which runs ended.', now.states],
-    ['findings', 'Findings that no scenario expects.', unexpected.length],
-    ['new_findings', 'Unexpected findings that earlier campaigns did not have.', fresh],
-    ['workers', 'Worker processes on all machines.', load.workers],
-    ['open_jobs', 'Jobs that are queued or running.', load.openJobs],
-    ['lag_seconds', 'The age of the oldest open job.', Math.round(load.lagMs) / 1000],
-  ] as const;
+  const values: Record<Metric, number> = {
+    runs_total: total.runs,
+    events_total: total.events,
+    failing_runs_total: total.failures,
+    lost_jobs_total: lost.length,
+    runs_per_second: rate,
+    states: now.states,
+    findings: unexpected.length,
+    new_findings: fresh,
+    workers: load.workers,
+    open_jobs: load.openJobs,
+    lag_seconds: Math.round(load.lagMs) / 1000,
+  };
   return exposition(
-    rows.map(([name, help, value]): Family => ({
-      name: `schism_campaign_${name}`,
-      type: name.endsWith('_total') ? 'counter' : 'gauge',
-      help,
-      samples: [{ labels: { campaign: manifest.id }, value }],
+    METRICS.map((metric): Family => ({
+      ...familyOf(metric),
+      samples: [{ labels: { campaign: manifest.id }, value: values[metric] }],
     })),
   );
 }

@@ -21,6 +21,12 @@ import { programStates, type ProgramState } from '../protocol.ts';
 import { callFinally, type Called, type Finally } from './call-finally.ts';
 import { isApplication } from './processes.ts';
 
+export const finallyPasses: Pick<Invariant, 'id' | 'title' | 'source'> = {
+  id: FINAL_CHECK,
+  title: 'finally passes when the faults have ended and the system is quiet',
+  source: 'the test',
+};
+
 const [MOST_EVENTS, MOST_OUTCOMES] = [200_000, 10_000];
 /** `finally` is also called after these parts of a short wait. */
 const EARLY_SHARES = [0.05, 0.2, 0.5];
@@ -69,12 +75,7 @@ export class FinalCheck {
   }
 
   get invariant(): Invariant {
-    return {
-      id: FINAL_CHECK,
-      title: 'finally passes when the faults have ended and the system is quiet',
-      source: 'the test',
-      create: () => new Ending((world) => this.outcomeOf(world)),
-    };
+    return { ...finallyPasses, create: () => new Ending((world) => this.outcomeOf(world)) };
   }
 
   settle(): Promise<void> | null {

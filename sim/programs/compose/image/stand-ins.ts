@@ -4,64 +4,87 @@ import { etcdOf, mongodbOf, mysqlOf, natsOf } from './real-servers.ts';
 import type { Options, Server } from './server.ts';
 
 interface Known {
-  readonly images: RegExp;
+  readonly images: readonly string[];
   readonly standIn: string;
   /** Commands with which the image runs a client in place of its server. */
   readonly clients: RegExp;
   options(server: Server): Options;
 }
 
-const KNOWN: readonly Known[] = [
+export const KNOWN: readonly Known[] = [
   {
-    images: /^(?:postgres(?:ql)?|postgis|pgvector|timescaledb(?:-ha)?|pgautoupgrade)$/,
+    images: [
+      'postgres',
+      'postgresql',
+      'postgis',
+      'pgvector',
+      'timescaledb',
+      'timescaledb-ha',
+      'pgautoupgrade',
+    ],
     standIn: 'postgres',
     clients: /\b(?:psql|pg_dump|pg_restore|pg_isready|createdb)\b/,
     options: postgresOf,
   },
   {
-    images: /^(?:redis(?:-stack(?:-server)?)?|valkey|keydb|dragonfly)$/,
+    images: ['redis', 'redis-stack', 'redis-stack-server', 'valkey', 'keydb', 'dragonfly'],
     standIn: 'redis',
     clients: /\bredis-(?:cli|sentinel)\b|--sentinel\b/,
     options: redisOf,
   },
   {
-    images: /^(?:(?:eclipse-)?mosquitto|emqx|vernemq)$/,
+    images: ['mosquitto', 'eclipse-mosquitto', 'emqx', 'vernemq'],
     standIn: 'mqtt',
     clients: /mosquitto_[ps]ub/,
     options: () => ({}),
   },
   {
-    images: /^(?:maildev|mailhog|mailpit|mailcatcher|smtp4dev|mailcrab|inbucket|greenmail)$/,
+    images: [
+      'maildev',
+      'mailhog',
+      'mailpit',
+      'mailcatcher',
+      'smtp4dev',
+      'mailcrab',
+      'inbucket',
+      'greenmail',
+    ],
     standIn: 'smtp',
     clients: /^sendmail/,
     options: smtpOf,
   },
   {
-    images: /^(?:minio|localstack|s3mock|rustfs|s3rver)$/,
+    images: ['minio', 'localstack', 's3mock', 'rustfs', 's3rver'],
     standIn: 's3',
     clients: /^mc /,
     options: s3Of,
   },
   {
-    images: /^(?:mysql(?:-server)?|mariadb|percona(?:-server)?)$/,
+    images: ['mysql', 'mysql-server', 'mariadb', 'percona', 'percona-server'],
     standIn: 'mysql',
     clients: /(?:^|\s)(?:mysql|mariadb)(?:-?dump|-?admin)?\s/,
     options: mysqlOf,
   },
   {
-    images: /^mongo(?:db(?:-(?:community|enterprise)-server|-atlas-local)?)?$/,
+    images: [
+      'mongo',
+      'mongodb',
+      'mongodb-community-server',
+      'mongodb-enterprise-server',
+      'mongodb-atlas-local',
+    ],
     standIn: 'mongodb',
     clients: /^(?!.*\bmongod\b).*\bmongo(?:sh|dump|restore|import)?\s/,
     options: mongodbOf,
   },
-  { images: /^etcd$/, standIn: 'etcd', clients: /\betcdctl\b/, options: etcdOf },
-  { images: /^nats$/, standIn: 'nats', clients: /^nats /, options: natsOf },
+  { images: ['etcd'], standIn: 'etcd', clients: /\betcdctl\b/, options: etcdOf },
+  { images: ['nats'], standIn: 'nats', clients: /^nats /, options: natsOf },
 ];
 
-const UNSUPPORTED: readonly (readonly [RegExp, string])[] = [
-  [/^(?:sqlite3?|libsql-server)$/, 'SQLite'],
-  [/^rabbitmq$/, 'RabbitMQ'],
-  [/^(?:(?:cp-)?kafka(?:-native)?|redpanda)$/, 'Kafka'],
+export const UNSUPPORTED: readonly (readonly [images: readonly string[], server: string])[] = [
+  [['sqlite', 'sqlite3', 'libsql-server'], 'SQLite'],
+  [['rabbitmq'], 'RabbitMQ'],
+  [['kafka', 'kafka-native', 'cp-kafka', 'cp-kafka-native', 'redpanda'], 'Kafka'],
 ];
 
 /** `postgres` of `docker.io/library/postgres:17-alpine`. */
@@ -69,11 +92,11 @@ export const repositoryOf = (image: string): string =>
   (image.replace(/@.*/, '').split('/').at(-1) ?? '').replace(/:.*/, '').toLowerCase();
 
 export const standInFor = (image: string): Known | undefined =>
-  KNOWN.find(({ images }) => images.test(repositoryOf(image)));
+  KNOWN.find(({ images }) => images.includes(repositoryOf(image)));
 
 /** The name of a server that Schism is known not to simulate. */
 export const unsupportedIn = (image: string): string | undefined =>
-  UNSUPPORTED.find(([images]) => images.test(repositoryOf(image)))?.[1];
+  UNSUPPORTED.find(([images]) => images.includes(repositoryOf(image)))?.[1];
 
 /** Settings that make no difference to a stand-in. */
 const HARMLESS = /^(?:loglevel|bind|protected-mode|dir|tcp-\w+|daemonize|maxmemory-policy)$/;

@@ -122,7 +122,7 @@ class NoLostWrite extends DataMonitor {
   }
 }
 
-const CHECKS = [
+export const DATA_CHECKS = [
   ['expectOnce', 'no-duplicate', 'a duplicate does not succeed when sent at once', NoDuplicate],
   ['expectStored', 'no-lost-write', 'a confirmed resource can still be read', NoLostWrite],
 ] as const;
@@ -130,7 +130,7 @@ const CHECKS = [
 /** The checks that a client with these files uses. Other tests should not list them as untested. */
 export function dataChecks(files: readonly string[]): Invariant[] {
   const texts = files.map((file) => readFileSync(file, 'utf8'));
-  return CHECKS.filter(([call]) => texts.some((text) => text.includes(call))).map(
+  return DATA_CHECKS.filter(([call]) => texts.some((text) => text.includes(call))).map(
     ([call, name, title, Check]) => ({
       id: `service/${name}`,
       title,
