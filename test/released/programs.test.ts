@@ -1,6 +1,6 @@
 /** The program of the latest release runs those of the earlier ones too. */
 import { expect, test } from 'vitest';
-import { program } from './e6be4aa7/program.ts';
+import { program } from './35beddcf/program.ts';
 
 test('the programs of all releases give the results that they gave', async () => {
   expect(await program()).toEqual({
@@ -21,5 +21,7 @@ test('the programs of all releases give the results that they gave', async () =>
     agreement: ['mine/agreement', 'always'],
     load: [false, 'refused'],
     ofClass: 'consensus/agreement',
+    termination: ['consensus/termination', 'eventually'],
+    ofFunction: 'nodes/one-value',
   });
 });

@@ -25,6 +25,9 @@ slow.each([
   ['e6be4aa7/greeting.msgpack', 11, '147177980868d6b1', 'always/once'],
   ['e6be4aa7/late.msgpack', 5, 'ea0b9c3d227129c6', 'programs/no-uncaught-error'],
   ['e6be4aa7/numbered.msgpack', 16, '79621c05675c354b', null],
+  ['35beddcf/early.msgpack', 5, 'ca85cb29102b5a39', 'nodes/one-value'],
+  ['35beddcf/loaded.msgpack', 4, 'aa761745c6c52553', 'consensus/agreement'],
+  ['35beddcf/presence.msgpack', 7, '19dcbbf01cf9255c', 'always/once'],
 ])('the trace %s opens whole and replays', expectReplay);
 
 slow('programs with the Byzantine node n1 stay inconclusive, and are told the hosts', async () => {
@@ -93,6 +96,13 @@ test.each([
     1,
     'always/once',
   ],
+  [
+    '35beddcf',
+    '20261231-235746-a4e2',
+    { runs: 20, events: 102, failures: 8, states: 0 },
+    1,
+    'always/once',
+  ],
 ])(
   'the campaign of %s has the result that it had',
   async (release, id, totals, findings, invariant) => {
@@ -125,6 +135,9 @@ slow.each([
   ['e6be4aa7', 'forgets', 'consensus/agreement'],
   ['e6be4aa7', 'greeting', 'always/once'],
   ['e6be4aa7', 'late', 'programs/no-uncaught-error'],
+  ['35beddcf', 'early', 'nodes/one-value'],
+  ['35beddcf', 'loaded', 'consensus/agreement'],
+  ['35beddcf', 'presence', 'always/once'],
 ])('the regression file of %s for %s still fails', async (release, name, invariant) => {
   const stored = fileOf(`${release}/regressions/${name}`);
   const copy = join(folder, name);

@@ -48,6 +48,7 @@ function checkExports(file: Source): Finding[] {
     'test/bench/verdict/project/paxos/node.mjs',
     'test/examples/election/node.ts',
     'test/helpers/tier-runner.ts',
+    'test/released/35beddcf/loaded.mjs',
     'test/released/e6be4aa7/forgets.mjs',
   ];
   if (loaded.some((place) => isIn(file.path, place))) return [];

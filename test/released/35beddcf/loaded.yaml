@@ -1,0 +1,3 @@
+name: a class chooses before it has read its disk
+protocol: ./loaded.mjs
+cluster_config: { nodes: 3 }
