@@ -3,6 +3,7 @@ import { recordedHistory } from '../../invariants/history/of-programs.ts';
 import { agreement, anyRaft, termination } from '../../invariants/index.ts';
 import { coreInvariants } from '../../sim/compiled/invariants.ts';
 import { handlersDoNotThrow, type Invariant } from '../../sim/engine/index.ts';
+import { WARNING_GROUP } from '../../sim/engine/warnings.ts';
 import { plainInvariants } from '../../sim/load/registry/plain-invariants.ts';
 import { deterministic, ruleInvariant } from '../../sim/load/registry/state-machine/invariants.ts';
 import { noMisuse, noUncaughtError } from '../../sim/programs/cluster/checks/built-in.ts';
@@ -62,6 +63,9 @@ export function checks(): string {
     section('WebAssembly', coreInvariants),
     '## Your rules',
     ownRules(),
+    '## Warnings',
+    `${quoted([`${WARNING_GROUP}CODE`])} is the id in a run that stops at a warning. ` +
+      '[Codes](codes.md) lists them.',
   ].join('\n\n');
 }
 

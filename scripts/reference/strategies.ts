@@ -5,7 +5,8 @@ import { byText, quoted, table } from './markdown.ts';
 
 const DESCRIPTIONS: Readonly<Record<string, string>> = {
   adversary:
-    'Byzantine nodes send messages from other runs. New runs continue from states in which correct nodes conflict.',
+    'Byzantine nodes send messages from other runs. ' +
+    'New runs continue from states in which correct nodes conflict.',
   aimed: 'A timed run has its faults just before or after events.',
   attack: 'One node decides alone. Then lies or restarts hide that decision from the next quorum.',
   'byzantine-progress':
@@ -31,7 +32,8 @@ const DESCRIPTIONS: Readonly<Record<string, string>> = {
     'Like `adversary`, but it learns only within one run, so its seed repeats it.',
   'seeded-turns': 'Like `turns`, but it learns only within one run, so its seed repeats it.',
   'stale-leader':
-    'Timers keep their spacing, and a deposed leader hears nothing of the later epoch. It is for leases.',
+    'Timers keep their spacing, and a deposed leader hears nothing of the later epoch. ' +
+    'It is for leases.',
   swarm: 'A timed run has a random subset of the kinds of faults.',
   'swarm-walk': 'Like `random-walk`, with other weights in each run.',
   takeover: 'A leader is replaced as early as possible, and clients then ask the old one.',
@@ -50,7 +52,8 @@ export function strategies(): string {
       strategiesIgnoringModel.includes(strategy) ? 'no' : 'yes',
     ]);
   return [
-    '`--strategy` takes these names, and `--coverage` counts runs by them. The default, `portfolio`, is ' +
+    '`--strategy` takes these names, and `--coverage` counts runs by them. ' +
+      'The default, `portfolio`, is ' +
       '[a mix](../strategies.md#search-strategies) that suits the scenario. ' +
       '`schism search` also takes [`exhaustive`](../strategies.md#how-an-exhaustive-search-works).',
     table(

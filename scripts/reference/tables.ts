@@ -63,8 +63,8 @@ export function compose(): string {
   return [
     '## Images',
     'In [a Compose file](../compose.md#services), [a service](../services.md) or ' +
-      '[a real server](../real-servers.md) replaces these images. Only the last part of a name counts: ' +
-      '`bitnami/redis:7` is `redis`.',
+      '[a real server](../real-servers.md) replaces these images. ' +
+      'Only the last part of a name counts: `bitnami/redis:7` is `redis`.',
     table(['images', 'what runs'], [...replaced, ...leftOut]),
     '## Keys of a service',
     'Schism also ignores keys that begin with `x-`. Any other key is an error.',

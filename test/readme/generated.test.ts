@@ -32,7 +32,7 @@ function idsBelow(folder: string): string[] {
 
 slow('every check in the source is listed (else: scripts/reference/checks.ts)', () => {
   const text = ['checks', 'names'].flatMap(sections).join('\n');
-  const rows = [...text.matchAll(/^(?:\| `)?(([a-z-]+\/)[\w-]+)/gm)];
+  const rows = [...text.matchAll(/^(?:\| )?`?(([a-z-]+\/)[\w-]+)/gm)];
   const listed = new Set(rows.flatMap(([, id, family]) => [id, family]));
   const ids = ['sim', 'invariants', 'protocols'].flatMap(idsBelow);
   expect(ids).toEqual(expect.arrayContaining(['servers/no-crash', 'finally/passes', 'service/']));
