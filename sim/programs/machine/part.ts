@@ -131,6 +131,8 @@ export interface World {
   noteReceived?(json: string): void;
   /** See `Outputs.answers`. */
   noteAnswer?(answer: Answer): void;
+  /** @deprecated Never called: see `noteAnswer`. The released `ProgramState` leads here. */
+  noteWrite?(statement: string, error: string | null): void;
   /** Set while a stand-in handles requests under the fault `error-reply`. */
   readonly failedRequests?: FailedRequests | undefined;
   reportHarsh(report: HarshReport): void;
