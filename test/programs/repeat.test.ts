@@ -8,7 +8,7 @@ import { alonePackages, differenceIn } from '../../sim/programs/cluster/index.ts
 import { catalogue } from '../../sim/load/registry/catalogue.ts';
 import { openScenario } from '../../sim/load/run/open.ts';
 import type { Opened } from '../../sim/load/run/subject.ts';
-import { runFile } from './run-programs.ts';
+import { runFile, runPrograms } from './run-programs.ts';
 import { slow } from '../helpers/slow.ts';
 
 const folders: string[] = [];
@@ -205,4 +205,38 @@ slow('a package loads with the environment, name, randomness and timers of its n
   const [a = [], b = []] = said.toSorted().map((line) => line.split(' 0.'));
   expect([a[0], b[0]]).toEqual(['a: x a true', 'b: y b true']);
   expect(a[1]).not.toBe(b[1]);
+});
+
+slow.each(['close', 'closeAllConnections'])(
+  '%s ends idle connections in the order of their opening, wherever they lie in memory',
+  async (method) => {
+    const { said } = await runPrograms(
+      {
+        server: `const server = require('http').createServer((_, answer) => answer.end()).listen(80);
+        let opened = 0;
+        server.on('connection', (socket) => {
+          const number = opened++;
+          socket.on('close', () => console.log(number));
+        });
+        setTimeout(() => server.${method}(), 2000);`,
+        client: `setInterval(() => {}, 1000);
+        for (let i = 0; i < 12; i++)
+        setTimeout(() => require('http').get('http://server/', (answer) => answer.resume()), 100);`,
+      },
+      { machine: 'mild' },
+    );
+    expect(said).toEqual(Array.from({ length: 12 }, (_, i) => `server: ${i}`));
+  },
+);
+
+slow('a call that only a story would show does not count as a difference', async () => {
+  const file = folderWith({
+    ...packaged('warms-up', 'let isWarm; exports.once = (f) => { isWarm || f(); isWarm = true; };'),
+    'one.ts': `import { observe } from 'schism/observe';
+      import { once } from 'warms-up';
+      const show = () => observe({ ready: true });
+      setTimeout(() => { once(show); show(); }, 10);`,
+  });
+  expect((await runFile(twoNodes, file, '1')).violation).toBeNull();
+  expect(alonePackages().has('warms-up')).toBe(false);
 });

@@ -39,6 +39,13 @@ interface Origin {
 /** By tick. Otherwise each break in a repeated run would replay the programs to list them. */
 const knownStreams = new WeakMap<Outputs, readonly OpenStream[]>();
 
+/** Only stories read the order of calls, so it cannot make a run differ. */
+function haveSameEffects(first: Outputs, second: Outputs): boolean {
+  const effectsOf = (outputs: Outputs): unknown =>
+    Object.fromEntries(Object.entries(outputs).filter(([name]) => name !== 'order'));
+  return isDeepStrictEqual(effectsOf(first), effectsOf(second));
+}
+
 export class Incarnation extends RecordedProcess<Origin, Tick> implements Process {
   static begin(realm: Realm, cache: TickCache, options: StartOptions): Incarnation {
     const { startOptions, entry } = cache.begin(options);
@@ -109,7 +116,7 @@ export class Incarnation extends RecordedProcess<Origin, Tick> implements Proces
       return isolated(() => {
         for (const { data: entry } of wayTo(this.last).missed) {
           const outputs = runTick(this.origin, it, entry.input, entry.moment);
-          if (!isDeepStrictEqual(outputs, entry.outputs)) return { entry, outputs };
+          if (!haveSameEffects(outputs, entry.outputs)) return { entry, outputs };
         }
         return null;
       });

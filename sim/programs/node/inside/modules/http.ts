@@ -10,6 +10,7 @@ import { keepConstructors } from '../constructors.ts';
 import { overlay } from '../overlay.ts';
 import { secure, tls } from '../tls/index.ts';
 import { expectType } from '../wrong-argument.ts';
+import { orderIdleConnections } from './idle-connections.ts';
 import { watchSlowRequests } from './slow-requests.ts';
 
 type Kind = 'http:' | 'https:';
@@ -99,9 +100,9 @@ function serverOf(isSecure: boolean): (...given: unknown[]) => http.Server {
       const chooses = 'ALPNCallback' in Object(asked);
       secure(server, { ...(!chooses && { ALPNProtocols: ['http/1.1'] }), ...(asked as object) });
     }
-    server.on(isSecure ? 'secureConnection' : 'connection', (socket: Duplex) =>
-      watchSlowRequests(server, socket),
-    );
+    const event = isSecure ? 'secureConnection' : 'connection';
+    server.on(event, (socket: Duplex) => watchSlowRequests(server, socket));
+    orderIdleConnections(server, event);
     return server.on('listening', () => stopPolling(server));
   }
   inherits(Server, http.Server);
