@@ -99,12 +99,16 @@ const isReply = ({ role }: Part): boolean => role === 'replied' || role === 'ans
 /** The messages of a node that are listed below something that it did or received later. */
 function overtakenSends(listed: readonly Part[]): Part[] {
   const parts = listed.filter((part) => !isReply(part));
+  let latest = 0;
   return parts.filter(({ role, line, order }, i) => {
-    if (role !== 'sent') return false;
+    latest = Math.max(latest, order);
+    // The thousands of messages of a pipeline are in order, and must not each search the others.
+    if (role !== 'sent' || order === latest) return false;
     for (let j = i - 1; (parts[j]?.line.order ?? 0) > order; j--) {
       const above = parts[j] as Part;
+      if (above.order <= order) continue;
       const isCopy = above.role === 'sent' && isBroadcast(line, above.line);
-      if (above.order > order && !isCopy) return true;
+      if (!isCopy) return true;
     }
     return false;
   });
@@ -115,20 +119,43 @@ function overtakenSends(listed: readonly Part[]): Part[] {
  * the step of the request is plainly before the reply, and so is a server's work for the request.
  */
 function crossedReplies(listed: readonly Part[]): Part[] {
-  return listed.filter((reply, i) => {
-    const { line, role, order } = reply;
-    // `sql/lines.ts` says how statements overlap at their server.
-    if (!isReply(reply) || (role === 'replied' && line.transaction)) return false;
-    const crosses = (below: Part): boolean =>
-      role === 'replied'
-        ? below.role === 'arrived' && below.event !== reply.event
-        : below.event !== line.sent?.event && below.role !== 'replied';
-    for (let j = i + 1; (listed[j]?.line.order ?? Infinity) < order; j++) {
-      const below = listed[j] as Part;
-      if (below.line !== line && below.order < order && crosses(below)) return true;
+  const arrivalsBelow = new Earliest();
+  const allBelow = new Earliest();
+  const crossed: Part[] = [];
+  for (const part of listed.toReversed()) {
+    const { line, role, order, event } = part;
+    if (role === 'replied') {
+      // `sql/lines.ts` says how statements overlap at their server.
+      if (!line.transaction && arrivalsBelow.outside(event) < order) crossed.push(part);
+      continue;
     }
-    return false;
-  });
+    if (role === 'answered' && allBelow.outside(line.sent?.event) < order) crossed.push(part);
+    // A message that is listed after its sending gets a note of its own.
+    const listedOrder = Math.max(order, line.order);
+    allBelow.add(listedOrder, event);
+    if (role === 'arrived') arrivalsBelow.add(listedOrder, event);
+  }
+  return crossed;
+}
+
+/** The lowest of many orders, apart from those of any one event, in constant time. */
+class Earliest {
+  private order = Infinity;
+  private event: number | undefined;
+  private orderOfOthers = Infinity;
+
+  add(order: number, event: number): void {
+    if (event !== this.event) {
+      this.orderOfOthers = Math.min(this.orderOfOthers, Math.max(order, this.order));
+    }
+    if (order >= this.order) return;
+    this.order = order;
+    this.event = event;
+  }
+
+  outside(event: number | undefined): number {
+    return event === this.event ? this.orderOfOthers : this.order;
+  }
 }
 
 /**
