@@ -212,7 +212,7 @@ slow.each(['close', 'closeAllConnections'])(
   async (method) => {
     const { said } = await runPrograms(
       {
-        server: `const server = require('http').createServer((_, answer) => answer.end()).listen(80);
+        server: `const server = require('http').createServer((_, out) => out.end()).listen(80);
         let opened = 0;
         server.on('connection', (socket) => {
           const number = opened++;
