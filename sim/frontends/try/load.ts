@@ -5,6 +5,7 @@ import { count } from '../../report/story/index.ts';
 import type { Plan } from './client-text.ts';
 import { Explorer, type Explored } from './explore.ts';
 import { checkedFlows, flowsOf, flowTo, type Flow } from './flows.ts';
+import { withoutRefusedGuesses, withoutWrongGuesses } from './guesses.ts';
 import { isAboutLogin, logIn, type Entry } from './login.ts';
 import { offerOf, type Offer } from './offer.ts';
 import { nameOf, sampleOf, shapeOf } from './operations.ts';
@@ -160,8 +161,12 @@ export async function planLoad(
   const isUnknown =
     !offer.isKnown ||
     offer.operations.some((one) => one.isGuess && !HEALTH_PATHS.includes(one.route));
+  const named = [...urls, ...explored.filter(({ source }) => source.isStated)];
+  const judged = named.some((one) => isDeep(one) && one.isAccepted)
+    ? attemptsOf({ ...visit, explored: withoutRefusedGuesses(explored) }, target)
+    : attempts;
   const shallow =
-    shallowReason(attempts, { isPastLogin, problem, isStated: asked.stated.length > 0 }) ??
+    shallowReason(judged, { isPastLogin, problem, isStated: asked.stated.length > 0 }) ??
     (!works && isUnknown ? reason('routes-unknown', { program: app.name }) : null);
   return {
     service: app.name,
@@ -213,14 +218,12 @@ function visitAll(visitor: Visitor, target: Target, offer: Offer, asked: Asked):
   const rest = operations.filter(
     (one) => !names.has(shapeOf(nameOf(one))) && !isAboutLogin(one, entry),
   );
-  const isThere = ({ source, answer, isAccepted }: Explored) =>
-    source.isGuess !== true || isAccepted || (answer.status !== 404 && answer.status !== 405);
-  return {
-    entry,
-    health: checks,
-    urls,
-    explored: new Explorer(visitor).explore(rest).filter(isThere),
-  };
+  const explored = withoutWrongGuesses(
+    new Explorer(visitor).explore(rest),
+    [...checks, ...urls],
+    ({ step }) => isHealth(step, target),
+  );
+  return { entry, health: checks, urls, explored };
 }
 
 function attemptsOf({ entry, health, urls, explored }: Visit, target: Target): Attempt[] {

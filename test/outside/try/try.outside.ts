@@ -150,6 +150,29 @@ test.each([
   expect((await tried('--runs', '3', '--header', 'key: 1')).code).toBe(expected);
 });
 
+/** Only `/orders` looks at the method. */
+const withoutRouter = (onOrder: string) => ({
+  'app.js': `const server = require('node:http').createServer(({ url, method }, out) => {
+    if (url === '/health') out.end(String(process.uptime()));
+    else if (url === '/version') out.end('1');
+    else if (url === '/orders' && method === 'POST') ${onOrder};
+    else out.writeHead(404).end();
+  }).listen(3000);
+  process.on('SIGTERM', () => server.close());`,
+});
+
+test.each([
+  ['works', 'out.writeHead(201).end()', [], 0, ['POST /orders']],
+  ['is always refused', 'out.writeHead(422).end()', [], 3, []],
+  ['is refused beside a named URL', 'out.writeHead(422).end()', ['/version'], 0, []],
+  ['throws', "throw new Error('no stock')", [], 1, []],
+])('without a router, a guessed write that %s', async (_, onOrder, urls, exitCode, writes) => {
+  enter(withoutRouter(onOrder));
+  const { reached, code } = await reportOf('--runs', '4', ...urls);
+  expect(reached?.succeeded.toSorted()).toEqual(['GET /health', 'GET /version', ...writes]);
+  expect(code).toBe(exitCode);
+});
+
 test('a service that a kill leaves unable to start is found', async () => {
   const app = `const fs = require('node:fs');
     fs.writeFileSync('pid', '', { flag: 'wx' });

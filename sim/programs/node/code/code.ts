@@ -279,6 +279,7 @@ export class Code implements Sources {
       package: isOurs ? null : packageOf(path, folders),
       isModern: false,
       compiled: () => (program ??= asHost(compile)),
+      text: () => asHost(() => this.textOf(path, place).code),
       callHasher: (call) => asHost(() => callHasher(path, call)),
     };
     this.sources.set(path, source);

@@ -111,6 +111,8 @@ export interface Source {
   /** Whether it was written as an ES module; known once it is compiled. */
   readonly isModern: boolean;
   compiled(): Program;
+  /** Its code as JavaScript, if it is a file of the project. */
+  text?(): string;
   /** Calls an export of this file outside the simulation, and returns the serialized result. */
   callHasher(call: HashCall): Uint8Array;
 }

@@ -17,6 +17,6 @@ export function findRoutes(life: Process): Served | null {
     else routers.watch(source.place, module.exports);
   });
   hooks.during(() => life.replay?.(() => {}));
-  for (const source of own) routers.read(String(source.compiled()));
+  for (const source of own) routers.read(source.text?.() ?? '');
   return routers.served();
 }
