@@ -73,7 +73,8 @@ function factsText({ violation, kept }: Cause, lines: readonly StoryLine[], styl
   );
   const rows = untold.slice(0, MOST_FACTS).map(({ text, event = -1 }) => {
     const at = kept?.trace.events[event]?.at ?? violation.at;
-    const when = at === violation.at ? '' : ` (at ${ms(at)})`;
+    const time = `at ${ms(at)}`;
+    const when = at === violation.at || text.includes(time) ? '' : ` (${time})`;
     return noteText(printable(foldNames(text)) + when, style);
   });
   const more = untold.length - rows.length;

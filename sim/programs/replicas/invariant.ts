@@ -1,7 +1,6 @@
 /** Reports the driver's symptoms, and what the runs have exercised. */
 import { runFact } from '../../engine/index.ts';
 import type { Fact, Finding, Invariant, Monitor, RunFact, World } from '../../engine/index.ts';
-import { ms } from '../../faults/index.ts';
 import { formatDuration } from '../../support/values/index.ts';
 import { recoveryUs } from '../cluster/index.ts';
 import { replicasDriverOf } from './driver-of.ts';
@@ -87,7 +86,7 @@ function factsOf(symptom: Symptom, journal: readonly Entry[]): Fact[] {
   return journal
     .filter((entry) => entries.has(entry))
     .map((entry) => ({
-      text: `at ${ms(entry.at)} ${entryText(entry)}`,
+      text: entryText(entry),
       node: entry.host,
       event: entry.event,
     }));
