@@ -36,7 +36,13 @@ export {
   type KnownFailure,
 } from './known.ts';
 export type { AnyMessage, StreamPart } from './message.ts';
-export { createWatchers, forkWatchers, handlersDoNotThrow, isEventual } from './monitor.ts';
+export {
+  createWatchers,
+  forkWatchers,
+  handlersDoNotThrow,
+  isEventual,
+  isEventuallyRule,
+} from './monitor.ts';
 export type {
   Diagnoser,
   Fact,

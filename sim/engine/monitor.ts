@@ -132,6 +132,9 @@ export interface Monitor {
   hash?(place?: (node: number) => number): number;
 }
 
+/** Whether `id` is that of a user's `eventually` rule, and not of a built-in check of progress. */
+export const isEventuallyRule = (id: string): boolean => id.startsWith('eventually/');
+
 /** A property that must hold in every state. */
 export interface Invariant {
   /** `group/name`, as scenarios and the command line write it. */

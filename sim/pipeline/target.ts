@@ -1,5 +1,5 @@
 /** The target of a search: a scenario with its rules and fault model. */
-import { isEventual, nodeName, type Invariant } from '../engine/index.ts';
+import { isEventuallyRule, isEventual, nodeName, type Invariant } from '../engine/index.ts';
 import { needsWholePhase } from '../faults/index.ts';
 import { recorderOf } from '../history/index.ts';
 import { tallyRun, wantsViolation } from '../evidence/index.ts';
@@ -141,7 +141,7 @@ export function searchOf(subject: Subject, options: SearchOptions): Search {
 /** In a test with runs of one length, `eventually` rules get no recovery time by default. */
 export function dueAtDuration({ scenario }: Subject, invariants: readonly Invariant[]): string[] {
   if (scenario.recovery_time !== undefined) return [];
-  return invariants.map(({ id }) => id).filter((id) => id.startsWith('eventually/'));
+  return invariants.map(({ id }) => id).filter(isEventuallyRule);
 }
 
 function probesOf(subject: Subject, hasClients: boolean): readonly Probe[] {

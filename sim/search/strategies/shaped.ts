@@ -1,5 +1,5 @@
 /** Plays a timed run in its shape (../shapes.ts). */
-import { ModuleError, type World } from '../../engine/index.ts';
+import { isEventuallyRule, ModuleError, type World } from '../../engine/index.ts';
 import { entriesAt, hitsOneNode, pick, programOf, replicasOf } from '../../faults/index.ts';
 import type { FaultName, TimedFault } from '../../faults/index.ts';
 import type { Played, Watch } from '../search-strategy.ts';
@@ -80,7 +80,7 @@ export function* playShaped(player: Player, watch?: Watch): Playing {
   const setting = isShort ? { ...usual, durationUs: SHORT_US } : usual;
   let last = yield* player.own(setting, sequel && ((world) => traffic.watch(world, usual)));
   if (!isShort || last.violation === null) last = yield* conclude(player, last);
-  if (isShort && (last.violation !== null || last.world.unjudged.some(isEventually))) {
+  if (isShort && (last.violation !== null || last.world.unjudged.some(isEventuallyRule))) {
     const timeline = { ...last.timeline, durationUs: usual.durationUs };
     last = yield* conclude(player, yield* player.fixed(timeline));
   } else if (sequel !== undefined && last.violation === null) {
@@ -96,8 +96,6 @@ export function* playShaped(player: Player, watch?: Watch): Playing {
   }
   return watch === undefined ? last : yield* last.again(watch);
 }
-
-const isEventually = (id: string): boolean => id.startsWith('eventually/');
 
 function noticedPercentOf(world: World, untilUs: number, setting: Setting): number {
   const percent = percentOf(world, untilUs, setting, false);
@@ -167,7 +165,7 @@ function outage(
   const kinds = LASTING.filter((kind) => model[kind] !== undefined);
   if (kinds.length === 0) return null;
   // `finally` and the checks of services wait by themselves.
-  const waitsForRule = usual.watchers.some(({ id }) => isEventually(id));
+  const waitsForRule = usual.watchers.some(({ id }) => isEventuallyRule(id));
   const calmUs = (waitsForRule ? 30 : 10) * SECOND;
   const anyUs = 1000 * (1 + draw(LATEST_OUTAGE_MS));
   const wanted = pick(draw, OUTAGES_US);
