@@ -7,10 +7,13 @@ import { scenarios, schedules } from '../../sim/frontends/property/index.ts';
 import { subject, type ProtocolModule } from '../../sim/load/run/index.ts';
 import { runScenario } from '../../sim/trace/index.ts';
 import { cli, temporaryFolder } from './harness.ts';
+import { expectExcerpt } from '../helpers/shown.ts';
 import { slow } from '../helpers/slow.ts';
+import { blocks } from '../readme/blocks.ts';
 
 const folder = temporaryFolder();
-const manual = readFileSync(join(import.meta.dirname, '../../docs/state-machine.md'), 'utf8');
+const PAGE = 'docs/state-machine.md';
+const manual = readFileSync(join(import.meta.dirname, '../..', PAGE), 'utf8');
 const [seats = '', yaml = ''] = Array.from(
   manual.matchAll(/```\w+\n(.*?)```/gs),
   ([, code]) => code,
@@ -26,11 +29,10 @@ function variant(name: string, from = '', to = '', more = ''): string {
 const run = (file: string) => cli(['run', file, '--seed', '1', '--no-trace', '--no-html']);
 
 slow('a clock in apply is found, explained, shrunk and replayed', async () => {
-  const file = variant('clock', 'state.sold++;', 'state.sold++; state.at = Date.now();');
+  const file = variant('clock', 'state.sold++;', 'state.sold++; state.bookedAt = Date.now();');
   const { code, out } = await cli(['search', file, '-s', '1', '-n', '50', '-j', '1', '-o', folder]);
   expect(code).toBe(1);
-  expect(out).toMatch(/n\d and n\d applied book .* It reads the clock/);
-  expect(out).toMatch(/at n\d, after command 1, state\.at is \d+/);
+  expectExcerpt(PAGE, blocks(PAGE, 'text').join(''), out);
   expect((await cli(['replay', join(folder, 'clock-1.msgpack')])).out).toContain('the same run');
 });
 

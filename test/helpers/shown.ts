@@ -9,6 +9,9 @@ const GAP = '…';
 /** How long a command took differs each time. */
 const SECONDS = /\d+\.\d s\b/g;
 
+/** The run of an executable depends on the host's build of it, and so do a story's columns. */
+export const NUMBERS_AND_PADDING = / *\d+| {2,}/g;
+
 const linesOf = (text: string): string[] => text.trimEnd().split('\n');
 
 /** What a test runner has printed, on one line, so that no fold splits a phrase. */
@@ -20,21 +23,21 @@ export function expectShown(page: string, shown: string, real: string): void {
   else expectBlock(page, shown, `${renewed(linesOf(shown), linesOf(real)).join('\n')}\n`);
 }
 
-/** The passages of `shown` are in the output `real`, in their order. */
-export function expectExcerpt(page: string, shown: string, real: string): void {
-  expectBlock(page, shown, excerptLike(shown, real));
+/** The passages of `shown` are in the output `real`, in their order, except for `varying` text. */
+export function expectExcerpt(page: string, shown: string, real: string, varying = SECONDS): void {
+  expectBlock(page, shown, excerptLike(shown, real, varying));
 }
 
 /** Replaces each passage of `shown` by the most similar one of `real`. */
-export function excerptLike(shown: string, real: string): string {
+export function excerptLike(shown: string, real: string, varying = SECONDS): string {
   let rest = linesOf(real);
   const passages = shown.split(/^…\n/m).map((passage) => {
     const lines = passage.split('\n').slice(0, -1);
     const costs = rest.map((_, start) =>
-      lines.reduce((sum, line, i) => sum + difference(line, rest[start + i] ?? ''), 0),
+      lines.reduce((sum, line, i) => sum + difference(line, rest[start + i] ?? '', varying), 0),
     );
     const start = costs.indexOf(Math.min(...costs));
-    const nearest = renewed(lines, rest.slice(start, start + lines.length));
+    const nearest = renewed(lines, rest.slice(start, start + lines.length), varying);
     rest = rest.slice(start + lines.length);
     return nearest.map((line) => `${line}\n`).join('');
   });
@@ -42,14 +45,14 @@ export function excerptLike(shown: string, real: string): string {
 }
 
 /** The real lines, each as it is shown if that is still true. */
-function renewed(shown: readonly string[], real: readonly string[]): string[] {
+function renewed(shown: readonly string[], real: readonly string[], varying = SECONDS): string[] {
   return real.map(
-    (line, i) => (difference(shown[i] ?? line, line) === 0 ? shown[i] : line) ?? line,
+    (line, i) => (difference(shown[i] ?? line, line, varying) === 0 ? shown[i] : line) ?? line,
   );
 }
 
-function difference(shown: string, real: string): number {
-  const parts = shown.replaceAll(SECONDS, GAP).split(GAP);
+function difference(shown: string, real: string, varying: RegExp): number {
+  const parts = shown.replaceAll(varying, GAP).split(GAP);
   const pattern = parts.map((part) => part.replaceAll(/\W/g, String.raw`\$&`)).join('.*');
   // A test runner puts the name of an error before its first line.
   return new RegExp(`^(?:\\w*Error: )?${pattern}$`).test(real) ? 0 : distance(shown, real);

@@ -4,7 +4,9 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { cli } from '../cli/harness.ts';
 import { folder, maelstrom, nodeFile, nodeWith, written } from './harness.ts';
+import { expectExcerpt } from '../helpers/shown.ts';
 import { slow } from '../helpers/slow.ts';
+import { blocks } from '../readme/blocks.ts';
 import { needs } from '../helpers/needs.ts';
 
 slow('a lost broadcast is shrunk to one request and one fault, and is saved', async () => {
@@ -12,8 +14,7 @@ slow('a lost broadcast is shrunk to one request and one fault, and is saved', as
   expect((await maelstrom(nodeFile('sets'), flags)).code).toBe(0);
   const { code, out } = await maelstrom(nodeFile('sets'), `${flags} no-retry`);
   expect(code).toBe(1);
-  expect(out).toMatch(/→ 1 fault, 50 → 1 request, 3 → 2 nodes\./);
-  expect(out).toMatch(/(\d+) was added by c\d, and the final[^]*n\d → n\d add element=\1 \(lost\)/);
+  expectExcerpt('docs/maelstrom.md', blocks('docs/maelstrom.md', 'text').join(''), out);
   const stem = join(folder, 'sets-broadcast-1');
   expect(readFileSync(`${stem}.yaml`, 'utf8').match(/client: /g)).toHaveLength(1);
   expect((await cli(['replay', `${stem}.msgpack`])).out).toContain('the same run');

@@ -5,7 +5,7 @@ import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { WebSocket } from 'undici';
 import { expect, onTestFinished, test } from 'vitest';
-import { unfolded } from '../../helpers/shown.ts';
+import { expectExcerpt, unfolded } from '../../helpers/shown.ts';
 import { blocks, checkout, Project, tarball } from '../install/project.ts';
 import { copyLock } from '../locked.ts';
 
@@ -64,9 +64,8 @@ test('the guide leads from a class to a failing property and its replay', async 
     project.read(file).replace(/.*votedFor = from;\n.*\n/, `debugger; ${swapped}`),
   );
   const failed = await project.run(runTests, 1);
-  for (const part of ['were both elected leader', 'campaign', 'Reply granted=true', replay]) {
-    expect(unfolded(failed)).toContain(part.trim());
-  }
+  expect(unfolded(failed)).toContain(replay.trim());
+  expectExcerpt(page, blocks(page, 'text').join(''), failed);
   expect(await project.run(replay)).toContain('the same run');
   expect(project.read('out/node-1.html')).toContain('were both elected leader');
   await expectBreakpoint(project);

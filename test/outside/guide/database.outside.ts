@@ -1,6 +1,7 @@
 /** "Test your own database" is followed step by step, with the packed package and PySyncObj. */
 import { spawnSync } from 'node:child_process';
 import { describe, expect, test } from 'vitest';
+import { expectExcerpt, NUMBERS_AND_PADDING } from '../../helpers/shown.ts';
 import { copyInstalled } from '../install/installed.ts';
 import { blocks, Project } from '../install/project.ts';
 
@@ -31,7 +32,8 @@ describe.skipIf(!canRun)('the guide to databases', () => {
     project.write('database/server.py', server);
     project.write('database/cluster.yaml', scenario);
     const report = await project.run(search, 1);
-    expect(report).toMatch(/✗ workload\/register[^]*→ \d requests?/);
+    expect(report).toContain('✗ workload/register');
+    expectExcerpt(page, blocks(page, 'text').join(''), report, NUMBERS_AND_PADDING);
     expect(await project.run(replay)).toContain('the same run');
   });
 

@@ -1,5 +1,6 @@
 /** "Test your own service" is followed step by step, with the packed package. */
 import { expect, test } from 'vitest';
+import { expectExcerpt } from '../../helpers/shown.ts';
 import { blocks, checkout, Project, tarball } from '../install/project.ts';
 
 const page = 'docs/test-your-service.md';
@@ -26,10 +27,10 @@ test('try prints what the guide shows, and writes a test that fails at once', as
   const [install = '', command = ''] = blocks(page, 'sh')[0]?.split('\n') ?? [];
   await project.run(install.replace(/\/path\S+/, `"${tarball}"`));
   const printed = await project.run(`${command} --runs 30 --time 4m`, 1, env);
-  for (const part of blocks(page, 'text')[0]?.split(/[…\n]/) ?? []) expect(printed).toContain(part);
+  expectExcerpt(page, blocks(page, 'text').join(''), printed);
   expect(printed + project.read('api.sim.test.ts')).not.toContain('correct-horse');
   const failed = await project.run('npx --no vitest run api.sim', 1);
-  expect(failed).toMatch(/no-exit[^]*Found (?:in run 1|again)\b[^]*graceful-shutdown/);
+  expect(failed).toMatch(/no-exit[^]*Found again\b[^]*graceful-shutdown/);
 });
 
 test('the first two fixes leave only the race', async () => {

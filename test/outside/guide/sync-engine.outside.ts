@@ -1,5 +1,6 @@
 /** "Test your sync engine" is followed step by step, with the packed package and ShareDB. */
 import { expect, test } from 'vitest';
+import { expectExcerpt } from '../../helpers/shown.ts';
 import { copyInstalled } from '../install/installed.ts';
 import { blocks, checkout, Project } from '../install/project.ts';
 
@@ -20,8 +21,8 @@ test('the old version loses an edit that it sends again, and the fixed one passe
   project.write('adapter.mjs', adapter);
   project.write('sync.yaml', blocks(page, 'yaml')[0] ?? '');
   const report = await project.run(search, 1);
-  expect(report).toMatch(/✗ workload\/replicas: edit\d+ does not arrive[^]*is online again/);
-  expect(report).toMatch(/→ 1 fault, \d+ → 2 requests/);
+  expect(report).toContain('✗ workload/replicas');
+  expectExcerpt(page, blocks(page, 'text').join(''), report);
   await project.run(installFixed);
   expect(await project.run(search)).toContain('no violation');
 });

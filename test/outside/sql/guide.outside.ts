@@ -4,6 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { expect, inject, test } from 'vitest';
+import { expectExcerpt } from '../../helpers/shown.ts';
 import { temporaryFolder } from '../../cli/harness.ts';
 import { hasServer } from './server.ts';
 import { useMemoryForFiles } from '../in-memory.ts';
@@ -12,7 +13,8 @@ useMemoryForFiles();
 
 const root = join(import.meta.dirname, '../../..');
 const folder = temporaryFolder();
-const guide = readFileSync(join(root, 'docs/find-races-in-your-sql.md'), 'utf8');
+const page = 'docs/find-races-in-your-sql.md';
+const guide = readFileSync(join(root, page), 'utf8');
 const blocks = (language: string) =>
   [...guide.matchAll(new RegExp(`\`\`\`${language}\\n([^]*?)\`\`\``, 'g'))].map(
     ([, text = '']) => text,
@@ -30,17 +32,13 @@ function shell(command: string) {
   return { text: stripVTControlCharacters(stdout + stderr), status };
 }
 
-/** Which customer comes first, and when, depends on the seed. */
-const general = (text: string) =>
-  text.replaceAll(/customer-\d|\d+\s+ms|\d+\.\d+/g, '').replaceAll(/\s+/g, ' ');
-
 test.skipIf(!hasServer)(
   'it leads from a failing test to a passing one',
   { timeout: 400_000 },
   () => {
     const [install = '', run = ''] = blocks('sh');
     expect(shell('npm init -y').status).toBe(0);
-    const installed = shell(install.replace('/path/to/schism-0.8.0.tgz', inject('tarball')));
+    const installed = shell(install.replace(/\/path\/to\/\S+/, inject('tarball')));
     expect(installed.status, installed.text).toBe(0);
     const files = [...guide.matchAll(/`([\w.]+\.mjs)`.*\n\n```js\n([^]*?)```/g)];
     expect(files).toHaveLength(3);
@@ -48,11 +46,7 @@ test.skipIf(!hasServer)(
 
     const failed = shell(run);
     expect(failed.status, failed.text).toBe(1);
-    const shown = (blocks('text')[0] ?? '').trim().split('\n');
-    expect(shown.length).toBeGreaterThan(10);
-    // The seed decides whether the second customer has to wait, and the first has exited.
-    const certain = shown.filter((line) => !/wait|exit/.test(line));
-    for (const line of certain) expect(general(failed.text)).toContain(general(line).trim());
+    expectExcerpt(page, blocks('text').join(''), failed.text);
 
     const [before = '', after = ''] = (blocks('diff')[0] ?? '')
       .split('\n')
