@@ -4,6 +4,7 @@ import { termination, type Invariant, type Monitor, type Protocol } from 'schism
 import { subject } from '../../sim/load/run/index.ts';
 import { searchOf } from '../../sim/pipeline/index.ts';
 import { explore, only, randomWalk } from '../../sim/search/index.ts';
+import { aimed } from '../../sim/search/strategies/aimed.ts';
 import { slow } from '../helpers/slow.ts';
 
 interface State {
@@ -113,6 +114,18 @@ slow('the first random walk finds that no node ever decides', () => {
     { seed: '1', portfolio: only(randomWalk) },
   );
   expect(explore(search, { runs: 1 }).found?.violation.invariant).toBe('consensus/termination');
+});
+
+slow('under a fault model, a run with aimed faults lasts until the deadline', () => {
+  const violated = (hasDecided: (state: State) => boolean) => {
+    const invariants = [termination(hasDecided, { needsOnlyQuorum: false, withinMs: 15_000 })];
+    const text = JSON.stringify({ ...scenario, bounds: {}, faults: ['crash'] });
+    const tested = subject(text, { protocol: handover(900), invariants });
+    const search = searchOf(tested, { seed: '1', portfolio: only(aimed) });
+    return explore(search, { runs: 10 }).found?.violation.invariant;
+  };
+  expect(violated(({ hasWaited }) => hasWaited)).toBeUndefined();
+  expect(violated(() => false)).toBe('consensus/termination');
 });
 
 slow('a late run past the last epoch gets no check, as its timeouts may have grown', () => {
