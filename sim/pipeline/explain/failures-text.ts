@@ -55,7 +55,7 @@ function conditionsText({ outage, failure }: SavedFailure, style: Style): string
   const lines = [
     outage &&
       (outage.passesUs === 0
-        ? `Needs an outage of at most ${time(outage.failsUs)}`
+        ? `An outage of ${time(outage.failsUs)} is enough`
         : `Needs an outage of ${time(outage.failsUs)}; with ${time(outage.passesUs)} it passes`),
     load && LOADS[load] && `${LOADS[load]} (load: ${load})`,
   ];

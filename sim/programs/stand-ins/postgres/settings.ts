@@ -45,7 +45,7 @@ const REFUSED: readonly (readonly [names: RegExp, why: string])[] = [
   ],
 ];
 
-const UNKNOWN = 'check its spelling, or let your program SET it for its session';
+const UNKNOWN = 'check its spelling; if a session may change it, let your program SET it';
 
 /** The reason and the remedy, or null if the setting is allowed. */
 export function whyRefused(setting: string): string | null {
