@@ -57,7 +57,7 @@ export abstract class Aimer {
     const { context, setting, worldSeed, draw, watch, faults } = this.run;
     const requests = setting.drawRequests(this.windowUs, draw);
     faults.push(...requests);
-    const full = setting.durationUs + setting.wholePhaseUs;
+    const full = setting.durationUs;
     const world = context.withTimeline(worldSeed, { faults: requests, durationUs: full });
     const own = world.director;
     world.director = new UnderSearch(own);
@@ -71,7 +71,7 @@ export abstract class Aimer {
       if (world.nodes.some(({ isDestroyed }) => isDestroyed)) rest.afterEvent(world, -1);
       world.director = new UnderSearch(own).replacedBy(rest);
     }
-    yield* runUntil(world, this.endUs(full), setting.maxEvents);
+    yield* runUntil(world, this.endUs(), setting.maxEvents);
     const timeline = { faults: inOrder(faults), durationUs: full };
     const { counters, violation } = world;
     return { events: counters.events, violation, world, worldSeed, timeline };
@@ -152,8 +152,8 @@ export abstract class Aimer {
   }
 
   /** When the run ends. Most bugs show soon after their faults, so most runs end early. */
-  private endUs(durationUs: number): number {
-    const { needsEnd } = this.setting;
+  private endUs(): number {
+    const { durationUs, needsEnd } = this.setting;
     if (needsEnd || !this.hasInjected || this.draw(FULL_LENGTH_ONE_IN) === 0) return durationUs;
     return Math.min(durationUs, this.lastEndUs + Math.ceil(durationUs / 5));
   }

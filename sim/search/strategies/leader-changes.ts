@@ -32,7 +32,7 @@ export const leaderChanges = timedStrategy(
     const plan = new Plan(setting, draw, untilUs);
     while (trial.counters.events < maxEvents && plan.advance(trial)) yield;
     const faults = [...requests, ...plan.faults].toSorted((a, b) => a.atUs - b.atUs);
-    return yield* playTimeline(run, { faults, durationUs: durationUs + setting.wholePhaseUs });
+    return yield* playTimeline(run, { faults, durationUs });
   },
 );
 

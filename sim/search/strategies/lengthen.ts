@@ -1,4 +1,4 @@
-/** The one place that lengthens a run. Everything else only says until when it waits. */
+/** Lengthens a run for the checks that say until when they wait. */
 import { FINAL_CHECK, waitsForProgress, type World } from '../../engine/index.ts';
 import type { Playing, Repeater, Run } from './player.ts';
 

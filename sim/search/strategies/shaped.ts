@@ -1,7 +1,7 @@
 /** Plays a timed run in its shape (../shapes.ts). */
 import { isEventuallyRule, ModuleError, type World } from '../../engine/index.ts';
 import { entriesAt, hitsOneNode, pick, programOf, replicasOf } from '../../faults/index.ts';
-import type { FaultName, TimedFault } from '../../faults/index.ts';
+import { needsWholePhase, type FaultName, type TimedFault } from '../../faults/index.ts';
 import type { Played, Watch } from '../search-strategy.ts';
 import { getsFailpoints, SHORT_US, shapeOf, type Shape } from '../shapes.ts';
 import { conclude, judgeAddedTime, outcomeOf } from './added-time.ts';
@@ -74,7 +74,11 @@ export function* playShaped(player: Player, watch?: Watch): Playing {
   const { isShort, sequel }: Shape = varies ? shapeOf(player.worldSeed) : {};
   const isPlain = !isShort && !sequel && !usual.checksProgress;
   const aimsAtFiles = usual.hasFiles && !isShort && getsFailpoints(player.worldSeed);
-  if (isPlain && !aimsAtFiles) return yield* player.own(usual, watch);
+  if (isPlain && !aimsAtFiles) {
+    if (usual.wholePhaseUs === 0) return yield* player.own(usual, watch);
+    const run = yield* withWholePhase(player, yield* player.own(usual));
+    return watch === undefined ? run : yield* run.again(watch);
+  }
 
   const traffic = new Traffic();
   const setting = isShort ? { ...usual, durationUs: SHORT_US } : usual;
@@ -95,6 +99,19 @@ export function* playShaped(player: Player, watch?: Watch): Playing {
     last = yield* unlessLimited(player, concludeLong(player, last, untilUs), last);
   }
   return watch === undefined ? last : yield* last.again(watch);
+}
+
+/** A liveness invariant that has seen no progress at the duration may have a later deadline. */
+function* withWholePhase(player: Player, run: Run): Playing {
+  const { world, violation, timeline } = run;
+  const { durationUs, wholePhaseUs, maxEvents } = player.usual;
+  const isWaiting = world.config.invariants.some(
+    (one) => needsWholePhase(one) && world.unjudged.includes(one.id),
+  );
+  if (violation !== null || !isWaiting || timeline.durationUs > durationUs) return run;
+  const playing = player.fixed({ ...timeline, durationUs: durationUs + wholePhaseUs });
+  const long = yield* unlessLimited(player, playing, run);
+  return long.violation === null && long.events >= maxEvents ? run : long;
 }
 
 function noticedPercentOf(world: World, untilUs: number, setting: Setting): number {
