@@ -85,9 +85,8 @@ function factsOf(symptom: Symptom, journal: readonly Entry[]): Fact[] {
   ]);
   return journal
     .filter((entry) => entries.has(entry))
-    .map((entry) => ({
-      text: entryText(entry),
-      node: entry.host,
-      event: entry.event,
-    }));
+    .flatMap((entry) => {
+      const text = entryText(entry);
+      return text === null ? [] : [{ text, node: entry.host, event: entry.event }];
+    });
 }
