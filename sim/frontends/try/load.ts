@@ -5,7 +5,7 @@ import { count } from '../../report/story/index.ts';
 import type { Plan } from './client-text.ts';
 import { Explorer, type Explored } from './explore.ts';
 import { checkedFlows, flowsOf, flowTo, type Flow } from './flows.ts';
-import { withoutRefusedGuesses, withoutWrongGuesses } from './guesses.ts';
+import { withoutWrongGuesses } from './guesses.ts';
 import { isAboutLogin, logIn, type Entry } from './login.ts';
 import { offerOf, type Offer } from './offer.ts';
 import { nameOf, sampleOf, shapeOf } from './operations.ts';
@@ -161,12 +161,8 @@ export async function planLoad(
   const isUnknown =
     !offer.isKnown ||
     offer.operations.some((one) => one.isGuess && !HEALTH_PATHS.includes(one.route));
-  const named = [...urls, ...explored.filter(({ source }) => source.isStated)];
-  const judged = named.some((one) => isDeep(one) && one.isAccepted)
-    ? attemptsOf({ ...visit, explored: withoutRefusedGuesses(explored) }, target)
-    : attempts;
   const shallow =
-    shallowReason(judged, { isPastLogin, problem, isStated: asked.stated.length > 0 }) ??
+    shallowReason(attempts, { isPastLogin, problem, isStated: asked.stated.length > 0 }) ??
     (!works && isUnknown ? reason('routes-unknown', { program: app.name }) : null);
   return {
     service: app.name,
@@ -218,11 +214,7 @@ function visitAll(visitor: Visitor, target: Target, offer: Offer, asked: Asked):
   const rest = operations.filter(
     (one) => !names.has(shapeOf(nameOf(one))) && !isAboutLogin(one, entry),
   );
-  const explored = withoutWrongGuesses(
-    new Explorer(visitor).explore(rest),
-    [...checks, ...urls],
-    ({ step }) => isHealth(step, target),
-  );
+  const explored = withoutWrongGuesses(new Explorer(visitor).explore(rest), checks);
   return { entry, health: checks, urls, explored };
 }
 

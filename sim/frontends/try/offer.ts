@@ -3,7 +3,8 @@ import { UsageError } from '../../support/io/index.ts';
 import type { Served } from '../../programs/cluster/index.ts';
 import { count } from '../../report/story/index.ts';
 import { DOCUMENT_PATHS, documentIn, keyHeadersOf, typeProblems } from './documents.ts';
-import { documented, guessed, merged, nameOf, nextRoutes, routed } from './operations.ts';
+import { guessed } from './guesses.ts';
+import { documented, merged, nameOf, nextRoutes, routed } from './operations.ts';
 import type { Operation } from './operations.ts';
 import { isSuccess, resultOf, type Probe } from './probe.ts';
 import type { Target } from './target.ts';
@@ -49,7 +50,8 @@ export function offerOf(probe: Probe, target: Target, asked: Asked, wishes: Wish
   const found = probe.routesOf(app.name);
   const files = { routes: nextRoutes(app.folder), schemas: {}, mentioned: [] };
   const routes = [found ?? files, files].flatMap((one) => routed(one, wishes.seed));
-  const guesses = routes.length + stated.length > 0 ? [] : guessed(found?.mentioned ?? []);
+  const hasSource = routes.length + stated.length + recorded.length > 0;
+  const guesses = hasSource || asked.given.length > 0 ? [] : guessed(found?.mentioned ?? []);
   const isSkipped = (one: Operation) => skipped.some((text) => text.startsWith(`${nameOf(one)} (`));
   const isForDocument = ({ route }: Operation) =>
     DOCUMENT_PATHS.includes(route) || /^\/(?:api\/)?(?:docs|documentation|swagger)\b/.test(route);
@@ -82,6 +84,6 @@ export function offerOf(probe: Probe, target: Target, asked: Asked, wishes: Wish
         : [`left out, because they may end a session: ${harmful.join(', ')}`]),
       ...(usable.length > MOST_OPERATIONS ? [`only ${MOST_OPERATIONS} operations are tried`] : []),
     ],
-    isKnown: found !== null || routes.length + stated.length + recorded.length > 0,
+    isKnown: found !== null || hasSource,
   };
 }

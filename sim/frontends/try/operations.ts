@@ -65,7 +65,7 @@ export function documented(document: unknown, seed: number) {
 }
 
 /** Null for a route that matches many paths. Optional parts and alternatives are left out. */
-function routeOf(path: string): string | null {
+export function routeOf(path: string): string | null {
   const route = path
     .replaceAll(/\/:\w+\?|\{\/[^{}]*\}/g, '')
     .replaceAll(/:(\w+)(?:\([^)]*\)|\{(?:[^{}]|\{[^}]*\})*\})?/g, '{$1}')
@@ -109,20 +109,6 @@ function safeJson(value: unknown): string {
     // The schema refers to itself.
     return '';
   }
-}
-
-/** For an application without a known router: the paths that its code mentions. */
-export function guessed(paths: readonly string[]): Operation[] {
-  const routes = paths.flatMap((path) => routeOf(path.replace(/(?<=\w)\/$/, '/:id')) ?? []);
-  return routes.flatMap((route) =>
-    ['GET', 'POST'].map((method) => ({
-      method,
-      route,
-      samples: [],
-      isStated: false,
-      isGuess: true,
-    })),
-  );
 }
 
 /** The pages and route handlers of Next.js, which are its files. */

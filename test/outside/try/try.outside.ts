@@ -153,7 +153,8 @@ test.each([
 /** Only `/orders` looks at the method. */
 const withoutRouter = (onOrder: string) => ({
   'app.js': `const server = require('node:http').createServer(({ url, method }, out) => {
-    if (url === '/health') out.end(String(process.uptime()));
+    if (url === '/health' || url === '/metrics') out.end(String(process.uptime()));
+    else if (url === '/drain') process.exit(1);
     else if (url === '/version') out.end('1');
     else if (url === '/orders' && method === 'POST') ${onOrder};
     else out.writeHead(404).end();
@@ -162,15 +163,21 @@ const withoutRouter = (onOrder: string) => ({
 });
 
 test.each([
-  ['works', 'out.writeHead(201).end()', [], 0, ['POST /orders']],
-  ['is always refused', 'out.writeHead(422).end()', [], 3, []],
-  ['is refused beside a named URL', 'out.writeHead(422).end()', ['/version'], 0, []],
-  ['throws', "throw new Error('no stock')", [], 1, []],
-])('without a router, a guessed write that %s', async (_, onOrder, urls, exitCode, writes) => {
+  ['works', 'out.writeHead(201).end()', 0, ['POST /orders']],
+  ['is always refused', 'out.writeHead(422).end()', 3, []],
+  ['is not implemented', 'out.writeHead(501).end()', 0, []],
+  ['throws', "throw new Error('no stock')", 1, []],
+])('without a router, a guessed write that %s', async (_, onOrder, exitCode, writes) => {
   enter(withoutRouter(onOrder));
-  const { reached, code } = await reportOf('--runs', '4', ...urls);
+  const { reached, code } = await reportOf('--runs', '4');
   expect(reached?.succeeded.toSorted()).toEqual(['GET /health', 'GET /version', ...writes]);
   expect(code).toBe(exitCode);
+});
+
+test('without a router, nothing is guessed beside a named URL', async () => {
+  enter(withoutRouter('out.writeHead(422).end()'));
+  const { reached, code } = await reportOf('--runs', '4', '/version');
+  expect([reached?.succeeded, code]).toEqual([['GET /version'], 0]);
 });
 
 test('a service that a kill leaves unable to start is found', async () => {

@@ -29,7 +29,12 @@ const fieldsOf = (value: unknown) => Object(value) as Fields;
 type Entry = { readonly prefix: string; readonly child: unknown } | (() => Route[]);
 
 const BEFORE_PATH = /[=!]==?|\bcase|startsWith\(|\b(?:path|url):|\.(?:get|post|put|patch|delete)\(/;
-const MENTION = new RegExp(`(?:${BEFORE_PATH.source})\\s*["'\`](/[\\w/:{}-]*)["'\`]`, 'g');
+const QUOTED_PATH = /["'`](?:[A-Z]+ )?(\/[\w/:{}-]*)["'`]/;
+const MENTIONS = [
+  new RegExp(`(?:${BEFORE_PATH.source})\\s*${QUOTED_PATH.source}`, 'g'),
+  // A key in a table of handlers.
+  new RegExp(`${QUOTED_PATH.source}:`, 'g'),
+];
 /** The errors of Mongoose and of databases do not say which values are allowed. */
 const CHOICE =
   /\b(\w+): ?(?:\{[^{}]{0,200}?|[\w.]*)(?:enum: ?(?:\{\s*values: ?)?\[|ENUM\(\[?)\s*["']([^"']+)/g;
@@ -49,7 +54,9 @@ export class Routers {
 
   /** `code`: one of the program's own files. */
   read(code: string): void {
-    for (const [, path = ''] of code.matchAll(MENTION)) this.mentioned.add(path);
+    for (const mention of MENTIONS) {
+      for (const [, path = ''] of code.matchAll(mention)) this.mentioned.add(path);
+    }
     for (const [, field = '', value = ''] of code.matchAll(CHOICE))
       this.choices.push([field, value]);
   }
