@@ -11,6 +11,7 @@ import { slow } from '../helpers/slow.ts';
 
 interface State {
   used: number;
+  readonly ballast: string;
 }
 
 interface Setup {
@@ -18,20 +19,21 @@ interface Setup {
   readonly bounds?: { readonly requests: number };
   /** After the first request, the network never falls quiet. */
   readonly echoes?: boolean;
+  readonly ballast?: string;
 }
 
 const RUNS = 30;
 
 /** Searches a leader that throws when its buffer overflows. */
 function searched(strategy: SearchStrategy, setup: Setup): Exploration {
-  const { places = Infinity, bounds, echoes = false } = setup;
+  const { places = Infinity, bounds, echoes = false, ballast = '' } = setup;
   type Sender = Pick<Effects<{ type: 'Echo' }, never>, 'send'>;
   const echo = (effects: Sender): void => effects.send('n1', { type: 'Echo' });
   const protocol = {
     name: 'buffer',
     takesPuts: true,
     durable: [],
-    start: (): State => ({ used: 0 }),
+    start: (): State => ({ used: 0, ballast }),
     onRequest(state: State, _request: unknown, effects: Sender): void {
       if (++state.used > places) throw new Error('overflow');
       if (echoes && state.used === 1) echo(effects);
@@ -69,6 +71,12 @@ slow('series reach a high bound on requests, and stop there', () => {
   const { found, tally = {} } = searched(phasesWithSeries, { bounds: { requests: 1000 } });
   expect(found).toBeNull();
   expect(coveredBy(tally).highestDecided).toBe(1000);
+});
+
+slow('a run with a large state ends sooner', () => {
+  const eventsWith = (ballast: string) =>
+    searched(phasesWithSeries, { echoes: true, ballast }).events;
+  expect(eventsWith('x'.repeat(5_000_000))).toBeLessThan(eventsWith('') / 2);
 });
 
 slow('a series ends although the network never falls quiet', () => {

@@ -1,6 +1,7 @@
 /** Series of requests within one phase. They fill buffers, wrap counters and leave nodes behind. */
 import { endingIn, type World } from '../../engine/index.ts';
 import type { Rng } from '../rng.ts';
+import { weightOf } from '../turns/weight.ts';
 
 /** The second series meets what the first has left, often under another leader. */
 const SERIES_PER_RUN = 2;
@@ -18,6 +19,12 @@ const MOST_EXCESS = 8;
 const FEW_REQUESTS = 8;
 /** Each event of a series adds this many to the run, because recovery may repeat its work. */
 const EVENTS_PER_EVENT = 3;
+/**
+ * Handlers and invariants often read a whole state, so an event costs as much as the world has
+ * values. Without this limit, a few runs with large states take most of a search's time.
+ */
+const USUAL_WORK = 10_000_000;
+const EVENTS_PER_WEIGHING = 64;
 
 /** The requests that series add to a run's budget. */
 export const SERIES_REQUESTS = SERIES_PER_RUN * (USUAL_SIZE + MOST_EXCESS);
@@ -34,9 +41,12 @@ function sizeFor({ config }: World): number {
 /** Decides when the series of one run begin and end, and so how long that run is. */
 export class Series {
   private readonly rng: Rng;
+  private readonly world: World;
   private readonly size: number;
   private readonly usualEvents: number;
   private eventsLeft: number;
+  private events = 0;
+  private workLeft: number;
   private seriesLeft = SERIES_PER_RUN;
   private requestsLeft = 0;
   private eventsSinceRequest = 0;
@@ -44,9 +54,13 @@ export class Series {
   /** `usualEvents` is the length of the run without a series. */
   constructor(rng: Rng, world: World, usualEvents: number) {
     this.rng = rng;
+    this.world = world;
     this.size = sizeFor(world);
     this.usualEvents = usualEvents;
     this.eventsLeft = usualEvents;
+    // A larger series has both more events and larger states.
+    const scale = Math.max(1, this.size / USUAL_SIZE);
+    this.workLeft = USUAL_WORK * scale * scale;
   }
 
   get isInProgress(): boolean {
@@ -60,7 +74,11 @@ export class Series {
       // A network that never falls quiet would make the run endless.
       if (++this.eventsSinceRequest > this.usualEvents) this.requestsLeft = 0;
     }
-    return this.eventsLeft-- > 0;
+    if (++this.events > this.usualEvents && this.events % EVENTS_PER_WEIGHING === 0) {
+      const affordable = Math.floor(this.workLeft / EVENTS_PER_WEIGHING);
+      this.workLeft -= EVENTS_PER_WEIGHING * weightOf(this.world, affordable);
+    }
+    return this.eventsLeft-- > 0 && this.workLeft > 0;
   }
 
   /** An ordinary operation has started, which may become the first of a series. */
