@@ -30,7 +30,7 @@ test('try prints what the guide shows, and writes a test that fails at once', as
   expectExcerpt(page, blocks(page, 'text').join(''), printed);
   expect(printed + project.read('api.sim.test.ts')).not.toContain('correct-horse');
   const failed = await project.run('npx --no vitest run api.sim', 1);
-  expect(failed).toMatch(/no-exit[^]*Found again\b[^]*graceful-shutdown/);
+  expect(failed).toMatch(/no-exit[^]*Found in run 1\b[^]*graceful-shutdown/);
 });
 
 test('the first two fixes leave only the race', async () => {
