@@ -14,6 +14,7 @@ slow('a lost broadcast is shrunk to one request and one fault, and is saved', as
   expect((await maelstrom(nodeFile('sets'), flags)).code).toBe(0);
   const { code, out } = await maelstrom(nodeFile('sets'), `${flags} no-retry`);
   expect(code).toBe(1);
+  expect(out).toMatch(/→ 1 fault, 50 → 1 request, 3 → 2 nodes\./);
   expectExcerpt('docs/maelstrom.md', blocks('docs/maelstrom.md', 'text').join(''), out);
   const stem = join(folder, 'sets-broadcast-1');
   expect(readFileSync(`${stem}.yaml`, 'utf8').match(/client: /g)).toHaveLength(1);

@@ -32,7 +32,7 @@ describe.skipIf(!canRun)('the guide to databases', () => {
     project.write('database/server.py', server);
     project.write('database/cluster.yaml', scenario);
     const report = await project.run(search, 1);
-    expect(report).toContain('✗ workload/register');
+    expect(report).toMatch(/✗ workload\/register[^]*→ \d requests?/);
     expectExcerpt(page, blocks(page, 'text').join(''), report, NUMBERS_AND_PADDING);
     expect(await project.run(replay)).toContain('the same run');
   });

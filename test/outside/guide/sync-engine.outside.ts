@@ -21,7 +21,7 @@ test('the old version loses an edit that it sends again, and the fixed one passe
   project.write('adapter.mjs', adapter);
   project.write('sync.yaml', blocks(page, 'yaml')[0] ?? '');
   const report = await project.run(search, 1);
-  expect(report).toContain('✗ workload/replicas');
+  expect(report).toMatch(/✗ workload\/replicas[^]*→ 1 fault, \d+ → 2 requests/);
   expectExcerpt(page, blocks(page, 'text').join(''), report);
   await project.run(installFixed);
   expect(await project.run(search)).toContain('no violation');
