@@ -4,7 +4,7 @@
 // they must be in the checkout's node_modules. npm installs them into an empty folder, from which
 // they move there. Packages in use stay untouched, and several processes may install at once.
 
-import { execSync } from 'node:child_process';
+import { spawnSync } from 'node:child_process';
 import { copyFileSync, existsSync, mkdirSync, mkdtempSync, readdirSync } from 'node:fs';
 import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -28,17 +28,39 @@ const versions = manifestIn(extras).devDependencies ?? {};
 
 /**
  * Installs those of `names` that are missing or have another version, with their dependencies.
+ * If it cannot, it says why and ends the process, because no caller can go on without them.
  * @param {readonly string[]} names
  */
 export function installExtras(names = Object.keys(versions)) {
   const unknown = names.filter((name) => !Object.hasOwn(versions, name));
-  if (unknown.length > 0) throw new Error(`${extras} does not list ${unknown.join(', ')}`);
+  if (unknown.length > 0) {
+    stop(`No such extra: ${unknown.join(', ')}. There are: ${Object.keys(versions).join(', ')}`, 2);
+  }
   const missing = names.filter(
     (name) => manifestIn(join(modules, name)).version !== versions[name],
   );
   if (missing.length === 0) return;
 
   console.error(`Installing on first use: ${missing.join(', ')}`);
+  if (!install(missing)) {
+    stop(`The install failed. With a network, run: npm run extras -- ${missing.join(' ')}`, 1);
+  }
+}
+
+/**
+ * @param {string} message
+ * @param {number} exitCode
+ */
+function stop(message, exitCode) {
+  console.error(message);
+  process.exit(exitCode);
+}
+
+/**
+ * @param {readonly string[]} missing
+ * @returns {boolean} whether npm succeeded
+ */
+function install(missing) {
   mkdirSync(modules, { recursive: true });
   const cwd = mkdtempSync(join(modules, '.extras-'));
   try {
@@ -46,8 +68,10 @@ export function installExtras(names = Object.keys(versions)) {
     const devDependencies = Object.fromEntries(missing.map((name) => [name, versions[name]]));
     writeFileSync(join(cwd, 'package.json'), JSON.stringify({ devDependencies }));
     copyFileSync(join(extras, 'package-lock.json'), join(cwd, 'package-lock.json'));
-    execSync(`npm ci ${FLAGS} --loglevel=error --prefix .`, { cwd, stdio: ['ignore', 2, 2] });
-    moveAll(join(cwd, 'node_modules'));
+    const command = `npm ci ${FLAGS} --loglevel=error --prefix .`;
+    const { status } = spawnSync(command, { cwd, shell: true, stdio: ['ignore', 2, 2] });
+    if (status === 0) moveAll(join(cwd, 'node_modules'));
+    return status === 0;
   } finally {
     rmSync(cwd, { recursive: true, force: true });
   }
