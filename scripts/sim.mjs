@@ -10,13 +10,14 @@ import {
   renameSync,
   rmSync,
   statSync,
+  utimesSync,
 } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
 const root = join(import.meta.dirname, '..');
 const bundles = join(root, '.cache/sim');
-/** An outdated bundle is kept this long, because a running process may start workers from it. */
+/** A bundle is kept this long after its last use, because that process may still start workers. */
 const KEPT_MS = 3_600_000;
 
 /** Changes with any source or dependency. */
@@ -54,7 +55,10 @@ async function make(folder) {
 async function bundled() {
   let folder = join(bundles, stamp());
   try {
-    if (existsSync(folder)) return folder;
+    if (existsSync(folder)) {
+      utimesSync(folder, new Date(), new Date());
+      return folder;
+    }
     (await import('./protocol-lists.mjs')).noticeProtocols();
     folder = join(bundles, stamp());
     await make(folder);
