@@ -9,7 +9,8 @@ export function showsReasons({ shows = [] }: Scenario, tally: Readonly<Tally>): 
   const missing = shows[reached];
   if (missing === undefined) return [];
   const shown = shows.slice(0, reached);
-  const when = shown.length === 0 ? 'at all' : `after ${shown.join(', then ')}`;
+  const after = shown.includes(missing) ? 'again after' : 'after';
+  const when = shown.length === 0 ? 'at all' : `${after} ${shown.join(', then ')}`;
   return [reason('not-shown', { missing, shown, when })];
 }
 

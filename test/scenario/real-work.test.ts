@@ -147,13 +147,13 @@ describe('shows', () => {
   });
 
   test.each([
-    ['drop', ['adopt']],
-    ['deliver', ['decided 1', 'adopt']],
-    ['deliver', ['adopt', 'adopt']],
-  ])('names what is missing: %s, %j', async (fate, shows) => {
+    ['drop', ['adopt'], 'at all'],
+    ['deliver', ['decided 1', 'adopt'], 'after decided 1'],
+    ['deliver', ['adopt', 'adopt'], 'again after adopt'],
+  ])('names what is missing: %s, %j', async (fate, shows, when) => {
     const { code, data } = await run(paxos(fate, shows));
     expect(code).toBe(3);
-    expect(data['not-shown']).toMatchObject({ missing: 'adopt', shown: shows.slice(0, -1) });
+    expect(data['not-shown']).toMatchObject({ missing: 'adopt', shown: shows.slice(0, -1), when });
   });
 
   test('needs only one of several seeds', async () => {
