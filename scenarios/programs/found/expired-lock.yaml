@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../../schema/scenario.schema.json
 name: three workers compete for one lock with the redlock package
 description: >
-  This run has no faults and passes. A search finds a worker that waits longer than the lock's
-  lifetime, and then receives a lock that has already expired.
+  A search finds a worker that waits longer than the lock's lifetime, and then receives a lock that
+  has already expired.
 programs:
   redis: { run: redis }
   worker: { run: ../lock/patient.ts, count: 3 }
