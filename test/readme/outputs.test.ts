@@ -5,6 +5,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { cli, temporaryFolder } from '../cli/harness.ts';
 import { withSlashes } from '../helpers/paths.ts';
 import { excerptLike, expectExcerpt, expectShown } from '../helpers/shown.ts';
+import { slow } from '../helpers/slow.ts';
 import { blocks } from './blocks.ts';
 
 const folder = temporaryFolder();
@@ -47,6 +48,13 @@ test.each(commands)('schism $command', async ({ page, command, shown }) => {
 test("the README's scenario", async () => {
   const { out } = await cli(['scenarios/split-brain.yaml', '--no-trace']);
   expectExcerpt('README.md', blocks('README.md', 'text')[0] ?? '', out);
+});
+
+slow("the README's study", async () => {
+  const [, values = ''] = /`--set (\S+)`/.exec(readFileSync('README.md', 'utf8')) ?? [];
+  const flags = ['--set', values, '--jobs', '1', '--no-trace'];
+  const { code, out, err } = await cli(['scenarios/split-brain.yaml', ...flags]);
+  expect(code, out + err).toBe(0);
 });
 
 test("the README's Raft property", async () => {
