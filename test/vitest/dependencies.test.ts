@@ -2,7 +2,7 @@
 import { realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { dependenciesOf, dependsOn } from '../../sim/frontends/vitest/dependencies.ts';
+import { dependenciesOf } from '../../sim/frontends/vitest/dependencies.ts';
 import { Imports } from '../../sim/frontends/vitest/imports.ts';
 import { writeWhole } from '../../sim/support/io/index.ts';
 import { temporaryFolder } from '../cli/harness.ts';
@@ -36,7 +36,7 @@ async function read(code: string) {
   const file = join(root, `test/${count++}.test.ts`);
   writeWhole(file, `import 'schism';\n${code}`);
   const used = (await dependenciesOf(file, root, imports)) ?? expect.fail('it uses Schism');
-  const files = Object.keys(FILES).filter((name) => dependsOn(used, join(root, name)));
+  const files = Object.keys(FILES).filter((name) => used.files.has(join(root, name)));
   return { files, isComplete: used.isComplete };
 }
 
@@ -48,7 +48,7 @@ slow.each([
   "search('./class.yaml')",
   "import { programs } from './shared'; simulate({ programs })",
   "import { programs } from '~/shared.ts'; simulate({ programs })",
-  "const src = path.join(import.meta.dirname, '..', 'src'); program(join(src, 'app.ts'))",
+  "const top = path.join(import.meta.dirname, '..'); program(join(top, 'src', 'app.ts'))",
   'names.map((name) => ({ run: `../src/${name}.ts` }))',
   "simulate({ programs: { app: { run: 'npm start', cwd: '..' } } })",
   "simulate({ compose: '../compose.yaml' })",
@@ -62,7 +62,7 @@ slow.each([
   expect(isComplete).toBe(true);
 });
 
-test('a folder of SQL counts, and what the test writes does not', async () => {
+test('watch mode sees a folder of SQL, and not what the test writes', async () => {
   const code = "postgres({ schema: '../sql' }); save('./report.json', { out: '../src' })";
   expect(await read(code)).toEqual({ files: ['sql/1.sql'], isComplete: true });
 });

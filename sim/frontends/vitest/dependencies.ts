@@ -1,22 +1,34 @@
 /** Collects the files that a simulated test runs or reads. In doubt, a file counts. */
-import { dirname, resolve } from 'node:path';
+import { basename, dirname, resolve } from 'node:path';
+import { isFolder, leadsOutside, relativePath } from '../../support/io/index.ts';
+import { hasBuiltCode } from './built.ts';
 import { isCode, type Imports } from './imports.ts';
-import { pathsNamedBy, programsNamedBy, type Named } from './named-files.ts';
+import { matching, pathsNamedBy, programsNamedBy, type Named } from './named-files.ts';
 import { isYaml, stringsIn } from './strings.ts';
 
 export interface Dependencies {
-  /** Absolute paths. A folder stands for all that is in it. */
-  readonly paths: ReadonlySet<string>;
+  /** The absolute paths of the files that it reads. */
+  readonly files: ReadonlySet<string>;
+  /**
+   * Files and whole folders that it may read or write. Watch mode ignores these, because a test
+   * that writes one would start again for ever.
+   */
+  readonly data: ReadonlySet<string>;
   /** False if the test may depend on further files. */
   readonly isComplete: boolean;
 }
 
-/** A test may write such a file itself, and would then start again in watch mode. */
+/** A test that names such a file may write it. */
 const OUTPUT = /\.(?:csv|html|info|jsonl?|log|md|msgpack|txt|xml)$/;
+/** The files of a named folder that are taken for sources. */
+const SOURCES = '**/*.{js,cjs,mjs,jsx,ts,cts,mts,tsx,yml,yaml,sql,lua}';
+/** Reading a larger folder would take longer than running its test. */
+const MAX_SOURCES = 1000;
 
-export function dependsOn({ paths }: Dependencies, file: string): boolean {
+export function isAffectedBy({ files, data, isComplete }: Dependencies, file: string): boolean {
+  if (!isComplete || files.has(resolve(file))) return true;
   for (let path = resolve(file); path !== dirname(path); path = dirname(path)) {
-    if (paths.has(path)) return true;
+    if (data.has(path)) return true;
   }
   return false;
 }
@@ -40,12 +52,25 @@ export async function dependenciesOf(
   }
   if (callers.size === 0) return null;
 
-  const paths = new Set<string>();
+  const files = new Set<string>();
+  const data = new Set<string>();
   let isComplete = true;
+  const addFolder = (folder: string): void => {
+    if (data.has(folder) || !mayBeInput(folder, test)) return;
+    data.add(folder);
+    const sources = matching([SOURCES], folder);
+    if (sources.length > MAX_SOURCES) isComplete = false;
+    else for (const source of sources) files.add(source);
+  };
   const add = (named: Named): void => {
-    for (const path of named.paths) paths.add(path);
+    for (const path of named.paths) {
+      if (isFolder(path)) addFolder(path);
+      else files.add(path);
+    }
     isComplete &&= named.isComplete;
   };
+  /** The folders in which programs may start. */
+  const homes = new Set([cwd, ...callers]);
   for (const module of modules) {
     const strings = await stringsIn(module);
     const folders = [
@@ -53,20 +78,29 @@ export async function dependenciesOf(
       ...new Set([dirname(module), ...callers, cwd]),
     ] as const;
     const named = (strings ?? []).flatMap((string) => pathsNamedBy(string, folders));
+    for (const path of named) if (OUTPUT.test(path)) data.add(path);
+    for (const { key, text } of strings ?? [])
+      if (key === 'cwd') homes.add(resolve(folders[0], text));
     add({ paths: named.filter((path) => !OUTPUT.test(path)), isComplete: strings !== null });
     add(await programsNamedBy(strings ?? [], folders));
   }
 
   // Then what they name, which Schism loads. The loop also visits the paths that it adds.
-  for (const path of paths) {
+  for (const path of files) {
     const imported = await imports.of(path);
     add({ paths: imported.files, isComplete: imported.isComplete });
     if (modules.has(path)) continue;
     const strings = await stringsIn(path);
-    const folders = [dirname(path), cwd] as const;
+    const folders = [dirname(path), ...homes] as const;
     const named = (strings ?? []).flatMap((string) => pathsNamedBy(string, folders));
     add({ paths: named, isComplete: strings !== null });
     if (isYaml(path)) add(await programsNamedBy(strings ?? [], folders));
   }
-  return { paths, isComplete };
+  return { files, data, isComplete: isComplete && !hasBuiltCode(files, cwd) };
+}
+
+/** Rejects output, packages, and any folder that holds the test: `'test'` is mostly just a word. */
+function mayBeInput(folder: string, test: string): boolean {
+  if (['out', 'node_modules'].includes(basename(folder))) return false;
+  return leadsOutside(relativePath(folder, resolve(test)));
 }

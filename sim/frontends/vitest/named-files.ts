@@ -1,11 +1,11 @@
 /** Finds the files that strings name: as paths, in commands, or as services of a Compose file. */
-import { dirname, join, resolve } from 'node:path';
+import { dirname, isAbsolute, join, resolve } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { commandFilesIn } from '../../load/registry/index.ts';
 import { isCommand } from '../../scenario/index.ts';
 import { isFile, isFolder } from '../../support/io/index.ts';
 import { isCode, isInstalled } from './imports.ts';
-import { isYaml, type KeyedString } from './strings.ts';
+import { isYaml, OWN_FOLDER, type KeyedString } from './strings.ts';
 
 export interface Named {
   readonly paths: readonly string[];
@@ -14,20 +14,41 @@ export interface Named {
 }
 
 const PROGRAM_KEYS = new Set(['run', 'next', 'setup', 'adapter', 'protocol']);
-/** A computed path, such as `./workers/*.ts`. */
-const PATTERN = /^[\w./-]*\*[\w./*-]*\.(?:[cm]?[jt]s|ya?ml|sql|lua)$/;
-/** Compose reads these without being told to. */
-const IMPLIED = ['.env', 'Dockerfile', 'package.json', '*compose.override.{yml,yaml}'];
+/** Each word of these may be a path, as in `--env-file=test.env`. */
+const COMMAND_KEYS = new Set(['run', 'next', 'setup', 'args', 'command', 'environment']);
+/** A computed path, such as `./workers/*.ts` or `*.entity{.ts,.js}`. */
+const PATTERN = /^(?!\/)[\w./-]*\*[\w./*-]*(?:\.\w+|\{[\w.,]+\})$/;
+/** `require` tries these. */
+const ENDINGS = ['.js', '.cjs', '.ts', '.json'];
+/** Node, its packages and Compose read these without being told to. */
+const IMPLIED = ['.env', '.env.*', 'Dockerfile', 'package.json', '*compose.override.{yml,yaml}'];
 
-/** The existing files that a string may mean in any of the folders, and its folders of SQL. */
-export function pathsNamedBy({ text, key }: KeyedString, folders: readonly string[]): string[] {
+/** The existing files and folders that a string may mean. The first folder is that of its file. */
+export function pathsNamedBy(string: KeyedString, folders: readonly string[]): string[] {
+  const { text, key, isPart } = string;
+  if (key === 'out') return [];
+  if (text === OWN_FOLDER) return folders.slice(0, 1).flatMap((own) => matching(['*'], own));
   // A computed start is mostly the module's own folder. A volume ends with its path in a container.
-  const name = key === 'volumes' ? text.replace(/:.*/, '') : text.replace(/^\*\//, '');
-  const isSql = key === 'schema' || (key === 'volumes' && text.includes('initdb.d'));
-  if (name === '') return [];
-  return folders
-    .flatMap((folder) => (PATTERN.test(name) ? matching([name], folder) : resolve(folder, name)))
-    .filter((path) => !isInstalled(path) && (isFile(path) || (isSql && isFolder(path))));
+  const whole = key === 'volumes' ? text.replace(/:.*/, '') : text.replace(/^\*\//, '');
+  const names = new Set([whole, ...(COMMAND_KEYS.has(key) ? whole.split(/[\s=]+/) : [])]);
+  return [...names]
+    .flatMap((name) =>
+      folders.flatMap((from) => [...filesAt(name, from), ...(isPart ? [] : foldersAt(name, from))]),
+    )
+    .filter((path) => !isInstalled(path));
+}
+
+function filesAt(name: string, from: string): string[] {
+  if (PATTERN.test(name)) return matching([name], from);
+  const endings = name.includes('/') ? ['', ...ENDINGS] : [''];
+  return endings.map((ending) => resolve(from, name + ending)).filter((path) => isFile(path));
+}
+
+/** `jobs/*` names `jobs`. An absolute name is a route, or a folder of the simulated machine. */
+function foldersAt(name: string, from: string): string[] {
+  const folder = name.replace(/\/[^/]*\*.*/, '');
+  if (PATTERN.test(name) || isAbsolute(folder) || /^[./]*$/.test(folder)) return [];
+  return [resolve(from, folder)].filter((path) => isFolder(path));
 }
 
 /** What the options of a test or a scenario run. The first folder is that of its own file. */
@@ -44,18 +65,18 @@ export async function programsNamedBy(
   /** The entry files of each program or Compose project. */
   const entries: string[][] = [];
   const settings: string[] = [];
+  const cwds = ['.', ...valuesOf('cwd')];
 
   for (const string of strings.filter(({ key }) => PROGRAM_KEYS.has(key))) {
     const { text } = string;
     if (isCommand(text)) {
-      const cwds = ['.', ...valuesOf('cwd')];
       const found = cwds.map((cwd) => entriesOf({ programs: { app: { run: text, cwd } } }));
       entries.push((await Promise.all(found)).flat());
-      settings.push(...cwds.map((cwd) => resolve(folder, cwd, 'package.json')));
     } else {
       // Without a file, it is the name of a stand-in, or a part of a computed path.
-      const paths = pathsNamedBy(string, folders);
-      if (paths.length > 0 || /^\.\.?\/.*\.\w+$/.test(text)) entries.push(paths);
+      const paths = pathsNamedBy(string, folders).filter((path) => isFile(path));
+      const isPath = /^\.\.?\/.*\.\w+$/.test(text) || (isCode(text) && !string.isPart);
+      if (paths.length > 0 || isPath) entries.push(paths);
     }
   }
 
@@ -71,9 +92,9 @@ export async function programsNamedBy(
       settings.push(...matching(IMPLIED, dirname(resolve(folder, one))));
   }
 
-  for (const context of [...valuesOf('build'), ...valuesOf('context')]) {
-    settings.push(...matching(IMPLIED, resolve(folder, context)));
-  }
+  const homes = [...valuesOf('build'), ...valuesOf('context')];
+  if (entries.length > 0) homes.push(...folders, ...cwds, ...entries.flat().map(dirname));
+  for (const home of new Set(homes)) settings.push(...matching(IMPLIED, resolve(folder, home)));
   return {
     paths: [...entries.flat(), ...settings].filter((path) => !isInstalled(path)),
     isComplete: entries.every((files) => files.length > 0 && files.every(isOwnCode)),
@@ -83,7 +104,8 @@ export async function programsNamedBy(
 /** An installed tool, such as one for migrations, finds the project's files in its own way. */
 const isOwnCode = (file: string): boolean => isCode(file) && !isInstalled(file);
 
-function matching(patterns: readonly string[], cwd: string): string[] {
+export function matching(patterns: readonly string[], cwd: string): string[] {
   if (!isFolder(cwd)) return [];
-  return globSync(patterns, { cwd, expandDirectories: false }).map((path) => resolve(cwd, path));
+  const options = { cwd, expandDirectories: false, ignore: ['**/node_modules/**'] };
+  return globSync(patterns, options).map((path) => resolve(cwd, path));
 }

@@ -1,9 +1,10 @@
 /** Treats a simulated test as changed when a file that it depends on has changed. */
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
 import type { Vitest, VitestPluginContext } from 'vitest/node';
 import { isFile, leadsOutside, relativePath } from '../../support/io/index.ts';
-import { dependenciesOf, dependsOn, type Dependencies } from './dependencies.ts';
+import { dependenciesOf, isAffectedBy, type Dependencies } from './dependencies.ts';
 import { Imports } from './imports.ts';
 
 type Project = VitestPluginContext['project'];
@@ -64,7 +65,7 @@ function extendRelated(config: Vitest['config'], tests: ReadonlyMap<string, Depe
   const withTests = (files: string[] | undefined): string[] | undefined => {
     if (files === undefined) return undefined;
     const affected = [...tests]
-      .filter(([, used]) => files.some((file) => !used.isComplete || dependsOn(used, file)))
+      .filter(([, used]) => files.some((file) => isAffectedBy(used, file)))
       .map(([test]) => test);
     return [...new Set([...files, ...affected])];
   };
@@ -91,11 +92,13 @@ function watch(vitest: Vitest, scan: Scan): void {
     changed.clear();
     const present = [...(await scan())];
     // Vite watches only its root folder by itself.
-    const paths = present.flatMap(([, used]) => [...used.paths]);
+    const paths = present.flatMap(([, used]) => [...used.files]);
     vitest.vite.watcher.add(paths.filter((path) => leadsOutside(relativePath(root, path))));
     for (const file of files) {
       // Only the previous scan knows a file that has been deleted.
-      const affected = [...previous, ...present].filter(([, used]) => dependsOn(used, file));
+      const affected = [...previous, ...present].filter(([, used]) =>
+        used.files.has(resolve(file)),
+      );
       if (affected.length === 0 || !hasNewContent(file)) continue;
       for (const [test] of affected) if (isFile(test)) vitest.watcher.onFileChange(test);
     }

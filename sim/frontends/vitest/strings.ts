@@ -11,7 +11,14 @@ export interface KeyedString {
   readonly text: string;
   /** The nearest key, such as `run`, or an empty string. */
   readonly key: string;
+  /** It is joined to others, as `src` is in `join('src', 'app.js')`. */
+  readonly isPart?: boolean;
 }
+
+/** The text that stands for the files beside a module, if the module lists them. */
+export const OWN_FOLDER = '<own folder>';
+
+const JOINING = new Set(['join', 'resolve']);
 
 export const isYaml = (file: string): boolean => /\.ya?ml$/.test(file);
 
@@ -44,7 +51,8 @@ async function stringsInModule(file: string): Promise<KeyedString[]> {
     tsconfigRaw: { compilerOptions: { experimentalDecorators: true } },
   });
   const tree = parse(code, { ecmaVersion: 'latest', sourceType: 'module' });
-  const nodes: { node: AnyNode; key: string }[] = [];
+  const nodes: { node: AnyNode; key: string; isPart?: boolean }[] = [];
+  const listings: KeyedString[] = [];
   const variables = new Map<string, string>();
   fullAncestor(tree, (node, _state, ancestors) => {
     if (node.type === 'VariableDeclarator' && node.id.type === 'Identifier' && node.init) {
@@ -52,15 +60,28 @@ async function stringsInModule(file: string): Promise<KeyedString[]> {
       const { name } = node.id;
       variables.set(name, variables.has(name) ? '*' : textOf(node.init, variables));
     }
-    nodes.push({ node, key: keyAmong(ancestors) });
+    nodes.push({ node, key: keyAmong(ancestors), isPart: joinsStrings(ancestors.at(-2)) });
+    if (listsOwnFolder(node)) listings.push({ text: OWN_FOLDER, key: '' });
     // `program(run)` means `{ run }`.
     if (node.type === 'CallExpression' && calledName(node) === 'program' && node.arguments[0]) {
       nodes.push({ node: node.arguments[0], key: 'run' });
     }
   });
-  return nodes
-    .map(({ node, key }) => ({ text: textOf(node, variables), key }))
+  const strings = nodes
+    .map(({ node, ...place }) => ({ text: textOf(node, variables), ...place }))
     .filter(({ text }) => text !== '*');
+  return [...strings, ...listings];
+}
+
+function joinsStrings(node: AnyNode | undefined): boolean {
+  if (node?.type === 'CallExpression') return JOINING.has(calledName(node));
+  return node?.type === 'TemplateLiteral' || node?.type === 'BinaryExpression';
+}
+
+/** Recognises `readdirSync(__dirname)` and its like. */
+function listsOwnFolder(node: AnyNode): boolean {
+  if (node.type !== 'CallExpression' || !calledName(node).startsWith('readdir')) return false;
+  return node.arguments.some((argument) => lastName(argument).endsWith('dirname'));
 }
 
 /** The key of the nearest property. The statements of a method are not the value of its key. */
@@ -87,10 +108,14 @@ function textOf(node: AnyNode, variables: ReadonlyMap<string, string>): string {
     return joined([node.left, node.right]);
   }
   if (node.type !== 'CallExpression') return '*';
-  return ['join', 'resolve'].includes(calledName(node)) ? joined(node.arguments, '/') : '*';
+  return JOINING.has(calledName(node)) ? joined(node.arguments, '/') : '*';
 }
 
 function calledName({ callee }: CallExpression): string {
-  const called = callee.type === 'MemberExpression' ? callee.property : callee;
-  return called.type === 'Identifier' ? called.name : '';
+  return lastName(callee);
+}
+
+function lastName(node: AnyNode): string {
+  const last = node.type === 'MemberExpression' ? node.property : node;
+  return last.type === 'Identifier' ? last.name : '';
 }
