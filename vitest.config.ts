@@ -1,7 +1,7 @@
 /** The three projects of tests: `quick` is `npm test`; `slow` and `outside` are the second tier. */
 import { readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { defaultExclude, defineConfig } from 'vitest/config';
+import { defineConfig } from 'vitest/config';
 import manifest from './package.json' with { type: 'json' };
 import { noticeProtocols } from './scripts/protocol-lists.mjs';
 import { fillCache } from './scripts/sources/cache.mjs';
@@ -43,6 +43,7 @@ const v8 = [
 
 const common = {
   pool: 'forks',
+  runner: 'test/helpers/tier-runner.ts',
   // Modules keep no state that a test could leave behind, so files share what is loaded.
   isolate: false,
   execArgv: ['--import', new URL('scripts/sources/register.mjs', import.meta.url).href, ...v8],
@@ -58,7 +59,6 @@ const unitTests = (name: string, include: string[], tags: string, more: object) 
     include,
     tags: [{ name: 'slow' }],
     tagsFilter: [tags],
-    runner: 'test/helpers/tier-runner.ts',
     testTimeout: 120_000,
     hookTimeout: 120_000,
     ...more,
@@ -90,7 +90,6 @@ export default defineConfig({
           ...common,
           name: 'outside',
           include: ['test/outside/**/*.outside.ts', longExample],
-          exclude: [...defaultExclude, ...(process.env['SCHISM_LEFT_OUT']?.match(/\S+/g) ?? [])],
           server: native(sources),
           globalSetup: 'test/outside/setup.ts',
           setupFiles: 'test/outside/fresh-helpers.ts',

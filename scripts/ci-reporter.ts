@@ -6,9 +6,6 @@ import { appendFileSync, existsSync, readFileSync } from 'node:fs';
 import type { Reporter, TestCase, TestModule, Vitest } from 'vitest/node';
 import { reasonToSkip } from '../test/helpers/skips.ts';
 
-/** Processor seconds, by the projects of a tier: 140 seconds and 30 minutes on two cores. */
-const BUDGETS: Readonly<Record<string, number>> = { quick: 280, 'slow and outside': 3600 };
-
 export default class CiReporter implements Reporter {
   private results: string | null = null;
 
@@ -25,6 +22,10 @@ export default class CiReporter implements Reporter {
 
   onTestModuleEnd(file: TestModule): void {
     const { relativeModuleId: path, project, children } = file;
+    if (file.meta().isLeftOut) {
+      this.record(`left ${path} (${project.name}) did not run, because no time was left for it`);
+      return;
+    }
     for (const suite of [file, ...children.allSuites()]) {
       const errors = suite.errors();
       if (errors.length > 0) this.fail(`${path}, outside of its tests`, errors);
@@ -32,7 +33,7 @@ export default class CiReporter implements Reporter {
     for (const test of children.allTests()) this.judge(path, test);
     const { collectDuration, duration } = file.diagnostic();
     this.record(
-      `seconds ${Math.round((collectDuration + duration) / 1000)} ${project.name} ${path}`,
+      `seconds ${((collectDuration + duration) / 1000).toFixed(1)} ${project.name} ${path}`,
     );
   }
 
@@ -64,5 +65,5 @@ function timeText(tier: string): string {
   // The fields utime, stime, cutime and cstime, in hundredths of a second.
   const ticks = stat.slice(stat.lastIndexOf(')')).split(' ').slice(12, 16);
   const used = Math.round(ticks.reduce((sum, one) => sum + Number(one), 0) / 100);
-  return `${real}, and ${used} processor seconds (budget: ${BUDGETS[tier] ?? 'none'})`;
+  return `${real}, and ${used} processor seconds`;
 }

@@ -1,14 +1,16 @@
-/** Starts the longest test files first, so that both workers finish at about the same time. */
+/** Starts the guides first, and then the longest files, so that both workers finish together. */
 import { relative } from 'node:path';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
+import { GUIDES } from '../../scripts/ci-budgets.mjs';
+import { recordedSeconds } from './deadline.ts';
 import { withSlashes } from './paths.ts';
-import measured from './seconds.json' with { type: 'json' };
 
-const seconds: Readonly<Record<string, number>> = measured;
+function pathOf({ project, moduleId }: TestSpecification): string {
+  return withSlashes(relative(project.config.root, moduleId));
+}
 
-function secondsOf({ project, moduleId }: TestSpecification): number {
-  const path = withSlashes(relative(project.config.root, moduleId));
-  return seconds[`${project.name} ${path}`] ?? 0;
+function secondsOf(file: TestSpecification): number {
+  return recordedSeconds(file.project.name, pathOf(file));
 }
 
 /**
@@ -16,6 +18,7 @@ function secondsOf({ project, moduleId }: TestSpecification): number {
  * slows every later fork and collection, so the other projects run between them and the rest.
  */
 function roundOf(file: TestSpecification): number {
+  if (GUIDES.parts.test(`${file.project.name} ${pathOf(file)}`)) return -1;
   const round = ['outside', 'quick', 'slow'].indexOf(file.project.name);
   return round === 0 && secondsOf(file) < 60 ? 3 : round;
 }

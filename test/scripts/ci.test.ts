@@ -1,11 +1,10 @@
 /** CI counts each test once, in its tier, and every failure, also of what never became a test. */
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { temporaryFolder } from '../cli/harness.ts';
-import { ROTATED } from '../helpers/rotated.ts';
-import { rotationFor, USUAL_SECONDS, withinTime } from '../helpers/rotation.ts';
+import { endsInTime } from '../helpers/deadline.ts';
 import recorded from '../helpers/seconds.json' with { type: 'json' };
 import { slow } from '../helpers/slow.ts';
 
@@ -22,37 +21,29 @@ test.each([
   expect([status, stdout]).toEqual([code, expect.stringMatching(text)]);
 });
 
-const calledFor = (...changed: string[]) =>
-  rotationFor('1', changed).chosen.flatMap(({ file, cause }) => (cause ? [file] : []));
-
-test('a change runs the rotated tests of its folder', () => {
-  const ofTry = ['test/outside/try/services.outside.ts', 'test/outside/try/try.outside.ts'];
-  expect(calledFor('sim/frontends/try/login.ts', 'LICENSE')).toEqual(ofTry);
-  expect(calledFor(...ofTry)).toEqual(ofTry);
-  expect(calledFor('test/outside/disk/app.js')).toEqual(['test/outside/disk/races.outside.ts']);
+test('the summary scales the budgets to the host, and fails on none', () => {
+  const times = ['2400 outside test/outside/guide/a.ts', '1200 outside test/outside/try/jest.ts'];
+  const lines = [...times, '120 phase quick', '99 quick a.ts'].map((one) => `seconds ${one}\n`);
+  writeFileSync(`${folder}/results.txt`, lines.join(''));
+  const { status, stdout } = node('scripts/ci-summary.mjs', `${folder}/results.txt`, '2');
+  expect(stdout).toMatch(/30\.0 +26\.0 +guides \(over\)\n/);
+  expect(stdout).toMatch(/ 0\.0 +8\.0 +try and services\n/);
+  expect(stdout).toMatch(/ 2\.0 +6\.0 +npm test with its install\n/);
+  expect(status).toBe(0);
 });
 
-test('the remaining time rotates through all files', () => {
-  const rotations = Array.from({ length: 30 }, (_, commit) => rotationFor(String(commit), []));
-  const ran = new Set(rotations.flatMap(({ chosen }) => chosen.map(({ file }) => file)));
-  expect([...ran].filter((file) => existsSync(file))).toHaveLength(Object.keys(ROTATED).length);
-  expect(Math.max(...rotations.map(({ seconds }) => seconds))).toBeLessThanOrEqual(USUAL_SECONDS);
-  expect([...ran].join()).not.toMatch(/readme|properties/);
-});
-
-test('changes whose tests do not fit make CI longer', () => {
-  const paths = Object.values(ROTATED).flat();
-  expect(paths.filter((path) => !existsSync(path))).toEqual([]);
-  expect(rotationFor('1', paths)).toMatchObject({ leftOut: [], isOverTime: true });
-});
-
-test('a slow machine leaves out the longest tests that would outlast CI', () => {
-  const chosen = [300, 100, 200].map((seconds) => ({ file: 'a', seconds, cause: 'b' }));
-  const name = 'outside test/outside/jobs.outside.ts';
-  const tooLongAt = (slowdown: number) =>
-    withinTime(chosen, 300, `seconds ${slowdown * recorded[name]} ${name}\n`).tooLong;
-  expect(tooLongAt(1)).toEqual([]);
-  expect(tooLongAt(2)).toEqual([chosen[0]]);
+test('near the deadline, a slow host starts a short file, but no long one', () => {
+  const clock = vi.spyOn(Date, 'now').mockReturnValue(0);
+  onTestFinished(() => clock.mockRestore());
+  const long = 'test/outside/try/try.outside.ts';
+  const SCHISM_CI_DEADLINE = String(recorded[`outside ${long}`] + 60);
+  const starts = (path: string, SCHISM_CI_SLOWDOWN: string) =>
+    endsInTime('outside', path, { SCHISM_CI_DEADLINE, SCHISM_CI_SLOWDOWN });
+  expect([starts(long, '1'), starts(long, '2'), starts('new.ts', '2')]).toEqual([
+    true,
+    false,
+    true,
+  ]);
 });
 
 const head = `import { beforeAll, describe, test } from 'vitest';
@@ -75,7 +66,9 @@ const files = {
     test.skipIf(true)('two leaders within 1,000 runs', () => {});`,
 };
 
-slow('a failed test, a file that does not load and a skip that is not listed are failures', () => {
+function runFiles(deadline?: string) {
+  vi.stubEnv('SCHISM_CI_DEADLINE', deadline);
+  onTestFinished(() => void vi.unstubAllEnvs());
   // Inside the checkout, where the files find Vitest.
   mkdirSync('out', { recursive: true });
   const root = resolve(mkdtempSync('out/ci-'));
@@ -92,13 +85,24 @@ slow('a failed test, a file that does not load and a skip that is not listed are
     '--no-color',
     ...flags,
   );
+  return { ran, stdout: node('scripts/ci-summary.mjs', `${root}/all.txt`).stdout };
+}
+
+slow('after the deadline no file is loaded, and the summary names each', () => {
+  const { ran, stdout } = runFiles('0');
+  expect(ran.status, ran.stdout + ran.stderr).toBe(0);
+  expect(stdout).toContain('left: broken.ts (quick) did not run');
+  expect(stdout.match(/^left: /gm)).toHaveLength(6);
+});
+
+slow('a failed test, a file that does not load and a skip that is not listed are failures', () => {
+  const { ran, stdout } = runFiles();
   expect(ran.stdout, ran.stderr).toContain('FAILED mixed.ts > long 2\nits message');
   expect(ran.stdout).toContain('FAILED broken.ts, outside of its tests\ndoes not load');
   expect(ran.stdout).toContain('FAILED empty.ts, outside of its tests');
   expect(ran.stdout).toContain('skipped: it needs no-such-server on PATH');
   expect(ran.stdout).toContain('Test Files  3 failed | 2 passed | 1 skipped (6)');
   expect(ran.stdout).toContain('Tests  1 failed | 2 passed | 2 skipped (5)');
-  const { stdout } = node('scripts/ci-summary.mjs', `${root}/all.txt`);
   expect(stdout).toContain('failed: mixed.ts > no server: it did not run');
   expect(stdout).toMatch(/skipped: outside.*too long for CI[^]*time: The quick and slow tests/);
   expect(stdout).toContain('\n2 passed, 4 failed, 1 skipped\n');
