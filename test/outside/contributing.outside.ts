@@ -1,8 +1,11 @@
 /** CONTRIBUTING.md, followed in a copy of the repository; and what comes of a new folder. */
+import { execFileSync } from 'node:child_process';
+import { mkdirSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { beforeAll, expect, test } from 'vitest';
 import { pagesOf } from '../../scripts/site/pages.ts';
+import { isSoak } from '../helpers/amount.ts';
 import { chromiumPath, launch, missing, openPage } from '../viewer/browser.ts';
 import { checkout, copySources, initGit, Project } from './install/project.ts';
 
@@ -11,18 +14,30 @@ if (chromiumPath === null) console.log(missing);
 const copy = new Project();
 const sections = checkout.read('CONTRIBUTING.md').split('\n## ');
 
+/** Copies the checkout's packages in place of an install, which CI makes in a fresh clone. */
+async function run(line: string): Promise<string> {
+  if (isSoak) return copy.run(line);
+  if (line !== 'npm install') return copy.run(line.replaceAll('npx ', 'node_modules/.bin/'));
+  const [cwd, to] = [join(checkout.folder, 'node_modules'), join(copy.folder, 'node_modules')];
+  // Other tests write to the hidden folders meanwhile.
+  const packages = readdirSync(cwd).filter((name) => !name.startsWith('.'));
+  mkdirSync(to);
+  return execFileSync('cp', ['-RP', '.bin', ...packages, to], { cwd, encoding: 'utf8' });
+}
+
 /** Writes the files of a section, applies its additions, and gives what each command printed. */
 async function follow(heading: string): Promise<string[]> {
   const section = sections.find((text) => text.startsWith(heading)) ?? '';
+  expect(section, heading).toContain('```');
   const printed: string[] = [];
   for (const [, language, text = ''] of section.matchAll(/^```(\w+)\n([^]*?)^```/gm)) {
     const lines = text.trimEnd().split('\n');
     const path = lines[0]?.split(' ')[1] ?? '';
-    if (language === 'sh') for (const line of lines) printed.push(await copy.run(line));
+    if (language === 'sh') for (const line of lines) printed.push(await run(line));
     else if (language === 'ts') copy.write(path, text);
     else {
       const [, after = '', ...added] = lines.map((line) => `${line.slice(1)}\n`);
-      copy.write(path, copy.read(path).replace(after, after + added.join('')));
+      copy.edit(path, after, after + added.join(''));
     }
   }
   return printed;

@@ -3,9 +3,10 @@
  * side, so none of them may write to `dist/` or install into `scripts/tools`.
  */
 import { execSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readdirSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, realpathSync } from 'node:fs';
+import { rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import type { TestProject } from 'vitest/node';
 import { installExtras } from '../../scripts/extras.mjs';
 
@@ -28,6 +29,18 @@ function keepCertificatesForInstalls(): void {
   Object.assign(process.env, { npm_config_cafile: file, YARN_HTTPS_CA_FILE_PATH: file });
 }
 
+/**
+ * Links the checkout's compiled C and empty Postgres cluster, which each copy would build again.
+ * Their names are hashes of their inputs, so a package that lacks a source still fails.
+ */
+function shareNativeCache(root: string, installed: string): void {
+  const cache = 'node_modules/.cache/schism-servers';
+  const link = join(installed, 'node_modules/schism', cache);
+  mkdirSync(join(root, cache), { recursive: true });
+  mkdirSync(dirname(link), { recursive: true });
+  symlinkSync(join(root, cache), link, 'junction');
+}
+
 export function setup(project: TestProject): () => void {
   keepCertificatesForInstalls();
   const folder = realpathSync(mkdtempSync(join(tmpdir(), 'schism-packed-')));
@@ -40,7 +53,10 @@ export function setup(project: TestProject): () => void {
   mkdirSync(installed);
   writeFileSync(join(installed, 'package.json'), '{ "name": "mine", "private": true }\n');
   const flags = '--save-dev --silent --no-audit --no-fund --prefer-offline --prefix .';
-  execSync(`npm install ${flags} "${tarball}"`, { ...options, cwd: installed });
+  // Schism's dependencies go below it, so that a copy collides with no package of a project.
+  const command = `npm install ${flags} --install-strategy=shallow "${tarball}"`;
+  execSync(command, { ...options, cwd: installed });
+  shareNativeCache(project.config.root, installed);
   // Go would compile its standard library twice for each target: with this flag and without.
   process.env['GOFLAGS'] = `${process.env['GOFLAGS'] ?? ''} -trimpath`;
   project.provide('tarball', tarball);

@@ -5,6 +5,8 @@ import { join } from 'node:path';
 import type { Soak } from './soak.ts';
 
 const root = join(import.meta.dirname, '../..');
+/** The imports of a file that has a longer version. */
+const SHORTENS = /\/(?:amount|journey)\.ts'/;
 
 function suite(ending: string): Soak {
   return {
@@ -15,7 +17,7 @@ function suite(ending: string): Soak {
       const files = readdirSync(join(root, 'test'), { recursive: true, encoding: 'utf8' })
         .filter((path) => path.endsWith(ending))
         .map((path) => join('test', path))
-        .filter((path) => readFileSync(join(root, path), 'utf8').includes('helpers/amount.ts'));
+        .filter((path) => SHORTENS.test(readFileSync(join(root, path), 'utf8')));
       const env = { ...process.env, SCHISM_SOAK: '1' };
       const command = `npm run test:all -- ${files.join(' ')}`;
       const { status } = spawnSync(command, { cwd: root, env, shell: true, stdio: 'inherit' });

@@ -1,12 +1,11 @@
 /** From the installed package to a report in a browser. */
-import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
 import { chromiumPath, launch, missing, openPage } from '../../viewer/browser.ts';
 import { freePort } from '../free-port.ts';
-import { copyInstalled } from '../install/installed.ts';
+import { Journey } from '../install/journey.ts';
 import { project, root } from './project.ts';
 
 if (chromiumPath === null) console.warn(missing);
@@ -28,33 +27,35 @@ setInterval(() => {}, 1000);
 };
 for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
 
-function shell(command: string, status: number): string {
-  const done = spawnSync(command, { cwd: folder, shell: true, encoding: 'utf8' });
-  expect(done.status, done.stdout + done.stderr).toBe(status);
-  return done.stdout + done.stderr;
-}
+const journey = new Journey(folder);
 
-test('one command leads to findings in a protocol and in programs, and each replays', () => {
-  copyInstalled(folder);
-  const said = shell('npx --no schism campaign start scenarios -n 300 -s 1 -j 2 -o page.html', 1);
+test('one command leads to findings in a protocol and in programs, and each replays', async () => {
+  await journey.installSchism();
+  const said = await journey.run(
+    'npx --no schism campaign start scenarios -n 300 -s 1 -j 2 -o page.html',
+    1,
+  );
   expect(said).toMatch(/new +always\/together.*new +lock\/mutual-exclusion/s);
   const replays = said.match(/npx --no schism replay .*/g) ?? [];
   expect(replays.length).toBeGreaterThanOrEqual(2);
   for (const replay of replays) {
-    const checked = shell(`${replay} --json`, 1);
+    const checked = await journey.run(`${replay} --json`, 1);
     expect(checked).toMatch(/"outcome":"still-fails","runs":1,/);
   }
 });
 
-test('a search of programs prints their story, without leaders or epochs', () => {
-  const said = shell('npx --no schism search scenarios/counter.yaml --seed 1 --coverage', 1);
+test('a search of programs prints their story, without leaders or epochs', async () => {
+  const said = await journey.run(
+    'npx --no schism search scenarios/counter.yaml --seed 1 --coverage',
+    1,
+  );
   expect(said).toMatch(/✗ always\/together.* ms .*▶/s);
   expect(said).not.toMatch(/a node is leader|epoch|abstract states/);
 });
 
 test('--queue says which packages it needs', async () => {
   const work = `npx --no schism campaign work --queue redis://127.0.0.1:${await freePort()}`;
-  expect(shell(work, 2)).toContain('npm install bullmq ioredis');
+  expect(await journey.run(work, 2)).toContain('npm install bullmq ioredis');
 });
 
 test.skipIf(chromiumPath === null)('the report has stories and traces', async () => {
@@ -69,7 +70,7 @@ test.skipIf(chromiumPath === null)('the report has stories and traces', async ()
   const saved = page.waitForEvent('download');
   await finding.getByText('Save the trace').click();
   await (await saved).saveAs(join(folder, 'saved.msgpack'));
-  expect(shell('npx --no schism replay saved.msgpack', 0)).toContain('the same run');
+  expect(await journey.run('npx --no schism replay saved.msgpack', 0)).toContain('the same run');
   await finding.getByText('Open in the viewer').click();
   await page.getByText('hold the lock').first().waitFor();
   expect(complaints).toEqual([]);

@@ -6,7 +6,8 @@ import { join } from 'node:path';
 import { WebSocket } from 'undici';
 import { expect, onTestFinished, test } from 'vitest';
 import { expectExcerpt, unfolded } from '../../helpers/shown.ts';
-import { blocks, checkout, Project, tarball } from '../install/project.ts';
+import { Journey } from '../install/journey.ts';
+import { blocks, checkout } from '../install/project.ts';
 import { copyLock } from '../locked.ts';
 
 const page = 'docs/your-class.md';
@@ -18,7 +19,7 @@ interface Notice {
 }
 
 /** Attaches a debugger to a replay, and lets it run to a breakpoint in `#onAppend`. */
-async function expectBreakpoint({ folder }: Project): Promise<void> {
+async function expectBreakpoint({ folder }: Journey): Promise<void> {
   const words = [`node_modules/schism/${MAIN}`, 'replay', 'out/node-1.msgpack', '--inspect'];
   const replay = spawn(process.execPath, words, { cwd: folder });
   onTestFinished(() => void replay.kill('SIGKILL'));
@@ -49,13 +50,14 @@ test('the guide leads from a class to a failing property and its replay', async 
   const [node = '', property = '', flaw = ''] = blocks(page, 'ts');
   const [start = '', runTests = '', afterwards = ''] = blocks(page, 'sh');
   const [replay = '', search = ''] = afterwards.split('\n');
-  const project = new Project();
-  await project.run(`npm install --save-dev "${tarball}"`);
+  const project = new Journey();
+  await project.installSchism();
   for (const command of start.trim().split('\n')) await project.run(command);
   for (const example of [node, property]) {
     const end = example.indexOf('\n');
     expect(project.read(example.slice('// '.length, end))).toContain(example.slice(end + 1));
   }
+  project.shorten('consensus/raft.test.ts', 40);
   expect(await project.run(runTests)).toContain('2 passed (2)');
 
   const file = 'consensus/raft.ts';
@@ -73,7 +75,7 @@ test('the guide leads from a class to a failing property and its replay', async 
 });
 
 test('two libraries pass, and liferaft counts a repeated vote twice', async () => {
-  const project = new Project();
+  const project = new Journey();
   const fixture = join(import.meta.dirname, 'project');
   cpSync(fixture, project.folder, { recursive: true });
   copyLock(fixture, project.folder);

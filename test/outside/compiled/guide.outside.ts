@@ -1,8 +1,8 @@
 /** "Test your core" is followed in each language, with the packed package in an empty folder. */
 import { beforeAll, expect, test } from 'vitest';
 import { debianRust, missingFor, missingGo } from '../../../scripts/wasm/toolchains.ts';
-import { copyInstalled } from '../install/installed.ts';
-import { checkout, Project } from '../install/project.ts';
+import { Journey } from '../install/journey.ts';
+import { checkout } from '../install/project.ts';
 import { amount } from '../../helpers/amount.ts';
 
 const [beginning = '', ...sections] = checkout.read('docs/wasm.md').split(/^## /m);
@@ -16,9 +16,9 @@ const missing = {
   Go: missingGo(),
 };
 
-const project = new Project();
-beforeAll(() => {
-  copyInstalled(project.folder);
+const project = new Journey();
+beforeAll(async () => {
+  await project.installSchism();
   project.write('.cargo/config.toml', debianRust.config);
 });
 

@@ -2,8 +2,8 @@
 import { spawnSync } from 'node:child_process';
 import { describe, expect, test } from 'vitest';
 import { expectExcerpt, NUMBERS_AND_PADDING } from '../../helpers/shown.ts';
-import { copyInstalled } from '../install/installed.ts';
-import { blocks, Project } from '../install/project.ts';
+import { Journey } from '../install/journey.ts';
+import { blocks } from '../install/project.ts';
 
 const canRun =
   process.platform === 'linux' &&
@@ -19,10 +19,10 @@ const [executable = ''] = blocks('docs/adapters.md', 'python');
 const [scenario = ''] = blocks(page, 'yaml');
 
 describe.skipIf(!canRun)('the guide to databases', () => {
-  const project = new Project();
+  const project = new Journey();
 
   test('init writes the adapter that the guide shows, and a test that passes', async () => {
-    copyInstalled(project.folder);
+    await project.installSchism();
     expect(await project.run(init)).toContain(run);
     expect(project.read('database/adapter.ts')).toBe(blocks(page, 'ts')[0]);
     expect(await project.run(run)).toMatch(/holds +workload\/register/);

@@ -1,14 +1,14 @@
 /** "Test a lock, a lease or a job" is followed step by step, with the packed package. */
-import { expect, inject, test } from 'vitest';
-import { amount } from '../../helpers/amount.ts';
+import { expect, test } from 'vitest';
 import { expectExcerpt } from '../../helpers/shown.ts';
-import { blocks, Project } from '../install/project.ts';
+import { Journey } from '../install/journey.ts';
+import { blocks } from '../install/project.ts';
 
 const page = 'docs/test-your-lock.md';
 const [install = '', run = ''] = blocks(page, 'sh');
 /** The guide names it. Its first run fails. */
 const SEED = 'SCHISM_SEED=2';
-const project = new Project();
+const project = new Journey();
 
 const linesOf = (language: string) => blocks(page, language).join('').trimEnd().split('\n');
 const changed = (sign: string) =>
@@ -19,7 +19,7 @@ const changed = (sign: string) =>
 
 test('a token that is checked before an await fails, and the fix passes', async () => {
   await project.run('npm init -y');
-  await project.run(install.replace(/\/path\/to\/\S+/, inject('tarball')));
+  await project.run(install);
   for (const text of blocks(page, 'js')) project.write(/\S+\.mjs/.exec(text)?.[0] ?? '', text);
   expect(project.read('node_modules/schism/skills/distributed-systems/SKILL.md')).toContain(
     project.read('job.test.mjs'),
@@ -28,8 +28,8 @@ test('a token that is checked before an await fails, and the fix passes', async 
   const report = await project.run(`${SEED} ${run}`, 1);
   expectExcerpt(page, blocks(page, 'text').join(''), report);
 
-  project.write('job.mjs', project.read('job.mjs').replace(changed('-'), changed('+')));
-  const runs = `runs: ${amount(20, 100)}`;
-  project.write('job.test.mjs', project.read('job.test.mjs').replace('runs: 100', runs));
+  project.edit('job.mjs', changed('-'), changed('+'));
+  // The test is strict, so each kind of fault needs a run.
+  project.shorten('job.test.mjs', 20);
   await project.run(`${SEED} ${run}`);
 });

@@ -1,13 +1,13 @@
 /** "Test your sync engine" is followed step by step, with the packed package and ShareDB. */
 import { expect, test } from 'vitest';
 import { expectExcerpt } from '../../helpers/shown.ts';
-import { copyInstalled } from '../install/installed.ts';
-import { blocks, checkout, Project } from '../install/project.ts';
+import { Journey, shortened } from '../install/journey.ts';
+import { blocks, checkout } from '../install/project.ts';
 
 const page = 'docs/test-your-sync-engine.md';
 const [installOld = '', search = '', installFixed = ''] = blocks(page, 'sh');
 const [server = '', adapter = ''] = blocks(page, 'js');
-const project = new Project();
+const project = new Journey();
 
 test('the guide shows the files of the example', () => {
   expect(server).toBe(checkout.read('scenarios/sync-engines/sharedb/server.js'));
@@ -15,14 +15,15 @@ test('the guide shows the files of the example', () => {
 });
 
 test('the old version loses an edit that it sends again, and the fixed one passes', async () => {
-  copyInstalled(project.folder);
+  await project.installSchism();
   await project.run(installOld);
   project.write('server.mjs', server);
   project.write('adapter.mjs', adapter);
   project.write('sync.yaml', blocks(page, 'yaml')[0] ?? '');
-  const report = await project.run(search, 1);
+  const brief = shortened(search, 16);
+  const report = await project.run(brief, 1);
   expect(report).toMatch(/✗ workload\/replicas[^]*→ 1 fault, \d+ → 2 requests/);
   expectExcerpt(page, blocks(page, 'text').join(''), report);
   await project.run(installFixed);
-  expect(await project.run(search)).toContain('no violation');
+  expect(await project.run(brief)).toContain('no violation');
 });

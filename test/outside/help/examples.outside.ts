@@ -6,6 +6,8 @@ import { expect, test } from 'vitest';
 import { createProgram } from '../../../sim/cli/program.ts';
 import { processIo } from '../../../sim/cli/terminal/index.ts';
 import { temporaryFolder, tinyScenario } from '../../cli/harness.ts';
+import { amount } from '../../helpers/amount.ts';
+import { RAFT_RUNS, shortened } from '../install/journey.ts';
 
 const root = temporaryFolder();
 const built = resolve('dist/sim/cli/main.js');
@@ -60,6 +62,13 @@ const commands = createProgram(processIo()).commands.map((command) => command.na
 /** This has no examples in its help. */
 const withoutExamples = ['init'];
 
+/** An example with few runs. A search needs more than the others to be conclusive. */
+function brief(line: string): string {
+  if (line === 'schism try') return `${line} --runs 4`;
+  if (!line.includes('--runs ')) return line;
+  return shortened(line, /^schism (?:search|campaign)/.test(line) ? RAFT_RUNS : 4);
+}
+
 /** A search that two helps show runs once. No other example reads its files. */
 const searched = new Set<string>();
 
@@ -70,12 +79,13 @@ test.each(['', ...commands.filter((name) => !withoutExamples.includes(name))])(
     const { output: help } = await shell(`schism ${name} --help`, folder);
     expect(help).toMatch(/^Usage: [^]*^Options:[^]*^Examples:/m);
     const examples = [...help.matchAll(/^((?: {2}# .*\n)+) {2}(.+)/gm)];
-    expect(examples.length).toBeGreaterThan(0);
+    const shown = help.slice(help.indexOf('\nExamples:')).match(/(?<=^ {2})[^#\s].*/gm);
+    expect(examples.map(([, , line]) => line)).toEqual(shown);
     for (const [, text = '', line = ''] of examples) {
       const expected = /exit[\s#]+code[\s#]+(\d+)/.exec(text)?.[1] ?? '0';
       if (searched.has(`${expected} ${line}`)) continue;
       if (line.startsWith('schism search')) searched.add(`${expected} ${line}`);
-      const { code, output } = await shell(line, folder);
+      const { code, output } = await shell(amount(brief(line), line), folder);
       expect(code, `${line}\n${output.slice(-2000)}`).toBe(Number(expected));
     }
   },

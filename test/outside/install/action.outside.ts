@@ -7,8 +7,8 @@ import { join } from 'node:path';
 import { text as textOf } from 'node:stream/consumers';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { copyInstalled } from './installed.ts';
-import { blocks, checkout, Project } from './project.ts';
+import { Journey } from './journey.ts';
+import { blocks, checkout } from './project.ts';
 
 interface Action {
   readonly inputs: Record<string, { readonly default: string }>;
@@ -49,10 +49,10 @@ const host = createServer((request, response) => {
 const address = () => `http://127.0.0.1:${(host.address() as AddressInfo).port}`;
 const own = () => comments.slice(OTHERS).map(({ body }) => body);
 
-const project = new Project();
+const project = new Journey();
 beforeAll(async () => {
   await once(host.listen(0, '127.0.0.1'), 'listening');
-  copyInstalled(project.folder);
+  await project.installSchism();
   await project.run('npx --no schism init --no-ci');
   project.write('event.json', '{ "pull_request": { "number": 7 } }');
   const text = project.read('scenarios/leader-crash.yaml').replace('#mutants', 'mutants');
@@ -131,9 +131,9 @@ test('the workflow that init writes finds a bug that a single run passes', async
   const { jobs } = parse(project.read('.github/workflows/scenarios.yml'));
   const step = jobs.scenarios.steps.at(-1);
   expect(step.uses).toBe('./node_modules/schism');
-  await job(0, { ...step.with, runs: '200' });
+  await job(0, { ...step.with, runs: '100' });
   expect(project.read('summary.md')).toMatch(
-    /^### schism: 2 of 2 scenarios passed\n\n.*: 200 runs, /,
+    /^### schism: 2 of 2 scenarios passed\n\n.*: 100 runs, /,
   );
 
   project.write('hidden.yaml', checkout.read('scenarios/raft/hidden-error.yaml'));

@@ -1,7 +1,8 @@
 /** Properties give the same verdicts, and have valid types, with each version of fast-check. */
 import { expect, test } from 'vitest';
-import { projectOn } from './nodes.ts';
-import { blocks, checkout, tarball } from './project.ts';
+import { onNode } from './nodes.ts';
+import { Journey } from './journey.ts';
+import { blocks, checkout } from './project.ts';
 
 const STORY = /\d ms {2}n\d crashes and restarts/;
 const TSC = '--strict --noEmit --skipLibCheck --module nodenext --target esnext';
@@ -11,8 +12,11 @@ test.each([
   ['4', 'plugin', 'inconclusive'],
   ['5', 'plugin', 'await fc.assert(property, { plugins: [plugin()] });'],
 ])('fast-check %s with the %s', async (version, option, withOtherOption) => {
-  const project = projectOn(version === '5' ? 'the newest' : 'this');
-  await project.run(`npm install --save-dev "${tarball}" fast-check@${version}`);
+  const project = onNode(version === '5' ? 'the newest' : 'this', new Journey());
+  await project.installSchism();
+  await project.run(`npm install --save-dev fast-check@${version}`);
+  // This fails if the range of the peer dependency excludes the version.
+  expect(await project.run('npm ls fast-check')).toContain(`fast-check@${version}`);
   project.write('versions.mjs', checkout.read('test/outside/install/project/versions.mjs'));
   await project.run(`node versions.mjs ${option} > results.json`);
   const saved = expect.stringMatching(`${STORY.source}[^]*Report +out/`);

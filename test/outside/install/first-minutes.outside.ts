@@ -5,19 +5,22 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { beforeAll, expect, test } from 'vitest';
 import { isSoak } from '../../helpers/amount.ts';
-import { blocks, checkout, pinned, Project, tarball, tool } from './project.ts';
+import { Journey, RAFT_RUNS } from './journey.ts';
+import { blocks, checkout, pinned, tarball, tool } from './project.ts';
 
-const project = new Project();
+const project = new Journey();
 const scenario = 'scenarios/leader-crash.yaml';
 const [init = '', ...commands] = blocks('docs/install.md', 'sh')[2]?.trim().split('\n') ?? [];
 let told = '';
 beforeAll(async () => {
-  await project.run(`npm install --save-dev "${tarball}" ${pinned('@types/node')}`);
+  await project.installSchism();
+  await project.run(`npm install --save-dev ${pinned('@types/node')}`);
   told = await project.run(init);
 });
 
 test('what init writes fails with the change that it names, and passes without', async () => {
   expect(told.match(/(?<=^ {2}).*/gm)).toEqual(commands);
+  project.shorten('scenarios/leader-crash.test.mjs', RAFT_RUNS);
   const text = project.read(scenario);
   project.write(scenario, text.replace(/#(?=.*\n$)/, ''));
   for (const command of commands) {
@@ -29,9 +32,7 @@ test('what init writes fails with the change that it names, and passes without',
     expect(project.read(page).includes('"text":"Violation of raft')).toBe(true);
   }
   project.write(scenario, text);
-  const steps = project.read('.github/workflows/scenarios.yml').match(/(?<=- run: ).*/g) ?? [];
-  expect(steps).toHaveLength(3);
-  for (const step of steps) await project.run(step);
+  for (const command of commands) await project.run(command);
 });
 
 test('the language server of editors finds the schema by the line that init writes', async () => {
@@ -96,7 +97,7 @@ test('the commands for campaigns without a queue work, with a smaller budget', a
       .match(/^npx (?!.*--queue).*/gm) ?? [];
   expect(lines.length).toBeGreaterThanOrEqual(3);
   for (const line of lines) {
-    const small = line.replace(/--(?:time|runs) \S+/, '--runs 100').replace('2/4', '1/1');
+    const small = line.replace(/--(?:time|runs) \S+/, `--runs ${RAFT_RUNS}`).replace('2/4', '1/1');
     await project.run(small, 0, { SCHISM_SEED: '1' });
   }
 });

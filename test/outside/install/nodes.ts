@@ -2,13 +2,12 @@
 import { spawnSync } from 'node:child_process';
 import { delimiter, dirname, resolve } from 'node:path';
 import { needs } from '../../helpers/needs.ts';
-import { Project } from './project.ts';
+import type { Project } from './project.ts';
 
 /** CI itself runs on Node 20. */
 export const nodes = ['this', 'the newest'] as const;
 
-export function projectOn(node: (typeof nodes)[number]): Project {
-  const project = new Project();
+export function onNode<Kind extends Project>(node: (typeof nodes)[number], project: Kind): Kind {
   project.env['npm_config_prefer_offline'] = 'false';
   if (node === 'this') return project;
   const platform = (...args: string[]) => spawnSync(resolve('.ci/platform'), ['newest', ...args]);

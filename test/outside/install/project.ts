@@ -6,13 +6,14 @@ import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, expect, inject, vi } from 'vitest';
+import { blocks as blocksIfAny } from '../../readme/blocks.ts';
 
 const root = join(import.meta.dirname, '../../..');
 const scratch = realpathSync(mkdtempSync(join(tmpdir(), 'schism-install-')));
 vi.setConfig({ testTimeout: 900_000, hookTimeout: 900_000 });
 afterAll(() => rmSync(scratch, { recursive: true, force: true }));
 
-type Env = Record<string, string | undefined>;
+export type Env = Record<string, string | undefined>;
 
 /**
  * A user's shell: nothing of the npm script, the test runner or the CI job that started us. Only
@@ -54,8 +55,27 @@ export class Project {
     writeFileSync(join(this.folder, file), text);
   }
 
+  /** Replaces text that has to be in the file. */
+  edit(file: string, before: string | RegExp, after: string): void {
+    const text = this.read(file);
+    expect(before).not.toBe('');
+    expect(text, file).toMatch(before);
+    this.write(
+      file,
+      text.replace(before, () => after),
+    );
+  }
+
+  /** Whether a package is installed in this version; `*` stands for any. */
+  has(name: string, version: string): boolean {
+    const manifest = `node_modules/${name}/package.json`;
+    if (!existsSync(join(this.folder, manifest))) return false;
+    return version === '*' || version === JSON.parse(this.read(manifest)).version;
+  }
+
   /** All that a command prints; it has to end with `code`. */
   async run(command: string, code = 0, env: Env = {}): Promise<string> {
+    expect(command.trim(), 'the page or output has no such command').not.toBe('');
     const options = { cwd: this.folder, env: { ...this.env, ...env }, maxBuffer: Infinity };
     const [status, text] = await new Promise<[unknown, string]>((done) => {
       exec(command, options, (error, out, err) =>
@@ -72,7 +92,12 @@ export const checkout = new Project(root);
 /** The command of a package in scripts/tools/. */
 export const tool = (path: string) => `node "${join(root, 'scripts/tools/node_modules', path)}"`;
 
-export { blocks } from '../../readme/blocks.ts';
+/** The code blocks of one language in a page, which has to have some. */
+export function blocks(page: string, language: string): string[] {
+  const found = blocksIfAny(page, language);
+  if (found.length === 0) throw new Error(`${page} has no block of ${language}`);
+  return found;
+}
 
 /** Packages at the versions with which this repository is tested. */
 export function pinned(...names: string[]): string {

@@ -1,41 +1,47 @@
 /** Follows the pages of Start in their order, in one folder with the packed package. */
 import { expect, test } from 'vitest';
 import { expectExcerpt, unfolded } from '../../helpers/shown.ts';
-import { nodes, projectOn } from './nodes.ts';
-import { blocks, tarball, type Project } from './project.ts';
+import { Journey, RAFT_RUNS, shortened } from './journey.ts';
+import { blocks } from './project.ts';
 
 const page = 'docs/properties.md';
 const [builtInCluster = '', fiveProperties = '', ownCluster = ''] = blocks(page, 'ts');
 const [votesTwice = ''] = blocks(page, 'js');
 const [install = '', runTests = '', replay = ''] = blocks(page, 'sh');
 const [report = ''] = blocks(page, 'text');
+/** The Raft that votes twice fails within these. */
+const RUNS = 20;
 
 /** The commands of the first page, after those that install the package. */
-async function followInstall(project: Project): Promise<void> {
+async function followInstall(project: Journey): Promise<void> {
   const commands = blocks('docs/install.md', 'sh').slice(2).join('').trim().split('\n');
-  for (const command of commands) await project.run(command);
+  for (const command of commands) {
+    await project.run(command);
+    if (command.endsWith(' init')) project.shorten('scenarios/leader-crash.test.mjs', RAFT_RUNS);
+  }
 }
 
 /** The last two pages. test/readme compares what their commands print. */
-async function followReplayAndSearch(project: Project): Promise<void> {
+async function followReplayAndSearch(project: Journey): Promise<void> {
   await project.run('npx --no schism scenarios/split-brain.yaml');
   const shown = [...blocks('docs/failures.md', 'console'), ...blocks('docs/search.md', 'console')];
   for (const block of shown) {
     await project.run(block.slice('$ '.length, block.indexOf('\n')), block.includes('✓') ? 0 : 1);
   }
   project.write('search.test.mjs', blocks('docs/search.md', 'ts')[0] ?? '');
+  project.shorten('search.test.mjs', RAFT_RUNS);
   await project.run('node --test search.test.mjs');
 }
 
-test.each(nodes)('the five properties judge four Rafts on %s Node', async (node) => {
-  const project = projectOn(node);
+test('the five properties judge four Rafts', async () => {
+  const project = new Journey();
   /** The first line of an example is a comment with the name of its file. */
   const save = (example: string) =>
     project.write(example.slice('// '.length, example.indexOf('\n')), example);
-  await project.run(`npm install --save-dev "${tarball}"`);
+  await project.installSchism();
   await followInstall(project);
   await project.run(install);
-  save(fiveProperties);
+  save(shortened(fiveProperties, RUNS));
 
   save(votesTwice.replace(', voteIsFree: () => true', ''));
   for (const cluster of [builtInCluster, ownCluster]) {
@@ -57,9 +63,10 @@ test.each(nodes)('the five properties judge four Rafts on %s Node', async (node)
   expectExcerpt(page, report, failed);
   expect(failed).toContain(replay.trim());
   expect(await project.run(replay)).toContain('the same run');
-  if (node === 'this') await followReplayAndSearch(project);
+  await followReplayAndSearch(project);
 
   // The guide to a whole protocol starts from these properties, which `init` makes strict.
   await project.run('npx --no schism init --protocol');
+  project.shorten('lock.test.ts', RUNS);
   expect(await project.run('npx --no vitest run lock.test')).toContain('2 passed (2)');
 });

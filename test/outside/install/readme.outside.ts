@@ -1,8 +1,10 @@
 /** The README's way into a project, and the commands of its table. */
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { nodes, projectOn } from './nodes.ts';
-import { blocks, checkout, tarball, type Project } from './project.ts';
+import { amount, isSoak } from '../../helpers/amount.ts';
+import { Journey, shortened } from './journey.ts';
+import { nodes, onNode } from './nodes.ts';
+import { blocks, checkout, Project, tarball } from './project.ts';
 
 const rows = checkout.read('README.md').match(/(?<=^\| .*\) \| `)[^`]+/gm) ?? [];
 
@@ -13,9 +15,11 @@ interface Step {
 
 /** Runs the commands of the workflow that `init` has written, and then its action. */
 async function runWorkflow(project: Project): Promise<void> {
-  const { jobs } = parse(project.read('.github/workflows/scenarios.yml'));
+  const { jobs } = parse(shortened(project.read('.github/workflows/scenarios.yml'), 100));
   const steps: Step[] = jobs.scenarios.steps;
-  for (const { run } of steps) if (run !== undefined) await project.run(run);
+  const commands = steps.flatMap(({ run }) => run ?? []);
+  expect(commands).toHaveLength(3);
+  for (const command of commands) await project.run(command);
   const { inputs, runs } = parse(project.read('node_modules/schism/action.yml'));
   const [action] = runs.steps;
   const input = (_all: string, name: string) => steps.at(-1)?.with?.[name] ?? inputs[name].default;
@@ -23,18 +27,21 @@ async function runWorkflow(project: Project): Promise<void> {
   for (const [name, text] of Object.entries<string>(action.env)) {
     env[name] = text.replace(/\$\{\{ inputs\.([\w-]+) }}/, input);
   }
-  expect(await project.run(action.run, 0, env)).toContain('2,000 runs');
+  expect(await project.run(action.run, 0, env)).toContain(amount('100 runs', '2,000 runs'));
 }
 
 test.each(nodes)('the commands of the README work as printed on %s Node', async (node) => {
-  const project = projectOn(node);
+  const isLiteral = node === 'this' || isSoak;
+  const project = onNode(node, isLiteral ? new Project() : new Journey());
   const [[scenario] = [], [search, replay] = [], install = []] = blocks('README.md', 'sh').map(
     (block) => block.trim().split('\n'),
   );
   const runInProject = (line = 'false', code = 0) =>
     project.run(line.replace(/.*npm run sim --/, 'npx --no schism'), code);
   for (const line of install) await project.run(line.replace(/\/path\/to\/\S+/, tarball));
-  await runWorkflow(project);
+  if (isLiteral) await runWorkflow(project);
+  // The shared install has the last fast-check that supports this Node.
+  else await project.run('npm install fast-check@latest');
   project.write('vote.mjs', blocks('README.md', 'ts')[0] ?? '');
   expect(await project.run('node vote.mjs', 1)).toContain('raft/election-safety');
   await runInProject(scenario);

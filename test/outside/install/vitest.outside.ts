@@ -3,8 +3,8 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { beforeAll, expect, test } from 'vitest';
 import { fetchSecondNode, versions } from '../../../scripts/second-node.mjs';
-import { copyInstalled } from './installed.ts';
-import { pinned, Project } from './project.ts';
+import { Journey } from './journey.ts';
+import { pinned } from './project.ts';
 
 const VITEST = 'node_modules/vitest/vitest.mjs';
 const COMMIT =
@@ -25,11 +25,11 @@ const FILES = {
     }));`,
 };
 
-const project = new Project();
+const project = new Journey();
 
 // The test that `init` writes is unrelated to the prices, and must never run.
 beforeAll(async () => {
-  copyInstalled(project.folder);
+  await project.installSchism();
   await project.run('npx --no schism init --programs');
 });
 

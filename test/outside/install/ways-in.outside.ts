@@ -3,6 +3,7 @@ import { delimiter, dirname } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { fetchSecondNode, versions } from '../../../scripts/second-node.mjs';
 import { isSoak } from '../../helpers/amount.ts';
+import { RAFT_RUNS, shortened } from './journey.ts';
 import { blocks, checkout, pinned, Project, repository, tarball, tool } from './project.ts';
 
 const page = 'docs/install.md';
@@ -48,7 +49,7 @@ async function installed(manager: Manager, source: 'tarball' | 'git', major: num
   }
   const [name = ''] = manager.split(' ');
   const lines = blocks(page, 'sh')[source === 'git' ? 1 : 0]?.split('\n') ?? [];
-  const line = lines.find((one) => one.startsWith(`${name} `)) ?? '';
+  const line = lines.find((one) => one.startsWith(`${name} `)) ?? 'false';
   await project.run(`${filled(line).replace(name, managers[manager])} ${clients}`);
   return project;
 }
@@ -104,6 +105,9 @@ test.each([...ways, ...(isSoak ? otherWays : [])])(
 
     const commands = await begin(project, manager, runner === 'vitest' ? '--protocol' : '');
     expect(commands).toHaveLength(runner === 'vitest' ? 3 : 2);
+    const [file, runs] =
+      runner === 'vitest' ? ['lock.test.ts', 20] : ['scenarios/leader-crash.test.mjs', RAFT_RUNS];
+    project.write(file, shortened(project.read(file), runs));
     for (const command of commands)
       await project.run(command.replace('vitest run', '$& --testTimeout 600000'));
     if (runner === 'vitest') await project.run(`${tool('typescript/bin/tsc')} -p .`);

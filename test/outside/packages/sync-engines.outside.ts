@@ -3,20 +3,21 @@ import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { isSoak } from '../../helpers/amount.ts';
-import { copyInstalled } from '../install/installed.ts';
+import { Journey } from '../install/journey.ts';
 import { checkout, Project, tarball } from '../install/project.ts';
 
 const INSTALL = 'npm install --legacy-peer-deps --ignore-scripts';
 const FOLDER = join(checkout.folder, 'scenarios/sync-engines');
 
 test('a search finds the event that socket.io delivers twice', async () => {
-  const project = new Project();
+  const project = new Journey();
   cpSync(FOLDER, project.folder, { recursive: true });
   const { dependencies } = JSON.parse(project.read('package.json'));
   const packages = ['socket.io', 'socket.io-client'].map((name) => `${name}@${dependencies[name]}`);
-  // This replaces package.json, so that npm leaves out the other libraries.
-  copyInstalled(project.folder);
-  await project.run(`${INSTALL} ${packages.join(' ')}`);
+  // Leaves out the other libraries.
+  project.write('package.json', '{}');
+  await project.installSchism();
+  await project.run(`npm install ${packages.join(' ')}`);
   const search = 'npx --no schism search socket-io.yaml --seed 1 --runs 1000 --max-failures 1';
   expect(await project.run(search, 1)).toMatch(/recovered = true, repeated = \[\d/);
 });

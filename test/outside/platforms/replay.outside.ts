@@ -31,6 +31,7 @@ function record(trace: string): void {
 
 beforeAll(() => {
   cpSync(join(import.meta.dirname, 'project'), project, { recursive: true });
+  writeFileSync(join(project, 'package.json'), '{}');
   copyInstalled(project);
   for (const trace of STORED) cpSync(join('traces', trace), join(project, trace));
   record('program.msgpack');

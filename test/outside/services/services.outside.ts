@@ -3,7 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { unfolded } from '../../helpers/shown.ts';
-import { Project, tarball } from '../install/project.ts';
+import { copyInstalled } from '../install/installed.ts';
+import { Project } from '../install/project.ts';
 import { isSoak } from '../../helpers/amount.ts';
 import { addLogin, build, copyService, fix, install, type Service } from './services.ts';
 import { useMemoryForFiles } from '../in-memory.ts';
@@ -17,7 +18,10 @@ const env = { SCHISM_SEED: '1', TMPDIR: tmpdir() };
 // In CI, frameworks.outside.ts runs NestJS and Next.js.
 const services: Service[] = isSoak ? ['shop', 'billing', 'notes'] : ['shop'];
 
-beforeAll(() => install(project.folder, tarball, services));
+beforeAll(async () => {
+  await install(project.folder, null, services);
+  copyInstalled(project.folder);
+});
 
 /** Builds the service with its bug, and returns the output of a command that has to fail. */
 async function runBroken(service: Service, command: string): Promise<string> {

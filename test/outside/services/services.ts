@@ -98,10 +98,10 @@ async function run(command: string, cwd: string): Promise<void> {
   await promisify(exec)(command, { cwd, env: { ...process.env, ...offline } });
 }
 
-/** Installs the packed Schism and these services' packages, by the framework tests' lockfile. */
+/** Installs these services' packages by the framework tests' lockfile, and the tarball if any. */
 export async function install(
   folder: string,
-  tarball: string,
+  tarball: string | null,
   services: readonly Service[],
 ): Promise<void> {
   const dependencies: Record<string, string> = {};
@@ -115,7 +115,7 @@ export async function install(
   writeFileSync(join(folder, 'package.json'), JSON.stringify({ dependencies }));
   copyLock(join(import.meta.dirname, '../frameworks/project'), folder);
   const flags = '--legacy-peer-deps --ignore-scripts --no-audit --no-fund --prefer-offline';
-  await run(`npm install ${flags} "${tarball}"`, folder);
+  await run(`npm install ${flags} ${tarball === null ? '' : `"${tarball}"`}`, folder);
 }
 
 /** Replaces everything in the folder, except for `node_modules`, with the files of a service. */

@@ -2,7 +2,8 @@
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { Project, tarball } from '../install/project.ts';
+import { copyInstalled } from '../install/installed.ts';
+import { Journey } from '../install/journey.ts';
 import { isSoak } from '../../helpers/amount.ts';
 import { copyLock } from '../locked.ts';
 
@@ -67,13 +68,14 @@ describe.each([
   ['29.7.0', 'commonjs'],
   ['30.5.2', 'nodenext'],
 ])('Jest %s', (version, module) => {
-  const project = new Project();
+  const project = new Journey();
   const configure = (manifest: object) => project.write('package.json', JSON.stringify(manifest));
   beforeAll(async () => {
     const locked = join(import.meta.dirname, `jest-${version.split('.')[0]}`);
     cpSync(locked, project.folder, { recursive: true });
     copyLock(locked, project.folder);
-    await project.run(`npm install --save-dev "${tarball}"`);
+    await project.run('npm ci');
+    copyInstalled(project.folder);
     project.write('src/app.cjs', app);
     project.write('src/raft.yaml', 'protocol: raft\ncluster_config: { nodes: 3 }\nduration: 1s\n');
   });
@@ -104,7 +106,7 @@ describe.each([
     const head = [...importing, "import { jest } from '@jest/globals';"];
     project.write('src/imported.test.js', `${head.join('\n')}${tests}`);
     const said = await project.run('npx --no jest imported --testTimeout 60000', 0, {
-      NODE_OPTIONS: '--experimental-vm-modules',
+      NODE_OPTIONS: `${project.env['NODE_OPTIONS'] ?? ''} --experimental-vm-modules`,
     });
     expect(said).toContain('6 passed');
     await expectInitWorks('shop');
