@@ -90,22 +90,27 @@ function acceptPost(
   effects: BroadcastEffects,
 ): void {
   state.waiting.push(post);
-  deliver(rules, state, effects);
-  if (state.waiting.at(-1) === post) {
-    effects.note?.(
-      'hold-back',
-      `holds back "${post.text}": ${obstacle(rules, state, post, effects)}`,
-    );
+  const obstacle = deliver(rules, state, effects);
+  if (obstacle !== null && state.waiting.at(-1) === post) {
+    effects.note?.('hold-back', holdsBack(post, obstacle));
   }
   effects.persist();
 }
 
-/** Delivers all deliverable posts in arrival order. */
-function deliver(rules: BroadcastRules, state: BroadcastState, effects: BroadcastEffects): void {
+/** Delivers all deliverable posts in arrival order. Returns why the last of the others waits. */
+function deliver(
+  rules: BroadcastRules,
+  state: BroadcastState,
+  effects: BroadcastEffects,
+): Obstacle | null {
   for (;;) {
-    const next = state.waiting.findIndex((post) => isDue(rules, state, post, effects));
+    let obstacle: Obstacle | null = null;
+    const next = state.waiting.findIndex((post) => {
+      obstacle = obstacleTo(rules, state, post, effects);
+      return obstacle === null;
+    });
     const [post] = next < 0 ? [] : state.waiting.splice(next, 1);
-    if (post === undefined) return;
+    if (post === undefined) return obstacle;
     state.delivered.push(post);
     state.counts = { ...state.counts, [post.author]: (state.counts[post.author] ?? 0) + 1 };
     if (state.options.order !== 'total' || !rules.isSequencer(effects.self, effects.nodes))
@@ -118,35 +123,34 @@ function deliver(rules: BroadcastRules, state: BroadcastState, effects: Broadcas
   }
 }
 
-/** The sequencer delivers in causal order, and all other nodes follow its sequence. */
-function isDue(
+type Obstacle = 'sequencer' | 'author' | 'context';
+
+/**
+ * Why a post is not due, or null if it is. The sequencer delivers in causal order, and all other
+ * nodes follow its sequence.
+ */
+function obstacleTo(
   rules: BroadcastRules,
   { options, counts, places, delivered }: BroadcastState,
   post: Post,
   { self, nodes }: BroadcastEffects,
-): boolean {
+): Obstacle | null {
   const { order } = options;
-  if (order === 'none') return true;
+  if (order === 'none') return null;
   if (order === 'total' && !rules.isSequencer(self, nodes)) {
-    return places[delivered.length + 1] === idOf(post);
+    return places[delivered.length + 1] === idOf(post) ? null : 'sequencer';
   }
-  if (!rules.isNextOfAuthor(post, counts)) return false;
-  return order === 'fifo' || rules.hasContext(post, counts);
+  if (!rules.isNextOfAuthor(post, counts)) return 'author';
+  return order === 'fifo' || rules.hasContext(post, counts) ? null : 'context';
 }
 
-/** Why a post is not due. */
-function obstacle(
-  rules: BroadcastRules,
-  { options, counts }: BroadcastState,
-  post: Post,
-  { self, nodes }: BroadcastEffects,
-): string {
-  if (options.order === 'total' && !rules.isSequencer(self, nodes)) {
-    return 'it waits for the order of the sequencer';
-  }
-  return rules.isNextOfAuthor(post, counts)
-    ? `it has not delivered all that ${post.author} had read`
-    : `that is not the next post of ${post.author}`;
+function holdsBack({ text, author }: Post, obstacle: Obstacle): string {
+  const reasons = {
+    sequencer: 'it waits for the order of the sequencer',
+    author: `that is not the next post of ${author}`,
+    context: `it has not delivered all that ${author} had read`,
+  };
+  return `holds back "${text}": ${reasons[obstacle]}`;
 }
 
 function summary({ delivered, waiting, sent, options }: BroadcastState): string {

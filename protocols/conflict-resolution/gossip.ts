@@ -83,26 +83,21 @@ function merge(
   { key, state: theirs, updates: known, total }: KeyedItem,
   effects: ConflictEffects,
 ): boolean {
-  const { type } = state.options;
+  const { options } = state;
+  const type = rules.types[options.type];
   const arriving = { state: theirs, updates: known };
   const own = itemOf(rules, state, key);
-  const merged = rules.merges(rules.types[type], own.state, arriving.state);
+  const merged = rules.merges(type, own.state, arriving.state);
   const updates = join(own.updates, arriving.updates);
   if (updates === own.updates && isSameData(merged, own.state)) return false;
   // After the merge this replica has all that the sender had, so any more were unknown to it.
   const isConflict = total === undefined ? areConcurrent(own.updates, known) : sum(updates) > total;
   if (isConflict) {
     state.conflicts++;
-    const strategy = type === 'lww-register' ? 'LWW' : type;
+    const strategy = options.type === 'lww-register' ? 'LWW' : options.type;
     effects.log({ event: 'conflict_resolved', context: { key, strategy } });
     if (effects.note) {
-      noteConflict(effects.note, state.options, {
-        type: rules.types[type],
-        key,
-        own: own.state,
-        arriving: theirs,
-        merged,
-      });
+      noteConflict(effects.note, options, { type, key, own: own.state, arriving: theirs, merged });
     }
   }
   storeItem(state, key, { state: merged, updates }, arriving);

@@ -21,7 +21,8 @@ type Note = WriteNote<keyof typeof notes>;
 
 /** The states that a merge was given, and its result. Notes read them, and assume no rule. */
 interface Merge {
-  readonly type: ReplicatedType;
+  /** States are opaque, so a note reads them as a client would. */
+  readonly type: Pick<ReplicatedType, 'value'>;
   readonly key: string;
   readonly own: Plain;
   readonly arriving: Plain;

@@ -131,7 +131,9 @@ export function acceptOrder(
   effects: PbftEffects,
 ): void {
   const slot = accepted(state, order, batch);
-  if (effects.note) notes.ifOtherDigest(rules, slot, [...slot.prepares, ...slot.commits], effects);
+  for (const vote of [...slot.prepares, ...slot.commits]) {
+    if (isForOtherDigest(rules, slot, vote)) effects.note?.(...notes.otherDigest(slot, vote));
+  }
   if (order.sequence > state.lastExecuted) noteWaiting(rules, state, batch ?? []);
   if (isPrimary(state)) {
     state.slots.set(slot);
@@ -165,12 +167,18 @@ export function onVote(rules: PbftRules, state: PbftState, vote: Vote, effects: 
     effects.note?.(...notes.badSignature(vote));
     return;
   }
-  if (effects.note) notes.ifOtherDigest(rules, slot, [vote], effects);
+  if (isForOtherDigest(rules, slot, vote)) effects.note?.(...notes.otherDigest(slot, vote));
   const voted = draftOf(slot);
   if (vote.type === 'Prepare') voted.prepares = rules.addVote(slot.prepares, vote);
   else voted.commits = rules.addVote(slot.commits, vote);
   state.slots.set(voted);
   advanceSlot(rules, state, sequence, effects);
+}
+
+/** Whether a vote of the pre-prepare's view has another digest, and so does not count. */
+function isForOtherDigest(rules: PbftRules, { prePrepare }: Slot, vote: Vote): boolean {
+  if (prePrepare?.view !== vote.view || prePrepare.digest === vote.digest) return false;
+  return !rules.matches(vote, prePrepare);
 }
 
 /** Whether a quorum has already voted, so that this vote changes nothing. */

@@ -10,7 +10,6 @@ import type { Slot } from './message-log.ts';
 import type { Assignment, Batch, BatchReply, NewView, PbftEffects } from './messages.ts';
 import type { PrePrepare, SignedRequest, ViewChange, Vote } from './messages.ts';
 import type { PbftNoteKind } from './note-kinds.ts';
-import type { PbftRules } from './rules.ts';
 import { isNewViewSigned } from './signatures.ts';
 import { primaryOf, type PbftState } from './state.ts';
 
@@ -50,19 +49,10 @@ export function secondOrder({ sequence, batch }: Slot, offered: Batch): Note {
   return ['second-order', `refuses ${batchText(offered)} at ${sequence}: ${reason}`];
 }
 
-/** Writes a note for each of these votes that does not count for the slot's pre-prepare. */
-export function ifOtherDigest(
-  rules: PbftRules,
-  { sequence, prePrepare, batch }: Slot,
-  votes: readonly Vote[],
-  effects: PbftEffects,
-): void {
-  for (const vote of votes) {
-    if (prePrepare?.view !== vote.view || rules.matches(vote, prePrepare)) continue;
-    const decision = `does not count ${vote.replica}'s ${vote.type} at ${sequence}`;
-    const reason = `it has accepted ${batchText(batch)} there, and the vote is for another digest`;
-    effects.note?.('other-digest', `${decision}: ${reason}`);
-  }
+export function otherDigest({ sequence, batch }: Slot, vote: Vote): Note {
+  const decision = `does not count ${vote.replica}'s ${vote.type} at ${sequence}`;
+  const reason = `it has accepted ${batchText(batch)} there, and the vote is for another digest`;
+  return ['other-digest', `${decision}: ${reason}`];
 }
 
 export function duplicate(request: SignedRequest): Note {
@@ -80,13 +70,11 @@ export function rollback({ view }: PbftState, sequence: number, batch: Batch): N
   return ['rollback', `rolls back ${batchText(batch)} at ${sequence}: ${reason}`];
 }
 
-export function timeout(rules: PbftRules, state: PbftState): Note {
-  const { view, isActive, lastExecuted, options, failures } = state;
+export function timeout({ view, isActive, lastExecuted }: PbftState, waitedMs: number): Note {
   const asks = `asks for view ${view + 1}`;
   if (isActive) {
     return ['view-timeout', `${asks}: it has timed out waiting for number ${lastExecuted + 1}`];
   }
-  const waitedMs = rules.timeoutMs(options, failures);
   return ['new-view-timeout', `${asks}: it has waited ${waitedMs} ms for view ${view} to begin`];
 }
 

@@ -11,7 +11,8 @@ import { startTimer, stopTimer } from './timers.ts';
 /** The primary has not made progress, or the next primary has not started its view in time. */
 export function onViewChangeTimer(rules: PbftRules, state: PbftState, effects: PbftEffects): void {
   state.isTimerRunning = false;
-  effects.note?.(...notes.timeout(rules, state));
+  const waitedMs = rules.timeoutMs(state.options, state.failures);
+  effects.note?.(...notes.timeout(state, waitedMs));
   changeView(rules, state, state.view + 1, effects);
 }
 

@@ -16,14 +16,21 @@ export function tallyVotes(
   state: RaftState,
   votes: readonly NodeId[],
 ): VoteResult {
-  const groups = rules.majorities(state, 'election');
-  const results = groups.map((group) => {
+  return jointVote(tallyGroups(rules, rules.majorities(state, 'election'), votes));
+}
+
+/** The result of these votes in each group of voters. */
+export function tallyGroups(
+  rules: RaftRules,
+  groups: readonly (readonly NodeId[])[],
+  votes: readonly NodeId[],
+): VoteResult[] {
+  return groups.map((group) => {
     const quorum = rules.quorum(group.length);
     // Skip the count while there are too few votes to win. This matters in large clusters.
     const granted = votes.length < quorum ? 0 : rules.votesIn(group, votes);
     return voteResult(group.length, quorum, granted, 0);
   });
-  return jointVote(results);
 }
 
 /** The highest index that this leader knows to be replicated on a quorum. */

@@ -1,9 +1,10 @@
 /** Leader election: extended Raft paper §5.2, with the restriction of §5.4.1. */
 import type { NodeId } from '../../sim/engine/index.ts';
-import { tallyVotes } from './agreement.ts';
+import { tallyGroups } from './agreement.ts';
 import { membersOf } from './membership/configuration.ts';
 import type { RaftEffects, RequestVote, RequestVoteReply } from './messages.ts';
 import * as notes from './notes.ts';
+import { jointVote } from './quorum/joint.ts';
 import { appendEntry, broadcastAppendEntries, restartHeartbeatTimer } from './replication.ts';
 import type { RaftRules } from './rules.ts';
 import {
@@ -56,18 +57,29 @@ export function onRequestVote(
     return;
   }
   const isNewTerm = adoptNewerTerm(rules, state, request.term, effects);
-  const voteGranted =
-    request.term === state.currentTerm &&
-    rules.voteIsFree(state, request.candidateId) &&
-    rules.isUpToDate(request, state.log) &&
-    (isWanted || rules.isPreferred(state, request, effects.self));
+  const refusal = whyRefused(rules, state, request, effects.self);
+  const voteGranted = refusal === null;
   if (voteGranted) state.votedFor = request.candidateId;
-  else effects.note?.(...notes.voteRefused(rules, state, request));
+  else effects.note?.(...notes.voteRefused(refusal, state, request));
   if (rules.voteRestartsTimer(voteGranted)) restartElectionTimer(rules, state, effects);
   // The reply must not be sent before the term and vote are on disk.
   if (isNewTerm || voteGranted) effects.persist();
   const term = state.currentTerm;
   effects.send(request.candidateId, { type: 'RequestVoteReply', term, voteGranted });
+}
+
+/** The first condition for a vote that the candidate does not meet, or null. */
+function whyRefused(
+  rules: RaftRules,
+  state: RaftState,
+  request: RequestVote,
+  self: NodeId,
+): notes.VoteRefusal | null {
+  if (request.term !== state.currentTerm) return 'stale-candidate';
+  if (!rules.voteIsFree(state, request.candidateId)) return 'vote-taken';
+  if (!rules.isUpToDate(request, state.log)) return 'log-behind';
+  if (request.leadershipTransfer === true) return null;
+  return rules.isPreferred(state, request, self) ? null : 'low-priority';
 }
 
 /**
@@ -105,8 +117,10 @@ export function countVote(
 ): void {
   if (state.role !== 'candidate') return;
   state.votesGranted = rules.addVote(state.votesGranted, voter);
-  if (tallyVotes(rules, state, state.votesGranted) === 'won') becomeLeader(rules, state, effects);
-  else if (effects.note) notes.ifHalfElected(rules, state, effects);
+  const groups = rules.majorities(state, 'election');
+  const results = tallyGroups(rules, groups, state.votesGranted);
+  if (jointVote(results) === 'won') becomeLeader(rules, state, effects);
+  else if (effects.note) notes.ifHalfElected(state, groups, results, effects);
 }
 
 /** Figure 2, leaders: reinitialize volatile state and append a no-op for the new term (§8). */

@@ -9,7 +9,7 @@ import type { AppendEntries, InstallSnapshot, PreVote, RequestVote } from './mes
 import type { LoggedRequest, RaftEffects } from './messages.ts';
 import type { RaftNoteKind } from './note-kinds.ts';
 import { optionsOf } from './options.ts';
-import type { RaftRules } from './rules.ts';
+import type { VoteResult } from './quorum/majority.ts';
 import { configurationOf, hasRecentLeaderContact, latestConfiguration } from './state.ts';
 import type { AskedRead, RaftState, Read } from './state.ts';
 
@@ -19,50 +19,45 @@ type Note = readonly [kind: RaftNoteKind, text: string];
 /** Longer lists of servers are only counted. */
 const MOST_NAMES = 9;
 
-export function voteRefused(rules: RaftRules, state: RaftState, request: RequestVote): Note {
+type Unfit = 'log-behind' | 'low-priority';
+export type VoteRefusal = 'stale-candidate' | 'vote-taken' | Unfit;
+export type PreVoteRefusal = 'stale-candidate' | 'leader-alive' | Unfit;
+
+export function voteRefused(why: VoteRefusal, state: RaftState, request: RequestVote): Note {
   const { currentTerm, votedFor } = state;
   const refuses = `refuses ${request.candidateId} a vote in term ${request.term}`;
-  if (request.term !== currentTerm) {
-    return ['stale-candidate', `${refuses}: it is in term ${currentTerm}`];
-  }
-  if (!rules.voteIsFree(state, request.candidateId)) {
+  if (why === 'stale-candidate') return [why, `${refuses}: it is in term ${currentTerm}`];
+  if (why === 'vote-taken') {
     const reason =
       votedFor === null
         ? 'voteIsFree forbids it, although it has not voted'
         : `it has voted for ${votedFor}`;
-    return ['vote-taken', `${refuses}: ${reason}`];
+    return [why, `${refuses}: ${reason}`];
   }
-  return unfitCandidate(rules, state, request, refuses);
+  return unfitCandidate(why, state, request, refuses);
 }
 
-export function preVoteRefused(
-  rules: RaftRules,
-  state: RaftState,
-  request: PreVote,
-  effects: RaftEffects,
-): Note {
+export function preVoteRefused(why: PreVoteRefusal, state: RaftState, request: PreVote): Note {
   const refuses = `refuses ${request.candidateId} a pre-vote`;
-  if (hasRecentLeaderContact(state, effects)) return leaderAlive(state, refuses);
-  if (request.term <= state.currentTerm) {
+  if (why === 'leader-alive') return leaderAlive(state, refuses);
+  if (why === 'stale-candidate') {
     const reason = `it is in term ${state.currentTerm} already`;
-    return ['stale-candidate', `${refuses} for term ${request.term}: ${reason}`];
+    return [why, `${refuses} for term ${request.term}: ${reason}`];
   }
-  return unfitCandidate(rules, state, request, refuses);
+  return unfitCandidate(why, state, request, refuses);
 }
 
 function unfitCandidate(
-  rules: RaftRules,
+  why: Unfit,
   { log }: RaftState,
   request: RequestVote | PreVote,
   refuses: string,
 ): Note {
-  if (rules.isUpToDate(request, log)) {
-    return ['low-priority', `${refuses}: it has a higher priority`];
-  }
+  if (why === 'low-priority') return [why, `${refuses}: it has a higher priority`];
   const own = `its log ends at ${log.lastIndex} in term ${log.lastTerm}`;
   const { candidateId, lastLogIndex, lastLogTerm } = request;
   const other = `${candidateId}'s at ${lastLogIndex} in term ${lastLogTerm}`;
-  return ['log-behind', `${refuses}: ${own}, and ${other}`];
+  return [why, `${refuses}: ${own}, and ${other}`];
 }
 
 export function voteIgnored(state: RaftState, request: RequestVote, effects: RaftEffects): Note {
@@ -86,13 +81,14 @@ export function campaignFailed(state: RaftState, { nodes }: RaftEffects): Note {
 }
 
 /** Writes a note if a candidate that has not won has a quorum in one of two groups of voters. */
-export function ifHalfElected(rules: RaftRules, state: RaftState, effects: RaftEffects): void {
-  const { votesGranted, currentTerm } = state;
-  const hasQuorum = (group: readonly NodeId[]): boolean =>
-    rules.votesIn(group, votesGranted) >= rules.quorum(group.length);
-  const groups = rules.majorities(state, 'election');
-  const won = groups.find(hasQuorum);
-  const open = groups.find((group) => !hasQuorum(group));
+export function ifHalfElected(
+  { currentTerm }: RaftState,
+  groups: readonly (readonly NodeId[])[],
+  results: readonly VoteResult[],
+  effects: RaftEffects,
+): void {
+  const won = groups.find((group, i) => group.length > 0 && results[i] === 'won');
+  const open = groups.find((_group, i) => results[i] !== 'won');
   if (won === undefined || open === undefined) return;
   const reason = `it counts a quorum of ${names(won)}, but none of ${names(open)}`;
   effects.note?.('joint-majority', `waits for more votes in term ${currentTerm}: ${reason}`);
@@ -208,9 +204,9 @@ export function followerRead({ role, lastApplied }: RaftState, { readIndex }: As
   return ['follower-read', `answers a read as a ${role}: ${reason}`];
 }
 
-export function changePostponed(rules: RaftRules, state: RaftState): Note {
+export function changePostponed(state: RaftState, isUnderWay: boolean): Note {
   const refuses = 'refuses a change of members';
-  if (rules.isChangeUnderWay(state)) {
+  if (isUnderWay) {
     const { index } = latestConfiguration(state);
     return ['change-in-progress', `${refuses}: it has not committed the one in entry ${index}`];
   }

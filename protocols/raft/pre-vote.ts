@@ -47,14 +47,24 @@ export function onPreVote(
   request: PreVote,
   effects: RaftEffects,
 ): void {
-  const voteGranted =
-    request.term > state.currentTerm &&
-    !hasRecentLeaderContact(state, effects) &&
-    rules.isUpToDate(request, state.log) &&
-    rules.isPreferred(state, request, effects.self);
-  if (!voteGranted) effects.note?.(...notes.preVoteRefused(rules, state, request, effects));
+  const refusal = whyRefused(rules, state, request, effects);
+  const voteGranted = refusal === null;
+  if (!voteGranted) effects.note?.(...notes.preVoteRefused(refusal, state, request));
   const term = voteGranted ? request.term : state.currentTerm;
   effects.send(request.candidateId, { type: 'PreVoteReply', term, voteGranted });
+}
+
+/** The first condition for a pre-vote that the candidate does not meet, or null. */
+function whyRefused(
+  rules: RaftRules,
+  state: RaftState,
+  request: PreVote,
+  effects: RaftEffects,
+): notes.PreVoteRefusal | null {
+  if (hasRecentLeaderContact(state, effects)) return 'leader-alive';
+  if (request.term <= state.currentTerm) return 'stale-candidate';
+  if (!rules.isUpToDate(request, state.log)) return 'log-behind';
+  return rules.isPreferred(state, request, effects.self) ? null : 'low-priority';
 }
 
 export function onPreVoteReply(

@@ -52,23 +52,19 @@ export function onHeartbeatTimer(
     send(state, node, match + 1, effects);
   }
   effects.setTimer('heartbeat', state.options.heartbeatMs, state.options.heartbeatMs);
-  if (effects.note) noteLongWait(rules, state, effects);
+  const needed = rules.awaited(state.options, state.nodes.length);
+  if (effects.note) noteLongWait(state, needed, effects);
 }
 
 /** Every write waits for backups. A wait is told once it has lasted for this many heartbeats. */
 const LONG_WAIT = 3;
 
-function noteLongWait(
-  rules: ReplicationRules,
-  state: ReplicationState,
-  effects: ReplicationEffects,
-): void {
-  const { log, options, nodes, waiting, stored } = state;
+function noteLongWait(state: ReplicationState, needed: number, effects: ReplicationEffects): void {
+  const { log, options, waiting, stored } = state;
   const index = waiting[0]?.index;
   if (index === undefined || index > stored) return;
   const waitedMs = effects.now() - (log.at(index)?.request?.stamp ?? 0);
   if (waitedMs < LONG_WAIT * options.heartbeatMs) return;
-  const needed = rules.awaited(options, nodes.length);
   effects.note?.('await-backups', say.awaitsBackups(state, index, needed));
 }
 

@@ -17,10 +17,8 @@ export function onFailoverTimer(
 ): void {
   if (state.role === 'primary') return;
   if (state.role === 'candidate') {
-    effects.note?.(
-      'no-view',
-      say.noView(state, rules.viewQuorum(state.options, state.nodes.length)),
-    );
+    const needed = rules.viewQuorum(state.options, state.nodes.length);
+    effects.note?.('no-view', say.noView(state, needed));
   }
   becomeBackup(state, state.epoch + 1, null, effects);
   state.role = 'candidate';

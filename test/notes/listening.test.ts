@@ -3,7 +3,8 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { Machine, requestText } from '../../protocols/common/index.ts';
 import { batchText } from '../../protocols/pbft/holdings.ts';
-import type { AnyProtocol } from '../../sim/engine/index.ts';
+import { paperRules, raft as raftWith } from '../../protocols/raft/api.ts';
+import { erase, type AnyProtocol } from '../../sim/engine/index.ts';
 import { subject } from '../../sim/load/run/index.ts';
 import { effectAt } from '../../sim/report/viewer/model/sentences.ts';
 import { States } from '../../sim/report/viewer/model/states.ts';
@@ -44,6 +45,21 @@ test('the text is built only for a listener, and the hash is the same', () => {
   const heard: unknown[] = [];
   expect(hashWith({ afterEvent() {}, onNote: (...note) => void heard.push(note) })).toBe(hash);
   expect(heard).toContainEqual([1, { kind: 'start', text: 'starts as number 2' }]);
+});
+
+test('a rule that counts its calls gives the same run, and the true reason, to a listener', () => {
+  const fields = { protocol: 'raft', cluster_config: { nodes: 3 }, duration: '1s' };
+  const hashWith = (observer: RunObserver): string => {
+    let calls = 0;
+    const protocol = erase(raftWith({ ...paperRules, voteIsFree: () => ++calls > 2 }));
+    const prepared = subject(fields).prepare('1');
+    const world = { ...prepared.world, protocol };
+    return runScenario({ ...prepared, world }, { observers: [observer] }).hash;
+  };
+  const kinds: string[] = [];
+  const hash = hashWith({ afterEvent() {}, onNote: (_node, { kind }) => void kinds.push(kind) });
+  expect(hash).toBe(hashWith({ afterEvent() {} }));
+  expect(kinds.slice(0, 2)).toEqual(['vote-taken', 'vote-taken']);
 });
 
 test('a note without a text is refused in words', () => {

@@ -22,8 +22,9 @@ export function onChangeMembership(
 ): void {
   const command = request.command as ChangeCommand;
   // Retryable: another change is in progress, or the leader has not committed in its term yet.
-  if (rules.isChangeUnderWay(state) || !rules.hasCommittedInTerm(state)) {
-    effects.note?.(...notes.changePostponed(rules, state));
+  const isUnderWay = rules.isChangeUnderWay(state);
+  if (isUnderWay || !rules.hasCommittedInTerm(state)) {
+    effects.note?.(...notes.changePostponed(state, isUnderWay));
     effects.respond(request, { type: 'error', code: 'INVALID_TERM' });
     return;
   }
