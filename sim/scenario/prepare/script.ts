@@ -3,6 +3,7 @@ import {
   actorName,
   byAge,
   eventIdentity,
+  EventKind,
   eventLabel,
   eventStem,
   expireLeases,
@@ -62,20 +63,34 @@ function performStep(world: World, step: ScriptStep, untilUs: number): string | 
 /** Work may begin further work without end. */
 const MOST_WORK = 1000;
 
-/** A schedule may leave out the background work of a class. It ends when a step needs that. */
+/**
+ * A schedule may leave out the background work and the syncs of a class. They end when a step needs
+ * that.
+ */
 function findAfterWork(world: World, name: string): PendingEvent | null {
   for (let left = MOST_WORK; left > 0 && world.violation === null; left--) {
     const event = findPending(world, name);
     if (event !== null) return event;
-    const work: PendingEvent[] = [];
-    world.schedule.each((one) => {
-      if (isWork(one) && mayHappen(world, one)) work.push(one);
-    });
-    const [oldest] = work.sort(byAge);
-    if (oldest === undefined) break;
-    world.perform(oldest);
+    const work = workBefore(world, name);
+    if (work === undefined) break;
+    world.perform(work);
   }
   return null;
+}
+
+/** The next work or sync that the named event may be waiting for. */
+function workBefore(world: World, name: string): PendingEvent | undefined {
+  const [receiver, sender] = name.replace(/\s.*/, '').split('<-');
+  const pending: PendingEvent[] = [];
+  world.schedule.each((one) => {
+    if (one.kind === EventKind.disk && mayHappen(world, one)) pending.push(one);
+  });
+  const work = pending.sort(byAge).find(isWork);
+  if (!world.config.disk.syncsSingly) return work;
+  const sync = pending.find((one) => eventStem(world, one) === `${sender ?? receiver} disk`);
+  // No work can send a message while its sender waits for a synchronous write.
+  if (sync && sender !== undefined && world.nodes[sync.actor]?.disk.blocked) return sync;
+  return work ?? sync;
 }
 
 /** A hash saved by an earlier version cannot match, so ignore it if only one event fits. */
