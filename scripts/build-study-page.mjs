@@ -1,4 +1,4 @@
-// Builds the page of `run --report`, with Observable Plot.
+// Builds the page of `run --report`, with Observable Plot. An argument names another folder for it.
 
 import { readFileSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
@@ -23,7 +23,7 @@ const licences = licencesOf(Object.keys(metafile.inputs)).replaceAll('*/', '* /'
 const script = `<script>${outputFiles[0]?.text}/*\n${licences}*/</script>`;
 const template = readFileSync(join(folder, 'index.html'), 'utf8');
 const page = template.replace('<script src="./main.tsx"></script>', () => script);
-const path = join(root, 'sim/report/viewer/bundle/study.html');
+const path = join(process.argv[2] ?? join(root, 'sim/report/viewer/bundle'), 'study.html');
 const draft = `${path}.${process.pid}`;
 write(draft, page);
 renameSync(draft, path);

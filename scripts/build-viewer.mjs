@@ -1,4 +1,4 @@
-// Builds the trace viewer into one self-contained page.
+// Builds the trace viewer into one self-contained page. An argument names another folder for it.
 //
 // A checkout runs this when it first needs the page (sim/support/package/on-demand.ts). The script
 // first builds the worker as one classic script, because a worker from a blob may not be a module.
@@ -13,7 +13,7 @@ import { viteSingleFile } from 'vite-plugin-singlefile';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const page = join(root, 'sim/report/viewer/page');
-const bundle = join(root, 'sim/report/viewer/bundle');
+const bundle = process.argv[2] ?? join(root, 'sim/report/viewer/bundle');
 const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
 
 // Stubs out the registry's code that reads folders and runs programs. A page never calls it.

@@ -6,7 +6,7 @@
 
 import { spawnSync } from 'node:child_process';
 import { copyFileSync, existsSync, mkdirSync, mkdtempSync, readdirSync } from 'node:fs';
-import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { accessSync, constants, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
 const modules = join(import.meta.dirname, '../node_modules');
@@ -41,6 +41,15 @@ export function installExtras(names = Object.keys(versions)) {
   );
   if (missing.length === 0) return;
 
+  try {
+    mkdirSync(modules, { recursive: true });
+    accessSync(modules, constants.W_OK);
+  } catch {
+    stop(
+      `This checkout is read-only. As its owner, run: npm run extras -- ${missing.join(' ')}`,
+      1,
+    );
+  }
   console.error(`Installing on first use: ${missing.join(', ')}`);
   if (!install(missing)) {
     stop(`The install failed. With a network, run: npm run extras -- ${missing.join(' ')}`, 1);
@@ -61,7 +70,6 @@ function stop(message, exitCode) {
  * @returns {boolean} whether npm succeeded
  */
 function install(missing) {
-  mkdirSync(modules, { recursive: true });
   const cwd = mkdtempSync(join(modules, '.extras-'));
   try {
     // npm skips the packages of the lock that this manifest does not need.

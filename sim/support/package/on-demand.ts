@@ -3,7 +3,9 @@
  * The installed package has no `scripts/`, so there nothing is ever built or installed.
  */
 import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { PAGES, writablePageFolder } from './page-folder.ts';
 import { packageRoot } from './root.ts';
 
 const BUILDERS = { viewer: 'build-viewer.mjs', study: 'build-study-page.mjs' } as const;
@@ -23,10 +25,16 @@ function runScript(name: string, args: readonly string[] = []): void {
   });
 }
 
+let pageFolder: string | null = null;
+
 /** Returns the path of a built page. The file is missing only if it could not be built. */
 export function pageOnDemand(page: keyof typeof BUILDERS): string {
-  const path = pathOf(`sim/report/viewer/bundle/${page}.html`);
-  if (!existsSync(path)) runScript(BUILDERS[page]);
+  const own = pathOf(`${PAGES}/${page}.html`);
+  if (existsSync(own) || !existsSync(pathOf('scripts'))) return own;
+  pageFolder ??= writablePageFolder(pathOf('.'));
+  if (pageFolder === null) return own;
+  const path = join(pageFolder, `${page}.html`);
+  if (!existsSync(path)) runScript(BUILDERS[page], [pageFolder]);
   return path;
 }
 
