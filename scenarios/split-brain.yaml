@@ -22,5 +22,4 @@ seed: 42
 faults:
   # {minority} is the largest minority that includes the leader.
   - { when: leader elected, after: 1s, partition: [['{minority}'], ['{majority}']], for: 2s }
-shows: [leader elected, leader elected, truncate]
 expect: holds

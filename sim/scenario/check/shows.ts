@@ -34,10 +34,14 @@ function problemsOf(item: string, kinds: readonly string[], names: Names): strin
   return among.flatMap((name) => nodeProblem(name, names) ?? []);
 }
 
+/** A copy of an example has the `shows` of the example's protocol. */
+const MAY_DELETE = 'you may delete the line with `shows`';
+
 function remedyFor(item: string, kinds: readonly string[]): string {
   const near = nearest(item, [...kinds, ...conditionForms]);
-  if (near !== null) return `did you mean ${near}?`;
+  if (near !== null) return `${MAY_DELETE}, or did you mean ${near}?`;
   const declared =
     kinds.length === 0 ? 'this protocol declares no `notes`' : `kinds: ${kinds.join(', ')}`;
-  return `${declared}; conditions: ${conditionForms.join(' · ')}`;
+  const known = `${declared}; conditions: ${conditionForms.join(' · ')}`;
+  return `${MAY_DELETE} (${known})`;
 }
