@@ -45,6 +45,8 @@ export interface NodeKind {
   readonly stateOf?: (world: World) => number;
   /** What a node's state shows to the invariants, if most events leave that as it is. */
   readonly shownBy?: (state: object) => Plain;
+  /** A digest of a node's files, synced or not. */
+  readonly writtenBy?: (state: object) => Plain;
   /** What a run that has ended adds to the tally. */
   readonly tally?: (world: World, scenario: Scenario) => (readonly [TallyKey, number])[];
   /** A node's inputs and outputs so far. If present, two runs of one seed are compared by it. */

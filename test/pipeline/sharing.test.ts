@@ -61,6 +61,24 @@ slow.each([
   }),
 );
 
+slow('a counter that only restarts use does not outlive its process', () =>
+  inFolder(folder, async () => {
+    const programs = { worker: { run: './worker.cjs' } };
+    const file = writeScenario(
+      { programs, faults: { kill: true }, duration: '3s' },
+      {
+        'node_modules/ids/index.js': 'let count = 0; exports.next = () => ++count;',
+        'worker.cjs': `const fs = require('fs'), ids = require('ids');
+          fs.mkdirSync(fs.existsSync('/tmp/log') ? '/tmp/log/' + ids.next() : '/tmp/log');
+          setInterval(() => {}, 200);`,
+      },
+    );
+    const ran = await search(file, '--jobs', '1');
+    expect(ran.err).toContain('shared the state of ids;');
+    expect(brief(verdictIn(ran))).toBe('failed programs/no-uncaught-error');
+  }),
+);
+
 const faults = [{ at: '600ms', for: '100ms', kill: ['db'] }];
 
 slow.each([

@@ -1,9 +1,10 @@
 /**
- * Keeps shared packages from deciding a test. One early run and the failing one are repeated
- * without sharing, and the test begins anew if either differs. A check after the last run would
- * leave no time for that in a test with a time limit.
+ * Keeps shared packages from deciding a test. One or two early runs and the failing one are
+ * repeated without sharing, and the test begins anew if one differs. A check after the last run
+ * would leave no time for that in a test with a time limit.
  */
 import type { Subject } from '../../load/run/index.ts';
+import { nodeKindOf } from '../../scenario/index.ts';
 import type { Found } from '../../search/index.ts';
 import { during } from '../../support/io/index.ts';
 import type { Deadline } from '../deadline.ts';
@@ -15,6 +16,8 @@ import { sharedIn, statefulIn, withSeparate, type RepeatedRun } from './stateful
 const ACTIVITY = 'repeating a run without shared packages';
 /** `schism run` compares no more events, or a long run would cost three. */
 const MOST_EVENTS = 10_000;
+
+const RESTARTING: ReadonlySet<string> = new Set(['kill', 'crash', 'stop']);
 
 const sharedStateText = (packages: readonly string[]): string =>
   `Processes shared the state of ${packages.join(', ')}; testing again with a copy for each`;
@@ -73,14 +76,14 @@ export class SharingCheck {
     const { runs, deadline } = this;
     runs.push(run);
     if (runs.length === EARLY_RUNS || deadline.isWithin(3 * deadline.spentMs())) {
-      await this.checkEarlyRun();
+      await this.checkEarlyRuns();
     }
   }
 
   /** Throws a `SharedStateError` if the result of the search may come from sharing. */
   async confirm(found: Found | null): Promise<void> {
     if (sharedIn(this.subject).length === 0) return;
-    if (found === null) await this.checkEarlyRun();
+    if (found === null) await this.checkEarlyRuns();
     else if (!this.hasFoundState) await this.confirmFailure(failureOf(this.subject, found));
     if (this.hasFoundState) throw new SharedStateError(this.stateful);
   }
@@ -92,15 +95,32 @@ export class SharingCheck {
     if (this.hasFoundState) throw new SharedStateError(this.stateful);
   }
 
-  /** Takes the run with the most different faults, which has probably taken most error paths. */
-  private async checkEarlyRun(): Promise<void> {
-    const [run] = this.runs.toSorted((a, b) => varietyOf(b) - varietyOf(a));
-    if (this.isChecked || run === undefined || sharedIn(this.subject).length === 0) return;
+  /**
+   * Repeats the run with the most different faults, which has probably taken most error paths. If
+   * another has more restarts, it repeats that too, because some code runs only after a restart.
+   */
+  private async checkEarlyRuns(): Promise<void> {
+    const runs = this.runs.toSorted((a, b) => varietyOf(b) - varietyOf(a));
+    if (this.isChecked || runs.length === 0 || sharedIn(this.subject).length === 0) return;
     this.isChecked = true;
-    const subject = tuned(this.subject, run.seed);
-    // A short run would miss state that is first used late, and a long one costs several.
-    const timeline = run.timeline && { ...run.timeline, durationUs: subject.scenario.duration };
-    await this.check({ subject, seed: run.seed, timeline, events: Infinity });
+    const byRestarts = runs.toSorted((a, b) => this.restartsIn(b) - this.restartsIn(a));
+    for (const run of new Set([...runs.slice(0, 1), ...byRestarts.slice(0, 1)])) {
+      const subject = tuned(this.subject, run.seed);
+      // A short run would miss state that is first used late, and a long one costs several.
+      const timeline = run.timeline && { ...run.timeline, durationUs: subject.scenario.duration };
+      await this.check({ subject, seed: run.seed, timeline, events: Infinity });
+      if (this.hasFoundState || this.deadline.isOver()) return;
+    }
+  }
+
+  /** How often hosts that share a package start again within the repeated part of the run. */
+  private restartsIn({ timeline }: EarlyRun): number {
+    const { sharedPackages } = nodeKindOf(this.subject);
+    const hosts = (timeline?.faults ?? []).flatMap(({ atUs, forUs, fault }) => {
+      const hasEnded = atUs + (forUs ?? 0) < this.subject.scenario.duration;
+      return hasEnded && RESTARTING.has(fault.kind) && 'nodes' in fault ? (fault.nodes ?? []) : [];
+    });
+    return hosts.filter((host) => sharedPackages?.has(host)).length;
   }
 
   private async check(run: RepeatedRun): Promise<void> {

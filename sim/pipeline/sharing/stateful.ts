@@ -63,15 +63,16 @@ function deviationOf(
   return null;
 }
 
-/** For each event, a hash of what its node has received, printed and observed. */
+/** For each event, a hash of what its node has received, printed, observed and written. */
 async function courseOf(run: RepeatedRun, isOver: () => boolean): Promise<number[]> {
   const { subject, seed, timeline, events } = run;
-  const { fingerprint, shownBy } = nodeKindOf(subject);
+  const { fingerprint, shownBy, writtenBy } = nodeKindOf(subject);
   const course: number[] = [];
   const observer: RunObserver = {
     afterEvent({ nodes }, { event }) {
       const state = nodes[event.actor]?.state ?? null;
-      course.push(mixString(0, JSON.stringify(state && [fingerprint?.(state), shownBy?.(state)])));
+      const seen = state && [fingerprint?.(state), shownBy?.(state), writtenBy?.(state)];
+      course.push(mixString(0, JSON.stringify(seen)));
     },
   };
   const whole = prepareWith(subject, seed, timeline);

@@ -76,6 +76,7 @@ export function programsKind(
       const { shown, operations, ended } = state as ProgramState;
       return [shown, operations.version, ended !== null];
     },
+    writtenBy: (state) => (state as ProgramState).life.lastTick.diskDigest ?? null,
     cache,
     tally: (world, scenario) => countsIn(world, scenario) as [TallyKey, number][],
     fingerprint(state) {
