@@ -2,7 +2,7 @@
  * What earlier releases called a failure. Entries of `known`, regression files, traces and journals
  * still have those keys and messages, and must keep matching.
  */
-import { isNarrowedFrom } from './identity.ts';
+import { isNarrowedFrom, NO_CATCH } from './identity.ts';
 import type { Alias } from './monitor.ts';
 
 /** A finding, a violation, or a stored failure. */
@@ -45,6 +45,7 @@ export function storedAliases(keys: readonly string[]): {
 export function isFormerKey(stored: Named, present: Named): boolean {
   const { key } = stored;
   if (key === undefined || !aliasKeysOf(present).includes(key)) return false;
-  // The key of a hang or an assertion was narrowed after it had become its own alias.
+  // The key of a rejection, a hang or an assertion changed after it had become its own alias.
+  if (present.key?.includes(NO_CATCH)) return true;
   return !aliasKeysOf(stored).includes(key) || isNarrowedFrom(present.key ?? '', key);
 }

@@ -19,6 +19,9 @@ export function failureId(failure: Identified): string {
 /** In the key of a crash, these words come before the emitter. */
 export const NO_LISTENER = 'no error listener on the';
 
+/** In the key of a crash, these words come before the code that lacks a `catch`. */
+export const NO_CATCH = 'unhandled rejection';
+
 const BETWEEN_PARTS = '; ';
 
 /** A key that tells apart the failures that share `key`, as in `returned false; never true`. */

@@ -27,7 +27,7 @@ export { MOST_PENDING } from './event-queue.ts';
 export { fingerprint, fingerprintText } from './fingerprint.ts';
 export { finish, hashPlain, hex32, mix, mixNumber, mixString } from './hash.ts';
 export { failureId, failureKey, legacyKindOf, withoutValues } from './identity.ts';
-export { isNarrowedFrom, narrowedKey, NO_LISTENER } from './identity.ts';
+export { isNarrowedFrom, narrowedKey, NO_CATCH, NO_LISTENER } from './identity.ts';
 export { aliasesOf, aliasKeysOf, isFormerKey, storedAliases } from './aliases.ts';
 export type { Alias } from './monitor.ts';
 export type { KnownEffects } from './world-interface.ts';

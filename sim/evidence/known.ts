@@ -2,6 +2,7 @@
 import {
   countOf,
   isNarrowedFrom,
+  NO_CATCH,
   NO_LISTENER,
   recordsIn,
   type KnownEntry,
@@ -75,7 +76,10 @@ function aliasWarnings(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
       .filter((doubt) => doubt.entry === index)
       .filter(
         ({ name }) =>
-          name === HALF_OPEN || name.includes(NO_LISTENER) || isNarrowedFrom(name, entry.key),
+          name === HALF_OPEN ||
+          name.includes(NO_LISTENER) ||
+          name.includes(NO_CATCH) ||
+          isNarrowedFrom(name, entry.key),
       )
       .map(({ name }) => JSON.stringify(name));
     const what =

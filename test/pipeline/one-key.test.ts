@@ -29,6 +29,13 @@ file(
   'node_modules/driver/index.js',
   `class Client extends require('node:events') {}
   exports.createClient = () => new Client();
+  const text = () => process.env.TEXT ?? (Math.random() < 0.5 ? 'busy' : 'full');
+  const send = () => new Promise((_, reject) => setTimeout(function parse() {
+    reject(new Error(text()));
+  }));
+  exports.send = send;
+  exports.lock = () => setTimeout(async function renew() { await send(); });
+  exports.watch = () => setTimeout(async function poll() { await send(); });
   exports.Pool = class Pool { take() { return new Client(); } };`,
 );
 
@@ -38,7 +45,7 @@ const run = file(
   `import assert from 'node:assert/strict';
   import { Socket } from 'node:net';
   import { setTimeout as sleep } from 'node:timers/promises';
-  import { createClient, Pool } from 'driver';
+  import { createClient, lock, Pool, send, watch } from 'driver';
   import { observe } from 'schism/observe';
   const pick = (...all) => all[Math.floor(Math.random() * all.length)];
   const failure = () => new Error(process.env.TEXT ?? pick('reset', 'refused', 'closed'));
@@ -48,7 +55,24 @@ const run = file(
   const pool = new Pool();
   const read = () => pool.take();
   const write = () => pool.take();
+  const save = async () => { await send(); };
+  const refuse = async () => { throw new Error(process.env.BUGS); };
+  const work = async () => { await refuse(); };
   const bugs = {
+    count: async () => { await save('count'); },
+    lease: async () => { await save('lease'); },
+    order: () => void save('order'),
+    audit: () => void save('audit'),
+    ping: () => void send('ping'),
+    quit: () => void send('quit'),
+    get: () => void send('get').then(() => {}),
+    set: () => void send('set').then(() => {}),
+    lock,
+    watch,
+    overdrawn: work,
+    unknown: work,
+    connect() {},
+    migrate() {},
     feed: () => fail(new Socket()),
     store: () => fail(new Socket()),
     cache: () => fail(createClient()),
@@ -71,7 +95,12 @@ const run = file(
   (async () => { for (;;) await sleep(pick(500, 60_000)); })();
   observe({ works: true });
   const strike = () => process.env.BUGS.split(' ').map((name) => void bugs[name]());
-  for (const ms of [1000, 1100, 1200]) setTimeout(strike, ms);`,
+  for (const ms of [1000, 1100, 1200]) setTimeout(strike, ms);
+  async function main() {
+    if (process.env.BUGS === 'connect') await send('connect');
+    if (process.env.BUGS === 'migrate') await send('migrate');
+  }
+  await main();`,
 );
 
 const server = file(
@@ -108,6 +137,13 @@ slow.each([
   ['cache', 'queue'],
   ['pool', 'cache'],
   ['feed', 'rejection'],
+  ['count', 'lease'],
+  ['order', 'audit'],
+  ['ping', 'quit'],
+  ['get', 'set'],
+  ['lock', 'watch'],
+  ['overdrawn', 'unknown'],
+  ['connect', 'migrate'],
   ['loss', 'double'],
   ['greeting', 'reply'],
 ])('the entry for %s accepts it with every seed, and never %s', async (one, other) => {
@@ -128,6 +164,18 @@ slow('keys of version 0.9.0 still match', async () => {
   expect(isFormerKey({ key }, present)).toBe(true);
   // Today, that key belongs to another crash with the same error.
   expect(isFormerKey({ key, formerKey: key }, present)).toBe(false);
+});
+
+slow('the key of a rejection in version 0.10.0 still matches', async () => {
+  const key = 'app: Error: busy in parse';
+  const [first] = await runsWith('lock', [{ invariant: CRASH, key }], { TEXT: 'busy' });
+  const present = first?.violation ?? {};
+  expect(present).toMatchObject({
+    key: 'app: unhandled rejection in renew of driver',
+    formerKey: key,
+    isKnown: true,
+  });
+  expect(isFormerKey({ key, formerKey: key }, present)).toBe(true);
 });
 
 slow.each(['feed', 'rejection', 'loss'])('with `continue`, a process survives %s', async (bug) => {

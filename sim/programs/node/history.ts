@@ -2,7 +2,9 @@
 import { isDeepStrictEqual } from 'node:util';
 import { emptyTick, Step, type Disk, type NameOf, type Tick } from '../machine/index.ts';
 import { HeapWatch } from './heap.ts';
-import { EmitterReplays } from './held/emitter-replay.ts';
+import { Emitters } from './held/emitters.ts';
+import { Rejections } from './held/rejections.ts';
+import { UncaughtReplays } from './held/uncaught-replay.ts';
 import type { Instance } from './inside/instance.ts';
 import type { StartOptions } from './inside/running.ts';
 
@@ -34,7 +36,10 @@ export class TickCache {
   /** Describes the tick in progress, if it times out. */
   explainTimeout: (() => string) | null = null;
   readonly heap = new HeapWatch();
-  readonly emitters = new EmitterReplays();
+  readonly uncaught = {
+    event: new UncaughtReplays(Emitters),
+    rejection: new UncaughtReplays(Rejections),
+  };
   readonly nameOf: NameOf;
   /** The programs that have read the stack of an error in any run. */
   readonly stackReaders = new Set<StartOptions['program']>();

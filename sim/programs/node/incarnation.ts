@@ -90,9 +90,9 @@ export class Incarnation extends RecordedProcess<Origin, Tick> implements Proces
     this.last = this.last.before ?? this.last;
   }
 
-  emittersOfUncaught(): readonly (string | null)[] {
+  sourcesOfUncaught(kind: 'event' | 'rejection'): readonly (string | null)[] {
     const { realm, cache, options } = this.origin;
-    return cache.emitters.namesAt(options.id, this.last, {
+    return cache.uncaught[kind].namesAt(options.id, this.last, {
       create: () => realm.create(options, silentWorld),
       run: (it, { input, moment }) => void runTick(this.origin, it, input, moment),
     });

@@ -34,7 +34,7 @@ export interface Waits {
 }
 
 /** The hook's dispatcher, `then` and its wrapper may lie between the hook and the `await`. */
-const AWAIT_FRAMES = 4;
+export const AWAIT_FRAMES = 4;
 const SOCKET_FRAMES = 60;
 const LAST_USES = 3;
 /** A line is cut only between words, because a part of a secret could no longer be masked. */
@@ -149,13 +149,7 @@ function replay(life: Process, wanted: ReadonlySet<number>) {
   }) as () => void;
   runtime.onSocketUse = onSocketUse;
   runtime.onUncaught = (promise) => {
-    throwers = [];
-    let step = promise === undefined ? reaction : settlers.get(promise);
-    // The promise around an awaited thenable has the async function's as its parent: a cycle.
-    while (step?.parent !== undefined && isRejected(step.parent) && !throwers.includes(step)) {
-      throwers.push(step);
-      step = settlers.get(step.parent);
-    }
+    throwers = throwersFrom(promise === undefined ? reaction : settlers.get(promise), settlers);
   };
   const beforeInput = ({ steady }: { readonly steady: number }): void => {
     since = steady;
@@ -178,6 +172,21 @@ function replay(life: Process, wanted: ReadonlySet<number>) {
     stop();
   }
   return { pending: left, throwers, uses };
+}
+
+/** The reactions through which a rejection has passed, beginning with the last and outermost. */
+export function throwersFrom<Reaction extends Pick<Mark, 'parent'>>(
+  last: Reaction | undefined,
+  settlers: { get(promise: object): Reaction | undefined },
+): Reaction[] {
+  const throwers: Reaction[] = [];
+  let step = last;
+  // The promise around an awaited thenable has the async function's as its parent: a cycle.
+  while (step?.parent !== undefined && isRejected(step.parent) && !throwers.includes(step)) {
+    throwers.push(step);
+    step = settlers.get(step.parent);
+  }
+  return throwers;
 }
 
 /** The methods of `Promise` lie between the hook and the program's frame. */

@@ -1,5 +1,5 @@
 /** The key of a crash: its error and its function, without values, line numbers or other output. */
-import { aside, narrowedKey, NO_LISTENER, withoutValues } from '../../../engine/index.ts';
+import { aside, narrowedKey, NO_CATCH, NO_LISTENER, withoutValues } from '../../../engine/index.ts';
 import type { Finding } from '../../../engine/index.ts';
 import type { End, Outputs, Process, Uncaught } from '../../machine/index.ts';
 import { hasReport } from '../reports/scan.ts';
@@ -91,7 +91,7 @@ type Identity = Printed & Pick<Finding, 'aliases' | 'lacksHandler'>;
 
 /**
  * What identifies the failed end of a process of this program. `tick` is its last one. With `life`,
- * which may cost a replay, the key names an emitter without a listener.
+ * which may cost a replay, the key names what lacks a handler.
  */
 export function crashIdentity(program: string, end: End, tick?: Outputs, life?: Process): Identity {
   const fatal = tick?.uncaught?.find((one) => !one.isSurvived && one.stack === end.error);
@@ -104,22 +104,60 @@ export function crashIdentity(program: string, end: End, tick?: Outputs, life?: 
   return { key, aliases: [{ key: former.key }], stack: `${stack}\n${former.stack}` };
 }
 
-/**
- * What identifies an uncaught error of the last tick of `life`. An `error` event without a listener
- * is known by its emitter, because its text only says which fault has set it off.
- */
+/** What identifies an uncaught error of the last tick of `life`. */
 export function uncaughtIdentity(program: string, uncaught: Uncaught, life?: Process): Identity {
   const { stack, origin, assertion, differences } = uncaught;
   const printed =
     assertion === null
       ? identityAsPrinted(program, { code: 1, error: stack }).key
       : `${program}: ${assertion}`;
-  const index = life?.lastTick.uncaught?.indexOf(uncaught) ?? -1;
-  const emitter = origin === 'event' && aside(() => life?.emittersOfUncaught?.()[index]);
-  const key = emitter ? `${program}: ${NO_LISTENER} ${emitter}` : narrowedKey(printed, differences);
+  const key =
+    (life && handlerKey(program, uncaught, life, printed)) ?? narrowedKey(printed, differences);
   // No handler is the fix for a failed assertion.
   const lacksHandler = origin !== 'throw' && !stack.startsWith('AssertionError');
   return { key, stack, aliases: [{ key: printed }], ...(lacksHandler && { lacksHandler }) };
+}
+
+/** These errors show a defect where they are made. Those of `fetch` only report a fault. */
+const DEFECT = /^(?:Assertion|Reference|Range|Type)Error\b(?!: (?:fetch failed|terminated))/;
+
+/**
+ * The key that names what lacks a handler. Null if `printed`, the error and its function, suffices.
+ *
+ * 1. An `error` event is known by its emitter. Its text only says which fault has set it off.
+ * 2. A defect, such as a `TypeError`, is known by its error, whoever has called that code.
+ * 3. A rejection with an error of the user's code is known by both that error and the code that
+ *    lacks the `catch`, because one `await` may pass on the errors of many bugs.
+ * 4. Any other rejection is known by that code alone, for the same reason as an event.
+ */
+function handlerKey(
+  program: string,
+  uncaught: Uncaught,
+  life: Process,
+  printed: string,
+): string | null {
+  const { origin, stack } = uncaught;
+  const index = life.lastTick.uncaught?.indexOf(uncaught) ?? -1;
+  const sourceOf = (kind: 'event' | 'rejection'): string | null =>
+    aside(() => life.sourcesOfUncaught?.(kind)[index]) ?? null;
+  if (origin === 'event') {
+    const emitter = sourceOf('event');
+    return emitter && `${program}: ${NO_LISTENER} ${emitter}`;
+  }
+  if (DEFECT.test(stack) || uncaught.assertion !== null) return null;
+  const isOwnError = isMadeByUser(stack);
+  // A package's error that ends a top-level `await` counts as thrown.
+  const place = origin === 'rejection' || !isOwnError ? sourceOf('rejection') : null;
+  if (place === null) return null;
+  const text = `${NO_CATCH} ${place}`;
+  return isOwnError ? narrowedKey(printed, [text]) : `${program}: ${text}`;
+}
+
+/** Whether the innermost call of a stack, apart from the runtime's, is in no package. */
+function isMadeByUser(stack: string): boolean {
+  const calls = [...stack.matchAll(/^ +at (?!async )(?:.* \()?(.+):\d+:\d+\)?$/gm)];
+  const file = calls.map(([, name = '']) => name).find((name) => !RUNTIME_FILE.test(name));
+  return file !== undefined && !file.includes('node_modules/');
 }
 
 /** An error that was logged before a memory fault is not its cause, unless a runtime reports it. */

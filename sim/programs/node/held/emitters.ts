@@ -108,9 +108,11 @@ function isMethodOfPackage(site: NodeJS.CallSite): boolean {
 }
 
 /** The name of the site's function, or else of its file. */
-function scopeOf(site: NodeJS.CallSite): string {
+export function scopeOf(site: NodeJS.CallSite): string {
   const name = site.getFunctionName() ?? '';
-  return /^[\w$#]+$/.test(name) ? name : (ownPlace([site]) ?? '').replaceAll(/^.*\/|:\d+$/g, '');
+  return /^[\w$#]+$/.test(name)
+    ? name
+    : (frameOf(site)?.place ?? '').replaceAll(/^.*\/|:\d+$/g, '');
 }
 
 /** The names of an object's class and of its base classes. */

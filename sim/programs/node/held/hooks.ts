@@ -38,7 +38,7 @@ export class Hooks {
     this.add({ owner, name, real, hook });
   }
 
-  listen<Name extends 'onEvaluate' | 'onFetch' | 'onUnhandled' | 'tracer'>(
+  listen<Name extends 'onEvaluate' | 'onFetch' | 'onUncaught' | 'onUnhandled' | 'tracer'>(
     name: Name,
     hook: (typeof runtime)[Name],
   ): void {
