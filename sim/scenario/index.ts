@@ -120,4 +120,4 @@ export { cutTextWarnings } from './check/cut-texts.ts';
 export { defaultAttemptMs } from './prepare/clients.ts';
 export { RunLog } from './run-log.ts';
 export { strictValue } from './schema/strict.ts';
-export { earlierBehaviours, type EarlierBehaviour } from './schema/machine.ts';
+export { earlierBehaviours, fixedSettings, type EarlierBehaviour } from './schema/machine.ts';

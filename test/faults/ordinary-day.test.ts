@@ -35,6 +35,33 @@ function searched(options: Parameters<typeof simulate>[0]): Promise<unknown> {
 
 const FAILED = { verdict: { outcome: 'failed' } };
 
+describe('staggered starts', () => {
+  const machine = { staggered_starts: true };
+  const app = `import { observe } from 'schism/observe';
+    observe({ name: process.pid + '-' + Date.now() });
+    console.log(Date.now() % 1000);
+    setInterval(() => {}, 500);`;
+
+  slow.each([{}, { after: ['job'] }])('hold at a start and a restart, with %j', async (more) => {
+    const programs = { job: { run: './job.ts' }, app: { run: './app.ts', count: 2, ...more } };
+    const faults = [{ at: '1s', for: '1s', kill: ['app-1', 'app-2'] }];
+    const { said } = await runPrograms({ app, job: '' }, { programs, faults, machine });
+    const [a = 0, b = 0, c = 0, d = 0] = said.map((line) => Number(line.split(' ')[1]));
+    expect([b - a, d - c]).toEqual([3, 3]);
+  });
+
+  slow('make names differ, and rules wait for the last instance', async () => {
+    const options: Parameters<typeof simulate>[0] = {
+      programs: { app: { run: file('named.mjs', app), count: 3 } },
+      always: { unique: ({ app: all = [] }) => new Set(all.map(({ name }) => name)).size === 3 },
+      faults: {},
+      runs: 2,
+    };
+    expect(await searched(options)).toMatchObject(FAILED);
+    expect(await searched({ ...options, machine })).toBe('passed');
+  });
+});
+
 describe('a restarted process', () => {
   const faults = [{ at: '1s', for: '1s', kill: 'app' }];
   const app = `import { createSocket } from 'node:dgram';

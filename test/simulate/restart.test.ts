@@ -70,6 +70,13 @@ slow('a plain restart, or a longer start, excuses that crash and counts it once'
   }
 });
 
+slow('a worker that keeps crashing is reported by its last exit', async () => {
+  const worker = file("setTimeout(() => { throw new Error('no lease'); }, 20_000);");
+  const { code, out, err } = await run({ run: worker }, []);
+  expect((out + err).replaceAll(/\s+/g, ' ')).toContain('last exited with code 1: Error: no lease');
+  expect(code).toBe(3);
+});
+
 slow.each([
   [{ restart: { after: '1s', only: 'end' } }, "'start'"],
   [{ restart: 'soon' }, 'duration'],

@@ -152,6 +152,7 @@ export interface SimulateOptions<Name extends string = string> {
           Behaviour in
             | MachineBehaviour
             | 'linux'
+            | 'staggered_starts'
             | 'host_details'
             | 'minimal_proc'
             | 'timers_by_time'

@@ -5,7 +5,7 @@ import { rareIn } from '../../report/index.ts';
 import { changed, draftOf, withFields, type Subject } from '../../load/run/index.ts';
 import {
   behaviourNames,
-  earlierBehaviours,
+  fixedSettings,
   machineBehaviours,
   nodeKindOf,
   setting,
@@ -232,7 +232,7 @@ export function withMachine(subject: Subject, plan: MachinePlan | MachineName): 
     typeof plan === 'object' &&
     plan.linux === undefined &&
     plan.spares_servers !== true &&
-    earlierBehaviours.every((name) => plan[name] !== true) &&
+    fixedSettings.every((name) => plan[name] !== true) &&
     behaviourNames.every((name) => plan[name] === false);
   return withFields(subject, changed(subject, setting({ machine: isMild ? 'mild' : plan })));
 }

@@ -89,6 +89,8 @@ export function plainWorld(config: WorldConfig, scenario: Scenario): WorldConfig
     ...(typeof machine === 'object' &&
       machine.early_deadlines === true && { early_deadlines: true }),
     ...(typeof machine === 'object' && machine.still_clocks === true && { still_clocks: true }),
+    ...(typeof machine === 'object' &&
+      machine.staggered_starts === true && { staggered_starts: true }),
     spares_servers: true,
   };
   const network = { ...config.network, lossPpm: 0, duplicatePpm: 0 };

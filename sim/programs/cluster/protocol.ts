@@ -18,6 +18,7 @@ import { checkSimulated } from './not-simulated.ts';
 import { begin, firstDisk, noticesPause, placeOf, serverOf } from './phases/processes.ts';
 import { isStartUnderTest, stepAfter, wakeIn } from './phases/processes.ts';
 import { advancePhase, firstPhase, healthUrlOf } from './phases/state.ts';
+import { staggerMs } from './phases/stagger.ts';
 import { noteStartLines } from './phases/start-lines.ts';
 import type { PhaseState, Role } from './phases/state.ts';
 import { readReports, type Reporter } from './reports/index.ts';
@@ -80,6 +81,8 @@ export interface ProgramState extends PhaseState {
   ended: End | null;
   /** It has received SIGTERM. When it exits, its node is down. */
   isStopping?: true;
+  /** Its process has not started yet, because of `staggered_starts`. */
+  isStaggered?: true;
   reporter?: Reporter;
   /** It is a server under test. A trace without this mark is replayed with `spares_servers`. */
   readonly isTestedServer?: true;
@@ -99,7 +102,7 @@ type Message = AnyMessage & {
   readonly got?: number;
   readonly datagram?: Datagram;
 };
-type Timer = 'wake' | 'restart' | 'retransmit' | 'begin' | 'quiet' | 'probe';
+type Timer = 'wake' | 'restart' | 'retransmit' | 'begin' | 'launch' | 'quiet' | 'probe';
 type Actions = Effects<Message, Timer> &
   FileEffects &
   ErrorEffects &
@@ -123,6 +126,14 @@ export function programsProtocol(specs: readonly NodeSpec[]): AnyProtocol {
   const explainTimeout = () => cache.explainTimeout?.() ?? 'a step of this run does not finish';
   const onMessage = (state: ProgramState, from: NodeId, message: Message, effects: Actions) =>
     receive(state, from, message, effects, mayFail(byId.get(from), byId.get(effects.self)));
+  function launchInTurn(state: ProgramState, effects: Actions): void {
+    const spec = byId.get(effects.self) as NodeSpec;
+    const mayWait = state.life.harsh.staggered_starts === true && state.ended === null;
+    const delayMs = mayWait ? staggerMs(spec, specs) : 0;
+    if (delayMs === 0) return launch(state, spec, effects);
+    state.isStaggered = true;
+    effects.setTimer('launch', delayMs, delayMs);
+  }
   let stepsBeganMs = 0;
   const protocol = {
     name: 'programs',
@@ -150,7 +161,7 @@ export function programsProtocol(specs: readonly NodeSpec[]): AnyProtocol {
         ...firstPhase(spec.role, effects),
         ...(spec.role?.server?.isUnderTest && !machine.spares_servers && { isTestedServer: true }),
       };
-      if (state.phase !== 'waiting') launch(state, spec, effects);
+      if (state.phase !== 'waiting') launchInTurn(state, effects);
       return state;
     },
     // A message is named after its content (`GET`, `EVALSHA`), so one handler serves every name.
@@ -170,6 +181,10 @@ export function programsProtocol(specs: readonly NodeSpec[]): AnyProtocol {
         take(state, { kind: 'signal', name: 'SIGCONT' }, effects),
       begin(state: ProgramState, effects: Actions): void {
         state.phase = 'starting';
+        launchInTurn(state, effects);
+      },
+      launch(state: ProgramState, effects: Actions): void {
+        delete state.isStaggered;
         launch(state, byId.get(effects.self) as NodeSpec, effects);
       },
       input: (state: ProgramState, effects: Actions, text: string) =>
@@ -198,7 +213,7 @@ export function programsProtocol(specs: readonly NodeSpec[]): AnyProtocol {
       state.isStopping = true;
       const name = byId.get(effects.self)?.stopSignal ?? 'SIGTERM';
       take(state, { kind: 'signal', name }, effects);
-      if (state.ended !== null) effects.exit?.();
+      if (state.ended !== null || state.isStaggered) effects.exit?.();
     },
     onKill(state: ProgramState, effects: Actions): void {
       take(state, { kind: 'hang up' }, effects);
@@ -234,9 +249,9 @@ export function programsProtocol(specs: readonly NodeSpec[]): AnyProtocol {
 
 /** Starts a process of the node's command in place of the one that has ended. */
 function replace(state: ProgramState, effects: Actions, step?: number, disk?: Disk): void {
-  const { spec, cache } = placeOf(state.life);
+  const { spec, cache, lastExit } = placeOf(state.life);
   state.life = begin(
-    { spec, cache, step },
+    { spec, cache, step, lastExit: state.ended ?? lastExit },
     disk ?? state.life.written(),
     state.life.harsh,
     effects,
@@ -284,8 +299,8 @@ export function writeToInput(state: ProgramState, text: string, effects: Actions
   take(state, { kind: 'stdin', text }, effects);
 }
 
-const isRunning = ({ ended, phase, life }: ProgramState): boolean =>
-  ended === null && phase !== 'waiting' && life.lastTick.haltedBy === null;
+const isRunning = ({ ended, phase, life, isStaggered }: ProgramState): boolean =>
+  ended === null && phase !== 'waiting' && !isStaggered && life.lastTick.haltedBy === null;
 
 /** `error-reply` spares probes, stand-ins, and what the servers of a cluster ask each other. */
 function mayFail(caller: NodeSpec | undefined, server: NodeSpec | undefined): boolean {

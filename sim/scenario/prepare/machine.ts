@@ -3,7 +3,7 @@ import { mixString, valueOf } from '../../engine/index.ts';
 import { hasReplicas } from '../schema/adapter.ts';
 import {
   behaviourNames,
-  earlierBehaviours,
+  fixedSettings,
   kernelBehaviours,
   machineBehaviours,
 } from '../schema/machine.ts';
@@ -54,7 +54,7 @@ export function drawMachine(
   const plan = Object.fromEntries(behaviourNames.map((name) => [name, decide(name)]));
   // A saved failure without this key was found while servers under test were spared.
   const spared = testsServers && { spares_servers: sparesServers ?? isWhole };
-  const earlier = earlierBehaviours.filter((name) => (settings as Partial<MachinePlan>)[name]);
-  const details = Object.fromEntries(earlier.map((name) => [name, true]));
+  const kept = fixedSettings.filter((name) => (settings as Partial<MachinePlan>)[name]);
+  const details = Object.fromEntries(kept.map((name) => [name, true]));
   return { ...plan, ...(linux !== undefined && { linux }), ...spared, ...details } as MachinePlan;
 }

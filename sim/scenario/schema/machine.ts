@@ -125,6 +125,9 @@ export const earlierBehaviours = [
 
 export type EarlierBehaviour = (typeof earlierBehaviours)[number];
 
+/** No run draws these, and no shrink turns them off. */
+export const fixedSettings = [...earlierBehaviours, 'staggered_starts'] as const;
+
 const setting = z.union(
   [
     z.boolean().describe('true: in every run. false: in none.'),
@@ -153,6 +156,13 @@ const mapping = z.strictObject({
     .describe(
       'true: the behaviours have only the forms that Linux shows with ext4 and Ethernet. A ' +
         'shrink writes false if its failure does not occur with true.',
+    ),
+  staggered_starts: z
+    .boolean()
+    .optional()
+    .describe(
+      'true: the instances of a program start 3 ms apart, also after a fault. By default they ' +
+        'start at the same time. Clients, services and Maelstrom nodes are never delayed.',
     ),
   spares_servers: z
     .boolean()
@@ -232,6 +242,7 @@ export type MachineConfig = z.output<typeof machineConfig>;
 /** The behaviours of one run. */
 export type MachinePlan = Readonly<Record<MachineBehaviour, z.output<typeof setting>>> & {
   readonly linux?: boolean;
+  readonly staggered_starts?: boolean;
   readonly spares_servers?: boolean;
   readonly host_details?: boolean;
   readonly minimal_proc?: boolean;

@@ -25,8 +25,9 @@ export type KeyedRule = (programs: Programs, time: RuleTime) => RuleResult;
 
 export const stateOf = ({ state }: NodeView): ProgramState | null => state as ProgramState | null;
 /** It has not had the time for its first report. */
-const isAboutToReport = ({ life, shown }: ProgramState): boolean =>
-  life.lastTick.isStartHeld && life.isUserCode && Object.keys(shown).length === 0;
+const isAboutToReport = ({ life, shown, isStaggered }: ProgramState): boolean =>
+  isStaggered === true ||
+  (life.lastTick.isStartHeld && life.isUserCode && Object.keys(shown).length === 0);
 /** A program that has exited with code 0 keeps its last observed state. */
 export const isRunning = (state: ProgramState | null): state is ProgramState =>
   state !== null &&
@@ -37,6 +38,7 @@ export const isRunning = (state: ProgramState | null): state is ProgramState =>
 /** Rules wait for such a node: they need not expect one to be absent that no fault has stopped. */
 function isInFirstStart(node: NodeView): boolean {
   const state = stateOf(node);
+  if (state?.isStaggered && node.status === 'paused') return false;
   return node.incarnation === 0 && state !== null && isAboutToReport(state);
 }
 

@@ -25,6 +25,8 @@ interface Place {
   readonly cache: TickCache;
   /** The index of the process in its command. Default: the first that is due. */
   readonly step?: number | undefined;
+  /** The exit after which a supervisor has started the command again. */
+  readonly lastExit?: End | undefined;
 }
 
 /** Keyed by the id of an incarnation, because a node's state may hold only data. */

@@ -2,11 +2,13 @@
 import { EventKind, takeSteps } from '../../../engine/index.ts';
 import type { NotSimulatedError, PendingEvent, World } from '../../../engine/index.ts';
 import { formatDuration } from '../../../support/values/index.ts';
+import type { End } from '../../machine/index.ts';
 import type { ProgramState, NodeSpec } from '../protocol.ts';
 import { notStarted } from '../refusal-text.ts';
 import { awaitsTurn, formingText, RETRY_US, type Forming } from '../servers/form.ts';
 import { probeText } from '../servers/local.ts';
 import { probesOf, failedStart, hasHadFault, logText } from '../servers/running.ts';
+import { placeOf } from './processes.ts';
 import { isService } from './shared-start.ts';
 import { isFailedStart, StartWatch } from './start-watch.ts';
 import type { Role } from './state.ts';
@@ -172,7 +174,7 @@ export class Startup {
     if (isLate && state.ended !== null) return true;
     const { ready, server } = this.roleAt(index);
     if (ready === 'client' || state.phase === 'ready') return true;
-    if (state.phase === 'waiting') return false;
+    if (state.phase === 'waiting' || state.isStaggered) return false;
     if (state.ended !== null) return !server && state.ended.code === 0 && typeof ready === 'string';
     return ready === 'listens' && this.excused.has(state.program);
   }
@@ -215,19 +217,27 @@ export function runWhileStarting(
   return !world.isStarting || world.violation !== null;
 }
 
+function exitText({ code, error }: End): string {
+  const [line] = error?.split('\n') ?? [];
+  return `exited with code ${code}${line === undefined ? '' : `: ${line}`}`;
+}
+
 function whyNotReady({ id, role }: NodeSpec, state: ProgramState, world: World): string {
   const { ended, lastLine, reports, life } = state;
   const { ready, server } = role as Role;
   const ports = () => [...life.servers().keys()].map((key) => key.split(' ').at(-1)).join(', ');
+  const { lastExit } = placeOf(life);
   let why = 'it does not listen';
-  if (ended !== null) {
-    const [error] = ended.error?.split('\n') ?? [];
-    why = `it exited with code ${ended.code}${error === undefined ? '' : `: ${error}`}`;
-  } else if (ready === 'exit') why = 'it has not exited; does it close its connections?';
+  if (ended !== null) why = `it ${exitText(ended)}`;
+  else if (ready === 'exit') why = 'it has not exited; does it close its connections?';
   else if (typeof ready === 'object' && 'url' in ready) {
     why = `GET ${ready.url}: ${reports?.since(0).at(-1)?.[1] ?? 'no answer'}`;
   } else if (typeof ready === 'object' && 'port' in ready) {
     why = `it does not listen on port ${ready.port}${ports() === '' ? '' : `, but on ${ports()}`}`;
+  }
+  if (ended === null && lastExit !== undefined) {
+    // A worker need not listen, so only its exits keep it from being ready.
+    why = `${ready === 'listens' ? 'it keeps restarting' : why}; it last ${exitText(lastExit)}`;
   }
   const waited = formatDuration(1000 * Math.round(world.now / 1000));
   const isFinal = hasFailed(state) || world.next() === null;
