@@ -49,5 +49,7 @@ export const broadcastEntry: ProtocolEntry = {
     return order === 'fifo' ? [causalOrder.id] : [];
   },
   unpromised: [totalOrder, reachesAll, frugal],
-  mutants: broadcastMutants.map((mutant) => mutantEntry('broadcast', mutant)),
+  mutants: broadcastMutants.map((mutant) =>
+    mutantEntry('broadcast', mutant, { order: mutant.order }),
+  ),
 };

@@ -2,7 +2,15 @@
 import type { Mutant } from '../../sim/engine/index.ts';
 import type { MutantEntry, OptionProblem, ProtocolEntry } from '../../sim/scenario/index.ts';
 
-export function mutantEntry(protocol: string, mutant: Mutant): MutantEntry {
+/** `options` are those that the mutant sets, in the protocol's own format. */
+export function mutantEntry(protocol: string, mutant: Mutant, options: object = {}): MutantEntry {
+  const sets = Object.entries(options)
+    // Scenarios have no option `deduplicate`, and to turn it off is the bug itself.
+    .filter(([name, value]) => name !== 'deduplicate' && value !== undefined)
+    .map(([name, value]): [string, unknown] => [
+      name.replaceAll(/[A-Z]/g, '_$&').toLowerCase(),
+      value,
+    ]);
   const { id, description, violates, needs, minNodes, sources, control, script, remark } = mutant;
   return {
     id,
@@ -13,6 +21,7 @@ export function mutantEntry(protocol: string, mutant: Mutant): MutantEntry {
     minNodes,
     sources,
     control: control !== undefined,
+    ...(sets.length === 0 ? {} : { sets: Object.fromEntries(sets) }),
     ...(remark === undefined ? {} : { remark }),
     ...(script === undefined ? {} : { script }),
   };

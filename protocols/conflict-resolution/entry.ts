@@ -92,7 +92,9 @@ export const conflictResolutionEntry: ProtocolEntry = {
     level === 'causal' && type !== 'lww-register' ? causal.id : undefined,
   // With physical clocks, writes can tie, and a clock can be behind a version that it has seen.
   waives: ({ clock }) => (clock === 'physical' ? [ownWriteWins.id] : []),
-  mutants: conflictMutants.map((mutant) => mutantEntry('conflict-resolution', mutant)),
+  mutants: conflictMutants.map((mutant) =>
+    mutantEntry('conflict-resolution', mutant, { type: mutant.type }),
+  ),
 };
 
 /** The type that exposes a mutant's bug. It is the default unless the scenario sets another. */

@@ -92,7 +92,7 @@ export const multiPaxosEntry: ProtocolEntry = {
   invariants: multiPaxosInvariants,
   promisesProgress: true,
   internal: internal.map(({ id }) => id),
-  mutants: multiPaxosMutants.map((mutant) => mutantEntry('multi-paxos', mutant)),
+  mutants: multiPaxosMutants.map((mutant) => mutantEntry('multi-paxos', mutant, mutant.options)),
   initialAcceptors: {
     problems(nodes, writtenOptions) {
       const written: Written = optionsSchema.parse(writtenOptions);

@@ -88,7 +88,7 @@ export const pbftEntry: ProtocolEntry = {
   invariants: pbftInvariants,
   internal: internal.map(({ id }) => id),
   lies: pbftLies,
-  mutants: pbftMutants.map((mutant) => mutantEntry('pbft', mutant)),
+  mutants: pbftMutants.map((mutant) => mutantEntry('pbft', mutant, mutant.options)),
 };
 
 function options(

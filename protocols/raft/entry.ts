@@ -138,7 +138,7 @@ export const raftEntry: ProtocolEntry = {
   invariants: [...raftInvariants, ...countingWarnings],
   promisesProgress: true,
   internal: internal.map(({ id }) => id),
-  mutants: raftMutants.map((mutant) => mutantEntry('raft', mutant)),
+  mutants: raftMutants.map((mutant) => mutantEntry('raft', mutant, mutant.options)),
   initialDurable,
   optionProblems,
   searchRequests,

@@ -15,6 +15,8 @@ export interface Covered {
   readonly faults: Readonly<Record<string, number>>;
   /** Operations of clients by outcome: `ok`, `failed`, `unknown`. */
   readonly operations: Readonly<Record<string, number>>;
+  /** No run of a protocol or class had clients, so no reply was checked; otherwise absent. */
+  readonly withoutClients?: true;
   /** The `fetch` calls of `client` by HTTP status or `no answer`; absent without any. */
   readonly requests?: Readonly<Record<string, number>>;
   /** The highest `decided` of a correct node at a run's end; absent if 0, and for programs. */
@@ -66,6 +68,7 @@ export function coveredBy(tally: Readonly<Tally>, newStates: boolean | null = nu
     faults: faultsIn(tally),
     operations: countsOf(tally, 'operation'),
     ...(Object.keys(requests).length > 0 && { requests }),
+    ...(tally.runs && tally['without-clients'] === tally.runs ? { withoutClients: true } : {}),
     ...(highestDecided > 0 && { highestDecided }),
     ...(excused !== null && { excused }),
     ...(untested.length > 0 && { untested }),
@@ -99,6 +102,8 @@ export function requestsText(requests: Readonly<Record<string, number>>): string
   return `${all.toLocaleString('en')} ${all === 1 ? 'request' : 'requests'}: ${shares.join(', ')}`;
 }
 
+export const NO_REPLY_CHECKED = 'no clients, so no reply was checked';
+
 /** The line of a pass: `200 runs, 68m of virtual time; faults: 473 crash, 35 partition` */
 export function coveredText(covered: Covered): string {
   const { runs, faults, operations, requests, highestDecided, raftRuns, engines, newStates } =
@@ -110,6 +115,7 @@ export function coveredText(covered: Covered): string {
     `${played}, ${virtualTimeText(covered.virtualMs)} of virtual time`,
     faultsText(faults),
     requests === undefined ? operationsText(operations) : requestsText(requests),
+    covered.withoutClients && NO_REPLY_CHECKED,
     covered.decidedRuns !== undefined &&
       `${number(covered.decidedRuns)} of ${played} decided something`,
     highestDecided !== undefined && `decided up to position ${number(highestDecided)}`,

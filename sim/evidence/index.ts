@@ -1,12 +1,12 @@
 /** What runs have tested, and the reasons and warnings for what they have not. */
-export { coveredBy, coveredText, exitRows, type Covered } from './covered.ts';
+export { coveredBy, coveredText, exitRows, NO_REPLY_CHECKED, type Covered } from './covered.ts';
 export { inconclusiveReasons, missingRules } from './inconclusive.ts';
 export { addTally, tallyRun } from './tally.ts';
 export type { Tally } from '../engine/index.ts';
 export { mayViolate, undecidedIn, wantsViolation } from './outcome.ts';
 export { suspiciousSteps } from './suspicious-steps.ts';
 export { refusalWarnings, warningIdOf, warningsOf } from './warnings.ts';
-export { unusedKeyWarnings, unusedSettings } from './unused-settings.ts';
+export { unmetNeeds, unusedKeyWarnings, unusedSettings } from './unused-settings.ts';
 export { missingFieldReason, requirementReasons } from './untested.ts';
 export { knownReasons, knownStateWarnings, knownWarnings } from './known.ts';
 export { nothingToCheck } from './nothing-to-check.ts';

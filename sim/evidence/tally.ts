@@ -76,6 +76,7 @@ export function tallyRun(of: WithNodes, world: World, tally: Tally = {}): Tally 
   for (const id of world.unjudged) if (!onDemand.includes(id)) addFact(tally, runFact('open', id));
   for (const fact of deadlineFacts(scenario, world)) addFact(tally, fact);
   if (nodeKindOf(of).runsPrograms !== true) {
+    if (world.clients.length === 0) addFact(tally, 'without-clients');
     for (const fact of availabilityFacts(scenario, world)) addFact(tally, fact);
     for (const fact of positionFacts(world)) addFact(tally, fact);
     for (const fact of classDecisionFacts(world)) addFact(tally, fact);

@@ -3,7 +3,8 @@ import { hasFact, namesIn, type Tally } from '../engine/index.ts';
 import { availabilityLimits, isMadeFor } from '../advisor/index.ts';
 import { familyOf } from '../faults/index.ts';
 import { hasOnlyOutages, networkAssumptions, type Scenario } from '../scenario/index.ts';
-import { unusedKeys, type KindOfNodes, type UnusedKey } from '../scenario/index.ts';
+import { lacksOf } from '../load/registry/index.ts';
+import { unusedKeys, writeInline, type KindOfNodes, type UnusedKey } from '../scenario/index.ts';
 import { printable } from '../support/values/index.ts';
 import { faultsIn } from './covered.ts';
 import { unsoughtShows } from './shows.ts';
@@ -42,6 +43,22 @@ export function unusedSettings(scenario: Scenario, tally?: Readonly<Tally>): Rea
   if (!['uniform', 'normal'].includes(shape) && spread !== networkAssumptions.parse({}).spread)
     found.push(reason('spread-unused', { shape }));
   return found;
+}
+
+/** Warns of mutants and options that no run could show. An exhaustive search has no tally. */
+export function unmetNeeds(scenario: Scenario, tally?: Readonly<Tally>): Reason[] {
+  const runs = {
+    areTuned: tally?.searched !== undefined,
+    lackNodeFaults:
+      tally !== undefined &&
+      !Object.keys(faultsIn(tally)).some((kind) => familyOf(kind) === 'nodes'),
+  };
+  return lacksOf(scenario, runs).map(({ name, keys }) => {
+    const texts = Object.entries(keys).map(
+      ([key, value]) => `\`${writeInline({ [key]: value })}\``,
+    );
+    return reason('needs-unmet', { name, keys: texts });
+  });
 }
 
 const NODES: Readonly<Record<KindOfNodes, string>> = {

@@ -15,7 +15,7 @@ import { progressWarnings } from './progress.ts';
 import { raftReasons } from './raft-inconclusive.ts';
 import { reason, rowOf, type Reason, isStrict } from '../reasons/index.ts';
 import { suspiciousSteps } from './suspicious-steps.ts';
-import { unusedSettings } from './unused-settings.ts';
+import { unmetNeeds, unusedSettings } from './unused-settings.ts';
 
 /** The id of the engine's `Warning`. Null if the reason is about no step of the code under test. */
 export function warningIdOf({ code, data }: Reason): string | null {
@@ -36,6 +36,7 @@ export function warningsOf(scenario: Scenario, tally: Readonly<Tally>): Reason[]
   const isEarly = programs.length > 0 && Object.keys(faultsIn(tally)).length > 0;
   return [
     ...unusedSettings(scenario, tally),
+    ...unmetNeeds(scenario, tally),
     ...boundsWarnings(scenario, tally),
     ...namesIn(tally, 'violated-while-down').map((invariant) => reason(NODE_DOWN, { invariant })),
     ...progressWarnings(tally),

@@ -70,6 +70,8 @@ export interface MutantEntry extends Omit<Mutant, 'control'> {
   readonly protocol: string;
   /** True for an equivalent change that no invariant may ever report. */
   readonly control: boolean;
+  /** The options that it sets unless a scenario states them, as a scenario writes them. */
+  readonly sets?: Readonly<Record<string, unknown>>;
 }
 
 /** Reductions and default bounds for the exhaustive search of a protocol. */

@@ -49,7 +49,13 @@ export type { Expectation, Prepared, PrepareOptions } from './prepare/prepare.ts
 export { scriptSteps } from './prepare/script.ts';
 export { hasPlannedFaults, randomFaultsEnd } from './prepare/timeline.ts';
 export { directorOf, drawnTimeline, faultModelOf, faultOf } from './prepare/timeline.ts';
-export { chosenIds, earlyWarningsOf, knownInvariants, requiredId } from './requirements.ts';
+export {
+  chosenIds,
+  earlyWarningsOf,
+  knownInvariants,
+  requiredId,
+  countsEffects,
+} from './requirements.ts';
 export { inFull, operationKinds, workloadConfig } from './schema/clients.ts';
 export {
   clusterConfig,
@@ -93,7 +99,7 @@ export { editScenario, isWritten, removing, setting, type Edit } from './write/e
 export { Draft } from './draft.ts';
 export { impliedSections, smallerClusters } from './maelstrom.ts';
 export { writeEntry } from './write/entry.ts';
-export { writeYaml } from './write/yaml.ts';
+export { writeYaml, writeInline } from './write/yaml.ts';
 export { CLIENT_TIMEOUT_US, drawNemesis, RECOVERY_US, serversOf } from './maelstrom.ts';
 export { maelstromConfig, maelstromServices } from './schema/maelstrom.ts';
 export type { MaelstromConfig, MaelstromOperation } from './schema/maelstrom.ts';
@@ -118,6 +124,7 @@ export { knownEntriesOf } from './known.ts';
 export { knownFailures } from './schema/known.ts';
 export { cutTextWarnings } from './check/cut-texts.ts';
 export { defaultAttemptMs } from './prepare/clients.ts';
+export { DEFAULT_CLIENTS } from './plain-run.ts';
 export { RunLog } from './run-log.ts';
 export { strictValue } from './schema/strict.ts';
-export { earlierBehaviours, fixedSettings, type EarlierBehaviour } from './schema/machine.ts';
+export { fixedSettings, type EarlierBehaviour } from './schema/machine.ts';

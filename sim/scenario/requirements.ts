@@ -75,7 +75,7 @@ function hasClients({ workload }: Wanted): boolean {
 }
 
 /** Whether the effects of the operations can be counted in what clients read. */
-function countsEffects(wanted: Wanted): boolean {
+export function countsEffects(wanted: Wanted): boolean {
   const { workload } = wanted;
   if (workload === undefined || !hasClients(wanted)) return false;
   return ['append', 'counter', 'list-append'].includes(inFull(workload.operations).kind);

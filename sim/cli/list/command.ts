@@ -15,9 +15,15 @@ import { listed, type Listed, type ListFlags } from './flags.ts';
 import { packageRoot } from '../../support/package/index.ts';
 import { tracesIn, type TraceSummary } from './traces.ts';
 import { isCore } from '../../compiled/index.ts';
-import { moduleNamedIn, programsIn, readSource, type MutantEntry } from '../../scenario/index.ts';
+import {
+  moduleNamedIn,
+  programsIn,
+  readSource,
+  writeInline,
+  type MutantEntry,
+} from '../../scenario/index.ts';
 
-/** One row. Fields other than `name` and `text` appear only in JSON. */
+/** One row. Fields other than `name`, `text` and `sets` appear only in JSON. */
 interface Item extends Partial<Omit<MutantEntry, 'id' | 'description' | 'remark'> & TraceSummary> {
   readonly name: string;
   readonly text: string;
@@ -68,7 +74,8 @@ export async function listCommand(
     const indent = wanted.length > 1 ? '  ' : '';
     const width = Math.max(0, ...items.map((item) => item.name.length));
     for (const item of items) {
-      io.print(`${indent}${item.name.padEnd(width)}  ${paint.dim(item.text)}`.trimEnd());
+      const text = item.sets ? `${item.text} Sets ${writeInline(item.sets)}.` : item.text;
+      io.print(`${indent}${item.name.padEnd(width)}  ${paint.dim(text)}`.trimEnd());
       io.print('\n');
     }
   }

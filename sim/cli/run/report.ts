@@ -4,7 +4,7 @@ import { noteText, widthOf } from '../../support/io/index.ts';
 import { flagsText, warningsIn } from '../../pipeline/index.ts';
 import { headText, quoted, table, thrownText, type Session } from '../terminal/index.ts';
 import { coveredBy, coveredText, exitRows, tallyRun } from '../../evidence/index.ts';
-import { protocolText } from '../../load/run/index.ts';
+import { mutantTexts, protocolText } from '../../load/run/index.ts';
 import { latencyRows } from './latency.ts';
 import { eventLines } from './event-lines.ts';
 import {
@@ -31,7 +31,7 @@ export function printHead({ open, file, seed }: Plan, flags: RunFlags, session: 
   const { nodes } = scenario.cluster_config;
   const clients = scenario.workload?.clients ?? 0;
   const size = `${count(nodes, 'node')}${clients === 0 ? '' : `, ${count(clients, 'client')}`}`;
-  const mutants = scenario.mutants.length === 0 ? '' : ` · with ${list(scenario.mutants)}`;
+  const mutants = scenario.mutants.length === 0 ? '' : ` · with ${list(mutantTexts(scenario))}`;
   const head = `${file} · ${protocolText(scenario)}${mutants} · ${size} · seed ${seed}\n`;
   if (flags.json === true) io.note(head);
   else io.print(headText(head, scenario.name, session));

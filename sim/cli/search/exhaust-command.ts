@@ -3,7 +3,12 @@ import { checkPlace, expectsViolation, placeOf, save } from '../../pipeline/inde
 import { exhaustWithGoals, witnessText } from '../../pipeline/index.ts';
 import { verdictOf, violatedBy, violatedIn, type Verdict } from '../../pipeline/index.ts';
 import { goalText, knownStateWarnings, requirementReasons } from '../../evidence/index.ts';
-import { initialWarnings, unsoughtShows, unusedKeyWarnings } from '../../evidence/index.ts';
+import {
+  initialWarnings,
+  unmetNeeds,
+  unsoughtShows,
+  unusedKeyWarnings,
+} from '../../evidence/index.ts';
 import { withKinds } from '../../evidence/index.ts';
 import { reason } from '../../reasons/index.ts';
 import { count } from '../../report/story/index.ts';
@@ -99,6 +104,7 @@ function modelCheckVerdict(result: ExhaustResult, isInterrupted: boolean): Verdi
   const warnings = [
     ...initialWarnings(scenario),
     ...unusedKeyWarnings(scenario),
+    ...unmetNeeds(scenario),
     ...unsoughtShows(scenario),
     ...knownStateWarnings(scenario, result.knownEntries),
     ...(invariants.length > 0 ? [reason('time-not-modelled', { invariants })] : []),

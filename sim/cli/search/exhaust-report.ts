@@ -1,4 +1,5 @@
 /** The result of an exhaustive search, as text and as JSON. */
+import { NO_REPLY_CHECKED } from '../../evidence/index.ts';
 import type { GoalsExhausted, SavedFailure, Verdict } from '../../pipeline/index.ts';
 import { failuresText, witnessSummary } from '../../pipeline/index.ts';
 import { noteText, widthOf } from '../../support/io/index.ts';
@@ -30,7 +31,9 @@ export function printModelCheck(
     return;
   }
   io.print(untracedText(result, session));
-  io.print(`${verdictLine(verdict, 'within these bounds', session)}\n${extent}`);
+  const { workload, programs } = result.plan.subject.scenario;
+  const replies = workload?.clients || programs ? '' : `; ${NO_REPLY_CHECKED}`;
+  io.print(`${verdictLine(verdict, `within these bounds${replies}`, session)}\n${extent}`);
 }
 
 /** docs/generated/json.md is made from the inferred type of the result. */

@@ -9,7 +9,7 @@ import {
 import type { SearchTotals, SavedFailure, Verdict } from '../../pipeline/index.ts';
 import { widthOf, wrapped } from '../../support/io/index.ts';
 import { coveredText, exitRows } from '../../evidence/index.ts';
-import { protocolText } from '../../load/run/index.ts';
+import { mutantTexts, protocolText } from '../../load/run/index.ts';
 import { headText, number, table, type Session } from '../terminal/index.ts';
 import { list } from '../../faults/index.ts';
 import { count } from '../../report/story/index.ts';
@@ -36,7 +36,7 @@ export function printSearchHead(
   const parts = [
     plan.file,
     protocolText(scenario),
-    ...(scenario.mutants.length === 0 ? [] : [`with ${list(scenario.mutants)}`]),
+    ...(scenario.mutants.length === 0 ? [] : [`with ${list(mutantTexts(scenario))}`]),
     [
       count(scenario.cluster_config.nodes, 'node'),
       ...(clients === 0 ? [] : [count(clients, 'client')]),

@@ -13,6 +13,8 @@ export type PlainKind =
   | 'cut'
   /** A search made the run. */
   | 'searched'
+  /** A protocol or class ran without clients. */
+  | 'without-clients'
   /** A Byzantine node misbehaved. */
   | 'lied'
   /** A Byzantine node altered or withheld a message, or changed its own state. */

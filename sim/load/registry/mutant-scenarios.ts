@@ -1,19 +1,6 @@
 /** Builds a small scenario for each mutant, with just what its bug needs. */
 import type { MutantEntry, ProtocolEntry, ScenarioInput } from '../../scenario/index.ts';
-
-/** The number of clients for bugs that only clients can observe. A script may ask for more. */
-const CLIENTS = 2;
-const OPERATION_LIMIT = 5;
-
-/** Clock bugs show only within a short window, so use many fast clients. */
-const fastClients = (workload: object) => ({
-  network_assumptions: { latency_ms: 1 },
-  workload: {
-    ...workload,
-    clients: 6,
-    arrivals: { kind: 'closed' as const, pause_min: '0ms', pause_max: '1ms' },
-  },
-});
+import { keysFor, operationsFor } from './needs.ts';
 
 /**
  * The scenario in which a mutant is searched. It has as few nodes as possible, unless `nodes` is
@@ -25,51 +12,19 @@ export function mutantScenario(
   entry: ProtocolEntry,
   nodes = nodesFor(mutant, entry),
 ): ScenarioInput {
-  const { id, description, needs, violates, script } = mutant;
-  const needsClients =
-    needs.includes('clients') || violates.some((invariant) => invariant.startsWith('history/'));
-  const isWeakness = entry.unpromised?.some(({ id }) => violates.includes(id)) === true;
-  const workload = {
-    clients: Math.max(CLIENTS, script?.clients ?? 0),
-    operations: entry.operations ?? operationsNeeded(needs) ?? operationsFor(violates),
-    // Convergence is checked only after the clients have finished.
-    ...(isWeakness ? { limit: OPERATION_LIMIT } : {}),
-  };
+  const { id, description, needs } = mutant;
+  const { invariants, ...keys } = keysFor(mutant, entry);
   return {
     name: `a search for ${id}: ${description}`,
     protocol: entry.name,
     options: entry.searchOptions?.(needs) ?? {},
     cluster_config: { nodes },
-    disk: { sync_ms: needs.includes('disk') ? 0.5 : 0 },
-    ...(needsClients ? { workload } : {}),
-    ...(needs.includes('clocks') ? fastClients(workload) : {}),
-    ...(needs.includes('liar')
-      ? { network_assumptions: { byzantine: [byzantineNodeFor(needs)] } }
-      : {}),
+    disk: { sync_ms: 0 },
+    ...keys,
     mutants: [id],
-    // Invariants that the protocol does not always guarantee must be requested explicitly.
-    ...(isWeakness ? { invariants: [...violates] } : {}),
+    ...(invariants && { invariants }),
     expect: mutant.control ? 'holds' : 'violates',
   };
-}
-
-/**
- * The Byzantine node is the first primary, which can do the most harm, unless the bug needs a
- * backup.
- */
-function byzantineNodeFor(needs: readonly string[]): string {
-  return needs.includes('backup') ? 'n2' : 'n1';
-}
-
-/** The default register workload has no increments or deletes. */
-function operationsNeeded(needs: readonly string[]) {
-  if (needs.includes('counter')) return 'counter' as const;
-  return needs.includes('deletes') ? ({ kind: 'map', keys: 2, deletes: 0.2 } as const) : undefined;
-}
-
-/** Exactly-once needs operations whose effects can be counted. */
-function operationsFor(violates: readonly string[]): 'append' | 'register' {
-  return violates.includes('history/exactly-once') ? 'append' : 'register';
 }
 
 /** The scenario that runs a mutant's script and stops, or null if it has no script. */

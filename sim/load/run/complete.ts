@@ -2,7 +2,7 @@
 import { contextIn, scenarioFor, type Context } from '../../advisor/index.ts';
 import { isMapping, LONGEST_US } from '../../engine/index.ts';
 import { duration } from '../../support/values/index.ts';
-import { checkSource, Draft, impliedEdits, SLOWEST_MS } from '../../scenario/index.ts';
+import { checkSource, Draft, impliedEdits, SLOWEST_MS, writeInline } from '../../scenario/index.ts';
 import type {
   Advised,
   LoadOptions,
@@ -119,4 +119,14 @@ function withImplied(
 export function protocolText({ protocol, advised }: Scenario): string {
   if (advised === undefined) return protocol;
   return `${protocol}${advised === protocol ? '' : ` (${advised})`}, chosen by advise`;
+}
+
+/** Each mutant for the first line of a report, with the options that it sets in this scenario. */
+export function mutantTexts({ protocol, mutants, options }: Scenario): string[] {
+  return mutants.map((id) => {
+    const { sets = {} } =
+      builtIn.protocols.get(protocol)?.mutants.find((one) => one.id === id) ?? {};
+    const own = Object.entries(sets).filter(([name]) => !(name in options));
+    return own.length === 0 ? id : `${id} (sets ${writeInline(Object.fromEntries(own))})`;
+  });
 }

@@ -6,4 +6,4 @@ export { findStateful, openRepeatable } from './repeatable.ts';
 export { perSubject, readSubject, subject, subjectOf } from './subject.ts';
 export { changed, draftOf, tryChanged, withDraft, withFields } from './subject.ts';
 export type { AnyInput, ProtocolModule, Subject, SubjectInput } from './subject.ts';
-export { protocolText } from './complete.ts';
+export { mutantTexts, protocolText } from './complete.ts';

@@ -17,13 +17,14 @@ import {
 import { cutsWrites, renumbersRestarts, shapeOf, startsSynced } from '../../search/index.ts';
 import { variesShape } from '../ending/usual-run.ts';
 import { withoutDrawnFaults } from './fault-model.ts';
+import { TUNED_NEEDS } from '../../load/registry/index.ts';
 import { changed, draftOf, perSubject, tryChanged, withFields } from '../../load/run/index.ts';
 import type { Subject } from '../../load/run/index.ts';
 
 const plain: readonly string[] = [];
 
 /** Runs cycle through these tunings. Null means the scenario as written, with its defaults. */
-const worlds = [null, plain, ['snapshot', 'pieces'], plain] as const;
+const worlds = [null, plain, TUNED_NEEDS, plain] as const;
 
 /** Returns the subject as tuned for this seed. Options that the scenario sets never change. */
 export function tuned(written: Subject, worldSeed: string): Subject {

@@ -35,6 +35,11 @@ export const settingRows = {
     message: ['{level} consistency was not checked, because `skip` names it'],
     isGap: false,
   },
+  'needs-unmet': {
+    message: ['this test lacks what it needs to show the effect of {name};', 'set {keys}'],
+    isGap: true,
+    since: '0.11.0',
+  },
   'regions-unused': {
     message: [
       'regions change nothing here, because every link has the same latency;',

@@ -114,7 +114,7 @@ export const EVERY_VISIT = 2_000_000_000;
 export const ALL_THREADS = 4_000_000_000;
 
 /** Each makes a machine behave as in an earlier release, so that a stored run keeps its events. */
-export const earlierBehaviours = [
+const earlierBehaviours = [
   'host_details',
   'minimal_proc',
   'timers_by_time',

@@ -6,6 +6,12 @@ export function writeYaml(value: object): string {
   return stringify(value, { lineWidth: 100, aliasDuplicateObjects: false });
 }
 
+/** The fields on one line, for a message: `reads: lease, members: [n1, n2]`. */
+export function writeInline(fields: object): string {
+  const text = stringify(fields, { collectionStyle: 'flow', lineWidth: 0 });
+  return text.trim().slice(1, -1).trim().replaceAll('[ ', '[').replaceAll(' ]', ']');
+}
+
 const documentOf = (value: unknown) => new Document(value, { aliasDuplicateObjects: false });
 
 /** What a file can hold of a value: a Map becomes a mapping, and undefined fields are left out. */

@@ -37,6 +37,7 @@ export const ofScenarios: Examples = {
     ...RAFT,
     workload: { arrivals: { kind: 'fixed-rate', per_second: 100 } },
   }),
+  'needs-unmet': search(2, { ...RAFT, mutants: ['read-local-leader'] }),
   'expected-violation-missing': search(2, { ...RAFT, expect: 'violates' }),
   'invariants-untested': run({ ...RAFT, max_events: 3 }),
   'runs-undecided': schism('run --jobs 1 --runs 2', { ...RAFT, max_events: 3 }),
