@@ -53,14 +53,15 @@ test.each([
     { mutants: ['prevote-clears-vote'], options: { pre_vote: false } },
     { options: { pre_vote: true } },
   ],
+  [{ mutants: ['vote-skip-log-check'], invariants: ['raft/state-machine-safety'] }, {}],
   [{ mutants: ['last-term-lost'] }, {}],
   [
     { mutants: ['last-term-lost'], options: { snapshot_threshold: 0 } },
     { options: { snapshot_threshold: 1 } },
   ],
   [
-    { mutants: ['stale-vote-reply'], invariants: ['raft/log-matching'] },
-    { invariants: ['raft/election-safety'] },
+    { mutants: ['read-local-leader'], workload, invariants: ['raft/log-matching'] },
+    { invariants: ['history/linearizable'] },
   ],
 ])('a search of %j lacks %j', (stated, lacking) => {
   expect(printedKeys({ ...RAFT, ...stated })).toEqual(lacking);
@@ -84,7 +85,7 @@ slow.each([
   expect(code).toBe(exit);
 });
 
-test('the list of mutants names their options', async () => {
+slow('the list of mutants names their options', async () => {
   const { out } = await cli(['list', 'mutants']);
   expect(out).toMatch(/^prevote-clears-vote .* Sets pre_vote: true\.$/m);
 });

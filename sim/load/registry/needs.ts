@@ -47,8 +47,7 @@ const fastClients = (workload: object) => ({
 
 /** The keys that a mutant's row asks for. */
 export function keysFor({ needs, violates, script }: MutantEntry, entry: ProtocolEntry): Keys {
-  const needsClients =
-    needs.includes('clients') || violates.some((invariant) => invariant.startsWith('history/'));
+  const needsClients = needs.includes('clients') || violates.some(isOfHistory);
   const isWeakness = entry.unpromised?.some(({ id }) => violates.includes(id)) === true;
   const workload = {
     clients: Math.max(CLIENTS, script?.clients ?? 0),
@@ -102,9 +101,15 @@ function missingKeys(scenario: Scenario, mutant: MutantEntry, entry: ProtocolEnt
   };
 }
 
-/** Any clients will do, unless only certain operations show the bug. */
-function hasWorkloadFor({ needs, violates }: MutantEntry, { workload }: Scenario): boolean {
-  if (!workload?.clients) return false;
+/** Any clients or written requests will do, unless only certain replies show the bug. */
+function hasWorkloadFor(
+  { needs, violates }: MutantEntry,
+  { workload, faults, schedule }: Scenario,
+): boolean {
+  const hasRequests = [...faults, ...schedule].some(
+    (one) => typeof one === 'object' && one.request,
+  );
+  if (!workload?.clients) return hasRequests && !violates.every(isOfHistory);
   const operations = inFull(workload.operations);
   if (needs.includes('counter')) return operations.kind === 'counter';
   if (needs.includes('deletes')) return operations.kind === 'map' && operations.deletes > 0;
@@ -117,6 +122,9 @@ function missingInvariants(
   { violates }: MutantEntry,
   entry: ProtocolEntry,
 ): string[] {
+  // A test that chooses its checks may look for a later harm of the bug, which no row lists.
+  const hasChosen = scenario.invariants !== undefined || scenario.skip !== undefined;
+  if (hasChosen && !violates.every(isOfHistory)) return [];
   const chosen = chosenIds(scenario, entry, catalogue);
   const known = knownInvariants(entry, catalogue).map(({ id }) => id);
   const addsProgress = entry.promisesProgress === true && scenario.invariants === undefined;
@@ -164,6 +172,8 @@ function missingHistory(
   const { operations } = entry;
   return { workload: { clients: DEFAULT_CLIENTS, ...(operations && { operations }) } };
 }
+
+const isOfHistory = (id: string): boolean => id.startsWith('history/');
 
 const isSame = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
 
