@@ -66,7 +66,7 @@ export function programsExample(runner: TestRunner): Readonly<Record<string, str
           '  },',
           "  faults: ['kill', 'partition', 'pause', 'break', 'delay', 'clock', 'error-reply'],",
           '  // A restart gets another pid. Remove this if your programs run in containers.',
-          '  machine: { new_pids: true, staggered_starts: true },',
+          '  machine: { new_pids: true },',
           "  recoveryTime: '30s',",
           '  runs: 100,',
           `  strict: '${CURRENT_RELEASE}',`,

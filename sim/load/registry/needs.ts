@@ -106,8 +106,8 @@ function hasWorkloadFor(
   { needs, violates }: MutantEntry,
   { workload, faults, schedule }: Scenario,
 ): boolean {
-  const hasRequests = [...faults, ...schedule].some(
-    (one) => typeof one === 'object' && one.request,
+  const hasRequests = [...faults, ...schedule].some((one) =>
+    typeof one === 'string' ? one.startsWith('request ') : one.request !== undefined,
   );
   if (!workload?.clients) return hasRequests && !violates.every(isOfHistory);
   const operations = inFull(workload.operations);

@@ -4,7 +4,8 @@ import { list, ms, verb } from '../../faults/index.ts';
 import { programOn, type ProgramState } from '../../programs/cluster/index.ts';
 
 /** A job that ran during the setup has ended without receiving any input. */
-export const startsAtOnce = (state: ProgramState | null): boolean => state?.life.version !== 0;
+export const startsAtOnce = (state: ProgramState | null): boolean =>
+  state?.life.version !== 0 || state.isStaggered === true;
 
 /** A client that has made its last call, or a job of the setup. */
 export const isRoutineEnd = (state: ProgramState | null): boolean =>

@@ -125,7 +125,7 @@ const DEFECT = /^(?:Assertion|Reference|Range|Type)Error\b(?!: (?:fetch failed|t
  * The key that names what lacks a handler. Null if `printed`, the error and its function, suffices.
  *
  * 1. An `error` event is known by its emitter. Its text only says which fault has set it off.
- * 2. A defect, such as a `TypeError`, is known by its error, whoever has called that code.
+ * 2. A defect, such as a `TypeError`, is known by its error, whichever code has called it.
  * 3. A rejection with an error of the user's code is known by both that error and the code that
  *    lacks the `catch`, because one `await` may pass on the errors of many bugs.
  * 4. Any other rejection is known by that code alone, for the same reason as an event.

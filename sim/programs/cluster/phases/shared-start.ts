@@ -6,7 +6,7 @@ import { mixString } from '../../../engine/index.ts';
 import type { Executable } from '../../machine/index.ts';
 import type { Role } from './state.ts';
 
-interface NodeSpec {
+export interface NodeSpec {
   readonly program: string;
   readonly versions: readonly Executable[];
   readonly role?: Role;
