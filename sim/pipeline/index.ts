@@ -12,7 +12,7 @@ export {
   warningsIn,
 } from './find/follow-through.ts';
 export { attackAfter, canBeAttacked, neededSteps } from './find/attacks.ts';
-export { flagsText } from './explain/flags-text.ts';
+export { flagsText, scenarioFlags } from './explain/flags-text.ts';
 export { boundsText } from './explain/bounds-text.ts';
 export { assertListed } from './verdict/listed.ts';
 export type { ExhaustTarget } from './find/exhaust.ts';
@@ -37,7 +37,7 @@ export { drawRunSeed, integerSeed } from './find/run-seeds.ts';
 export {
   checkPlace,
   describe,
-  placeOf,
+  refreshArtifacts,
   save,
   artifactsOf,
   shrunkArtifacts,
@@ -45,7 +45,9 @@ export {
   writeSaved,
   type SavedFailure,
 } from './save/save.ts';
-export { stemOf, type Place } from './save/place.ts';
+export { baseNameOf, derivedOwner, folderOf, placeOf, safeName, spare } from './save/place.ts';
+export { searchedFailure, stampOf, stemOf, type Owner, type Place } from './save/place.ts';
+export { addToTrace, keepTrace, saveImported } from './save/trace-files.ts';
 export { budgetOf, moreTimeText, type TimeLimit } from './find/budget.ts';
 export { recordFound, saveFound } from './save/save-found.ts';
 export { search } from './find/search.ts';

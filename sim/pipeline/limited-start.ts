@@ -3,8 +3,7 @@ import type { NotSimulatedError } from '../engine/index.ts';
 import { saveLog } from '../report/index.ts';
 import { RunError, StartEndedError, withStartLimit, type Style } from '../support/io/index.ts';
 import type { TestOptions } from './options.ts';
-import { placeOf } from './save/save.ts';
-import { stemOf, type Place } from './save/place.ts';
+import { placeOf, spare, stemOf, type Place } from './save/place.ts';
 
 /** A shorter `time` is meant for the runs. That of a test does not count its loading. */
 const LEAST_MS = { command: 10_000, test: 60_000 };
@@ -33,7 +32,7 @@ export async function limitingStarts<Result>(
     const error = thrown instanceof RunError ? thrown.cause : thrown;
     if (!(error instanceof StartEndedError)) throw thrown;
     const cause = error.cause as NotSimulatedError;
-    const log = saveLog(stemOf(place()), cause.setupLog ?? [], style);
+    const log = saveLog(stemOf(spare(place())), cause.setupLog ?? [], style);
     const option = by === 'command' ? '--time' : '`time`';
     const ended = `The start made no progress for ${ms / 1000} s; to wait longer, raise ${option}`;
     if (error.ending === 'time') cause.message += `\n${ended}`;

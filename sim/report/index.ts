@@ -12,7 +12,7 @@ export { catalogueOf, replayStory, storyFor } from './replay-story.ts';
 export { formatLines, formatStory, printable, storyJson, storyLines } from './story-text.ts';
 export { unreachedProbes } from './unreached.ts';
 export { rareIn, rareLines, rareNeeds, rareText, type RareNeed } from './rare.ts';
-export { saveLog, saveWriteUp, writeUpPaths } from './markdown/files.ts';
+export { reportsBeside, saveLog, saveWriteUp, writeUpPaths } from './markdown/files.ts';
 export { writeUp, type WriteUp } from './markdown/write-up.ts';
 export { withoutAppendix } from './story/index.ts';
 export { acceptText, knownEntryText } from './known-entry.ts';

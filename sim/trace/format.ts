@@ -219,6 +219,17 @@ const storySchema = z.object({
   nodeIds: z.array(z.string()).readonly(),
 });
 
+const savedBySchema = z.object({
+  /** What takes `seed`, such as `run`, `search` or `property`. */
+  command: z.string().optional(),
+  seed: z.string().optional(),
+  /** Hashes of the path of the test's file, and of all that identifies the test. */
+  file: z.string().optional(),
+  test: z.string().optional(),
+  /** Its scenario was saved beside it. */
+  hasScenario: z.boolean().optional(),
+});
+
 export const footerSchema = z.object({
   reason: z.enum(['violation', 'time', 'events', 'quiet', 'interrupted']),
   violation: violationSchema.nullable(),
@@ -258,6 +269,8 @@ export const footerSchema = z.object({
     })
     .optional(),
   story: storySchema.optional(),
+  /** The test that saved the file. Plain passes and traces up to version 0.10.0 lack it. */
+  savedBy: savedBySchema.optional(),
 });
 
 export type StoryLine = Readonly<z.infer<typeof storyLineSchema>>;
@@ -272,6 +285,8 @@ export type Change = z.infer<typeof changeSchema>;
 export type TraceEvent = z.infer<typeof eventSchema>;
 export type Verdict = z.infer<typeof verdictSchema>;
 export type TraceFooter = z.infer<typeof footerSchema>;
+export type SavedBy = z.infer<typeof savedBySchema>;
+export type TraceEnds = Pick<Trace, 'header' | 'footer'>;
 export type TracedViolation = z.infer<typeof violationSchema>;
 
 /** A run in memory; `footer` is null when the file ends before the run did. */

@@ -18,7 +18,17 @@ export type { Explanation, Moment } from './explain.ts';
 export { traceDecoder, traceEncoder } from './file/codec.ts';
 export { checksum, frame, frameHead, frameNames, FrameType, magic } from './file/container.ts';
 export { foreignFile } from './file/foreign.ts';
-export { isSameRun, reopen, withSearch, withStory } from './file/reopen.ts';
+export { readEnds } from './file/read.ts';
+export type { SavedBy, TraceEnds } from './format.ts';
+export { hasViolation, isInnerSeed, runIdOf, seedText } from './origin.ts';
+export {
+  addingSavedBy,
+  isSameRun,
+  reopen,
+  withSavedBy,
+  withSearch,
+  withStory,
+} from './file/reopen.ts';
 export { PAGED_FROM_BYTES, type ByteSource } from './file/read.ts';
 export { readFrame, readPaged, readTrace, type ReadResult } from './file/read.ts';
 export type { Sink } from './file/frames.ts';

@@ -1,6 +1,6 @@
 /** A hook of Vitest has another timeout than its test. */
 import { beforeEach, expect, test, vi } from 'vitest';
-import { runnerTimeout, type RunnerTimeout } from '../../sim/frontends/simulate/runner-timeout.ts';
+import { runnerTimeout, type RunnerTimeout } from '../../sim/support/io/running-test.ts';
 
 vi.setConfig({ hookTimeout: 55_000 });
 

@@ -23,7 +23,7 @@ function printed(body: string, ...flags: string[]): string {
 
 slow('the timeout of a test, of its suite or of its file is read', () => {
   buildSync({
-    entryPoints: [join(import.meta.dirname, '../../sim/frontends/simulate/runner-timeout.ts')],
+    entryPoints: [join(import.meta.dirname, '../../sim/support/io/running-test.ts')],
     outfile: join(folder, 'timeout.mjs'),
     bundle: true,
     format: 'esm',

@@ -8,7 +8,7 @@ import { olderStory } from './older-story.ts';
 import { readTraceFile } from '../input/index.ts';
 
 export function explainCommand(path: string, flags: ExplainFlags, session: Session): ExitCode {
-  const file = readTraceFile(path, session);
+  const file = readTraceFile(path, session, 'explain');
   const { trace, isWhole } = file;
   const needs = rareNeeds(trace);
   const found = explain(trace);

@@ -14,3 +14,4 @@ export { optionsOf } from './options.ts';
 export { onDisk } from './on-disk.ts';
 export { parseBounds } from './bounds.ts';
 export { parseStrict } from './strict.ts';
+export { nearestTraces } from './nearest-traces.ts';

@@ -7,6 +7,7 @@ import { foreignFile, omittedText, readPaged, type Trace } from '../../trace/ind
 import { packageVersion } from '../../support/package/index.ts';
 import { printable } from '../../support/values/index.ts';
 import { peek, readBytes, UsageError, type Session, type TrustOptions } from '../terminal/index.ts';
+import { nearestTraces } from './nearest-traces.ts';
 import { onDisk } from './on-disk.ts';
 
 export interface TraceFile {
@@ -17,8 +18,8 @@ export interface TraceFile {
 }
 
 /** Throws if no part of the file is usable. */
-export function readTraceFile(path: string, session: Session): TraceFile {
-  const source = onDisk(path) ?? readTraceBytes(path, session);
+export function readTraceFile(path: string, session: Session, command?: string): TraceFile {
+  const source = onDisk(path) ?? readTraceBytes(path, session, command);
   const { trace, problem } = readPaged(source, undefined, packageVersion());
   if (trace === null) throw unusableTrace(path, problem, session);
   if (problem !== null) session.io.note(`${path}: ${problem}\n`);
@@ -69,12 +70,20 @@ function missingTestFiles({ text, file }: Trace['header']['scenario']): string[]
   return [...new Set(paths)].filter((path) => !existsSync(path));
 }
 
-/** Rejects a file that is not a trace by its first bytes, without reading the rest. */
-export function readTraceBytes(path: string, session: Session): Uint8Array {
-  const start = peek(path);
-  const problem = start && foreignFile(start);
-  if (problem !== null) throw unusableTrace(path, problem, session);
-  return readBytes(path, session.io, '.msgpack');
+/**
+ * Rejects a file that is not a trace by its first bytes, without reading the rest. With `command`,
+ * the error says how to give it the nearest traces, unless the path is one of a trace.
+ */
+export function readTraceBytes(path: string, session: Session, command?: string): Uint8Array {
+  try {
+    const start = peek(path);
+    const problem = start && foreignFile(start);
+    if (problem !== null) throw unusableTrace(path, problem, session);
+    return readBytes(path, session.io, '.msgpack');
+  } catch (error) {
+    if (!(error instanceof UsageError) || !command || path.endsWith('.msgpack')) throw error;
+    throw new UsageError(error.message + nearestTraces([path], `${session.call} ${command}`));
+  }
 }
 
 export function unusableTrace(path: string, problem: string | null, { call }: Session): UsageError {

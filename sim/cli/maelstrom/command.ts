@@ -9,11 +9,11 @@ import { openScenario } from '../../load/run/index.ts';
 import type { MaelstromConfig } from '../../scenario/index.ts';
 import { count } from '../../report/story/index.ts';
 import { InputError, MOST_RUNS, optionsOf, wholeNumber } from '../input/index.ts';
-import { attempts, chooseSeed, type ExitCode, type Session } from '../terminal/index.ts';
+import { attempts, chooseSeed, table, type ExitCode, type Session } from '../terminal/index.ts';
 import { exitCodeOf, testInTerminal, withJunit } from '../testing/index.ts';
 import type { MaelstromFlags } from './flags.ts';
 import { LastRun } from './last-run.ts';
-import { printLogs, statisticsText } from './report.ts';
+import { printLogs, reproduceRow, statisticsText } from './report.ts';
 import { scenarioOf } from './scenario.ts';
 
 const defaultBudget = { runs: 1, work: Infinity };
@@ -55,7 +55,8 @@ async function testNode(
   const config = subject.scenario.maelstrom as MaelstromConfig;
   const seed = String(integerSeed(chosen) >>> 0);
   const name = `${basename(file).replace(/\.\w+$/, '')}-${config.workload}-${seed}`;
-  const place = { name, out: flags.out };
+  const owner = { command: 'search', seed, file, options: [subject.text, flags.regressions] };
+  const place = { name, out: flags.out, owner };
   checkPlace(place, file);
   const head = `${file} · ${config.workload} · ${count(config.node_count, 'node')} · seed ${seed}`;
   if (flags.json) io.note(`${head}\n`);
@@ -76,7 +77,9 @@ async function testNode(
   if (last !== undefined) printLogs(subject.prepare(last.config.seed), flags, io);
   const statistics = last === undefined ? null : statisticsOf(last, config);
   const [saved = null] = failures;
+  const rows = saved === null ? [] : [reproduceRow(args, flags, Number(seed), saved, session)];
   if (flags.json) {
+    io.note(table(rows));
     const valid = { passed: true, failed: false, inconclusive: 'unknown', interrupted: 'unknown' }[
       verdict.outcome
     ];
@@ -93,7 +96,7 @@ async function testNode(
     const raft = isOff ? "; Raft's five invariants were off" : '';
     const done = coveredText(covered);
     const passed = `${outcomeText('passed', session)}: no violation in ${done}${raft}`;
-    io.print(failuresText(failures, session, { firstSeed: Number(seed), verdict }));
+    io.print(failuresText(failures, session, { firstSeed: Number(seed), verdict, rows }));
     if (saved === null) io.print(`${verdictText(verdict, passed + more, session)}\n`);
     // An error that ends only one thread or task shows as a timeout.
     if (verdict.outcome === 'inconclusive' && flags.logStderr === undefined)

@@ -23,4 +23,6 @@ export interface MaelstromFlags extends GlobalOptions, Omit<TestFlags, 'bin'> {
   readonly logNetSend?: true;
   readonly logNetRecv?: true;
   readonly json?: true;
+  /** The flags that the user has typed, without defaults. */
+  readonly typed: Readonly<Record<string, string | readonly string[] | boolean>>;
 }

@@ -87,7 +87,12 @@ export function registerMaelstrom(program: Command, io: Io): void {
     .option(...verboseOption)
     .option('--json', 'print only the result, as JSON')
     .action(async (args: string[], _flags: object, command: Command) => {
-      const flags = command.optsWithGlobals<MaelstromFlags>();
+      const typed = Object.fromEntries(
+        Object.entries(command.opts()).filter(
+          ([name]) => command.getOptionValueSource(name) === 'cli',
+        ),
+      );
+      const flags = { ...command.optsWithGlobals<MaelstromFlags>(), typed };
       const { maelstromCommand } = await import('./command.ts');
       io.exit(await maelstromCommand(args, flags, sessionOf(io, flags)));
     });

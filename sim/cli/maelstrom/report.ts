@@ -3,9 +3,10 @@ import { printable } from '../../report/index.ts';
 import { actorName, EventKind, type Observer, type World } from '../../engine/index.ts';
 import { ms } from '../../faults/index.ts';
 import type { Outcomes, Quantiles, Statistics } from '../../programs/maelstrom/index.ts';
+import { flagsText, type SavedFailure } from '../../pipeline/index.ts';
 import type { Prepared } from '../../scenario/index.ts';
 import { runScenario } from '../../trace/index.ts';
-import { number, table, type Io } from '../terminal/index.ts';
+import { number, quoted, table, type Io, type Session } from '../terminal/index.ts';
 import type { MaelstromFlags } from './flags.ts';
 
 const outcomesText = ({ count, ok, fail, info }: Outcomes) =>
@@ -33,6 +34,26 @@ export function statisticsText(statistics: Statistics): string {
   ];
   const shown = rows.filter(([, text]) => text !== '');
   return table(shown, 2 + Math.max(...shown.map(([name]) => name.length)));
+}
+
+/** These flags change no run. */
+const INCIDENTAL = /^(?:runs|testCount|time|jobs|out|junit|json|verbose|log\w+)$/;
+
+/** The command whose first run has this failure. It needs no saved file. */
+export function reproduceRow(
+  args: readonly string[],
+  { typed, regressions }: MaelstromFlags,
+  firstSeed: number,
+  { found, regressionFile }: SavedFailure,
+  { call }: Session,
+): readonly [string, string] {
+  const flags = flagsText({
+    ...Object.fromEntries(Object.entries(typed).filter(([name]) => !INCIDENTAL.test(name))),
+    seed: String(firstSeed + (regressionFile ? 0 : (found?.run ?? 0))),
+    regressions: regressionFile && regressions,
+  });
+  const rest = args.length === 0 ? '' : ` -- ${args.map(quoted).join(' ')}`;
+  return ['Reproduce', `${call} maelstrom test${flags}${rest}`];
 }
 
 /** If a --log flag is set, repeats the run and prints its logs to standard error. */

@@ -3,15 +3,15 @@ import { WARNING_GROUP, type Violation } from '../../engine/index.ts';
 import { printable, rareNeeds, rareText } from '../../report/index.ts';
 import { missingRules } from '../../evidence/index.ts';
 import { moduleNamedIn, type Prepared } from '../../scenario/index.ts';
-import { momentOf, whenText } from '../../trace/index.ts';
+import { momentOf, seedText, whenText } from '../../trace/index.ts';
 import type { Divergence, Moment, Trace } from '../../trace/index.ts';
 import { ExitCode, UsageError, type Session } from '../terminal/index.ts';
 import { inspect } from './inspect.ts';
-import { lenient } from './lenient.ts';
+import { lenient, storyRow } from './lenient.ts';
 import type { ReplayFlags } from './flags.ts';
 import { count } from '../../report/story/index.ts';
 import { openTrace } from '../../pipeline/index.ts';
-import { authorizeCode, readTraceFile } from '../input/index.ts';
+import { authorizeCode, nearestTraces, readTraceFile } from '../input/index.ts';
 import { packageVersion } from '../../support/package/index.ts';
 import { otherHost, type OtherHost } from './host.ts';
 import { nodeBuildsText, otherNodeBuild } from './node-builds.ts';
@@ -19,11 +19,19 @@ import { checkFlags, watched, type Watched } from './watched.ts';
 
 /** Returns the exit code. */
 export async function replayCommand(
-  path: string,
+  path: string | undefined,
   flags: ReplayFlags,
   session: Session,
 ): Promise<ExitCode> {
-  const { trace, isWhole } = readTraceFile(path, session);
+  const command = flags.lenient === true ? 'replay --lenient' : 'replay';
+  if (path === undefined || flags.seed !== undefined) {
+    const words = [path, flags.seed].filter((word) => word !== undefined);
+    const problem = flags.seed === undefined ? 'name a trace' : '--seed: name only a trace';
+    throw new UsageError(
+      `${problem} to replay${nearestTraces(words, `${session.call} ${command}`)}`,
+    );
+  }
+  const { trace, isWhole } = readTraceFile(path, session, command);
   const { header } = trace;
   const version = packageVersion();
   if (header.engine !== version) {
@@ -38,7 +46,7 @@ export async function replayCommand(
   try {
     const subject = await openTrace(trace);
     prepared = subject.prepare(header.seed);
-    if (flags.json !== true) session.io.print(`${path} · seed ${header.seed}\n`);
+    if (flags.json !== true) session.io.print(`${path} · ${seedText(trace)}\n`);
     if (flags.lenient === true) return await lenient(path, trace, subject, flags, session);
     const replayed = await watched(path, trace, prepared, flags, session, inspection?.observers);
     return strict(path, trace, isWhole, prepared, flags, session, { ...replayed, other });
@@ -82,7 +90,7 @@ function strict(
   isWhole: boolean,
   prepared: Prepared,
   flags: ReplayFlags,
-  { io, paint }: Session,
+  { io, paint, call }: Session,
   { report, seen, other }: Watched & { readonly other: OtherHost | null },
 ): ExitCode {
   const { divergence, events, hash, violation, notAsked } = report;
@@ -99,7 +107,7 @@ function strict(
     io.print(`${JSON.stringify({ ...result, ...open, host, nodeBuilds, ...seen?.json })}\n`);
   } else if (divergence !== null) {
     io.print(`${paint.bad(`${paint.no} diverged`)} ${printable(divergedText(divergence))}\n`);
-    io.print(`seed ${seed} · the first ${count(events, 'event')} are the same\n`);
+    io.print(`${seedText(trace)} · the first ${count(events, 'event')} are the same\n`);
     if (other !== null) io.print(`since the trace was recorded:\n  ${other.lines.join('\n  ')}\n`);
     if (nodeBuilds !== undefined) io.print(nodeBuildsText(nodeBuilds));
     io.print(likelyCause(trace));
@@ -123,7 +131,8 @@ function strict(
       io.print(`  ${why ?? 'the scenario no longer has that rule'}\n`);
     }
     io.print(rareText(needs, { io }));
-    io.print(`seed ${seed} · ${count(events, 'event')} · hash ${hash}\n`);
+    if (trace.footer?.violation) io.print(storyRow(path, call));
+    io.print(`${seedText(trace)} · ${count(events, 'event')} · hash ${hash}\n`);
   }
   if (flags.json !== true && seen?.text) io.print(seen.text);
   if (divergence !== null) return ExitCode.diverged;

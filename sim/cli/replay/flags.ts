@@ -2,6 +2,8 @@
 import type { TrustOptions } from '../terminal/index.ts';
 
 export interface ReplayFlags extends TrustOptions {
+  /** Accepted only to name the traces of that seed. */
+  readonly seed?: string;
   readonly lenient?: boolean;
   readonly json?: boolean;
   /** Pause in the user's code and wait for a debugger. */

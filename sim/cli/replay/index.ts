@@ -1,5 +1,5 @@
 /** The options and help of `schism replay`. */
-import type { Command } from 'commander';
+import { Option, type Command } from 'commander';
 import { helpAfterOptions, allowOutsideOption, sessionOf, type Io } from '../terminal/index.ts';
 import type { ReplayFlags } from './flags.ts';
 
@@ -11,7 +11,8 @@ export function registerReplay(program: Command, io: Io): void {
       'Replays a trace and compares its times, messages, faults and states with the recording. ' +
         'Reports the first event that differs, if any.',
     )
-    .argument('<trace>', 'a trace file (.msgpack)')
+    .argument('[trace]', 'a trace file (.msgpack); without one, the latest are listed')
+    .addOption(new Option('-s, --seed <seed>').hideHelp())
     .option('--lenient', 'after a change of the code: search near the recorded run for its failure')
     .option('--prints', 'show every event, and all that programs print')
     .option('--stacks', 'show the stack of each thread of the Linux nodes')
@@ -24,7 +25,7 @@ export function registerReplay(program: Command, io: Io): void {
     .option(...allowOutsideOption)
     .option('--json', 'print only the result, as JSON')
     .addHelpText('after', help)
-    .action(async (path: string, _flags: object, command: Command) => {
+    .action(async (path: string | undefined, _flags: object, command: Command) => {
       const flags = command.optsWithGlobals<ReplayFlags>();
       const { replayCommand } = await import('./command.ts');
       io.exit(await replayCommand(path, flags, sessionOf(io, flags)));

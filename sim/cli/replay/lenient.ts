@@ -13,17 +13,30 @@ import {
   telling,
 } from '../../pipeline/index.ts';
 import { artifactsOf, openTrace, recordWholeRun, writeArtifacts } from '../../pipeline/index.ts';
-import { isRepeated, openOrigin, withOrigin } from '../../pipeline/index.ts';
+import { derivedOwner, isRepeated, openOrigin, withOrigin } from '../../pipeline/index.ts';
 import type { Answer, Regression } from '../../pipeline/index.ts';
 import { keptText, printable, rareNeeds, rareText } from '../../report/index.ts';
 import { count } from '../../report/story/index.ts';
-import { followPrepared, momentOf, replayPrepared, whenText } from '../../trace/index.ts';
+import {
+  followPrepared,
+  hasViolation,
+  momentOf,
+  replayPrepared,
+  whenText,
+} from '../../trace/index.ts';
 import type { Trace } from '../../trace/index.ts';
-import { noteText } from '../../support/io/index.ts';
+import { noteText, quoted, table } from '../../support/io/index.ts';
 import { ExitCode, Interruption, type Session } from '../terminal/index.ts';
 import type { ReplayFlags } from './flags.ts';
 import type { Seen } from './inside.ts';
 import { asksToWatch, watched } from './watched.ts';
+
+const NEVER_FAILED = 'The recorded run never failed, so this replay has checked no fix.';
+
+/** Names the command that tells a saved failure. */
+export function storyRow(path: string, call: string): string {
+  return table([['Story', `${call} explain ${quoted(path)}`]]);
+}
 
 export async function lenient(
   path: string,
@@ -52,7 +65,9 @@ export async function lenient(
   const run = isWatched ? (failing ?? runAgain(path, subject, seed, session)) : null;
   const seen = run && (await watch(run, flags, session));
   if (missing !== null) io.note(`inconclusive: ${missing}\n`);
+  const neverFailed = trace.footer !== null && !hasViolation(trace.footer);
   if (flags.json === true) {
+    if (neverFailed) io.note(`${NEVER_FAILED}\n`);
     const result = { trace: path, outcome: 'followed', seed, events: performed, hash, violation };
     const answer = asked && {
       outcome: asked.outcome,
@@ -68,7 +83,7 @@ export async function lenient(
     io.print(`followed ${performed} of ${count(trace.events.length, 'event')}: `);
     io.print(`${skipped} skipped, ${inexact} with different content\n`);
     const isGuess = asked ? !isRepeated(known, asked) : skipped > 0;
-    const calm = isOpen || isGuess ? paint.warn(paint.open) : paint.good(paint.yes);
+    const calm = isOpen || isGuess || neverFailed ? paint.warn(paint.open) : paint.good(paint.yes);
     const plain = violation ? 'the run fails now' : 'no invariant is violated';
     if (missing === null)
       io.print(`${violation ? paint.bad(paint.no) : calm} ${asked?.text ?? plain}\n`);
@@ -77,9 +92,11 @@ export async function lenient(
       const sentence = `${violation.invariant} violated ${when}: ${printable(violation.message)}`;
       io.print(noteText(sentence, session));
     }
+    if (neverFailed) io.print(noteText(NEVER_FAILED, session));
     const counts = asked && missing === null ? countsText(known, asked) : null;
     if (counts !== null) io.print(noteText(counts, session));
     io.print(rareText(needs, session));
+    if (failing) io.print(storyRow(failing.path, session.call));
     if (seen) io.print(seen.text);
     if (asked?.paths) io.print(`\n${keptText({ ...asked.paths, checkedBy: 'replay' }, session)}`);
   }
@@ -138,9 +155,8 @@ async function ask(path: string, trace: Trace, known: Regression, session: Sessi
   const origin = recording && (await openOrigin(known.search, known.subject));
   const kept = failure && withOrigin(recording, origin, failure.subject);
   const name = `${basename(path, '.msgpack')}.again`;
-  const paths =
-    kept &&
-    writeArtifacts(artifactsOf(kept, failure.subject), { name, out: `${dirname(path)}/` }, session);
+  const place = { name, out: `${dirname(path)}/`, owner: derivedOwner('replay', path, trace) };
+  const paths = kept && writeArtifacts(artifactsOf(kept, failure.subject), place, session);
   return {
     ...answer,
     text: answerText(known, answer),

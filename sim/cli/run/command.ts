@@ -3,6 +3,10 @@ import { coveredBy, tallyRun } from '../../evidence/index.ts';
 import { obstacleWarning } from '../../load/run/index.ts';
 import { described } from '../../reasons/index.ts';
 import {
+  addToTrace,
+  baseNameOf,
+  placeOf,
+  safeName,
   limitingStarts,
   loadingOf,
   saveWarningOfSeed,
@@ -46,6 +50,8 @@ import {
   type Usable,
 } from '../input/index.ts';
 import { askFirst } from './regressions.ts';
+import { noteSearchedFailure } from './reproduce.ts';
+import type { TraceEnds } from '../../trace/index.ts';
 import { jsonOf } from './report-json.ts';
 import { needsIn, printHead, printResult, reasonOf } from './report.ts';
 import type { RunFlags } from './flags.ts';
@@ -75,7 +81,7 @@ export async function runCommand(
   if (flags.regressions !== undefined && files.length > 1)
     throw new UsageError('--regressions: a folder belongs to one scenario; run each with its own');
   const { opened, options } = await openAll(files, points, flags, session);
-  const { plans, junit } = planAll(opened, flags, session);
+  const { plans, junit } = planAll(opened, options, flags, session);
   let isInterrupted = false;
   const stopListening = io.onInterrupt(() => {
     isInterrupted = true;
@@ -111,6 +117,7 @@ export async function runCommand(
       cases.push(caseOf(outcome));
       const page = outcome.run.violation === null ? null : keepReports(outcome, flags, session);
       printResult(outcome, page, flags, session);
+      noteSearchedFailure(outcome, session);
       outcomes.push(outcome);
     }
   } catch (error) {
@@ -138,7 +145,7 @@ export async function runCommand(
 function saveWarnings(report: RunReport, flags: RunFlags, style: Session): RunReport {
   if (report.outcome === 'interrupted') return report;
   const { open, seed, trace } = report.plan;
-  const place = trace !== null && isFile(trace.path) ? { name: '', out: trace.path } : null;
+  const place = trace !== null && isFile(trace.path) ? report.plan.place : null;
   const verdict = withWarningRuns(report.verdict, (id) =>
     saveWarningOfSeed(open, id, seed, { place, style, hasPage: flags.html }),
   );
@@ -211,17 +218,19 @@ async function many(
  */
 function keepReports(outcome: RunReport, flags: RunFlags, session: Session): string | null {
   const { trace } = outcome.plan;
-  if (trace === null || !isFile(trace.path)) return null;
+  if (trace === null || !isFile(trace.path) || outcome.trace === null) return null;
   const rare = needsIn(outcome);
   const story = markWrongStep(outcome.storyData, outcome.firstWrongStep);
-  const page = flags.html ? writeHtmlReport(trace.path, story, session, rare) : null;
+  const { invariants } = outcome.prepared.world;
+  const texts = writeUp(outcome.trace, story, { invariants, rare });
+  const written = addToTrace(trace.path, outcome.trace, () => ({
+    page: flags.html ? writeHtmlReport(trace.path, story, session, rare) : null,
+    ...saveWriteUp(trace.path, texts, session),
+  }));
+  const { page = null, markdown } = written ?? {};
   // Otherwise the result names the report.
   const isBrief = flags.json === true || flags.quiet === true;
   if (page !== null && isBrief) session.io.note(`HTML report: ${page}\n`);
-  if (outcome.trace === null) return page;
-  const { invariants } = outcome.prepared.world;
-  const texts = writeUp(outcome.trace, story, { invariants, rare });
-  const { markdown } = saveWriteUp(trace.path, texts, session);
   // Scripts pass --no-html, and expect no note about reports then.
   const isNamed = flags.html && (isBrief || flags.verbose > 0);
   if (markdown !== undefined && isNamed) session.io.note(`Markdown report: ${markdown}\n`);
@@ -256,6 +265,7 @@ async function openAll(
 /** Opens all output files before the first run, so that an unwritable path is reported at once. */
 function planAll(
   opened: readonly Usable[],
+  options: TestOptions,
   flags: RunFlags,
   { io }: Session,
 ): { readonly plans: readonly Plan[]; readonly junit: Output | null } {
@@ -276,10 +286,21 @@ function planAll(
   if (!trace && out !== undefined) problems.push(OUT_WITHOUT_TRACE);
   const plans = opened.map(({ file, open }, i): Plan => {
     const name = names[i] as string;
+    const seed = seeds[i] as string;
+    const { owner } = placeOf(
+      file,
+      seed,
+      out,
+      { ...options, set: flags.set, input: open.text },
+      'run',
+    );
+    const hasMade = ({ header, footer }: TraceEnds): boolean =>
+      header.scenario.text === open.text && header.seed === seed && !footer?.search;
     return {
       file,
       open,
-      seed: seeds[i] as string,
+      seed,
+      place: { name, out, owner: { ...owner, hasMade } },
       trace: output('--out', trace ? (out ?? 'out/') : undefined, `${name}.msgpack`),
       log: output('--log', log, `${name}.jsonl`),
       metrics: output('--metrics', metrics, `${name}.prom`),
@@ -295,15 +316,13 @@ function planAll(
  * then a number.
  */
 function traceNames(files: readonly string[], seeds: readonly string[]): string[] {
-  const bases = files.map((file) =>
-    file === '-' ? 'stdin' : basename(file).replace(/\.ya?ml$/i, ''),
-  );
+  const bases = files.map(baseNameOf);
   const taken = new Set<string>();
   return files.map((file, i) => {
     const base = bases[i] as string;
     const isTwin = bases.indexOf(base) !== bases.lastIndexOf(base);
     const folder = isTwin ? `${basename(dirname(file))}-` : '';
-    const name = `${folder}${base}-${seeds[i]}`.replaceAll(/[^\p{L}\p{M}\p{N}_.-]+/gu, '-');
+    const name = safeName(`${folder}${base}-${seeds[i]}`);
     let free = name;
     for (let n = 2; taken.has(free); n++) free = `${name}-${n}`;
     taken.add(free);

@@ -1,12 +1,11 @@
 /** The verdicts of `run --runs` as text. */
 import { coveredText, exitRows } from '../../evidence/index.ts';
 import { messagesOf } from '../../reasons/index.ts';
-import { outcomeText, warningsText } from '../../pipeline/index.ts';
+import { outcomeText, warningsText, scenarioFlags } from '../../pipeline/index.ts';
 import { acceptText, firstWrongStepLine, foundAgainText, rareText } from '../../report/index.ts';
 import { count, some } from '../../report/story/index.ts';
 import { quoted, table, type Session } from '../terminal/index.ts';
 import type { RunFlags } from './flags.ts';
-import { scenarioFlags } from './report.ts';
 import { flagsOf } from './study/points.ts';
 import type { Counted, StudyResult } from './study/result.ts';
 

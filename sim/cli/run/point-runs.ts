@@ -5,6 +5,7 @@ import { changed, subjectOf, type Subject } from '../../load/run/index.ts';
 import {
   addLogToError,
   artifactsOf,
+  baseNameOf,
   checkPlace,
   confirmedNeeds,
   drive,
@@ -40,7 +41,7 @@ import { SLICE } from './run-one.ts';
 import { seedAfter, type Ending } from './run-seed.ts';
 import { Samples } from './study/figures.ts';
 import type { OpenPoint } from './study/open.ts';
-import { nameOf, type Point } from './study/points.ts';
+import { flagsOf, nameOf, type Point } from './study/points.ts';
 
 /** The number of failing seeds that are listed for each invariant. */
 const NAMED = 10;
@@ -232,7 +233,9 @@ export class PointRuns {
   /** There may be a trace for each invariant, so `--out` is always a folder. */
   private placeOf(seed: string): Place {
     const { file, options } = this.shared;
-    return placeOf(file, this.filePrefix + seed, options.out && `${options.out}/`);
+    const asked = { ...options, set: flagsOf(this.point), input: this.open.text };
+    const place = placeOf(file, seed, options.out && `${options.out}/`, asked, 'run');
+    return { ...place, name: `${baseNameOf(file)}-${this.filePrefix}${seed}` };
   }
 
   /** The counts come only when all seeds have run, so the story is printed before them. */

@@ -1,11 +1,12 @@
 /** The result of a run as text: the story, the verdicts and follow-up commands. */
 import type { Violation } from '../../engine/index.ts';
 import { noteText, widthOf } from '../../support/io/index.ts';
-import { flagsText, warningsIn } from '../../pipeline/index.ts';
+import { warningsIn } from '../../pipeline/index.ts';
 import { headText, quoted, table, thrownText, type Session } from '../terminal/index.ts';
 import { coveredBy, coveredText, exitRows, tallyRun } from '../../evidence/index.ts';
 import { mutantTexts, protocolText } from '../../load/run/index.ts';
 import { latencyRows } from './latency.ts';
+import { reproduceRows, seedLabel } from './reproduce.ts';
 import { eventLines } from './event-lines.ts';
 import {
   causeText,
@@ -24,7 +25,8 @@ import { count, SHORT_RUN } from '../../report/story/index.ts';
 import { verdictLine, verdictTable } from './verdicts.ts';
 
 /** Printed before the run starts, so that the seed is visible even if the run hangs. */
-export function printHead({ open, file, seed }: Plan, flags: RunFlags, session: Session): void {
+export function printHead(plan: Plan, flags: RunFlags, session: Session): void {
+  const { open, file } = plan;
   const { io } = session;
   if (flags.quiet === true) return;
   const { scenario } = open;
@@ -32,7 +34,7 @@ export function printHead({ open, file, seed }: Plan, flags: RunFlags, session: 
   const clients = scenario.workload?.clients ?? 0;
   const size = `${count(nodes, 'node')}${clients === 0 ? '' : `, ${count(clients, 'client')}`}`;
   const mutants = scenario.mutants.length === 0 ? '' : ` · with ${list(mutantTexts(scenario))}`;
-  const head = `${file} · ${protocolText(scenario)}${mutants} · ${size} · seed ${seed}\n`;
+  const head = `${file} · ${protocolText(scenario)}${mutants} · ${size} · ${seedLabel(plan)}\n`;
   if (flags.json === true) io.note(head);
   else io.print(headText(head, scenario.name, session));
 }
@@ -60,13 +62,16 @@ export function printResult(
   if (run.script !== null) io.note(`${plan.file}: ${scriptText(plan.open, run)}\n`);
   const thrown = thrownText(run.world.thrown);
   if (thrown !== '' && (flags.json === true || flags.quiet === true)) io.note(thrown.trimStart());
-  if (flags.json === true) return;
+  const reproduce = reproduceRows(outcome, flags, session);
+  const briefly = outcome.outcome === 'failed' ? table(reproduce) : '';
+  if (flags.json === true) return io.note(briefly);
   const rare = rareText(needsIn(outcome), session);
   if (flags.quiet === true) {
     io.print(
       `${verdictLine(outcome, session)}  ${paint.dim(`${plan.file} · ${runIdLine(outcome)}`)}\n`,
     );
     io.print(rare);
+    io.note(briefly);
     return;
   }
   if (flags.verbose > 0 && trace !== null) {
@@ -85,8 +90,7 @@ export function printResult(
     const parts = {
       failures: [causeOf(outcome, violation)],
       found: details + noteText(`Found with ${runIdLine(outcome)}`, session),
-      rows: shrinkRows(outcome, session),
-      notes: [table(repeatRows(plan, flags, session))],
+      rows: [...reproduce, ...shrinkRows(outcome, session)],
       besides: table(exitRows(covered), undefined, widthOf(session)),
       warnings: outcome.verdict.warnings,
       paths: plan.trace && {
@@ -109,7 +113,7 @@ export function printResult(
   const unexpected = outcome.verdict.failures.filter(({ expected }) => !expected);
   const steps = outcome.firstWrongStep ? [outcome.firstWrongStep] : [];
   if (unexpected.length > 0) io.print(acceptText([...unexpected, ...steps], session));
-  const commands = [...traceRows(plan, page, session), ...repeatRows(plan, flags, session)];
+  const commands = [...traceRows(plan, page, session), ...reproduce];
   io.print(`${table(commands, 8)}\n${runIdLine(outcome)}\n`);
 }
 
@@ -144,23 +148,10 @@ function shrinkRows({ plan: { trace }, run }: RunReport, { call }: Session): Row
   return [['Shrink', `${call} shrink ${quoted(trace.path)}`]];
 }
 
-/** A run without a trace is repeated by its seed. */
-function repeatRows({ trace, file, seed }: Plan, flags: RunFlags, { call }: Session): Row[] {
-  if (trace !== null || file === '-') return [];
-  const more = scenarioFlags(flags) + (flags.trace ? '' : ' --no-trace');
-  return [['Repeat', `${call} ${quoted(file)} --seed ${quoted(seed)}${more}`]];
-}
-
-/** For a command that repeats the run. */
-export function scenarioFlags(flags: RunFlags): string {
-  const { set, machine, faults, bounds, skip, bin, strict } = flags;
-  return flagsText({ set, machine, faults, bounds, skip, bin, strict });
-}
-
 /** Identifies the run. */
 function runIdLine({ plan, run }: RunReport): string {
   const { events, virtualUs, hash } = run;
-  return `seed ${plan.seed} · ${count(events, 'event')} · ${ms(virtualUs)} · hash ${hash}`;
+  return `${seedLabel(plan)} · ${count(events, 'event')} · ${ms(virtualUs)} · hash ${hash}`;
 }
 
 /** Says which step of the schedule could not be performed, and why. */

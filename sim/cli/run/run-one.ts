@@ -1,11 +1,14 @@
 /** Runs one scenario once, recording its story and trace. The run can be interrupted. */
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { EndlessError, type World } from '../../engine/index.ts';
 import { maskSecrets, nextTurn } from '../../support/io/index.ts';
 import { LogWriter, Meter, Metrics, type RunFigures } from '../../trace/metrics/index.ts';
 import {
   addLogToError,
   confirmedNeeds,
+  keepTrace,
+  spare,
+  stampOf,
   runVerdict,
   withLog,
   type Place,
@@ -13,9 +16,9 @@ import {
 } from '../../pipeline/index.ts';
 import type { Subject } from '../../load/run/index.ts';
 import { filesNamedIn, PROGRAMS, type Prepared } from '../../scenario/index.ts';
-import { joinParts, reopen, runInSlices, runScenario } from '../../trace/index.ts';
+import { addingSavedBy, joinParts, reopen, runInSlices, runScenario } from '../../trace/index.ts';
 import type { RunObserver, ScenarioRun, Sink, Trace } from '../../trace/index.ts';
-import { isFile, keep, RunError, TextOutput, UsageError, writeBytes } from '../terminal/index.ts';
+import { keep, RunError, TextOutput, UsageError, writeBytes } from '../terminal/index.ts';
 import type { Output, Session } from '../terminal/index.ts';
 import { storyFor, type WrongStep } from '../../report/index.ts';
 import type { StoryData } from '../../report/story/index.ts';
@@ -31,7 +34,8 @@ export interface Plan {
   readonly seed: string;
   /** The regression file that has supplied the scenario and the seed. */
   readonly regressionFile?: string | undefined;
-  /** Null with --no-trace. */
+  readonly place: Place;
+  /** Null with --no-trace. Its path is final only in the plan of a report. */
   readonly trace: Output | null;
   readonly log: Output | null;
   readonly metrics: Output | null;
@@ -69,8 +73,8 @@ export async function runOne(
   interrupted: () => boolean,
 ): Promise<RunReport> {
   const { io } = session;
-  const { seed, open, file, trace } = plan;
-  const place = placeBeside(trace);
+  const { seed, open, file } = plan;
+  let { trace } = plan;
   const prepared = open.prepare(seed);
   prepared.world.checkSize?.();
   const about = { engine: packageVersion(), file, text: open.text, mutants: open.scenario.mutants };
@@ -100,12 +104,14 @@ export async function runOne(
     const began = io.clock();
     const run = await drain(runInSlices(prepared, options, SLICE), progress);
     reports.end();
-    for (const output of [trace, plan.log, plan.metrics]) if (output !== null) keep(output);
+    for (const output of [plan.log, plan.metrics]) if (output !== null) keep(output);
     const needsTrace = run.violation !== null || flags.verbose > 0;
     // A trace that went to a pipe cannot be read back.
-    const isKept = trace !== null && isFile(trace.path);
-    const read = () => reopen(isKept ? (onDisk(trace.path) ?? readFileSync(trace.path)) : again());
+    const draft = trace && isOnDisk(trace) ? trace.draft : null;
+    const read = () => reopen(draft ? (onDisk(draft) ?? readFileSync(draft)) : again());
     const opened = needsTrace ? read() : null;
+    trace &&= keepTrace(trace, run.reason === 'interrupted' ? spare(plan.place) : plan.place);
+    const place = trace && isOnDisk(trace) ? { name: '', out: trace.path } : null;
     // The report takes the violation from the trace, and this one ends before it.
     if (opened?.footer?.omitted && run.violation) io.note(`${printable(run.violation.message)}\n`);
     const needs =
@@ -116,7 +122,7 @@ export async function runOne(
     const storyData = story.finish();
     const seconds = (io.clock() - began) / 1000;
     return {
-      plan,
+      plan: { ...plan, trace },
       prepared,
       run,
       verdict,
@@ -128,17 +134,16 @@ export async function runOne(
     };
   } catch (error) {
     if (error instanceof UsageError) throw error;
-    const isSaved = error instanceof EndlessError && world !== null && trace !== null;
-    if (isSaved) {
-      keep(trace);
-      io.note(`trace: ${trace.path}\n`);
-    }
+    const hasTrace = error instanceof EndlessError && world !== null;
+    const saved = hasTrace && trace ? keepTrace(trace, spare(plan.place)).path : null;
+    if (saved !== null) io.note(`trace: ${saved}\n`);
     const index = (world as World | null)?.eventIndex ?? -1;
     const stop = new RunError(error, `${file}, seed ${seed}, event ${index}`, {
       seed,
-      ...(isSaved && { trace: trace.path }),
+      ...(saved !== null && { trace: saved }),
     });
-    if (place !== null) addLogToError(stop, { subject: open, seed }, place, session);
+    const place = saved === null ? plan.place : { name: '', out: saved };
+    if (isOnDisk(trace)) addLogToError(stop, { subject: open, seed }, place, session);
     throw stop;
   } finally {
     progress.clear();
@@ -153,10 +158,9 @@ export async function runOne(
   }
 }
 
-/** Null without a trace, or if it goes to a pipe or a device. */
-function placeBeside(trace: Output | null): Place | null {
-  if (trace === null || (existsSync(trace.path) && !isFile(trace.path))) return null;
-  return { name: '', out: trace.path };
+/** False for a pipe or a device. */
+export function isOnDisk(output: Output | null): boolean {
+  return output !== null && output.draft !== output.place;
 }
 
 /** The viewer computes missing states from the seed, but it does not run a user's code for that. */
@@ -194,7 +198,7 @@ async function drain(
   }
 }
 
-function sinkOf({ trace }: Plan, memory: Uint8Array[] | null): Sink | null {
-  if (trace !== null) return (part) => writeBytes(trace, part);
+function sinkOf({ trace, place }: Plan, memory: Uint8Array[] | null): Sink | null {
+  if (trace !== null) return addingSavedBy((part) => writeBytes(trace, part), stampOf(place));
   return memory === null ? null : (part) => void memory.push(part);
 }

@@ -16,9 +16,9 @@ import {
 } from '../../pipeline/index.ts';
 import { formatDuration } from '../../support/values/index.ts';
 import { runInSlices } from '../../trace/index.ts';
-import { isFile, openOutput, type Output, type Session } from '../terminal/index.ts';
+import { openOutput, type Output, type Session } from '../terminal/index.ts';
 import type { RunFlags } from './flags.ts';
-import { runOne, SLICE, type Plan, type RunReport } from './run-one.ts';
+import { isOnDisk, runOne, SLICE, type Plan, type RunReport } from './run-one.ts';
 
 /** `written` is the user's scenario. The plan has another if it comes from a regression file. */
 export async function runToHarm(
@@ -108,5 +108,5 @@ function noting(report: RunReport, step: RunReport['firstWrongStep'] | null): Ru
 
 /** A pipe has received the run up to the warning, and cannot be written again. */
 function reopened(output: Output | null): Output | null {
-  return output !== null && isFile(output.path) ? openOutput(output.path) : null;
+  return output !== null && isOnDisk(output) ? openOutput(output.path) : null;
 }

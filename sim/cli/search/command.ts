@@ -1,10 +1,11 @@
 /** `schism search`: runs the search pipeline and prints the result. */
 import { checkPlace, coveredIn, placeOf, summaryOf } from '../../pipeline/index.ts';
-import type { ExitCode, Session } from '../terminal/index.ts';
+import { table, type ExitCode, type Session } from '../terminal/index.ts';
 import { exitCodeOf, testInTerminal, withJunit, writeVerdict } from '../testing/index.ts';
 import type { SearchFlags } from './flags.ts';
 import { planSearch } from './plan.ts';
 import { printSearch, printSearchHead } from './report.ts';
+import { reproduceRows } from './reproduce.ts';
 
 /** Returns the exit code. */
 export async function searchCommand(
@@ -16,7 +17,7 @@ export async function searchCommand(
   const began = io.clock();
   const tested = await withJunit(flags.junit, { file, name: 'search' }, io, async () => {
     const { plan, options } = await planSearch(file, flags, session);
-    const place = placeOf(file, plan.seed, options.out);
+    const place = placeOf(file, plan.seed, options.out, { ...options, input: plan.subject.text });
     checkPlace(place, file);
     printSearchHead(plan, flags, session);
     const command = { target: plan, options, place, began, printsWitnesses: flags.json !== true };
@@ -24,8 +25,10 @@ export async function searchCommand(
   });
   writeVerdict(io, { ...tested.verdict, covered: coveredIn(tested.plan, tested.totals) });
   const result = { ...tested, saved: tested.failures[0] ?? null };
+  const rows = reproduceRows(result, flags, session);
+  if (flags.json === true) io.note(table(rows));
   // JSON form: A random search
   if (flags.json === true) io.print(`${JSON.stringify(summaryOf(tested.plan, result))}\n`);
-  else printSearch(result, flags, session);
+  else printSearch(result, rows, flags, session);
   return exitCodeOf(tested);
 }

@@ -40,7 +40,7 @@ async function checkModel(
 ): Promise<{ readonly verdict: Verdict }> {
   const { io } = session;
   const plan = await planModelCheck(file, flags, session);
-  const place = placeOf(file, plan.seed, flags.out);
+  const place = placeOf(file, plan.seed, flags.out, { ...flags, input: plan.subject.text });
   checkPlace(place, file);
   printSearchHead(plan, flags, session);
   const interruption = new Interruption(io, 'reporting the states explored so far');

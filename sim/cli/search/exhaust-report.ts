@@ -8,6 +8,7 @@ import { count } from '../../report/story/index.ts';
 import type { SearchFlags } from './flags.ts';
 import type { ExhaustPlan } from './exhaust-plan.ts';
 import { verdictLine } from './report.ts';
+import { reproduceRows } from './reproduce.ts';
 
 export function printModelCheck(
   result: ExhaustResult,
@@ -16,7 +17,9 @@ export function printModelCheck(
   session: Session,
 ): void {
   const { io } = session;
+  const rows = reproduceRows({ plan: result.plan, verdict }, flags, session);
   if (flags.json === true) {
+    io.note(table(rows));
     // JSON form: With `--strategy exhaustive`
     io.print(`${JSON.stringify(modelCheckJson(result, verdict))}\n`);
     return;
@@ -27,13 +30,14 @@ export function printModelCheck(
     // The path is a shortest one already, so no line tells of a shrink.
     const told = { ...saved, found: null, shrunk: null, isExpected: verdict.outcome === 'passed' };
     const remarks = shortestText(result, session) + (session.isVerbose === true ? extent : '');
-    io.print(failuresText([told], session, { remarks, verdict }));
+    io.print(failuresText([told], session, { remarks, verdict, rows }));
     return;
   }
   io.print(untracedText(result, session));
   const { workload, programs } = result.plan.subject.scenario;
   const replies = workload?.clients || programs ? '' : `; ${NO_REPLY_CHECKED}`;
   io.print(`${verdictLine(verdict, `within these bounds${replies}`, session)}\n${extent}`);
+  io.print(table(rows));
 }
 
 /** docs/generated/json.md is made from the inferred type of the result. */

@@ -15,6 +15,7 @@ import { list } from '../../faults/index.ts';
 import { count } from '../../report/story/index.ts';
 import type { SearchFlags } from './flags.ts';
 import type { SearchPlan } from './plan.ts';
+import type { Rows } from './reproduce.ts';
 
 interface SearchResult {
   readonly plan: SearchPlan;
@@ -48,7 +49,12 @@ export function printSearchHead(
   else io.print(headText(head, scenario.name, session));
 }
 
-export function printSearch(result: SearchResult, flags: SearchFlags, session: Session): void {
+export function printSearch(
+  result: SearchResult,
+  rows: Rows,
+  flags: SearchFlags,
+  session: Session,
+): void {
   const { io } = session;
   const { plan, totals, saved, failures, verdict } = result;
   const covered = coveredIn(plan, totals);
@@ -61,7 +67,7 @@ export function printSearch(result: SearchResult, flags: SearchFlags, session: S
   ].join('');
   if (saved !== null) {
     const gap = isVerbose || flags.coverage === true ? '\n' : '';
-    io.print(failuresText(failures, session, { remarks: remarks + gap, verdict }));
+    io.print(failuresText(failures, session, { remarks: remarks + gap, verdict, rows }));
     return;
   }
   io.print(verdictLine(verdict, `in ${coveredText(covered)}`, session));

@@ -2,6 +2,7 @@
 import { basename } from 'node:path';
 import {
   checkPlace,
+  derivedOwner,
   failuresText,
   failureIn,
   improve,
@@ -35,7 +36,7 @@ export async function shrinkCommand(
   );
   const jobs = attempts(problems)(() => jobsOf(flags.jobs));
   if (wanted === null || jobs === null) throw new UsageError(problems.join('\n'));
-  const { trace: given } = readTraceFile(path, session);
+  const { trace: given } = readTraceFile(path, session, 'shrink');
   await authorizeCode(given, flags, session);
   const failure = await failureIn(given);
   if (failure === null) {
@@ -55,7 +56,11 @@ export async function shrinkCommand(
   if (missing !== null && invariants.every(({ id }) => id !== invariant)) {
     return giveUp(ExitCode.inconclusive, 'inconclusive', `${invariant} was violated; ${missing}`);
   }
-  const place = { name: `${basename(path).replace(/\.msgpack$/, '')}-shrunk`, out: flags.out };
+  const place = {
+    name: `${basename(path).replace(/\.msgpack$/, '')}-shrunk`,
+    out: flags.out,
+    owner: derivedOwner('shrink', path, given),
+  };
   checkPlace(place, path);
   if (flags.json !== true) io.print(`${path} · ${invariant}\n\n`);
   const interruption = new Interruption(io, 'saving the shortest run so far');

@@ -8,22 +8,24 @@ import {
   recordFailure,
   minimize,
   openTrace,
+  artifactsOf,
+  recordWholeRun,
+  refreshArtifacts,
 } from '../../pipeline/index.ts';
 import type { Subject } from '../../load/run/index.ts';
-import { packageVersion } from '../../support/package/index.ts';
-import { joinParts, replayPrepared, runScenario, type Trace } from '../../trace/index.ts';
-import { ExitCode, Interruption, UsageError, writeWhole } from '../terminal/index.ts';
+import { replayPrepared, type Trace } from '../../trace/index.ts';
+import { ExitCode, Interruption, UsageError } from '../terminal/index.ts';
 import type { Session } from '../terminal/index.ts';
 import { nextTurn } from '../../support/io/index.ts';
 import type { RefreshFlags } from './flags.ts';
 import { authorizeCode, readTraceFile } from '../input/index.ts';
 import { defaultJobs } from '../../support/threads/index.ts';
 
-/** The result for one trace. `bytes` is null if the file stays unchanged. */
+/** The result for one trace. `files` is null if the file stays unchanged. */
 interface Refreshed {
   readonly outcome: 'same' | 'refreshed' | 'lost';
   readonly text: string;
-  readonly bytes: Uint8Array | null;
+  readonly files: ReturnType<typeof artifactsOf> | null;
 }
 
 /** Exits with 4 if a violation no longer reproduces. That file is left unchanged. */
@@ -46,9 +48,9 @@ export async function refreshCommand(
   try {
     for (const { path, trace } of traces) {
       if (interruption.isOn) return ExitCode.interrupted;
-      const { outcome, text, bytes } = await refreshed(trace, interruption.signal);
+      const { outcome, text, files } = await refreshed(trace, interruption.signal);
       counts[outcome]++;
-      if (bytes !== null && flags.dryRun !== true) writeWhole(path, bytes);
+      if (files !== null && flags.dryRun !== true) refreshArtifacts(path, trace, files, session);
       io.print(`${signs[outcome]} ${path}: ${text}\n`);
       // Node delivers signals only between ticks of the event loop.
       await nextTurn();
@@ -72,12 +74,12 @@ async function refreshed(trace: Trace, signal: AbortSignal): Promise<Refreshed> 
   const { seed } = trace.header;
   const subject = await openTrace(trace);
   const { divergence } = replayPrepared(trace, subject.prepare(seed));
-  if (divergence === null) return { outcome: 'same', text: 'the same run', bytes: null };
+  if (divergence === null) return { outcome: 'same', text: 'the same run', files: null };
   const known = knownIn(trace, subject);
   if (known === null) return ranAgain(trace, subject);
   const answer = await recheck(known, () => signal.aborted, { goesPastOthers: true });
   if (answer.outcome !== 'still-fails' || answer.failure === null)
-    return { outcome: 'lost', text: answerText(known, answer), bytes: null };
+    return { outcome: 'lost', text: answerText(known, answer), files: null };
   const minimized = await minimize(answer.failure, { jobs: defaultJobs(), signal });
   const { invariant } = known;
   const origin = await openOrigin(trace.footer?.search, subject);
@@ -86,23 +88,20 @@ async function refreshed(trace: Trace, signal: AbortSignal): Promise<Refreshed> 
     return {
       outcome: 'lost',
       text: `no scenario reproduces the violation of ${invariant}`,
-      bytes: null,
+      files: null,
     };
   const text = `${invariant}, ${trace.events.length} → ${kept.trace.events.length} events`;
-  return { outcome: 'refreshed', text, bytes: kept.bytes };
+  return { outcome: 'refreshed', text, files: artifactsOf(kept, minimized.failure.subject) };
 }
 
 /** A trace without a violation is refreshed by running its scenario again. */
 function ranAgain({ header, footer }: Trace, subject: Subject): Refreshed {
-  const { seed, mutants, scenario } = header;
-  const parts: Uint8Array[] = [];
-  // Unlike the stored text, this one has the settings that stand for an earlier release.
-  const about = { engine: packageVersion(), file: scenario.file, text: subject.text, mutants };
-  const sink = (part: Uint8Array) => void parts.push(part);
-  const { violation, hash } = runScenario(subject.prepare(seed), { record: { about, sink } });
+  const kept = recordWholeRun(subject, header.seed);
+  if (!kept?.trace.footer) return { outcome: 'lost', text: 'it cannot be recorded', files: null };
+  const { violation, hash } = kept.trace.footer;
   if (violation !== null) {
-    return { outcome: 'lost', text: `now violates ${violation.invariant}`, bytes: null };
+    return { outcome: 'lost', text: `now violates ${violation.invariant}`, files: null };
   }
   const text = `run again, hash ${footer?.hash ?? 'missing'} → ${hash}`;
-  return { outcome: 'refreshed', text, bytes: joinParts(parts) };
+  return { outcome: 'refreshed', text, files: artifactsOf(kept, subject) };
 }

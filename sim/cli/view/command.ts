@@ -10,7 +10,7 @@ import { catalogueOf, replayStory, pageStory } from '../../report/index.ts';
 import { restorer } from './restorer.ts';
 import type { ViewFlags } from './flags.ts';
 import { requirePage } from './built-page.ts';
-import { authorizeCode, readTraceBytes, unusableTrace } from '../input/index.ts';
+import { authorizeCode, nearestTraces, readTraceBytes, unusableTrace } from '../input/index.ts';
 
 /** Resolves to the exit code once the file is written or the server is stopped. */
 export async function viewCommand(
@@ -27,15 +27,15 @@ export async function viewCommand(
     const { lessonCommand } = await import('./lessons.ts');
     return lessonCommand(flags, session);
   }
-  if (paths.length === 0 && flags.html?.endsWith('.msgpack') === true) {
+  if (flags.html?.endsWith('.msgpack') === true && (paths.length === 0 || isFile(flags.html))) {
     const page = quoted(flags.html.replace(/msgpack$/, 'html'));
-    const right = `${session.call} view --html ${page} ${quoted(flags.html)}`;
+    const traces = [flags.html, ...paths].map(quoted).join(' ');
+    const right = `${session.call} view --html ${page} ${traces}`;
     throw new UsageError(`--html: name the HTML file before the trace: ${right}`);
   }
   if (paths.length === 0 || paths.length > 2) {
-    throw new UsageError(
-      `name one trace to view, or two to compare: ${session.call} view out/run.msgpack`,
-    );
+    const nearest = nearestTraces(paths, `${session.call} view`);
+    throw new UsageError(`name one trace to view, or two to compare${nearest}`);
   }
   requirePage();
   const files = paths.map((path) => open(path, session));
@@ -121,7 +121,7 @@ function rejectConflictingFlags(paths: readonly string[], flags: ViewFlags): voi
 
 /** A damaged trace causes a warning, and its intact part is shown. */
 function open(path: string, session: Session) {
-  const { store, problem } = openStore(readTraceBytes(path, session));
+  const { store, problem } = openStore(readTraceBytes(path, session, 'view'));
   if (store === null) throw unusableTrace(path, problem, session);
   if (problem !== null) session.io.note(`${path}: ${problem}\n`);
   return { path, store, problem };

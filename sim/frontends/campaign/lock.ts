@@ -2,6 +2,7 @@
 import { existsSync, readFileSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
+import { isAlive } from '../../support/io/index.ts';
 import { CampaignError } from './records.ts';
 
 /** We cannot check whether a process on another host is alive, so it must renew its lock. */
@@ -43,12 +44,4 @@ export function lockHolder(folder: string): string | null {
   // After a container restart, this process may have the same pid as the previous holder.
   if (holder === undefined || holder === self) return null;
   return host !== hostname() || isAlive(Number(pid)) ? holder : null;
-}
-
-function isAlive(pid: number): boolean {
-  try {
-    return process.kill(pid, 0);
-  } catch (error) {
-    return (error as NodeJS.ErrnoException).code === 'EPERM';
-  }
 }

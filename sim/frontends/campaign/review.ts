@@ -1,10 +1,11 @@
 /** The data behind every campaign report: findings compared with earlier ones, and the verdict. */
 import { existsSync, readFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { join } from 'node:path';
 import { hasFact } from '../../engine/index.ts';
 import { ExitCode, quoted, VERDICT_CODES, type Style } from '../../support/io/index.ts';
 import {
-  placeOf,
+  baseNameOf,
+  safeName,
   stemOf,
   verdictOf,
   warningPlace,
@@ -198,7 +199,8 @@ export class Review {
 
   /** Scenarios in different folders may have the same name. */
   private placeOfWarning(file: string, id: string): Place {
-    return warningPlace(placeOf(file, digest(file), join(this.folder, 'warnings/')), id);
+    const name = safeName(`${baseNameOf(file)}-${digest(file)}`);
+    return warningPlace({ name, out: join(this.folder, 'warnings', `${name}.msgpack`) }, id);
   }
 
   private reviewed(finding: Finding): Reviewed {
@@ -228,12 +230,7 @@ export class Review {
   }
 
   private stemOf({ job, id }: Finding): string {
-    const name = basename(job.file).replace(/\.ya?ml$/i, '');
-    return join(
-      this.folder,
-      'findings',
-      `${name.replaceAll(/[^\p{L}\p{M}\p{N}_.-]+/gu, '-')}-${id}`,
-    );
+    return join(this.folder, 'findings', `${safeName(baseNameOf(job.file))}-${id}`);
   }
 }
 

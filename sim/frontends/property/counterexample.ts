@@ -1,12 +1,10 @@
 /** Tells the failing run of a property once, saves it, and says how to repeat it. */
-import { existsSync, readFileSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { isSimulatorBug } from '../../engine/index.ts';
 import { plainStyle, reportError, table, type Style } from '../../support/io/index.ts';
 import {
   artifactsOf,
   firstWrongStep,
-  stemOf,
   writeArtifacts,
   writeSaved,
   failuresText,
@@ -14,10 +12,10 @@ import {
 import type { Place, Recording } from '../../pipeline/index.ts';
 import { formatStory, foundAgainText, keptText, layOutFailure } from '../../report/index.ts';
 import { rareNeeds, type Cause } from '../../report/index.ts';
-import { withStory } from '../../trace/index.ts';
 import { GeneratedScenario } from './generated.ts';
 import { InconclusiveError } from './evidence.ts';
 import { blamedIn, runContextOf } from './holds.ts';
+import { propertyPlace } from './place.ts';
 import { keepRegression, regressionFileOf } from './regressions.ts';
 import { describeSchedule, Schedule } from './schedule.ts';
 
@@ -43,7 +41,8 @@ export function throwCounterexample<T>(details: fc.RunDetails<T>, folder: string
   const regressionFile = regressionFileOf(value);
   keepRegression(value);
   const run = blamedIn(value);
-  const place = (kept: Recording) => freePlace(run, seed, folder, kept);
+  const name = `${run.subject.file.replace(/\.ya?ml$/, '')}-${seed}`;
+  const place = (kept: Recording) => propertyPlace({ name, out: `${folder}/` }, kept, details);
   const said = messageOf(details);
   // `toHold` has the whole run in its message, and test runners print the cause of an error.
   const addsNothing = said === RETURNED_FALSE || said === runContextOf(run).matcherMessage;
@@ -123,17 +122,4 @@ function saveScenario(run: GeneratedScenario, circumstances: Circumstances): Rep
   const found = scenario + foundAgainText(regressionFile);
   const checked = paths && { ...paths, checkedBy: 'replay' as const };
   return (style) => layOutFailure({ failures: [cause], found, rows, paths: checked, notes }, style);
-}
-
-/** Returns `lock-1`, or `lock-1-2` if another test has saved a different run under that name. */
-function freePlace({ subject }: Run, seed: number, folder: string, { bytes }: Recording): Place {
-  const wanted = `${subject.file.replace(/\.ya?ml$/, '')}-${seed}`;
-  for (let n = 1; ; n++) {
-    const place = { name: n === 1 ? wanted : `${wanted}-${n}`, out: `${folder}/` };
-    const trace = `${stemOf(place)}.msgpack`;
-    if (!existsSync(trace)) return place;
-    // Only the file has the story.
-    if (Buffer.compare(withStory(readFileSync(trace), null), withStory(bytes, null)) === 0)
-      return place;
-  }
 }

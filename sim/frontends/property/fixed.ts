@@ -35,7 +35,11 @@ export async function assertFixed(
   if (outcome === 'not-found') return;
   const notes: string[] = [];
   const style = plainStyle(notes);
-  const place = { name: `${past.invariant}-${past.seed}`, out: undefined };
+  const place = {
+    name: `${past.invariant}-${past.seed}`,
+    out: undefined,
+    owner: { options: scenario },
+  };
   const saved =
     failure && save({ failure, shrunk: null, found: null, lengths: [] }, subject, place, style);
   const failures = saved === null ? [] : [saved];

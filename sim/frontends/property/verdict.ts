@@ -21,6 +21,7 @@ import { saveWarning, stoppingAt, verdictOf, withWarningRuns } from '../../pipel
 import type { TestOptions, WarningRun } from '../../pipeline/index.ts';
 import { plainStyle, printPass } from '../../support/io/index.ts';
 import { InconclusiveError, warn, type Evidence } from './evidence.ts';
+import { propertyPlace } from './place.ts';
 
 export type VerdictOptions = Pick<TestOptions, 'strict' | 'requireAllRuns'>;
 
@@ -52,7 +53,7 @@ export function reportGaps<T>(
     // Unless `shows` is a question, it describes a run that a property does not make.
     const runs = { scenario: scenario.seeksShows ? scenario : { ...scenario, shows: [] }, tally };
     const verdict = withWarningRuns(verdictOf({ runs, strict }), (id) =>
-      saveFirstRun(id, group, folder),
+      saveFirstRun(id, group, folder, details),
     );
     const gaps = [...verdict.reasons];
     if (gaps.length === 0) gaps.push(...askedButUntested(group, tally, verdict.warnings ?? []));
@@ -70,12 +71,19 @@ export function reportGaps<T>(
   if (reasons.length > 0) throw new InconclusiveError(reasons);
 }
 
-function saveFirstRun(id: string, group: readonly Evidence[], folder: string): WarningRun | null {
+function saveFirstRun(
+  id: string,
+  group: readonly Evidence[],
+  folder: string,
+  details: { readonly seed: number },
+): WarningRun | null {
   const [run] = group.flatMap(({ warnedIn }) => warnedIn.get(id) ?? []);
   const subject = run && stoppingAt(run.subject, id);
   if (!subject) return null;
-  const place = { name: `${subject.scenario.name}-${run.seed}`, out: `${folder}/` };
-  return saveWarning(run.record(subject), subject, { place, style: plainStyle() });
+  const kept = run.record(subject);
+  const wanted = { name: `${subject.scenario.name}-${run.seed}`, out: `${folder}/` };
+  const place = kept && propertyPlace(wanted, kept, details);
+  return saveWarning(kept, subject, { place, style: plainStyle() });
 }
 
 function askedButUntested(

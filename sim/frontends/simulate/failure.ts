@@ -1,12 +1,13 @@
 /** The error that a `simulate` test fails with, and the files that its trace needs. */
 import { readFileSync } from 'node:fs';
-import { basename, dirname, join, relative } from 'node:path';
+import { basename, join, relative } from 'node:path';
 import { noteText, tryToWrite, table, writtenPath, type Style } from '../../support/io/index.ts';
-import { failuresText, moreTimeText, stemOf } from '../../pipeline/index.ts';
+import { failuresText, folderOf, moreTimeText, saveImported } from '../../pipeline/index.ts';
 import type { Place, SavedFailure, TestResult } from '../../pipeline/index.ts';
 import { rulesModule } from '../../programs/cluster/index.ts';
 import { changed, type Subject } from '../../load/run/index.ts';
 import type { Edit } from '../../scenario/index.ts';
+import { runningTest } from '../../support/io/index.ts';
 import type { CheckedOptions } from './read-options.ts';
 
 interface Test {
@@ -65,14 +66,13 @@ export async function namingTest(subject: Subject, test: Test): Promise<Subject>
   const { place } = test;
   const { always, eventually, describe } = test.options;
   const file = test.caller === null ? 'a test' : relative('.', test.caller).replaceAll('\\', '/');
-  const path = writtenPath('.', `${stemOf(place)}.rules.mjs`);
   const copy = await rulesModule({ always, eventually }, file, describe);
-  const isWritten = copy.exported.length > 0 && tryToWrite(path, copy.text);
-  const left = isWritten ? copy.left : Object.keys({ ...always, ...eventually });
+  const path = copy.exported.length > 0 ? saveImported(copy.text, 'rules.mjs', place) : null;
+  const left = path ? copy.left : Object.keys({ ...always, ...eventually });
   const rules = test.options.finally === undefined ? left : [...left, 'finally'];
   return changed(subject, [
     { path: ['test'], value: rules.length === 0 ? { file } : { file, rules } },
-    ...(isWritten ? copy.exported : []).map((kind) => ({ path: [kind], value: path })),
+    ...(path ? copy.exported.map((kind) => ({ path: [kind], value: writtenPath('.', path) })) : []),
     ...copyOfClient(subject, place),
   ]);
 }
@@ -80,21 +80,30 @@ export async function namingTest(subject: Subject, test: Test): Promise<Subject>
 /** Copies a client function out of the cache, which is not shared along with the trace. */
 function copyOfClient({ scenario: { client } }: Subject, place: Place): Edit[] {
   if (client === undefined || !client.includes('node_modules/.cache/')) return [];
-  const path = writtenPath('.', join(dirname(stemOf(place)), basename(client)));
+  const path = writtenPath('.', join(folderOf(place), basename(client)));
   return tryToWrite(path, readFileSync(client, 'utf8')) ? [{ path: ['client'], value: path }] : [];
 }
 
-/** File names that this process has used, because two tests may fail with the same seed. */
-const taken = new Set<string>();
+/** How often each test of this process has called `simulate`. */
+const calls = new Map<string, number>();
 
-export function fileNameOf(caller: string | null, seed: number): string {
-  const test =
+/**
+ * Where the files of this call go, by the seed of a run. Call it before the first `await`, while
+ * the runner still knows the test. Without its name, the arguments of the process stand for it.
+ */
+export function placesOf(
+  caller: string | null,
+  given: unknown,
+): (seed: number, out: string | undefined) => Place {
+  const { file = caller ?? undefined, names = process.argv.slice(2) } = runningTest(given) ?? {};
+  const key = JSON.stringify([file, names]);
+  const call = (calls.get(key) ?? 0) + 1;
+  calls.set(key, call);
+  const name =
     caller === null ? 'programs' : basename(caller).replace(/(?:\.(?:test|spec))?\.\w+$/, '');
-  const name = `${test}-${seed}`;
-  for (let n = 1; ; n++) {
-    const free = n === 1 ? name : `${name}-${n}`;
-    if (taken.has(free)) continue;
-    taken.add(free);
-    return free;
-  }
+  return (seed, out) => ({
+    name: `${name}-${seed}`,
+    out,
+    owner: { command: 'test', seed: String(seed), file, options: [names, call] },
+  });
 }

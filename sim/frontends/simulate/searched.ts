@@ -37,7 +37,7 @@ import type { MachineName } from '../../scenario/index.ts';
 import { pathFrom } from './caller.ts';
 import { SimulationError } from './error.ts';
 import type { Faults } from './options.ts';
-import { runnerTimeout } from './runner-timeout.ts';
+import { runnerTimeout } from '../../support/io/index.ts';
 import { timeLimitOf } from './time-limit.ts';
 import type { StatedBounds } from '../../engine/index.ts';
 
@@ -78,7 +78,7 @@ async function searchFile(file: string, options: object, folder: string): Promis
     subject.scenario.seed,
     process.env['SCHISM_SEED'],
   );
-  const place = placeOf(file, seed, out);
+  const place = placeOf(file, seed, out, given);
   const notes: string[] = [];
   const style = plainStyle(notes);
   const problems = await limitingStarts(loading, () =>

@@ -42,11 +42,11 @@ import { formatDuration } from '../../support/values/index.ts';
 import { pathFrom } from './caller.ts';
 import { withServices } from './compose.ts';
 import { SimulationError } from './error.ts';
-import { failureText, fileNameOf, namingTest, reproduceText } from './failure.ts';
+import { failureText, namingTest, placesOf, reproduceText } from './failure.ts';
 import { withRunKeys } from './short-form.ts';
 import { invalidOptionsError, readOptions, type CheckedOptions } from './read-options.ts';
 import { misspeltNotes, phasesOf, withLateServers } from './phases.ts';
-import { runnerTimeout } from './runner-timeout.ts';
+import { runnerTimeout } from '../../support/io/index.ts';
 import { countingCheck, timeLimitOf } from './time-limit.ts';
 
 /** The result of a test that found no violation. */
@@ -150,6 +150,7 @@ export async function testPrograms(
   isTest = false,
 ): Promise<Tested> {
   const timeout = isTest ? runnerTimeout(given) : null;
+  const placeOf = placesOf(caller, given);
   const folder = folderOf(caller);
   const { SCHISM_SEED, SCHISM_TIME } = process.env;
   const filled = await withServices(withRunKeys(given), folder, watcher);
@@ -158,7 +159,7 @@ export async function testPrograms(
   const loading = {
     by: 'test',
     timeUs: isTest ? options.time : undefined,
-    place: () => ({ name: fileNameOf(caller, seed), out: options.out }),
+    place: () => placeOf(seed, options.out),
     style: plainStyle(),
   } as const;
   const { subject, checkMs } = await withProgress('loading the programs', () =>
@@ -177,14 +178,13 @@ export async function testPrograms(
   const { allowed_faults: _, ...unasked } = subject.scenario;
   const needsAllRuns = options.requireAllRuns === true || isStrict(options.strict);
   const regressions = pathFrom(folder, options.regressions);
-  const names: Record<number, string> = {};
   const notes: string[] = [];
   const test: Test = {
     target,
     options: { ...(!isTest && { maxFailures: 1 }), ...options, regressions },
     defaultBudget: DEFAULT_BUDGET,
     limit: countingCheck(timeLimitOf(options.time, timeout, needsAllRuns), checkMs),
-    placeOf: (run) => ({ name: (names[run] ??= fileNameOf(caller, seed + run)), out }),
+    placeOf: (run) => placeOf(seed + run, out),
     style: plainStyle(notes),
     standalone: (saved, place) => namingTest(saved, { options, caller, place }),
     asked: options.hasOwnFaults ? subject : withFields(subject, { scenario: unasked }),

@@ -6,7 +6,7 @@ import { saveLog } from '../../report/index.ts';
 import { nodeKindOf, RunLog } from '../../scenario/index.ts';
 import { RunError, type Style } from '../../support/io/index.ts';
 import { runScenario } from '../../trace/index.ts';
-import { stemOf, type Place } from './place.ts';
+import { spare, stemOf, type Place } from './place.ts';
 import { settlerOf, unsearchable } from '../target.ts';
 
 export interface LoggedRun {
@@ -22,7 +22,7 @@ interface Judged {
 /** If the error has ended a run without a verdict, saves its log and names that in the error. */
 export function addLogToError(error: unknown, run: LoggedRun, place: Place, style: Style): void {
   if (!(error instanceof RunError && error.cause instanceof NotSimulatedError)) return;
-  const log = saveLog(stemOf(place), logUntil(error.cause, run), style);
+  const log = saveLog(stemOf(spare(place)), logUntil(error.cause, run), style);
   if (log === null) return;
   error.message += `\nlog: ${log}`;
   error.data.log = log;
@@ -53,7 +53,7 @@ export async function withLog<Verdict extends Judged>(
   if (reason === undefined || verdict.outcome !== 'inconclusive') return verdict;
   const { lines } = repeat(run);
   await settlerOf(run.subject)();
-  const log = saveLog(stemOf(place), lines, style);
+  const log = saveLog(stemOf(spare(place)), lines, style);
   if (log === null) return verdict;
   const message = `${reason.message}\n    log: ${log}`;
   const named = { ...reason, message, data: { ...reason.data, log } };

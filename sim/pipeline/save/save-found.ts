@@ -3,31 +3,41 @@ import { aside } from '../../engine/index.ts';
 import { replayStory } from '../../report/index.ts';
 import type { StoryData } from '../../report/story/index.ts';
 import { recordSteps } from '../../search/shrink/index.ts';
-import { tryToWrite, maskedValue } from '../../support/io/index.ts';
+import { maskedValue, UsageError } from '../../support/io/index.ts';
 import { packageVersion } from '../../support/package/index.ts';
 import { readTrace, withStory } from '../../trace/index.ts';
 import type { Failure } from '../failure.ts';
 import type { ShrunkFailure } from '../shrink/minimize.ts';
 import { recordFailure, type Recording } from './record.ts';
-import { stemOf, type Place } from './place.ts';
+import type { Place } from './place.ts';
+import { saveTrace } from './trace-files.ts';
 
 export interface FoundTrace {
   readonly path: string;
+  readonly place: Place;
   readonly bytes: Uint8Array;
 }
 
 /** Writes the trace, which `save` later replaces. Null if that fails. */
 export function saveFound(failure: Failure, place: Place): FoundTrace | null {
-  const path = `${stemOf(place)}.msgpack`;
   const bytes = traceOf(failure);
-  // If the file cannot be written later either, `save` reports that.
-  return bytes !== undefined && tryToWrite(path, bytes) ? { path, bytes } : null;
+  return bytes === undefined ? null : tryToSave(bytes, place);
+}
+
+function tryToSave(bytes: Uint8Array, place: Place): FoundTrace | null {
+  try {
+    return saveTrace(bytes, place, {}, (path) => ({ path, place, bytes }));
+  } catch (error) {
+    // If the file cannot be written later either, `save` reports that.
+    if (error instanceof UsageError) return null;
+    throw error;
+  }
 }
 
 /** Repeats the run for its story, and adds that to the file for `explain`. Null if that fails. */
-export function addStory(failure: Failure, { path, bytes }: FoundTrace): StoryData | null {
+export function addStory(failure: Failure, { place, bytes }: FoundTrace): StoryData | null {
   const story = aside(() => replayStory(bytes, failure.subject.catalogue));
-  if (story !== null) tryToWrite(path, withStory(bytes, maskedValue(story)));
+  if (story !== null) tryToSave(withStory(bytes, maskedValue(story)), place);
   return story;
 }
 

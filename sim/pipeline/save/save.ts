@@ -1,5 +1,5 @@
 /** Saves a failed run: its trace, its scenario, its reports and its logs. */
-import { basename, dirname } from 'node:path';
+import { dirname } from 'node:path';
 import {
   aside,
   EndlessError,
@@ -16,13 +16,14 @@ import {
   writeWhole,
   type Style,
 } from '../../support/io/index.ts';
-import { maskedValue, RunError } from '../../support/io/index.ts';
+import { isFile, maskedValue, RunError, withFolderLock } from '../../support/io/index.ts';
 import { packageVersion } from '../../support/package/index.ts';
 import { movedText } from '../../load/registry/index.ts';
 import {
   markWrongStep,
   rareNeeds,
   replayStory,
+  reportsBeside,
   saveWriteUp,
   shrinkText,
   writeHtmlReport,
@@ -37,11 +38,12 @@ import type { Subject } from '../../load/run/index.ts';
 import { nodeKindOf } from '../../scenario/index.ts';
 import { runsOfErrors, type Found } from '../../search/index.ts';
 import { withoutAppendix, type FullStory, type Harm } from '../../report/story/index.ts';
-import { joinParts, runScenario, withStory } from '../../trace/index.ts';
+import { joinParts, runScenario, withSavedBy, withStory, type Trace } from '../../trace/index.ts';
 import { withoutDrawnFaults } from '../find/fault-model.ts';
 import { firstWrongStep, warningsIn } from '../find/follow-through.ts';
 import { addLogToError, type LoggedRun } from './inconclusive-log.ts';
-import { stemOf, type Place } from './place.ts';
+import { beside, stemOf, type Place } from './place.ts';
+import { replaceTrace, saveTrace, scenarioBeside } from './trace-files.ts';
 import type { FinallyExamined } from '../explain/harm.ts';
 import { passesWithMoreTime } from '../explain/more-time.ts';
 import type { ShrunkFailure } from '../shrink/minimize.ts';
@@ -56,13 +58,10 @@ interface Artifacts extends Pick<Recording, 'text' | 'hasSchedule' | 'bytes'> {
   readonly writeUp: WriteUp | null;
 }
 
-function artifactPaths(place: Place) {
-  return { scenario: `${stemOf(place)}.yaml`, trace: `${stemOf(place)}.msgpack` };
-}
-
 /** Throws if the files cannot be written or would replace `input`. Call it before the work. */
 export function checkPlace(place: Place, input: string): void {
-  for (const path of Object.values(artifactPaths(place))) discard(openOutput(path, [input]));
+  const stem = stemOf(place);
+  for (const path of [`${stem}.yaml`, `${stem}.msgpack`]) discard(openOutput(path, [input]));
 }
 
 /**
@@ -70,22 +69,46 @@ export function checkPlace(place: Place, input: string): void {
  * If writing fails, prints a note and returns null, so that the failure is still reported.
  */
 export function writeArtifacts(
-  { text, hasSchedule, bytes, storyData, writeUp: texts }: Artifacts,
+  artifacts: Artifacts,
   place: Place,
   style: Style,
   hasPage = true,
 ): ArtifactPaths | null {
-  const { trace, scenario: beside } = artifactPaths(place);
-  const scenario = hasSchedule ? beside : null;
-  const story = storyData && withoutAppendix(storyData);
   try {
-    if (scenario !== null) writeWhole(scenario, movedText(text, '.', dirname(scenario)));
-    writeWhole(trace, withStory(bytes, maskedValue(story)));
+    return saveTrace(toldBytes(artifacts), place, { hasScenario: artifacts.hasSchedule }, (trace) =>
+      writeBeside(trace, artifacts, style, hasPage),
+    );
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     style.io.note(`${error.message}\n`);
     return null;
   }
+}
+
+/** Replaces the trace `old`, and those of its files that exist. They stay with their test. */
+export function refreshArtifacts(path: string, old: Trace, fresh: Artifacts, style: Style): void {
+  withFolderLock(dirname(path), () => {
+    const { page, markdown } = reportsBeside(path);
+    const hasScenario = fresh.hasSchedule && isFile(scenarioBeside(path, old) ?? '');
+    replaceTrace(path, withSavedBy(toldBytes(fresh), { ...old.footer?.savedBy, hasScenario }));
+    const texts = markdown === null ? null : fresh.writeUp;
+    writeBeside(path, { ...fresh, hasSchedule: hasScenario, writeUp: texts }, style, page !== null);
+  });
+}
+
+function toldBytes({ bytes, storyData }: Artifacts): Uint8Array {
+  return withStory(bytes, maskedValue(storyData && withoutAppendix(storyData)));
+}
+
+function writeBeside(
+  trace: string,
+  { text, hasSchedule, storyData, writeUp: texts }: Artifacts,
+  style: Style,
+  hasPage: boolean,
+): ArtifactPaths {
+  const scenario = hasSchedule ? `${trace.replace(/\.msgpack$/, '')}.yaml` : null;
+  if (scenario !== null) writeWhole(scenario, movedText(text, '.', dirname(scenario)));
+  const story = storyData && withoutAppendix(storyData);
   const page = hasPage ? writeHtmlReport(trace, story, style) : null;
   return { scenario, trace, page, ...(texts && saveWriteUp(trace, texts, style)) };
 }
@@ -111,12 +134,6 @@ export function shrunkArtifacts(
     ...(saved.shrunk && { shrinking: shrinkText(kept === saved.kept ? timed : saved, style) }),
   };
   return { ...kept, storyData, writeUp: writeUp(kept.trace, storyData, remarks) };
-}
-
-/** Where the files of a search go. */
-export function placeOf(file: string, seed: string, out: string | undefined): Place {
-  const name = file === '-' ? 'stdin' : basename(file).replace(/\.ya?ml$/i, '');
-  return { name: `${name}-${seed}`, out };
 }
 
 /** A shrunk failure with its files and the data for its report. */
@@ -256,8 +273,7 @@ export function writeSaved(
   const { kept, storyData, told, shrunk, violation } = saved;
   const paths = kept && writeArtifacts(shrunkArtifacts(saved, { kept, storyData }), place, style);
   if (paths === null) return null;
-  const beside = { name: '', out: `${stemOf(place)}.told.msgpack` };
-  const short = told && writeArtifacts(shrunkArtifacts(saved, told), beside, style);
+  const short = told && writeArtifacts(shrunkArtifacts(saved, told), beside(place, 'told'), style);
   const isOpen = shrunk?.isMinimal === false || shrunk?.canGoFurther === true;
   const unfinished = short && !told.shrunk.isMinimal ? short.trace : isOpen && paths.trace;
   // Only the test can evaluate a rule that could not be copied.
@@ -317,6 +333,6 @@ export function throwWithTrace(error: unknown, target: Target, place: Place, sty
     error.message += `\ntrace: ${trace}`;
     error.data.trace = trace;
   }
-  addLogToError(error, run, place, style);
+  addLogToError(error, run, trace === null ? place : { name: '', out: trace }, style);
   throw error;
 }

@@ -8,7 +8,7 @@ import type { Target } from '../target.ts';
 import type { Test } from '../test.ts';
 import type { Verdict } from '../verdict/verdict.ts';
 import { withLog } from './inconclusive-log.ts';
-import { stemOf, type Place } from './place.ts';
+import { beside, namedFile, type Place } from './place.ts';
 import { recordFound } from './save-found.ts';
 import { save, throwWithTrace, type SavedFailure } from './save.ts';
 import { saveWarning, warningIdsOf, warningInSearch, withWarningRuns } from './warning-runs.ts';
@@ -18,13 +18,13 @@ export type Explained = Parameters<typeof save>[0];
 
 export async function saveFailures(all: readonly Explained[], test: Test): Promise<SavedFailure[]> {
   const failures: SavedFailure[] = [];
-  const stems = new Set<string>();
+  const names = new Set<string>();
   for (const one of all) {
     const wanted = test.placeOf(one.found?.run ?? 0);
-    const stem = stemOf(wanted);
-    const numbered = { name: '', out: `${stem}.${failures.length + 1}.msgpack` };
-    failures.push(await saveOne(one, stems.has(stem) ? numbered : wanted, test));
-    stems.add(stem);
+    const name = namedFile(wanted) ?? wanted.name;
+    const place = names.has(name) ? beside(wanted, String(failures.length + 1)) : wanted;
+    failures.push(await saveOne(one, place, test));
+    names.add(name);
   }
   return failures;
 }

@@ -24,7 +24,7 @@ import { textHash } from '../../trace/index.ts';
 import { failureOf, type Failure } from '../failure.ts';
 import { violationOf } from '../shrink/from-trace.ts';
 import { recordWholeRun, type Recording } from './record.ts';
-import { stemOf, type Place } from './place.ts';
+import { beside, type Place } from './place.ts';
 import { artifactsOf, writeArtifacts } from './save.ts';
 import { repeatRun } from '../find/search.ts';
 import type { Target } from '../target.ts';
@@ -111,7 +111,7 @@ export function warningPlace(place: Place, id: string): Place {
   // The id may come from a journal, so only a known code becomes a part of the path.
   const word = isCode(code) && rowOf(code).isAboutStep ? code : 'warning';
   const name = word === id ? word : `${word}-${textHash(id).slice(0, HASH_DIGITS)}`;
-  return { name: '', out: `${stemOf(place)}.${name}.msgpack` };
+  return beside(place, name);
 }
 
 /** `subject` comes from `stoppingAt`. Null if the recorded run has not reached its warning. */
@@ -122,8 +122,8 @@ export function saveWarning(
 ): WarningRun | null {
   const violation = kept && violationOf(kept.trace);
   if (kept === null || !isWarningOf(subject, violation)) return null;
-  const beside = place && warningPlace(place, subject.scenario.stop_at_warning ?? '');
-  const paths = beside && writeArtifacts(artifactsOf(kept, subject), beside, style, hasPage);
+  const own = place && warningPlace(place, subject.scenario.stop_at_warning ?? '');
+  const paths = own && writeArtifacts(artifactsOf(kept, subject), own, style, hasPage);
   return { message: violation.message, paths };
 }
 

@@ -11,7 +11,7 @@ import { noteText, number, quoted, table, widthOf, wrapped } from '../../support
 import type { Style } from '../../support/io/index.ts';
 import type { Failure } from '../failure.ts';
 import { tunedOptionsIn } from '../find/tuning.ts';
-import { stemOf, type Place } from '../save/place.ts';
+import { beside, type Place } from '../save/place.ts';
 import { recordWholeRun } from '../save/record.ts';
 import { writeArtifacts } from '../save/save.ts';
 import { goalsOf } from './goals.ts';
@@ -43,13 +43,13 @@ export async function saveWitness(
   if (shortest === null || kept === null) return { ...about, saved: null };
   const storyData = aside(() => replayStory(kept.bytes, catalogue));
   const index = goalsOf(subject).findIndex(({ id }) => id === goal);
-  const out = `${stemOf(place)}.witness${index === 0 ? '' : `-${index + 1}`}.msgpack`;
+  const own = beside(place, index === 0 ? 'witness' : `witness-${index + 1}`);
   const saved = {
     events: kept.trace.events.length,
     isMinimal: shortest.isMinimal,
     tunedOptions: tunedOptionsIn(found.subject, kept.text),
     storyData,
-    paths: writeArtifacts({ ...kept, storyData, writeUp: null }, { name: '', out }, style),
+    paths: writeArtifacts({ ...kept, storyData, writeUp: null }, own, style),
   };
   return { ...about, saved };
 }

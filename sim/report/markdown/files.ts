@@ -25,7 +25,7 @@ export function writeUpPaths(trace: string): Required<WriteUpPaths> {
 /** Returns the paths of the files that it has written. */
 export function saveWriteUp(trace: string, texts: WriteUp, { io, call }: Style): WriteUpPaths {
   const { markdown, log } = writeUpPaths(trace);
-  if (isFile(markdown) && !isReport(markdown)) {
+  if (isFile(markdown) && !contains(markdown, SIGNATURE)) {
     io.note(`cannot write ${markdown}: it is not a report of Schism; name the trace differently\n`);
     return {};
   }
@@ -67,9 +67,20 @@ export function saveLog(stem: string, lines: readonly LogLine[], { io }: Style):
   }
 }
 
-function isReport(path: string): boolean {
+/** The reports that Schism has written beside a trace. */
+export function reportsBeside(trace: string): Record<'page' | 'markdown' | 'log', string | null> {
+  const { markdown, log } = writeUpPaths(trace);
+  const page = markdown.replace(/md$/, 'html');
+  return {
+    page: contains(page, '<script id="schism-source"') ? page : null,
+    markdown: contains(markdown, SIGNATURE) ? markdown : null,
+    log: isFile(log) ? log : null,
+  };
+}
+
+function contains(path: string, text: string): boolean {
   try {
-    return readFileSync(path, 'utf8').includes(SIGNATURE);
+    return isFile(path) && readFileSync(path).includes(text);
   } catch {
     return false;
   }

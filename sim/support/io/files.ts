@@ -1,5 +1,5 @@
 /** Reads files, and explains errors in reading and writing them. */
-import { closeSync, lstatSync, mkdirSync, openSync } from 'node:fs';
+import { closeSync, fstatSync, lstatSync, mkdirSync, openSync } from 'node:fs';
 import { readdirSync, readFileSync, readSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { closest, distance } from 'fastest-levenshtein';
@@ -53,6 +53,40 @@ export function peek(path: string): Uint8Array | null {
   } catch {
     // `readBytes` says why.
     return null;
+  }
+}
+
+interface FileBytes {
+  readonly length: number;
+  subarray(from: number, to: number): Uint8Array;
+}
+
+/** Reads parts of an open file on demand. */
+export function fileBytes(file: number): FileBytes {
+  const length = fstatSync(file).size;
+  return {
+    length,
+    subarray(from, to) {
+      const bytes = new Uint8Array(Math.min(to, length) - from);
+      for (let at = 0, count = 1; at < bytes.length && count > 0; at += count) {
+        count = readSync(file, bytes, at, Math.min(bytes.length - at, MOST_BYTES), from + at);
+      }
+      return bytes;
+    },
+  };
+}
+
+/** Null unless the path is a readable plain file. */
+export function withFileBytes<Result>(
+  path: string,
+  read: (bytes: FileBytes) => Result,
+): Result | null {
+  if (peek(path) === null) return null;
+  const file = openSync(path, 'r');
+  try {
+    return read(fileBytes(file));
+  } finally {
+    closeSync(file);
   }
 }
 
@@ -196,7 +230,7 @@ function nearestFile(path: string): string | null {
   return join(folder, near);
 }
 
-function filesOf(folder: string): string[] {
+export function filesOf(folder: string): string[] {
   try {
     return readdirSync(folder).toSorted();
   } catch {

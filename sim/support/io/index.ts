@@ -5,12 +5,16 @@ export { ExitCode, RunError, UsageError, VERDICT_CODES, type UserProblem } from 
 export {
   codeOf,
   decodeText,
+  fileBytes,
+  filesOf,
   isFile,
+  isSameFile,
   isFolder,
   makeFolder,
   peek,
   readBytes,
   readOpen,
+  withFileBytes,
   writingProblem,
 } from './files.ts';
 export { cachedPath, compiledC, NativeError, shortHash } from './native.ts';
@@ -47,3 +51,5 @@ export { MOST_BYTES } from './files.ts';
 export { hideSecrets, matchesHidden, resolveSecrets, secretReferrer } from './secret-references.ts';
 export { leadsOutside, relativePath, writtenPath } from './paths.ts';
 export { NODE_BUILD } from './node-build.ts';
+export { isAlive, withFolderLock } from './folder-lock.ts';
+export { runnerTimeout, runningTest, type RunnerTimeout } from './running-test.ts';

@@ -5,7 +5,7 @@ import { checksum, frameHead, frameNames, FrameType, magic } from './container.t
 import { Assembly } from './assembly.ts';
 import { foreignFile } from './foreign.ts';
 import { footerSchema, formatVersion, headerSchema, snapshotSchema } from '../format.ts';
-import { startSchema, type Trace } from '../format.ts';
+import { startSchema, type Trace, type TraceEnds } from '../format.ts';
 import { issueText } from './issue.ts';
 import type { Reread } from './paged.ts';
 import { scan } from './scan.ts';
@@ -58,6 +58,24 @@ export function readPaged(
     problem = `${problem}; ${assembly.usable}`;
   }
   return { trace: assembly.trace, problem };
+}
+
+/** Reads only the header and the footer. Null if the bytes do not begin like a trace. */
+export function readEnds(bytes: ByteSource): TraceEnds | null {
+  if (foreignFile(bytes.subarray(0, magic.length)) !== null) return null;
+  const valueAt = (start: number): unknown => {
+    const found = readFrame(bytes, start);
+    return typeof found === 'string' ? null : decode(found.payload).value;
+  };
+  const header = headerSchema.safeParse(valueAt(magic.length)).data;
+  if (header === undefined) return null;
+  for (let at = magic.length; at + frameHead <= bytes.length;) {
+    const head = bytes.subarray(at, at + frameHead);
+    if (head[0] === FrameType.footer)
+      return { header, footer: footerSchema.safeParse(valueAt(at)).data ?? null };
+    at += frameHead + new DataView(head.buffer, head.byteOffset).getUint32(1, true);
+  }
+  return { header, footer: null };
 }
 
 interface Frame {

@@ -2,9 +2,11 @@
  * Opens a trace that this process has just recorded. Validating it would outlast the run itself.
  */
 import { snapshotEvery, type Trace, type TraceFooter } from '../format.ts';
-import type { StoryData, TraceHeader, TraceStart } from '../format.ts';
+import type { SavedBy, StoryData, TraceHeader, TraceStart } from '../format.ts';
 import { traceEncoder } from './codec.ts';
-import { frame, FrameType, magic } from './container.ts';
+import { frame, frameHead, FrameType, magic } from './container.ts';
+import { hasViolation } from '../origin.ts';
+import type { Sink } from './frames.ts';
 import { listIn } from './paged.ts';
 import { PAGED_FROM_BYTES, readFrame, readPaged, type ByteSource } from './read.ts';
 import { expandSnapshot } from './shared-fields.ts';
@@ -51,11 +53,26 @@ export function withSearch(bytes: Uint8Array, change: (search: Search) => Search
   });
 }
 
-/** Whether two traces are equal apart from their stories and searches. */
+/** The same trace with a record of the test that saves it. */
+export function withSavedBy(bytes: Uint8Array, savedBy: SavedBy): Uint8Array {
+  return withFooter(bytes, (footer) => ({ ...footer, savedBy }));
+}
+
+/** Like `withSavedBy`, for a trace that is streamed frame by frame. A pass stays unchanged. */
+export function addingSavedBy(sink: Sink, savedBy: SavedBy): Sink {
+  return (part) => {
+    const footer =
+      part[0] === FrameType.footer && (unpack(part.subarray(frameHead)) as TraceFooter);
+    if (!footer || !hasViolation(footer)) return sink(part);
+    sink(frame(FrameType.footer, traceEncoder().encode({ ...footer, savedBy })));
+  };
+}
+
+/** Whether two traces are equal apart from their stories, searches and tests. */
 export function isSameRun(one: Uint8Array, other: Uint8Array): boolean {
   const bare = (bytes: Uint8Array): Uint8Array =>
     withFooter(bytes, (footer) => {
-      const { story: _, search: __, ...rest } = footer;
+      const { story: _, search: __, savedBy: ___, ...rest } = footer;
       return rest;
     });
   const left = bare(one);

@@ -1,4 +1,5 @@
 /** Renders a trace as text, JSON lines, a Mermaid diagram or a summary. */
+import { seedText } from '../origin.ts';
 import { exactJson } from '../../engine/index.ts';
 import { explain } from '../explain.ts';
 import { identityOf, labelOf, nameOf, type Trace, type TraceEvent } from '../format.ts';
@@ -104,7 +105,7 @@ export function traceInfo({ header, events, footer, snapshots }: Trace): string 
     ['scenario', `${scenario.file} (${scenario.hash})`],
     ['protocol', header.protocol],
     ['mutants', mutants.length === 0 ? 'none' : mutants.join(' ')],
-    ['seed', header.seed],
+    ['seed', seedText({ header, footer }).replace(/^seed /, '')],
     ['strategy', `${strategy}, ${order}`],
     ['actors', `${nodes.length} nodes, ${clients.length} clients`],
     ['written by', `schism ${engine}, trace format ${format}`],

@@ -5,7 +5,7 @@ import type { Distribution } from '../../../trace/metrics/index.ts';
 import { quoted, type Session } from '../../terminal/index.ts';
 import type { RunFlags } from '../flags.ts';
 import { verdictsText } from '../many-seeds-text.ts';
-import { scenarioFlags } from '../report.ts';
+import { scenarioFlags } from '../../../pipeline/index.ts';
 import { notesOf } from './notes.ts';
 import { labelOf } from './points.ts';
 import type { StudyResult } from './result.ts';

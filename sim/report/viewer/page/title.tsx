@@ -1,5 +1,5 @@
 /** The page's heading: the violation and its facts, or else the name of the run or the lesson. */
-import type { TracedViolation, TraceFooter } from '../../../trace/index.ts';
+import { seedText, type TracedViolation, type TraceFooter } from '../../../trace/index.ts';
 import { go, lesson, source } from './app-state.ts';
 import { isNarrating } from './lesson-state.ts';
 import type { TracePane } from './pane.ts';
@@ -33,8 +33,8 @@ export function Title({ pane }: { pane: TracePane }) {
               {violation === null ? passText(footer) : `✗ ${violation.invariant}`}
             </b>
             {header.scenario.file} · {header.protocol}
-            {header.mutants.length > 0 && ` with the bug ${header.mutants.join(', ')}`} · seed{' '}
-            {header.seed}
+            {header.mutants.length > 0 && ` with the bug ${header.mutants.join(', ')}`} ·{' '}
+            {seedText({ header, footer })}
           </>
         )}
       </p>

@@ -1,9 +1,10 @@
-/** Finds the timeouts that apply to the running test of `node:test`, which has no API for them. */
+/** Finds the running test of `node:test` and its timeouts. The runner has no API for that. */
 import { createHook } from 'node:async_hooks';
 import { parseArgs } from 'node:util';
-import { realMs } from '../../support/io/index.ts';
+import { realMs } from './real-time.ts';
 
 interface NodeTest {
+  readonly name?: string;
   readonly timeout?: number | null;
   /** A value of `process.hrtime.bigint()`. */
   readonly startTime?: bigint | null;
@@ -21,6 +22,10 @@ export function nodeTestTimeout(): { readonly ms: number; readonly since: number
     all.push({ ms: test.timeout ?? 0, since: realMs() - passedMs });
   }
   return all.filter(({ ms }) => ms > 0).toSorted((a, b) => a.since + a.ms - b.since - b.ms)[0];
+}
+
+export function runningNodeTest(): NodeTest | null | undefined {
+  return isRunning() ? currentTest() : null;
 }
 
 /** Otherwise a hook would start the runner, which then prints a report. */

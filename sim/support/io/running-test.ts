@@ -1,6 +1,6 @@
-/** Reads the timeout of the running test from its runner. No runner has an API for that. */
-import { realMs, realMsAt } from '../../support/io/index.ts';
-import { nodeTestTimeout } from './node-test.ts';
+/** Reads the name and the timeout of the running test. No runner has an API for that. */
+import { realMs, realMsAt } from './real-time.ts';
+import { nodeTestTimeout, runningNodeTest } from './node-test.ts';
 
 export interface RunnerTimeout {
   readonly ms: number;
@@ -10,9 +10,16 @@ export interface RunnerTimeout {
   readonly isAssumed: boolean;
 }
 
-interface VitestTask {
-  readonly timeout?: number;
+/** A test or a suite of any runner. */
+interface Named {
+  readonly name?: string;
   readonly concurrent?: boolean;
+  readonly parent?: Named | null;
+  readonly suite?: Named;
+}
+
+interface VitestTask extends Named {
+  readonly timeout?: number;
   readonly result?: {
     readonly startTime?: number;
     readonly retryCount?: number;
@@ -22,6 +29,7 @@ interface VitestTask {
 }
 
 interface VitestWorker {
+  readonly filepath?: string;
   readonly current?: VitestTask;
   readonly config?: { readonly hookTimeout?: number };
 }
@@ -43,13 +51,45 @@ const USUAL_MS = 5000;
 export function runnerTimeout(options: unknown): RunnerTimeout | null {
   const globals = globalsOf(options);
   const vitest = globals['__vitest_worker__'] as VitestWorker | undefined;
-  const symbols = Object.getOwnPropertySymbols(globals);
-  const jest = symbols.find(({ description }) => description === 'JEST_STATE_SYMBOL');
-  const read = jest ? ofJest(globals[jest] as JestState) : (ofVitest(vitest) ?? ofNode());
+  const jest = bySymbol(globals, 'JEST_STATE_SYMBOL') as JestState | undefined;
+  const read = jest ? ofJest(jest) : (ofVitest(vitest) ?? ofNode());
   if (read !== null) return read.ms > 0 && read.ms < Infinity ? read : null;
   // Mocha and Jasmine define `it`.
   const hasRunner = (vitest ?? jest ?? globals['it']) !== undefined;
   return hasRunner ? { ms: USUAL_MS, since: realMs(), isAssumed: true } : null;
+}
+
+interface RunningTest {
+  readonly file: string;
+  /** Its own name, and those of its suites. */
+  readonly names: readonly string[];
+}
+
+/** Null if the runner does not tell, as among concurrent tests. `made` is an object of the test. */
+export function runningTest(made: unknown): RunningTest | null {
+  const globals = globalsOf(made);
+  const vitest = globals['__vitest_worker__'] as VitestWorker | undefined;
+  const jest = bySymbol(globals, 'JEST_STATE_SYMBOL') as JestState | undefined;
+  if (jest !== undefined) {
+    const matchers = bySymbol(globals, '$$jest-matchers-object');
+    const { state } = Object(matchers) as { state?: { testPath?: string } };
+    return located(jest.currentlyRunningTest, state?.testPath);
+  }
+  return vitest
+    ? located(vitest.current, vitest.filepath)
+    : located(runningNodeTest(), process.argv[1]);
+}
+
+function located(test: Named | null | undefined, file: string | undefined): RunningTest | null {
+  if (!test || test.concurrent === true || file === undefined) return null;
+  const namesOf = (one?: Named | null): string[] =>
+    one ? [one.name ?? '', ...namesOf(one.parent ?? one.suite)] : [];
+  return { file, names: namesOf(test) };
+}
+
+function bySymbol(globals: Globals, name: string): unknown {
+  const symbol = Object.getOwnPropertySymbols(globals).find((one) => one.description === name);
+  return symbol && globals[symbol];
 }
 
 /** Jest gives a test its own globals. An object that the test has made leads to them. */
