@@ -12,6 +12,6 @@ programs:
       schema: CREATE TABLE counter (id INT PRIMARY KEY, last INT); INSERT INTO counter VALUES (1, 0);
   app: { run: ./clients/mysql-service.ts, ready: { port: 3000 } }
 client: ./clients/book.ts
-always: ./clients/rules.ts
+always: ./clients/safety.ts
 faults: { partition: [app, db], crash: [db] }
 duration: 3s

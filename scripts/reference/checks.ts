@@ -5,7 +5,7 @@ import { coreInvariants } from '../../sim/compiled/invariants.ts';
 import { handlersDoNotThrow, type Invariant } from '../../sim/engine/index.ts';
 import { WARNING_GROUP } from '../../sim/engine/warnings.ts';
 import { everyMemberDecides } from '../../sim/faults/index.ts';
-import { plainInvariants } from '../../sim/load/registry/plain-invariants.ts';
+import { plainInvariants } from '../../sim/rules/index.ts';
 import { deterministic, ruleInvariant } from '../../sim/load/registry/state-machine/invariants.ts';
 import { noMisuse, noUncaughtError } from '../../sim/programs/cluster/checks/built-in.ts';
 import { comesBack } from '../../sim/programs/cluster/checks/comes-back.ts';

@@ -49,4 +49,4 @@ export {
 export type { MutantScript } from '../engine/index.ts';
 export { durationAdvice, formatDuration, parseDuration } from '../support/values/index.ts';
 export { writeFault, type WrittenStep } from '../faults/index.ts';
-export type { ClassRules, NodeRules } from '../load/registry/index.ts';
+export type { ClassRules, NodeRules, WithKeysAndTime } from '../rules/index.ts';

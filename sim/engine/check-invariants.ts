@@ -1,7 +1,7 @@
 /** When a world's monitors are called, and which node a violation names. */
 import { aliasKeysOf, storedAliases } from './aliases.ts';
 import { FINAL_CHECK } from './bounds.ts';
-import { failureKey } from './identity.ts';
+import { failureKey, protocolKey } from './identity.ts';
 import { accepts, continuesAfter, doubtsAbout, noKnownFailures, struckUntil } from './known.ts';
 import type { Doubt, KnownEntry } from './known.ts';
 import { EventKind, type PendingEvent } from './event.ts';
@@ -173,12 +173,6 @@ function reviewed(world: World, found: Violation): Violation {
   return violation;
 }
 
-/** A shrink of a protocol gives the requests of `c1` to the client `script`, so both are values. */
-function keyIn({ config }: World, finding: Finding): string {
-  if (config.hosts !== undefined) return failureKey(finding);
-  return failureKey({ ...finding, message: finding.message.replaceAll(/\bscript\b/g, '#') });
-}
-
 /** A known failure is also noted in the world. Null if the run goes on after it. */
 export function violationFrom(
   world: World,
@@ -192,7 +186,7 @@ export function violationFrom(
   const place = isEarlier
     ? { event: happened.event, at: Math.min(happened.at, world.now), node: null }
     : { event: world.eventIndex, at: world.now, node: world.nodeIds[actor] ?? null };
-  const key = keyIn(world, finding);
+  const key = world.config.hosts === undefined ? protocolKey(finding) : failureKey(finding);
   const stored = storedAliases(aliasKeysOf(finding));
   // A finding that names its invariant overrides the watcher's.
   const violation: Violation = { invariant: watcher, ...place, ...found, key, ...stored };

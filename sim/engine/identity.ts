@@ -11,6 +11,11 @@ export function failureKey({ key, witness, message }: Keyed): string {
   return key ?? withoutValues(typeof witness === 'string' ? witness : message);
 }
 
+/** A shrink of a protocol gives the requests of `c1` to the client `script`, so both are values. */
+export function protocolKey(failure: Keyed): string {
+  return failureKey({ ...failure, message: failure.message.replaceAll(/\bscript\b/g, '#') });
+}
+
 /** `raft/leader-completeness (missing)` */
 export function failureId(failure: Identified): string {
   return `${failure.invariant} (${failureKey(failure)})`;

@@ -182,3 +182,5 @@ export { NODE_DOWN, STALLED, WARNING_GROUP, warningIdsIn, warningsOfMonitor } fr
 export type { Warning, WarningSource } from './warnings.ts';
 export { writeStopsIn, type WriteStop } from './nodes/write-stops.ts';
 export { isWork, type WithWork, type WorkEffects } from './nodes/background.ts';
+export { protocolKey } from './identity.ts';
+export type { RuleDoubt, RuleMisuse } from './run-facts/kinds.ts';

@@ -186,6 +186,10 @@ const rules: Check = (scenario, tally) =>
     const [kind] = invariant.split('/');
     if (kind === 'finally') return [reason('finally-never-ran', {})];
     if (kind === 'sometimes') return [reason('sometimes-never-true', { invariant })];
+    if (countOf(tally, 'quorum-down', invariant) === runs) {
+      const message = `${invariant} is untested: no quorum runs at the end; restart nodes`;
+      return [described('eventually-had-no-time', message, { invariant })];
+    }
     return kind === 'eventually' ? [reason('eventually-had-no-time', { invariant })] : [];
   });
 
@@ -199,7 +203,10 @@ function misreadFields(tally: Readonly<Tally>): string[] {
 
 const values: Check = (_, tally) => {
   const unseen = neverObserved(tally).filter((name) => !hasFact(tally, 'field-in-code', name));
-  return unseen.length === 0 ? [] : [reason('value-never-observed', { names: unseen })];
+  if (unseen.length === 0) return [];
+  const missing = reason('value-never-observed', { names: unseen });
+  const real = namesIn(tally, 'field-observed').join(', ');
+  return [{ ...missing, message: missing.message + (real && `. The fields are ${real}`) }];
 };
 
 /** Describes the test rules that a saved scenario cannot evaluate, or returns null. */

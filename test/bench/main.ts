@@ -26,6 +26,10 @@ const benches: Readonly<Record<string, Bench>> = {
     what: "events per CPU second of Raft as a user's module, beside the built-in one (goal: 0.8)",
     run: async () => (await import('./own-module.ts')).ownModuleBench(),
   },
+  rules: {
+    what: 'processor time of a search of Raft with and without the audit of a rule (goal: 1.05)',
+    run: async () => (await import('./rules.ts')).rulesBench(),
+  },
   nodes: {
     what: 'time, memory and bytes of trace per event from 5 to 1,000 nodes',
     run: async () => (await import('./nodes.ts')).nodesBench(values.only),

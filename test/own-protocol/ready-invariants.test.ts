@@ -86,5 +86,5 @@ test('a plain function sees the state of a protocol, and must answer', () => {
     subject({ ...cluster, protocol: './lock.ts' }, { protocol: lock, invariants: { rule } });
   const described = lockWith(([node]) => `${node?.id} ${node?.role} ${node?.loan}`);
   expect(resultOf(described)).toBe('nodes/rule: n1 idle 0');
-  expect(() => resultOf(lockWith(() => undefined))).toThrow('expected true, false or a sentence');
+  expect(() => resultOf(lockWith(() => undefined))).toThrow('it must return true, false');
 });

@@ -58,6 +58,7 @@ export const layers: readonly Layer[] = [
     may: sim('reasons faults history values engine'),
     packages: ['zod', 'yaml', 'fastest-levenshtein'],
   },
+  { folder: 'sim/rules', may: sim('scenario reasons faults values engine') },
   {
     folder: 'sim/programs/compose',
     may: sim('scenario engine io'),
@@ -107,7 +108,7 @@ export const layers: readonly Layer[] = [
   {
     folder: 'sim/programs/cluster',
     may: [
-      ...sim('machine node linux stand-ins wire compose scenario values engine io'),
+      ...sim('machine node linux stand-ins wire compose rules scenario values engine io'),
       'invariants',
     ],
     packages: ['pg-types', 'zod'],
@@ -146,7 +147,7 @@ export const layers: readonly Layer[] = [
     folder: 'sim/load/registry',
     may: [
       ...sim('scenario faults history engine cluster compose maelstrom compiled values io'),
-      ...sim('classes replicas'),
+      ...sim('classes replicas rules'),
       'protocols',
       'invariants',
     ],
@@ -200,7 +201,7 @@ export const layers: readonly Layer[] = [
     folder: 'sim/pipeline',
     may: [
       ...sim('report story shrink search model-checker run registry trace scenario faults'),
-      ...sim('evidence reasons history values engine threads io package'),
+      ...sim('evidence rules reasons history values engine threads io package'),
     ],
     packages: ['pure-rand', 'zod'],
   },

@@ -12,14 +12,17 @@ import { count } from '../../report/story/index.ts';
 const MAX_DESCRIBED = 5;
 
 /** One line per invariant: verdict, id and title. If many hold, the rest are only counted. */
-export function verdictTable({ prepared, run }: RunReport, session: Session, isWhole: boolean) {
+export function verdictTable(report: RunReport, session: Session, isWhole: boolean) {
+  const { prepared, run } = report;
   const { io, paint } = session;
   const titles = new Map(
     [...prepared.world.invariants, handlersDoNotThrow].map(({ id, title }) => [id, title]),
   );
   const accepted = acceptedIn(run);
   const idle = idleIn(run);
-  const others = run.verdicts.filter((one) => !accepted.includes(one.id) && !idle.includes(one));
+  const doubted = doubtedIn(report);
+  const apart = [...idle, ...doubted];
+  const others = run.verdicts.filter((one) => !accepted.includes(one.id) && !apart.includes(one));
   const rest = isWhole ? [] : abbreviated(others, run.world.unjudged);
   const idleRest = isWhole ? [] : abbreviated(idle, []);
   const described = run.verdicts.filter((one) => !rest.includes(one) && !idleRest.includes(one));
@@ -39,6 +42,7 @@ export function verdictTable({ prepared, run }: RunReport, session: Session, isW
     const text = title.length > room ? `${title.slice(0, room - 1)}…` : title;
     const about = `${id.padEnd(width)}  ${paint.dim(text)}`;
     if (accepted.includes(id)) return `  ${signs.unknown} accepted  ${about}`;
+    if (doubted.includes(verdict)) return `  ${signs.unknown} in doubt  ${about}`;
     const words = { holds: 'holds', violated: 'violated', unknown: 'untested' }[outcome];
     return `  ${signs[outcome]} ${words.padEnd(8)}  ${about}`;
   });
@@ -55,6 +59,12 @@ export function verdictTable({ prepared, run }: RunReport, session: Session, isW
 function idleIn({ world, verdicts }: RunReport['run']): Verdict[] {
   const ids = nothingToCheck(world);
   return verdicts.filter(({ id, outcome }) => outcome === 'holds' && ids.includes(id));
+}
+
+/** The rules that hold, but may be wrong: one reads a field that no node has, for example. */
+function doubtedIn({ run, verdict }: Pick<RunReport, 'run' | 'verdict'>): Verdict[] {
+  const ids = [...verdict.reasons, ...(verdict.warnings ?? [])].map(({ data }) => data['rule']);
+  return run.verdicts.filter(({ id, outcome }) => outcome === 'holds' && ids.includes(id));
 }
 
 /** The invariants that a known failure has violated, after which the run went on. */
@@ -96,7 +106,9 @@ export function whyOf({ outcome, verdict, run, prepared }: RunReport): string {
       if (violation === null) {
         const accepted = acceptedIn(run);
         const idle = idleIn(run).length;
-        const text = holding(ids('holds').length - idle, ids('unknown').length, idle);
+        const doubted = doubtedIn({ run, verdict }).length;
+        const holds = ids('holds').length - idle - doubted;
+        const text = holding(holds, ids('unknown').length, idle, doubted);
         const known = `only known failures violate ${list(accepted)}`;
         return (accepted.length === 0 ? text : known) + warningsText(verdict);
       }
@@ -117,13 +129,14 @@ export function whyOf({ outcome, verdict, run, prepared }: RunReport): string {
   }
 }
 
-function holding(holds: number, open: number, idle: number): string {
-  if (holds + open + idle === 0) return 'there was no invariant to check';
-  const all = open + idle === 0 ? 'all ' : '';
+function holding(holds: number, open: number, idle: number, doubted: number): string {
+  if (holds + open + idle + doubted === 0) return 'there was no invariant to check';
+  const all = open + idle + doubted === 0 ? 'all ' : '';
   const held = holds === 1 ? '1 invariant holds' : `${all}${holds} invariants hold`;
   const parts = [
-    holds === 0 && idle > 0 ? 'no invariant is violated' : held,
+    holds === 0 && idle + doubted > 0 ? 'no invariant is violated' : held,
     idle > 0 && `${idle} had nothing to check`,
+    doubted > 0 && `${doubted} ${doubted === 1 ? 'is' : 'are'} in doubt`,
     open > 0 && `${open} ${open === 1 ? 'was' : 'were'} not tested`,
   ];
   return parts.filter((part) => part !== false).join(', ');

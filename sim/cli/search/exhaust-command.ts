@@ -10,7 +10,9 @@ import {
   unusedKeyWarnings,
 } from '../../evidence/index.ts';
 import { withKinds } from '../../evidence/index.ts';
-import { reason } from '../../reasons/index.ts';
+import { namesIn } from '../../engine/index.ts';
+import { isGap, reason, type Reason } from '../../reasons/index.ts';
+import { doubtsIn } from '../../rules/index.ts';
 import { count } from '../../report/story/index.ts';
 import { type ExitCode, Interruption, LiveLine, number, RunError } from '../terminal/index.ts';
 import { UsageError, VERDICT_CODES, type Session } from '../terminal/index.ts';
@@ -70,14 +72,26 @@ async function checkModel(
   }
 }
 
+/** The last exploration may lack the goals that have a witness. */
+function doubtsOf({ tally, violated, witnesses }: ExhaustResult): Reason[] {
+  const last = doubtsIn(tally, violated === null ? undefined : [violated.invariant]);
+  const earlier = witnesses.filter(({ goal }) => !last.some(({ data }) => data['rule'] === goal));
+  return [...earlier.flatMap(({ doubts }) => doubts), ...last];
+}
+
 function modelCheckVerdict(result: ExhaustResult, isInterrupted: boolean): Verdict {
   const { plan, violated, exploration, saved } = result;
   const { scenario } = plan.subject;
+  const doubts = doubtsOf(result);
+  // The other warnings of an exhaustive search are no gaps.
+  const gaps = doubts.filter((one) => isGap(one, scenario.strict));
+  const ofRules = doubts.filter((one) => !gaps.includes(one));
   if (violated !== null) {
     const { expectation } = plan.subject.prepare(plan.seed);
     return verdictOf({
       failures: [saved ? violatedIn(saved) : violatedBy(violated, expectation)],
-      warnings: initialWarnings(scenario, [violated.invariant]),
+      reasons: gaps,
+      warnings: [...initialWarnings(scenario, [violated.invariant]), ...ofRules],
     });
   }
   const { distinct: states } = exploration;
@@ -89,10 +103,15 @@ function modelCheckVerdict(result: ExhaustResult, isInterrupted: boolean): Verdi
   const unchecked = isUnchecked
     ? requirementReasons(scenario, { runs: 1, 'requirement-unchecked': 1 })
     : [];
+  const timed = namesIn(result.tally, 'rule-timed');
   const goals = result.unreached.map((goal) => {
     const data = { goal, wanted: goalText(scenario, goal), states, bounds: exploration.bounds };
-    if (exploration.reason === 'complete' && idle.length === 0) return reason('unreachable', data);
     const extent = count(states, 'state');
+    if (doubts.some((one) => one.data['rule'] === goal)) {
+      return reason('not-reached', { ...data, extent, remedy: 'first check the rule' });
+    }
+    if (exploration.reason === 'complete' && !timed.includes(goal) && idle.length === 0)
+      return reason('unreachable', data);
     return reason('not-reached', { ...data, extent, remedy: 'try the default strategies' });
   });
   const reasons =
@@ -100,8 +119,9 @@ function modelCheckVerdict(result: ExhaustResult, isInterrupted: boolean): Verdi
       ? [...idle, ...unchecked]
       : [reason('states-unexplored', { states })];
   const hasFaults = scenario.faults.length > 0 || scenario.random_faults !== undefined;
-  const { notAsked: invariants } = plan;
+  const invariants = [...plan.notAsked, ...timed];
   const warnings = [
+    ...ofRules,
     ...initialWarnings(scenario),
     ...unusedKeyWarnings(scenario),
     ...unmetNeeds(scenario),
@@ -111,7 +131,11 @@ function modelCheckVerdict(result: ExhaustResult, isInterrupted: boolean): Verdi
     ...(hasFaults ? [reason('faults-not-modelled', {})] : []),
   ];
   return verdictOf({
-    reasons: [...goals.map((one) => withKinds(one, scenario, plan.subject.catalogue)), ...reasons],
+    reasons: [
+      ...goals.map((one) => withKinds(one, scenario, plan.subject.catalogue)),
+      ...reasons,
+      ...gaps,
+    ],
     warnings,
     isInterrupted,
     expectsViolation: expectsViolation(plan),

@@ -112,6 +112,12 @@ export interface NamedFacts {
   malformed: string;
   /** A rule read this program or `program.field`, and did not find it. */
   read: string;
+  /** A rule found this field, or this value of a field. */
+  'rule-found': string;
+  /** This rule read the time. */
+  'rule-timed': string;
+  /** This `eventually` rule was left untested, because no quorum ran at the end. */
+  'quorum-down': string;
   /** A rule read this field of a program's list, and not of an instance. */
   'field-of-list': string;
   /** Such a rule failed, which was not reported. */
@@ -204,6 +210,16 @@ export interface RecordFacts {
   };
   /** The invariant needs an optional field that no node reported. */
   'field-unreported': { invariant: string; field: string };
+  'rule-doubt': RuleDoubt;
+  /** The rule changes a variable of its module. */
+  'rule-variable': { rule: string; variable: string };
+  /** The module offers a rule in its export `kind`, and the scenario does not check it. */
+  'rule-unchecked': {
+    module: string;
+    title: string;
+    kind: string;
+    cause: 'key-missing' | 'no-function' | 'other-export';
+  };
   /** What else an entry of `known` may have accepted. */
   'known-doubt': { entry: number; about: 'anomaly' | 'fault' | 'key'; name: string };
   /** The program listens only after the run has ended. */
@@ -224,6 +240,28 @@ export interface RecordFacts {
   /** The threads of this executable changed only at system calls. */
   'no-traps': { file: string; why: string };
 }
+
+/** A rule read a missing field, compared a field with a value that it never had, or misused one. */
+export interface RuleDoubt {
+  rule: string;
+  about: 'field' | 'value' | 'use';
+  /** The path of the field, such as `nodes[].log.length`. */
+  name: string;
+  /** The value as JSON, or the `RuleMisuse`. Empty for a missing field. */
+  detail: string;
+  /** The real fields or values, one on each line. */
+  known: string;
+  /** The program's code names the field, so it may appear later. */
+  isInCode: boolean;
+}
+
+export type RuleMisuse =
+  | 'log-as-array'
+  | 'leader-as-flag'
+  | 'null-as-undefined'
+  | 'object-as-number'
+  | 'ballot-as-round'
+  | 'ballot-of-follower';
 
 /** What a run lacked, so that a check of a service had nothing to judge. */
 export type ServiceLack = 'request' | 'answer' | 'fault' | 'stop' | 'late-answer';

@@ -9,7 +9,6 @@ export { commandFilesIn, withServices } from './compose.ts';
 export { isClassFile, isClassModule } from './class-module.ts';
 export { classEntry, entryOf } from './module-entry.ts';
 export { catalogueFor, withCluster, withEntry } from './user-modules.ts';
-export type { ClassRules, NodeRules } from './node-rules.ts';
 export { withNodeRulesNow } from './rule-modules.ts';
 export { movedDraft, movedText } from './user-modules.ts';
 export { codeNamedIn, foreignFiles, outsideProject, rememberChosen } from './named-code.ts';

@@ -8,7 +8,7 @@ import { guardedEntry, guardedProtocol } from './guard.ts';
 import { guardedInvariants } from './guard-invariants.ts';
 import type { Module } from './load-module.ts';
 import { observesRaft, withRaft } from './own-raft.ts';
-import { plainInvariants } from './plain-invariants.ts';
+import { plainInvariants } from '../../rules/index.ts';
 
 /** Converts a module's exports to a catalogue entry, or returns an error message. */
 export function entryOf(name: string, module: Module, known: Catalogue): ProtocolEntry | string {

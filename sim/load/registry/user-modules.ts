@@ -24,7 +24,9 @@ import { isClassFile, isClassModule } from './class-module.ts';
 import { movedSetup, projectPathsIn } from './compose.ts';
 import { loadModule } from './load-module.ts';
 import { classEntry, entryOf } from './module-entry.ts';
-import { rulesIn, withNodeRules } from './rule-modules.ts';
+import type { RuleModules } from '../../rules/index.ts';
+import { ruleModuleOf, rulesIn } from './rule-exports.ts';
+import { loadRuleModules, withNodeRules } from './rule-modules.ts';
 import { withStateMachine } from './state-machine/entry.ts';
 import { watchCalls } from './watchdog.ts';
 
@@ -79,14 +81,17 @@ async function withPrograms(
   const { programs, always, eventually, sometimes, consistency_requirement: level } = section;
   const failed = (why: string) => ({ ...catalogue, failures: new Map([[PROGRAMS, why]]) });
   const rules: Record<string, TimedRules> = {};
-  for (const [name, module] of Object.entries({ always, eventually, sometimes })) {
-    const found =
-      module === undefined ? {} : await loadRules(name, module, resolve(folder, module));
+  const ruleModules: RuleModules = {};
+  const keys = RULE_KINDS.map((kind) => ({ kind, module: section[kind] }));
+  const loaded = await loadRuleModules(keys, folder);
+  for (const one of loaded) {
+    const found = rulesIn(one);
     if (typeof found === 'string') return failed(found);
     // One module may hold both the rules and `describe`.
     const isRule = ([title]: [string, unknown]) =>
-      title !== 'describe' || module !== section.describe;
-    rules[name] = Object.fromEntries(Object.entries(found).filter(isRule));
+      title !== 'describe' || one.name !== section.describe;
+    rules[one.kind] = Object.fromEntries(Object.entries(found).filter(isRule)) as TimedRules;
+    ruleModules[one.kind] = ruleModuleOf(one, loaded);
   }
   const describe =
     section.describe === undefined ? undefined : await loadDescribe(section.describe, folder);
@@ -101,6 +106,7 @@ async function withPrograms(
     return await withCluster(
       {
         ...cluster,
+        ruleModules,
         named: section.invariants,
         client: section.client,
         setup: section.setup,
@@ -165,10 +171,6 @@ async function loadDescribe(module: string, folder: string): Promise<Describe | 
   const found = exported['describe'] ?? exported['default'];
   if (typeof found === 'function') return found as Describe;
   return `the module ${module} exports no function describe, such as (bytes) => 'Vote'`;
-}
-
-async function loadRules(name: string, module: string, path: string): Promise<TimedRules | string> {
-  return rulesIn(name, module, await loadModule(module, path)) as TimedRules | string;
 }
 
 /** Rewrites the relative paths in a scenario so that it can be saved in another folder. */

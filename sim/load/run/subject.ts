@@ -58,6 +58,7 @@ export function subject(
   loadClass?: LoadClass,
 ): Subject {
   const protocol = typeof source === 'string' ? undefined : source.protocol;
+  if (typeof source !== 'string') refuseFunctions(source);
   const written = Draft.of(typeof source === 'string' ? source : named(source));
   const file = `${fileName(protocol ?? 'scenario')}.yaml`;
   const plain = Draft.of(written.source(file).data ?? {});
@@ -65,6 +66,18 @@ export function subject(
   const draft = completed(written, { file, catalogue: known });
   if (!(draft instanceof Draft)) throw unusable(draft);
   return subjectOf(draft, file, known);
+}
+
+/** `simulate` takes functions, but a subject must be a scenario that a trace can store. */
+function refuseFunctions(source: object): void {
+  const problems = Object.entries(source)
+    .filter(([, value]) =>
+      [value, ...Object.values(Object(value) as object)].some((one) => typeof one === 'function'),
+    )
+    .map(
+      ([key]) => `${key}: found a function; export it from a module, and give that module's path`,
+    );
+  if (problems.length > 0) throw new Error(`the scenario cannot be used\n${problems.join('\n')}`);
 }
 
 const unusable = (problems: readonly Problem[]): Error =>

@@ -1,5 +1,5 @@
 /** Explores a scenario's whole state space within bounds. */
-import { aside, type Violation } from '../../engine/index.ts';
+import { aside, tallyOf, type Tally, type Violation } from '../../engine/index.ts';
 import { BreadthFirst } from '../../search/model-checker/index.ts';
 import type { Exploration, WorldModel, WorldState } from '../../search/model-checker/index.ts';
 import { tryChanged, type Subject } from '../../load/run/index.ts';
@@ -21,6 +21,8 @@ export interface Exhausted {
   readonly falseClaim: string | null;
   /** The entries of `known` whose failures have occurred, by index. */
   readonly knownEntries: ReadonlySet<number>;
+  /** What the monitors of rules have noted. */
+  readonly tally: Tally;
   /** The violation at the end of the path, or null. */
   readonly violated: Violation | null;
   /** The violating path as an ordinary run. Null if there is none or no schedule reproduces it. */
@@ -53,14 +55,15 @@ export async function exhaust(
     }
     const { violation } = exploration;
     const { knownEntries } = model;
+    const tally = tallyOf(model.tallied());
     if (violation !== null) {
       const violated = model.violationIn(violation.state) ?? null;
       const shortest = violated === null ? null : aside(() => asRun(target, violation.steps));
-      return { exploration, falseClaim, knownEntries, violated, shortest };
+      return { exploration, falseClaim, knownEntries, tally, violated, shortest };
     }
     const claim = forgetful ? model.auditInert() : null;
     if (claim === null)
-      return { exploration, falseClaim, knownEntries, violated: null, shortest: null };
+      return { exploration, falseClaim, knownEntries, tally, violated: null, shortest: null };
     falseClaim = claim;
   }
   throw new Error('a model that drops no inert messages cannot report a false claim');

@@ -31,6 +31,7 @@ import {
   type Strict,
   isStrict,
 } from '../../reasons/index.ts';
+import { doubtsIn } from '../../rules/index.ts';
 import type { Expectation, Prepared, Scenario } from '../../scenario/index.ts';
 import { count, some } from '../../report/story/index.ts';
 import type { ScenarioRun } from '../../trace/index.ts';
@@ -100,6 +101,7 @@ export function verdictOf(evidence: Evidence): Verdict {
   const warnings = scenario ? knownWarnings(scenario, tally, hasFinished) : [];
   const violated = failures.map(({ invariant }) => invariant);
   if (scenario) warnings.push(...initialWarnings(scenario, violated));
+  ofRuns.push(...doubtsIn(tally, failures.length > 0 ? violated : undefined));
   if (hasFinished) reasons.push(...unreachedGoals(evidence));
   for (const missing of isMissing ? [] : notShown(evidence)) {
     if (hasOwnSeed(evidence) || isGap(missing, strict)) reasons.push(missing);

@@ -1,7 +1,7 @@
 /** An exhaustive search that first gives each goal its witness. */
 import { exhaust } from '../find/exhaust.ts';
 import type { Exhausted, ExhaustOptions, ExhaustTarget } from '../find/exhaust.ts';
-import { goalsOf, seeking } from './goals.ts';
+import { doubtsAtGoal, goalsOf, seeking } from './goals.ts';
 import { saveWitness, type Saving } from './save.ts';
 import type { Witness } from './witness.ts';
 
@@ -28,7 +28,7 @@ export async function exhaustWithGoals(
     const result = await exhaust({ ...target, subject: explored }, options);
     const { violated, shortest, exploration } = result;
     const goal = open.find(({ id }) => id === violated?.invariant);
-    if (goal === undefined) {
+    if (violated === null || goal === undefined) {
       const own = shortest && { ...shortest, failure: { ...shortest.failure, subject } };
       return { ...result, shortest: own, witnesses, unreached: open.map(({ id }) => id) };
     }
@@ -37,7 +37,14 @@ export async function exhaustWithGoals(
     const witness =
       run?.violation.invariant === goal.id
         ? await saveWitness(run, null, saving)
-        : { goal: goal.id, title: goal.title, run: null, foundEvents, saved: null };
+        : {
+            goal: goal.id,
+            title: goal.title,
+            run: null,
+            foundEvents,
+            doubts: doubtsAtGoal(violated),
+            saved: null,
+          };
     witnesses.push(witness);
     options.onWitness(witness);
     open = open.filter((one) => one !== goal);

@@ -4,6 +4,9 @@
  */
 import type { Finding, Invariant, Monitor, Shows } from '../../engine/index.ts';
 import type { World, WorldConfig, WorldView } from '../../engine/index.ts';
+import { tallyOf, type Violation } from '../../engine/index.ts';
+import type { Reason } from '../../reasons/index.ts';
+import { doubtsIn } from '../../rules/index.ts';
 import { isSometimesRule, SHOWS } from '../../evidence/index.ts';
 import { draftOf, subjectOf, type Subject } from '../../load/run/index.ts';
 import { entryIn, showsOf, type ProtocolEntry, type Sequence } from '../../scenario/index.ts';
@@ -40,6 +43,11 @@ export function seeking(subject: Subject, goals: readonly Goal[]): Subject {
   return subjectOf(draftOf(subject), file, { ...catalogue, protocols });
 }
 
+/** The doubts about the rule whose goal has ended a run. */
+export function doubtsAtGoal({ invariant, witness }: Violation): Reason[] {
+  return doubtsIn(tallyOf(witness as string[] | undefined), [invariant]);
+}
+
 class EndsAtGoal implements Monitor {
   private readonly monitor: Monitor;
   private readonly title: string;
@@ -51,7 +59,12 @@ class EndsAtGoal implements Monitor {
 
   afterEvent(world: WorldView, node: number): Finding | null {
     this.monitor.afterEvent(world, node);
-    return this.monitor.judged === true ? { message: this.title, facts: [] } : null;
+    if (this.monitor.judged !== true) return null;
+    return { message: this.title, facts: [], witness: [...this.tallied(world)] };
+  }
+
+  tallied(world: WorldView): readonly string[] {
+    return this.monitor.tallied?.(world) ?? [];
   }
 
   fork(): Monitor {

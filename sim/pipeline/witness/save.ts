@@ -14,7 +14,7 @@ import { tunedOptionsIn } from '../find/tuning.ts';
 import { beside, type Place } from '../save/place.ts';
 import { recordWholeRun } from '../save/record.ts';
 import { writeArtifacts } from '../save/save.ts';
-import { goalsOf } from './goals.ts';
+import { doubtsAtGoal, goalsOf } from './goals.ts';
 import { shrinkWitness } from './shrink.ts';
 import type { Witness } from './witness.ts';
 
@@ -34,10 +34,17 @@ export async function saveWitness(
   { subject, place, style, isOutOfTime }: Saving,
 ): Promise<Witness> {
   const { invariant: goal, message: title } = found.violation;
-  const about = { goal, title, run, foundEvents: found.steps.length };
+  const about = {
+    goal,
+    title,
+    run,
+    foundEvents: found.steps.length,
+    doubts: doubtsAtGoal(found.violation),
+  };
   const { file, catalogue } = subject;
   const shortest = await shrinkWitness(found, isOutOfTime);
-  const passing = shortest && titled(subjectOf(draftOf(shortest.subject), file, catalogue), title);
+  const passing =
+    shortest && titled(subjectOf(draftOf(shortest.subject), file, catalogue), headingOf(about));
   const kept =
     passing && aside(() => recordWholeRun(allowingStandstill(passing, found.seed), found.seed));
   if (shortest === null || kept === null) return { ...about, saved: null };
@@ -54,9 +61,13 @@ export async function saveWitness(
   return { ...about, saved };
 }
 
+function headingOf({ title, doubts }: Pick<Witness, 'title' | 'doubts'>): string {
+  return `${doubts.length === 0 ? 'reached' : 'reached by a rule that may be wrong'}: ${title}`;
+}
+
 /** Adds the goal to the scenario's name, which is the heading of its page. */
-function titled(subject: Subject, goal: string): Subject {
-  const name = [draftOf(subject).at('name'), `reached: ${goal}`].filter(Boolean).join(' · ');
+function titled(subject: Subject, heading: string): Subject {
+  const name = [draftOf(subject).at('name'), heading].filter(Boolean).join(' · ');
   return tryChanged(subject, setting({ name })) ?? subject;
 }
 
@@ -70,14 +81,15 @@ function allowingStandstill(subject: Subject, seed: string): Subject {
 export function witnessText(witness: Witness, style: Style): string {
   const { paint, call } = style;
   const { storyData, paths } = witness.saved ?? {};
-  const title = `reached: ${printable(witness.title)}`;
+  const mark = witness.doubts.length === 0 ? paint.good(paint.yes) : paint.warn(paint.open);
   const rows = [
     ['Report', paths?.page],
     ['Scenario', paths?.scenario],
     ['Replay', paths && `${call} replay ${quoted(paths.trace)}`],
   ] as const;
   const blocks = [
-    wrapped(`${paint.good(paint.yes)} `, title, widthOf(style)),
+    wrapped(`${mark} `, printable(headingOf(witness)), widthOf(style)),
+    ...witness.doubts.map(({ message }) => noteText(`warning: ${printable(message)}`, style)),
     storyData ? formatStory(storyData, style) : '',
     noteText(originText(witness), style) +
       table(rows.flatMap(([name, text]) => (text ? [[name, text] as const] : []))),
@@ -107,9 +119,17 @@ export interface WitnessSummary {
   readonly story: readonly string[] | null;
   readonly scenario: string | null;
   readonly trace: string | null;
+  /** Why the rule may be wrong, such as a field that no node has. Absent if there is no doubt. */
+  readonly doubts?: readonly string[];
 }
 
-export function witnessSummary({ goal, title, foundEvents, saved }: Witness): WitnessSummary {
+export function witnessSummary({
+  goal,
+  title,
+  foundEvents,
+  saved,
+  doubts,
+}: Witness): WitnessSummary {
   return {
     goal,
     title,
@@ -117,5 +137,6 @@ export function witnessSummary({ goal, title, foundEvents, saved }: Witness): Wi
     story: saved?.storyData ? storyJson(storyLines(saved.storyData)) : null,
     scenario: saved?.paths?.scenario ?? null,
     trace: saved?.paths?.trace ?? null,
+    ...(doubts.length > 0 && { doubts: doubts.map(({ message }) => message) }),
   };
 }

@@ -9,6 +9,7 @@ import { CLIENT, hostNames, isCommand, isFilePath, PROGRAMS } from '../../scenar
 import type { ComposeConfig, ProgramConfig, ProgramsConfig } from '../../scenario/index.ts';
 import { isServer, isWrittenServer, schemaPathOf, setupProgram } from '../../scenario/index.ts';
 import { supervisorOf, type ProtocolEntry, type SetupProgram } from '../../scenario/index.ts';
+import type { RuleModules } from '../../rules/index.ts';
 import type { Resolved } from '../compose/index.ts';
 import { operationsEnd, stopsInTime } from './checks/hangs.ts';
 import { always, eventually, sometimes, type TimedRules } from './checks/rules.ts';
@@ -53,6 +54,7 @@ export interface Cluster {
   readonly always: TimedRules;
   readonly eventually: TimedRules;
   readonly sometimes?: TimedRules;
+  readonly ruleModules?: RuleModules;
   readonly describe?: Describe | undefined;
   /** Checks the operations that programs record as clients. */
   readonly histories: Invariant;
@@ -269,10 +271,13 @@ export async function programsEntry(
   const expectsOperations = code.some(({ isClient }) => isClient);
   const expectsRaft = code.some(({ mayBeRaft }) => mayBeRaft);
   const last = cluster.finally && new FinalCheck(cluster.finally, programs);
+  const { ruleModules: modules = {} } = cluster;
   const rules = [
-    ...always(cluster.always, names),
-    ...eventually(cluster.eventually, names).map((rule) => namingHalfOpen(rule)),
-    ...sometimes(cluster.sometimes ?? {}, names),
+    ...always(cluster.always, names, modules.always),
+    ...eventually(cluster.eventually, names, modules.eventually).map((rule) =>
+      namingHalfOpen(rule),
+    ),
+    ...sometimes(cluster.sometimes ?? {}, names, modules.sometimes),
   ];
   const raft = raftInvariants({
     isNamed: cluster.named?.some((id) => id.startsWith('raft/')) === true,

@@ -48,6 +48,6 @@ export { AdapterSource } from './adapter/source.ts';
 export type { LoadModule } from './servers/prepare.ts';
 export type { NodeSpec } from './protocol.ts';
 export type { KeyedRule } from './checks/observed-states.ts';
-export type { KeyedMessage, RuleResult } from './checks/rule-result.ts';
+export type { KeyedMessage, RuleResult } from '../../rules/index.ts';
 export { pathWithArguments } from './path-with-arguments.ts';
 export { hasHadFault } from './servers/running.ts';

@@ -168,6 +168,37 @@ export const ruleRows = {
     ],
     isGap: true,
   },
+  'rule-field-missing': {
+    message: ['{rule} reads {field}, which was never observed;', '{remedy}'],
+    isGap: true,
+    since: '0.11.0',
+  },
+  'rule-value-unknown': {
+    message: [
+      '{rule} compares {field} with {value}, which it never was;',
+      'its values include {values}',
+    ],
+    isGap: true,
+    since: '0.11.0',
+  },
+  'rule-field-misused': {
+    message: ['{rule} uses {field} {how}'],
+    isGap: true,
+    since: '0.11.0',
+  },
+  'rule-keeps-state': {
+    message: [
+      '{rule} changes the variable {variable} of its module, which mixes the states of all runs;',
+      'a rule has no memory: observe what it must remember, or write a monitor',
+    ],
+    isGap: true,
+    since: '0.11.0',
+  },
+  'rule-not-checked': {
+    message: ['the rule "{title}" of {module} is not checked;', '{remedy}'],
+    isGap: true,
+    since: '0.11.0',
+  },
   'note-never-made': {
     message: ["finally reads noted('{name}'), but no client notes it;", 'check the spelling'],
     isGap: true,

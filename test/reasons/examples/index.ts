@@ -4,6 +4,7 @@ import { ofEntryPoints } from './entry-points.ts';
 import { ofModules } from './modules.ts';
 import { ofPrograms } from './programs.ts';
 import { ofRaft } from './raft.ts';
+import { ofRules } from './rules.ts';
 import { ofScenarios } from './scenarios.ts';
 
 export const examples: Examples = {
@@ -11,5 +12,6 @@ export const examples: Examples = {
   ...ofModules,
   ...ofPrograms,
   ...ofRaft,
+  ...ofRules,
   ...ofEntryPoints,
 };

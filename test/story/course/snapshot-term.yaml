@@ -10,7 +10,7 @@ programs:
     env: { SERVERS: 'raft-1,raft-2,raft-3' }
 independent_of_time: [always/equal-logs-give-equal-counters]
 always: ../stages/rules.ts
-eventually: ../stages/rules.ts
+eventually: ../stages/progress.ts
 invariants:
   - raft/log-matching
 duration: 6s

@@ -1,23 +1,16 @@
 /** What programs have passed to `observe`, as rules see it. */
-import type { RuleResult } from './rule-result.ts';
 import { finish, hashPlain, runFact } from '../../../engine/index.ts';
 import type { Fact, NodeView, RunFact, WorldView } from '../../../engine/index.ts';
-import { nearest } from '../../../scenario/index.ts';
+import { timeIn, violationsIn, type KeyedMessage, type RuleResult } from '../../../rules/index.ts';
+import type { RuleTime, RuleView, UserRule } from '../../../rules/index.ts';
 import type { ProgramState } from '../protocol.ts';
 import { isInCode, isInKnownCode } from './fields-in-code.ts';
-import { programsMissed, readOfLists, valuesMissed } from './values-read.ts';
+import { nonVacuous, valuesRead, type ValuesRead } from './values-read.ts';
 
 /** The state that one running node has passed to `observe`, and its host name as `id`. */
 export type Shown = { readonly id: string } & Readonly<Record<string, unknown>>;
 /** The observed states, by program name. Nodes that are down are absent. */
 export type Programs = Readonly<Record<string, readonly Shown[]>>;
-/** Virtual time, in milliseconds. */
-export interface RuleTime {
-  /** Since the run began. */
-  readonly nowMs: number;
-  /** Since the last fault ended; 0 while a fault is active or still to come. */
-  readonly sinceFaultMs: number;
-}
 /** Returns true if the rule holds. Otherwise it returns false, or a message that says why not. */
 export type TimedRule = (programs: Programs, time: RuleTime) => boolean | string;
 /** A rule that may also give its violations keys, and return several. */
@@ -42,49 +35,33 @@ function isInFirstStart(node: NodeView): boolean {
   return node.incarnation === 0 && state !== null && isAboutToReport(state);
 }
 
+const USE_LIST = 'A program is the list of its running instances, so use `some` or `every`';
+
 /** Tracks each node's observed state and the event that set it, for the facts of a violation. */
-export class ObservedStates {
+export class ObservedStates implements RuleView {
+  readonly aimsFaults = true;
+  private readonly rule: UserRule;
+  /** Those of the programs. */
+  private readonly names: readonly string[];
   private shown: readonly unknown[] = [];
   private since: readonly number[] = [];
-  /** The time at which the rule last read the clock; null if its result does not depend on it. */
-  private clockReadAt: number | null = null;
   /** Every `program.field` observed in this run. Replaced, never changed: forks share it. */
   private fields: ReadonlySet<string> = new Set();
   /** A `program.field` that the rule has read of a program's list when it failed. */
   private misread: string | undefined;
 
-  /** Whether no program has observed anything in this run. */
-  get isEmpty(): boolean {
-    return this.fields.size === 0;
+  constructor(rule: UserRule, names: readonly string[]) {
+    this.rule = rule;
+    this.names = names;
   }
-  /** The clock for the next call of the rule. */
-  time({ now, lastFaultAt, faultsPending }: WorldView): RuleTime {
-    this.clockReadAt = null;
-    const read = (us: number) => {
-      this.clockReadAt = now;
-      return us / 1000;
-    };
-    return {
-      get nowMs() {
-        return read(now);
-      },
-      get sinceFaultMs() {
-        return read(faultsPending > 0 ? 0 : now - lastFaultAt);
-      },
-    };
-  }
-  isClockStale({ now }: WorldView): boolean {
-    return this.clockReadAt !== null && this.clockReadAt !== now;
-  }
-  /** Updates the observed states. Returns whether the rule must be evaluated again. */
-  update(world: WorldView): boolean {
+  update(world: WorldView, isClockStale: boolean): boolean {
     if (world.nodes.some(isInFirstStart)) return false;
     const shown = world.nodes.map((node) => {
       const state = stateOf(node);
       return isRunning(state) ? state.shown : undefined;
     });
     if (shown.length === this.shown.length && shown.every((one, i) => one === this.shown[i])) {
-      return this.isClockStale(world);
+      return isClockStale;
     }
     this.since = shown.map((one, i) =>
       one === this.shown[i] ? (this.since[i] ?? world.eventIndex) : world.eventIndex,
@@ -99,39 +76,71 @@ export class ObservedStates {
     this.shown = shown;
     return true;
   }
+  argument(world: WorldView): Programs {
+    const programs = new Map<string, Shown[]>(this.names.map((name) => [name, []]));
+    for (const node of world.nodes) {
+      const state = stateOf(node);
+      if (!isRunning(state)) continue;
+      programs.get(state.program)?.push({ id: node.id, ...state.shown });
+    }
+    return Object.fromEntries(programs);
+  }
+  call(programs: Programs, time: RuleTime, { nodes }: WorldView): unknown {
+    const { kind } = this.rule;
+    const rule = this.rule.call as KeyedRule;
+    if (kind === 'always') return rule(programs, time);
+    // `eventually` skips a program that a fault keeps down, but not one that has failed by itself.
+    const isNeeded = (program: string): boolean =>
+      kind === 'sometimes' || nodes.some((node) => stateOf(node)?.program === program);
+    return nonVacuous(rule, isNeeded)(programs, time);
+  }
+  violationsIn(result: RuleResult): KeyedMessage[] {
+    return violationsIn(result, `the rule "${this.rule.title}" returned false`);
+  }
+  valuesRead(world: WorldView): ValuesRead {
+    return valuesRead(this.rule, this.argument(world), timeIn(world));
+  }
   /** The observed fields, and the missing ones that the rule read: another run may have those. */
-  tallied(world: WorldView, rule: KeyedRule, programs: Programs, time: RuleTime): RunFact[] {
-    const call = (watched: Programs) => rule(watched, time);
-    const values = valuesMissed(call, programs);
-    const coded = values.filter((name) => !this.fields.has(name) && isInCode(world, name));
+  tallied(world: WorldView): RunFact[] {
+    const { unknownPrograms, ofLists, missing } = this.valuesRead(world);
+    const coded = missing.filter((name) => !this.fields.has(name) && isInCode(world, name));
     return [
-      ...[...programsMissed(call, programs), ...values].map((name) => runFact('read', name)),
-      ...readOfLists(call, programs).map((name) => runFact('field-of-list', name)),
+      ...[...unknownPrograms, ...missing].map((name) => runFact('read', name)),
+      ...ofLists.map((name) => runFact('field-of-list', name)),
       ...(this.misread === undefined ? [] : [runFact('field-misread', this.misread)]),
       ...coded.map((name) => runFact('field-in-code', name)),
       ...[...this.fields].map((name) => runFact('field-observed', name)),
     ];
   }
-  /** Such a rule fails for a right program too, so the test is inconclusive instead. */
-  noteMisread(world: WorldView, rule: KeyedRule, programs: Programs, time: RuleTime): boolean {
-    this.misread ??= readOfLists((watched) => rule(watched, time), programs).find(
+  /** A value that the code shows only on error is known: its absence is what the rule checks. */
+  isBlind(world: WorldView): boolean {
+    if (this.fields.size > 0) return false;
+    const { unknownPrograms, missing } = this.valuesRead(world);
+    return unknownPrograms.length > 0 || missing.some((name) => !isInCode(world, name));
+  }
+  isInCode(world: WorldView, path: string, word: string): boolean {
+    return isInCode(world, `${path.replace(/\[\].*/, '')}.${word}`);
+  }
+  /** A rule that reads a field of a list fails for a right program too, which is inconclusive. */
+  evidence(world: WorldView): { facts: Fact[] } | null {
+    this.misread ??= this.valuesRead(world).ofLists.find(
       (name) => this.fields.has(name) || isInKnownCode(world, name),
     );
-    return this.misread !== undefined;
+    return this.misread === undefined ? { facts: this.facts(world) } : null;
   }
-  /** A misspelt name makes a rule false as easily as a bug does. */
-  spellingHint(rule: KeyedRule, programs: Programs, time: RuleTime): string {
-    const hints = valuesMissed((watched) => rule(watched, time), programs).flatMap((name) => {
-      const dot = name.indexOf('.') + 1;
-      const known = [...this.fields].filter((one) => one.startsWith(name.slice(0, dot)));
-      const fields = known.map((one) => one.slice(dot));
-      const meant = known.includes(name) ? null : nearest(name.slice(dot), fields);
-      if (meant === null) return [];
-      return ` (it reads ${name}, which was never observed; did you mean ${meant}?)`;
-    });
-    return hints.join('');
+  errorHint(world: WorldView): string {
+    const { unknownPrograms, ofLists } = this.valuesRead(world);
+    if (unknownPrograms.length > 0) {
+      const names = this.names.join(', ');
+      return `. No program is called ${unknownPrograms[0]}; the programs are ${names}`;
+    }
+    const misread = ofLists.find((name) => isInCode(world, name));
+    if (misread !== undefined) return `. It reads ${misread}. ${USE_LIST}`;
+    const down = world.nodes.filter((node) => !isRunning(stateOf(node))).map(({ id }) => id);
+    if (down.length === 0) return '';
+    return `. These nodes were down, so the rule did not get them: ${down.join(', ')}. ${USE_LIST}`;
   }
-  facts(world: WorldView): Fact[] {
+  private facts(world: WorldView): Fact[] {
     return world.nodes.flatMap((node, i): Fact[] => {
       const [{ id }, shown] = [node, this.shown[i]];
       if (typeof shown !== 'object' || shown === null || Object.keys(shown).length === 0) return [];
@@ -142,10 +151,9 @@ export class ObservedStates {
     });
   }
   fork(): ObservedStates {
-    const copy = new ObservedStates();
+    const copy = new ObservedStates(this.rule, this.names);
     copy.shown = this.shown;
     copy.since = this.since;
-    copy.clockReadAt = this.clockReadAt;
     copy.fields = this.fields;
     copy.misread = this.misread;
     return copy;

@@ -1,61 +1,32 @@
-/**
- * Finds out which values a rule reads, to distinguish a rule that holds from one that is vacuous.
- * To find missing names, the rule is called once more at the end of a run, because proxies at every
- * event would be slow.
- */
-import type { RuleResult } from './rule-result.ts';
+/** Finds out which values of programs a rule reads, and keeps it from holding of no instance. */
+import { readsOf, type RuleTime, type UserRule } from '../../../rules/index.ts';
 
-type Lists = Readonly<Record<string, readonly object[]>>;
-type Rule = (programs: never) => unknown;
+type Lists = Readonly<Record<string, readonly { readonly id: string }[]>>;
 
-/** The fields that the rule reads and that are missing, as `program.field`. */
-export function valuesMissed(rule: Rule, programs: Lists): string[] {
-  const missed = new Set<string>();
-  const lists = Object.entries(programs).map(([program, list]) => [
-    program,
-    list.map((shown) => watched(shown, (field) => missed.add(`${program}.${field}`))),
-  ]);
-  tryRule(rule, Object.fromEntries(lists) as object);
-  return [...missed];
+export interface ValuesRead {
+  /** The program names that do not exist. */
+  readonly unknownPrograms: string[];
+  /** What it reads of a program's list, and not of its members, as `program.name`. */
+  readonly ofLists: string[];
+  /** The fields that are missing, as `program.field`. */
+  readonly missing: string[];
+  /** All fields, each with the `id` of its instance. */
+  readonly fields: [id: string, field: string][];
 }
 
-/** What the rule reads of a program's list, and not of its members, as `program.name`. */
-export function readOfLists(rule: Rule, programs: Lists): string[] {
-  const read = new Set<string>();
-  const lists = Object.entries(programs).map(([program, list]) => [
-    program,
-    watched(list, (name) => Number.isNaN(Number(name)) && read.add(`${program}.${name}`)),
-  ]);
-  tryRule(rule, Object.fromEntries(lists) as object);
-  return [...read];
-}
-
-/** The fields that the rule reads, each with the `id` of its state. */
-export function fieldsRead(
-  rule: Rule,
-  programs: Readonly<Record<string, readonly { readonly id: string }[]>>,
-): [id: string, field: string][] {
-  const read: [string, string][] = [];
-  const spy = (shown: { readonly id: string }) =>
-    new Proxy(shown, {
-      get(target, name): unknown {
-        if (typeof name === 'string') read.push([shown.id, name]);
-        return Reflect.get(target, name);
-      },
-    });
-  const lists = Object.entries(programs).map(([program, list]) => [program, list.map(spy)]);
-  tryRule(rule, Object.fromEntries(lists) as object);
-  return read;
-}
-
-/** The program names that the rule reads and that do not exist. */
-export function programsMissed(rule: Rule, programs: Lists): string[] {
-  const missed = new Set<string>();
-  tryRule(
-    rule,
-    watched(programs, (name) => missed.add(name)),
-  );
-  return [...missed];
+export function valuesRead({ call }: UserRule, programs: Lists, time: RuleTime): ValuesRead {
+  const found: ValuesRead = { unknownPrograms: [], ofLists: [], missing: [], fields: [] };
+  const byDepth = [found.unknownPrograms, found.ofLists, found.missing];
+  for (const { owner, path, depth, name } of readsOf(call, programs, time, 0)) {
+    const missed = byDepth[depth];
+    if (typeof name !== 'string' || missed === undefined) continue;
+    if (missed === found.missing) found.fields.push([(owner as { id: string }).id, name]);
+    const isIndex = missed === found.ofLists && !Number.isNaN(Number(name));
+    if (name in owner || name === 'toJSON' || isIndex) continue;
+    const full = depth === 0 ? name : `${path.replace('[]', '')}.${name}`;
+    if (!missed.includes(full)) missed.push(full);
+  }
+  return found;
 }
 
 /**
@@ -63,7 +34,7 @@ export function programsMissed(rule: Rule, programs: Lists): string[] {
  * programs that `isNeeded` selects, the returned rule fails with a message instead.
  */
 export function nonVacuous<Programs extends Lists, Time>(
-  rule: (programs: Programs, time: Time) => RuleResult,
+  rule: (programs: Programs, time: Time) => unknown,
   isNeeded: (program: string) => boolean,
 ): typeof rule {
   return (programs, time) => {
@@ -75,21 +46,4 @@ export function nonVacuous<Programs extends Lists, Time>(
     const result = rule(programs, time);
     return result === true && absent.length > 0 ? `${absent[0]} is not running` : result;
   };
-}
-
-function watched(object: object, onMissing: (name: string) => void): object {
-  return new Proxy(object, {
-    get(target, name): unknown {
-      if (typeof name === 'string' && name !== 'toJSON' && !(name in target)) onMissing(name);
-      return Reflect.get(target, name);
-    },
-  });
-}
-
-function tryRule(rule: Rule, programs: object): void {
-  try {
-    rule(programs as never);
-  } catch {
-    // The run itself reports a rule that throws.
-  }
 }

@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { inspect, stripVTControlCharacters } from 'node:util';
-import { isKeyedMessage, violationsIn } from '../checks/rule-result.ts';
+import { isKeyedMessage, violationsIn } from '../../../rules/index.ts';
 import {
   NotSimulatedError,
   type Fact,

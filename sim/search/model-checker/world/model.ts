@@ -87,6 +87,12 @@ export class WorldModel implements Model<WorldState, number> {
     return this.table.knownEntries;
   }
 
+  /** The facts of the latest state's monitors. Those of rules cover all states so far. */
+  tallied(): string[] {
+    const { world } = this.table;
+    return world.watchers.flatMap(({ monitor }) => monitor.tallied?.(world) ?? []);
+  }
+
   /** Describes a message that was wrongly declared inert, or returns null. */
   auditInert(): string | null {
     return auditInert(this.table, this.limits.inert);

@@ -13,7 +13,7 @@ programs:
     env: { SERVERS: 'raft-1,raft-2,raft-3' }
 independent_of_time: [always/equal-logs-give-equal-counters]
 always: ./rules.ts
-eventually: ./rules.ts
+eventually: ./progress.ts
 invariants:
   - raft/election-safety
   - raft/leader-append-only

@@ -11,7 +11,10 @@ interface Server {
 }
 
 type Programs = { raft?: Server[] };
-type Rules = Record<string, (all: Programs, time: { sinceFaultMs: number }) => boolean | string>;
+export type Rules = Record<
+  string,
+  (all: Programs, time: { sinceFaultMs: number }) => boolean | string
+>;
 
 /** Eight election timeouts. A correct Raft needs one or two. */
 const SETTLED_MS = 2400;
@@ -43,22 +46,6 @@ export const always: Rules = {
       const kept = lastApplied - (snapshot?.lastIncludedIndex ?? 0);
       if (kept <= MOST_KEPT) continue;
       return `${id} has applied ${kept} entries that are in no snapshot (§7)`;
-    }
-    return true;
-  },
-};
-
-export const eventually: Rules = {
-  'every server catches up': ({ raft = [] }) => {
-    for (const { id, lastApplied, counter } of raft) {
-      const ahead = raft.find((one) => one.lastApplied > lastApplied);
-      if (ahead !== undefined) {
-        return (
-          `${id} has applied the log up to index ${lastApplied}, ` +
-          `but ${ahead.id} up to index ${ahead.lastApplied}`
-        );
-      }
-      if (counter === 0) return `${id} has applied no add: its counter is still 0`;
     }
     return true;
   },

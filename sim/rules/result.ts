@@ -1,5 +1,5 @@
 /** What a user's rule may return. */
-import { withoutValues } from '../../../engine/index.ts';
+import { withoutValues } from '../engine/index.ts';
 
 /** A violation with a key, which is the same for each run with this bug and so has no values. */
 export interface KeyedMessage {
@@ -20,7 +20,7 @@ export function isKeyedMessage(value: unknown): value is KeyedMessage {
   }
 }
 
-export function isRuleResult(value: unknown): value is RuleResult {
+function isRuleResult(value: unknown): value is RuleResult {
   if (typeof value === 'boolean') return true;
   return [value].flat().every((one) => typeof one === 'string' || isKeyedMessage(one));
 }
@@ -32,4 +32,26 @@ export function violationsIn(result: RuleResult, ifFalse: string): KeyedMessage[
   return [result]
     .flat()
     .map((one) => (typeof one === 'string' ? { key: withoutValues(one), message: one } : one));
+}
+
+/** Throws for a value that is no result, which is a bug in the rule and not a violation. */
+export function asResult(value: unknown, mayBeEmpty: boolean): RuleResult {
+  // In a rule that waits for something, an empty list is more likely a `filter` without a match.
+  const isEmpty = Array.isArray(value) && value.length === 0;
+  if (isRuleResult(value) && (mayBeEmpty || !isEmpty)) return value;
+  if (Object.prototype.toString.call(value) === '[object Promise]') {
+    // Its rejection would end the process before this error is printed.
+    (value as Promise<unknown>).catch(() => {});
+    throw new TypeError('it returned a promise, but a rule cannot wait: remove `async`');
+  }
+  throw new TypeError(
+    'it must return true, false, or a string that describes the violation, ' +
+      `or { key, message }, or a list of violations; it returned ${describe(value)}`,
+  );
+}
+
+function describe(value: unknown): string {
+  if (Array.isArray(value)) return value.length === 0 ? 'an empty list' : 'a list of other values';
+  if (typeof value === 'function') return 'a function';
+  return typeof value === 'object' && value !== null ? 'another object' : String(value);
 }

@@ -1,0 +1,71 @@
+/** How a rule sees the nodes of a protocol or class. */
+import { hasOverdueLease, protocolKey, type World, type WorldView } from '../engine/index.ts';
+import { violationsIn, type KeyedMessage, type RuleResult } from './result.ts';
+import type { Fields, RuleArgument, RuleTime, RuleView, UserRule } from './view.ts';
+
+export class NodesView implements RuleView {
+  readonly aimsFaults = false;
+  private readonly rule: UserRule;
+
+  constructor(rule: UserRule) {
+    this.rule = rule;
+  }
+
+  update(world: WorldView): boolean {
+    return this.rule.kind !== 'sometimes' || (world as Partial<World>).isBeyondBounds !== true;
+  }
+
+  argument(world: WorldView): Fields[] {
+    const { correctNodes, protocol } = world;
+    const hasTerms = (protocol.epochName ?? (protocol.name === 'raft' && 'term')) === 'term';
+    const nodes: Fields[] = [];
+    for (const node of correctNodes) {
+      const { id, state } = node;
+      // The rule would take a paused node for the holder of an expired lease.
+      if (state === null || hasOverdueLease(world, node)) continue;
+      const seen = protocol.observe(state);
+      if (protocol.hasOpaqueState !== true) {
+        nodes.push(
+          hasTerms ? { id, term: seen.epoch, ...seen, ...state } : { id, ...seen, ...state },
+        );
+      } else if (!('isBlank' in seen)) {
+        // The state of a class is what it has observed, and until it has started that is empty.
+        nodes.push({ id, ...state });
+      }
+    }
+    return nodes;
+  }
+
+  call(nodes: RuleArgument, time: RuleTime): unknown {
+    const { kind, call } = this.rule;
+    // `every` is true of no nodes.
+    if (kind !== 'always' && nodes.length === 0) return false;
+    return call(nodes as never, time);
+  }
+
+  violationsIn(result: RuleResult): KeyedMessage[] {
+    if (typeof result === 'object' || result === true) return violationsIn(result, '');
+    const message = result || `"${this.rule.title}" does not hold`;
+    return [{ key: protocolKey({ message }), message }];
+  }
+
+  /** A scenario's rule that counts a majority may fail only because it does not get every node. */
+  evidence(world: WorldView): ReturnType<RuleView['evidence']> {
+    return { facts: [], remark: this.rule.module === undefined ? '' : this.errorHint(world) };
+  }
+
+  errorHint(world: WorldView): string {
+    const given = this.argument(world).map(({ id }) => id);
+    const absent = world.nodes
+      .filter(({ id }) => !given.includes(id))
+      .map(
+        (node) =>
+          `${node.id} is ${world.correctNodes.includes(node) ? 'not running' : 'Byzantine'}`,
+      );
+    return absent.length === 0 ? '' : ` (the rule did not get every node: ${absent.join(', ')})`;
+  }
+
+  fork(): this {
+    return this;
+  }
+}

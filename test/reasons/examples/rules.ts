@@ -1,0 +1,16 @@
+/** Mistaken rules. */
+import { RAFT, run, type Example, type Examples } from '../example.ts';
+
+function never(condition: string, before = ''): Example {
+  const rule = `(nodes) => !nodes.some((n) => ${condition})`;
+  const text = `${before}\nexport const always = { rule: ${rule} };`;
+  return run({ ...RAFT, always: './rules.mjs' }, { 'rules.mjs': text });
+}
+
+export const ofRules: Examples = {
+  'rule-field-missing': never('n.isLeader'),
+  'rule-value-unknown': never("n.role === 'primary'"),
+  'rule-field-misused': never('n.log[0]'),
+  'rule-keeps-state': never('ids.add(n.id).size > 3', 'const ids = new Set();'),
+  'rule-not-checked': never('false', 'export const sometimes = { other: () => true };'),
+};

@@ -1,0 +1,31 @@
+/** What the audit finds in the text of a rule. */
+import * as fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { codeOf } from '../../sim/rules/code.ts';
+
+test.each([
+  ['(n) => (most = n.length) > 0', 'let most = 0;', ['most']],
+  ['(n) => note(n)', 'const last = {};\nfunction note(n) {\n  last[n.id] ??= 1;\n}', ['last']],
+  ['(n) => seen.add(n.id)', '', ['seen']],
+  ['(n) => seen.add(n.id)', undefined, []],
+  ['(n) => { const seen = new Set(); seen.add(n); }', 'const seen = [];', []],
+  ['(n) => n.reduce((all, one) => all.add(one))', '', []],
+  ['(n) => cache.set(n, 1)', 'const cache = new WeakMap();', []],
+  ['(n) => most >= n.length || most === 0', 'let most = 3;', []],
+])('the outer variables that %s changes in %j', (rule, module, variables) => {
+  expect(codeOf(rule, module).variables).toEqual(variables);
+});
+
+test('only fields count in a comparison', () => {
+  const rule = "({ role }, n, i) => role === 'a' && i > 1 && typeof n.term === 'number'";
+  expect(codeOf(rule).comparisons).toEqual([{ field: 'role', literal: 'a' }]);
+});
+
+test('any text can be read', () => {
+  const unit = fc.constantFrom('\nconst a', '.add(', '===', '/*', ...'a$1.=[]({}\'"\\ '.split(''));
+  const text = fc.string({ unit, maxLength: 40, size: 'max' });
+  const property = fc.property(text, text, (rule, module) => {
+    expect(() => codeOf(rule, module)).not.toThrow();
+  });
+  fc.assert(property, { seed: 1 });
+});
