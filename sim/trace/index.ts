@@ -89,3 +89,4 @@ export { shivizEvents, traceShiviz } from './text/shiviz.ts';
 export { milliseconds, pathText, dropReasonText, fieldText, valueText } from './text/format.ts';
 export { storyLineSchema } from './format.ts';
 export { briefLog } from './brief-log.ts';
+export { traceMessagePack } from './file/plain.ts';

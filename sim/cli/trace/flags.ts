@@ -10,4 +10,4 @@ export interface RefreshFlags extends TrustOptions {
   readonly dryRun?: true;
 }
 
-export const formats = ['text', 'jsonl', 'mermaid', 'shiviz', 'vitest'] as const;
+export const formats = ['text', 'jsonl', 'mermaid', 'shiviz', 'vitest', 'msgpack'] as const;

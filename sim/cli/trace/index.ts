@@ -34,8 +34,8 @@ export function registerTrace(program: Command, io: Io): void {
   trace
     .command('export')
     .description(
-      'Exports a trace as text, JSON lines, a Mermaid sequence diagram, a ShiViz log, or a ' +
-        'Vitest regression test that fails until the bug is fixed.',
+      'Exports a trace as text, JSON lines, plain MessagePack, a Mermaid sequence diagram, ' +
+        'a ShiViz log, or a Vitest regression test that fails until the bug is fixed.',
     )
     .argument('<trace>', 'a trace file (.msgpack)')
     .addOption(

@@ -24,6 +24,7 @@ function describe(bytes: Uint8Array, head: Uint8Array): string {
     return 'the file was copied as text, which changed its bytes; copy it as binary';
   }
   const text = String.fromCharCode(...bytes.subarray(0, 24));
+  if (text.startsWith('\x84\xA6header')) return 'the file is an export; name the original trace';
   if (/^\s*[{[]/.test(text)) return 'the file looks like JSON';
   if (/^[\t\n\r\x20-\x7e]*$/.test(text)) {
     const [line = ''] = text.trimStart().split('\n');
