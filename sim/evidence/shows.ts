@@ -11,7 +11,7 @@ export function showsReasons({ shows = [] }: Scenario, tally: Readonly<Tally>): 
   const shown = shows.slice(0, reached);
   const after = shown.includes(missing) ? 'again after' : 'after';
   const when = shown.length === 0 ? 'at all' : `${after} ${shown.join(', then ')}`;
-  return [reason('not-shown', { missing, shown, when })];
+  return [reason('not-shown', { missing, shown, shows, when })];
 }
 
 /** The warning of a search that does not look for the scenario's `shows`. */

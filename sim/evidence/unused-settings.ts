@@ -20,6 +20,7 @@ export function unusedSettings(scenario: Scenario, tally?: Readonly<Tally>): Rea
     tally !== undefined &&
     !Object.keys(faultsIn(tally)).some((kind) => families.includes(familyOf(kind)));
   const found: Reason[] = unusedKeyWarnings(scenario);
+  found.push(...toleranceOfPbft(scenario));
   if (tally?.searched !== undefined) found.push(...unsoughtShows(scenario));
   if (level !== undefined && skip.some((id) => id.endsWith(`/${level}`)))
     found.push(reason('requirement-skipped', { level }));
@@ -89,6 +90,16 @@ function unusedOutages(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
     hasFact(tally, 'entry', i) ? [] : crash,
   );
   return groups.length === 0 ? [] : [reason('outages-unused', { groups: groups.map(printable) })];
+}
+
+/** Without Byzantine nodes a file needs only 2f + 1 nodes, but PBFT's quorums stay the same. */
+function toleranceOfPbft(scenario: Scenario): Reason[] {
+  if (scenario.protocol !== 'pbft' || scenario.beyond_tolerance) return [];
+  const { nodes, failure_tolerance: failures = 0 } = scenario.cluster_config;
+  // A quorum is two thirds of the nodes, rounded up.
+  const tolerated = Math.floor(nodes / 3);
+  if (failures <= tolerated) return [];
+  return [reason('tolerance-too-high', { nodes, failures, tolerated, needed: 3 * failures + 1 })];
 }
 
 /** A file with its own faults or options does not get the advised replicas. */

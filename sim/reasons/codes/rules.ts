@@ -80,7 +80,8 @@ export const ruleRows = {
   'not-shown': {
     message: [
       'the scenario is to show {missing}, which did not happen {when};',
-      'change its faults, schedule or duration, try more seeds, or correct `shows`',
+      'delete the line `shows: [{shows}]` if that is no longer its point,',
+      'or else change its faults, schedule, duration or seed',
     ],
     isGap: true,
     since: '0.10.0',

@@ -86,6 +86,15 @@ export const settingRows = {
     ],
     isGap: true,
   },
+  'tolerance-too-high': {
+    message: [
+      'with nodes: {nodes}, PBFT has a failure_tolerance of {tolerated}, not {failures},',
+      'even if nodes only crash;',
+      'use {needed} nodes, or lower failure_tolerance',
+    ],
+    isGap: false,
+    since: '0.11.0',
+  },
   'partitions-unused': {
     message: [
       'no partition began with partition_probability: {probability};',

@@ -96,6 +96,11 @@ export const ofScenarios: Examples = {
   }),
   'problem-type-unused': run({ ...RAFT, problem_type: 'transaction' }),
   'tolerance-unused': run({ ...problem, faults: [], duration: '1s' }),
+  'tolerance-too-high': run({
+    ...RAFT,
+    protocol: 'pbft',
+    cluster_config: { nodes: 5, failure_tolerance: 2 },
+  }),
   'partitions-unused': run({ ...ALONE, network_assumptions: { partition_probability: 0.1 } }),
   'spread-unused': run({ ...RAFT, network_assumptions: { shape: 'fixed', spread: 0.9 } }),
 
