@@ -41,7 +41,12 @@ export async function runCli(args: readonly string[], io: Io): Promise<void> {
     return;
   }
   try {
-    await createProgram(io).parseAsync(withStrictValue(args), { from: 'user' });
+    const program = createProgram(io);
+    if (args.length === 0) {
+      program.configureOutput({ writeErr: (text) => io.note(withExamplesFound(text)) });
+      program.help({ error: true });
+    }
+    await program.parseAsync(withStrictValue(args), { from: 'user' });
   } catch (error) {
     const code = reportError(error, args, io);
     if (code === ExitCode.inconclusive && args.includes('--json')) {

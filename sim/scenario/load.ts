@@ -56,7 +56,10 @@ export function checkSource(source: Source, { file, catalogue }: LoadOptions): L
     return { ok: true, scenario: { ...first.data, ...drawn, ...questionIn(data) } };
   }
   fixSpelling(data as Record<string, unknown>, catalogue);
-  const located = [...shapeProblems(scenarioSchema, data), ...meaningProblems(data, catalogue)];
+  const located = [
+    ...shapeProblems(scenarioSchema, data, [], optionPaths(data, catalogue)),
+    ...meaningProblems(data, catalogue),
+  ];
   if (located.length > 0) {
     const asWritten = (problem: Located): Located => {
       const under = (key: string): Located => ({ ...problem, path: problem.path.with(0, key) });
@@ -67,6 +70,12 @@ export function checkSource(source: Source, { file, catalogue }: LoadOptions): L
     return { ok: false, problems: sortProblems(problems) };
   }
   return { ok: true, scenario: { ...scenarioSchema.parse(data), ...drawn, ...questionIn(data) } };
+}
+
+/** The options of the scenario's protocol, such as `options.pre_vote`. */
+function optionPaths({ protocol = '' }: Partial<Scenario>, { protocols }: Catalogue): string[] {
+  const keys = Object.keys(protocols.get(protocol)?.optionsSchema.shape ?? {});
+  return keys.map((key) => `options.${key}`);
 }
 
 /** A file with `seed` and `expect` describes one run, and its `shows` is about that run alone. */

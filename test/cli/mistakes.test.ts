@@ -24,7 +24,20 @@ const history = file('history.edn', '{:process 0, :type :invoke, :f :write, :val
 const belowFile = process.platform === 'win32' ? 'there is no file' : 'is a file, not a folder';
 
 const cases: readonly (readonly [string, readonly string[], string])[] = [
-  ['nothing at all', [], "missing required argument 'files'"],
+  ['nothing at all', [], 'Run a scenario and see what happened'],
+  ['a part of a name', [tiny, '--set', 'protocol=paxos'], 'did you mean multi-paxos?'],
+  ['a part of several names', [tiny, '--set', 'protocol=phase-commit'], '-phase-commit or t'],
+  ['a part of a key', [tiny, '--set', 'network_assumptions.latency=5'], 'mean latency_ms?'],
+  ['a key without its path', [tiny, '--set', 'latency_ms=50'], 'network_assumptions.latency_ms?'],
+  ['an option without its path', [tiny, '--set', 'preVote=true'], 'mean options.pre_vote?'],
+  ['the end of a path', [tiny, '--set', 'nodes=5'], 'did you mean cluster_config.nodes?'],
+  ['a part of a path', [tiny, '--set', 'latency=5'], 'mean network_assumptions.latency_ms?'],
+  ['a file without its folder', [join(folder, 'only.yaml')], `did you mean ${full}?`],
+  ['a path as a key', [file('dots.yaml', tinyScenario('disk.sync_ms: 1'))], 'so nest them'],
+  ['a short release', [file('short.yaml', tinyScenario("strict: '0.10'"))], 'mean 0.10.0?'],
+  ['a short release in a flag', [tiny, '--strict', '0.10'], 'did you mean 0.10.0?'],
+  ['a later release', [tiny, '--strict', '9.10.0'], 'or upgrade Schism'],
+  ['a part of the name of a file', ['scenarios/brain.yaml'], 'split-brain.yaml?'],
   ['a misspelt option', [tiny, '--sed', '1'], 'Did you mean one of --seed, --set?'],
   ['a misspelt command', ['replya', 'x'], 'did you mean the command replay?'],
   ['a misspelt file', [join(folder, 'tinny.yaml')], `did you mean ${tiny}?`],

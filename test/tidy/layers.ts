@@ -19,7 +19,7 @@ const contract = ['pure sim/engine'];
 const everything = ['sim', 'protocols', 'invariants'];
 /** The modules that lie in a folder of `sim/`, by that folder. */
 const nested = {
-  support: 'io values threads package test-runner',
+  support: 'io values threads package test-runner suggest',
   trace: 'metrics',
   search: 'shrink model-checker',
   programs: 'machine node linux stand-ins wire compose maelstrom replicas cluster classes',
@@ -38,7 +38,8 @@ const sim = (names: string) =>
 /** The layers, from the bottom up. A folder that is not here may not exist. */
 export const layers: readonly Layer[] = [
   { folder: 'sim/support/package', may: [] },
-  { folder: 'sim/support/io', may: [], packages: ['fastest-levenshtein'] },
+  { folder: 'sim/support/suggest', may: [], packages: ['fastest-levenshtein'], browser: true },
+  { folder: 'sim/support/io', may: sim('suggest') },
   { folder: 'sim/support/test-runner', may: sim('io') },
   { folder: 'sim/support/threads', may: sim('package io'), packages: ['tsx'] },
   { folder: 'sim/engine', may: [], packages: ['seedrandom'], browser: true },
@@ -55,8 +56,8 @@ export const layers: readonly Layer[] = [
   },
   {
     folder: 'sim/scenario',
-    may: sim('reasons faults history values engine'),
-    packages: ['zod', 'yaml', 'fastest-levenshtein'],
+    may: sim('reasons faults history values suggest engine'),
+    packages: ['zod', 'yaml'],
   },
   { folder: 'sim/rules', may: sim('scenario reasons faults values engine') },
   {
@@ -151,7 +152,7 @@ export const layers: readonly Layer[] = [
       'protocols',
       'invariants',
     ],
-    packages: ['fastest-levenshtein', 'tsx', 'zod'],
+    packages: ['tsx', 'zod'],
   },
   {
     folder: 'sim/advisor',
@@ -231,7 +232,7 @@ export const layers: readonly Layer[] = [
   {
     folder: 'sim/cli',
     may: everything,
-    packages: ['commander', 'fastest-levenshtein', 'tinyglobby', 'tsx', 'yaml', 'zod'],
+    packages: ['commander', 'tinyglobby', 'tsx', 'yaml', 'zod'],
   },
   { folder: 'sim/frontends/action', may: ['sim/cli', 'sim/evidence'] },
   {

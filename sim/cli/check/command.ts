@@ -1,5 +1,5 @@
 /** Reads histories, checks them and reports. */
-import { closest } from 'fastest-levenshtein';
+import { didYouMean } from '../../support/suggest/index.ts';
 import {
   checkAndName,
   ConsistencyError,
@@ -138,8 +138,7 @@ function cpuMsSince(start: NodeJS.CpuUsage): number {
 
 function expectKnown(option: string, name: string | undefined, known: readonly string[]): void {
   if (name === undefined || known.includes(name)) return;
-  const near = closest(name, [...known]);
   throw new UsageError(
-    `${option} ${name}: expected one of ${known.join(', ')}; did you mean ${near}?`,
+    `${option} ${name}: expected one of ${known.join(', ')}${didYouMean(name, known)}`,
   );
 }

@@ -1,7 +1,7 @@
 /** The options and help of `schism run`, the default command. */
 import { existsSync } from 'node:fs';
 import type { Command } from 'commander';
-import { closest, distance } from 'fastest-levenshtein';
+import { nearest } from '../../support/suggest/index.ts';
 import {
   collect,
   helpAfterOptions,
@@ -58,8 +58,8 @@ export function registerRun(program: Command, io: Io): void {
 function rejectMisspelledCommand(word: string, program: Command): void {
   if (!/^\w+$/.test(word) || existsSync(word)) return;
   const names = program.commands.map((command) => command.name());
-  const near = closest(word, names);
-  if (distance(word, near) > 2) return;
+  const near = nearest(word, names);
+  if (near === null) return;
   throw new UsageError(`there is no file ${word}; did you mean the command ${near}?`);
 }
 

@@ -1,5 +1,6 @@
 /** Rewords zod's issues: what was expected, what was found, and the closest valid word. */
 import type { z } from 'zod';
+import { didYouMean } from '../../support/suggest/index.ts';
 import { loneKey, placeholders, printable, show } from '../../support/values/index.ts';
 import { hint, nearest } from '../suggest.ts';
 
@@ -15,14 +16,28 @@ export interface Located {
 
 type Issue = z.core.$ZodIssue;
 
-/** Returns all schema violations of a value. `root` is the path of the value. */
-export function shapeProblems(schema: z.ZodType, value: unknown, root: Path = []): Located[] {
+/**
+ * Returns all schema violations of a value. `root` is the path of the value. `openPaths` are valid
+ * paths below it that the schema does not list.
+ */
+export function shapeProblems(
+  schema: z.ZodType,
+  value: unknown,
+  root: Path = [],
+  openPaths: readonly string[] = [],
+): Located[] {
   const result = schema.safeParse(value);
   if (result.success) return [];
-  return result.error.issues.flatMap((issue) => explain(issue, schema, value, root));
+  return result.error.issues.flatMap((issue) => explain(issue, schema, value, root, openPaths));
 }
 
-function explain(issue: Issue, schema: z.ZodType, whole: unknown, root: Path): Located[] {
+function explain(
+  issue: Issue,
+  schema: z.ZodType,
+  whole: unknown,
+  root: Path,
+  openPaths: readonly string[],
+): Located[] {
   const inner = issue.path as Path;
   const path = [...root, ...inner];
   const value = valueAt(whole, inner);
@@ -30,10 +45,11 @@ function explain(issue: Issue, schema: z.ZodType, whole: unknown, root: Path): L
   switch (issue.code) {
     case 'unrecognized_keys': {
       const known = keysAt(schema, whole, inner);
+      const paths = pathsBelow(schema, whole, inner).concat(inner.length === 0 ? openPaths : []);
       return issue.keys.map((key) => ({
         path: [...path, key],
         at: 'key',
-        message: `unknown key "${printable(key)}"${hint(key, known, 'allowed here')}`,
+        message: `unknown key "${printable(key)}"${hint(key, known, 'allowed here', paths)}`,
       }));
     }
     case 'invalid_union': {
@@ -46,7 +62,7 @@ function explain(issue: Issue, schema: z.ZodType, whole: unknown, root: Path): L
       }
       return branch.flatMap((error) => {
         const at = [...inner, ...error.path] as PropertyKey[];
-        return explain({ ...error, path: at }, schema, whole, root);
+        return explain({ ...error, path: at }, schema, whole, root, openPaths);
       });
     }
     case 'invalid_type': {
@@ -63,9 +79,9 @@ function explain(issue: Issue, schema: z.ZodType, whole: unknown, root: Path): L
       if (value === undefined) return [missing(path, `expected one of ${values.join(', ')}`)];
       if (isOurs(issue)) return say(withFound(issue.message, value));
       if (values.length === 1) return say(`expected ${values[0]}, found ${show(value)}`);
-      const near = typeof value === 'string' ? hint(value, values, 'allowed') : '';
-      const list = near.startsWith(';') ? near : '';
-      return say(`expected one of ${values.join(', ')}, found ${show(value)}${list}`);
+      const isWord = typeof value === 'string' || typeof value === 'number';
+      const near = isWord ? didYouMean(String(value), values) : '';
+      return say(`expected one of ${values.join(', ')}, found ${show(value)}${near}`);
     }
     case 'too_small':
       return say(bound(issue, value, 'at least', Number(issue.minimum), issue.inclusive));
@@ -177,13 +193,30 @@ export function valueAt(value: unknown, path: Path): unknown {
 
 /** The keys that a mapping at a path may have, by the schema. */
 function keysAt(schema: z.core.$ZodType, whole: unknown, path: Path): string[] {
+  return fieldsAt(schema, whole, path).map(([key]) => key);
+}
+
+/** `section.key`, for each section of a mapping that is written, required or has a default. */
+function pathsBelow(schema: z.core.$ZodType, whole: unknown, path: Path): string[] {
+  return fieldsAt(schema, whole, path).flatMap(([section, field]) => {
+    const below = [...path, section];
+    if (field._zod.optout === 'optional' && valueAt(whole, below) === undefined) return [];
+    return keysAt(schema, whole, below).map((key) => `${section}.${key}`);
+  });
+}
+
+function fieldsAt(
+  schema: z.core.$ZodType,
+  whole: unknown,
+  path: Path,
+): [string, z.core.$ZodType][] {
   let here = unwrap(schema, whole);
   for (const [depth, key] of path.entries()) {
     const value = valueAt(whole, path.slice(0, depth + 1));
     here = here.flatMap((parent) => child(parent, key)).flatMap((found) => unwrap(found, value));
   }
   return here.flatMap(({ _zod: { def } }) =>
-    def.type === 'object' ? Object.keys((def as z.core.$ZodObjectDef).shape) : [],
+    def.type === 'object' ? Object.entries((def as z.core.$ZodObjectDef).shape) : [],
   );
 }
 

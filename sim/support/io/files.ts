@@ -1,8 +1,8 @@
 /** Reads files, and explains errors in reading and writing them. */
-import { closeSync, fstatSync, lstatSync, mkdirSync, openSync } from 'node:fs';
+import { closeSync, existsSync, fstatSync, lstatSync, mkdirSync, openSync } from 'node:fs';
 import { readdirSync, readFileSync, readSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { closest, distance } from 'fastest-levenshtein';
+import { nearest } from '../suggest/index.ts';
 import { UsageError } from './exit.ts';
 
 /** Node reads no file of 2 GiB or more. */
@@ -216,17 +216,18 @@ export function isSameFile(one: string, other: string): boolean {
   }
 }
 
-/** The file in the same folder with the closest name, if the difference could be a typo. */
+/** The file that was most likely meant: one of that name in a subfolder, or a similar name. */
 function nearestFile(path: string): string | null {
   const folder = dirname(path);
   const names = filesOf(folder);
+  const stemOf = (file: string): string => file.replace(/\.\w+$/, '');
   const name = basename(path);
-  if (names.length === 0) return null;
-  const stem = (file: string) => file.replace(/\.\w+$/, '');
-  const sameStem = names.find((other) => stem(other) === stem(name));
-  const near = sameStem ?? closest(name, names);
-  const isNear = sameStem !== undefined || distance(name, near) <= Math.max(2, name.length / 4);
-  if (!isNear || isFolder(join(folder, near))) return null;
+  const below = names.map((inner) => join(folder, inner, name)).find(existsSync);
+  if (below !== undefined) return below;
+  const stem = nearest(stemOf(name), names.map(stemOf));
+  const alike = names.filter((other) => stemOf(other) === stem);
+  const near = nearest(name, alike) ?? alike[0];
+  if (near === undefined || isFolder(join(folder, near))) return null;
   return join(folder, near);
 }
 
