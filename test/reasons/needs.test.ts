@@ -42,7 +42,10 @@ const workload = { clients: 3 };
 
 test.each([
   [{ options: { reads: 'local' } }, { workload }],
-  [{ options: { reads: 'local' }, workload, default_clients: true }, { workload }],
+  [
+    { options: { reads: 'local' }, workload, default_clients: true },
+    { consistency_requirement: 'linearizable' },
+  ],
   [{ options: { reads: 'local' }, workload }, {}],
   [{ options: { reads: 'log' } }, {}],
   [{ mutants: ['vote-not-persisted'] }, {}],

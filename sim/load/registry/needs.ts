@@ -164,11 +164,10 @@ function isChanged(name: string, scenario: Scenario, entry: ProtocolEntry): bool
 }
 
 /** Only a check of the clients' history shows what such an option weakens. */
-function missingHistory(
-  { workload, default_clients: areDefault }: Scenario,
-  entry: ProtocolEntry,
-): Keys {
-  if (workload?.clients && areDefault !== true) return {};
+function missingHistory(scenario: Scenario, entry: ProtocolEntry): object {
+  const isUnchecked = scenario.default_clients && scenario.consistency_requirement === undefined;
+  if (isUnchecked) return { consistency_requirement: entry.consistency };
+  if (scenario.workload?.clients) return {};
   const { operations } = entry;
   return { workload: { clients: DEFAULT_CLIENTS, ...(operations && { operations }) } };
 }
