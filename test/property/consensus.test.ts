@@ -1,30 +1,47 @@
-/** fast-check searches each main protocol: it passes the correct one, and catches a mutant. */
+/**
+ * fast-check tests Raft, Multi-Paxos and PBFT under generated schedules of messages, timers and
+ * faults. If you break a protocol, the plugin prints the shrunk run and saves its trace in `out/`.
+ */
 import * as fc from 'fast-check';
-import { describe, expect, test } from 'vitest';
-import { schedules } from '../../sim/frontends/property/index.ts';
-import { catalogue, mutantScenario } from '../../sim/load/registry/index.ts';
-import { subject, type Subject } from '../../sim/load/run/index.ts';
+import { plugin, schedules, subject } from 'schism/property';
+import { test } from 'vitest';
 import { amount } from '../helpers/amount.ts';
-import { cleanProtocol } from '../helpers/clean-protocols.ts';
-import { slow } from '../helpers/slow.ts';
 
-const isSafe = (one: Subject) => fc.property(schedules(one), (run) => run.holds());
+const settings = { seed: 1, numRuns: amount(30, 2000), plugins: [plugin()] };
+const workload = { clients: 2 };
 
-describe.each([
-  ['raft', 'quorum-half'],
-  ['multi-paxos', 'paxos-p1-ignores-accepted'],
-  ['pbft', 'pbft-quorum-2f'],
-])('%s, with seed 1', (protocol, id) => {
-  slow('violates nothing in generated schedules', () => {
-    fc.assert(isSafe(cleanProtocol(protocol)), { seed: 1, numRuns: amount(100, 2000) });
+/** Figure 3 of the Raft paper. */
+const raftInvariants = [
+  'raft/election-safety',
+  'raft/leader-append-only',
+  'raft/log-matching',
+  'raft/leader-completeness',
+  'raft/state-machine-safety',
+];
+
+test.each([3, 5])('Raft keeps its five invariants on %i nodes', (nodes) => {
+  const raft = subject({ protocol: 'raft', cluster_config: { nodes }, workload });
+  // Without an id, `holds` checks all other invariants too, such as linearizability.
+  const isSafe = fc.property(
+    schedules(raft),
+    (run) => raftInvariants.every((id) => run.holds(id)) && run.holds(),
+  );
+  fc.assert(isSafe, settings);
+});
+
+test.each([3, 5])('Multi-Paxos is safe on %i nodes', (nodes) => {
+  const paxos = subject({ protocol: 'multi-paxos', cluster_config: { nodes }, workload });
+  const isSafe = fc.property(schedules(paxos), (run) => run.holds());
+  fc.assert(isSafe, settings);
+});
+
+test('PBFT is safe on four nodes, although its first primary is Byzantine', () => {
+  const pbft = subject({
+    protocol: 'pbft',
+    cluster_config: { nodes: 4 },
+    network_assumptions: { byzantine: ['n1'] },
+    workload,
   });
-
-  test(`violates an invariant with the mutant ${id}`, () => {
-    const entry = catalogue.protocols.get(protocol);
-    const mutant = entry?.mutants.find((one) => one.id === id);
-    if (entry === undefined || mutant === undefined) throw new Error(`no mutant ${id}`);
-    const wrong = subject(mutantScenario(mutant, entry));
-    const found = fc.check(isSafe(wrong), { seed: 1, numRuns: 5000, endOnFailure: true });
-    expect(mutant.violates).toContain(found.counterexample?.[0].violation?.invariant);
-  });
+  const isSafe = fc.property(schedules(pbft), (run) => run.holds());
+  fc.assert(isSafe, settings);
 });

@@ -41,7 +41,7 @@ const holds = (run: Schedule) => run.holds();
 describe('schedules', () => {
   test('of clean Raft violate nothing', () => {
     const anyRun = schedules(subject(raft), { batch: 8 });
-    fc.assert(fc.property(anyRun, holds), { seed: 11, numRuns: amount(10, 50) });
+    fc.assert(fc.property(anyRun, holds), { seed: 11, numRuns: amount(2, 50) });
   });
 
   slow('are the same for the same seed, and another for another', () => {

@@ -2,7 +2,9 @@
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { quoted } from '../../sim/cli/terminal/index.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
+import { expectGolden } from '../helpers/golden.ts';
 import { withSlashes } from '../helpers/paths.ts';
 import { excerptLike, expectExcerpt, expectShown } from '../helpers/shown.ts';
 import { slow } from '../helpers/slow.ts';
@@ -45,9 +47,20 @@ test.each(commands)('schism $command', async ({ page, command, shown }) => {
   expectShown(page, shown, withSlashes(out));
 });
 
-test("the README's scenario", async () => {
-  const { out } = await cli(['scenarios/split-brain.yaml', '--no-trace']);
+test("the README's first command tells a story of at most 25 lines", async () => {
+  const trace = join(folder, 'split-brain.msgpack');
+  const { code, out, err } = await cli(['scenarios/split-brain.yaml', '--out', trace], {
+    env: { npm_lifecycle_event: 'sim' },
+  });
+  expect([code, err]).toEqual([0, '']);
   expectExcerpt('README.md', blocks('README.md', 'text')[0] ?? '', out);
+  expect(out.split('\n\n')[1]?.split('\n').length).toBeLessThanOrEqual(25);
+  const general = out
+    .replace(/all \d+ invariants/, 'all N invariants')
+    .replace(/✓ \d+ more hold/, '✓ N more hold')
+    .replaceAll(quoted(trace), trace)
+    .replaceAll(trace, 'out/split-brain-42.msgpack');
+  expectGolden('cli/split-brain.txt', general);
 });
 
 slow("the README's study", async () => {
