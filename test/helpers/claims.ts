@@ -2,18 +2,55 @@
 import type { StoryData } from '../../sim/report/story/index.ts';
 import type { Commit, Links, Witness } from './witness.ts';
 
-/** Returns each false sentence, together with the truth. */
-export function falseClaims({ moments, ending }: StoryData, witness: Witness): string[] {
+/** The sentences that are checked. An optional part has its own pattern, so that it must occur. */
+export const PATTERNS = {
+  dropped: / drops entr\S+ ([\d–, ]+) of term (\d+), (.*)/,
+  healed: /^the network heals$/,
+  partlyHealed: /^one partition heals/,
+  split: /^the network splits: (.+)$/,
+  splitFurther: /^the network splits further: (.+)$/,
+  stillSplit: /^one partition heals; .* split: (.+)$/,
+  elected: /^(n\d+) becomes leader of term (\d+)/,
+  voters: /, with (\d+) of \d+ votes \((.+)\)/,
+  noWinner: /no node wins terms? ([\d–, ]+):/,
+  commits: /^ {2}(n[\dn ]*?) +commits? (\d+) operations?/,
+  commitsNothing: /^ {2}(n[\dn ]*?) +commits? nothing/,
+  commitsNoOperation: /^ {2}(n[\dn ]*?) +commits? no operation/,
+  entries: /operations? \(entr\S+ (.+?)\)/,
+};
+
+interface Checker {
+  /** The match of the first of these patterns that fits. */
+  readonly match: (text: string, ...patterns: RegExp[]) => RegExpExecArray | null;
+  readonly claim: (text: string, isTrue: boolean, truth: unknown) => void;
+}
+
+/**
+ * Returns each false sentence, together with the truth. It skips sentences that it does not
+ * recognise, so it removes each pattern that matches from `unused`, where none may remain.
+ */
+export function falseClaims(
+  { moments, ending }: StoryData,
+  witness: Witness,
+  unused: Set<RegExp>,
+): string[] {
   const found: string[] = [];
   const claim = (text: string, isTrue: boolean, truth: unknown) => {
     if (!isTrue) found.push(`${text}   BUT ${JSON.stringify(truth)}`);
   };
+  const match: Checker['match'] = (text, ...patterns) => {
+    const pattern = patterns.find((one) => one.test(text));
+    if (pattern === undefined) return null;
+    unused.delete(pattern);
+    return pattern.exec(text);
+  };
+  const checker = { match, claim };
   for (const { at, text, details } of [...moments, ending]) {
-    network(at, text, witness, claim);
-    elections(text, witness, claim);
-    for (const line of details) elections(line, witness, claim);
-    for (const line of details) checkCommits(at, line, witness, claim);
-    const dropped = / drops entr\S+ ([\d–, ]+) of term (\d+), (.*)/.exec(text);
+    network(at, text, witness, checker);
+    elections(text, witness, checker);
+    for (const line of details) elections(line, witness, checker);
+    for (const line of details) checkCommits(at, line, witness, checker);
+    const dropped = match(text, PATTERNS.dropped);
     if (dropped !== null) {
       const [, places = '', term, end] = dropped;
       const kept = witness.commits.filter(
@@ -25,28 +62,29 @@ export function falseClaims({ moments, ending }: StoryData, witness: Witness): s
   return found;
 }
 
-type Claim = (text: string, isTrue: boolean, truth: unknown) => void;
-
-function network(at: number, text: string, { network: seen }: Witness, claim: Claim): void {
+function network(
+  at: number,
+  text: string,
+  { network: seen }: Witness,
+  { match, claim }: Checker,
+): void {
   const now = seen.findLast((links) => links.at <= at) as Links;
   // Several changes at the same time each get a sentence.
   const same = seen.filter((links) => links.at === at);
-  if (text === 'the network heals')
+  if (match(text, PATTERNS.healed))
     claim(
       text,
       same.some(({ cuts }) => cuts === 0),
       now,
     );
-  const sides = /^(?:the network splits(?: further)?|one partition heals; .* split): (.+)$/.exec(
-    text,
-  )?.[1];
+  const sides = match(text, PATTERNS.split, PATTERNS.splitFurther, PATTERNS.stillSplit)?.[1];
   if (sides !== undefined)
     claim(
       text,
       same.some((links) => isSplit(links, sides)),
       now,
     );
-  if (text.startsWith('one partition heals'))
+  if (match(text, PATTERNS.partlyHealed))
     claim(
       text,
       same.some(({ cuts }) => cuts > 0),
@@ -66,18 +104,17 @@ function isSplit({ lost }: Links, sides: string): boolean {
   );
 }
 
-function elections(text: string, { leaders, votes }: Witness, claim: Claim): void {
-  const won = /^(n\d+) becomes leader of term (\d+)(?:, with (\d+) of \d+ votes \((.+)\))?/.exec(
-    text,
-  );
+function elections(text: string, { leaders, votes }: Witness, { match, claim }: Checker): void {
+  const won = match(text, PATTERNS.elected);
   if (won !== null) {
-    const [, leader = '', term, count, names = ''] = won;
+    const [, leader = '', term] = won;
+    const [, count, names = ''] = match(text, PATTERNS.voters) ?? [];
     claim(text, leaders.get(Number(term)) === leader, leaders.get(Number(term)));
     const voters = names === '' ? [] : names.split(' ');
     const isTrue = voters.every((voter) => votes.has(`${voter} for ${leader} in ${term}`));
     claim(text, isTrue && new Set(voters).size === Number(count ?? 0), [...votes]);
   }
-  const lost = /no node wins terms? ([\d–, ]+):/.exec(text)?.[1];
+  const lost = match(text, PATTERNS.noWinner)?.[1];
   if (lost === undefined) return;
   const winners = numbersIn(lost).filter((term) => leaders.has(term));
   claim(text, winners.length === 0, winners);
@@ -88,14 +125,14 @@ function checkCommits(
   at: number,
   line: string,
   { network: seen, commits }: Witness,
-  claim: Claim,
+  { match, claim }: Checker,
 ): void {
-  const row =
-    /^ {2}(n[\dn ]*?) +commits (nothing|no operation|(\d+) operations?)(?: \(entr\S+ (.+?)\))?/;
-  const [, side = '', what, count = '0', places = ''] = row.exec(line) ?? [];
-  if (what === undefined) return;
   // Simultaneous changes each start an interval that is too short for anything to happen.
   if (seen.filter((links) => links.at === at).length > 1) return;
+  const rows = [PATTERNS.commits, PATTERNS.commitsNothing, PATTERNS.commitsNoOperation];
+  const [, side, count = '0'] = match(line, ...rows) ?? [];
+  if (side === undefined) return;
+  const [, places = ''] = match(line, PATTERNS.entries) ?? [];
   const from = unchangedSince(seen.filter((links) => links.at < at));
   const done = commits.filter((one: Commit) => {
     return one.at >= from && one.at <= at && side.split(' ').includes(one.node);

@@ -2,18 +2,24 @@
 import * as fc from 'fast-check';
 import { Story } from '../../sim/report/story/story.ts';
 import { scenarios } from '../../sim/frontends/property/index.ts';
+import type { Prepared } from '../../sim/scenario/index.ts';
 import { runScenario } from '../../sim/trace/run-scenario.ts';
 import { falseClaims } from './claims.ts';
 import { Witness } from './witness.ts';
 
 /** Clean Raft under faults that overlap; for fast-check's `assert`, with a seed. */
-export function storyIsTrue() {
+export function storyIsTrue(unusedPatterns = new Set<RegExp>()) {
   const base = { protocol: 'raft', expect: 'holds' } as const;
   const faults = { most: 6, withinMs: 3000 } as const;
   return fc.property(scenarios({ base, faults, nodes: [2, 5], peaceMs: 1500 }), (scenario) => {
-    const [story, witness] = [new Story(), new Witness()];
-    runScenario(scenario.subject.prepare(scenario.seed), { observers: [story, witness] });
-    const claims = falseClaims(story.finish(), witness);
-    if (claims.length > 0) throw new Error(claims.join('\n'));
+    checkStory(scenario.subject.prepare(scenario.seed), unusedPatterns);
   });
+}
+
+/** Throws if the story of a run of Raft has a false sentence. */
+export function checkStory(prepared: Prepared, unusedPatterns: Set<RegExp>): void {
+  const [story, witness] = [new Story(), new Witness()];
+  runScenario(prepared, { observers: [story, witness] });
+  const claims = falseClaims(story.finish(), witness, unusedPatterns);
+  if (claims.length > 0) throw new Error(claims.join('\n'));
 }

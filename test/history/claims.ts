@@ -54,6 +54,9 @@ const claims: readonly (readonly [RegExp, Claim])[] = [
   ],
 ];
 
+/** The forms that no sentence has had so far. A reworded sentence would go unchecked. */
+export const unusedForms = new Set(claims.map(([form]) => form));
+
 /**
  * The sentences that name an operation that the history lacks, or make a false claim about two.
  * `nameOf` formats an operation as an explanation does.
@@ -77,6 +80,7 @@ export function falseClaims(
       return claims.some(([form, holds]) => {
         const match = form.exec(part);
         if (match === null) return false;
+        unusedForms.delete(form);
         const skipped = part.slice(0, match.index).split('#').length - 1;
         const [first = [], second = []] = mentioned
           .slice(before + skipped)

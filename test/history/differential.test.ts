@@ -1,8 +1,9 @@
 /** The checkers against brute force; `npm run soak -- checkers` does the same for much longer. */
 import { expect } from 'vitest';
+import { checkListAppend } from '../../invariants/history/transactions/check-list-append.ts';
 import { slow } from '../helpers/slow.ts';
-import { falseClaims } from './claims.ts';
-import { differentials } from './differential.ts';
+import { falseClaims, unusedForms } from './claims.ts';
+import { differentials, usualName } from './differential.ts';
 
 for (const [name, run] of Object.entries(differentials)) {
   // Seeds 0 … cases-1.
@@ -14,6 +15,35 @@ for (const [name, run] of Object.entries(differentials)) {
     expect(valid).toBeLessThan(cases - cases / 20);
   });
 }
+
+slow('each form of sentence that is checked occurs in a counterexample', () => {
+  // The random histories lack this cycle: c1 appends to x without having seen c2's append.
+  const history = [
+    [
+      ['r', 'x', []],
+      ['append', 'x', 1],
+      ['append', 'y', 1],
+    ],
+    [
+      ['append', 'x', 2],
+      ['r', 'y', []],
+    ],
+  ].map((ops, i) => ({
+    client: `c${i + 1}`,
+    input: { type: 'txn', ops },
+    output: ops,
+    outcome: 'ok' as const,
+    invokedAt: 1,
+    completedAt: 2,
+  }));
+  const { counterexample } = checkListAppend(history, { level: 'snapshot-isolation' });
+  expect(falseClaims(counterexample?.because ?? [], history, usualName)).toEqual([]);
+  // After the tests above, no case has to run again.
+  for (let seed = 0; seed < 250 && unusedForms.size > 0; seed += 1) {
+    for (const run of Object.values(differentials)) run(seed);
+  }
+  expect([...unusedForms]).toEqual([]);
+});
 
 slow('a sentence that the history contradicts is noticed', () => {
   const at = (client: string, invokedAt: number) =>

@@ -37,12 +37,15 @@ interface Comparison {
   readonly nameOf?: (operation: Operation) => string;
 }
 
+/** How explanations name the operations of registers and transactions. */
+export const usualName = (operation: Operation): string => label(operation, registers);
+
 function differential({
   history: make,
   check,
   oracle,
   weaken,
-  nameOf = (operation) => label(operation, registers),
+  nameOf = usualName,
 }: Comparison): Differential {
   return (seed) => {
     const history = make(seed);

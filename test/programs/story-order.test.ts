@@ -95,6 +95,7 @@ slow.each([
   const bytes = readFileSync(`test/released/${name}.msgpack`);
   const events = readTrace(bytes).trace?.events ?? [];
   const full = replayStory(bytes, await catalogueOf(bytes));
+  let messages = 0;
   for (const lines of [full?.moments ?? [], full?.appendix?.transcript ?? []]) {
     const times = lines.map(({ at }) => at);
     expect(times).not.toEqual([]);
@@ -103,7 +104,9 @@ slow.each([
       const [, from, to = ''] = /^(\S+) → (\S+)/.exec(text) ?? [];
       const receiver = full?.nodeIds.indexOf(to);
       const arrival = events.find((one) => one.at === at && one.actor === receiver);
-      if (arrival?.kind !== 'message' || text.includes('sent at')) continue;
+      if (arrival?.kind !== 'message') continue;
+      messages++;
+      if (text.includes('sent at')) continue;
       const sentAt = events[arrival.cause ?? -1]?.at ?? 0;
       const since = lines
         .slice(0, i)
@@ -112,6 +115,9 @@ slow.each([
       expect(matching(since, new RegExp(`^${from} (?!→)|→ ${from} `)), text).toEqual([]);
     }
   }
+  expect(messages > 0, 'lines are recognised as messages').toBe(
+    events.some(({ kind }) => kind === 'message'),
+  );
 });
 
 describe('files', () => {

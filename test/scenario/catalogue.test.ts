@@ -19,11 +19,14 @@ function load(id: string): Scenario {
   return loaded.scenario;
 }
 
+const curedIn = (cure: string) => /`([^`]+\/[^`]+)`/.exec(cure)?.[1];
 const expectsViolation = (id: string) => JSON.stringify(load(id).expect).includes('violates');
 
 test('the page has a line for each of the 58 lessons', () => {
   const numbers = new Set(rows.map(({ number }) => number));
   expect([...numbers]).toEqual(Array.from({ length: 58 }, (_, i) => i + 1));
+  expect(rows.map(({ out }) => out)).toEqual(expect.arrayContaining(['V', 'H']));
+  expect(rows.filter(({ cure }) => curedIn(cure) !== undefined)).not.toEqual([]);
 });
 
 test.each(rows)(
@@ -31,7 +34,7 @@ test.each(rows)(
   ({ id, out, cure }) => {
     if (out === 'V' || out === 'H') expect(expectsViolation(id)).toBe(out === 'V');
     else expect(load(id).name).not.toBe('');
-    const [, cured] = /`([^`]+\/[^`]+)`/.exec(cure) ?? [];
+    const cured = curedIn(cure);
     if (cured !== undefined) expect(expectsViolation(cured), cured).toBe(false);
   },
 );
