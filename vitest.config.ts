@@ -22,14 +22,9 @@ const own = Object.entries(manifest.exports).flatMap(([name, target]) => {
 });
 
 const root = fileURLToPath(new URL('.', import.meta.url)).replaceAll('\\', '/');
-const sources = 'sim|protocols|invariants';
-const core =
-  'protocols|invariants|sim/(?:engine|support/values|faults|history|scenario|trace|search|programs/(?:cluster|machine|node|stand-ins|wire)|compiled)';
 
-/** Node loads these folders itself: vitest makes every use of an import a call of a getter. */
-const native = (folders: string) => ({
-  deps: { external: [new RegExp(`^${root.replaceAll(/\W/g, '\\$&')}(?:${folders})/`)] },
-});
+/** Node loads the sources itself: vitest makes every use of an import a call of a getter. */
+const sources = new RegExp(`^${root.replaceAll(/\W/g, '\\$&')}(?:sim|protocols|invariants)/`);
 
 /**
  * V8 compiles the same code anew for each protocol that passes through it, which is a quarter of
@@ -46,12 +41,13 @@ const common = {
   runner: 'test/helpers/tier-runner.ts',
   // Modules keep no state that a test could leave behind, so files share what is loaded.
   isolate: false,
+  server: { deps: { external: [sources] } },
   execArgv: ['--import', new URL('scripts/sources/register.mjs', import.meta.url).href, ...v8],
   // Progress depends on the wall clock, and tests compare standard error.
   env: { SCHISM_PROGRESS: '0' },
 };
 
-const unitTests = (name: string, include: string[], tags: string, more: object) => ({
+const unitTests = (name: string, include: string[], tags: string, more: object = {}) => ({
   resolve: { alias: own },
   test: {
     ...common,
@@ -79,18 +75,14 @@ export default defineConfig({
     maxWorkers: 2,
     sequence: { sequencer: LongestFirst },
     projects: [
-      unitTests('quick', withQuickTests, '!slow', { server: native(sources) }),
-      unitTests('slow', withSlowTests, 'slow', {
-        server: native(core),
-        globalSetup: 'test/helpers/slow-setup.ts',
-      }),
+      unitTests('quick', withQuickTests, '!slow'),
+      unitTests('slow', withSlowTests, 'slow', { globalSetup: 'test/helpers/slow-setup.ts' }),
       {
         resolve: { alias: own },
         test: {
           ...common,
           name: 'outside',
           include: ['test/outside/**/*.outside.ts', longExample],
-          server: native(sources),
           globalSetup: 'test/outside/setup.ts',
           setupFiles: 'test/outside/fresh-helpers.ts',
           // Only a guard against hangs: installs and builds are slow on a busy host.

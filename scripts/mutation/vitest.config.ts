@@ -3,15 +3,12 @@ import type { TestProjectInlineConfiguration } from 'vitest/config';
 import base from '../../vitest.config.ts';
 
 const quick = base.test?.projects?.[0] as TestProjectInlineConfiguration;
-const slow = base.test?.projects?.[1] as TestProjectInlineConfiguration;
 const runner = 'scripts/mutation/runner.ts';
 
 export default {
   ...quick,
   test: {
     ...quick.test,
-    // Slow tests run here too, so the sources are loaded as they are for those.
-    server: slow.test?.server,
     runner,
     // Vitest starts a worker only if it has a file to run.
     include: [runner],

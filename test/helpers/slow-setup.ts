@@ -1,6 +1,12 @@
-/** Installs the packages that slow tests need, before the first of them is loaded. */
+/** Installs the packages that slow tests need, and bundles the sources for their workers. */
+import { pathToFileURL } from 'node:url';
+import type { TestProject } from 'vitest/node';
+import { currentBundle } from '../../scripts/bundle/current.mjs';
 import { installExtras } from '../../scripts/extras.mjs';
 
-export function setup(): void {
+export async function setup({ config }: TestProject): Promise<void> {
   installExtras();
+  const folder = await currentBundle();
+  if (folder === null) return;
+  config.env = { ...config.env, SCHISM_TEST_BUNDLE: pathToFileURL(`${folder}/`).href };
 }

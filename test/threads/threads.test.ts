@@ -1,11 +1,13 @@
 /** Parts of a task on real threads: their order, their errors, and when workers start. */
-import { afterEach, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { defaultJobs, firstResult, inOrder } from '../../sim/support/threads/index.ts';
 import { Pool } from '../../sim/support/threads/pool.ts';
 import { Refused, task, type Troubles } from './squares.ts';
 import { slow } from '../helpers/slow.ts';
 
-afterEach(() => void vi.restoreAllMocks());
+// The bundle does not have the task of these tests.
+beforeEach(() => void vi.stubEnv('SCHISM_TEST_BUNDLE', undefined));
+afterEach(() => void vi.restoreAllMocks().unstubAllEnvs());
 
 async function squares(troubles: Troubles, threads: number) {
   const seen = { values: [] as number[], threads: new Set<number>(), deaths: [] as string[] };

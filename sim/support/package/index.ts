@@ -21,10 +21,17 @@ export interface Bundle {
 declare const schismBundle: Bundle | undefined;
 const bundle = typeof schismBundle === 'undefined' ? null : schismBundle;
 
-/** The file that starts a module in a new thread or process; null when running from the sources. */
+/**
+ * The file that starts a module in a new thread or process. Null when running from the sources,
+ * unless Schism's own tests name a bundle of those, from which a worker starts much faster.
+ */
 export function entryFile(source: string): URL | null {
-  if (bundle === null && import.meta.url.endsWith('.ts')) return null;
-  return new URL(source.replace(/\.ts$/, '.js'), bundle?.folder ?? new URL('dist/', packageRoot()));
+  const entry = source.replace(/\.ts$/, '.js');
+  if (bundle === null && import.meta.url.endsWith('.ts')) {
+    const folder = process.env['SCHISM_TEST_BUNDLE'];
+    return folder === undefined ? null : new URL(entry, folder);
+  }
+  return new URL(entry, bundle?.folder ?? new URL('dist/', packageRoot()));
 }
 
 /** Imports an entry of the bundle, such as a module that exports a `task`, by its source path. */
