@@ -16,7 +16,7 @@ const path = (name: string) => join(folder, name);
 const trace = path('tiny.msgpack');
 
 beforeAll(async () => {
-  writeFileSync(path('tiny.yaml'), tinyScenario('seed: 1'));
+  writeFileSync(path('tiny.yaml'), tinyScenario('seed: 1', '1s'));
   await cli([path('tiny.yaml'), '--out', trace]);
   await cli([path('tiny.yaml'), '--seed', '2', '--out', path('other.msgpack')]);
   await cli(['scenarios/raft/figure-8.yaml', '--out', path('figure-8.msgpack')]);
@@ -74,7 +74,7 @@ describe('trace', () => {
   test('info says where a trace comes from and how it ended', async () => {
     const { code, out } = await cli(['trace', 'info', trace]);
     expect(out).toMatch(/scenario +tiny\.yaml/);
-    expect(out).toMatch(/ended +at the time limit at 5000/);
+    expect(out).toMatch(/ended +at the time limit at 1000/);
     expect(code).toBe(0);
   });
 

@@ -65,12 +65,12 @@ export function temporaryFolder(): string {
 }
 
 /** A scenario that runs quickly. `more` is appended. */
-export function tinyScenario(more = ''): string {
+export function tinyScenario(more = '', duration = '5s'): string {
   return `name: three nodes elect a leader and serve a client
 protocol: raft
 cluster_config: { nodes: 3 }
 workload: { clients: 1, operations: register }
-duration: 5s
+duration: ${duration}
 ${more}`;
 }
 

@@ -22,7 +22,7 @@ function file(name: string, text: string): string {
   return path;
 }
 
-const tiny = file('tiny.yaml', tinyScenario());
+const tiny = file('tiny.yaml', tinyScenario('', '1s'));
 const violating = file(
   'violating.yaml',
   tinyScenario('mutants: [quorum-half]\nseed: 1\nexpect: holds\n'),

@@ -14,9 +14,9 @@ function scenario(name: string, text: string): string {
   return path;
 }
 
-const tiny = scenario('tiny.yaml', tinyScenario('seed: 1'));
+const tiny = scenario('tiny.yaml', tinyScenario('seed: 1', '1s'));
 /** For tests of seeds and colours, which need no verdict. */
-const briefText = tinyScenario().replace('duration: 5s', 'duration: 300ms');
+const briefText = tinyScenario('', '300ms');
 const brief = scenario('brief.yaml', `${briefText}seed: 1`);
 const figure8 = 'scenarios/raft/figure-8.yaml';
 
@@ -49,7 +49,7 @@ describe('exit codes', () => {
 
   test('a violation that is expected and does not occur exits with 1', async () => {
     const { code, out } = await cli([
-      scenario('x.yaml', tinyScenario('expect: violates')),
+      scenario('x.yaml', tinyScenario('expect: violates', '1s')),
       '-q',
       '--no-trace',
     ]);
@@ -184,7 +184,9 @@ describe('the trace', () => {
   slow('includes the folder in its name if two scenarios have the same name', async () => {
     mkdirSync(join(folder, 'a'));
     mkdirSync(join(folder, 'b'));
-    const files = ['a', 'b'].map((name) => scenario(`${name}/same.yaml`, tinyScenario('seed: 1')));
+    const files = ['a', 'b'].map((name) =>
+      scenario(`${name}/same.yaml`, tinyScenario('seed: 1', '1s')),
+    );
     await cli(['run', ...files, '-q', '--out', `${folder}/`]);
     expect(existsSync(join(folder, 'a-same-1.msgpack'))).toBe(true);
     expect(existsSync(join(folder, 'b-same-1.msgpack'))).toBe(true);
@@ -193,7 +195,7 @@ describe('the trace', () => {
   slow('gets a number if the folders have the same name too', async () => {
     const files = ['a', 'b'].map((name) => {
       mkdirSync(join(folder, name, 'deep'), { recursive: true });
-      return scenario(`${name}/deep/same.yaml`, tinyScenario('seed: 1'));
+      return scenario(`${name}/deep/same.yaml`, tinyScenario('seed: 1', '1s'));
     });
     await cli(['run', ...files, '-q', '--out', `${folder}/`]);
     for (const name of ['deep-same-1', 'deep-same-1-2']) {
@@ -203,7 +205,7 @@ describe('the trace', () => {
   });
 
   test('keeps non-ASCII letters in its name', async () => {
-    const file = scenario('分裂 мир.yaml', tinyScenario('seed: 1'));
+    const file = scenario('分裂 мир.yaml', tinyScenario('seed: 1', '1s'));
     await cli([file, '-q', '--out', `${folder}/`]);
     expect(existsSync(join(folder, '分裂-мир-1.msgpack'))).toBe(true);
   });
@@ -240,7 +242,9 @@ describe('what is shown', () => {
   });
 
   test('a scenario may come from the standard input', async () => {
-    const { code, out } = await cli(['-', '-q', '--no-trace'], { input: tinyScenario('seed: 1') });
+    const { code, out } = await cli(['-', '-q', '--no-trace'], {
+      input: tinyScenario('seed: 1', '1s'),
+    });
     expect(code).toBe(0);
     expect(out).toContain('seed 1');
   });
@@ -273,7 +277,7 @@ describe('logs and metrics', () => {
 
 test('--junit writes the results with their failure messages', async () => {
   const report = join(folder, 'results.xml');
-  const wrong = scenario('v1.2 & up.yaml', tinyScenario('expect: violates'));
+  const wrong = scenario('v1.2 & up.yaml', tinyScenario('expect: violates', '1s'));
   let now = 0;
   const clock = () => (now += 250);
   const { code } = await cli([tiny, wrong, '-q', '--no-trace', '--junit', report], { clock });

@@ -25,6 +25,8 @@ import { scenariosOf } from './scenarios.ts';
 const STRANGER = 'n99';
 /** The stranger repeats one in this many messages. */
 const OVERHEARD = 5;
+/** The runs of two seeds differ within these. */
+const FIRST_EVENTS = 50;
 
 /** Four nodes and two clients, with crashes, pauses, and late, lost, duplicated or old messages. */
 function hostile({ name }: ProtocolEntry): string {
@@ -51,23 +53,18 @@ export function protocolConformance(entry: ProtocolEntry): void {
     return { ...prepared, world: { ...prepared.world, invariants: [] } };
   };
 
+  let first: Observed | undefined;
+  const firstRun = (): Observed => (first ??= observe(unjudged('1')));
+
   describe(entry.name, () => {
     test('is deterministic: the same seed gives the same run, and another seed another', () => {
-      const [one, again, other] = ['1', '1', '2'].map((seed) => receipt(unjudged(seed)));
-      expect(again).toBe(one);
+      expect(observe(unjudged('1')).receipt).toBe(firstRun().receipt);
+      const [one, other] = ['1', '2'].map((seed) => observe(unjudged(seed), FIRST_EVENTS).receipt);
       expect(other).not.toBe(one);
     });
 
     test('keeps and sends plain data only', () => {
-      const { world: config, limits } = unjudged('plain');
-      const odd = new Set<string>();
-      const world: World = new World(config, timed, {
-        afterEvent() {},
-        onSend: ({ payload }) => notPlain(payload, false).forEach((path) => odd.add(path)),
-      });
-      run(world, limits);
-      for (const { state } of world.nodes) notPlain(state, true).forEach((path) => odd.add(path));
-      expect([...odd]).toEqual([]);
+      expect(firstRun().notPlain).toEqual([]);
     });
 
     test('never throws on messages that are late, come twice, or come from a stranger', () => {
@@ -137,17 +134,26 @@ export function unsentTypes(entry: ProtocolEntry): string[] {
   return missing();
 }
 
-/** A hash over the times and names of all events, and over the last state. */
-function receipt({ world: config, limits }: Prepared): string {
+interface Observed {
+  /** A hash over the times and names of all events, and over the last state. */
+  readonly receipt: string;
+  /** The paths of what is not plain data, in the messages and the last state. */
+  readonly notPlain: readonly string[];
+}
+
+function observe({ world: config, limits }: Prepared, maxEvents = limits.maxEvents): Observed {
+  const odd = new Set<string>();
   let hash = 0;
   const world: World = new World(config, timed, {
     beforeEvent(event) {
       hash = mixNumber(mixString(hash, eventIdentity(world, event)), event.at);
     },
     afterEvent() {},
+    onSend: ({ payload }) => notPlain(payload, false).forEach((path) => odd.add(path)),
   });
-  run(world, limits);
-  return `${finish(hash)} ${fingerprintText(world)}`;
+  run(world, { ...limits, maxEvents });
+  for (const { state } of world.nodes) notPlain(state, true).forEach((path) => odd.add(path));
+  return { receipt: `${finish(hash)} ${fingerprintText(world)}`, notPlain: [...odd] };
 }
 
 /** Forks share frozen objects. */

@@ -23,10 +23,12 @@ const runs: readonly (readonly [string, number])[] = [
   ['commit-beyond-last-new', 1],
 ];
 
-describe.each(runs)('a run of %s, found from seed %i on', (id, from) => {
+const shrinks = runs.map(([id, from]) => {
   const request = violatingRun(id, { from });
-  const shrunk = shrinkOrFail(request);
+  return { id, from, request, shrunk: shrinkOrFail(request) };
+});
 
+describe.each(shrinks)('a run of $id, found from seed $from on', ({ request, shrunk }) => {
   test('violates the same invariant with the same kind of witness, at its last step', () => {
     const violation = follow(request, shrunk, shrunk.steps);
     expect(violation).toEqual(shrunk.violation);
@@ -98,11 +100,9 @@ describe('a shrink', () => {
   slow('tries no fault that its request forbids', () => {
     const hasRequest = ({ steps }: Shrunk) => steps.some(({ fault }) => fault?.kind === 'request');
     // The shrinker makes these faults itself, in place of clients.
-    const withRequests = runs
-      .map(([id, from]) => violatingRun(id, { from }))
-      .filter((one) => hasRequest(shrinkOrFail(one)));
+    const withRequests = shrinks.filter(({ shrunk }) => hasRequest(shrunk));
     expect(withRequests.length).toBeGreaterThan(0);
-    for (const one of withRequests) {
+    for (const { request: one } of withRequests) {
       const shrunk = shrinkOrFail({ ...one, allows: ({ kind }) => kind !== 'request' });
       expect(hasRequest(shrunk)).toBe(false);
       expect(follow(one, shrunk, shrunk.steps)).toEqual(shrunk.violation);
