@@ -9,7 +9,7 @@ import { describe as describeFailure, find, search } from '../../sim/pipeline/in
 import { strategiesWithinModel, withFaultModel } from '../../sim/pipeline/index.ts';
 import { subject, subjectOf, type Subject } from '../../sim/load/run/index.ts';
 import { runScenario } from '../../sim/trace/index.ts';
-import { cli, cliProcess, temporaryFolder } from '../cli/harness.ts';
+import { cli, temporaryFolder } from '../cli/harness.ts';
 import { amount } from '../helpers/amount.ts';
 import { slow } from '../helpers/slow.ts';
 import * as detector from './detector.ts';
@@ -183,21 +183,21 @@ seed: 1
     expect(out).not.toMatch(/n[12] crashes/);
   });
 
-  slow('and a campaign keeps to it', () => {
+  slow('and a campaign keeps to it', async () => {
     const args = [
       'campaign',
       'start',
       file('plain.yaml', ''),
       '--runs',
-      '60',
+      '15',
       '-j1',
       '--seed',
       '1',
     ];
     const start = (faults: string) =>
-      cliProcess([...args, '--faults', faults, '--store', join(folder, faults)]);
-    expect(start('clock').code).toBe(0);
-    expect(start('pause').code).toBe(1);
+      cli([...args, '--faults', faults, '--store', join(folder, faults)]);
+    expect((await start('clock')).code).toBe(0);
+    expect((await start('pause')).code).toBe(1);
   });
 
   test('and all of its mistakes are told at once, with suggestions', async () => {

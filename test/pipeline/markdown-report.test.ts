@@ -66,7 +66,7 @@ for (const [name, command] of Object.entries(commands)) {
       `console.log('\\x1b[31mred\\x07\\u202e', process.env.API_TOKEN, process.argv[3]);
        throw new Error('no stock \\x1b[2J');`,
     );
-    // In this process, Vitest loads the list of secrets twice.
+    // This process may already know the secrets from another test.
     const { code, out, err } = cliProcess([...command, `${at(name)}/`, file]);
     expect(code, err).toBe(1);
     const files = readdirSync(at(name), { recursive: true, encoding: 'utf8' });

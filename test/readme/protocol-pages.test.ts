@@ -3,6 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import { cli, temporaryFolder } from '../cli/harness.ts';
+import { amount } from '../helpers/amount.ts';
 import { slow } from '../helpers/slow.ts';
 
 const folder = temporaryFolder();
@@ -20,6 +21,8 @@ slow.each(['raft', 'multi-paxos', 'pbft'])('the page of %s finds its mutant', as
   expect(failed.out).toContain(`✗ ${invariant}: `);
 
   writeFileSync(file, scenario.replace(/^mutants:.*\n/m, ''));
-  const passed = await cli(args);
+  // The right protocol gets the runs that found the mutant, and at least those that a pass needs.
+  const found = Number(/found in run (\d+)/i.exec(failed.out)?.[1]);
+  const passed = await cli([...args, ...amount(['--runs', String(Math.max(found, 16))], [])]);
   expect(passed.code, passed.out).toBe(0);
 });

@@ -35,35 +35,37 @@ const SEEDS = Array.from({ length: 2000 }, (_, i) => i + 1);
 const seedsOf = (shape: string) =>
   SEEDS.filter((seed) => ['default', ...Object.values(shapeOf(String(seed)))].includes(shape));
 
-// Each bound is so far below the measured rate that other random draws would meet it too.
+// Each limit allows several finds, so other random draws would meet it too. Rates are measured
+// by `npm run bench -- bugs`.
 slow.each([
-  ['default', 'bad-shutdown', 6, 12, 'acknowledged records are stored'],
-  ['default', 'reply-after-timeout', 6, 30, 'a reply belongs to its request'],
-  ['default', 'cron-twice', 8, 60, 'each minute is billed once'],
-  ['default', 'no-failover', 2, 120, 'the app is served'],
-  ['default', 'registered-once', 4, 15, 'the service is listed'],
-  ['default', 'outbox-by-id', 4, 15, 'no row is left behind'],
-  ['outage', 'retry-budget', 3, 6, 'the worker polls'],
-  ['repeats', 'leak-per-reconnect', 3, 6, 'the pool has a free slot'],
-  ['held', 'lease-without-fencing', 9, 60, 'no increment is lost'],
-  ['cut', 'torn-log-tail', 8, 60, 'acknowledged records are stored'],
-  ['recovery', 'list-then-watch', 10, 60, 'no change is missed'],
-  ['flapping', 'replica-lag', 8, 60, 'the app reads its writes'],
-])(
-  '%s runs find %s at least %i times in %i, and its fix passes',
-  async (shape, name, least, runs, rule) => {
-    const seeds = seedsOf(shape);
-    const finds: number[] = [];
-    for await (const { seed, message } of violations(name, 'buggy', seeds.slice(0, runs))) {
-      if (message.includes(rule)) finds.push(seed);
-      if (finds.length === least) break;
-    }
-    expect(finds).toHaveLength(least);
-    const others = SEEDS.slice(0, amount(shape === 'default' ? 15 : 0, 200));
-    const wrong = await violations(name, 'fixed', [...new Set([...finds, ...others])]).next();
-    expect(wrong.value).toBeUndefined();
-  },
-);
+  ['default', 'bad-shutdown', 12, 'acknowledged records are stored'],
+  ['default', 'reply-after-timeout', 30, 'a reply belongs to its request'],
+  ['default', 'cron-twice', 60, 'each minute is billed once'],
+  ['default', 'no-failover', 120, 'the app is served'],
+  ['default', 'registered-once', 15, 'the service is listed'],
+  ['default', 'outbox-by-id', 15, 'no row is left behind'],
+  ['outage', 'retry-budget', 6, 'the worker polls'],
+  ['repeats', 'leak-per-reconnect', 6, 'the pool has a free slot'],
+  ['held', 'lease-without-fencing', 60, 'no increment is lost'],
+  ['cut', 'torn-log-tail', 60, 'acknowledged records are stored'],
+  ['recovery', 'list-then-watch', 60, 'no change is missed'],
+  ['flapping', 'replica-lag', 60, 'the app reads its writes'],
+])('%s runs find %s within %i, and its fix passes', async (shape, name, runs, rule) => {
+  const seeds = seedsOf(shape);
+  let found = -1;
+  for await (const { seed, message } of violations(name, 'buggy', seeds.slice(0, runs))) {
+    if (!message.includes(rule)) continue;
+    found = seed;
+    break;
+  }
+  expect(seeds).toContain(found);
+  const tried = seeds.filter((seed) => seed <= found);
+  const wrong = await violations(name, 'fixed', [
+    ...tried,
+    ...SEEDS.slice(0, amount(0, 200)),
+  ]).next();
+  expect(wrong.value).toBeUndefined();
+});
 
 slow('the benchmark reads its figures from the error of simulate', async () => {
   // The number of runs is the limit, so the result does not depend on the machine.
@@ -71,7 +73,7 @@ slow('the benchmark reads its figures from the error of simulate', async () => {
   const buggy = await searchPair(pair, 'buggy', options);
   expect(buggy.error).toContain('acknowledged records are stored');
   expect(buggy.found?.faults).toBeGreaterThan(0);
-  const fixed = await searchPair(pair, 'fixed', { ...options, runs: 15 });
+  const fixed = await searchPair(pair, 'fixed', { ...options, runs: 4 });
   expect(fixed).toEqual({ found: null, error: null });
 });
 

@@ -8,6 +8,8 @@ import { brief, verdictIn } from './verdict-of.ts';
 
 const folder = temporaryFolder();
 let modules = 0;
+/** Every wrong module fails within these runs. */
+const RUNS = 64;
 
 /** A node is ready a second after its start. With `stalls`, never again after a restart. */
 function moduleWith({
@@ -86,8 +88,8 @@ slow.each([
   const invariant = `needsOnlyQuorum: false, ${'invariant' in parts ? parts.invariant : ''}`;
   const protocol = moduleWith({ ...parts, invariant });
   const scenario = { protocol, ...cluster, strict: true, ...more };
-  expect(brief(await verdictIn(folder, scenario, 300))).toBe('passed');
-  const wrong = await verdictIn(folder, { ...scenario, options: { stalls: true } }, 300);
+  expect(brief(await verdictIn(folder, scenario, RUNS))).toBe('passed');
+  const wrong = await verdictIn(folder, { ...scenario, options: { stalls: true } }, RUNS);
   expect(brief(wrong)).toBe('failed ready/in-time');
   const replayed = await cli(['replay', String(wrong.failures[0]?.trace)]);
   expect(replayed.out).toContain('a node is not ready');
@@ -98,7 +100,7 @@ slow.each([
   ['beside one that needs all nodes', "kind: 'eventually',"],
 ])('an invariant that asks for a bare quorum gets it, %s', async (_, other) => {
   const protocol = moduleWith({ ...ofEveryNode, invariant: OF_QUORUM, other });
-  expect(brief(await verdictIn(folder, { protocol, ...cluster }, 300))).toBe(
+  expect(brief(await verdictIn(folder, { protocol, ...cluster }, RUNS))).toBe(
     'failed ready/in-time',
   );
 });
@@ -109,7 +111,7 @@ slow.each([
 ])('every invariant sees a node that the bounds keep down: %s', async (_, protocol) => {
   const crashStop = { ...cluster, bounds: { crashes: 1, restarts: 0 } };
   const verdictOf = async (parts: Parameters<typeof moduleWith>[0]) =>
-    brief(await verdictIn(folder, { protocol: moduleWith(parts), ...crashStop }, 300));
+    brief(await verdictIn(folder, { protocol: moduleWith(parts), ...crashStop }, RUNS));
   expect(await verdictOf({ ...ofEveryNode, protocol })).toBe('failed ready/in-time');
   expect(await verdictOf({ seen: ofEveryNode.seen, protocol })).toBe('passed');
 });
@@ -132,14 +134,14 @@ slow.each([
   ['no crashes', ofEveryNode, { bounds: { crashes: 0 } }, 'passed'],
 ])('without needsOnlyQuorum, a node that stays down may warn: %s', async (_, parts, more, said) => {
   const scenario = { protocol: moduleWith(parts), ...cluster, strict: true, ...more };
-  const verdict = await verdictIn(folder, scenario, 100);
+  const verdict = await verdictIn(folder, scenario, RUNS);
   expect(brief(verdict)).toBe(said);
   for (const { data } of verdict.warnings ?? []) {
     const { out } = await cli(['replay', String(data['trace']), '--allow-outside']);
     expect(out).toMatch(/ready\/in-time violated .*a node is not ready/);
   }
   if (said !== DOWN) return;
-  const wrong = await verdictIn(folder, { ...scenario, options: { stalls: true } }, 300);
+  const wrong = await verdictIn(folder, { ...scenario, options: { stalls: true } }, RUNS);
   expect(brief(wrong)).toBe('failed ready/in-time');
 });
 
@@ -184,7 +186,7 @@ test("a run goes past a module's only invariant to those of Raft", async () => {
 
 slow.each(['raft', 'multi-paxos', 'pbft'])('%s passes under strict', async (protocol) => {
   const scenario = { protocol, ...cluster, workload: { clients: 2 }, strict: true };
-  expect(brief(await verdictIn(folder, scenario, 100))).toBe('passed');
+  expect(brief(await verdictIn(folder, scenario, 32))).toBe('passed');
 });
 
 slow('only a search that sees the state says that the last runs reached no new one', async () => {

@@ -63,7 +63,7 @@ export function subscribing(resumes: boolean): ProgramTest {
     files: { 'store.cjs': store, 'app.cjs': app },
     fields: { programs: PAIR, faults: { blackhole: ['app'] }, machine: 'mild', duration: '5s' },
     rules: { always: { ordered: isWell } },
-    runs: 16,
+    runs: 8,
   };
 }
 

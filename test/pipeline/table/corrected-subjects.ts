@@ -6,7 +6,9 @@ import type { ProgramTest } from './corrected-programs.ts';
 import { tickets } from './sources.ts';
 import type { Subject } from './subjects.ts';
 
-const RUNS = 64;
+const RUNS = 16;
+/** Few runs end with a node down, which the wrong roll call needs. */
+export const ROLL_CALL_RUNS = 64;
 
 /** Writes subjects into folders of `root`, which are named in the order of the calls. */
 export function subjectsIn(root: string) {
@@ -38,7 +40,8 @@ export function subjectsIn(root: string) {
 
     /** Each node waits until it has heard `wanted` nodes, although a quorum has two. */
     rollCall(wanted: number, needsOnlyQuorum?: boolean): Subject {
-      return module('protocol', rollCall(wanted, needsOnlyQuorum), ['roll-call/ends']);
+      const subject = module('protocol', rollCall(wanted, needsOnlyQuorum), ['roll-call/ends']);
+      return { ...subject, runs: ROLL_CALL_RUNS };
     },
 
     /** The monitor of `tickets/selling` also reports `tickets/limited`, which is violated. */

@@ -4,7 +4,7 @@ import { temporaryFolder } from '../../cli/harness.ts';
 import { slow } from '../../helpers/slow.ts';
 import { expiring, polling, redirecting, restarting } from './corrected-programs.ts';
 import { subscribing, writing } from './corrected-programs.ts';
-import { subjectsIn } from './corrected-subjects.ts';
+import { ROLL_CALL_RUNS, subjectsIn } from './corrected-subjects.ts';
 import { campaignOf, columns, resultOf, type EntryName } from './entry-points.ts';
 import { cellOf, gapsOf, inFolder, shows, type Result } from './results.ts';
 import type { Subject } from './subjects.ts';
@@ -26,12 +26,23 @@ const END_AT_LIMIT = {
   scenarios: null,
   campaign: null,
 };
+/** For a right subject that needs many runs. Its wrong twin tests the other entry points. */
+const SEARCH_AND_PROPERTY = {
+  ...plainRuns(null),
+  'search()': null,
+  'holds(id)': null,
+  campaign: null,
+  action: null,
+};
 const DOWN = 'passed violated-while-node-down';
 const LIMITED = ['tickets/limited'];
 const CLOSED = 'failed tickets/closed';
 const LOOP = 'failed programs/comes-back';
-/** The campaign shares all its runs evenly, which is too many for subjects with long ones. */
-const LONG = { campaign: null };
+/**
+ * For subjects with long runs. The campaign would give them too many, because it shares its runs
+ * evenly. The action and `search()` would repeat the runs of `search`.
+ */
+const LONG = { campaign: null, action: null, 'search()': null };
 const QUIET = { quiet: '1s' };
 const SELLING = 'failed tickets/selling';
 
@@ -40,9 +51,9 @@ const rows: Row[] = [
   ['a log without failover', subjects.withLog('right'), 'passed'],
   ['a log beside a violated invariant', subjects.withLog('never making progress'), SELLING],
 
-  ['waits for a quorum', subjects.rollCall(2), 'passed'],
+  ['waits for a quorum', subjects.rollCall(2), 'passed', SEARCH_AND_PROPERTY],
   ['waits for all nodes', subjects.rollCall(3), DOWN, plainRuns('passed')],
-  ['waits for all nodes, and says so', subjects.rollCall(3, false), 'passed'],
+  ['waits for all nodes, and says so', subjects.rollCall(3, false), 'passed', SEARCH_AND_PROPERTY],
   ['waits for all nodes, but denies it', subjects.rollCall(3, true), 'failed roll-call/ends',
     plainRuns('passed')],
 
@@ -100,12 +111,17 @@ const rows: Row[] = [
 const cellIn = ([, , all, others = {}]: Row, name: EntryName): string | null =>
   others[name] === undefined ? all : others[name];
 
-let campaign: ReturnType<typeof campaignOf> | undefined;
+/** A campaign shares its runs evenly, so the subjects that need many have their own. */
+const needsManyRuns = ({ runs }: Subject): boolean => runs >= ROLL_CALL_RUNS;
+const campaigns = new Map<boolean, ReturnType<typeof campaignOf>>();
 
 async function resultAt(name: EntryName, subject: Subject): Promise<Result> {
   if (name !== 'campaign') return resultOf(name, subject, STRICT);
   const all = rows.filter((row) => cellIn(row, name) !== null).map(([, one]) => one);
-  campaign ??= inFolder(root, () => campaignOf(all, STRICT));
+  const isLong = needsManyRuns(subject);
+  const group = all.filter((one) => needsManyRuns(one) === isLong);
+  const campaign = campaigns.get(isLong) ?? inFolder(root, () => campaignOf(group, STRICT));
+  campaigns.set(isLong, campaign);
   return (await campaign)(subject);
 }
 

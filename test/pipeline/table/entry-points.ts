@@ -9,7 +9,6 @@ import { readInputs } from '../../../sim/frontends/action/inputs.ts';
 import { reportOf } from '../../../sim/frontends/action/report.ts';
 import { testScenarios } from '../../../sim/frontends/action/scenarios.ts';
 import { verdictOf, type Verdict } from '../../../sim/pipeline/index.ts';
-import { cliProcess } from '../../cli/harness.ts';
 import {
   called,
   gapsOf,
@@ -49,6 +48,8 @@ const MODULES = {
 const SEED = 1;
 /** Runs that last the scenario's whole duration are long, so few of them are made. */
 const WHOLE_RUNS = 2;
+/** Generated scenarios are long too. */
+const GENERATED_RUNS = 4;
 
 const entryPoints = {
   run: {
@@ -166,14 +167,19 @@ async function ofSchedules(
 }
 
 async function ofScenarios(
-  { scenario, invariants, runs }: Subject,
+  { scenario, invariants, runs, generatedRuns = Math.min(runs, GENERATED_RUNS) }: Subject,
   options: Options,
 ): Promise<Result> {
   if (scenario === undefined) throw new Error(MODULES.because);
   const { protocol } = scenario;
   const clients = 'workload' in scenario ? {} : { clients: 0 };
   const module = await import(protocol);
-  const settings = { seed: SEED, numRuns: runs, endOnFailure: true, reporter: property.reporter };
+  const settings = {
+    seed: SEED,
+    numRuns: generatedRuns,
+    endOnFailure: true,
+    reporter: property.reporter,
+  };
   return called(() => {
     const any = property.scenarios({
       base: { protocol, ...('skip' in scenario && { skip: scenario.skip as string[] }) },
@@ -200,7 +206,7 @@ export async function campaignOf(
   const runs = subjects.reduce((sum, subject) => sum + subject.runs, 0);
   const flags = flagsOf({ runs, jobs: 1, store, junit: report, json: true, ...options });
   const files = subjects.map(({ file }) => file);
-  const { code, out, err } = cliProcess(['campaign', 'start', ...files, ...flags]);
+  const { code, out, err } = await schism(['campaign', 'start', ...files, ...flags]);
   const all: { verdict: Verdict; findings: { scenario: string }[] } = lastJson(out);
   expect(all.verdict?.outcome, out + err).toBe(OUTCOMES[code] ?? code);
   const { out: text } = await schism(['campaign', 'report', '--store', store]);

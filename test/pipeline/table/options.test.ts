@@ -133,7 +133,8 @@ describe.each(columns)('%s', (name, { command, exported, takes }) => {
   }
 
   slow('keeps a failure once, can skip it, and does not pass if its file is damaged', async () => {
-    const subject = fresh('wrong');
+    // Every run fails, and a campaign would shrink several.
+    const subject = { ...fresh('wrong'), runs: 2 };
     const regressions = join(subject.folder, 'kept');
     const kept = (): string[] =>
       readdirSync(regressions, { recursive: true, encoding: 'utf8' }).filter((file) =>

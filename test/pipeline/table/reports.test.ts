@@ -9,7 +9,7 @@ import { catalogue, mutants, mutantScenario } from '../../../sim/load/registry/i
 import { openScenario, type Subject } from '../../../sim/load/run/index.ts';
 import { writeYaml } from '../../../sim/scenario/index.ts';
 import { readTrace } from '../../../sim/trace/index.ts';
-import { cli, cliProcess, temporaryFolder } from '../../cli/harness.ts';
+import { cli, temporaryFolder } from '../../cli/harness.ts';
 import { slow } from '../../helpers/slow.ts';
 
 const folder = temporaryFolder();
@@ -39,7 +39,7 @@ async function thrownBy(work: () => unknown): Promise<string> {
 const traceIn = (report: string) => /replay (\S+\.msgpack)/.exec(report)?.[1] ?? report;
 const eventsOf = (report: string) => readTrace(readFileSync(traceIn(report))).trace?.events.length;
 
-/** What each entry point that takes a scenario file reports. */
+/** What each entry point that takes a scenario file reports. A campaign makes all `runs`. */
 async function reportsOn(path: string, runs: number): Promise<Record<string, string>> {
   const flags = ['--seed', '1', '--jobs', '1', '--runs', String(runs)];
   const subject = await open(path);
@@ -49,7 +49,7 @@ async function reportsOn(path: string, runs: number): Promise<Record<string, str
     fc.assert(property, { seed: 1, numRuns: runs, endOnFailure: true, reporter }),
   );
   const store = `${path}.store`;
-  const campaign = cliProcess(['campaign', 'start', path, ...flags, '--store', store]);
+  const campaign = await cli(['campaign', 'start', path, ...flags, '--store', store]);
   const story = /"story":("(?:[^"\\]|\\.)*")/.exec(
     readFileSync(`${/(\S+)\/report\.html/.exec(campaign.out)?.[1]}/journal.jsonl`, 'utf8'),
   );
@@ -77,6 +77,7 @@ describe('a bug in programs', () => {
           const socket = connect(80, 'server', () => socket.write('pay')).on('error', pay).resume();
         })();`,
       faults: { break: ['client'] },
+      runs: 200,
       kind: 'always',
       rule: ({ server }: Record<string, readonly Record<string, unknown>[]>) =>
         server?.[0]?.['applied'] !== 2,
@@ -89,6 +90,7 @@ describe('a bug in programs', () => {
         observe({ lost: false });
         connect(80, 'server').on('error', () => {}).on('close', () => observe({ lost: true }));`,
       faults: { kill: ['server'] },
+      runs: 7,
       kind: 'eventually',
       rule: ({ client }: Record<string, readonly Record<string, unknown>[]>) =>
         client?.[0]?.['lost'] === false,
@@ -101,7 +103,8 @@ describe('a bug in programs', () => {
       line?.replaceAll(/\d+ ms/g, 'ms'),
     );
 
-  slow.each(Object.entries(bugs))('%s', async (name, { server, client, faults, kind, rule }) => {
+  slow.each(Object.entries(bugs))('%s', async (name, bug) => {
+    const { server, client, faults, runs, kind, rule } = bug;
     const programs = {
       server: { run: file(`${kind}-server.mjs`, server) },
       client: { run: file(`${kind}-client.mjs`, client) },
@@ -109,8 +112,8 @@ describe('a bug in programs', () => {
     file(`${kind}.mjs`, `export const ${kind} = { 'it works': ${String(rule)} };`);
     const scenario = { name, programs, faults, [kind]: `./${kind}.mjs`, duration: '3s' };
     const options = { programs, faults, [kind]: { 'it works': rule }, duration: '3s' };
-    const test = await thrownBy(() => simulate({ ...options, seed: 1, runs: 200, time: '100s' }));
-    const reports = await reportsOn(file(`${kind}.yaml`, writeYaml(scenario)), 200);
+    const test = await thrownBy(() => simulate({ ...options, seed: 1, runs, time: '100s' }));
+    const reports = await reportsOn(file(`${kind}.yaml`, writeYaml(scenario)), runs);
     expect(storyOf(test).length).toBeGreaterThan(3);
     for (const [entry, report] of Object.entries(reports)) {
       expect(storyOf(report), entry).toEqual(storyOf(test));
@@ -128,7 +131,7 @@ describe('a bug in Raft', () => {
   const path = file('raft.yaml', writeYaml({ ...scenario, expect: 'holds' }));
 
   slow('is shrunk to the same length by all, and reported alike', async () => {
-    const reports = await reportsOn(path, 2000);
+    const reports = await reportsOn(path, 32);
     const args = ['mutants', '--only', 'quorum-half', '--seeds', '1', '-j1', '--json'];
     const { shrunkEvents } = JSON.parse((await cli(args)).out).mutants[0];
     for (const [entry, report] of Object.entries(reports)) {

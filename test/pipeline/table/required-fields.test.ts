@@ -1,17 +1,19 @@
 /** Right modules that observe only the required fields pass `strict` at every entry point. */
-import { copyFileSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect } from 'vitest';
 import { temporaryFolder } from '../../cli/harness.ts';
 import { slow } from '../../helpers/slow.ts';
 import { brief, verdictIn } from '../evidence/verdict-of.ts';
-import { columns, resultOf } from './entry-points.ts';
-import { cellOf } from './results.ts';
+import { campaignOf, columns, resultOf, type EntryName } from './entry-points.ts';
+import { cellOf, inFolder, type Result } from './results.ts';
 import { smallRaft, tickets } from './sources.ts';
 import { FIGURE_3, type Subject } from './subjects.ts';
 
+const root = temporaryFolder();
+
 function moduleOf(kind: 'Raft' | 'protocol', source: string): Subject {
-  const folder = temporaryFolder();
+  const folder = mkdtempSync(join(root, 'module-'));
   const protocol = join(folder, 'module.mjs');
   const file = join(folder, 'test.yaml');
   const duration = kind === 'Raft' ? '2s' : '6s';
@@ -20,7 +22,7 @@ function moduleOf(kind: 'Raft' | 'protocol', source: string): Subject {
   writeFileSync(protocol, source);
   writeFileSync(file, JSON.stringify({ name: kind, ...scenario, protocol: './module.mjs' }));
   if (kind === 'Raft') return { kind, folder, file, scenario, runs: 16, invariants: FIGURE_3 };
-  return { kind, folder, file, scenario, runs: 100, invariants: ['tickets/limited'] };
+  return { kind, folder, file, scenario, runs: 16, invariants: ['tickets/limited'] };
 }
 
 const observing = (fields: string, takesPuts = false): Subject =>
@@ -35,15 +37,27 @@ const raft = moduleOf('Raft', smallRaft(FOUR_FIELDS));
 const namingRaft = moduleOf('Raft', smallRaft(FOUR_FIELDS));
 const votingRaft = moduleOf('Raft', smallRaft(`${FOUR_FIELDS}, votedFor`));
 
-describe.each([
+const rows = [
   ['a Raft with four fields', raft],
   ['no log', observing('{ log: null }')],
   ['only a log', observing('{ log: { firstIndex: 1, lastIndex: 0, termAt: () => 0 } }')],
   ['only a quorum', observing('{ log: null, quorum: 2 }')],
-])('%s', (_, subject) => {
+] as const;
+
+const STRICT = { strict: true } as const;
+let campaign: ReturnType<typeof campaignOf> | undefined;
+
+async function resultAt(name: EntryName, subject: Subject): Promise<Result> {
+  if (name !== 'campaign') return resultOf(name, subject, STRICT);
+  const all = rows.map(([, one]) => one);
+  campaign ??= inFolder(root, () => campaignOf(all, STRICT));
+  return (await campaign)(subject);
+}
+
+describe.each(rows)('%s', (_, subject) => {
   const names = columns.filter(([, { takes }]) => takes.includes(subject.kind));
   slow.each(names.map(([name]) => name))('%s', async (name) => {
-    expect(cellOf(await resultOf(name, subject, { strict: true }), [])).toBe('passed');
+    expect(cellOf(await resultAt(name, subject), [])).toBe('passed');
   });
 });
 

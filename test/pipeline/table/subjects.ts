@@ -23,6 +23,8 @@ export interface Subject {
   readonly file: string;
   /** The length of a search. */
   readonly runs: number;
+  /** The runs of `scenarios`, if a few are not enough. */
+  readonly generatedRuns?: number;
   /** For a module: the fields of its scenario, and the invariants that a property asks for. */
   readonly scenario?: { readonly protocol: string; readonly cluster_config: { nodes: number } };
   readonly invariants?: readonly string[];
@@ -37,6 +39,9 @@ export const FIGURE_3 = [
   'raft/leader-completeness',
   'raft/state-machine-safety',
 ];
+
+/** Every wrong seller of tickets fails within these runs, at every entry point. */
+const TICKET_RUNS = 8;
 
 const saved = ({ db = [] }: Programs): boolean => db.every((one) => one['unsaved'] !== true);
 
@@ -65,7 +70,9 @@ export function writeSubject(root: string, kind: Kind, behaviour: Behaviour): Su
       const file = writeScenario(scenario);
       // Only this bug needs a search to show.
       const runs = behaviour === 'wrong' ? 100 : 16;
-      return { kind, folder, file, runs, scenario, invariants: FIGURE_3 };
+      // Few generated scenarios have a read after a fault, which a pass needs.
+      const generatedRuns = behaviour === 'never making progress' ? 4 : runs;
+      return { kind, folder, file, runs, generatedRuns, scenario, invariants: FIGURE_3 };
     }
     case 'protocol':
     case 'class': {
@@ -80,7 +87,7 @@ export function writeSubject(root: string, kind: Kind, behaviour: Behaviour): Su
         kind,
         folder,
         file: writeScenario(scenario),
-        runs: kind === 'class' ? 16 : 100,
+        runs: TICKET_RUNS,
         scenario,
         invariants,
       };

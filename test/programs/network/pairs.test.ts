@@ -15,7 +15,7 @@ slow.each([
   ['retry-only-refused', { dns: ['client'], break: true }, /DNS lookups of client fail/],
 ] as const)('%s under %j', async (name, faults, cause) => {
   const pair = { ...(pairs.find((one) => one.name === name) as Pair), faults };
-  const options = { seed: 1, time: '100s' };
+  const options = { seed: 1, time: '100s', maxFailures: 1 };
   // Failures are saved below the working directory.
   const before = process.cwd();
   process.chdir(folder);
