@@ -1,12 +1,15 @@
-/** What `init --class` writes: a class, the function that makes a node of it, and a property. */
+/** What `init --class` writes: a whole Raft and a bare election, each with a property. */
 import { readFileSync } from 'node:fs';
 import { CURRENT_RELEASE } from '../../reasons/index.ts';
 import { packageRoot } from '../../support/package/index.ts';
+import { compilerText } from './texts.ts';
 
-const TEST = `import * as fc from 'fast-check';
+const IMPORTS = `import * as fc from 'fast-check';
 import { plugin, schedules, subject } from 'schism/property';
 import { test } from 'vitest';
+`;
 
+const RAFT_TEST = `${IMPORTS}
 test.each([3, 5])('Raft is safe and live on %i nodes', { timeout: 300_000 }, async (nodes) => {
   const cluster = subject({
     protocol: './consensus/node.ts',
@@ -19,22 +22,43 @@ test.each([3, 5])('Raft is safe and live on %i nodes', { timeout: 300_000 }, asy
 });
 `;
 
-const SCENARIO = `name: Raft is safe and live
+const RAFT_SCENARIO = `name: Raft is safe and live
 protocol: ./node.ts
 cluster_config: { nodes: 3 }
 # A search warns of a stall. The next line makes that a failure, and is only for searches.
 # invariants: [liveness/every-member-decides]
 `;
 
-export function classExample(): Readonly<Record<string, string>> {
+const ELECTION_TEST = `${IMPORTS}
+const cluster = subject({ protocol: './election/node.ts', cluster_config: { nodes: 3 } });
+
+test('no term has two leaders', { timeout: 120_000 }, async () => {
+  const anyRun = schedules(cluster, { strict: '${CURRENT_RELEASE}' });
+  const property = fc.property(anyRun, (run) => run.holds());
+  await fc.assert(property, { seed: 1, numRuns: 200, plugins: [plugin()] });
+});
+`;
+
+const ELECTION_SCENARIO = `name: no term has two leaders
+protocol: ./node.ts
+cluster_config: { nodes: 3 }
+`;
+
+export function classExamples(): Readonly<Record<string, string>> {
   return {
-    'consensus/raft.ts': example('raft.ts'),
-    'consensus/node.ts': example('node.ts'),
-    'consensus/raft.test.ts': TEST,
-    'consensus/raft.yaml': SCENARIO,
+    'consensus/raft.ts': example('consensus/raft.ts'),
+    'consensus/node.ts': example('consensus/node.ts'),
+    'consensus/raft.test.ts': RAFT_TEST,
+    'consensus/raft.yaml': RAFT_SCENARIO,
+    'consensus/tsconfig.json': compilerText,
+    'election/election.ts': example('election/election.ts'),
+    'election/node.ts': example('election/node.ts'),
+    'election/election.test.ts': ELECTION_TEST,
+    'election/election.yaml': ELECTION_SCENARIO,
+    'election/tsconfig.json': compilerText,
   };
 }
 
 function example(name: string): string {
-  return readFileSync(new URL(`test/examples/consensus/${name}`, packageRoot()), 'utf8');
+  return readFileSync(new URL(`test/examples/${name}`, packageRoot()), 'utf8');
 }

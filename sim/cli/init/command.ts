@@ -7,7 +7,7 @@ import { detectRunner, isInstalled, runnerNamed } from '../../support/test-runne
 import { importPath, testCommand, testPath, TIMEOUT } from '../../support/test-runner/index.ts';
 import { quoted, UsageError, writeWhole, type Session } from '../terminal/index.ts';
 import { nightlyWorkflow } from './campaign-workflow.ts';
-import { classExample } from './class.ts';
+import { classExamples } from './class.ts';
 import { DATABASE_SCENARIO, databaseExample } from './database.ts';
 import type { InitFlags } from './flags.ts';
 import { programsExample, shopTest } from './programs.ts';
@@ -97,12 +97,13 @@ function starterFor(folder: string, flags: InitFlags, install: string): Starter 
 
 function withClass(): Starter {
   return {
-    files: { ...classExample(), 'consensus/tsconfig.json': compilerText },
+    files: classExamples(),
     packages: FOR_PROPERTIES,
     usesVitest: true,
     commands: ['npx --no vitest run consensus'],
     nextSteps:
       'It passes. To see a failure, change the marked line of consensus/raft.ts.\n' +
+      'The smallest example is in election/: it only elects a leader.\n' +
       'The guide is node_modules/schism/docs/your-class.md.',
   };
 }

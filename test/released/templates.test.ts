@@ -1,0 +1,28 @@
+/** Scripts rely on the paths that `init` wrote in a release. */
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect } from 'vitest';
+import manifest from '../../package.json' with { type: 'json' };
+import { CURRENT_RELEASE } from '../../sim/reasons/index.ts';
+import { cli, temporaryFolder } from '../cli/harness.ts';
+import { slow } from '../helpers/slow.ts';
+
+const project = temporaryFolder();
+
+slow.each([
+  ['0.9.0', 'election', 'election'],
+  ['0.10.0', 'consensus', 'raft'],
+])('as in %s, init --class writes %s/', async (_release, folder, name) => {
+  await cli(['init', project, '--class']);
+  const files = [`${name}.ts`, `${name}.test.ts`, `${name}.yaml`, 'node.ts', 'tsconfig.json'];
+  expect(readdirSync(join(project, folder))).toEqual(expect.arrayContaining(files));
+  expect(manifest.files).toContain(`test/examples/${folder}`);
+});
+
+slow('the election passes a strict search', async () => {
+  await cli(['init', project, '--class']);
+  const file = join(project, 'election/election.yaml');
+  const flags = ['--seed', '1', '--runs', '24', '--jobs', '1', '--strict', CURRENT_RELEASE];
+  const { code, out, err } = await cli(['search', file, ...flags]);
+  expect(code, out + err).toBe(0);
+});
