@@ -91,7 +91,8 @@ async function failing(scenario: object): Promise<Failure> {
 
 async function shrunk(failure: Failure, name: string, options = {}) {
   const shortest = { ...(await minimize(failure, options)), found: null, lengths: [] };
-  return { shortest, saved: save(shortest, failure.subject, { name, out: `${folder}/` }, style) };
+  const place = { name, out: `${folder}/${name}.msgpack` };
+  return { shortest, saved: save(shortest, failure.subject, place, style) };
 }
 
 slow('a service keeps only the calls that matter, with their picks', async () => {
