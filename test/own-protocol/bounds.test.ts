@@ -16,7 +16,7 @@ const out = `${folder}/out/`;
 const paxos = quoted('paxos.ts');
 const forgetful = paxos.replace("durable: ['promised', 'vote']", "durable: ['promised']");
 const stubborn = paxos.replace('state.best?.value ?? effects.self', 'effects.self');
-const termination = quoted('termination');
+const termination = quoted('termination', 'docs/liveness.md');
 
 function searched(file: string, bounds: string, ...more: string[]): Promise<Result> {
   const limits = more.length > 0 ? more : ['--runs', '300'];

@@ -5,7 +5,7 @@ import { Journey, RAFT_RUNS, shortened } from './journey.ts';
 import { blocks } from './project.ts';
 
 const page = 'docs/properties.md';
-const [builtInCluster = '', fiveProperties = '', ownCluster = ''] = blocks(page, 'ts');
+const [builtInCluster = '', property = '', ownCluster = ''] = blocks(page, 'ts');
 const [votesTwice = ''] = blocks(page, 'js');
 const [install = '', runTests = '', replay = ''] = blocks(page, 'sh');
 const [report = ''] = blocks(page, 'text');
@@ -33,7 +33,7 @@ async function followReplayAndSearch(project: Journey): Promise<void> {
   await project.run('node --test search.test.mjs');
 }
 
-test('the five properties judge four Rafts', async () => {
+test('the first property judges four Rafts', async () => {
   const project = new Journey();
   /** The first line of an example is a comment with the name of its file. */
   const save = (example: string) =>
@@ -41,31 +41,31 @@ test('the five properties judge four Rafts', async () => {
   await project.installSchism();
   await followInstall(project);
   await project.run(install);
-  save(shortened(fiveProperties, RUNS));
+  save(shortened(property, RUNS));
 
   save(votesTwice.replace(', voteIsFree: () => true', ''));
   for (const cluster of [builtInCluster, ownCluster]) {
     save(cluster);
     const passed = await project.run(runTests);
-    expect(passed).toContain('5 passed (5)');
+    expect(passed).toContain('1 passed (1)');
     expect(passed).not.toContain('warning:');
   }
 
   save(votesTwice.replace('() => true', '() => false'));
   const idle = await project.run(runTests, 1);
-  expect(idle).toContain('5 failed (5)');
+  expect(idle).toContain('1 failed (1)');
   expect(idle).toContain('Error: inconclusive');
 
   save(votesTwice);
   const failed = await project.run(runTests, 1);
-  expect(failed).toContain('2 failed | 3 passed');
+  expect(failed).toContain('1 failed (1)');
   expect(unfolded(report).match(/becomes leader of term 1/g)).toHaveLength(2);
   expectExcerpt(page, report, failed);
   expect(failed).toContain(replay.trim());
   expect(await project.run(replay)).toContain('the same run');
   await followReplayAndSearch(project);
 
-  // The guide to a whole protocol starts from these properties, which `init` makes strict.
+  // The guide to a whole protocol starts from such properties, which `init` makes strict.
   await project.run('npx --no schism init --protocol');
   project.shorten('lock.test.ts', RUNS);
   expect(await project.run('npx --no vitest run lock.test')).toContain('2 passed (2)');
