@@ -75,7 +75,13 @@ export {
   type Verdict,
   type ViolationSummary,
 } from './verdict/verdict.ts';
-export { outcomeText, verdictText, warningsText, whyInconclusive } from './verdict/verdict-text.ts';
+export {
+  outcomeText,
+  passMark,
+  verdictText,
+  warningsText,
+  whyInconclusive,
+} from './verdict/verdict-text.ts';
 export { variantWorld } from './shrink/variants.ts';
 export {
   MOST_FAILURES,

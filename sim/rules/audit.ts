@@ -53,7 +53,8 @@ export class Audit {
       if (detail !== null) {
         const isOfOwner = value === undefined || typeof value === 'function';
         const used = isOfOwner ? path : pathTo(path, String(name));
-        this.suspect({ about: 'use', name: used, detail, path, word: '' }, []);
+        const known = detail === 'object-as-number' ? fieldsOf(read.owner) : [];
+        this.suspect({ about: 'use', name: used, detail, path, word: '' }, known);
       } else if (typeof name === 'string') {
         this.checkField(read, name);
         if (isLiteral(value)) this.checkValue(read, name, value, builtIn);

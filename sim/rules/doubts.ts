@@ -3,6 +3,7 @@ import { hasFact, recordsIn } from '../engine/index.ts';
 import type { RuleDoubt, RuleMisuse, Tally } from '../engine/index.ts';
 import { reason, type Reason } from '../reasons/index.ts';
 import { nearest } from '../scenario/index.ts';
+import { OUR_WORDS } from './words.ts';
 
 const MISUSES: Readonly<Record<RuleMisuse, string>> = {
   'log-as-array': 'as an array; use `lastIndex` and `termAt(i)`, and count from 1',
@@ -10,9 +11,9 @@ const MISUSES: Readonly<Record<RuleMisuse, string>> = {
   'leader-as-flag':
     'as a condition, but followers know a leader too; use `leads`, or compare with null',
   'null-as-undefined': 'as if it could be undefined, but it is null while it is empty',
-  'ballot-as-round': 'as a round, but the ballot 3.n2 is 30002; `epoch` has it as 3.2',
+  'ballot-as-round': 'as a round, but the ballot 3.n2 is 30002; its round is `Math.floor(epoch)`',
   'ballot-of-follower':
-    'of a follower, which is its own last attempt to lead; `epoch` is the ballot in stories',
+    'of a follower, which is its own last attempt to lead; the ballot 3.n2 of a story is the `epoch` 3.2',
 };
 const ABOUT_CRASHES = /^(?:is)?(?:up|down|alive|crashed|running|status)$/i;
 const MOST_VALUES = 6;
@@ -58,14 +59,21 @@ function shortName(path: string): string {
 
 const knownOf = ({ known }: RuleDoubt): string[] => [...new Set(known.split('\n'))].filter(Boolean);
 
-const meantBy = (doubt: RuleDoubt): string | null =>
-  nearest(doubt.name.replace(/^.*\./, ''), knownOf(doubt));
+function meantBy(doubt: RuleDoubt): string | null {
+  const [word, known] = [doubt.name.replace(/^.*\./, ''), knownOf(doubt)];
+  return known.find((name) => name === OUR_WORDS.get(word)) ?? nearest(word, known);
+}
 
 function warningOf(doubt: RuleDoubt): Reason {
   const { rule, about, detail } = doubt;
   const [field, known] = [shortName(doubt.name), knownOf(doubt)];
   if (about === 'use') {
-    return reason('rule-field-misused', { rule, field, how: MISUSES[detail as RuleMisuse] });
+    const fields = known.length === 0 ? '' : `: ${known.join(', ')}`;
+    return reason('rule-field-misused', {
+      rule,
+      field,
+      how: MISUSES[detail as RuleMisuse] + fields,
+    });
   }
   if (about === 'value') {
     const values = known.slice(0, MOST_VALUES);

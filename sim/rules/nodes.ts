@@ -62,7 +62,8 @@ export class NodesView implements RuleView {
         (node) =>
           `${node.id} is ${world.correctNodes.includes(node) ? 'not running' : 'Byzantine'}`,
       );
-    return absent.length === 0 ? '' : ` (the rule did not get every node: ${absent.join(', ')})`;
+    if (absent.length === 0) return '';
+    return ` (a rule must not rely on getting all ${world.nodes.length} nodes: ${absent.join(', ')})`;
   }
 
   fork(): this {

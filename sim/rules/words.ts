@@ -11,6 +11,14 @@ export const ROLES: ReadonlyMap<string, readonly string[]> = new Map([
   ['pbft', ['backup', 'primary', 'changing view']],
 ]);
 
+/** The observed fields for words that other implementations use. */
+export const OUR_WORDS: ReadonlyMap<string, string> = new Map([
+  ['isLeader', 'leads'],
+  ['isPrimary', 'leads'],
+  ['state', 'role'],
+  ['term', 'epoch'],
+]);
+
 /** The first ballot of Multi-Paxos, `1.n1`, is above this. */
 const BALLOT_ROUND = 10_000;
 

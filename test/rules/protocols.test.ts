@@ -1,6 +1,9 @@
 /** What is special about the rules of protocols: their words, deadline, quorum and searches. */
+import { join } from 'node:path';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { subject } from '../../sim/frontends/property/index.ts';
+import { plugin, schedules, subject } from '../../sim/frontends/property/index.ts';
+import { writtenPath } from '../../sim/support/io/index.ts';
 import { cli } from '../cli/harness.ts';
 import { slow } from '../helpers/slow.ts';
 import { Project, RAFT } from './ask.ts';
@@ -21,7 +24,8 @@ test.each([
   ['raft', 'node.leader && node.leader !== node.id', null],
   ['raft', 'node.votedFor !== undefined', /it is null/],
   ['pbft', "node.role === 'leader'", /primary/],
-  ['pbft', 'node.stable > 0', /stable as a number/],
+  ['pbft', 'node.stable > 0', /stable as a number.*: sequence/],
+  ['multi-paxos', 'node.isLeader', /did you mean leads/],
   ['multi-paxos', 'node.promised >= 3', /as a round/],
   ['multi-paxos', 'node.decided > 9 || node.ballot < 0', /ballot of a follower/],
 ])('%s: %s', async (protocol, condition, doubt) => {
@@ -41,6 +45,21 @@ test('a run does not say that a rule in doubt holds', async () => {
   const file = project.scenario({ ...RAFT, ...some('always', '!node.isLeader') });
   const { out } = await cli(['run', file, '--no-trace']);
   expect(out).toMatch(/in doubt +always\/rule[^]*1 is in doubt/);
+});
+
+slow.each(['run', 'search'])('many runs of `%s` tick no rule in doubt', async (command) => {
+  const file = project.scenario({ ...RAFT, ...some('always', '!node.isLeader') });
+  const { out } = await cli([command, file, '--runs', '4', '--out', `${project.folder}/out/`]);
+  expect(out).toContain('○ a rule is in doubt; otherwise no');
+});
+
+slow('a strict property names a missing field', async () => {
+  const text = 'export const always = { rule: (nodes) => !nodes.some((n) => n.isLeader) };';
+  const always = writtenPath('.', join(project.folder, project.write('mjs', text)));
+  const cluster = subject({ ...RAFT, always });
+  const property = fc.property(schedules(cluster, { strict: '0.11.0' }), (run) => run.holds());
+  const check = async () => fc.assert(property, { seed: 1, numRuns: 4, plugins: [plugin()] });
+  await expect(check).rejects.toThrow('reads isLeader');
 });
 
 test('a doubt is no part of a key', async () => {

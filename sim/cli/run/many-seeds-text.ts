@@ -1,7 +1,7 @@
 /** The verdicts of `run --runs` as text. */
 import { coveredText, exitRows } from '../../evidence/index.ts';
 import { messagesOf } from '../../reasons/index.ts';
-import { outcomeText, warningsText, scenarioFlags } from '../../pipeline/index.ts';
+import { outcomeText, passMark, warningsText, scenarioFlags } from '../../pipeline/index.ts';
 import { acceptText, firstWrongStepLine, foundAgainText, rareText } from '../../report/index.ts';
 import { count, some } from '../../report/story/index.ts';
 import { quoted, table, type Session } from '../terminal/index.ts';
@@ -65,7 +65,8 @@ function pointText(file: string, counted: Counted, flags: RunFlags, session: Ses
   const hasKnown = verdict.warnings?.some(({ code }) => code === 'known-failure') === true;
   const clean = hasKnown ? 'no new failure' : 'no invariant is violated';
   const extent = flags.quiet === true ? '' : ` in ${coveredText(counted.covered)}`;
-  const nothing = `  ${paint.good(paint.yes)} ${clean}${extent}${warningsText(verdict)}\n`;
+  const [mark, doubt] = passMark(verdict, session);
+  const nothing = `  ${mark} ${doubt}${clean}${extent}${warningsText(verdict)}\n`;
   const inconclusive = outcomeText('inconclusive', session);
   lines.push(...verdict.reasons.map(({ message }) => `  ${inconclusive}: ${message}\n`));
   if (lines.length > 0) {

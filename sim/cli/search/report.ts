@@ -1,6 +1,7 @@
 /** The result of a search as text. */
 import {
   boundsText,
+  passMark,
   coveredIn,
   verdictText,
   searchFor,
@@ -80,10 +81,10 @@ export function printSearch(
 
 /** `extent` says how far a pass has looked. */
 export function verdictLine(verdict: Verdict, extent: string, session: Session): string {
-  const { paint } = session;
   const hasKnown = verdict.warnings?.some(({ code }) => code === 'known-failure') === true;
   const what = hasKnown ? 'no new violation' : 'no violation';
-  const passed = wrapped(`${paint.good(paint.yes)} `, `${what} ${extent}`, widthOf(session));
+  const [sign, doubt] = passMark(verdict, session);
+  const passed = wrapped(`${sign} `, `${doubt}${what} ${extent}`, widthOf(session));
   return `${verdictText(verdict, passed.trimEnd(), session)}\n`;
 }
 

@@ -24,6 +24,13 @@ export function verdictText(verdict: Verdict, passed: string, style: Style): str
   return `${outcomeText(outcome, style)}: ${text}${warningsText(verdict)}`;
 }
 
+/** The sign before a pass of many runs, and the words before its text if a rule is in doubt. */
+export function passMark({ warnings = [] }: Verdict, { paint }: Style): [string, string] {
+  return warnings.some(({ data }) => 'rule' in data)
+    ? [paint.warn(paint.open), 'a rule is in doubt; otherwise ']
+    : [paint.good(paint.yes), ''];
+}
+
 /** A line for each reason, and then for each warning. */
 export function whyInconclusive({ reasons, warnings = [] }: Verdict): string[] {
   return [...messagesOf(reasons), ...warnings.map(({ message }) => `warning: ${message}`)];
