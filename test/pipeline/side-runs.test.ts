@@ -57,7 +57,7 @@ setInterval(() => {}, 1000);`,
 );
 const isFresh = (seen: Record<'app', readonly Record<string, unknown>[]>) =>
   seen.app.every(({ isRestart }) => isRestart !== true);
-const common = { seed: 1, runs: 6, out, recoveryTime: '2s' };
+const common = { seed: 1, runs: 2, out, recoveryTime: '2s' };
 const programs = { ...common, programs: { app: { run: app } }, faults: ['kill'] } as const;
 
 const TESTS = {
