@@ -79,7 +79,8 @@ test.each(['', ...commands.filter((name) => !withoutExamples.includes(name))])(
     const { output: help } = await shell(`schism ${name} --help`, folder);
     expect(help).toMatch(/^Usage: [^]*^Options:[^]*^Examples:/m);
     const examples = [...help.matchAll(/^((?: {2}# .*\n)+) {2}(.+)/gm)];
-    const shown = help.slice(help.indexOf('\nExamples:')).match(/(?<=^ {2})[^#\s].*/gm);
+    const section = help.split(/^(?=\S)/m).find((text) => text.startsWith('Examples:'));
+    const shown = section?.match(/(?<=^ {2})[^#\s].*/gm);
     expect(examples.map(([, , line]) => line)).toEqual(shown);
     for (const [, text = '', line = ''] of examples) {
       const expected = /exit[\s#]+code[\s#]+(\d+)/.exec(text)?.[1] ?? '0';
