@@ -13,7 +13,8 @@ const MISUSES: Readonly<Record<RuleMisuse, string>> = {
   'null-as-undefined': 'as if it could be undefined, but it is null while it is empty',
   'ballot-as-round': 'as a round, but the ballot 3.n2 is 30002; its round is `Math.floor(epoch)`',
   'ballot-of-follower':
-    'of a follower, which is its own last attempt to lead; the ballot 3.n2 of a story is the `epoch` 3.2',
+    'of a follower, which is its own last attempt to lead; ' +
+    'the ballot 3.n2 of a story is the `epoch` 3.2',
 };
 const ABOUT_CRASHES = /^(?:is)?(?:up|down|alive|crashed|running|status)$/i;
 const MOST_VALUES = 6;

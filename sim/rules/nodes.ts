@@ -63,7 +63,8 @@ export class NodesView implements RuleView {
           `${node.id} is ${world.correctNodes.includes(node) ? 'not running' : 'Byzantine'}`,
       );
     if (absent.length === 0) return '';
-    return ` (a rule must not rely on getting all ${world.nodes.length} nodes: ${absent.join(', ')})`;
+    const all = world.nodes.length;
+    return ` (a rule must not rely on getting all ${all} nodes: ${absent.join(', ')})`;
   }
 
   fork(): this {
