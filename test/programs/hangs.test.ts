@@ -109,7 +109,7 @@ test.each([
 
 test('a rule that reads the clock is evaluated again although no state has changed', () => {
   const at = (now: number) =>
-    ({ nodes: [], now, lastFaultAt: 1000, faultsPending: 0 }) as unknown as WorldView;
+    ({ protocol: {}, nodes: [], now, lastFaultAt: 1000, faultsPending: 0 }) as unknown as WorldView;
   const [rule] = always({ soon: (_, { sinceFaultMs }) => sinceFaultMs < 5 || 'late' }, []);
   const down = (now: number) => ({ ...at(now), nodes: [{ id: 'a', state: null }] }) as never;
   const monitor = rule?.create(at(0));

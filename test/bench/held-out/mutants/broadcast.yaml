@@ -58,8 +58,8 @@ mutants:
     error: A post leaves before it is written, so its number is used again with other causes.
     world: causal
     file: broadcast/index.ts
-    find: 'post, effects)}`, ); } effects.persist();'
-    replace: 'post, effects)}`); } effects.persist({ barrier: false });'
+    find: 'post, obstacle)); } effects.persist();'
+    replace: 'post, obstacle)); } effects.persist({ barrier: false });'
   - id: place-not-written
     error: The sequencer tells a place before it is written, and gives it again after a crash.
     world: total

@@ -17,7 +17,7 @@ mutants:
     error: A vote goes to a candidate of a past term, and is counted in the present one.
     world: plain
     file: raft/election.ts
-    find: 'request.term === state.currentTerm &&'
+    find: "if (request.term !== state.currentTerm) return 'stale-candidate';"
     replace: ''
   - id: refusal-counts-as-vote
     error: A candidate counts every reply of its term.
