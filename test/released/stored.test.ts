@@ -32,6 +32,8 @@ slow.each([
   ['3513c496/gateway.msgpack', 8, '5a84091e8bba7fc9', 'programs/no-uncaught-error'],
   ['3513c496/listener.msgpack', 5, 'fed22b2936a14300', 'programs/no-uncaught-error'],
   ['3513c496/twice.msgpack', 6, '975f4c73d5730106', 'consensus/agreement'],
+  ['0d7873c8/rejection.msgpack', 1, 'ca60629f4098c7de', 'programs/no-uncaught-error'],
+  ['0d7873c8/rule.msgpack', 1, 'ef05deb27edbba41', 'always/leaderless'],
 ])('the trace %s opens whole and replays', expectReplay);
 
 slow('programs with the Byzantine node n1 stay inconclusive, and are told the hosts', async () => {
@@ -153,6 +155,8 @@ slow.each([
   ['3513c496', 'gateway', 'programs/no-uncaught-error'],
   ['3513c496', 'listener', 'programs/no-uncaught-error'],
   ['3513c496', 'twice', 'consensus/agreement'],
+  ['0d7873c8', 'rejection', 'programs/no-uncaught-error'],
+  ['0d7873c8', 'rule', 'always/leaderless'],
 ])('the regression file of %s for %s still fails', async (release, name, invariant) => {
   const stored = fileOf(`${release}/regressions/${name}`);
   const copy = join(folder, name);

@@ -143,8 +143,10 @@ export interface Process extends Forkable {
   ): void;
   /** Node.js only: forgets the last input, so that it can be given with another `survives`. */
   undo?(): void;
-  /** Node.js only: for each of `lastTick.uncaught`, the emitter or the code that had no handler. */
-  sourcesOfUncaught?(kind: 'event' | 'rejection'): readonly (string | null)[];
+  /** Node.js only: for each of `lastTick.uncaught`, the emitter that had no listener for it. */
+  emittersOfUncaught?(): readonly (string | null)[];
+  /** Node.js only: for each of `lastTick.uncaught`, the code that had no `catch` for it. */
+  awaitersOfUncaught?(): readonly (string | null)[];
 }
 
 /** A timer that is still set at the end of a replay. Times are those of the monotonic clock. */

@@ -90,7 +90,15 @@ export class Incarnation extends RecordedProcess<Origin, Tick> implements Proces
     this.last = this.last.before ?? this.last;
   }
 
-  sourcesOfUncaught(kind: 'event' | 'rejection'): readonly (string | null)[] {
+  emittersOfUncaught(): readonly (string | null)[] {
+    return this.sourcesOfUncaught('event');
+  }
+
+  awaitersOfUncaught(): readonly (string | null)[] {
+    return this.sourcesOfUncaught('rejection');
+  }
+
+  private sourcesOfUncaught(kind: 'event' | 'rejection'): readonly (string | null)[] {
     const { realm, cache, options } = this.origin;
     return cache.uncaught[kind].namesAt(options.id, this.last, {
       create: () => realm.create(options, silentWorld),

@@ -138,16 +138,15 @@ function handlerKey(
 ): string | null {
   const { origin, stack } = uncaught;
   const index = life.lastTick.uncaught?.indexOf(uncaught) ?? -1;
-  const sourceOf = (kind: 'event' | 'rejection'): string | null =>
-    aside(() => life.sourcesOfUncaught?.(kind)[index]) ?? null;
   if (origin === 'event') {
-    const emitter = sourceOf('event');
+    const emitter = aside(() => life.emittersOfUncaught?.()[index]) ?? null;
     return emitter && `${program}: ${NO_LISTENER} ${emitter}`;
   }
   if (DEFECT.test(stack) || uncaught.assertion !== null) return null;
   const isOwnError = isMadeByUser(stack);
   // A package's error that ends a top-level `await` counts as thrown.
-  const place = origin === 'rejection' || !isOwnError ? sourceOf('rejection') : null;
+  if (origin !== 'rejection' && isOwnError) return null;
+  const place = aside(() => life.awaitersOfUncaught?.()[index]) ?? null;
   if (place === null) return null;
   const text = `${NO_CATCH} ${place}`;
   return isOwnError ? narrowedKey(printed, [text]) : `${program}: ${text}`;
