@@ -22,7 +22,7 @@ const isAboutToReport = ({ life, shown, isStaggered }: ProgramState): boolean =>
   isStaggered === true ||
   (life.lastTick.isStartHeld && life.isUserCode && Object.keys(shown).length === 0);
 /** A program that has exited with code 0 keeps its last observed state. */
-export const isRunning = (state: ProgramState | null): state is ProgramState =>
+const isRunning = (state: ProgramState | null): state is ProgramState =>
   state !== null &&
   !state.life.lastTick.haltedBy &&
   !isAboutToReport(state) &&

@@ -1,1 +1,0 @@
-{"name":"example","protocol":"raft","cluster_config":{"nodes":3},"duration":"1s","mutants":["read-local-leader"],"strict":"0.11.0"}
