@@ -65,7 +65,7 @@ const withoutExamples = ['init'];
 /** An example with few runs. A search needs more than the others to be conclusive. */
 function brief(line: string): string {
   if (line === 'schism try') return `${line} --runs 4`;
-  if (!line.includes('--runs ')) return line;
+  if (!line.includes('--runs ')) return line.replace(/--seeds \d+/, '--seeds 1');
   return shortened(line, /^schism (?:search|campaign)/.test(line) ? RAFT_RUNS : 4);
 }
 

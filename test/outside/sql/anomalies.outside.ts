@@ -27,7 +27,10 @@ const STRICTEST: Readonly<Record<string, string>> = {
   'G2-item': 'repeatable read',
   G2: 'repeatable read',
 };
-const RUNS = 50;
+/** A search ends at its finding, so more runs cost nothing where there is one. */
+const RUNS_TO_FIND = 500;
+/** A level that forbids an anomaly gets these, or as many as found it at the level before. */
+const LEAST_RUNS = amount(10, 50);
 
 /** Every merge of `a` steps of side 0 with `b` steps of side 1. */
 function orders(a: number, b: number): (0 | 1)[][] {
@@ -86,7 +89,8 @@ describe.skipIf(!hasServer || !isInstalled)('isolation anomalies', () => {
     return false;
   }
 
-  async function isFound(name: string, level: string, wanted: number): Promise<boolean> {
+  /** The number of the first run that has the anomaly. */
+  async function foundIn(name: string, level: string, wanted: number): Promise<number | null> {
     const program = (side: string) => ({ run: './anomaly-program.ts', args: [name, side, level] });
     const db = { run: 'postgres', options: { engine: 'server', schema: SCHEMA } };
     const found = new AbortController();
@@ -112,10 +116,11 @@ describe.skipIf(!hasServer || !isInstalled)('isolation anomalies', () => {
         signal: found.signal,
       });
       expect(runs).toBe(wanted);
-      return false;
+      return null;
     } catch (error) {
-      if (!String(error).includes('✗ always/no-anomaly')) throw error;
-      return true;
+      const [, run] = /✗ always\/no-anomaly[^]*Found in run (\d+)/.exec(String(error)) ?? [];
+      if (run === undefined) throw error;
+      return Number(run);
     }
   }
 
@@ -125,10 +130,12 @@ describe.skipIf(!hasServer || !isInstalled)('isolation anomalies', () => {
     const last = LEVELS.indexOf(strictest);
     // The short version tries the level at which it occurs last, and the next.
     const first = amount(last, 0);
+    let runs = LEAST_RUNS;
     for (const level of LEVELS.slice(first, amount(last + 2, LEVELS.length))) {
       if (await isAllowed(name, level)) allowed.push(level);
-      // A search ends at its finding, so more runs cost nothing where there is one.
-      if (await isFound(name, level, allowed.includes(level) ? 10 * RUNS : RUNS)) found.push(level);
+      const run = await foundIn(name, level, allowed.includes(level) ? RUNS_TO_FIND : runs);
+      if (run !== null) found.push(level);
+      runs = Math.max(runs, run ?? 0);
     }
     expect(allowed).toEqual(LEVELS.slice(first, last + 1));
     expect(found).toEqual(allowed);

@@ -17,6 +17,8 @@ const folder = temporaryFolder();
 useMemoryForFiles();
 const schema =
   'CREATE TABLE counter (id int PRIMARY KEY, n int); INSERT INTO counter VALUES (1, 0)';
+/** For a wrong counter and for its fix. */
+const COUNTER_RUNS = amount(5, 15);
 
 async function search(name: string, scenario: string, runs: number) {
   const file = join(folder, name);
@@ -72,7 +74,7 @@ describe.skipIf(!hasServer)('database libraries', () => {
     ['postgres', 9, 10],
     ['prisma', 10, 11],
   ])('%s: a lost update has its lines, and a row lock fixes it', async (name, read, write) => {
-    const wrong = await searchProgram(`counters/${name}`, 'no', 10);
+    const wrong = await searchProgram(`counters/${name}`, 'no', COUNTER_RUNS);
     expect(wrong.text).toContain('✗ always/nothing-is-taken-twice: ');
     const issued = (verb: string) => {
       const lines = wrong.text.matchAll(new RegExp(`db ${verb} .*counter.* (\\S+)$`, 'gim'));
@@ -80,7 +82,7 @@ describe.skipIf(!hasServer)('database libraries', () => {
     };
     expect(issued('select'), wrong.text).toEqual([`counters/${name}.js:${read}`]);
     expect(issued('update'), wrong.text).toEqual([`counters/${name}.js:${write}`]);
-    const right = await searchProgram(`counters/${name}`, 'yes', 15);
+    const right = await searchProgram(`counters/${name}`, 'yes', COUNTER_RUNS);
     expect(right.code, right.text).toBe(0);
   });
 
