@@ -7,7 +7,7 @@ import { subjectOf } from '../../sim/load/run/index.ts';
 import { factsOf, type ProtocolEntry, type Scenario } from '../../sim/scenario/index.ts';
 import { cli } from '../cli/harness.ts';
 import { slow } from '../helpers/slow.ts';
-import { RAFT, writeScenario } from './example.ts';
+import { RAFT } from './example.ts';
 
 const SEARCHED: Tally = { runs: 1, searched: 1, 'fault crash': 1 };
 
@@ -79,8 +79,8 @@ slow.each([
   ['0.10.0', 0],
   ['0.11.0', 3],
 ])('under strict: %s, a search without the needed clients exits with %i', async (strict, exit) => {
-  const file = writeScenario({ ...RAFT, mutants: ['read-local-leader'], strict });
-  const { code, out } = await cli(['search', file, '--seed', '1', '--runs', '20', '-j1']);
+  const input = JSON.stringify({ ...RAFT, mutants: ['read-local-leader'], strict });
+  const { code, out } = await cli(['search', '-', '--seed', '1', '--runs', '20', '-j1'], { input });
   const text = out.replaceAll(/\s+/g, ' ');
   expect(text).toContain('with read-local-leader (sets reads: read-index)');
   expect(text).toContain('set `workload: { clients: 2, operations: register }`');
