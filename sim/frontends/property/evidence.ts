@@ -5,6 +5,7 @@ import { perSubject, type Subject } from '../../load/run/index.ts';
 import { messagesOf, type Reason, type Strict } from '../../reasons/index.ts';
 import { verdictOf, withOptions, type Recording, type Verdict } from '../../pipeline/index.ts';
 import { maskSecrets } from '../../support/io/index.ts';
+import type { Use } from './dropped.ts';
 
 /** The settings of one arbitrary. */
 export interface Source {
@@ -27,6 +28,8 @@ export class Evidence {
   readonly tally: Tally = {};
   /** The ids that `holds` was called with. */
   readonly asked = new Set<string>();
+  /** One for each value. */
+  readonly uses: Use[] = [];
   /** The invariants that at least one run exercised. */
   readonly tested = new Set<string>();
   /** The gaps that the tally does not show, by message. */

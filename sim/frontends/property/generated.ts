@@ -50,6 +50,7 @@ export class GeneratedScenario {
   }
 
   get violation(): Violation | null {
+    runContextOf(this).use.hasReadViolation = true;
     return unlessKnown(this.run.violation);
   }
 

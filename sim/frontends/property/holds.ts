@@ -9,6 +9,7 @@ import { perSubject, tryChanged, type Subject } from '../../load/run/index.ts';
 import { described, type Reason, isGap } from '../../reasons/index.ts';
 import { checkingOnly, goingPast, warningsIn, type Recording } from '../../pipeline/index.ts';
 import { hint, knownInvariants, setting } from '../../scenario/index.ts';
+import type { Use } from './dropped.ts';
 import { InconclusiveError, warnOnce, type Evidence, type Source } from './evidence.ts';
 
 export interface Run {
@@ -32,6 +33,7 @@ interface RunContext<T extends Run> {
   /** The further runs for which this value answers, such as the rest of its batch. */
   others?: (invariant: string) => Iterable<T>;
   evidence?: Evidence | undefined;
+  use: Use;
   /** Whether the run violates nothing but early warnings, once that is known. */
   isHarmless?: boolean;
   /** The run for which `holds` was last false. */
@@ -44,7 +46,7 @@ const runContexts = new WeakMap<Run, RunContext<Run>>();
 
 /** The constructor of a run calls this. */
 export function createRunContext<T extends Run>(run: T, repeat: RunContext<T>['repeat']): void {
-  runContexts.set(run, { written: run.subject, repeat });
+  runContexts.set(run, { written: run.subject, repeat, use: {} });
 }
 
 export function runContextOf<T extends Run>(run: T): RunContext<T> {
@@ -62,10 +64,22 @@ export function blamedIn<T extends Run>(value: T): T {
   return runContextOf(value).blamed ?? value;
 }
 
+/** From now on, whoever reads the value is taken to be the predicate. */
+export function watchUse(value: Run, evidence: Evidence, unread?: string): void {
+  const use = { unread };
+  runContextOf(value).use = use;
+  evidence.uses.push(use);
+}
+
 export function holdsIn(value: Run, invariant: string | undefined): boolean {
-  if (invariant === undefined && value.violation === null) return true;
-  const failing = invariant === undefined ? value : failingRun(value, invariant);
-  if (failing !== null) runContextOf(value).blamed = failing;
+  const runContext = runContextOf(value);
+  const { use } = runContext;
+  const { hasReadViolation = false } = use;
+  const failing = invariant === undefined ? value.violation && value : failingRun(value, invariant);
+  if (failing !== null) runContext.blamed = failing;
+  use.refuted ??= failing?.violation?.invariant;
+  // The reads above are not the predicate's.
+  use.hasReadViolation = hasReadViolation;
   return failing === null;
 }
 

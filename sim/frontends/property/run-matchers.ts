@@ -54,6 +54,7 @@ export const runMatchers = {
     };
   },
   toViolate: (value: Ended, invariant?: string) => {
+    if (isOwn(value)) runContextOf(value).use.hasReadViolation = true;
     const run = failingIn(value, invariant) ?? value;
     const pass = isViolated(run, invariant);
     return {

@@ -23,7 +23,7 @@ import { evidenceFor } from './assertion.ts';
 import type { Source } from './evidence.ts';
 import { forgetEvidence } from './value-log.ts';
 import type { Shrinks } from './versions.ts';
-import { runContextOf } from './holds.ts';
+import { runContextOf, watchUse } from './holds.ts';
 import { PROPERTY_OPTIONS, readOptions, warnOfUnknown, type PropertyOptions } from './options.ts';
 import { KeptFailures } from './regressions.ts';
 import { withOptions, withTimeline, type Failure, type TestOptions } from '../../pipeline/index.ts';
@@ -122,6 +122,7 @@ class ScenarioArbitrary extends Drafted<Draft, GeneratedScenario> {
     const [first, ...others] = this.kept?.runsFor(mrng, bias, evidence) ?? [];
     const drawn = super.generate(mrng);
     runContextOf(drawn.value).evidence = evidence;
+    watchUse(first ?? drawn.value, evidence);
     if (first === undefined) return this.adopt(drawn);
     runContextOf(first).others = () => [...others, drawn.value];
     // A kept failure is shrunk already, and has no draft.

@@ -78,6 +78,7 @@ export class Schedule {
 
   /** The first violation of the run. Null if there is none, or if `known` accepts it. */
   get violation(): Violation | null {
+    runContextOf(this).use.hasReadViolation = true;
     return unlessKnown(this.outcome.violation);
   }
 
@@ -144,6 +145,7 @@ export class Schedule {
   }
 
   private get outcome(): Ended {
+    runContextOf(this).use.unread = undefined;
     this.known ??= follow(this.subject, this.seed, this.variant, this.given ?? []);
     return this.known;
   }

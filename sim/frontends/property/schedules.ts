@@ -12,7 +12,7 @@ import { evidenceFor } from './assertion.ts';
 import { warn, type Source } from './evidence.ts';
 import { forgetEvidence } from './value-log.ts';
 import type { Shrinks } from './versions.ts';
-import { belongingTo, blamedIn, failingRun, runContextOf } from './holds.ts';
+import { belongingTo, blamedIn, failingRun, runContextOf, watchUse } from './holds.ts';
 import { PROPERTY_OPTIONS, readOptions, type PropertyOptions } from './options.ts';
 import { keepRegression, KeptFailures } from './regressions.ts';
 import { Schedule, scheduleOf } from './schedule.ts';
@@ -79,6 +79,7 @@ export class ScheduleArbitrary extends fc.Arbitrary<Schedule> {
     while (seeds.length < this.batch) seeds.push(drawRunSeed(mrng));
     const value = firstFailing(kept, this.runs.of(seeds, evidence));
     this.kept?.own(value);
+    watchUse(value, evidence, value.violation?.invariant);
     return new fc.Value(value, undefined);
   }
 

@@ -20,6 +20,7 @@ import {
 import { saveWarning, stoppingAt, verdictOf, withWarningRuns } from '../../pipeline/index.ts';
 import type { TestOptions, WarningRun } from '../../pipeline/index.ts';
 import { plainStyle, printPass } from '../../support/io/index.ts';
+import { droppedIn } from './dropped.ts';
 import { InconclusiveError, warn, type Evidence } from './evidence.ts';
 import { propertyPlace } from './place.ts';
 
@@ -27,6 +28,9 @@ export type VerdictOptions = Pick<TestOptions, 'strict' | 'requireAllRuns'>;
 
 /** That of fast-check. */
 const DEFAULT_RUNS = 100;
+
+const ALWAYS_FALSE =
+  'holds() was false for every value; unless the predicate expects that, return its result; ';
 
 /** Says what the runs have covered, and warns of the rest. With `strict`, it throws instead. */
 export function reportGaps<T>(
@@ -38,6 +42,7 @@ export function reportGaps<T>(
   const reasons: Reason[] = [];
   const warnings: Reason[] = [];
   const all: Tally = {};
+  let remark = '';
   let requireAllRuns = options.requireAllRuns === true || isStrict(options.strict);
   for (const group of groups) {
     const first = group[0] as Evidence;
@@ -50,6 +55,10 @@ export function reportGaps<T>(
     // A predicate may use a generated scenario without running it.
     if (tally.runs === undefined) continue;
     addTally(all, tally);
+    const uses = group.flatMap((evidence) => evidence.uses);
+    const dropped = droppedIn(uses, details.numRuns);
+    for (const gap of dropped.gaps) (isGap(gap, strict) ? reasons : warnings).push(gap);
+    if (dropped.isAlwaysFalse) remark = ALWAYS_FALSE;
     // Unless `shows` is a question, it describes a run that a property does not make.
     const runs = { scenario: scenario.seeksShows ? scenario : { ...scenario, shows: [] }, tally };
     const verdict = withWarningRuns(verdictOf({ runs, strict }), (id) =>
@@ -66,7 +75,8 @@ export function reportGaps<T>(
     } else warnings.push(...gaps);
   }
   if (details.interrupted) (requireAllRuns ? reasons : warnings).push(timeWasShort(details));
-  if (reasons.length === 0 && all.runs !== undefined) printPass(coveredText(coveredBy(all)));
+  if (reasons.length === 0 && all.runs !== undefined)
+    printPass(remark + coveredText(coveredBy(all)));
   for (const message of new Set(messagesOf(warnings))) warn(message);
   if (reasons.length > 0) throw new InconclusiveError(reasons);
 }

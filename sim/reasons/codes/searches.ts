@@ -31,6 +31,14 @@ export const searchRows = {
     ],
     isGap: true,
   },
+  'violation-dropped': {
+    message: [
+      '{values} of {passed} values violated {invariants}, but the predicate let them pass;',
+      'return the result, as in (run) => run.holds(), or read run.violation if you expect one',
+    ],
+    isGap: true,
+    since: '0.11.0',
+  },
   'violated-beyond-bounds': {
     message: [
       '{invariants} was violated, but only after a run had left its bounds;',

@@ -2,7 +2,7 @@
 import { resolve } from 'node:path';
 import * as fc from 'fast-check';
 import { simulate } from 'schism';
-import { schedules, subject } from 'schism/property';
+import { plugin, schedules, subject } from 'schism/property';
 import type { Verdict } from '../../../sim/pipeline/index.ts';
 import { cli, cliProcess } from '../../cli/harness.ts';
 import { called, command, verdictIn } from '../../pipeline/table/results.ts';
@@ -87,6 +87,12 @@ function withoutPlugin(): void {
   fc.sample(runs, { seed: 1, numRuns: 1 });
 }
 
+function withoutResult(): void {
+  const runs = schedules(subject({ ...RAFT, mutants: ['quorum-half'] }));
+  const property = fc.property(runs, () => {});
+  fc.assert(property, { seed: 1, numRuns: 5, plugins: [plugin({ strict: '0.11.0' })] });
+}
+
 export const ofEntryPoints: Examples = {
   'behind-login': trying('401', ['/orders']),
   'only-health-check': trying('422', ['--requests', 'orders.http'], {
@@ -109,6 +115,7 @@ export const ofEntryPoints: Examples = {
   'note-never-made': simulating({ finally: ({ noted }) => void noted('orders') }),
   'finally-never-ran': simulating({ finally() {}, faults: ['crash'], strategy: 'random-walk' }),
   'plugin-missing': () => thrownBy(withoutPlugin),
+  'violation-dropped': () => thrownBy(withoutResult),
 
   'campaign-incomplete': interruptedCampaign,
   'no-runs': interruptedCampaign,
