@@ -4,6 +4,7 @@ import {
   acceptFormerFlags,
   helpAfterOptions,
   annotate,
+  answerGuesses,
   ExitCode,
   UserModuleError,
   RunError,
@@ -112,7 +113,10 @@ export function createProgram(io: Io): Command {
   }
   // Only an explicit help command joins the last group.
   program.helpCommand(true);
-  for (const command of program.commands) acceptFormerFlags(command);
+  for (const command of program.commands) {
+    acceptFormerFlags(command);
+    answerGuesses(command);
+  }
   return program;
 }
 

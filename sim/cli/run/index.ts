@@ -7,6 +7,7 @@ import {
   helpAfterOptions,
   sessionOf,
   testFlag,
+  hintForWord,
   UsageError,
   type Io,
 } from '../terminal/index.ts';
@@ -57,6 +58,8 @@ export function registerRun(program: Command, io: Io): void {
 /** `run` is the default command, so it also receives misspelled command names. */
 function rejectMisspelledCommand(word: string, program: Command): void {
   if (!/^\w+$/.test(word) || existsSync(word)) return;
+  const hint = hintForWord(word);
+  if (hint !== null) throw new UsageError(`there is no command or file ${word}; ${hint}`);
   const names = program.commands.map((command) => command.name());
   const near = nearest(word, names);
   if (near === null) return;

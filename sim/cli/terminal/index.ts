@@ -39,3 +39,4 @@ export { testFlag, type TestFlags } from './test-flags.ts';
 export { isInOurs, UserModuleError, thrownText } from './thrown.ts';
 export { headText, wrapper } from './wrap.ts';
 export { allowOutsideOption, verboseOption, type TrustOptions } from './session.ts';
+export { answerGuesses, hintForWord } from './guesses.ts';
