@@ -102,7 +102,7 @@ export function requestsText(requests: Readonly<Record<string, number>>): string
   return `${all.toLocaleString('en')} ${all === 1 ? 'request' : 'requests'}: ${shares.join(', ')}`;
 }
 
-export const NO_REPLY_CHECKED = 'no clients, so no reply was checked';
+export const NO_REPLY_CHECKED = 'no workload.clients, so no reply was checked';
 
 /** The line of a pass: `200 runs, 68m of virtual time; faults: 473 crash, 35 partition` */
 export function coveredText(covered: Covered): string {

@@ -98,7 +98,7 @@ export class Audit {
    * A value that never occurs may be just what the rule forbids. So it is suspect only if:
    * 1. its type is not that of the field,
    * 2. it differs from a real value only in case, or
-   * 3. it is a role.
+   * 3. it is a role, unless the user's node has one of Raft's roles and the rule names another.
    */
   private checkValue({ path, depth }: Read, field: string, value: Literal, builtIn: string): void {
     const { chains, comparisons } = this.rule.code;
@@ -113,10 +113,12 @@ export class Audit {
       const detail = JSON.stringify(literal);
       const isRole = field === 'role' && depth === 2;
       const known = (isRole && ROLES.get(builtIn)) || [];
+      const isUsual = builtIn === '' && isRaftRole(literal) && isRaftRole(value);
+      const isOddRole = isRole && !isUsual;
       const isSameType = typeof literal === typeof value;
       if (value === literal || known.includes(word) || (isSameType && typeof value !== 'string')) {
         this.confirm(name + detail);
-      } else if (!isSameType || isRole || word.toLowerCase() === String(value).toLowerCase()) {
+      } else if (!isSameType || isOddRole || word.toLowerCase() === String(value).toLowerCase()) {
         const isRefutedBy = depth === 2 ? (node: Fields) => node[field] === literal : undefined;
         const values = [...known, value].map((one) => JSON.stringify(one));
         this.suspect({ about: 'value', name, detail, path, word, isRefutedBy }, values);
@@ -147,6 +149,8 @@ export class Audit {
 }
 
 const isList = (argument: RuleArgument): argument is readonly Fields[] => Array.isArray(argument);
+
+const isRaftRole = (value: Literal): boolean => ROLES.get('raft')?.includes(String(value)) === true;
 
 const isLiteral = (value: unknown): value is Literal =>
   typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean';

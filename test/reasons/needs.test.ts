@@ -84,7 +84,7 @@ slow.each([
   const text = out.replaceAll(/\s+/g, ' ');
   expect(text).toContain('with read-local-leader (sets reads: read-index)');
   expect(text).toContain('set `workload: { clients: 2, operations: register }`');
-  expect(text).toContain('no clients, so no reply was checked');
+  expect(text).toContain('no workload.clients, so no reply was checked');
   expect(code).toBe(exit);
 });
 

@@ -33,6 +33,7 @@ const ROWS: Row[] = [
   ['always', 'nodes.every((node) => node.log.lastIndex >= node.decided)', 0],
   ['always', "nodes.every((node) => !('error' in node)) && nodes[9] === undefined", 0],
   ['always', '[]', 0],
+  ['always', "nodes.every(({ role }) => role !== 'pre-candidate')", 0],
   ['eventually', LED, 0],
   ['sometimes', `${LED} && time.nowMs > 500`, 0],
   ['always', `!${LED}`, 1],
