@@ -45,6 +45,7 @@ export {
   writeSaved,
   type SavedFailure,
 } from './save/save.ts';
+export { editedBeside, editedSource } from './save/edits.ts';
 export { baseNameOf, derivedOwner, folderOf, placeOf, safeName, spare } from './save/place.ts';
 export { searchedFailure, stampOf, stemOf, type Owner, type Place } from './save/place.ts';
 export { addToTrace, keepTrace, saveImported } from './save/trace-files.ts';

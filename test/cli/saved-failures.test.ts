@@ -43,12 +43,30 @@ test.each([
 test('the same test replaces its failure after an edit, and a replay says so', async () => {
   await typed(RUN);
   writeFileSync('other/raft.yaml', SCENARIOS['raft.yaml']);
-  await typed('run ./other/raft.yaml');
+  expect((await typed('run ./other/raft.yaml')).err).toContain('replaces the failure');
+  expect((await typed(RUN)).err).not.toContain('replaces');
   expect(files()).toEqual(['raft-7.msgpack']);
   const { out, code } = await typed(`replay ${TRACE} --lenient`);
   expect(out).toContain('never failed');
   expect(out).not.toContain('✓');
   expect(code).toBe(0);
+});
+
+test('a replay says that it ignores an edit, and which command tests it', async () => {
+  await typed('search other/raft.yaml --max-failures 1');
+  const note = async (): Promise<string> => (await typed(`replay ${TRACE} --lenient`)).err;
+  expect(await note()).toMatch(/quorum-half.*Reproduce/s);
+  writeFileSync('other/raft.yaml', SCENARIOS['raft.yaml']);
+  expect(await note()).toMatch(/Test edit .* search other\/raft.yaml --seed 7\n/);
+});
+
+test('a search keeps a saved scenario that was edited', async () => {
+  await typed(SEARCH);
+  appendFileSync('out/raft-7.yaml', '# mine\n');
+  await typed(SEARCH);
+  expect(readFileSync('out/raft-7.yaml', 'utf8')).toContain('# mine');
+  expect(files()).toContain('raft-7-2.yaml');
+  expect((await typed(`replay ${TRACE}`)).err).toMatch(/Test edit .* run out\/raft-7.yaml\n/);
 });
 
 test("--out replaces the failure that it names, but never deletes a user's scenario", async () => {
@@ -93,7 +111,14 @@ test('replay names the traces of a seed, a page or a scenario', async () => {
   expect((await typed('replay')).err).toContain('There is no trace in out/');
   await typed(RUN);
   await typed('run raft.yaml --seed 17');
-  for (const given of ['', ' 7', ' --seed 7', ' out/raft-7.html', ' raft.yaml --seed 7']) {
+  for (const given of [
+    '',
+    ' 7',
+    ' --seed 7',
+    ' out/raft-7.html',
+    ' 7.msgpack',
+    ' raft.yaml --seed 7',
+  ]) {
     const { code, err } = await typed(`replay${given}`);
     expect(withSlashes(/schism replay (.*)/.exec(err)?.[1] ?? '')).toBe(TRACE);
     expect(err.includes('raft-17')).toBe(given === '');

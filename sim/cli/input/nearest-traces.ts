@@ -38,7 +38,8 @@ export function nearestTraces(words: readonly string[], command: string): string
   if (lines.length === 0)
     return '\nThere is no trace in out/. To save one, use the line "Reproduce" of the failure.';
   const heading = `The ${ranked[0]?.score === 0 ? 'latest' : 'nearest'} traces:`;
-  return ['', heading, ...lines.map((line) => printable(line))].join('\n');
+  const other = 'To save another, use the line "Reproduce" of its failure.';
+  return ['', heading, ...lines.map((line) => printable(line)), other].join('\n');
 }
 
 function likeness(word: string, path: string): number {

@@ -72,7 +72,7 @@ function missingTestFiles({ text, file }: Trace['header']['scenario']): string[]
 
 /**
  * Rejects a file that is not a trace by its first bytes, without reading the rest. With `command`,
- * the error says how to give it the nearest traces, unless the path is one of a trace.
+ * the error says how to give it the nearest traces, unless the file is a damaged trace.
  */
 export function readTraceBytes(path: string, session: Session, command?: string): Uint8Array {
   try {
@@ -81,7 +81,8 @@ export function readTraceBytes(path: string, session: Session, command?: string)
     if (problem !== null) throw unusableTrace(path, problem, session);
     return readBytes(path, session.io, '.msgpack');
   } catch (error) {
-    if (!(error instanceof UsageError) || !command || path.endsWith('.msgpack')) throw error;
+    const isDamaged = path.endsWith('.msgpack') && existsSync(path);
+    if (!(error instanceof UsageError) || !command || isDamaged) throw error;
     throw new UsageError(error.message + nearestTraces([path], `${session.call} ${command}`));
   }
 }

@@ -8,6 +8,7 @@ import type { Divergence, Moment, Trace } from '../../trace/index.ts';
 import { ExitCode, UsageError, type Session } from '../terminal/index.ts';
 import { inspect } from './inspect.ts';
 import { lenient, storyRow } from './lenient.ts';
+import { noteStoredScenario } from './stored-scenario.ts';
 import type { ReplayFlags } from './flags.ts';
 import { count } from '../../report/story/index.ts';
 import { openTrace } from '../../pipeline/index.ts';
@@ -48,6 +49,7 @@ export async function replayCommand(
     prepared = subject.prepare(header.seed);
     if (flags.json !== true) session.io.print(`${path} · ${seedText(trace)}\n`);
     if (flags.lenient === true) return await lenient(path, trace, subject, flags, session);
+    noteStoredScenario(path, trace, [], session);
     const replayed = await watched(path, trace, prepared, flags, session, inspection?.observers);
     return strict(path, trace, isWhole, prepared, flags, session, { ...replayed, other });
   } catch (error) {

@@ -29,6 +29,7 @@ import { noteText, quoted, table } from '../../support/io/index.ts';
 import { ExitCode, Interruption, type Session } from '../terminal/index.ts';
 import type { ReplayFlags } from './flags.ts';
 import type { Seen } from './inside.ts';
+import { noteStoredScenario } from './stored-scenario.ts';
 import { asksToWatch, watched } from './watched.ts';
 
 const NEVER_FAILED = 'The recorded run never failed, so this replay has checked no fix.';
@@ -100,6 +101,7 @@ export async function lenient(
     if (seen) io.print(seen.text);
     if (asked?.paths) io.print(`\n${keptText({ ...asked.paths, checkedBy: 'replay' }, session)}`);
   }
+  noteStoredScenario(path, trace, violation === null ? [] : subject.scenario.mutants, session);
   if (violation !== null) return ExitCode.violated;
   if (asked?.outcome === 'cut') return ExitCode.interrupted;
   return isOpen ? ExitCode.inconclusive : ExitCode.ok;

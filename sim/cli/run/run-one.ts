@@ -110,7 +110,9 @@ export async function runOne(
     const draft = trace && isOnDisk(trace) ? trace.draft : null;
     const read = () => reopen(draft ? (onDisk(draft) ?? readFileSync(draft)) : again());
     const opened = needsTrace ? read() : null;
-    trace &&= keepTrace(trace, run.reason === 'interrupted' ? spare(plan.place) : plan.place);
+    const wanted = run.reason === 'interrupted' ? spare(plan.place) : plan.place;
+    progress.clear();
+    trace &&= keepTrace(trace, wanted, session);
     const place = trace && isOnDisk(trace) ? { name: '', out: trace.path } : null;
     // The report takes the violation from the trace, and this one ends before it.
     if (opened?.footer?.omitted && run.violation) io.note(`${printable(run.violation.message)}\n`);
@@ -135,7 +137,7 @@ export async function runOne(
   } catch (error) {
     if (error instanceof UsageError) throw error;
     const hasTrace = error instanceof EndlessError && world !== null;
-    const saved = hasTrace && trace ? keepTrace(trace, spare(plan.place)).path : null;
+    const saved = hasTrace && trace ? keepTrace(trace, spare(plan.place), session).path : null;
     if (saved !== null) io.note(`trace: ${saved}\n`);
     const index = (world as World | null)?.eventIndex ?? -1;
     const stop = new RunError(error, `${file}, seed ${seed}, event ${index}`, {

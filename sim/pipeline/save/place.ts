@@ -7,6 +7,7 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { isFolder, relativePath, withFileBytes } from '../../support/io/index.ts';
 import { hasViolation, readEnds, textHash } from '../../trace/index.ts';
 import type { SavedBy, TraceEnds } from '../../trace/index.ts';
+import { editedBeside, sourceOf } from './edits.ts';
 
 /** A test. It stays the same one when its scenario or its code is edited. */
 export interface Owner {
@@ -15,6 +16,7 @@ export interface Owner {
   readonly seed?: string | undefined;
   /** The scenario, test file or trace that it reads. */
   readonly file?: string | undefined;
+  readonly source?: SavedBy['source'];
   /** Whatever else tells it from other tests, as plain data. */
   readonly options: unknown;
   /** Recognizes its own trace among those that record no test, as up to version 0.10.0. */
@@ -57,12 +59,14 @@ export function placeOf(
   const given = { ...asked, input: file === '-' ? asked.input : undefined };
   const values = DEFINING.map((name) => [given[name] ?? []].flat());
   const options = [asked.strategy ?? 'portfolio', ...values];
-  return { name: `${baseNameOf(file)}-${seed}`, out, owner: { command, seed, file, options } };
+  const owner = { command, seed, file, source: sourceOf(file), options };
+  return { name: `${baseNameOf(file)}-${seed}`, out, owner };
 }
 
 /** The owner of what `action` makes of a trace. The seed of that trace still finds the failure. */
 export function derivedOwner(action: string, file: string, { footer }: TraceEnds): Owner {
-  return { command: footer?.savedBy?.command, seed: footer?.savedBy?.seed, file, options: action };
+  const { command, seed, source } = footer?.savedBy ?? {};
+  return { command, seed, source, file, options: action };
 }
 
 export function baseNameOf(file: string): string {
@@ -116,10 +120,11 @@ function isTaken(stem: string): boolean {
   return footer ? hasViolation(footer) : existsSync(`${stem}.msgpack`);
 }
 
-/** Whether the test of `place` has saved the trace with this stem. */
+/** Whether the test of `place` has saved the files with this stem, and they are unedited. */
 export function isOwn(stem: string, place: Place): boolean {
   const saved = savedTrace(`${stem}.msgpack`);
   if (saved === null || place.owner === undefined) return false;
+  if (editedBeside(`${stem}.msgpack`, saved) !== null) return false;
   const test = saved.footer?.savedBy?.test;
   return test === undefined ? place.owner.hasMade?.(saved) === true : test === stampOf(place).test;
 }
@@ -132,13 +137,13 @@ export function savedTrace(path: string): TraceEnds | null {
 /** What a trace records of its test. Paths and options are hashed, because traces are shared. */
 export function stampOf(place: Place): SavedBy {
   if (place.owner === undefined) return {};
-  const { command, seed, file, options } = place.owner;
+  const { command, seed, file, source, options } = place.owner;
   const shown = command === undefined || seed === undefined ? {} : { command, seed };
   if (namedFile(place) !== null) return shown;
   // This path stays the same if the project moves, or the command starts in another folder.
   const path = file === undefined ? '' : relativePath(real(folderOf(place)), real(file));
   const test = textHash(JSON.stringify([command, seed, path, options]));
-  return { ...shown, file: textHash(path), test };
+  return { ...shown, file: textHash(path), test, ...(source && { source }) };
 }
 
 function real(path: string): string {

@@ -42,8 +42,9 @@ import { joinParts, runScenario, withSavedBy, withStory, type Trace } from '../.
 import { withoutDrawnFaults } from '../find/fault-model.ts';
 import { firstWrongStep, warningsIn } from '../find/follow-through.ts';
 import { addLogToError, type LoggedRun } from './inconclusive-log.ts';
+import { scenarioBeside } from './edits.ts';
 import { beside, stemOf, type Place } from './place.ts';
-import { replaceTrace, saveTrace, scenarioBeside } from './trace-files.ts';
+import { replaceTrace, saveTrace } from './trace-files.ts';
 import type { FinallyExamined } from '../explain/harm.ts';
 import { passesWithMoreTime } from '../explain/more-time.ts';
 import type { ShrunkFailure } from '../shrink/minimize.ts';

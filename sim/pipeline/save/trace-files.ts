@@ -15,8 +15,15 @@ import {
   UsageError,
 } from '../../support/io/index.ts';
 import { withFolderLock, writeBytes, writingProblem, type Output } from '../../support/io/index.ts';
-import { peek, tryToWrite } from '../../support/io/index.ts';
-import { runIdOf, withSavedBy, type SavedBy, type TraceEnds } from '../../trace/index.ts';
+import { peek, tryToWrite, type Style } from '../../support/io/index.ts';
+import {
+  hasViolation,
+  runIdOf,
+  withSavedBy,
+  type SavedBy,
+  type TraceEnds,
+} from '../../trace/index.ts';
+import { scenarioBeside } from './edits.ts';
 import { folderOf, isOwn, namedFile, savedTrace, stampOf, stemOf, type Place } from './place.ts';
 
 /** Writes a trace. `complete` gets its path, and writes the files beside it. */
@@ -46,8 +53,8 @@ export function replaceTrace(path: string, bytes: Uint8Array, input?: string): v
   keep(output);
 }
 
-/** Gives a streamed trace its final name. */
-export function keepTrace(output: Output, place: Place): Output {
+/** Gives a streamed trace its final name, and says so if a failure gives way to a run without. */
+export function keepTrace(output: Output, place: Place, { io }: Pick<Style, 'io'>): Output {
   if (output.draft === output.place) {
     keep(output);
     return output;
@@ -55,10 +62,17 @@ export function keepTrace(output: Output, place: Place): Output {
   return withFolderLock(folderOf(place), () => {
     const path = namedFile(place) ?? `${stemOf(place)}.msgpack`;
     const named = path === output.path ? output : { ...output, path, place: path };
+    const losesFailure = isFailure(path) && !isFailure(output.draft);
     removeOldFiles(named, place.owner?.file);
     keep(named);
+    if (losesFailure) io.note(`this run has no violation, and replaces the failure in ${path}\n`);
     return named;
   });
+}
+
+function isFailure(path: string): boolean {
+  const footer = savedTrace(path)?.footer;
+  return footer ? hasViolation(footer) : false;
 }
 
 /** Lets `write` add files to a saved run. Null if another command has replaced that run. */
@@ -87,12 +101,6 @@ export function saveImported(code: string, ending: string, place: Place): string
       if (isFree || isOld || namedFile(place) !== null) return tryToWrite(path, code) ? path : null;
     }
   });
-}
-
-/** The scenario that was saved with a trace. Another file of that name is the user's. */
-export function scenarioBeside(path: string, { footer }: TraceEnds): string | null {
-  const isSaved = footer?.savedBy ? footer.savedBy.hasScenario : footer?.search;
-  return isSaved ? `${path.replace(/\.msgpack$/, '')}.yaml` : null;
 }
 
 function removeOldFiles({ path, draft }: Output, input = ''): void {
