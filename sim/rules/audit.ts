@@ -113,7 +113,7 @@ export class Audit {
       const detail = JSON.stringify(literal);
       const isRole = field === 'role' && depth === 2;
       const known = (isRole && ROLES.get(builtIn)) || [];
-      const isUsual = builtIn === '' && isRaftRole(literal) && isRaftRole(value);
+      const isUsual = !ROLES.has(builtIn) && isRaftRole(literal) && isRaftRole(value);
       const isOddRole = isRole && !isUsual;
       const isSameType = typeof literal === typeof value;
       if (value === literal || known.includes(word) || (isSameType && typeof value !== 'string')) {

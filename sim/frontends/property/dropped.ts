@@ -1,6 +1,6 @@
 /**
- * Notices a predicate that drops violations, such as `(run) => { run.holds(); }`. fast-check shows
- * nobody what a predicate returns, so this goes by what the predicate has read of each value.
+ * Notices a predicate that drops violations, such as `(run) => { run.holds(); }`. fast-check hides
+ * what a predicate returns, so this goes by what the predicate has read of each value.
  */
 import { reason, type Reason } from '../../reasons/index.ts';
 

@@ -64,7 +64,7 @@ export function blamedIn<T extends Run>(value: T): T {
   return runContextOf(value).blamed ?? value;
 }
 
-/** From now on, whoever reads the value is taken to be the predicate. */
+/** From now on, every read of the value counts as the predicate's. */
 export function watchUse(value: Run, evidence: Evidence, unread?: string): void {
   const use = { unread };
   runContextOf(value).use = use;
