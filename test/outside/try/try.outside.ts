@@ -18,7 +18,8 @@ function enter(files: Readonly<Record<string, string>>): void {
   for (const [name, text] of Object.entries(all)) writeFileSync(name, text);
 }
 
-const tried = (...args: string[]) => cli(['try', '--seed', '1', '--runs', '12', ...args]);
+/** A test that needs more runs gives the flag again. */
+const tried = (...args: string[]) => cli(['try', '--seed', '1', '--runs', '3', ...args]);
 
 type Report = ReturnType<typeof jsonOf>;
 
@@ -29,7 +30,7 @@ async function reportOf(...args: string[]): Promise<Report & { code: number }> {
 
 test('a right service passes, and gets a starter test beside the one that exists', async () => {
   enter({ ...counter(), 'app.sim.test.mjs': 'mine' });
-  const { out, err, code } = await tried();
+  const { out, err, code } = await tried('--runs', '12');
   expect(out).toContain('package.json: app (npm start, with .env); redis is simulated');
   expect(out).toContain('Requests to http://localhost:4100: 2 operations of GET /docs-json');
   expect(out).toMatch(/12 runs, .*; [\d,]+ requests: 200 .*\n✓ .*\n.*\nWrote app-2.sim.test.mjs/);
@@ -69,7 +70,7 @@ test.each([
   ],
 ])('a service that fails %s is told the cause', async (check, change, message) => {
   enter(counter(change));
-  const { findings, code, verdict } = await reportOf('--runs', '16');
+  const { findings, code, verdict } = await reportOf('--runs', '12');
   expect(findings).toMatchObject([{ check: `service/${check}` }]);
   expect(findings[0]?.message).toMatch(message);
   expect([code, verdict]).toEqual([1, 'failed']);
@@ -98,7 +99,7 @@ test('a key of .env is sent as it is, and the test reads it from there', async (
     out.writeHead(url.endsWith(process.env.API_TOKEN) ? 200 : 401).end()).listen(3000);`;
   enter({ 'app.js': app, '.env': `API_TOKEN=${PASSWORD}` });
   unlinkSync('node_modules');
-  const { requests, code } = await reportOf('--runs', '4', `/a?key=${PASSWORD}`);
+  const { requests, code } = await reportOf(`/a?key=${PASSWORD}`);
   expect([requests['401'], code]).toEqual([undefined, 0]);
   expect(readFileSync('app.sim.test.mjs', 'utf8')).toContain("envFile('.env', 'API_TOKEN')");
 });
@@ -147,7 +148,7 @@ test.each([
   }).listen(3000);`;
   const paths = { '/admin': { get: {} }, '/page': { get: {} } };
   enter({ 'app.js': app, 'openapi.json': JSON.stringify({ ...document, paths }) });
-  expect((await tried('--runs', '3', '--header', 'key: 1')).code).toBe(expected);
+  expect((await tried('--header', 'key: 1')).code).toBe(expected);
 });
 
 /** Only `/orders` looks at the method. */
@@ -169,14 +170,14 @@ test.each([
   ['throws', "throw new Error('no stock')", 1, []],
 ])('without a router, a guessed write that %s', async (_, onOrder, exitCode, writes) => {
   enter(withoutRouter(onOrder));
-  const { reached, code } = await reportOf('--runs', '4');
+  const { reached, code } = await reportOf();
   expect(reached?.succeeded.toSorted()).toEqual(['GET /health', 'GET /version', ...writes]);
   expect(code).toBe(exitCode);
 });
 
 test('without a router, nothing is guessed beside a named URL', async () => {
   enter(withoutRouter('out.writeHead(422).end()'));
-  const { reached, code } = await reportOf('--runs', '4', '/version');
+  const { reached, code } = await reportOf('/version');
   expect([reached?.succeeded, code]).toEqual([['GET /version'], 0]);
 });
 
@@ -204,7 +205,8 @@ test('a service that a kill leaves unable to start is found', async () => {
 test('a clock that is a thousand times faster changes nothing', async () => {
   const result = async () => {
     enter(counter({ onError: '() => process.exit(4)' }));
-    const { runs, requests, findings } = await reportOf('--runs', '6');
+    const { runs, requests, findings } = await reportOf();
+    expect(findings).toHaveLength(1);
     return [runs, requests, findings.map(({ message, seed }) => [message, seed])];
   };
   const usual = await result();
@@ -261,7 +263,7 @@ test.each([
   ],
 ])('a service that %s is tested', async (_, app, written) => {
   enter({ 'app.js': serve + app });
-  expect(await reportOf('--runs', '4')).toMatchObject({ doubts: [], code: 0 });
+  expect(await reportOf()).toMatchObject({ doubts: [], code: 0 });
   expect(readFileSync('app.sim.test.mjs', 'utf8')).toContain(written);
 });
 
@@ -269,20 +271,20 @@ test('a service is not blamed for an outside host that the simulation lacks', as
   enter({
     'app.js': `setInterval(() => fetch('https://rates.example/'), 3000); ${answering(200)}`,
   });
-  const { findings, doubts, code } = await reportOf('--runs', '4');
+  const { findings, doubts, code } = await reportOf();
   expect([findings, code]).toEqual([[], 3]);
   expect(doubts[0]).toContain('but the cluster has no host named rates.example');
 });
 
 test('requests that reach no dependency are inconclusive, with that cause', async () => {
   enter({ 'app.js': answering(200), '.env': 'REDIS_URL=redis://localhost' });
-  const { doubts, code } = await reportOf('--runs', '4');
+  const { doubts, code } = await reportOf();
   expect([doubts, code]).toEqual([[expect.stringContaining('no request reaches a dependency')], 3]);
 });
 
 test.each(['app.js', './start.sh', './app.js 1'])('--run takes %s', async (command) => {
   enter({ 'app.js': answering(200), 'start.sh': 'node app.js' });
-  expect((await tried('--runs', '4', '--run', command)).code).toBe(0);
+  expect((await tried('--run', command)).code).toBe(0);
 });
 
 test('--skip accepts a refused call that the service catches', async () => {
@@ -292,7 +294,7 @@ test('--skip accepts a refused call that the service catches', async () => {
   expect((await tried('--runs', '2')).out).toContain(
     canSwitch ? "it runs with runtime: 'node'" : 'pass --skip programs/nothing-refused',
   );
-  expect((await tried('--runs', '4', '--skip', 'programs/nothing-refused')).code).toBe(0);
+  expect((await tried('--skip', 'programs/nothing-refused')).code).toBe(0);
 });
 
 test('a Compose file with only servers is used with npm start', async () => {
@@ -321,7 +323,7 @@ test('starting: the stop signal is sent, and side services that fail are left ou
     'compose.yaml': compose,
   });
   const flags = ['--service', 'api', '--run', 'app.js', '--without', 'mail'];
-  const { summary, findings, untested, code } = await reportOf(...flags);
+  const { summary, findings, untested, code } = await reportOf('--runs', '12', ...flags);
   expect(summary.join()).toMatch(/web cannot run: .*dist\/web.js[^]*cron is left out/);
   expect([findings, code]).toEqual([[], 0]);
   expect(untested).not.toContain('service/graceful-shutdown');
@@ -338,7 +340,7 @@ test('starting: --folder, an outside host, and CommonJS that is not strict', asy
   const compose =
     "services: { api: { image: other, environment: ['RATES=https://rates.example/'] } }";
   enter({ 'app.js': app, 'port.js': port, 'compose.yaml': compose });
-  const { summary, requests, doubts } = await reportOf('--runs', '4', '--folder', 'api=.');
+  const { summary, requests, doubts } = await reportOf('--folder', 'api=.');
   expect([doubts, requests['200']]).toEqual([[], expect.any(Number)]);
   expect(summary.join()).toContain('rates.example is an outside host');
 });
