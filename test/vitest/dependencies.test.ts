@@ -19,7 +19,7 @@ const FILES = {
   'src/old.cjs': "exports.price = require('./tax');",
   'src/tax.js': "module.exports = () => require('fs').readFileSync(__dirname + '/tax.lua');",
   'src/tax.lua': '',
-  'src/other.js': '',
+  'src/other.js': 'read(`${id}.json`);',
   'src/broken.js': "import './deleted.js';",
   'src/server.py': '',
   'sql/1.sql': '',
@@ -74,6 +74,10 @@ slow.each(['../src/server.py', '../src/broken.js', '../src/deleted.js', 'make se
     expect(await read(`program('${run}')`)).toMatchObject({ isComplete: false });
   },
 );
+
+test('watch mode ignores a report that a computed name of a program matches', async () => {
+  expect((await read("program('../src/other.js')")).files).not.toContain('test/report.json');
+});
 
 test('a test without Schism is left to Vitest', async () => {
   expect(await dependenciesOf(join(root, 'test/shared.ts'), root, imports)).toBeNull();

@@ -69,6 +69,16 @@ const layouts: Record<string, Layout> = {
     changed: 'drizzle/meta/_journal.json',
   },
   'a schema': { test: "postgres({ schema: '../sql' })", changed: 'sql/1.sql' },
+  'a schema beside the test': { test: "postgres({ schema: '.' })", changed: 'test/1.sql' },
+  'scenarios that a helper lists': {
+    test: "import '../cases/index.js'",
+    files: { 'cases/index.js': "readdirSync(new URL('.', import.meta.url))" },
+    changed: 'cases/a.yaml',
+  },
+  'a folder of output in a variable': {
+    test: "const out = '../web/'; simulate({ out, app: program('../src/app.js') })",
+    changed: 'src/app.js',
+  },
   'regression files': {
     test: "simulate({ regressions: './regressions' })",
     changed: 'test/regressions/lock/1.regression',

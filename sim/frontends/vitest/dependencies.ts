@@ -55,10 +55,12 @@ export async function dependenciesOf(
   const files = new Set<string>();
   const data = new Set<string>();
   let isComplete = true;
+  const outputs = new Set<string>();
+  const isOutput = (path: string): boolean => [...outputs].some((out) => isBelow(out, path));
   const addFolder = (folder: string): void => {
-    if (data.has(folder) || !mayBeInput(folder, test)) return;
+    if (data.has(folder) || isOutput(folder) || !mayBeInput(folder, test)) return;
     data.add(folder);
-    const sources = matching([SOURCES], folder);
+    const sources = matching([SOURCES], folder).filter((path) => !isOutput(path));
     if (sources.length > MAX_SOURCES) isComplete = false;
     else for (const source of sources) files.add(source);
   };
@@ -77,10 +79,14 @@ export async function dependenciesOf(
       dirname(resolve(test)),
       ...new Set([dirname(module), ...callers, cwd]),
     ] as const;
-    const named = (strings ?? []).flatMap((string) => pathsNamedBy(string, folders));
-    for (const path of named) if (OUTPUT.test(path)) data.add(path);
-    for (const { key, text } of strings ?? [])
+    for (const { key, text } of strings ?? []) {
       if (key === 'cwd') homes.add(resolve(folders[0], text));
+      const outs = key === 'out' ? folders.map((folder) => resolve(folder, text)) : [];
+      for (const out of outs) if (!isBelow(out, test)) outputs.add(out);
+    }
+    const ownFirst = [...new Set([dirname(module), ...folders])];
+    const named = (strings ?? []).flatMap((string) => pathsNamedBy(string, ownFirst));
+    for (const path of named) if (OUTPUT.test(path)) data.add(path);
     add({ paths: named.filter((path) => !OUTPUT.test(path)), isComplete: strings !== null });
     add(await programsNamedBy(strings ?? [], folders));
   }
@@ -92,15 +98,25 @@ export async function dependenciesOf(
     if (modules.has(path)) continue;
     const strings = await stringsIn(path);
     const folders = [dirname(path), ...homes] as const;
-    const named = (strings ?? []).flatMap((string) => pathsNamedBy(string, folders));
-    add({ paths: named, isComplete: strings !== null });
+    isComplete &&= strings !== null;
+    for (const string of strings ?? []) {
+      for (const named of pathsNamedBy(string, folders)) {
+        // A computed name such as `*.json` also matches the reports of the test.
+        if (OUTPUT.test(named) && !string.text.includes(basename(named))) data.add(named);
+        else add({ paths: [named], isComplete: true });
+      }
+    }
     if (isYaml(path)) add(await programsNamedBy(strings ?? [], folders));
   }
-  return { files, data, isComplete: isComplete && !hasBuiltCode(files, cwd) };
+  return { files, data, isComplete: isComplete && !hasBuiltCode([...files, ...modules], cwd) };
 }
 
 /** Rejects output, packages, and any folder that holds the test: `'test'` is mostly just a word. */
 function mayBeInput(folder: string, test: string): boolean {
-  if (['out', 'node_modules'].includes(basename(folder))) return false;
-  return leadsOutside(relativePath(folder, resolve(test)));
+  if (['out', 'coverage', 'node_modules'].includes(basename(folder))) return false;
+  return !isBelow(folder, test);
+}
+
+function isBelow(folder: string, path: string): boolean {
+  return !leadsOutside(relativePath(folder, resolve(path)));
 }

@@ -31,10 +31,13 @@ export function pathsNamedBy(string: KeyedString, folders: readonly string[]): s
   // A computed start is mostly the module's own folder. A volume ends with its path in a container.
   const whole = key === 'volumes' ? text.replace(/:.*/, '') : text.replace(/^\*\//, '');
   const names = new Set([whole, ...(COMMAND_KEYS.has(key) ? whole.split(/[\s=]+/) : [])]);
+  const isSql = key === 'schema' || (key === 'volumes' && text.includes('initdb.d'));
+  const sql = isSql ? folders.flatMap((from) => matching(['*.sql'], resolve(from, whole))) : [];
   return [...names]
     .flatMap((name) =>
       folders.flatMap((from) => [...filesAt(name, from), ...(isPart ? [] : foldersAt(name, from))]),
     )
+    .concat(sql)
     .filter((path) => !isInstalled(path));
 }
 
@@ -106,6 +109,6 @@ const isOwnCode = (file: string): boolean => isCode(file) && !isInstalled(file);
 
 export function matching(patterns: readonly string[], cwd: string): string[] {
   if (!isFolder(cwd)) return [];
-  const options = { cwd, expandDirectories: false, ignore: ['**/node_modules/**'] };
+  const options = { cwd, expandDirectories: false, ignore: ['**/{node_modules,out}/**'] };
   return globSync(patterns, options).map((path) => resolve(cwd, path));
 }

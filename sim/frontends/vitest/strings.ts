@@ -61,7 +61,7 @@ async function stringsInModule(file: string): Promise<KeyedString[]> {
       variables.set(name, variables.has(name) ? '*' : textOf(node.init, variables));
     }
     nodes.push({ node, key: keyAmong(ancestors), isPart: joinsStrings(ancestors.at(-2)) });
-    if (listsOwnFolder(node)) listings.push({ text: OWN_FOLDER, key: '' });
+    if (listsOwnFolder(node, variables)) listings.push({ text: OWN_FOLDER, key: '' });
     // `program(run)` means `{ run }`.
     if (node.type === 'CallExpression' && calledName(node) === 'program' && node.arguments[0]) {
       nodes.push({ node: node.arguments[0], key: 'run' });
@@ -78,10 +78,12 @@ function joinsStrings(node: AnyNode | undefined): boolean {
   return node?.type === 'TemplateLiteral' || node?.type === 'BinaryExpression';
 }
 
-/** Recognises `readdirSync(__dirname)` and its like. */
-function listsOwnFolder(node: AnyNode): boolean {
+/** Recognises the listing of an unknown folder, which mostly is `__dirname` or its like. */
+function listsOwnFolder(node: AnyNode, variables: ReadonlyMap<string, string>): boolean {
   if (node.type !== 'CallExpression' || !calledName(node).startsWith('readdir')) return false;
-  return node.arguments.some((argument) => lastName(argument).endsWith('dirname'));
+  const [first] = node.arguments;
+  const path = first?.type === 'NewExpression' ? first.arguments[0] : first;
+  return path !== undefined && /^(?:\*|\.\/?)$/.test(textOf(path, variables));
 }
 
 /** The key of the nearest property. The statements of a method are not the value of its key. */
@@ -112,10 +114,6 @@ function textOf(node: AnyNode, variables: ReadonlyMap<string, string>): string {
 }
 
 function calledName({ callee }: CallExpression): string {
-  return lastName(callee);
-}
-
-function lastName(node: AnyNode): string {
-  const last = node.type === 'MemberExpression' ? node.property : node;
-  return last.type === 'Identifier' ? last.name : '';
+  const called = callee.type === 'MemberExpression' ? callee.property : callee;
+  return called.type === 'Identifier' ? called.name : '';
 }
