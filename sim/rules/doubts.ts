@@ -11,7 +11,7 @@ const MISUSES: Readonly<Record<RuleMisuse, string>> = {
   'leader-as-flag':
     'as a condition, but followers know a leader too; use `leads`, or compare with null',
   'null-as-undefined': 'as if it could be undefined, but it is null while it is empty',
-  'ballot-as-round': 'as a round, but the ballot 3.n2 is 30002; its round is `Math.floor(epoch)`',
+  'ballot-as-round': 'as a round, but the ballot 3.n2 is 30002; divide by 10000 and round down',
   'ballot-of-follower':
     'of a follower, which is its own last attempt to lead; ' +
     'the ballot 3.n2 of a story is the `epoch` 3.2',

@@ -32,7 +32,7 @@ test.each([
   const keys = { ...RAFT, protocol, cluster_config: { nodes: 4 }, ...some('sometimes', condition) };
   const { code, doubts, said } = await project.ask(keys);
   if (doubt === null) expect([code, doubts]).toEqual([0, []]);
-  else expect(said).toMatch(doubt);
+  else expect([doubts.length > 0, said]).toEqual([true, expect.stringMatching(doubt)]);
 });
 
 test('a doubt is a gap only of the release that added it', async () => {

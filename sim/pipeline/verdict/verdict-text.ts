@@ -26,7 +26,7 @@ export function verdictText(verdict: Verdict, passed: string, style: Style): str
 
 /** The sign before a pass of many runs, and the words before its text if a rule is in doubt. */
 export function passMark({ warnings = [] }: Verdict, { paint }: Style): [string, string] {
-  return warnings.some(({ data }) => 'rule' in data)
+  return warnings.some(({ code, data }) => 'rule' in data || code === 'value-only-in-code')
     ? [paint.warn(paint.open), 'a rule is in doubt; otherwise ']
     : [paint.good(paint.yes), ''];
 }
