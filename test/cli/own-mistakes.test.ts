@@ -3,11 +3,13 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { UserModuleError, thrownText } from '../../sim/cli/terminal/thrown.ts';
-import { cli, temporaryFolder, tinyScenario } from './harness.ts';
+import { cli, cliProcess, temporaryFolder, tinyScenario } from './harness.ts';
 import { withSlashes } from '../helpers/paths.ts';
 import { slow } from '../helpers/slow.ts';
 
 const folder = temporaryFolder();
+// tsx inlines a CommonJS file, whose lines are then unknown.
+writeFileSync(join(folder, 'package.json'), '{ "type": "module" }');
 
 function file(name: string, text: string): string {
   const path = join(folder, name);
@@ -71,13 +73,14 @@ test('onPersisted must not be async either', async () => {
 });
 
 // Vitest maps a stack to a module's lines only if it loads the module, as in the slow tier.
-slow('the line at which a handler threw is reported', async () => {
+// These two need a process, because Vitest does not map the stacks of modules that Node loads.
+slow('the line at which a handler threw is reported', () => {
   const scenario = locked('throwing', `\n\n${wanting('want() { null.x; }')}`);
-  const { out } = await cli([scenario, '--no-trace']);
+  const { out } = cliProcess([scenario, '--no-trace']);
   expect(out).toMatch(/thrown at .*throwing\.ts:4:\d+/);
 });
 
-slow('an exception on restart is a violation, unlike one on the first start', async () => {
+slow('an exception on restart is a violation, unlike one on the first start', () => {
   const start = `start(durable, options, effects) {
     if (durable !== null) throw new Error('no way back');
     effects.persist();
@@ -85,7 +88,7 @@ slow('an exception on restart is a violation, unlike one on the first start', as
   }`;
   const faults = 'faults: [{ at: 100ms, crash: n2, for: 100ms }]\n';
   const path = locked('again', `export const protocol = { ...lock, ${start} };`, faults);
-  const { code, out } = await cli([path, '--no-trace']);
+  const { code, out } = cliProcess([path, '--no-trace']);
   expect(out).toMatch(/a node threw on restart: .*again.ts: start failed: no way back/);
   expect(out).toMatch(/thrown at .*start .*again\.ts:3:\d+/);
   expect(code).toBe(1);
