@@ -67,6 +67,7 @@ export class Audit {
     const { id: rule, code, module } = this.rule;
     const doubts = [...this.suspicions.values()].flatMap((one): RunFact[] => {
       const { about, name, detail, path, word } = one;
+      if (this.isOfOtherProgram(one)) return [];
       const isInCode = word !== '' && view.isInCode?.(world, path, word) === true;
       // Inner fields and values that appear only on error are common.
       if (isInCode && (about !== 'field' || one.isRefutedBy === undefined)) return [];
@@ -79,6 +80,15 @@ export class Audit {
       ...code.variables.map((variable) => runFact('rule-variable', { rule, variable })),
       ...(module?.unchecked ?? []),
     ];
+  }
+
+  /** A rule that goes through all programs, without naming this one, may find a field elsewhere. */
+  private isOfOtherProgram({ about, path, word }: Suspicion): boolean {
+    const program = /^([^.]+)\[\]$/.exec(path)?.[1];
+    if (about !== 'field' || program === undefined) return false;
+    const words = String(this.rule.call).split(/[^\w-]+/);
+    if (words.includes(program)) return false;
+    return [...this.found].some((name) => name.replace(/^[^.]+\./, '') === word);
   }
 
   private checkField({ owner, path, depth }: Read, word: string): void {

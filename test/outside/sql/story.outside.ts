@@ -81,7 +81,7 @@ describe.skipIf(!hasServer)('a story of SQL', () => {
       line(/^Final state/),
       line(/^db is Postgres \d+\.\d+$/),
     ]);
-    expect(out).not.toMatch(/Why|engine/);
+    expect(out).not.toMatch(/Why|engine|may be wrong/);
   });
 
   test('the search of the shipped scenario tells its lost update in a dozen lines', async () => {
