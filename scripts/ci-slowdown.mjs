@@ -1,6 +1,6 @@
 // Prints how many times as long a fixed loop takes here as on the host of ci-budgets.mjs.
 
-const REFERENCE_MS = 350;
+const REFERENCE_MS = 240;
 
 /** Allocates, hashes and sorts, as a simulation does. */
 function processorMsOfLoop() {
