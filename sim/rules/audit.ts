@@ -119,7 +119,8 @@ export class Audit {
     }
     for (const { field: compared, literal } of comparisons) {
       if (compared !== field) continue;
-      const [name, word] = [pathTo(path, field), String(literal)];
+      const name = pathTo(path, field);
+      const word = String(literal);
       const detail = JSON.stringify(literal);
       const isRole = field === 'role' && depth === 2;
       const known = (isRole && ROLES.get(builtIn)) || [];

@@ -61,13 +61,15 @@ function shortName(path: string): string {
 const knownOf = ({ known }: RuleDoubt): string[] => [...new Set(known.split('\n'))].filter(Boolean);
 
 function meantBy(doubt: RuleDoubt): string | null {
-  const [word, known] = [doubt.name.replace(/^.*\./, ''), knownOf(doubt)];
+  const word = doubt.name.replace(/^.*\./, '');
+  const known = knownOf(doubt);
   return known.find((name) => name === OUR_WORDS.get(word)) ?? nearest(word, known);
 }
 
 function warningOf(doubt: RuleDoubt): Reason {
   const { rule, about, detail } = doubt;
-  const [field, known] = [shortName(doubt.name), knownOf(doubt)];
+  const field = shortName(doubt.name);
+  const known = knownOf(doubt);
   if (about === 'use') {
     const fields = known.length === 0 ? '' : `: ${known.join(', ')}`;
     return reason('rule-field-misused', {
