@@ -1,6 +1,6 @@
 /** The program of the latest release runs those of the earlier ones too. */
 import { expect } from 'vitest';
-import { program } from './3513c496/program.ts';
+import { program } from './0d7873c8/program.ts';
 import { slow } from '../helpers/slow.ts';
 
 slow('the programs of all releases give the results that they gave', async () => {
@@ -26,5 +26,7 @@ slow('the programs of all releases give the results that they gave', async () =>
     ofFunction: 'nodes/one-value',
     clock: 'number',
     wrongOptions: 'TypeError',
+    typed: { run: './reader.ts', count: 2 },
+    changes: [4, 6],
   });
 });

@@ -116,6 +116,13 @@ test.each([
     1,
     'programs/no-uncaught-error',
   ],
+  [
+    '0d7873c8',
+    '20270102-065229-2b81',
+    { runs: 20, events: 198, failures: 20, states: 5 },
+    1,
+    'always/leaderless',
+  ],
 ])(
   'the campaign of %s has the result that it had',
   async (release, id, totals, findings, invariant) => {
