@@ -217,6 +217,11 @@ test('a scenario with mistakes is refused with all of them', () => {
   expect(() => subject(wrong)).toThrow(/term-not-persisted\?[\s\S]*problems/);
 });
 
+test('a protocol without its exports is told to pass them', () => {
+  const scenario = { ...raft, protocol: './test/examples/lock.ts' };
+  expect(() => subject(scenario)).toThrow('subject(scenario, module)');
+});
+
 slow('the matchers say what is violated, and what was asked', () => {
   const found = fc.check(fc.property(schedules(forgetful, { batch: 64 }), holds), { seed: 1 });
   const [run] = found.counterexample as [Schedule];

@@ -13,6 +13,7 @@ import type {
   Scenario,
   ScenarioInput,
 } from '../../scenario/index.ts';
+import { isFile } from '../../support/io/index.ts';
 import { completed } from './complete.ts';
 import type { WithRelease } from '../../reasons/index.ts';
 
@@ -146,7 +147,13 @@ function withModule(draft: Draft, module?: ProtocolModule, loadClass?: LoadClass
   const protocol = draft.at('protocol');
   const name = typeof protocol === 'string' ? protocol : '';
   const isClass = loadClass !== undefined && namesClass(name, module);
-  if (module === undefined && !isCore(name) && !isClass) return catalogue;
+  if (module === undefined && !isCore(name) && !isClass) {
+    if (pathAt(draft, 'protocol') === null || !isFile(name)) return catalogue;
+    throw new Error(
+      `subject needs the exports of ${name}: import them with \`import * as module\`, ` +
+        'and call subject(scenario, module)',
+    );
+  }
   const entry = isClass
     ? classEntry(loadClass, name, resolve(name), draft.source('').data, module)
     : entryOf(name, module ?? {}, catalogue);
