@@ -1,4 +1,6 @@
 /** When a world's monitors are called, and which node a violation names. */
+import type { WithClassDetails } from './nodes/class-details.ts';
+import { withObservation } from './nodes/decisions-so-far.ts';
 import { aliasKeysOf, storedAliases } from './aliases.ts';
 import { FINAL_CHECK } from './bounds.ts';
 import { failureKey, protocolKey } from './identity.ts';
@@ -256,6 +258,7 @@ function checkNode(world: World, node: number, blamed: number): void {
   if (world.usage.ignored !== null) return;
   const lastEpoch = world.config.bounds?.epochs;
   if (lastEpoch !== undefined) noteEpoch(world, node, lastEpoch);
+  followDecisions(world, node);
   const { watchers } = world;
   for (let i = 0; i < watchers.length; i++) {
     const { id, monitor, correctOnly } = watchers[i] as Watcher;
@@ -265,6 +268,16 @@ function checkNode(world: World, node: number, blamed: number): void {
     report(world, id, blamed, finding);
     if (isDecided(world) || world.usage.ignored !== null) return;
   }
+}
+
+function followDecisions(world: World, node: number): void {
+  const { decidedAtStart } = world.protocol as WithClassDetails;
+  if (decidedAtStart === undefined) return;
+  const state = world.nodes[node]?.state ?? null;
+  if (state === null) return;
+  const before = world.decisionsSoFar ?? { most: decidedAtStart };
+  const seen = world.protocol.observe(state);
+  world.decisionsSoFar = withObservation(before, node, seen, !world.isByzantine(node));
 }
 
 function checkClients(world: World): void {

@@ -1,4 +1,5 @@
 /** The interfaces of a world, its configuration and its directors. world.ts implements them. */
+import type { DecisionsSoFar } from './nodes/decisions-so-far.ts';
 import type { KnownEntry, KnownInRun } from './known.ts';
 import type { ClientsConfig } from './nodes/clients.ts';
 import type { DiskConfig } from './nodes/disk.ts';
@@ -42,6 +43,8 @@ export interface World extends WorldView {
   readonly shows?: Shows | undefined;
   /** A node that knew of a decision has crashed, so the states may no longer show any. */
   hasDeciderStopped?: boolean;
+  /** Only of a class that shows its decisions. */
+  decisionsSoFar?: DecisionsSoFar | undefined;
   /** Null if no node is Byzantine. */
   adversary: Adversary | null;
   lastFaultAt: number;

@@ -59,6 +59,7 @@ class Cluster implements World {
   readonly driver: World['driver'];
   readonly shows: World['shows'];
   hasDeciderStopped = false;
+  decisionsSoFar: World['decisionsSoFar'] = undefined;
   adversary: Adversary | null = null;
   lastFaultAt = 0;
   struck: World['struck'] = null;
@@ -137,6 +138,7 @@ class Cluster implements World {
       this.usage = parent.usage;
       this.isBeyondBounds = parent.isBeyondBounds;
       this.hasDeciderStopped = parent.hasDeciderStopped === true;
+      this.decisionsSoFar = parent.decisionsSoFar;
       this.counters = merged(parent.counters, { byKind: parent.counters.byKind.slice() });
       this.draws = parent.draws.fork(strategy);
       this.watchers = forkWatchers(parent.watchers);

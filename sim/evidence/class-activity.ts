@@ -7,6 +7,7 @@ import { byPlace } from './handlers.ts';
 
 interface Activity {
   readonly decidedRuns?: number;
+  readonly decidedAfterLeaderChangeRuns?: number;
   readonly functions?: number;
   readonly unreachedFunctions?: readonly {
     readonly name: string;
@@ -18,6 +19,9 @@ interface Activity {
 /** The share of fewer runs depends too much on the seed. */
 const ENOUGH_RUNS = 50;
 const LEAST_DECIDED_SHARE = 0.2;
+/** Far below the share of a right class, so that the seed does not matter. */
+const LEAST_SHARE_AFTER_CHANGE = 0.02;
+const ENOUGH_RUNS_FOR_CHANGES = 100;
 /** How many functions the line of a pass names. */
 const NAMED = 20;
 
@@ -25,6 +29,8 @@ export function classDecisionFacts({
   protocol,
   correctNodes,
   hasDeciderStopped,
+  nodes,
+  decisionsSoFar,
 }: World): RunFact[] {
   const { decidedAtStart } = protocol as WithClassDetails;
   if (decidedAtStart === undefined) return [];
@@ -33,20 +39,34 @@ export function classDecisionFacts({
     correctNodes.some(
       ({ state }) => state !== null && protocol.observe(state).decided > decidedAtStart,
     );
-  return [hasDecided ? 'class-decided' : 'class-undecided'];
+  const facts: RunFact[] = [hasDecided ? 'class-decided' : 'class-undecided'];
+  if (nodes.length > 1 && decisionsSoFar?.firstLeader !== undefined) facts.push('class-led');
+  if (hasDecided && decisionsSoFar?.hasDecidedUnderSuccessor) {
+    facts.push('class-decided-after-change');
+  }
+  return facts;
 }
 
 /** A test in which no run decided has another reason. */
 export function fewDecisionsGaps(tally: Readonly<Tally>): Reason[] {
-  const decided = tally['class-decided'] ?? 0;
-  const runs = decided + (tally['class-undecided'] ?? 0);
-  const areFew = decided > 0 && runs >= ENOUGH_RUNS && decided < LEAST_DECIDED_SHARE * runs;
-  if (!areFew) return [];
-  const gap = reason('few-runs-decided', { decided, runs });
+  const gap = decisionsGap(tally);
+  if (gap === null) return [];
   // A strict test with this gap prints no line of a pass, which would name these functions.
   const activity = activityIn(tally);
   if (!activity.unreachedFunctions?.length) return [gap];
   return [{ ...gap, message: `${gap.message}; ${functionsText(activity)}` }];
+}
+
+function decisionsGap(tally: Readonly<Tally>): Reason | null {
+  const decided = tally['class-decided'] ?? 0;
+  const runs = decided + (tally['class-undecided'] ?? 0);
+  if (decided === 0 || runs < ENOUGH_RUNS) return null;
+  if (decided < LEAST_DECIDED_SHARE * runs) return reason('few-runs-decided', { decided, runs });
+  // Only a search or a property sets out to depose leaders.
+  if (!tally.searched || !tally['class-led'] || runs < ENOUGH_RUNS_FOR_CHANGES) return null;
+  const afterChange = tally['class-decided-after-change'] ?? 0;
+  if (afterChange >= LEAST_SHARE_AFTER_CHANGE * runs) return null;
+  return reason('few-leader-changes', { decided: afterChange, runs });
 }
 
 export function activityIn(tally: Readonly<Tally>): Activity {
@@ -62,6 +82,9 @@ export function activityIn(tally: Readonly<Tally>): Activity {
   const showsDecisions = 'class-decided' in tally || 'class-undecided' in tally;
   return {
     ...(showsDecisions && { decidedRuns: tally['class-decided'] ?? 0 }),
+    ...('class-led' in tally && {
+      decidedAfterLeaderChangeRuns: tally['class-decided-after-change'] ?? 0,
+    }),
     ...(functions > 0 && { functions, unreachedFunctions }),
   };
 }

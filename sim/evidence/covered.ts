@@ -23,6 +23,8 @@ export interface Covered {
   readonly highestDecided?: number;
   /** In how many runs a node of a class decided something; absent if it shows no decisions. */
   readonly decidedRuns?: number;
+  /** In how many of them it did so after a change of leader; absent if no node ever led. */
+  readonly decidedAfterLeaderChangeRuns?: number;
   /** How many named functions the files of a class have; absent for other subjects. */
   readonly functions?: number;
   /** Those of them that no run called. */
@@ -116,8 +118,7 @@ export function coveredText(covered: Covered): string {
     faultsText(faults),
     requests === undefined ? operationsText(operations) : requestsText(requests),
     covered.withoutClients && NO_REPLY_CHECKED,
-    covered.decidedRuns !== undefined &&
-      `${number(covered.decidedRuns)} of ${played} decided something`,
+    decisionsText(covered, played),
     highestDecided !== undefined && `decided up to position ${number(highestDecided)}`,
     covered.excused && excusedText(covered.excused),
     raftRuns !== undefined && `Raft's five invariants were on in ${number(raftRuns)} of ${played}`,
@@ -134,6 +135,14 @@ export function coveredText(covered: Covered): string {
     newStates === true && 'the last runs still found new states',
   ];
   return parts.filter(Boolean).join('; ');
+}
+
+function decisionsText(covered: Covered, played: string): string {
+  const { decidedRuns, decidedAfterLeaderChangeRuns: afterChange } = covered;
+  if (decidedRuns === undefined) return '';
+  const text = `${number(decidedRuns)} of ${played} decided something`;
+  if (afterChange === undefined || decidedRuns === 0) return text;
+  return `${text}, ${number(afterChange)} after a change of leader`;
 }
 
 const TENTH_MS = 100;

@@ -11,6 +11,7 @@ import { lieFacts } from './lies.ts';
 import { outageExitFacts } from './outage-exits.ts';
 import { deadlineFacts } from './progress.ts';
 import { idleFacts, positionFacts, protocolFacts } from './protocol-facts.ts';
+import { tallyPackages } from './slow-packages.ts';
 
 export function addTally(sum: Tally, part: Readonly<Record<string, number>>): void {
   for (const [name, n] of Object.entries(part)) addFact(sum, name as RunFact, n);
@@ -80,6 +81,7 @@ export function tallyRun(of: WithNodes, world: World, tally: Tally = {}): Tally 
     for (const fact of availabilityFacts(scenario, world)) addFact(tally, fact);
     for (const fact of positionFacts(world)) addFact(tally, fact);
     for (const fact of classDecisionFacts(world)) addFact(tally, fact);
+    tallyPackages(world, tally);
     for (const fact of idleFacts(scenario, world)) addFact(tally, fact);
     for (const fact of protocolFacts(scenario, world)) addFact(tally, fact);
   }

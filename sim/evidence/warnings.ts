@@ -14,6 +14,7 @@ import { nothingToCheckWarnings } from './nothing-to-check.ts';
 import { progressWarnings } from './progress.ts';
 import { raftReasons } from './raft-inconclusive.ts';
 import { reason, rowOf, type Reason, isStrict } from '../reasons/index.ts';
+import { slowPackageWarnings } from './slow-packages.ts';
 import { suspiciousSteps } from './suspicious-steps.ts';
 import { unmetNeeds, unusedSettings } from './unused-settings.ts';
 
@@ -60,6 +61,7 @@ export function warningsOf(scenario: Scenario, tally: Readonly<Tally>): Reason[]
     ),
     ...lieWarnings(tally),
     ...backlogWarnings(tally),
+    ...slowPackageWarnings(tally),
     ...undecidedRestarts(tally),
     ...namesIn(tally, 'ended-early').map((invariant) =>
       reason('check-ended-early', { invariant, runs: countOf(tally, 'ended-early', invariant) }),

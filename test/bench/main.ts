@@ -22,6 +22,11 @@ const benches: Readonly<Record<string, Bench>> = {
     what: 'one Raft as a class and as a protocol: runs per second, and the time to ten bugs',
     run: async () => (await import('./class/measure.ts')).classBench(),
   },
+  'class-packages': {
+    what: 'how much faster a class is with a shared package (goal: 2 wherever that is advised)',
+    onRequest: true,
+    run: async () => (await import('./class-packages.ts')).classPackagesBench(values.only),
+  },
   'own-module': {
     what: "events per CPU second of Raft as a user's module, beside the built-in one (goal: 0.8)",
     run: async () => (await import('./own-module.ts')).ownModuleBench(),

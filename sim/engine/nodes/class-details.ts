@@ -16,9 +16,17 @@ export interface ClassDetails {
   readonly source: () => CallSource | undefined;
 }
 
+export interface ClassPackages {
+  /** The characters of source that each start of a node evaluates, by package. */
+  readonly evaluated: ReadonlyMap<string, number>;
+  /** The module's `sharedPackages`. */
+  readonly shared: ReadonlySet<string>;
+}
+
 export interface WithClassDetails<State = object> {
   /** The positions that are decided without any command. Absent if it shows no decisions. */
   readonly decidedAtStart?: number;
+  readonly packages?: ClassPackages;
   /** About the inputs after the first `steps`. */
   detailsSince?(state: State, steps: number): ClassDetails;
 }

@@ -67,6 +67,12 @@ export type PlainKind =
   | 'class-decided'
   /** None did, although the class shows decisions. */
   | 'class-undecided'
+  /** One of several nodes of such a class has led. */
+  | 'class-led'
+  /** A further position was decided after another node had become the leader. */
+  | 'class-decided-after-change'
+  /** An event of a class that loads packages. */
+  | 'class-events'
   /** A check of progress passed only because the class may be single-decree consensus. */
   | 'single-decision'
   /** A replica reconnected with unsaved edits. */
@@ -92,6 +98,10 @@ export interface NamedFacts {
   'decided-up-to': number;
   /** This invariant was left untested. */
   open: string;
+  /** A node of a class evaluated a character of this package's source. */
+  'package-evaluated': string;
+  /** The nodes of that class shared this package. */
+  'package-shared': string;
   /** `postgres()` used this engine. */
   engine: string;
   /** Why a workload reached no result. */

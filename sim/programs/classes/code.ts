@@ -39,6 +39,21 @@ export function sourceWith(name: string, exports: object): Source {
   };
 }
 
+/** A property of `scenarios` asks for each value, and `text` may read the file. */
+const sizes = new WeakMap<Source, number>();
+
+/** The characters of source in these files, by package. */
+export function packageSizesOf(files: readonly Source[]): Map<string, number> {
+  const byPackage = new Map<string, number>();
+  for (const file of files) {
+    if (file.package === null) continue;
+    const size = sizes.get(file) ?? file.text?.().length ?? 0;
+    sizes.set(file, size);
+    byPackage.set(file.package, (byPackage.get(file.package) ?? 0) + size);
+  }
+  return byPackage;
+}
+
 /** Throws a `BundleError` for code that does not compile. */
 export function compileClass(name: string, path: string): ClassCode {
   const realm = getRealmNow();

@@ -1,5 +1,6 @@
 /** Starts nodes outside any run, to learn what the module exports and what a node observes. */
 import { nodeName, type Plain } from '../../engine/index.ts';
+import type { Source } from '../node/index.ts';
 import { sourceWith, type ClassCode } from './code.ts';
 import { CREATE, mistake } from './errors.ts';
 import type { Signer } from './host.ts';
@@ -20,6 +21,8 @@ export interface Probed {
   readonly seen: Fields;
   readonly takesCommands: boolean;
   readonly deduplicates: boolean;
+  /** The files that a node has evaluated for its start, without those of shared packages. */
+  readonly files: readonly Source[];
 }
 
 export function exportsOf(code: ClassCode): Exports {
@@ -60,10 +63,11 @@ function probeOne(code: ClassCode, start: Start): Probed {
       if (output.kind === 'timer') timers.set(`${output.name}/${output.key}`, output);
     }
     if (inputs.failure !== null) throw inputs.failure;
-    const { node, seen } = inputs.live ?? {};
-    if (node && seen) {
+    const { node, seen, process } = inputs.live ?? {};
+    if (node && seen && process) {
       const takesCommands = node.submit !== undefined;
-      return { seen, takesCommands, deduplicates: node.deduplicates === true };
+      const files = [...process.instance.own.files.keys()];
+      return { seen, takesCommands, deduplicates: node.deduplicates === true, files };
     }
     const armed = inputs.isWriting ? [] : [...timers.values()].filter(({ at }) => at !== null);
     const [next] = armed.toSorted((a, b) => Number(a.at) - Number(b.at));

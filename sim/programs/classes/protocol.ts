@@ -4,7 +4,7 @@ import { finish, mix, mixString } from '../../engine/index.ts';
 import type { Effects, Plain, Protocol, WithWork, WorkEffects } from '../../engine/index.ts';
 import type { WithClassDetails } from '../../engine/index.ts';
 import { cautiousClient } from './client.ts';
-import type { ClassCode } from './code.ts';
+import { packageSizesOf, type ClassCode } from './code.ts';
 import { detailsSince } from './details.ts';
 import { mistake } from './errors.ts';
 import { stopAfterWrite } from './failed-writes.ts';
@@ -119,6 +119,7 @@ export function classProtocol(code: ClassCode, probed: Probed): ClassProtocol {
         summary: ({ $inputs }) => describeFields($inputs.last?.seen ?? {}),
       }),
     takeSteps,
+    packages: { evaluated: packageSizesOf(probed.files), shared: code.shared.packages },
     detailsSince: ({ $inputs }, steps) => detailsSince($inputs, steps),
     ...(decides && { decidedAtStart: probed.takesCommands ? decidedAtStart : 0 }),
   };

@@ -111,6 +111,15 @@ export const ruleRows = {
     isGap: true,
     since: '0.10.0',
   },
+  'few-leader-changes': {
+    message: [
+      'only {decided} of {runs} runs decided anything after a change of leader, so that is hardly',
+      'tested; check that a node times out and takes over, and that `faults` and `bounds` allow',
+      'it, or observe no `role` if the leader is fixed',
+    ],
+    isGap: true,
+    since: '0.11.0',
+  },
   'nothing-decided': {
     message: [
       'no node decided anything in any run: `decided` of observe() stayed 0;',

@@ -39,6 +39,15 @@ export const searchRows = {
     isGap: true,
     since: '0.11.0',
   },
+  'packages-slow': {
+    message: [
+      'each start of a node loads {packages} again, which probably takes most of the time;',
+      "if that code keeps no state, write in the class's module:",
+      'export const sharedPackages = {list}',
+    ],
+    isGap: false,
+    since: '0.11.0',
+  },
   'violated-beyond-bounds': {
     message: [
       '{invariants} was violated, but only after a run had left its bounds;',

@@ -40,6 +40,11 @@ const seldomDeciding = `export default () => {
   return { receive() {}, observe: () => ({ decisions }) };
 };`;
 
+const neverTakingOver = `export default (host) => {
+  const state = { role: host.id === 'n1' ? 'leader' : 'follower', decisions: [1] };
+  return { receive() {}, observe: () => state };
+};`;
+
 const sharingCounter: Files = {
   'node_modules/ids/index.js': 'let n = 0; module.exports = () => ++n;',
   'own.mjs': `import nextId from 'ids';
@@ -68,6 +73,11 @@ export const ofModules: Examples = {
     own(right, 'protocol.observe = () => ({ log: null, quorum: 2, decided: 0 });'),
   ),
   'few-runs-decided': search(60, ALONE, own(seldomDeciding)),
+  'few-leader-changes': search(100, OWN, own(neverTakingOver)),
+  'packages-slow': search(40, OWN, {
+    ...own("import 'large';", neverTakingOver),
+    'node_modules/large/index.js': `module.exports = '${'-'.repeat(2_000_000)}';`,
+  }),
   'end-unreached': search(
     2,
     { ...OWN, duration: '1h' },
