@@ -3,7 +3,7 @@ export { acknowledgedSurvives, describeAt, isSameEntry } from './acknowledged.ts
 export { agreement, type AgreementOptions, type Decisions } from './agreement.ts';
 export { earlyWarning, peersToCheck, syncedBy, warning } from './early-warning.ts';
 export { ask, hooksOf, type Hooks } from './hooks.ts';
-export { nodeIdOf } from './nodes.ts';
+export { hasLostSyncedData, nodeIdOf } from './nodes.ts';
 export { Positions } from './positions.ts';
 export { ProgressMonitor, timeoutsMs, type Mark, type Progress } from './progress.ts';
 export { Settled } from './settled.ts';
@@ -22,3 +22,5 @@ export type { StepRule } from './raft/steps/rule.ts';
 export { VoteCount } from './raft/steps/vote-count.ts';
 export { isCountExcused, type Electorates } from './raft/steps/voters.ts';
 export { isOnAmong, stepRules } from './raft/steps/watch.ts';
+export { namedVoting, unaskedVoting, voting, VOTING_FIELDS } from './voting/index.ts';
+export type { VoteSource } from './voting/index.ts';

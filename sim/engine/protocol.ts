@@ -214,6 +214,13 @@ export interface Observation {
   readonly quorum?: number;
   /** The nodes that may lead; default: all voters. Progress needs one that reaches its quorums. */
   readonly eligible?: readonly NodeId[];
+  /** For `consensus/voting`, this and the next five are as a class observes them. */
+  readonly decisions?: unknown;
+  readonly promised?: unknown;
+  readonly accepted?: unknown;
+  readonly compacted?: unknown;
+  readonly prepareQuorum?: unknown;
+  readonly acceptQuorum?: unknown;
 }
 
 export interface Protocol<

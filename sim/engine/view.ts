@@ -18,6 +18,12 @@ export interface NodeView {
   readonly incarnation: number;
   /** Whether what it sends now waits for a write. A view that a test builds may omit it. */
   readonly waitsForDisk?: boolean;
+  /** Whether any write is open, also one that holds no message back. */
+  readonly isWriting?: boolean;
+  /** Equals `eventIndex` if the node has sent a message in this event. */
+  readonly sentAt?: number | undefined;
+  /** Equals `eventIndex` if the node has begun a write in this event. */
+  readonly wroteAt?: number | undefined;
 }
 
 export interface WorldView {

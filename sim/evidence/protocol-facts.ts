@@ -54,6 +54,7 @@ function isBuiltIn(id: string): boolean {
   builtInIds ??= new Set([
     ...invariants().map(({ invariant }) => invariant.id),
     ...RAFT_EARLY_WARNINGS,
+    'consensus/voting',
   ]);
   return builtInIds.has(id) || id.startsWith('state-machine/');
 }

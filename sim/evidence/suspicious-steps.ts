@@ -14,5 +14,7 @@ export function suspiciousSteps(tally: Readonly<Tally>): Reason[] {
   const exceptions = recordsIn(tally, 'unhandled-exception')
     .slice(0, MOST_EXCEPTIONS)
     .map(({ program, exception }) => reason('unhandled-exception', { program, exception }));
-  return [...steps, ...exceptions];
+  const runs = tally['voting-rule-broken'];
+  const votes = runs === undefined ? [] : [reason('voting-rule-broken', { runs })];
+  return [...steps, ...votes, ...exceptions];
 }

@@ -12,6 +12,9 @@ export type Wanted = Partial<
     Pick<Scenario, 'mutants' | 'expect' | 'default_clients' | 'programs' | RuleKind>
 >;
 
+/** A list of only these adds to the defaults: a test that asks for them still wants the rest. */
+const ADDITIONS: readonly string[] = [MEMBER_PROGRESS, 'consensus/voting'];
+
 /** All invariants that are available for this protocol. */
 export function knownInvariants(entry: ProtocolEntry, catalogue: Catalogue): readonly Invariant[] {
   const { invariants, unpromised = [] } = entry;
@@ -28,8 +31,9 @@ export function chosenIds(
   catalogue: Catalogue,
 ): readonly string[] {
   const { invariants: named = [], options = {} } = wanted;
-  // A test that asks a class for progress still wants its safety checked.
-  const isAddition = named.length === 1 && named[0] === MEMBER_PROGRESS;
+  const isDefault = (id: string): boolean => entry.invariants.some((one) => one.id === id);
+  const isAddition =
+    named.length > 0 && named.every((id) => ADDITIONS.includes(id) && !isDefault(id));
   const invariants = isAddition ? undefined : wanted.invariants;
   const waived = entry.waives?.(options) ?? [];
   const expected = typeof wanted.expect === 'object' ? Object.keys(wanted.expect) : [];

@@ -148,7 +148,7 @@ export const layers: readonly Layer[] = [
     folder: 'sim/load/registry',
     may: [
       ...sim('scenario faults history engine cluster compose maelstrom compiled values io'),
-      ...sim('classes replicas rules'),
+      ...sim('classes replicas rules suggest'),
       'protocols',
       'invariants',
     ],

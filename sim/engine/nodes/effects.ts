@@ -232,6 +232,7 @@ export class NodeActions implements Effects<AnyMessage, string> {
     if (index === undefined) {
       throw new Error(`there is no node ${to}; the nodes are n1 to n${this.nodes.length}`);
     }
+    this.node.sentAt = this.world.eventIndex;
     this.emit(EventKind.message, index, message);
   }
 
@@ -273,6 +274,7 @@ export class NodeActions implements Effects<AnyMessage, string> {
     const { world, node } = this;
     const disk = node.disk;
     const token = disk.nextToken++;
+    node.wroteAt = world.eventIndex;
     const { state } = node;
     this.copier ??= copierOf(world.protocol.durable);
     const fields = state === null ? this.first : this.copier(state, disk.durable);

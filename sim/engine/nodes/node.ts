@@ -42,6 +42,8 @@ export class NodeRuntime implements NodeView {
   timers: Timers = new Map();
   clock = new Clock();
   disk = new Disk();
+  sentAt?: number | undefined = undefined;
+  wroteAt?: number | undefined = undefined;
   /** Slots of events that came due while the node was paused or without power, in order. */
   held: number[] = [];
   /** The inactive instance with this identity; see twin.ts. */
@@ -61,6 +63,10 @@ export class NodeRuntime implements NodeView {
 
   get waitsForDisk(): boolean {
     return this.disk.blocked;
+  }
+
+  get isWriting(): boolean {
+    return this.disk.writes.length > 0;
   }
 
   get durable(): object | null {

@@ -73,6 +73,8 @@ export type PlainKind =
   | 'class-decided-after-change'
   /** An event of a class that loads packages. */
   | 'class-events'
+  /** A step broke a rule of `consensus/voting`, which the test has not named. */
+  | 'voting-rule-broken'
   /** A check of progress passed only because the class may be single-decree consensus. */
   | 'single-decision'
   /** A replica reconnected with unsaved edits. */

@@ -8,6 +8,7 @@ import { guardedEntry, guardedProtocol } from './guard.ts';
 import { guardedInvariants } from './guard-invariants.ts';
 import type { Module } from './load-module.ts';
 import { observesRaft, withRaft } from './own-raft.ts';
+import { withVoting } from './own-voting.ts';
 import { plainInvariants } from '../../rules/index.ts';
 
 /** Converts a module's exports to a catalogue entry, or returns an error message. */
@@ -18,7 +19,8 @@ export function entryOf(name: string, module: Module, known: Catalogue): Protoco
   if (isObject(entry) && 'create' in entry && 'options' in entry) {
     const missing = lacking(entry, entryParts);
     if (missing !== null) return `the "entry" of the module ${name} has no ${missing}`;
-    return withRaft(guardedEntry(name, { ...(entry as unknown as ProtocolEntry), name }), false);
+    const guarded = guardedEntry(name, { ...(entry as unknown as ProtocolEntry), name });
+    return withVoting(withRaft(guarded, false));
   }
   if (isObject(protocol) && 'onMessage' in protocol && 'start' in protocol) {
     const missing = lacking(protocol, protocolParts);
@@ -26,7 +28,7 @@ export function entryOf(name: string, module: Module, known: Catalogue): Protoco
     const own = wrap(name, guardedProtocol(name, protocol as unknown as AnyProtocol), module);
     if (typeof own === 'string') return own;
     const whole = 'defaultOptions' in module ? own : inheriting(own, known);
-    return withRaft(whole, observesRaft(protocol as unknown as AnyProtocol));
+    return withVoting(withRaft(whole, observesRaft(protocol as unknown as AnyProtocol)));
   }
   return `the module ${name} exports neither "protocol" (a Protocol) nor "entry" (a ProtocolEntry)`;
 }
@@ -53,7 +55,7 @@ export function classEntry(
   given: Module = {},
 ): ProtocolEntry | string {
   try {
-    const { protocol, exported, fields, invariants, unpromised, searchRequests } = load({
+    const { protocol, exported, fields, invariants, unpromised, searchRequests, voters } = load({
       name,
       path,
       ...startIn(scenario),
@@ -70,7 +72,7 @@ export function classEntry(
         'or add a workload'
       );
     }
-    return {
+    const entry: ProtocolEntry = {
       ...own,
       consistency: 'linearizable',
       invariants: all,
@@ -78,6 +80,7 @@ export function classEntry(
       searchRequests,
       nodeKind: classKind,
     };
+    return withVoting(entry, { ...voters, fields: () => fields });
   } catch (error) {
     if (isSimulatorBug(error) || !(error instanceof Error)) throw error;
     if (error.name === 'ModuleError') return error.message;

@@ -1,8 +1,8 @@
 /** Detects that a user's protocol is a Raft implementation, and adds Raft's invariants. */
 import { anyRaft, everyNode, isRaftObservation, stepRules } from '../../../invariants/index.ts';
 import { timed, World } from '../../engine/index.ts';
-import type { AnyProtocol, Invariant, WorldConfig } from '../../engine/index.ts';
-import type { ProtocolEntry } from '../../scenario/index.ts';
+import type { AnyProtocol, Invariant, Observation, WorldConfig } from '../../engine/index.ts';
+import type { ProtocolEntry, Scenario } from '../../scenario/index.ts';
 
 export const RAFT_EARLY_WARNINGS: readonly string[] = stepRules.map(({ id }) => id);
 
@@ -32,14 +32,12 @@ export function withRaft(entry: ProtocolEntry, isDefault: boolean): ProtocolEntr
 type Configure = NonNullable<ProtocolEntry['configure']>;
 
 function addingIfObserved(entry: ProtocolEntry, safety: readonly Invariant[]): Configure {
-  const isRaftByOptions = new Map<string, boolean>();
+  const observationsIn = firstObservations();
   return (given, scenario) => {
     const config = entry.configure?.(given, scenario) ?? given;
     if (scenario.invariants !== undefined) return config;
-    const key = JSON.stringify(scenario.options);
-    const isRaft = isRaftByOptions.get(key) ?? startsAsRaft(config);
-    isRaftByOptions.set(key, isRaft);
-    if (!isRaft) return config;
+    const seen = observationsIn(config, scenario);
+    if (seen.length < config.nodes || !seen.every(isRaftObservation)) return config;
     const showsHarm = typeof scenario.expect === 'object' || scenario.mutants.length > 0;
     const added = safety.filter(
       ({ id, isEarlyWarning }) =>
@@ -49,13 +47,24 @@ function addingIfObserved(entry: ProtocolEntry, safety: readonly Invariant[]): C
   };
 }
 
-function startsAsRaft(config: WorldConfig): boolean {
+/** Returns what the nodes observe at their start. It starts them once for each setting. */
+export function firstObservations(): (config: WorldConfig, scenario: Scenario) => Observation[] {
+  const known = new Map<string, Observation[]>();
+  return (config, { options }) => {
+    const key = JSON.stringify([config.nodes, options]);
+    const seen = known.get(key) ?? observedAtStart(config);
+    known.set(key, seen);
+    return seen;
+  };
+}
+
+function observedAtStart(config: WorldConfig): Observation[] {
   try {
     const bare = { ...config, invariants: [], clients: null, director: null, adversary: null };
     const { nodes, protocol } = new World(bare, timed);
-    return nodes.every(({ state }) => state !== null && isRaftObservation(protocol.observe(state)));
+    return nodes.flatMap(({ state }) => (state === null ? [] : protocol.observe(state)));
   } catch {
     // The run itself meets the same error, and reports it with its seed.
-    return false;
+    return [];
   }
 }

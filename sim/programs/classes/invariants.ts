@@ -1,8 +1,10 @@
 /** Chooses the invariants that the observation of a node allows. */
 import { agreement, anyRaft, everyNode, type Decisions } from '../../../invariants/index.ts';
-import type { ServerObservation } from '../../../invariants/index.ts';
+import type { ServerObservation, VoteSource } from '../../../invariants/index.ts';
 import type { Invariant, Monitor, World, WorldView } from '../../engine/index.ts';
 import { everyMemberDecides } from '../../faults/index.ts';
+import type { ClassCode } from './code.ts';
+import { mistake } from './errors.ts';
 import { compareCommands, comparingHiddenFields } from './hidden-fields.ts';
 import { shapeOf } from './observation.ts';
 import type { Probed } from './probe.ts';
@@ -11,6 +13,7 @@ import type { ClassState } from './protocol.ts';
 export interface Checks {
   readonly invariants: readonly Invariant[];
   readonly unpromised: readonly Invariant[];
+  readonly voters: VoteSource;
 }
 
 function inputsAt({ nodes }: WorldView, node: number): ClassState['$inputs'] | undefined {
@@ -23,13 +26,22 @@ function syncedObservation(world: WorldView, node: number): ServerObservation | 
   return view?.observation ?? null;
 }
 
-export function invariantsFor(probed: Probed): Checks {
+function votersOf(code: ClassCode): VoteSource {
+  return {
+    observe: ({ $inputs }: ClassState) => $inputs.last?.seen ?? null,
+    isWorking: ({ $inputs }: ClassState) => $inputs.synced.openWork > 0,
+    mistake: (text) => mistake(code, 'observe', text),
+  };
+}
+
+export function invariantsFor(code: ClassCode, probed: Probed): Checks {
+  const voters = votersOf(code);
   const { seen } = probed;
   const shape = shapeOf(seen);
   const agreed = 'decisions' in seen ? [agreementFor(probed)] : [];
   const showsDecisions = shape === 'raft' || 'decisions' in seen;
   const progress = probed.takesCommands && showsDecisions ? [everyMemberDecides] : [];
-  if (shape === 'other') return { invariants: agreed, unpromised: progress };
+  if (shape === 'other') return { invariants: agreed, unpromised: progress, voters };
   const { invariants, unpromised } = anyRaft(true, {
     ...everyNode,
     read: syncedObservation,
@@ -41,6 +53,7 @@ export function invariantsFor(probed: Probed): Checks {
   return {
     invariants: [...invariants.filter(applies), ...agreed],
     unpromised: [...unpromised, ...progress],
+    voters,
   };
 }
 

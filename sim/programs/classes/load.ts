@@ -63,7 +63,7 @@ export function loadClass({ name, path, nodes, options }: ClassRequest): LoadedC
     protocol: coverage.watch(erase(classProtocol(code, probed))),
     exported,
     fields: Object.keys(probed.seen),
-    ...invariantsFor(probed),
+    ...invariantsFor(code, probed),
   };
 }
 

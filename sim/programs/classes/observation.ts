@@ -23,7 +23,8 @@ export function observationOf(seen: Fields, shape: Shape): ServerObservation | s
   }
   if (shape === 'raft') return countsFromZero(seen) ? FROM_ZERO : readRaftState(seen);
   const decided = Object.values(decisions).filter((value) => value !== null).length;
-  const { quorum } = seen;
+  // A quorum of the larger size can both elect and decide.
+  const { quorum = Math.max(Number(seen['prepareQuorum']), Number(seen['acceptQuorum'])) } = seen;
   const stated = typeof quorum === 'number' && Number.isInteger(quorum) && quorum > 0 && { quorum };
   if (shape === 'election') {
     const server = readRaftState({ ...seen, commitIndex: 0, log: [] });

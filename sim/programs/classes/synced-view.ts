@@ -16,6 +16,8 @@ interface Held {
 
 export class SyncedView {
   observation: ServerObservation | null = null;
+  /** How many reads and other pieces of work have begun and not ended. */
+  openWork = 0;
   private begun = 0;
   private ended = 0;
   /** The number of the latest synchronous write. */
@@ -30,9 +32,11 @@ export class SyncedView {
   /** `observation` is null if the step has not changed it. */
   afterStep(input: Input, outputs: readonly Output[], observation: ServerObservation | null): void {
     if (input.kind === 'written') this.ended++;
+    if (input.kind === 'work') this.openWork--;
     let beforeSend = Infinity;
     for (const output of outputs) {
       if (output.kind === 'send') beforeSend = Math.min(beforeSend, this.barrier);
+      if (output.kind === 'work') this.openWork++;
       if (output.kind !== 'write') continue;
       this.begun++;
       if (output.barrier) this.barrier = this.begun;

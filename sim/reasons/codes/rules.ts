@@ -227,6 +227,15 @@ export const ruleRows = {
     ],
     isGap: true,
   },
+  'voting-rule-broken': {
+    message: [
+      'a promise, vote or decision broke a rule of consensus/voting in {runs} of the runs;',
+      'add that id to `invariants` to fail the test, or to `skip` if the rules do not apply',
+    ],
+    isGap: false,
+    isAboutStep: true,
+    since: '0.11.0',
+  },
   'symbol-not-compared': {
     message: [
       'the {values} of two nodes differ only under {field}, which Schism does not compare;',

@@ -110,6 +110,7 @@ export class LightEffects implements Effects<AnyMessage, string> {
     const { world, node } = this;
     const to = this.nodes.indexOf(receiver);
     if (to < 0) throw new Error(`there is no node ${receiver}`);
+    node.sentAt = world.eventIndex;
     if (this.isLiar) {
       world.post({
         kind: 'message',
@@ -145,6 +146,7 @@ export class LightEffects implements Effects<AnyMessage, string> {
     const { node, disk } = this;
     const { copier, world } = this.world.origin;
     const token = node.nextToken++;
+    node.wroteAt = this.world.eventIndex;
     const fields = node.state === null ? (this.first ??= {}) : copier(node.state, node.durable);
     if (disk === null || this.isLiar) {
       node.durable = fields;

@@ -9,6 +9,8 @@ export class LightNode implements NodeView {
   durable: object | null;
   incarnation: number;
   waitsForDisk = false;
+  sentAt?: number | undefined = undefined;
+  wroteAt?: number | undefined = undefined;
   /** The writes in progress. Null if each completes within the step that began it. */
   slowDisk: Disk | null = null;
   /** The armed timers, in the order in which they were set. */
@@ -23,6 +25,10 @@ export class LightNode implements NodeView {
     this.incarnation = model.incarnation;
     this.timers = timers;
     this.nextToken = nextToken;
+  }
+
+  get isWriting(): boolean {
+    return this.slowDisk !== null && this.slowDisk.writes.length > 0;
   }
 
   get status(): NodeStatus {

@@ -25,7 +25,7 @@ function meantBy(word: string, known: readonly string[]): string[] {
 }
 
 /** The first of the closest names, if it is at most `mostEdits` away. */
-function misspelt(word: string, known: readonly string[], mostEdits: number): string[] {
+export function misspelt(word: string, known: readonly string[], mostEdits: number): string[] {
   // Another number, such as that of a later release, is no typo.
   if (/^[\d.]+$/.test(word)) return known.includes(word) ? [word] : [];
   let best: string[] = [];

@@ -111,6 +111,14 @@ export const ofModules: Examples = {
       return { receive() {}, observe: () => ({ decisions: [1] }) };
     };`),
   ),
+  'voting-rule-broken': run(
+    OWN,
+    own(`export default () => {
+      const decisions = [];
+      setTimeout(() => decisions.push(1), 100);
+      return { receive() {}, observe: () => ({ decisions, promised: 0, accepted: [] }) };
+    };`),
+  ),
   'symbol-not-compared': run(
     OWN,
     own(`export default (host) => {

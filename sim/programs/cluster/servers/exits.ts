@@ -1,4 +1,5 @@
 /** The exits that real servers make by themselves, and which of them are held against a server. */
+import { hasLostSyncedData } from '../../../../invariants/index.ts';
 import { accepts, runFact, withoutValues } from '../../../engine/index.ts';
 import type { ExitEffects, ExitLog, Finding, Invariant, Monitor } from '../../../engine/index.ts';
 import type { RunFact, World } from '../../../engine/index.ts';
@@ -131,16 +132,9 @@ export function exitsIn({ exits = null }: World): Logged[] {
   return all;
 }
 
-/** After these, a disk lacks what the server had synced, and to stop is right. */
-const DAMAGE = new Set<unknown>(['wipe', 'destroy', 'corrupt', 'corrupt-entry', 'lying-fsync']);
-
+/** A server whose disk lacks what it had synced is right to stop. */
 function isDamaged({ struck, exit }: Logged): boolean {
-  for (let link = struck; link !== null; link = link.before) {
-    const { done } = link;
-    const isHit = [done['nodes']].flat().includes(exit.server.node.host);
-    if (isHit && Object.values(done).some((value) => DAMAGE.has(value))) return true;
-  }
-  return false;
+  return hasLostSyncedData(struck, exit.server.node.host);
 }
 
 /** Times, addresses and indexes differ from run to run. */

@@ -11,16 +11,25 @@ export const defaultOptions = { bugs: [] };
 export default function createNode(
   host: Host<Message<unknown>, Stored>,
 ): HostedNode<Message<unknown>> {
-  let decisions: unknown[] = [];
-  const paxos = new MultiPaxos({
+  let decisions: Record<number, unknown> = {};
+  /** `apply` gets neither no-ops nor changes of members. */
+  function everySlot(): object {
+    const learner = paxos['learner'];
+    for (const [slot, value] of learner['chosen']) {
+      if (slot > learner.applied) continue;
+      decisions[slot] ??= value.kind === 'members' ? value : { kind: 'noop' };
+    }
+    return decisions;
+  }
+  const paxos: MultiPaxos<unknown> = new MultiPaxos({
     id: host.id,
     members: host.nodes,
     send: host.send,
     storage: storageOn(host.disk),
-    apply: (command) => decisions.push(command),
+    apply: (command, slot) => (decisions[slot] = { kind: 'command', command }),
     snapshots: {
       every: 3,
-      take: () => JSON.stringify(decisions),
+      take: () => JSON.stringify(everySlot()),
       restore: (state) => (decisions = JSON.parse(state)),
     },
     bugs: new Set(host.options['bugs']),
@@ -37,7 +46,10 @@ export default function createNode(
       return paxos.propose(command);
     },
     observe: () => ({
-      decisions,
+      decisions: everySlot(),
+      promised: paxos['acceptor'].promise,
+      accepted: Object.fromEntries(paxos['acceptor'].votes.map((vote) => [vote.slot, vote])),
+      compacted: paxos['learner'].snapshot.slot,
       role: paxos.isLeader ? 'leader' : 'follower',
       view: paxos['highest'][0],
       electorates: [paxos.members],

@@ -1,0 +1,178 @@
+/** Checks the rules of voting after each event of a correct node. */
+import { exactText } from '../../sim/engine/index.ts';
+import type { Finding, Monitor, NodeView, World, WorldView } from '../../sim/engine/index.ts';
+import { hasLostSyncedData } from '../nodes.ts';
+import { Acceptor, withdrawVotes } from './acceptor.ts';
+import { FieldReader, isCompacted, type Observed, type Shown } from './fields.ts';
+import { Ledger } from './ledger.ts';
+import { hasTooManyLiars, including } from './quorums.ts';
+import { decisionWithoutQuorum, unsafeVote } from './safety.ts';
+import type { Step } from './step.ts';
+
+/** How the monitor reads one kind of node. */
+export interface VoteSource {
+  /** Null while the node starts. A frozen result must be frozen in all its parts. */
+  observe(state: object, world: WorldView): Observed | null;
+  /** Whether the node waits for a read or other work, after which it may load or write. */
+  isWorking(state: object): boolean;
+  /** The error for a mistake in `observe`. */
+  mistake(text: string): Error;
+}
+
+const ORDER_OF_PAIRS = { text: 'in one round, the ballot of the greater node counts as higher' };
+
+export class VotingMonitor implements Monitor {
+  /** Whether the votes of a decision were counted. */
+  judged = false;
+  /** Why the last observation does not fit. The monitor cannot go on then. */
+  problems: readonly string[] = [];
+  /** A fault that the protocol need not tolerate has broken a rule. */
+  private isExcused = false;
+  private readonly source: VoteSource;
+  private ledger = new Ledger();
+  private acceptors: Acceptor[] = [];
+  /** The restarted nodes that may still be loading their state. Replaced, never changed. */
+  private loading: readonly number[] = [];
+  /** By node, its first decisions that wait for its disk. A crash undoes them. */
+  private unsynced: (readonly string[] | undefined)[] = [];
+  /** The positions that were decided from the start. Replaced, never changed. */
+  private initial: ReadonlySet<string> = new Set();
+
+  constructor(source: VoteSource) {
+    this.source = source;
+  }
+
+  afterEvent(world: WorldView, node: number): Finding | null {
+    const view = world.nodes[node] as NodeView;
+    this.followDisk(view);
+    if (view.state === null || this.isExcused) return null;
+    const observed = this.source.observe(view.state, world);
+    if (observed === null) return null;
+    const acceptor = (this.acceptors[node] ??= new Acceptor());
+    const isWorking = this.source.isWorking(view.state);
+    const isStart = acceptor.incarnation !== view.incarnation;
+    if (isStart) {
+      const others = this.loading.filter((other) => other !== node);
+      this.loading = isWorking && view.incarnation > 0 ? [...others, node] : others;
+      if (this.loading.includes(node)) return null;
+      acceptor.incarnation = view.incarnation;
+      acceptor.dropPending();
+    }
+    const step = this.stepOf(world, view, observed, isStart);
+    if (this.problems.length > 0) return null;
+    const finding = step && this.check(step, acceptor);
+    const now = this.ledger.shown[node] as Shown;
+    if ((world as World).nodes[node]?.disk.refusal) acceptor.dropPending();
+    acceptor.endStep(now, isWorking || view.isWriting === true);
+    if (finding === null) return null;
+    this.isExcused =
+      hasTooManyLiars(world, now.quorums) || hasLostSyncedData((world as World).struck);
+    this.judged = !this.isExcused;
+    if (this.isExcused) return null;
+    const hasPairs = !isStart && [...now.promised.values()].some((one) => one.node !== null);
+    return hasPairs ? { ...finding, facts: [...finding.facts, ORDER_OF_PAIRS] } : finding;
+  }
+
+  fork(): VotingMonitor {
+    const copy = Object.assign(new VotingMonitor(this.source), this);
+    copy.ledger = this.ledger.fork();
+    copy.acceptors = this.acceptors.map((one) => one.fork());
+    copy.unsynced = [...this.unsynced];
+    return copy;
+  }
+
+  hash(place = (node: number): number => node): number {
+    const ofLedger = this.ledger.hash(place);
+    return this.acceptors.reduce((sum, one, node) => (sum + one.hash(place(node))) | 0, ofLedger);
+  }
+
+  private followDisk({ index, state, incarnation, waitsForDisk }: NodeView): void {
+    const positions = this.unsynced[index];
+    if (positions === undefined) return;
+    if (state === null || incarnation !== this.acceptors[index]?.incarnation) {
+      for (const position of positions) this.ledger.update(position, { decision: null });
+    } else if (waitsForDisk === true) return;
+    this.unsynced[index] = undefined;
+  }
+
+  /** Null if the node shows nothing new. */
+  private stepOf(world: WorldView, view: NodeView, seen: Observed, isStart: boolean): Step | null {
+    const { ledger } = this;
+    const node = view.index;
+    const before = ledger.shown[node];
+    if (seen === before?.observed && !isStart) return null;
+    const reader = new FieldReader(seen, before);
+    const now = reader.read(world.nodeIds);
+    this.problems = [...reader.problems.values()];
+    ledger.shown[node] = now;
+    if (before === undefined) this.initial = new Set([...this.initial, ...now.decisions.keys()]);
+    return {
+      world,
+      ledger,
+      node,
+      now,
+      before: before ?? now,
+      isStart,
+      isMessage: (world as World).sender >= 0,
+      hasSent: view.sentAt === world.eventIndex,
+      hasWritten: view.wroteAt === world.eventIndex,
+      touched: new Set(),
+    };
+  }
+
+  private check(step: Step, acceptor: Acceptor): Finding | null {
+    const { ledger } = this;
+    ledger.quorums = including(ledger.quorums, step.now.quorums);
+    acceptor.notePromises(step);
+    const finding = acceptor.noteVotes(step) ?? acceptor.forgotten(step);
+    if (finding !== null) return finding;
+    const lost = withdrawVotes(step);
+    noteMembers(step);
+    const decided = noteDecisions(step);
+    if (decided.length > 0 && step.world.nodes[step.node]?.waitsForDisk === true) {
+      this.unsynced[step.node] = [...(this.unsynced[step.node] ?? []), ...decided];
+    }
+    if (this.loading.length > 0) return null;
+    for (const position of step.touched) {
+      if (this.initial.has(position)) continue;
+      const found = unsafeVote(step, position) ?? decisionWithoutQuorum(step, position);
+      if (found !== null)
+        return { ...found, facts: [...(lost.get(position) ?? []), ...found.facts] };
+      this.judged ||=
+        ledger.at(position).decision !== null && ledger.quorumsAt(position).length > 0;
+    }
+    return null;
+  }
+}
+
+/** A node's electorates are those of its first undecided position. */
+function noteMembers({ ledger, now, touched }: Step): void {
+  if (now.quorums.groups === undefined || ledger.slots.size === 0) return;
+  const isPassed = (position: string): boolean =>
+    now.decisions.has(position) || (isCompacted(now, position) && ledger.slots.has(position));
+  let first = ledger.slots.has('0') ? 0 : 1;
+  while (isPassed(String(first))) first++;
+  const position = String(first);
+  const known = ledger.at(position).quorums;
+  const quorums = including(known, now.quorums);
+  if (quorums === known) return;
+  ledger.update(position, { quorums });
+  touched.add(position);
+}
+
+/** Returns the positions that no node has decided before. */
+function noteDecisions({ world, ledger, node, before, now, isStart, touched }: Step): string[] {
+  const fresh: string[] = [];
+  if (!isStart && now.decisions === before.decisions) return fresh;
+  for (const [position, { key, value }] of now.decisions) {
+    if (ledger.at(position).decision !== null) continue;
+    const decision = { node, event: world.eventIndex, key, text: exactText(value) };
+    ledger.update(position, { decision });
+    if (!now.accepted.has(position)) {
+      ledger.update(position, { unseenVoter: ledger.at(position).unseenVoter ?? node });
+    }
+    touched.add(position);
+    fresh.push(position);
+  }
+  return fresh;
+}

@@ -1,0 +1,94 @@
+/** The rules about one position: each vote is safe, and the decision has a quorum. */
+import type { Fact, Finding } from '../../sim/engine/index.ts';
+import { ballotText, isBelow, isSameBallot } from './ballot.ts';
+import type { Cast } from './ledger.ts';
+import { quorumText } from './quorums.ts';
+import { factOf, placeOf, voteFact, type Step } from './step.ts';
+
+export function unsafeVote(step: Step, position: string): Finding | null {
+  const { world, ledger } = step;
+  const votes = ledger.at(position).votes.filter((one) => !world.isByzantine(one.node));
+  const distinct: Cast[] = [];
+  for (const vote of votes) {
+    const isSame = (one: Cast): boolean =>
+      one.key === vote.key && isSameBallot(one.ballot, vote.ballot);
+    if (!vote.isUnsure && !distinct.some(isSame)) distinct.push(vote);
+  }
+  for (const vote of distinct) {
+    const finding = conflict(step, position, vote, distinct) ?? unprepared(step, position, vote);
+    if (finding !== null) return finding;
+  }
+  return null;
+}
+
+function conflict(step: Step, position: string, vote: Cast, all: readonly Cast[]): Finding | null {
+  const { world, ledger } = step;
+  for (const other of all) {
+    if (other.key === vote.key || isBelow(vote.ballot, other.ballot)) continue;
+    const isTie = isSameBallot(other.ballot, vote.ballot);
+    if (!isTie && !ledger.canChoose(world, position, other)) continue;
+    const place = placeOf(step, position);
+    const facts = [other, vote].map((one) => voteFact(step, position, one));
+    if (isTie) {
+      const message = `${ballotText(vote.ballot)} has votes for two values at ${place}`;
+      return { key: 'two values in a ballot', message, facts: facts.toReversed() };
+    }
+    const message =
+      `${world.nodeIds[vote.node]} accepts a value at ${place} in ${ballotText(vote.ballot)}, ` +
+      `although ${ballotText(other.ballot)} has chosen another or still can`;
+    return { key: 'unsafe vote', message, facts: [...facts, ...quorumFacts(step, position)] };
+  }
+  return null;
+}
+
+/** A new value is unsafe too while a lower ballot could choose one that is not yet proposed. */
+function unprepared(step: Step, position: string, vote: Cast): Finding | null {
+  const { world, ledger } = step;
+  const lower = ledger.at(position).votes.filter(({ ballot }) => isBelow(ballot, vote.ballot));
+  if (lower.length === 0 && !isBelow(ledger.lowest ?? vote.ballot, vote.ballot)) return null;
+  if (lower.some(({ key }) => key === vote.key)) return null;
+  const isBehind = (node: number): boolean =>
+    !world.isByzantine(node) && isBelow(ledger.promiseOf(node, position), vote.ballot);
+  if (!ledger.isSurelyQuorum(world, position, isBehind)) return null;
+  if (ledger.mayBeChosen(world, position)) return null;
+  const promises = world.nodes
+    .filter(({ index }) => isBehind(index))
+    .map(({ id, index }) => ({
+      text: `${id} holds a promise of ${ballotText(ledger.promiseOf(index, position))}`,
+      node: id,
+    }));
+  return {
+    key: 'vote without promises',
+    message:
+      `${ballotText(vote.ballot)} has a vote at ${placeOf(step, position)}, ` +
+      'although a quorum is free to accept a lower ballot',
+    facts: [voteFact(step, position, vote), ...promises, ...quorumFacts(step, position)],
+  };
+}
+
+export function decisionWithoutQuorum(step: Step, position: string): Finding | null {
+  const { world, ledger } = step;
+  const { decision, votes } = ledger.at(position);
+  if (decision === null || ledger.quorumsAt(position).length === 0) return null;
+  const { node, key, text, event } = decision;
+  if (ledger.mayHaveQuorum(world, position, key)) return null;
+  const place = placeOf(step, position);
+  const facts = [
+    ...votes.map((vote) => voteFact(step, position, vote)),
+    factOf(step, node, `decides ${text} at ${place}`, event),
+    ...quorumFacts(step, position),
+  ];
+  if (!step.isStart && !votes.some((vote) => vote.key === key)) {
+    facts.push({ text: '`accepted` must have the same positions and values as `decisions`' });
+  }
+  const message =
+    `the decision of ${world.nodeIds[node]} at ${place} ` +
+    'lacks the votes of a quorum in one ballot';
+  return { key: 'decision without a quorum', message, facts };
+}
+
+function quorumFacts({ world, ledger }: Step, position: string): Fact[] {
+  return ledger.quorumsAt(position).map((one) => ({
+    text: `a decision needs ${quorumText(world, one)}`,
+  }));
+}

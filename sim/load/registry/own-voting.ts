@@ -1,0 +1,53 @@
+/** Offers `consensus/voting` to a user's class or protocol. */
+import { namedVoting, unaskedVoting, voting, VOTING_FIELDS } from '../../../invariants/index.ts';
+import type { VoteSource } from '../../../invariants/index.ts';
+import { ModuleError, type WorldConfig } from '../../engine/index.ts';
+import type { ProtocolEntry, Scenario } from '../../scenario/index.ts';
+import { misspelt } from '../../support/suggest/index.ts';
+import { firstObservations } from './own-raft.ts';
+
+interface Voters extends VoteSource {
+  /** The names of the fields that a node observes at its start. */
+  fields(config: WorldConfig, scenario: Scenario): readonly string[];
+}
+
+export function withVoting(entry: ProtocolEntry, voters = ofProtocol(entry.name)): ProtocolEntry {
+  const { invariants, unpromised = [] } = entry;
+  if ([...invariants, ...unpromised].some(({ id }) => id === voting.id)) return entry;
+  const named = namedVoting(voters, (problems, fields) => {
+    const all = [...problems, ...misspellingsIn(fields)];
+    if (all.length > 0) throw voters.mistake(`for ${voting.id}, ${all.join('; ')}`);
+  });
+  const unasked = unaskedVoting(voters);
+  return {
+    ...entry,
+    unpromised: [...unpromised, named],
+    configure(given, scenario) {
+      const config = entry.configure?.(given, scenario) ?? given;
+      if ([scenario.invariants, scenario.skip].some((ids) => ids?.includes(voting.id)))
+        return config;
+      const fields = voters.fields(config, scenario);
+      if (!VOTING_FIELDS.needed.every((field) => fields.includes(field))) return config;
+      return { ...config, invariants: [...config.invariants, unasked] };
+    },
+  };
+}
+
+function ofProtocol(module: string): Voters {
+  const observationsIn = firstObservations();
+  return {
+    observe: (state, { protocol }) => ({ ...protocol.observe(state) }),
+    isWorking: () => false,
+    fields: (config, scenario) => Object.keys(observationsIn(config, scenario)[0] ?? {}),
+    mistake: (text) => new ModuleError(module, 'observe', text),
+  };
+}
+
+/** A misspelt optional field would leave its default in force. */
+function misspellingsIn(fields: readonly string[]): string[] {
+  const { needed, optional } = VOTING_FIELDS;
+  const absent = [...needed, ...optional].filter((field) => !fields.includes(field));
+  return fields.flatMap((field) =>
+    misspelt(field, absent, 1).map((meant) => `rename ${field} to ${meant}`),
+  );
+}
