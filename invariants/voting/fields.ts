@@ -1,7 +1,7 @@
 /** Reads the observed fields that `consensus/voting` needs. */
 import { exactText, isObject, type NodeId } from '../../sim/engine/index.ts';
 import { plainKey } from '../history/index.ts';
-import { higher, NO_BALLOT, readBallot, type Ballot } from './ballot.ts';
+import { higher, isSameBallot, NO_BALLOT, readBallot, type Ballot } from './ballot.ts';
 import type { Quorums } from './quorums.ts';
 
 export type Observed = Readonly<Record<string, unknown>>;
@@ -35,6 +35,10 @@ export interface Shown {
 }
 
 const BALLOT = 'a number, [round, node] or { round, node }';
+
+export function isSameVote(a: Omit<Vote, 'value'>, b: Omit<Vote, 'value'> | undefined): boolean {
+  return a.key === b?.key && isSameBallot(a.ballot, b.ballot);
+}
 
 /** A vote is a promise for its position too. */
 export function promiseAt({ promised, accepted }: Shown, position: string): Ballot {

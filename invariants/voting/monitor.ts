@@ -2,9 +2,10 @@
 import { exactText } from '../../sim/engine/index.ts';
 import type { Finding, Monitor, NodeView, World, WorldView } from '../../sim/engine/index.ts';
 import { hasLostSyncedData } from '../nodes.ts';
-import { Acceptor, withdrawVotes } from './acceptor.ts';
-import { FieldReader, isCompacted, type Observed, type Shown } from './fields.ts';
+import { Acceptor } from './acceptor.ts';
+import { ALL, FieldReader, isCompacted, type Observed, type Shown } from './fields.ts';
 import { Ledger } from './ledger.ts';
+import { forgetting, withdrawVotes, type Commitment } from './losses.ts';
 import { hasTooManyLiars, including } from './quorums.ts';
 import { decisionWithoutQuorum, unsafeVote } from './safety.ts';
 import type { Step } from './step.ts';
@@ -123,10 +124,10 @@ export class VotingMonitor implements Monitor {
   private check(step: Step, acceptor: Acceptor): Finding | null {
     const { ledger } = this;
     ledger.quorums = including(ledger.quorums, step.now.quorums);
-    acceptor.notePromises(step);
+    const fallen = acceptor.notePromises(step);
     const finding = acceptor.noteVotes(step) ?? acceptor.forgotten(step);
     if (finding !== null) return finding;
-    const lost = withdrawVotes(step);
+    const lost = [...withdrawVotes(step), ...fallen];
     noteMembers(step);
     const decided = noteDecisions(step);
     if (decided.length > 0 && step.world.nodes[step.node]?.waitsForDisk === true) {
@@ -137,12 +138,20 @@ export class VotingMonitor implements Monitor {
       if (this.initial.has(position)) continue;
       const found = unsafeVote(step, position) ?? decisionWithoutQuorum(step, position);
       if (found !== null)
-        return { ...found, facts: [...(lost.get(position) ?? []), ...found.facts] };
+        return blamingLoss(step, position, found, lost);
       this.judged ||=
         ledger.at(position).decision !== null && ledger.quorumsAt(position).length > 0;
     }
     return null;
   }
+}
+
+/** If the position was right until this node lost something, its peers have relied on that. */
+function blamingLoss(step: Step, position: string, found: Finding, lost: readonly Commitment[]): Finding {
+  const cause = lost.find((one) => one.position === position || one.position === ALL);
+  if (cause === undefined) return found;
+  const loss = forgetting(step, cause);
+  return { ...loss, facts: [...loss.facts, { text: `without it, ${found.message}` }, ...found.facts] };
 }
 
 /** A node's electorates are those of its first undecided position. */

@@ -1,6 +1,7 @@
 /** The rules about one position: each vote is safe, and the decision has a quorum. */
 import type { Fact, Finding } from '../../sim/engine/index.ts';
 import { ballotText, isBelow, isSameBallot } from './ballot.ts';
+import { isSameVote } from './fields.ts';
 import type { Cast } from './ledger.ts';
 import { quorumText } from './quorums.ts';
 import { factOf, placeOf, voteFact, type Step } from './step.ts';
@@ -10,9 +11,7 @@ export function unsafeVote(step: Step, position: string): Finding | null {
   const votes = ledger.at(position).votes.filter((one) => !world.isByzantine(one.node));
   const distinct: Cast[] = [];
   for (const vote of votes) {
-    const isSame = (one: Cast): boolean =>
-      one.key === vote.key && isSameBallot(one.ballot, vote.ballot);
-    if (!vote.isUnsure && !distinct.some(isSame)) distinct.push(vote);
+    if (!vote.isUnsure && !distinct.some((one) => isSameVote(one, vote))) distinct.push(vote);
   }
   for (const vote of distinct) {
     const finding = conflict(step, position, vote, distinct) ?? unprepared(step, position, vote);
