@@ -119,19 +119,24 @@ export class Acceptor {
     step.touched.add(position);
     if (now.promised.has(ALL)) ledger.noteUsed(ballot);
     // The first voter may only be proposing.
-    if (votes.some((one) => isSameVote(one, vote))) { this.commit(step, { kind: 'vote', position, ballot, event: cast.event }); }
+    if (votes.some((one) => isSameVote(one, vote))) {
+      this.commit(step, { kind: 'vote', position, ballot, event: cast.event });
+    }
     return null;
   }
 
   private commit({ isMessage, hasSent, hasWritten }: Step, one: Commitment): void {
     // Another event may end the write of one request, answer it, and only begin the next.
     const counts = isMessage ? hasSent || hasWritten : hasSent && !hasWritten && !this.isBusy;
-if (counts) this.pending = [...this.pending, one];
+    if (counts) this.pending = [...this.pending, one];
   }
 }
 
 function replacing(all: readonly Commitment[], one: Commitment): Commitment[] {
-  return [...all.filter(({ kind, position }) => kind !== one.kind || position !== one.position), one];
+  return [
+    ...all.filter(({ kind, position }) => kind !== one.kind || position !== one.position),
+    one,
+  ];
 }
 
 function brokenPromise(step: Step, position: string, vote: Cast, promise: Ballot): Finding {

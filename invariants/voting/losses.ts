@@ -79,4 +79,3 @@ function mayHaveClosed({ world, ledger, before, now, isStart }: Step, position: 
   if (now.compacted !== undefined || !ledger.mayBeChosen(world, position)) return false;
   return !isStart || old === undefined || before.decisions.has(position);
 }
-

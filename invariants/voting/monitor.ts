@@ -137,8 +137,7 @@ export class VotingMonitor implements Monitor {
     for (const position of step.touched) {
       if (this.initial.has(position)) continue;
       const found = unsafeVote(step, position) ?? decisionWithoutQuorum(step, position);
-      if (found !== null)
-        return blamingLoss(step, position, found, lost);
+      if (found !== null) return blamingLoss(step, position, found, lost);
       this.judged ||=
         ledger.at(position).decision !== null && ledger.quorumsAt(position).length > 0;
     }
@@ -147,11 +146,19 @@ export class VotingMonitor implements Monitor {
 }
 
 /** If the position was right until this node lost something, its peers have relied on that. */
-function blamingLoss(step: Step, position: string, found: Finding, lost: readonly Commitment[]): Finding {
+function blamingLoss(
+  step: Step,
+  position: string,
+  found: Finding,
+  lost: readonly Commitment[],
+): Finding {
   const cause = lost.find((one) => one.position === position || one.position === ALL);
   if (cause === undefined) return found;
   const loss = forgetting(step, cause);
-  return { ...loss, facts: [...loss.facts, { text: `without it, ${found.message}` }, ...found.facts] };
+  return {
+    ...loss,
+    facts: [...loss.facts, { text: `without it, ${found.message}` }, ...found.facts],
+  };
 }
 
 /** A node's electorates are those of its first undecided position. */

@@ -14,6 +14,7 @@ import { serverSoaks } from './servers.ts';
 import type { Part, Soak } from './soak.ts';
 import { stories } from './stories.ts';
 import { outside, tests } from './suites.ts';
+import { voting } from './voting.ts';
 
 export const soaks: Readonly<Record<string, Soak>> = {
   advice: simulatedAdvice,
@@ -23,6 +24,7 @@ export const soaks: Readonly<Record<string, Soak>> = {
   raft,
   'multi-paxos': multiPaxos,
   pbft,
+  voting,
   doctor,
   search,
   ...serverSoaks,

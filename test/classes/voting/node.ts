@@ -40,7 +40,7 @@ export default async function createNode(host: Host): Promise<HostedNode<Message
         prepareQuorum: paxos.quorums.prepare,
         acceptQuorum: paxos.quorums.accept,
         role: paxos.isLeader ? 'leader' : 'follower',
-        view: Math.floor(paxos.highest / ROUND),
+        view: paxos.round,
       };
     },
   };

@@ -56,7 +56,7 @@ export class Paxos {
   readonly quorums: { prepare: number; accept: number };
   isLeader = false;
   /** The highest ballot that it has heard of. */
-  highest: number;
+  private highest: number;
   private ballot = 0;
   private preparedSlot = 0;
   private timer: ReturnType<typeof setTimeout> | undefined;
@@ -74,6 +74,10 @@ export class Paxos {
     this.state = options.storage.load() ?? empty;
     this.highest = this.state.promised;
     this.follow();
+  }
+
+  get round(): number {
+    return Math.floor(this.highest / ROUND);
   }
 
   propose(value: string): boolean {
@@ -112,7 +116,7 @@ export class Paxos {
   private campaign(): void {
     const { id, members } = this.options;
     this.follow();
-    const ballot = ROUND * (Math.floor(this.highest / ROUND) + 1) + members.indexOf(id);
+    const ballot = ROUND * (this.round + 1) + members.indexOf(id);
     this.ballot = ballot;
     this.highest = ballot;
     for (const known of [this.promisers, this.adopted, this.open]) known.clear();
