@@ -224,6 +224,11 @@ export interface Adversary {
   isByzantine(node: number): boolean;
   /** Called for every copy of every message, because the adversary sees the whole network. */
   sent(world: World, event: PendingEvent): void;
+  /**
+   * Whether a signature whose content a liar has left open covers the content with `trueTag`. With
+   * `settles`, it covers no other from now on.
+   */
+  covers?(signature: Signature, trueTag: number, settles: boolean): boolean;
   /** A node has signed something. */
   signed(signature: Signature, payload: Plain): void;
   /** A 32-bit hash of the state that can affect later events. */

@@ -27,7 +27,7 @@ import type {
   Signature,
   WriteToken,
 } from '../protocol.ts';
-import { signAs } from './signatures.ts';
+import { isValid, signAs } from './signatures.ts';
 import { LONGEST_WORK_US } from './background.ts';
 import type { World } from '../world-interface.ts';
 import { EndlessError } from '../steps.ts';
@@ -300,7 +300,7 @@ export class NodeActions implements Effects<AnyMessage, string> {
   }
 
   verify(signature: Signature, payload: Plain): boolean {
-    return signature.tag === signAs(this.world, signature.signer, payload).tag;
+    return isValid(this.world, signature, payload, true);
   }
 
   log(event: LogEvent): void {

@@ -11,5 +11,16 @@ export function signAs(world: World, signer: string, payload: Plain): Signature 
 
 /** Returns a function that verifies a signature. Verifying needs no secret. */
 export function signatureCheck(world: World): (signature: Signature, payload: Plain) => boolean {
-  return (signature, payload) => signature.tag === signAs(world, signature.signer, payload).tag;
+  return (signature, payload) => isValid(world, signature, payload, false);
+}
+
+/** `byNode` is false for a monitor, which must leave the run as it is. */
+export function isValid(
+  world: World,
+  signature: Signature,
+  payload: Plain,
+  byNode: boolean,
+): boolean {
+  const { tag } = signAs(world, signature.signer, payload);
+  return world.adversary?.covers?.(signature, tag, byNode) === true || signature.tag === tag;
 }

@@ -45,6 +45,7 @@ export function performLie(world: World, fault: LieFault): Performed {
   if (isEqual(said, event.payload)) return skipped(fault, 'it says nothing else');
   adversary.mark(from);
   if (also !== true) world.schedule.remove(event);
+  adversary.openSignatures?.open(world, said, keysOf(world, from));
   say(world, event, said);
   logForgery(world, from, event.payload, said);
   const told = wordsOf(world, event, said);
@@ -60,6 +61,7 @@ function makeUp(world: World, from: number, to: number, fault: LieFault): Perfor
   const adversary = adversaryOf(world);
   adversary.mark(from);
   const said = saidInstead(world, adversary, { payload: fault.instead as Payload, from }, fault);
+  adversary.openSignatures?.open(world, said, keysOf(world, from));
   const event = schedule.add(EventKind.message, now, to, from, said, '', '', eventIndex);
   return { done: { ...fault, as, told: wordsOf(world, event, said) }, undo: null };
 }
@@ -71,8 +73,7 @@ function saidInstead(
   { payload, from }: Pick<PendingEvent, 'payload' | 'from'>,
   { field = '', add, value, instead }: LieFault,
 ): Payload | null {
-  const owned = adversary.secretsOf(from).map((node) => world.nodeIds[node] as string);
-  const signers = { memory: adversary.memory, owned };
+  const signers = { memory: adversary.memory, owned: keysOf(world, from) };
   if (instead !== undefined) return resigned(world, signers, payload, instead as Payload);
   const was = valueAt(payload, field);
   if (was === undefined) return null;
@@ -94,16 +95,25 @@ function signed(
   altered: Payload,
 ): Payload {
   if (adversary.signsByFields) return altered;
-  const { memory } = adversary;
-  const owned = adversary.secretsOf(from).map((node) => world.nodeIds[node]);
+  const { memory, openSignatures } = adversary;
+  const owned = keysOf(world, from);
   const signer: Signer = {
     from,
     to: actor,
     // A tag that the lie spells out itself stays as it is.
-    mayRenew: (one) => owned.includes(one.signer) && memory.signedBy(one) !== undefined,
+    mayRenew: (one) =>
+      owned.includes(one.signer) &&
+      (memory.signedBy(one) !== undefined || openSignatures?.has(one) === true),
     onSigned: ({ signature, content }) => memory.signed(signature, content),
   };
   return signedForReceiver(world, signer, altered as AnyMessage);
+}
+
+/** The signers whose keys the node has. */
+function keysOf(world: World, node: number): string[] {
+  return adversaryOf(world)
+    .secretsOf(node)
+    .map((one) => world.nodeIds[one] as string);
 }
 
 function say(world: World, { kind, at, actor, from }: PendingEvent, payload: Payload): void {

@@ -57,6 +57,6 @@ export class Memory {
   }
 }
 
-function signatureKey({ signer, tag }: Signature): string {
+export function signatureKey({ signer, tag }: Signature): string {
   return `${signer}/${tag}`;
 }

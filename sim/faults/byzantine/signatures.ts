@@ -57,7 +57,7 @@ export function resigned<T>(
 }
 
 /** A copy with the selected parts renewed, or the same object if none changes. */
-function withParts(
+export function withParts(
   whole: object,
   renew: (key: string, item: unknown) => unknown,
   isMeant: (item: unknown) => boolean,
@@ -123,7 +123,7 @@ function counterpart(
 const withoutSignatures = new WeakMap<object, object>();
 
 /** The object without its top-level signatures. */
-function unsigned(value: unknown): unknown {
+export function unsigned(value: unknown): unknown {
   if (!isMapping(value)) return value;
   let bare = withoutSignatures.get(value);
   if (bare === undefined) {

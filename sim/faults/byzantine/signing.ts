@@ -1,6 +1,7 @@
 /** Signs a lie over whatever its receiver will verify. */
 import { isForkable, signAs } from '../../engine/index.ts';
 import type { AnyMessage, Signature, World } from '../../engine/index.ts';
+import { adversaryOf } from './adversary.ts';
 import { isSignature } from './structure.ts';
 import { receiverIn, Trial, type Check } from './trial.ts';
 
@@ -61,6 +62,8 @@ export interface Signer {
 /** Renews the sender's signatures that the receiver would reject. The same object if none. */
 export function signedForReceiver<T extends object>(world: World, signer: Signer, lie: T): T {
   const { from, to, mayRenew, onSigned } = signer;
+  const { openSignatures } = adversaryOf(world);
+  if (openSignatures !== null) return openSignatures.signed(world, lie, mayRenew);
   const receiver = receiverIn(world, to);
   if (receiver === null || !slotsIn(lie).some(({ signature }) => mayRenew(signature))) return lie;
   const sender = world.nodeIds[from] as string;

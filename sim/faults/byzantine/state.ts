@@ -8,6 +8,7 @@ import type { Plain, Signature, World } from '../../engine/index.ts';
 import type { ByzantineFault, Alteration } from '../fault.ts';
 import { shuffled } from '../nodes.ts';
 import { Memory } from './memory.ts';
+import { OpenSignatures } from './open-signatures.ts';
 import { isAlterable } from './structure.ts';
 
 /** What a protocol can use to forge its own messages. */
@@ -72,6 +73,8 @@ export class ByzantineAdversary implements Adversary {
   active: readonly ActiveBehaviours[] = [];
   broadcast: Broadcast | null = null;
   memory = new Memory();
+  /** Null unless the nodes are classes. */
+  openSignatures: OpenSignatures | null = null;
   signsByFields = false;
   private groups: readonly (readonly number[])[] = [];
   private readonly propose: Proposer;
@@ -83,6 +86,9 @@ export class ByzantineAdversary implements Adversary {
 
   begin(world: World): void {
     const { named, drawn, isBeyondTolerance = false } = this.config;
+    if (world.protocol.hasOpaqueState && !this.signsByFields) {
+      this.openSignatures = new OpenSignatures();
+    }
     // The draws do not depend on the names, so naming a drawn node changes nothing.
     const stream = hashPlain(world.draws.streams.faults, 'liars');
     const draw = (bound: number) => world.draws.draw(stream, 0, bound);
@@ -118,6 +124,7 @@ export class ByzantineAdversary implements Adversary {
 
   sent(world: World, event: PendingEvent): void {
     this.memory.saw(event.from, event.payload);
+    this.openSignatures?.saw(world, event.payload);
     // In untimed order, only the search or a schedule injects lies.
     if (this.active.length === 0 || world.draws.strategy.order !== 'timed') return;
     if (!isAlterable(event)) return;
@@ -136,6 +143,10 @@ export class ByzantineAdversary implements Adversary {
     this.memory.signed(signature, payload);
   }
 
+  covers(signature: Signature, trueTag: number, settles: boolean): boolean {
+    return this.openSignatures?.covers(signature, trueTag, settles) === true;
+  }
+
   hash(): number {
     let h = this.members.length;
     for (const node of this.members) h = mix(h, node);
@@ -150,6 +161,7 @@ export class ByzantineAdversary implements Adversary {
     copy.active = this.active;
     copy.broadcast = this.broadcast;
     copy.memory = this.memory.fork();
+    copy.openSignatures = this.openSignatures?.fork() ?? null;
     copy.signsByFields = this.signsByFields;
     copy.groups = this.groups;
     return copy;

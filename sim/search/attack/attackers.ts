@@ -1,8 +1,10 @@
 /**
  * The Byzantine nodes of an attack. They tell only lies that the receiver accepts, and then back
- * whatever each correct node votes for, so that a deceived node gets its quorum.
+ * whatever each correct node votes for, so that a deceived node gets its quorum. A class hides
+ * its state and cannot be copied, so it gets its lies untried.
  */
 import {
+  contentHash,
   eventIdentity,
   type AnyMessage,
   type PendingEvent,
@@ -20,6 +22,9 @@ import { LIE_PERCENT, LIE_SHARES } from './odds.ts';
 
 /** How many forgeries of a message are tried. Evidence can be forged in many more ways. */
 const TRIES = { withEvidence: 12, without: 4 };
+
+/** How often a class gets the same extra lie. It may count a vote twice, or be ready only later. */
+const MOST_REPEATS = 3;
 
 function triesFor(message: Part): number {
   return hasEvidence(message) ? TRIES.withEvidence : TRIES.without;
@@ -54,6 +59,8 @@ export class Attackers {
   private truths: Part[] = [];
   /** What a correct node has decided alone, as the message that made it decide puts it. */
   private contested: Part | undefined;
+  /** How often a class has got each extra lie, by the hash of its link and content. */
+  private readonly repeats = new Map<number, number>();
   private isTelling = false;
   /** Messages under false names are no material for further lies. */
   private isImpersonating = false;
@@ -227,6 +234,7 @@ export class Attackers {
     const { world } = this.driver;
     const receiver = receiverIn(world, to);
     if (receiver === null) return null;
+    if (world.protocol.hasOpaqueState === true) return [];
     const self = this.nameOf(attacker);
     const accepts = (signature: Signature, content: Plain): boolean =>
       signature.signer === self || world.isSigned(signature, content);
@@ -245,11 +253,20 @@ export class Attackers {
 
   /** Sends a message that replaces none, unless the receiver would ignore it. */
   private offer(attacker: number, to: number, message: Part, how: BehaviourName): void {
-    if (this.driver.isOver) return;
-    if (this.answersTo(attacker, to, message) === null) return;
+    if (this.driver.isOver || this.answersTo(attacker, to, message) === null) return;
+    if (this.driver.world.protocol.hasOpaqueState && !this.admit(attacker, to, message)) return;
     const link = `${this.nameOf(to)}<-${this.nameOf(attacker)}`;
     this.tell({ how, message: link }, this.signed(attacker, to, message));
     if (how !== 'forge') this.impersonate(attacker, to, message);
+  }
+
+  /** Counts an extra lie to a class. False if it is of no use, like a reply that no call awaits. */
+  private admit(attacker: number, to: number, message: Part): boolean {
+    if ('$reply' in message || this.nodes.includes(to)) return false;
+    const key = contentHash([attacker, to, { ...message, $call: null }]);
+    const times = (this.repeats.get(key) ?? 0) + 1;
+    this.repeats.set(key, times);
+    return times <= MOST_REPEATS;
   }
 
   private impersonate(attacker: number, to: number, message: Part): void {
