@@ -266,8 +266,11 @@ export interface Protocol<
   ): Partial<State> | undefined;
   /** The number of program versions, for rolling upgrades. Default: 1. */
   readonly versions?: number;
-  /** Calls `step` until it returns false. Throws an `EndlessError` if a step never returns. */
-  takeSteps?(step: () => boolean): void;
+  /**
+   * Calls `step` until it returns false. Throws an `EndlessError` if a step never returns. A step of
+   * many events needs `giveUp`, which is called before an event once the step's time runs short.
+   */
+  takeSteps?(step: () => boolean, giveUp?: () => never): void;
   /** Whether the current `takeSteps` has kept the process from its signals for long. */
   isPauseDue?(): boolean;
   /** Facts about the nodes' code, which are counted when a run has ended. */

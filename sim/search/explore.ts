@@ -10,6 +10,7 @@ import { Allotment } from './allotment.ts';
 import { faultFreeAfter, SearchContext, SHARED_SEED } from './search-strategy.ts';
 import type { SearchStrategy, MakeWorld, Played, Runs, RunTimeline } from './search-strategy.ts';
 import { BLOCK, type Portfolio } from './portfolio.ts';
+import { beginBlock } from './block-runs.ts';
 import { defaultProbes, type Probe } from './probes.ts';
 import type { Scope } from './scope.ts';
 import { SHAPE_CYCLE } from './shapes.ts';
@@ -248,7 +249,7 @@ class Batches {
       let arm = allotment.strategyOf(number, runSeed);
       let outcome: Played | null;
       try {
-        outcome = yield* performRun(this.context, this.runsOf(running, arm), runSeed);
+        outcome = yield* performRun(this.runsOf(running, arm), runSeed);
         if (outcome === null) break;
         const scout = outcome.violation === null ? allotment.scoutOf(number) : undefined;
         const scouted = scout && this.runsOf(running, scout).scout?.(runSeed);
@@ -296,7 +297,7 @@ class Batches {
   private runsOf(running: Map<SearchStrategy, Runs>, arm: SearchStrategy): Runs {
     let runs = running.get(arm);
     if (runs === undefined) {
-      runs = beginRuns(arm, this.context);
+      runs = beginBlock(arm, this.context);
       running.set(arm, runs);
     }
     return runs;
@@ -338,12 +339,8 @@ function workIn({ events, world, light }: Played): number {
 }
 
 /** Null when the caller ends a long run early. */
-function* performRun(
-  context: SearchContext,
-  runs: Runs,
-  number: number,
-): Generator<void, Played | null, boolean> {
-  if (runs.inSlices === undefined) return context.supervised(() => runs.run(number));
+function* performRun(runs: Runs, number: number): Generator<void, Played | null, boolean> {
+  if (runs.inSlices === undefined) return runs.run(number);
   const slices = runs.inSlices(number);
   for (;;) {
     const { done, value } = slices.next();

@@ -3,6 +3,7 @@
  * strategy is also called an arm, as in a multi-armed bandit.
  */
 import { Choices, finish, mix, mixString, run as runWorld, timed } from '../engine/index.ts';
+import { NotSimulatedError } from '../engine/index.ts';
 import type { Director, RunResult, Strategy, Violation, World } from '../engine/index.ts';
 import { combine, decidersOf, hasRandomLiars, type TimedFault } from '../faults/index.ts';
 import { ScopedBounds } from './bounds.ts';
@@ -151,15 +152,27 @@ export class SearchContext {
     return world;
   }
 
-  /** Plays a whole run as one step, where the protocol would otherwise supervise each event. */
-  supervised(play: () => Played): Played {
+  /**
+   * Plays a whole run as one step, where the protocol would otherwise supervise each event. A run
+   * that is too long for one step is given up, and `playAgain` makes it event by event.
+   */
+  supervised(play: () => Played, playAgain: () => Played = play): Played {
     if (this.protocol?.hasOpaqueState !== true || !this.protocol.takeSteps) return play();
     let played!: Played;
-    this.protocol.takeSteps(() => {
+    let isGivenUp = false;
+    const step = (): boolean => {
       played = play();
       return false;
-    });
-    return played;
+    };
+    try {
+      this.protocol.takeSteps(step, () => {
+        isGivenUp = true;
+        throw new NotSimulatedError('the run is too long for one step');
+      });
+    } catch (error) {
+      if (!isGivenUp) throw error;
+    }
+    return isGivenUp ? playAgain() : played;
   }
 
   /** A world that has this timeline; the search adds no faults to it. */

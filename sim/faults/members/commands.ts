@@ -1,5 +1,5 @@
 /** When and where a class gets the commands that test its progress. */
-import { run, takeSteps, type World } from '../../engine/index.ts';
+import { run, takeSteps, type Limits, type World } from '../../engine/index.ts';
 import type { RequestFault } from '../fault.ts';
 import { resolveNodes } from '../nodes.ts';
 import { probe } from '../progress.ts';
@@ -53,15 +53,20 @@ export function sendCommands(world: World): SentCommand[] {
     world.violation === null &&
     world.counters.events < lastEvent &&
     world.unjudged.includes(MEMBER_PROGRESS);
+  let waiting: Limits | null = null;
   // Supervising each stride by itself would cost several times as much as its events.
   takeSteps(world.protocol, () => {
+    if (!isOpen()) return false;
+    if (waiting !== null) {
+      if (run(world, waiting).reason !== 'events') waiting = null;
+      return true;
+    }
     const number = sent.length;
-    if (number === WAITS.length || !isOpen()) return false;
+    if (number === WAITS.length) return false;
     const command = { request: requestFor(world, number), waitUs: waitUs(world, number) };
     sent.push(command);
-    const limits = { untilUs: world.now + command.waitUs, maxEvents: STRIDE };
+    waiting = { untilUs: world.now + command.waitUs, maxEvents: STRIDE };
     world.perform(world.scheduleFault(world.now, command.request));
-    while (isOpen()) if (run(world, limits).reason !== 'events') break;
     return true;
   });
   return sent;

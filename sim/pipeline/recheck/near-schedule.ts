@@ -51,7 +51,8 @@ function guided(
 ): Pick<Prepared, 'prefix' | 'limits'> {
   const { steps, entry, continues, scenario } = prepared;
   const limits = { ...prepared.limits };
-  const follow = (world: World): void => {
+  /** Pauses after each step, and hands out those that name no event. */
+  function* follow(world: World): Generator<Step | null, null, void> {
     const guide = new Guide(world, steps, attempt);
     // While events are held back, a lack of progress is not the fault of the nodes.
     const director = new UnderSearch(world.director);
@@ -59,9 +60,7 @@ function guided(
     const lastChosen = steps.findLastIndex(({ type }) => type === 'perform');
     for (const [i, step] of steps.entries()) {
       director.isOver = continues && i > lastChosen;
-      const rest = world.violation === null ? guide.take(step) : null;
-      if (rest !== null && world.violation === null)
-        scriptSteps([rest], scenario.duration)[0]?.(world);
+      yield world.violation === null ? guide.take(step) : null;
       // Bounds on progress count from here, as from a fault.
       if (i === lastChosen && world.director === director) world.lastFaultAt = world.now;
     }
@@ -70,17 +69,26 @@ function guided(
     // Added timers may have used up the duration, and progress is judged only after the schedule.
     if (world.config.invariants.some((one) => one.id === invariant && isEventual(one)))
       limits.untilUs = world.now + scenario.duration;
-    if (!continues && attempt > 1) guide.goOn();
-  };
+    if (!continues && attempt > 1) yield* guide.goOn();
+    return null;
+  }
   const whole: PrefixStep = (world) => {
     entry.awaitReady?.(world);
+    const following = follow(world);
+    let next = following.next();
     const step = (): boolean => {
-      follow(world);
-      return false;
+      next = following.next();
+      return next.done !== true && next.value === null;
     };
-    // As one step, because supervising each event of a class would cost several times the run.
-    if (world.protocol.hasOpaqueState === true) takeSteps(world.protocol, step);
-    else follow(world);
+    while (next.done !== true) {
+      // Such a step may be a whole run, so it must not share the time limit of one event.
+      if (next.value !== null && world.violation === null) {
+        scriptSteps([next.value], scenario.duration)[0]?.(world);
+      }
+      // Supervising each event of a class by itself would cost several times the run.
+      if (world.protocol.hasOpaqueState === true) takeSteps(world.protocol, step);
+      else step();
+    }
     return null;
   };
   return { prefix: [whole], limits };
@@ -145,12 +153,13 @@ class Guide {
   }
 
   /** The violation may now take a few more events to show. */
-  goOn(): void {
+  *goOn(): Generator<null, void, void> {
     for (let i = 0; i < TAIL && this.world.violation === null; i++) {
       const all = this.pending();
       const sent = all.filter((event) => !isSpontaneous(event));
       const next = this.rng.below(2) === 0 ? sent.at(-1) : this.any(sent);
       this.perform(next === undefined || this.departs() ? this.any(all) : next);
+      yield null;
     }
   }
 

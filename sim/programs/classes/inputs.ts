@@ -18,6 +18,8 @@ export class Inputs implements Forkable {
   /** What the last step has thrown. */
   failure: Error | null = null;
   isWriting = false;
+  /** The real time that the inputs have taken. Only the time limit may depend on it. */
+  spentMs = 0;
   /** The last observation in the engine's terms. */
   observation: ServerObservation | null = null;
   synced = new SyncedView();
@@ -39,6 +41,7 @@ export class Inputs implements Forkable {
     copy.live = this.live;
     copy.failure = this.failure;
     copy.isWriting = this.isWriting;
+    copy.spentMs = this.spentMs;
     copy.observation = this.observation;
     copy.synced = this.synced.fork();
     return copy;

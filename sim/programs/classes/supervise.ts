@@ -1,6 +1,14 @@
 /** Runs the steps of nodes with a time limit, and finds the line of an infinite loop. */
 import inspector from 'node:inspector';
-import { beginTick, endTick, isolated, placeOfLoop, takeStepsInTime } from '../node/index.ts';
+import { realMs } from '../../support/io/index.ts';
+import {
+  beginTick,
+  endTick,
+  isolated,
+  limits,
+  placeOfLoop,
+  takeStepsInTime,
+} from '../node/index.ts';
 import type { Signer } from './host.ts';
 import { inputText, type Inputs } from './inputs.ts';
 import type { Input, Output } from './step.ts';
@@ -13,11 +21,20 @@ interface Taking {
   readonly signer: Signer;
 }
 
+/** The time of a run that is one step, as a share of the time that its last event may add. */
+const RUN_SHARE = 0.5;
+/** A step may rebuild nodes from their inputs, so it also gets their time, this many times over. */
+const REBUILDS = 4;
+
 let isSupervised = false;
+/** Set while a whole run is one step. A time limit cannot be extended, so the run must end first. */
+let wholeRun: { readonly untilMs: number; readonly giveUp: () => never } | null = null;
+/** The most real time that all inputs of one node have taken. */
+let longestNodeMs = 0;
 let current: Taking | null = null;
 
 /** One call costs as much as many events, so a search makes it once for a run. */
-export function takeSteps(step: () => boolean): void {
+export function takeSteps(step: () => boolean, giveUp?: () => never): void {
   if (isSupervised) {
     while (step());
     return;
@@ -26,14 +43,21 @@ export function takeSteps(step: () => boolean): void {
   try {
     isolated(() => {
       // A breakpoint may last for any time.
-      if (inspector.url() === undefined) takeStepsInTime(step, explainTimeout);
+      if (inspector.url() === undefined) takeLimitedSteps(step, giveUp);
       else while (step());
     });
   } finally {
     isSupervised = false;
+    wholeRun = null;
     current = null;
     endTick();
   }
+}
+
+function takeLimitedSteps(step: () => boolean, giveUp?: () => never): void {
+  const runMs = giveUp === undefined ? 0 : RUN_SHARE * limits.patience;
+  if (giveUp !== undefined) wholeRun = { untilMs: realMs() + runMs, giveUp };
+  takeStepsInTime(step, explainTimeout, 1 + (runMs + REBUILDS * longestNodeMs) / limits.patience);
 }
 
 export function supervised<Result>(work: () => Result): Result {
@@ -47,11 +71,18 @@ export function supervised<Result>(work: () => Result): Result {
 
 export function takeInput(taking: Taking): readonly Output[] {
   if (!isSupervised) return supervised(() => takeInput(taking));
+  const { inputs, input, wall, steady, signer } = taking;
+  const beganMs = realMs();
+  if (wholeRun !== null && beganMs > wholeRun.untilMs) wholeRun.giveUp();
+  // A rebuild takes the earlier inputs again.
+  const earlierMs = inputs.live?.step === inputs.last ? inputs.spentMs : 0;
   current = taking;
   beginTick();
-  const outputs = taking.inputs.take(taking.input, taking.wall, taking.steady, taking.signer);
+  const outputs = inputs.take(input, wall, steady, signer);
   endTick();
   current = null;
+  inputs.spentMs = earlierMs + realMs() - beganMs;
+  longestNodeMs = Math.max(longestNodeMs, inputs.spentMs);
   return outputs;
 }
 

@@ -30,7 +30,7 @@ function endsWithin(ms: number, work: () => void): boolean {
   const asyncId = executionAsyncId();
   host[slot] = work;
   try {
-    script.runInThisContext({ timeout: ms });
+    script.runInThisContext({ timeout: Math.ceil(ms) });
     return true;
   } catch (error) {
     if ((error as { code?: unknown }).code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw error;

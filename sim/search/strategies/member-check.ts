@@ -47,7 +47,9 @@ export function beginRuns(strategy: SearchStrategy, context: SearchContext): Run
     ...(inSlices && {
       *inSlices(number: number, watch?: Watch) {
         const played = yield* inSlices(number, watch);
-        return context.supervised(() => checked(played, number, watch));
+        const checkNow = (): Played => checked(played, number, watch);
+        // A check that is given up would show its first events twice.
+        return watch === undefined ? context.supervised(checkNow) : checkNow();
       },
     }),
     ...(runs.scout && { scout: runs.scout.bind(runs) }),

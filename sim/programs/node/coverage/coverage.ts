@@ -43,10 +43,10 @@ export class Coverage {
         collectInto(reached);
         return protocol.start(durable, options, effects);
       },
-      takeSteps(step) {
+      takeSteps(step, giveUp) {
         // The tests of one thread may take turns.
         collectInto(reached);
-        protocol.takeSteps?.(step);
+        protocol.takeSteps?.(step, giveUp);
       },
       tallied: () => this.afterRun(),
     };
