@@ -1,7 +1,7 @@
 /** A violating run in the form that the shrinkers take. */
 import { endingIn, EventKind, isEventual, run, timed } from '../engine/index.ts';
 import type { FaultAction, Violation, World } from '../engine/index.ts';
-import { MEMBER_PROGRESS, sendCommands } from '../faults/index.ts';
+import { isMemberCheck, sendCommands } from '../faults/index.ts';
 import { needsWholePhase, permits, probe, PROBE_US, type Fault } from '../faults/index.ts';
 import { changed, withFields, type Subject } from '../load/run/index.ts';
 import { formatDuration } from '../support/values/index.ts';
@@ -121,7 +121,7 @@ export function passTime(world: World, phase: FaultFreePhase, id: string): Viola
     if (director instanceof UnderSearch) director.isOver = i === phase.faults.length - 1;
     perform(fault);
   }
-  if (id === MEMBER_PROGRESS) {
+  if (isMemberCheck(id)) {
     sendCommands(world);
     return world.violation;
   }

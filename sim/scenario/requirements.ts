@@ -1,6 +1,6 @@
 /** Selects the invariants to check: those that the scenario names, or the protocol's defaults. */
 import type { Invariant } from '../engine/index.ts';
-import { coreMakesProgress, MEMBER_PROGRESS } from '../faults/index.ts';
+import { CLUSTER_PROGRESS, coreMakesProgress, MEMBER_PROGRESS } from '../faults/index.ts';
 import type { Catalogue, ProtocolEntry } from './catalogue.ts';
 import type { Scenario } from './schema/scenario.ts';
 import { RULE_KINDS, type RuleKind } from './rules.ts';
@@ -13,7 +13,7 @@ export type Wanted = Partial<
 >;
 
 /** A list of only these adds to the defaults: a test that asks for them still wants the rest. */
-const ADDITIONS: readonly string[] = [MEMBER_PROGRESS, 'consensus/voting'];
+const ADDITIONS: readonly string[] = [MEMBER_PROGRESS, CLUSTER_PROGRESS, 'consensus/voting'];
 
 /** All invariants that are available for this protocol. */
 export function knownInvariants(entry: ProtocolEntry, catalogue: Catalogue): readonly Invariant[] {

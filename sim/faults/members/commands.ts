@@ -3,14 +3,8 @@ import { run, takeSteps, type Limits, type World } from '../../engine/index.ts';
 import type { RequestFault } from '../fault.ts';
 import { resolveNodes } from '../nodes.ts';
 import { probe } from '../progress.ts';
+import { isMemberCheck } from './checks.ts';
 import { fieldOf, hasLog } from './goal.ts';
-
-export const MEMBER_PROGRESS = 'liveness/every-member-decides';
-
-/** Whether the test names the check. */
-export function namesMemberProgress({ config }: World): boolean {
-  return config.invariants.some(({ id }) => id === MEMBER_PROGRESS);
-}
 
 /**
  * The time after each command, in units. Most clusters need only the first few. A command may be
@@ -52,7 +46,7 @@ export function sendCommands(world: World): SentCommand[] {
   const isOpen = (): boolean =>
     world.violation === null &&
     world.counters.events < lastEvent &&
-    world.unjudged.includes(MEMBER_PROGRESS);
+    world.unjudged.some(isMemberCheck);
   let waiting: Limits | null = null;
   // Supervising each stride by itself would cost several times as much as its events.
   takeSteps(world.protocol, () => {

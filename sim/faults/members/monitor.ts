@@ -1,15 +1,22 @@
-/** Bounded liveness of a class: after the faults, every running member decides a new command. */
+/** Bounded liveness of a class: after the faults, its members decide a new command. */
 import type { Fact, FaultAction, Finding, Invariant, Monitor, World } from '../../engine/index.ts';
 import type { RunFact } from '../../engine/index.ts';
 import { decidersOf } from '../electorate.ts';
 import type { Fault } from '../fault.ts';
 import { observe, resolveNodes } from '../nodes.ts';
 import { highestDecided, isProbe } from '../progress.ts';
-import { MEMBER_PROGRESS, namesMemberProgress, WAITS, waitUs } from './commands.ts';
+import { CLUSTER_PROGRESS, MEMBER_PROGRESS, namesMemberProgress } from './checks.ts';
+import { WAITS, waitUs } from './commands.ts';
 import { goalAfterCommand, goalAtDeadline, hasReached, holeOf, type Goal } from './goal.ts';
 
 /** The key of the failure in which a committed entry never reaches a voter's log. */
 export const LOG_STAYS_BEHIND = 'a log stays behind';
+
+const MAY_WAIT: Fact = {
+  text:
+    'a replica of PBFT rightly waits if it has left its view alone; ' +
+    `to allow that, name ${CLUSTER_PROGRESS} in place of this check`,
+};
 
 export const everyMemberDecides: Invariant = {
   id: MEMBER_PROGRESS,
@@ -18,8 +25,19 @@ export const everyMemberDecides: Invariant = {
   needsOnlyQuorum: true,
   title: 'after the faults, every running member decides a new command',
   source: 'the definition of consensus; Raft (extended), §5.3',
-  create: () => new MemberProgress(),
+  create: () => new MemberProgress(lateMembers),
 };
+
+export const clusterDecides: Invariant = {
+  ...everyMemberDecides,
+  id: CLUSTER_PROGRESS,
+  title: 'after the faults, a member of every quorum decides a new command: f + 1 in PBFT',
+  source: 'Castro and Liskov, OSDI 1999, §4.1 and §4.5.2',
+  create: () => new MemberProgress(lateUnlessEnough),
+};
+
+/** The members for which a check still waits. */
+type Awaited = typeof lateMembers;
 
 /** Only the commands of `sendCommands` start it. A saved failure has them in its schedule. */
 class MemberProgress implements Monitor {
@@ -34,6 +52,11 @@ class MemberProgress implements Monitor {
   /** By node: how far it had decided at the latest command. */
   private decided: readonly number[] = [];
   private hasAcceptedOneDecision = false;
+  private readonly awaited: Awaited;
+
+  constructor(awaited: Awaited) {
+    this.awaited = awaited;
+  }
 
   afterEvent(world: World, node: number): Finding | null {
     if (world.lastFault !== this.lastFault || world.lastFaultAt !== this.lastFaultAt) {
@@ -42,7 +65,7 @@ class MemberProgress implements Monitor {
     const { goal } = this;
     if (this.judged) return null;
     if (goal !== null && hasReached(world, node, goal)) {
-      this.judged = lateMembers(world, goal).length === 0;
+      this.judged = this.awaited(world, goal).length === 0;
     }
     return world.now > this.waitsUntil ? this.atStop(world) : null;
   }
@@ -51,8 +74,8 @@ class MemberProgress implements Monitor {
     if (this.judged || this.commands < WAITS.length || world.now < this.waitsUntil) return null;
     if (world.faultsPending > 0 || !decidersOf(world)(runningIn(world))) return null;
     const goal = goalAtDeadline(world, this.goal ?? { index: Infinity });
-    const late = lateMembers(world, goal);
-    const stuck = late.find((node) => !this.isCatchingUp(world, node, goal));
+    const late = this.awaited(world, goal);
+    const [stuck] = this.awaited(world, goal, (node) => this.isCatchingUp(world, node, goal));
     if (late.length > 0 && (stuck === undefined || hasUnknownMembers(world))) return null;
     this.judged = true;
     if (stuck === undefined) {
@@ -61,7 +84,9 @@ class MemberProgress implements Monitor {
     }
     const { key, text } = stallOf(world, stuck, goal);
     const message = `${text} in ${(this.waitsUntil - this.since) / 1000} ms without faults`;
-    return { message, key, facts: world.nodes.map(({ index }) => factOf(world, index)) };
+    const facts = world.nodes.map(({ index }) => factOf(world, index));
+    if ('old' in goal && lateUnlessEnough(world, goal).length === 0) facts.push(MAY_WAIT);
+    return { message, key, facts };
   }
 
   tallied(): RunFact[] {
@@ -69,7 +94,7 @@ class MemberProgress implements Monitor {
   }
 
   fork(): MemberProgress {
-    return Object.assign(new MemberProgress(), this);
+    return Object.assign(new MemberProgress(this.awaited), this);
   }
 
   private isCatchingUp(world: World, node: number, goal: Goal): boolean {
@@ -112,14 +137,29 @@ function foremostIn(world: World): number {
   return candidates.find((node) => decidedBy(world, node) === highest) ?? 0;
 }
 
-function lateMembers(world: World, goal: Goal): number[] {
+function runningMembers(world: World): number[] {
   const voters = observe(world, foremostIn(world))?.electorates?.flat() ?? [];
-  return runningIn(world)
-    .filter((node) => voters.length === 0 || voters.includes(world.nodeIds[node] as string))
-    .filter(
-      (node) =>
-        !hasReached(world, node, goal) || ('old' in goal && holeOf(world, node) !== undefined),
-    );
+  return runningIn(world).filter(
+    (node) => voters.length === 0 || voters.includes(world.nodeIds[node] as string),
+  );
+}
+
+function lateMembers(world: World, goal: Goal, isExcused?: (node: number) => boolean): number[] {
+  const isLate = (node: number): boolean =>
+    !hasReached(world, node, goal) || ('old' in goal && holeOf(world, node) !== undefined);
+  return runningMembers(world).filter((node) => isLate(node) && isExcused?.(node) !== true);
+}
+
+/** Enough members have decided once the others are no quorum. A client of PBFT needs that many. */
+function lateUnlessEnough(
+  world: World,
+  goal: Goal,
+  isExcused?: (node: number) => boolean,
+): number[] {
+  const late = lateMembers(world, goal, isExcused);
+  const done = runningMembers(world).filter((node) => !late.includes(node));
+  const others = [...world.nodes.keys()].filter((node) => !done.includes(node));
+  return decidersOf(world)(others) ? late : [];
 }
 
 /** Without `electorates`, a node that has been removed looks like one that is left behind. */
@@ -157,9 +197,10 @@ function factOf(world: World, index: number): Fact {
   const seen = observe(world, index);
   if (seen === null) return { text: `${node} is down`, node };
   const { role, epoch, decided, log } = seen;
+  const view = world.protocol.epochName === 'view' ? `, and is in view ${epoch}` : '';
   const text =
     log === null
-      ? `${node} has ${decided} ${decided === 1 ? 'decision' : 'decisions'}`
+      ? `${node} has ${decided} ${decided === 1 ? 'decision' : 'decisions'}${view}`
       : `${node} is ${role} in term ${epoch}, committed ${decided} of ${log.lastIndex}`;
   return { text, node };
 }

@@ -17,7 +17,7 @@ import { randomFaultsEnd } from '../../scenario/index.ts';
 import { LONGEST_TEXT, removing, setting, writeEntry, type Edit } from '../../scenario/index.ts';
 import {
   faultText,
-  MEMBER_PROGRESS,
+  isMemberCheck,
   probe,
   PROBE_US,
   sendCommands,
@@ -178,8 +178,9 @@ function recordWithFaultFreePhase(
   const closing = phase.faults.filter((fault) => changes(world, fault));
   // The invariant's deadline counts from a fault, so keep one even if it has no effect.
   if (closing.length === 0 && steps.length > 0) closing.push({ kind: 'heal', what: 'messages' });
-  const { probes, endUs } =
-    violation.invariant === MEMBER_PROGRESS ? commandsAfter(world) : probesAfter(world, phase);
+  const { probes, endUs } = isMemberCheck(violation.invariant)
+    ? commandsAfter(world)
+    : probesAfter(world, phase);
   const duration = { path: ['duration'], value: formatDuration(Math.ceil(endUs / 1000) * 1000) };
   // Steps may skip enough time for the invariant to fail before the faults end. In that case the
   // faults end in a timeline: the invariant waits for the timeline, which waits for the schedule.

@@ -1,7 +1,7 @@
 /** Liveness failures in one form: "these steps, then time passes without faults". */
 import { timed, World, type FaultAction } from '../../engine/index.ts';
 import { familyOf, PROBE_US, PROBES, PROGRESS, type Fault } from '../../faults/index.ts';
-import { MEMBER_PROGRESS } from '../../faults/index.ts';
+import { isMemberCheck } from '../../faults/index.ts';
 import { tryChanged, type Subject } from '../../load/run/index.ts';
 import { chosenIds } from '../../scenario/index.ts';
 import { hasRandomByzantineFaults, removing, setting, type Edit } from '../../scenario/index.ts';
@@ -62,11 +62,11 @@ function withoutTimeline({ subject, seed, violation: { invariant } }: Failure): 
     ...removing('faults', 'random_faults', 'expect'),
     ...(isPartitioned ? setting({ partition_probability: 0 }, 'network_assumptions') : []),
     ...setting({ invariants: [invariant] }),
-    ...(invariant === MEMBER_PROGRESS ? skippingDefaults(subject) : []),
+    ...(isMemberCheck(invariant) ? skippingDefaults(subject) : []),
   ]);
 }
 
-/** A list that has only `MEMBER_PROGRESS` keeps the defaults. */
+/** A list that has only the check of a class's progress keeps the defaults. */
 function skippingDefaults(subject: Subject): Edit[] {
   const { invariants: _, skip: _skip, ...wanted } = subject.scenario;
   const entry = subject.catalogue.protocols.get(wanted.protocol);

@@ -1,7 +1,7 @@
 /** Only an invariant that a test lists can fail it. */
 import { assert, handlersDoNotThrow, STALLED, WARNING_GROUP } from '../../engine/index.ts';
 import type { Violation, WorldConfig } from '../../engine/index.ts';
-import { MEMBER_PROGRESS, PROGRESS } from '../../faults/index.ts';
+import { isMemberCheck, MEMBER_PROGRESS, PROGRESS } from '../../faults/index.ts';
 import type { Subject } from '../../load/run/index.ts';
 import { inFull } from '../../scenario/index.ts';
 import { defaultPortfolio, type Portfolio, type Scope } from '../../search/index.ts';
@@ -26,10 +26,9 @@ export function listsProgress({ scenario, catalogue }: Subject, portfolio: Portf
 export function memberCheckOf({ scenario, catalogue }: Subject): Scope['memberCheck'] {
   const { invariants = [], skip = [], protocol, workload, expect, known = [] } = scenario;
   const offered = catalogue.protocols.get(protocol)?.unpromised ?? [];
-  if (!offered.some(({ id }) => id === MEMBER_PROGRESS) || skip.includes(MEMBER_PROGRESS)) {
-    return undefined;
-  }
-  if (invariants.includes(MEMBER_PROGRESS)) return 'fails';
+  if (!offered.some(({ id }) => id === MEMBER_PROGRESS)) return undefined;
+  if (invariants.some((id) => isMemberCheck(id) && !skip.includes(id))) return 'fails';
+  if (skip.some(isMemberCheck)) return undefined;
   // A class with another workload need not know `put`.
   const takesPuts = !workload || ['map', 'register'].includes(inFull(workload.operations).kind);
   if (!takesPuts || expect !== 'holds') return undefined;

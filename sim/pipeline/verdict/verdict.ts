@@ -1,6 +1,6 @@
 /** Decides whether a test passed. Entry points only format the result of `verdictOf`. */
 import { NotSimulatedError, type Violation, failureKey, unlessKnown } from '../../engine/index.ts';
-import { MEMBER_PROGRESS } from '../../faults/index.ts';
+import { isMemberCheck } from '../../faults/index.ts';
 import { parseSeed, RunError } from '../../support/io/index.ts';
 import type { RareNeed } from '../../report/index.ts';
 import {
@@ -265,7 +265,7 @@ function untestedText({ reason, events, violation, world }: ScenarioRun, open: r
   if (violation !== null) return `the run ended when ${violation.invariant} was violated; ${still}`;
   if (reason === 'events') return `after ${count(events, 'event')} (max_events) ${still}`;
   const ended = `the run ended before ${names} ${open.length === 1 ? 'was' : 'were'} tested`;
-  if (!open.includes(MEMBER_PROGRESS)) return ended;
+  if (!open.some(isMemberCheck)) return ended;
   return `${ended}; only \`schism search\` and properties check the progress of a class`;
 }
 

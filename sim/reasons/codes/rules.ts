@@ -20,7 +20,8 @@ export const ruleRows = {
     message: [
       'after the faults, a running member decided no new command in {runs} of {checked} checks;',
       'name {invariant} under `invariants` to fail on this,',
-      'or under `skip` if the class does not promise it',
+      'or under `skip` if the class does not promise it;',
+      'for a PBFT, in which a replica may wait, name liveness/cluster-decides',
     ],
     isGap: true,
     isAboutStep: true,

@@ -10,7 +10,7 @@ import {
   decidersOf,
   hasLog,
   highestDecided,
-  MEMBER_PROGRESS,
+  isMemberCheck,
   showsDecisions,
   noProgress,
   probe,
@@ -152,9 +152,9 @@ function twinOf(prefix: World, quorum: readonly number[], phase: LivenessOptions
   }
 }
 
-/** member-check.ts gives `MEMBER_PROGRESS` a phase of its own. */
+/** member-check.ts gives the progress of a class a phase of its own. */
 export function isCheckedInPhase(invariant: Invariant): boolean {
-  return isEventual(invariant) && invariant.id !== MEMBER_PROGRESS;
+  return isEventual(invariant) && !isMemberCheck(invariant.id);
 }
 
 function asksForQuorum(world: World, checksProgress: boolean): boolean {

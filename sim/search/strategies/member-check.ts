@@ -3,9 +3,9 @@
  * run, so its commands disturb neither a history nor a test that has not asked for it.
  */
 import { aside, isEventual, runFact, STALLED, timed, unlessKnown } from '../../engine/index.ts';
-import type { Monitor, RunFact, Violation, Watcher, World } from '../../engine/index.ts';
+import type { Invariant, Monitor, RunFact, Violation, Watcher, World } from '../../engine/index.ts';
 import { everyMemberDecides, LOG_STAYS_BEHIND, MEMBER_PROGRESS } from '../../faults/index.ts';
-import { namesMemberProgress, sendCommands } from '../../faults/index.ts';
+import { isMemberCheck, namesMemberProgress, sendCommands } from '../../faults/index.ts';
 import { phasesLiveness, phasesWithSeries } from '../phases/index.ts';
 import { loseMessages } from '../phases/losses.ts';
 import { Rng } from '../rng.ts';
@@ -103,7 +103,8 @@ function withCheck(context: SearchContext, played: Played, plan: Plan, watch?: W
 
 function check(ended: World, { core, losesMessages }: Plan, watch?: Watch): World {
   const world = ended.fork(timed);
-  world.watchers = [...safetyWatchersOf(world), watcherOf(everyMemberDecides.create(world))];
+  const checks = checksOf(world).map((one) => watcherOf(one.id, one.create(world)));
+  world.watchers = [...safetyWatchersOf(world), ...checks];
   watch?.(world);
   if (losesMessages) loseMessages(world);
   if (world.director instanceof UnderSearch) world.director.isOver = true;
@@ -112,7 +113,7 @@ function check(ended: World, { core, losesMessages }: Plan, watch?: Watch): Worl
   // The others return to a settled leader, so no election hides a flaw in catching up.
   const all = availableNodes(world);
   const isMissing = all.some((node) => world.nodes[node]?.status === 'down');
-  if (isMissing && world.violation === null && !world.unjudged.includes(MEMBER_PROGRESS)) {
+  if (isMissing && world.violation === null && !world.unjudged.some(isMemberCheck)) {
     heal(world, all, { keepsClocks: true });
     sendCommands(world);
   }
@@ -131,8 +132,13 @@ function safetyWatchersOf(world: World): Watcher[] {
   );
 }
 
-function watcherOf(monitor: Monitor): Watcher {
-  return { id: MEMBER_PROGRESS, monitor, correctOnly: false };
+function checksOf({ config }: World): Invariant[] {
+  const named = config.invariants.filter(({ id }) => isMemberCheck(id));
+  return named.length > 0 ? named : [everyMemberDecides];
+}
+
+function watcherOf(id: string, monitor: Monitor): Watcher {
+  return { id, monitor, correctOnly: false };
 }
 
 function endsRun({ scope }: SearchContext, world: World, { invariant, key }: Violation): boolean {
@@ -146,18 +152,20 @@ function endsRun({ scope }: SearchContext, world: World, { invariant, key }: Vio
 
 /** Carries the result of the check into the run's evidence. Without `copy`, it stays open. */
 function keepOutcome(world: World, copy: World | null): void {
-  const others = world.watchers.filter(({ id }) => id !== MEMBER_PROGRESS);
-  world.watchers = [...others, watcherOf(outcomeOf(copy, namesMemberProgress(world)))];
+  const others = world.watchers.filter(({ id }) => !isMemberCheck(id));
+  const isNamed = namesMemberProgress(world);
+  const outcomes = checksOf(world).map(({ id }) => watcherOf(id, outcomeOf(id, copy, isNamed)));
+  world.watchers = [...others, ...outcomes];
 }
 
-function outcomeOf(copy: World | null, isNamed: boolean): Monitor {
+function outcomeOf(id: string, copy: World | null, isNamed: boolean): Monitor {
   const violation = unlessKnown(copy?.violation ?? null);
-  const stalls = violation?.invariant === MEMBER_PROGRESS ? [violation] : [];
-  const isAnswered = copy !== null && !copy.unjudged.includes(MEMBER_PROGRESS);
-  const facts: RunFact[] = [runFact(isAnswered ? 'could-fail' : 'left-open', MEMBER_PROGRESS)];
-  if (stalls.length > 0) facts.push(runFact('stalled', MEMBER_PROGRESS));
+  const stalls = violation?.invariant === id ? [violation] : [];
+  const isAnswered = copy !== null && !copy.unjudged.includes(id);
+  const facts: RunFact[] = [runFact(isAnswered ? 'could-fail' : 'left-open', id)];
+  if (stalls.length > 0) facts.push(runFact('stalled', id));
   if (isNamed && copy !== null) {
-    const watcher = copy.watchers.find(({ id }) => id === MEMBER_PROGRESS);
+    const watcher = copy.watchers.find((one) => one.id === id);
     facts.push(...((watcher?.monitor.tallied?.(copy) ?? []) as RunFact[]));
   }
   const monitor = {

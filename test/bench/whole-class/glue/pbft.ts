@@ -1,0 +1,33 @@
+/** The PBFT, connected as docs/your-class.md teaches. */
+import type { Host, HostedNode } from 'schism';
+import type { Signature } from 'schism/engine';
+import { Pbft } from '../pbft/pbft.ts';
+
+export const defaultOptions = { bugs: [] };
+
+export default function createNode(host: Host): HostedNode {
+  const { id, nodes, send, sign, disk } = host;
+  const storage = { load: disk.read, save: disk.writeSync };
+  const verify = (signer: string, value: unknown, signature: unknown) =>
+    host.verify(signature as Signature, value) && (signature as Signature).signer === signer;
+  const bugs = new Set<never>(host.options['bugs']);
+  const options = { id, replicas: nodes, send, storage, sign, verify, bugs };
+  const pbft = new Pbft(options);
+  pbft.start();
+  return {
+    receive: (from, message) => pbft.receive(from, message),
+    submit: (command) => pbft.submit(JSON.stringify(command)),
+    observe() {
+      const { view, slots } = pbft.state;
+      const decisions = new Map();
+      const accepted = new Map();
+      for (const { sequence, prepared, committed } of slots) {
+        const vote = prepared?.prePrepare;
+        if (vote) accepted.set(sequence, { ballot: vote.view, value: vote.request ?? 'no-op' });
+        if (committed) decisions.set(sequence, committed.request ?? 'no-op');
+      }
+      const role = pbft.isPrimary ? 'primary' : 'backup';
+      return { decisions, accepted, promised: view, view, role, quorum: 3 };
+    },
+  };
+}
