@@ -3,7 +3,7 @@ import { run, takeSteps, type Limits, type World } from '../../engine/index.ts';
 import type { RequestFault } from '../fault.ts';
 import { resolveNodes } from '../nodes.ts';
 import { probe } from '../progress.ts';
-import { isMemberCheck } from './checks.ts';
+import { CLUSTER_PROGRESS, isMemberCheck } from './checks.ts';
 import { fieldOf, hasLog } from './goal.ts';
 
 /**
@@ -16,6 +16,8 @@ const LEAST_UNIT_US = 1_000_000;
 const ROUND_TRIPS_PER_UNIT = 5;
 /** Far more events than a small cluster has until the deadline. */
 const MOST_EVENTS = 30_000;
+/** While a PBFT stalls, each replica may repeat every waiting command and vote to all others. */
+const MOST_EVENTS_OF_PBFT = 200_000;
 /** The number of events between two looks at the monitor. */
 const STRIDE = 8;
 
@@ -42,7 +44,8 @@ export interface SentCommand {
 export function sendCommands(world: World): SentCommand[] {
   const sent: SentCommand[] = [];
   if (!Number.isFinite(unitUs(world))) return sent;
-  const lastEvent = world.counters.events + MOST_EVENTS;
+  const isPbft = world.config.invariants.some(({ id }) => id === CLUSTER_PROGRESS);
+  const lastEvent = world.counters.events + (isPbft ? MOST_EVENTS_OF_PBFT : MOST_EVENTS);
   const isOpen = (): boolean =>
     world.violation === null &&
     world.counters.events < lastEvent &&

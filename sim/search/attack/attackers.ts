@@ -1,10 +1,9 @@
 /**
  * The Byzantine nodes of an attack. They tell only lies that the receiver accepts, and then back
- * whatever each correct node votes for, so that a deceived node gets its quorum. A class hides
- * its state and cannot be copied, so it gets its lies untried.
+ * whatever each correct node votes for, so that a deceived node gets its quorum. For a class, see
+ * `untried.ts`.
  */
 import {
-  contentHash,
   eventIdentity,
   type AnyMessage,
   type PendingEvent,
@@ -19,15 +18,21 @@ import type { BehaviourName, Forger, Part } from '../../faults/index.ts';
 import { observationOf } from '../strategies/liveness.ts';
 import type { Driver } from './driver.ts';
 import { LIE_PERCENT, LIE_SHARES } from './odds.ts';
+import { UntriedLies } from './untried.ts';
 
 /** How many forgeries of a message are tried. Evidence can be forged in many more ways. */
 const TRIES = { withEvidence: 12, without: 4 };
 
-/** How often a class gets the same extra lie. It may count a vote twice, or be ready only later. */
-const MOST_REPEATS = 3;
-
 function triesFor(message: Part): number {
   return hasEvidence(message) ? TRIES.withEvidence : TRIES.without;
+}
+
+/** Makes forgeries as they are needed. `forge` gets the number of tries that are left. */
+function* forgeriesOf(truth: Part, forge: (left: number) => Part): Generator<Part> {
+  for (let left = triesFor(truth); left > 0; left--) {
+    const forged = forge(left);
+    if (forged !== truth) yield forged;
+  }
 }
 
 function sortOf(message: Part): 'evidence' | 'values' | 'plain' {
@@ -49,6 +54,8 @@ export class Attackers {
   hasDeceived = false;
   private readonly driver: Driver;
   private readonly seen: SeenParts;
+  /** Null unless the nodes are classes. */
+  private readonly untried: UntriedLies | null;
   /** The latest message of each type. */
   private readonly models = new Map<unknown, Part>();
   /** The messages of correct nodes that the attackers have not backed yet. */
@@ -59,8 +66,6 @@ export class Attackers {
   private truths: Part[] = [];
   /** What a correct node has decided alone, as the message that made it decide puts it. */
   private contested: Part | undefined;
-  /** How often a class has got each extra lie, by the hash of its link and content. */
-  private readonly repeats = new Map<number, number>();
   private isTelling = false;
   /** Messages under false names are no material for further lies. */
   private isImpersonating = false;
@@ -76,6 +81,7 @@ export class Attackers {
     this.driver = driver;
     this.nodes = [...world.nodes.keys()].filter((node) => world.isByzantine(node));
     this.seen = new SeenParts(world);
+    this.untried = world.protocol.hasOpaqueState ? new UntriedLies() : null;
     this.impersonates = driver.percent(LIE_PERCENT.impersonation);
     const { memory } = adversaryOf(world);
     for (const { from, payload } of memory.types.flatMap((type) => memory.ofType(type))) {
@@ -126,18 +132,22 @@ export class Attackers {
     if (sortOf(truth) === 'plain') this.impersonate(from, actor, truth);
     const isAimed = contested !== undefined && aim !== 'none';
     if (!isAimed && !driver.percent(this.shares[sortOf(truth)])) return;
-    const forged = isAimed
+    const forgeries = isAimed
       ? this.against(contested, from, actor, truth)
       : this.accepted(from, actor, truth);
-    if (forged === null) return;
+    if (forgeries.length === 0) return;
     const how = hasEvidence(truth) ? 'stale-certificate' : 'equivocate';
     const sendsBoth = isAimed ? LIE_PERCENT.truthBesideAimed : LIE_PERCENT.truthBeside;
-    const also = driver.percent(sendsBoth) && { also: true };
+    const mayBeRejected = this.untried !== null && hasEvidence(truth);
+    const keepsTruth = driver.percent(mayBeRejected ? LIE_PERCENT.truthBesideUntried : sendsBoth);
     for (const event of heard) {
-      if (!driver.mayPerform(event)) continue;
-      const lie = { how, message: eventIdentity(driver.world, event), ...also } as const;
-      this.tell(lie, this.signed(from, event.actor, forged));
-      this.impersonate(from, event.actor, forged);
+      for (const forged of forgeries) {
+        if (!driver.mayPerform(event)) break;
+        const also = (keepsTruth || forged !== forgeries.at(-1)) && { also: true };
+        const lie = { how, message: eventIdentity(driver.world, event), ...also } as const;
+        this.tell(lie, this.signed(from, event.actor, forged));
+        this.impersonate(from, event.actor, forged);
+      }
     }
   }
 
@@ -147,8 +157,9 @@ export class Attackers {
     if (audience.length === 0 || models.size === 0) return;
     const attacker = driver.oneOf(this.nodes);
     const model = asOwn(this.forgerOf(attacker), driver.oneOf([...models.values()]));
-    const forged = this.accepted(attacker, driver.oneOf(audience), model);
-    if (forged !== null) for (const to of audience) this.offer(attacker, to, forged, 'invent');
+    for (const forged of this.accepted(attacker, driver.oneOf(audience), model)) {
+      for (const to of audience) this.offer(attacker, to, forged, 'invent');
+    }
   }
 
   /** Answers each new vote with all kinds of messages that agree with it and need no evidence. */
@@ -199,34 +210,41 @@ export class Attackers {
   }
 
   /** Any forgery that has an effect on the receiver. */
-  private accepted(attacker: number, to: number, truth: Part): Part | null {
-    for (let left = triesFor(truth); left > 0; left--) {
-      const forged = forgeryOf(this.forgerOf(attacker), truth);
-      if (forged !== truth && this.answersTo(attacker, to, forged) !== null) return forged;
-    }
-    return null;
+  private accepted(attacker: number, to: number, truth: Part): Part[] {
+    const forgeries = forgeriesOf(truth, () => forgeryOf(this.forgerOf(attacker), truth));
+    return this.choose(truth, forgeries, (one) => this.answersTo(attacker, to, one) !== null);
   }
 
   /**
    * A forgery after which the receiver does not pass the contested value on. A message about
    * another value is moved to the place of the contested one.
    */
-  private against(contested: Part, attacker: number, to: number, truth: Part): Part | null {
+  private against(contested: Part, attacker: number, to: number, truth: Part): Part[] {
     const forger = this.forgerOf(attacker);
     const word = wordOf(forger, contested);
     const works = (forged: Part): boolean => {
-      const answers = forged === truth ? null : this.answersTo(attacker, to, forged);
+      const answers = this.answersTo(attacker, to, forged);
       return answers !== null && (mentions(answers, word) === 0 || mentions(forged, word) === 0);
     };
-    if (sortOf(truth) === 'plain' && !this.leads(attacker)) return null;
+    if (sortOf(truth) === 'plain' && !this.leads(attacker)) return [];
     const times = mentions(truth, word);
-    if (times === 0) return movedTo(forger, truth, contested).find(works) ?? null;
-    for (let left = triesFor(truth); left > 0; left--) {
+    if (times === 0) {
+      const moved = movedTo(forger, truth, contested).filter((one) => one !== truth);
+      return this.choose(truth, moved, works);
+    }
+    const forgeries = forgeriesOf(truth, (left) => {
       // What cannot be replaced may still be hidden.
       const forged = forgeryAgainst(forger, truth, word, this.aim === 'hide' || left === 1);
-      if (mentions(forged, word) < times && works(forged)) return forged;
-    }
-    return null;
+      return mentions(forged, word) < times ? forged : truth;
+    });
+    return this.choose(truth, forgeries, works);
+  }
+
+  /** The first forgery that works in a trial, or several for a class. */
+  private choose(truth: Part, forgeries: Iterable<Part>, works: (one: Part) => boolean): Part[] {
+    if (this.untried !== null) return this.untried.choose(truth, forgeries);
+    for (const forged of forgeries) if (works(forged)) return [forged];
+    return [];
   }
 
   /** What the receiver would send once the message is signed, or null if it would ignore it. */
@@ -234,7 +252,6 @@ export class Attackers {
     const { world } = this.driver;
     const receiver = receiverIn(world, to);
     if (receiver === null) return null;
-    if (world.protocol.hasOpaqueState === true) return [];
     const self = this.nameOf(attacker);
     const accepts = (signature: Signature, content: Plain): boolean =>
       signature.signer === self || world.isSigned(signature, content);
@@ -253,20 +270,15 @@ export class Attackers {
 
   /** Sends a message that replaces none, unless the receiver would ignore it. */
   private offer(attacker: number, to: number, message: Part, how: BehaviourName): void {
-    if (this.driver.isOver || this.answersTo(attacker, to, message) === null) return;
-    if (this.driver.world.protocol.hasOpaqueState && !this.admit(attacker, to, message)) return;
+    if (this.driver.isOver) return;
     const link = `${this.nameOf(to)}<-${this.nameOf(attacker)}`;
+    const isOfUse =
+      this.untried === null
+        ? this.answersTo(attacker, to, message) !== null
+        : !this.nodes.includes(to) && this.untried.admits(link, message);
+    if (!isOfUse) return;
     this.tell({ how, message: link }, this.signed(attacker, to, message));
     if (how !== 'forge') this.impersonate(attacker, to, message);
-  }
-
-  /** Counts an extra lie to a class. False if it is of no use, like a reply that no call awaits. */
-  private admit(attacker: number, to: number, message: Part): boolean {
-    if ('$reply' in message || this.nodes.includes(to)) return false;
-    const key = contentHash([attacker, to, { ...message, $call: null }]);
-    const times = (this.repeats.get(key) ?? 0) + 1;
-    this.repeats.set(key, times);
-    return times <= MOST_REPEATS;
   }
 
   private impersonate(attacker: number, to: number, message: Part): void {

@@ -65,6 +65,8 @@ export const LIE_PERCENT = {
    */
   truthBeside: 35,
   truthBesideAimed: 10,
+  /** A class mostly rejects false evidence, and without the truth its quorum would then stall. */
+  truthBesideUntried: 70,
 };
 
 /**

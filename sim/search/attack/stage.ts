@@ -50,11 +50,24 @@ export class Stage {
     driver.holdAll();
     for (const [i, node] of [...others, old, ...others].entries()) {
       if (this.isOver() || (this.seen(this.leader())?.epoch ?? -1) > epoch) return;
-      const timers = driver.timersOf(node);
-      driver.perform(timers.findLast((one) => this.startsEpoch(one, timers)) ?? timers.at(-1));
+      this.timeOut(node);
       // An attacker can be heard first only if it need not wait for the others' timeouts.
       if (i >= others.length || this.attackers === null || this.order !== 'attackers first')
         this.deliver();
+    }
+  }
+
+  /** Fires the timer that starts an epoch. A class has no cheap copy, so it gets one after another. */
+  private timeOut(node: number): void {
+    const { driver } = this;
+    const timers = driver.timersOf(node);
+    if (driver.world.protocol.hasOpaqueState !== true) {
+      driver.perform(timers.findLast((one) => this.startsEpoch(one, timers)) ?? timers.at(-1));
+      return;
+    }
+    const epoch = this.seen(node)?.epoch;
+    for (const timer of timers.toReversed()) {
+      if (this.seen(node)?.epoch === epoch) driver.perform(timer);
     }
   }
 
