@@ -27,6 +27,10 @@ const benches: Readonly<Record<string, Bench>> = {
     onRequest: true,
     run: async () => (await import('./class-packages.ts')).classPackagesBench(values.only),
   },
+  'class-lies': {
+    what: 'processor time of a value of a PBFT class with lies, beside one without (goal: 3)',
+    run: async () => (await import('./whole-class/lies.ts')).classLiesBench(),
+  },
   'own-module': {
     what: "events per CPU second of Raft as a user's module, beside the built-in one (goal: 0.8)",
     run: async () => (await import('./own-module.ts')).ownModuleBench(),

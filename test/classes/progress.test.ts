@@ -53,6 +53,28 @@ for (const [message, fields] of Object.entries({
   });
 }
 
+const CLUSTER = 'liveness/cluster-decides';
+const OF_FOUR = { ...NAMED, invariants: [CLUSTER], cluster_config: { nodes: 4 } };
+
+slow('a replica may wait under the check for PBFT, to which the other check points', async () => {
+  const waiting = { ...OF_FOUR, options: { flaw: 'forgets-n3' }, strict: '0.10.0' };
+  const { code, text } = await search(sequencer, waiting, FLAGS);
+  expect(code, text).toBe(0);
+  const both = await search(sequencer, { ...waiting, invariants: [CLUSTER, ID] }, FLAGS);
+  expect(both.text).toContain(`✗ ${ID}`);
+  expect(unfolded(both.text)).toContain(`name ${CLUSTER} in place of this check`);
+});
+
+slow.each([
+  ['no running node (n2, n3, n4) decides', sequencer, { crashes: 1, requests: 0 }],
+  ['n1 decides a new command, but n2', sequencer.replace('host.peers', '[]'), { crashes: 0 }],
+])('a stalled cluster fails the check for PBFT: %s', async (message, source, bounds) => {
+  const { text, trace } = await search(source, { ...OF_FOUR, bounds }, FLAGS.with(0, '-n200'));
+  expect(text).toContain(`✗ ${CLUSTER}`);
+  expect(unfolded(text)).not.toContain('rightly waits');
+  expect((await cli(['replay', trace])).out).toContain(message);
+});
+
 slow('unasked, a stall warns with its story, and is a gap only of 0.10.0', async () => {
   const options = { flaw: 'forgets-n3' };
   const { code, text } = await search(sequencer, { options, strict: true }, FLAGS);

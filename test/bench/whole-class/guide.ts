@@ -5,7 +5,7 @@ import { pathToFileURL } from 'node:url';
 import * as fc from 'fast-check';
 import type * as Property from 'schism/property';
 
-export type Library = 'raft' | 'paxos';
+export type Library = 'raft' | 'paxos' | 'pbft';
 
 export interface Guide {
   readonly api: typeof Property;
@@ -27,29 +27,43 @@ export interface Outcome {
   readonly printed: string;
 }
 
+const EVERY_MEMBER = 'liveness/every-member-decides';
+const VOTING = 'consensus/voting';
+
 export async function currentGuide(library: Library, seed: number): Promise<Guide> {
   return {
     api: await import('schism/property'),
-    scenarios: [3, 5].map((nodes) => ({
-      protocol: glue(library),
-      cluster_config: { nodes },
-      invariants: ['liveness/every-member-decides'],
-    })),
+    scenarios: recipeOf(library),
+    options: { strict: '0.11.0' },
+    seed,
+    numRuns: 200,
+  };
+}
+
+/** The guide of 0.10.0, on a built checkout of that version. It had one test for all protocols. */
+export async function olderGuide(library: Library, seed: number, checkout: string): Promise<Guide> {
+  return {
+    api: await import(pathToFileURL(resolve(checkout, 'dist/sim/api/property.mjs')).href),
+    scenarios: inBothSizes(library === 'raft' ? library : `${library}-0.10.0`, [EVERY_MEMBER]),
     options: { strict: '0.10.0' },
     seed,
     numRuns: 200,
   };
 }
 
-/** The guide of 0.9.0, on a built checkout of that version. */
-export async function olderGuide(library: Library, seed: number, checkout: string): Promise<Guide> {
-  return {
-    api: await import(pathToFileURL(resolve(checkout, 'dist/sim/api/property.mjs')).href),
-    scenarios: [{ protocol: glue(`${library}-0.9.0`), cluster_config: { nodes: 3 } }],
-    options: { strict: true },
-    seed,
-    numRuns: 200,
-  };
+function recipeOf(library: Library): Property.SubjectInput[] {
+  if (library === 'raft') return inBothSizes(library, [EVERY_MEMBER]);
+  if (library === 'paxos') return inBothSizes(library, [VOTING, EVERY_MEMBER]);
+  return [false, true].map((byzantine) => ({
+    protocol: glue(library),
+    cluster_config: { nodes: 4 },
+    network_assumptions: { byzantine },
+    invariants: byzantine ? [VOTING] : [VOTING, 'liveness/cluster-decides'],
+  }));
+}
+
+function inBothSizes(name: string, invariants: string[]): Property.SubjectInput[] {
+  return [3, 5].map((nodes) => ({ protocol: glue(name), cluster_config: { nodes }, invariants }));
 }
 
 /** Stops at the first violation, and does not shrink it. */
@@ -119,7 +133,8 @@ function runsOf(
   scenario: Property.SubjectInput,
   bugs: readonly string[],
 ): Property.ScheduleArbitrary {
-  return api.schedules(api.subject({ ...scenario, options: { bugs: [...bugs] } }), options);
+  const chosen = bugs.length > 0 && { options: { bugs: [...bugs] } };
+  return api.schedules(api.subject({ ...scenario, ...chosen }), options);
 }
 
 function glue(name: string): string {

@@ -14,6 +14,7 @@ import {
 const BUGS: Record<Library, Record<string, { readonly holder: string }>> = {
   raft: RAFT_BUGS,
   paxos: PAXOS_BUGS,
+  pbft: {},
 };
 
 interface Flags {
@@ -26,20 +27,20 @@ interface Flags {
 }
 
 export async function wholeClassBench(flags: Flags): Promise<object> {
-  const { only = 'raft,paxos', columns = 'bugs,correct', against, print = false } = flags;
+  const { only = 'raft,paxos,pbft', columns = 'bugs,correct', against, print = false } = flags;
   const names = only.split(',');
   const seed = Number(flags.seed ?? 1);
   const results: Record<string, object> = {};
-  for (const library of ['raft', 'paxos'] as const) {
+  for (const library of ['raft', 'paxos', 'pbft'] as const) {
     const bugs = Object.keys(BUGS[library]).filter(
       (bug) => names.includes(library) || names.includes(bug),
     );
-    if (bugs.length === 0) continue;
+    if (bugs.length === 0 && !names.includes(library)) continue;
     const taught = await (against === undefined
       ? currentGuide(library, seed)
       : olderGuide(library, seed, against));
     const guide = { ...taught, numRuns: Number(flags.runs ?? taught.numRuns) };
-    if (columns.includes('bugs')) {
+    if (columns.includes('bugs') && bugs.length > 0) {
       const { found, left, pass } = untilGreen(guide, bugs, print);
       const named = left.filter((bug) => pass.includes(` ${BUGS[library][bug]?.holder} (`));
       results[library] = { found, left, named, pass };

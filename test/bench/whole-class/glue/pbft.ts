@@ -3,16 +3,12 @@ import type { Host, HostedNode } from 'schism';
 import type { Signature } from 'schism/engine';
 import { Pbft } from '../pbft/pbft.ts';
 
-export const defaultOptions = { bugs: [] };
-
 export default function createNode(host: Host): HostedNode {
   const { id, nodes, send, sign, disk } = host;
   const storage = { load: disk.read, save: disk.writeSync };
   const verify = (signer: string, value: unknown, signature: unknown) =>
     host.verify(signature as Signature, value) && (signature as Signature).signer === signer;
-  const bugs = new Set<never>(host.options['bugs']);
-  const options = { id, replicas: nodes, send, storage, sign, verify, bugs };
-  const pbft = new Pbft(options);
+  const pbft = new Pbft({ id, replicas: nodes, send, storage, sign, verify });
   pbft.start();
   return {
     receive: (from, message) => pbft.receive(from, message),

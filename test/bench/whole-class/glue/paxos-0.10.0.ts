@@ -1,8 +1,10 @@
-/** The Multi-Paxos, connected as the guide of 0.9.0 teaches. */
+/** The Multi-Paxos, connected as the guide of 0.10.0 taught. */
 import type { Host, HostedNode } from 'schism';
 import { MultiPaxos } from '../paxos/paxos.ts';
 import type { Message } from '../paxos/types.ts';
 import { storageOn, type Stored } from './storage.ts';
+
+export { membershipChanges as searchRequests } from 'schism/engine';
 
 export const defaultOptions = { bugs: [] };
 
@@ -17,7 +19,7 @@ export default function createNode(
     storage: storageOn(host.disk),
     apply: (command) => decisions.push(command),
     snapshots: {
-      every: 4,
+      every: 3,
       take: () => JSON.stringify(decisions),
       restore: (state) => (decisions = JSON.parse(state)),
     },
@@ -26,11 +28,19 @@ export default function createNode(
   paxos.start();
   return {
     receive: (from, message) => paxos.receive(from, message),
-    submit: (command) => paxos.propose(command),
+    submit(command) {
+      const { add, remove } = command;
+      if (typeof add === 'string') return paxos.reconfigure([...new Set([...paxos.members, add])]);
+      if (typeof remove === 'string') {
+        return paxos.reconfigure(paxos.members.filter((id) => id !== remove));
+      }
+      return paxos.propose(command);
+    },
     observe: () => ({
       decisions,
       role: paxos.isLeader ? 'leader' : 'follower',
       view: paxos['highest'][0],
+      electorates: [paxos.members],
     }),
   };
 }

@@ -1,0 +1,75 @@
+/** A class gets signed lies without a trial. */
+import { expect, onTestFinished, vi } from 'vitest';
+import { Inputs } from '../../sim/programs/classes/inputs.ts';
+import { cli } from '../cli/harness.ts';
+import { slow } from '../helpers/slow.ts';
+import { classProject, moduleWith } from './project.ts';
+
+const { run, search } = classProject();
+const LYING = { cluster_config: { nodes: 4 }, network_assumptions: { byzantine: ['n1'] } };
+
+/** n1 proposes, and three votes decide. They stay private, and each signature covers a digest. */
+const VOTERS = `
+  export const defaultOptions = { countsVoters: true };
+  export default (host) => {
+    const decisions = {};
+    const proposals = {};
+    const votes = [];
+    let next = 1;
+    function broadcast(type, slot, value) {
+      const message = { type, slot, value, signature: host.sign(type + slot + value) };
+      for (const peer of host.peers) host.send(peer, message);
+      receive(host.id, message);
+    }
+    function receive(from, { type, slot, value, signature }) {
+      if (signature.signer !== from || !host.verify(signature, type + slot + value)) return;
+      if (type === 'Vote') votes.push({ from, slot, value });
+      else if (from === 'n1' && !proposals[slot]) broadcast('Vote', slot, proposals[slot] = value);
+      const matching = votes.filter((one) => one.slot === slot && one.value === proposals[slot]);
+      const voters = new Set(matching.map((one) => (host.options.countsVoters ? one.from : one)));
+      if (voters.size >= 3) decisions[slot] = proposals[slot];
+    }
+    setInterval(() => {}, 1000);
+    const role = host.id === 'n1' ? 'primary' : 'backup';
+    return {
+      receive,
+      submit: ({ value }) => role === 'primary' && broadcast('Propose', next++, 'value ' + value),
+      observe: () => ({ decisions, role, view: 0, quorum: 3 }),
+    };
+  };`;
+const ATTACKED = { ...LYING, bounds: { restarts: 0, repeats: 0 } };
+const FLAGS = ['-n40', '--strategy', 'attack', '--shrink-attempts', '1'];
+
+slow('a liar casts votes that a class only counts, and the failure replays', async () => {
+  const flawed = { ...ATTACKED, options: { countsVoters: false } };
+  const { text, trace } = await search(VOTERS, flawed, FLAGS);
+  expect(text).toContain('✗ consensus/agreement');
+  expect((await cli(['replay', trace])).out).toContain('the same run');
+});
+
+slow('a class that counts voters passes, and no correct node is rebuilt', async () => {
+  const replay = vi.spyOn(Inputs.prototype, 'replay');
+  onTestFinished(() => replay.mockRestore());
+  const { code, text } = await search(VOTERS, ATTACKED, FLAGS);
+  expect(code, text).toBe(0);
+  // Each run builds its four nodes once. Twins and amnesia start the liar again.
+  const built = (replay.mock.contexts as Inputs[]).filter(({ start }) => start.id === 'n2');
+  expect(built.length).toBeGreaterThan(0);
+  expect(built.length).toBeLessThan(2 * 40);
+});
+
+slow.each([
+  ['signature', 'said.seal'],
+  ['[signature]', 'said.seal[0]'],
+  ['{ n2: signature }', 'said.seal.n2'],
+])('the signature of a lie covers one content: %s', async (seal, read) => {
+  const body = `const signature = host.sign('digest of 7');
+    if (host.id === 'n1') host.send('n2', { type: 'Value', value: 7, seal: ${seal} });`;
+  const receive = `receive(from, said) {
+    const valid = [said.value, 7, 9, 8].filter((one) => host.verify(${read}, 'digest of ' + one));
+    assert.fail('valid for [' + valid + ']');
+  }`;
+  const schedule = [{ lie: { message: 'n2<-n1 Value', field: 'value', add: 1 } }];
+  const { text } = await run(moduleWith(body, receive), { ...LYING, schedule });
+  expect(text).toContain('valid for [8,8]');
+});

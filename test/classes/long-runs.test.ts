@@ -1,0 +1,43 @@
+/** The time limit is for one event, however long its run is. */
+import { expect, onTestFinished, vi } from 'vitest';
+import { Inputs } from '../../sim/programs/classes/inputs.ts';
+import { limits } from '../../sim/programs/node/endless.ts';
+import { SearchContext } from '../../sim/search/index.ts';
+import { slow } from '../helpers/slow.ts';
+import { classProject, moduleWith } from './project.ts';
+import { sequencer } from './sequencer.ts';
+
+const { search } = classProject();
+
+function limitTo(patience: number): void {
+  const before = { ...limits };
+  onTestFinished(() => void Object.assign(limits, before));
+  Object.assign(limits, { slice: 100, patience, profile: 300 });
+}
+
+slow('an infinite loop in a run of a search is named with its line', async () => {
+  limitTo(1000);
+  const source = moduleWith('function spin() { for (;;) Math.random(); }', 'submit: spin');
+  const { code, text } = await search(source);
+  expect(text).toMatch(/\.js:3: n\d does not return from the command/);
+  expect(code).toBe(3);
+});
+
+slow('a run that outlasts the limit has the same result, also if its strategy learns', async () => {
+  const flags = ['-n4', '--strategy', 'turns', '--json'];
+  const quick = await search(sequencer, {}, flags);
+  limitTo(1000);
+  const runs = vi.spyOn(SearchContext.prototype, 'supervised');
+  const take = Reflect.get(Inputs.prototype, 'take');
+  let delays = 40;
+  vi.spyOn(Inputs.prototype, 'take').mockImplementation(function (this: Inputs, ...given) {
+    const isSlow = runs.mock.calls.length >= 3 && delays-- > 0;
+    if (isSlow) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 60);
+    return take.apply(this, given);
+  });
+  onTestFinished(() => void vi.restoreAllMocks());
+  const { code, text } = await search(sequencer, {}, flags);
+  expect(delays).toBeLessThan(0);
+  expect(code, text).toBe(0);
+  expect(text).toContain(/"events": ?\d+,/.exec(quick.text)?.[0]);
+});
