@@ -49,7 +49,7 @@ try {
   await page.keyboard.press('c');
   await settled(page);
   await shoot(900);
-  await playUntil('.slot.decided[title^="no-op"]:not([title="no-op a"])');
+  await playUntil('.slot[title="x=1"] ~ .slot.decided[title="no-op"]');
   await shoot(2000);
   await photographLesson();
 } finally {

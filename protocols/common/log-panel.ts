@@ -45,12 +45,7 @@ export const logPanel: Panel = {
     const commit = [commitIndex, committed, stable].find((one) => typeof one === 'number') ?? 0;
     const cells = log.entries.map(({ term, request, command }, i): PanelCell => {
       const at = log.baseIndex + i + 1;
-      const text =
-        typeof command === 'string'
-          ? command
-          : request === null
-            ? `no-op ${letterOf(term)}`
-            : requestText(request);
+      const text = typeof command === 'string' ? command : requestText(request);
       const stage = at <= commit ? 'decided' : 'held';
       return { at, epoch: term, text, stage, content: `${term} ${text}` };
     });
@@ -61,13 +56,6 @@ export const logPanel: Panel = {
     };
   },
 };
-
-/** Each term's no-op gets its own letter, so that two no-ops at the same index look different. */
-function letterOf(term: number): string {
-  return term < 1
-    ? ''
-    : letterOf(Math.floor((term - 1) / 26)) + String.fromCharCode(97 + ((term - 1) % 26));
-}
 
 /** A short label for a request: `x=1` for a write, `no-op` for none. */
 export function requestText(request: unknown): string {

@@ -106,7 +106,7 @@ export function requestsText(requests: Readonly<Record<string, number>>): string
 
 export const NO_REPLY_CHECKED = 'no workload.clients, so no reply was checked';
 
-/** The line of a pass: `200 runs, 68m of virtual time; faults: 473 crash, 35 partition` */
+/** The line of a pass: `200 runs, 68m of virtual time; faults: 473 crashes, 35 partitions` */
 export function coveredText(covered: Covered): string {
   const { runs, faults, operations, requests, highestDecided, raftRuns, engines, newStates } =
     covered;
@@ -157,8 +157,15 @@ function virtualTimeText(virtualMs: number): string {
   return formatDuration(1000 * (virtualMs - (virtualMs % unit)));
 }
 
+/** The kinds of faults whose names can be counted as they are. */
+const NOUNS = /^(crash|kill|stop|upgrade|wipe|pause|stall|lie|bridge)$|partition$|break$|step$/;
+
 function faultsText(faults: Covered['faults']): string {
-  const counts = Object.entries(faults).map(([kind, n]) => `${number(n)} ${kind}`);
+  const counts = Object.entries(faults).map(([kind, n]) => {
+    const noun = NOUNS.test(kind) ? kind : `${kind} fault`;
+    const plural = noun === 'crash' ? 'crashes' : `${noun}s`;
+    return `${number(n)} ${n === 1 ? noun : plural}`;
+  });
   return counts.length === 0 ? 'no faults' : `faults: ${counts.join(', ')}`;
 }
 

@@ -105,6 +105,11 @@ const benches: Readonly<Record<string, Bench>> = {
     onRequest: true,
     run: async () => (await import('./reports/index.ts')).reportsBench(values),
   },
+  stories: {
+    what: "the rows that users' plain files print, and that they omit no fault or leader",
+    onRequest: true,
+    run: async () => (await import('./stories.ts')).storiesBench(values),
+  },
   regressions: {
     what: 'whether kept failures stay red after harmless changes, and are green after the fix',
     onRequest: true,

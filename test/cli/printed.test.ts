@@ -40,7 +40,7 @@ test('the final state names both leaders of one term', async () => {
 test('three leaders are counted as three (seed 1)', async () => {
   const faults = "[{ at: 500ms, isolate: '{leader}' }, { at: 1200ms, isolate: '{leader}' }]";
   const out = await raft(5, `duration: 2s\nfaults: ${faults}`);
-  expect(out).toContain('have not noticed yet: there are 3 leaders');
+  expect(out).toContain('still leads term 1, so 3 nodes lead');
   expect(out).toContain('the leader of term 1, ');
   expect(out).toMatch(/n\d leads term \d, n\d still leads term \d and n\d still leads term 1\n/);
 });
@@ -131,7 +131,7 @@ test('the story of a large cluster has few lines, and short ones (seed 1)', asyn
   const fault = "{ at: 400ms, partition: [['{minority}'], ['{majority}']], for: 400ms }";
   const out = await raft(50, `duration: 1s\nworkload: { clients: 1 }\nfaults: [${fault}]`);
   const story = (out.split('\n\n')[1] ?? '').split('\n');
-  expect(out).toContain('also drop entries');
+  expect(out).toMatch(/drops entr.* never committed \((also|and \d+ similar)/);
   expect(story.length).toBeLessThan(25);
   expect(story.filter(({ length }) => length > 200)).toEqual([]);
   expect(out).not.toMatch(/(?:n\d+,? ){14}/);

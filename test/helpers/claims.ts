@@ -4,18 +4,22 @@ import type { Commit, Links, Witness } from './witness.ts';
 
 /** The sentences that are checked. An optional part has its own pattern, so that it must occur. */
 export const PATTERNS = {
-  dropped: / drops entr\S+ ([\d–, ]+) of term (\d+), (.*)/,
-  healed: /^the network heals$/,
+  dropped:
+    / drops entr\S+ ([\d–, ]+) of terms? ([\d, and]+), (never committed|not committed so far)/,
+  droppedAndSaved: /not committed so far/,
+  healed: /^the network heals(?:; meanwhile|; until then)?$/,
   partlyHealed: /^one partition heals/,
   split: /^the network splits: (.+)$/,
   splitFurther: /^the network splits further: (.+)$/,
-  stillSplit: /^one partition heals; .* split: (.+)$/,
+  stillSplit: /^one partition heals; .* split: ([^;]+)/,
   elected: /^(n\d+) becomes leader of term (\d+)/,
   voters: /, with (\d+) of \d+ votes \((.+)\)/,
-  noWinner: /no node wins terms? ([\d–, ]+):/,
-  commits: /^ {2}(n[\dn ]*?) +commits? (\d+) operations?/,
-  commitsNothing: /^ {2}(n[\dn ]*?) +commits? nothing/,
-  commitsNoOperation: /^ {2}(n[\dn ]*?) +commits? no operation/,
+  noWinner: /no node (?:wins|won) terms? ([\d–, ]+)/,
+  timedOut: /^(.+) timed out; /,
+  deposed: /(n\d+) (?:stepped down at|also leads until) (\d+) ms/,
+  commits: /^ {2}(n[\dn ]*?) +committed (\d+) operations?/,
+  commitsNothing: /^ {2}(n[\dn ]*?) +committed nothing/,
+  commitsNoOperation: /^ {2}(n[\dn ]*?) +committed no operation/,
   entries: /operations? \(entr\S+ (.+?)\)/,
 };
 
@@ -49,12 +53,14 @@ export function falseClaims(
     network(at, text, witness, checker);
     elections(text, witness, checker);
     for (const line of details) elections(line, witness, checker);
+    for (const line of details) reasons(text, line, witness, checker);
     for (const line of details) checkCommits(at, line, witness, checker);
     const dropped = match(text, PATTERNS.dropped);
     if (dropped !== null) {
-      const [, places = '', term, end] = dropped;
+      const [, places = '', terms = '', end] = dropped;
+      match(text, PATTERNS.droppedAndSaved);
       const kept = witness.commits.filter(
-        (one) => one.term === Number(term) && numbersIn(places).includes(one.index),
+        (one) => numbersIn(terms).includes(one.term) && numbersIn(places).includes(one.index),
       );
       claim(text, (end === 'never committed') === (kept.length === 0), kept);
     }
@@ -120,7 +126,25 @@ function elections(text: string, { leaders, votes }: Witness, { match, claim }: 
   claim(text, winners.length === 0, winners);
 }
 
-/** `  n1 n2  commits 3 operations (entries 4–7)`: since the network last changed. */
+/** `n3 timed out; n5 stepped down at 970 ms`, below the line of an election. */
+function reasons(election: string, text: string, witness: Witness, checker: Checker): void {
+  const { match, claim } = checker;
+  const { leaders, votes, stepDowns } = witness;
+  const [, name, time] = match(text, PATTERNS.deposed) ?? [];
+  if (name !== undefined) claim(text, stepDowns.has(`${name} at ${time}`), [...stepDowns]);
+  const terms = [...leaders.keys()];
+  const before = terms[terms.indexOf(Number(PATTERNS.elected.exec(election)?.[2])) - 1] ?? 0;
+  for (const node of match(text, PATTERNS.timedOut)?.[1]?.match(/n\d+/g) ?? []) {
+    const own = [...votes].filter((vote) => vote.startsWith(`${node} for ${node} `));
+    claim(
+      text,
+      own.some((vote) => Number(vote.split(' ').at(-1)) > before),
+      own,
+    );
+  }
+}
+
+/** `  n1 n2  committed 3 operations (entries 4–7)`: since the network last changed. */
 function checkCommits(
   at: number,
   line: string,
@@ -152,7 +176,7 @@ function unchangedSince(seen: readonly Links[]): number {
 
 function numbersIn(places: string): number[] {
   return places
-    .split(', ')
+    .split(/, | and /)
     .filter((part) => part.trim() !== '')
     .flatMap((part) => {
       const [from = 0, to = from] = part.split('–').map(Number);

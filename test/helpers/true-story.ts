@@ -7,6 +7,11 @@ import { runScenario } from '../../sim/trace/run-scenario.ts';
 import { falseClaims } from './claims.ts';
 import { Witness } from './witness.ts';
 
+/** It tells a schedule by the overview too, and not by its steps. */
+export class Overview extends Story {
+  override afterSchedule(): void {}
+}
+
 /** Clean Raft under faults that overlap; for fast-check's `assert`, with a seed. */
 export function storyIsTrue(unusedPatterns = new Set<RegExp>()) {
   const base = { protocol: 'raft', expect: 'holds' } as const;
@@ -18,7 +23,7 @@ export function storyIsTrue(unusedPatterns = new Set<RegExp>()) {
 
 /** Throws if the story of a run of Raft has a false sentence. */
 export function checkStory(prepared: Prepared, unusedPatterns: Set<RegExp>): void {
-  const [story, witness] = [new Story(), new Witness()];
+  const [story, witness] = [new Overview(), new Witness()];
   runScenario(prepared, { observers: [story, witness] });
   const claims = falseClaims(story.finish(), witness, unusedPatterns);
   if (claims.length > 0) throw new Error(claims.join('\n'));

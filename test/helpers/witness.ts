@@ -42,6 +42,9 @@ export class Witness implements RunObserver {
   /** The leader of each term, and all votes that were cast. */
   readonly leaders = new Map<number, string>();
   readonly votes = new Set<string>();
+  /** `n1 at 970`, in milliseconds. */
+  readonly stepDowns = new Set<string>();
+  private readonly leading = new Set<string>();
   private readonly cuts = new Map<string, FaultAction>();
   private readonly known = new Map<string, number>();
   private readonly committed = new Set<string>();
@@ -68,11 +71,15 @@ export class Witness implements RunObserver {
       const server = state as Server | null;
       if (server === null) {
         this.known.delete(id);
+        this.leading.delete(id);
         continue;
       }
       const { role, currentTerm, votedFor, commitIndex, log } = server;
       if (votedFor !== null) this.votes.add(`${id} for ${votedFor} in ${currentTerm}`);
-      if (role === 'leader') this.leaders.set(currentTerm, id);
+      if (role === 'leader') {
+        this.leaders.set(currentTerm, id);
+        this.leading.add(id);
+      } else if (this.leading.delete(id)) this.stepDowns.add(`${id} at ${Math.round(at / 1000)}`);
       const from = Math.max(log.firstIndex, (this.known.get(id) ?? 0) + 1);
       for (let index = from; index <= commitIndex; index++) this.commit(at, id, index, log);
       this.known.set(id, commitIndex);

@@ -21,7 +21,7 @@ const promises: Readonly<Record<string, readonly string[]>> = {
   'byzantine/corrupt-message-with-checksum': [
     'n1 lies from now on (corrupt)',
     'discards a PrePrepare',
-    'n2 becomes leader of view 1',
+    'n2 becomes primary of view 1',
     'No node lies any more',
     'n2 leads view 1',
     '✓ passed: all ',
@@ -34,7 +34,7 @@ const promises: Readonly<Record<string, readonly string[]>> = {
   'byzantine/equivocating-primary': [
     'n1 lies from now on (equivocate)',
     "does not count n1's Commit",
-    'n2 becomes leader of view 1',
+    'n2 becomes primary of view 1',
     'n2 leads view 1',
     'passed',
   ],
@@ -45,7 +45,7 @@ const promises: Readonly<Record<string, readonly string[]>> = {
   'byzantine/lost-certificate': [
     'n1 is cut off from all other nodes',
     "discards n2's NewView",
-    'n3 becomes leader of view 2',
+    'n3 becomes primary of view 2',
     '✓ passed: all ',
   ],
   'byzantine/raft-meets-liar': [

@@ -58,7 +58,7 @@ function scriptOf(id: string): SubjectInput {
 for (const [id, line] of [
   ['paxos-prune-early', /Learn .* learns .* in slot 1, drops slot 1$/],
   ['paxos-promise-not-persisted', /restarts: n\d has lost its promise$/],
-  ['paxos-stale-snapshot', /InstallSnapshot .* has a snapshot up to slot \d/],
+  ['paxos-stale-snapshot', /InstallSnapshot .* installs .* up to slot \d/],
   ['pbft-gc-before-nv-verified', /NewView .* drops .*certificate/],
   ['pbft-client-one-reply', /^n\d → c\d ok \d+ \(a lie, where response.value/],
   ['pbft-readonly-f1', /^n\d → c\d ok null \(a lie, where response.value/],

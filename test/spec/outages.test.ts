@@ -93,7 +93,7 @@ slow('the story counts the lies, and tells when they begin and end', async () =>
   const { out } = await run(problem(cluster, { network_assumptions, duration: '5s' }));
   const total = /Byzantine node n\d misbehaves (\d+) times/.exec(out)?.[1];
   expect(out).not.toContain(' lies to ');
-  expect(out).toContain(` ${total} lie,`);
+  expect(out).toContain(` ${total} lies,`);
   expect(out).not.toContain('digest is');
   expect(out.match(/lies from now on/g)).toHaveLength(1);
   expect(out).toContain('No node lies any more');
@@ -176,7 +176,7 @@ test.each(['{nodes:0}', '{nodes:6}', '{nodes:two}'])('%s is a mistake', (crash) 
 slow('--faults replaces the outages', async () => {
   const { code, out } = await run(problem({}), '--faults', 'pause');
   expect(code).toBe(0);
-  expect(out).toMatch(/faults: \d+ pause;/);
+  expect(out).toMatch(/faults: \d+ pauses;/);
 });
 
 test('a search keeps its strategies, and has the outages in a quarter of its worlds', () => {

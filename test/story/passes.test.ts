@@ -4,6 +4,7 @@ import { noteLines } from '../../sim/report/story/notes.ts';
 import { longestGap, serviceIn } from '../../sim/trace/metrics/service.ts';
 import { cli } from '../cli/harness.ts';
 import { slow } from '../helpers/slow.ts';
+import { leftOut, plainFile, PLAIN_FILES } from './plain-files.ts';
 
 async function run(scenario: object, ...flags: string[]): Promise<string> {
   const input = JSON.stringify({ name: 'x', seed: 1, cluster_config: { nodes: 3 }, ...scenario });
@@ -132,6 +133,60 @@ slow.each([
   ['paxos/flexible-quorums', /prepare_quorum is 4, accept_quorum is 2/],
 ])('%s says %s', async (name, told) => {
   expect(await shipped(name)).toMatch(told);
+});
+
+const plain = async (input: string): Promise<string> =>
+  (await cli(['run', '-', '--seed', '2', '--no-trace'], { input })).out;
+
+slow.each([
+  ['Raft', /term 4, .*\n +n3 timed out; n5 stepped down at 970 ms; no node won terms 2–3\n/],
+  ['Multi-Paxos', /more elections are won: n2 \(ballot 5.n2\) and n1/],
+  ['PBFT with lies', /asks for view 1: it has timed out[^]*becomes primary[^]*faults: \d+ lies,/],
+] as const)('a plain file of %s tells each fault and leader (seed 2)', async (name, told) => {
+  const out = await plain(PLAIN_FILES[name]);
+  expect(out).toMatch(told);
+  expect(out).not.toMatch(/behind|gives up ballot|leader of view/);
+  expect(out.split('\n')[1]).toBe('');
+  // Only what is removed here is missing.
+  const cut = out.replace('The network splits', '').replace(' becomes ', '');
+  expect(await leftOut(PLAIN_FILES[name], '2', cut)).toHaveLength(2);
+});
+
+slow('logs agree again after a partition, and not after each lie (seed 2)', async () => {
+  expect((await plain(plainFile('multi-paxos', 4, true))).match(/agree again/g)).toHaveLength(2);
+});
+
+slow.each([
+  ['raft/membership-joint', 'n1 discards entry 2', 'n1 drops entry 2'],
+  ['lessons/paxos-duel', 'n1 gives up ballot 1.n1', 'n1 steps down'],
+  ['lessons/pbft-view-change', 'n3 asks for view 1:', 'n3 asks for view 1,'],
+])('in %s, a note replaces the words of its step', async (name, note, words) => {
+  const out = await shipped(name);
+  expect(out.split(note)).toHaveLength(2);
+  expect(out).not.toContain(words);
+});
+
+test('a shard learns the outcome from another while the coordinator is down', async () => {
+  const out = await run({
+    protocol: 'two-phase-commit',
+    options: {
+      termination: 'cooperative',
+      coordinator: 'n1',
+      shards: ['n2', 'n3'],
+      placement: { x: 'n2', y: 'n3' },
+    },
+    disk: { sync_ms: 0 },
+    duration: '3s',
+    schedule: [
+      'request n1 txn ops=append:x:1,append:y:2',
+      ...['Execute', 'Prepare'].flatMap((type) =>
+        ['n2', 'n3'].flatMap((to) => [`deliver ${to}<-n1 ${type}`, `deliver n1<-${to} ${type}d`]),
+      ),
+      'drop n3<-n1 Commit',
+      'crash n1',
+    ],
+  });
+  expect(out).toContain('n3 commits n1.1.1 after a time in doubt: n2 says Commit');
 });
 
 test('Figure 8 gives the reason of its wrong commit', async () => {

@@ -3,7 +3,7 @@ import { nodesOf } from '../../sim/report/viewer/model/scene.ts';
 import { States } from '../../sim/report/viewer/model/states.ts';
 import type { Store } from '../../sim/report/viewer/model/store.ts';
 
-/** `n1 leader t1 voted n1 [no-op a✓, x=1] | n2 down [] | holds` */
+/** `n1 leader t1 voted n1 [no-op t1✓, x=1] | n2 down [] | holds` */
 export function outcomeOf(
   store: Store,
   step = store.count - 1,
@@ -12,9 +12,11 @@ export function outcomeOf(
   const cluster = states.at(step);
   const { nodes } = nodesOf(store.panel, store.header.nodes, cluster);
   const rows = nodes.map(({ name, status, role, epochText, votedFor, cells, folded }) => {
-    const entries = [...cells.values()].map(({ at, text, stage }) =>
-      typeof at === 'string' ? `${at}: ${text}` : `${text}${stage === 'decided' ? '✓' : ''}`,
-    );
+    const entries = [...cells.values()].map(({ at, text, stage, epoch }) => {
+      if (typeof at === 'string') return `${at}: ${text}`;
+      const term = text === 'no-op' && store.panel.columns === 'index' ? ` t${epoch}` : '';
+      return `${text}${term}${stage === 'decided' ? '✓' : ''}`;
+    });
     const log = `[${[...(folded > 0 ? [`snapshot ${folded}`] : []), ...entries].join(', ')}]`;
     const words = [
       name,

@@ -98,7 +98,7 @@ export function onCommit(
   { id }: Commit,
   effects: CommitEffects,
 ): void {
-  if (effects.note && hasWaited(workspaceOf(state, id))) {
+  if (effects.note && hasWaited(workspaceOf(state, id), from)) {
     effects.note('late-commit', `commits ${id} after a time in doubt: ${from} says Commit`);
   }
   if (state.outcomes.get(id) === undefined) commit(rules, state, id, effects);
@@ -130,7 +130,7 @@ export function onAbort(
   effects: CommitEffects,
 ): void {
   const workspace = workspaceOf(state, id);
-  if (hasWaited(workspace)) {
+  if (hasWaited(workspace, from)) {
     effects.note?.('late-abort', `aborts ${id} and frees its keys: ${from} says Abort`);
   }
   if (workspace !== undefined) abortHere(rules, state, workspace, effects);

@@ -173,10 +173,10 @@ export function isInDoubt({ phase }: Workspace): boolean {
 /** All transactions share the tick timer, so only the second tick proves a wait. */
 export const LONG_SILENCE = 2;
 
-/** Whether it has voted, and has then been down or kept waiting. */
-export function hasWaited(workspace: Workspace | undefined): boolean {
+/** Whether it has voted, and has then been down, kept waiting, or told the outcome by a peer. */
+export function hasWaited(workspace: Workspace | undefined, from: NodeId): boolean {
   if (workspace === undefined || !isInDoubt(workspace)) return false;
-  return workspace.wasDown || workspace.silence >= LONG_SILENCE;
+  return workspace.wasDown || workspace.silence >= LONG_SILENCE || from !== workspace.coordinator;
 }
 
 /** The value that a step sees: the transaction's own write, or else the committed value. */

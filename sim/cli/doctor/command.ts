@@ -7,7 +7,14 @@ import {
 } from '../../frontends/advice/index.ts';
 import { protocolText, type Subject } from '../../load/run/index.ts';
 import { readSource } from '../../scenario/index.ts';
-import { ExitCode, Interruption, parseSeed, wrapper, type Session } from '../terminal/index.ts';
+import {
+  headText,
+  ExitCode,
+  Interruption,
+  parseSeed,
+  wrapper,
+  type Session,
+} from '../terminal/index.ts';
 import { nextTurn } from '../../support/io/index.ts';
 import type { DoctorFlags } from './flags.ts';
 import { InputError, inputErrorOf, openEach } from '../input/index.ts';
@@ -42,7 +49,7 @@ export async function doctorCommand(
     io.print(`${JSON.stringify({ scenario: file, ...diagnosis, ...more })}\n`);
   } else {
     const head = `${file} · ${protocolText(scenario)} · seed ${seed}`;
-    io.print(`${session.paint.bold(head)}\n${session.paint.dim(scenario.name)}\n\n`);
+    io.print(headText(head, file, scenario.name, session));
     io.print(diagnosisText(diagnosis, session));
   }
   if (interrupted) return ExitCode.interrupted;

@@ -36,7 +36,7 @@ export function printHead(plan: Plan, flags: RunFlags, session: Session): void {
   const mutants = scenario.mutants.length === 0 ? '' : ` · with ${list(mutantTexts(scenario))}`;
   const head = `${file} · ${protocolText(scenario)}${mutants} · ${size} · ${seedLabel(plan)}\n`;
   if (flags.json === true) io.note(head);
-  else io.print(headText(head, scenario.name, session));
+  else io.print(headText(head, file, scenario.name, session));
 }
 
 /** One sentence on why the run failed, for CI annotations. */

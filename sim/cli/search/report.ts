@@ -47,7 +47,7 @@ export function printSearchHead(
   ];
   const head = `${parts.join(' · ')}\n`;
   if (flags.json === true) io.note(head);
-  else io.print(headText(head, scenario.name, session));
+  else io.print(headText(head, plan.file, scenario.name, session));
 }
 
 export function printSearch(

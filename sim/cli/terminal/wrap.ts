@@ -1,4 +1,5 @@
 /** Word wrapping for help and lists, which are folded in a pipe too. */
+import { parse } from 'node:path';
 import { widthOf, wrapped } from '../../support/io/index.ts';
 import type { Session } from './session.ts';
 
@@ -9,8 +10,9 @@ export function wrapper(session: Session): (lead: string, text: string) => strin
   return (lead, text) => wrapped(lead, text, Math.min(widthOf(session), WIDEST));
 }
 
-/** The first lines of a run or a search: what is tested, and the scenario's name. */
-export function headText(what: string, name: string, session: Session): string {
+/** The first lines of a run or a search: what is tested, and its name unless it is the file's. */
+export function headText(what: string, file: string, name: string, session: Session): string {
   const folded = (text: string): string => wrapped('', text.trimEnd(), widthOf(session)).trimEnd();
-  return `${session.paint.bold(folded(what))}\n${session.paint.dim(folded(name))}\n\n`;
+  const second = name === parse(file).name ? '' : `${session.paint.dim(folded(name))}\n`;
+  return `${session.paint.bold(folded(what))}\n${second}\n`;
 }

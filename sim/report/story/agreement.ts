@@ -1,7 +1,7 @@
 /** Describes a cluster at the start and end of a run: its leader, and whether the logs agree. */
 import type { LogView, World } from '../../engine/index.ts';
 import { isLeaderless, type Seen } from './partitions.ts';
-import { list, verb } from '../../faults/index.ts';
+import { activePartitions, list, verb } from '../../faults/index.ts';
 import type { Leader } from './elections.ts';
 import { count, LARGE, namedEpoch, some } from './format.ts';
 import { groupBy } from './words.ts';
@@ -24,12 +24,12 @@ export function agreement(
     return nodeIds.length === 1 ? `${nodeIds[0]} is up` : `all ${nodeIds.length} nodes are up`;
   }
   const who = [...groupBy(leaders, ({ epoch }) => [epoch])].map(([epoch, same], i) => {
-    const names = list(same.map(({ node }) => nodeIds[node] as string));
+    const names = list(same.map(({ name }) => name));
     const lead = verb(same.length, 'leads', 'lead');
     return `${names} ${i === 0 ? '' : 'still '}${lead} ${namedEpoch(world, epoch)}`;
   });
   return [
-    some(who) || 'there is no leader',
+    some(who) || `there is no ${world.protocol.name === 'pbft' ? 'primary' : 'leader'}`,
     ...(areLogsShown ? [] : logTexts(world, seen, leaders)),
     ...(down.length === 0 ? [] : [downText]),
   ].join('; ');
@@ -50,17 +50,14 @@ function logTexts(world: World, seen: readonly Seen[], leaders: readonly Leader[
       `the ${verb(names.length, 'log', 'logs')} of ${list(names)} ${verb(names.length, one, many)}`,
     ];
   };
-  const whose = leaders.length === 1 ? "the leader's" : `${world.nodeIds[leader]}'s`;
+  const whose = leaders.length === 1 ? `the ${leaders[0]?.role}'s` : `${world.nodeIds[leader]}'s`;
   const [differing] = those((own) => !isPrefixOf(own, log), 'still differs', 'still differ');
   if (differing !== undefined) return [`${differing} from ${whose}`];
   if (log.lastIndex === 0)
     return [verb(all.length, 'its log is empty', `the ${all.length} logs are empty`)];
+  const due = activePartitions(world).length > 0 ? log.lastIndex : decided - inFlight(world);
   const behind = [
-    ...those(
-      ({ lastIndex }) => lastIndex > 0 && lastIndex < log.lastIndex,
-      'is behind',
-      'are behind',
-    ),
+    ...those(({ lastIndex }) => lastIndex > 0 && lastIndex < due, 'is behind', 'are behind'),
     ...those(({ lastIndex }) => lastIndex === 0, 'is empty', 'are empty'),
   ];
   // Only terms are compared. After a violation, entries of the same term may differ.
@@ -79,6 +76,26 @@ function logTexts(world: World, seen: readonly Seen[], leaders: readonly Leader[
       ? ' everywhere'
       : `, which ${list(unaware)} ${verb(unaware.length, 'has', 'have')} not learned`;
   return [`${agree} committed up to entry ${least}${where}`];
+}
+
+/** A node that keeps up may lack this many entries: each client's last two requests. */
+function inFlight({ clients }: World): number {
+  return 2 * clients.length;
+}
+
+/** Whether all other nodes follow one leader, and differ only by what is in flight. */
+export function isInStep(world: World, seen: readonly Seen[]): boolean {
+  const leader = seen.find((one) => one?.leads);
+  if (!leader?.log || world.violation !== null || activePartitions(world).length > 0) return false;
+  const { log, epoch, decided } = leader;
+  const follows = (one: Seen): boolean =>
+    one?.role === 'follower' &&
+    one.epoch === epoch &&
+    one.applied >= decided - inFlight(world) &&
+    one.log !== null &&
+    isPrefixOf(one.log, log);
+  const isStuck = log.lastIndex > decided + inFlight(world);
+  return !isStuck && seen.every((one) => one === leader || follows(one));
 }
 
 /** Whether `own` is a prefix of `log`, ignoring compacted entries. */

@@ -65,7 +65,7 @@ export class Entries {
     const lost = this.follow(node, log);
     // Restart after the snapshot, because the remembered entries must be contiguous.
     if (hasInstalled) this.logs[node] = entriesOf(log, log.firstIndex);
-    const fresh = decided > known ? this.learn(log, known + 1, decided) : [];
+    const fresh = decided > known ? this.learn(node, log, known + 1, decided) : [];
     this.decided = Math.max(this.decided, decided);
     return { lost, decided: fresh };
   }
@@ -104,6 +104,10 @@ export class Entries {
     return entries.some((entry) => this.left.get(keyOf(entry)) === true);
   }
 
+  get hasSavedAny(): boolean {
+    return [...this.left.values()].includes(true);
+  }
+
   private follow(node: number, log: LogView): Entry[] {
     const known = this.logs[node] as Entry[];
     let keep = known.length;
@@ -125,15 +129,17 @@ export class Entries {
   }
 
   /** Returns the positions in from..to that no node had seen decided before. */
-  private learn(log: LogView, from: number, to: number): Decided[] {
+  private learn(node: number, log: LogView, from: number, to: number): Decided[] {
     const runs: Decided[] = [];
-    // A node can decide and compact entries in a single event, so they never appear in its log.
+    // A node can decide and compact entries in a single event. Those it had before are remembered.
     const hidden = Math.max(from, this.decided + 1);
-    if (hidden < log.firstIndex)
-      runs.push({ from: hidden, to: log.firstIndex - 1, requests: null });
+    const known = hidden < log.firstIndex ? (this.logs[node] as Entry[]) : [];
+    const compacted = known.filter(({ index }) => index >= hidden && index < log.firstIndex);
+    const isKnown = hidden + compacted.length >= log.firstIndex;
+    if (!isKnown) runs.push({ from: hidden, to: log.firstIndex - 1, requests: null });
     const first = Math.max(from, log.firstIndex, this.decided - 2 * MAX_REMEMBERED + 1);
-    for (let i = first; i <= Math.min(to, log.lastIndex); i++) {
-      const entry = entryAt(log, i);
+    for (const entry of [...(isKnown ? compacted : []), ...entriesOf(log, first, to)]) {
+      const i = entry.index;
       if (this.wasDecided(entry)) continue;
       this.decide(entry);
       const requests = !('at' in log) ? null : entry.request === null ? [] : [idOf(entry.request)];
@@ -170,9 +176,9 @@ export function hasEntry(log: LogView, { index, term }: Entry): boolean {
 export const idOf = ({ client, sequence }: Pick<Logged, 'client' | 'sequence'>): string =>
   `${client}/${sequence}`;
 
-function entriesOf(log: LogView, from: number): Entry[] {
+function entriesOf(log: LogView, from: number, to = Infinity): Entry[] {
   const entries: Entry[] = [];
-  for (let i = from; i <= log.lastIndex; i++) entries.push(entryAt(log, i));
+  for (let i = from; i <= Math.min(to, log.lastIndex); i++) entries.push(entryAt(log, i));
   return entries;
 }
 

@@ -1,40 +1,37 @@
 /** The lines on entries that a node no longer has, and on what became of their operations. */
 import { describeCommand, type World } from '../../engine/index.ts';
 import { list, verb } from '../../faults/index.ts';
+import type { StoryLine } from '../../trace/index.ts';
 import { hasEntry, type Entries, type Entry } from './entries.ts';
-import { epochNumber, epochWord, ranges, some, type DeferredText } from './format.ts';
+import { epochNumber, epochWord, ranges, some } from './format.ts';
+import { noteLines, type NodeNote } from './notes.ts';
 import type { Seen } from './partitions.ts';
-import { Repeats } from './repeats.ts';
 
-type AddLine = (text: DeferredText, details?: readonly string[]) => void;
+/** Its words depend on how the run ends. */
+interface Loss extends Omit<NodeNote, 'text'> {
+  readonly text: () => string | null;
+}
 
 export class LostEntries {
-  /** The events in which a node dropped entries. Their lines say more than their notes. */
-  readonly dropEvents = new Set<number>();
+  /** By event: the operations in the uncommitted entries that a node has dropped. */
+  readonly drops = new Map<number, readonly string[]>();
+  private readonly losses: Loss[] = [];
   private readonly world: World;
   private readonly entries: Entries;
-  private readonly addLine: AddLine;
-  private readonly repeats: Repeats;
-  private lastDropped = '';
 
-  constructor(world: World, entries: Entries, addLine: AddLine) {
+  constructor(world: World, entries: Entries) {
     this.world = world;
     this.entries = entries;
-    this.addLine = addLine;
-    this.repeats = new Repeats(addLine);
-  }
-
-  afterFault(): void {
-    this.repeats.restart();
   }
 
   /** `hasNote`: the protocol has written a note in this event. */
-  tell(node: number, lost: readonly Entry[], seen: readonly Seen[], hasNote: boolean): void {
+  see(node: number, lost: readonly Entry[], seen: readonly Seen[], hasNote: boolean): void {
     const { world, entries } = this;
+    const { now: at, eventIndex: event, lastFaultAt } = world;
     const committed = lost.filter((entry) => entries.wasDecided(entry));
     const others = lost.filter((entry) => !entries.wasDecided(entry));
     const name = world.nodeIds[node] as string;
-    if (committed.length > 0 && !this.repeats.folds(world, node, 'lose')) {
+    if (committed.length > 0) {
       const electorates = seen[node]?.electorates;
       const hasVote = electorates?.some((group) => group.includes(name)) ?? true;
       const isHeld = committed.every((entry) =>
@@ -48,31 +45,39 @@ export class LostEntries {
       // A node may give up its copy on purpose. Then its note says so.
       const harmless = hasNote
         ? null
-        : `${name} loses its copy of committed ${which(committed)}; other nodes have the data`;
-      const text = `${name} loses ${which(committed)}, ${why}`;
-      this.addLine(() => (isHeld && world.violation === null ? harmless : text));
+        : `loses its copy of committed ${which(committed)}; other nodes have the data`;
+      const text = (): string | null =>
+        isHeld && world.violation === null ? harmless : `loses ${which(committed)}, ${why}`;
+      this.losses.push({ kind: `loss ${lastFaultAt}`, node: name, at, event, text });
     }
     if (others.length === 0) return;
     entries.drop(others);
-    this.dropEvents.add(world.eventIndex);
-    if (this.repeats.folds(world, node, 'drop')) return;
     const terms = [...new Set(others.map(({ term }) => epochNumber(world, term)))];
-    const word = epochWord(world.protocol);
-    const of = `${word}${terms.length === 1 ? '' : 's'} ${list(terms)}`;
-    const what = `${which(others)} of ${of}`;
-    const words = others.flatMap(({ request }) =>
+    const of = `${epochWord(world.protocol)}${terms.length === 1 ? '' : 's'} ${list(terms)}`;
+    const operations = others.flatMap(({ request }) =>
       request === null ? [] : [`${describeCommand(request.command)} (${request.client})`],
     );
-    const asked = words.length === 0 ? '' : some(words);
-    if (asked !== '' && `${what} ${asked}` === this.lastDropped) {
-      this.addLine(`${name} drops the same entries`);
-      return;
-    }
-    this.lastDropped = `${what} ${asked}`;
+    this.drops.set(event, operations);
     // Another node may still have the entries and commit them later, as in Figure 8 of the Raft
     // paper.
-    const ended = () => (entries.wereSaved(others) ? 'not committed so far' : 'never committed');
-    this.addLine(() => `${name} drops ${what}, ${ended()}`, asked === '' ? [] : [asked]);
+    const fate = (): string =>
+      entries.wereSaved(others) ? 'not committed so far' : 'never committed';
+    const text = (): string => `drops ${which(others)} of ${of}, ${fate()}`;
+    this.losses.push({ kind: `drop ${lastFaultAt}`, node: name, at, event, text });
+  }
+
+  /** The losses from `firstEvent` on. Between two faults, they share lines as notes do. */
+  lines(firstEvent: number): StoryLine[] {
+    const notes = this.losses.flatMap((loss) => {
+      const text = loss.text();
+      return text === null || loss.event < firstEvent ? [] : { ...loss, text };
+    });
+    const lines = noteLines(notes, []);
+    return lines.map((line) => {
+      const isLast = lines.findLast(({ event }) => event === line.event) === line;
+      const operations = this.drops.get(line.event ?? -1) ?? [];
+      return isLast && operations.length > 0 ? { ...line, details: [some(operations)] } : line;
+    });
   }
 
   /** Says whether the operations in dropped entries succeeded on a retry. */
@@ -85,8 +90,9 @@ export class LostEntries {
     const all = `${many} in dropped entries`;
     if (places.length === 0) return `the ${all} never took effect`;
     const where = `${places.length === 1 ? 'entry' : 'entries'} ${some(places.map(String), 4)}`;
-    if (places.length === dropped.size) return `the ${all} succeeded on a retry (${where})`;
-    return `of the ${all}, ${places.length} succeeded on a retry (${where})`;
+    const fate = this.entries.hasSavedAny ? 'took effect later' : 'succeeded on a retry';
+    if (places.length === dropped.size) return `the ${all} ${fate} (${where})`;
+    return `of the ${all}, ${places.length} ${fate} (${where})`;
   }
 }
 

@@ -53,6 +53,10 @@ function cellsText(panel: Panel, state: object): string | null {
   const fits = cells.every(({ at }) => typeof at === 'number' && at <= MOST_CELLS);
   if (folded > 0 || !fits) return null;
   const length = Math.max(0, ...cells.map(({ at }) => Number(at)));
-  const textAt = (index: number): string => cells.find(({ at }) => at === index)?.text ?? 'a gap';
+  const textAt = (index: number): string => {
+    const { text = 'a gap', epoch } = cells.find(({ at }) => at === index) ?? {};
+    // A slot of Paxos or PBFT has the same value under any ballot or view.
+    return panel.columns === 'index' && epoch !== undefined ? `t${epoch} ${text}` : text;
+  };
   return Array.from({ length }, (_, i) => textAt(i + 1)).join(', ');
 }

@@ -12,6 +12,18 @@ const ROWS = 22;
 const LEAST_KINDS = 3;
 /** A Raft leader finds the end of a follower's log by these refusals, after almost any fault. */
 export const BACKTRACKING: readonly string[] = ['log-gap', 'log-conflict'];
+/** These come with nearly every change of leader, whose own line gives its reason. */
+const ELECTING: readonly string[] = [
+  'stale-leader',
+  'stale-candidate',
+  'vote-taken',
+  'election-failed',
+  'reject-ballot',
+  'preempted',
+  'join-view-change',
+];
+/** However rare it is, only this note says why PBFT leaves a view. */
+const FIRST_KIND = 'view-timeout';
 
 export interface NodeNote extends Note {
   readonly node: string;
@@ -45,6 +57,13 @@ export interface NotesOverview {
   readonly rest: string | null;
 }
 
+interface Context {
+  readonly shows: readonly string[];
+  readonly others: readonly StoryLine[];
+  /** The event of the last change of leader in a run that passes, or -1. */
+  readonly lastChange: number;
+}
+
 /**
  * The notes that `shows` names, and those at the facts of a violation, are always told. The other
  * notes of correct nodes get the room that the `others` lines leave, the most frequent kinds first.
@@ -52,7 +71,7 @@ export interface NotesOverview {
 export function overviewOfNotes(
   { violation, correctNodes, protocol }: World,
   all: readonly NodeNote[],
-  { shows, others }: { readonly shows: readonly string[]; readonly others: readonly StoryLine[] },
+  { shows, others, lastChange }: Context,
 ): NotesOverview {
   const correct = new Set(correctNodes.map(({ id }) => id));
   const named = new Set(violation && [violation, ...violation.facts].map(({ event }) => event));
@@ -62,16 +81,20 @@ export function overviewOfNotes(
   );
   const shown = notes.filter(({ kind }) => shows.includes(kind));
   const routine = protocol.name === 'raft' && violation === null ? BACKTRACKING : [];
-  const further = notes.filter(
-    ({ kind, node }) => correct.has(node) && !shows.includes(kind) && !routine.includes(kind),
-  );
+  const further = notes
+    .filter(
+      ({ kind, node }) => correct.has(node) && !shows.includes(kind) && !routine.includes(kind),
+    )
+    .filter(({ kind, event }) => event > lastChange || !ELECTING.includes(kind));
   const main = [...noteLines(reasons, shows), ...noteLines(shown, shows)];
   const rows = others.reduce((sum, { details }) => sum + 1 + details.length, 0);
   const room = Math.max(LEAST_KINDS, Math.floor((ROWS - rows) / 2) - main.length);
   const whole = noteLines(further, []);
   if (whole.length <= room) return { lines: [...main, ...whole], rest: null };
-  const kinds = [...groupBy(further, ({ kind }) => [kind])].toSorted(
-    ([, a], [, b]) => b.length - a.length,
+  const news = further.filter(({ kind }) => lastChange < 0 || !ELECTING.includes(kind));
+  const kinds = [...groupBy(news, ({ kind }) => [kind])].toSorted(
+    ([one, a], [other, b]) =>
+      Number(other === FIRST_KIND) - Number(one === FIRST_KIND) || b.length - a.length,
   );
   // A failure may have its cause in a rare note.
   const left = violation === null && kinds.length > room + 1 ? kinds.splice(room) : [];

@@ -66,8 +66,7 @@ export class Partitions {
     const former = before.map(({ nodes }) => nodes);
     const isSame = namesOf(this.world, sides) === namesOf(this.world, former);
     const head = this.isPart || others > 0 ? 'until then' : 'meanwhile';
-    const commitsBySide =
-      isSame || this.since === this.world.now ? [] : this.commitsBySide(head, seen);
+    const commits = isSame || this.since === this.world.now ? [] : this.commitsBySide(seen);
     if (!isSame) {
       this.sides = sides.map((nodes) => ({ nodes, decided: [] }));
       this.since = this.world.now;
@@ -75,17 +74,13 @@ export class Partitions {
     this.isPart = others > 0;
     this.wasSplit = this.any;
     const places = leaders.slice(0, LARGE).flatMap((one) => this.leader(one, leaders.length === 1));
-    const details = isEnd ? commitsBySide : [...places, ...commitsBySide];
-    if (isSame && !isEnd && sides.length > 0) {
-      return {
-        text: `another partition leaves the sides unchanged: ${namesOf(this.world, sides)}`,
-        details,
-      };
-    }
-    return {
-      text: overlapText(this.world, fault) ?? this.aloneText(fault as Fault, text),
-      details,
-    };
+    const own =
+      isSame && !isEnd && sides.length > 0
+        ? `another partition leaves the sides unchanged: ${namesOf(this.world, sides)}`
+        : (overlapText(this.world, fault) ?? this.aloneText(fault as Fault, text));
+    if (commits.length === 0) return { text: own, details: isEnd ? [] : places };
+    if (isEnd) return { text: `${own}; ${head}`, details: commits };
+    return { text: own, details: [...places, head, ...commits] };
   }
 
   private aloneText(fault: Fault, text: string): string {
@@ -97,20 +92,19 @@ export class Partitions {
   }
 
   /** Says which side a leader is on. */
-  private leader({ node: leader, epoch }: Leader, isOnly: boolean): string[] {
+  private leader({ node: leader, name, role, epoch }: Leader, isOnly: boolean): string[] {
     const { sides, world } = this;
     const own = sides.find(({ nodes }) => nodes.includes(leader))?.nodes;
     if (own === undefined) return [];
     const total = world.nodeIds.length;
     const part = Math.sign(own.length * 2 - total);
     const word = part > 0 ? 'the majority' : part === 0 ? 'one half' : 'a minority';
-    const name = world.nodeIds[leader] as string;
     const alone = own.length === 1 ? 'is alone' : `is with ${word} (${own.length} of ${total})`;
-    return [`the leader${isOnly ? '' : ` of ${namedEpoch(world, epoch)}`}, ${name}, ${alone}`];
+    return [`the ${role}${isOnly ? '' : ` of ${namedEpoch(world, epoch)}`}, ${name}, ${alone}`];
   }
 
   /** What each side committed since the sides last changed. */
-  private commitsBySide(head: string, seen: readonly Seen[]): string[] {
+  private commitsBySide(seen: readonly Seen[]): string[] {
     const { sides, world } = this;
     if (sides.length < 2 || isLeaderless(seen)) return [];
     const decides = decidersOf(world);
@@ -120,7 +114,7 @@ export class Partitions {
       return [names, `${doneText(decided)}${pending}`] as const;
     });
     const width = Math.max(...rows.map(([names]) => names.length));
-    return [head, ...rows.map(([names, text]) => `  ${names.padEnd(width)}  ${text}`)];
+    return rows.map(([names, text]) => `  ${names.padEnd(width)}  ${text}`);
   }
 
   /** Counts the entries that a side without a quorum cannot commit. */
@@ -131,7 +125,7 @@ export class Partitions {
       return this.entries.undecidedIn(one.log, one.decided + 1);
     });
     const most = Math.max(0, ...counts);
-    return most === 0 ? '' : ` and keeps ${count(most, 'entry', 'entries')} it cannot commit`;
+    return most === 0 ? '' : ` and kept ${count(most, 'uncommitted entry', 'uncommitted entries')}`;
   }
 }
 
@@ -140,17 +134,17 @@ function isClient(name: string): boolean {
 }
 
 function doneText(decided: readonly Decided[]): string {
-  if (decided.length === 0) return 'commits nothing';
+  if (decided.length === 0) return 'committed nothing';
   const length = decided.reduce((sum, { from, to }) => sum + to - from + 1, 0);
   const requests = decided.map((one) => one.requests);
-  if (requests.includes(null)) return `commits ${count(length, 'entry', 'entries')}`;
+  if (requests.includes(null)) return `committed ${count(length, 'entry', 'entries')}`;
   const operations = new Set(requests.flatMap((ids) => ids ?? [])).size;
   const indices = decided.flatMap(({ from, to }) =>
     Array.from({ length: to - from + 1 }, (_, i) => from + i),
   );
   const places = ranges([...new Set(indices)].toSorted((a, b) => a - b));
   const what = operations === 0 ? 'no operation' : count(operations, 'operation');
-  return `commits ${what} (${length === 1 ? 'entry' : 'entries'} ${places})`;
+  return `committed ${what} (${length === 1 ? 'entry' : 'entries'} ${places})`;
 }
 
 /** Whether the protocol has neither leaders nor logs. PBFT in view 0 differs by its quorum. */

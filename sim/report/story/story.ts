@@ -4,17 +4,8 @@
  */
 import { foldNames, printable } from '../../support/values/index.ts';
 import { EventKind, type Completion, type EventRecord } from '../../engine/index.ts';
-import type {
-  Answer,
-  FaultAction,
-  Note,
-  Panel,
-  PendingEvent,
-  SendRecord,
-  World,
-  WorldView,
-} from '../../engine/index.ts';
-import type { LogEvent } from '../../engine/index.ts';
+import type { Answer, FaultAction, LogEvent, Note, Panel } from '../../engine/index.ts';
+import type { PendingEvent, SendRecord, World, WorldView } from '../../engine/index.ts';
 import type { RunObserver } from '../../trace/index.ts';
 import { kindsWith, type Fault } from '../../faults/index.ts';
 import { Answers } from './conflict.ts';
@@ -24,16 +15,16 @@ import { isPartitionChange } from './sides.ts';
 import { Elections } from './elections.ts';
 import { Entries, idOf } from './entries.ts';
 import { ByzantineLines } from './byzantine.ts';
-import { Churn } from './churn.ts';
+import { leaderLines } from './leader-lines.ts';
 import { Clients } from './clients.ts';
 import { nodeRows, replicaText, shortLog } from './node-states.ts';
 import { overviewOfNotes, type NodeNote } from './notes.ts';
 import { ScriptedRequests } from './scripted.ts';
 import { LostEntries } from './lost-entries.ts';
-import { brief, isOnMessage, Steps } from './steps/index.ts';
+import { brief, isOnMessage, restates, Steps } from './steps/index.ts';
 import { Summaries } from './summaries.ts';
 import { acceptorsOpening } from './acceptors.ts';
-import { agreement, isPrefixOf, opening } from './agreement.ts';
+import { agreement, isInStep, isPrefixOf, opening } from './agreement.ts';
 import { LARGE, namedEpoch, type DeferredText } from './format.ts';
 import type { StoryLine, StoryData } from '../../trace/index.ts';
 import { Teller } from './teller.ts';
@@ -49,17 +40,18 @@ interface Settings {
 
 export class Story extends Teller implements RunObserver {
   private readonly moments: Draft[] = [];
+  /** The lines that say that all logs agree again. */
+  private readonly recoveries: StoryLine[] = [];
   private world!: World; // `begin` sets it before the first event.
   private seen: Seen[] = [];
   private entries = new Entries(0);
-  private elections!: Elections;
+  private readonly elections = new Elections();
   private partitions!: Partitions;
   private readonly steps: Steps;
   /** How the nodes begin. */
   private start = '';
   private readonly answers = new Answers();
   private readonly byzantine = new ByzantineLines();
-  private readonly churn = new Churn();
   private readonly clients = new Clients();
   private readonly requests = new ScriptedRequests();
   private readonly notes: NodeNote[] = [];
@@ -89,21 +81,20 @@ export class Story extends Teller implements RunObserver {
     const { nodeIds } = world;
     this.seen = nodeIds.map(() => null);
     this.entries = new Entries(nodeIds.length);
-    this.elections = new Elections(world);
     this.partitions = new Partitions(world, this.entries);
-    this.lost = new LostEntries(world, this.entries, (...line) => this.addLine(world.now, ...line));
+    this.lost = new LostEntries(world, this.entries);
     this.steps.begin(world);
     const start = acceptorsOpening(world) ?? opening(world);
-    nodeIds.forEach((_, node) => this.observeNode(node, -1));
+    nodeIds.forEach((_, node) => this.observeNode(node));
     const leaders = this.elections.leaders.map(
-      ({ node, epoch }) => `; ${nodeIds[node]} leads ${namedEpoch(world, epoch)}`,
+      ({ name, epoch }) => `; ${name} leads ${namedEpoch(world, epoch)}`,
     );
     this.start = start + leaders.slice(0, LARGE).join('');
     for (const [node, note] of this.startNotes) this.onNote(node, note);
   }
 
   beforeEvent(event: PendingEvent): void {
-    this.elections.before(event);
+    this.elections.before(this.world, event);
     this.answers.before(this.world, event);
     this.byzantine.before(this.world);
     this.steps.beforeEvent(event);
@@ -128,6 +119,7 @@ export class Story extends Teller implements RunObserver {
 
   afterSchedule({ eventIndex }: World): void {
     this.scheduled = eventIndex + 1;
+    this.elections.endPeriod();
   }
 
   onSend(send: SendRecord): void {
@@ -152,7 +144,7 @@ export class Story extends Teller implements RunObserver {
     this.clients.operations.afterEvent(this.world, event);
     this.requests.afterEvent(this.world);
     if (event.kind === EventKind.fault) this.afterFault();
-    else if (event.actor < this.seen.length) this.observeNode(event.actor, event.from);
+    else if (event.actor < this.seen.length) this.observeNode(event.actor);
     else return;
     this.agreed();
   }
@@ -160,7 +152,6 @@ export class Story extends Teller implements RunObserver {
   /** The story so far. */
   protected tell(): StoryData {
     const { world } = this;
-    this.addLine(world.now, this.elections.failed());
     const { violation, nodeIds } = world;
     const overview = this.overview();
     const { steps, answers, start } = this;
@@ -174,25 +165,40 @@ export class Story extends Teller implements RunObserver {
     const { world, scheduled, shows } = this;
     const hasSchedule = world.violation === null && scheduled > 0;
     const steps = hasSchedule ? this.steps.tellSchedule(scheduled) : null;
-    const isUntold = ({ event = -1 }): boolean => event >= (steps === null ? 0 : scheduled);
+    const first = steps === null ? 0 : scheduled;
+    const isUntold = ({ event = -1 }): boolean => event >= first;
+    const { elections, lost } = this;
     const moments = this.moments.filter(isUntold).flatMap(completed);
     // Several link faults may end at once.
     const isNew = ({ at, text, details }: StoryLine, i: number) =>
       moments[i - 1]?.at !== at || moments[i - 1]?.text !== text || details.length > 0;
+    // The lines on dropped entries and on a deposed leader say more than their notes.
+    const ends = new Set(elections.won.map(({ end }) => end?.event));
+    const isRestated = (note: NodeNote): boolean =>
+      (lost.drops.has(note.event) && restates(note, 'dropped entries')) ||
+      (ends.has(note.event) && restates(note, 'role'));
+    const untold = this.notes
+      .filter((note) => note.event < 0 || isUntold(note))
+      .filter((note) => shows.includes(note.kind) || !isRestated(note));
+    const changes = [
+      ...moments.filter(isNew),
+      ...leaderLines(world, elections, this.notes, shows).filter(isUntold),
+      ...lost.lines(first),
+    ];
     const others = [
       { at: 0, event: -1, text: this.start, details: [] },
       ...(steps ?? []),
-      ...this.summaries.onePage(world, this.churn.fold(world, moments.filter(isNew)), this.notes),
+      ...this.summaries.onePage(world, changes, this.notes),
       ...this.byzantine.liesBeforeViolation(world),
     ];
-    const untold = this.notes
-      .filter((note) => note.event < 0 || isUntold(note))
-      .filter(
-        ({ kind, event }) =>
-          world.violation !== null || shows.includes(kind) || !this.lost.dropEvents.has(event),
-      );
-    const notes = overviewOfNotes(world, untold, { shows, others });
-    const lines = [...others, ...notes.lines, ...this.requests.lines()];
+    const lastChange = world.violation ? -1 : (elections.won.slice(1).at(-1)?.event ?? -1);
+    const agreed = this.recoveries.filter(isUntold);
+    const notes = overviewOfNotes(world, untold, {
+      shows,
+      others: [...others, ...agreed],
+      lastChange,
+    });
+    const lines = [...others, ...notes.lines, ...agreed, ...this.requests.lines()];
     return {
       moments: lines.toSorted((a, b) => (a.event ?? -1) - (b.event ?? -1)),
       ending: this.ending(notes.rest),
@@ -204,8 +210,12 @@ export class Story extends Teller implements RunObserver {
   private ending(moreNotes: string | null): StoryLine {
     const { world, seen, clients, byzantine } = this;
     const isOverview = !isToldBySteps(world, this.steps);
-    // In a large cluster, the comparison of the logs names the nodes that are behind.
-    const isCompared = seen.length >= LARGE && seen.some((one) => one?.log);
+    const areLogsShort = world.nodes.every(
+      ({ state }) => state === null || shortLog(state, this.panel) !== null,
+    );
+    // The comparison of the logs names the nodes that are behind.
+    const isCompared =
+      seen.length >= LARGE ? seen.some((one) => one?.log) : !areLogsShort && isInStep(world, seen);
     const showsReplicas = isOverview && !isLeaderless(seen) && !isCompared;
     const stateText = (state: object): string | undefined =>
       world.protocol.summary?.(state) ??
@@ -218,10 +228,7 @@ export class Story extends Teller implements RunObserver {
       isOverview ? this.requests.unanswered() : null,
       ...(isOverview ? clients.overview(world, byzantine.lyingPeriods) : [clients.total()]),
     ].filter((line) => line !== null);
-    const areLogsShown =
-      showsReplicas &&
-      world.protocol.summary === undefined &&
-      world.nodes.every(({ state }) => state === null || shortLog(state, this.panel) !== null);
+    const areLogsShown = showsReplicas && world.protocol.summary === undefined && areLogsShort;
     const text = agreement(world, seen, this.elections.leaders, areLogsShown);
     return { at: world.now, text, details };
   }
@@ -236,19 +243,18 @@ export class Story extends Teller implements RunObserver {
       : { text: about, details: lostRegions(world, fault) };
     const line = this.byzantine.line(world, fault, `${text}${this.leaderSuffix(fault)}`);
     if (line !== null) {
-      this.churn.onFault();
-      this.addLine(world.now, this.elections.failed());
-      this.addLine(world.now, line, details);
+      this.elections.endPeriod();
+      this.moments.push({ at: world.now, event: world.eventIndex, text: line, details });
     }
     const done = fault as Fault;
     if (done.kind === 'request') this.requests.onRequest(world, done.node, done.command);
     if (isOnMessage(fault)) return;
     this.clients.afterFault(world);
-    this.lost.afterFault();
     if (fault.kind === 'wipe') {
-      for (const name of fault['nodes'] as string[]) this.entries.forget(this.nodeOf(name));
+      for (const name of fault['nodes'] as string[])
+        this.entries.forget(world.nodeIds.indexOf(name));
     }
-    seen.forEach((_, node) => this.observeNode(node, -1));
+    seen.forEach((_, node) => this.observeNode(node));
     // If nothing is committed or the logs already agree, there is no recovery to report.
     const { decided } = this.entries;
     if (isEnd(fault)) this.awaited = decided === 0 || this.agree(decided) ? null : decided;
@@ -257,24 +263,19 @@ export class Story extends Teller implements RunObserver {
   /** A suffix that says that a fault has stopped the leader, or ''. */
   private leaderSuffix({ kind, nodes }: FaultAction): string {
     if (!stopKinds.includes(kind)) return '';
-    const { node = -1, epoch = 0 } = this.elections.leaders[0] ?? {};
-    const name = this.world.nodeIds[node];
+    const { name, epoch = 0 } = this.elections.leaders[0] ?? {};
     if (name === undefined || !(nodes as string[]).includes(name)) return '';
     const who = (nodes as string[]).length === 1 ? 'it' : name;
     return ` (${who} led ${namedEpoch(this.world, epoch)})`;
   }
 
   /** Observes one node, and adds lines for what has changed. */
-  private observeNode(node: number, from: number): void {
+  private observeNode(node: number): void {
     const { world, entries } = this;
     const { state, status } = world.nodes[node] as World['nodes'][number];
     const seen = state === null || status === 'down' ? null : world.protocol.observe(state);
+    this.elections.see(world, node, this.seen[node] ?? null, seen);
     this.seen[node] = seen;
-    const change = this.elections.see(node, seen, from);
-    if (change?.type === 'elected') this.churn.onElection(world.eventIndex);
-    if (change !== null) {
-      this.addLine(world.now, change.text, change.type === 'elected' ? change.details : []);
-    }
     if (seen === null) return;
     const stands = this.summaries.see(world, node);
     if (stands !== null) this.moments.push(stands);
@@ -282,7 +283,7 @@ export class Story extends Teller implements RunObserver {
     this.partitions.decided(node, decided);
     this.clients.onDecided(decided);
     if (lost.length === 0) return;
-    this.lost.tell(node, lost, this.seen, this.notes.at(-1)?.event === world.eventIndex);
+    this.lost.see(node, lost, this.seen, this.notes.at(-1)?.event === world.eventIndex);
   }
 
   /** After a fault has ended, adds one line when all logs agree again. */
@@ -290,8 +291,9 @@ export class Story extends Teller implements RunObserver {
     const { awaited, seen, world } = this;
     if (awaited === null || this.partitions.any || !this.agree(awaited)) return;
     this.awaited = null;
-    const all = seen.length === 1 ? 'its log has' : `all ${seen.length} logs agree again and have`;
-    this.addLine(world.now, `${all} everything that was committed, up to entry ${awaited}`);
+    const all = seen.length === 1 ? 'its log is' : `all ${seen.length} logs agree again, and are`;
+    const text = `${all} committed up to entry ${awaited}`;
+    this.recoveries.push({ at: world.now, event: world.eventIndex, text, details: [] });
   }
 
   /** Whether every log is a prefix of the leader's, and every node has decided up to `decided`. */
@@ -306,31 +308,18 @@ export class Story extends Teller implements RunObserver {
     }
     return true;
   }
-
-  private nodeOf(name: string): number {
-    return this.world.nodeIds.indexOf(name);
-  }
-
-  private addLine(at: number, text: DeferredText, details: readonly DeferredText[] = []): void {
-    this.moments.push({ at, event: this.world.eventIndex, text, details });
-  }
 }
 
 /** A line whose text may depend on how the run ends. */
-interface Draft extends Omit<StoryLine, 'text' | 'details'> {
+interface Draft extends Omit<StoryLine, 'text'> {
   readonly text: DeferredText;
-  readonly details: readonly DeferredText[];
 }
 
 function completed(draft: Draft): StoryLine[] {
-  const complete = (late: DeferredText) => (typeof late === 'string' ? late : late());
-  const text = complete(draft.text);
-  const details = draft.details.map(complete).filter((line) => line !== null);
-  if (text === null) return [];
   // Keep the same object if possible: `Summaries.onePage` recognizes its lines by identity.
-  return text === draft.text && draft.details.length === 0
-    ? [draft as StoryLine]
-    : [{ ...draft, text, details }];
+  if (typeof draft.text === 'string') return [draft as StoryLine];
+  const text = draft.text();
+  return text === null ? [] : [{ ...draft, text }];
 }
 
 function folded(line: StoryLine): StoryLine {
@@ -345,7 +334,7 @@ function lostRegions({ lastFault }: World, { kind }: FaultAction): string[] {
 
 const stopKinds: readonly string[] = kindsWith(({ endedBy }) => typeof endedBy === 'string');
 
-/** Whether this event ends a fault. */
-function isEnd({ kind }: FaultAction): boolean {
-  return ['heal', 'end', 'restart', 'resume'].includes(kind);
+/** Whether this event ends a fault from which nodes must catch up. */
+function isEnd({ kind, what }: FaultAction): boolean {
+  return ['heal', 'end', 'restart', 'resume'].includes(kind) && what !== 'byzantine';
 }

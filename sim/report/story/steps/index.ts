@@ -2,3 +2,4 @@
 export { Steps } from './record.ts';
 export { attempt, brief, isOnMessage } from './step.ts';
 export { isHang, SHORT_RUN, type Told } from './tell.ts';
+export { restates } from './restated.ts';

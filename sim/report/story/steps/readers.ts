@@ -7,11 +7,10 @@ import { list } from '../../../faults/index.ts';
 import { epochWord, namedEpoch, ranges } from '../format.ts';
 import { groupBy } from '../words.ts';
 import { fieldChanges, fieldsOf, type Fields } from './fields.ts';
-import { droppedEntries, serverChanges, serverOf, type Server } from './server.ts';
-import { attempt, brief, type Step } from './step.ts';
+import { droppedEntries, serverChanges, serverOf, type Changes, type Server } from './server.ts';
+import { attempt, brief, type Effect, type Step } from './step.ts';
 
-export interface Reading extends Pick<Step, 'server' | 'isMilestone'> {
-  readonly changes: readonly string[];
+export interface Reading extends Pick<Step, 'server' | 'isMilestone'>, Omit<Effect, 'who'> {
   /** Only fields that the summary leaves out have changed. A pass does not tell them. */
   readonly isDetail?: true;
 }
@@ -140,7 +139,7 @@ function serverReader(world: World): Reader {
     world,
     (state) => serverOf(world, state),
     (before, now, node, isRestart) => ({
-      changes: serverChanges(world, { name: world.nodeIds[node] ?? '', before, now, isRestart }),
+      ...listed(serverChanges(world, { name: world.nodeIds[node] ?? '', before, now, isRestart })),
       server: { before, now },
       isMilestone: (now.leads && !before.leads) || droppedEntries(before, now).length > 0,
     }),
@@ -157,14 +156,19 @@ function holdingsReader(world: World, holdings: (state: never) => Holdings): Rea
     const gained = Object.keys(now.held).filter((name) => before.held[name] !== now.held[name]);
     const dropped = Object.keys(before.held).filter((name) => !(name in now.held));
     const isElected = now.lead !== null && now.lead !== before.lead;
-    const changes = [
-      isElected && `${now.lead}`,
-      before.lead !== null && now.lead === null && !isRestart && 'steps down',
-      ...gained.map((name) => now.held[name] as string),
-      dropped.length > 0 && `${isRestart ? 'has lost' : 'drops'} ${subjectsText(dropped)}`,
-    ];
-    return { changes: changes.filter((text) => text !== false), isMilestone: isElected };
+    const changes = listed({
+      election: isElected && `${now.lead}`,
+      role: before.lead !== null && now.lead === null && !isRestart && 'steps down',
+      ...Object.fromEntries(gained.map((name) => [name, now.held[name]])),
+      losses: dropped.length > 0 && `${isRestart ? 'has lost' : 'drops'} ${subjectsText(dropped)}`,
+    });
+    return { ...changes, isMilestone: isElected };
   });
+}
+
+function listed(all: Changes): Pick<Effect, 'changes' | 'subjects'> {
+  const subjects = Object.keys(all).filter((subject) => all[subject]);
+  return { subjects, changes: subjects.map((subject) => all[subject] as string) };
 }
 
 /** `slots 1–3 and its promise` */

@@ -154,8 +154,10 @@ export class Steps implements RunObserver {
 
   /** The lines of the schedule of a run that passes, or null if it is too long. */
   tellSchedule(events: number): StoryLine[] | null {
-    const groups = events > this.all.length ? null : scheduleGroups(this.all.slice(0, events));
-    return groups && groups.flatMap((group) => linesOf(group, this.settings.shows ?? []));
+    const { shows = [] } = this.settings;
+    const groups =
+      events > this.all.length ? null : scheduleGroups(this.all.slice(0, events), shows);
+    return groups && groups.flatMap((group) => linesOf(group, shows));
   }
 
   /** Nothing is known about the writes that are pending when the record ends. */

@@ -1,5 +1,6 @@
 /** Chooses and shortens the steps of a schedule whose run passes. */
 import { EventKind } from '../../../engine/index.ts';
+import { BACKTRACKING } from '../notes.ts';
 import { fold } from './fold.ts';
 import { foldCycle, hasEffect, kindOf, PAGE } from './long-run.ts';
 import { decisionsOf, effectsOf, eventsOf, isOnMessage, type Group, type Step } from './step.ts';
@@ -12,7 +13,7 @@ const MOST_WHOLE = 12;
 const LEAST_ROUNDS = 3;
 
 /** Null if the schedule is too long to be told by its steps. */
-export function scheduleGroups(steps: readonly Step[]): Group[] | null {
+export function scheduleGroups(steps: readonly Step[], shows: readonly string[]): Group[] | null {
   // A timer that the schedule lets run out has a line when it fires.
   const told = steps
     .filter(({ fault }) => fault?.kind !== 'expire')
@@ -22,7 +23,19 @@ export function scheduleGroups(steps: readonly Step[]): Group[] | null {
   const news = withoutIdle(all, steps);
   const groups = foldRounds(news, kindOf);
   if (groups.length <= PAGE) return groups;
-  return steps.length <= SHORT_SCHEDULE ? foldRounds(news, messageType) : null;
+  if (steps.length > SHORT_SCHEDULE) return null;
+  // A long schedule that states its point can do without the steps that only lead there.
+  return foldRounds(news, messageType).filter((group) => shows.length === 0 || acts(group, shows));
+}
+
+/** False for a message or timer that changes nothing, or only looks for the end of a log. */
+function acts(group: Group, shows: readonly string[]): boolean {
+  const { kind, notes, server, decisions } = group.main;
+  if ((kind !== EventKind.message && kind !== EventKind.timer) || notes.length > 0) return true;
+  const backtracks = decisions.some(
+    (one) => BACKTRACKING.includes(one.kind) && !shows.includes(one.kind),
+  );
+  return backtracks ? server?.before.leads === true : hasEffect(group);
 }
 
 /**

@@ -69,19 +69,21 @@ export interface ServerChange {
   readonly isRestart: boolean;
 }
 
-export function serverChanges(world: World, change: ServerChange): string[] {
+/** The words for each subject, or false if it has not changed. */
+export type Changes = Readonly<Record<string, string | false | undefined>>;
+
+export function serverChanges(world: World, change: ServerChange): Changes {
   const { before, now, isRestart } = change;
-  const hasNewVoters = !same(now.electorates, before.electorates);
-  const changes = [
-    ...(isRestart ? [] : roleChanges(world, change)),
-    ...voteChanges(world, change),
+  const changes = {
+    role: !isRestart && roleChanges(world, change)[0],
+    vote: voteChanges(world, change)[0],
     ...logChanges(world, change),
-    ...(hasNewVoters ? [`takes ${votersText(now)} for the voters`] : []),
-    ...(isRestart ? [] : commitChanges(world, change)),
-  ];
+    voters: !same(now.electorates, before.electorates) && `takes ${votersText(now)} for the voters`,
+    commits: !isRestart && commitChanges(world, change).join(', '),
+  };
   // With any other change, the message or the change itself names the epoch.
-  const hasMoved = now.epoch !== before.epoch && changes.length === 0;
-  return hasMoved ? [`moves to ${namedEpoch(world, now.epoch)}`] : changes;
+  const hasMoved = now.epoch !== before.epoch && !Object.values(changes).some(Boolean);
+  return hasMoved ? { epoch: `moves to ${namedEpoch(world, now.epoch)}` } : changes;
 }
 
 function votersText({ electorates }: Server): string {
@@ -118,20 +120,21 @@ export function droppedEntries(before: Server, now: Server): Entry[] {
   });
 }
 
-function logChanges(world: World, { before, now, isRestart }: ServerChange): string[] {
+function logChanges(world: World, { before, now, isRestart }: ServerChange): Changes {
   const dropped = droppedEntries(before, now);
   const added = droppedEntries(now, before);
   const snapshot =
     now.firstIndex === 1 ? 'has no snapshot' : `has a snapshot up to entry ${now.firstIndex - 1}`;
   // The line of a new leader has named the epoch already.
   const isOwn = now.leads && !before.leads && added.every(({ term }) => term === now.epoch);
-  const changes = [
-    now.firstIndex !== before.firstIndex && snapshot,
-    dropped.length > 0 && `${isRestart ? 'has lost' : 'drops'} ${entriesText(world, dropped)}`,
-    added.length > 0 &&
+  return {
+    'its snapshot': now.firstIndex !== before.firstIndex && snapshot,
+    'dropped entries':
+      dropped.length > 0 && `${isRestart ? 'has lost' : 'drops'} ${entriesText(world, dropped)}`,
+    'added entries':
+      added.length > 0 &&
       `${isRestart ? 'has' : 'appends'} ${isOwn ? indicesText(added) : entriesText(world, added)}`,
-  ];
-  return changes.filter((text) => text !== false);
+  };
 }
 
 /** A commit of an entry includes all earlier ones, and usually applies them too. */

@@ -7,6 +7,8 @@ import type { Server } from './server.ts';
 export interface Effect {
   readonly who: string;
   readonly changes: readonly string[];
+  /** What each change is about, if a note may say it too. */
+  readonly subjects?: readonly string[];
   /** It only sends messages across a partition. */
   readonly isCut?: boolean;
 }

@@ -7,7 +7,8 @@ import type { OverdueTimer } from './delays.ts';
 import { fold } from './fold.ts';
 import { choose, foldIdleTimers, foldRepeats, PAGE } from './long-run.ts';
 import { isRaft } from './readers.ts';
-import { decisionsOf, eventsOf, type Group, type Step } from './step.ts';
+import { restates, withoutRestated } from './restated.ts';
+import { decisionsOf, effectsOf, eventsOf, type Group, type Step } from './step.ts';
 import { sourceText, textOf } from './text.ts';
 
 /** A run of up to this many events is told whole, however many lines that takes. */
@@ -78,12 +79,23 @@ export function linesOf(group: Group, shows: readonly string[], source = ''): St
     .flatMap(decisionsOf)
     .filter(({ kind }) => shows.includes(kind));
   const notes = noteLines([...told.map((note) => ({ ...note, at })), ...later], shows);
-  const details = notes.flatMap(({ mark, text }) => (mark ? [] : text));
+  const steps = group.steps.map((step) => {
+    const said = step.decisions.filter((one) => notes.some(({ text }) => text.includes(one.text)));
+    const effects = step.effects.map((effect) => withoutRestated(effect, said));
+    return { ...step, effects: effects.filter(({ changes }) => changes.length > 0) };
+  });
+  // Below the line, such a note would seem to follow the changes that it has led to.
+  const early = [effectsOf(group)[0]?.subjects?.[0] ?? '', 'dropped entries'];
+  const isEarly = told.some((note) => early.some((subject) => restates(note, subject)));
+  const isSingle = notes.length === 1 && later.length === 0 && group.voters === undefined;
+  const lead = isEarly && isSingle ? notes.shift() : undefined;
+  const text = textOf({ ...group, steps }, lead?.text) + source;
+  const details = notes.flatMap((note) => (note.mark ? [] : note.text));
   const shown = notes.filter(({ mark }) => mark);
   const before = shown.filter((note) => group.voters !== undefined && (note.event ?? 0) < event);
   const after = shown.filter((note) => !before.includes(note));
   const placed = (note: StoryLine): StoryLine => ({ ...note, event, events: [] });
-  const line = { at, event, events, text: textOf(group) + source, details };
+  const line = { ...lead, at, event, events, text, details };
   return [...before.map(placed), line, ...after.map(placed)];
 }
 

@@ -5,13 +5,14 @@ import { LARGE, untilText } from '../format.ts';
 import { groupBy } from '../words.ts';
 import { attempt, effectsOf, type Group, type Step } from './step.ts';
 
-export function textOf(group: Group): string {
+/** `decision`: a note that stands before the changes. */
+export function textOf(group: Group, decision = ''): string {
   const { steps, main, voters, repeats = [] } = group;
   const last = repeats.at(-1)?.main;
   const again = last ? ` (and ${repeats.length} similar${untilText(main.at, last.at)})` : '';
   if (voters !== undefined) return electionText(group, voters) + again;
   const notes = main.notes.length === 0 ? '' : ` (${main.notes.join('; ')})`;
-  const effects = effectsText(group);
+  const effects = [decision, effectsText(group)].filter((text) => text !== '').join('; ');
   const unsynced = steps.some(({ isUnsynced }) => isUnsynced) ? ' (write not synced)' : '';
   return `${inputText(group)}${notes}${effects === '' ? '' : `: ${effects}`}${unsynced}${again}`;
 }

@@ -8,7 +8,7 @@ import { isPlaceholder } from '../../model/votes.ts';
 export const isByValue = ({ protocol }: Scene): boolean =>
   protocol === 'multi-paxos' || protocol === 'pbft';
 
-export const isNoOp = (text: string): boolean => /^no-op(?: [a-z]*)?$|^null request$/.test(text);
+export const isNoOp = (text: string): boolean => text === 'no-op' || text === 'null request';
 
 /** Other cells are the fields of a state. */
 export const isEntry = ({ at, epoch }: GridCell): boolean =>
