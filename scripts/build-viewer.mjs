@@ -43,7 +43,8 @@ const withoutNode = {
 // An index.ts re-exports its whole folder, so let the bundler drop modules that are not used.
 const rolldownOptions = {
   treeshake: {
-    moduleSideEffects: (/** @type {string} */ id) => /page\/|preact|zod.v4.classic/.test(id),
+    moduleSideEffects: (/** @type {string} */ id) =>
+      /viewer\/page\/|node_modules.@?preact|zod.v4.classic/.test(id),
   },
 };
 
