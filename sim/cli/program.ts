@@ -6,6 +6,7 @@ import {
   annotate,
   answerGuesses,
   ExitCode,
+  folding,
   UserModuleError,
   RunError,
   StartEndedError,
@@ -96,7 +97,7 @@ export function createProgram(io: Io): Command {
     .exitOverride()
     .configureOutput({
       writeOut: (text) => io.print(withExamplesFound(text)),
-      writeErr: (text) => io.note(text),
+      writeErr: (text) => folding(io).note(text),
     })
     .configureHelp({ showGlobalOptions: true, sortSubcommands: false })
     .showHelpAfterError('(use --help for usage)')
@@ -121,7 +122,8 @@ export function createProgram(io: Io): Command {
 }
 
 /** Prints an error, and returns its exit code. */
-export function reportError(error: unknown, args: readonly string[], io: Io): ExitCode {
+export function reportError(error: unknown, args: readonly string[], exact: Io): ExitCode {
+  const io = folding(exact, args.includes('--json'));
   if (error instanceof CommanderError) {
     if (error.exitCode === 0) return ExitCode.ok;
     // commander has already printed the message as text.
@@ -140,7 +142,7 @@ export function reportError(error: unknown, args: readonly string[], io: Io): Ex
   const isModule = cause instanceof Error && cause.name === 'ModuleError';
   const mistake = isModule ? new UserModuleError(cause, text) : error;
   if (mistake instanceof UsageError) {
-    annotate(io, mistake.problems);
+    annotate(exact, mistake.problems);
     // With --json, errors are JSON too.
     // JSON form: After a mistake in the input
     if (args.includes('--json')) io.print(`${JSON.stringify(inputErrorJson(mistake))}\n`);

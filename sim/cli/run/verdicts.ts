@@ -14,7 +14,7 @@ const MAX_DESCRIBED = 5;
 /** One line per invariant: verdict, id and title. If many hold, the rest are only counted. */
 export function verdictTable(report: RunReport, session: Session, isWhole: boolean) {
   const { prepared, run } = report;
-  const { io, paint } = session;
+  const { paint } = session;
   const titles = new Map(
     [...prepared.world.invariants, handlersDoNotThrow].map(({ id, title }) => [id, title]),
   );
@@ -28,7 +28,6 @@ export function verdictTable(report: RunReport, session: Session, isWhole: boole
   const described = run.verdicts.filter((one) => !rest.includes(one) && !idleRest.includes(one));
   const isShort = rest[0]?.outcome === 'unknown';
   const width = Math.max(0, ...described.map(({ id }) => id.length));
-  const room = io.out.isTty ? Math.max(20, io.out.columns - width - 16) : Infinity;
   const signs = {
     holds: paint.good(paint.yes),
     violated: paint.bad(paint.no),
@@ -39,8 +38,7 @@ export function verdictTable(report: RunReport, session: Session, isWhole: boole
     const isIdle = idle.includes(verdict);
     const outcome = isIdle ? 'unknown' : verdict.outcome;
     const title = isIdle ? 'had nothing to check' : (titles.get(id) ?? '');
-    const text = title.length > room ? `${title.slice(0, room - 1)}…` : title;
-    const about = `${id.padEnd(width)}  ${paint.dim(text)}`;
+    const about = `${id.padEnd(width)}  ${paint.dim(title)}`;
     if (accepted.includes(id)) return `  ${signs.unknown} accepted  ${about}`;
     if (doubted.includes(verdict)) return `  ${signs.unknown} in doubt  ${about}`;
     const words = { holds: 'holds', violated: 'violated', unknown: 'untested' }[outcome];

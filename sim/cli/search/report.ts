@@ -47,7 +47,11 @@ export function printSearchHead(
   ];
   const head = `${parts.join(' · ')}\n`;
   if (flags.json === true) io.note(head);
-  else io.print(headText(head, plan.file, scenario.name, session));
+  else {
+    const text = headText(head, plan.file, scenario.name, session);
+    // On a terminal no empty row follows, which leaves more of the screen for a failure.
+    io.print(io.out.isTty ? text.slice(0, -1) : text);
+  }
 }
 
 export function printSearch(

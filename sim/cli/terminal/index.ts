@@ -40,3 +40,4 @@ export { isInOurs, UserModuleError, thrownText } from './thrown.ts';
 export { headText, wrapper } from './wrap.ts';
 export { allowOutsideOption, verboseOption, type TrustOptions } from './session.ts';
 export { answerGuesses, hintForWord } from './guesses.ts';
+export { folding } from './folding.ts';

@@ -12,7 +12,7 @@ interface Progress {
 
 export interface Io {
   readonly env: Readonly<Record<string, string | undefined>>;
-  /** Whether standard output is a terminal, and its width. */
+  /** Whether standard output is a terminal, and the width of the terminal of either stream. */
   readonly out: { readonly isTty: boolean; readonly columns: number };
   readonly err: { readonly isTty: boolean };
   print(text: string): void;

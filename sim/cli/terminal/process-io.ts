@@ -30,7 +30,7 @@ export function processIo(): Io {
       display.interrupt(() => stream.write(shown(text)), /[^\n]$/.test(text.slice(-1)));
   return {
     env,
-    out: { isTty: stdout.isTTY, columns: Math.max(stdout.columns ?? 0, 60) },
+    out: { isTty: stdout.isTTY, columns: Math.max(stdout.columns ?? stderr.columns ?? 0, 60) },
     err: { isTty: stderr.isTTY },
     print: writeTo(stdout),
     printUnmasked: writeTo(stdout, (text) => text),

@@ -1,6 +1,7 @@
 /** The context of a command: its I/O, and the effect of the global options. */
 import { withoutCommands } from './annotations.ts';
 import { callName } from './call.ts';
+import { folding } from './folding.ts';
 import type { Io } from './io.ts';
 import type { Paint } from '../../support/io/index.ts';
 import { paintFor } from './paint.ts';
@@ -23,7 +24,8 @@ export const verboseOption = [
   "also print a failure's causes, the run before shrinking, and all of its files",
 ] as const;
 
-interface Verbosity {
+interface OutputOptions {
+  readonly json?: boolean;
   readonly verbose?: number | boolean;
 }
 
@@ -33,7 +35,7 @@ export interface TrustOptions extends GlobalOptions {
 
 export interface Session {
   readonly io: Io;
-  /** Like `io`, but not escaped for GitHub: for machine-readable output and workflow commands. */
+  /** Like `io`, but neither folded nor escaped for GitHub: for output that programs read. */
   readonly exact: Io;
   readonly paint: Paint;
   /** The prefix of printed commands, such as `npm run sim --` or `schism`. */
@@ -41,10 +43,12 @@ export interface Session {
   readonly isVerbose?: boolean;
 }
 
-export function sessionOf(io: Io, { color, verbose }: GlobalOptions & Verbosity): Session {
-  const escaped = withoutCommands(io);
+export function sessionOf(
+  io: Io,
+  { color, verbose, json }: GlobalOptions & OutputOptions,
+): Session {
   return {
-    io: escaped,
+    io: folding(withoutCommands(io), json),
     exact: io,
     paint: paintFor(io, color),
     call: callName(io, process.argv[1] ?? ''),
