@@ -1,10 +1,11 @@
 /** What a failure is, and why: its sentence, its story, and what a reader must know beside them. */
 import type { Violation } from '../engine/index.ts';
-import { familyOf, ms } from '../faults/index.ts';
+import { ms } from '../faults/index.ts';
 import { noteText, widthOf, wrapped, type Style } from '../support/io/index.ts';
 import type { Trace } from '../trace/index.ts';
 import { earlyWarningText, firstWrongStepLine, markWrongStep } from './early-warning.ts';
 import type { WrongStep } from './early-warning.ts';
+import { faultModelNote } from './fault-model.ts';
 import { rareText, type RareNeed } from './rare.ts';
 import { formatLines, printable, storyLines } from './story-text.ts';
 import { foldNames, says, type StoryData, type StoryLine } from './story/index.ts';
@@ -39,7 +40,7 @@ export function causeText(given: Cause & { readonly told?: Partial<Cause> }, sty
   const lines = story === null ? [] : storyLines(story).filter(({ isRecap }) => !isRecap);
   const notes = [
     story === null && firstWrongStep && firstWrongStepLine(firstWrongStep),
-    kept && byzantineNote(kept.trace),
+    kept && faultModelNote(kept.trace),
     violation.isImpossibleStart
       ? IMPOSSIBLE_START
       : warning && !isExpected && earlyWarningText(violation.invariant, warning.furtherRuns),
@@ -83,14 +84,4 @@ function factsText({ violation, kept }: Cause, lines: readonly StoryLine[], styl
   });
   const more = untold.length - rows.length;
   return rows.join('') + (more === 0 ? '' : `  … ${more} more facts; explain shows all\n`);
-}
-
-/** Without this note, a lie that breaks these protocols would look like a bug in them. */
-function byzantineNote({ header: { protocol }, events }: Trace): string | null {
-  if (protocol !== 'raft' && protocol !== 'multi-paxos') return null;
-  if (!events.some(({ fault }) => fault && familyOf(fault.kind) === 'liars')) return null;
-  return (
-    `Note: ${protocol} does not promise to tolerate Byzantine nodes; pbft does. ` +
-    'Lies break it even if it has no bug.'
-  );
 }

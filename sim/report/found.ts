@@ -140,9 +140,10 @@ export function shrinkProgressText({ before, now, replays }: ShrinkProgress): st
   return `shrinking: ${count(before, 'event')} → ${now}  ${number(replays)} tries`;
 }
 
-/** The report, and commands that are ready to copy. */
-export function keptText(paths: ArtifactPaths, style: Style): string {
-  return filesText(paths, style) + recheckText(paths, style);
+/** The report, and commands that are ready to copy. Without a bug to fix, it offers a replay. */
+export function keptText(paths: ArtifactPaths, style: Style, hasFix = true): string {
+  const { checkedBy: _, ...files } = paths;
+  return hasFix ? filesText(paths, style) + recheckText(paths, style) : filesText(files, style);
 }
 
 /** The command that says whether the bug of a trace is still there. */

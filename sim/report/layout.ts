@@ -1,6 +1,7 @@
 /** The order of a failure's report, which is the same at every entry point. */
 import { noteText, table, type Style } from '../support/io/index.ts';
 import { causeText, type Cause } from './failure.ts';
+import { isOutsideFaultModel } from './fault-model.ts';
 import { continueText, keptText, type ArtifactPaths } from './found.ts';
 import { acceptText } from './known-entry.ts';
 
@@ -26,7 +27,7 @@ export function layOutFailure(parts: FailureParts, style: Style): string {
   if (failures[0].violation.isImpossibleStart) return causeText(failures[0], style);
   // An early warning on the way to a failure needs an entry too.
   const unexpected = failures
-    .filter(({ isExpected }) => !isExpected)
+    .filter((failure) => !failure.isExpected && hasFix(failure))
     .flatMap(({ violation, firstWrongStep: step }) => (step ? [violation, step] : [violation]));
   return [
     causeText(failures[0], style),
@@ -36,6 +37,8 @@ export function layOutFailure(parts: FailureParts, style: Style): string {
     ...warnings.map(({ message }) => noteText(`warning: ${message}`, style)),
     besides,
     acceptText(unexpected, style),
-    paths === null ? notes.join('') : keptText(paths, style),
+    paths === null ? notes.join('') : keptText(paths, style, hasFix(failures[0])),
   ].join('');
 }
+
+const hasFix = ({ kept }: Cause): boolean => kept === null || !isOutsideFaultModel(kept.trace);

@@ -39,6 +39,25 @@ test('the report says that raft does not promise to tolerate lies', async () => 
   const faults = [{ at: '500ms', byzantine: '{leader}', behaviours: ['equivocate'], for: '1s' }];
   const lying = { network_assumptions: { byzantine: true }, faults, duration: '2s' };
   writeFileSync(file, JSON.stringify({ ...scenario, ...lying }));
-  const { out } = await cli(['run', file, '--seed', '1', '--no-trace', '--no-html']);
-  expect(out).toContain('raft does not promise to tolerate Byzantine nodes');
+  const args = ['run', file, '--seed', '1', '--out', join(folder, 'lies.msgpack'), '--no-html'];
+  const { out } = await cli(args);
+  expect(out).toMatch(/raft does not promise to tolerate Byzantine nodes[^]*\n {2}Replay /);
+  expect(out).not.toMatch(/`known`|Check fix/);
+  const mutant = await cli([...args, '--set', 'mutants=[commit-old-term]']);
+  expect(mutant.out).toMatch(/`known`[^]*Check fix/);
 });
+
+test.each(['pbft/two-of-four-lie', 'paxos/acceptor-amnesia'])(
+  '%s is outside the fault model, so it gets no entry for `known`',
+  async (name) => {
+    const { out, code } = await cli([
+      `scenarios/${name}.yaml`,
+      '--set',
+      'expect=holds',
+      '--no-trace',
+    ]);
+    expect(code).toBe(1);
+    expect(out).toContain('does not promise to tolerate');
+    expect(out).not.toContain('`known`');
+  },
+);

@@ -15,3 +15,4 @@ export { withStates } from './with-states.ts';
 export { lessonPage, pageName, siteOf, type SiteFile } from './site.ts';
 export type { Quantile, StudyPage } from './model/study.ts';
 export { studyPageWriter } from './study-html.ts';
+export { byzantineNodesIn } from './model/run-summary.ts';

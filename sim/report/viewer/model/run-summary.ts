@@ -156,11 +156,8 @@ export class RunSummary {
       return;
     }
     const nodes = namesIn(fault['nodes'] ?? fault['node']);
-    if (BYZANTINE.has(kind) && !('skipped' in fault)) {
-      const names = kind === 'lie' ? namesIn(/<-(\S+)/.exec(String(fault['message']))?.[1]) : nodes;
-      for (const name of names)
-        if (!this.byzantineFrom.has(name)) this.byzantineFrom.set(name, index);
-    }
+    for (const name of byzantineNodesIn(fault))
+      if (!this.byzantineFrom.has(name)) this.byzantineFrom.set(name, index);
     // Each lie is a separate fault, and a mark for each would clutter the overview.
     if (kind === 'lie') return;
     this.marks.push({ index, at, kind, nodes });
@@ -188,4 +185,11 @@ function sidesOf(fault: Readonly<Record<string, unknown>>): readonly (readonly s
 function namesIn(value: unknown): string[] {
   const list = Array.isArray(value) ? (value as unknown[]) : [value];
   return list.filter((name) => typeof name === 'string');
+}
+
+/** The nodes that a fault shows to be Byzantine. */
+export function byzantineNodesIn(fault: NonNullable<TraceEvent['fault']>): readonly string[] {
+  if (!BYZANTINE.has(fault.kind) || 'skipped' in fault) return [];
+  if (fault.kind === 'lie') return namesIn(/<-(\S+)/.exec(String(fault['message']))?.[1]);
+  return namesIn(fault['nodes'] ?? fault['node']);
 }

@@ -1,0 +1,32 @@
+/** The faults that Raft, Multi-Paxos and PBFT do not promise to survive. */
+import type { Trace } from '../trace/index.ts';
+import { byzantineNodesIn } from './viewer/index.ts';
+
+type Excess = 'lies' | 'too-many-liars' | 'lost-disk';
+
+const NOTES: Readonly<Record<Excess, string>> = {
+  lies: 'Byzantine nodes; pbft does. Lies break it',
+  'too-many-liars': 'Byzantine nodes that are a third of all or more. They break it',
+  'lost-disk': 'a member that returns without its disk. That breaks it',
+};
+
+function excessIn({ header: { protocol, nodes }, events }: Trace): Excess | null {
+  const faults = events.flatMap(({ fault }) => (fault && !('skipped' in fault) ? [fault] : []));
+  const liars = new Set(faults.flatMap(byzantineNodesIn)).size;
+  if (protocol === 'pbft') return 3 * liars >= nodes.length ? 'too-many-liars' : null;
+  if (protocol !== 'raft' && protocol !== 'multi-paxos') return null;
+  if (liars > 0) return 'lies';
+  return faults.some(({ kind }) => kind === 'wipe') ? 'lost-disk' : null;
+}
+
+/** Whether the run's failure leaves nothing to fix. A mutant is a bug under any faults. */
+export function isOutsideFaultModel(trace: Trace): boolean {
+  return trace.header.mutants.length === 0 && excessIn(trace) !== null;
+}
+
+/** Without this note, such a failure would look like a bug in the protocol. */
+export function faultModelNote(trace: Trace): string | null {
+  const excess = excessIn(trace);
+  const start = `Note: ${trace.header.protocol} does not promise to tolerate`;
+  return excess && `${start} ${NOTES[excess]} even if it has no bug.`;
+}
