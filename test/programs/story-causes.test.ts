@@ -65,6 +65,18 @@ describe('selection', () => {
     expect(matching(lines, /GET \/job-1\d/)).toEqual([line(/job-17/)]);
   });
 
+  slow('the last reads and writes are not folded into earlier ones', async () => {
+    const client = `
+      for (let i = 0; i < 30; i++) {
+        await fetch('http://server/', { method: 'PUT', body: String(i) });
+        await fetch('http://server/');
+      }
+      observe({ bad: true });`;
+    const lines = await story({ server, client }, SAFE);
+    expect(matching(lines, /GET \/: 200 2[5-9]$/)).toHaveLength(5);
+    expect(matching(lines, /GET \/: 200 1\d/)).toEqual([]);
+  });
+
   slow('a program that does the same all the time gets one line', async () => {
     const client = `
       for (let i = 0; i < 30; i++) await fetch('http://server/' + i);
