@@ -19,7 +19,11 @@ export const configOf = ({ base, sidebar }) => ({
     config: extendMarkdown,
   },
   themeConfig: {
-    search: { provider: 'local' },
+    search: {
+      provider: 'local',
+      // As a prefix, a word such as "a" would match much of every page.
+      options: { miniSearch: { searchOptions: { prefix: (word) => word.length > 2 } } },
+    },
     sidebar,
     nav: [
       { text: 'Overview', link: '/overview' },

@@ -92,6 +92,8 @@ test.skipIf(chromiumPath === null)('the site is readable, and asks no other host
   await page.waitForSelector('.diagram svg:has-text("RequestVote")');
   expect(await page.evaluate(CLIPPED_CODE)).toEqual([]);
   await page.click('#local-search button');
+  await page.fill('#localsearch-input', 'replay a failing seed');
+  expect(await page.locator('a.result').first().getAttribute('href')).toContain('docs/failures');
   await page.fill('#localsearch-input', 'pnpm Yarn settings');
   await page.click('a.result[href*="install"]');
   await page.waitForSelector('h1:has-text("Install")');
