@@ -47,7 +47,9 @@ export const logPanel: Panel = {
       const at = log.baseIndex + i + 1;
       const text = typeof command === 'string' ? command : requestText(request);
       const stage = at <= commit ? 'decided' : 'held';
-      return { at, epoch: term, text, stage, content: `${term} ${text}` };
+      const name = requestName(request);
+      const content = [term, text, name].join(' ').trimEnd();
+      return { at, epoch: term, text, request: name, stage, content };
     });
     return {
       cells,
@@ -73,7 +75,22 @@ export function requestText(request: unknown): string {
   return `${type === undefined ? '' : plain(type)} ${what}${end}${more}`.trim();
 }
 
+/** `c1/3`. Undefined for a no-op, and for a request without a client. */
+export function requestName(request: unknown): string | undefined {
+  const { client, sequence } = (request ?? {}) as Partial<RequestId>;
+  return client === undefined || sequence === undefined ? undefined : `${client}/${sequence}`;
+}
+
+type Labelled = Pick<PanelCell, 'text' | 'request'>;
+
+/** `x=1`, or `x=1 of c1/3` if one of `rivals` is another request with the same text. */
+export function distinctText({ text, request }: Labelled, rivals: readonly Labelled[]): string {
+  const isAlike = (one: Labelled): boolean =>
+    one.text === text && Boolean(one.request) && one.request !== request;
+  return request && rivals.some(isAlike) ? `${text} of ${request}` : text;
+}
+
 /** `"x=1" (c1/3)`. The id tells apart two requests that have the same command. */
 export function requestWithId(request: RequestId): string {
-  return `"${requestText(request)}" (${request.client}/${request.sequence})`;
+  return `"${requestText(request)}" (${requestName(request)})`;
 }

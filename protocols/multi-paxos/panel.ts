@@ -2,7 +2,7 @@
  * The Multi-Paxos viewer panel: each slot's ballot, and whether it is accepted, chosen or a gap.
  */
 import type { Panel, PanelCell } from '../../sim/engine/index.ts';
-import { requestText } from '../common/index.ts';
+import { requestName, requestText } from '../common/index.ts';
 import { describeBallot, type Ballot } from './ballot.ts';
 import type { Proposal, Value } from './messages.ts';
 import type { InFlight, MultiPaxosState } from './state.ts';
@@ -24,7 +24,7 @@ export const multiPaxosPanel: Panel = {
     'Dotted: proposed by this node. Dashed: accepted by this node, under the ballot shown. ' +
     'Solid: this node knows that it is chosen. ∅: a gap.',
   symbols: {
-    '2.n1': 'ballot: round 2 of n1 (in a circle: the one promised)',
+    '2.n1': 'ballot: round 2 of n1 (of a node: the one promised)',
     dashed: 'accepted',
     'a1/2': 'accepted by 1, needs 2',
     '✓': 'known as chosen',
@@ -58,6 +58,7 @@ function cellOf(state: Traced, slot: string): PanelCell {
     at: Number(slot),
     epoch,
     text: value.acceptors === undefined ? requestText(value.request) : 'acceptors',
+    request: requestName(value.request),
     stage: learned !== undefined ? 'decided' : held !== undefined ? 'held' : 'open',
     content: JSON.stringify(value),
     ...(isOpen ? { counts: [`accepted ${flight.accepted.length}/${quorumOf(state)}`] } : {}),

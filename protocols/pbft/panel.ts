@@ -1,6 +1,6 @@
 /** PBFT's viewer panel: the phase of each sequence number, and its votes against the quorum. */
 import type { Panel, PanelCell } from '../../sim/engine/index.ts';
-import { requestText } from '../common/index.ts';
+import { requestName, requestText } from '../common/index.ts';
 import type { Slot } from './message-log.ts';
 import type { OrderHeader, Vote } from './messages.ts';
 import { paperRules } from './rules.ts';
@@ -51,6 +51,7 @@ function cellOf(slot: Slot, quorum: number, view: number): PanelCell {
     at: sequence,
     epoch: prePrepare?.view ?? view,
     text: text === '' ? 'null request' : (text ?? (digest === '' ? 'votes only' : 'digest only')),
+    request: batch?.map(requestName).join(' '),
     stage: isCommitted ? 'decided' : isPrepared ? 'held' : 'open',
     // A mutant's digests may all be empty.
     content: digest || (text ?? ''),

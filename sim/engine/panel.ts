@@ -11,6 +11,8 @@ export interface PanelCell {
   /** The term, ballot or view in which it was created. It is shown, and sets the colour. */
   readonly epoch?: number;
   readonly text: string;
+  /** The name of its request, such as `c1/3`. It is shown if a rival has the same text. */
+  readonly request?: string | undefined;
   /** `open`: only received. `held`: the node would report it. `decided`: known to be decided. */
   readonly stage: 'open' | 'held' | 'decided';
   /** Cells of one column conflict if their contents differ. '' conflicts with nothing. */

@@ -32,6 +32,14 @@ test('the table of logs marks what is committed and what contradicts another log
   expect(progress?.values.get('n3')?.[0]).toBe(2);
 });
 
+test('rival requests with one command show their names', async () => {
+  const text = scenarioText('pbft/two-of-four-lie').replaceAll(/put \w+ \w+/g, 'put x 1');
+  const store = opened(await recorded(text, '1'));
+  const [, n2, n3] = gridAt(store, store.count - 1).rows.map(({ cells }) => cells.get(1)?.text);
+  expect(n2).toMatch(/^x=1 of script\/\d+$/);
+  expect(n3).not.toBe(n2);
+});
+
 test('Multi-Paxos shows holes, what is accepted and what is chosen', async () => {
   const holes = opened(await recorded(scenarioText('paxos/log-holes'), '1'));
   const { rows } = gridAt(holes, 14);

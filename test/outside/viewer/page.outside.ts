@@ -180,7 +180,7 @@ describe.skipIf(chromiumPath === null)('the page', () => {
   });
 
   test('jumps to the last write of a field, and runs until a predicate holds', async () => {
-    const { page } = await open(written('writes', [quiet]));
+    const { page } = await open(`${written('writes', [quiet])}#step=0`);
     await page.click('#tab-step');
     await page.keyboard.press('u');
     await page.keyboard.type('commitIndex >= 5');

@@ -37,11 +37,24 @@ describe.skipIf(chromiumPath === null)('the page', () => {
     return openPage(browser, pathToFileURL(html).href);
   }
 
-  test('of a run that holds opens with its story, whose lines link to events', async () => {
+  test('of a run that holds opens at its two leaders, and moves by lines', async () => {
     const { out } = await cli(['scenarios/split-brain.yaml', '--out', trace]);
     const { page, complaints } = await view();
     const told = [...out.matchAll(/^ +\d+ ms {2}(.*)/gm)].map(([, text]) => text);
     expect(await page.locator('.story .line').allTextContents()).toEqual(told);
+    expect(await page.innerText('.logs')).toMatch(/38 ≠.*★ n1 leader.*★ n5 leader/s);
+    expect(await page.locator('.story code:has-text("longest gap")').count()).toBe(1);
+    const current = () => page.textContent('.story [aria-current=true] .line');
+    await page.keyboard.press('Home');
+    for (const line of told) {
+      expect(await current()).toBe(line);
+      await page.click('[aria-label="next line"]');
+    }
+    await page.goto(`${pathToFileURL(html).href}#step=500`);
+    await page.reload();
+    expect(await page.inputValue('#step')).toBe('500');
+    await page.click('[aria-label="next line"]');
+    expect(await current()).toContain('The network splits');
     await page.click('.story button:has-text("n5 becomes leader")');
     await page.waitForSelector('#spoken:has-text("RequestVoteReply"):has-text("n5")');
     await page.click('.line:has-text("The network heals")');

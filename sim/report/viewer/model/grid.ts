@@ -1,4 +1,5 @@
 /** The state of all nodes as a table: a row per node, a column per position, transaction or key. */
+import { distinctText } from '../../../../protocols/common/index.ts';
 import { isMapping, type Panel, type PanelCell, type PanelRow } from '../../../engine/index.ts';
 import type { TracedNode } from '../../../trace/index.ts';
 import { projectionOf, type Projection } from './projection.ts';
@@ -6,6 +7,8 @@ import { projectionOf, type Projection } from './projection.ts';
 export interface GridCell extends PanelCell {
   /** Another node has a different value in this column. */
   readonly conflicts: boolean;
+  /** As the panel has read it, without the name of its request in the text. */
+  readonly own: PanelCell;
 }
 
 interface GridRow extends Projection {
@@ -58,7 +61,12 @@ export function gridOf(
       .filter(({ at }) => shown.has(at))
       .map((cell): [number | string, GridCell] => [
         cell.at,
-        { ...cell, conflicts: conflicting.has(cell.at) && cell.content !== '' },
+        {
+          ...cell,
+          own: cell,
+          text: distinctText(cell, conflicting.get(cell.at) ?? []),
+          conflicts: conflicting.has(cell.at) && cell.content !== '',
+        },
       ]);
     const name = names[i] as string;
     return {
@@ -104,19 +112,15 @@ function inOrder(a: string, b: string): number {
   return a.localeCompare(b, 'en', { numeric: true });
 }
 
-/** The columns in which the nodes disagree. */
-function findConflicts(rows: readonly (PanelRow | null)[]): ReadonlySet<number | string> {
-  const first = new Map<number | string, string>();
-  const conflicting = new Set<number | string>();
-  for (const row of rows) {
-    for (const { at, content } of row?.cells ?? []) {
-      if (content === '') continue;
-      const known = first.get(at);
-      if (known === undefined) first.set(at, content);
-      else if (known !== content) conflicting.add(at);
-    }
+/** The columns in which the nodes disagree, each with its different cells. */
+function findConflicts(rows: readonly (PanelRow | null)[]): Map<number | string, PanelCell[]> {
+  const columns = new Map<number | string, PanelCell[]>();
+  for (const cell of rows.flatMap((row) => row?.cells ?? [])) {
+    const rivals = columns.get(cell.at) ?? [];
+    if (cell.content !== '' && rivals.every(({ content }) => content !== cell.content))
+      columns.set(cell.at, [...rivals, cell]);
   }
-  return conflicting;
+  return new Map([...columns].filter(([, cells]) => cells.length > 1));
 }
 
 function progressOf({ node, epoch }: GridRow, others: PanelRow['others'] = {}): Progress[] {

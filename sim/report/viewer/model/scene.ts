@@ -2,8 +2,8 @@
  * What the stage shows at one moment, as plain data. A live session and a trace both produce it.
  * Times are on the stage's clock: microseconds in a live session, steps in a trace.
  */
-import { requestText } from '../../../../protocols/common/index.ts';
-import { isMapping, type Panel, type PanelRow } from '../../../engine/index.ts';
+import { distinctText, requestName, requestText } from '../../../../protocols/common/index.ts';
+import { isMapping, type Panel, type PanelCell, type PanelRow } from '../../../engine/index.ts';
 import type { TracedNode, Verdict } from '../../../trace/index.ts';
 import { gridOf, type GridCell, type Progress } from './grid.ts';
 import { projectionOf, valueAt, type Projection } from './projection.ts';
@@ -140,8 +140,12 @@ export const lampIds = (protocol: LiveProtocol): string[] =>
   papersInvariants[protocol].split(' ').map((name) => `${protocol}/${name}`);
 
 /** The entries, the value or the answer in a message, in a few characters. */
-export function carriedBy(payload: unknown, details: string): string {
-  const [first, ...rest] = requestsIn(payload);
+export function carriedBy(
+  payload: unknown,
+  details: string,
+  rivals: readonly PanelCell[] = [],
+): string {
+  const [first, ...rest] = requestsIn(payload, rivals);
   if (first !== undefined) return rest.length === 0 ? first : `${first} +${rest.length}`;
   const value = valueAt(payload, ['version', 'value']);
   if (value !== undefined) return value === null ? 'no value' : `value ${JSON.stringify(value)}`;
@@ -153,12 +157,13 @@ export function carriedBy(payload: unknown, details: string): string {
   return answer.includes(false) || said === 'false' ? '✗' : '';
 }
 
-function requestsIn(value: unknown): string[] {
-  if (Array.isArray(value)) return value.flatMap(requestsIn);
+function requestsIn(value: unknown, rivals: readonly PanelCell[]): string[] {
+  if (Array.isArray(value)) return value.flatMap((one) => requestsIn(one, rivals));
   if (!isMapping(value)) return [];
-  if (isMapping(value['command'])) return [requestText(value)];
+  if (isMapping(value['command']))
+    return [distinctText({ text: requestText(value), request: requestName(value) }, rivals)];
   if (value['request'] === null) return ['no-op'];
   return ['entries', 'batch', 'value', 'request', 'accepted'].flatMap((key) =>
-    requestsIn(value[key]),
+    requestsIn(value[key], rivals),
   );
 }

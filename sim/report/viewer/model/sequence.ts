@@ -2,6 +2,7 @@
 import { nameOf } from '../../../trace/index.ts';
 import { arrowsIn, arrowTo, type Arrow } from './arrows.ts';
 import type { Effects } from './causes.ts';
+import { conflictOf } from './conflict.ts';
 import { ascending, type DrawnSteps } from './drawn-steps.ts';
 import { membersOf } from './lanes.ts';
 import { ownPayload } from './own-terms.ts';
@@ -68,6 +69,7 @@ function drawing(
   now: number,
 ): Pick<Sequence, 'lanes' | 'arrows'> {
   const { store, states } = run;
+  const rivals = conflictOf(run)?.sides.map(({ cell }) => cell.own) ?? [];
   const arrows = messages.flatMap((arrow): SequenceArrow[] => {
     const { fromEvent: leaves, toEvent: arrives, type } = arrow;
     const from = nodes.indexOf(arrow.from);
@@ -77,7 +79,9 @@ function drawing(
     const vote = voteIn(payload);
     const rows = () => nodesOf(store.panel, store.header.nodes, states.at(leaves)).nodes;
     const carries =
-      vote === null ? carriedBy(ownPayload(payload), '') : votedValue(vote, arrow.from, rows());
+      vote === null
+        ? carriedBy(ownPayload(payload), '', rivals)
+        : votedValue(vote, arrow.from, rows(), rivals);
     const share = Math.min(1, (now - leaves) / (arrives - leaves));
     return [{ from, to, leaves, arrives, share, type, carries, words }];
   });

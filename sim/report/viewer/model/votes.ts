@@ -1,4 +1,5 @@
 /** A vote names a digest or a ballot. The picture shows the value that this stands for. */
+import { distinctText } from '../../../../protocols/common/index.ts';
 import { isMapping, type PanelCell } from '../../../engine/index.ts';
 
 export interface Vote {
@@ -26,13 +27,19 @@ interface Row {
 }
 
 /** '' if no log has the value. A forged vote may name another digest than its sender's. */
-export function votedValue(vote: Vote, voter: number, rows: readonly Row[]): string {
+export function votedValue(
+  vote: Vote,
+  voter: number,
+  rows: readonly Row[],
+  rivals: readonly PanelCell[] = [],
+): string {
   const { at, epoch, digest } = vote;
   const cells = (digest === '' ? [rows[voter]] : rows).flatMap((row) => row?.cells.get(at) ?? []);
   const matching = cells.filter((cell) =>
     digest === '' ? cell.epoch === epoch : cell.content === digest,
   );
-  return matching.find(({ text }) => !isPlaceholder(text))?.text ?? '';
+  const cell = matching.find(({ text }) => !isPlaceholder(text));
+  return cell === undefined ? '' : distinctText(cell, rivals);
 }
 
 export interface Quorum {

@@ -1,7 +1,6 @@
 /** The page: the heading, one list of steps, and a picture of the selected step. */
-import { signal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
-import { active, goRows, isPlaying, notice, problem, pane, panes, speed } from './app-state.ts';
+import { active, isPlaying, notice, problem, pane, panes, speed } from './app-state.ts';
 import { Banners } from './banner.tsx';
 import { screenReaderText } from './describe-event.ts';
 import { Help } from './help.tsx';
@@ -10,7 +9,7 @@ import { onKey } from './keys.ts';
 import { LessonBar } from './lesson-bar.tsx';
 import { isNarrating, readingMs } from './lesson-state.ts';
 import { Overview } from './diagram/overview.tsx';
-import { filterText, unrelatedEvents, type TracePane } from './pane.ts';
+import type { TracePane } from './pane.ts';
 import { SpaceTime } from './diagram/space-time.tsx';
 import { Picture } from './picture/picture.tsx';
 import { LiveStage } from './stage/live-stage.tsx';
@@ -18,7 +17,8 @@ import { isLive } from './stage/live-state.ts';
 import { narrationMs } from './stage/narration.tsx';
 import { isStageOpen } from './stage/playhead.ts';
 import { TraceStage } from './stage/trace-stage.tsx';
-import { linesOf, Story } from './story.tsx';
+import { chooseList, currentRow, hasStory, isStoryShown, move } from './story-state.ts';
+import { Story } from './story.tsx';
 import { Tabs } from './tabs.tsx';
 import { Title } from './title.tsx';
 import { countText, More, Steps } from './toolbar.tsx';
@@ -67,6 +67,7 @@ export function App() {
 /** Advances the cursor during playback, and stops at a lesson's pauses. */
 function usePlaying(): void {
   const step = pane.value?.step.value ?? 0;
+  const row = currentRow.value;
   const begun = useRef<number | null>(null);
   useEffect(() => {
     if (!isPlaying.value) {
@@ -80,33 +81,21 @@ function usePlaying(): void {
       return;
     }
     const next = () => {
-      goRows(1);
-      if (pane.value?.step.value === step) isPlaying.value = false;
+      move(1);
+      if (pane.value?.step.value === step && currentRow.value === row) isPlaying.value = false;
     };
     const timer = setTimeout(next, Math.max(reading ?? 0, 1000 / speed.value));
     return () => clearTimeout(timer);
-  }, [isPlaying.value, step]);
+  }, [isPlaying.value, step, row]);
 }
 
-const chosenList = signal('story');
-
-function chooseList(name: string): void {
-  chosenList.value = name;
-  if (name !== 'story') return;
-  filterText.value = '';
-  unrelatedEvents.value = 0;
-}
-
-/** The story, unless the user asks for what only the events can show: a filter or a second run. */
 function List({ pane: current }: { pane: TracePane }) {
-  const lines = panes.value.length === 1 ? linesOf(current) : null;
-  const isFiltered = filterText.value !== '' || unrelatedEvents.value > 0;
-  const shown = lines === null || isFiltered ? 'all events' : chosenList.value;
+  const shown = isStoryShown.value ? 'story' : 'all events';
   return (
     <div class="runs">
       <LessonBar />
       <div class="strip">
-        {lines && (
+        {hasStory.value && (
           <Tabs label="list" names={['story', 'all events']} shown={shown} choose={chooseList} />
         )}
         <span class="count" aria-live="polite">
@@ -115,11 +104,7 @@ function List({ pane: current }: { pane: TracePane }) {
         <Steps pane={current} />
       </div>
       <Banners pane={current} />
-      {lines && shown === 'story' ? (
-        <Story pane={current} lines={lines} />
-      ) : (
-        <Events pane={current} />
-      )}
+      {shown === 'story' ? <Story pane={current} /> : <Events pane={current} />}
     </div>
   );
 }

@@ -1,9 +1,10 @@
 /** The keyboard shortcuts, with the descriptions that the help dialog shows. */
-import { active, go, goRows, isHelpOpen, isPlaying, node, rowHeight } from './app-state.ts';
+import { active, go, isHelpOpen, isPlaying, node, rowHeight } from './app-state.ts';
 import { showNotice, pane, panes, tab } from './app-state.ts';
 import { alongChain, otherEnd, sameActor, toViolation } from './actions.ts';
 import { filterText, unrelatedEvents } from './pane.ts';
 import { isStageOpen, openStage } from './stage/playhead.ts';
+import { move } from './story-state.ts';
 
 interface Key {
   readonly keys: readonly string[];
@@ -12,12 +13,12 @@ interface Key {
 }
 
 export const keys: readonly Key[] = [
-  { keys: ['j', 'ArrowDown'], what: 'next event', run: () => goRows(1) },
-  { keys: ['k', 'ArrowUp'], what: 'previous event', run: () => goRows(-1) },
-  { keys: ['PageDown'], what: 'next page', run: () => goRows(20) },
-  { keys: ['PageUp'], what: 'previous page', run: () => goRows(-20) },
-  { keys: ['Home'], what: 'first event', run: () => goRows(-1e9) },
-  { keys: ['End'], what: 'last event', run: () => goRows(1e9) },
+  { keys: ['j', 'ArrowDown'], what: 'next line or event', run: () => move(1) },
+  { keys: ['k', 'ArrowUp'], what: 'previous line or event', run: () => move(-1) },
+  { keys: ['PageDown'], what: 'next page', run: () => move(20) },
+  { keys: ['PageUp'], what: 'previous page', run: () => move(-20) },
+  { keys: ['Home'], what: 'first line or event', run: () => move(-1e9) },
+  { keys: ['End'], what: 'last line or event', run: () => move(1e9) },
   { keys: ['['], what: 'previous event of this node', run: () => sameActor(-1) },
   { keys: [']'], what: 'next event of this node', run: () => sameActor(1) },
   { keys: ['s'], what: 'jump between the send and the delivery of a message', run: otherEnd },

@@ -1,6 +1,7 @@
 /** The page's entry point. Loads the embedded traces, or fetches them from the server. */
 import { render } from 'preact';
 import { usualSetup } from '../live/protocols.ts';
+import { parseHash } from '../model/permalink.ts';
 import type { PageSource, PageTrace } from '../model/source.ts';
 import { keepUrlUpdated, restoreFromUrl } from './address.ts';
 import { App } from './app.tsx';
@@ -10,7 +11,7 @@ import type { TracePane } from './pane.ts';
 import { LinkNotice } from './stage/copy-link.tsx';
 import { begin as beginLive } from './stage/live-state.ts';
 import { openStage } from './stage/playhead.ts';
-import { story } from './story.tsx';
+import { selectOpeningRow, story } from './story-state.ts';
 import { watchSystem } from './theme.ts';
 
 function readSource(): PageSource {
@@ -59,7 +60,17 @@ async function load(given: PageSource): Promise<void> {
   if (before !== undefined && first !== undefined) first.go(before.step.value);
   if (first === undefined) return;
   document.title = `${given.lesson?.title ?? first.name} · Schism`;
-  void loadStory(first, given);
+  const loading = loadStory(first, given);
+  const place = before ?? given.lesson ?? first.store.violation ?? parseHash(location.hash).step;
+  if (place === undefined && opened.length === 1) void openAtPoint(first, loading);
+}
+
+/** Shows the end of a passing run until its story is there, which knows a better step. */
+async function openAtPoint(pane: TracePane, loading: Promise<void>): Promise<void> {
+  const end = pane.store.count - 1;
+  pane.go(end);
+  await loading;
+  if (pane.step.value === end && panes.value.at(-1) === pane) selectOpeningRow(pane);
 }
 
 /** The server must replay the trace to build its story, so the page loads it in the background. */

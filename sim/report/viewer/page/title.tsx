@@ -3,7 +3,7 @@ import { seedText, type TracedViolation, type TraceFooter } from '../../../trace
 import { go, lesson, source } from './app-state.ts';
 import { isNarrating } from './lesson-state.ts';
 import type { TracePane } from './pane.ts';
-import { linesOf } from './story.tsx';
+import { linesOf } from './story-state.ts';
 
 /** A longer text, such as a server's crash report, is closed at first. */
 const MOST_LINES = 6;

@@ -2,22 +2,24 @@
 import { signal } from '@preact/signals';
 import { filterHelp, parseFilter } from '../model/filter.ts';
 import { predicateHelp } from '../model/predicate.ts';
-import { go, goRows, isHelpOpen, isPlaying, speed, speeds } from './app-state.ts';
+import { go, isHelpOpen, isPlaying, speed, speeds } from './app-state.ts';
 import { currentLink } from './address.ts';
 import { isNarrating } from './lesson-state.ts';
 import { copyMermaid } from './mermaid.ts';
 import { copy, until } from './actions.ts';
 import { filterText, type TracePane } from './pane.ts';
+import { isStoryShown, move } from './story-state.ts';
 import { nextTheme, theme } from './theme.ts';
 
 const untilText = signal('');
 
 export function Steps({ pane }: { pane: TracePane }) {
+  const unit = isStoryShown.value ? 'line' : 'event';
   return (
     <>
       <span class="joined">
-        <button type="button" aria-label="previous event" onClick={() => goRows(-1)}>
-          <Icon path="M15 5 7 12l8 7z" />
+        <button type="button" aria-label={`previous ${unit}`} onClick={() => move(-1)}>
+          <Icon path="M15 4l2 2-6 6 6 6-2 2-8-8z" />
         </button>
         <button
           type="button"
@@ -26,8 +28,8 @@ export function Steps({ pane }: { pane: TracePane }) {
         >
           <Icon path={isPlaying.value ? 'M6 5h4v14H6zM14 5h4v14h-4z' : 'M7 4l13 8-13 8z'} />
         </button>
-        <button type="button" aria-label="next event" onClick={() => goRows(1)}>
-          <Icon path="M9 5l8 7-8 7z" />
+        <button type="button" aria-label={`next ${unit}`} onClick={() => move(1)}>
+          <Icon path="M9 4 7 6l6 6-6 6 2 2 8-8z" />
         </button>
       </span>
       {!isNarrating.value && (

@@ -15,7 +15,7 @@ import { openStage } from '../stage/playhead.ts';
 import { SequenceDiagram } from '../stage/sequence-diagram.tsx';
 import { ConflictText } from '../stage/stage.tsx';
 import { symbolsOf } from '../stage/symbols.ts';
-import { linesOf } from '../story.tsx';
+import { linesOf } from '../story-state.ts';
 import { Tabs } from '../tabs.tsx';
 import { OperationBars } from './operation-bars.tsx';
 import { SqlLanes } from './sql-lanes.tsx';
@@ -77,6 +77,8 @@ function Table({ pane }: { pane: TracePane }) {
       .filter(([word]) => !DRAWN_MARKS.has(word))
       .map(([word, at]) => `${node} ${word} ${at}`),
   );
+  // Only the ring draws votes as dots.
+  const symbols = symbolsOf(scene).filter(([symbol]) => symbol !== '●○');
   return (
     <>
       <Logs scene={scene} focus={focused.value} isAlone />
@@ -85,7 +87,7 @@ function Table({ pane }: { pane: TracePane }) {
         <ConflictText scene={scene} />
       </p>
       <p class="new-symbols">
-        {symbolsOf(scene).map(([symbol, meaning]) => explanation({ symbol, meaning }))}
+        {symbols.map(([symbol, meaning]) => explanation({ symbol, meaning }))}
       </p>
     </>
   );

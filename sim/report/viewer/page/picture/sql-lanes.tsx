@@ -4,7 +4,7 @@ import type { SqlLog, SqlRow } from '../../model/sql.ts';
 import { go } from '../app-state.ts';
 import { revealCurrent } from '../actions.ts';
 import type { TracePane } from '../pane.ts';
-import { linesOf } from '../story.tsx';
+import { linesOf } from '../story-state.ts';
 
 /** Rows that are listed: those around the step. */
 const LISTED = 80;

@@ -38,8 +38,9 @@ function columnsFor({ columns: filled, nodes, conflict: harm }: Scene, room: num
   const newest = columns.toReversed();
   const wanted = [
     ...(harm ? [harm.at] : []),
-    ...newest.slice(0, 2),
+    ...newest.slice(0, 1),
     ...conflict.slice(0, 1),
+    ...newest.slice(1, 2),
     ...ends,
     ...newest,
   ];
@@ -50,7 +51,9 @@ function columnsFor({ columns: filled, nodes, conflict: harm }: Scene, room: num
 /** Wide enough for the usual entries, so that columns keep their width from step to step. */
 function cellWidth(scene: Scene): number {
   const recent = scene.columns.slice(-12);
-  const cells = scene.nodes.flatMap((node) => recent.flatMap((at) => node.cells.get(at) ?? []));
+  const cells = scene.nodes
+    .flatMap((node) => [...node.cells.values()])
+    .filter(({ at, text, own }) => recent.includes(at) || text !== own.text);
   const least = isByValue(scene) ? WITH_QUORUM : NARROWEST;
   return Math.min(WIDEST, Math.max(least, ...cells.map((cell) => widthOf(scene, cell))));
 }
@@ -111,7 +114,7 @@ export function Logs({ scene, focus, isAlone = false }: Props) {
             <tr key={node.name} class={`${node.status} ${focus.has(node.name) ? 'focused' : ''}`}>
               <th scope="row">
                 <b>{shortened(headOf(scene, node, isAlone), 21)}</b>
-                {isAlone && <span>{epochWords(scene, node.epochText)}</span>}
+                {isAlone && <span>{epochOf(scene, node)}</span>}
                 <span>{remarkOn(node, scene)}</span>
               </th>
               {columns.map((at) => (
@@ -137,6 +140,11 @@ function headOf(scene: Scene, node: SceneNode, isAlone: boolean): string {
   if (!isAlone && scene.nodes.length < CROWDED) return node.name;
   const star = isAlone && node.leads && node.status !== 'down' ? '★ ' : '';
   return `${star}${node.name} ${stateWord(scene, node).split(' ')[0]}`;
+}
+
+function epochOf(scene: Scene, { epochText }: SceneNode): string {
+  const isBallot = scene.protocol === 'multi-paxos' && epochText !== '';
+  return isBallot ? `ballot ${epochText}` : epochWords(scene, epochText);
 }
 
 function remarkOn(

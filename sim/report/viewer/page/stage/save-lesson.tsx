@@ -3,7 +3,7 @@ import { save } from '../actions.ts';
 import { openPane, showNotice } from '../app-state.ts';
 import { canFork, forked } from '../fork-state.ts';
 import type { TracePane } from '../pane.ts';
-import { story } from '../story.tsx';
+import { story } from '../story-state.ts';
 import { ask } from '../worker-client.ts';
 import { recorded, remark } from './live-state.ts';
 

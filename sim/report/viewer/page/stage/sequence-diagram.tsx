@@ -27,6 +27,8 @@ type Scale = (step: number, lane: number) => Point;
 const LONGEST_NAME = 8;
 const LONGEST_LABEL = 14;
 const LONGEST_ALONE = 20;
+/** It leaves room for the name of a request. */
+const LONGEST_VALUED = 30;
 const LONGEST_FACT = 48;
 /** In em. */
 const MARGIN = 1.7;
@@ -149,7 +151,10 @@ function typeLabels({ scene, sequence: { arrows }, isAlone }: Props, place: Scal
     if (arrow.share < share) return [];
     if (isAlone) {
       const content = scene.protocol === 'programs' ? arrow.words : carries;
-      const text = shortened(`${type} ${content}`.trim(), LONGEST_ALONE);
+      const text = shortened(
+        `${type} ${content}`.trim(),
+        isByValue(scene) ? LONGEST_VALUED : LONGEST_ALONE,
+      );
       // Neighbours stand at different heights, so that each has room.
       const shift = (Math.sign(to - from) * ((i % 3) - 1)) / 2;
       return [{ text, kind: 'type', ...pointOn(arrow, share * (1 + shift), place) }];

@@ -1,5 +1,6 @@
 /** The stage: a cluster that fills the screen. It shows live sessions, lessons and traces alike. */
 import type { ComponentChildren } from 'preact';
+import { distinctText } from '../../../../../protocols/common/index.ts';
 import type { Conflict, Scene } from '../../model/scene.ts';
 import { nextTheme, theme } from '../theme.ts';
 import { ActionBar } from './action-bar.tsx';
@@ -158,9 +159,13 @@ function Lamps({ scene }: { scene: Scene }) {
 
 function valuesOf(scene: Scene, { sides }: Conflict): string {
   const isOneNode = sides[0]?.node === sides[1]?.node;
-  const texts = sides.map(({ node, cell: { text, counts } }) => {
+  const rivals = sides.map(({ cell }) => cell.own);
+  const texts = sides.map(({ node, cell: { own, counts } }) => {
+    const text = distinctText(own, rivals);
     const entry = `${isNoOp(text) ? 'no-op' : text} (${epochWords(scene, counts?.[0] ?? '')})`;
-    return isOneNode ? entry : `${entry} at ${node}`;
+    const now = scene.nodes.find(({ name }) => name === node)?.cells.get(own.at);
+    const where = now?.content === own.content ? 'at' : 'earlier at';
+    return isOneNode ? entry : `${entry} ${where} ${node}`;
   });
   return texts.join(isOneNode ? ', then ' : ' ≠ ');
 }
