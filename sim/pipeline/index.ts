@@ -1,17 +1,8 @@
 /** From a scenario to a shrunk, saved failure. Every entry point that searches calls this. */
 export { drive } from './interruptible.ts';
-export {
-  checkingOnly,
-  firstWrongStep,
-  followRun,
-  followThrough,
-  goingPast,
-  onDemandWarningsIn,
-  passableIn,
-  pastWarnings,
-  warningsIn,
-} from './find/follow-through.ts';
-export { attackAfter, canBeAttacked, neededSteps } from './find/attacks.ts';
+export { checkingOnly, goingPast, pastWarnings, warningsIn } from './find/early-warnings.ts';
+export { firstWrongStep, followRun, followThrough } from './find/follow-through.ts';
+export { HarmSearch, type Player, type SeededRun } from './find/harm.ts';
 export { flagsText, scenarioFlags } from './explain/flags-text.ts';
 export { boundsText } from './explain/bounds-text.ts';
 export { assertListed } from './verdict/listed.ts';

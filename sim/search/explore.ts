@@ -36,6 +36,15 @@ export interface Search {
   readonly batchWork?: number;
   /** Whether the search goes on without a run that has thrown this error. Default: it throws. */
   readonly skipsRun?: (error: unknown, run: number) => boolean;
+  /** Makes further runs after one that has passed. Their events and failure count as that run's. */
+  readonly afterPass?: (passed: NumberedRun) => Pick<Exploration, 'events' | 'found'> | null;
+}
+
+interface NumberedRun {
+  readonly run: number;
+  readonly runSeed: number;
+  readonly arm: SearchStrategy;
+  readonly played: Played;
 }
 
 /** The statistics of one strategy. */
@@ -52,6 +61,8 @@ export interface Found {
   /** The runs made up to this one, if the search has skipped numbers. Default: `run + 1`. */
   readonly runsMade?: number;
   readonly arm: string;
+  /** The run passed, and this is an attack from a wrong step of it. */
+  readonly isAimed?: true;
   /** The seed that was passed to `makeWorld`, to recreate the world for a replay. */
   readonly worldSeed: string;
   readonly violation: Violation;
@@ -265,16 +276,20 @@ class Batches {
         this.context = new SearchContext(this.search.makeWorld, this.search.scope, this.seed);
         continue;
       }
+      const numbered = { run: number, runSeed, arm, played: outcome };
+      const further = outcome.violation === null ? this.search.afterPass?.(numbered) : null;
+      const eventsOfRun = outcome.events + (further?.events ?? 0);
       const account = accountOf(arms, arm.name);
       account.runs++;
-      account.events += outcome.events;
-      events += outcome.events;
+      account.events += eventsOfRun;
+      events += eventsOfRun;
       work += workIn(outcome);
-      const violation = unlessKnown(outcome.violation);
-      const isLast = isWanted(number, violation, outcome.timeline);
+      const ended = further?.found ?? outcome;
+      const violation = unlessKnown(ended.violation);
+      const isLast = isWanted(number, violation, ended.timeline);
       if (violation !== null) {
         account.hits++;
-        if (isLast) found = this.record(number, arm, outcome, violation);
+        if (isLast) found = further?.found ?? recordRun(this.context, numbered, violation);
       }
       const state = (this.search.stateOf ?? abstractState)(outcome.world);
       allotment.learn(arm, state);
@@ -302,31 +317,34 @@ class Batches {
     }
     return runs;
   }
+}
 
-  /** Repeats the failing run and records the names of its events. */
-  private record(run: number, arm: SearchStrategy, outcome: Played, violation: Violation): Found {
-    const { context } = this;
-    const { worldSeed, tape, repeat } = outcome;
-    const notes = new StepNotes();
-    let again: Violation | null;
-    if (repeat !== undefined) {
-      again = repeat((fresh) => notes.watch(fresh)).violation;
-    } else if (tape === undefined) {
-      // The run is independent of others, so it is the same when repeated alone.
-      const runs = beginRuns(arm, context);
-      again = runs.run(this.runSeedOf(run), (fresh) => notes.watch(fresh)).violation;
-    } else {
-      const world = context.make(worldSeed).fork(new TapeStrategy(tape));
-      notes.watch(world);
-      context.play(world);
-      again = world.violation ?? world.finish();
-    }
-    assert(again?.message === violation.message, 'a run fails the same when it is recorded');
-    const { peaceFrom, faultFreeFrom = peaceFrom, timeline } = outcome;
-    const found = { run, arm: arm.name, worldSeed, violation, steps: notes.steps };
-    const faultFree = faultFreeFrom === undefined ? {} : faultFreeAfter(faultFreeFrom);
-    return { ...found, atEnd: notes.isOver, ...faultFree, ...(timeline && { timeline }) };
+/** Repeats the failing run and records the names of its events. */
+export function recordRun(
+  context: SearchContext,
+  { run, runSeed, arm, played }: NumberedRun,
+  violation: Violation,
+): Found {
+  const { worldSeed, tape, repeat } = played;
+  const notes = new StepNotes();
+  let again: Violation | null;
+  if (repeat !== undefined) {
+    again = repeat((fresh) => notes.watch(fresh)).violation;
+  } else if (tape === undefined) {
+    // The run is independent of others, so it is the same when repeated alone.
+    const runs = beginRuns(arm, context);
+    again = runs.run(runSeed, (fresh) => notes.watch(fresh)).violation;
+  } else {
+    const world = context.make(worldSeed).fork(new TapeStrategy(tape));
+    notes.watch(world);
+    context.play(world);
+    again = world.violation ?? world.finish();
   }
+  assert(again?.message === violation.message, 'a run fails the same when it is recorded');
+  const { peaceFrom, faultFreeFrom = peaceFrom, timeline } = played;
+  const found = { run, arm: arm.name, worldSeed, violation, steps: notes.steps };
+  const faultFree = faultFreeFrom === undefined ? {} : faultFreeAfter(faultFreeFrom);
+  return { ...found, atEnd: notes.isOver, ...faultFree, ...(timeline && { timeline }) };
 }
 
 /** An event of the engine costs about as much as this many steps of a light world. */

@@ -1,6 +1,7 @@
 /** The search: tries many schedules until one violates an invariant. */
 export { abstractState } from './abstract.ts';
 export {
+  faultFreeAfter,
   forever,
   SearchContext,
   SHARED_SEED,
@@ -14,7 +15,7 @@ export { attack } from './attack/index.ts';
 export { isLeaderless, ScopedBounds } from './bounds.ts';
 export { Rng, entryAt } from './rng.ts';
 export { driftBoundOf } from './clocks.ts';
-export { explore, exploreBatch, merge, runBatch, worldOf } from './explore.ts';
+export { explore, exploreBatch, merge, recordRun, runBatch, worldOf } from './explore.ts';
 export type { Account, Budget, Exploration, Found, IsWanted, Progress, Search } from './explore.ts';
 export {
   arms,

@@ -150,7 +150,9 @@ function rowText(row: MutantRow, width: number, session: Session): string {
   const measured = `${cost}, ${seconds(row)}; length ${lengths}${best}`;
   const margin = `    ${''.padEnd(width)}`;
   const why = row.remark === null ? '' : wrapper(session)(margin, row.remark);
-  return `${head}  ${by}${some}\n${margin}${measured}\n${namedText(row, margin)}${why}`;
+  const aimed = `an early warning aimed the attack in ${row.aimed} of ${searches} searches`;
+  const help = row.aimed === 0 ? '' : `${margin}${aimed}\n`;
+  return `${head}  ${by}${some}\n${margin}${measured}\n${help}${namedText(row, margin)}${why}`;
 }
 
 /** The result of the extra search that checks only the mutant's documented invariants. */
@@ -179,7 +181,10 @@ function summary(rows: readonly MutantRow[], score: number | null): string {
   const silent = controls.filter(({ found }) => found === 0).length;
   const silence = `${silent} of ${controls.length} controls passed`;
   const end = score === null ? '' : ` · score ${score}`;
-  return `${caught} of ${errors.length} bugs caught, ${silence}${end}`;
+  const aimed = errors.filter((row) => row.aimed > 0).length;
+  const help = `Early warnings aimed attacks that found ${aimed === 0 ? 'none' : aimed} of them.`;
+  const totals = `${caught} of ${errors.length} bugs caught, ${silence}${end}`;
+  return caught + aimed === 0 ? totals : `${totals}\n${help}`;
 }
 
 function jsonOf(row: MutantRow) {
@@ -194,6 +199,8 @@ function jsonOf(row: MutantRow) {
     /** How many of the `searches` found a violation. */
     found,
     searches,
+    /** How many found it with an attack that an early warning had aimed. */
+    aimed: row.aimed,
     invariant,
     /** Whether a documented invariant caught the bug. If not, `named` tried only those. */
     expected,

@@ -43,6 +43,9 @@ const help = helpAfterOptions({
       'medians up to the first violation, or over the whole budget if there was none. The ' +
       'searches of a control share one budget. Outside Linux, before Node 22.19, CPU time is ' +
       'measured by the wall clock.',
+    'An early warning that a mutant turns off may still aim attacks, and the result says if one ' +
+      'of them found the bug. Attacks count as events, but not as runs. With --strategy, a ' +
+      'search has no such help.',
     'A stricter invariant may catch a bug before the one that the mutant documents. In that ' +
       'case, one more search checks only the documented invariants, and both results are ' +
       'reported.',

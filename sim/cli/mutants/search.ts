@@ -25,6 +25,8 @@ export interface MutantRow {
   /** How many of the `searches` found a violation. */
   readonly found: number;
   readonly searches: number;
+  /** How many found it with an attack that an early warning had aimed. */
+  readonly aimed: number;
   /** The invariant that was violated most often. */
   readonly invariant: string | null;
   readonly expected: boolean;
@@ -163,6 +165,7 @@ async function rowOf(
     caught: hits.length === seeds,
     found: hits.length,
     searches: seeds,
+    aimed: hits.filter(({ isAimed }) => isAimed).length,
     invariant,
     expected,
     remark,

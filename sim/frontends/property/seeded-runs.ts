@@ -4,14 +4,17 @@ import { perSubject, type Subject } from '../../load/run/index.ts';
 import {
   assertListed,
   begin,
+  HarmSearch,
   Notes,
   recordFound,
   searchFor,
   searchOf,
   shrinkWarningNow,
   tuned,
+  type Player,
   type RecordedRun,
   type Recording,
+  type SeededRun,
 } from '../../pipeline/index.ts';
 import {
   beginRuns,
@@ -23,7 +26,6 @@ import {
 import type { Portfolio, Runs, Scope, SearchStrategy } from '../../search/index.ts';
 import { UsageError } from '../../support/io/index.ts';
 import { Evidence } from './evidence.ts';
-import { HarmSearch, type Player, type SeededRun } from './harm.ts';
 import { belongingTo, runContextOf } from './holds.ts';
 import { Schedule } from './schedule.ts';
 
@@ -40,7 +42,7 @@ export class SeededRuns {
   /** What has had the portfolio's `firstRun`. Without the plugin, a property has several. */
   private readonly begun = new WeakSet<Evidence>();
   /** Null if the test has chosen its runs, which attacks would not respect. */
-  private readonly harms: HarmSearch | null;
+  private readonly harms: HarmSearch<Schedule> | null;
   private scouting: Runs | undefined;
 
   constructor(test: Subject, { strategy, portfolio: own, scope = {} }: SearchChoice) {
@@ -72,7 +74,7 @@ export class SeededRuns {
         if (isScout && !(mayScout && this.findsFailure(strategy, runSeed))) continue;
         const schedule = this.play(this.test, strategy, runSeed, evidence);
         if (followed === null || schedule.violation !== null)
-          followed = { schedule, strategy, runSeed };
+          followed = { ended: schedule, strategy, runSeed };
         yield schedule;
       }
       yield* this.failedFirstRun(runSeed, evidence);
@@ -81,7 +83,7 @@ export class SeededRuns {
     if (followed !== null && this.harms !== null) yield* this.harms.after(followed, evidence);
   }
 
-  private player(): Player {
+  private player(): Player<Schedule> {
     const source = { subject: this.test, requireAllRuns: false };
     return {
       strategyOf: (runSeed) =>

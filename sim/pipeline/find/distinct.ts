@@ -4,7 +4,7 @@ import { HALF_OPEN, nodeKindOf } from '../../scenario/index.ts';
 import { BLOCK } from '../../search/index.ts';
 import { isBehindCrash, surviving } from './behind-crash.ts';
 import { minimizeFound, shrinkLimits, type FindOptions } from './find.ts';
-import { pastWarnings } from './follow-through.ts';
+import { pastWarnings } from './early-warnings.ts';
 import { mayHaveSameShape, needsOf, type SeenFailure } from './grouping.ts';
 import { disappearsWithHostMath } from '../verdict/host-math.ts';
 import { search } from './search.ts';

@@ -3,94 +3,19 @@
  * ends its run, so going on means running again with that invariant under `skip`. The saved
  * scenario then replays like any other.
  */
-import { setAside, aside, isEventual, unlessKnown } from '../../engine/index.ts';
-import type { Violation, World } from '../../engine/index.ts';
-import { perSubject, subjectOf, tryChanged, type Subject } from '../../load/run/index.ts';
+import { setAside, aside, isEventual, unlessKnown, type Violation } from '../../engine/index.ts';
+import { subjectOf, tryChanged, type Subject } from '../../load/run/index.ts';
 import type { WrongStep } from '../../report/index.ts';
-import { chosenIds, earlyWarningsOf, mayLie, removing, setting } from '../../scenario/index.ts';
-import type { Edit } from '../../scenario/index.ts';
-import { attack, BLOCK, exploreBatch, only, worldOf } from '../../search/index.ts';
-import type { Found, IsWanted } from '../../search/index.ts';
-import { followPrepared, followSteps, type Trace } from '../../trace/index.ts';
-import { canBeAttacked } from './attacks.ts';
+import { mayLie, removing, setting } from '../../scenario/index.ts';
+import { BLOCK, type Found, type IsWanted } from '../../search/index.ts';
+import { followPrepared, type Trace } from '../../trace/index.ts';
+import { onDemandWarningsIn, passableIn, pastWarnings, warningsIn } from './early-warnings.ts';
+import { attackedAfter } from './search-harm.ts';
 import { search, type SearchOptions } from './search.ts';
-import { expectsViolation, searchFor, type Target } from '../target.ts';
+import type { Target } from '../target.ts';
 
-/** The runs that continue the run of the warning, and the work of those that begin afresh. */
-const CONTINUATIONS = 32;
+/** The budget of the runs that begin afresh. */
 const FRESH = { runs: 1024, work: 150_000 };
-
-/** The ids of the early warnings: those of the protocol, and those that the scenario declares. */
-export function warningsIn(subject: Subject): readonly string[] {
-  const { catalogue, scenario } = subject;
-  const entry = catalogue.protocols.get(scenario.protocol);
-  const mayObserveRaft = entry?.unpromised?.some((one) => one.isEarlyWarning) === true;
-  return [
-    ...(entry ? earlyWarningsOf(entry) : []),
-    ...(mayObserveRaft ? onDemandWarningsIn(subject) : []),
-    ...(scenario.early_warnings ?? []),
-  ];
-}
-
-/** The early warnings that turn on when the code reports the state of a Raft. */
-export const onDemandWarningsIn = perSubject((subject): readonly string[] => {
-  const { invariants } = subject.prepare('1').world;
-  return invariants.filter((one) => one.isEarlyWarning && one.isOnDemand).map(({ id }) => id);
-});
-
-function checkedIn({ catalogue, scenario }: Pick<Subject, 'catalogue' | 'scenario'>) {
-  const entry = catalogue.protocols.get(scenario.protocol);
-  return entry === undefined ? [] : chosenIds(scenario, entry, catalogue);
-}
-
-/** A module gets Raft's invariants by what it observes, which the check of `skip` cannot know. */
-function namingAll(subject: Subject): Edit[] {
-  const { invariants } = subject.prepare('1').world;
-  return setting({ invariants: invariants.filter((one) => !one.isOnDemand).map(({ id }) => id) });
-}
-
-/** A subject whose runs these invariants do not end. Null if nothing would be left to check. */
-export const goingPast = perSubject((subject, ids: readonly string[]): Subject | null => {
-  const { scenario, catalogue } = subject;
-  const skip = new Set([...(scenario.skip ?? []), ...ids]);
-  if (typeof scenario.expect !== 'object') {
-    const edits = setting({ skip: [...skip] });
-    return tryChanged(subject, edits) ?? tryChanged(subject, [...edits, ...namingAll(subject)]);
-  }
-  const others = Object.entries(scenario.expect).filter(([id]) => !skip.has(id));
-  const expect = others.length === 0 ? 'holds' : Object.fromEntries(others);
-  // An `expect` that names invariants turns some warnings off, and they must stay off without it.
-  const before = checkedIn(subject);
-  const after = checkedIn({ catalogue, scenario: { ...scenario, expect } });
-  const added = after.filter((id) => !before.includes(id));
-  return tryChanged(subject, setting({ skip: [...skip, ...added], expect }));
-});
-
-/** A subject whose runs go past every invariant but `id`. Null if `id` is not checked. */
-export function checkingOnly(subject: Subject, id: string): Subject | null {
-  const others = checkedIn(subject).filter((other) => other !== id);
-  if (!checkedIn(subject).includes(id)) return null;
-  if (others.length === 0) return subject;
-  const alone = goingPast(subject, others);
-  if (alone === null || !onDemandWarningsIn(subject).includes(id)) return alone;
-  // Unless it is named, such a warning is off together with the property that it protects.
-  return tryChanged(alone, setting({ invariants: [id] }));
-}
-
-/** A scenario that expects a violation, or names a warning, has said what it is looking for. */
-export const passableIn = perSubject((subject): readonly string[] => {
-  if (expectsViolation({ subject, seed: '1' })) return [];
-  const { invariants = [], expect, early_warnings: declared = [] } = subject.scenario;
-  const named = [...invariants, ...(typeof expect === 'object' ? Object.keys(expect) : [])];
-  return warningsIn(subject).filter((id) => declared.includes(id) || !named.includes(id));
-});
-
-/** A subject whose runs go past its early warnings. Null if there is none to go past. */
-export function pastWarnings(subject: Subject, mayBeRaft = true): Subject | null {
-  const unused = mayBeRaft ? [] : onDemandWarningsIn(subject);
-  const ids = passableIn(subject).filter((id) => !unused.includes(id));
-  return ids.length === 0 ? null : goingPast(subject, ids);
-}
 
 /**
  * Lets one run go on after the violation that has ended it. `repeat` performs that run for another
@@ -147,8 +72,15 @@ export async function followThrough(
     runs++;
     return violation !== null && isHarm(violation);
   };
-  const limits = { isWanted, ...(signal && { signal }), ...(isOutOfTime && { isOutOfTime }) };
-  const attacked = isKept ? null : aside(() => continued(target, first, isWanted));
+  const isOfRaft = onDemandWarningsIn(given.subject).includes(first.violation.invariant);
+  const aimedBy = isOfRaft ? given.subject : undefined;
+  const limits = {
+    isWanted,
+    aimedBy,
+    ...(signal && { signal }),
+    ...(isOutOfTime && { isOutOfTime }),
+  };
+  const attacked = isKept ? null : aside(() => attackedAfter(given, first, subject, isWanted));
   const harm =
     attacked ?? (await searchFrom(target, isKept ? 0 : first.run, limits).catch(setAside));
   if (harm === null) return { ...unchanged, runs };
@@ -186,27 +118,6 @@ function harmIn(subject: Subject): (violation: Violation) => boolean {
   return ({ invariant }) =>
     !warnings.includes(invariant) &&
     (!needsSafety || invariants.some((one) => one.id === invariant && !isEventual(one)));
-}
-
-/** Attacks from the state in which `first` has ended. */
-function continued(target: Target, first: Found, isWanted: IsWanted): Found | null {
-  const whole = searchFor(target);
-  // An attack delays messages at will, which a fault model and a timeline do not allow.
-  if (whole.scope.faults !== undefined || first.timeline !== undefined) return null;
-  const start = worldOf(whole, first);
-  if (!canBeAttacked(start)) return null;
-  followSteps(start, first.steps);
-  const onward = { ...whole, portfolio: only(attack), makeWorld: (): World => start.fork() };
-  const { found } = exploreBatch(onward, 0, CONTINUATIONS, isWanted);
-  if (found === null) return null;
-  const { worldSeed, steps } = first;
-  const { faultFreeFrom } = found;
-  return {
-    ...found,
-    worldSeed,
-    steps: [...steps, ...found.steps],
-    ...(faultFreeFrom !== undefined && { faultFreeFrom: steps.length + faultFreeFrom }),
-  };
 }
 
 /** The first violation in a trace of an invariant that `written` checks and `ran` skips. */

@@ -2,6 +2,7 @@
 import { unlessKnown, warningIdsIn, type Violation, type World } from '../../engine/index.ts';
 import { RunError, UsageError } from '../../support/io/index.ts';
 import { addTally, type Tally } from '../../evidence/index.ts';
+import type { Subject } from '../../load/run/index.ts';
 import { nodeKindOf } from '../../scenario/index.ts';
 import { BLOCK, runBatch, SHAPE_CYCLE } from '../../search/index.ts';
 import type { Found, IsWanted, Probe, RunTimeline, Search } from '../../search/index.ts';
@@ -15,6 +16,7 @@ import { countParts, firstRunFor, partAt, type Division } from './thread-parts.t
 import { EARLY_RUNS, SearchTotals, type EarlyRun, type PartResult } from './totals.ts';
 import { reopen, sourceOf, type SubjectSource } from './reopen.ts';
 import { withChosenSeeds } from './run-seeds.ts';
+import { withAttacks } from './search-harm.ts';
 import { searchFor, settlerOf, type Target } from '../target.ts';
 
 export interface SearchOptions {
@@ -43,6 +45,8 @@ export interface SearchOptions {
   readonly isWanted?: IsWanted;
   /** A run that repeats one of these does not end the search, in any thread. */
   readonly seen?: readonly SeenFailure[];
+  /** Its early warnings, which the target skips, aim attacks in this thread. */
+  readonly aimedBy?: Subject | undefined;
   /** More probes for the runs in this thread. */
   readonly probes?: readonly Probe[];
   /** Without this, a search that finds nothing throws the error of its first run at a limit. */
@@ -60,6 +64,10 @@ interface Input extends Omit<Target, 'subject'>, Division {
 
 const oneThread: Jobs = { threads: 1, isLazy: true };
 
+function wholeSearch(target: Target, aimedBy?: Subject): Search {
+  return withAttacks(target, withChosenSeeds(target, searchFor(target)), aimedBy);
+}
+
 /** The result's `found` is the lowest-numbered failing run, for any number of threads. */
 export async function search(
   target: Target,
@@ -71,7 +79,7 @@ export async function search(
   const isByRun = jobs.threads > 1 && nodeKindOf(target.subject).runsPrograms === true;
   const subject = sourceOf(target.subject);
   const input: Input = { ...target, subject, firstBlock, runs, isByRun, work, seen };
-  const own = withChosenSeeds(target, searchFor(target));
+  const own = wholeSearch(target, options.aimedBy);
   const totals = new SearchTotals();
   let ofBlock: Readonly<Tally> = {};
   const soFar = (): SearchTotals => {
@@ -141,7 +149,7 @@ export async function repeatRun(
   isWanted: (violation: Violation | null) => boolean,
   isOver: () => boolean,
 ): Promise<Found | null> {
-  const own = withChosenSeeds(target, searchFor(target));
+  const own = wholeSearch(target);
   const from = firstRunFor(run, own.portfolio);
   const playing = runBatch(own, from, run + 1, (_, violation) => isWanted(violation));
   return (await drive({ next: () => playing.next(!isOver()) }, settlerOf(target.subject))).found;
@@ -153,7 +161,7 @@ export const task: Task<Input, PartResult> = {
   async open(input) {
     const target = { ...input, subject: await reopen(input.subject) };
     const settle = settlerOf(target.subject);
-    return partRunner(withChosenSeeds(target, searchFor(target)), input, { settle });
+    return partRunner(wholeSearch(target), input, { settle });
   },
 };
 

@@ -6,7 +6,7 @@ import type { Subject } from '../../load/run/index.ts';
 import { defaultPortfolio, type IsWanted } from '../../search/index.ts';
 import { Activity } from '../../support/io/index.ts';
 import { failureOf, type Failure } from '../failure.ts';
-import { goingPast, warningsIn } from '../find/follow-through.ts';
+import { goingPast, warningsIn } from '../find/early-warnings.ts';
 import { search, type SearchOptions } from '../find/search.ts';
 import { randomStrategies, strategiesWithinModel } from '../find/strategies.ts';
 import { unsearchable, type Target } from '../target.ts';

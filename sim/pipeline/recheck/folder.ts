@@ -16,7 +16,7 @@ import type { Trace } from '../../trace/index.ts';
 import { withUsualRun } from '../ending/usual-run.ts';
 import type { Failure } from '../failure.ts';
 import { withoutDrawnFaults } from '../find/fault-model.ts';
-import { warningsIn } from '../find/follow-through.ts';
+import { warningsIn } from '../find/early-warnings.ts';
 import { drive } from '../interruptible.ts';
 import type { Work } from '../shrink/play.ts';
 import { settlerOf } from '../target.ts';

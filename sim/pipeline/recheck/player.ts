@@ -7,7 +7,7 @@ import { concludeGiven, StepNotes, type FaultTimes } from '../../search/index.ts
 import { runInSlices } from '../../trace/index.ts';
 import { TimelinePlayer } from '../ending/timeline-player.ts';
 import { withEndedChecks, type Failure } from '../failure.ts';
-import { goingPast, warningsIn } from '../find/follow-through.ts';
+import { goingPast, warningsIn } from '../find/early-warnings.ts';
 import { prepareWith } from '../save/event-labels.ts';
 import type { Work } from '../shrink/play.ts';
 

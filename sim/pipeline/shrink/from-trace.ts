@@ -15,7 +15,7 @@ import {
   removing,
 } from '../../scenario/index.ts';
 import { stepOf, stepsWithFaultTimes, type Trace } from '../../trace/index.ts';
-import { goingPast, onDemandWarningsIn } from '../find/follow-through.ts';
+import { goingPast, onDemandWarningsIn } from '../find/early-warnings.ts';
 import { withRecordedDraws } from './earlier-draws.ts';
 import { withEarlier, withTimingOf } from '../earlier-machine.ts';
 import { withUsualRun } from '../ending/usual-run.ts';

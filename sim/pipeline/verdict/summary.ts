@@ -107,7 +107,10 @@ function isValueOfItsSeed(target: Target, found: Found): boolean {
   const { portfolio, runSeedOf, makeWorld, scope } = searchFor(target);
   const runSeed = runSeedOf?.(found.run) ?? found.run;
   const strategies = strategiesOfSeed(portfolio, SHARED_SEED, runSeed);
-  const place = strategies.findIndex(({ name }) => name === found.arm);
+  // A property attacks after all other runs of its value.
+  const place = found.isAimed
+    ? strategies.length
+    : strategies.findIndex(({ name }) => name === found.arm);
   if (place < 0 || hadSeries(portfolio, found.run, found.arm)) return false;
   const context = new SearchContext(makeWorld, scope, SHARED_SEED);
   // The property would end with an error of these runs.
