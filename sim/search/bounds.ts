@@ -309,6 +309,7 @@ export class ScopedBounds implements Bounds {
   }
 
   private leaderAt(index: number): number {
+    if (this.leaders === this.leads.length) return index;
     let rest = index;
     let node = this.leads.indexOf(true);
     while (rest-- > 0) node = this.leads.indexOf(true, node + 1);

@@ -44,9 +44,9 @@ function observations(world: World): Observation[] {
 }
 
 function haveConflict(seen: readonly Observation[]): boolean {
-  return seen.some(({ log }) =>
-    seen.some(({ log: other }) => {
-      if (log === null || other === null) return false;
+  const logs = seen.flatMap(({ log }) => (log && log.lastIndex >= log.firstIndex ? [log] : []));
+  return logs.some((log) =>
+    logs.some((other) => {
       const last = Math.min(log.lastIndex, other.lastIndex);
       for (let index = Math.max(log.firstIndex, other.firstIndex); index <= last; index++) {
         if (log.termAt(index) !== other.termAt(index)) return true;

@@ -51,6 +51,10 @@ const benches: Readonly<Record<string, Bench>> = {
     what: 'what strategies cost beside the bare loop',
     run: async () => (await import('./search.ts')).searchBench(),
   },
+  'search-size': {
+    what: 'what an event costs in a search of 500 nodes, beside one of five',
+    run: async () => (await import('./search-size.ts')).searchSizeBench(),
+  },
   mutants: {
     what: 'how soon the default search finds each mutant',
     run: async () => (await import('./mutants.ts')).mutantsBench(),

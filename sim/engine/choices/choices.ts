@@ -14,6 +14,9 @@ import type { BoundsOver } from './bounds.ts';
 
 export type Bounds = BoundsOver<Choices>;
 
+/** `splice` allocates its result, so a loop moves this many events faster. */
+const LONGEST_SHIFT = 64;
+
 export class Choices implements Enabled {
   readonly ends = new Int32Array(choiceClasses);
   private readonly bounds: Bounds | null;
@@ -32,6 +35,8 @@ export class Choices implements Enabled {
   private readonly timeline: PendingEvent[] = [];
   /** The armed timers by actor: nodes, then clients. */
   private timers: TimerRecord[][] = [];
+  /** Where `timerAt` last stopped, so that a scan of all timers takes linear time. */
+  private readonly cursor = { from: -1, actor: 0, index: 0 };
   private statuses: readonly NodeStatus[] = [];
   private incarnations: readonly number[] = [];
   /** The position and the actor of the last choice. */
@@ -174,6 +179,7 @@ export class Choices implements Enabled {
     if (at < 0) return;
     if (list === this.deliveries) this.tally(event, -1);
     const last = list.length - 1;
+    if (last - at > LONGEST_SHIFT) return void list.splice(at, 1);
     for (; at < last; at++) list[at] = list[at + 1] as PendingEvent;
     list.pop();
   }
@@ -232,6 +238,7 @@ export class Choices implements Enabled {
   private lookAtTimers(actor: number): void {
     const { world } = this;
     const armed = this.timers[actor] as TimerRecord[];
+    this.cursor.from = -1;
     while (armed.length > 0) armed.pop();
     const { length } = world.nodes;
     if (actor < length && (!this.isUp(actor) || this.bounds?.mayFire(actor) === false)) return;
@@ -276,11 +283,18 @@ export class Choices implements Enabled {
   }
 
   private timerAt(index: number, from: number, to: number): PendingEvent | null {
-    let rest = index;
-    for (let actor = from; actor < to; actor++) {
+    const { cursor } = this;
+    const resumes = cursor.from === from && cursor.index <= index;
+    let rest = resumes ? index - cursor.index : index;
+    for (let actor = resumes ? cursor.actor : from; actor < to; actor++) {
       const armed = this.timers[actor] as TimerRecord[];
       const timer = armed[rest];
-      if (timer !== undefined) return this.world.schedule.timerEvent(timer);
+      if (timer !== undefined) {
+        cursor.from = from;
+        cursor.actor = actor;
+        cursor.index = index - rest;
+        return this.world.schedule.timerEvent(timer);
+      }
       rest -= armed.length;
     }
     return null;

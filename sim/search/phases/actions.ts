@@ -65,15 +65,17 @@ export function clientTimer(chooser: Chooser): number {
   return choice;
 }
 
-/** Fires the latest timer of a node that is not isolated. It is usually the election timeout. */
-export function electionTimeout(chooser: Chooser, isolated: readonly number[]): number {
+/** Fires the latest timer of a node that may fire. It is usually the election timeout. */
+export function electionTimeout(chooser: Chooser, mayFire: (node: number) => boolean): number {
   const { choices } = chooser;
-  let last = chooser.pick(ChoiceClass.timer, (i) => !isolated.includes(choices.actor(i)));
+  let last = chooser.pick(ChoiceClass.timer, (i) => mayFire(choices.actor(i)));
   if (last < 0) return -1;
+  let latest = choices.at(last) as PendingEvent;
   for (let i = choices.startOf(ChoiceClass.timer); i < choices.startOf(ChoiceClass.restart); i++) {
     const one = choices.at(i) as PendingEvent;
-    const other = choices.at(last) as PendingEvent;
-    if (one.actor === other.actor && one.at > other.at) last = i;
+    if (one.actor !== latest.actor || one.at <= latest.at) continue;
+    last = i;
+    latest = one;
   }
   return last;
 }

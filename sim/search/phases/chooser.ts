@@ -41,12 +41,16 @@ export class Chooser extends Rng {
   /** A weighted random choice of this class, or -1 if all weights are 0. */
   pick(choiceClass: ChoiceClass, weightOf: (choice: number) => number | boolean = () => 1): number {
     const start = this.choices.startOf(choiceClass);
+    const possible: number[] = [];
     const weights: number[] = [];
     for (let i = start; i < (this.choices.ends[choiceClass] as number); i++) {
-      weights.push(Number(weightOf(i)));
+      const weight = Number(weightOf(i));
+      if (weight === 0) continue;
+      possible.push(i);
+      weights.push(weight);
     }
     const place = this.byWeight(weights);
-    return place < 0 ? -1 : start + place;
+    return place < 0 ? -1 : (possible[place] as number);
   }
 
   byWeight(weights: readonly number[]): number {

@@ -16,6 +16,9 @@ const DELIVER_BOTH_PERCENT = 50;
 /** This many messages count as recent. */
 const LATEST = 4;
 const LONGEST_BACKLOG = 8;
+/** Each broadcast of a larger cluster leaves many messages, so only the newest are released. */
+const SMALL_CLUSTER = 64;
+const MOST_SCANNED = 1024;
 
 export class Deliveries {
   private readonly chooser: Chooser;
@@ -153,7 +156,9 @@ export class Deliveries {
     const { choices, settings } = chooser;
     if (!chooser.percent(settings.duplicate)) return null;
     const start = choices.startOf(ChoiceClass.duplicate);
-    const isIt = (i: number) => choices.repeatable(i - start) === event;
+    const count = (choices.ends[ChoiceClass.duplicate] as number) - start;
+    const place = placeAmong(count, (i) => choices.repeatable(i), event);
+    const isIt = (i: number) => i === start + place;
     const choice = chooser.pick(ChoiceClass.duplicate, isIt);
     return choice < 0 ? null : choice;
   }
@@ -172,18 +177,37 @@ export class Deliveries {
   private latest(most: number, isMeant: (event: PendingEvent) => boolean): PendingEvent[] {
     const { choices } = this.chooser;
     const found: PendingEvent[] = [];
-    for (let i = choices.startOf(ChoiceClass.client) - 1; i >= 0 && found.length < most; i--) {
+    const count = choices.startOf(ChoiceClass.client);
+    const first = this.world.nodes.length > SMALL_CLUSTER ? Math.max(0, count - MOST_SCANNED) : 0;
+    for (let i = count - 1; i >= first && found.length < most; i--) {
       if (isMeant(choices.delivery(i))) found.push(choices.delivery(i));
     }
     return found;
   }
 
   private indexOf(event: PendingEvent | undefined): number {
+    if (event === undefined) return -1;
     const { choices } = this.chooser;
-    let at = choices.startOf(ChoiceClass.client) - 1;
-    while (at >= 0 && choices.delivery(at) !== event) at--;
-    return at;
+    return placeAmong(choices.startOf(ChoiceClass.client), (i) => choices.delivery(i), event);
   }
+}
+
+/** A binary search among `count` events that are listed by id. -1 if `event` is none of them. */
+function placeAmong(
+  count: number,
+  at: (place: number) => PendingEvent,
+  event: PendingEvent,
+): number {
+  let low = 0;
+  let high = count;
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    const other = at(middle);
+    if (other === event) return middle;
+    if (other.id < event.id) low = middle + 1;
+    else high = middle;
+  }
+  return -1;
 }
 
 function isAhead(old: PendingEvent, event: PendingEvent): boolean {

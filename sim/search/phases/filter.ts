@@ -13,7 +13,7 @@ const LIE_TO_ALL_ONE_IN = 2;
 const HEARS_LIE_ONE_IN = 2;
 
 export class Filter {
-  readonly isolated: readonly number[];
+  readonly isolated: ReadonlySet<number>;
   /** While set, only isolation holds messages back. */
   isLenient = false;
   private readonly settings: Settings;
@@ -24,13 +24,13 @@ export class Filter {
     this.settings = settings;
     this.salt = salt;
     this.nodes = nodes;
-    this.isolated = isolated;
+    this.isolated = new Set(isolated);
   }
 
   holds(event: PendingEvent): boolean {
     const { settings, isolated, salt, nodes } = this;
     const { kind, from, actor, id } = event;
-    const isAcross = isolated.includes(from) !== isolated.includes(actor);
+    const isAcross = isolated.has(from) !== isolated.has(actor);
     if (kind === EventKind.message && isAcross) return true;
     if (this.isLenient || kind === EventKind.disk) return false;
     if (valueOf(mix(~salt, id), 100) < settings.stray) return true;

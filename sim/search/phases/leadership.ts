@@ -16,7 +16,7 @@ export function needsLeader({ log, quorum, electorates, role }: Observation): bo
   return log !== null || quorum !== undefined || (electorates !== undefined && role !== 'node');
 }
 
-export function leadershipOf(world: World, isolated: readonly number[]): Leadership {
+export function leadershipOf(world: World, isolated: ReadonlySet<number>): Leadership {
   let leader = -1;
   let epoch = -1;
   let decided = 0;
@@ -27,7 +27,7 @@ export function leadershipOf(world: World, isolated: readonly number[]): Leaders
     if (seen === null) continue;
     decided = Math.max(decided, seen.decided);
     isNeeded ||= needsLeader(seen);
-    isThere ||= seen.leads && !isolated.includes(index);
+    isThere ||= seen.leads && !isolated.has(index);
     if (seen.leads && seen.epoch > epoch) {
       leader = index;
       epoch = seen.epoch;

@@ -73,11 +73,7 @@ export class Restarts {
     const { chooser, deliveries, world } = this;
     if (leader < 0 || !chooser.percent(this.rivalry)) return false;
     const nodes = [...world.nodes.keys()];
-    const timeoutAt = (node: number) => () =>
-      electionTimeout(
-        chooser,
-        nodes.filter((other) => other !== node),
-      );
+    const timeoutAt = (node: number) => () => electionTimeout(chooser, (other) => other === node);
     const hold = () => {
       this.campaigns.push(...deliveries.holdLatest());
       return -1;
