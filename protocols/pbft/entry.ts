@@ -68,7 +68,7 @@ export const pbftEntry: ProtocolEntry = {
   name: 'pbft',
   description:
     'A replicated log in which 3f + 1 nodes tolerate f Byzantine nodes (Castro, Liskov).',
-  create: (mutants) => erase(mutatedPbft(mutants)),
+  create: (mutants) => ({ ...erase(mutatedPbft(mutants)), isBuiltIn: true }),
   optionsSchema,
   options,
   optionProblems,

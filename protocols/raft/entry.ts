@@ -123,7 +123,7 @@ type Written = z.output<typeof optionsSchema>;
 export const raftEntry: ProtocolEntry = {
   name: 'raft',
   description: 'A replicated log with a strong leader that tolerates crashes (Ongaro, Ousterhout).',
-  create: (mutants) => erase(mutatedRaft(mutants)),
+  create: (mutants) => ({ ...erase(mutatedRaft(mutants)), isBuiltIn: true }),
   optionsSchema,
   options,
   // One entry per message and early snapshots expose bugs in fewer events. Snapshots are chunked

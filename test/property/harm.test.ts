@@ -1,13 +1,13 @@
-/** A short property follows a wrong step of Raft to its harm. */
+/** A short property or search follows a wrong step of Raft to its harm. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { reportingTo, schedules, subject } from 'schism/property';
 import { Evidence } from '../../sim/frontends/property/evidence.ts';
-import { HarmSearch } from '../../sim/pipeline/index.ts';
+import { followThrough, HarmSearch, search } from '../../sim/pipeline/index.ts';
 import { mutatedRaft } from '../../protocols/raft/mutants/index.ts';
 import { timed, World, warningIdsIn } from '../../sim/engine/index.ts';
 import type { Subject } from '../../sim/load/run/index.ts';
-import { temporaryFolder } from '../cli/harness.ts';
+import { cli, temporaryFolder } from '../cli/harness.ts';
 import { slow } from '../helpers/slow.ts';
 
 const SAFETY = 'raft/election-safety';
@@ -23,20 +23,45 @@ const asClass = (bug = 'vote-not-stored') =>
 
 const isSafe = (raft: Subject) => fc.property(schedules(raft), (run) => run.holds(SAFETY));
 
-slow.each([
+const FORMS: [string, () => Subject][] = [
   ['a mutant', asMutant],
   ['a module', asModule],
   ['a class that does not name its voters', asClass],
-])('a lost vote leads to two leaders in %s, and its path repeats that', (_form, open) => {
-  for (const seed of [1, 2]) {
-    const options = { seed, endOnFailure: true };
-    const { failed, counterexamplePath, counterexample } = fc.check(isSafe(open()), options);
-    expect(failed).toBe(true);
-    const again = fc.check(isSafe(open()), { ...options, path: counterexamplePath ?? '' });
-    expect(again.numRuns).toBe(1);
-    expect(fc.stringify(again.counterexample)).toBe(fc.stringify(counterexample));
-  }
+];
+
+slow.each(FORMS)(
+  'a search of 100 runs gets from a lost vote to harm in %s',
+  async (_form, open) => {
+    for (const seed of ['1', '2', '3']) {
+      const target = { subject: open(), seed };
+      const { found } = await search(target, { runs: 100 });
+      const harm = found && (await followThrough(target, found, {}));
+      expect(harm?.found.violation.invariant).toBe(SAFETY);
+    }
+  },
+);
+
+slow.each([
+  ['portfolio', /aimed the attack in 1 of 1 searches[^]*found 1 of them/],
+  ['restarts', /found none of them/],
+])('schism mutants says whether early warnings have helped %s', async (strategy, said) => {
+  const only = ['--only', ...mutants, '--seeds', '1', '--jobs', '1'];
+  expect((await cli(['mutants', ...only, '--strategy', strategy])).out).toMatch(said);
 });
+
+slow.each(FORMS)(
+  'a lost vote leads to two leaders in %s, and its path repeats that',
+  (_form, open) => {
+    for (const seed of [1, 2]) {
+      const options = { seed, endOnFailure: true };
+      const { failed, counterexamplePath, counterexample } = fc.check(isSafe(open()), options);
+      expect(failed).toBe(true);
+      const again = fc.check(isSafe(open()), { ...options, path: counterexamplePath ?? '' });
+      expect(again.numRuns).toBe(1);
+      expect(fc.stringify(again.counterexample)).toBe(fc.stringify(counterexample));
+    }
+  },
+);
 
 slow('the shrunk harm is told with its wrong step (seed 1)', () => {
   expect(() => fc.assert(isSafe(asModule()), { seed: 1, reporter })).toThrow(

@@ -3,8 +3,8 @@
  * step, long before a Byzantine node could turn it into a disagreement.
  */
 import { placeIn } from '../../common/index.ts';
-import { nodeIdOf, syncedBy } from '../../../invariants/index.ts';
-import type { Finding, Invariant, World } from '../../../sim/engine/index.ts';
+import { nodeIdOf, notStored, syncedBy } from '../../../invariants/index.ts';
+import type { Finding, Invariant, Warning, World } from '../../../sim/engine/index.ts';
 import type { Slot } from '../message-log.ts';
 import type { Batch, OrderHeader, ViewChange, Vote } from '../messages.ts';
 import type { CertifiedCheckpoint, PbftState } from '../state.ts';
@@ -73,16 +73,43 @@ function votesProblem(
   });
 }
 
-/** After a restart, the sender could vote for another digest at the same number. */
-function unwrittenVoteProblem({ world, state }: Change, vote: Vote): Problem {
-  const { type, replica, view, sequence } = vote;
-  if (replica === state.self || world.isByzantine(placeIn(world.nodeIds, replica))) return null;
+/** Whether the sender could, after a restart, sign another digest at the same number. */
+function isUnwritten({ world, state }: Change, { replica, view, sequence }: OrderHeader): boolean {
+  if (replica === state.self || world.isByzantine(placeIn(world.nodeIds, replica))) return false;
   const disk = syncedBy<PbftState>(world, replica);
   if (disk === null || (disk.view ?? 0) > view || (disk.stable?.sequence ?? 0) >= sequence) {
-    return null;
+    return false;
   }
-  if (disk.slots?.get(sequence)?.prePrepare?.view === view) return null;
+  return disk.slots?.get(sequence)?.prePrepare?.view !== view;
+}
+
+function unwrittenVoteProblem(change: Change, vote: Vote): Problem {
+  if (!isUnwritten(change, vote)) return null;
+  const { type, replica, sequence } = vote;
   return `a ${type} for ${sequence} from ${replica}, whose disk lacks the pre-prepare`;
+}
+
+function unwrittenOrderProblem(change: Change, { prePrepare }: Slot, old: Slot | null): Problem {
+  if (prePrepare === null || prePrepare === old?.prePrepare || change.before === null) return null;
+  if (!isUnwritten(change, prePrepare)) return null;
+  return `a pre-prepare for ${prePrepare.sequence} that ${prePrepare.replica} has not stored`;
+}
+
+class PrePrepares implements Checker {
+  suspicion: Warning | null = null;
+
+  onSlot(change: Change, slot: Slot, old: Slot | null): Finding | null {
+    const problem = prePrepareProblem(change, slot, old);
+    if (problem !== null) return finding(change, 'accepts', problem);
+    const unwritten = finding(change, 'accepts', unwrittenOrderProblem(change, slot, old));
+    return notStored(change.world, this, unwritten);
+  }
+
+  fork(): Checker {
+    const copy = new PrePrepares();
+    copy.suspicion = this.suspicion;
+    return copy;
+  }
 }
 
 function quorumProblem({ world, before }: Change, slot: Slot, old: Slot | null): Problem {
@@ -129,14 +156,16 @@ function unwrittenProblem({ world, node }: Change, { replica, view }: ViewChange
 }
 
 export const acceptanceRules: readonly Invariant[] = [
-  rule(
-    'pre-prepare-valid',
-    'a correct replica accepts only signed pre-prepares of its view that match their requests',
-    '§4.2',
+  pbftInvariant(
     {
-      onSlot: (change, slot, old) =>
-        finding(change, 'accepts', prePrepareProblem(change, slot, old)),
+      id: 'pbft/pre-prepare-valid',
+      title:
+        'a correct replica accepts only signed pre-prepares of its view that match their ' +
+        'requests, and that a correct primary has stored',
+      source: 'Castro and Liskov 1999, §4.2',
+      isEarlyWarning: true,
     },
+    () => new PrePrepares(),
   ),
   rule('votes-valid', 'a correct replica keeps only signed votes, one per replica', '§4.2', {
     onSlot(change, { prepares, commits }, old) {

@@ -2,16 +2,25 @@
  * After each event on a correct replica, finds what changed and calls only the hooks for those
  * changes.
  */
-import { merged } from '../../../sim/engine/index.ts';
+import { merged, NOT_STORED } from '../../../sim/engine/index.ts';
 import type {
   Finding,
   Invariant,
   Monitor,
   NodeView,
+  RunFact,
+  Warning,
+  WarningSource,
   WorldView,
 } from '../../../sim/engine/index.ts';
 import { recorderOf, type Confirmed } from '../../../sim/history/index.ts';
-import { ask, hooksOf, type Hooks } from '../../../invariants/index.ts';
+import {
+  ask,
+  hooksOf,
+  suspicionsOf,
+  type Hooks,
+  type Suspecting,
+} from '../../../invariants/index.ts';
 import type { LogCursor } from '../../common/index.ts';
 import type { Slot } from '../message-log.ts';
 import type { Checkpoint, ViewChange } from '../messages.ts';
@@ -30,7 +39,7 @@ export interface Change {
 type Answer = Finding | null;
 
 /** One invariant's state and its hooks for each kind of change. */
-export interface Checker {
+export interface Checker extends Partial<Suspecting> {
   /** The first event of an incarnation. Later hooks may report things seen before the restart. */
   onStart?(change: Change): void;
   /** A slot is new or has changed; `old` is null for a new one. */
@@ -126,7 +135,7 @@ const hookNames = [
 ] as const;
 type PbftHooks = Hooks<Checker, (typeof hookNames)[number]>;
 
-class Watch implements Monitor {
+class Watch implements Monitor, WarningSource {
   private readonly hooks: PbftHooks;
   private readonly checkers: readonly Checker[];
   /** By replica. */
@@ -163,6 +172,14 @@ class Watch implements Monitor {
   afterClient(world: WorldView): Answer {
     const request = recorderOf(world)?.confirmedAt(world.eventIndex) ?? null;
     return request && ask(this.hooks.onConfirmed, this.checkers, world, request);
+  }
+
+  warningsSoFar(): Warning[] {
+    return suspicionsOf(this.checkers);
+  }
+
+  tallied(): RunFact[] {
+    return this.warningsSoFar().map(() => NOT_STORED);
   }
 
   fork(): Monitor {

@@ -1,24 +1,43 @@
 /** Candidacies and votes belong to one term: extended Raft paper, Figure 2 and §5.1. */
-import { NONE, syncedBy, warning } from '../../../invariants/index.ts';
+import { isCountExcused, NONE, notStored, syncedBy, warning } from '../../../invariants/index.ts';
+import type { Finding, Warning, World } from '../../../sim/engine/index.ts';
 import type { RaftState } from '../state.ts';
 import { raftState } from './cluster.ts';
-import { raftInvariant, type Change, type RaftInvariant } from './watch.ts';
+import { raftInvariant, type Change, type Checker, type RaftInvariant } from './watch.ts';
 
 export const candidacy: RaftInvariant = raftInvariant(
   {
     id: 'raft/candidacy',
-    title: 'a server is a candidate, and gets votes, only in a term in which it began an election',
+    title:
+      'a server is a candidate, and gets votes, only in a term in which it began an election; ' +
+      'each vote that it counts is on disk',
     source: 'Raft (extended), Figure 2, RequestVote 1 and the rules for all servers; §5.1',
     isEarlyWarning: true,
   },
-  () => ({
-    onTerm: (change) => warning(change.world, change.node, roleProblem(change)),
-    onDisk: (change) => warning(change.world, change.node, voteProblem(change)),
-    fork() {
-      return this;
-    },
-  }),
+  () => new Candidacy(),
 );
+
+class Candidacy implements Checker {
+  suspicion: Warning | null = null;
+
+  onTerm(change: Change): Finding | null {
+    return warning(change.world, change.node, roleProblem(change));
+  }
+
+  onDisk(change: Change): Finding | null {
+    return warning(change.world, change.node, voteProblem(change));
+  }
+
+  onCount(change: Change): Finding | null {
+    return notStored(change.world, this, warning(change.world, change.node, countProblem(change)));
+  }
+
+  fork(): Checker {
+    const copy = new Candidacy();
+    copy.suspicion = this.suspicion;
+    return copy;
+  }
+}
 
 function roleProblem({ world, node, state }: Change): string | null {
   if (state.role !== 'candidate' || state.votedFor === world.nodeIds[node]) return null;
@@ -36,4 +55,18 @@ function voteProblem({ world, node, before }: Change): string | null {
   if (other.currentTerm > term) return null;
   if (other.currentTerm === term && other.votedFor === votedFor) return null;
   return `votes for ${votedFor} in term ${term}, in which ${votedFor} began no election`;
+}
+
+/** After a restart, the sender of the vote could vote again in the same term. */
+function countProblem({ world, node, state: { currentTerm: term } }: Change): string | null {
+  const { sender } = world as World;
+  const voter = world.nodeIds[sender];
+  // A server that never stores its vote may abstain after a restart.
+  if (voter === undefined || !world.protocol.durable.includes('votedFor')) return null;
+  const hasVote = (server: Partial<RaftState> | null): boolean =>
+    server?.votedFor === world.nodeIds[node] && (server?.currentTerm ?? term) === term;
+  const disk = syncedBy<RaftState>(world, voter);
+  if (disk === null || hasVote(disk) || !hasVote(raftState(world, sender))) return null;
+  if (isCountExcused(world)) return null;
+  return `counts a vote for term ${term} that ${voter} has not stored`;
 }

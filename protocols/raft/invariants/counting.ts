@@ -12,7 +12,7 @@ import {
   type Electorates,
   type StepRule,
 } from '../../../invariants/index.ts';
-import type { Finding, WorldView } from '../../../sim/engine/index.ts';
+import type { Finding, Warning, WorldView } from '../../../sim/engine/index.ts';
 import type { ConfigurationAt } from '../membership/configuration.ts';
 import type { RaftState } from '../state.ts';
 import { groupsOf } from './membership.ts';
@@ -30,7 +30,7 @@ function warningOf(rule: StepRule, check: () => Checker): RaftInvariant {
 
 class Votes implements Checker {
   /** A voter that has restarted without its vote may abstain, so only a second vote is proof. */
-  missingVotes: Finding | null = null;
+  suspicion: Warning | null = null;
   private readonly count: VoteCount;
 
   constructor(count: VoteCount) {
@@ -51,13 +51,13 @@ class Votes implements Checker {
     });
     if (shortfall === null || isExcused(world)) return null;
     if (shortfall.isProven) return shortfall.finding;
-    this.missingVotes ??= shortfall.finding;
+    this.suspicion ??= { ...shortfall.finding, id: 'raft-votes-missing' };
     return null;
   }
 
   fork(): Checker {
     const copy = new Votes(this.count.fork());
-    copy.missingVotes = this.missingVotes;
+    copy.suspicion = this.suspicion;
     return copy;
   }
 }

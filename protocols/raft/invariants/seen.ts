@@ -8,6 +8,8 @@ import type { RaftState } from '../state.ts';
 export interface Seen extends Before {
   term: number;
   votedFor: string | null;
+  /** How many votes it has counted as a candidate. */
+  votes: number;
   /** The contents of its disk. */
   durable: object | null;
   configurations: readonly ConfigurationAt[] | null;
@@ -25,6 +27,7 @@ export const unseen = (): Seen => ({
   incarnation: NONE,
   term: NONE,
   votedFor: null,
+  votes: 0,
   leads: NONE,
   commitIndex: NONE,
   lastApplied: NONE,
@@ -59,6 +62,7 @@ export function note(
   seen.incarnation = incarnation;
   seen.term = currentTerm;
   seen.votedFor = state.votedFor;
+  seen.votes = state.votesGranted.length;
   seen.leads = leads;
   seen.commitIndex = commitIndex;
   seen.lastApplied = lastApplied;

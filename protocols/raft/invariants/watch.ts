@@ -5,6 +5,7 @@
 import {
   merged,
   mix,
+  NOT_STORED,
   runFact,
   type Finding,
   type Invariant,
@@ -22,7 +23,9 @@ import {
   isOnAmong,
   NONE,
   raftHooks,
+  suspicionsOf,
   type Hooks,
+  type Suspecting,
 } from '../../../invariants/index.ts';
 import type { Progress, RaftState } from '../state.ts';
 import { perNode } from './cluster.ts';
@@ -53,7 +56,7 @@ interface ProgressChange {
 type Answer = Finding | null;
 
 /** One invariant's state and its hooks for each kind of change. */
-export interface Checker {
+export interface Checker extends Partial<Suspecting> {
   /** The server leads a term that it did not lead before. */
   onElected?(change: Change): Answer;
   onLog?(change: Change): Answer;
@@ -66,6 +69,8 @@ export interface Checker {
   onTerm?(change: Change): Answer;
   /** The server's term or vote changed, or whether it leads. */
   onVoter?(change: Change): Answer;
+  /** The server has counted a vote, which may have elected it. */
+  onCount?(change: Change): Answer;
   /** The server's disk changed. */
   onDisk?(change: Change): Answer;
   /** The term, commitIndex or lastApplied decreased within one incarnation. */
@@ -75,8 +80,6 @@ export interface Checker {
   /** A leadership transfer started, advanced or ended. */
   onTransfer?(change: Change): Answer;
   onProgress?(change: ProgressChange): Answer;
-  /** The first leader that has seemed to lack votes. That is only a warning. */
-  readonly missingVotes?: Finding | null;
   fork(): Checker;
   /** Hashes the checker's state. Omit it if that state can be derived from the servers' states. */
   hash?(place?: (node: number) => number): number;
@@ -122,6 +125,7 @@ const hookNames = [
   ...raftHooks,
   'onTerm',
   'onVoter',
+  'onCount',
   'onDisk',
   'onFall',
   'onConfiguration',
@@ -162,6 +166,7 @@ class Watch implements Monitor, WarningSource {
       leads !== seen.leads ||
       state.currentTerm !== seen.term ||
       state.votedFor !== seen.votedFor ||
+      state.votesGranted.length !== seen.votes ||
       state.lastApplied !== seen.lastApplied ||
       state.configurations !== seen.configurations ||
       hasOtherTransfer(state, seen) ||
@@ -178,12 +183,13 @@ class Watch implements Monitor, WarningSource {
   }
 
   warningsSoFar(): Warning[] {
-    const finding = this.checkers.find(({ missingVotes }) => missingVotes)?.missingVotes;
-    return finding ? [{ ...finding, id: 'raft-votes-missing' }] : [];
+    return suspicionsOf(this.checkers);
   }
 
   tallied(): RunFact[] {
-    return this.warningsSoFar().map(() => runFact('raft-suspicion', 'votes-missing'));
+    return this.warningsSoFar().map(({ id }) =>
+      id === NOT_STORED ? id : runFact('raft-suspicion', 'votes-missing'),
+    );
   }
 
   fork(): Monitor {
@@ -203,9 +209,8 @@ class Watch implements Monitor, WarningSource {
     const { state, before } = change;
     const { currentTerm, commitIndex, lastApplied, configurations } = state;
     const { hooks, checkers } = this;
-    if (leads !== before.leads && leads !== NONE) {
-      this.known[change.node] = emptyKnown(change.world);
-    }
+    const isElected = leads !== before.leads && leads !== NONE;
+    if (isElected) this.known[change.node] = emptyKnown(change.world);
     let finding = checkChange<Change>(hooks, checkers, change, leads);
     if (currentTerm !== before.term) finding ??= ask(hooks.onTerm, checkers, change);
     if (configurations !== before.configurations)
@@ -222,6 +227,9 @@ class Watch implements Monitor, WarningSource {
     }
     if (currentTerm !== term || state.votedFor !== before.votedFor || leads !== before.leads) {
       finding ??= ask(hooks.onVoter, checkers, change);
+    }
+    if (isElected || state.votesGranted.length > before.votes) {
+      finding ??= ask(hooks.onCount, checkers, change);
     }
     return finding;
   }

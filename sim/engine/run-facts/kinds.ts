@@ -49,6 +49,8 @@ export type PlainKind =
   | 'raft-checked'
   /** A server came back with a lower term. */
   | 'raft-term-lost'
+  /** A node counted a message that its sender had not stored. */
+  | 'counted-not-stored'
   /** The history has a confirmed operation. */
   | 'has-history'
   /** It has a checked read, but none after a fault. */

@@ -73,7 +73,7 @@ export function guardedProtocol(module: string, protocol: AnyProtocol): AnyProto
       }
     };
   }
-  const guarded = { ...protocol, ...own };
+  const guarded = { ...protocol, ...own, isBuiltIn: false };
   noteUnchecked(guarded, { ...guarded, ...watchedHandlers(uncheckedOf(protocol)) });
   return guarded;
 

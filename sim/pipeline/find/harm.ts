@@ -2,7 +2,13 @@
  * Follows a wrong step to its harm, for searches and properties. The further runs depend only on
  * the seed of the run with the step.
  */
-import { stepsAside, warningIdsIn, type Violation, type World } from '../../engine/index.ts';
+import {
+  NOT_STORED,
+  stepsAside,
+  warningIdsIn,
+  type Violation,
+  type World,
+} from '../../engine/index.ts';
 import { perSubject, tryChanged, type Subject } from '../../load/run/index.ts';
 import { nodeKindOf, setting } from '../../scenario/index.ts';
 import { Rng, type SearchStrategy } from '../../search/index.ts';
@@ -42,7 +48,7 @@ const RUN_SEEDS = 0x4000_0000;
 
 const LOST_VOTE = 'raft-votes-missing';
 /** These only warn, because a safe variant may have them. */
-const UNPROVEN_STEPS = new Set([LOST_VOTE, 'raft-old-term-committed']);
+const UNPROVEN_STEPS = new Set([LOST_VOTE, 'raft-old-term-committed', NOT_STORED]);
 
 interface Spent {
   follows: number;

@@ -1,4 +1,4 @@
-/** The codes about a Raft that reports its state. */
+/** The codes about a Raft that reports its state, and about variants of Raft and PBFT. */
 import type { Row } from '../row.ts';
 
 export const raftRows = {
@@ -57,6 +57,15 @@ export const raftRows = {
     isGap: false,
     isAboutStep: true,
     since: '0.8.0',
+  },
+  'counted-not-stored': {
+    message: [
+      'a node counted a vote or pre-prepare that its sender had not stored;',
+      'call effects.persist() before sending it, unless a restarted node cannot send another',
+    ],
+    isGap: false,
+    isAboutStep: true,
+    since: '0.11.0',
   },
   'raft-no-server': {
     message: [

@@ -35,6 +35,14 @@ const electingItself = `export default (host) => {
   return { receive() {}, observe: () => state };
 };`;
 
+const votingEarly = `import { raft } from 'schism/protocols/raft';
+  export const protocol = raft();
+  const { RequestVote } = protocol.onMessage;
+  protocol.onMessage.RequestVote = (state, from, request, effects) => {
+    const get = (target, name) => (name === 'persist' ? () => -1 : target[name]);
+    RequestVote(state, from, request, new Proxy(effects, { get }));
+  };`;
+
 const seldomDeciding = `export default () => {
   const decisions = Math.random() < 0.01 ? [1] : [];
   return { receive() {}, observe: () => ({ decisions }) };
@@ -103,6 +111,7 @@ export const ofModules: Examples = {
   'known-ends-runs': schism('run --jobs 1 --runs 2', KNOWN, own(wrong)),
   'not-deterministic': search(32, OWN, sharingCounter),
   'raft-votes-missing': run(OWN, own(electingItself)),
+  'counted-not-stored': run(OWN, own(votingEarly)),
   'stop-unexplained': run(
     { ...ALONE, faults: [{ at: '1s', disk: { nodes: ['n1'], problem: 'failing' }, for: '1s' }] },
     own(`export default (host) => {
