@@ -31,7 +31,8 @@ export interface Shown {
   readonly accepted: ReadonlyMap<string, Vote>;
   readonly decisions: ReadonlyMap<string, Value>;
   readonly compacted: number | undefined;
-  readonly quorums: Quorums;
+  /** One for each electorate. Some may be those of later positions, so any of them may decide. */
+  readonly quorums: readonly Quorums[];
 }
 
 const BALLOT = 'a number, [round, node] or { round, node }';
@@ -75,12 +76,7 @@ export class FieldReader {
     const accepted = this.table('accepted', before?.accepted, (vote, position) =>
       this.vote(vote, position, promised.get(position) ?? promised.get(ALL)),
     );
-    const quorum = this.integer('quorum', 1);
-    const quorums = {
-      groups: this.groups(nodes),
-      prepare: this.integer('prepareQuorum', 1) ?? quorum,
-      accept: this.integer('acceptQuorum', 1) ?? quorum,
-    };
+    const quorums = this.quorums(nodes);
     const compacted = this.integer('compacted', -1);
     return { observed, promised, accepted, decisions, compacted, quorums };
   }
@@ -98,7 +94,7 @@ export class FieldReader {
     return new Map();
   }
 
-  /** Frozen items that were read before are not read again. */
+  /** It does not read the unchanged items of a frozen observation again. */
   private table<Item>(
     field: string,
     known: ReadonlyMap<string, Item> | undefined,
@@ -152,13 +148,23 @@ export class FieldReader {
     return this.refuse(field, given, `an integer of at least ${least}`);
   }
 
-  private groups(nodes: readonly NodeId[]): Quorums['groups'] {
+  private quorums(nodes: readonly NodeId[]): Quorums[] {
+    const quorum = this.integer('quorum', 1);
+    const prepare = this.integer('prepareQuorum', 1) ?? quorum;
+    const accept = this.integer('acceptQuorum', 1) ?? quorum;
+    return (this.groups(nodes) ?? [nodes]).map((members) => {
+      const majority = Math.floor(members.length / 2) + 1;
+      return { members, prepare: prepare ?? majority, accept: accept ?? majority };
+    });
+  }
+
+  private groups(nodes: readonly NodeId[]): NodeId[][] | undefined {
     const { electorates } = this.observed;
     if (electorates === undefined || electorates === null) return undefined;
     const isGroup = (group: unknown): group is NodeId[] =>
       Array.isArray(group) && group.every((id: NodeId) => nodes.includes(id));
     if (Array.isArray(electorates) && electorates.every(isGroup)) {
-      return electorates.map((group) => [...group]);
+      return electorates.filter((group) => group.length > 0).map((group) => [...group]);
     }
     return this.refuse('electorates', electorates, "lists of nodes, such as [['n1', 'n2']]");
   }

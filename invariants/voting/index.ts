@@ -67,7 +67,8 @@ class Warner implements Monitor {
   }
 
   tallied(): readonly string[] {
-    return this.warnings.map(({ id }) => id);
+    if (this.warnings.length > 0) return [BROKEN];
+    return this.monitor === null ? ['votes-unobserved'] : [];
   }
 
   fork(): Monitor {

@@ -38,6 +38,8 @@ export class Ledger {
   shown: (Shown | undefined)[] = [];
   /** All that any node has shown. */
   quorums: readonly Quorums[] = [];
+  /** Nodes show their members, so those may change. */
+  hasElectorates = false;
   /** The lowest ballot in use at all positions. Its leader may skip phase 1. */
   lowest: Ballot | null = null;
 
@@ -60,8 +62,7 @@ export class Ledger {
 
   /** The quorums that may apply. Empty while the members of the position are unknown. */
   quorumsAt(position: string): readonly Quorums[] {
-    const hasMembers = this.quorums.some(({ groups }) => groups !== undefined);
-    return hasMembers ? this.at(position).quorums : this.quorums;
+    return this.hasElectorates ? this.at(position).quorums : this.quorums;
   }
 
   /** Whether these nodes are a quorum of phase 2, whichever quorums apply. */

@@ -124,6 +124,7 @@ export class VotingMonitor implements Monitor {
   private check(step: Step, acceptor: Acceptor): Finding | null {
     const { ledger } = this;
     ledger.quorums = including(ledger.quorums, step.now.quorums);
+    ledger.hasElectorates ||= Array.isArray(step.now.observed['electorates']);
     const fallen = acceptor.notePromises(step);
     const finding = acceptor.noteVotes(step) ?? acceptor.forgotten(step);
     if (finding !== null) return finding;
@@ -163,7 +164,7 @@ function blamingLoss(
 
 /** A node's electorates are those of its first undecided position. */
 function noteMembers({ ledger, now, touched }: Step): void {
-  if (now.quorums.groups === undefined || ledger.slots.size === 0) return;
+  if (!ledger.hasElectorates || ledger.slots.size === 0) return;
   const isPassed = (position: string): boolean =>
     now.decisions.has(position) || (isCompacted(now, position) && ledger.slots.has(position));
   let first = ledger.slots.has('0') ? 0 : 1;

@@ -3,7 +3,6 @@ import type { Fact, Finding } from '../../sim/engine/index.ts';
 import { ballotText, isBelow, isSameBallot } from './ballot.ts';
 import { isSameVote } from './fields.ts';
 import type { Cast } from './ledger.ts';
-import { quorumText } from './quorums.ts';
 import { factOf, placeOf, voteFact, type Step } from './step.ts';
 
 export function unsafeVote(step: Step, position: string): Finding | null {
@@ -86,8 +85,8 @@ export function decisionWithoutQuorum(step: Step, position: string): Finding | n
   return { key: 'decision without a quorum', message, facts };
 }
 
-function quorumFacts({ world, ledger }: Step, position: string): Fact[] {
+function quorumFacts({ ledger }: Step, position: string): Fact[] {
   return ledger.quorumsAt(position).map((one) => ({
-    text: `a decision needs ${quorumText(world, one)}`,
+    text: `a decision needs ${one.accept} of ${one.members.join(', ')}`,
   }));
 }

@@ -8,6 +8,7 @@ import { byPlace } from './handlers.ts';
 interface Activity {
   readonly decidedRuns?: number;
   readonly decidedAfterLeaderChangeRuns?: number;
+  readonly withoutVotes?: true;
   readonly functions?: number;
   readonly unreachedFunctions?: readonly {
     readonly name: string;
@@ -27,12 +28,13 @@ const NAMED = 20;
 
 export function classDecisionFacts({
   protocol,
+  config,
   correctNodes,
   hasDeciderStopped,
   nodes,
   decisionsSoFar,
 }: World): RunFact[] {
-  const { decidedAtStart } = protocol as WithClassDetails;
+  const { decidedAtStart, lacksVotes } = protocol as WithClassDetails;
   if (decidedAtStart === undefined) return [];
   const hasDecided =
     (decidedAtStart === 0 && hasDeciderStopped === true) ||
@@ -44,6 +46,7 @@ export function classDecisionFacts({
   if (hasDecided && decisionsSoFar?.hasDecidedUnderSuccessor) {
     facts.push('class-decided-after-change');
   }
+  if (lacksVotes && !config.skipped?.includes('consensus/voting')) facts.push('votes-unobserved');
   return facts;
 }
 
@@ -85,6 +88,7 @@ export function activityIn(tally: Readonly<Tally>): Activity {
     ...('class-led' in tally && {
       decidedAfterLeaderChangeRuns: tally['class-decided-after-change'] ?? 0,
     }),
+    ...('votes-unobserved' in tally && { withoutVotes: true }),
     ...(functions > 0 && { functions, unreachedFunctions }),
   };
 }

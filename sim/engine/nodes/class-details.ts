@@ -26,6 +26,8 @@ export interface ClassPackages {
 export interface WithClassDetails<State = object> {
   /** The positions that are decided without any command. Absent if it shows no decisions. */
   readonly decidedAtStart?: number;
+  /** It shows decisions, but neither a Raft's log nor `promised` and `accepted`. */
+  readonly lacksVotes?: boolean;
   readonly packages?: ClassPackages;
   /** About the inputs after the first `steps`. */
   detailsSince?(state: State, steps: number): ClassDetails;

@@ -75,6 +75,8 @@ export type PlainKind =
   | 'class-decided-after-change'
   /** An event of a class that loads packages. */
   | 'class-events'
+  /** Nodes show decisions, but no votes that `consensus/voting` can read. */
+  | 'votes-unobserved'
   /** A step broke a rule of `consensus/voting`, which the test has not named. */
   | 'voting-rule-broken'
   /** A check of progress passed only because the class may be single-decree consensus. */

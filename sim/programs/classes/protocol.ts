@@ -119,6 +119,7 @@ export function classProtocol(code: ClassCode, probed: Probed): ClassProtocol {
         summary: ({ $inputs }) => describeFields($inputs.last?.seen ?? {}),
       }),
     takeSteps,
+    lacksVotes: decides && shape !== 'raft' && !('promised' in blank && 'accepted' in blank),
     packages: { evaluated: packageSizesOf(probed.files), shared: code.shared.packages },
     detailsSince: ({ $inputs }, steps) => detailsSince($inputs, steps),
     ...(decides && { decidedAtStart: probed.takesCommands ? decidedAtStart : 0 }),

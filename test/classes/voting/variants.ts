@@ -6,6 +6,7 @@ import { schedules, subject, type SubjectInput } from 'schism/property';
 import type { Violation } from '../../../sim/engine/index.ts';
 import { withSlashes } from '../../helpers/paths.ts';
 import type { Trait } from './paxos.ts';
+import { protocol } from './protocol.ts';
 
 const here = fileURLToPath(new URL('.', import.meta.url));
 
@@ -38,6 +39,12 @@ export const safeVariants: Readonly<Record<string, SubjectInput>> = {
     hasPairs: true,
   }),
   'changes of members, snapshots and pairs': cluster(`${GLUE}/paxos.ts`, 5),
+  'a protocol with changes of members and snapshots': cluster('protocol.ts', 4, {
+    skip: [],
+    options: { snapshot_threshold: 3, window: 2, acceptors: ['n1', 'n2', 'n3'] },
+  }),
+  PBFT: cluster(`${GLUE}/pbft.ts`, 4),
+  'PBFT with lies': cluster(`${GLUE}/pbft.ts`, 4, { network_assumptions: { byzantine: true } }),
 };
 
 interface Tried {
@@ -50,7 +57,8 @@ interface Tried {
 export function tryValues(scenario: SubjectInput, numRuns: number, seed = 1): Tried {
   let passed = 0;
   let violation: Violation | null = null;
-  const property = fc.property(schedules(subject(scenario)), (run) => {
+  const module = /protocol\.ts$/.test(String(scenario.protocol)) ? { protocol } : undefined;
+  const property = fc.property(schedules(subject(scenario, module)), (run) => {
     if (run.holds()) passed++;
     else violation = run.violation;
     return violation === null;

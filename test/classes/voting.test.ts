@@ -1,0 +1,131 @@
+/** `consensus/voting` fails at the wrong step of a user's Paxos, and blames no safe variant. */
+import { expect, test } from 'vitest';
+import { ballotText, readBallot } from '../../invariants/voting/ballot.ts';
+import { cli } from '../cli/harness.ts';
+import { unfolded } from '../helpers/shown.ts';
+import { slow } from '../helpers/slow.ts';
+import { quoted, writeProject } from '../own-protocol/paxos.ts';
+import { classProject } from './project.ts';
+import { paxos, safeVariants, tryValues } from './voting/variants.ts';
+
+const { folder, run, search } = classProject();
+const NAMED = { invariants: ['consensus/voting'] };
+
+test.each([
+  [3, 'ballot 3'],
+  [null, 'no ballot'],
+  [[3, 'n1'], 'ballot (3, n1)'],
+  [{ by: 'n1', id: 3 }, 'ballot (3, n1)'],
+  [{ nodeId: 1, n: 3 }, 'ballot (3, 1)'],
+  [{ a: 1, b: 3 }, undefined],
+  ['3.1', undefined],
+  [NaN, undefined],
+])('%j is read as %s', (given, text) => {
+  const ballot = readBallot(given);
+  expect(ballot && ballotText(ballot)).toBe(text);
+});
+
+slow.each(Object.entries(safeVariants))('%s: no step is blamed', (_name, scenario) => {
+  expect(tryValues(scenario, 4)).toEqual({ passed: 4, violation: null });
+});
+
+slow.each([
+  ['promise-not-stored', /promise forgotten/],
+  ['vote-not-stored', /vote forgotten/],
+  ['replies-while-writing', /vote forgotten/],
+  ['ignores-promise', /promise broken/],
+  ['ignores-votes', /unsafe vote/],
+  ['leads-too-early', /unsafe vote|vote without promises/],
+  ['reuses-slot', /two values in a ballot/],
+  ['decides-too-early', /decision without a quorum/],
+] as const)('%s is caught', (bug, key) => {
+  const storage = bug === 'replies-while-writing' ? 'async' : 'sync';
+  const { violation } = tryValues(paxos([bug], { storage }), 200);
+  expect(violation?.invariant).toBe('consensus/voting');
+  expect(violation?.key).toMatch(key);
+});
+
+/** Each node runs `step` after 100 ms, on line 3, in its first life. */
+function nodesThat(step: string, fields = 'promised: 0, accepted: []'): string {
+  return `export default (host) => {
+    const shown = host.disk.read() ?? { decisions: [], ...{ ${fields} } };
+    if (performance.now() < 100) setTimeout(() => { ${step} }, 100);
+    return { receive() {}, observe: () => shown };
+  };`;
+}
+
+const PROMISES = "shown.promised = 1; host.send('n1', 'Promise');";
+const RESTART = { faults: [{ at: '1s', crash: 'n2', for: '100ms' }] };
+
+slow('a named check fails with the line of the promise, and its trace replays', async () => {
+  const { code, text, trace } = await run(nodesThat(PROMISES), { ...NAMED, ...RESTART });
+  expect(unfolded(text)).toContain('n2 forgets its promise of ballot 1');
+  expect(unfolded(text)).toMatch(/\[send at node\d+\.js:3]/);
+  expect(code).toBe(1);
+  expect((await cli(['replay', trace])).out).toContain('the same run');
+});
+
+slow('a new value needs the promises of a quorum', async () => {
+  const step = `shown.promised = host.id === 'n3' ? 2 : 1;
+    if (host.id === 'n3') shown.accepted.push({ ballot: 2, value: 'x' });`;
+  const { text } = await run(nodesThat(step), NAMED);
+  expect(unfolded(text)).toContain('a quorum is free to accept a lower ballot');
+});
+
+slow.each([
+  ['a forgotten promise', nodesThat(PROMISES), RESTART, true],
+  ['a skipped check', nodesThat(PROMISES), { ...RESTART, skip: NAMED.invariants }, false],
+  ['a promise that was not sent', nodesThat('shown.promised = 1;'), RESTART, false],
+  ['a wiped disk', nodesThat(PROMISES), { faults: [{ at: '1s', wipe: 'n2', for: '9ms' }] }, false],
+  ['other fields', nodesThat(PROMISES, 'promised: 0, accepted: true'), RESTART, false],
+])('unasked, %s fails no test', async (_name, source, fields, warns) => {
+  const { code, text } = await run(source, fields);
+  expect(unfolded(text).includes('broke a rule of consensus/voting')).toBe(warns);
+  expect(code).toBe(0);
+});
+
+slow('the warning hides no violation', async () => {
+  const { code, text } = await run(nodesThat('shown.decisions.push(host.id);'));
+  expect(text).toContain('✗ consensus/agreement');
+  expect(code).toBe(1);
+});
+
+slow.each([
+  ['promise: 0, accepted: 1', /promised is missing.*accepted is 1.*rename promise to promised/],
+  ['promised: 0, accepted: [], quorom: 2', /rename quorom to quorum/],
+  ['promised: 0, accepted: [{ n: 1, value: 1 }]', /expected { ballot, value }/],
+  ["promised: 1, accepted: [{ ballot: [1, 'n1'], value: 1 }]", /the same form as promised/],
+  ['promised: 0, accepted: [], electorates: [[0, 1]]', /expected lists of nodes/],
+])('named, { %s } is a mistake', async (fields, problem) => {
+  const { code, text } = await run(nodesThat('', fields), NAMED);
+  expect(unfolded(text)).toMatch(problem);
+  expect(code).toBe(2);
+});
+
+slow('a named check that has counted no votes is inconclusive', async () => {
+  const { code, text } = await search(nodesThat(''), NAMED, ['-n2']);
+  expect(unfolded(text)).toContain('no run tested consensus/voting');
+  expect(code).toBe(3);
+});
+
+slow('a pass with only decisions says what the votes would add', async () => {
+  const { text } = await search(nodesThat('shown.decisions.push(1);', ''), {}, ['-n2']);
+  expect(unfolded(text)).toContain('observe `promised` and `accepted`');
+});
+
+slow("a user's protocol that stores no vote fails", async () => {
+  const votes = 'promised: state.promised, accepted: [state.vote], decisions: [state.decided]';
+  const right = quoted('paxos.ts').replace('...progress', `...progress, ${votes}`);
+  const wrong = right.replace("['promised', 'vote']", "['promised']");
+  const restart = 'faults: [{ at: 2s, crash: [n1, n2, n3], for: 1s }]\nduration: 4s\n';
+  async function ran(name: string, code: string, more: string): Promise<string> {
+    const file = writeProject(folder, name, code, restart + more);
+    const flags = ['--set', 'bounds={}', '--no-html', '--out', `${file}.msgpack`];
+    const { out, err } = await cli(['run', file, ...flags]);
+    return unfolded(out + err);
+  }
+  const named = 'invariants: [consensus/voting]';
+  expect(await ran('right', right, named)).toMatch(/✓.*consensus\/voting/);
+  expect(await ran('named', wrong, named)).toContain('✗ consensus/voting');
+  expect(await ran('unasked', wrong, '')).toContain('broke a rule of consensus/voting');
+});
