@@ -20,6 +20,9 @@ export function forgetting(step: Step, lost: Commitment): Finding {
   const what = `${kind} of ${ballotText(ballot)}${place}`;
   const held = `${isStart ? 'restarts with' : 'holds'} ${ballotText(heldBy(now, lost))}${place}`;
   const facts = [factOf(step, node, `gives its ${what}`, event), factOf(step, node, held)];
+  if (now.compacted === undefined && step.before.decisions.has(position)) {
+    facts.push({ text: 'if a stored snapshot covers that position, observe `compacted`' });
+  }
   return { key: `${kind} forgotten`, message: `${world.nodeIds[node]} forgets its ${what}`, facts };
 }
 
@@ -77,5 +80,5 @@ function mayHaveClosed({ world, ledger, before, now, isStart }: Step, position: 
     return !isRolledBack && ledger.mayBeChosen(world, position, held.key);
   }
   if (now.compacted !== undefined || !ledger.mayBeChosen(world, position)) return false;
-  return !isStart || old === undefined || before.decisions.has(position);
+  return !isStart || old === undefined;
 }

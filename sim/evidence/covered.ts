@@ -25,6 +25,8 @@ export interface Covered {
   readonly decidedRuns?: number;
   /** In how many of them it did so after a change of leader; absent if no node ever led. */
   readonly decidedAfterLeaderChangeRuns?: number;
+  /** Nodes show decisions, but no votes for `consensus/voting`; otherwise absent. */
+  readonly withoutVotes?: true;
   /** How many named functions the files of a class have; absent for other subjects. */
   readonly functions?: number;
   /** Those of them that no run called. */
@@ -105,6 +107,9 @@ export function requestsText(requests: Readonly<Record<string, number>>): string
 }
 
 export const NO_REPLY_CHECKED = 'no workload.clients, so no reply was checked';
+const NO_VOTE_CHECKED =
+  'no vote was checked: in a Paxos or PBFT, observe `promised` and `accepted` and name ' +
+  'consensus/voting, to catch a lost promise or an unsafe vote before nodes disagree';
 
 /** The line of a pass: `200 runs, 68m of virtual time; faults: 473 crashes, 35 partitions` */
 export function coveredText(covered: Covered): string {
@@ -130,6 +135,7 @@ export function coveredText(covered: Covered): string {
         'which is right only for single-decree consensus',
     engines?.join(', '),
     untested.length > 0 && `untested: ${untested.join(', ')}`,
+    covered.withoutVotes && NO_VOTE_CHECKED,
     functionsText(covered),
     handlersText(covered),
     newStates === true && 'the last runs still found new states',

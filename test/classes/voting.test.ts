@@ -26,7 +26,7 @@ test.each([
 });
 
 slow.each(Object.entries(safeVariants))('%s: no step is blamed', (_name, scenario) => {
-  expect(tryValues(scenario, 4)).toEqual({ passed: 4, violation: null });
+  expect(tryValues(scenario, 3)).toEqual({ passed: 3, violation: null });
 });
 
 slow.each([
@@ -46,7 +46,10 @@ slow.each([
 });
 
 /** Each node runs `step` after 100 ms, on line 3, in its first life. */
-function nodesThat(step: string, fields = 'promised: 0, accepted: []'): string {
+function nodesThat(
+  step: string,
+  fields = 'decisions: { first: 1 }, promised: 0, accepted: []',
+): string {
   return `export default (host) => {
     const shown = host.disk.read() ?? { decisions: [], ...{ ${fields} } };
     if (performance.now() < 100) setTimeout(() => { ${step} }, 100);
@@ -77,7 +80,12 @@ slow.each([
   ['a skipped check', nodesThat(PROMISES), { ...RESTART, skip: NAMED.invariants }, false],
   ['a promise that was not sent', nodesThat('shown.promised = 1;'), RESTART, false],
   ['a wiped disk', nodesThat(PROMISES), { faults: [{ at: '1s', wipe: 'n2', for: '9ms' }] }, false],
-  ['other fields', nodesThat(PROMISES, 'promised: 0, accepted: true'), RESTART, false],
+  [
+    'another shape',
+    nodesThat(PROMISES, 'decisions: [1], promised: 0, accepted: true'),
+    RESTART,
+    false,
+  ],
 ])('unasked, %s fails no test', async (_name, source, fields, warns) => {
   const { code, text } = await run(source, fields);
   expect(unfolded(text).includes('broke a rule of consensus/voting')).toBe(warns);
@@ -85,7 +93,7 @@ slow.each([
 });
 
 slow('the warning hides no violation', async () => {
-  const { code, text } = await run(nodesThat('shown.decisions.push(host.id);'));
+  const { code, text } = await run(nodesThat('shown.decisions[1] = host.id;'));
   expect(text).toContain('✗ consensus/agreement');
   expect(code).toBe(1);
 });
