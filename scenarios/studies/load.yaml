@@ -9,7 +9,7 @@ network_assumptions: { latency_ms: 0.5, fifo: true }
 workload:
   clients: 20
   operations: { kind: map, keys: 100, hot_keys: 0, hot: 0, reads: 0 }
-  arrivals: { kind: poisson, per_second: 50 }
+  arrivals: { kind: poisson, per_second: 50, queue: shared }
 retry: { attempt_timeout_ms: 1000 }
 duration: 10s
 seed: 1

@@ -88,7 +88,7 @@ export { cutWrites } from './network/cut.ts';
 export type { CutWrite, WriteInFlight } from './network/kernel.ts';
 export { retransmit, Transport } from './network/transport.ts';
 export { forkClients } from './nodes/clients.ts';
-export type { ClientsConfig, HistorySink, Workload } from './nodes/clients.ts';
+export type { ClientsConfig, HistorySink, Queueing, Workload } from './nodes/clients.ts';
 export { Clock } from './nodes/clock.ts';
 export type {
   ErrorAnswer,

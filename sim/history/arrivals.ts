@@ -1,33 +1,40 @@
 /** When clients start operations: after the previous response, or at a given rate. */
-import { hashPlain } from '../engine/index.ts';
+import { hashPlain, type Queueing } from '../engine/index.ts';
 import type { Choose } from './workloads/operations.ts';
 
 /**
  * `closed`: a client pauses between a response and its next operation. The other two are open
  * loops: `perSecond` operations arrive over all clients, regardless of responses. Each arrival
  * belongs to one client (at a fixed rate, arrival k to client k mod clients) and waits while that
- * client is busy.
+ * client is busy. With `isShared`, a client that becomes free takes the next arrival instead.
  */
 export type ArrivalsConfig =
   | { readonly kind: 'closed'; readonly pauseMinMs: number; readonly pauseMaxMs: number }
-  | { readonly kind: 'fixed-rate'; readonly perSecond: number }
-  | { readonly kind: 'poisson'; readonly perSecond: number };
+  | ({ readonly kind: 'fixed-rate' } & Rate)
+  | ({ readonly kind: 'poisson' } & Rate);
+
+type Rate = { readonly perSecond: number; readonly isShared?: boolean };
+type OpenConfig = Exclude<ArrivalsConfig, { kind: 'closed' }>;
 
 export interface Arrivals {
   /** Microseconds until the client's next operation. `done` counts its finished operations. */
   pauseUs(client: number, done: number, choose: Choose, nowUs: number): number;
   /** In an open loop, when that operation arrives. */
   arrivalUs?(client: number, done: number): number;
+  queueing?(): Queueing;
   hash(lane: number): number;
   fork(): Arrivals;
 }
 
-export function createArrivals(config: ArrivalsConfig, clients: number): Arrivals {
-  if (config.kind === 'poisson') return new PoissonArrivals(config.perSecond, clients);
+/** `limit` is the number of operations of each client. */
+export function createArrivals(
+  config: ArrivalsConfig,
+  clients: number,
+  limit = Infinity,
+): Arrivals {
+  if (config.kind !== 'closed') return new OpenArrivals(config, clients, limit);
   const arrivals: Arrivals = {
-    ...(config.kind === 'closed'
-      ? { pauseUs: closed(config) }
-      : fixedRate(config.perSecond, clients)),
+    pauseUs: closed(config),
     hash: () => 0,
     fork: () => arrivals,
   };
@@ -40,45 +47,71 @@ function closed({ pauseMinMs, pauseMaxMs }: Extract<ArrivalsConfig, { kind: 'clo
   return (_client: number, _done: number, choose: Choose) => least + choose(range + 1);
 }
 
-function fixedRate(perSecond: number, clients: number): Pick<Arrivals, 'pauseUs' | 'arrivalUs'> {
-  const arrivalUs = (client: number, done: number): number =>
-    Math.floor(((done * clients + client) * 1_000_000) / perSecond);
-  return {
-    arrivalUs,
-    pauseUs: (client, done, _choose, nowUs) => Math.max(0, arrivalUs(client, done) - nowUs),
-  };
-}
-
-/** One independent Poisson process per client. Their sum is a Poisson process of the full rate. */
-class PoissonArrivals implements Arrivals {
-  private readonly clients: number;
-  private readonly perSecond: number;
+class OpenArrivals implements Arrivals {
+  private readonly config: OpenConfig;
+  private readonly limit: number;
   /** When each client's latest arrival was due, in microseconds. */
   private due: number[];
+  /** The latest shared Poisson arrival. Whole microseconds would distort a high rate. */
+  private latestNs = 0;
+  /** By client, whether it has worked off the arrivals of the start-up. */
+  private hasCaughtUp: boolean[] = [];
+  private counts = { arrivals: 0, needlessWaits: 0 };
 
-  constructor(perSecond: number, clients: number, due = new Array<number>(clients).fill(0)) {
-    this.perSecond = perSecond;
-    this.clients = clients;
-    this.due = due;
+  constructor(config: OpenConfig, clients: number, limit: number) {
+    this.config = config;
+    this.limit = limit;
+    this.due = new Array<number>(clients).fill(0);
   }
 
-  pauseUs(client: number, _done: number, choose: Choose, nowUs: number): number {
-    const meanUs = Math.floor((this.clients * 1_000_000) / this.perSecond);
-    const due = (this.due[client] as number) + exponential(meanUs, choose);
+  pauseUs(client: number, done: number, choose: Choose, nowUs: number): number {
+    // A client that has finished must leave the next arrival to the others.
+    if (this.config.isShared && done >= this.limit) return 0;
+    const due = this.nextUs(client, done, choose);
     this.due[client] = due;
+    this.counts.arrivals++;
+    if (due >= nowUs) this.hasCaughtUp[client] = done > 0;
+    else if (this.hasCaughtUp[client] && this.due.some((other) => other > nowUs))
+      this.counts.needlessWaits++;
     return Math.max(0, due - nowUs);
+  }
+
+  private nextUs(client: number, done: number, choose: Choose): number {
+    const { kind, perSecond, isShared } = this.config;
+    const clients = this.due.length;
+    if (kind === 'fixed-rate') {
+      const nth = isShared ? this.counts.arrivals : done * clients + client;
+      return Math.floor((nth * 1_000_000) / perSecond);
+    }
+    if (isShared) {
+      this.latestNs += exponential(Math.floor(1e9 / perSecond), choose);
+      return Math.floor(this.latestNs / 1000);
+    }
+    // The sum of the clients' independent processes is a Poisson process of the full rate.
+    const meanUs = Math.floor((clients * 1_000_000) / perSecond);
+    return this.arrivalUs(client) + exponential(meanUs, choose);
   }
 
   arrivalUs(client: number): number {
     return this.due[client] as number;
   }
 
-  hash(lane: number): number {
-    return hashPlain(lane, this.due);
+  queueing(): Queueing {
+    return { isShared: this.config.isShared === true, ...this.counts };
   }
 
-  fork(): PoissonArrivals {
-    return new PoissonArrivals(this.perSecond, this.clients, this.due.slice());
+  /** At a fixed rate, the next arrivals follow from the clients' numbers of operations. */
+  hash(lane: number): number {
+    return this.config.kind === 'fixed-rate' ? 0 : hashPlain(lane, this.due);
+  }
+
+  fork(): OpenArrivals {
+    const copy = new OpenArrivals(this.config, 0, this.limit);
+    copy.due = this.due.slice();
+    copy.latestNs = this.latestNs;
+    copy.hasCaughtUp = this.hasCaughtUp.slice();
+    copy.counts = { ...this.counts };
+    return copy;
   }
 }
 

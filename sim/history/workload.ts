@@ -1,5 +1,11 @@
 /** A workload: the operations that clients issue, and when they issue them. */
-import { mix, type Command, type Completion, type Workload } from '../engine/index.ts';
+import {
+  mix,
+  type Command,
+  type Completion,
+  type Queueing,
+  type Workload,
+} from '../engine/index.ts';
 import { createArrivals, type Arrivals, type ArrivalsConfig } from './arrivals.ts';
 import { appendOperations, type AppendConfig } from './workloads/append.ts';
 import { bankOperations, type BankConfig } from './workloads/bank.ts';
@@ -30,7 +36,7 @@ export type WorkloadConfig = {
 
 export function createWorkload(config: WorkloadConfig): Workload {
   const { clients, limit, updates, finalReads } = config;
-  const arrivals = createArrivals(config.arrivals, clients);
+  const arrivals = createArrivals(config.arrivals, clients, limit ?? Infinity);
   const mixed = createOperations(config.operations, clients);
   const reads = createOperations({ ...config.operations, readPercent: 100 }, clients);
   const last = { operation: limit ?? Infinity, update: updates ?? Infinity, finalReads };
@@ -106,6 +112,10 @@ class MixedWorkload implements Workload {
 
   arrivalUs(client: number, sequence: number): number | undefined {
     return this.arrivals.arrivalUs?.(client, sequence);
+  }
+
+  queueing(): Queueing | undefined {
+    return this.arrivals.queueing?.();
   }
 
   ended(client: number, command: Command, completion: Completion): void {

@@ -123,7 +123,7 @@ export { isWideEntry, mayBeEntryFor } from './wide-entry.ts';
 export { knownEntriesOf } from './known.ts';
 export { knownFailures } from './schema/known.ts';
 export { cutTextWarnings } from './check/cut-texts.ts';
-export { defaultAttemptMs } from './prepare/clients.ts';
+export { attemptTimeoutMs, defaultAttemptMs } from './prepare/clients.ts';
 export { DEFAULT_CLIENTS } from './plain-run.ts';
 export { RunLog } from './run-log.ts';
 export { strictValue } from './schema/strict.ts';

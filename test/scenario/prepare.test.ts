@@ -55,6 +55,11 @@ test("a scenario's options override those of its mutants, which override the def
   expect(raftOptions(`${cluster}options: { check_quorum: false }\n`).checkQuorum).toBe(false);
 });
 
+test('a repeated name is one region', () => {
+  const { world } = prepared(`${head}cluster_config: { nodes: 4, regions: [eu, eu, us, eu] }\n`);
+  expect(world.network).toMatchObject({ regions: [0, 0, 1, 0], regionNames: ['eu', 'us'] });
+});
+
 test('nodes and clients are assigned to regions round-robin; latencies are symmetric', () => {
   const { world } = prepared(
     `${head}cluster_config: { nodes: 3, regions: [eu, us] }\n` +

@@ -32,11 +32,21 @@ export interface Workload {
   ): number;
   /** In an open loop, when the operation arrives that the last `pauseUs` has planned. */
   arrivalUs?(client: number, sequence: number): number | undefined;
+  /** In an open loop, how the arrivals have waited so far. */
+  queueing?(): Queueing | undefined;
   /** Reports the result of an operation, for workloads that react to it. */
   ended?(client: number, command: Command, completion: Completion): void;
   /** A 32-bit hash of its state, if it has any. */
   hash?(lane: number): number;
   fork(): Workload;
+}
+
+export interface Queueing {
+  /** Whether all clients take their arrivals from one queue. */
+  readonly isShared: boolean;
+  readonly arrivals: number;
+  /** The arrivals after the start-up that waited for their client while another was idle. */
+  readonly needlessWaits: number;
 }
 
 /** Records what clients see. */

@@ -25,6 +25,8 @@ export type PlainKind =
   | 'backlog'
   /** Once for each microsecond that it was behind. */
   | 'backlog-us'
+  /** Many arrivals waited for their own client while another was idle. */
+  | 'needless-waits'
   /** A program was still within its grace period. */
   | 'stopping'
   /** A workload that judges its own runs reached a result. */

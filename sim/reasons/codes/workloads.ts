@@ -26,6 +26,14 @@ export const workloadRows = {
     isGap: false,
     since: '0.10.0',
   },
+  'queue-not-shared': {
+    message: [
+      'operations waited for their own client while others were idle, which adds to the latency;',
+      'add `queue: shared` to workload.arrivals',
+    ],
+    isGap: false,
+    since: '0.11.0',
+  },
   'no-command': {
     message: ['{machine} got no command;', 'add workload: { clients: 3 }'],
     isGap: true,

@@ -284,11 +284,6 @@ function checkKnown(
 
 function checkRegions(sections: Sections, names: Names): Located[] {
   const { regions } = names;
-  const twice = regions.flatMap((region, i) =>
-    regions.indexOf(region) < i
-      ? [at(['cluster_config', 'regions', i], `the region "${region}" is listed twice`)]
-      : [],
-  );
   const tooMany =
     regions.length > names.nodes
       ? [
@@ -304,7 +299,7 @@ function checkRegions(sections: Sections, names: Names): Located[] {
     ...named(from, [...path, from]),
     ...Object.keys(row).flatMap((to) => named(to, [...path, from, to])),
   ]);
-  return [...twice, ...tooMany, ...unknown];
+  return [...tooMany, ...unknown];
 
   function named(region: string, where: Path): Located[] {
     const message = regionProblem(region, regions);

@@ -116,7 +116,8 @@ function keyChoice(config: { keys: number; hot_keys: number; hot: number }) {
 }
 
 function arrivalsOf(config: WorkloadConfig['arrivals']): ArrivalsConfig {
-  if (config.kind !== 'closed') return { kind: config.kind, perSecond: config.per_second };
+  if (config.kind !== 'closed')
+    return { kind: config.kind, perSecond: config.per_second, isShared: config.queue === 'shared' };
   const { kind, pause_min: least, pause_max: most } = config;
   return { kind, pauseMinMs: least / 1000, pauseMaxMs: Math.max(least, most) / 1000 };
 }

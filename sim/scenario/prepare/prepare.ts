@@ -191,12 +191,14 @@ export function networkOf(scenario: Scenario): NetworkConfig {
   const matrix = network.region_latency_ms ?? {};
   const between = (from: string, to: string) =>
     Math.round((matrix[from]?.[to] ?? matrix[to]?.[from] ?? network.latency_ms) * 1000);
-  const inTurn = (count: number) => Array.from({ length: count }, (_, i) => i % regions.length);
+  const names = [...new Set(regions)];
+  const inTurn = (count: number) =>
+    Array.from({ length: count }, (_, i) => names.indexOf(regions[i % regions.length] as string));
   return {
     ...config,
     regions: [...inTurn(cluster.nodes), ...inTurn(workload?.clients ?? 0)],
-    regionLatencyUs: regions.map((from) => regions.map((to) => between(from, to))),
-    regionNames: regions,
+    regionLatencyUs: names.map((from) => names.map((to) => between(from, to))),
+    regionNames: names,
   };
 }
 

@@ -96,6 +96,17 @@ const operations = z.discriminatedUnion(
   { error: `expected a kind of operations: ${operationKinds.join(', ')}` },
 );
 
+const openLoop = {
+  per_second: z.number().positive().max(1_000_000).describe('The total rate of all clients.'),
+  queue: z
+    .enum(['per-client', 'shared'])
+    .optional()
+    .describe(
+      'With `shared`, an arrival waits only if all clients are busy. By default it belongs to ' +
+        'one client, and waits for that one.',
+    ),
+};
+
 const arrivals = z.discriminatedUnion(
   'kind',
   [
@@ -109,13 +120,13 @@ const arrivals = z.discriminatedUnion(
     z
       .strictObject({
         kind: z.literal('fixed-rate').describe('Evenly spaced.'),
-        per_second: z.number().positive().max(1_000_000).describe('The total rate of all clients.'),
+        ...openLoop,
       })
       .describe('Open loop: operations begin at fixed times, regardless of responses.'),
     z
       .strictObject({
         kind: z.literal('poisson').describe('At random times.'),
-        per_second: z.number().positive().max(1_000_000).describe('The total rate of all clients.'),
+        ...openLoop,
       })
       .describe('Open loop: operations begin at random times, with a given mean rate.'),
   ],

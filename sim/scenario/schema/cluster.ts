@@ -19,7 +19,8 @@ export const clusterConfig = z
       .optional()
       .describe(
         'Regions. Nodes and clients are assigned round-robin: with [eu, us], n1 is in eu, n2 in ' +
-          'us, n3 in eu.',
+          'us, n3 in eu. A name may repeat, as in [eu, eu, eu, us, ap]. The advisor, and a file ' +
+          'that it completes, count each name once.',
       ),
     message_cost_ms: z
       .number()

@@ -42,7 +42,7 @@ export function nodeProblem(name: string, names: Names): string | null {
 export function regionProblem(region: string, regions: readonly string[]): string | null {
   if (regions.includes(region)) return null;
   if (regions.length === 0) return `there is no region "${region}": cluster_config has no regions`;
-  return `there is no region "${region}"${hint(region, regions, 'regions')}`;
+  return `there is no region "${region}"${hint(region, [...new Set(regions)], 'regions')}`;
 }
 
 /** Null when the name is a node or a client. */

@@ -43,7 +43,7 @@ export const retryConfig = z
       .optional()
       .describe(
         'How long a client waits for a response before the attempt counts as TIMEOUT, in ' +
-          'milliseconds. Default: derived from the latency.',
+          'milliseconds. Default: 1000, or 20 times the largest latency if that is more.',
       ),
     avoid_ms: z
       .int()

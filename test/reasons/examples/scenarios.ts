@@ -33,6 +33,10 @@ const withKept = (text: string) =>
   );
 
 export const ofScenarios: Examples = {
+  'queue-not-shared': run({
+    ...RAFT,
+    workload: { clients: 10, arrivals: { kind: 'poisson', per_second: 60 } },
+  }),
   'workload-backlog': run({
     ...RAFT,
     workload: { arrivals: { kind: 'fixed-rate', per_second: 100 } },

@@ -110,6 +110,7 @@ function withCommands(world: WorldConfig, generate: NextCommand): WorldConfig {
       pace.next(client, sequence, () => 0) === null ? null : generate(client, choose),
     pauseUs: (...given) => pace.pauseUs(...given),
     arrivalUs: (...given) => pace.arrivalUs?.(...given),
+    queueing: () => pace.queueing?.(),
     hash: (lane) => pace.hash?.(lane) ?? 0,
     fork: () => own(pace.fork()),
   });
