@@ -12,9 +12,13 @@ interface Electorate {
  * Returns a test for whether a set of node indices has a quorum in every voter group that any node
  * knows, because the current configuration is not known here. By default all nodes form one group
  * and a quorum is a majority. If only some nodes may lead, the set must include one.
+ * With `asked`, only the groups count that those nodes know.
  */
-export function decidersOf(world: World): (nodes: readonly number[]) => boolean {
-  const electorates = electoratesOf(world);
+export function decidersOf(
+  world: World,
+  asked: Iterable<number> = world.nodes.keys(),
+): (nodes: readonly number[]) => boolean {
+  const electorates = electoratesOf(world, asked);
   return (nodes) =>
     electorates.every(({ voters, quorum }) => {
       const inside = voters.filter((index) => nodes.includes(index));
@@ -22,9 +26,9 @@ export function decidersOf(world: World): (nodes: readonly number[]) => boolean 
     });
 }
 
-function electoratesOf(world: World): readonly Electorate[] {
+function electoratesOf(world: World, asked: Iterable<number>): readonly Electorate[] {
   const found = new Map<readonly string[], number>();
-  for (const { index } of world.nodes) {
+  for (const index of asked) {
     const seen = observe(world, index);
     if (seen === null) continue;
     for (const group of seen.electorates ?? [world.nodeIds]) {

@@ -133,6 +133,11 @@ const benches: Readonly<Record<string, Bench>> = {
     what: 'how the work grows with the number of workers',
     run: async () => (await import('./scaling.ts')).scalingBench(),
   },
+  intervals: {
+    what: "how often a study's 95 % intervals hold the true value, at ten runs",
+    onRequest: true,
+    run: async () => (await import('./intervals.ts')).intervalsBench(),
+  },
   study: {
     what: 'the memory of a long study, and with --against the processor time of its figures',
     onRequest: true,

@@ -9,6 +9,7 @@ import {
   Meter,
   Pool,
 } from '../../sim/trace/metrics/index.ts';
+import { slow } from '../helpers/slow.ts';
 import { measured, prepared, RAFT, samples } from './measured.ts';
 
 function atRate(per_second: number, clients: number, kind = 'fixed-rate'): object {
@@ -46,6 +47,65 @@ test('a leader without a successor is counted, unless it is back in time', () =>
   const after = (fault: object) => measured({ ...RAFT, faults: [{ at: '1950ms', ...fault }] });
   expect(after({ crash: '{leader}' })).toMatchObject({ newLeaderMs: [], leaderless: 1 });
   expect(after({ pause: '{leader}', for: '10ms' }).leaderless).toBe(0);
+});
+
+const LED_BY_N1 = {
+  ...atRate(20, 2),
+  cluster_config: { nodes: 5 },
+  schedule: ['expire n1 election'],
+};
+const THREE = ['n3', 'n4', 'n5'];
+
+// Each row has the failovers' lengths, in whole seconds.
+slow.each([
+  ['a follower that deposes the leader', {}, { isolate: 'n3', for: '1s' }, [0]],
+  ['the same with PreVote', { options: { pre_vote: true } }, { isolate: 'n3', for: '1s' }, []],
+  ['a crashed majority', {}, { crash: THREE, for: '1s' }, [1]],
+  [
+    'lost nodes that are no members',
+    { options: { members: ['n1', 'n2'] } },
+    { isolate: THREE },
+    [],
+  ],
+  [
+    'a primary that restarts and catches up',
+    { protocol: 'pbft', schedule: undefined },
+    { crash: ['n1', 'n2', 'n3'], for: '2s' },
+    [2],
+  ],
+  [
+    'a leader that keeps its smaller quorum',
+    {
+      protocol: 'multi-paxos',
+      schedule: undefined,
+      options: { prepare_quorum: 4, accept_quorum: 2, proposers: ['n1'] },
+    },
+    { crash: THREE },
+    [],
+  ],
+])('failovers: %s', (_, keys, fault, seconds) => {
+  const run = measured({ ...LED_BY_N1, ...keys, faults: [{ at: '500ms', ...fault }] });
+  expect(run.newLeaderMs.map((ms) => Math.floor(ms / 1000))).toEqual(seconds);
+  expect(run.leaderless).toBe(0);
+});
+
+test('a short wait is an outage if it spans a failover', () => {
+  const after = (pause: string) =>
+    measured({ ...LED_BY_N1, faults: [{ at: '500ms', pause, for: '100ms' }], duration: '1s' });
+  expect(after('n1').availability).toBeLessThan(0.92);
+  expect(after('n2').availability).toBe(1);
+});
+
+slow.each(['fixed-rate', 'poisson'])('shared %s arrivals wait beside no idle client', (kind) => {
+  const queueingOf = (queue: string) => {
+    const workload = { clients: 8, arrivals: { kind, per_second: 60, queue } };
+    const { run } = measured({ ...LED_BY_N1, faults: [{ at: '500ms', crash: 'n1' }], workload });
+    return run.world.clientsConfig?.workload.queueing?.();
+  };
+  expect(queueingOf('per-client')?.needlessWaits).toBeGreaterThan(10);
+  const { needlessWaits, arrivals = 0 } = queueingOf('shared') ?? {};
+  expect(needlessWaits).toBe(0);
+  expect(Math.abs(arrivals / 180 - 1)).toBeLessThan(0.25);
 });
 
 test('each group has its own elections', () => {
@@ -110,13 +170,43 @@ test("a percentile's interval is that of the runs, however many operations each 
   expect(Math.abs((pool.estimate(0.5)?.high ?? 0) - 26.5)).toBeLessThan(1.5);
 });
 
+function meanOf(values: readonly number[]): Mean {
+  const mean = new Mean();
+  for (const value of values) mean.add(value);
+  return mean;
+}
+
+test("a mean's interval is wider on the side of its tail", () => {
+  // The standard error is 1, and so is the skewness of the mean.
+  expect(meanOf([10, 10, 10, 10, 15]).margins()).toEqual([
+    expect.closeTo(2.776),
+    expect.closeTo(4.223),
+  ]);
+});
+
+test('runs that cannot show how a figure varies give no interval', () => {
+  const pool = new Pool();
+  for (const run of [1, 2, 3]) pool.add(distributionOf([run, 10 * run]));
+  expect(pool.estimate(0.5)?.low).toBe(1);
+  expect(pool.estimate(0.99)?.low).toBeNull();
+  expect(meanOf([1, 1, 1]).estimate()?.low).toBeNull();
+  expect(meanOf([1, 2, 3]).estimate({ hasLongTail: true })?.low).toBeNull();
+});
+
+test.each([
+  [52.4, 48.1, 310, '52 (48–310)'],
+  [199, 0, 2729, '200 (0–2700)'],
+  [0.5, 0, 6.853, '0.5 (0.0–6.9)'],
+  [700, 40, 1650, '700 (40–1650)'],
+])('%f from %f to %f is printed as %s', (value, low, high, text) => {
+  expect(estimateText({ value, low, high, runs: 3 })).toBe(text);
+});
+
 test.each([
   [89.123, 2.2, '89 ±2'],
   [89.123, 1.44, '89.1 ±1.4'],
   [1234, 310, '1200 ±300'],
   [100, 0, '100 ±0'],
-  [199, 2530, '200 ±2500'],
-  [0.5, 6.353, '0.5 ±6.4'],
 ])('%f within %f is printed as %s', (value, half, text) => {
   expect(estimateText({ value, low: value - half, high: value + half, runs: 3 })).toBe(text);
 });

@@ -8,8 +8,12 @@ import { measured, prepared, RAFT, sum, traceOf } from './measured.ts';
 const LAN = { network_assumptions: { latency_ms: 0.05, shape: 'fixed' }, disk: { sync_ms: 0 } };
 const operations = { kind: 'map', keys: 1000, hot_keys: 0 };
 
-slow.each([0.3, 0.6])('at a utilization of %f, requests wait as in an M/D/1 queue', (load) => {
-  const arrivals = { kind: 'poisson', per_second: 1000 * load };
+slow.each([
+  [0.3, 'per-client'],
+  [0.6, 'per-client'],
+  [0.6, 'shared'],
+])('at a utilization of %f, %s arrivals wait as in an M/D/1 queue', (load, queue) => {
+  const arrivals = { kind: 'poisson', per_second: 1000 * load, queue };
   const { latencies } = measured({
     ...RAFT,
     ...LAN,

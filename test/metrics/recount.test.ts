@@ -78,9 +78,11 @@ function recountElections(events: readonly TraceEvent[]) {
     ({ at, logs = [] }) =>
       at > FAULT_US && logs.some(({ event }) => event.event === 'leader_elected'),
   );
+  // Without a successor, the old leader has its quorum again when the partition ends.
+  const end = successor ?? events.find(({ fault }) => fault?.kind === 'end');
   return {
     results: [won.length, lost.length - split.length, split.length],
-    newLeaderMs: successor === undefined ? [] : [(successor.at - FAULT_US) / 1000],
+    newLeaderMs: end === undefined ? [] : [(end.at - FAULT_US) / 1000],
   };
 }
 

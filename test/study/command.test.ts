@@ -74,6 +74,29 @@ slow('a violation names its point and seed, which reproduce it with a trace', as
   expect(existsSync(trace)).toBe(true);
 });
 
+slow('with --json, a failing point has its command on standard error', async () => {
+  const flags = '--set expect=holds --set shows=null --set options.reads=log,local --runs 1 --json';
+  const { err } = await cli(['scenarios/raft/stale-read.yaml', '--no-trace', ...flags.split(' ')]);
+  expect(err.match(/Reproduce .*/g)).toEqual([expect.stringMatching(/--seed 1 .*reads=local$/)]);
+});
+
+slow(
+  "the notes have the clients' timeout with faults, and an outage's differing length",
+  async () => {
+    const faulty = { ...exact, faults: [{ at: '800ms', crash: 'n2' }] };
+    const { notes } = await studyJson(faulty, '--set network_assumptions.latency_ms=5,10 --runs 1');
+    expect(notes.join()).toMatch(/time out after 1000 ms.*outage after 150 to 200 ms/);
+    expect((await studyJson(exact, `${SIZES} --runs 1`)).notes.join()).not.toContain('outage');
+  },
+);
+
+slow('runs that random faults have spared give no interval', async () => {
+  const flags = '--set network_assumptions.partition_probability=0,0.001 --runs 3';
+  const { points } = await studyJson({ ...exact, duration: '2s' }, flags);
+  const lows = points.map(({ figures }) => figures['ops_per_second']?.low);
+  expect(lows).toEqual([expect.any(Number), null]);
+});
+
 slow('defaults that differ between points are named', async () => {
   const plain = { protocol: 'raft', cluster_config: { nodes: 3 } };
   const flags = '--set network_assumptions.latency_ms=50,100 --runs 1';

@@ -38,16 +38,16 @@ function figures(of: Figures) {
     intervals: {
       p50: intervalOf(of.p50Ms),
       p99: intervalOf(of.p99Ms),
-      availability: intervalOf(of.availability, 1),
+      availability: intervalOf(of.availability),
       messages_per_operation: intervalOf(of.messagesPerOperation),
     },
   };
 }
 
-function intervalOf(estimate: Estimate | null, most = Infinity): number[] | null {
+function intervalOf(estimate: Estimate | null): number[] | null {
   const { low = null, high = null } = estimate ?? {};
   if (low === null || high === null) return null;
-  return [digits(Math.max(0, low), 5), digits(Math.min(most, high), 5)];
+  return [digits(low, 5), digits(high, 5)];
 }
 
 function digits(value: number, count: number): number {

@@ -27,7 +27,9 @@ export function simulationText(simulation: AdviceSimulation, session: Session): 
   });
   return [
     `${paint.bold('Simulation')}${paint.dim(head)}`,
-    runs > 1 ? wrap('  ', paint.dim('± gives the 95 % interval over the runs')) : '',
+    runs > 1
+      ? wrap('  ', paint.dim('± and (from–to) give 95 % intervals, where the runs support one'))
+      : '',
     ...remarks.map((remark) => wrap('  ', paint.dim(remark))),
     wrap(`  ${sign(steady.operations > 0, session)} `, 'normal operation on the assumed network'),
     figuresText(steady, session),

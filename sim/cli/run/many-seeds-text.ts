@@ -39,8 +39,8 @@ function isClean({ verdict, unfinished, covered }: Counted): boolean {
 }
 
 function pointText(file: string, counted: Counted, flags: RunFlags, session: Session): string {
-  const { done, violations, verdict, cutShort, unfinished } = counted;
-  const { paint, call } = session;
+  const { done, violations, verdict, unfinished } = counted;
+  const { paint } = session;
   const lines = violations.map(({ invariant, expected, runs, seeds }) => {
     const sign = expected ? paint.good(paint.yes) : paint.bad(paint.no);
     const more = runs > seeds.length ? ', …' : '';
@@ -84,9 +84,20 @@ function pointText(file: string, counted: Counted, flags: RunFlags, session: Ses
       session,
     ),
   );
-  const seed = violations[0]?.seeds[0] ?? cutShort[0];
-  const more = scenarioFlags({ ...flags, set: flagsOf(counted.point) });
-  const again = `${call} ${quoted(file)} --seed ${quoted(seed ?? '')}${more}`;
-  const look = seed === undefined ? '' : `\n  Reproduce  ${again}\n`;
-  return `${lines.join('')}${look}`;
+  const reproduce = reproduceLine(file, counted, flags, session);
+  return `${lines.join('')}${reproduce && `\n${reproduce}`}`;
+}
+
+/** The command that repeats a point's first violating or inconclusive run, if it has one. */
+export function reproduceLine(
+  file: string,
+  { violations, cutShort, point }: Counted,
+  flags: RunFlags,
+  { call }: Session,
+): string {
+  const violation = violations.find(({ expected }) => !expected) ?? violations[0];
+  const seed = violation?.seeds[0] ?? cutShort[0];
+  if (seed === undefined) return '';
+  const more = scenarioFlags({ ...flags, set: flagsOf(point) });
+  return `  Reproduce  ${call} ${quoted(file)} --seed ${quoted(seed)}${more}\n`;
 }

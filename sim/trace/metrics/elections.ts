@@ -1,45 +1,75 @@
 /** The elections of one group of nodes: their results, and the times without a leader. */
+import type { Period } from './service.ts';
 
 export const electionResults = ['success', 'timeout', 'split_vote'] as const;
 export type ElectionResult = (typeof electionResults)[number];
 
+/** A leader is `alone` if it runs and claims to lead, but reaches no quorum. */
+export type Standing = 'leading' | 'alone' | 'gone';
+
 export class Elections {
-  /** The leader of the highest epoch, or -1. One that a fault took stays until its successor. */
+  /** The leader of the highest epoch, or -1. A lost one stays until its successor. */
   leader = -1;
-  /** When a fault took the leader, or null. */
-  lostAtUs: number | null = null;
-  /** For each lost leader, the time until its successor. */
-  readonly newLeaderUs: number[] = [];
-  private ledEpoch = -Infinity;
+  ledEpoch = -Infinity;
+  /** The finished periods without a leader. */
+  readonly failovers: Period[] = [];
+  private lostAtUs: number | null = null;
+  private decidesAlone = false;
+  /** A leader that was gone in this failover may only be catching up. */
+  private wasGone = false;
   private lastEpoch = -Infinity;
-  private lastCandidacyUs = -Infinity;
   private readonly candidates = new Map<number, Set<number>>();
+  /** By node, the epoch for which it last stood. */
+  private readonly stoodFor: number[] = [];
   private readonly won = new Set<number>();
 
-  onCandidate(node: number, epoch: number, nowUs: number): void {
+  /** When the unfinished failover began, or null. */
+  get leaderlessSinceUs(): number | null {
+    return this.decidesAlone ? null : this.lostAtUs;
+  }
+
+  /** Whether the node has stood for a later epoch than the leader's. */
+  isRival(node: number): boolean {
+    return (this.stoodFor[node] ?? -Infinity) > this.ledEpoch;
+  }
+
+  onCandidate(node: number, epoch: number): void {
     this.candidates.set(epoch, (this.candidates.get(epoch) ?? new Set<number>()).add(node));
     this.lastEpoch = Math.max(this.lastEpoch, epoch);
-    this.lastCandidacyUs = nowUs;
+    this.stoodFor[node] = epoch;
   }
 
   onElected(node: number, epoch: number, nowUs: number): void {
     this.won.add(epoch);
     this.lastEpoch = Math.max(this.lastEpoch, epoch);
     if (epoch < this.ledEpoch) return;
-    if (this.lostAtUs !== null) this.newLeaderUs.push(nowUs - this.lostAtUs);
-    this.lostAtUs = null;
+    this.endFailover(this.lostAtUs, nowUs);
     this.leader = node;
     this.ledEpoch = epoch;
   }
 
-  onNotLeading(node: number): void {
-    if (node === this.leader && this.lostAtUs === null) this.leader = -1;
+  onStanding(standing: Standing, nowUs: number): void {
+    if (standing === 'leading') return this.endFailover(this.leaderlessSinceUs, nowUs);
+    if (standing === 'gone' && this.decidesAlone) this.endFailover(null, nowUs);
+    this.wasGone ||= standing === 'gone';
+    // A leader that lasted no time has not ended the last failover.
+    const resumed = this.failovers.at(-1)?.toUs === nowUs ? this.failovers.pop() : undefined;
+    this.lostAtUs ??= resumed?.fromUs ?? nowUs;
   }
 
-  /** A leader that is back before any node has stood for election needs no successor. */
-  afterFault(canLead: boolean, nowUs: number): void {
-    if (!canLead) this.lostAtUs ??= nowUs;
-    else if (this.lastCandidacyUs < (this.lostAtUs ?? 0)) this.lostAtUs = null;
+  /**
+   * The leader has decided something, long after the last fault. If it is alone, it needs fewer
+   * nodes than an election does, as in Flexible Paxos. It then counts as lost only if replaced.
+   */
+  onDecision(): void {
+    if (this.lostAtUs !== null && !this.wasGone) this.decidesAlone = true;
+  }
+
+  private endFailover(fromUs: number | null, toUs: number): void {
+    if (fromUs !== null && fromUs < toUs) this.failovers.push({ fromUs, toUs });
+    this.lostAtUs = null;
+    this.decidesAlone = false;
+    this.wasGone = false;
   }
 
   /**

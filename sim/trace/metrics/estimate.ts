@@ -1,52 +1,80 @@
 /** Intervals of 95 %. The sample is the runs, because the operations of one run are correlated. */
-import { finish, mix } from '../../engine/index.ts';
 import { pooled, quantile, type Distribution } from './distribution.ts';
 
 export interface Estimate {
   readonly value: number;
-  /** Null if only one run has the figure. */
+  /** Null if the runs do not support an interval. */
   readonly low: number | null;
   readonly high: number | null;
   /** The number of runs that have the figure. */
   readonly runs: number;
 }
 
-/** The mean over runs with Student's interval, in constant memory (Welford's method). */
+/** The 97.5th percentile of the normal distribution. */
+const NORMAL = 1.96;
+
+/** With fewer runs, rare and very large values are often all missing, and nothing shows that. */
+const RUNS_FOR_LONG_TAIL = 100;
+
+interface Shape {
+  /** The values are at most 1. */
+  readonly isShare?: boolean | undefined;
+  readonly hasLongTail?: boolean | undefined;
+}
+
+/** The mean over runs, in constant memory (Welford's method). No figure is below 0. */
 export class Mean {
   private runs = 0;
   private mean = 0;
   private squares = 0;
+  private cubes = 0;
 
   /** A run that lacks the figure is not counted. */
   add(value: number | null): void {
     if (value === null) return;
     const distance = value - this.mean;
-    this.runs++;
-    this.mean += distance / this.runs;
-    this.squares += distance * (value - this.mean);
+    const step = distance / ++this.runs;
+    const square = distance * step * (this.runs - 1);
+    this.mean += step;
+    this.cubes += step * (square * (this.runs - 2) - 3 * this.squares);
+    this.squares += square;
   }
 
-  get variance(): number {
-    return this.squares / (this.runs - 1);
+  /**
+   * How far the interval reaches below and above the mean. It is Student's, but on the side of a
+   * long tail it adds the Cornish-Fisher term for the skewness of the mean.
+   */
+  margins(): [below: number, above: number] {
+    const { runs } = this;
+    const variance = this.squares / (runs - 1);
+    const error = Math.sqrt(variance / runs);
+    const factor = studentFactor(runs - 1);
+    const skew =
+      runs > 2 && error > 0 ? this.cubes / ((runs - 1) * (runs - 2) * variance * error) : 0;
+    const wide = (factor + (Math.abs(skew) * (2 * NORMAL * NORMAL + 1)) / 6) * error;
+    return skew > 0 ? [factor * error, wide] : [wide, factor * error];
   }
 
-  estimate(): Estimate | null {
+  estimate({ isShare, hasLongTail }: Shape = {}): Estimate | null {
     const { runs, mean: value } = this;
     if (runs === 0) return null;
-    if (runs === 1) return { value, low: null, high: null, runs };
-    const half = studentFactor(runs - 1) * Math.sqrt(this.variance / runs);
-    return { value, low: value - half, high: value + half, runs };
+    // Runs that agree do not show how far another may differ.
+    const agree = this.squares <= value * value * 1e-18;
+    if (agree || (hasLongTail && runs < RUNS_FOR_LONG_TAIL))
+      return { value, low: null, high: null, runs };
+    const [below, above] = this.margins();
+    const most = isShare ? 1 : Infinity;
+    return { value, low: Math.max(0, value - below), high: Math.min(most, value + above), runs };
   }
 }
 
 /** The 97.5th percentile of Student's distribution: a table, then its series in 1 / degrees. */
 function studentFactor(degrees: number): number {
-  const series = 1.96 + (2.372 + (2.823 + 2.556 / degrees) / degrees) / degrees;
+  const series = NORMAL + (2.372 + (2.823 + 2.556 / degrees) / degrees) / degrees;
   return [12.706, 4.303, 3.182, 2.776, 2.571][degrees - 1] ?? series;
 }
 
 const BATCHES = 40;
-const RESAMPLES = 200;
 
 /** Percentiles of the values of all runs. Runs are dealt into batches, which bounds the memory. */
 export class Pool {
@@ -63,53 +91,88 @@ export class Pool {
     return pooled(this.batches.map((batch) => [...batch]));
   }
 
-  /**
-   * Student's interval with a bootstrap's standard error. The bootstrap's own percentiles would be
-   * too narrow for a few runs.
-   */
+  /** Woodruff's method: the interval of the share of samples below the value, read as times. */
   estimate(share: number): Estimate | null {
     const { runs } = this;
     const all = this.all();
     const value = quantile(all, share);
     if (value === null) return null;
-    if (runs === 1) return { value, low: null, high: null, runs };
-    const { length } = this.batches;
-    const variance = (this.resampledVariance(all, share) * length) / (length - 1);
-    const half = studentFactor(length - 1) * Math.sqrt(variance);
-    return { value, low: Math.max(0, value - half), high: value + half, runs };
+    const total = countUpTo(all, Infinity);
+    // So few samples may all lie below the true value: under 6 for a median, and 368 for a p99.
+    const isTooFew = total * Math.log(share) > Math.log(0.025);
+    if (runs === 1 || isTooFew) return { value, low: null, high: null, runs };
+    const at = (other: number): number => quantile(all, other) as number;
+    const [up, down] = this.marginsAt(value, share, all);
+    // The runs may differ more at the lower end than at the value.
+    const [, further] = this.marginsAt(at(share - down), share, all);
+    const low = at(share - Math.max(down, further));
+    // Beyond the slowest sample, the distribution continues with its last slope.
+    const high = share + up < 1 ? at(share + up) : value + ((at(1) - value) * up) / (1 - share);
+    return { value, low, high, runs };
   }
 
-  private resampledVariance(all: Distribution, share: number): number {
-    const counts = this.batches.map((batch) => all.map(([ms]) => batch.get(ms) ?? 0));
-    const results = new Mean();
-    for (let round = 1; round <= RESAMPLES; round++) {
-      const drawn = counts.map((_, i) => {
-        const random = finish(mix(mix(0, round), i)) >>> 0;
-        return counts[random % counts.length] as number[];
-      });
-      const countAt = (place: number): number =>
-        drawn.reduce((sum, batch) => sum + (batch[place] as number), 0);
-      const resampled: Distribution = all.map(([ms], place) => [ms, countAt(place)]);
-      results.add(quantile(resampled, share));
+  /** The margins of the share of samples up to `ms`: at least those of independent samples. */
+  private marginsAt(ms: number, share: number, all: Distribution): [below: number, above: number] {
+    const total = countUpTo(all, Infinity);
+    const found = countUpTo(all, ms) / total;
+    const excess = new Mean();
+    for (const batch of this.batches) {
+      const own = countUpTo(batch, ms) - found * countUpTo(batch, Infinity);
+      excess.add((own * this.batches.length) / total);
     }
-    return results.variance;
+    const [below, above] = excess.margins();
+    const least = NORMAL * Math.sqrt((share * (1 - share)) / total);
+    return [Math.max(least, below), Math.max(least, above)];
   }
 }
 
+function countUpTo(counts: Iterable<Distribution[number]>, mostMs: number): number {
+  let sum = 0;
+  for (const [ms, count] of counts) if (ms <= mostMs) sum += count;
+  return sum;
+}
+
+const LEAST_RUNS_WITH_FAULTS = 5;
+
+/** Drops the interval if random faults hit too few of the runs to show what they do. */
+export function unlessFaultsAreRare(
+  estimate: Estimate | null,
+  runs: number,
+  spared: number,
+): Estimate | null {
+  const areRare = spared > 0 && runs - spared < LEAST_RUNS_WITH_FAULTS;
+  return estimate !== null && areRare ? { ...estimate, low: null, high: null } : estimate;
+}
+
+/** An interval is lopsided if one side is this many times as long as the other. */
+const LOPSIDED = 1.5;
+
 /**
- * `89 ±2`. The value ends at the interval's first digit, or at its second after a 1. It keeps its
- * own first digit, because a wide interval would otherwise round it to 0.
+ * `89 ±2`, or `52 (48–310)` for a lopsided interval. The value ends at the margin's first digit, or
+ * at its second after a 1. It keeps its own first digit, because a wide interval would otherwise
+ * round it to 0.
  */
 export function estimateText({ value, low, high }: Estimate): string {
   if (low === null || high === null) return figureText(value);
-  const half = Math.max(value - low, high - value);
-  if (half <= Math.abs(value) * 1e-9) return `${figureText(value)} ±0`;
-  const scale = value > 0 ? Math.min(value, half / 2) : half / 2;
-  const exponent = Number(scale.toExponential().split('e')[1]);
+  const longer = Math.max(value - low, high - value);
+  const shorter = Math.min(value - low, high - value);
+  if (longer === 0) return `${figureText(value)} ±0`;
+  const isLopsided = longer > Math.min(value, LOPSIDED * shorter);
+  const scale = isLopsided ? Math.min(low / 3 || Infinity, shorter || longer) : longer / 2;
+  const exponent = Number(
+    Math.min(value || Infinity, scale)
+      .toExponential()
+      .split('e')[1],
+  );
   const unit = Number(`1e${exponent}`);
   const text = (number: number): string =>
     (Math.round(number / unit) * unit).toFixed(Math.max(0, -exponent));
-  return `${text(value)} ±${text(half)}`;
+  return `${text(value)} ${isLopsided ? `(${text(low)}–${text(high)})` : `±${text(longer)}`}`;
+}
+
+/** The estimate of a share, in percent. */
+export function inPercent({ value, low, high, runs }: Estimate): Estimate {
+  return { value: 100 * value, low: low && 100 * low, high: high && 100 * high, runs };
 }
 
 /** Three significant digits, or a whole number. */

@@ -6,7 +6,7 @@ import { electionResults } from './elections.ts';
 import { Leadership } from './leadership.ts';
 import { backlogUs, Operations } from './operations.ts';
 import { lengthOf, perSecond, type Period } from './service.ts';
-import { availabilityOf, latenciesIn, steadyPeriod } from './steady.ts';
+import { availabilityOf, latenciesIn, longestWaitUs, steadyPeriod } from './steady.ts';
 
 /** Counts are of the whole run; rates and latencies leave out the start-up. Null is unknown. */
 export interface RunFigures {
@@ -21,15 +21,21 @@ export interface RunFigures {
   /** How far an open workload ended behind its arrivals. Null if it kept up. */
   readonly backlogMs: number | null;
   readonly availability: number | null;
+  /** A longer wait is an outage even without a failover. */
+  readonly longestWaitMs: number;
   /** Messages between nodes, heartbeats included, for each confirmed operation. */
   readonly messagesPerOp: number | null;
   /** Won or failed. */
   readonly elections: number | null;
   readonly splitVotes: number | null;
-  /** For each leader that a fault took, the time until its successor. */
+  /** The length of each finished period without a leader, after the first fault. */
   readonly newLeaderMs: readonly number[];
-  /** The number of such leaders that had no successor when the run ended. */
+  /** The number of such periods that outlasted the run. */
   readonly leaderless: number;
+  /** Lossy links and Byzantine nodes count as faults. */
+  readonly hadFault: boolean;
+  /** The scenario has random faults, but this run had none. */
+  readonly wasSpared: boolean;
 }
 
 /** Observes one run. Call `figures()` afterwards. */
@@ -44,6 +50,7 @@ export class Meter implements Observer {
   private early: [node: number, event: LogEvent][] | null = [];
   private nodes = 0;
   private messages = 0;
+  private firstInjectedUs = Infinity;
   /** For each confirmed operation, the number of messages until then. */
   private readonly messagesUntil: number[] = [];
 
@@ -66,6 +73,10 @@ export class Meter implements Observer {
     else this.early.push([node, event]);
   }
 
+  onFault(): void {
+    this.firstInjectedUs = Math.min(this.firstInjectedUs, this.world.now);
+  }
+
   onSend({ from, to }: SendRecord): void {
     if (from < this.nodes && to < this.nodes) this.messages++;
   }
@@ -80,10 +91,14 @@ export class Meter implements Observer {
     const { ok, fail, info, open } = operations.outcomes;
     const period = steadyPeriod(operations, world);
     const latencies = latenciesIn(operations, period);
-    const availability = availabilityOf(operations, world);
-    const withoutService = { opsPerSecond: availability === 0 ? 0 : null, messagesPerOp: null };
-    const behindUs = backlogUs(world);
     const { groups } = leadership;
+    const failovers = groups.flatMap((group) => group.failovers);
+    const leaderless = groups.filter((group) => group.leaderlessSinceUs !== null).length;
+    const endsUs = failovers.map(({ toUs }) => toUs).concat(leaderless > 0 ? world.now : []);
+    const availability = availabilityOf(operations, world, endsUs);
+    const withoutService = { opsPerSecond: availability === 0 ? 0 : null, messagesPerOp: null };
+    const calmUs = world.config.randomFaultsUntilUs;
+    const behindUs = backlogUs(world);
     const elections = electionResults.reduce((sum, result) => sum + leadership.count(result), 0);
     return {
       confirmed: ok,
@@ -95,10 +110,13 @@ export class Meter implements Observer {
       latencies: distributionOf(latencies),
       backlogMs: behindUs === null ? null : behindUs / 1000,
       availability,
+      longestWaitMs: longestWaitUs(world) / 1000,
       elections: groups.length === 0 ? null : elections,
       splitVotes: groups.length === 0 ? null : leadership.count('split_vote'),
-      newLeaderMs: groups.flatMap(({ newLeaderUs }) => newLeaderUs.map((us) => us / 1000)),
-      leaderless: groups.filter(({ lostAtUs }) => lostAtUs !== null).length,
+      newLeaderMs: failovers.map((failover) => lengthOf(failover) / 1000),
+      leaderless,
+      hadFault: leadership.hadFault,
+      wasSpared: calmUs !== undefined && this.firstInjectedUs >= world.readyAt + calmUs,
     };
   }
 

@@ -1,5 +1,6 @@
 /** What clients got after the start-up: latencies and availability. */
 import type { World } from '../../engine/index.ts';
+import { percentile } from './distribution.ts';
 import type { Operations } from './operations.ts';
 import { lengthOf, type Period } from './service.ts';
 
@@ -8,7 +9,10 @@ export function steadyPeriod(operations: Operations, world: World): Period | nul
   const firstUs = operations.confirmed[0]?.endedUs ?? Infinity;
   const toUs = operations.loadEndUs(world);
   if (firstUs >= toUs) return null;
-  const settledUs = Math.min(caughtUpUs(operations, firstUs), operations.firstFaultUs);
+  let settledUs = caughtUpUs(operations, firstUs);
+  if (world.clientsConfig?.workload.queueing?.()?.isShared)
+    settledUs = drainedUs(operations, { fromUs: settledUs, toUs });
+  settledUs = Math.min(settledUs, operations.firstFaultUs);
   // Clients that need half of the run to catch up are overloaded, which the figures must show.
   const isStartup = settledUs > firstUs && settledUs < (firstUs + toUs) / 2;
   return { fromUs: isStartup ? settledUs : firstUs, toUs };
@@ -26,6 +30,19 @@ function caughtUpUs({ all }: Operations, firstUs: number): number {
   return latestUs;
 }
 
+/**
+ * When the first operation arrived that took at most the median. A shared queue passes its backlog
+ * on to the nodes at once, so they are still behind when the clients have caught up.
+ */
+function drainedUs(operations: Operations, period: Period): number {
+  const medianMs = percentile(latenciesIn(operations, period), 0.5) ?? 0;
+  const usual = operations.confirmed.find(
+    ({ arrivedUs, endedUs }) =>
+      arrivedUs >= period.fromUs && (endedUs - arrivedUs) / 1000 <= medianMs,
+  );
+  return usual?.arrivedUs ?? period.fromUs;
+}
+
 /** The milliseconds from arrival to confirmation of what arrived in the period, ascending. */
 export function latenciesIn({ confirmed }: Operations, period: Period | null): number[] {
   if (period === null) return [];
@@ -39,14 +56,21 @@ const LEAST_OUTAGE_US = 150_000;
 const OUTAGE_ROUND_TRIPS = 10;
 
 /** Clients that wait longer than this for any confirmation see an outage. */
-function longestWaitUs({ config }: World): number {
+export function longestWaitUs({ config }: World): number {
   const { latencyUs, regionLatencyUs } = config.network;
   const slowestUs = Math.max(latencyUs, ...(regionLatencyUs?.flat() ?? []));
   return Math.max(LEAST_OUTAGE_US, OUTAGE_ROUND_TRIPS * 2 * (slowestUs + config.disk.syncUs));
 }
 
-/** The share of time outside outages, from the first confirmation until random faults end. */
-export function availabilityOf(operations: Operations, world: World): number | null {
+/**
+ * The share of time outside outages, from the first confirmation until random faults end. A wait
+ * is an outage if it is long, or if it lasts to the end of a failover.
+ */
+export function availabilityOf(
+  operations: Operations,
+  world: World,
+  failoverEndsUs: readonly number[],
+): number | null {
   const patienceUs = longestWaitUs(world);
   const calmUs = world.readyAt + (world.config.randomFaultsUntilUs ?? Infinity);
   const toUs = Math.min(operations.loadEndUs(world), calmUs);
@@ -55,8 +79,10 @@ export function availabilityOf(operations: Operations, world: World): number | n
     const waitedUs = toUs - (operations.all[0]?.begunUs ?? toUs);
     return waitedUs > patienceUs && operations.outcomes.ok === 0 ? 0 : null;
   }
+  const isOutage = (wait: Period): boolean =>
+    lengthOf(wait) > patienceUs || failoverEndsUs.some((us) => wait.fromUs < us && us <= wait.toUs);
   const lostUs = waitsOf(operations, world.now)
-    .filter((wait) => lengthOf(wait) > patienceUs && wait.fromUs < toUs)
+    .filter((wait) => isOutage(wait) && wait.fromUs < toUs)
     .reduce((sum, wait) => sum + Math.min(wait.toUs, toUs) - wait.fromUs, 0);
   return 1 - lostUs / (toUs - fromUs);
 }

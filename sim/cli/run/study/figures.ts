@@ -1,5 +1,11 @@
 /** The figures of a study: their values in one run, and their estimates over a point's runs. */
-import { distributionOf, Mean, percentile, Pool } from '../../../trace/metrics/index.ts';
+import {
+  distributionOf,
+  Mean,
+  percentile,
+  Pool,
+  unlessFaultsAreRare,
+} from '../../../trace/metrics/index.ts';
 import type { Distribution, Estimate, RunFigures } from '../../../trace/metrics/index.ts';
 
 export interface Figure {
@@ -14,6 +20,8 @@ export interface Figure {
   readonly pooled?: { readonly samples: 'latency' | 'failover'; readonly share: number };
   /** The value is between 0 and 1, and is shown in percent. */
   readonly isShare?: true;
+  /** With faults, a rare run can have many times the usual value. */
+  readonly hasLongTail?: true;
   /** Tables and plots leave it out if it is 0 in every run. */
   readonly isDetail?: true;
 }
@@ -63,6 +71,7 @@ export const FIGURES: readonly Figure[] = [
     heading: 'messages/op',
     title: 'Messages between nodes per operation',
     of: (run) => run.messagesPerOp,
+    hasLongTail: true,
   },
   {
     name: 'elections',
@@ -83,6 +92,7 @@ export const FIGURES: readonly Figure[] = [
     title: 'Mean failover (ms)',
     of: ({ newLeaderMs: times }) =>
       times.length === 0 ? null : times.reduce((sum, ms) => sum + ms) / times.length,
+    hasLongTail: true,
   },
   {
     name: 'failover_p50_ms',
@@ -118,6 +128,9 @@ export interface Summary {
   readonly failover: Distribution;
   /** The failovers that had not ended with their run. */
   readonly unfinishedFailovers: number;
+  /** A longer wait is an outage even without a failover. Null without a run. */
+  readonly longestWaitMs: number | null;
+  readonly hadFault: boolean;
 }
 
 /** Sums up the runs of one point, in memory that does not grow with their number. */
@@ -127,33 +140,42 @@ export class Samples {
   );
   private readonly pools = { latency: new Pool(), failover: new Pool() };
   private unfinishedFailovers = 0;
+  private longestWaitMs: number | null = null;
+  private hadFault = false;
+  private runs = 0;
+  private spared = 0;
 
   add(run: RunFigures): void {
     for (const [figure, mean] of this.means) mean.add(figure.of(run));
     if (run.latencies.length > 0) this.pools.latency.add(run.latencies);
     if (run.newLeaderMs.length > 0) this.pools.failover.add(distributionOf(run.newLeaderMs));
     this.unfinishedFailovers += run.leaderless;
+    this.longestWaitMs = run.longestWaitMs;
+    this.hadFault ||= run.hadFault;
+    this.runs++;
+    if (run.wasSpared) this.spared++;
   }
 
   summary(): Summary {
     return {
-      estimates: Object.fromEntries(FIGURES.map((one) => [one.name, this.estimate(one)])),
+      estimates: Object.fromEntries(
+        FIGURES.map((one) => [
+          one.name,
+          unlessFaultsAreRare(this.estimate(one), this.runs, this.spared),
+        ]),
+      ),
       latency: this.pools.latency.all(),
       failover: this.pools.failover.all(),
       unfinishedFailovers: this.unfinishedFailovers,
+      longestWaitMs: this.longestWaitMs,
+      hadFault: this.hadFault,
     };
   }
 
   private estimate(figure: Figure): Estimate | null {
     const { pooled, isShare } = figure;
-    const estimate = pooled
-      ? this.pools[pooled.samples].estimate(pooled.share)
-      : this.means.get(figure)?.estimate();
-    if (!estimate) return null;
-    const { low, high } = estimate;
-    // Resampling never exceeds the longest sample, so it gives no interval for that one.
-    if (low === null || high === null || pooled?.share === 1)
-      return { ...estimate, low: null, high: null };
-    return { ...estimate, low: Math.max(0, low), high: isShare ? Math.min(1, high) : high };
+    if (pooled) return this.pools[pooled.samples].estimate(pooled.share);
+    const hasLongTail = figure.hasLongTail && this.hadFault;
+    return this.means.get(figure)?.estimate({ isShare, hasLongTail }) ?? null;
   }
 }

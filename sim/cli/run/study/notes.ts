@@ -2,7 +2,8 @@
 import { isMapping } from '../../../engine/index.ts';
 import { list } from '../../../faults/index.ts';
 import { draftOf } from '../../../load/run/index.ts';
-import { Draft } from '../../../scenario/index.ts';
+import { attemptTimeoutMs, Draft } from '../../../scenario/index.ts';
+import { figureText } from '../../../trace/metrics/index.ts';
 import type { OpenPoint } from './open.ts';
 import type { StudyResult } from './result.ts';
 import { knownFigures } from './table.ts';
@@ -24,15 +25,23 @@ export function notesOf(result: StudyResult): string[] {
     const { latency_ms, region_latency_ms } = open.scenario.network_assumptions;
     return JSON.stringify([latency_ms, region_latency_ms]);
   });
+  const waitsMs = points.flatMap(({ summary }) => summary.longestWaitMs ?? []);
   const implied = differingDefaults(opened);
   const notes = [
-    points.some(({ done }) => done > 1) && 'Intervals (±) have 95 % confidence, over runs.',
+    points.some(({ done }) => done > 1) &&
+      '± and (from–to) are 95 % intervals over runs. ' +
+        'A figure has none if too few runs show how it varies.',
     isLacking && '[n]: n runs lack this figure. -: all runs lack it.',
     points.some(({ violations, cutShort }) => violations.length + cutShort.length > 0) &&
       'A run that a violation or a limit has ended counts only up to there.',
     points.some(({ summary }) => summary.unfinishedFailovers > 0) &&
       'The times leave out failovers that outlasted their run, which may be the slowest.',
     figures.some(({ name }) => name === 'ops_per_second') && modelNote(opened),
+    points.some(({ summary }) => summary.hadFault) && timeoutNote(opened),
+    figures.some(({ name }) => name === 'availability') &&
+      new Set(waitsMs).size > 1 &&
+      `Without a failover, a wait is an outage after ${rangeText(waitsMs)}, ` +
+        'so a slower network or disk can look more available.',
     new Set(latencies).size > 1 &&
       'Default timeouts grow with the latency. To keep one fixed, state it in the file.',
     implied.length > 0 &&
@@ -40,6 +49,25 @@ export function notesOf(result: StudyResult): string[] {
         'To compare like with like, state the same values in the file.',
   ];
   return notes.filter((note) => note !== false);
+}
+
+/** The clients of programs have their own timeouts. */
+function timeoutNote(opened: readonly OpenPoint[]): string | false {
+  const timeoutsMs = opened
+    .map(({ open }) => open.scenario)
+    .filter(({ programs, workload }) => programs === undefined && (workload?.clients ?? 0) > 0)
+    .map(attemptTimeoutMs);
+  return (
+    timeoutsMs.length > 0 &&
+    `Clients time out after ${rangeText(timeoutsMs)} (retry.attempt_timeout_ms). ` +
+      'That can decide how long an outage or a failover lasts.'
+  );
+}
+
+function rangeText(valuesMs: readonly number[]): string {
+  const least = figureText(Math.min(...valuesMs));
+  const most = figureText(Math.max(...valuesMs));
+  return least === most ? `${least} ms` : `${least} to ${most} ms, depending on the point`;
 }
 
 function modelNote(opened: readonly OpenPoint[]): string {

@@ -9,6 +9,8 @@ import { isEditable, nameOf, textAt, type Point } from './points.ts';
 
 export interface OpenPoint extends Usable {
   readonly point: Point;
+  /** The user's text. */
+  readonly written: string;
   /** The user's text with the point's values, before Schism has completed it. */
   readonly stated: string;
 }
@@ -37,7 +39,7 @@ export async function openPoints(
         Attempt,
       ];
       const attempt = options.faults === undefined ? opened : drawingFaults(opened);
-      if ('open' in attempt) attempts.push({ ...attempt, point, stated });
+      if ('open' in attempt) attempts.push({ ...attempt, point, written: written ?? '', stated });
       else if (point.length === 0 || written === undefined || !isEditable(written)) {
         attempts.push(attempt);
         break;

@@ -15,7 +15,7 @@ import {
 } from '../../terminal/index.ts';
 import type { Output, Session } from '../../terminal/index.ts';
 import type { RunFlags } from '../flags.ts';
-import { verdictsText } from '../many-seeds-text.ts';
+import { reproduceLine, verdictsText } from '../many-seeds-text.ts';
 import type { Ending } from '../run-seed.ts';
 import { notesOf } from './notes.ts';
 import { pageDataOf } from './page.ts';
@@ -123,6 +123,8 @@ export class StudyOutputs {
       notes: notesOf(result),
       ...(this.rows && { rows: this.rows }),
     };
+    for (const point of points.filter((one) => one.verdict.outcome === 'failed'))
+      io.note(reproduceLine(file, point, this.flags, this.session));
     // JSON form: With `--runs`
     io.print(`${JSON.stringify(value)}\n`);
   }

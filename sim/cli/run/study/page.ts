@@ -1,6 +1,10 @@
 /** The data of `run --report`. */
+import { basename } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
+import { count } from '../../../report/story/index.ts';
 import type { Quantile, StudyPage } from '../../../report/viewer/index.ts';
+import { packageVersion } from '../../../support/package/index.ts';
+import { parseDuration } from '../../../support/values/index.ts';
 import type { Distribution } from '../../../trace/metrics/index.ts';
 import { quoted, type Session } from '../../terminal/index.ts';
 import type { RunFlags } from '../flags.ts';
@@ -21,9 +25,16 @@ export function pageDataOf(result: StudyResult, flags: RunFlags, session: Sessio
   return {
     title: result.opened[0]?.open.scenario.name ?? file,
     command: `${session.call} run ${quoted(file)}${scenarioFlags(flags)} ${seeds}`,
+    caption: [
+      file === '-' ? 'standard input' : basename(file),
+      `${count(result.done, 'run')} from seed ${first}`,
+      `Schism ${packageVersion()}`,
+    ].join(' · '),
+    scenario: result.opened[0]?.written ?? '',
     keys: shortKeys(result.keys),
     points: result.points.map((counted) => ({
       labels: counted.point.map(labelOf),
+      positions: counted.point.map(({ value }) => positionOf(value)),
       figures: figures.map((figure) => {
         const { value = null, low = null, high = null } = shownEstimate(counted, figure) ?? {};
         return { title: figure.title, value, low, high, text: cellOf(counted, figure) };
@@ -35,6 +46,11 @@ export function pageDataOf(result: StudyResult, flags: RunFlags, session: Sessio
     notes: notesOf(result),
     verdicts: stripVTControlCharacters(verdictsText(result, flags, session)),
   };
+}
+
+function positionOf(value: unknown): number | null {
+  if (typeof value === 'string') return parseDuration(value);
+  return typeof value === 'number' ? value : null;
 }
 
 function curveOf(distribution: Distribution): Quantile[] {

@@ -1,6 +1,6 @@
 /** The table of a study: a row for each point, and a column for each figure that a run has. */
 import { printable } from '../../../support/values/index.ts';
-import { estimateText, type Estimate } from '../../../trace/metrics/index.ts';
+import { estimateText, inPercent, type Estimate } from '../../../trace/metrics/index.ts';
 import { number } from '../../terminal/index.ts';
 import { FIGURES, type Figure } from './figures.ts';
 import { labelOf } from './points.ts';
@@ -19,9 +19,7 @@ export function knownFigures({ points }: StudyResult): Figure[] {
 /** The estimate in the unit of its heading. */
 export function shownEstimate({ summary }: Counted, { name, isShare }: Figure): Estimate | null {
   const estimate = summary.estimates[name] ?? null;
-  if (estimate === null || !isShare) return estimate;
-  const { value, low, high, runs } = estimate;
-  return { value: 100 * value, low: low && 100 * low, high: high && 100 * high, runs };
+  return estimate !== null && isShare ? inPercent(estimate) : estimate;
 }
 
 export function cellOf(point: Counted, figure: Figure): string {
@@ -31,9 +29,9 @@ export function cellOf(point: Counted, figure: Figure): string {
   return estimateText(estimate) + (lacking === 0 ? '' : ` [${number(lacking)}]`);
 }
 
-/** The last name in each key, or the whole key if two end alike. */
+/** Each key from its last name or its first list on, or the whole key if two end alike. */
 export function shortKeys(keys: readonly string[]): string[] {
-  const endings = keys.map((key) => /[^.]+(?:\.\d+)*$/.exec(key)?.[0] ?? key);
+  const endings = keys.map((key) => /[^.]+(?:\.\d+(?:\..+)?)?$/.exec(key)?.[0] ?? key);
   return endings.map((ending, i) =>
     endings.indexOf(ending) === endings.lastIndexOf(ending) ? ending : (keys[i] as string),
   );

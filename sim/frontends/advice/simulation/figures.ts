@@ -1,5 +1,11 @@
 /** The figures of one scenario over its runs, and their text. */
-import { estimateText, Mean, Pool } from '../../../trace/metrics/index.ts';
+import {
+  estimateText,
+  inPercent,
+  Mean,
+  Pool,
+  unlessFaultsAreRare,
+} from '../../../trace/metrics/index.ts';
 import type { Estimate, RunFigures } from '../../../trace/metrics/index.ts';
 import type { Measured } from './measure.ts';
 
@@ -19,14 +25,16 @@ export function figuresOf(measured: readonly Measured[]): Figures {
   const runs = measured.map(({ figures }) => figures);
   const latencies = new Pool();
   for (const run of runs) latencies.add(run.latencies);
+  const spared = runs.filter((run) => run.wasSpared).length;
+  const checked = (estimate: Estimate | null) => unlessFaultsAreRare(estimate, runs.length, spared);
   return {
     operations: totalOf(runs, 'confirmed'),
     failed: totalOf(runs, 'failed'),
     open: totalOf(runs, 'open'),
-    p50Ms: latencies.estimate(0.5),
-    p99Ms: latencies.estimate(0.99),
-    availability: meanOf(runs, 'availability'),
-    messagesPerOperation: meanOf(runs, 'messagesPerOp'),
+    p50Ms: checked(latencies.estimate(0.5)),
+    p99Ms: checked(latencies.estimate(0.99)),
+    availability: checked(meanOf(runs, 'availability')),
+    messagesPerOperation: checked(meanOf(runs, 'messagesPerOp')),
   };
 }
 
@@ -40,7 +48,8 @@ function meanOf(
 ): Estimate | null {
   const mean = new Mean();
   for (const run of runs) mean.add(run[name]);
-  return mean.estimate();
+  const isShare = name === 'availability';
+  return mean.estimate({ isShare, hasLongTail: !isShare && runs.some((run) => run.hadFault) });
 }
 
 /** One line on the operations and one on the service. An unknown figure is left out. */
@@ -59,8 +68,4 @@ export function figureLines(figures: Figures): string[] {
   return [ofOperations, ofService]
     .map((parts) => parts.filter((part) => part !== null).join(' · '))
     .filter((line) => line !== '');
-}
-
-function inPercent({ value, low, high, runs }: Estimate): Estimate {
-  return { value: 100 * value, low: low && 100 * low, high: high && 100 * high, runs };
 }

@@ -4,6 +4,10 @@ export interface StudyPage {
   readonly title: string;
   /** The command that repeats the study. */
   readonly command: string;
+  /** The file, the runs and Schism's version, below each plot. */
+  readonly caption: string;
+  /** The text of the file. */
+  readonly scenario: string;
   readonly keys: readonly string[];
   readonly points: readonly PlottedPoint[];
   /** The first row has the headings. */
@@ -16,6 +20,8 @@ export interface StudyPage {
 export interface PlottedPoint {
   /** One for each key. */
   readonly labels: readonly (string | number)[];
+  /** Their places on a numeric axis. Null for what is neither a number nor a duration. */
+  readonly positions: readonly (number | null)[];
   readonly figures: readonly PlottedFigure[];
   readonly latency: readonly Quantile[];
   readonly failover: readonly Quantile[];

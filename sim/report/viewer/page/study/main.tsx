@@ -2,7 +2,7 @@
 import { render, type JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { StudyPage } from '../../model/study.ts';
-import { distributionPlot, figurePlot, isNumeric, variedKeys } from './plots.ts';
+import { distributionPlot, figurePlot, isConstant, isNumeric, variedKeys } from './plots.ts';
 
 function Page({ study }: { readonly study: StudyPage }): JSX.Element {
   const varied = variedKeys(study);
@@ -10,6 +10,7 @@ function Page({ study }: { readonly study: StudyPage }): JSX.Element {
   const [isLogarithmic, setLogarithmic] = useState(false);
   const axes = { key, isLogarithmic };
   const figures = varied.length === 0 ? [] : (study.points[0]?.figures ?? []);
+  const constant = figures.filter(({ title }) => isConstant(study, title));
   const distributions = (['latency', 'failover'] as const).filter((kind) =>
     study.points.some((point) => point[kind].length > 0),
   );
@@ -38,10 +39,17 @@ function Page({ study }: { readonly study: StudyPage }): JSX.Element {
         Logarithmic scale, where no value is 0
       </label>
       <div class="plots">
-        {figures.map(({ title }) => (
-          <Figure key={title} plot={figurePlot(study, title, axes)} />
-        ))}
+        {figures
+          .filter((figure) => !constant.includes(figure))
+          .map(({ title }) => (
+            <Figure key={title} plot={figurePlot(study, title, axes)} />
+          ))}
       </div>
+      {constant.length > 0 && (
+        <p>
+          Not plotted, because equal at all points: {constant.map(({ title }) => title).join('; ')}.
+        </p>
+      )}
       {distributions.length > 0 && <h2>Distributions</h2>}
       <div class="plots">
         {distributions.map((kind) => (
@@ -50,6 +58,9 @@ function Page({ study }: { readonly study: StudyPage }): JSX.Element {
       </div>
       <h2>Figures</h2>
       <Table rows={study.table} />
+      <h2>Scenario</h2>
+      <p>{study.caption}</p>
+      <pre>{study.scenario}</pre>
     </>
   );
 }
