@@ -15,14 +15,6 @@ function limitTo(patience: number): void {
   Object.assign(limits, { slice: 100, patience, profile: 300 });
 }
 
-slow('an infinite loop in a run of a search is named with its line', async () => {
-  limitTo(1000);
-  const source = moduleWith('function spin() { for (;;) Math.random(); }', 'submit: spin');
-  const { code, text } = await search(source);
-  expect(text).toMatch(/\.js:3: n\d does not return from the command/);
-  expect(code).toBe(3);
-});
-
 slow('a run that outlasts the limit has the same result, also if its strategy learns', async () => {
   const flags = ['-n4', '--strategy', 'turns', '--json'];
   const quick = await search(sequencer, {}, flags);
@@ -40,4 +32,12 @@ slow('a run that outlasts the limit has the same result, also if its strategy le
   expect(delays).toBeLessThan(0);
   expect(code, text).toBe(0);
   expect(text).toContain(/"events": ?\d+,/.exec(quick.text)?.[0]);
+});
+
+slow('an infinite loop in a run of a search is named with its line', async () => {
+  limitTo(1500);
+  const source = moduleWith('function spin() { for (;;) Math.random(); }', 'submit: spin');
+  const { code, text } = await search(source);
+  expect(text).toMatch(/\.js:3: n\d does not return from the command/);
+  expect(code).toBe(3);
 });

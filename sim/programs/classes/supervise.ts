@@ -29,8 +29,8 @@ const REBUILDS = 4;
 let isSupervised = false;
 /** Set while a whole run is one step. A time limit cannot be extended, so the run must end first. */
 let wholeRun: { readonly untilMs: number; readonly giveUp: () => never } | null = null;
-/** The most real time that all inputs of one node have taken. */
-let longestNodeMs = 0;
+/** Of the module that has run last: the most real time that the inputs of one node have taken. */
+const longestNode = { file: '', ms: 0 };
 let current: Taking | null = null;
 
 /** One call costs as much as many events, so a search makes it once for a run. */
@@ -57,7 +57,7 @@ export function takeSteps(step: () => boolean, giveUp?: () => never): void {
 function takeLimitedSteps(step: () => boolean, giveUp?: () => never): void {
   const runMs = giveUp === undefined ? 0 : RUN_SHARE * limits.patience;
   if (giveUp !== undefined) wholeRun = { untilMs: realMs() + runMs, giveUp };
-  takeStepsInTime(step, explainTimeout, 1 + (runMs + REBUILDS * longestNodeMs) / limits.patience);
+  takeStepsInTime(step, explainTimeout, 1 + (runMs + REBUILDS * longestNode.ms) / limits.patience);
 }
 
 export function supervised<Result>(work: () => Result): Result {
@@ -81,9 +81,16 @@ export function takeInput(taking: Taking): readonly Output[] {
   const outputs = inputs.take(input, wall, steady, signer);
   endTick();
   current = null;
-  inputs.spentMs = earlierMs + realMs() - beganMs;
-  longestNodeMs = Math.max(longestNodeMs, inputs.spentMs);
+  // The first start also compiles the module, which no rebuild repeats.
+  noteTime(inputs, input.kind === 'start' ? 0 : earlierMs + realMs() - beganMs);
   return outputs;
+}
+
+function noteTime(inputs: Inputs, ms: number): void {
+  const { file } = inputs.code;
+  inputs.spentMs = ms;
+  longestNode.ms = file === longestNode.file ? Math.max(longestNode.ms, ms) : ms;
+  longestNode.file = file;
 }
 
 function explainTimeout(): string {
