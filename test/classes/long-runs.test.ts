@@ -35,7 +35,7 @@ slow('a run that outlasts the limit has the same result, also if its strategy le
 });
 
 slow('an infinite loop in a run of a search is named with its line', async () => {
-  limitTo(1500);
+  limitTo(1000);
   const source = moduleWith('function spin() { for (;;) Math.random(); }', 'submit: spin');
   const { code, text } = await search(source);
   expect(text).toMatch(/\.js:3: n\d does not return from the command/);

@@ -75,6 +75,19 @@ slow.each([
   expect((await cli(['replay', trace])).out).toContain(message);
 });
 
+slow.each([
+  ['one long timeout', 'setTimeout(() => view++, 3_600_000)', false],
+  ['no timeout', 'null', true],
+  ['one view after another', 'setInterval(() => view++, 2000)', true],
+])('after earlier views, a cluster that waits with %s (%s) stalls: %s', async (_, wait, stalls) => {
+  const submit = `submit({ key }) { if (key === 'progress') timer ??= ${wait}; }`;
+  const members = `${submit}, observe: () => ({ decisions, view })`;
+  const source = moduleWith('let view = 5; let timer;', members);
+  const { text } = await search(source, { ...OF_FOUR, cluster_config: { nodes: 1 } }, FLAGS);
+  expect(text).toContain(CLUSTER);
+  expect(text.includes(`✗ ${CLUSTER}`), text).toBe(stalls);
+});
+
 slow('unasked, a stall warns with its story, and is a gap only of 0.10.0', async () => {
   const options = { flaw: 'forgets-n3' };
   const { code, text } = await search(sequencer, { options, strict: true }, FLAGS);

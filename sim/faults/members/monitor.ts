@@ -5,6 +5,7 @@ import { decidersOf } from '../electorate.ts';
 import type { Fault } from '../fault.ts';
 import { observe, resolveNodes } from '../nodes.ts';
 import { highestDecided, isProbe } from '../progress.ts';
+import { isBackingOff, viewsIn, type Views } from './backoff.ts';
 import { CLUSTER_PROGRESS, MEMBER_PROGRESS, namesMemberProgress } from './checks.ts';
 import { WAITS, waitUs } from './commands.ts';
 import { goalAfterCommand, goalAtDeadline, hasReached, holeOf, type Goal } from './goal.ts';
@@ -14,7 +15,7 @@ export const LOG_STAYS_BEHIND = 'a log stays behind';
 
 const MAY_WAIT: Fact = {
   text:
-    'a replica of PBFT rightly waits if it has left its view alone; ' +
+    'a replica of PBFT rightly waits if it has left its view alone or doubled its timeout; ' +
     `to allow that, name ${CLUSTER_PROGRESS} in place of this check`,
 };
 
@@ -25,7 +26,7 @@ export const everyMemberDecides: Invariant = {
   needsOnlyQuorum: true,
   title: 'after the faults, every running member decides a new command',
   source: 'the definition of consensus; Raft (extended), §5.3',
-  create: () => new MemberProgress(lateMembers),
+  create: () => new MemberProgress(false),
 };
 
 export const clusterDecides: Invariant = {
@@ -33,11 +34,8 @@ export const clusterDecides: Invariant = {
   id: CLUSTER_PROGRESS,
   title: 'after the faults, a member of every quorum decides a new command: f + 1 in PBFT',
   source: 'Castro and Liskov, OSDI 1999, §4.1 and §4.5.2',
-  create: () => new MemberProgress(lateUnlessEnough),
+  create: () => new MemberProgress(true),
 };
-
-/** The members for which a check still waits. */
-type Awaited = typeof lateMembers;
 
 /** Only the commands of `sendCommands` start it. A saved failure has them in its schedule. */
 class MemberProgress implements Monitor {
@@ -52,10 +50,14 @@ class MemberProgress implements Monitor {
   /** By node: how far it had decided at the latest command. */
   private decided: readonly number[] = [];
   private hasAcceptedOneDecision = false;
-  private readonly awaited: Awaited;
+  private viewsAtCommands: readonly Views[] = [];
+  /** Some members may stay behind, and timeouts may have grown. */
+  private readonly allowsWaiting: boolean;
+  private readonly awaited: typeof lateMembers;
 
-  constructor(awaited: Awaited) {
-    this.awaited = awaited;
+  constructor(allowsWaiting: boolean) {
+    this.allowsWaiting = allowsWaiting;
+    this.awaited = allowsWaiting ? lateUnlessEnough : lateMembers;
   }
 
   afterEvent(world: World, node: number): Finding | null {
@@ -77,6 +79,8 @@ class MemberProgress implements Monitor {
     const late = this.awaited(world, goal);
     const [stuck] = this.awaited(world, goal, (node) => this.isCatchingUp(world, node, goal));
     if (late.length > 0 && (stuck === undefined || hasUnknownMembers(world))) return null;
+    const isSlow = late.length > 0 && isBackingOff(world, this.viewsAtCommands);
+    if (isSlow && this.allowsWaiting) return null;
     this.judged = true;
     if (stuck === undefined) {
       this.hasAcceptedOneDecision ||= 'old' in goal && goal !== this.goal;
@@ -85,7 +89,8 @@ class MemberProgress implements Monitor {
     const { key, text } = stallOf(world, stuck, goal);
     const message = `${text} in ${(this.waitsUntil - this.since) / 1000} ms without faults`;
     const facts = world.nodes.map(({ index }) => factOf(world, index));
-    if ('old' in goal && lateUnlessEnough(world, goal).length === 0) facts.push(MAY_WAIT);
+    if ('old' in goal && (isSlow || lateUnlessEnough(world, goal).length === 0))
+      facts.push(MAY_WAIT);
     return { message, key, facts };
   }
 
@@ -94,7 +99,7 @@ class MemberProgress implements Monitor {
   }
 
   fork(): MemberProgress {
-    return Object.assign(new MemberProgress(this.awaited), this);
+    return Object.assign(new MemberProgress(this.allowsWaiting), this);
   }
 
   private isCatchingUp(world: World, node: number, goal: Goal): boolean {
@@ -108,6 +113,7 @@ class MemberProgress implements Monitor {
     this.lastFaultAt = world.lastFaultAt;
     if (fault?.kind !== 'request' || !isProbe(fault)) {
       this.commands = 0;
+      this.viewsAtCommands = [];
       this.goal = null;
       this.judged = false;
       return;
@@ -116,6 +122,7 @@ class MemberProgress implements Monitor {
     else if (world.now < this.waitsUntil) return;
     this.waitsUntil = world.now + waitUs(world, this.commands++);
     this.decided = world.nodes.map(({ index }) => decidedBy(world, index));
+    this.viewsAtCommands = [...this.viewsAtCommands, viewsIn(world)];
     const [receiver] = resolveNodes(world, [fault.node]);
     if (receiver === undefined) return;
     this.goal = goalAfterCommand(world, receiver, this.goal, namesMemberProgress(world));

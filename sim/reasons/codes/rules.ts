@@ -12,7 +12,8 @@ export const ruleRows = {
   'liveness-untested': {
     message: [
       'no run gave {invariants} enough time without faults;',
-      'end the faults earlier, raise the duration, or allow more runs',
+      'end the faults earlier, raise the duration, or allow more runs;',
+      'check the progress of a class without Byzantine nodes',
     ],
     isGap: true,
   },
