@@ -34,7 +34,7 @@ export interface Cause {
 
 /** `told`: a shorter run of the same failure, which the report tells in its place. */
 export function causeText(given: Cause & { readonly told?: Partial<Cause> }, style: Style): string {
-  const cause = { ...given, ...given.told };
+  const cause = asRecorded({ ...given, ...given.told });
   const { violation, warning, firstWrongStep, isExpected, kept, storyData } = cause;
   const story = storyData && markWrongStep(storyData, firstWrongStep);
   const lines = story === null ? [] : storyLines(story).filter(({ isRecap }) => !isRecap);
@@ -53,6 +53,15 @@ export function causeText(given: Cause & { readonly told?: Partial<Cause> }, sty
     kept && style.isVerbose === true ? whyText(kept.trace) : '',
   ];
   return blocks.map((block) => (block === '' ? '' : `${block}\n`)).join('');
+}
+
+/** The saved run numbers its scripted requests anew, and the story has those numbers. */
+function asRecorded(cause: Cause): Cause {
+  const { footer, events = [] } = cause.kept?.trace ?? {};
+  const recorded = footer?.violation as Violation | undefined;
+  const isScripted = events.some(({ fault }) => fault?.kind === 'request');
+  if (!isScripted || recorded?.invariant !== cause.violation.invariant) return cause;
+  return { ...cause, violation: { ...cause.violation, facts: recorded.facts } };
 }
 
 /** A user's message may not name its rule, so the rule's title comes before it. */

@@ -47,7 +47,7 @@ test('without a runner, a pipe gets whole lines and a terminal its own width', (
   vi.stubEnv('VITEST', '');
   expect(thrown().stack).toContain(SENTENCE);
   Object.assign(process.stdout, { isTTY: true, columns: 60 });
-  const folded = `  ${SENTENCE.replace(' mailbox', '\n  mailbox')}`;
+  const folded = `  ${SENTENCE.replace(' the mailbox', '\n  the mailbox')}`;
   expect(printedMessage(thrown())).toBe(folded);
   expect(thrown().stack).toContain(folded);
 });

@@ -34,6 +34,13 @@ slow('Figure 8 takes at most 35 rows, and at most 15 beside its story (seed 3)',
   );
 });
 
+test('two writes with one command have their names', async () => {
+  const text = readFileSync('scenarios/pbft/two-of-four-lie.yaml', 'utf8');
+  const input = text.replaceAll(/put \w+ \w+/g, 'put x 1');
+  const { out } = await cli(['run', '-', '--no-trace'], { input });
+  expect(new Set(out.match(/put key=x value=1 of script\/\d+/g)).size).toBe(2);
+});
+
 test('a long run is folded under its own column, and says how to shrink it', async () => {
   const file = join(folder, 'hang.yaml');
   const hang = readFileSync('scenarios/raft/split-votes-for-ever.yaml', 'utf8');

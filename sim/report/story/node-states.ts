@@ -1,5 +1,6 @@
 /** The nodes at the end of a run. Equal ones share a row, so that one that is stuck stands out. */
-import type { NodeView, Panel, World } from '../../engine/index.ts';
+import { distinctText } from '../../../protocols/common/index.ts';
+import type { NodeView, Panel, PanelRow, World } from '../../engine/index.ts';
 import { count, LARGE, namedEpoch } from './format.ts';
 import { attempt } from './steps/index.ts';
 import { groupBy } from './words.ts';
@@ -28,7 +29,7 @@ export function nodeRows(
 /** `backup, view 0, decided 2: [x=1, x=2]`, for a protocol without a `summary`. */
 export function replicaText(world: World, state: object, panel: Panel | undefined): string {
   const { role, epoch, decided, applied, log } = world.protocol.observe(state);
-  const cells = shortLog(state, panel);
+  const cells = shortLog(state, panel, world.nodes.slice(0, LARGE));
   const last = log?.lastIndex ?? 0;
   const parts = [
     role,
@@ -40,21 +41,34 @@ export function replicaText(world: World, state: object, panel: Panel | undefine
   return parts.filter((part) => part !== false).join(', ');
 }
 
-/** A short log as the viewer's table shows it, or null. */
-export function shortLog(state: object | null, panel: Panel | undefined): string | null {
-  return (state && panel && attempt(() => cellsText(panel, state))) || null;
+/** A short log as the viewer's table shows it beside those of `peers`, or null. */
+export function shortLog(
+  state: object | null,
+  panel: Panel | undefined,
+  peers: readonly NodeView[] = [],
+): string | null {
+  return (state && panel && attempt(() => cellsText(panel, state, peers))) || null;
 }
 
-function cellsText(panel: Panel, state: object): string | null {
+function rowOf(panel: Panel, state: object): PanelRow {
   const fields = Object.entries(state).map(([name, value]) => {
     return [name, (value as { toPlain?(): unknown } | null)?.toPlain?.() ?? value];
   });
-  const { cells = [], folded = 0 } = panel.row(Object.fromEntries(fields)) ?? {};
+  return panel.row(Object.fromEntries(fields)) ?? { cells: [] };
+}
+
+function cellsText(panel: Panel, state: object, peers: readonly NodeView[]): string | null {
+  const { cells, folded = 0 } = rowOf(panel, state);
   const fits = cells.every(({ at }) => typeof at === 'number' && at <= MOST_CELLS);
   if (folded > 0 || !fits) return null;
   const length = Math.max(0, ...cells.map(({ at }) => Number(at)));
+  const all = peers.flatMap((peer) => (peer.state ? rowOf(panel, peer.state).cells : []));
   const textAt = (index: number): string => {
-    const { text = 'a gap', epoch } = cells.find(({ at }) => at === index) ?? {};
+    const cell = cells.find(({ at }) => at === index);
+    if (cell === undefined) return 'a gap';
+    const { epoch } = cell;
+    const rivals = all.filter(({ at }) => at === index);
+    const text = distinctText(cell, rivals);
     // A slot of Paxos or PBFT has the same value under any ballot or view.
     return panel.columns === 'index' && epoch !== undefined ? `t${epoch} ${text}` : text;
   };

@@ -7,8 +7,8 @@ const RUNNER_VARIABLES = ['VITEST', 'JEST_WORKER_ID', 'NODE_TEST_CONTEXT'];
 /** A runner's worker has no terminal to ask. */
 const USUAL_COLUMNS = 80;
 const FEWEST_COLUMNS = 60;
-/** Vitest prints this before the first line. Jest indents all lines, but by less. */
-const RUNNER_MARGIN = 'Error: '.length;
+/** Node and Vitest print this before the first line. Jest indents all lines, but by less. */
+const MARGIN = 'Error: '.length;
 
 const isInRunner = (): boolean => RUNNER_VARIABLES.some((name) => Boolean(process.env[name]));
 
@@ -18,7 +18,7 @@ export function testStyle(): Style {
   const { isTTY, columns } = process.stdout;
   if (!isTTY && !isInRunner()) return plain;
   const width = Math.max(columns || USUAL_COLUMNS, FEWEST_COLUMNS);
-  const out = { isTty: true, columns: isInRunner() ? width - RUNNER_MARGIN : width };
+  const out = { isTty: true, columns: width - MARGIN };
   return { ...plain, io: { ...plain.io, out } };
 }
 

@@ -1,19 +1,29 @@
 /** The input of an event in words: who sent what. */
+import { distinctText, requestName } from '../../../../protocols/common/index.ts';
 import { describeCommand, EventKind, exactText, payloadType } from '../../../engine/index.ts';
 import type { Answer, AnyMessage, PendingEvent, Request, World } from '../../../engine/index.ts';
 import { withoutTags } from '../../../support/values/index.ts';
 import { isSignature, messageFields } from '../../../trace/index.ts';
 import { attempt, brief, type Step } from './step.ts';
 
-type Input = Pick<Step, 'sender' | 'type' | 'content'>;
+type Input = Pick<Step, 'sender' | 'type' | 'content' | 'request'>;
 
 export function actorName({ nodeIds, clients }: World, actor: number): string | null {
   return nodeIds[actor] ?? clients[actor - nodeIds.length]?.id ?? null;
 }
 
 export function inputOf(world: World, event: PendingEvent): Input {
-  const { sender, type, content } = wholeInput(world, event);
-  return { sender, type: brief(type), content: brief(content) };
+  const { type, content, ...rest } = wholeInput(world, event);
+  return { ...rest, type: brief(type), content: brief(content) };
+}
+
+/** Names the writes that have one command, which would look like one request and its retry. */
+export function withDistinctWrites(steps: readonly Step[]): Step[] {
+  const labelOf = ({ content, request }: Step) => ({ text: content, request });
+  const writes = steps.filter(({ request }) => request !== undefined).map(labelOf);
+  return steps.map((step) =>
+    step.request === undefined ? step : { ...step, content: distinctText(labelOf(step), writes) },
+  );
 }
 
 function wholeInput(world: World, { kind, from, payload, name, key }: PendingEvent): Input {
@@ -26,8 +36,9 @@ function wholeInput(world: World, { kind, from, payload, name, key }: PendingEve
         content: fieldsText(world, payload as AnyMessage, sender),
       };
     case EventKind.request: {
-      const content = describeCommand((payload as Request).command);
-      return { sender: sender ?? 'client', type: '', content };
+      const { command } = payload as Request;
+      const request = sender === null && command.type === 'put' ? requestName(payload) : undefined;
+      return { sender: sender ?? 'client', type: '', content: describeCommand(command), request };
     }
     case EventKind.response: {
       const { response } = payload as Answer;

@@ -26,7 +26,7 @@ interface Settings {
 
 /** What the current event has done so far. */
 interface Current {
-  readonly input: Pick<Step, 'sender' | 'type' | 'content' | 'notes'>;
+  readonly input: Pick<Step, 'sender' | 'type' | 'content' | 'request' | 'notes'>;
   readonly wasUp: boolean;
   readonly logs: LogEvent[];
   readonly lost: SendRecord[];

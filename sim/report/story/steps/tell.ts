@@ -5,6 +5,7 @@ import type { StoryLine } from '../../../trace/index.ts';
 import { BACKTRACKING, noteLines, type NodeNote } from '../notes.ts';
 import type { OverdueTimer } from './delays.ts';
 import { fold } from './fold.ts';
+import { withDistinctWrites } from './inputs.ts';
 import { choose, foldIdleTimers, foldRepeats, PAGE } from './long-run.ts';
 import { isRaft } from './readers.ts';
 import { restates, withoutRestated } from './restated.ts';
@@ -39,7 +40,7 @@ export function tell(
   const { violation } = world;
   // A run goes on after a wrong reply until its history is checked.
   const last = violation?.event ?? world.eventIndex;
-  const steps = all.slice(0, last + 1);
+  const steps = withDistinctWrites(all.slice(0, last + 1));
   const hangs = isHang(world);
   const facts = violation?.facts.flatMap(({ event }) => event ?? []) ?? [];
   const named = new Set(violation === null || hangs ? [] : [...facts, last]);
