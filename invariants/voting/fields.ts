@@ -47,7 +47,7 @@ export function promiseAt({ promised, accepted }: Shown, position: string): Ball
   return higher(promise, accepted.get(position)?.ballot);
 }
 
-export function isCompacted({ compacted }: Shown, position: string): boolean {
+function isCompacted({ compacted }: Shown, position: string): boolean {
   return compacted !== undefined && position !== ALL && Number(position) <= compacted;
 }
 

@@ -1,7 +1,7 @@
 /** What the correct nodes have promised, accepted and decided in a run. */
 import { finish, hashPlain, type WorldView } from '../../sim/engine/index.ts';
 import { isBelow, isSameBallot, NO_BALLOT, type Ballot } from './ballot.ts';
-import { promiseAt, type Shown } from './fields.ts';
+import { isClosed, promiseAt, type Shown } from './fields.ts';
 import { isQuorum, type Quorums } from './quorums.ts';
 
 export interface Decision {
@@ -24,13 +24,13 @@ export interface Slot {
   readonly votes: readonly Cast[];
   /** The first decision. */
   readonly decision: Decision | null;
-  /** A node that has decided without showing a vote. It may have voted and compacted at once. */
-  readonly unseenVoter: number | null;
+  /** The result of `unseenVotersAt` at that decision. */
+  readonly unseenVoters: readonly number[];
   /** The electorates that nodes have shown while this was their first undecided position. */
   readonly quorums: readonly Quorums[];
 }
 
-const EMPTY: Slot = { votes: [], decision: null, unseenVoter: null, quorums: [] };
+const EMPTY: Slot = { votes: [], decision: null, unseenVoters: [], quorums: [] };
 
 export class Ledger {
   slots = new Map<string, Slot>();
@@ -60,6 +60,15 @@ export class Ledger {
     return shown === undefined ? NO_BALLOT : promiseAt(shown, position);
   }
 
+  /** The nodes that may have voted, decided and dropped the vote within one step. */
+  unseenVotersAt(position: string): number[] {
+    const { unseenVoters } = this.at(position);
+    return this.shown.flatMap((shown, node) => {
+      const hasDropped = shown && isClosed(shown, position) && !shown.accepted.has(position);
+      return hasDropped || unseenVoters.includes(node) ? [node] : [];
+    });
+  }
+
   /** The quorums that may apply. Empty while the members of the position are unknown. */
   quorumsAt(position: string): readonly Quorums[] {
     return this.hasElectorates ? this.at(position).quorums : this.quorums;
@@ -73,11 +82,12 @@ export class Ledger {
 
   /** Whether a quorum may have voted in one ballot for this value, or without `key` for any. */
   mayHaveQuorum(world: WorldView, position: string, key?: string): boolean {
-    const { votes, unseenVoter } = this.at(position);
+    const { votes, unseenVoters } = this.at(position);
     const known = this.quorumsAt(position);
     const isEnough = (has: (node: number) => boolean): boolean =>
       (known.length > 0 ? known : this.quorums).some((one) => isQuorum(world, one, 'accept', has));
-    const isUnseen = (node: number): boolean => node === unseenVoter || world.isByzantine(node);
+    const isUnseen = (node: number): boolean =>
+      unseenVoters.includes(node) || world.isByzantine(node);
     const isChosen = (vote: Cast): boolean =>
       isEnough((node) => isUnseen(node) || votes.some((one) => supports(one, node, vote)));
     const candidates = votes.filter((vote) => key === undefined || vote.key === key);
@@ -86,8 +96,8 @@ export class Ledger {
 
   mayBeChosen(world: WorldView, position: string, key?: string): boolean {
     const { decision } = this.at(position);
-    if (decision === null) return this.mayHaveQuorum(world, position, key);
-    return key === undefined || key === decision.key;
+    if (decision !== null) return key === undefined || key === decision.key;
+    return this.mayHaveQuorum(world, position, key);
   }
 
   /** Whether a quorum has cast this vote, or is still free to cast it. */
@@ -111,9 +121,9 @@ export class Ledger {
 
   hash(place: (node: number) => number): number {
     let sum = hashPlain(0, { ...this.lowest });
-    for (const [position, { votes, decision, unseenVoter, quorums }] of this.slots) {
-      const voter = unseenVoter === null ? null : place(unseenVoter);
-      const slot = hashPlain(0, [position, decision?.key ?? null, voter, quorums.length]);
+    for (const [position, { votes, decision, unseenVoters, quorums }] of this.slots) {
+      const voters = unseenVoters.map((node) => place(node));
+      const slot = hashPlain(0, [position, decision?.key ?? null, voters, quorums.length]);
       sum = (sum + finish(slot)) | 0;
       for (const { node, ballot, key, isUnsure, isOfBatch } of votes) {
         const vote = [place(node), { ...ballot }, key, isUnsure, isOfBatch];

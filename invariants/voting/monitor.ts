@@ -3,7 +3,7 @@ import { exactText } from '../../sim/engine/index.ts';
 import type { Finding, Monitor, NodeView, World, WorldView } from '../../sim/engine/index.ts';
 import { hasLostSyncedData } from '../nodes.ts';
 import { Acceptor } from './acceptor.ts';
-import { ALL, FieldReader, isCompacted, type Observed, type Shown } from './fields.ts';
+import { ALL, FieldReader, type Observed, type Shown } from './fields.ts';
 import { Ledger } from './ledger.ts';
 import { forgetting, withdrawVotes, type Commitment } from './losses.ts';
 import { hasTooManyLiars, including } from './quorums.ts';
@@ -165,10 +165,9 @@ function blamingLoss(
 /** A node's electorates are those of its first undecided position. */
 function noteMembers({ ledger, now, touched }: Step): void {
   if (!ledger.hasElectorates || ledger.slots.size === 0) return;
-  const isPassed = (position: string): boolean =>
-    now.decisions.has(position) || (isCompacted(now, position) && ledger.slots.has(position));
-  let first = ledger.slots.has('0') ? 0 : 1;
-  while (isPassed(String(first))) first++;
+  const { compacted = 0, decisions } = now;
+  let first = compacted <= 0 && ledger.slots.has('0') ? 0 : Math.max(0, compacted) + 1;
+  while (decisions.has(String(first))) first++;
   const position = String(first);
   const known = ledger.at(position).quorums;
   const quorums = including(known, now.quorums);
@@ -184,10 +183,7 @@ function noteDecisions({ world, ledger, node, before, now, isStart, touched }: S
   for (const [position, { key, value }] of now.decisions) {
     if (ledger.at(position).decision !== null) continue;
     const decision = { node, event: world.eventIndex, key, text: exactText(value) };
-    ledger.update(position, { decision });
-    if (!now.accepted.has(position)) {
-      ledger.update(position, { unseenVoter: ledger.at(position).unseenVoter ?? node });
-    }
+    ledger.update(position, { decision, unseenVoters: ledger.unseenVotersAt(position) });
     touched.add(position);
     fresh.push(position);
   }
