@@ -13,7 +13,7 @@ export interface Decision {
 
 export interface Cast extends Decision {
   readonly ballot: Ballot;
-  /** It may be no real vote, as with a learned value. It completes a quorum, but blames nobody. */
+  /** It may be no real vote, as with a learned value. It completes a quorum, but blames no node. */
   readonly isUnsure: boolean;
   /** Its step may have handled several messages, and so have replaced a lower vote unseen. */
   readonly isOfBatch: boolean;

@@ -47,6 +47,7 @@ function checkExports(file: Source): Finding[] {
     'test/bench/class/as-class.ts',
     'test/bench/verdict/project/paxos/node.mjs',
     'test/bench/whole-class/glue',
+    'test/classes/voting/node.ts',
     'test/examples/consensus/node.ts',
     'test/examples/election/node.ts',
     'test/helpers/tier-runner.ts',

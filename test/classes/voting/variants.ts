@@ -57,7 +57,7 @@ interface Tried {
 export function tryValues(scenario: SubjectInput, numRuns: number, seed = 1): Tried {
   let passed = 0;
   let violation: Violation | null = null;
-  const module = /protocol\.ts$/.test(String(scenario.protocol)) ? { protocol } : undefined;
+  const module = scenario.protocol.endsWith('protocol.ts') ? { protocol } : undefined;
   const property = fc.property(schedules(subject(scenario, module)), (run) => {
     if (run.holds()) passed++;
     else violation = run.violation;
