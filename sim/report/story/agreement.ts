@@ -39,7 +39,10 @@ export function agreement(
 function logTexts(world: World, seen: readonly Seen[], leaders: readonly Leader[]): string[] {
   const leader = leaders[0]?.node ?? -1;
   const { log = null, decided = 0 } = seen[leader] ?? {};
-  if (log === null) return [];
+  if (log === null) {
+    const least = Math.min(...seen.map((one) => one?.decided ?? 0));
+    return isInStep(world, seen) ? [`all nodes have decided up to ${least}`] : [];
+  }
   const all = seen.flatMap((one, node) =>
     one?.log ? [{ name: world.nodeIds[node] as string, own: one.log, known: one.decided }] : [],
   );
@@ -86,15 +89,15 @@ function inFlight({ clients }: World): number {
 /** Whether all other nodes follow one leader, and differ only by what is in flight. */
 export function isInStep(world: World, seen: readonly Seen[]): boolean {
   const leader = seen.find((one) => one?.leads);
-  if (!leader?.log || world.violation !== null || activePartitions(world).length > 0) return false;
+  if (!leader?.decided || world.violation !== null || activePartitions(world).length > 0)
+    return false;
   const { log, epoch, decided } = leader;
   const follows = (one: Seen): boolean =>
-    one?.role === 'follower' &&
+    (one?.role === 'follower' || one?.role === 'backup') &&
     one.epoch === epoch &&
     one.applied >= decided - inFlight(world) &&
-    one.log !== null &&
-    isPrefixOf(one.log, log);
-  const isStuck = log.lastIndex > decided + inFlight(world);
+    (log === null || (one.log !== null && isPrefixOf(one.log, log)));
+  const isStuck = log !== null && log.lastIndex > decided + inFlight(world);
   return !isStuck && seen.every((one) => one === leader || follows(one));
 }
 

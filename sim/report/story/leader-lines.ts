@@ -97,7 +97,8 @@ function handOver(
     end && `${old.name} ${cause === end ? 'stepped down at' : 'also leads until'} ${ms(end.at)}`,
     stale.length > 0 && `${some(stale)}, so ${leaders} nodes lead`,
   ].filter((text) => typeof text === 'string');
-  if (fates.length === 0 || timeouts.length === 0) return fates;
+  const hasCrashed = old.end === undefined && fates.length === 0;
+  if (hasCrashed || timeouts.length === 0) return fates;
   return [`${some(namesOf(timeouts))} timed out`, ...fates];
 }
 
