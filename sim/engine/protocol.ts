@@ -267,8 +267,8 @@ export interface Protocol<
   /** The number of program versions, for rolling upgrades. Default: 1. */
   readonly versions?: number;
   /**
-   * Calls `step` until it returns false. Throws an `EndlessError` if a step never returns. A step of
-   * many events needs `giveUp`, which is called before an event once the step's time runs short.
+   * Calls `step` until it returns false. Throws an `EndlessError` if a step never returns. A step
+   * of many events needs `giveUp`, which is called before an event once its time runs short.
    */
   takeSteps?(step: () => boolean, giveUp?: () => never): void;
   /** Whether the current `takeSteps` has kept the process from its signals for long. */

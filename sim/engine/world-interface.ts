@@ -225,7 +225,7 @@ export interface Adversary {
   /** Called for every copy of every message, because the adversary sees the whole network. */
   sent(world: World, event: PendingEvent): void;
   /**
-   * Whether a signature whose content a liar has left open covers the content with `trueTag`. With
+   * Whether a signature whose content a lie has left open covers the content with `trueTag`. With
    * `settles`, it covers no other from now on.
    */
   covers?(signature: Signature, trueTag: number, settles: boolean): boolean;

@@ -40,7 +40,7 @@ const VOTERS = `
 const ATTACKED = { ...LYING, bounds: { restarts: 0, repeats: 0 } };
 const FLAGS = ['-n40', '--strategy', 'attack', '--shrink-attempts', '1'];
 
-slow('a liar casts votes that a class only counts, and the failure replays', async () => {
+slow('a Byzantine node casts votes that a class only counts, and that replays', async () => {
   const flawed = { ...ATTACKED, options: { countsVoters: false } };
   const { text, trace } = await search(VOTERS, flawed, FLAGS);
   expect(text).toContain('✗ consensus/agreement');
@@ -52,7 +52,7 @@ slow('a class that counts voters passes, and no correct node is rebuilt', async 
   onTestFinished(() => replay.mockRestore());
   const { code, text } = await search(VOTERS, ATTACKED, FLAGS);
   expect(code, text).toBe(0);
-  // Each run builds its four nodes once. Twins and amnesia start the liar again.
+  // Each run builds its four nodes once. Twins and amnesia start n1 again.
   const built = (replay.mock.contexts as Inputs[]).filter(({ start }) => start.id === 'n2');
   expect(built.length).toBeGreaterThan(0);
   expect(built.length).toBeLessThan(2 * 40);

@@ -130,7 +130,7 @@ export const layers: readonly Layer[] = [
   },
   {
     folder: 'sim/programs/classes',
-    may: [...sim('machine node engine faults values'), 'invariants', 'protocols/common'],
+    may: [...sim('io machine node engine faults values'), 'invariants', 'protocols/common'],
     packages: ['zod'],
   },
   {

@@ -1,7 +1,7 @@
 /**
  * Signs the lies to a class, which cannot be asked what it will verify unless it is rebuilt. The
- * liar leaves the content of its signature open, and the first `verify` settles it for good. The
- * liar has the key, so it could have signed that content beforehand.
+ * sender leaves the content of its signature open, and the first `verify` settles it for good. The
+ * sender has the key, so it could have signed that content beforehand.
  */
 import { signAs, type Plain, type Signature, type World } from '../../engine/index.ts';
 import { signatureKey } from './memory.ts';

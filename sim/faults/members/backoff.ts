@@ -1,4 +1,4 @@
-/** PBFT doubles its timeout in each view, so earlier views can push a decision past any deadline. */
+/** PBFT doubles its timeout in each view, so earlier views can push a decision past a deadline. */
 import type { World } from '../../engine/index.ts';
 import { observe } from '../nodes.ts';
 

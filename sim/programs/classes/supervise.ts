@@ -29,7 +29,7 @@ const REBUILDS = 4;
 let isSupervised = false;
 /** Set while a whole run is one step. A time limit cannot be extended, so the run must end first. */
 let wholeRun: { readonly untilMs: number; readonly giveUp: () => never } | null = null;
-/** Of the module that has run last: the most real time that the inputs of one node have taken. */
+/** Of the module that ran last: the most real time that the inputs of one node have taken. */
 const longestNode = { file: '', ms: 0 };
 let current: Taking | null = null;
 

@@ -57,7 +57,7 @@ export class Stage {
     }
   }
 
-  /** Fires the timer that starts an epoch. A class has no cheap copy, so it gets one after another. */
+  /** Fires the timer that starts an epoch. A class has no cheap copy, so it gets each in turn. */
   private timeOut(node: number): void {
     const { driver } = this;
     const timers = driver.timersOf(node);

@@ -14,7 +14,7 @@ export class UntriedLies {
   /** How often each message has been forged, and each extra lie sent. */
   private readonly counts = new Map<number, number>();
 
-  /** The first few different forgeries. Only one for a retransmission, or those would fill a run. */
+  /** The first few different forgeries. Only one for a retransmission, or they would fill a run. */
   choose(truth: Part, forgeries: Iterable<Part>): Part[] {
     const atFirst = hasEvidence(truth) ? FORGERIES.withEvidence : FORGERIES.without;
     const most = this.count('forged', truth) === 1 ? atFirst : 1;

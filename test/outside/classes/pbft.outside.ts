@@ -13,7 +13,7 @@ function fileOfPage(name: string): string {
   return block.slice(block.indexOf('\n') + 1);
 }
 
-test('the recipe is that of the benchmark, and passes a right PBFT with lies and without', async () => {
+test('the recipe is that of the benchmark, and passes a right PBFT', async () => {
   const node = fileOfPage('pbft/node.ts');
   expect(readFileSync(`${BENCH}/glue/pbft.ts`, 'utf8').replace('../pbft/', './')).toContain(node);
   const [imports] = fileOfPage('consensus/raft.test.ts').split('\n\n');
@@ -26,5 +26,5 @@ test('the recipe is that of the benchmark, and passes a right PBFT with lies and
   project.shorten('pbft/pbft.test.ts', 20);
   const printed = await project.run('npx --no vitest run pbft');
   expect(printed).toContain('2 passed (2)');
-  expect(printed).toMatch(/\d lie\b/);
+  expect(printed).toMatch(/\d lies\b/);
 });

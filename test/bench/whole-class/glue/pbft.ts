@@ -9,6 +9,7 @@ export default function createNode(host: Host): HostedNode {
   const verify = (signer: string, value: unknown, signature: unknown) =>
     host.verify(signature as Signature, value) && (signature as Signature).signer === signer;
   const pbft = new Pbft({ id, replicas: nodes, send, storage, sign, verify });
+  const quorum = Math.ceil((2 * nodes.length) / 3);
   pbft.start();
   return {
     receive: (from, message) => pbft.receive(from, message),
@@ -23,7 +24,7 @@ export default function createNode(host: Host): HostedNode {
         if (committed) decisions.set(sequence, committed.request ?? 'no-op');
       }
       const role = pbft.isPrimary ? 'primary' : 'backup';
-      return { decisions, accepted, promised: view, view, role, quorum: 3 };
+      return { decisions, accepted, promised: view, view, role, quorum };
     },
   };
 }
