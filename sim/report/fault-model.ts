@@ -1,4 +1,6 @@
 /** The faults that Raft, Multi-Paxos and PBFT do not promise to survive. */
+import { familyOf } from '../faults/index.ts';
+import type { Scenario } from '../scenario/index.ts';
 import type { Trace } from '../trace/index.ts';
 import { byzantineNodesIn } from './viewer/index.ts';
 
@@ -10,18 +12,31 @@ const NOTES: Readonly<Record<Excess, string>> = {
   'lost-disk': 'a member that returns without its disk. That breaks it',
 };
 
+/** `kinds`: those of the faults that were injected. */
+function excessOf(protocol: string, kinds: readonly string[], areTooMany: boolean): Excess | null {
+  const hasLies = kinds.some((kind) => familyOf(kind) === 'liars');
+  if (protocol === 'pbft') return hasLies && areTooMany ? 'too-many-liars' : null;
+  if (protocol !== 'raft' && protocol !== 'multi-paxos') return null;
+  if (hasLies) return 'lies';
+  return kinds.includes('wipe') ? 'lost-disk' : null;
+}
+
 function excessIn({ header: { protocol, nodes }, events }: Trace): Excess | null {
   const faults = events.flatMap(({ fault }) => (fault && !('skipped' in fault) ? [fault] : []));
   const liars = new Set(faults.flatMap(byzantineNodesIn)).size;
-  if (protocol === 'pbft') return 3 * liars >= nodes.length ? 'too-many-liars' : null;
-  if (protocol !== 'raft' && protocol !== 'multi-paxos') return null;
-  if (liars > 0) return 'lies';
-  return faults.some(({ kind }) => kind === 'wipe') ? 'lost-disk' : null;
+  const kinds = faults.map(({ kind }) => kind);
+  return excessOf(protocol, kinds, 3 * liars >= nodes.length);
 }
 
 /** Whether the run's failure leaves nothing to fix. A mutant is a bug under any faults. */
 export function isOutsideFaultModel(trace: Trace): boolean {
   return trace.header.mutants.length === 0 && excessIn(trace) !== null;
+}
+
+/** The same for many runs, of which only the kinds of faults are known. */
+export function areOutsideFaultModel(scenario: Scenario, kinds: readonly string[]): boolean {
+  const { protocol, mutants, beyond_tolerance: isBeyond } = scenario;
+  return mutants.length === 0 && excessOf(protocol, kinds, isBeyond) !== null;
 }
 
 /** Without this note, such a failure would look like a bug in the protocol. */

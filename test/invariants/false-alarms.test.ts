@@ -50,14 +50,12 @@ test('the report says that raft does not promise to tolerate lies', async () => 
 test.each(['pbft/two-of-four-lie', 'paxos/acceptor-amnesia'])(
   '%s is outside the fault model, so it gets no entry for `known`',
   async (name) => {
-    const { out, code } = await cli([
-      `scenarios/${name}.yaml`,
-      '--set',
-      'expect=holds',
-      '--no-trace',
-    ]);
+    const args = [`scenarios/${name}.yaml`, '--set', 'expect=holds'];
+    const { out, code } = await cli([...args, '--no-trace']);
     expect(code).toBe(1);
     expect(out).toContain('does not promise to tolerate');
-    expect(out).not.toContain('`known`');
+    const many = await cli([...args, '--runs', '2', '--jobs', '1']);
+    expect(many.code).toBe(1);
+    expect(out + many.out).not.toContain('`known`');
   },
 );

@@ -2,7 +2,13 @@
 import { coveredText, exitRows } from '../../evidence/index.ts';
 import { messagesOf } from '../../reasons/index.ts';
 import { outcomeText, passMark, warningsText, scenarioFlags } from '../../pipeline/index.ts';
-import { acceptText, firstWrongStepLine, foundAgainText, rareText } from '../../report/index.ts';
+import {
+  acceptText,
+  areOutsideFaultModel,
+  firstWrongStepLine,
+  foundAgainText,
+  rareText,
+} from '../../report/index.ts';
 import { count, some } from '../../report/story/index.ts';
 import { quoted, table, type Session } from '../terminal/index.ts';
 import type { RunFlags } from './flags.ts';
@@ -11,13 +17,13 @@ import type { Counted, StudyResult } from './study/result.ts';
 
 /** Names only the points that have something to report, and those with the same report together. */
 export function verdictsText(result: StudyResult, flags: RunFlags, session: Session): string {
-  const { file, points } = result;
+  const { points } = result;
   const { paint } = session;
-  if (points.length === 1) return pointText(file, points[0] as Counted, flags, session);
+  if (points.length === 1) return pointText(result, points[0] as Counted, flags, session);
   const clean = points.filter(isClean).length;
   const namesByText = new Map<string, string[]>();
   for (const counted of points.filter((one) => !isClean(one))) {
-    const text = pointText(file, counted, { ...flags, quiet: true }, session);
+    const text = pointText(result, counted, { ...flags, quiet: true }, session);
     namesByText.set(text, [...(namesByText.get(text) ?? []), flagsOf(counted.point).join(', ')]);
   }
   const blocks = [...namesByText].map(([text, names]) => {
@@ -38,7 +44,12 @@ function isClean({ verdict, unfinished, covered }: Counted): boolean {
   return lists.every(({ length }) => length === 0);
 }
 
-function pointText(file: string, counted: Counted, flags: RunFlags, session: Session): string {
+function pointText(
+  { file, opened }: StudyResult,
+  counted: Counted,
+  flags: RunFlags,
+  session: Session,
+): string {
   const { done, violations, verdict, unfinished } = counted;
   const { paint } = session;
   const lines = violations.map(({ invariant, expected, runs, seeds }) => {
@@ -78,12 +89,10 @@ function pointText(file: string, counted: Counted, flags: RunFlags, session: Ses
     const seeds = some(unfinished.map((seed) => `seed ${seed}`));
     lines.push(`  ${paint.warn(paint.open)} interrupted and not counted: ${seeds}\n`);
   }
-  lines.push(
-    acceptText(
-      verdict.failures.filter(({ expected }) => !expected),
-      session,
-    ),
-  );
+  const scenario = opened.find(({ point }) => point === counted.point)?.open.scenario;
+  const unexpected = verdict.failures.filter(({ expected }) => !expected);
+  if (!scenario || !areOutsideFaultModel(scenario, Object.keys(counted.covered.faults)))
+    lines.push(acceptText(unexpected, session));
   const reproduce = reproduceLine(file, counted, flags, session);
   return `${lines.join('')}${reproduce && `\n${reproduce}`}`;
 }
