@@ -59,6 +59,7 @@ interface Paces {
  */
 async function paces(page: Page): Promise<Paces & { readonly cpuMs: number }> {
   await page.focus('[role=grid]');
+  await page.keyboard.press('Home');
   const session = await page.context().newCDPSession(page);
   await session.send('Performance.enable', { timeDomain: 'threadTicks' });
   const busy = async (): Promise<number> => {
