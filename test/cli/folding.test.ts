@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { folding, type Io } from '../../sim/cli/terminal/index.ts';
 import { unfolded } from '../helpers/shown.ts';
+import { slow } from '../helpers/slow.ts';
 import { cli, tinyScenario } from './harness.ts';
 
 const COLUMNS = 60;
@@ -28,6 +29,12 @@ test.each([
   expect(wideIn(piped.out + piped.err)).not.toEqual([]);
   expect(wideIn(out + err)).toEqual([]);
   expect(unfolded(out + err)).toBe(unfolded(piped.out + piped.err));
+});
+
+slow.each(['raft', 'multi-paxos', 'pbft'])('an invariant of %s takes one row', async (protocol) => {
+  const input = `protocol: ${protocol}\ncluster_config: { nodes: 4 }\nworkload: { clients: 1 }`;
+  const { out } = await cli(RUN, { ...TERMINAL, columns: 80, input });
+  expect(out).toMatch(/(?: holds {5}[^…\n]+\n.{3}){6}/);
 });
 
 test('JSON is not folded', async () => {

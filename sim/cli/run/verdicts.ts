@@ -3,6 +3,7 @@ import { handlersDoNotThrow } from '../../engine/index.ts';
 import { nothingToCheck } from '../../evidence/index.ts';
 import { outcomeText, warningsText, whyInconclusive } from '../../pipeline/index.ts';
 import type { RunReport } from './run-one.ts';
+import { SHORT_TITLES } from './short-titles.ts';
 import type { Verdict } from '../../trace/index.ts';
 import type { Session } from '../terminal/index.ts';
 import { list, ms } from '../../faults/index.ts';
@@ -10,11 +11,13 @@ import { count } from '../../report/story/index.ts';
 
 /** In each group, this many invariants that hold get a full line. The most important come first. */
 const MAX_DESCRIBED = 5;
+/** The columns of a row besides its id and title. */
+const MARGINS = 16;
 
 /** One line per invariant: verdict, id and title. If many hold, the rest are only counted. */
 export function verdictTable(report: RunReport, session: Session, isWhole: boolean) {
   const { prepared, run } = report;
-  const { paint } = session;
+  const { io, paint } = session;
   const titles = new Map(
     [...prepared.world.invariants, handlersDoNotThrow].map(({ id, title }) => [id, title]),
   );
@@ -28,6 +31,7 @@ export function verdictTable(report: RunReport, session: Session, isWhole: boole
   const described = run.verdicts.filter((one) => !rest.includes(one) && !idleRest.includes(one));
   const isShort = rest[0]?.outcome === 'unknown';
   const width = Math.max(0, ...described.map(({ id }) => id.length));
+  const room = io.out.isTty && !isWhole ? io.out.columns - width - MARGINS : Infinity;
   const signs = {
     holds: paint.good(paint.yes),
     violated: paint.bad(paint.no),
@@ -37,7 +41,7 @@ export function verdictTable(report: RunReport, session: Session, isWhole: boole
     const { id } = verdict;
     const isIdle = idle.includes(verdict);
     const outcome = isIdle ? 'unknown' : verdict.outcome;
-    const title = isIdle ? 'had nothing to check' : (titles.get(id) ?? '');
+    const title = isIdle ? 'had nothing to check' : fitting(id, titles.get(id) ?? '', room);
     const about = `${id.padEnd(width)}  ${paint.dim(title)}`;
     if (accepted.includes(id)) return `  ${signs.unknown} accepted  ${about}`;
     if (doubted.includes(verdict)) return `  ${signs.unknown} in doubt  ${about}`;
@@ -51,6 +55,12 @@ export function verdictTable(report: RunReport, session: Session, isWhole: boole
     ...counted(idleRest, signs.unknown, 'had nothing to check'),
   ];
   return [...lines, ...more].map((line) => `${line.trimEnd()}\n`).join('');
+}
+
+/** The full title, unless only the short one fits. */
+function fitting(id: string, title: string, room: number): string {
+  const short = SHORT_TITLES.get(id) ?? title;
+  return title.length > room && short.length <= room ? short : title;
 }
 
 /** The invariants that hold only because the run gave them nothing to check. */
