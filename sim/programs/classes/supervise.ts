@@ -23,11 +23,11 @@ interface Taking {
 
 /** The time of a run that is one step, as a share of the time that its last event may add. */
 const RUN_SHARE = 0.5;
-/** A step may rebuild nodes from their inputs, so it also gets their time, this many times over. */
+/** A step may rebuild nodes from their inputs, so it also gets a multiple of their time. */
 const REBUILDS = 4;
 
 let isSupervised = false;
-/** Set while a whole run is one step. A time limit cannot be extended, so the run must end first. */
+/** Set while a whole run is one step. A time limit cannot be extended, so the run ends first. */
 let wholeRun: { readonly untilMs: number; readonly giveUp: () => never } | null = null;
 /** Of the module that ran last: the most real time that the inputs of one node have taken. */
 const longestNode = { file: '', ms: 0 };
