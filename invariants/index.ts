@@ -2,7 +2,7 @@
 export { acknowledgedSurvives, describeAt, isSameEntry } from './acknowledged.ts';
 export { agreement, type AgreementOptions, type Decisions } from './agreement.ts';
 export { earlyWarning, peersToCheck, syncedBy, warning } from './early-warning.ts';
-export { notStored, suspicionsOf, type Suspecting } from './not-stored.ts';
+export { NOT_STORED, notStored, suspicionsOf, type Suspecting } from './not-stored.ts';
 export { ask, hooksOf, type Hooks } from './hooks.ts';
 export { hasLostSyncedData, nodeIdOf } from './nodes.ts';
 export { Positions } from './positions.ts';

@@ -1,5 +1,7 @@
 /** What follows when a node counts a message whose content is not on its sender's disk. */
-import { NOT_STORED, type Finding, type Warning, type WorldView } from '../sim/engine/index.ts';
+import type { Finding, Warning, WorldView } from '../sim/engine/index.ts';
+
+export const NOT_STORED = 'counted-not-stored';
 
 /** A checker that keeps its first warning. */
 export interface Suspecting {

@@ -177,7 +177,7 @@ export { noteOmittedDecisions, omitsDecisions } from './omitted-fields.ts';
 export { copierOf, type Copier } from './nodes/copier.ts';
 export type { Draws } from './choices/draws.ts';
 export type { ShownOperation } from './monitor.ts';
-export { ENDED_EARLY, NOT_STORED } from './warnings.ts';
+export { ENDED_EARLY } from './warnings.ts';
 export { NODE_DOWN, STALLED, WARNING_GROUP, warningIdsIn, warningsOfMonitor } from './warnings.ts';
 export type { Warning, WarningSource } from './warnings.ts';
 export { writeStopsIn, type WriteStop } from './nodes/write-stops.ts';

@@ -29,9 +29,6 @@ export const STALLED = 'progress-stalled';
 /** The warning of a check that fails in a long run without faults too. Its key is its id. */
 export const ENDED_EARLY = 'check-ended-early';
 
-/** The warning of a counted message that its sender has not stored. */
-export const NOT_STORED = 'counted-not-stored';
-
 export function warningsOfMonitor(monitor: Monitor, world: WorldView): readonly Warning[] {
   return (monitor as Partial<WarningSource>).warningsSoFar?.(world) ?? [];
 }

@@ -1,5 +1,5 @@
 /** Steps that look wrong but prove nothing. They may explain a failure, so it shows them too. */
-import { namesIn, NOT_STORED, recordsIn, type RaftSuspicion, type Tally } from '../engine/index.ts';
+import { namesIn, recordsIn, type RaftSuspicion, type Tally } from '../engine/index.ts';
 import { isCode, reason, type Reason } from '../reasons/index.ts';
 
 const MOST_EXCEPTIONS = 8;
@@ -16,6 +16,6 @@ export function suspiciousSteps(tally: Readonly<Tally>): Reason[] {
     .map(({ program, exception }) => reason('unhandled-exception', { program, exception }));
   const runs = tally['voting-rule-broken'];
   const votes = runs === undefined ? [] : [reason('voting-rule-broken', { runs })];
-  const unstored = tally[NOT_STORED] ? [reason(NOT_STORED, {})] : [];
+  const unstored = tally['counted-not-stored'] ? [reason('counted-not-stored', {})] : [];
   return [...steps, ...votes, ...unstored, ...exceptions];
 }

@@ -2,7 +2,7 @@
  * After each event on a correct replica, finds what changed and calls only the hooks for those
  * changes.
  */
-import { merged, NOT_STORED } from '../../../sim/engine/index.ts';
+import { merged } from '../../../sim/engine/index.ts';
 import type {
   Finding,
   Invariant,
@@ -17,6 +17,7 @@ import { recorderOf, type Confirmed } from '../../../sim/history/index.ts';
 import {
   ask,
   hooksOf,
+  NOT_STORED,
   suspicionsOf,
   type Hooks,
   type Suspecting,

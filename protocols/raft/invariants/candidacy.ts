@@ -61,8 +61,9 @@ function voteProblem({ world, node, before }: Change): string | null {
 function countProblem({ world, node, state: { currentTerm: term } }: Change): string | null {
   const { sender } = world as World;
   const voter = world.nodeIds[sender];
+  const stored: readonly string[] = world.protocol.durable;
   // A server that never stores its vote may abstain after a restart.
-  if (voter === undefined || !world.protocol.durable.includes('votedFor')) return null;
+  if (voter === undefined || !stored.includes('votedFor')) return null;
   const hasVote = (server: Partial<RaftState> | null): boolean =>
     server?.votedFor === world.nodeIds[node] && (server?.currentTerm ?? term) === term;
   const disk = syncedBy<RaftState>(world, voter);

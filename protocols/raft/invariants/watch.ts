@@ -5,7 +5,6 @@
 import {
   merged,
   mix,
-  NOT_STORED,
   runFact,
   type Finding,
   type Invariant,
@@ -22,6 +21,7 @@ import {
   hooksOf,
   isOnAmong,
   NONE,
+  NOT_STORED,
   raftHooks,
   suspicionsOf,
   type Hooks,

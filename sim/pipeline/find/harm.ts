@@ -2,13 +2,7 @@
  * Follows a wrong step to its harm, for searches and properties. The further runs depend only on
  * the seed of the run with the step.
  */
-import {
-  NOT_STORED,
-  stepsAside,
-  warningIdsIn,
-  type Violation,
-  type World,
-} from '../../engine/index.ts';
+import { stepsAside, warningIdsIn, type Violation, type World } from '../../engine/index.ts';
 import { perSubject, tryChanged, type Subject } from '../../load/run/index.ts';
 import { nodeKindOf, setting } from '../../scenario/index.ts';
 import { Rng, type SearchStrategy } from '../../search/index.ts';
@@ -48,7 +42,7 @@ const RUN_SEEDS = 0x4000_0000;
 
 const LOST_VOTE = 'raft-votes-missing';
 /** These only warn, because a safe variant may have them. */
-const UNPROVEN_STEPS = new Set([LOST_VOTE, 'raft-old-term-committed', NOT_STORED]);
+const UNPROVEN_STEPS = new Set([LOST_VOTE, 'raft-old-term-committed', 'counted-not-stored']);
 
 interface Spent {
   follows: number;
