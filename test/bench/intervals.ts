@@ -1,4 +1,5 @@
 /** How often the interval of ten runs holds the figure of a large pool of runs. */
+import { shownInterval } from '../../sim/trace/metrics/index.ts';
 import { readFileSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { FIGURES, Samples, type Summary } from '../../sim/cli/run/study/figures.ts';
@@ -66,7 +67,7 @@ function coverageOf(title: string, pool: readonly RunFigures[]): Row[] {
   return FIGURES.flatMap(({ name }) => {
     const truth = truths[name]?.value ?? NaN;
     const printed = trials.flatMap((trial) => {
-      const { low = null, high = null } = trial[name] ?? {};
+      const { low, high } = shownInterval(trial[name] ?? null);
       return low === null || high === null ? [] : { low, high };
     });
     if (printed.length === 0) return [];

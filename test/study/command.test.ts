@@ -90,11 +90,11 @@ slow(
   },
 );
 
-slow('runs that random faults have spared give no interval', async () => {
+slow('runs that random faults have spared give a rough interval', async () => {
   const flags = '--set network_assumptions.partition_probability=0,0.001 --runs 3';
   const { points } = await studyJson({ ...exact, duration: '2s' }, flags);
-  const lows = points.map(({ figures }) => figures['ops_per_second']?.low);
-  expect(lows).toEqual([expect.any(Number), null]);
+  const areRough = points.map(({ figures }) => figures['ops_per_second']?.rough);
+  expect(areRough).toEqual([undefined, true]);
 });
 
 slow('defaults that differ between points are named', async () => {

@@ -26,6 +26,12 @@ export function simulationJson(simulation: AdviceSimulation) {
 }
 
 function figures(of: Figures) {
+  const estimates = {
+    p50: of.p50Ms,
+    p99: of.p99Ms,
+    availability: of.availability,
+    messages_per_operation: of.messagesPerOperation,
+  };
   return {
     operations: of.operations,
     unserved: of.failed + of.open,
@@ -41,6 +47,8 @@ function figures(of: Figures) {
       availability: intervalOf(of.availability),
       messages_per_operation: intervalOf(of.messagesPerOperation),
     },
+    /** The intervals that the runs do not support as ones of 95 %. */
+    rough_intervals: Object.entries(estimates).flatMap(([name, one]) => (one?.rough ? [name] : [])),
   };
 }
 

@@ -3,11 +3,19 @@ import { pooled, quantile, type Distribution } from './distribution.ts';
 
 export interface Estimate {
   readonly value: number;
-  /** Null if the runs do not support an interval. */
+  /** Null if only one run has the figure. */
   readonly low: number | null;
   readonly high: number | null;
   /** The number of runs that have the figure. */
   readonly runs: number;
+  /** The runs support no 95 % interval, so `low` and `high` may be far too close. */
+  readonly rough?: true;
+}
+
+/** The ends of the interval, if it may be shown as one of 95 %. */
+export function shownInterval(estimate: Estimate | null): Pick<Estimate, 'low' | 'high'> {
+  if (estimate === null || estimate.rough) return { low: null, high: null };
+  return { low: estimate.low, high: estimate.high };
 }
 
 /** The 97.5th percentile of the normal distribution. */
@@ -58,13 +66,14 @@ export class Mean {
   estimate({ isShare, hasLongTail }: Shape = {}): Estimate | null {
     const { runs, mean: value } = this;
     if (runs === 0) return null;
+    if (runs === 1) return { value, low: null, high: null, runs };
     // Runs that agree do not show how far another may differ.
     const agree = this.squares <= value * value * 1e-18;
-    if (agree || (hasLongTail && runs < RUNS_FOR_LONG_TAIL))
-      return { value, low: null, high: null, runs };
+    const isRough = agree || (hasLongTail && runs < RUNS_FOR_LONG_TAIL);
     const [below, above] = this.margins();
-    const most = isShare ? 1 : Infinity;
-    return { value, low: Math.max(0, value - below), high: Math.min(most, value + above), runs };
+    const low = Math.max(0, value - below);
+    const high = Math.min(isShare ? 1 : Infinity, value + above);
+    return { value, low, high, runs, ...(isRough && { rough: true }) };
   }
 }
 
@@ -97,18 +106,19 @@ export class Pool {
     const all = this.all();
     const value = quantile(all, share);
     if (value === null) return null;
+    if (runs === 1) return { value, low: null, high: null, runs };
     const total = countUpTo(all, Infinity);
     // So few samples may all lie below the true value: under 6 for a median, and 368 for a p99.
     const isTooFew = total * Math.log(share) > Math.log(0.025);
-    if (runs === 1 || isTooFew) return { value, low: null, high: null, runs };
     const at = (other: number): number => quantile(all, other) as number;
     const [up, down] = this.marginsAt(value, share, all);
     // The runs may differ more at the lower end than at the value.
     const [, further] = this.marginsAt(at(share - down), share, all);
     const low = at(share - Math.max(down, further));
     // Beyond the slowest sample, the distribution continues with its last slope.
-    const high = share + up < 1 ? at(share + up) : value + ((at(1) - value) * up) / (1 - share);
-    return { value, low, high, runs };
+    const slope = share < 1 ? (at(1) - value) / (1 - share) : 0;
+    const high = share + up < 1 ? at(share + up) : value + slope * up;
+    return { value, low, high, runs, ...(isTooFew && { rough: true }) };
   }
 
   /** The margins of the share of samples up to `ms`: at least those of independent samples. */
@@ -134,14 +144,14 @@ function countUpTo(counts: Iterable<Distribution[number]>, mostMs: number): numb
 
 const LEAST_RUNS_WITH_FAULTS = 5;
 
-/** Drops the interval if random faults hit too few of the runs to show what they do. */
+/** The interval is rough if random faults hit too few of the runs to show what they do. */
 export function unlessFaultsAreRare(
   estimate: Estimate | null,
   runs: number,
   spared: number,
 ): Estimate | null {
   const areRare = spared > 0 && runs - spared < LEAST_RUNS_WITH_FAULTS;
-  return estimate !== null && areRare ? { ...estimate, low: null, high: null } : estimate;
+  return estimate !== null && areRare ? { ...estimate, rough: true } : estimate;
 }
 
 /** An interval is lopsided if one side is this many times as long as the other. */
@@ -152,7 +162,9 @@ const LOPSIDED = 1.5;
  * at its second after a 1. It keeps its own first digit, because a wide interval would otherwise
  * round it to 0.
  */
-export function estimateText({ value, low, high }: Estimate): string {
+export function estimateText(estimate: Estimate): string {
+  const { value } = estimate;
+  const { low, high } = shownInterval(estimate);
   if (low === null || high === null) return figureText(value);
   const longer = Math.max(value - low, high - value);
   const shorter = Math.min(value - low, high - value);
@@ -171,8 +183,8 @@ export function estimateText({ value, low, high }: Estimate): string {
 }
 
 /** The estimate of a share, in percent. */
-export function inPercent({ value, low, high, runs }: Estimate): Estimate {
-  return { value: 100 * value, low: low && 100 * low, high: high && 100 * high, runs };
+export function inPercent({ value, low, high, ...rest }: Estimate): Estimate {
+  return { value: 100 * value, low: low && 100 * low, high: high && 100 * high, ...rest };
 }
 
 /** Three significant digits, or a whole number. */

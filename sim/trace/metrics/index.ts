@@ -1,7 +1,7 @@
 /** The figures, the log and the metrics of a run. */
 export { distributionOf, percentile, type Distribution } from './distribution.ts';
 export { estimateText, figureText, inPercent, Mean, Pool, type Estimate } from './estimate.ts';
-export { unlessFaultsAreRare } from './estimate.ts';
+export { shownInterval, unlessFaultsAreRare } from './estimate.ts';
 export { LogWriter, timestampOf, type LogLine } from './log.ts';
 export { Meter, type RunFigures } from './meter.ts';
 export { Metrics } from './metrics.ts';

@@ -5,7 +5,7 @@ import { count } from '../../../report/story/index.ts';
 import type { Quantile, StudyPage } from '../../../report/viewer/index.ts';
 import { packageVersion } from '../../../support/package/index.ts';
 import { parseDuration } from '../../../support/values/index.ts';
-import type { Distribution } from '../../../trace/metrics/index.ts';
+import { shownInterval, type Distribution } from '../../../trace/metrics/index.ts';
 import { quoted, type Session } from '../../terminal/index.ts';
 import type { RunFlags } from '../flags.ts';
 import { verdictsText } from '../many-seeds-text.ts';
@@ -36,7 +36,9 @@ export function pageDataOf(result: StudyResult, flags: RunFlags, session: Sessio
       labels: counted.point.map(labelOf),
       positions: counted.point.map(({ value }) => positionOf(value)),
       figures: figures.map((figure) => {
-        const { value = null, low = null, high = null } = shownEstimate(counted, figure) ?? {};
+        const estimate = shownEstimate(counted, figure) ?? null;
+        const value = estimate?.value ?? null;
+        const { low, high } = shownInterval(estimate);
         return { title: figure.title, value, low, high, text: cellOf(counted, figure) };
       }),
       latency: curveOf(counted.summary.latency),
