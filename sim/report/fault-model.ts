@@ -21,7 +21,14 @@ function excessOf(protocol: string, kinds: readonly string[], areTooMany: boolea
   return kinds.includes('wipe') ? 'lost-disk' : null;
 }
 
-function excessIn({ header: { protocol, nodes }, events }: Trace): Excess | null {
+/** A user's own rule may fail for a reason that has nothing to do with the fault. */
+function isPromisedBy(protocol: string, invariant: string): boolean {
+  const [group = ''] = invariant.split('/');
+  return [protocol, 'history', 'liveness', 'protocol'].includes(group);
+}
+
+function excessIn({ header: { protocol, nodes }, events, footer }: Trace): Excess | null {
+  if (footer?.violation && !isPromisedBy(protocol, footer.violation.invariant)) return null;
   const faults = events.flatMap(({ fault }) => (fault && !('skipped' in fault) ? [fault] : []));
   const liars = new Set(faults.flatMap(byzantineNodesIn)).size;
   const kinds = faults.map(({ kind }) => kind);
@@ -34,9 +41,14 @@ export function isOutsideFaultModel(trace: Trace): boolean {
 }
 
 /** The same for many runs, of which only the kinds of faults are known. */
-export function areOutsideFaultModel(scenario: Scenario, kinds: readonly string[]): boolean {
+export function areOutsideFaultModel(
+  scenario: Scenario,
+  kinds: readonly string[],
+  invariant: string,
+): boolean {
   const { protocol, mutants, beyond_tolerance: isBeyond } = scenario;
-  return mutants.length === 0 && excessOf(protocol, kinds, isBeyond) !== null;
+  if (mutants.length > 0 || !isPromisedBy(protocol, invariant)) return false;
+  return excessOf(protocol, kinds, isBeyond) !== null;
 }
 
 /** Without this note, such a failure would look like a bug in the protocol. */

@@ -6,6 +6,7 @@ import { catalogue } from '../../sim/load/registry/index.ts';
 import { subjectOf } from '../../sim/load/run/index.ts';
 import { runScenario } from '../../sim/trace/index.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
+import { slow } from '../helpers/slow.ts';
 
 const folder = temporaryFolder();
 
@@ -59,3 +60,15 @@ test.each(['pbft/two-of-four-lie', 'paxos/acceptor-amnesia'])(
     expect(out + many.out).not.toContain('`known`');
   },
 );
+
+slow("a wiped disk does not excuse a user's own rule", async () => {
+  const file = join(folder, 'own-rule.yaml');
+  const rule = 'export const always = { leaderless: (all) => all.every((one) => !one.leads) };';
+  const faults = [{ at: '1ms', wipe: 'n3', for: '1ms' }];
+  const raft = { protocol: 'raft', cluster_config: { nodes: 3 } };
+  writeFileSync(join(folder, 'rule.mjs'), rule);
+  writeFileSync(file, JSON.stringify({ ...raft, always: './rule.mjs', faults }));
+  const { out } = await cli([file, '--seed', '1', '--no-trace']);
+  expect(out).toContain('`known`');
+  expect(out).not.toContain('does not promise');
+});

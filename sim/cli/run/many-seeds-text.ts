@@ -91,8 +91,11 @@ function pointText(
   }
   const scenario = opened.find(({ point }) => point === counted.point)?.open.scenario;
   const unexpected = verdict.failures.filter(({ expected }) => !expected);
-  if (!scenario || !areOutsideFaultModel(scenario, Object.keys(counted.covered.faults)))
-    lines.push(acceptText(unexpected, session));
+  const kinds = Object.keys(counted.covered.faults);
+  const fixable = unexpected.filter(
+    ({ invariant }) => !scenario || !areOutsideFaultModel(scenario, kinds, invariant),
+  );
+  lines.push(acceptText(fixable, session));
   const reproduce = reproduceLine(file, counted, flags, session);
   return `${lines.join('')}${reproduce && `\n${reproduce}`}`;
 }
