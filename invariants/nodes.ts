@@ -11,6 +11,8 @@ const DAMAGE = new Set<unknown>(['wipe', 'destroy', 'corrupt', 'corrupt-entry', 
 export function hasLostSyncedData(struck: World['struck'] | undefined, node?: string): boolean {
   for (let link = struck; link; link = link.before) {
     const { done } = link;
+    // A lie can be `corrupt` too.
+    if (done.kind === 'lie') continue;
     const isHit = node === undefined || [done['nodes']].flat().includes(node);
     if (isHit && Object.values(done).some((value) => DAMAGE.has(value))) return true;
   }

@@ -44,17 +44,22 @@ export class Acceptor {
     }
     for (const [position, ballot] of now.promised) {
       if (step.isStart || !isBelow(promiseAt(before, position), ballot)) continue;
-      const promise: Commitment = { kind: 'promise', position, ballot, event: world.eventIndex };
-      this.promises = replacing(this.promises, promise);
       if (position === ALL) ledger.noteUsed(ballot);
       const hasPromised = (other: number): boolean =>
         other !== node &&
         (world.isByzantine(other) || !isBelow(ledger.promiseOf(other, position), ballot));
       const isShared = (other: number): boolean =>
         other !== node && isSameBallot(ledger.promiseOf(other, position), ballot);
-      // The first node may only be proposing. After a quorum, it may only have heard a heartbeat.
+      const isFirst = !world.correctNodes.some(({ index }) => isShared(index));
+      const wasProposing = this.promises.some((one) => one.position === position && one.isFirst);
+      const event = world.eventIndex;
+      const promise: Commitment = { kind: 'promise', position, ballot, event, isFirst };
+      this.promises = replacing(this.promises, promise);
+      // The first node may only be proposing, and may later learn a ballot from a refusal. After a
+      // quorum, a node may only have heard a heartbeat.
       const isAnswer =
-        world.correctNodes.some(({ index }) => isShared(index)) &&
+        !isFirst &&
+        !wasProposing &&
         !ledger.quorums.some((quorums) => isQuorum(world, quorums, 'prepare', hasPromised));
       if (isAnswer) this.commit(step, promise);
     }

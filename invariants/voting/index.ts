@@ -32,6 +32,7 @@ export function namedVoting(source: VoteSource, checkFields: CheckFields): Invar
     get judged() {
       return monitor.judged;
     },
+    tallied: () => (monitor.isExcused ? ['voting-excused'] : []),
     fork: () => failing(monitor.fork(), hasChecked),
     hash: (place) => monitor.hash(place),
   });

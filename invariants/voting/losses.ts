@@ -11,6 +11,8 @@ export interface Commitment {
   readonly position: string;
   readonly ballot: Ballot;
   readonly event: number;
+  /** No other node had promised that ballot. */
+  readonly isFirst?: boolean;
 }
 
 export function forgetting(step: Step, lost: Commitment): Finding {

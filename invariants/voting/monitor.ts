@@ -28,7 +28,7 @@ export class VotingMonitor implements Monitor {
   /** Why the last observation does not fit. The monitor cannot go on then. */
   problems: readonly string[] = [];
   /** A fault that the protocol need not tolerate has broken a rule. */
-  private isExcused = false;
+  isExcused = false;
   private readonly source: VoteSource;
   private ledger = new Ledger();
   private acceptors: Acceptor[] = [];

@@ -65,8 +65,9 @@ function decisionsGap(tally: Readonly<Tally>): Reason | null {
   const runs = decided + (tally['class-undecided'] ?? 0);
   if (decided === 0 || runs < ENOUGH_RUNS) return null;
   if (decided < LEAST_DECIDED_SHARE * runs) return reason('few-runs-decided', { decided, runs });
-  // Only a search or a property sets out to depose leaders.
-  if (!tally.searched || !tally['class-led'] || runs < ENOUGH_RUNS_FOR_CHANGES) return null;
+  // Only a search or a property sets out to depose leaders, and one with lies hardly does.
+  if (!tally.searched || tally.lied) return null;
+  if (!tally['class-led'] || runs < ENOUGH_RUNS_FOR_CHANGES) return null;
   const afterChange = tally['class-decided-after-change'] ?? 0;
   if (afterChange >= LEAST_SHARE_AFTER_CHANGE * runs) return null;
   return reason('few-leader-changes', { decided: afterChange, runs });

@@ -34,6 +34,7 @@ export function warningsOf(scenario: Scenario, tally: Readonly<Tally>): Reason[]
   const programs = namesIn(tally, 'early');
   const unread = namesIn(tally, 'report-unread');
   const runsWithoutSaved = tally['no-saved'] ?? 0;
+  const excusedRuns = tally['voting-excused'];
   const isEarly = programs.length > 0 && Object.keys(faultsIn(tally)).length > 0;
   return [
     ...unusedSettings(scenario, tally),
@@ -50,6 +51,7 @@ export function warningsOf(scenario: Scenario, tally: Readonly<Tally>): Reason[]
     ...(problem === undefined ? [] : [reason('raft-other-shape', { problem })]),
     ...(tally['raft-term-lost'] ? [reason('raft-term-lost', {})] : []),
     ...suspiciousSteps(tally),
+    ...(excusedRuns === undefined ? [] : [reason('voting-excused', { runs: excusedRuns })]),
     ...outageExitWarnings(tally),
     ...(reply === undefined ? [] : [reason('malformed-reply', { reply })]),
     ...recordsIn(tally, 'no-traps').map(({ file, why }) => reason('no-traps', { file, why })),
@@ -140,6 +142,13 @@ function historyGaps(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
   return hasFaults ? [reason('history-no-read-after-fault', {})] : [];
 }
 
+function livenessUntested(invariants: string[], tally: Readonly<Tally>): Reason {
+  const gap = reason('liveness-untested', { invariants });
+  if (!tally.lied || !tally['class-decided']) return gap;
+  const remedy = 'check the progress of a class without Byzantine nodes';
+  return { ...gap, message: `${gap.message}; ${remedy}` };
+}
+
 function protocolGaps(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
   const alwaysLacking = (kind: keyof NamedFacts): string[] =>
     Object.entries(countsOf(tally, kind))
@@ -147,7 +156,7 @@ function protocolGaps(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
       .map(([id]) => id);
   const gaps = nothingToCheckWarnings(tally);
   const withoutPhase = alwaysLacking('no-quiet-phase');
-  if (withoutPhase.length > 0) gaps.push(reason('liveness-untested', { invariants: withoutPhase }));
+  if (withoutPhase.length > 0) gaps.push(livenessUntested(withoutPhase, tally));
   const unexercised = alwaysLacking('not-exercised');
   if (unexercised.length > 0) gaps.push(reason('never-exercised', { invariants: unexercised }));
   const unended = alwaysLacking('end-unreached').filter((id) => !withoutPhase.includes(id));

@@ -30,6 +30,7 @@ test('few decisions after a change of leader are a gap of 0.11.0', () => {
   const gaps = fewDecisionsGaps(tally);
   expect(gaps.map((gap) => [isGap(gap, '0.10.0'), isGap(gap, '0.11.0')])).toEqual([[false, true]]);
   expect(fewDecisionsGaps({ ...tally, 'class-decided-after-change': 20 })).toEqual([]);
+  expect(fewDecisionsGaps({ ...tally, lied: 150 })).toEqual([]);
   expect(fewDecisionsGaps(leaderless)).toEqual([]);
 });
 

@@ -1,6 +1,10 @@
 /** `consensus/voting` fails at the wrong step of a user's Paxos, and blames no safe variant. */
+import * as fc from 'fast-check';
+import { schedules, subject } from 'schism/property';
 import { expect, test } from 'vitest';
+import { hasLostSyncedData } from '../../invariants/index.ts';
 import { ballotText, readBallot } from '../../invariants/voting/ballot.ts';
+import type { FaultAction } from '../../sim/engine/index.ts';
 import { cli } from '../cli/harness.ts';
 import { unfolded } from '../helpers/shown.ts';
 import { slow } from '../helpers/slow.ts';
@@ -66,6 +70,27 @@ slow('a named check fails with the line of the promise, and its trace replays', 
   expect(unfolded(text)).toMatch(/\[send at node\d+\.js:3]/);
   expect(code).toBe(1);
   expect((await cli(['replay', trace])).out).toContain('the same run');
+});
+
+slow('a proposer may forget a ballot that it has learned from a refusal', async () => {
+  const step = `const raise = (ballot) => { shown.promised = ballot; host.send('n3', 'Hello'); };
+    if (host.id === 'n1') raise(2);
+    if (host.id === 'n2') { raise(1); setTimeout(raise, 100, 2); }`;
+  const { code, text } = await run(nodesThat(step), RESTART);
+  expect(unfolded(text)).not.toContain('broke a rule');
+  expect(code).toBe(0);
+});
+
+test('a corrupt message is no damaged disk', () => {
+  const after = (done: FaultAction) => hasLostSyncedData({ action: done, done, before: null });
+  expect(after({ kind: 'lie', how: 'corrupt' })).toBe(false);
+  expect(after({ kind: 'corrupt', nodes: ['n1'] })).toBe(true);
+});
+
+slow('a property that asks for the unnamed check is told to name it', () => {
+  const { invariants: _, ...unnamed } = paxos([]);
+  const [value] = fc.sample(schedules(subject(unnamed), { strict: true }), { seed: 1, numRuns: 1 });
+  expect(() => value?.holds('consensus/voting')).toThrow('add it to invariants');
 });
 
 slow('a new value needs the promises of a quorum', async () => {

@@ -81,6 +81,8 @@ export type PlainKind =
   | 'votes-unobserved'
   /** A step broke a rule of `consensus/voting`, which the test has not named. */
   | 'voting-rule-broken'
+  /** The test has named it, but a fault that no protocol tolerates explains the step. */
+  | 'voting-excused'
   /** A check of progress passed only because the class may be single-decree consensus. */
   | 'single-decision'
   /** A replica reconnected with unsaved edits. */

@@ -19,6 +19,10 @@ const MAY_WAIT: Fact = {
     `to allow that, name ${CLUSTER_PROGRESS} in place of this check`,
 };
 
+const ASSUMES_MAJORITY: Fact = {
+  text: 'a majority is running; if the class needs more nodes, as PBFT may, observe `quorum`',
+};
+
 export const everyMemberDecides: Invariant = {
   id: MEMBER_PROGRESS,
   kind: 'eventually',
@@ -91,6 +95,8 @@ class MemberProgress implements Monitor {
     const facts = world.nodes.map(({ index }) => factOf(world, index));
     if ('old' in goal && (isSlow || lateUnlessEnough(world, goal).length === 0))
       facts.push(MAY_WAIT);
+    if ('old' in goal && key === 'no progress' && mayLackQuorum(world))
+      facts.push(ASSUMES_MAJORITY);
     return { message, key, facts };
   }
 
@@ -135,6 +141,13 @@ function decidedBy(world: World, node: number): number {
 
 function runningIn({ nodes }: World): number[] {
   return nodes.filter(({ status }) => status === 'up').map(({ index }) => index);
+}
+
+/** Whether some nodes are down, and the class does not say how many it needs. */
+function mayLackQuorum(world: World): boolean {
+  const running = runningIn(world);
+  const isUnstated = running.every((node) => observe(world, node)?.quorum === undefined);
+  return isUnstated && running.length < world.nodes.length;
 }
 
 /** The node that has decided most. It knows best who is a member. */

@@ -2,6 +2,7 @@
  * `holds` of a schedule and of a generated scenario. A run ends at its first violation. To answer
  * for another invariant, it is repeated with only that invariant.
  */
+import { voting } from '../../../invariants/index.ts';
 import { aside, handlersDoNotThrow } from '../../engine/index.ts';
 import type { Violation, World } from '../../engine/index.ts';
 import { MEMBER_PROGRESS, PROGRESS } from '../../faults/index.ts';
@@ -160,7 +161,9 @@ const checking = perSubject((subject, invariant: string) => {
 
 const checkedIn = perSubject((subject): string[] => {
   const { invariants } = subject.prepare('0').world;
-  return [...invariants, handlersDoNotThrow].map(({ id }) => id);
+  // Unless the scenario names it, the check of votes only warns.
+  const failing = invariants.filter(({ id, isOnDemand }) => id !== voting.id || !isOnDemand);
+  return [...failing, handlersDoNotThrow].map(({ id }) => id);
 });
 
 /** Warns that the invariant is not checked or, with `strict`, throws. */

@@ -12,8 +12,7 @@ export const ruleRows = {
   'liveness-untested': {
     message: [
       'no run gave {invariants} enough time without faults;',
-      'end the faults earlier, raise the duration, or allow more runs;',
-      'check the progress of a class without Byzantine nodes',
+      'end the faults earlier, raise the duration, or allow more runs',
     ],
     isGap: true,
   },
@@ -112,6 +111,14 @@ export const ruleRows = {
     ],
     isGap: true,
     since: '0.10.0',
+  },
+  'voting-excused': {
+    message: [
+      'consensus/voting excused a wrong step in {runs} of the runs, because a disk had lost synced',
+      'data, or two quorums could share only Byzantine nodes; check `quorum` and the faults',
+    ],
+    isGap: false,
+    since: '0.11.0',
   },
   'few-leader-changes': {
     message: [

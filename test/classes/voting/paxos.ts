@@ -5,6 +5,7 @@ export type Trait =
   | 'learns-into-votes'
   | 'copies-votes'
   | 'raises-promise-in-memory'
+  | 'resigns-aloud'
   | 'proposes-while-writing'
   | 'compacts'
   // Wrong:
@@ -89,6 +90,7 @@ export class Paxos {
 
   receive(from: string, message: Message): void {
     const { ballot } = message;
+    const wasLeader = this.isLeader;
     if (ballot > this.highest || (ballot === this.highest && message.type === 'Heartbeat')) {
       this.highest = ballot;
       this.follow();
@@ -99,6 +101,9 @@ export class Paxos {
     else if (message.type === 'Accept') this.onAccept(from, ballot, message.slot, message.value);
     else if (message.type === 'Accepted') this.onAccepted(from, ballot, message.slot);
     else if (this.has('raises-promise-in-memory')) this.state.promised = this.highest;
+    if (message.type === 'Highest' && wasLeader && !this.isLeader && this.has('resigns-aloud')) {
+      this.send(from, { type: 'Highest', ballot: 0 });
+    }
     if (message.type === 'Heartbeat') this.send(from, { type: 'Highest', ballot: this.highest });
   }
 

@@ -31,7 +31,7 @@ export const safeVariants: Readonly<Record<string, SubjectInput>> = {
   'writes in batches': paxos(['proposes-while-writing'], { storage: 'batches' }),
   'a mutex around slow writes': paxos([], { storage: 'batches', hasMutex: true }),
   'values learned from peers': paxos(['learns-into-votes', 'copies-votes'], {}, 5),
-  'promises raised by heartbeats': paxos(['raises-promise-in-memory']),
+  'promises raised in memory': paxos(['raises-promise-in-memory', 'resigns-aloud'], {}, 5),
   compaction: paxos(['compacts'], { showsCompacted: false }),
   'a small quorum of phase 1': paxos([], { quorums: { prepare: 2, accept: 3 } }, 4),
   'a small quorum of phase 2': paxos([], { quorums: { prepare: 3, accept: 2 } }, 4),

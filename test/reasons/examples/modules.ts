@@ -53,6 +53,13 @@ const neverTakingOver = `export default (host) => {
   return { receive() {}, observe: () => state };
 };`;
 
+const promisingOnce = `export default (host) => {
+  const state = { decisions: [1], promised: 0, accepted: [] };
+  const promise = () => host.send('n1', { ballot: ++state.promised });
+  if (performance.now() === 0) setTimeout(promise, 100);
+  return { receive() {}, observe: () => state };
+};`;
+
 const sharingCounter: Files = {
   'node_modules/ids/index.js': 'let n = 0; module.exports = () => ++n;',
   'own.mjs': `import nextId from 'ids';
@@ -81,6 +88,10 @@ export const ofModules: Examples = {
     own(right, 'protocol.observe = () => ({ log: null, quorum: 2, decided: 0 });'),
   ),
   'few-runs-decided': search(60, ALONE, own(seldomDeciding)),
+  'voting-excused': run(
+    { ...OWN, invariants: ['consensus/voting'], faults: [{ at: '1s', wipe: 'n2', for: '9ms' }] },
+    own(promisingOnce),
+  ),
   'few-leader-changes': search(100, OWN, own(neverTakingOver)),
   'packages-slow': search(40, OWN, {
     ...own("import 'large';", neverTakingOver),

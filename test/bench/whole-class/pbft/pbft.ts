@@ -52,7 +52,7 @@ export class Pbft {
     this.proceed();
   }
 
-  /** The transport vouches for `from`. A signed message counts for its signer, whoever sent it. */
+  /** The transport vouches for `from`. A signed message counts for its signer, from any sender. */
   receive(from: string, message: Message): void {
     if (!this.group.has(from)) return;
     switch (message.type) {
