@@ -46,8 +46,8 @@ function otherThan(value: unknown): unknown {
 // prettier-ignore
 const parts: readonly (readonly [name: string, create: () => object, shared: string[]])[] = [
   ['a world', () => echoWorld({ clients: 1 }).world, [
-    'protocol', 'options', 'nodeIds', 'actorIndex', 'struck', 'exits', 'lastFault',
-    'heldParts', 'usage', 'violation', 'known',
+    'protocol', 'options', 'nodeIds', 'actorIndex', 'decisionsSoFar', 'struck', 'exits',
+    'lastFault', 'heldParts', 'usage', 'violation', 'known',
   ]],
   ['a node', () => new NodeRuntime('n1', 0, {}), ['archive', 'hashes']],
   ['a client', () => new ClientRuntime('c1', 0, {}), ['open', 'delivered']],

@@ -23,6 +23,11 @@ export interface Seen extends Before {
 }
 
 /** The initial value for each incarnation. */
+/** A user's variant may count its votes elsewhere. */
+export function votesOf({ votesGranted }: Partial<RaftState>): number {
+  return votesGranted?.length ?? 0;
+}
+
 export const unseen = (): Seen => ({
   incarnation: NONE,
   term: NONE,
@@ -62,7 +67,7 @@ export function note(
   seen.incarnation = incarnation;
   seen.term = currentTerm;
   seen.votedFor = state.votedFor;
-  seen.votes = state.votesGranted.length;
+  seen.votes = votesOf(state);
   seen.leads = leads;
   seen.commitIndex = commitIndex;
   seen.lastApplied = lastApplied;

@@ -30,7 +30,7 @@ import {
 import type { Progress, RaftState } from '../state.ts';
 import { perNode } from './cluster.ts';
 import { batchStart, forkKnown, batchEnd, emptyKnown, type Known } from './known-progress.ts';
-import { hasOtherTransfer, note, unseen, type Seen } from './seen.ts';
+import { hasOtherTransfer, note, unseen, votesOf, type Seen } from './seen.ts';
 
 /** A server whose state has changed. Valid only during the call it is passed to. */
 export interface Change {
@@ -166,7 +166,7 @@ class Watch implements Monitor, WarningSource {
       leads !== seen.leads ||
       state.currentTerm !== seen.term ||
       state.votedFor !== seen.votedFor ||
-      state.votesGranted.length !== seen.votes ||
+      votesOf(state) !== seen.votes ||
       state.lastApplied !== seen.lastApplied ||
       state.configurations !== seen.configurations ||
       hasOtherTransfer(state, seen) ||
@@ -228,7 +228,7 @@ class Watch implements Monitor, WarningSource {
     if (currentTerm !== term || state.votedFor !== before.votedFor || leads !== before.leads) {
       finding ??= ask(hooks.onVoter, checkers, change);
     }
-    if (isElected || state.votesGranted.length > before.votes) {
+    if (isElected || votesOf(state) > before.votes) {
       finding ??= ask(hooks.onCount, checkers, change);
     }
     return finding;

@@ -84,6 +84,8 @@ export class NodeRuntime implements NodeView {
     copy.timers = forkTimers(this.timers);
     copy.clock = this.clock.fork();
     copy.disk = this.disk.fork();
+    copy.sentAt = this.sentAt;
+    copy.wroteAt = this.wroteAt;
     copy.held = this.held.slice();
     copy.twin = this.twin === null ? null : forkTwin(this.twin);
     copy.archive = this.archive;
