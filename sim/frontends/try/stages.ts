@@ -26,7 +26,6 @@ export function stagesOf({ apps, standIns }: Project, load: Load, runs: number):
   const add = (weight: number, claim: string, faults: Stage['faults'] = {}, flow?: Flow) =>
     all.push({ title: `${service} ${claim}`, weight, faults, ...(flow && { flow }) });
   if (fatal !== null) add(1, `survives an unexpected ${request}`, {}, fatal);
-  else if (isUnserved(load)) add(1, 'survives its requests');
   if (dataChecksOf(load).includes('service/no-duplicate'))
     add(1, 'refuses duplicates that come at once');
   const outages = { kill: others, crash: others, break: others, stall: others, partition: others };
@@ -38,10 +37,6 @@ export function stagesOf({ apps, standIns }: Project, load: Load, runs: number):
   const runsOf = (n: number) => Math.round((runs * weightOf(n)) / weightOf(all.length));
   return all.map((stage, i) => ({ ...stage, runs: Math.max(1, runsOf(i + 1) - runsOf(i)) }));
 }
-
-/** Whether no request has succeeded without faults. Then faults can show nothing. */
-export const isUnserved = ({ inconclusiveReason, reached }: Load): boolean =>
-  inconclusiveReason !== null && reached.succeeded.length === 0;
 
 /** The ids of the checks that the client's calls turn on. */
 export const dataChecksOf = ({ flows, account }: Load): string[] => [

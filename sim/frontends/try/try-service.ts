@@ -20,7 +20,7 @@ import { causeOf } from './cause.ts';
 import { clientOf } from './client-text.ts';
 import type { Wanted } from './project.ts';
 import type { Reached } from './reached.ts';
-import { dataChecksOf, isUnserved, stagesOf, type Stage } from './stages.ts';
+import { dataChecksOf, stagesOf, type Stage } from './stages.ts';
 import { startProject, switchText } from './start.ts';
 import { WARM_UP_S } from './target.ts';
 import { folderNameOf, testText, type WrittenTest } from './test-text.ts';
@@ -148,7 +148,6 @@ async function work(
   report.dataChecks = dataChecksOf(load);
   report.untested = [...report.untested, ...report.dataChecks];
   say(load.summary);
-  if (isUnserved(load)) say('  no request has succeeded, so no fault is injected');
 
   const file = freePath(runner, load.service);
   const { service, ready, warmUpS } = load;
@@ -196,8 +195,7 @@ async function work(
     const limit = timeMs === null ? { requireAllRuns: true } : { time: `${seconds}s` };
     const flags = { seed: options.seed, signal, strict, maxFailures, out: out && `${out}/` };
     const given = { ...shared, skip, client, ...changed, ...limit, ...flags };
-    const isSkipped = signal.aborted || (isUnserved(load) && Object.keys(faults).length > 0);
-    const tested = isSkipped ? null : await search(stage, given, file, progress, report);
+    const tested = signal.aborted ? null : await search(stage, given, file, progress, report);
     if (timeMs !== null && tested?.failures.length === 0 && tested.runs < runs && !signal.aborted) {
       const more = `--time ${Math.ceil((2 * seconds * options.runs) / tested.runs)}s`;
       const done = `there was time for only ${tested.runs} of ${runs} runs`;

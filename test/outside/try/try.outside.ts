@@ -114,7 +114,6 @@ test.each([
   const report = await reportOf(...args);
   expect(report.doubts[0]).toContain(doubt);
   expect(report).toMatchObject({ verdict: 'inconclusive', code: 3, test: null });
-  expect(report.faults).toEqual({});
   expect(existsSync('app.sim.test.mjs')).toBe(false);
 });
 
