@@ -85,7 +85,7 @@ export {
 } from './plan.ts';
 export type { PlanConfig, PlannedFault } from './plan.ts';
 export { coreMakesProgress, highestDecided, showsDecisions, noProgress } from './progress.ts';
-export { probe, PROBE_US, PROBES, PROGRESS } from './progress.ts';
+export { isProbe, probe, PROBE_US, PROBES, PROGRESS } from './progress.ts';
 export { groups } from './reach.ts';
 export { scheduleTimed, Timeline, withTimeline } from './timeline.ts';
 export { list, ms, verb } from './format.ts';
@@ -94,6 +94,6 @@ export { faultsBlockProgress } from './blocks-progress.ts';
 export { isSenderDown } from './within-bounds.ts';
 export { CLUSTER_PROGRESS, MEMBER_PROGRESS } from './members/checks.ts';
 export { isMemberCheck, namesMemberProgress } from './members/checks.ts';
-export { sendCommands } from './members/commands.ts';
+export { commandsFor, sendCommands } from './members/commands.ts';
 export { hasLog } from './members/goal.ts';
 export { clusterDecides, everyMemberDecides, LOG_STAYS_BEHIND } from './members/monitor.ts';

@@ -40,27 +40,34 @@ export interface SentCommand {
   readonly waitUs: number;
 }
 
+/** The commands until the check has an answer. Each depends on the state after the last wait. */
+export function* commandsFor(world: World): Generator<SentCommand, void> {
+  if (!Number.isFinite(unitUs(world))) return;
+  for (let number = 0; number < WAITS.length && isUnanswered(world); number++) {
+    yield { request: requestFor(world, number), waitUs: waitUs(world, number) };
+  }
+}
+
+function isUnanswered(world: World): boolean {
+  return world.violation === null && world.unjudged.some(isMemberCheck);
+}
+
 /** Sends commands until the check has an answer. The world must use timed order. */
 export function sendCommands(world: World): SentCommand[] {
   const sent: SentCommand[] = [];
-  if (!Number.isFinite(unitUs(world))) return sent;
+  const commands = commandsFor(world);
   const isPbft = world.config.invariants.some(({ id }) => id === CLUSTER_PROGRESS);
   const lastEvent = world.counters.events + (isPbft ? MOST_EVENTS_OF_PBFT : MOST_EVENTS);
-  const isOpen = (): boolean =>
-    world.violation === null &&
-    world.counters.events < lastEvent &&
-    world.unjudged.some(isMemberCheck);
   let waiting: Limits | null = null;
   // Supervising each stride by itself would cost several times as much as its events.
   takeSteps(world.protocol, () => {
-    if (!isOpen()) return false;
+    if (world.counters.events >= lastEvent || !isUnanswered(world)) return false;
     if (waiting !== null) {
       if (run(world, waiting).reason !== 'events') waiting = null;
       return true;
     }
-    const number = sent.length;
-    if (number === WAITS.length) return false;
-    const command = { request: requestFor(world, number), waitUs: waitUs(world, number) };
+    const { done, value: command } = commands.next();
+    if (done === true) return false;
     sent.push(command);
     waiting = { untilUs: world.now + command.waitUs, maxEvents: STRIDE };
     world.perform(world.scheduleFault(world.now, command.request));

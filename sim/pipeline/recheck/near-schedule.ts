@@ -3,8 +3,9 @@
  * overtakes one that a search would perform first, so correct code is not accused.
  */
 import { byAge, EventKind, eventIdentity, eventStem, findPending } from '../../engine/index.ts';
-import { isEventual, mayHappen, overdueBefore, takeSteps } from '../../engine/index.ts';
+import { endingIn, isEventual, mayHappen, overdueBefore, takeSteps } from '../../engine/index.ts';
 import type { PendingEvent, PrefixStep, World } from '../../engine/index.ts';
+import { commandsFor, isMemberCheck, isProbe } from '../../faults/index.ts';
 import { scriptSteps, type Prepared } from '../../scenario/index.ts';
 import { Rng, UnderSearch } from '../../search/index.ts';
 import type { Failure } from '../failure.ts';
@@ -49,7 +50,10 @@ function guided(
   invariant: string,
   attempt: number,
 ): Pick<Prepared, 'prefix' | 'limits'> {
-  const { steps, entry, continues, scenario } = prepared;
+  const { entry, continues, scenario } = prepared;
+  const steps =
+    continues && isMemberCheck(invariant) ? beforeCheck(prepared.steps) : prepared.steps;
+  const endsWithCheck = steps.length < prepared.steps.length;
   const limits = { ...prepared.limits };
   /** Pauses after each step, and hands out those that name no event. */
   function* follow(world: World): Generator<Step | null, null, void> {
@@ -89,9 +93,38 @@ function guided(
       if (world.protocol.hasOpaqueState === true) takeSteps(world.protocol, step);
       else step();
     }
+    if (endsWithCheck) {
+      checkMembers(world);
+      const isDone = !world.unjudged.includes(invariant) && endingIn(world).length === 0;
+      limits.untilUs = world.now + (isDone ? 0 : scenario.duration);
+    }
     return null;
   };
   return { prefix: [whole], limits };
+}
+
+/**
+ * The steps before the last check of a class's progress. With changed code, its saved commands may
+ * miss the leader, and its saved events would hold back all others.
+ */
+function beforeCheck(steps: readonly Step[]): readonly Step[] {
+  const isCommand = (step: Step): boolean =>
+    step.type === 'fault' && step.fault.kind === 'request' && isProbe(step.fault);
+  const lastFault = steps.findLastIndex(
+    (step) => step.type !== 'perform' && step.type !== 'run' && !isCommand(step),
+  );
+  const first = steps.findIndex((step, i) => i > lastFault && isCommand(step));
+  return first < 0 ? steps : steps.slice(0, first);
+}
+
+function checkMembers(world: World): void {
+  for (const { request, waitUs } of commandsFor(world)) {
+    const steps: Step[] = [
+      { type: 'fault', fault: request },
+      { type: 'run', forUs: waitUs },
+    ];
+    for (const perform of scriptSteps(steps, Infinity)) perform(world);
+  }
 }
 
 const stemIn = (name: string) => name.replace(/#.*/, '').split(/\s+/, 2).join(' ');
