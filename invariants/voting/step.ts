@@ -23,8 +23,11 @@ export interface Step {
   readonly touched: Set<string>;
 }
 
+/** The positions of a list count from 1, so its index is named too. */
 export function placeOf({ now }: Step, position: string): string {
-  return positionName(position, now.observed['decisions'] as Decisions);
+  const decisions = now.observed['decisions'] as Decisions;
+  const name = positionName(position, decisions);
+  return Array.isArray(decisions) ? `${name} (index ${position})` : name;
 }
 
 /** `deed` is the rest of a sentence about the node. */

@@ -56,7 +56,7 @@ function isOlderPut(value: unknown): boolean {
 
 /**
  * A position that another node has decided, and that this one lacks between two of its own. Those
- * before its first one may be in a snapshot. The positions of a list count from 1, as in reports.
+ * before its first one may be in a snapshot.
  */
 export function holeOf(world: World, node: number): number | undefined {
   const own = positionsOf(world, node).map(Number);
@@ -65,7 +65,20 @@ export function holeOf(world: World, node: number): number | undefined {
   const hole = [...allPositions(world)]
     .map(Number)
     .find((position) => position > first && position < last && !own.includes(position));
-  return hole !== undefined && Array.isArray(fieldOf(world, node, 'decisions')) ? hole + 1 : hole;
+  return hole === undefined ? undefined : asReported(world, node, hole);
+}
+
+/** The first position that all running nodes lack between two others. It may be a hidden no-op. */
+export function sharedHole(world: World, node: number): number | undefined {
+  const all = [...allPositions(world)].map(Number).filter(Number.isInteger);
+  all.sort((a, b) => a - b);
+  const before = all.find((position, i) => (all[i + 1] ?? position) > position + 1);
+  return before === undefined ? undefined : asReported(world, node, before + 1);
+}
+
+/** The positions of a list count from 1 in reports. */
+function asReported(world: World, node: number, position: number): number {
+  return Array.isArray(fieldOf(world, node, 'decisions')) ? position + 1 : position;
 }
 
 function decisionsOf(world: World, node: number): [string, unknown][] {

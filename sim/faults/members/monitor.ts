@@ -8,7 +8,8 @@ import { highestDecided, isProbe } from '../progress.ts';
 import { isBackingOff, viewsIn, type Views } from './backoff.ts';
 import { CLUSTER_PROGRESS, MEMBER_PROGRESS, namesMemberProgress } from './checks.ts';
 import { WAITS, waitUs } from './commands.ts';
-import { goalAfterCommand, goalAtDeadline, hasReached, holeOf, type Goal } from './goal.ts';
+import { goalAfterCommand, goalAtDeadline, hasReached, holeOf, sharedHole } from './goal.ts';
+import type { Goal } from './goal.ts';
 
 /** The key of the failure in which a committed entry never reaches a voter's log. */
 export const LOG_STAYS_BEHIND = 'a log stays behind';
@@ -91,9 +92,15 @@ class MemberProgress implements Monitor {
       return null;
     }
     const { key, text } = stallOf(world, stuck, goal);
-    const message = `${text} in ${(this.waitsUntil - this.since) / 1000} ms without faults`;
+    const hole = sharedHole(world, stuck);
+    const lack = hole === undefined ? '' : `; all running nodes lack position ${hole}`;
+    const message = `${text} in ${(this.waitsUntil - this.since) / 1000} ms without faults${lack}`;
     const facts = world.nodes.map(({ index }) => factOf(world, index));
-    if ('old' in goal && (isSlow || lateUnlessEnough(world, goal).length === 0))
+    if (
+      'old' in goal &&
+      mayBePbft(world, stuck) &&
+      (isSlow || lateUnlessEnough(world, goal).length === 0)
+    )
       facts.push(MAY_WAIT);
     if ('old' in goal && key === 'no progress' && mayLackQuorum(world))
       facts.push(ASSUMES_MAJORITY);
@@ -141,6 +148,12 @@ function decidedBy(world: World, node: number): number {
 
 function runningIn({ nodes }: World): number[] {
   return nodes.filter(({ status }) => status === 'up').map(({ index }) => index);
+}
+
+/** PBFT needs four nodes, and a quorum of two thirds. */
+function mayBePbft(world: World, node: number): boolean {
+  const size = world.nodes.length;
+  return size >= 4 && 3 * (observe(world, node)?.quorum ?? size) >= 2 * size;
 }
 
 /** Whether some nodes are down, and the class does not say how many it needs. */
