@@ -126,7 +126,14 @@ export function isOwn(stem: string, place: Place): boolean {
   if (saved === null || place.owner === undefined) return false;
   if (editedBeside(`${stem}.msgpack`, saved) !== null) return false;
   const test = saved.footer?.savedBy?.test;
-  return test === undefined ? place.owner.hasMade?.(saved) === true : test === stampOf(place).test;
+  if (test !== undefined) return test === stampOf(place).test;
+  return place.owner.hasMade?.(saved) ?? mayRepeatOldSearch(place.owner, saved);
+}
+
+/** Up to 0.10.0 only the name told which search had saved a trace. Scripts rely on that name. */
+function mayRepeatOldSearch({ command }: Owner, { footer }: TraceEnds): boolean {
+  const isSearch = command === 'search' || command === 'test';
+  return isSearch && footer?.search !== undefined && footer.savedBy === undefined;
 }
 
 /** Null if the file is missing, or is no trace. */
