@@ -4,7 +4,7 @@ import { isBelow, isSameBallot, NO_BALLOT, type Ballot } from './ballot.ts';
 import { isClosed, promiseAt, type Shown } from './fields.ts';
 import { isQuorum, type Quorums } from './quorums.ts';
 
-export interface Decision {
+interface Decision {
   readonly node: number;
   readonly event: number;
   readonly key: string;

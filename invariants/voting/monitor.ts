@@ -20,7 +20,9 @@ export interface VoteSource {
   mistake(text: string): Error;
 }
 
-const ORDER_OF_PAIRS = { text: 'in one round, the ballot of the greater node counts as higher' };
+const ORDER_OF_PAIRS = {
+  text: 'in one round the greater node counts as higher; otherwise observe [round, -index]',
+};
 
 export class VotingMonitor implements Monitor {
   /** Whether the votes of a decision were counted. */

@@ -165,10 +165,14 @@ function virtualTimeText(virtualMs: number): string {
 
 /** The kinds of faults whose names can be counted as they are. */
 const NOUNS = /^(crash|kill|stop|upgrade|wipe|pause|stall|lie|bridge)$|partition$|break$|step$/;
+const NOUNS_OF_VERBS = new Map([
+  ['lose', 'lost message'],
+  ['repeat', 'repeated message'],
+]);
 
 function faultsText(faults: Covered['faults']): string {
   const counts = Object.entries(faults).map(([kind, n]) => {
-    const noun = NOUNS.test(kind) ? kind : `${kind} fault`;
+    const noun = NOUNS.test(kind) ? kind : (NOUNS_OF_VERBS.get(kind) ?? `${kind} fault`);
     const plural = noun === 'crash' ? 'crashes' : `${noun}s`;
     return `${number(n)} ${n === 1 ? noun : plural}`;
   });

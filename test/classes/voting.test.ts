@@ -125,6 +125,7 @@ slow('the warning hides no violation', async () => {
 
 slow.each([
   ['promise: 0, accepted: 1', /promised is missing.*accepted is 1.*rename promise to promised/],
+  ['promised: 0, accepted: [], qourum: 2', /rename qourum to quorum/],
   ['promised: 0, accepted: [], quorom: 2', /rename quorom to quorum/],
   ['promised: 0, accepted: [{ n: 1, value: 1 }]', /expected { ballot, value }/],
   ["promised: 1, accepted: [{ ballot: [1, 'n1'], value: 1 }]", /the same form as promised/],

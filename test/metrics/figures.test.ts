@@ -189,7 +189,7 @@ test('runs that cannot show how a figure varies give a rough interval', () => {
   for (const run of [1, 2, 3]) pool.add(distributionOf([run, 10 * run]));
   expect(pool.estimate(0.5)).toEqual({ value: 3, low: 1, high: expect.any(Number), runs: 3 });
   expect(pool.estimate(0.99)).toMatchObject({ high: 30, rough: true });
-  expect(pool.estimate(1)).toMatchObject({ high: 30, rough: true });
+  expect(pool.estimate(1)?.high).toBeNull();
   expect(meanOf([1, 1, 1]).estimate()).toMatchObject({ low: 1, high: 1, rough: true });
   expect(meanOf([1, 2, 3]).estimate({ hasLongTail: true })?.rough).toBe(true);
   expect(estimateText({ value: 2, low: 1, high: 3, runs: 3, rough: true })).toBe('2');

@@ -16,7 +16,7 @@ export interface ClassDetails {
   readonly source: () => CallSource | undefined;
 }
 
-export interface ClassPackages {
+interface ClassPackages {
   /** The characters of source that each start of a node evaluates, by package. */
   readonly evaluated: ReadonlyMap<string, number>;
   /** The module's `sharedPackages`. */

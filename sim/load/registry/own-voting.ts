@@ -47,7 +47,14 @@ function ofProtocol(module: string): Voters {
 function misspellingsIn(fields: readonly string[]): string[] {
   const { needed, optional } = VOTING_FIELDS;
   const absent = [...needed, ...optional].filter((field) => !fields.includes(field));
-  return fields.flatMap((field) =>
-    misspelt(field, absent, 1).map((meant) => `rename ${field} to ${meant}`),
-  );
+  const lettersOf = (word: string): string =>
+    word
+      .split('')
+      .toSorted((a, b) => (a < b ? -1 : 1))
+      .join('');
+  return fields.flatMap((field) => {
+    const reordered = absent.filter((name) => lettersOf(name) === lettersOf(field));
+    const near = [...misspelt(field, absent, 1), ...reordered];
+    return near.map((meant) => `rename ${field} to ${meant}`);
+  });
 }

@@ -292,7 +292,8 @@ export class Story extends Teller implements RunObserver {
     if (awaited === null || this.partitions.any || !this.agree(awaited)) return;
     this.awaited = null;
     const all = seen.length === 1 ? 'its log is' : `all ${seen.length} logs agree again, and are`;
-    const text = `${all} committed up to entry ${awaited}`;
+    const least = Math.min(...seen.map((one) => one?.decided ?? awaited));
+    const text = `${all} committed up to entry ${least}`;
     this.recoveries.push({ at: world.now, event: world.eventIndex, text, details: [] });
   }
 

@@ -3,7 +3,7 @@ import { pooled, quantile, type Distribution } from './distribution.ts';
 
 export interface Estimate {
   readonly value: number;
-  /** Null if only one run has the figure. */
+  /** Null for a maximum, and if only one run has the figure. */
   readonly low: number | null;
   readonly high: number | null;
   /** The number of runs that have the figure. */
@@ -106,7 +106,7 @@ export class Pool {
     const all = this.all();
     const value = quantile(all, share);
     if (value === null) return null;
-    if (runs === 1) return { value, low: null, high: null, runs };
+    if (runs === 1 || share === 1) return { value, low: null, high: null, runs };
     const total = countUpTo(all, Infinity);
     // So few samples may all lie below the true value: under 6 for a median, and 368 for a p99.
     const isTooFew = total * Math.log(share) > Math.log(0.025);
@@ -116,7 +116,7 @@ export class Pool {
     const [, further] = this.marginsAt(at(share - down), share, all);
     const low = at(share - Math.max(down, further));
     // Beyond the slowest sample, the distribution continues with its last slope.
-    const slope = share < 1 ? (at(1) - value) / (1 - share) : 0;
+    const slope = (at(1) - value) / (1 - share);
     const high = share + up < 1 ? at(share + up) : value + slope * up;
     return { value, low, high, runs, ...(isTooFew && { rough: true }) };
   }

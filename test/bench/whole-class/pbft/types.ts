@@ -78,7 +78,7 @@ export interface Slot {
   committed: CommitCertificate | null;
 }
 
-export interface DurableState {
+interface DurableState {
   view: number;
   changingView: boolean;
   newView: NewView | null;
