@@ -22,6 +22,10 @@ export class Acceptor {
   /** Its latest promises, whether or not they count. */
   private promises: readonly Commitment[] = [];
 
+  get isBound(): boolean {
+    return this.binding.length > 0;
+  }
+
   endStep(now: Shown, isBusy: boolean): void {
     this.isBusy = isBusy;
     if (isBusy) return;

@@ -32,7 +32,10 @@ export function namedVoting(source: VoteSource, checkFields: CheckFields): Invar
     get judged() {
       return monitor.judged;
     },
-    tallied: () => (monitor.isExcused ? ['voting-excused'] : []),
+    tallied() {
+      if (monitor.isExcused) return ['voting-excused'];
+      return monitor.hasBoundNode && !monitor.judged ? ['partly-judged'] : [];
+    },
     fork: () => failing(monitor.fork(), hasChecked),
     hash: (place) => monitor.hash(place),
   });

@@ -27,6 +27,8 @@ const ORDER_OF_PAIRS = {
 export class VotingMonitor implements Monitor {
   /** Whether the votes of a decision were counted. */
   judged = false;
+  /** Whether a node has given a promise or a vote that it must keep. */
+  hasBoundNode = false;
   /** Why the last observation does not fit. The monitor cannot go on then. */
   problems: readonly string[] = [];
   /** A fault that the protocol need not tolerate has broken a rule. */
@@ -67,6 +69,7 @@ export class VotingMonitor implements Monitor {
     const now = this.ledger.shown[node] as Shown;
     if ((world as World).nodes[node]?.disk.refusal) acceptor.dropPending();
     acceptor.endStep(now, isWorking || view.isWriting === true);
+    this.hasBoundNode ||= acceptor.isBound;
     if (finding === null) return null;
     this.isExcused =
       hasTooManyLiars(world, now.quorums) || hasLostSyncedData((world as World).struck);

@@ -85,6 +85,8 @@ export type PlainKind =
   | 'voting-excused'
   /** A check of progress passed only because the class may be single-decree consensus. */
   | 'single-decision'
+  /** `consensus/voting` has checked promises or votes, but no decision. */
+  | 'partly-judged'
   /** A replica reconnected with unsaved edits. */
   | 'has-reconnect'
   /** No replica did, although they use connections. */

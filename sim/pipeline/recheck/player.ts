@@ -21,8 +21,12 @@ export type Excuse = 'late-exit' | 'stops-without-faults' | 'earlier-simulation'
 
 const SLICE = 32;
 
-function isTested({ unjudged, faultsPending, nodes }: World, invariant: string): boolean {
+function isTested(world: World, invariant: string): boolean {
+  const { unjudged, faultsPending, nodes, watchers } = world;
   if (!unjudged.includes(invariant)) return true;
+  // A shrunk run ends at the wrong step, and may have no command that could be decided.
+  const monitor = watchers.find(({ id }) => id === invariant)?.monitor;
+  if (monitor?.tallied?.(world).includes('partly-judged')) return true;
   // One fix of a crash loop is to survive the faults, which leaves no restart to judge.
   const hasSurvived = faultsPending === 0 && nodes.every(({ status }) => status === 'up');
   return invariant === 'programs/comes-back' && hasSurvived;
