@@ -53,6 +53,14 @@ for (const [message, fields] of Object.entries({
   });
 }
 
+slow('a hole at all nodes passes, but a stall names it', async () => {
+  const skipping = sequencer.replace('?? []', '?? [0, null, 0]');
+  expect((await search(skipping, NAMED, FLAGS)).code).toBe(0);
+  const { text } = await search(skipping, { ...NAMED, options: { flaw: 'forgets-n3' } }, FLAGS);
+  expect(unfolded(text)).toContain('all running nodes lack position 2');
+  expect(text).not.toMatch(/PBFT|no answer to/);
+});
+
 const CLUSTER = 'liveness/cluster-decides';
 const OF_FOUR = { ...NAMED, invariants: [CLUSTER], cluster_config: { nodes: 4 } };
 

@@ -96,8 +96,9 @@ slow('a property that asks for the unnamed check is told to name it', () => {
 slow('a new value needs the promises of a quorum', async () => {
   const step = `shown.promised = host.id === 'n3' ? 2 : 1;
     if (host.id === 'n3') shown.accepted.push({ ballot: 2, value: 'x' });`;
-  const { text } = await run(nodesThat(step), NAMED);
+  const { text } = await run(nodesThat(step, 'promised: 0, accepted: []'), NAMED);
   expect(unfolded(text)).toContain('a quorum is free to accept a lower ballot');
+  expect(unfolded(text)).toContain('position 1 (index 0)');
 });
 
 slow.each([

@@ -225,7 +225,8 @@ export class Story extends Teller implements RunObserver {
       moreNotes,
       byzantine.summary(),
       this.lost.retriesText(),
-      isOverview ? this.requests.unanswered() : null,
+      // What the `submit` of a class returns reaches only the clients of a workload.
+      isOverview && world.protocol.hasOpaqueState !== true ? this.requests.unanswered() : null,
       ...(isOverview ? clients.overview(world, byzantine.lyingPeriods) : [clients.total()]),
     ].filter((line) => line !== null);
     const areLogsShown = showsReplicas && world.protocol.summary === undefined && areLogsShort;
