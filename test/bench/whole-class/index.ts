@@ -1,5 +1,7 @@
 /** Turns off each bug that the guide's test finds in a class, and counts those that are left. */
+import { BLIND_PAXOS_BUGS, BLIND_PBFT_BUGS } from './blind-bugs.ts';
 import { PAXOS_BUGS, RAFT_BUGS } from './bugs.ts';
+import { eachAlone, type Edit } from './edited.ts';
 import {
   culprit,
   currentGuide,
@@ -17,6 +19,12 @@ const BUGS: Record<Library, Record<string, { readonly holder: string }>> = {
   pbft: {},
 };
 
+const EDITS: Record<Library, Record<string, Edit>> = {
+  raft: {},
+  paxos: BLIND_PAXOS_BUGS,
+  pbft: BLIND_PBFT_BUGS,
+};
+
 interface Flags {
   readonly only?: string;
   readonly columns?: string;
@@ -27,15 +35,20 @@ interface Flags {
 }
 
 export async function wholeClassBench(flags: Flags): Promise<object> {
-  const { only = 'raft,paxos,pbft', columns = 'bugs,correct', against, print = false } = flags;
+  const {
+    only = 'raft,paxos,pbft',
+    columns = 'bugs,edits,correct',
+    against,
+    print = false,
+  } = flags;
   const names = only.split(',');
   const seed = Number(flags.seed ?? 1);
   const results: Record<string, object> = {};
   for (const library of ['raft', 'paxos', 'pbft'] as const) {
-    const bugs = Object.keys(BUGS[library]).filter(
-      (bug) => names.includes(library) || names.includes(bug),
-    );
-    if (bugs.length === 0 && !names.includes(library)) continue;
+    const isChosen = (bug: string): boolean => names.includes(library) || names.includes(bug);
+    const bugs = Object.keys(BUGS[library]).filter(isChosen);
+    const edits = Object.entries(EDITS[library]).filter(([bug]) => isChosen(bug));
+    if (bugs.length + edits.length === 0) continue;
     const taught = await (against === undefined
       ? currentGuide(library, seed)
       : olderGuide(library, seed, against));
@@ -44,6 +57,9 @@ export async function wholeClassBench(flags: Flags): Promise<object> {
       const { found, left, pass } = untilGreen(guide, bugs, print);
       const named = left.filter((bug) => pass.includes(` ${BUGS[library][bug]?.holder} (`));
       results[library] = { found, left, named, pass };
+    }
+    if (columns.includes('edits') && edits.length > 0) {
+      results[`edited ${library}`] = eachAlone(guide, edits, print);
     }
     if (columns.includes('correct')) results[`correct ${library}`] = runTest(guide, []);
   }

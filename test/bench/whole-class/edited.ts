@@ -1,0 +1,39 @@
+/** Runs the guide's test on copies of a class, each with one edit of its source. */
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { type Guide, runTest } from './guide.ts';
+
+export interface Edit {
+  readonly file: string;
+  readonly find: string;
+  readonly replace: string;
+}
+
+export function eachAlone(
+  guide: Guide,
+  edits: readonly (readonly [name: string, edit: Edit])[],
+  print: boolean,
+): { found: string[]; left: string[] } {
+  const found: string[] = [];
+  const left: string[] = [];
+  for (const [name, edit] of edits) {
+    const { failure, printed } = runTest(withEdit(guide, name, edit), []);
+    if (print) console.error(printed);
+    if (failure === undefined) left.push(name);
+    else found.push(`${name}: ${failure.invariant} at value ${failure.value + 1}`);
+  }
+  return { found, left };
+}
+
+function withEdit(guide: Guide, name: string, { file, find, replace }: Edit): Guide {
+  const folder = `./out/whole-class/${name}`;
+  cpSync(import.meta.dirname, folder, { recursive: true });
+  const parts = readFileSync(join(folder, file), 'utf8').split(find);
+  if (parts.length !== 2) throw new Error(`the edit ${name} must match ${file} exactly once`);
+  writeFileSync(join(folder, file), parts.join(replace));
+  const scenarios = guide.scenarios.map((scenario) => ({
+    ...scenario,
+    protocol: `${folder}/glue/${basename(String(scenario.protocol))}`,
+  }));
+  return { ...guide, scenarios };
+}
