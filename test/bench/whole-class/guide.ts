@@ -28,6 +28,7 @@ export interface Outcome {
 }
 
 const EVERY_MEMBER = 'liveness/every-member-decides';
+const SIZES = [3, 5];
 const VOTING = 'consensus/voting';
 
 export async function currentGuide(library: Library, seed: number): Promise<Guide> {
@@ -42,9 +43,10 @@ export async function currentGuide(library: Library, seed: number): Promise<Guid
 
 /** The guide of 0.10.0, on a built checkout of that version. It had one test for all protocols. */
 export async function olderGuide(library: Library, seed: number, checkout: string): Promise<Guide> {
+  const name = library === 'raft' ? library : `${library}-0.10.0`;
   return {
     api: await import(pathToFileURL(resolve(checkout, 'dist/sim/api/property.mjs')).href),
-    scenarios: inBothSizes(library === 'raft' ? library : `${library}-0.10.0`, [EVERY_MEMBER]),
+    scenarios: inSizes(name, [EVERY_MEMBER], library === 'pbft' ? [4] : SIZES),
     options: { strict: '0.10.0' },
     seed,
     numRuns: 200,
@@ -52,8 +54,8 @@ export async function olderGuide(library: Library, seed: number, checkout: strin
 }
 
 function recipeOf(library: Library): Property.SubjectInput[] {
-  if (library === 'raft') return inBothSizes(library, [EVERY_MEMBER]);
-  if (library === 'paxos') return inBothSizes(library, [VOTING, EVERY_MEMBER]);
+  if (library === 'raft') return inSizes(library, [EVERY_MEMBER]);
+  if (library === 'paxos') return inSizes(library, [VOTING, EVERY_MEMBER]);
   return [false, true].map((byzantine) => ({
     protocol: glue(library),
     cluster_config: { nodes: 4 },
@@ -62,8 +64,8 @@ function recipeOf(library: Library): Property.SubjectInput[] {
   }));
 }
 
-function inBothSizes(name: string, invariants: string[]): Property.SubjectInput[] {
-  return [3, 5].map((nodes) => ({ protocol: glue(name), cluster_config: { nodes }, invariants }));
+function inSizes(name: string, invariants: string[], sizes = SIZES): Property.SubjectInput[] {
+  return sizes.map((nodes) => ({ protocol: glue(name), cluster_config: { nodes }, invariants }));
 }
 
 /** Stops at the first violation, and does not shrink it. */
