@@ -175,7 +175,7 @@ const benches: Readonly<Record<string, Bench>> = {
     run: async () => (await import('./short-property.ts')).shortPropertyBench(values),
   },
   'whole-class': {
-    what: "how many of ten bugs at once the guide's test finds in a Raft and in a Paxos class",
+    what: "how many of the planted bugs the guide's tests find in a Raft, Paxos and PBFT class",
     onRequest: true,
     run: async () => (await import('./whole-class/index.ts')).wholeClassBench(values),
   },
