@@ -33,7 +33,7 @@ function withEdit(guide: Guide, name: string, { file, find, replace }: Edit): Gu
   writeFileSync(join(folder, file), parts.join(replace));
   const scenarios = guide.scenarios.map((scenario) => ({
     ...scenario,
-    protocol: `${folder}/glue/${basename(String(scenario.protocol))}`,
+    protocol: `${folder}/glue/${basename(scenario.protocol)}`,
   }));
   return { ...guide, scenarios };
 }
