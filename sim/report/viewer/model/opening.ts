@@ -16,7 +16,8 @@ export function stepOfLine(store: Store, { event, events, at }: StoryLine): numb
  * scanned yet.
  */
 function lastUntil(store: Store, at: number): number {
-  let [low, high] = [store.first, store.count];
+  let low = store.first;
+  let high = store.count;
   while (low < high) {
     const middle = (low + high) >>> 1;
     if (store.event(middle).at <= at) low = middle + 1;
