@@ -15,6 +15,8 @@ interface Loss extends Omit<NodeNote, 'text'> {
 export class LostEntries {
   /** By event: the operations in the uncommitted entries that a node has dropped. */
   readonly drops = new Map<number, readonly string[]>();
+  /** By event in which a node has dropped only uncommitted entries: what became of them. */
+  private readonly fates = new Map<number, () => string>();
   private readonly losses: Loss[] = [];
   private readonly world: World;
   private readonly entries: Entries;
@@ -62,14 +64,18 @@ export class LostEntries {
     // paper.
     const fate = (): string =>
       entries.wereSaved(others) ? 'not committed so far' : 'never committed';
+    if (committed.length === 0) this.fates.set(event, fate);
     const text = (): string => `drops ${which(others)} of ${of}, ${fate()}`;
     this.losses.push({ kind: `drop ${lastFaultAt}`, node: name, at, event, text });
   }
 
-  /** The losses from `firstEvent` on. Between two faults, they share lines as notes do. */
-  lines(firstEvent: number): StoryLine[] {
+  /**
+   * The losses from `firstEvent` on, without the drops that a note tells in the `noted` events.
+   * Between two faults, they share lines as notes do.
+   */
+  lines(firstEvent: number, noted: ReadonlySet<number>): StoryLine[] {
     const notes = this.losses.flatMap((loss) => {
-      const text = loss.text();
+      const text = noted.has(loss.event) && this.fates.has(loss.event) ? null : loss.text();
       return text === null || loss.event < firstEvent ? [] : { ...loss, text };
     });
     const lines = noteLines(notes, []);
@@ -78,6 +84,15 @@ export class LostEntries {
       const operations = this.drops.get(line.event ?? -1) ?? [];
       return isLast && operations.length > 0 ? { ...line, details: [some(operations)] } : line;
     });
+  }
+
+  /** Adds what a note on a drop does not say: the fate of the entries, and their operations. */
+  withFate(line: StoryLine): StoryLine {
+    const { event = -1 } = line;
+    const fate = this.fates.get(event)?.();
+    if (fate === undefined) return line;
+    const operations = this.drops.get(event) ?? [];
+    return { ...line, details: [operations.length > 0 ? `${fate}: ${some(operations)}` : fate] };
   }
 
   /** Says whether the operations in dropped entries succeeded on a retry. */

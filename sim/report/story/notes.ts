@@ -41,6 +41,12 @@ export function noteLines(notes: readonly NodeNote[], shows: readonly string[]):
   });
 }
 
+/** The notes whose sentences `noteLines` prints. It only counts the others. */
+export function quotedNotes(notes: readonly NodeNote[]): NodeNote[] {
+  const lines = noteLines(notes, []);
+  return notes.filter((note) => lines.some(({ text }) => text.includes(note.text)));
+}
+
 /** If nodes take long turns, as the holders of a lease do, each turn shows when it ends. */
 function inTurns(notes: readonly NodeNote[]): (readonly NodeNote[])[] {
   let turn = 0;

@@ -18,7 +18,7 @@ import { ByzantineLines } from './byzantine.ts';
 import { leaderLines } from './leader-lines.ts';
 import { Clients } from './clients.ts';
 import { nodeRows, replicaText, shortLog } from './node-states.ts';
-import { overviewOfNotes, type NodeNote } from './notes.ts';
+import { overviewOfNotes, quotedNotes, type NodeNote } from './notes.ts';
 import { ScriptedRequests } from './scripted.ts';
 import { LostEntries } from './lost-entries.ts';
 import { brief, isOnMessage, restates, Steps } from './steps/index.ts';
@@ -180,10 +180,11 @@ export class Story extends Teller implements RunObserver {
     const untold = this.notes
       .filter((note) => note.event < 0 || isUntold(note))
       .filter((note) => shows.includes(note.kind) || !isRestated(note));
+    const drops = quotedNotes(untold.filter((note) => restates(note, 'dropped entries')));
     const changes = [
       ...moments.filter(isNew),
       ...leaderLines(world, elections, this.notes, shows).filter(isUntold),
-      ...lost.lines(first),
+      ...lost.lines(first, new Set(drops.map(({ event }) => event))),
     ];
     const others = [
       { at: 0, event: -1, text: this.start, details: [] },
@@ -198,7 +199,10 @@ export class Story extends Teller implements RunObserver {
       others: [...others, ...agreed],
       lastChange,
     });
-    const lines = [...others, ...notes.lines, ...agreed, ...this.requests.lines()];
+    const isDrop = (line: StoryLine): boolean =>
+      drops.some(({ event, text }) => event === line.event && line.text.includes(text));
+    const noted = notes.lines.map((line) => (isDrop(line) ? lost.withFate(line) : line));
+    const lines = [...others, ...noted, ...agreed, ...this.requests.lines()];
     return {
       moments: lines.toSorted((a, b) => (a.event ?? -1) - (b.event ?? -1)),
       ending: this.ending(notes.rest),
