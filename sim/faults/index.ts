@@ -62,6 +62,7 @@ export {
   writableKinds,
   writeFault,
 } from './kinds/table.ts';
+export { latestFaultText } from './undoing.ts';
 export type { WritableKind } from './kinds/table.ts';
 export {
   endsProcess,

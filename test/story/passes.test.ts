@@ -82,6 +82,35 @@ test.each([
   expect(await run(scenario)).toMatch(told);
 });
 
+const drift = (ppm: number, ...nodes: string[]) => ({ 'clock-drift': { nodes, ppm } });
+
+test.each([
+  [drift(1000, 'n1'), 'normal rate again'],
+  [{ 'clock-step': { nodes: 'n1', by: '1s' } }, 'back to the correct time'],
+  [{ disk: { nodes: 'n1', problem: 'full' } }, 'disk is healthy again'],
+  [{ loss: 0.1 }, 'link faults end'],
+  [{ isolate: 'n1' }, 'network heals'],
+  [{ pause: 'n1' }, 'resumes'],
+  [{ crash: 'n1' }, 'restarts'],
+])('the end of %j is told unless a heal came first', async (fault, words) => {
+  const faults = [
+    { at: '1ms', for: '2ms', ...fault },
+    { at: '2ms', heal: 'all' },
+    { at: '4ms', for: '2ms', ...fault },
+    { at: '5ms', heal: 'byzantine' },
+  ];
+  const out = await run({ protocol: 'raft', faults, duration: '400ms' });
+  expect(out).not.toMatch(/^ +3 ms/m);
+  expect(out).toMatch(new RegExp(`^ +6 ms .*${words}`, 'm'));
+});
+
+test('only a clock that has drifted is normal again', async () => {
+  const steady = drift(0, 'n1', 'n2', 'n3');
+  const schedule = [steady, drift(1000, 'n2'), steady, steady];
+  const out = await run({ protocol: 'raft', schedule, duration: '400ms' });
+  expect(out.match(/clock.* again/g)).toEqual(['clock of n2 runs at the normal rate again']);
+});
+
 test('an invariant that had nothing to check gets no tick', async () => {
   const idle = { protocol: 'pbft', cluster_config: { nodes: 4 }, workload: { clients: 0 } };
   for (const out of [await run(idle), await run(idle, '-v')]) {
@@ -158,6 +187,7 @@ slow('logs agree again after a partition, and not after each lie (seed 2)', asyn
 
 slow.each([
   ['raft/membership-joint', 'n1 discards entry 2', 'n1 drops entry 2'],
+  ['raft/crashed-writes', /▶ n2 discards entries .*\n +never committed: put /, 'n2 drops'],
   ['lessons/paxos-duel', 'n1 gives up ballot 1.n1', 'n1 steps down'],
   ['lessons/pbft-view-change', 'n3 asks for view 1:', 'n3 asks for view 1,'],
 ])('in %s, a note replaces the words of its step', async (name, note, words) => {

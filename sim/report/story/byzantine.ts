@@ -3,8 +3,8 @@
  * they failed. Only the last lies before a violation get lines of their own.
  */
 import type { FaultAction, LogEvent, World } from '../../engine/index.ts';
-import { faultText, byzantineFaultsEnd, isLying, withForgedFields } from '../../faults/index.ts';
-import { adversaryOf, behaviourOf, list, verb, type Fault } from '../../faults/index.ts';
+import { latestFaultText, byzantineFaultsEnd, withForgedFields } from '../../faults/index.ts';
+import { adversaryOf, behaviourOf, isLying, list, verb, type Fault } from '../../faults/index.ts';
 import type { StoryLine } from '../../trace/index.ts';
 import { count, some, type DeferredText } from './format.ts';
 import { groupBy } from './words.ts';
@@ -40,9 +40,9 @@ export class ByzantineLines {
     this.logs.push(event);
   }
 
-  /** Like `faultText`, with a lie's changed fields. */
+  /** Like `latestFaultText`, with a lie's changed fields. */
   describe(world: World, done: FaultAction): string | null {
-    return faultText(withForgedFields(done, this.logs), world.nodes.length);
+    return latestFaultText(world, withForgedFields(done, this.logs));
   }
 
   /** Records any fault, and returns its line in place of `text`. Null if it is only counted. */

@@ -5,7 +5,7 @@ import {
   type FaultAction,
   type World,
 } from '../../../engine/index.ts';
-import { familyOf, faultText, list, ms, verb } from '../../../faults/index.ts';
+import { familyOf, latestFaultText, list, ms, verb } from '../../../faults/index.ts';
 import { programOn, type ProgramState } from '../../../programs/cluster/index.ts';
 import { maelstromServices } from '../../../scenario/index.ts';
 import { isRoutineEnd, startsAtOnce } from '../final-state.ts';
@@ -88,7 +88,7 @@ export class Processes {
     const { nodeIds } = this.world;
     const names = Array.isArray(fault['nodes']) ? (fault['nodes'] as string[]) : [];
     const nodes = names.map((name) => nodeIds.indexOf(name));
-    const own = faultText(withoutClientBridge(this.world, fault), nodeIds.length);
+    const own = latestFaultText(this.world, withoutClientBridge(this.world, fault));
     if (own === null) return;
     const text = (isPartitionChange(fault) && overlapText(this.world, fault)) || own;
     if (fault.kind === 'restart') this.restart('fault', nodes);

@@ -3,7 +3,8 @@ import { describeCommand, EventKind, exactText, payloadType } from '../../../eng
 import type { Completion, EventRecord, FaultAction, LogEvent } from '../../../engine/index.ts';
 import type { PendingEvent, SendRecord, World, WorldView } from '../../../engine/index.ts';
 import type { ClassDetails, WithClassDetails } from '../../../engine/index.ts';
-import { activePartitions, faultText, list, withForgedFields } from '../../../faults/index.ts';
+import { activePartitions, latestFaultText, list } from '../../../faults/index.ts';
+import { withForgedFields } from '../../../faults/index.ts';
 import type { RunObserver, StoryLine } from '../../../trace/index.ts';
 import type { NodeNote } from '../notes.ts';
 import { isPartitionChange, overlapText } from '../sides.ts';
@@ -193,7 +194,7 @@ export class Steps implements RunObserver {
     if (done === undefined) return { actors: [], content: '' };
     const { world } = this;
     const fault = withForgedFields(done, logs);
-    const own = faultText(fault, world.nodes.length);
+    const own = latestFaultText(world, fault);
     const overlap = own !== null && isPartitionChange(fault) ? overlapText(world, fault) : null;
     const actors = Array.isArray(fault['nodes']) ? (fault['nodes'] as string[]) : [];
     return { actors, content: overlap ?? own ?? '', fault };
