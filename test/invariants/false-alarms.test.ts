@@ -61,6 +61,23 @@ test.each(['pbft/two-of-four-lie', 'paxos/acceptor-amnesia'])(
   },
 );
 
+slow.each([
+  [[], false],
+  [['commit-old-term'], true],
+])('a campaign on lies in raft with the mutants %j offers a fix: %s', async (mutants, hasFix) => {
+  const file = join(folder, 'campaign.yaml');
+  const cluster = { protocol: 'raft', cluster_config: { nodes: 4 }, mutants };
+  const lying = { network_assumptions: { byzantine: true }, duration: '2s' };
+  writeFileSync(file, JSON.stringify({ name: 'lies', ...cluster, ...lying }));
+  const flags = ['--seed', '1', '--runs', '2', '--jobs', '1', '--store', join(folder, 'store')];
+  const { out, code } = await cli(['campaign', 'start', file, ...flags]);
+  expect(code, out).toBe(1);
+  expect(out).toMatch(/ replay \S+\.msgpack/);
+  expect(out.includes('`known`'), out).toBe(hasFix);
+  expect(out.includes('Check fix'), out).toBe(hasFix);
+  expect(out.includes('does not promise to tolerate'), out).toBe(!hasFix);
+});
+
 slow("a wiped disk does not excuse a user's own rule", async () => {
   const file = join(folder, 'own-rule.yaml');
   const rule = 'export const always = { leaderless: (all) => all.every((one) => !one.leads) };';

@@ -43,7 +43,7 @@ export function reviewText(
   const { findings, gone, summary, since } = review;
   const { outcome, reasons, warnings = [] } = review.verdict;
   const blocks = findings.map((finding) => {
-    const { job, title, key, message, isExpected } = finding;
+    const { job, title, key, message, isExpected, outsideNote } = finding;
     const label = (isExpected ? paint.dim : paint.bad)(labelOf(finding).padEnd(9));
     const lines = [
       `${paint.bold(title)} in ${job.file}`,
@@ -52,7 +52,8 @@ export function reviewText(
       factsText(finding),
     ];
     const entry = key === undefined || isExpected ? null : knownEntryText({ ...finding, key });
-    if (entry !== null) lines.push(`to accept it, add to \`known\`: ${entry}`);
+    if (outsideNote !== null) lines.push(outsideNote);
+    else if (entry !== null) lines.push(`to accept it, add to \`known\`: ${entry}`);
     lines.push(commandLine(finding));
     return `  ${label} ${lines.join(`\n${' '.repeat(12)}`)}\n`;
   });

@@ -18,6 +18,8 @@ import {
   type WarningRun,
 } from '../../pipeline/index.ts';
 import {
+  faultModelNote,
+  isOutsideFaultModel,
   recheckCommand,
   replayStory,
   writeUpPaths,
@@ -26,7 +28,7 @@ import {
 import { described, type Reason, isStrict } from '../../reasons/index.ts';
 import { count } from '../../report/story/index.ts';
 import { knownEntriesOf, mayBeEntryFor } from '../../scenario/index.ts';
-import { isSameRun } from '../../trace/index.ts';
+import { isSameRun, readTrace } from '../../trace/index.ts';
 import { goneFindings, noveltyOf, type Finding, type Novelty } from './findings.ts';
 import { traceOf } from './finding-trace.ts';
 import { lockHolder } from './lock.ts';
@@ -42,8 +44,10 @@ export interface Reviewed extends Finding {
   readonly paths: ArtifactPaths | null;
   /** The command that reproduces it: a replay, or a search of its batch if there is no trace. */
   readonly replay: string;
-  /** The command that checks a fix. Null without a trace, and for an expected violation. */
+  /** The command that checks a fix. Null without a trace, and if there is nothing to fix. */
   readonly recheck: string | null;
+  /** Set if its run is outside the protocol's fault model: the note that says so. */
+  readonly outsideNote: string | null;
 }
 
 const CUT = 'the time limit came before the end of --runs; resume the campaign with more --time';
@@ -208,8 +212,11 @@ export class Review {
     const { job } = finding;
     const search = `search ${quoted(job.file)}${searchFlags(job, this.summary.manifest)}`;
     const replay = `${this.style.call} ${paths ? `replay ${quoted(paths.trace)}` : search}`;
-    const recheck = paths && !finding.isExpected ? recheckCommand(paths.trace, this.style) : null;
-    return { ...finding, novelty: noveltyOf(finding, this.before), paths, replay, recheck };
+    const outsideNote = finding.isExpected ? null : outsideNoteOf(finding);
+    const hasFix = !finding.isExpected && outsideNote === null;
+    const recheck = paths && hasFix ? recheckCommand(paths.trace, this.style) : null;
+    const novelty = noveltyOf(finding, this.before);
+    return { ...finding, novelty, paths, replay, recheck, outsideNote };
   }
 
   /** Null unless the trace on disk matches the one in the journal. */
@@ -242,6 +249,11 @@ export function lostText(
     job.shrink === undefined ? count(job.runs, 'run') : `shrinking run ${job.shrink.run + 1}`;
   const blame = isOurs ? ' (internal error in Schism: please report it)' : '';
   return `abandoned ${what} of search${searchFlags(job, manifest)}: ${why}${blame}`;
+}
+
+function outsideNoteOf({ shrunk }: Finding): string | null {
+  const trace = shrunk?.kept && readTrace(Buffer.from(shrunk.kept.trace, 'base64')).trace;
+  return trace && isOutsideFaultModel(trace) ? faultModelNote(trace) : null;
 }
 
 function violatedOf(finding: Reviewed): ViolationSummary {
