@@ -1,15 +1,15 @@
-/** Enters one node's promises and votes into the ledger, and checks that the node keeps them. */
+/** Enters one node's promises and votes into the record, and checks that the node keeps them. */
 import { exactText, finish, hashPlain } from '../../sim/engine/index.ts';
 import type { Finding } from '../../sim/engine/index.ts';
 import { ballotText, isBelow, isSameBallot, NO_BALLOT, type Ballot } from './ballot.ts';
 import { ALL, isClosed, isSameVote, promiseAt, type Shown, type Vote } from './fields.ts';
-import type { Cast } from './ledger.ts';
+import type { Cast } from './record.ts';
 import { forgetting, isKept, mayDrop, type Commitment } from './losses.ts';
 import { isQuorum } from './quorums.ts';
 import { voteFact, type Step } from './step.ts';
 
 export class Acceptor {
-  /** The incarnation whose state the ledger has. */
+  /** The incarnation whose state the record has. */
   incarnation = -1;
   /** It had an open write or other work after its previous event. */
   private isBusy = false;
@@ -40,20 +40,20 @@ export class Acceptor {
 
   /** Returns the promises that have fallen. */
   notePromises(step: Step): Commitment[] {
-    const { world, ledger, node, before, now } = step;
+    const { world, record, node, before, now } = step;
     const fallen = this.promises.filter((one) => !isKept(step, one));
     if (fallen.length > 0) this.promises = this.promises.filter((one) => !fallen.includes(one));
     for (const { position } of fallen) {
-      for (const one of position === ALL ? ledger.slots.keys() : [position]) step.touched.add(one);
+      for (const one of position === ALL ? record.slots.keys() : [position]) step.touched.add(one);
     }
     for (const [position, ballot] of now.promised) {
       if (step.isStart || !isBelow(promiseAt(before, position), ballot)) continue;
-      if (position === ALL) ledger.noteUsed(ballot);
+      if (position === ALL) record.noteUsed(ballot);
       const hasPromised = (other: number): boolean =>
         other !== node &&
-        (world.isByzantine(other) || !isBelow(ledger.promiseOf(other, position), ballot));
+        (world.isByzantine(other) || !isBelow(record.promiseOf(other, position), ballot));
       const isShared = (other: number): boolean =>
-        other !== node && isSameBallot(ledger.promiseOf(other, position), ballot);
+        other !== node && isSameBallot(record.promiseOf(other, position), ballot);
       const isFirst = !world.correctNodes.some(({ index }) => isShared(index));
       const wasProposing = this.promises.some((one) => one.position === position && one.isFirst);
       const event = world.eventIndex;
@@ -64,7 +64,7 @@ export class Acceptor {
       const isAnswer =
         !isFirst &&
         !wasProposing &&
-        !ledger.quorums.some((quorums) => isQuorum(world, quorums, 'prepare', hasPromised));
+        !record.quorums.some((quorums) => isQuorum(world, quorums, 'prepare', hasPromised));
       if (isAnswer) this.commit(step, promise);
     }
     return fallen;
@@ -108,13 +108,13 @@ export class Acceptor {
   }
 
   private noteVote(step: Step, position: string, vote: Vote): Finding | null {
-    const { world, ledger, node, before, now } = step;
+    const { world, record, node, before, now } = step;
     const { ballot, key } = vote;
-    const { votes } = ledger.at(position);
+    const { votes } = record.at(position);
     if (votes.some((one) => one.node === node && isSameVote(one, vote))) return null;
     const { leads } = world.protocol.observe(world.nodes[node]?.state as object);
     const isUnsure =
-      step.isStart || isClosed(before, position) || ledger.mayBeChosen(world, position, key);
+      step.isStart || isClosed(before, position) || record.mayBeChosen(world, position, key);
     const isOfBatch = !step.isMessage && !leads;
     const text = exactText(vote.value);
     const cast: Cast = { node, event: world.eventIndex, key, text, ballot, isUnsure, isOfBatch };
@@ -123,10 +123,10 @@ export class Acceptor {
       // A new leader may copy the votes of its peers. Such a copy is part of no quorum.
       return step.hasSent && !leads ? brokenPromise(step, position, cast, promise) : null;
     }
-    ledger.update(position, { votes: [...votes, cast] });
+    record.update(position, { votes: [...votes, cast] });
     if (isUnsure) return null;
     step.touched.add(position);
-    if (now.promised.has(ALL)) ledger.noteUsed(ballot);
+    if (now.promised.has(ALL)) record.noteUsed(ballot);
     // The first voter may only be proposing.
     if (votes.some((one) => isSameVote(one, vote))) {
       this.commit(step, { kind: 'vote', position, ballot, event: cast.event });

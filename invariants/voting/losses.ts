@@ -2,7 +2,7 @@
 import type { Finding } from '../../sim/engine/index.ts';
 import { ballotText, isBelow, NO_BALLOT, type Ballot } from './ballot.ts';
 import { ALL, isClosed, isSameVote, promiseAt, type Shown } from './fields.ts';
-import type { Cast } from './ledger.ts';
+import type { Cast } from './record.ts';
 import { factOf, placeOf, type Step } from './step.ts';
 
 /** A promise or vote of one node. */
@@ -28,24 +28,24 @@ export function forgetting(step: Step, lost: Commitment): Finding {
   return { key: `${kind} forgotten`, message: `${world.nodeIds[node]} forgets its ${what}`, facts };
 }
 
-/** Takes the votes that the node has lost out of the ledger, and returns them. */
+/** Takes the votes that the node has lost out of the record, and returns them. */
 export function withdrawVotes(step: Step): Commitment[] {
-  const { ledger, node, before, now, isStart } = step;
+  const { record, node, before, now, isStart } = step;
   const withdrawn: Commitment[] = [];
   if (!isStart && now.accepted === before.accepted) return withdrawn;
-  for (const position of (isStart ? ledger.slots : before.accepted).keys()) {
+  for (const position of (isStart ? record.slots : before.accepted).keys()) {
     if (isClosed(now, position)) continue;
     const held = now.accepted.get(position)?.ballot ?? NO_BALLOT;
     const isLost = (vote: Cast): boolean => vote.node === node && isBelow(held, vote.ballot);
-    const { votes } = ledger.at(position);
+    const { votes } = record.at(position);
     const lost = votes.findLast(isLost);
     if (lost === undefined) continue;
     if (mayHaveClosed(step, position)) {
       const doubted = votes.map((vote) => (isLost(vote) ? { ...vote, isUnsure: true } : vote));
-      ledger.update(position, { votes: doubted });
+      record.update(position, { votes: doubted });
       continue;
     }
-    ledger.update(position, { votes: votes.filter((vote) => !isLost(vote)) });
+    record.update(position, { votes: votes.filter((vote) => !isLost(vote)) });
     step.touched.add(position);
     withdrawn.push({ kind: 'vote', position, ballot: lost.ballot, event: lost.event });
   }
@@ -65,22 +65,22 @@ export function isKept({ now }: Step, one: Commitment): boolean {
 
 /** A running node may also drop a vote that can no longer be chosen. */
 export function mayDrop(step: Step, { kind, position }: Commitment): boolean {
-  const { world, ledger, node, now } = step;
+  const { world, record, node, now } = step;
   if (position === ALL) return false;
   if (isClosed(now, position) || mayHaveClosed(step, position)) return true;
   if (kind === 'promise' || step.isStart) return false;
-  const { votes } = ledger.at(position);
-  return !votes.some((vote) => vote.node === node && ledger.canChoose(world, position, vote));
+  const { votes } = record.at(position);
+  return !votes.some((vote) => vote.node === node && record.canChoose(world, position, vote));
 }
 
 /** Whether the node may have learned or compacted the position, although it does not show that. */
-function mayHaveClosed({ world, ledger, before, now, isStart }: Step, position: string): boolean {
+function mayHaveClosed({ world, record, before, now, isStart }: Step, position: string): boolean {
   const held = now.accepted.get(position);
   const old = before.accepted.get(position);
   if (held !== undefined) {
     const isRolledBack = isStart && !isSameVote(held, old);
-    return !isRolledBack && ledger.mayBeChosen(world, position, held.key);
+    return !isRolledBack && record.mayBeChosen(world, position, held.key);
   }
-  if (now.compacted !== undefined || !ledger.mayBeChosen(world, position)) return false;
+  if (now.compacted !== undefined || !record.mayBeChosen(world, position)) return false;
   return !isStart || old === undefined;
 }

@@ -4,9 +4,9 @@ import type { Finding, Monitor, NodeView, World, WorldView } from '../../sim/eng
 import { hasLostSyncedData } from '../nodes.ts';
 import { Acceptor } from './acceptor.ts';
 import { ALL, FieldReader, type Observed, type Shown } from './fields.ts';
-import { Ledger } from './ledger.ts';
+import { VotingRecord } from './record.ts';
 import { forgetting, withdrawVotes, type Commitment } from './losses.ts';
-import { hasTooManyLiars, including } from './quorums.ts';
+import { hasTooManyByzantine, including } from './quorums.ts';
 import { decisionWithoutQuorum, unsafeVote } from './safety.ts';
 import type { Step } from './step.ts';
 
@@ -34,7 +34,7 @@ export class VotingMonitor implements Monitor {
   /** A fault that the protocol need not tolerate has broken a rule. */
   isExcused = false;
   private readonly source: VoteSource;
-  private ledger = new Ledger();
+  private record = new VotingRecord();
   private acceptors: Acceptor[] = [];
   /** The restarted nodes that may still be loading their state. Replaced, never changed. */
   private loading: readonly number[] = [];
@@ -66,13 +66,13 @@ export class VotingMonitor implements Monitor {
     const step = this.stepOf(world, view, observed, isStart);
     if (this.problems.length > 0) return null;
     const finding = step && this.check(step, acceptor);
-    const now = this.ledger.shown[node] as Shown;
+    const now = this.record.shown[node] as Shown;
     if ((world as World).nodes[node]?.disk.refusal) acceptor.dropPending();
     acceptor.endStep(now, isWorking || view.isWriting === true);
     this.hasBoundNode ||= acceptor.isBound;
     if (finding === null) return null;
     this.isExcused =
-      hasTooManyLiars(world, now.quorums) || hasLostSyncedData((world as World).struck);
+      hasTooManyByzantine(world, now.quorums) || hasLostSyncedData((world as World).struck);
     this.judged = !this.isExcused;
     if (this.isExcused) return null;
     const hasPairs = !isStart && [...now.promised.values()].some((one) => one.node !== null);
@@ -81,40 +81,40 @@ export class VotingMonitor implements Monitor {
 
   fork(): VotingMonitor {
     const copy = Object.assign(new VotingMonitor(this.source), this);
-    copy.ledger = this.ledger.fork();
+    copy.record = this.record.fork();
     copy.acceptors = this.acceptors.map((one) => one.fork());
     copy.unsynced = [...this.unsynced];
     return copy;
   }
 
   hash(place = (node: number): number => node): number {
-    const ofLedger = this.ledger.hash(place);
-    return this.acceptors.reduce((sum, one, node) => (sum + one.hash(place(node))) | 0, ofLedger);
+    const ofRecord = this.record.hash(place);
+    return this.acceptors.reduce((sum, one, node) => (sum + one.hash(place(node))) | 0, ofRecord);
   }
 
   private followDisk({ index, state, incarnation, waitsForDisk }: NodeView): void {
     const positions = this.unsynced[index];
     if (positions === undefined) return;
     if (state === null || incarnation !== this.acceptors[index]?.incarnation) {
-      for (const position of positions) this.ledger.update(position, { decision: null });
+      for (const position of positions) this.record.update(position, { decision: null });
     } else if (waitsForDisk === true) return;
     this.unsynced[index] = undefined;
   }
 
   /** Null if the node shows nothing new. */
   private stepOf(world: WorldView, view: NodeView, seen: Observed, isStart: boolean): Step | null {
-    const { ledger } = this;
+    const { record } = this;
     const node = view.index;
-    const before = ledger.shown[node];
+    const before = record.shown[node];
     if (seen === before?.observed && !isStart) return null;
     const reader = new FieldReader(seen, before);
     const now = reader.read(world.nodeIds);
     this.problems = [...reader.problems.values()];
-    ledger.shown[node] = now;
+    record.shown[node] = now;
     if (before === undefined) this.initial = new Set([...this.initial, ...now.decisions.keys()]);
     return {
       world,
-      ledger,
+      record,
       node,
       now,
       before: before ?? now,
@@ -127,9 +127,9 @@ export class VotingMonitor implements Monitor {
   }
 
   private check(step: Step, acceptor: Acceptor): Finding | null {
-    const { ledger } = this;
-    ledger.quorums = including(ledger.quorums, step.now.quorums);
-    ledger.hasElectorates ||= Array.isArray(step.now.observed['electorates']);
+    const { record } = this;
+    record.quorums = including(record.quorums, step.now.quorums);
+    record.hasElectorates ||= Array.isArray(step.now.observed['electorates']);
     const fallen = acceptor.notePromises(step);
     const finding = acceptor.noteVotes(step) ?? acceptor.forgotten(step);
     if (finding !== null) return finding;
@@ -145,7 +145,7 @@ export class VotingMonitor implements Monitor {
       const found = unsafeVote(step, position) ?? decisionWithoutQuorum(step, position);
       if (found !== null) return blamingLoss(step, position, found, lost);
       this.judged ||=
-        ledger.at(position).decision !== null && ledger.quorumsAt(position).length > 0;
+        record.at(position).decision !== null && record.quorumsAt(position).length > 0;
     }
     return null;
   }
@@ -168,27 +168,27 @@ function blamingLoss(
 }
 
 /** A node's electorates are those of its first undecided position. */
-function noteMembers({ ledger, now, touched }: Step): void {
-  if (!ledger.hasElectorates || ledger.slots.size === 0) return;
+function noteMembers({ record, now, touched }: Step): void {
+  if (!record.hasElectorates || record.slots.size === 0) return;
   const { compacted = 0, decisions } = now;
-  let first = compacted <= 0 && ledger.slots.has('0') ? 0 : Math.max(0, compacted) + 1;
+  let first = compacted <= 0 && record.slots.has('0') ? 0 : Math.max(0, compacted) + 1;
   while (decisions.has(String(first))) first++;
   const position = String(first);
-  const known = ledger.at(position).quorums;
+  const known = record.at(position).quorums;
   const quorums = including(known, now.quorums);
   if (quorums === known) return;
-  ledger.update(position, { quorums });
+  record.update(position, { quorums });
   touched.add(position);
 }
 
 /** Returns the positions that no node has decided before. */
-function noteDecisions({ world, ledger, node, before, now, isStart, touched }: Step): string[] {
+function noteDecisions({ world, record, node, before, now, isStart, touched }: Step): string[] {
   const fresh: string[] = [];
   if (!isStart && now.decisions === before.decisions) return fresh;
   for (const [position, { key, value }] of now.decisions) {
-    if (ledger.at(position).decision !== null) continue;
+    if (record.at(position).decision !== null) continue;
     const decision = { node, event: world.eventIndex, key, text: exactText(value) };
-    ledger.update(position, { decision, unseenVoters: ledger.unseenVotersAt(position) });
+    record.update(position, { decision, unseenVoters: record.unseenVotersAt(position) });
     touched.add(position);
     fresh.push(position);
   }

@@ -19,9 +19,11 @@ export function isQuorum(
 }
 
 /** Whether the quorums of the two phases may have only Byzantine nodes in common. */
-export function hasTooManyLiars(world: WorldView, all: readonly Quorums[]): boolean {
-  const liars = world.nodes.length - world.correctNodes.length;
-  return liars > 0 && all.some((one) => one.prepare + one.accept - one.members.length <= liars);
+export function hasTooManyByzantine(world: WorldView, all: readonly Quorums[]): boolean {
+  const byzantine = world.nodes.length - world.correctNodes.length;
+  return (
+    byzantine > 0 && all.some((one) => one.prepare + one.accept - one.members.length <= byzantine)
+  );
 }
 
 /** Returns `known` itself if it has all of `shown`. */

@@ -2,12 +2,12 @@
 import type { Fact, Finding } from '../../sim/engine/index.ts';
 import { ballotText, isBelow, isSameBallot } from './ballot.ts';
 import { isSameVote } from './fields.ts';
-import type { Cast } from './ledger.ts';
+import type { Cast } from './record.ts';
 import { factOf, placeOf, voteFact, type Step } from './step.ts';
 
 export function unsafeVote(step: Step, position: string): Finding | null {
-  const { world, ledger } = step;
-  const votes = ledger.at(position).votes.filter((one) => !world.isByzantine(one.node));
+  const { world, record } = step;
+  const votes = record.at(position).votes.filter((one) => !world.isByzantine(one.node));
   const distinct: Cast[] = [];
   for (const vote of votes) {
     if (!vote.isUnsure && !distinct.some((one) => isSameVote(one, vote))) distinct.push(vote);
@@ -20,11 +20,11 @@ export function unsafeVote(step: Step, position: string): Finding | null {
 }
 
 function conflict(step: Step, position: string, vote: Cast, all: readonly Cast[]): Finding | null {
-  const { world, ledger } = step;
+  const { world, record } = step;
   for (const other of all) {
     if (other.key === vote.key || isBelow(vote.ballot, other.ballot)) continue;
     const isTie = isSameBallot(other.ballot, vote.ballot);
-    if (!isTie && !ledger.canChoose(world, position, other)) continue;
+    if (!isTie && !record.canChoose(world, position, other)) continue;
     const place = placeOf(step, position);
     const facts = [other, vote].map((one) => voteFact(step, position, one));
     if (isTie) {
@@ -41,18 +41,18 @@ function conflict(step: Step, position: string, vote: Cast, all: readonly Cast[]
 
 /** A new value is unsafe too while a lower ballot could choose one that is not yet proposed. */
 function unprepared(step: Step, position: string, vote: Cast): Finding | null {
-  const { world, ledger } = step;
-  const lower = ledger.at(position).votes.filter(({ ballot }) => isBelow(ballot, vote.ballot));
-  if (lower.length === 0 && !isBelow(ledger.lowest ?? vote.ballot, vote.ballot)) return null;
+  const { world, record } = step;
+  const lower = record.at(position).votes.filter(({ ballot }) => isBelow(ballot, vote.ballot));
+  if (lower.length === 0 && !isBelow(record.lowest ?? vote.ballot, vote.ballot)) return null;
   if (lower.some(({ key }) => key === vote.key)) return null;
   const isBehind = (node: number): boolean =>
-    !world.isByzantine(node) && isBelow(ledger.promiseOf(node, position), vote.ballot);
-  if (!ledger.isSurelyQuorum(world, position, isBehind)) return null;
-  if (ledger.mayBeChosen(world, position)) return null;
+    !world.isByzantine(node) && isBelow(record.promiseOf(node, position), vote.ballot);
+  if (!record.isSurelyQuorum(world, position, isBehind)) return null;
+  if (record.mayBeChosen(world, position)) return null;
   const promises = world.nodes
     .filter(({ index }) => isBehind(index))
     .map(({ id, index }) => ({
-      text: `${id} holds a promise of ${ballotText(ledger.promiseOf(index, position))}`,
+      text: `${id} holds a promise of ${ballotText(record.promiseOf(index, position))}`,
       node: id,
     }));
   return {
@@ -65,11 +65,11 @@ function unprepared(step: Step, position: string, vote: Cast): Finding | null {
 }
 
 export function decisionWithoutQuorum(step: Step, position: string): Finding | null {
-  const { world, ledger } = step;
-  const { decision, votes } = ledger.at(position);
-  if (decision === null || ledger.quorumsAt(position).length === 0) return null;
+  const { world, record } = step;
+  const { decision, votes } = record.at(position);
+  if (decision === null || record.quorumsAt(position).length === 0) return null;
   const { node, key, text, event } = decision;
-  if (ledger.mayHaveQuorum(world, position, key)) return null;
+  if (record.mayHaveQuorum(world, position, key)) return null;
   const place = placeOf(step, position);
   const facts = [
     ...votes.map((vote) => voteFact(step, position, vote)),
@@ -85,8 +85,8 @@ export function decisionWithoutQuorum(step: Step, position: string): Finding | n
   return { key: 'decision without a quorum', message, facts };
 }
 
-function quorumFacts({ ledger }: Step, position: string): Fact[] {
-  return ledger.quorumsAt(position).map((one) => ({
+function quorumFacts({ record }: Step, position: string): Fact[] {
+  return record.quorumsAt(position).map((one) => ({
     text: `a decision needs ${one.accept} of ${one.members.join(', ')}`,
   }));
 }

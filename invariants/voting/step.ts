@@ -4,11 +4,11 @@ import { positionName, type Decisions } from '../agreement.ts';
 import { nodeIdOf } from '../nodes.ts';
 import { ballotText } from './ballot.ts';
 import type { Shown } from './fields.ts';
-import type { Cast, Ledger } from './ledger.ts';
+import type { Cast, VotingRecord } from './record.ts';
 
 export interface Step {
   readonly world: WorldView;
-  readonly ledger: Ledger;
+  readonly record: VotingRecord;
   readonly node: number;
   readonly now: Shown;
   /** It may be from before a restart. At the node's first start it is `now`. */

@@ -32,7 +32,7 @@ export interface Slot {
 
 const EMPTY: Slot = { votes: [], decision: null, unseenVoters: [], quorums: [] };
 
-export class Ledger {
+export class VotingRecord {
   slots = new Map<string, Slot>();
   /** By node, its last observation. It stays while the node is down. */
   shown: (Shown | undefined)[] = [];
@@ -114,9 +114,9 @@ export class Ledger {
     return this.isSurelyQuorum(world, position, mayVote);
   }
 
-  fork(): Ledger {
+  fork(): VotingRecord {
     const copies = { slots: new Map(this.slots), shown: [...this.shown] };
-    return Object.assign(new Ledger(), this, copies);
+    return Object.assign(new VotingRecord(), this, copies);
   }
 
   hash(place: (node: number) => number): number {
