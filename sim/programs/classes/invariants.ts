@@ -1,5 +1,5 @@
 /** Chooses the invariants that the observation of a node allows. */
-import { agreement, anyRaft, everyNode, type Decisions } from '../../../invariants/index.ts';
+import { anyRaft, everyNode, frozenAgreement, type Decisions } from '../../../invariants/index.ts';
 import type { ServerObservation, VoteSource } from '../../../invariants/index.ts';
 import type { Invariant, Monitor, World, WorldView } from '../../engine/index.ts';
 import { clusterDecides, everyMemberDecides } from '../../faults/index.ts';
@@ -74,7 +74,7 @@ function judgedAbove(initial: number, monitor: Monitor, hasMore = false): Monito
 }
 
 function agreementFor({ seen, takesCommands }: Probed): Invariant {
-  const invariant = agreement((state: ClassState) => state['decisions'] as Decisions);
+  const invariant = frozenAgreement((state) => (state as ClassState)['decisions'] as Decisions);
   const create = (world: WorldView): Monitor => comparingHiddenFields(invariant.create(world));
   if (!takesCommands) return { ...invariant, create };
   const initial = Object.values(seen['decisions'] ?? []).filter((value) => value !== null).length;
