@@ -5,6 +5,10 @@ import { isSameVote } from './fields.ts';
 import type { Cast } from './record.ts';
 import { factOf, placeOf, voteFact, type Step } from './step.ts';
 
+const RAISED_BY_LEADER: Fact = {
+  text: 'if a leader rightly raises a part of its ballot without phase 1, do not observe that part',
+};
+
 export function unsafeVote(step: Step, position: string): Finding | null {
   const { world, record } = step;
   const votes = record.at(position).votes.filter((one) => !world.isByzantine(one.node));
@@ -55,12 +59,17 @@ function unprepared(step: Step, position: string, vote: Cast): Finding | null {
       text: `${id} holds a promise of ${ballotText(record.promiseOf(index, position))}`,
       node: id,
     }));
+  const facts = [voteFact(step, position, vote), ...promises, ...quorumFacts(step, position)];
+  const isPromised = world.nodes.some(
+    ({ index }) =>
+      index !== vote.node && isSameBallot(record.promiseOf(index, position), vote.ballot),
+  );
   return {
     key: 'vote without promises',
     message:
       `${ballotText(vote.ballot)} has a vote at ${placeOf(step, position)}, ` +
       'although a quorum is free to accept a lower ballot',
-    facts: [voteFact(step, position, vote), ...promises, ...quorumFacts(step, position)],
+    facts: isPromised ? facts : [...facts, RAISED_BY_LEADER],
   };
 }
 
@@ -77,12 +86,22 @@ export function decisionWithoutQuorum(step: Step, position: string): Finding | n
     ...quorumFacts(step, position),
   ];
   if (!step.isStart && !votes.some((vote) => vote.key === key)) {
-    facts.push({ text: '`accepted` must have the same positions and values as `decisions`' });
+    facts.push(mismatchFact(step, position, key));
   }
   const message =
     `the decision of ${world.nodeIds[node]} at ${place} ` +
     'lacks the votes of a quorum in one ballot';
   return { key: 'decision without a quorum', message, facts };
+}
+
+/** No vote at the position has the decided value, which is often a mistake in `observe`. */
+function mismatchFact({ record }: Step, position: string, key: string): Fact {
+  const rule = '`accepted` must have the same positions and values as `decisions`';
+  for (const [other, { votes }] of record.slots) {
+    if (!votes.some((vote) => vote.key === key)) continue;
+    return { text: `${rule}, but the value of decisions[${position}] is in accepted[${other}]` };
+  }
+  return { text: rule };
 }
 
 function quorumFacts({ record }: Step, position: string): Fact[] {

@@ -99,6 +99,26 @@ slow('a new value needs the promises of a quorum', async () => {
   const { text } = await run(nodesThat(step, 'promised: 0, accepted: []'), NAMED);
   expect(unfolded(text)).toContain('a quorum is free to accept a lower ballot');
   expect(unfolded(text)).toContain('position 1 (index 0)');
+  expect(unfolded(text)).toContain('raises a part of its ballot without phase 1');
+});
+
+slow('a decision whose votes are at another position names both fields', async () => {
+  const step = `shown.accepted[1] = { ballot: 1, value: 'x' };
+    setTimeout(() => shown.decisions.push('x'), 100);`;
+  const { text } = await run(nodesThat(step, 'promised: 1, accepted: {}'), NAMED);
+  expect(unfolded(text)).toContain('the value of decisions[0] is in accepted[1]');
+});
+
+slow.each([
+  ['index', true],
+  ['-index', false],
+])('where the lower node wins, ballots of [round, %s] get the hint: %s', async (node, hasHint) => {
+  const step = `const promise = (index) => { shown.promised = [1, ${node}]; host.send('n1', 'Yes'); };
+    promise(2);
+    setTimeout(promise, 100, 1);`;
+  const { text } = await run(nodesThat(step), NAMED);
+  expect(text.includes('✗ consensus/voting'), text).toBe(hasHint);
+  expect(unfolded(text).includes('observe [round, -index]')).toBe(hasHint);
 });
 
 slow.each([
