@@ -28,7 +28,7 @@ export function searchSizeBench(): { goals: Row[] } {
       measured: costOf(strategy, LARGE) / small,
       goal: { atMost: 5 },
       baseline: `five nodes: ${figure(small)} µs`,
-      limit: 'each election timeout is one event that sends 499 messages',
+      limit: 'a timeout sends 499 messages, and a loss scans all messages and checks all nodes',
     };
   });
   return { goals };
