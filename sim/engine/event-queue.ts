@@ -7,6 +7,8 @@ import { EndlessError } from './steps.ts';
 
 const SEQUENCES = 0x100000;
 const SPAN = 0x200000000;
+/** The room that `moveOverdue` makes for later entries: ten minutes. */
+const ROOM_US = 600_000_000;
 /** Leaves a margin below `SEQUENCES`: a nearly full queue would be renumbered at every push. */
 export const MOST_PENDING = 1_000_000;
 const TOO_MANY =
@@ -18,6 +20,8 @@ const TOO_FAR =
   'lower the latency or the delay, or raise the requests per second';
 
 export class EventQueue {
+  /** A time that the world has reached. Earlier entries are overdue. */
+  reached = 0;
   private keys: Float64Array;
   private slots: Int32Array;
   private length = 0;
@@ -47,7 +51,7 @@ export class EventQueue {
   push(at: number, slot: number): void {
     if (this.sequence === SEQUENCES || at - this.base >= SPAN) this.renumber();
     if (this.length === this.keys.length) this.grow();
-    if (!(at - this.base < SPAN)) throw new EndlessError(TOO_FAR);
+    if (!(at - this.base < SPAN)) this.moveOverdue(at - SPAN + ROOM_US);
     // The base may lie in the future, so an event that is due before it gets a negative key.
     const offset = Math.max(-SPAN, Math.max(0, at) - this.base);
     const key = offset * SEQUENCES + this.sequence++;
@@ -97,6 +101,7 @@ export class EventQueue {
     copy.keys = this.keys.slice();
     copy.slots = this.slots.slice();
     copy.length = this.length;
+    copy.reached = this.reached;
     copy.base = this.base;
     copy.sequence = this.sequence;
     return copy;
@@ -109,6 +114,20 @@ export class EventQueue {
     const slots = new Int32Array(this.slots.length * 2 + 16);
     slots.set(this.slots);
     this.slots = slots;
+  }
+
+  /**
+   * Moves the base, and the entries before it, to a later time in the past. A search may fire an
+   * hourly timer several times while it withholds a message, which would exceed the span of the
+   * keys. The keys must be sorted, as after `renumber`.
+   */
+  private moveOverdue(base: number): void {
+    if (!(base <= this.reached)) throw new EndlessError(TOO_FAR);
+    for (let i = 0; i < this.length; i++) {
+      const at = this.base + Math.floor((this.keys[i] as number) / SEQUENCES);
+      this.keys[i] = Math.max(0, at - base) * SEQUENCES + i;
+    }
+    this.base = base;
   }
 
   /** Resets the sequence numbers and the base, and keeps the order. */

@@ -65,6 +65,11 @@ export class PendingEvents {
     return event;
   }
 
+  /** Tells the queue which entries are overdue. The time need not be the latest. */
+  noteTime(now: number): void {
+    this.queue.reached = now;
+  }
+
   /** When the queue's earliest entry is due; Infinity when there is none. Call after `peek`. */
   get nextTime(): number {
     return this.queue.size === 0 ? Infinity : this.queue.nextTime;
@@ -120,6 +125,7 @@ export class PendingEvents {
    */
   sweep(isRestored?: (event: PendingEvent) => boolean): void {
     const swept = new EventQueue();
+    swept.reached = this.queue.reached;
     for (let event = this.peek(); event !== null; event = this.peek()) {
       swept.push(isRestored?.(event) === true ? event.at : this.queue.nextTime, this.queue.pop());
     }

@@ -226,6 +226,7 @@ class Cluster implements World {
     if (this.inboxes) this.now = this.inboxes.finish(event, this.nodes[event.actor], this.now);
     if (this.now >= this.nextLookAt) {
       this.nextLookAt = this.now + LOOK_US;
+      this.schedule.noteTime(this.now);
       if (isWithholding(this, event)) this.lastFaultAt = this.now;
     }
     this.eventIndex++;

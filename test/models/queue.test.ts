@@ -1,5 +1,6 @@
 /** The event queue equals a list that is sorted by time, and then by the order of insertion. */
 import assert from 'node:assert/strict';
+import { expect, test } from 'vitest';
 import { EventKind, EventQueue, LONGEST_US, PendingEvents } from '../../sim/engine/index.ts';
 import type { PendingEvent } from '../../sim/engine/index.ts';
 import { property } from './property.ts';
@@ -123,4 +124,18 @@ property('pending events are a sorted list and a held list', { runs: 150, steps:
     assert.equal(idsOf(visited), idsOf([...due, ...held]));
     assert.equal(idsOf(visited), idsOf(watched.values()));
   }
+});
+
+test('overdue entries keep their order, and do not count against the span', () => {
+  const HOUR = 3_600_000_000;
+  const queue = new EventQueue();
+  for (const at of [2, 0, 1]) queue.push(at, at);
+  expect(() => queue.fork().push(6 * HOUR, 4)).toThrow('more than 2.3 hours ahead');
+  queue.reached = 5 * HOUR;
+  const copy = queue.fork();
+  copy.push(6 * HOUR, 4);
+  copy.push(5 * HOUR, 3);
+  expect(() => copy.push(8 * HOUR, 5)).toThrow('more than 2.3 hours ahead');
+  expect([copy.pop(), copy.pop(), copy.pop(), copy.pop()]).toEqual([0, 1, 2, 3]);
+  expect(copy.nextTime).toBe(6 * HOUR);
 });
