@@ -6,7 +6,7 @@ import { slow } from '../helpers/slow.ts';
 import { classProject, moduleWith } from './project.ts';
 import { sequencer } from './sequencer.ts';
 
-const { search } = classProject();
+const { run, search } = classProject();
 const ID = 'liveness/every-member-decides';
 const FLAGS = ['-n24', '--shrink-attempts', '1'];
 /** The sequencer has no failover. */
@@ -58,8 +58,48 @@ slow('a hole at all nodes passes, but a stall names it', async () => {
   expect((await search(skipping, NAMED, FLAGS)).code).toBe(0);
   const { text } = await search(skipping, { ...NAMED, options: { flaw: 'forgets-n3' } }, FLAGS);
   expect(unfolded(text)).toContain('all running nodes lack position 2');
-  expect(text).not.toMatch(/PBFT|no answer to/);
+  expect(text).not.toContain('PBFT');
 });
+
+slow.each([
+  ['none', 0],
+  ['sends-once', 1],
+])('with an hourly timer and the flaw %s, a search exits with %i', async (flaw, exit) => {
+  const hourly = `setInterval(() => {}, 3_600_000); ${sequencer}`;
+  const fields = { ...NAMED, options: { flaw } };
+  const { code, text, trace } = await search(hourly, fields, FLAGS.with(0, '-n200'));
+  expect(code, text).toBe(exit);
+  expect(text).not.toContain('reached a limit');
+  if (exit === 1) expect((await cli(['replay', trace])).out).toContain('the same run');
+});
+
+slow('the story of a pass does not call a command to a class unanswered', async () => {
+  const { code, text } = await run(sequencer, { schedule: ['request n1 put x 1', 'run 100ms'] });
+  expect(code, text).toBe(0);
+  expect(text).toContain('put key=x');
+  expect(text).not.toContain('no answer to');
+});
+
+slow('a hole at all nodes fails if they observe only the decisions before it', async () => {
+  const applying = sequencer
+    .replace('?? []', '?? [0, 0, null, 0]')
+    .replace('{ decisions }', '{ decisions: decisions.slice(0, decisions.indexOf(null)) }');
+  expect((await search(applying, NAMED, FLAGS)).text).toContain(`✗ ${ID}`);
+});
+
+slow.each([
+  ['{ decisions }', 1],
+  ['{ decisions, quorum: 3 }', 0],
+])(
+  'a class that needs more than a majority, and observes %s, exits with %i',
+  async (seen, exit) => {
+    const fields = { ...NAMED, bounds: { crashes: 1, requests: 0 } };
+    const source = sequencer.replace('{ decisions }', seen);
+    const { code, text } = await search(source, fields, FLAGS.with(0, '-n200'));
+    expect(code, text).toBe(exit);
+    expect(unfolded(text).includes('as PBFT may, observe `quorum`')).toBe(exit === 1);
+  },
+);
 
 const CLUSTER = 'liveness/cluster-decides';
 const OF_FOUR = { ...NAMED, invariants: [CLUSTER], cluster_config: { nodes: 4 } };
@@ -83,18 +123,26 @@ slow.each([
   expect((await cli(['replay', trace])).out).toContain(message);
 });
 
+const LONG_TIMEOUT = 'setTimeout(() => view++, 600_000)';
+const EACH_MINUTE = 'setInterval(() => {}, 60_000);';
+
 slow.each([
-  ['one long timeout', 'setTimeout(() => view++, 3_600_000)', false],
-  ['no timeout', 'null', true],
-  ['one view after another', 'setInterval(() => view++, 2000)', true],
-])('after earlier views, a cluster that waits with %s (%s) stalls: %s', async (_, wait, stalls) => {
-  const submit = `submit({ key }) { if (key === 'progress') timer ??= ${wait}; }`;
-  const members = `${submit}, observe: () => ({ decisions, view })`;
-  const source = moduleWith('let view = 5; let timer;', members);
-  const { text } = await search(source, { ...OF_FOUR, cluster_config: { nodes: 1 } }, FLAGS);
-  expect(text).toContain(CLUSTER);
-  expect(text.includes(`✗ ${CLUSTER}`), text).toBe(stalls);
-});
+  ['one long timeout', false, `let view = 1; ${EACH_MINUTE}`, LONG_TIMEOUT],
+  ['ticks in a late view', false, 'let view = 5; setInterval(() => {}, 500);', 'null'],
+  ['no timeout', true, 'let view = 5;', 'null'],
+  ['only an unrelated interval', true, `let view = 1; ${EACH_MINUTE}`, 'null'],
+  ['one view after another', true, 'let view = 5;', 'setInterval(() => view++, 2000)'],
+])(
+  'after earlier views, a cluster that waits with %s stalls: %s',
+  async (_, stalls, start, wait) => {
+    const submit = `submit({ key }) { if (key === 'progress') timer ??= ${wait}; }`;
+    const members = `${submit}, observe: () => ({ decisions, view })`;
+    const source = moduleWith(`${start} let timer;`, members);
+    const { text } = await search(source, { ...OF_FOUR, cluster_config: { nodes: 1 } }, FLAGS);
+    expect(text).toContain(CLUSTER);
+    expect(text.includes(`✗ ${CLUSTER}`), text).toBe(stalls);
+  },
+);
 
 slow('unasked, a stall warns with its story, and is a gap only of 0.10.0', async () => {
   const options = { flaw: 'forgets-n3' };

@@ -113,7 +113,10 @@ slow.each([
   ['index', true],
   ['-index', false],
 ])('where the lower node wins, ballots of [round, %s] get the hint: %s', async (node, hasHint) => {
-  const step = `const promise = (index) => { shown.promised = [1, ${node}]; host.send('n1', 'Yes'); };
+  const step = `const promise = (index) => {
+      shown.promised = [1, ${node}];
+      host.send('n1', 'Promise');
+    };
     promise(2);
     setTimeout(promise, 100, 1);`;
   const { text } = await run(nodesThat(step), NAMED);

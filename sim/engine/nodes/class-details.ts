@@ -29,6 +29,8 @@ export interface WithClassDetails<State = object> {
   /** It shows decisions, but neither a Raft's log nor `promised` and `accepted`. */
   readonly lacksVotes?: boolean;
   readonly packages?: ClassPackages;
+  /** Whether the timer has had one period since the node's start, and so is no growing timeout. */
+  isRoutineTimer?(state: State, name: string, key: string): boolean;
   /** About the inputs after the first `steps`. */
   detailsSince?(state: State, steps: number): ClassDetails;
 }

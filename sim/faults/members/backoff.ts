@@ -1,6 +1,9 @@
 /** PBFT doubles its timeout in each view, so earlier views can push a decision past a deadline. */
-import type { World } from '../../engine/index.ts';
+import type { WithClassDetails, World } from '../../engine/index.ts';
 import { observe } from '../nodes.ts';
+
+/** From this view on, a doubled timeout outlasts the last two waits of the check. */
+const SLOW_VIEW = 4;
 
 /** The views of the running nodes at one event. */
 export interface Views {
@@ -23,11 +26,22 @@ export function isBackingOff(world: World, atCommands: readonly Views[]): boolea
   const faults = Math.floor((world.nodes.length - 1) / 3);
   if (first <= 0 || Math.min(...views) > first + faults + 1) return false;
   const hasMoved = atCommands.at(-2)?.views.some((view, node) => view !== views[node]) === true;
-  return hasMoved || hasTimerFromBefore(world, atCommands.at(-1)?.event ?? 0);
+  if (hasMoved) return true;
+  // A class may count its timeout in ticks, or compare it with the clock at each tick.
+  if (Math.max(...views) >= SLOW_VIEW) return timersIn(world).length > 0;
+  const lastCommand = atCommands.at(-1)?.event ?? 0;
+  return timersIn(world).some(({ cause, isRoutine }) => !isRoutine && cause < lastCommand);
 }
 
-function hasTimerFromBefore({ nodes }: World, event: number): boolean {
-  const running = nodes.filter(({ status }) => status === 'up');
-  const timers = running.flatMap((node) => [...node.timers.values()]);
-  return timers.some(({ armed, cause }) => armed && cause < event);
+/** The timers of the running nodes. `cause` is the event that has set one. */
+function timersIn({ nodes, protocol }: World): { cause: number; isRoutine: boolean }[] {
+  const details = protocol as WithClassDetails;
+  return nodes.flatMap(({ status, state, timers }) => {
+    if (status !== 'up' || state === null) return [];
+    const running = [...timers.values()].filter(({ armed }) => armed);
+    return running.map(({ name, key, cause }) => ({
+      cause,
+      isRoutine: details.isRoutineTimer?.(state, name, key) === true,
+    }));
+  });
 }

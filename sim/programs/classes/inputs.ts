@@ -10,6 +10,7 @@ import type { Signer } from './host.ts';
 import { LiveNode } from './live-node.ts';
 import type { Input, Output, Start, Step } from './step.ts';
 import { SyncedView } from './synced-view.ts';
+import type { TimerSlots } from './timers.ts';
 import { shown } from './values.ts';
 
 export class Inputs implements Forkable {
@@ -18,6 +19,7 @@ export class Inputs implements Forkable {
   /** What the last step has thrown. */
   failure: Error | null = null;
   isWriting = false;
+  routineTimers: TimerSlots['routine'] = [];
   /** The real time that the inputs have taken. Only the time limit may depend on it. */
   spentMs = 0;
   /** The last observation in the engine's terms. */
@@ -41,6 +43,7 @@ export class Inputs implements Forkable {
     copy.live = this.live;
     copy.failure = this.failure;
     copy.isWriting = this.isWriting;
+    copy.routineTimers = this.routineTimers;
     copy.spentMs = this.spentMs;
     copy.observation = this.observation;
     copy.synced = this.synced.fork();
@@ -85,6 +88,7 @@ export class Inputs implements Forkable {
     }
     this.last = step;
     this.isWriting = live.ports.writes.length > 0;
+    this.routineTimers = live.slots.routine;
     return outputs;
   }
 

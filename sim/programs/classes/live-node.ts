@@ -50,7 +50,7 @@ export class LiveNode implements Owner {
   mismatch: { readonly what: string; readonly first: Plain; readonly second: Plain } | null = null;
   private readonly code: ClassCode;
   private readonly start: Start;
-  private readonly slots: TimerSlots;
+  readonly slots: TimerSlots;
   private readonly turns = new Turns(this.work);
   /** In this step no message could arrive between two turns of the event loop. */
   private isUndisturbed = false;

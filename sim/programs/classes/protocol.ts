@@ -14,6 +14,7 @@ import { blankLike, observationOf, shapeOf } from './observation.ts';
 import type { Probed } from './probe.ts';
 import type { Input, Output, Start } from './step.ts';
 import { takeInput, takeSteps } from './supervise.ts';
+import { TICKS } from './timers.ts';
 import type { Fields } from './values.ts';
 
 /** The fields that `observe` has returned, for the user's invariants, and two of Schism's. */
@@ -121,6 +122,8 @@ export function classProtocol(code: ClassCode, probed: Probed): ClassProtocol {
     takeSteps,
     lacksVotes: decides && shape !== 'raft' && !('promised' in blank && 'accepted' in blank),
     packages: { evaluated: packageSizesOf(probed.files), shared: code.shared.packages },
+    isRoutineTimer: ({ $inputs }, name, key) =>
+      name === TICKS || $inputs.routineTimers.some((one) => one.name === name && one.key === key),
     detailsSince: ({ $inputs }, steps) => detailsSince($inputs, steps),
     ...(decides && { decidedAtStart: probed.takesCommands ? decidedAtStart : 0 }),
   };

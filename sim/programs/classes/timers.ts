@@ -33,6 +33,9 @@ interface Slot {
 }
 
 export class TimerSlots {
+  /** The intervals that the node has set while it started. Replaced, never changed. */
+  routine: readonly Pick<Slot, 'name' | 'key' | 'timer'>[] = [];
+  private readonly ofStart = new WeakSet<Timer>();
   /** The callback of all timeouts of calls. */
   private readonly onTimeout: unknown;
   private readonly timers: Timers;
@@ -63,6 +66,7 @@ export class TimerSlots {
       if (timer.index >= 0 && timer.order === order) continue;
       this.slots.delete(timer);
       this.ids.delete(`${name}/${key}`);
+      if (this.ofStart.has(timer)) this.routine = this.routine.filter((one) => one.timer !== timer);
       changes.push({ kind: 'timer', name, key, at: null });
       if (name === this.ticker && key === '') {
         changes.push({ kind: 'timer', name: TICKS, key, at: null });
@@ -75,6 +79,8 @@ export class TimerSlots {
       if (isTimeout && timer.index > 0) continue;
       const { name, key } = this.add(timer, isTimeout ? TIMEOUT : nameOf(timer));
       changes.push({ kind: 'timer', name, key, at: timer.at });
+      if (isStart && timer.isRepeated) this.ofStart.add(timer);
+      if (this.ofStart.has(timer)) this.routine = [...this.routine, { name, key, timer }];
       if (isTimeout || key !== '' || timer.ms * (MOST_TICKS + 1) > LONGEST_MS) continue;
       if (name === silent || (isStart && timer.isRepeated)) this.ticker ??= name;
       if (name === this.ticker) {
