@@ -26,6 +26,10 @@ export class Acceptor {
     return this.binding.length > 0;
   }
 
+  get isBoundByVote(): boolean {
+    return this.binding.some(({ kind }) => kind === 'vote');
+  }
+
   endStep(now: Shown, isBusy: boolean): void {
     this.isBusy = isBusy;
     if (isBusy) return;

@@ -1,4 +1,5 @@
 /** `consensus/voting` in its two forms: named by a test, and unasked. */
+import { runFact } from '../../sim/engine/index.ts';
 import type { Invariant, Monitor, Warning, WorldView } from '../../sim/engine/index.ts';
 import { VotingMonitor, type VoteSource } from './monitor.ts';
 
@@ -14,6 +15,20 @@ export const voting = {
 } as const;
 
 const BROKEN = 'voting-rule-broken';
+
+const KEYS_OF_VOTES = [
+  'vote forgotten',
+  'promise broken',
+  'unsafe vote',
+  'two values in a ballot',
+  'vote without promises',
+];
+
+/** The keys of the violations that a run without a decision could have shown. */
+function testedKeys({ hasBoundNode, hasBindingVote }: VotingMonitor): string[] {
+  if (!hasBoundNode) return [];
+  return ['promise forgotten', ...(hasBindingVote ? KEYS_OF_VOTES : [])];
+}
 
 /** Throws if the observed fields have these problems, or further ones. */
 type CheckFields = (problems: readonly string[], fields: readonly string[]) => void;
@@ -34,7 +49,7 @@ export function namedVoting(source: VoteSource, checkFields: CheckFields): Invar
     },
     tallied() {
       if (monitor.isExcused) return ['voting-excused'];
-      return monitor.hasBoundNode && !monitor.judged ? ['partly-judged'] : [];
+      return monitor.judged ? [] : testedKeys(monitor).map((key) => runFact('key-tested', key));
     },
     fork: () => failing(monitor.fork(), hasChecked),
     hash: (place) => monitor.hash(place),

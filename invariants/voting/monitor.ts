@@ -29,6 +29,7 @@ export class VotingMonitor implements Monitor {
   judged = false;
   /** Whether a node has given a promise or a vote that it must keep. */
   hasBoundNode = false;
+  hasBindingVote = false;
   /** Why the last observation does not fit. The monitor cannot go on then. */
   problems: readonly string[] = [];
   /** A fault that the protocol need not tolerate has broken a rule. */
@@ -70,6 +71,7 @@ export class VotingMonitor implements Monitor {
     if ((world as World).nodes[node]?.disk.refusal) acceptor.dropPending();
     acceptor.endStep(now, isWorking || view.isWriting === true);
     this.hasBoundNode ||= acceptor.isBound;
+    this.hasBindingVote ||= acceptor.isBoundByVote;
     if (finding === null) return null;
     this.isExcused =
       hasTooManyByzantine(world, now.quorums) || hasLostSyncedData((world as World).struck);

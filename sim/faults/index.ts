@@ -95,6 +95,6 @@ export { faultsBlockProgress } from './blocks-progress.ts';
 export { isSenderDown } from './within-bounds.ts';
 export { CLUSTER_PROGRESS, MEMBER_PROGRESS } from './members/checks.ts';
 export { isMemberCheck, namesMemberProgress } from './members/checks.ts';
-export { commandsFor, sendCommands } from './members/commands.ts';
+export { commandsFor, lastEventOfCheck, sendCommands } from './members/commands.ts';
 export { hasLog } from './members/goal.ts';
 export { clusterDecides, everyMemberDecides, LOG_STAYS_BEHIND } from './members/monitor.ts';

@@ -85,8 +85,6 @@ export type PlainKind =
   | 'voting-excused'
   /** A check of progress passed only because the class may be single-decree consensus. */
   | 'single-decision'
-  /** `consensus/voting` has checked promises or votes, but no decision. */
-  | 'partly-judged'
   /** A replica reconnected with unsaved edits. */
   | 'has-reconnect'
   /** No replica did, although they use connections. */
@@ -110,6 +108,8 @@ export interface NamedFacts {
   'decided-up-to': number;
   /** This invariant was left untested. */
   open: string;
+  /** Such an invariant has still checked the rule whose violations have this key. */
+  'key-tested': string;
   /** A node of a class evaluated a character of this package's source. */
   'package-evaluated': string;
   /** The nodes of that class shared this package. */

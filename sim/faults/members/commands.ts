@@ -52,12 +52,17 @@ function isUnanswered(world: World): boolean {
   return world.violation === null && world.unjudged.some(isMemberCheck);
 }
 
+/** The count of events at which a check that begins now gives up. */
+export function lastEventOfCheck({ config, counters }: World): number {
+  const isPbft = config.invariants.some(({ id }) => id === CLUSTER_PROGRESS);
+  return counters.events + (isPbft ? MOST_EVENTS_OF_PBFT : MOST_EVENTS);
+}
+
 /** Sends commands until the check has an answer. The world must use timed order. */
 export function sendCommands(world: World): SentCommand[] {
   const sent: SentCommand[] = [];
   const commands = commandsFor(world);
-  const isPbft = world.config.invariants.some(({ id }) => id === CLUSTER_PROGRESS);
-  const lastEvent = world.counters.events + (isPbft ? MOST_EVENTS_OF_PBFT : MOST_EVENTS);
+  const lastEvent = lastEventOfCheck(world);
   let waiting: Limits | null = null;
   // Supervising each stride by itself would cost several times as much as its events.
   takeSteps(world.protocol, () => {

@@ -72,7 +72,7 @@ export class Inquiry {
     this.current = known.predatesFineClocks
       ? { ...known, subject: withoutEarlierFlaws(subject) }
       : known;
-    this.player = new Player(invariant, isOver);
+    this.player = new Player(invariant, isOver, known.key);
     this.isOver = isOver;
     this.listener = listener;
   }

@@ -5,7 +5,7 @@
 import { byAge, EventKind, eventIdentity, eventStem, findPending } from '../../engine/index.ts';
 import { endingIn, isEventual, mayHappen, overdueBefore, takeSteps } from '../../engine/index.ts';
 import type { PendingEvent, PrefixStep, World } from '../../engine/index.ts';
-import { commandsFor, isMemberCheck, isProbe } from '../../faults/index.ts';
+import { commandsFor, isMemberCheck, isProbe, lastEventOfCheck } from '../../faults/index.ts';
 import { scriptSteps, type Prepared } from '../../scenario/index.ts';
 import { Rng, UnderSearch } from '../../search/index.ts';
 import type { Failure } from '../failure.ts';
@@ -24,6 +24,8 @@ const [DETOUR, TAIL] = [12, 40];
 const MOST_OVERDUE = 1000;
 /** How often a run departs from the likeliest choice, in parts per million. */
 const NOISE = [20_000, 0, 100_000, 300_000];
+/** The most saved commands before a new check, whose repeated values a class may ignore. */
+const KEPT_COMMANDS = 3;
 
 /** Attempt 0 is the scenario with its seed, unless that could leave its fault model. */
 export function* nearSchedule(
@@ -52,7 +54,7 @@ function guided(
 ): Pick<Prepared, 'prefix' | 'limits'> {
   const { entry, continues, scenario } = prepared;
   const steps =
-    continues && isMemberCheck(invariant) ? beforeCheck(prepared.steps) : prepared.steps;
+    continues && isMemberCheck(invariant) ? beforeCheck(prepared.steps, attempt) : prepared.steps;
   const endsWithCheck = steps.length < prepared.steps.length;
   const limits = { ...prepared.limits };
   /** Pauses after each step, and hands out those that name no event. */
@@ -94,9 +96,9 @@ function guided(
       else step();
     }
     if (endsWithCheck) {
-      checkMembers(world);
+      const isCut = !checkMembers(world);
       const isDone = !world.unjudged.includes(invariant) && endingIn(world).length === 0;
-      limits.untilUs = world.now + (isDone ? 0 : scenario.duration);
+      limits.untilUs = world.now + (isCut || isDone ? 0 : scenario.duration);
     }
     return null;
   };
@@ -105,26 +107,41 @@ function guided(
 
 /**
  * The steps before the last check of a class's progress. With changed code, its saved commands may
- * miss the leader, and its saved events would hold back all others.
+ * miss the leader, and its saved events would hold back all others. But its first events may have
+ * caused the stall, so every second attempt keeps those.
  */
-function beforeCheck(steps: readonly Step[]): readonly Step[] {
+function beforeCheck(steps: readonly Step[], attempt: number): readonly Step[] {
   const isCommand = (step: Step): boolean =>
     step.type === 'fault' && step.fault.kind === 'request' && isProbe(step.fault);
   const lastFault = steps.findLastIndex(
     (step) => step.type !== 'perform' && step.type !== 'run' && !isCommand(step),
   );
-  const first = steps.findIndex((step, i) => i > lastFault && isCommand(step));
-  return first < 0 ? steps : steps.slice(0, first);
+  const commands = steps.flatMap((step, i) => (i > lastFault && isCommand(step) ? [i] : []));
+  const [first] = commands;
+  if (first === undefined) return steps;
+  const kept = steps.slice(
+    0,
+    attempt % 2 === 0 ? first : (commands[KEPT_COMMANDS] ?? commands.at(-1)),
+  );
+  const lastChosen = kept.findLastIndex(({ type }) => type === 'perform');
+  return steps.slice(0, Math.max(first, lastChosen + 1));
 }
 
-function checkMembers(world: World): void {
+/** Returns false if the check has met its limit of events. */
+function checkMembers(world: World): boolean {
+  const lastEvent = lastEventOfCheck(world);
   for (const { request, waitUs } of commandsFor(world)) {
-    const steps: Step[] = [
-      { type: 'fault', fault: request },
-      { type: 'run', forUs: waitUs },
-    ];
-    for (const perform of scriptSteps(steps, Infinity)) perform(world);
+    scriptSteps([{ type: 'fault', fault: request }], Infinity)[0]?.(world);
+    const untilUs = world.now + waitUs;
+    while (world.violation === null) {
+      if (world.counters.events >= lastEvent) return false;
+      const event = world.next();
+      if (event === null || world.nextTime() > untilUs) break;
+      world.perform(event);
+    }
+    if (world.violation === null) world.now = Math.max(world.now, untilUs);
   }
+  return true;
 }
 
 const stemIn = (name: string) => name.replace(/#.*/, '').split(/\s+/, 2).join(' ');

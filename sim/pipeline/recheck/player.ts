@@ -1,5 +1,5 @@
 /** Performs the runs of a recheck, and counts their work. */
-import { stepsAside, handlersDoNotThrow, workOf } from '../../engine/index.ts';
+import { stepsAside, handlersDoNotThrow, runFact, workOf } from '../../engine/index.ts';
 import type { KnownEntry, Observer, World } from '../../engine/index.ts';
 import type { Subject } from '../../load/run/index.ts';
 import { nodeKindOf, type Prepared } from '../../scenario/index.ts';
@@ -21,12 +21,12 @@ export type Excuse = 'late-exit' | 'stops-without-faults' | 'earlier-simulation'
 
 const SLICE = 32;
 
-function isTested(world: World, invariant: string): boolean {
+function isTested(world: World, invariant: string, key = ''): boolean {
   const { unjudged, faultsPending, nodes, watchers } = world;
   if (!unjudged.includes(invariant)) return true;
   // A shrunk run ends at the wrong step, and may have no command that could be decided.
   const monitor = watchers.find(({ id }) => id === invariant)?.monitor;
-  if (monitor?.tallied?.(world).includes('partly-judged')) return true;
+  if (monitor?.tallied?.(world).includes(runFact('key-tested', key))) return true;
   // One fix of a crash loop is to survive the faults, which leaves no restart to judge.
   const hasSurvived = faultsPending === 0 && nodes.every(({ status }) => status === 'up');
   return invariant === 'programs/comes-back' && hasSurvived;
@@ -42,8 +42,10 @@ export class Player {
   accepted: readonly KnownEntry[] = [];
   private readonly invariant: string;
   private readonly isOver: () => boolean;
+  private readonly key: string | undefined;
 
-  constructor(invariant: string, isOver: () => boolean) {
+  constructor(invariant: string, isOver: () => boolean, key?: string) {
+    this.key = key;
     this.invariant = invariant;
     this.isOver = isOver;
   }
@@ -131,7 +133,7 @@ export class Player {
   private note(world: World): void {
     const { known, config } = world;
     this.accepted = known?.entries.flatMap((index) => config.known?.[index] ?? []) ?? [];
-    this.hasTested ||= known?.isEarly !== true && isTested(world, this.invariant);
+    this.hasTested ||= known?.isEarly !== true && isTested(world, this.invariant, this.key);
   }
 
   /** Shows the beginning of a run to an observer. */
