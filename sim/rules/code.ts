@@ -1,6 +1,7 @@
 /**
  * Finds in the text of a rule what it does with numbers and strings, which no proxy can see.
- * Patterns are enough, because their matches only lead to warnings.
+ * Patterns are enough, because their matches only lead to warnings, or keep an argument from a rule
+ * that has a default for it.
  */
 
 export type Literal = string | number | boolean;
@@ -16,6 +17,8 @@ export interface RuleCode {
   readonly testsLeader: boolean;
   /** The variables of its module that it changes. */
   readonly variables: readonly string[];
+  /** Whether its body has a default for a second parameter, which is not the time. */
+  readonly hasOwnDefault: boolean;
   /** Whether the name may be the key in `table[key]`, and so is no misspelt field. */
   mayCompute(name: string): boolean;
 }
@@ -56,6 +59,7 @@ export function codeOf(ruleText: string, moduleText?: string): RuleCode {
       .map(([, , field = '', member = '0']) => ({ field, member })),
     optional: text.includes('null') ? [] : (text.match(OPTIONAL) ?? []),
     testsLeader: /\.leader\b/.test(text) && !/\.leader\b/.test(text.replaceAll(LEADER_TEST, '')),
+    hasOwnDefault: !/nowMs|sinceFaultMs/.test(text) && defaultsSecondParameter(ruleText),
     mayCompute: (name) => hasLookup && !words.has(name),
     variables: [...new Set(changed)].filter((name) => {
       const value = declarations.get(name);
@@ -64,6 +68,15 @@ export function codeOf(ruleText: string, moduleText?: string): RuleCode {
       return !value.includes('new Weak') && !declares(text, name);
     }),
   };
+}
+
+/** As in `most ?? 3`, `most ||= 3`, `if (!most) most = 3` or `most === undefined ? 3 : most`. */
+function defaultsSecondParameter(ruleText: string): boolean {
+  const text = ruleText.replaceAll(COMMENT, '');
+  const name = /^[^(]*\(\s*(?:\w+|\[[^\]]*\])\s*,\s*(\w+)/.exec(text)?.[1];
+  if (name === undefined) return false;
+  const fallback = String.raw`\?\?|\|\||=(?![=>])|[!=]==?[\w\s'"]+\?[^.]|\?\s*${name}\b`;
+  return new RegExp(String.raw`(?<![.!\w])${name}\s*(?:${fallback})`).test(text);
 }
 
 /** The text after each name that the module declares without indentation. */

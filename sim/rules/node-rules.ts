@@ -63,7 +63,8 @@ export function plainInvariants(source: string, rules: unknown): Invariant[] | n
 /** Keeps the time from a rule like `(nodes, most = 1) => …`, whose default it would replace. */
 function withOwnDefaults(rule: UserRule): UserRule {
   const call = rule.call as (nodes: never) => unknown;
-  return call.length === 1 ? { ...rule, call: (nodes) => call(nodes) } : rule;
+  const hasDefault = call.length === 1 || rule.code.hasOwnDefault;
+  return hasDefault ? { ...rule, call: (nodes) => call(nodes) } : rule;
 }
 
 /** Both are half of a default run, so that such a run can miss the deadline. */

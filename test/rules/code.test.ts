@@ -29,3 +29,18 @@ test('any text can be read', () => {
   });
   fc.assert(property, { seed: 1 });
 });
+
+test.each([
+  ['few(n, most) { return n.length <= (most || 3); }', true],
+  ['([a, b], most) => a.term <= (most ??= 3)', true],
+  ['function (n, most) { if (most === undefined) most = 3; return few(n, most); }', true],
+  ["(n, most) => few(n, typeof most === 'undefined' ? 3 : most)", true],
+  ['(n, most) => few(n, most ? most : 3)', true],
+  ['(n, time) => (time ?? {}).nowMs > 0', false],
+  ['(n, time) => isLate(time ?? {})', false],
+  ['(n, time) => !time || time === undefined || imported(time)', false],
+  ['(n, time) => imported(n[0].time ?? 0, time)', false],
+])('%s has a default of its own: %s', (rule, expected) => {
+  const helper = 'const isLate = (time) => time.sinceFaultMs > 9;';
+  expect(codeOf(rule, helper).hasOwnDefault).toBe(expected);
+});

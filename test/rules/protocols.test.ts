@@ -67,8 +67,11 @@ test('a doubt is no part of a key', async () => {
   expect(keys).toEqual(['# does not hold']);
 });
 
-test('the time does not replace a default parameter', async () => {
-  const rule = project.rule('always', '(nodes, most = 3) => nodes.length <= most');
+test.each([
+  '(nodes, most = 3) => nodes.length <= most',
+  '(nodes, most) => nodes.length <= (most ?? 3)',
+])('the time does not replace the default of %s', async (text) => {
+  const rule = project.rule('always', text);
   expect((await project.ask({ ...RAFT, ...rule })).code).toBe(0);
 });
 
