@@ -92,3 +92,10 @@ slow('a story has the line of the class behind a wrapper of the storage', async 
   const { text } = await run(moduleWith(body, '', "import { vote } from './voter.js';"));
   expect(unfolded(text)).toContain('[write at store.js:1, from line 2, from voter.js:2]');
 });
+
+slow('a story names a line once, although it has two calls', async () => {
+  const save = 'const save = () => host.disk.writeSync(1);';
+  const body = `${save} setTimeout(() => { save(); decisions.push(host.id); }, 10);`;
+  const { text } = await run(moduleWith(body, ''));
+  expect(unfolded(text)).toMatch(/\[write at node\d+\.js:\d+]/);
+});

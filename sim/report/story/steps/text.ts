@@ -21,9 +21,11 @@ export function textOf(group: Group, decision = ''): string {
 export function sourceText({ main }: Group): string {
   const source = attempt(() => main.ofClass?.source());
   if (!source || source.frames.length === 0) return '';
-  const places = source.frames.map(({ file, line }, i) =>
-    file === source.frames[i - 1]?.file ? `line ${line}` : `${file}:${line}`,
-  );
+  const places = source.frames.flatMap(({ file, line }, i) => {
+    const callee = source.frames[i - 1];
+    if (file !== callee?.file) return [`${file}:${line}`];
+    return line === callee.line ? [] : [`line ${line}`];
+  });
   return ` [${source.kind} at ${places.join(', from ')}]`;
 }
 
