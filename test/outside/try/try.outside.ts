@@ -114,6 +114,8 @@ test.each([
   const report = await reportOf(...args);
   expect(report.doubts[0]).toContain(doubt);
   expect(report).toMatchObject({ verdict: 'inconclusive', code: 3, test: null });
+  // Faults are injected whenever there is a request to send, even one that always fails.
+  expect(Object.keys(report.faults).length > 0).toBe(args.length > 0);
   expect(existsSync('app.sim.test.mjs')).toBe(false);
 });
 
