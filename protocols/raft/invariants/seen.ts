@@ -22,12 +22,12 @@ export interface Seen extends Before {
   lastAppliedSince: number;
 }
 
-/** The initial value for each incarnation. */
 /** A user's variant may count its votes elsewhere. */
 export function votesOf({ votesGranted }: Partial<RaftState>): number {
   return votesGranted?.length ?? 0;
 }
 
+/** The initial value for each incarnation. */
 export const unseen = (): Seen => ({
   incarnation: NONE,
   term: NONE,
