@@ -44,7 +44,7 @@ export type {
 } from './node-kind.ts';
 export { topologyOf } from './prepare/topology.ts';
 export { drawMachine } from './prepare/machine.ts';
-export { factsOf, prepare } from './prepare/prepare.ts';
+export { expectationOf, factsOf, prepare } from './prepare/prepare.ts';
 export type { Expectation, Prepared, PrepareOptions } from './prepare/prepare.ts';
 export { scriptSteps } from './prepare/script.ts';
 export { hasPlannedFaults, randomFaultsEnd } from './prepare/timeline.ts';

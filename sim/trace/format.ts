@@ -226,6 +226,8 @@ const savedBySchema = z.object({
   /** Hashes of the path of the test's file, and of all that identifies the test. */
   file: z.string().optional(),
   test: z.string().optional(),
+  /** If it expects a violation: like `test`, with `expect` in place of the flags. */
+  expecting: z.string().optional(),
   /** The scenario file, if it is inside the working directory, and the hash of its text. */
   source: z.object({ path: z.string(), hash: z.string() }).optional(),
   /** Its scenario was saved beside it. */

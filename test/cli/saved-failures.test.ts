@@ -40,6 +40,21 @@ test.each([
   expect(files()).toContain('raft-7-2.msgpack');
 });
 
+slow.each([
+  [RUN, 'violates', '--set duration=1s', 1],
+  ['search other/raft.yaml --max-failures 1', 'violates', '--bounds crashes=0', 1],
+  [RUN, 'violates', '--set expect=holds', 2],
+  [RUN, 'holds', '--set expect=violates', 2],
+  [RUN, '{ raft/log-matching: violates }', '--set duration=1s', 2],
+])('`%s` with `expect: %s`, and then with %s, leaves %i', async (line, expected, flags, traces) => {
+  appendFileSync('other/raft.yaml', `expect: ${expected}\n`);
+  await typed(line);
+  const before = readFileSync(TRACE);
+  await typed(`${line} ${flags}`);
+  expect(files().filter((name) => name.endsWith('.msgpack'))).toHaveLength(traces);
+  expect(readFileSync(TRACE).equals(before)).toBe(traces === 2);
+});
+
 test('the same test replaces its failure after an edit, and a replay says so', async () => {
   await typed(RUN);
   writeFileSync('other/raft.yaml', SCENARIOS['raft.yaml']);
@@ -50,6 +65,17 @@ test('the same test replaces its failure after an edit, and a replay says so', a
   expect(out).toContain('never failed');
   expect(out).not.toContain('✓');
   expect(code).toBe(0);
+});
+
+slow('a run that is too short for its verdict replaces no failure', async () => {
+  writeFileSync('rules.mjs', 'export const eventually = { never: () => false };');
+  const line = 'run raft.yaml --set eventually=./rules.mjs --set recovery_time=1s';
+  await typed(line);
+  const before = files();
+  const { code, err } = await typed(`${line} --no-html`);
+  expect(err).toContain('played again');
+  expect(err).not.toContain('replaces');
+  expect([code, files()]).toEqual([1, before]);
 });
 
 test('a replay says that it ignores an edit, and which command tests it', async () => {

@@ -291,7 +291,7 @@ function planAll(
       file,
       seed,
       out,
-      { ...options, set: flags.set, input: open.text },
+      { ...options, set: flags.set, input: open.text, scenario: open.scenario },
       'run',
     );
     const hasMade = ({ header, footer }: TraceEnds): boolean =>

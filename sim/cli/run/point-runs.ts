@@ -233,7 +233,8 @@ export class PointRuns {
   /** There may be a trace for each invariant, so `--out` is always a folder. */
   private placeOf(seed: string): Place {
     const { file, options } = this.shared;
-    const asked = { ...options, set: flagsOf(this.point), input: this.open.text };
+    const { text, scenario } = this.open;
+    const asked = { ...options, set: flagsOf(this.point), input: text, scenario };
     const place = placeOf(file, seed, options.out && `${options.out}/`, asked, 'run');
     return { ...place, name: `${baseNameOf(file)}-${this.filePrefix}${seed}` };
   }

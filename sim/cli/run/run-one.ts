@@ -1,7 +1,7 @@
 /** Runs one scenario once, recording its story and trace. The run can be interrupted. */
 import { readFileSync } from 'node:fs';
 import { EndlessError, type World } from '../../engine/index.ts';
-import { maskSecrets, nextTurn } from '../../support/io/index.ts';
+import { discard, maskSecrets, nextTurn } from '../../support/io/index.ts';
 import { LogWriter, Meter, Metrics, type RunFigures } from '../../trace/metrics/index.ts';
 import {
   addLogToError,
@@ -66,6 +66,7 @@ export const SLICE = 1024;
 /** From this many nodes on, comparing states after each event costs several times the run. */
 const LARGE_CLUSTER = 100;
 
+/** The caller must pass the report to `keepRun` or `discardRun`. */
 export async function runOne(
   plan: Plan,
   flags: RunFlags,
@@ -110,16 +111,13 @@ export async function runOne(
     const draft = trace && isOnDisk(trace) ? trace.draft : null;
     const read = () => reopen(draft ? (onDisk(draft) ?? readFileSync(draft)) : again());
     const opened = needsTrace ? read() : null;
-    const wanted = run.reason === 'interrupted' ? spare(plan.place) : plan.place;
     progress.clear();
-    trace &&= keepTrace(trace, wanted, session);
-    const place = trace && isOnDisk(trace) ? { name: '', out: trace.path } : null;
+    if (trace && !staysDraft(trace, run)) trace = keepTrace(trace, plan.place, session);
     // The report takes the violation from the trace, and this one ends before it.
     if (opened?.footer?.omitted && run.violation) io.note(`${printable(run.violation.message)}\n`);
     const needs =
       opened === null ? [] : await confirmedNeeds(open, run.violation, opened, interrupted);
-    const plain = runVerdict(run, prepared, { trace: trace?.path ?? null, needs });
-    const verdict = place ? await withLog(plain, { subject: open, seed }, place, session) : plain;
+    const verdict = runVerdict(run, prepared, { trace: trace?.path ?? null, needs });
     const outcome = run.script === null ? verdict.outcome : 'unusable';
     const storyData = story.finish();
     const seconds = (io.clock() - began) / 1000;
@@ -158,6 +156,30 @@ export async function runOne(
       runScenario(open.prepare(seed), { record: { about, sink: keep, states } });
     return joinParts(memory);
   }
+}
+
+/** A longer run may follow one without a violation, which must replace no failure until then. */
+function staysDraft(trace: Output, { violation, reason }: ScenarioRun): boolean {
+  return isOnDisk(trace) && (violation === null || reason === 'interrupted');
+}
+
+/** Completes the files of the run that has the verdict. */
+export async function keepRun(
+  report: RunReport,
+  session: Session,
+  isCut: boolean,
+): Promise<RunReport> {
+  const { plan, run } = report;
+  if (plan.trace === null || !isOnDisk(plan.trace)) return report;
+  const wanted = isCut || run.reason === 'interrupted' ? spare(plan.place) : plan.place;
+  const trace = staysDraft(plan.trace, run) ? keepTrace(plan.trace, wanted, session) : plan.trace;
+  const logged = { subject: plan.open, seed: plan.seed };
+  const verdict = await withLog(report.verdict, logged, { name: '', out: trace.path }, session);
+  return { ...report, plan: { ...plan, trace }, verdict };
+}
+
+export function discardRun({ plan: { trace }, run }: RunReport): void {
+  if (trace !== null && staysDraft(trace, run)) discard(trace);
 }
 
 /** False for a pipe or a device. */

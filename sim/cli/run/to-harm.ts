@@ -18,7 +18,8 @@ import { formatDuration } from '../../support/values/index.ts';
 import { runInSlices } from '../../trace/index.ts';
 import { openOutput, type Output, type Session } from '../terminal/index.ts';
 import type { RunFlags } from './flags.ts';
-import { isOnDisk, runOne, SLICE, type Plan, type RunReport } from './run-one.ts';
+import { discardRun, isOnDisk, keepRun, runOne, SLICE } from './run-one.ts';
+import type { Plan, RunReport } from './run-one.ts';
 
 /** `written` is the user's scenario. The plan has another if it comes from a regression file. */
 export async function runToHarm(
@@ -67,12 +68,15 @@ async function runToVerdict(
   session: Session,
   interrupted: () => boolean,
 ): Promise<RunReport> {
-  const play = (subject: Subject, cause?: RepeatCause): Promise<RunReport> => {
-    if (cause === undefined) return runOne(plan, flags, session, interrupted);
-    session.io.note(`${repeatText(cause, subject)}\n`);
-    return runOne(planWith(plan, subject), flags, session, interrupted);
+  let latest: RunReport | undefined;
+  const play = async (subject: Subject, cause?: RepeatCause): Promise<RunReport> => {
+    if (latest !== undefined) discardRun(latest);
+    if (cause !== undefined) session.io.note(`${repeatText(cause, subject)}\n`);
+    latest = await runOne(cause ? planWith(plan, subject) : plan, flags, session, interrupted);
+    return latest;
   };
-  const report = await playToVerdict(plan.open, plan.seed, play, interrupted);
+  const last = await playToVerdict(plan.open, plan.seed, play, interrupted);
+  const report = await keepRun(last, session, interrupted());
   const { prepared, run, verdict } = report;
   if (run.world.excusedExit === undefined) return report;
   const exits = outageExitWarnings(tallyRun(prepared, run.world));

@@ -17,7 +17,8 @@ export async function searchCommand(
   const began = io.clock();
   const tested = await withJunit(flags.junit, { file, name: 'search' }, io, async () => {
     const { plan, options } = await planSearch(file, flags, session);
-    const place = placeOf(file, plan.seed, options.out, { ...options, input: plan.subject.text });
+    const { text: input, scenario } = plan.subject;
+    const place = placeOf(file, plan.seed, options.out, { ...options, input, scenario });
     checkPlace(place, file);
     printSearchHead(plan, flags, session);
     const command = { target: plan, options, place, began, printsWitnesses: flags.json !== true };

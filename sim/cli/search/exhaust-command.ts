@@ -42,7 +42,8 @@ async function checkModel(
 ): Promise<{ readonly verdict: Verdict }> {
   const { io } = session;
   const plan = await planModelCheck(file, flags, session);
-  const place = placeOf(file, plan.seed, flags.out, { ...flags, input: plan.subject.text });
+  const { text: input, scenario } = plan.subject;
+  const place = placeOf(file, plan.seed, flags.out, { ...flags, input, scenario });
   checkPlace(place, file);
   printSearchHead(plan, flags, session);
   const interruption = new Interruption(io, 'reporting the states explored so far');

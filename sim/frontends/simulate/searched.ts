@@ -78,7 +78,7 @@ async function searchFile(file: string, options: object, folder: string): Promis
     subject.scenario.seed,
     process.env['SCHISM_SEED'],
   );
-  const place = placeOf(file, seed, out, given);
+  const place = placeOf(file, seed, out, { ...given, scenario: subject.scenario });
   const notes: string[] = [];
   const style = plainStyle(notes);
   const problems = await limitingStarts(loading, () =>

@@ -4,6 +4,8 @@
  */
 import { existsSync, realpathSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
+import { mayViolate, wantsViolation } from '../../evidence/index.ts';
+import { expectationOf, type Scenario } from '../../scenario/index.ts';
 import { isFolder, relativePath, withFileBytes } from '../../support/io/index.ts';
 import { hasViolation, readEnds, textHash } from '../../trace/index.ts';
 import type { SavedBy, TraceEnds } from '../../trace/index.ts';
@@ -19,6 +21,8 @@ export interface Owner {
   readonly source?: SavedBy['source'];
   /** Whatever else tells it from other tests, as plain data. */
   readonly options: unknown;
+  /** Says which violations it expects. */
+  readonly scenario?: Scenario | undefined;
   /** Recognizes its own trace among those that record no test, as up to version 0.10.0. */
   readonly hasMade?: (trace: TraceEnds) => boolean;
 }
@@ -46,7 +50,9 @@ const DEFINING = [
   'input',
 ] as const;
 
-type Asked = { readonly [name in (typeof DEFINING)[number] | 'strategy']?: unknown };
+type Asked = Pick<Owner, 'scenario'> & {
+  readonly [name in (typeof DEFINING)[number] | 'strategy']?: unknown;
+};
 
 /** Where the files of a command on a scenario file go. */
 export function placeOf(
@@ -59,7 +65,7 @@ export function placeOf(
   const given = { ...asked, input: file === '-' ? asked.input : undefined };
   const values = DEFINING.map((name) => [given[name] ?? []].flat());
   const options = [asked.strategy ?? 'portfolio', ...values];
-  const owner = { command, seed, file, source: sourceOf(file), options };
+  const owner = { command, seed, file, source: sourceOf(file), options, scenario: asked.scenario };
   return { name: `${baseNameOf(file)}-${seed}`, out, owner };
 }
 
@@ -126,8 +132,16 @@ export function isOwn(stem: string, place: Place): boolean {
   if (saved === null || place.owner === undefined) return false;
   if (editedBeside(`${stem}.msgpack`, saved) !== null) return false;
   const test = saved.footer?.savedBy?.test;
-  if (test !== undefined) return test === stampOf(place).test;
+  if (test !== undefined) return test === stampOf(place).test || isExpectedByBoth(saved, place);
   return place.owner.hasMade?.(saved) ?? mayRepeatOldSearch(place.owner, saved);
+}
+
+/** An expected violation is a pass, so the same test with other flags may replace it. */
+function isExpectedByBoth({ footer }: TraceEnds, place: Place): boolean {
+  const scenario = place.owner?.scenario;
+  const { violation, savedBy } = footer ?? {};
+  if (!scenario || !violation || savedBy?.expecting !== stampOf(place).expecting) return false;
+  return mayViolate(expectationOf(scenario), violation.invariant);
 }
 
 /** Up to 0.10.0 only the name told which search had saved a trace. Scripts rely on that name. */
@@ -144,13 +158,20 @@ export function savedTrace(path: string): TraceEnds | null {
 /** What a trace records of its test. Paths and options are hashed, because traces are shared. */
 export function stampOf(place: Place): SavedBy {
   if (place.owner === undefined) return {};
-  const { command, seed, file, source, options } = place.owner;
+  const { command, seed, file, source, options, scenario } = place.owner;
   const shown = command === undefined || seed === undefined ? {} : { command, seed };
   if (namedFile(place) !== null) return shown;
   // This path stays the same if the project moves, or the command starts in another folder.
   const path = file === undefined ? '' : relativePath(real(folderOf(place)), real(file));
-  const test = textHash(JSON.stringify([command, seed, path, options]));
-  return { ...shown, file: textHash(path), test, ...(source && { source }) };
+  const hashWith = (rest: unknown): string => textHash(JSON.stringify([command, seed, path, rest]));
+  const expects = scenario !== undefined && wantsViolation(expectationOf(scenario));
+  return {
+    ...shown,
+    file: textHash(path),
+    test: hashWith(options),
+    ...(expects && { expecting: hashWith(scenario.expect) }),
+    ...(source && { source }),
+  };
 }
 
 function real(path: string): string {

@@ -244,7 +244,7 @@ function namedIn({ invariants = [], consistency_requirement, expect }: Scenario)
   ]);
 }
 
-function expectationOf({ expect }: Scenario): Expectation {
+export function expectationOf({ expect }: Scenario): Expectation {
   if (expect === 'standstill') return { type: 'all', outcome: 'holds' };
   if (typeof expect === 'string') return { type: 'all', outcome: expect };
   return { type: 'each', of: new Map(Object.entries(expect)) };
