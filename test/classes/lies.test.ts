@@ -58,6 +58,57 @@ slow('a class that counts voters passes, and no correct node is rebuilt', async 
   expect(built.length).toBeLessThan(2 * 40);
 });
 
+/** A vote names its value by a digest, and every message is wrapped for transport. */
+const WRAPPED = `
+  import { createHash } from 'node:crypto';
+  export const defaultOptions = { flaw: 'none' };
+  const digestOf = (value) => createHash('sha1').update(String(value)).digest('hex');
+  export default (host) => {
+    const { flaw } = host.options;
+    const decisions = {};
+    const proposals = {};
+    const votes = [];
+    let next = 1;
+    function broadcast(type, fields) {
+      const message = { type, body: { ...fields, signature: host.sign([type, fields]) } };
+      for (const peer of host.peers) host.send(peer, message);
+      receive(host.id, message);
+    }
+    function receive(from, { type, body: { signature, ...fields } }) {
+      if (signature?.signer !== from || !host.verify(signature, [type, fields])) return;
+      const { slot, digest, value } = fields;
+      if (type === 'Vote') votes.push({ from, slot, digest });
+      else if (from === 'n1' && !proposals[slot] && digest === digestOf(value)) {
+        proposals[slot] = fields;
+        broadcast('Vote', { slot, digest });
+      }
+      const own = proposals[slot];
+      if (own?.digest !== digest) return;
+      const voters = votes
+        .filter((one) => one.slot === slot && (flaw === 'any digest' || one.digest === digest))
+        .map((one) => (flaw === 'repeated votes' ? one : one.from));
+      if (new Set(voters).size >= 3) decisions[slot] = own.value;
+    }
+    const role = host.id === 'n1' ? 'primary' : 'backup';
+    function submit(command) {
+      const value = JSON.stringify(command);
+      if (host.id === 'n1') broadcast('Propose', { slot: next++, digest: digestOf(value), value });
+    }
+    return { receive, submit, observe: () => ({ decisions, role, view: 0, quorum: 3 }) };
+  };`;
+
+slow.each(['any digest', 'repeated votes'])('a primary equivocates: %s', async (flaw) => {
+  const flags = FLAGS.with(0, '-n10');
+  const { text, trace } = await search(WRAPPED, { ...ATTACKED, options: { flaw } }, flags);
+  expect(text).toContain('✗ consensus/agreement');
+  expect((await cli(['replay', trace])).out).toContain('the same run');
+});
+
+slow('a class that compares digests and counts voters survives equivocation', async () => {
+  const { code, text } = await search(WRAPPED, ATTACKED, FLAGS);
+  expect(code, text).toBe(0);
+});
+
 slow.each([
   ['signature', 'said.seal'],
   ['[signature]', 'said.seal[0]'],

@@ -34,8 +34,12 @@ export class Attack {
   play(): void {
     const { driver, attackers } = this;
     // A world that continues another run has its history already.
-    if (driver.world.eventIndex < 0) this.warmUp();
+    const isNew = driver.world.eventIndex < 0;
+    if (isNew) this.warmUp();
     else this.takeOver();
+    if (isNew && attackers?.leadAClass() && driver.percent(PERCENT.twoProposals)) {
+      return this.twoProposals(attackers);
+    }
     const rivals = attackers === null ? PERCENT.rivalLeaders : PERCENT.rivalLeadersBesideLies;
     if (driver.percent(rivals)) this.rivalLeaders();
     else this.loneDecisions();
@@ -99,6 +103,28 @@ export class Attack {
         isCut ? driver.below(2 * all.length * all.length) : Infinity,
       );
     }
+  }
+
+  /**
+   * The leader proposes one value to a quorum, and its twin another, which the other nodes get
+   * first. Both come from its own code, because a class rejects most proposals that are forged.
+   */
+  private twoProposals(attackers: Attackers): void {
+    const { driver, all } = this;
+    const side = this.quorum(-1);
+    attackers.switchTwins();
+    attackers.urge(side);
+    this.decide(this.stageOf(side), false, Infinity);
+    attackers.switchTwins();
+    attackers.urge(all);
+    // A node may count the votes for the first value, from before or after its own, as support.
+    const stage = this.stageOf(all);
+    driver.fresh.push(...driver.held.filter(({ from }) => !attackers.nodes.includes(from)));
+    if (driver.percent(PERCENT.votesFirst)) stage.deliver();
+    const votes = driver.fresh.splice(0);
+    stage.ask([stage.leader()]);
+    driver.fresh.push(...votes);
+    stage.deliver();
   }
 
   /** A leader is elected but not heard. Its voters go back to the one before it, and then to it. */

@@ -72,6 +72,7 @@ export class Attackers {
   private aim: 'hide' | 'replace' | 'none' = 'none';
   /** In this run they also repeat themselves, under every name. */
   private readonly impersonates: boolean;
+  private urged: readonly number[] = [];
   private audience: readonly number[] = [];
   /** The probabilities of a lie, in percent, by what a message holds. */
   private shares = { evidence: 0, values: 0, plain: 0 };
@@ -122,9 +123,21 @@ export class Attackers {
     this.hasDeceived = true;
   }
 
+  /** They back every vote of these nodes, and repeat each message, in case it counts twice. */
+  urge(nodes: readonly number[]): void {
+    this.urged = nodes;
+  }
+
+  leadAClass(): boolean {
+    return this.untried !== null && this.nodes.some((node) => this.leads(node));
+  }
+
   /** May replace the copies of an attacker's broadcast, and then delivers the forged ones. */
   lieIn(copies: readonly PendingEvent[]): void {
     const { driver, contested, aim } = this;
+    for (const { from, actor, payload } of copies) {
+      if (this.urged.includes(actor)) this.offer(from, actor, payload as Part, 'replay');
+    }
     const heard = copies.filter(({ actor }) => this.audience.includes(actor));
     if (heard.length === 0) return;
     const { from, actor, payload } = driver.oneOf(heard);
@@ -188,9 +201,10 @@ export class Attackers {
   private agreeWith(vote: Part, receivers: readonly number[], withEvidence: boolean): boolean {
     const { world } = this.driver;
     const before = world.eventIndex;
+    const isUrged = receivers.every((node) => this.urged.includes(node));
     for (const attacker of this.hasDeceived ? this.nodes : []) {
       const forger = this.forgerOf(attacker);
-      if (this.truths.some((truth) => agrees(forger, truth, vote))) continue;
+      if (!isUrged && this.truths.some((truth) => agrees(forger, truth, vote))) continue;
       for (const model of Array.from(this.models.values())) {
         const message = hasEvidence(model) === withEvidence ? agreeing(forger, model, vote) : null;
         if (message !== null)
@@ -278,6 +292,8 @@ export class Attackers {
         : !this.nodes.includes(to) && this.untried.admits(link, message);
     if (!isOfUse) return;
     this.tell({ how, message: link }, this.signed(attacker, to, message));
+    if (this.urged.includes(to) && how === 'double-vote')
+      this.offer(attacker, to, message, 'replay');
     if (how !== 'forge') this.impersonate(attacker, to, message);
   }
 

@@ -19,6 +19,10 @@ export const PERCENT = {
   attackerLeadsNext: 40,
   /** An attacker that leads needs a second value to equivocate. */
   secondRequest: 70,
+  /** An attacker that leads a class only equivocates. Without a change of view, few runs can. */
+  twoProposals: 40,
+  /** The votes for its first proposal arrive before the second one. */
+  votesFirst: 50,
   /** Each quorum meets another instance of the attackers, which needs no forgery. */
   twins: 25,
   /** A stage has all nodes, as a fast path may require. */
