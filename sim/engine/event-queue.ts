@@ -22,6 +22,8 @@ const TOO_FAR =
 export class EventQueue {
   /** A time that the world has reached. Earlier entries are overdue. */
   reached = 0;
+  /** Once true, an overdue entry may have a later time than its event. */
+  hasMoved = false;
   private keys: Float64Array;
   private slots: Int32Array;
   private length = 0;
@@ -102,6 +104,7 @@ export class EventQueue {
     copy.slots = this.slots.slice();
     copy.length = this.length;
     copy.reached = this.reached;
+    copy.hasMoved = this.hasMoved;
     copy.base = this.base;
     copy.sequence = this.sequence;
     return copy;
@@ -128,6 +131,7 @@ export class EventQueue {
       this.keys[i] = Math.max(0, at - base) * SEQUENCES + i;
     }
     this.base = base;
+    this.hasMoved = true;
   }
 
   /** Resets the sequence numbers and the base, and keeps the order. */

@@ -70,6 +70,11 @@ export class PendingEvents {
     this.queue.reached = now;
   }
 
+  /** Whether the queue shows, without a scan, that no pending event is due until this time. */
+  isClearUntil(at: number): boolean {
+    return this.nextTime > at && !this.queue.hasMoved && !this.hasEverHeld;
+  }
+
   /** When the queue's earliest entry is due; Infinity when there is none. Call after `peek`. */
   get nextTime(): number {
     return this.queue.size === 0 ? Infinity : this.queue.nextTime;
@@ -126,6 +131,7 @@ export class PendingEvents {
   sweep(isRestored?: (event: PendingEvent) => boolean): void {
     const swept = new EventQueue();
     swept.reached = this.queue.reached;
+    swept.hasMoved = this.queue.hasMoved;
     for (let event = this.peek(); event !== null; event = this.peek()) {
       swept.push(isRestored?.(event) === true ? event.at : this.queue.nextTime, this.queue.pop());
     }

@@ -73,6 +73,22 @@ slow.each([
   if (exit === 1) expect((await cli(['replay', trace])).out).toContain('the same run');
 });
 
+slow.each([false, true])(
+  'after hours, a message overtakes another unless fifo: %s',
+  async (fifo) => {
+    const source = `export default (host) => {
+    setInterval(function hourly() {}, 3_600_000);
+    if (host.id === 'n1') for (const n of [1, 2]) host.send('n2', { type: 'M', n });
+    return { receive() {}, observe: () => ({ decisions: [1] }) };
+  };`;
+    const hours = ['fire n1 hourly', 'fire n1 hourly'];
+    const schedule = [...hours, 'deliver n2<-n1 M n=2', 'deliver n2<-n1 M n=1'];
+    const { code, text } = await run(source, { schedule, network_assumptions: { fifo } });
+    expect(unfolded(text).includes('is not pending'), text).toBe(fifo);
+    expect(code).toBe(fifo ? 2 : 0);
+  },
+);
+
 slow('the story of a pass does not call a command to a class unanswered', async () => {
   const { code, text } = await run(sequencer, { schedule: ['request n1 put x 1', 'run 100ms'] });
   expect(code, text).toBe(0);

@@ -17,8 +17,8 @@ export function isOnLink({ kind, from }: PendingEvent): boolean {
 /** What is ahead of this message on its link, the oldest first. */
 export function sentBefore(schedule: PendingEvents, event: PendingEvent): readonly PendingEvent[] {
   if (!isOnLink(event)) return NONE;
-  // Timed runs need no scan, unless an event was held: it is then not queued at its due time.
-  if (schedule.nextTime > event.at && !schedule.hasEverHeld) return NONE;
+  // Timed runs need no scan, but a held or overdue event may not be queued at its due time.
+  if (schedule.isClearUntil(event.at)) return NONE;
   const earlier: PendingEvent[] = [];
   schedule.each((other) => {
     // By time, not by id: a message that a Byzantine node has altered keeps its place.
