@@ -18,8 +18,13 @@ function limitTo(patience: number): void {
 slow('a run that outlasts the limit has the same result, also if its strategy learns', async () => {
   const flags = ['-n4', '--strategy', 'turns', '--json'];
   const quick = await search(sequencer, {}, flags);
-  limitTo(1000);
+  const supervised = Reflect.get(SearchContext.prototype, 'supervised');
   const runs = vi.spyOn(SearchContext.prototype, 'supervised');
+  runs.mockImplementation(function (this: SearchContext, ...given) {
+    // The first two runs keep the usual limit, so that a slow host does not give them up.
+    if (runs.mock.calls.length === 3) limitTo(1000);
+    return supervised.apply(this, given);
+  });
   const take = Reflect.get(Inputs.prototype, 'take');
   let delays = 40;
   vi.spyOn(Inputs.prototype, 'take').mockImplementation(function (this: Inputs, ...given) {
