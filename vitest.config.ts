@@ -1,12 +1,11 @@
-/** The three projects of tests: `quick` is `npm test`; `slow` and `outside` are the second tier. */
-import { readdirSync } from 'node:fs';
+/** One project for each tier of tests. `--mode` selects a part of them (`test/helpers/sets.ts`). */
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
 import manifest from './package.json' with { type: 'json' };
 import { noticeProtocols } from './scripts/protocol-lists.mjs';
 import { fillCache } from './scripts/sources/cache.mjs';
 import { LongestFirst } from './test/helpers/longest-first.ts';
-import { hasOnlySlowTests, hasSlowTests } from './test/helpers/tiers.ts';
+import { filesOf } from './test/helpers/sets.ts';
 
 noticeProtocols();
 await fillCache();
@@ -47,7 +46,7 @@ const common = {
   env: { SCHISM_PROGRESS: '0' },
 };
 
-const unitTests = (name: string, include: string[], tags: string, more: object = {}) => ({
+export const unitTests = (name: string, include: string[], tags: string, more: object = {}) => ({
   resolve: { alias: own },
   test: {
     ...common,
@@ -61,35 +60,32 @@ const unitTests = (name: string, include: string[], tags: string, more: object =
   },
 });
 
-/** `schism init` copies this long test into projects, so it cannot import `slow`. */
-const longExample = 'test/examples/lock.test.ts';
-
-const unitFiles = readdirSync(`${root}test`, { recursive: true, encoding: 'utf8' })
-  .map((path) => `test/${path.replaceAll('\\', '/')}`)
-  .filter((path) => path.endsWith('.test.ts') && path !== longExample);
-const withQuickTests = unitFiles.filter((path) => !hasOnlySlowTests(root + path));
-const withSlowTests = unitFiles.filter((path) => hasSlowTests(root + path));
-
-export default defineConfig({
+const outsideTests = (include: string[]) => ({
+  resolve: { alias: own },
   test: {
-    maxWorkers: 2,
-    sequence: { sequencer: LongestFirst },
-    projects: [
-      unitTests('quick', withQuickTests, '!slow'),
-      unitTests('slow', withSlowTests, 'slow', { globalSetup: 'test/helpers/slow-setup.ts' }),
-      {
-        resolve: { alias: own },
-        test: {
-          ...common,
-          name: 'outside',
-          include: ['test/outside/**/*.outside.ts', longExample],
-          globalSetup: 'test/outside/setup.ts',
-          setupFiles: 'test/outside/fresh-helpers.ts',
-          // Only a guard against hangs: installs and builds are slow on a busy host.
-          testTimeout: 400_000,
-          hookTimeout: 400_000,
-        },
-      },
-    ],
+    ...common,
+    name: 'outside',
+    include,
+    globalSetup: 'test/outside/setup.ts',
+    setupFiles: 'test/outside/fresh-helpers.ts',
+    // Only a guard against hangs: installs and builds are slow on a busy host.
+    testTimeout: 400_000,
+    hookTimeout: 400_000,
   },
+});
+
+export default defineConfig(({ mode }) => {
+  const { quick, slow, outside } = filesOf(mode);
+  const projects = [
+    unitTests('quick', quick, '!slow'),
+    unitTests('slow', slow, 'slow', { globalSetup: 'test/helpers/slow-setup.ts' }),
+    outsideTests(outside),
+  ];
+  return {
+    test: {
+      maxWorkers: 2,
+      sequence: { sequencer: LongestFirst },
+      projects: projects.filter(({ test }) => test.include.length > 0),
+    },
+  };
 });

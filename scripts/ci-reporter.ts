@@ -1,5 +1,5 @@
 /**
- * A reporter for Vitest. It prints a file's failures as soon as the file ends, and the tier's
+ * A reporter for Vitest. It prints a file's failures as soon as the file ends, and the run's
  * processor time at the end. It appends each result to `--outputFile`, for ci-summary.mjs.
  */
 import { appendFileSync, existsSync, readFileSync } from 'node:fs';
@@ -11,10 +11,11 @@ export default class CiReporter implements Reporter {
 
   onInit({ config, projects }: Vitest): void {
     if (typeof config.outputFile === 'string') this.results = config.outputFile;
-    const tier = projects.map(({ name }) => name).join(' and ');
+    const tiers = projects.map(({ name }) => name).join(' and ');
+    const tests = `${tiers} tests on Node ${process.versions.node}`;
     // A worker's time counts only once it has exited.
     process.on('exit', () => {
-      const line = timeText(tier);
+      const line = timeText(tests);
       console.log(line);
       this.record(`time ${line}`);
     });
@@ -22,10 +23,6 @@ export default class CiReporter implements Reporter {
 
   onTestModuleEnd(file: TestModule): void {
     const { relativeModuleId: path, project, children } = file;
-    if (file.meta().isLeftOut) {
-      this.record(`left ${path} (${project.name}) did not run, because no time was left for it`);
-      return;
-    }
     for (const suite of [file, ...children.allSuites()]) {
       const errors = suite.errors();
       if (errors.length > 0) this.fail(`${path}, outside of its tests`, errors);
@@ -58,8 +55,8 @@ export default class CiReporter implements Reporter {
   }
 }
 
-function timeText(tier: string): string {
-  const real = `The ${tier} tests took ${Math.round(process.uptime())} s`;
+function timeText(tests: string): string {
+  const real = `The ${tests} took ${Math.round(process.uptime())} s`;
   if (!existsSync('/proc/self/stat')) return `${real}; processor time is measured only on Linux`;
   const stat = readFileSync('/proc/self/stat', 'utf8');
   // The fields utime, stime, cutime and cstime, in hundredths of a second.

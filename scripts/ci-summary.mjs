@@ -1,13 +1,10 @@
 // Ends a CI run: names what failed, then prints one line "N passed, M failed"; exit 1 if any did.
-// Its arguments are the file to which .ci/run and ci-reporter.ts have appended their results, and
-// the output of ci-slowdown.mjs.
+// Its argument is the file to which .ci/run and ci-reporter.ts have appended their results.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { budgetLines } from './ci-budgets.mjs';
 
-const [results = '', factor] = process.argv.slice(2);
-const slowdown = Number(factor) || 1;
+const [results = ''] = process.argv.slice(2);
 const lines = readFileSync(results, 'utf8').split('\n');
 /** @param {string} word the first of a line */
 const all = (word) =>
@@ -17,19 +14,14 @@ const times = all('seconds').map((line) => ({
   part: line.replace(/^\S+ /, ''),
   seconds: Number.parseFloat(line),
 }));
-const long = times
-  .filter(({ part, seconds }) => seconds >= 3 && !part.startsWith('phase '))
-  .toSorted((a, b) => b.seconds - a.seconds);
-const table = Object.fromEntries(
-  long.map(({ part, seconds }) => [part, Math.round(seconds / slowdown)]),
-);
+const long = times.filter(({ seconds }) => seconds >= 3).toSorted((a, b) => b.seconds - a.seconds);
+const table = Object.fromEntries(long.map(({ part, seconds }) => [part, Math.round(seconds)]));
 writeFileSync(join(dirname(results), 'seconds.json'), `${JSON.stringify(table, null, 2)}\n`);
 
 console.log('The slowest files:');
 for (const { part, seconds } of long.slice(0, 20))
   console.log(`${seconds.toFixed(0).padStart(5)} s  ${part}`);
-console.log(budgetLines(times, slowdown).join('\n'));
-for (const word of ['skipped', 'time', 'left', 'failed']) {
+for (const word of ['skipped', 'time', 'failed']) {
   for (const line of all(word)) console.log(`${word}: ${line}`);
 }
 console.log(

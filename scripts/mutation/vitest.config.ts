@@ -1,8 +1,7 @@
 /** The settings of the quick tests, with a runner that takes its work from the script. */
-import type { TestProjectInlineConfiguration } from 'vitest/config';
-import base from '../../vitest.config.ts';
+import { unitTests } from '../../vitest.config.ts';
 
-const quick = base.test?.projects?.[0] as TestProjectInlineConfiguration;
+const quick = unitTests('quick', [], '!slow');
 const runner = 'scripts/mutation/runner.ts';
 
 export default {

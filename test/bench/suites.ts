@@ -4,7 +4,7 @@ import { costOf } from './process.ts';
 import { figure, type Row } from './table.ts';
 
 export function testsBench(): { goals: Row[] } {
-  const { wallMs } = costOf(['node_modules/vitest/vitest.mjs', 'run', '--project', 'quick']);
+  const { wallMs } = costOf(['node_modules/vitest/vitest.mjs', 'run', '--mode', 'core']);
   const row = {
     what: `npm test on ${availableParallelism()} cores: seconds`,
     measured: wallMs / 1000,

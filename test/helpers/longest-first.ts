@@ -1,16 +1,14 @@
-/** Starts the guides first, and then the longest files, so that both workers finish together. */
+/** Starts the longest files first, so that both workers finish together. */
 import { relative } from 'node:path';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
-import { GUIDES } from '../../scripts/ci-budgets.mjs';
-import { recordedSeconds } from './deadline.ts';
 import { withSlashes } from './paths.ts';
+import measured from './seconds.json' with { type: 'json' };
 
-function pathOf({ project, moduleId }: TestSpecification): string {
-  return withSlashes(relative(project.config.root, moduleId));
-}
+const seconds: Readonly<Record<string, number>> = measured;
 
-function secondsOf(file: TestSpecification): number {
-  return recordedSeconds(file.project.name, pathOf(file));
+/** A new or short file has no record. */
+function secondsOf({ project, moduleId }: TestSpecification): number {
+  return seconds[`${project.name} ${withSlashes(relative(project.config.root, moduleId))}`] ?? 0;
 }
 
 /**
@@ -18,7 +16,6 @@ function secondsOf(file: TestSpecification): number {
  * slows every later fork and collection, so the other projects run between them and the rest.
  */
 function roundOf(file: TestSpecification): number {
-  if (GUIDES.parts.test(`${file.project.name} ${pathOf(file)}`)) return -1;
   const round = ['outside', 'quick', 'slow'].indexOf(file.project.name);
   return round === 0 && secondsOf(file) < 60 ? 3 : round;
 }

@@ -5,7 +5,7 @@ const skips: Readonly<Record<string, Readonly<Record<string, RegExp>>>> = {
   'too long for CI; `npm run soak -- tests outside` runs it': {
     'outside/campaign/backends.outside.ts':
       /BullMQ > (?:a full disk|damage to the store|--time ends)/,
-    'outside/install/first-minutes.outside.ts': /^attw finds/,
+    'outside/install/package.outside.ts': /^attw finds/,
     'outside/languages/nodes.outside.ts': /without retries it loses a message/,
     'outside/liferaft.outside.ts': /two leaders within 1,000 runs/,
     'outside/packages/packages.outside.ts': /a second version of Node/,

@@ -1,4 +1,4 @@
-/** `slow` is `test` for the second tier: `npm run test:all` and CI run it, `npm test` does not. */
+/** `slow` is `test` for a long test: CI runs it, but `npm test` and `npm run check` do not. */
 import { test, TestRunner, type TestFunction, type TestOptions } from 'vitest';
 
 type Rest = [TestFunction, number?] | [TestOptions, TestFunction];

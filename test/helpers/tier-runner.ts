@@ -1,12 +1,8 @@
 /**
  * Vitest reports a test that `tagsFilter` rejects as skipped. This runner removes such tests, so
- * that "skipped" counts only the tests of the running tier that could not run. It also loads
- * no file for which CI has no time left.
+ * that "skipped" counts only the tests of the running tier that could not run.
  */
-import { relative } from 'node:path';
 import { TestRunner, type RunnerTestFile, type RunnerTestSuite } from 'vitest';
-import { endsInTime } from './deadline.ts';
-import { withSlashes } from './paths.ts';
 import { hasOnlySlowTests } from './tiers.ts';
 
 function hasQuickTest({ tasks }: RunnerTestSuite): boolean {
@@ -28,13 +24,6 @@ export default class TierRunner extends TestRunner {
   /** Vitest assigns this after construction. It sends the tests to the reporters. */
   declare onCollected: (files: RunnerTestFile[]) => unknown;
   private report: TierRunner['onCollected'] | undefined;
-  private isLeftOut = false;
-
-  override importFile(path: string, source: 'collect' | 'setup'): unknown {
-    const { name = '', root } = this.config;
-    this.isLeftOut = !endsInTime(name, withSlashes(relative(root, path)));
-    return this.isLeftOut ? undefined : super.importFile(path, source);
-  }
 
   onBeforeCollect(): void {
     const report = (this.report ??= this.onCollected);
@@ -48,8 +37,7 @@ export default class TierRunner extends TestRunner {
     if (hasQuickTest(file) && hasOnlySlowTests(file.filepath)) {
       throw new Error(`${file.name} has quick tests, which run only if it imports \`test\``);
     }
-    file.meta.isLeftOut = this.isLeftOut;
-    const isEmptied = this.isLeftOut || removeOtherTier(file);
+    const isEmptied = removeOtherTier(file);
     // A file that never had a test still fails. Vitest collects and runs one file at a time.
     this.config.passWithNoTests = isEmptied;
     if (!isEmptied) return;

@@ -14,26 +14,26 @@ test.each([
   ['31566799/multi-paxos.msgpack', 590, '8e9a6103db091d62', null],
   ['d006f2f7/account.msgpack', 7, '275ba412be9d3044', 'always/covered'],
   ['69c25a8/backup.msgpack', 76, 'b599c9e0b59305be', null],
+  ['9857d01f/any-log.msgpack', 12, 'a11c1a16a9ef53c0', 'raft/leader-completeness'],
+  ['8fc1bea4/votes-twice.msgpack', 6, '961253aa143d9a9d', 'raft/election-safety'],
+  ['e6be4aa7/forgets.msgpack', 6, 'be8bbb9e418721ab', 'consensus/agreement'],
+  ['35beddcf/early.msgpack', 5, 'ca85cb29102b5a39', 'nodes/one-value'],
+  ['3513c496/twice.msgpack', 6, '975f4c73d5730106', 'consensus/agreement'],
+  ['0d7873c8/rule.msgpack', 1, 'ef05deb27edbba41', 'always/leaderless'],
 ])('the trace %s opens whole and replays', expectReplay);
 
 slow.each([
-  ['9857d01f/any-log.msgpack', 12, 'a11c1a16a9ef53c0', 'raft/leader-completeness'],
   ['9857d01f/counter.msgpack', 2, '60f1c93001937531', 'always/once'],
-  ['8fc1bea4/votes-twice.msgpack', 6, '961253aa143d9a9d', 'raft/election-safety'],
   ['8fc1bea4/interest.msgpack', 2, 'a9c7d21d5c08706d', 'always/once'],
-  ['e6be4aa7/forgets.msgpack', 6, 'be8bbb9e418721ab', 'consensus/agreement'],
   ['e6be4aa7/greeting.msgpack', 11, '147177980868d6b1', 'always/once'],
   ['e6be4aa7/late.msgpack', 5, 'ea0b9c3d227129c6', 'programs/no-uncaught-error'],
   ['e6be4aa7/numbered.msgpack', 16, '79621c05675c354b', null],
-  ['35beddcf/early.msgpack', 5, 'ca85cb29102b5a39', 'nodes/one-value'],
   ['35beddcf/loaded.msgpack', 4, 'aa761745c6c52553', 'consensus/agreement'],
   ['35beddcf/presence.msgpack', 7, '19dcbbf01cf9255c', 'always/once'],
   ['3513c496/pid.msgpack', 2, '171879e83f600e42', 'programs/no-uncaught-error'],
   ['3513c496/gateway.msgpack', 8, '5a84091e8bba7fc9', 'programs/no-uncaught-error'],
   ['3513c496/listener.msgpack', 5, 'fed22b2936a14300', 'programs/no-uncaught-error'],
-  ['3513c496/twice.msgpack', 6, '975f4c73d5730106', 'consensus/agreement'],
   ['0d7873c8/rejection.msgpack', 1, 'ca60629f4098c7de', 'programs/no-uncaught-error'],
-  ['0d7873c8/rule.msgpack', 1, 'ef05deb27edbba41', 'always/leaderless'],
 ])('the trace %s opens whole and replays', expectReplay);
 
 slow('programs with the Byzantine node n1 stay inconclusive, and are told the hosts', async () => {

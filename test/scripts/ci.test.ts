@@ -2,10 +2,8 @@
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { temporaryFolder } from '../cli/harness.ts';
-import { endsInTime } from '../helpers/deadline.ts';
-import recorded from '../helpers/seconds.json' with { type: 'json' };
 import { slow } from '../helpers/slow.ts';
 
 const folder = temporaryFolder();
@@ -19,31 +17,6 @@ test.each([
   writeFileSync(`${folder}/results.txt`, results);
   const { status, stdout } = node('scripts/ci-summary.mjs', `${folder}/results.txt`);
   expect([status, stdout]).toEqual([code, expect.stringMatching(text)]);
-});
-
-test('the summary scales the budgets to the host, and fails on none', () => {
-  const times = ['2400 outside test/outside/guide/a.ts', '1200 outside test/outside/try/jest.ts'];
-  const lines = [...times, '120 phase quick', '99 quick a.ts'].map((one) => `seconds ${one}\n`);
-  writeFileSync(`${folder}/results.txt`, lines.join(''));
-  const { status, stdout } = node('scripts/ci-summary.mjs', `${folder}/results.txt`, '2');
-  expect(stdout).toMatch(/30\.0 +26\.0 +guides \(over\)\n/);
-  expect(stdout).toMatch(/ 0\.0 +8\.0 +try and services\n/);
-  expect(stdout).toMatch(/ 2\.0 +6\.0 +npm test with its install\n/);
-  expect(status).toBe(0);
-});
-
-test('near the deadline, a slow host starts a short file, but no long one', () => {
-  const clock = vi.spyOn(Date, 'now').mockReturnValue(0);
-  onTestFinished(() => clock.mockRestore());
-  const long = 'test/outside/try/try.outside.ts';
-  const SCHISM_CI_DEADLINE = String(recorded[`outside ${long}`] + 60);
-  const starts = (path: string, SCHISM_CI_SLOWDOWN: string) =>
-    endsInTime('outside', path, { SCHISM_CI_DEADLINE, SCHISM_CI_SLOWDOWN });
-  expect([starts(long, '1'), starts(long, '2'), starts('new.ts', '2')]).toEqual([
-    true,
-    false,
-    true,
-  ]);
 });
 
 const head = `import { beforeAll, describe, test } from 'vitest';
@@ -66,9 +39,7 @@ const files = {
     test.skipIf(true)('two leaders within 1,000 runs', () => {});`,
 };
 
-function runFiles(deadline?: string) {
-  vi.stubEnv('SCHISM_CI_DEADLINE', deadline);
-  onTestFinished(() => void vi.unstubAllEnvs());
+function runFiles() {
   // Inside the checkout, where the files find Vitest.
   mkdirSync('out', { recursive: true });
   const root = resolve(mkdtempSync('out/ci-'));
@@ -88,13 +59,6 @@ function runFiles(deadline?: string) {
   return { ran, stdout: node('scripts/ci-summary.mjs', `${root}/all.txt`).stdout };
 }
 
-slow('after the deadline no file is loaded, and the summary names each', () => {
-  const { ran, stdout } = runFiles('0');
-  expect(ran.status, ran.stdout + ran.stderr).toBe(0);
-  expect(stdout).toContain('left: broken.ts (quick) did not run');
-  expect(stdout.match(/^left: /gm)).toHaveLength(6);
-});
-
 slow('a failed test, a file that does not load and a skip that is not listed are failures', () => {
   const { ran, stdout } = runFiles();
   expect(ran.stdout, ran.stderr).toContain('FAILED mixed.ts > long 2\nits message');
@@ -104,6 +68,6 @@ slow('a failed test, a file that does not load and a skip that is not listed are
   expect(ran.stdout).toContain('Test Files  3 failed | 2 passed | 1 skipped (6)');
   expect(ran.stdout).toContain('Tests  1 failed | 2 passed | 2 skipped (5)');
   expect(stdout).toContain('failed: mixed.ts > no server: it did not run');
-  expect(stdout).toMatch(/skipped: outside.*too long for CI[^]*time: The quick and slow tests/);
+  expect(stdout).toMatch(/skipped: outside.*too long for CI[^]*time: The quick and slow tests on/);
   expect(stdout).toContain('\n2 passed, 4 failed, 1 skipped\n');
 });

@@ -4,9 +4,8 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { beforeAll, expect, test } from 'vitest';
-import { isSoak } from '../../helpers/amount.ts';
 import { Journey, RAFT_RUNS } from './journey.ts';
-import { blocks, checkout, pinned, tarball, tool } from './project.ts';
+import { blocks, checkout, pinned, tool } from './project.ts';
 
 const project = new Journey();
 const scenario = 'scenarios/leader-crash.yaml';
@@ -100,19 +99,6 @@ test('the commands for campaigns without a queue work, with a smaller budget', a
     const small = line.replace(/--(?:time|runs) \S+/, `--runs ${RAFT_RUNS}`).replace('2/4', '1/1');
     await project.run(small, 0, { SCHISM_SEED: '1' });
   }
-});
-
-test('publint finds nothing wrong with the tarball', async () => {
-  expect(await checkout.run(`npx --no publint run --strict "${tarball}"`)).toContain('All good');
-});
-
-test.runIf(isSoak)('attw finds nothing wrong with its types', async () => {
-  const flags = '--profile esm-only --no-definitely-typed --include-entrypoints protocols/raft';
-  await checkout.run(`${tool('@arethetypeswrong/cli/dist/index.js')} "${tarball}" ${flags}`);
-});
-
-test('no released name has changed its type, and the pages of types are current', async () => {
-  expect(await checkout.run('node scripts/tools/api.mjs --check --pages')).toBe('');
 });
 
 test('a protocol in TypeScript runs with nothing else installed', async () => {

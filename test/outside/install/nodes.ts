@@ -4,7 +4,7 @@ import { delimiter, dirname, resolve } from 'node:path';
 import { needs } from '../../helpers/needs.ts';
 import type { Project } from './project.ts';
 
-/** CI itself runs on Node 20. */
+/** CI runs the files that use this on Node 20 (`test/helpers/sets.ts`). */
 export const nodes = ['this', 'the newest'] as const;
 
 export function onNode<Kind extends Project>(node: (typeof nodes)[number], project: Kind): Kind {

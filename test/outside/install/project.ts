@@ -20,7 +20,7 @@ export type Env = Record<string, string | undefined>;
  * `VITEST` stays, so that Schism starts no threads for cores that other tests use.
  */
 const ours =
-  /^(?:npm_(?:life|package|command|config_lo[cg])|VITEST_|GITHUB|SCHISM_CI|NODE_(?:ENV|PATH)$|CI$)/;
+  /^(?:npm_(?:life|package|command|config_lo[cg])|VITEST_|GITHUB|NODE_(?:ENV|PATH)$|CI$)/;
 const shell: Env = {
   ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !ours.test(name))),
   PATH: process.env['PATH']

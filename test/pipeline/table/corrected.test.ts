@@ -5,7 +5,7 @@ import { slow } from '../../helpers/slow.ts';
 import { expiring, polling, redirecting, restarting } from './corrected-programs.ts';
 import { subscribing, writing } from './corrected-programs.ts';
 import { ROLL_CALL_RUNS, subjectsIn } from './corrected-subjects.ts';
-import { campaignOf, columns, resultOf, type EntryName } from './entry-points.ts';
+import { campaignOf, columns, isTested, resultOf, type EntryName } from './entry-points.ts';
 import { cellOf, gapsOf, inFolder, shows, type Result } from './results.ts';
 import type { Subject } from './subjects.ts';
 
@@ -108,8 +108,10 @@ const rows: Row[] = [
   ['names its leader in a refusal', subjects.programs(redirecting('b')), 'passed', LONG],
 ];
 
-const cellIn = ([, , all, others = {}]: Row, name: EntryName): string | null =>
-  others[name] === undefined ? all : others[name];
+function cellIn([, { kind }, all, others = {}]: Row, name: EntryName): string | null {
+  if (others[name] !== undefined) return others[name];
+  return isTested(kind, name) ? all : null;
+}
 
 /** A campaign shares its runs evenly, so the subjects that need many have their own. */
 const needsManyRuns = ({ runs }: Subject): boolean => runs >= ROLL_CALL_RUNS;

@@ -9,6 +9,7 @@ import { readInputs } from '../../../sim/frontends/action/inputs.ts';
 import { reportOf } from '../../../sim/frontends/action/report.ts';
 import { testScenarios } from '../../../sim/frontends/action/scenarios.ts';
 import { verdictOf, type Verdict } from '../../../sim/pipeline/index.ts';
+import { isSoak } from '../../helpers/amount.ts';
 import {
   called,
   gapsOf,
@@ -126,6 +127,17 @@ const entryPoints = {
 
 export type EntryName = keyof typeof entryPoints;
 export const columns = Object.entries(entryPoints) as [EntryName, EntryPoint][];
+
+/**
+ * Whether the table has a cell for this kind at this entry point. A toy protocol goes through every
+ * entry point that takes it. They all share its path, so another kind goes only through `search`
+ * and the entry points that the toy cannot test.
+ */
+export function isTested(kind: Kind, name: EntryName): boolean {
+  const { takes }: EntryPoint = entryPoints[name];
+  if (!takes.includes(kind)) return false;
+  return isSoak || kind === 'protocol' || name === 'search' || !takes.includes('protocol');
+}
 
 export function resultOf(name: EntryName, subject: Subject, options: Options): Promise<Result> {
   return inFolder(subject.folder, () => entryPoints[name].test(subject, options));

@@ -1,10 +1,10 @@
 /** Subjects × entry points: each cell has its verdict, and shows its gaps in every format. */
-import { describe, expect } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import type { Reason } from '../../../sim/reasons/index.ts';
 import { temporaryFolder } from '../../cli/harness.ts';
 import { isSoak } from '../../helpers/amount.ts';
 import { slow } from '../../helpers/slow.ts';
-import { campaignOf, columns, resultOf, type EntryName } from './entry-points.ts';
+import { campaignOf, columns, isTested, resultOf, type EntryName } from './entry-points.ts';
 import { cellOf, gapsOf, inFolder, shows, type Result } from './results.ts';
 import { BEHAVIOURS } from './sources.ts';
 import { KINDS, writeSubject, type Kind, type Subject } from './subjects.ts';
@@ -47,15 +47,19 @@ describe.each(KINDS)('%s', (kind) => {
 
     for (const { behaviour, subject } of rows) {
       const row = verdicts[kind][behaviour];
-      for (const [name, { takes }] of columns) {
+      for (const [name] of columns) {
         const cell = row[name] ?? row.all;
-        if (!takes.includes(kind) || 'impossible' in cell) continue;
+        if ('impossible' in cell) continue;
+        const isException = name in row;
+        if (!isException && !isTested(kind, name)) continue;
         // `strict` can only change a pass. Only the soak repeats the other costly cells with it.
         const canWait = name === 'campaign' || !cell.lenient.startsWith('passed');
         if (mode === 'strict' && COSTLY.includes(kind) && canWait && !isSoak) continue;
         if (name === 'campaign') inCampaign.push(subject);
 
-        slow(`${behaviour}, ${name}: ${cell[mode]}`, async () => {
+        // `npm test` has one failure of each kind of subject, and one at each entry point.
+        const isShort = behaviour === 'wrong' && mode === 'lenient' && kind !== 'Raft';
+        (isShort ? test : slow)(`${behaviour}, ${name}: ${cell[mode]}`, async () => {
           const result = await resultAt(name, subject);
           const gaps = await knownGaps(result, name, subject);
           expect(cellOf(result, gaps)).toBe(cell[mode]);
