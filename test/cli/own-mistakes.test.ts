@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { UserModuleError, thrownText } from '../../sim/cli/terminal/thrown.ts';
+import { UserModuleError } from '../../sim/cli/terminal/thrown.ts';
 import { cli, cliProcess, temporaryFolder, tinyScenario } from './harness.ts';
 import { withSlashes } from '../helpers/paths.ts';
 import { slow } from '../helpers/slow.ts';
@@ -72,14 +72,6 @@ test('onPersisted must not be async either', async () => {
   expect(code).toBe(1);
 });
 
-// Vitest maps a stack to a module's lines only if it loads the module, as in the slow tier.
-// These two need a process, because Vitest does not map the stacks of modules that Node loads.
-slow('the line at which a handler threw is reported', () => {
-  const scenario = locked('throwing', `\n\n${wanting('want() { null.x; }')}`);
-  const { out } = cliProcess([scenario, '--no-trace']);
-  expect(out).toMatch(/thrown at .*throwing\.ts:4:\d+/);
-});
-
 slow('an exception on restart is a violation, unlike one on the first start', () => {
   const start = `start(durable, options, effects) {
     if (durable !== null) throw new Error('no way back');
@@ -94,11 +86,12 @@ slow('an exception on restart is a violation, unlike one on the first start', ()
   expect(code).toBe(1);
 });
 
-test('a file that tsx has inlined is reported by its name', () => {
+test('a file that tsx has inlined is reported by its name, if it has no source map', () => {
   const error = new Error('no');
   const url = 'data:text/javascript,__filename%3D%22%2Fhome%2Flock.ts%22%3B(()%3D%3E1:9:5';
   error.stack = `Error: no\n    at Object.want (${url})\n`;
-  expect(thrownText(error)).toBe('\n  thrown at Object.want (/home/lock.ts)\n');
+  const { message } = new UserModuleError(error, 'no');
+  expect(message).toBe('no\n  thrown at Object.want (/home/lock.ts)');
 });
 
 test("an error has its line even in a folder named like one of Schism's", () => {

@@ -177,6 +177,7 @@ export const layers: readonly Layer[] = [
       ...sim(
         'registry cluster stand-ins wire maelstrom trace scenario faults history values engine io',
       ),
+      'sim/support/package',
       'sim/trace/metrics',
       'sim/programs/replicas',
       'protocols',

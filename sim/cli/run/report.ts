@@ -2,7 +2,7 @@
 import type { Violation } from '../../engine/index.ts';
 import { noteText, widthOf } from '../../support/io/index.ts';
 import { warningsIn } from '../../pipeline/index.ts';
-import { headText, quoted, table, thrownText, type Session } from '../terminal/index.ts';
+import { headText, quoted, table, type Session } from '../terminal/index.ts';
 import { coveredBy, coveredText, exitRows, tallyRun } from '../../evidence/index.ts';
 import { mutantTexts, protocolText } from '../../load/run/index.ts';
 import { latencyRows } from './latency.ts';
@@ -21,7 +21,7 @@ import {
 import type { RunFlags } from './flags.ts';
 import type { RunReport, Plan } from './run-one.ts';
 import { list, ms } from '../../faults/index.ts';
-import { count, SHORT_RUN } from '../../report/story/index.ts';
+import { count, SHORT_RUN, thrownText } from '../../report/story/index.ts';
 import { verdictLine, verdictTable } from './verdicts.ts';
 
 /** Printed before the run starts, so that the seed is visible even if the run hangs. */
@@ -60,8 +60,9 @@ export function printResult(
   const { io, paint } = session;
   const { plan, run, storyData, trace } = outcome;
   if (run.script !== null) io.note(`${plan.file}: ${scriptText(plan.open, run)}\n`);
-  const thrown = thrownText(run.world.thrown);
-  if (thrown !== '' && (flags.json === true || flags.quiet === true)) io.note(thrown.trimStart());
+  const hasStory = flags.json !== true && flags.quiet !== true;
+  const thrown = hasStory ? null : thrownText(run.world);
+  if (thrown !== null) io.note(`${thrown}\n`);
   const reproduce = reproduceRows(outcome, flags, session);
   const briefly = outcome.outcome === 'failed' ? table(reproduce) : '';
   if (flags.json === true) return io.note(briefly);
@@ -83,7 +84,6 @@ export function printResult(
   const covered = coveredBy(tallyRun(plan.open, run.world));
   const details = [
     violation === null || isVerbose ? `${verdictTable(outcome, session, isVerbose)}\n` : '',
-    thrown === '' ? '' : `${thrown.replace(/^\n/, '')}\n`,
     foundAgainText(plan.regressionFile),
   ].join('');
   if (outcome.outcome === 'failed' && violation !== null && !violation.isKnown) {

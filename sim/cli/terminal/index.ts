@@ -36,7 +36,7 @@ export { LiveLine, perSecond, runProgressText } from './live-line.ts';
 export { processIo } from './process-io.ts';
 export { sessionOf, type GlobalOptions, type Session } from './session.ts';
 export { testFlag, type TestFlags } from './test-flags.ts';
-export { isInOurs, UserModuleError, thrownText } from './thrown.ts';
+export { UserModuleError } from './thrown.ts';
 export { headText, wrapper } from './wrap.ts';
 export { allowOutsideOption, verboseOption, type TrustOptions } from './session.ts';
 export { answerGuesses, hintForWord } from './guesses.ts';

@@ -7,6 +7,7 @@ import { maskSecrets } from '../../support/io/index.ts';
 import { findExit, findWaits, programOn, type Process } from '../../programs/cluster/index.ts';
 import { subjectOf } from '../../load/run/index.ts';
 import type { SavedFailure } from '../../pipeline/index.ts';
+import { ownLineIn } from '../../report/story/index.ts';
 import { runScenario } from '../../trace/index.ts';
 
 export interface Cause {
@@ -72,12 +73,10 @@ function explain(saved: SavedFailure, node: string, ending: Ending | null, signa
     return { text: `${head}: its exit code is ${end.code}, and nothing restarts it`, place };
   }
   if (emitter !== null) return { text: `${head}: its ${emitter} has no "error" listener`, place };
-  const [first = '', ...frames] = stripVTControlCharacters(end.error).split('\n');
-  const own = frames
-    .map((frame) => /^ {4}at (?:.* \()?(.+:\d+):\d+\)?$/.exec(frame)?.[1])
-    .find((one) => one?.includes('node_modules/') === false);
+  const stack = stripVTControlCharacters(end.error);
+  const [first = ''] = stack.split('\n');
   const text = `${head}: uncaught ${maskSecrets(first).slice(0, 200)}`;
-  return { text, place: own ?? findWaits(life, Infinity).thrownAt };
+  return { text, place: ownLineIn(stack) ?? findWaits(life, Infinity).thrownAt };
 }
 
 /** Repeats the shrunk run, and returns a node's latest process. Adds unknown hosts to `hosts`. */

@@ -4,6 +4,7 @@ import type { StoryData, StoryLine } from '../../trace/index.ts';
 import { conflictOf, type Answers } from './conflict.ts';
 import { withRemark } from './marked.ts';
 import { isHang, type Steps, type Told } from './steps/index.ts';
+import { thrownText } from './thrown.ts';
 
 /** A longer run has not been shrunk, so its overview stands for its steps. */
 export const MOST_STEPS = 1000;
@@ -46,7 +47,7 @@ export function failureStory(world: World, recorded: Recorded): StoryData {
   const { ending } = overview;
   return {
     ...overview,
-    moments: [...marked, last],
+    moments: [...withPlaceOfException(marked, world), last],
     ending: {
       ...ending,
       ...(omission === null && !hangs && { isRecap: true }),
@@ -80,4 +81,10 @@ function withFacts(
     (all, remark) => withRemark(all, { ...remark, at: violation.at, mark: 'fact' }),
     lines,
   );
+}
+
+function withPlaceOfException(lines: readonly StoryLine[], world: World): readonly StoryLine[] {
+  const { at, event } = world.violation as Violation;
+  const text = thrownText(world);
+  return text === null ? lines : withRemark(lines, { at, event, text, mark: 'fact' });
 }

@@ -9,5 +9,6 @@ export { capital, count, some, withoutColours } from './format.ts';
 export { foldNames } from '../../support/values/index.ts';
 export { describesMessage, readableIn } from './readable.ts';
 export { withoutAppendix, type Appendix, type FullStory, type TranscriptLine } from './appendix.ts';
+export { ownLineIn, thrownText } from './thrown.ts';
 export { Ends } from './ends.ts';
 export { groupBy } from './words.ts';

@@ -6,6 +6,7 @@ import { findWaits, programOn, type ProgramState } from '../../programs/cluster/
 import { cut } from '../../programs/wire/index.ts';
 import type { Connection } from './connection.ts';
 import { STUCK_US } from './exchange.ts';
+import { ownLineIn } from './thrown.ts';
 
 type End = NonNullable<ProgramState['ended']>;
 
@@ -25,13 +26,8 @@ export function endText({ code, error, summary }: End): string {
       .replace(/^was/, 'is');
   if (error === undefined) return code === 0 ? 'exits' : `exits with code ${code}`;
   const [first = ''] = stripVTControlCharacters(error).split('\n');
-  const place = ownFrame(error);
+  const place = ownLineIn(error);
   return `exits with an uncaught ${first}${place === undefined ? '' : ` (at ${place})`}`;
-}
-
-function ownFrame(stack: string): string | undefined {
-  const frames = [...stack.matchAll(/^ {4}at (?:.* \()?(.+:\d+):\d+\)?$/gm)];
-  return frames.map(([, place = '']) => place).find((place) => !place.includes('node_modules/'));
 }
 
 /** The crashes that `known` has let a process survive in this run. */
@@ -60,7 +56,7 @@ export function waitTexts(
     if (!life.isUserCode) return [];
     if (ended?.error !== undefined) {
       // An error that a library created outside any call from user code has no user frame.
-      const isPlaceless = id === violation?.node && ownFrame(ended.error) === undefined;
+      const isPlaceless = id === violation?.node && ownLineIn(ended.error) === undefined;
       const place = isPlaceless ? findWaits(life, Infinity).thrownAt : null;
       return place === null ? [] : [`${id} got the error from the await at ${place}`];
     }

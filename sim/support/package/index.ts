@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { packageRoot } from './root.ts';
 
+export { framesIn, frameText, inSource, isInOurs, type Frame } from './frames.ts';
 export { installOnDemand, pageOnDemand } from './on-demand.ts';
 export { packageRoot };
 
