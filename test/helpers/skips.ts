@@ -3,8 +3,6 @@
 /** For each reason: files below `test/`, and patterns for the full names of their tests. */
 const skips: Readonly<Record<string, Readonly<Record<string, RegExp>>>> = {
   'too long for CI; `npm run soak -- tests outside` runs it': {
-    'outside/campaign/backends.outside.ts':
-      /BullMQ > (?:a full disk|damage to the store|--time ends)/,
     'outside/install/package.outside.ts': /^attw finds/,
     'outside/languages/nodes.outside.ts': /without retries it loses a message/,
     'outside/liferaft.outside.ts': /two leaders within 1,000 runs/,

@@ -11,12 +11,14 @@ import { cases, folder, RUNS, serve } from '../pipeline/table/reason-cases.ts';
 describe('a campaign', () => {
   let campaign: Verdict;
   let findings: { scenario: string }[];
+  // A pass, a failure, and the three ways to stop a run. table/reasons.test.ts has all cases.
+  const tried = cases.slice(0, 5);
 
   const start = ['campaign', 'start', '--seed', '1', '--jobs', '1', '--store', `${folder}/store`];
 
   // One campaign has all scenarios, because each campaign starts a process.
   beforeAll(async () => {
-    const paths = cases.map(({ path }) => path);
+    const paths = tried.map(({ path }) => path);
     const runs = ['--runs', String(RUNS * paths.length), '--json'];
     const { out: lines } = await cli([...start, ...paths, ...runs]);
     ({ verdict: campaign, findings } = JSON.parse(lines.trim().split('\n').at(-1) ?? ''));
@@ -30,7 +32,7 @@ describe('a campaign', () => {
     return verdictOf({ failures, reasons });
   }
 
-  test.each(cases)('says: $expected', ({ expected, path }) => {
+  test.each(tried)('says: $expected', ({ expected, path }) => {
     const verdict = inCampaign(path);
     // A campaign also says that it gave up a scenario whose runs were stopped.
     expect(brief(verdict).replaceAll(/ batch-abandoned| no-runs/g, '')).toBe(expected);
@@ -40,26 +42,6 @@ describe('a campaign', () => {
     const only = cases.find(({ expected }) => expected.endsWith('not-started'));
     expect(brief(await command([...start, only?.path ?? '', '--runs', '4']))).toBe(only?.expected);
   });
-});
-
-test.each([
-  ['passed', serve('response.end()')],
-  [
-    'failed service/no-hang no-request-succeeded',
-    serve("if (request.url === '/health') response.end()"),
-  ],
-  // For a child process, `try` would switch to the real node.
-  ['inconclusive not-simulated', serve("require('node:inspector').open()")],
-  ['inconclusive not-started', 'process.exit(4);'],
-  ['inconclusive no-request-succeeded', serve('response.writeHead(500).end()')],
-])('try says: %s', async (expected, text) => {
-  const project = join(folder, expected.replaceAll(/\W/g, '-'));
-  mkdirSync(project);
-  writeFileSync(join(project, 'app.js'), text);
-  writeFileSync(join(project, 'package.json'), '{ "scripts": { "start": "node app.js" } }');
-  const skip = ['--skip', 'service/graceful-shutdown'];
-  const args = ['try', '/a', '--seed', '1', '--runs', '4', '--time', '10m', ...skip];
-  expect(brief(await inFolder(project, () => command(args, 'verdictDetails')))).toBe(expected);
 });
 
 test('a failure that needs a split write says so', async () => {

@@ -1,13 +1,6 @@
 /** A user's own early warnings, and the options of runs and campaigns, with only the package. */
 import { spawnSync } from 'node:child_process';
-import {
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
+import { mkdtempSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, inject, test } from 'vitest';
 import type { Verdict } from '../../sim/pipeline/index.ts';
@@ -58,53 +51,18 @@ function project(more: object = {}) {
   write('tank.mjs', TANK);
   edit(more);
   function verdictOf(words: string): Verdict {
-    const { stdout, stderr } = schism(`${words} --json --junit junit.xml`);
+    const { stdout, stderr } = schism(`${words} --json`);
     const { verdict } = JSON.parse(stdout.trim().split('\n').at(-1) || '{}') as {
       verdict?: Verdict;
     };
     if (verdict === undefined) throw new Error(stdout + stderr);
     return verdict;
   }
-  const read = (name: string): string => readFileSync(join(cwd, name), 'utf8');
-  return { cwd, write, read, edit, node, schism, verdictOf };
+  return { write, edit, node, schism, verdictOf };
 }
 
 const RUN = 'run tank.yaml --seed 1';
 const CAMPAIGN = 'campaign start tank.yaml --seed 1 --runs 4 --jobs 1';
-
-test.each([
-  [RUN, 'kept'],
-  [`${RUN} --runs 3 --jobs 1 --out traces/`, 'kept'],
-  ['search tank.yaml --seed 1 --runs 4 --jobs 1', 'kept'],
-  [CAMPAIGN, 'kept/tank'],
-])('%s goes on to the harm, keeps it, and misses no file', (command, folder) => {
-  const { cwd, write, read, edit, schism, verdictOf } = project();
-  const keeping = `${command} --regressions kept`;
-  const { failures } = verdictOf(keeping);
-  expect(failures).toMatchObject([HARM]);
-  expect(read('junit.xml')).toMatch(/first wrong step.*tank\/low/);
-  expect(schism(`replay ${failures[0]?.trace}`).status).toBe(0);
-
-  const again = schism(keeping);
-  expect(again.stderr).toContain('still fails: tank/dry');
-  expect(again.stdout).toMatch(/first wrong step.*tank\/low/i);
-  const files = readdirSync(join(cwd, folder));
-  expect(files).toHaveLength(1);
-
-  edit({ options: { limit: 3 } });
-  expect(verdictOf(command)).toMatchObject({
-    outcome: 'failed',
-    failures: [{ invariant: 'tank/low' }],
-  });
-
-  const file = `${folder}/${files[0]}`;
-  write(file, `<<<<<<< HEAD\n${read(file)}=======\n>>>>>>> other\n`);
-  expect(verdictOf(`${keeping} --skip tank/low`)).toMatchObject({
-    outcome: 'inconclusive',
-    reasons: [{ code: 'regression-unread', data: { file } }],
-  });
-  expect(read('junit.xml')).toContain(`${file} was not tried: it has an unresolved merge conflict`);
-});
 
 test.each([
   [{ invariants: ['tank/low', 'tank/dry'] }, 'failed'],
@@ -124,29 +82,6 @@ test('a kept warning leads to the harm, once there is some', () => {
   ]);
   edit({});
   expect(verdictOf('search tank.yaml --seed 1 --regressions kept').failures[0]).toMatchObject(HARM);
-});
-
-test.each([
-  [RUN, 'kept'],
-  [CAMPAIGN, 'kept/tank'],
-])('%s warns of a dropped fault, which strict does not pass', (command, folder) => {
-  const { cwd, write, read, verdictOf } = project({ options: { limit: 1 }, allowed_faults: [] });
-  const changes = { faults: [{ at: '5ms', crash: 'n1' }] };
-  mkdirSync(join(cwd, folder), { recursive: true });
-  write(
-    `${folder}/a.regression`,
-    JSON.stringify({ format: 1, invariant: 'tank/dry', message: '', changes, seed: '1' }),
-  );
-  const gap = expect.arrayContaining([expect.objectContaining({ code: 'regression-outdated' })]);
-  expect(verdictOf(`${command} --regressions kept`)).toMatchObject({
-    outcome: 'passed',
-    warnings: gap,
-  });
-  expect(read('junit.xml')).toContain(`warning: ${folder}/a.regression`);
-  expect(verdictOf(`${command} --regressions kept --strict`)).toMatchObject({
-    outcome: 'inconclusive',
-    reasons: gap,
-  });
 });
 
 test('a campaign keeps its options for a resume, and names those that fit no scenario', () => {

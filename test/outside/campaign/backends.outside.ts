@@ -10,8 +10,9 @@ import { ownRedis } from './own-redis.ts';
 import { answerOf, project, schism, SLOW, START, until } from './project.ts';
 
 const expected = answerOf(await schism(project(), `${START} --jobs 1`).result());
-const redis = isInstalled ? await ownRedis() : null;
-if (redis === null) console.warn('NOTICE: no redis-server, so BullMQ is not tested');
+// Only the soak repeats these tests over a queue, which machines.outside.ts tests.
+const redis = isSoak && isInstalled ? await ownRedis() : null;
+if (isSoak && redis === null) console.warn('NOTICE: no redis-server, so BullMQ is not tested');
 afterAll(() => redis?.kill());
 
 const backends = [['this machine', ''], ...(redis ? [['BullMQ', `--queue ${redis.url}`]] : [])];
@@ -19,8 +20,6 @@ const backends = [['this machine', ''], ...(redis ? [['BullMQ', `--queue ${redis
 describe.each(backends)('on %s', (_name, backend) => {
   const start = `${START} --jobs 2 ${backend}`;
   const resume = `campaign resume --json --jobs 2 ${backend}`;
-  // The store and the clock are the same code for both backends.
-  const ofStore = test.runIf(backend === '' || isSoak);
 
   const finished = project();
   let whole: ReturnType<typeof schism> | undefined;
@@ -67,7 +66,7 @@ describe.each(backends)('on %s', (_name, backend) => {
     expect(readFileSync(join(folder, report), 'utf8')).toContain('is not finished');
   });
 
-  ofStore('a full disk stops the campaign, and it resumes when there is space', async () => {
+  test('a full disk stops the campaign, and it resumes when there is space', async () => {
     const folder = project();
     const full = schism(folder, start, 'ulimit -f 12');
     expect(await full.code).toBe(2);
@@ -75,7 +74,7 @@ describe.each(backends)('on %s', (_name, backend) => {
     expect(answerOf(await schism(folder, resume).result())).toEqual(expected);
   });
 
-  ofStore('damage to the store is reported and repaired, and changed code is refused', async () => {
+  test('damage to the store is reported and repaired, and changed code is refused', async () => {
     const folder = finished;
     const own = join(folder, (await undisturbed().result()).folder);
     const journal = join(own, 'journal.jsonl');
@@ -108,7 +107,7 @@ describe.each(backends)('on %s', (_name, backend) => {
     },
   );
 
-  ofStore('--time ends the campaign, and warns that results depend on machine speed', async () => {
+  test('--time ends the campaign, and warns that results depend on machine speed', async () => {
     const campaign = schism(project(), `${start} --time 1s`, SLOW);
     const { state, runs } = await campaign.result();
     expect([state, runs < 1000]).toEqual(['finished', true]);

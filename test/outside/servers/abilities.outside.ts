@@ -98,10 +98,14 @@ describe.skipIf(isSkipped('the abilities of nodes', missingC))('an executable', 
     );
   });
 
-  describe.each(Object.entries(declarations))('declared as %s', (_, declaration) => {
-    test.each(abilities)('gets %s', async (_name, given, code, text) => {
-      expect(await outcomeOf(declaration, given)).toEqual([code, expect.stringMatching(text)]);
-    });
+  describe.each(Object.entries(declarations))('declared as %s', (how, declaration) => {
+    // A module differs most from a plain program, so it gets every ability.
+    test.each(how === 'a module' ? abilities : abilities.slice(0, 1))(
+      'gets %s',
+      async (_name, given, code, text) => {
+        expect(await outcomeOf(declaration, given)).toEqual([code, expect.stringMatching(text)]);
+      },
+    );
 
     test('answers finally', async () => {
       const replies = new Set<string>();

@@ -1,4 +1,4 @@
-/** Every entry point gives the same verdict. test/outside/conformance.outside.ts has the rest. */
+/** Every entry point gives the same verdict. test/outside/conformance.outside.ts has campaigns. */
 import { readFileSync } from 'node:fs';
 import { search, simulate } from 'schism';
 import { expect, test } from 'vitest';
