@@ -168,6 +168,7 @@ export type { NodeStatus, NodeView, Observer, SendRecord, WorldView } from './vi
 export type { Adversary, Counters, Director, Shows, WorldConfig } from './world-interface.ts';
 export { RECOVERY_US, recoveryUs } from './recovery.ts';
 export { World } from './world.ts';
+export { endSearchFaults, UnderSearch } from './under-search.ts';
 export { dueAt, dueBefore, firstInTime } from './choices/in-time.ts';
 export type { LogView, RaftObservation } from './logs.ts';
 export { exactJson, exactText } from './plain.ts';

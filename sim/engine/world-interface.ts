@@ -26,6 +26,8 @@ export interface World extends WorldView {
   readonly sender: number;
   readonly actorIndex: ReadonlyMap<string, number>;
   now: number;
+  /** Time has passed since the previous event, and the current one was overdue by then. */
+  readonly isEventLate?: boolean;
   /** True until `config.startup` says that all nodes are ready. No fault is scheduled before. */
   isStarting: boolean;
   /** When the nodes were ready. The times of faults and the length of the run count from here. */

@@ -49,6 +49,7 @@ class Cluster implements World {
   isStarting: boolean;
   readyAt = 0;
   eventIndex = -1;
+  isEventLate = false;
   nodes: NodeRuntime[];
   clients: ClientRuntime[] = [];
   schedule: PendingEvents;
@@ -81,6 +82,7 @@ class Cluster implements World {
   readonly nodeActions: NodeActions;
   private readonly clientActions: ClientActions;
   private readonly transport: Transport;
+  private latestEventAt = 0;
   private storm: StormWatch | null = null;
 
   /** `parent`: see `fork`. */
@@ -122,6 +124,7 @@ class Cluster implements World {
       this.nodeIds = parent.nodeIds;
       this.actorIndex = parent.actorIndex;
       this.now = parent.now;
+      this.latestEventAt = (parent as Cluster).latestEventAt;
       this.readyAt = parent.readyAt;
       this.eventIndex = parent.eventIndex;
       this.nodes = parent.nodes.slice();
@@ -222,8 +225,7 @@ class Cluster implements World {
     if (this.storm !== null) this.storm.before(this, pending);
     else if (isWorthWatching(this)) this.storm = new StormWatch();
     const event = this.take(pending);
-    if (event.at > this.now) this.now = event.at;
-    if (this.inboxes) this.now = this.inboxes.finish(event, this.nodes[event.actor], this.now);
+    this.advanceTo(event);
     if (this.now >= this.nextLookAt) {
       this.nextLookAt = this.now + LOOK_US;
       this.schedule.noteTime(this.now);
@@ -314,6 +316,15 @@ class Cluster implements World {
     timer.slot = -1;
     timer.armed = false;
     return event;
+  }
+
+  /** Sets the time at which the event's handler runs. */
+  private advanceTo(event: PendingEvent): void {
+    const before = this.now;
+    if (event.at > before) this.now = event.at;
+    if (this.inboxes) this.now = this.inboxes.finish(event, this.nodes[event.actor], this.now);
+    this.isEventLate = before > this.latestEventAt && before > event.at && before === this.now;
+    this.latestEventAt = this.now;
   }
 
   private timersOf(event: PendingEvent): Timers {

@@ -1,12 +1,12 @@
 /** A violating run in the form that the shrinkers take. */
-import { endingIn, EventKind, isEventual, run, timed } from '../engine/index.ts';
+import { endingIn, EventKind, isEventual, run, timed, UnderSearch } from '../engine/index.ts';
 import type { FaultAction, Violation, World } from '../engine/index.ts';
 import { isMemberCheck, sendCommands } from '../faults/index.ts';
 import { needsWholePhase, permits, probe, PROBE_US, type Fault } from '../faults/index.ts';
 import { changed, withFields, type Subject } from '../load/run/index.ts';
 import { formatDuration } from '../support/values/index.ts';
 import { nodeKindOf, searchedModelOf, setting } from '../scenario/index.ts';
-import { UnderSearch, type Found, type RunTimeline } from '../search/index.ts';
+import type { Found, RunTimeline } from '../search/index.ts';
 import {
   variantOf,
   type MakeWorld,

@@ -16,13 +16,8 @@ export { limitsLateness } from './shrink/punctual.ts';
 export { confirmedNeeds } from './shrink/rare.ts';
 export { lengthOf, minimize, minimizeNow, type ShrunkFailure } from './shrink/minimize.ts';
 export { begin, Notes, type RecordedRun } from './save/event-labels.ts';
-export {
-  recordFailure,
-  recordWholeRun,
-  replayRecorded,
-  withTimeline,
-  type Recording,
-} from './save/record.ts';
+export { recordFailure, replayRecorded } from './save/record.ts';
+export { recordWholeRun, withTimeline, type Recording } from './save/as-scenario.ts';
 export { reopen, sourceOf, type SubjectSource } from './find/reopen.ts';
 export { drawRunSeed, integerSeed } from './find/run-seeds.ts';
 export {
@@ -41,7 +36,7 @@ export { baseNameOf, derivedOwner, folderOf, placeOf, safeName, spare } from './
 export { searchedFailure, stampOf, stemOf, type Owner, type Place } from './save/place.ts';
 export { addToTrace, keepTrace, saveImported } from './save/trace-files.ts';
 export { budgetOf, moreTimeText, type TimeLimit } from './find/budget.ts';
-export { recordFound, saveFound } from './save/save-found.ts';
+export { saveFound } from './save/save-found.ts';
 export { search } from './find/search.ts';
 export { EXHAUSTIVE, portfolioNamed, strategiesWithinModel } from './find/strategies.ts';
 export { expectsViolation, searchFor, searchOf, unsearchable, type Target } from './target.ts';

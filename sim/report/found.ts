@@ -37,7 +37,7 @@ export interface Reported extends Cause {
   readonly tunedOptions: readonly string[];
   /** The adverse machine behaviours that the failure needs, one line per occurrence. */
   readonly machine: readonly string[];
-  /** Null if no scenario reproduces the violation. */
+  /** Null if the run could not be recorded, which is a bug of Schism. */
   readonly kept: { readonly trace: Trace; readonly hasSchedule: boolean } | null;
   readonly storyData: FullStory | null;
   /** It also fails with fewer faults or a milder machine, but in more events than were found. */
@@ -107,12 +107,12 @@ export function shrinkText(reported: Reported, style: Style): string {
     isVerbose &&
       lengths.length > 1 &&
       `Lengths of ${lengths.length} violations: ${lengths.join(' ')}`,
-    kept?.hasSchedule === false &&
-      'No scenario saved: some steps of the trace cannot be written as a schedule',
+    kept?.hasSchedule === false && 'No .yaml saved: only the trace reproduces this run',
     ...new Set(reported.machine.map((need) => `${needs} ${need}`)),
     reported.passesWithMoreTime === true &&
       'The run passes with more time: set `recoveryTime` (in a scenario: `recovery_time`)',
-    kept === null && 'No trace saved: no scenario reproduces this run',
+    kept === null &&
+      'No trace saved: the failure is real, but the missing trace is a bug of Schism',
   ];
   const notes = lines.map((line) => (line ? noteText(line, style) : ''));
   return foundAgainText(regressionFile) + notes.join('');

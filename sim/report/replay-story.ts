@@ -1,5 +1,4 @@
-/** Builds the story of a recorded run by running its scenario again with a story observer. */
-import { timed, World, type Violation } from '../engine/index.ts';
+/** Builds the story of a recorded run by repeating the run with a story observer. */
 import { catalogue as shipped, catalogueFor } from '../load/registry/index.ts';
 import {
   loadScenario,
@@ -9,7 +8,7 @@ import {
   type Prepared,
   type Scenario,
 } from '../scenario/index.ts';
-import { followSteps, readTrace, runScenario, stepsWithFaultTimes } from '../trace/index.ts';
+import { followPrepared, readTrace, runScenario, type RunObserver } from '../trace/index.ts';
 import { openStore, panelOf } from './viewer/index.ts';
 import { ProgramStory, Story, type FullStory, type Harm, type StoryLine } from './story/index.ts';
 
@@ -29,8 +28,8 @@ export function storyFor(scenario: Scenario): Story | ProgramStory {
 }
 
 /**
- * Null if the trace is damaged or too long, or if its scenario now produces a different run.
- * `harm`: what is known about a failure of `finally`.
+ * Null if the trace is damaged, if it is a very long pass, or if its scenario now produces a
+ * different run. `harm`: what is known about a failure of `finally`.
  */
 export function replayStory(
   bytes: Uint8Array,
@@ -38,37 +37,29 @@ export function replayStory(
   harm: Harm | null = null,
 ): FullStory | null {
   const { store } = openStore(bytes);
-  if (store === null || store.footer === null || store.count > MOST_EVENTS) return null;
+  if (store === null || store.footer === null) return null;
+  // A failure always gets its story.
+  if (store.footer.violation === null && store.count > MOST_EVENTS) return null;
   const { seed, scenario } = store.header;
   const loaded = loadScenario(scenario.text, { file: scenario.file, catalogue });
   if (!loaded.ok) return null;
-  const { protocol, slow_nodes: isSlow, schedule } = loaded.scenario;
   const prepared = prepare(loaded.scenario, { seed, catalogue });
   const story = storyFor(loaded.scenario);
-  const told = () => (isSlow === true ? withSlowNodes(story.finish()) : story.finish());
-  const recorded = store.footer.violation;
-  // Another version may word the same violation differently, or date it differently.
-  const isRecorded = (violation: Violation | null): boolean =>
-    violation !== null &&
-    violation.invariant === recorded?.invariant &&
-    (violation.event === recorded.event || violation.message === recorded.message);
-  const hasNoSchedule = schedule.length === 0 && store.header.order === 'untimed';
-  if (hasNoSchedule && (protocol !== PROGRAMS || isSlow === true)) {
-    const violation = follow(bytes, prepared, story);
-    const isSame = protocol === PROGRAMS || isRecorded(violation);
-    return violation !== null && isSame ? told() : null;
-  }
-  // The trace may come from a long run that was interrupted.
-  const maxEvents = Math.min(prepared.limits.maxEvents, store.count + 1);
-  const bounded = { ...prepared, limits: { ...prepared.limits, maxEvents } };
-  const { hash } = runScenario(bounded, { observers: [story] });
+  const isOwnRun = store.footer.violation === null && store.header.asPlayed !== true;
+  const isSame = isOwnRun
+    ? runAgain(prepared, store.count, story) === store.footer.hash
+    : follow(bytes, prepared, story);
+  if (!isSame) return null;
   if (story instanceof ProgramStory) story.seeFinally(harm);
-  if (hash === store.footer.hash) return told();
-  if (!hasNoSchedule) return null;
-  // Only the trace has the events of this run, as before a shrink.
-  const ofSteps = storyFor(loaded.scenario);
-  const violation = follow(bytes, prepare(loaded.scenario, { seed, catalogue }), ofSteps);
-  return isRecorded(violation) ? ofSteps.finish() : null;
+  return loaded.scenario.slow_nodes === true ? withSlowNodes(story.finish()) : story.finish();
+}
+
+/** Runs a passing scenario again, because its story tells the schedule. Returns the run's hash. */
+function runAgain(prepared: Prepared, events: number, story: RunObserver): string {
+  // The trace may come from a long run that was interrupted.
+  const maxEvents = Math.min(prepared.limits.maxEvents, events + 1);
+  const bounded = { ...prepared, limits: { ...prepared.limits, maxEvents } };
+  return runScenario(bounded, { observers: [story] }).hash;
 }
 
 /** It is part of the first line, so that the page, `explain` and JSON say it too. */
@@ -80,16 +71,17 @@ function withSlowNodes(story: FullStory): FullStory {
   return { ...story, moments: story.moments.map((line, i) => (i === 0 ? noted(line) : line)) };
 }
 
-/** For a run in any order that no schedule can express. */
-function follow(
-  bytes: Uint8Array,
-  prepared: Prepared,
-  story: Story | ProgramStory,
-): Violation | null {
-  const world = new World(prepared.world, timed, story);
-  story.begin(world);
-  followSteps(world, stepsWithFaultTimes(readTrace(bytes).trace?.events ?? []));
-  return world.violation ?? world.finish();
+/** Follows the trace's events, and returns whether they still give its run or its violation. */
+function follow(bytes: Uint8Array, prepared: Prepared, story: RunObserver): boolean {
+  const { trace } = readTrace(bytes);
+  if (!trace?.footer) return false;
+  const { world, hash } = followPrepared(trace, prepared, [story]);
+  if (hash === trace.footer.hash) return true;
+  const { violation } = world;
+  const recorded = trace.footer.violation;
+  if (violation === null || violation.invariant !== recorded?.invariant) return false;
+  // Another version may word the same violation differently, or date it differently.
+  return violation.event === recorded.event || violation.message === recorded.message;
 }
 
 /**

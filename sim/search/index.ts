@@ -5,7 +5,6 @@ export {
   forever,
   SearchContext,
   SHARED_SEED,
-  UnderSearch,
   untimedStrategy,
 } from './search-strategy.ts';
 export type { SearchStrategy, MakeWorld, Played, Runs, RunTimeline } from './search-strategy.ts';

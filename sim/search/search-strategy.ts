@@ -3,7 +3,7 @@
  * strategy is also called an arm, as in a multi-armed bandit.
  */
 import { Choices, finish, mix, mixString, run as runWorld, timed } from '../engine/index.ts';
-import { NotSimulatedError } from '../engine/index.ts';
+import { NotSimulatedError, UnderSearch } from '../engine/index.ts';
 import type { Director, RunResult, Strategy, Violation, World } from '../engine/index.ts';
 import { combine, decidersOf, hasRandomLiars, type TimedFault } from '../faults/index.ts';
 import { ScopedBounds } from './bounds.ts';
@@ -251,39 +251,7 @@ export function untimedStrategy(
   };
 }
 
-/** A director that reports pending faults until the search declares them over. */
-export class UnderSearch implements Director {
-  isOver = false;
-  private readonly inner: Director | null;
-
-  /** `inner` is the world's own director, which stays active. */
-  constructor(inner: Director | null) {
-    this.inner = inner;
-  }
-
-  get pending(): number {
-    return (this.inner?.pending ?? 0) + (this.isOver ? 0 : 1);
-  }
-
-  /** Combines the world's own director with a plan that knows when its faults are over. */
-  replacedBy(plan: Director): Director {
-    return this.inner === null ? plan : combine(this.inner, plan);
-  }
-
-  /** The world has begun already. */
-  begin(): void {}
-
-  afterEvent(world: World, actor: number): void {
-    this.inner?.afterEvent(world, actor);
-  }
-
-  hash(): number {
-    return mix(this.inner?.hash() ?? 0, this.isOver ? 1 : 0);
-  }
-
-  fork(): UnderSearch {
-    const copy = new UnderSearch(this.inner?.fork() ?? null);
-    copy.isOver = this.isOver;
-    return copy;
-  }
+/** Combines a world's own director with a plan that knows when its faults are over. */
+export function withPlan(own: Director | null, plan: Director): Director {
+  return own === null ? plan : combine(own, plan);
 }

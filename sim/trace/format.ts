@@ -4,7 +4,7 @@ import { finish, hex32, kindNames, mixString } from '../engine/index.ts';
 
 /**
  * Increases when a stored file would need another reader. Readers skip keys that they do not know,
- * so an addition that changes the run belongs in the scenario, or increases this number.
+ * so an older release may diverge on a trace that has a newer input of the run.
  */
 export const formatVersion = 2;
 
@@ -48,6 +48,13 @@ export const headerSchema = z.object({
   asksReceivers: z.literal(true).optional(),
   /** The nodes are classes, whose states are only what they observe. Traces up to 0.7.0 lack it. */
   hasOpaqueState: z.literal(true).optional(),
+  /** Its late events are marked. Traces up to version 0.11.0 lack it. */
+  marksLate: z.literal(true).optional(),
+  /**
+   * The run was recorded as a search has played it, so its scenario alone gives another run. No
+   * progress is required before the event that has `endsFaults`.
+   */
+  asPlayed: z.literal(true).optional(),
 });
 
 /** A node at one moment; `state` is null while it is down. */
@@ -166,6 +173,10 @@ export const eventSchema = z.object({
   content: hash32.optional(),
   /** How many older pending events had the same identity. */
   nth: z.int().min(1).optional(),
+  /** Time had passed without an event, so it happened at `at` although it was due earlier. */
+  late: z.literal(true).optional(),
+  /** From this event on, the search added no further faults; see `asPlayed`. */
+  endsFaults: z.literal(true).optional(),
   /** The event that created it. */
   cause: count.optional(),
   /** The previous event at the same actor. */

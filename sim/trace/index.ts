@@ -33,8 +33,10 @@ export { PAGED_FROM_BYTES, type ByteSource } from './file/read.ts';
 export { readFrame, readPaged, readTrace, type ReadResult } from './file/read.ts';
 export type { Sink } from './file/frames.ts';
 export { joinParts, TraceWriter, writeTrace } from './file/write.ts';
-export { countOlderTwins, findExact, findOldest, wantedOf } from './find.ts';
-export { followSteps, stepOf, stepsWithFaultTimes, type Followed, type Step } from './follow.ts';
+export { countOlderTwins, findOldest, wantedOf } from './find.ts';
+export { findSimilar, followAsPlayed, followSteps, reachEvent, reachStep } from './follow.ts';
+export { stepOf, stepsOf, withFaultsGoingOn, type Followed, type Step } from './follow.ts';
+export { beginLike, giveInputs, isAsPlayed } from './inputs.ts';
 export {
   eventSchema,
   footerSchema,

@@ -1,6 +1,6 @@
 /** An observer that records a run: every event, what it sent, and how states changed. */
 import { alongWords, assert, contentHash, EventKind } from '../engine/index.ts';
-import { contentWords, eventStem } from '../engine/index.ts';
+import { contentWords, eventStem, UnderSearch } from '../engine/index.ts';
 import { kindNames, type Completion, type EndReason } from '../engine/index.ts';
 import type { EventRecord, FaultAction, LogEvent, Note, Observer } from '../engine/index.ts';
 import type { PendingEvent, SendRecord, Strategy } from '../engine/index.ts';
@@ -79,6 +79,8 @@ export class Recorder implements Observer {
   private listening = true;
   private isLost = false;
   private olderTwins = 0;
+  /** The search that plays the run, until it has ended its faults. */
+  private search: UnderSearch | null = null;
   /** Describes the stream parts that are delivered with the current event. */
   private along = '';
   /** The kind of the current event, or -1 between events. */
@@ -103,6 +105,7 @@ export class Recorder implements Observer {
     this.listening = false;
     indexLinks(world);
     this.last = Array.from({ length: world.actors + 1 }, () => -1);
+    this.search = world.director instanceof UnderSearch ? world.director : null;
     const { file, text, engine, mutants } = this.about;
     const header: TraceHeader = {
       format: formatVersion,
@@ -118,6 +121,8 @@ export class Recorder implements Observer {
       states: this.extent.states ? undefined : false,
       ...(world.adversary?.signsByFields === false && { asksReceivers: true }),
       ...(world.protocol.hasOpaqueState === true && { hasOpaqueState: true }),
+      marksLate: true,
+      ...(this.search !== null && { asPlayed: true }),
     };
     const { sends, logs, draws } = this.parts;
     this.parts = noParts();
@@ -170,6 +175,8 @@ export class Recorder implements Observer {
     const { kind, actor, from, cause, payload } = event;
     const message = kind === EventKind.message ? this.messages.arrived(world, event) : null;
     const content = message?.hash ?? (payload === null ? undefined : contentHash(payload) >>> 0);
+    const endsFaults = this.search?.isOver === true;
+    if (endsFaults) this.search = null;
     // It is packed immediately, and undefined fields are omitted.
     const recorded: RecordedEvent = {
       index,
@@ -182,6 +189,8 @@ export class Recorder implements Observer {
       content,
       nth: this.olderTwins === 0 ? undefined : this.olderTwins,
       lost: this.isLost ? true : undefined,
+      late: world.isEventLate === true ? true : undefined,
+      endsFaults: endsFaults ? true : undefined,
       cause: cause < 0 ? undefined : cause,
       previous: this.previous(event),
       payload: message?.payload ?? payload ?? undefined,

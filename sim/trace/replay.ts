@@ -13,9 +13,10 @@ import type { SendRecord, Strategy, Violation } from '../engine/index.ts';
 import { describeDifferences, differences } from './difference.ts';
 import { Digest } from './digest.ts';
 import { ReplayStrategy } from './draws.ts';
-import { findExact } from './find.ts';
+import { reachEvent } from './follow.ts';
 import { labelOf, type Trace, type TracedNode, type TracedSend } from './format.ts';
 import type { TracedViolation, TraceEvent } from './format.ts';
+import { beginLike } from './inputs.ts';
 import { indexLinks } from './links.ts';
 import { stateHash } from './node-states.ts';
 import { own, same } from './own.ts';
@@ -61,7 +62,7 @@ export function replayTrace(trace: Trace, makeWorld: MakeWorld): ReplayReport {
   const watch = new Watch();
   const strategy = new ReplayStrategy(trace.header.order);
   strategy.load(trace.start.draws);
-  const world = makeWorld(strategy, watch);
+  const world = beginLike(trace.header, makeWorld(strategy, watch));
   indexLinks(world);
   const divergence = follow(trace, world, strategy, watch);
   return {
@@ -155,9 +156,6 @@ function follow(
   return compareStates(stateAt(trace, last), world, unchecked, last) ?? compareEnd(trace, world);
 }
 
-/** Detects a `hold` step. It may let time pass without an event in the trace. */
-const HOLD = /[-[,]\s*['"]?hold\s/;
-
 function perform(
   from: number,
   to: number,
@@ -167,11 +165,10 @@ function perform(
   strategy: ReplayStrategy,
   watch: Watch,
 ): Divergence | null {
-  const mayBeLate = HOLD.test(trace.header.scenario.text);
   // A slice would decode all events of a long trace at once.
   for (let index = from; index < to; index++) {
     const event = trace.events[index] as TraceEvent;
-    const found = step(event, world, strategy, mayBeLate);
+    const found = step(event, trace, world, strategy);
     if (found !== null) return found;
     rollEvent(rolling, event);
     if (rolling.value !== watch.value) return compareEvent(event, trace, world, watch);
@@ -182,9 +179,9 @@ function perform(
 /** Performs the trace's next event, if that is possible. */
 function step(
   event: TraceEvent,
+  { header }: Trace,
   world: World,
   strategy: ReplayStrategy,
-  mayBeLate: boolean,
 ): Divergence | null {
   const expected = labelOf(event);
   if (world.violation !== null) {
@@ -192,22 +189,15 @@ function step(
     const text = `the run ends with ${invariant} violated (${message})`;
     return differs(event.index, `${text}, the trace continues with ${expected}`, expected);
   }
-  // Also clears away stale timers, as the run did.
-  const next = world.next();
   strategy.load(event.draws);
-  let pending = findExact(world, event);
-  if (pending === null && event.kind === 'fault') {
-    // A schedule or a search injected it, so the scenario does not schedule it.
-    const at = Math.max(world.now, event.at);
-    pending = world.scheduleFault(at, event.payload as FaultAction);
-  }
+  const pending = reachEvent(world, event, header);
   if (pending === null) {
+    const next = world.next();
     const actual = next === null ? null : eventLabel(world, next);
     const instead = actual === null ? 'nothing is pending' : `next would be ${actual}`;
     const message = `the trace has ${expected}, which cannot happen here; ${instead}`;
     return differs(event.index, message, expected, actual);
   }
-  if (mayBeLate) world.now = Math.max(world.now, event.at);
   world.perform(pending);
   return null;
 }

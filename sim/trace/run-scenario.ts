@@ -7,8 +7,10 @@ import type { Strategy, Violation, WorldView } from '../engine/index.ts';
 import type { Prepared } from '../scenario/index.ts';
 import { Digest } from './digest.ts';
 import { ReplayStrategy } from './draws.ts';
-import { followSteps, stepOf, type Followed } from './follow.ts';
+import { followAsPlayed, stepsOf, type Followed } from './follow.ts';
 import type { StoryData, Trace, Verdict } from './format.ts';
+import { beginLike } from './inputs.ts';
+import { indexLinks } from './links.ts';
 import { Recorder, verdictsOf, type About, type Extent } from './recorder.ts';
 import { endLike, replayTrace, type ReplayReport } from './replay.ts';
 import type { Sink } from './file/frames.ts';
@@ -130,14 +132,20 @@ export interface FollowedRun {
  * Lenient replay: follows the names of a trace's events as far as they exist in this world, and
  * ends as the trace does.
  */
-export function followPrepared(trace: Trace, prepared: Prepared): FollowedRun {
+export function followPrepared(
+  trace: Trace,
+  prepared: Prepared,
+  observers: readonly RunObserver[] = [],
+): FollowedRun {
   const { header, start, events } = trace;
   const digest = new Digest();
   const strategy = new ReplayStrategy(header.order);
   // A draw's key is unique within the run, so all draws can be loaded at once.
   strategy.load([...(start.draws ?? []), ...events.flatMap(({ draws }) => draws ?? [])]);
-  const world = new World(recorded(trace, prepared), strategy, digest);
-  const followed = followSteps(world, events.map(stepOf));
+  const world = new World(recorded(trace, prepared), strategy, everyone([digest, ...observers]));
+  indexLinks(beginLike(header, world));
+  for (const observer of observers) observer.begin?.(world);
+  const followed = followAsPlayed(world, stepsOf(trace));
   const isOver = world.violation === null;
   endLike(trace, world);
   return { world, followed, hash: digest.value, atEnd: isOver && world.violation !== null };

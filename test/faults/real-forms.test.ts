@@ -7,7 +7,7 @@ import { catalogue } from '../../sim/load/registry/index.ts';
 import { openAsWritten, subject } from '../../sim/load/run/index.ts';
 import { withoutDrawnFaults } from '../../sim/pipeline/find/fault-model.ts';
 import { openTrace } from '../../sim/pipeline/shrink/from-trace.ts';
-import { recordWholeRun, withTimeline } from '../../sim/pipeline/save/record.ts';
+import { recordWholeRun, withTimeline } from '../../sim/pipeline/save/as-scenario.ts';
 import { tuned } from '../../sim/pipeline/find/tuning.ts';
 import { drawnTimeline } from '../../sim/scenario/index.ts';
 import { Rng } from '../../sim/search/rng.ts';

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { timed, World } from '../../sim/engine/index.ts';
 import { shrinkRequestOf } from '../../sim/pipeline/index.ts';
-import { recordRun } from '../../sim/pipeline/save/record.ts';
+import { recordFailure } from '../../sim/pipeline/save/record.ts';
 import { begin } from '../../sim/pipeline/save/event-labels.ts';
 import { subject } from '../../sim/load/run/subject.ts';
 import { scheduleOf } from '../../sim/search/shrink/index.ts';
@@ -33,9 +33,10 @@ test('a request that names a node which the smaller cluster lacks is no reason t
   const plain = subject(cluster(4));
   const caught = { subject: plain, seed: '1', steps, violation, atEnd: false };
   const { variant } = shrinkRequestOf(caught);
-  expect(recordRun(plain, { steps, violation, variant }, '1')?.hasSchedule).toBe(true);
+  expect(recordFailure({ failure: caught, shrunk: null })?.hasSchedule).toBe(true);
   // In words of three servers there is no n4 to be removed.
-  const smaller = recordRun(plain, { steps, violation, variant: { ...variant, nodes: 3 } }, '1');
+  const ofThree = { ...caught, variant: { ...variant, nodes: 3 } };
+  const smaller = recordFailure({ failure: ofThree, shrunk: null });
   expect(smaller?.hasSchedule).toBe(false);
 });
 

@@ -1,7 +1,7 @@
 /** Makes regression traces: finds violations of each mutant, shrinks them, keeps the shortest. */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { failureOf, searchOf, shrinkRequestOf, type Failure } from '../../sim/pipeline/index.ts';
-import { recordRun, type Recording } from '../../sim/pipeline/save/record.ts';
+import { recordAsScenario, type Recording } from '../../sim/pipeline/save/as-scenario.ts';
 import { begin } from '../../sim/pipeline/save/event-labels.ts';
 import { subjectOf } from '../../sim/load/run/subject.ts';
 import { editScenario } from '../../sim/scenario/index.ts';
@@ -45,8 +45,8 @@ function make(one: Case, args: readonly string[]): void {
     if (shrunk === null) continue;
     lengths.push(shrunk.steps.length);
     if (best !== null && shrunk.steps.length >= best.shrunk.steps.length) continue;
-    const kept = recordRun(caught.subject, shrunk, caught.seed);
-    if (kept?.hasSchedule === true) best = { shrunk, kept };
+    const kept = recordAsScenario({ failure: caught, shrunk });
+    if (kept !== null) best = { shrunk, kept };
   }
   const path = `${folderOf(protocol)}/${id}.msgpack`;
   const known = existsSync(path) && !anew ? readTrace(readFileSync(path)).trace : null;

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { openPrograms, testPrograms } from '../../sim/frontends/simulate/simulated.ts';
 import { changed } from '../../sim/load/run/index.ts';
 import { failureOf } from '../../sim/pipeline/failure.ts';
-import { withTimeline } from '../../sim/pipeline/save/record.ts';
+import { withTimeline } from '../../sim/pipeline/save/as-scenario.ts';
 import type { Programs } from '../../sim/programs/cluster/index.ts';
 import { setting } from '../../sim/scenario/index.ts';
 import type { Found, RunTimeline } from '../../sim/search/index.ts';

@@ -142,7 +142,7 @@ export const layers: readonly Layer[] = [
   {
     folder: 'sim/trace',
     may: ['type sim/scenario', ...sim('history values engine')],
-    packages: ['@msgpack/msgpack', 'immer', 'zod'],
+    packages: ['@msgpack/msgpack', 'immer', 'yaml', 'zod'],
   },
   {
     folder: 'sim/load/registry',
@@ -190,6 +190,7 @@ export const layers: readonly Layer[] = [
     folder: 'sim/report/viewer',
     may: [
       ...sim('run registry compiled scenario search shrink story faults trace engine package io'),
+      ...sim('values'),
       'protocols',
       'invariants',
     ],

@@ -110,7 +110,7 @@ export function factsText({ shrunk, failures, job, warnings }: Finding): string 
   const { shape, before, events, isMinimal, kept } = shrunk;
   const from = before === events ? '' : `${number(before)} → `;
   const length = `${from}${many(events, 'event')}${isMinimal ? '' : ', not minimal'}`;
-  const lack = kept === null ? ['no trace: this run cannot be written as a scenario'] : [];
+  const lack = kept === null ? ['no trace, which is a bug of Schism'] : [];
   return [shape, length, `strategy: ${job.arm}`, seen, ...lack].join(' · ');
 }
 

@@ -87,7 +87,7 @@ async function refreshed(trace: Trace, signal: AbortSignal): Promise<Refreshed> 
   if (kept === null)
     return {
       outcome: 'lost',
-      text: `no scenario reproduces the violation of ${invariant}`,
+      text: `the violation of ${invariant} could not be recorded, which is a bug of Schism`,
       files: null,
     };
   const text = `${invariant}, ${trace.events.length} → ${kept.trace.events.length} events`;

@@ -163,7 +163,7 @@ const shrunk = z.object({
     .array(z.custom<RareNeed>((need) => typeof need === 'object'))
     .readonly()
     .optional(),
-  /** Null if no scenario reproduces the shrunk run. */
+  /** Null if the shrunk run could not be recorded. */
   kept: kept.nullable(),
 });
 

@@ -6,7 +6,7 @@ import {
   begin,
   HarmSearch,
   Notes,
-  recordFound,
+  recordFailure,
   searchFor,
   searchOf,
   shrinkWarningNow,
@@ -119,7 +119,7 @@ export class SeededRuns {
     assertListed(violation, world.config, context.scope.checksProgress);
     const record = (changed: Subject): Recording | null => {
       const failure = this.play(changed, strategy, runSeed, new Evidence(evidence.source)).caught();
-      return failure && recordFound(shrinkWarningNow(failure));
+      return failure && recordFailure(shrinkWarningNow(failure));
     };
     evidence.addRun({ subject: untuned, seed: String(runSeed), record }, world);
     evidence.tally.searched = (evidence.tally.searched ?? 0) + 1;

@@ -9,7 +9,7 @@ import { formatDuration } from '../../support/values/index.ts';
 import type { ScenarioRun } from '../../trace/index.ts';
 import { withEndedChecks } from '../failure.ts';
 import { drive } from '../interruptible.ts';
-import { sameEndOfFaults, withTimeline } from '../save/record.ts';
+import { sameEndOfFaults, withTimeline } from '../save/as-scenario.ts';
 import { withTimelineApart } from '../shrink/from-trace.ts';
 import { TimelinePlayer } from './timeline-player.ts';
 import { withUsualRun } from './usual-run.ts';

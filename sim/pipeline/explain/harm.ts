@@ -21,7 +21,7 @@ import type { ProtocolEntry } from '../../scenario/index.ts';
 import type { Shrunk } from '../../search/shrink/index.ts';
 import type { Failure } from '../failure.ts';
 import { giveMoreTime } from './more-time.ts';
-import { withTimeline } from '../save/record.ts';
+import { withTimeline } from '../save/as-scenario.ts';
 
 export interface FinallyExamined {
   readonly harm: Harm | null;

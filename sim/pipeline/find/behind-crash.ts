@@ -4,7 +4,7 @@ import { tryChanged, type Subject } from '../../load/run/index.ts';
 import { setting } from '../../scenario/index.ts';
 import { runScenario } from '../../trace/index.ts';
 import type { Failure } from '../failure.ts';
-import { withTimeline } from '../save/record.ts';
+import { withTimeline } from '../save/as-scenario.ts';
 
 function withKnown(subject: Subject, known: readonly KnownFailure[]): Subject | null {
   return tryChanged(subject, setting({ known }));

@@ -6,9 +6,9 @@ import { tryChanged, type Subject } from '../../load/run/index.ts';
 import { nodeKindOf, removing, setting } from '../../scenario/index.ts';
 import { hideSecrets, matchesHidden } from '../../support/io/index.ts';
 import { formatDuration } from '../../support/values/index.ts';
-import { stepOf, type Trace, type TraceEvent } from '../../trace/index.ts';
+import { isAsPlayed, stepOf, type Trace, type TraceEvent } from '../../trace/index.ts';
 import { violationOf, withTimelineApart } from '../shrink/from-trace.ts';
-import { withTimeline } from '../save/record.ts';
+import { withTimeline } from '../save/as-scenario.ts';
 import { withNamedByzantineNodes } from '../shrink/variants.ts';
 import { anchorsIn, type Anchor } from './anchors.ts';
 import { courseOf, type Course } from './course.ts';
@@ -63,7 +63,7 @@ export function isSameFailure(
 export function knownIn(trace: Trace, written: Subject): Regression | null {
   const violation = violationOf(trace);
   if (violation === null) return null;
-  const { seed, order } = trace.header;
+  const { seed } = trace.header;
   const names = publicNames(written, violation.invariant);
   const predatesFineClocks =
     nodeKindOf(written).runsPrograms === true && trace.footer?.fineClocks !== true;
@@ -78,7 +78,7 @@ export function knownIn(trace: Trace, written: Subject): Regression | null {
     ...(predatesFineClocks && { predatesFineClocks }),
   };
   const { schedule, after_schedule: after } = written.scenario;
-  if (order === 'untimed' && (schedule.length === 0 || after === 'continue')) {
+  if (isAsPlayed(trace.header, schedule.length > 0 && after !== 'continue')) {
     const scheduled = tryChanged(written, [
       ...withNamedByzantineNodes(written.scenario),
       ...removing('faults', 'random_faults', 'lesson'),

@@ -4,10 +4,10 @@
  */
 import { byAge, EventKind, eventIdentity, eventStem, findPending } from '../../engine/index.ts';
 import { endingIn, isEventual, mayHappen, overdueBefore, takeSteps } from '../../engine/index.ts';
-import type { PendingEvent, PrefixStep, World } from '../../engine/index.ts';
+import { UnderSearch, type PendingEvent, type PrefixStep, type World } from '../../engine/index.ts';
 import { commandsFor, isMemberCheck, isProbe, lastEventOfCheck } from '../../faults/index.ts';
 import { scriptSteps, type Prepared } from '../../scenario/index.ts';
-import { Rng, UnderSearch } from '../../search/index.ts';
+import { Rng } from '../../search/index.ts';
 import type { Failure } from '../failure.ts';
 import { limitsLateness } from '../shrink/punctual.ts';
 import type { Work } from '../shrink/play.ts';

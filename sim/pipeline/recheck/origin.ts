@@ -2,7 +2,7 @@
 import { subjectOf, tryChanged, type Subject } from '../../load/run/index.ts';
 import { withSearch, type Trace } from '../../trace/index.ts';
 import { withoutDrawnFaults } from '../find/fault-model.ts';
-import type { Recording } from '../save/record.ts';
+import type { Recording } from '../save/as-scenario.ts';
 import type { ShrunkFailure } from '../shrink/minimize.ts';
 import { asEdits, changesBetween, isChangeable, OF_RUN, valueAt, withNodes } from './changes.ts';
 import type { Changes } from './changes.ts';

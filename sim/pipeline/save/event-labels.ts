@@ -4,7 +4,7 @@ import type { PendingEvent, PrefixFailure, Strategy, WorldConfig } from '../../e
 import { withTimeline } from '../../faults/index.ts';
 import { directorOf, type Prepared } from '../../scenario/index.ts';
 import { StepNotes, type RunTimeline } from '../../search/index.ts';
-import type { Step } from '../../trace/index.ts';
+import { withFaultsGoingOn, type Step } from '../../trace/index.ts';
 import type { Subject } from '../../load/run/index.ts';
 
 export interface RecordedRun {
@@ -80,8 +80,9 @@ export function begin(
   notes.watch(world);
   const failure = runPrefix(world, prefix);
   world.observer = null;
-  const { steps, labels } = notes;
-  return { world, failure, steps, labels };
+  // Unless the run has ended, a search may add its faults after the schedule.
+  const steps = world.violation === null ? notes.steps.map(withFaultsGoingOn) : notes.steps;
+  return { world, failure, steps, labels: notes.labels };
 }
 
 /** Unless a search looks for `shows`, its runs need not build the text of notes. */

@@ -2,13 +2,11 @@
 import { aside } from '../../engine/index.ts';
 import { replayStory } from '../../report/index.ts';
 import type { StoryData } from '../../report/story/index.ts';
-import { recordSteps } from '../../search/shrink/index.ts';
 import { maskedValue, UsageError } from '../../support/io/index.ts';
-import { packageVersion } from '../../support/package/index.ts';
-import { readTrace, withStory } from '../../trace/index.ts';
+import { withStory } from '../../trace/index.ts';
 import type { Failure } from '../failure.ts';
-import type { ShrunkFailure } from '../shrink/minimize.ts';
-import { recordFailure, type Recording } from './record.ts';
+import { recordAsPlayed } from './as-played.ts';
+import { recordFailure } from './record.ts';
 import type { Place } from './place.ts';
 import { saveTrace } from './trace-files.ts';
 
@@ -20,8 +18,11 @@ export interface FoundTrace {
 
 /** Writes the trace, which `save` later replaces. Null if that fails. */
 export function saveFound(failure: Failure, place: Place): FoundTrace | null {
-  const bytes = traceOf(failure);
-  return bytes === undefined ? null : tryToSave(bytes, place);
+  const run = { failure, shrunk: null };
+  // To play the steps takes fewer runs than to write them as a schedule.
+  const played = failure.timeline === undefined ? aside(() => recordAsPlayed(run)) : null;
+  const kept = played ?? recordFailure(run);
+  return kept && tryToSave(kept.bytes, place);
 }
 
 function tryToSave(bytes: Uint8Array, place: Place): FoundTrace | null {
@@ -39,27 +40,4 @@ export function addStory(failure: Failure, { place, bytes }: FoundTrace): StoryD
   const story = aside(() => replayStory(bytes, failure.subject.catalogue));
   if (story !== null) tryToSave(withStory(bytes, maskedValue(story)), place);
   return story;
-}
-
-/** Records a run, shrunk or not. Its scenario repeats it, if a scenario can. */
-export function recordFound(run: ShrunkFailure): Recording | null {
-  const { failure } = run;
-  const scheduled = recordFailure(run);
-  const bytes = scheduled === null ? traceOfSteps(failure) : undefined;
-  const trace = bytes && readTrace(bytes).trace;
-  return trace ? { text: failure.subject.text, hasSchedule: false, bytes, trace } : scheduled;
-}
-
-function traceOf(failure: Failure): Uint8Array | undefined {
-  // The steps take one run, and writing them as a schedule takes several.
-  return traceOfSteps(failure) ?? recordFailure({ failure, shrunk: null })?.bytes;
-}
-
-function traceOfSteps(failure: Failure): Uint8Array | undefined {
-  const { subject, seed, steps, timeline, violation } = failure;
-  if (timeline !== undefined) return undefined;
-  const { file, text, scenario } = subject;
-  const about = { engine: packageVersion(), file, text, mutants: scenario.mutants };
-  const recorded = aside(() => recordSteps(subject.prepare(seed).world, steps, about));
-  return recorded?.world.violation?.invariant === violation.invariant ? recorded.bytes : undefined;
 }

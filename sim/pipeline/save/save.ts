@@ -50,7 +50,8 @@ import type { FinallyExamined } from '../explain/harm.ts';
 import { passesWithMoreTime } from '../explain/more-time.ts';
 import type { ShrunkFailure } from '../shrink/minimize.ts';
 import { originOf, withOrigin, type Origin, type TracedFailure } from '../recheck/origin.ts';
-import { recordFailure, recordRun, withTimeline, type Recording } from './record.ts';
+import { withTimeline, type Recording } from './as-scenario.ts';
+import { recordFailure } from './record.ts';
 import { machineNeeds } from '../shrink/machine.ts';
 import type { Target } from '../target.ts';
 import { tunedOptionsIn } from '../find/tuning.ts';
@@ -241,11 +242,7 @@ function toldOf(
 ): Pick<SavedFailure, 'told'> {
   if (anyOrder === undefined) return {};
   const { failure, shrunk } = anyOrder;
-  const kept = withOrigin(
-    aside(() => recordRun(failure.subject, shrunk, failure.seed)),
-    origin,
-    failure.subject,
-  );
+  const kept = withOrigin(recordFailure(anyOrder), origin, failure.subject);
   const story = storyOf(kept, failure.subject, expecting);
   const { storyData } = story;
   const violation = kept?.trace.footer?.violation as Violation | undefined;

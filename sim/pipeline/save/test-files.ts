@@ -9,7 +9,7 @@ import type { Test } from '../test.ts';
 import type { Verdict } from '../verdict/verdict.ts';
 import { withLog } from './inconclusive-log.ts';
 import { beside, namedFile, type Place } from './place.ts';
-import { recordFound } from './save-found.ts';
+import { recordFailure } from './record.ts';
 import { save, throwWithTrace, type SavedFailure } from './save.ts';
 import { saveWarning, warningIdsOf, warningInSearch, withWarningRuns } from './warning-runs.ts';
 import type { WarningRun } from './warning-runs.ts';
@@ -67,7 +67,7 @@ export async function withEvidence(
     );
     const place = test.placeOf(run);
     const failure = await standalone(shortest.failure, place, test);
-    const kept = recordFound({ ...shortest, failure });
+    const kept = recordFailure({ ...shortest, failure });
     saved.set(id, saveWarning(kept, failure.subject, { place, style: test.style }));
   }
   return withWarningRuns(verdict, (id) => saved.get(id) ?? null);

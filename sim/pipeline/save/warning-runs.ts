@@ -23,7 +23,7 @@ import { printable } from '../../support/values/index.ts';
 import { textHash } from '../../trace/index.ts';
 import { failureOf, type Failure } from '../failure.ts';
 import { violationOf } from '../shrink/from-trace.ts';
-import { recordWholeRun, type Recording } from './record.ts';
+import { recordWholeRun, type Recording } from './as-scenario.ts';
 import { beside, type Place } from './place.ts';
 import { artifactsOf, writeArtifacts } from './save.ts';
 import { repeatRun } from '../find/search.ts';

@@ -9,7 +9,7 @@ import type { Subject } from '../../load/run/index.ts';
 import { drawnTimeline } from '../../scenario/index.ts';
 import type { Trace } from '../../trace/index.ts';
 import { withoutDrawnFaults } from '../find/fault-model.ts';
-import { withTimeline } from '../save/record.ts';
+import { withTimeline } from '../save/as-scenario.ts';
 
 const WITH_CLUSTER_FORMS = new Set(['partition', 'one-way', 'crash', 'kill', 'pause']);
 

@@ -14,7 +14,7 @@ import {
   PROGRAMS,
   removing,
 } from '../../scenario/index.ts';
-import { stepOf, stepsWithFaultTimes, type Trace } from '../../trace/index.ts';
+import { stepsOf, type Trace } from '../../trace/index.ts';
 import { goingPast, onDemandWarningsIn } from '../find/early-warnings.ts';
 import { withRecordedDraws } from './earlier-draws.ts';
 import { withEarlier, withTimingOf } from '../earlier-machine.ts';
@@ -89,11 +89,10 @@ export async function failureIn(trace: Trace): Promise<Failure | null> {
   if (violation === null) return null;
   const subject = pastUnrecorded(await openTrace(trace), trace);
   const atEnd = events.at(-1)?.violation === undefined;
-  // Before a shrink, only the trace says when the search has injected its faults.
-  const hasNoSchedule = header.order === 'untimed' && subject.scenario.schedule.length === 0;
-  const steps = hasNoSchedule ? stepsWithFaultTimes(events) : events.map(stepOf);
-  const { seed } = header;
-  return { seed, steps, violation, atEnd, ...withTimelineApart(withUsualRun(subject), seed) };
+  const { seed, asPlayed } = header;
+  const usual = withUsualRun(subject);
+  const shrunkBy = asPlayed === true ? { subject: usual } : withTimelineApart(usual, seed);
+  return { seed, steps: stepsOf(trace), violation, atEnd, ...shrunkBy };
 }
 
 /** The release that recorded a Raft's run may have lacked an early warning that it violates. */

@@ -1,11 +1,10 @@
 /** Liveness failures in one form: "these steps, then time passes without faults". */
-import { timed, World, type FaultAction } from '../../engine/index.ts';
+import { timed, UnderSearch, World, type FaultAction } from '../../engine/index.ts';
 import { familyOf, PROBE_US, PROBES, PROGRESS, type Fault } from '../../faults/index.ts';
 import { isMemberCheck } from '../../faults/index.ts';
 import { tryChanged, type Subject } from '../../load/run/index.ts';
 import { chosenIds } from '../../scenario/index.ts';
 import { hasRandomByzantineFaults, removing, setting, type Edit } from '../../scenario/index.ts';
-import { UnderSearch } from '../../search/index.ts';
 import { isSameKind, resolvedFault } from '../../search/shrink/index.ts';
 import { followSteps, type Step } from '../../trace/index.ts';
 import { shrinkRequestOf, type Failure } from '../failure.ts';

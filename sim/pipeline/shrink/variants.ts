@@ -1,17 +1,18 @@
 /** Simplified variants of a subject: fewer nodes and clients, fewer link faults, faster disks. */
 import {
   timed,
+  UnderSearch,
   World,
   type Observer,
   type Violation,
   type WorldConfig,
 } from '../../engine/index.ts';
-import { StepNotes, UnderSearch } from '../../search/index.ts';
+import { StepNotes } from '../../search/index.ts';
 import { impliedSections, liarsIn, mayLie, removing, setting } from '../../scenario/index.ts';
 import type { Edit, Prepared, Scenario } from '../../scenario/index.ts';
 import type { WrittenStep } from '../../faults/index.ts';
 import { shrunkEdits, type Variant } from '../../search/shrink/index.ts';
-import type { Step } from '../../trace/index.ts';
+import { withFaultsGoingOn, type Step } from '../../trace/index.ts';
 import { perSubject, tryChanged, type Subject } from '../../load/run/index.ts';
 
 /** What a variant's scenario expects: this violation, or nothing. */
@@ -121,5 +122,5 @@ export function startupOf(subject: Subject, seed: string): readonly Step[] {
   const [world, notes] = [new World(config, timed), new StepNotes()];
   notes.watch(world);
   entry.awaitReady?.(world);
-  return notes.steps;
+  return notes.steps.map(withFaultsGoingOn);
 }

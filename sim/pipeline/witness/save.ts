@@ -12,7 +12,7 @@ import type { Style } from '../../support/io/index.ts';
 import type { Failure } from '../failure.ts';
 import { tunedOptionsIn } from '../find/tuning.ts';
 import { beside, type Place } from '../save/place.ts';
-import { recordWholeRun } from '../save/record.ts';
+import { recordWholeRun } from '../save/as-scenario.ts';
 import { writeArtifacts } from '../save/save.ts';
 import { doubtsAtGoal, goalsOf } from './goals.ts';
 import { shrinkWitness } from './shrink.ts';

@@ -2,17 +2,16 @@
  * Shrinks a run that has reached a goal, and writes it as a scenario. The premise stays: the
  * schedule, `initial` and the number of nodes.
  */
-import { aside, isEventual, setAside, type World } from '../../engine/index.ts';
+import { aside, isEventual, setAside, UnderSearch, type World } from '../../engine/index.ts';
 import { isSometimesRule, SHOWS } from '../../evidence/index.ts';
 import type { WrittenStep } from '../../faults/index.ts';
 import { draftOf, tryChanged, type Subject } from '../../load/run/index.ts';
 import { removing, setting, type Edit } from '../../scenario/index.ts';
-import { UnderSearch } from '../../search/index.ts';
 import { scheduleOf, type MakeWorld, type Variant } from '../../search/shrink/index.ts';
 import { runScenario, type Step } from '../../trace/index.ts';
 import { shrinkRequestOf, type Failure } from '../failure.ts';
 import { begin } from '../save/event-labels.ts';
-import { withTimeline } from '../save/record.ts';
+import { withTimeline } from '../save/as-scenario.ts';
 import { minimize } from '../shrink/minimize.ts';
 import { limitsLateness, withinAssumptions } from '../shrink/punctual.ts';
 import { shrinkUntil } from '../shrink/threads.ts';

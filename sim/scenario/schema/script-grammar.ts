@@ -27,7 +27,7 @@ export type ScriptStep =
   | { readonly type: 'fault'; readonly fault: ReleasedFault };
 
 const EVENT_VERBS = ['deliver', 'fire', 'hold', 'drop', 'duplicate'] as const;
-const VERBS = [
+export const VERBS: readonly string[] = [
   ...EVENT_VERBS,
   ...verbKinds,
   'partition',

@@ -50,6 +50,8 @@ export interface Move {
   readonly done: FaultAction | null;
   /** For a fault: its earliest virtual time, in microseconds. 0 means immediately. */
   readonly at: number;
+  /** Time passes until this moment before the move. 0: no time passes. */
+  readonly notBefore: number;
 }
 
 /** Describes a pending event as a move, before it happens. */
@@ -73,16 +75,18 @@ export function moveOf(world: World, event: PendingEvent): Move {
     isIdle: false,
     done: null,
     at: 0,
+    notBefore: 0,
   };
 }
 
 /** The move as a step that `followSteps` understands. */
-export function stepOfMove({ identity, kind, nth, payload, at }: Move): Step {
+export function stepOfMove({ identity, kind, nth, payload, at, notBefore }: Move): Step {
   return {
     identity,
     ...(nth === 0 ? {} : { nth }),
     ...(kind === EventKind.fault ? { fault: payload as FaultAction } : {}),
     ...(at === 0 ? {} : { at }),
+    ...(notBefore === 0 ? {} : { notBefore }),
   };
 }
 

@@ -1,6 +1,7 @@
 /** Performs a move of the accepted run and annotates it for the passes. */
 import { assert, EventKind, hashPlain, type Answer, type FaultAction } from '../../engine/index.ts';
 import type { PendingEvent, Plain, Request, World } from '../../engine/index.ts';
+import { giveInputs } from '../../trace/index.ts';
 import { findMove, moveOf, type Move } from './move.ts';
 
 /** What a node's state shows to the invariants. */
@@ -12,6 +13,7 @@ const ROUTINE: readonly EventKind[] = [EventKind.message, EventKind.timer, Event
 export function performNoted(world: World, move: Move, shownBy?: ShownBy): Move {
   const event = findMove(world, move);
   assert(event !== null, 'a run that was performed can be performed again');
+  giveInputs(world, move);
   const operation = operationOf(world, event);
   let done: FaultAction | null = null;
   world.observer = {
@@ -21,7 +23,8 @@ export function performNoted(world: World, move: Move, shownBy?: ShownBy): Move 
     },
   };
   const sinceCause = world.counters.events - event.cause;
-  const noted = { ...moveOf(world, event), operation, sinceCause, at: move.at };
+  const { at, notBefore } = move;
+  const noted = { ...moveOf(world, event), operation, sinceCause, at, notBefore };
   const { actor, kind } = event;
   const shown = () => {
     const state = world.nodes[actor]?.state;

@@ -10,7 +10,7 @@ import {
 } from '../../engine/index.ts';
 import type { PendingEvent, Request, World } from '../../engine/index.ts';
 import { writeFault, type Fault, type RequestFault, type WrittenStep } from '../../faults/index.ts';
-import { findOldest, wantedOf, type Step } from '../../trace/index.ts';
+import { findOldest, giveInputs, wantedOf, type Step } from '../../trace/index.ts';
 import { formatDuration } from '../../support/values/index.ts';
 
 /**
@@ -27,7 +27,9 @@ export function scheduleOf(
   for (const step of steps) {
     if (world.violation !== null) break;
     world.next();
-    const { fault, identity, nth } = step;
+    const { fault, identity, nth, notBefore = 0 } = step;
+    if (notBefore > world.now) written.push(`skip ${formatDuration(notBefore - world.now)}`);
+    giveInputs(world, { notBefore });
     const wanted = wantedOf(world, identity);
     const event = wanted === null ? null : findOldest(world, wanted, nth);
     if (fault !== undefined) {

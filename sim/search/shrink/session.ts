@@ -5,6 +5,7 @@
 import { aside, EventKind, takeSteps } from '../../engine/index.ts';
 import { programWorkOf, workOf } from '../../engine/index.ts';
 import type { FaultAction, Violation, World } from '../../engine/index.ts';
+import { giveInputs } from '../../trace/index.ts';
 import { byCause, type Find } from './causes.ts';
 import { findMove, handshakeFor, isExactly, moveOf, type Move } from './move.ts';
 import { performNoted, type ShownBy } from './note.ts';
@@ -225,7 +226,9 @@ export class Session {
       if (event === null) return true;
       // A move that is kept must find the same one of several equal events again.
       const isSame = found && isExactly(world, event, move) && (isFault || find === findMove);
-      performed.push(isSame ? move : moveOf(world, event));
+      const done = isSame ? move : moveOf(world, event);
+      performed.push(done);
+      giveInputs(world, done);
       if (world.perform(event) !== null) return false;
       if (performed.length % SWEEP === 0) world.schedule.sweep();
       return world.schedule.size <= this.options.mostPending + BACKLOG;

@@ -174,8 +174,9 @@ function follow({ makeWorld, variant, steps }: ShrinkRequest) {
   const moves: Move[] = [];
   const beforeEvent = (event: PendingEvent) => {
     if (world === null) return;
-    const move = moveOf(world, event);
-    moves.push(event.kind === EventKind.fault ? { ...move, at: event.at } : move);
+    const at = event.kind === EventKind.fault ? event.at : 0;
+    const notBefore = world.isEventLate === true ? world.now : 0;
+    moves.push({ ...moveOf(world, event), at, notBefore });
     mostPending = Math.max(mostPending, world.schedule.size);
   };
   const onFault = (done: FaultAction) => {

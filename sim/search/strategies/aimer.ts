@@ -1,10 +1,10 @@
 /** What `aimed` and `paced` share: a timed run that decides on its faults between its events. */
-import { EventKind, mixString, payloadType } from '../../engine/index.ts';
+import { EventKind, mixString, payloadType, UnderSearch } from '../../engine/index.ts';
 import type { AnyMessage, PendingEvent, World } from '../../engine/index.ts';
 import { endsProcess, entriesAt, pick, programOf } from '../../faults/index.ts';
 import { scheduleTimed, Timeline, withOneLoss } from '../../faults/index.ts';
 import type { Draw, FaultDraft, Topology } from '../../faults/index.ts';
-import { UnderSearch, type Played } from '../search-strategy.ts';
+import { withPlan, type Played } from '../search-strategy.ts';
 import { faultWindowUs, type Setting } from './setting.ts';
 import { inOrder, runUntil, takeSlice, type TimedRun } from './timed.ts';
 
@@ -65,7 +65,7 @@ export abstract class Aimer {
       const rest = new Timeline([]);
       rest.begin(world);
       if (world.nodes.some(({ isDestroyed }) => isDestroyed)) rest.afterEvent(world, -1);
-      world.director = new UnderSearch(own).replacedBy(rest);
+      world.director = withPlan(own, rest);
     }
     yield* runUntil(world, this.endUs(), setting.maxEvents);
     const timeline = { faults: inOrder(faults), durationUs: full };

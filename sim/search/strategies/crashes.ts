@@ -9,9 +9,10 @@ import {
   timed,
   type FaultAction,
   type World,
+  endSearchFaults,
 } from '../../engine/index.ts';
 import { faultsBlockProgress, shuffled, wholePhaseUs } from '../../faults/index.ts';
-import { faultFreeAfter, UnderSearch, type SearchStrategy } from '../search-strategy.ts';
+import { faultFreeAfter, type SearchStrategy } from '../search-strategy.ts';
 import { Rng } from '../rng.ts';
 import { spareMonitorsOfAllNodes } from './bare-quorum.ts';
 
@@ -54,7 +55,7 @@ export const crashes: SearchStrategy = {
       }
       const faultFree = faultFreeAfter(world.counters.events);
       if (keepsNodeDown(world)) spareMonitorsOfAllNodes(world);
-      if (world.director instanceof UnderSearch) world.director.isOver = true;
+      endSearchFaults(world);
       pass(world, horizon);
       const { clients, lastsUs: untilUs = 0, maxEvents = horizon } = world.config;
       if (clients?.workload.finalReads && world.now < untilUs)

@@ -4,10 +4,9 @@
  * each is restarted, and so is a voter just before a second candidate asks for its vote. Once a
  * server has come back with a lower term, all are restarted together, so that terms are used twice.
  */
-import { EventKind, type World } from '../../engine/index.ts';
+import { EventKind, UnderSearch, type World } from '../../engine/index.ts';
 import { FAULTY_SHARE, pick, scheduleTimed } from '../../faults/index.ts';
 import type { Draw, Fault, TimedFault } from '../../faults/index.ts';
-import { UnderSearch } from '../search-strategy.ts';
 import { observationOf } from './liveness.ts';
 import type { Setting } from './setting.ts';
 import { playTimeline, takeSlice, timedStrategy } from './timed.ts';

@@ -4,7 +4,7 @@
  * only approximates "eventually", so a violation is evidence and not proof.
  */
 import { isEventual, leftOf, NotSimulatedError, unlessKnown } from '../../engine/index.ts';
-import { run as runWorld, timed, violationFrom } from '../../engine/index.ts';
+import { endSearchFaults, run as runWorld, timed, violationFrom } from '../../engine/index.ts';
 import type { FaultAction, Invariant, Observation, Violation, World } from '../../engine/index.ts';
 import {
   decidersOf,
@@ -19,7 +19,6 @@ import { PROBE_US, PROBES, PROGRESS, wholePhaseUs } from '../../faults/index.ts'
 import {
   faultFreeAfter,
   finishRun,
-  UnderSearch,
   type SearchStrategy,
   type Played,
   type SearchContext,
@@ -174,7 +173,7 @@ export function demandProgress(
   core: readonly number[],
   { boundUs, requests, fastNode = -1, checksProgress = true }: LivenessOptions = defaultLiveness,
 ): Violation | null {
-  if (world.director instanceof UnderSearch) world.director.isOver = true;
+  endSearchFaults(world);
   const isBare = core.length < availableNodes(world).length;
   if (isBare) spareMonitorsOfAllNodes(world);
   const unstated = unstatedIn(world.config);

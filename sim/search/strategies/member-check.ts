@@ -3,13 +3,13 @@
  * run, so its commands disturb neither a history nor a test that has not asked for it.
  */
 import { aside, isEventual, runFact, STALLED, timed, unlessKnown } from '../../engine/index.ts';
+import { endSearchFaults, UnderSearch } from '../../engine/index.ts';
 import type { Invariant, Monitor, RunFact, Violation, Watcher, World } from '../../engine/index.ts';
 import { everyMemberDecides, LOG_STAYS_BEHIND, MEMBER_PROGRESS } from '../../faults/index.ts';
 import { isMemberCheck, namesMemberProgress, sendCommands } from '../../faults/index.ts';
 import { phasesLiveness, phasesWithSeries } from '../phases/index.ts';
 import { loseMessages } from '../phases/losses.ts';
 import { Rng } from '../rng.ts';
-import { UnderSearch } from '../search-strategy.ts';
 import type { Played, Runs, SearchContext, SearchStrategy, Watch } from '../search-strategy.ts';
 import { mayHaveBackedOff } from './end-run.ts';
 import { availableNodes, drawCore, drawQuorum, heal, liveness } from './liveness.ts';
@@ -107,7 +107,7 @@ function check(ended: World, { core, losesMessages }: Plan, watch?: Watch): Worl
   world.watchers = [...safetyWatchersOf(world), ...checks];
   watch?.(world);
   if (losesMessages) loseMessages(world);
-  if (world.director instanceof UnderSearch) world.director.isOver = true;
+  endSearchFaults(world);
   heal(world, core, { keepsClocks: true });
   sendCommands(world);
   // The others return to a settled leader, so no election hides a flaw in catching up.

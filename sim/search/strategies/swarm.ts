@@ -3,7 +3,7 @@
  * Groce et al., "Swarm testing" (ISSTA 2012), as in FoundationDB's and TigerBeetle's simulators. It
  * finds timing bugs, and is slow to find ordering bugs.
  */
-import { endingIn, run, timed } from '../../engine/index.ts';
+import { endingIn, run, timed, type UnderSearch } from '../../engine/index.ts';
 import {
   ordinaryFaults,
   Plan,
@@ -13,7 +13,7 @@ import {
   randomPartitions,
 } from '../../faults/index.ts';
 import type { PlanConfig, PlannedFault, ReleasedFault } from '../../faults/index.ts';
-import type { SearchStrategy, UnderSearch } from '../search-strategy.ts';
+import { withPlan, type SearchStrategy } from '../search-strategy.ts';
 import { Rng } from '../rng.ts';
 import { driftBoundOf } from '../clocks.ts';
 
@@ -46,7 +46,7 @@ export const swarm: SearchStrategy = {
       const plan = new Plan({ faults: withinDriftBound(allowed, driftBoundOf(world)), ...ends });
       plan.begin(world);
       // The plan knows when its faults are over; the search has none of its own.
-      world.director = (world.director as UnderSearch).replacedBy(plan);
+      world.director = withPlan((world.director as UnderSearch).inner, plan);
       watch?.(world);
       const lastsUs = endingIn(world).length === 0 ? 0 : (world.config.lastsUs ?? 0);
       const untilUs = Math.max(SWARM_US, lastsUs);

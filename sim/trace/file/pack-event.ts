@@ -39,7 +39,7 @@ function packed(...texts: readonly string[]): Packed {
 const names = [
   'index', 'at', 'from', 'stem', 'words', 'content', 'nth', 'lost', 'cause', 'previous', 'payload',
   'fault', 'sends', 'logs', 'outcomes', 'changes', 'invoked', 'draws', 'violation', 'to', 'type',
-  'dropped', 'node', 'patches', 'value', 'before',
+  'dropped', 'node', 'patches', 'value', 'before', 'late', 'endsFaults',
 ] as const;
 const name = Object.fromEntries(names.map((one) => [one, packed(one)])) as Readonly<
   Record<(typeof names)[number], Packed>
@@ -76,6 +76,9 @@ function eventFields(packer: Packer, event: RecordedEvent): number {
   count += number(packer, name.content, event.content);
   if (event.nth !== undefined) count += number(packer, name.nth, event.nth);
   if (event.lost !== undefined) count += field(packer, name.lost, event.lost, DEPTH);
+  if (event.late !== undefined) count += field(packer, name.late, event.late, DEPTH);
+  if (event.endsFaults !== undefined)
+    count += field(packer, name.endsFaults, event.endsFaults, DEPTH);
   count += number(packer, name.cause, event.cause);
   count += number(packer, name.previous, event.previous);
   count += field(packer, name.payload, event.payload, DEPTH);

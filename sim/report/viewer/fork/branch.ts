@@ -1,8 +1,9 @@
 /** A world that first replays a run, and then diverges from it by the user's edits. */
-import { findPending } from '../../../engine/index.ts';
+import { endSearchFaults, findPending } from '../../../engine/index.ts';
 import type { EndReason, FaultAction, PendingEvent, World } from '../../../engine/index.ts';
 import type { Prepared } from '../../../scenario/index.ts';
-import { findExact, findOldest, identityOf, wantedOf } from '../../../trace/index.ts';
+import { findOldest, findSimilar, identityOf, wantedOf } from '../../../trace/index.ts';
+import { reachEvent, reachStep, type Step } from '../../../trace/index.ts';
 import type { TraceEvent, TraceHeader } from '../../../trace/index.ts';
 import { editText, type Edit } from './edit.ts';
 import { parseRequest } from './engine.ts';
@@ -11,6 +12,12 @@ import { ScriptNotes } from './script.ts';
 const WORKLOAD_KEY = /\bk\d+\b/;
 
 type RequestEdit = Extract<Edit, { type: 'request' }>;
+
+interface Reached {
+  readonly event: PendingEvent;
+  /** It is a fault that the scenario does not schedule. */
+  readonly isCreated: boolean;
+}
 
 export class Branch {
   readonly script = new ScriptNotes();
@@ -22,14 +29,11 @@ export class Branch {
   }
 
   /** Replays the original events by name. Returns the first that is not pending, or null. */
-  repeat(events: readonly TraceEvent[]): string | null {
-    const { world } = this;
+  repeat(events: readonly TraceEvent[], header: TraceHeader): string | null {
     for (const event of events) {
-      world.next();
-      const pending = findExact(world, event);
-      if (pending !== null) this.perform(pending, false);
-      else if (event.kind === 'fault') this.fault(event.payload as FaultAction, event.at);
-      else return identityOf(event);
+      const reached = this.reaching(() => reachEvent(this.world, event, header));
+      if (reached === null) return identityOf(event);
+      this.perform(reached.event, reached.isCreated);
     }
     this.script.need();
     return null;
@@ -46,15 +50,15 @@ export class Branch {
   }
 
   /** Replays events by name and skips those that are not pending, like a lenient replay. */
-  follow(events: readonly TraceEvent[]): void {
+  follow(steps: readonly Step[]): void {
     const { world } = this;
-    for (const event of events) {
-      if (world.violation !== null) break;
+    for (const step of steps) {
       this.release();
-      world.next();
-      const pending = this.find(event);
-      if (pending !== null) this.perform(pending, false);
-      else if (event.kind === 'fault') this.fault(event.payload as FaultAction, event.at);
+      if (world.violation !== null) break;
+      const find = () =>
+        this.unheld(reachStep(world, step)) ?? this.unheld(findSimilar(world, step));
+      const reached = this.reaching(find);
+      if (reached !== null) this.perform(reached.event, reached.isCreated);
     }
     while (this.delayed.length > 0 && world.violation === null) this.deliverFirst();
     this.script.need();
@@ -63,6 +67,7 @@ export class Branch {
   /** Continues in virtual-time order. */
   runOn({ limits }: Prepared): EndReason {
     const { world } = this;
+    endSearchFaults(world);
     const last = world.counters.events + limits.maxEvents;
     while (world.violation === null) {
       if (world.counters.events >= last) return 'events';
@@ -96,7 +101,7 @@ export class Branch {
     if (header.clients.length > 0 && WORKLOAD_KEY.test(command)) {
       return "the workload's clients check the keys k1, k2, …: use another key, such as x";
     }
-    this.fault(fault, this.world.now);
+    this.fault(fault);
     const arrival = findPending(this.world, `${node}<-script ${fault.command.type}`);
     if (arrival !== null && this.world.violation === null) this.perform(arrival, true);
     return null;
@@ -109,7 +114,7 @@ export class Branch {
       case 'duplicate': {
         if (this.pending(edit.event) === null) return 'it is not in flight at this step';
         const kind = edit.type === 'drop' ? 'lose' : 'repeat';
-        this.fault({ kind, message: edit.event }, world.now);
+        this.fault({ kind, message: edit.event });
         return null;
       }
       case 'deliver': {
@@ -126,24 +131,24 @@ export class Branch {
         return null;
       }
       case 'expire': {
-        this.fault({ kind: 'expire', node: edit.node, timer: edit.timer }, world.now);
+        this.fault({ kind: 'expire', node: edit.node, timer: edit.timer });
         return this.make({ type: 'deliver', event: `${edit.node} ${edit.timer}` });
       }
       case 'cut':
-        this.fault({ kind: 'partition', sides: edit.sides }, world.now);
+        this.fault({ kind: 'partition', sides: edit.sides });
         return null;
       case 'heal':
-        this.fault({ kind: 'heal', what: edit.what ?? 'all' }, world.now);
+        this.fault({ kind: 'heal', what: edit.what ?? 'all' });
         return null;
       default:
-        this.fault({ kind: edit.type, nodes: [edit.node] }, world.now);
+        this.fault({ kind: edit.type, nodes: [edit.node] });
         return null;
     }
   }
 
   /**
-   * Delivers delayed messages that are due. A trace has no time between events, so a delayed
-   * message arrives with the first event at or after its new time.
+   * Delivers delayed messages that are due. A delayed message
+   * arrives with the first event at or after its new time.
    */
   private release(): void {
     const due = this.delayed.findIndex(({ until }) => until <= this.world.now);
@@ -167,12 +172,18 @@ export class Branch {
     if (held !== null) this.perform(held, true);
   }
 
-  private find(event: TraceEvent): PendingEvent | null {
-    const wanted = wantedOf(this.world, identityOf(event));
-    if (wanted === null) return null;
-    const exact = this.unheld(findOldest(this.world, wanted, event.nth));
-    if (exact !== null || event.kind === 'fault') return exact;
-    return this.unheld(findOldest(this.world, { ...wanted, content: null }));
+  /** Calls `reach`, and writes the time that it lets pass into the schedule. */
+  private reaching(reach: () => PendingEvent | null): Reached | null {
+    const { world } = this;
+    world.next();
+    const { now } = world;
+    const { size } = world.schedule;
+    const event = reach();
+    const isCreated = world.schedule.size > size;
+    // A schedule performs a fault of its own at once.
+    const untilUs = event !== null && isCreated ? event.at : world.now;
+    if (untilUs > now) this.script.skip(untilUs - now);
+    return event && { event, isCreated };
   }
 
   private unheld(event: PendingEvent | null): PendingEvent | null {
@@ -185,8 +196,8 @@ export class Branch {
     return wanted === null ? null : findOldest(this.world, wanted);
   }
 
-  private fault(action: FaultAction, at: number): void {
-    this.perform(this.world.scheduleFault(Math.max(this.world.now, at), action), true);
+  private fault(action: FaultAction): void {
+    this.perform(this.world.scheduleFault(this.world.now, action), true);
   }
 
   private perform(event: PendingEvent, isOwn: boolean): void {

@@ -4,9 +4,11 @@
 import { World, type Violation } from '../../../engine/index.ts';
 import type { Catalogue, Prepared } from '../../../scenario/index.ts';
 import {
+  beginLike,
   joinParts,
   Recorder,
   runScenario,
+  stepsOf,
   verdictsOf,
   type TraceHeader,
 } from '../../../trace/index.ts';
@@ -60,15 +62,16 @@ function fork(request: ForkRequest, version: string, known?: Catalogue): WorkerA
   const strategy = knownDraws(header.order, new Map(draws));
   const recorder = new Recorder(about, strategy, (part) => void parts.push(part));
   const world = new World(prepared.world, recorder.strategy, recorder);
-  recorder.begin(world);
+  recorder.begin(beginLike(header, world));
   const branch = new Branch(world);
-  const lost = branch.repeat(before);
+  const lost = branch.repeat(before, header);
   if (lost !== null) return failed(versionsDiffer(lost, header.engine, version));
   const refused = branch.edit(request.edits, header);
   if (refused !== null) return failed(refused);
-  if (request.onward === 'follow') branch.follow(request.after);
+  if (request.onward === 'follow') branch.follow(stepsOf({ header, events: request.after }));
   // Stopping with the original events would pass a run whose violation has only been delayed.
-  const isFree = request.onward === 'run' || (prepared.continues && header.order === 'timed');
+  const isTimed = header.order === 'timed' && header.asPlayed !== true;
+  const isFree = request.onward === 'run' || (prepared.continues && isTimed);
   const reason = isFree ? branch.runOn(prepared) : branch.stop();
   const hash = recorder.finish(reason, verdicts(world));
   const isSteered = draws.length > 0;

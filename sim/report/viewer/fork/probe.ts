@@ -2,14 +2,16 @@
  * What a trace does not record: timers, disks and cut links. The worker replays the run up
  * to a step and reads them from the simulated world.
  */
-import { World, type FaultAction } from '../../../engine/index.ts';
+import { World } from '../../../engine/index.ts';
 import { activePartitions } from '../../../faults/index.ts';
 import {
-  findExact,
+  beginLike,
+  reachEvent,
   identityOf,
   own,
   type TracedDraw,
   type TraceEvent,
+  type TraceHeader,
 } from '../../../trace/index.ts';
 import type { SceneCut } from '../model/scene.ts';
 import { knownDraws, prepareText } from './engine.ts';
@@ -23,6 +25,7 @@ class Probe {
   private readonly draws = new Map<TracedDraw[0], number>();
   /** `saved[i]` is the world before event `i * SAVE_EVERY`. */
   private readonly saved: World[];
+  private readonly header: TraceHeader;
   private world: World;
 
   /** Throws when the scenario cannot run in the page. */
@@ -30,7 +33,8 @@ class Probe {
     const prepared = prepareText(header.scenario.text, header.scenario.file, header.seed);
     if (typeof prepared === 'string') throw new Error(prepared);
     for (const [key, value] of start.draws ?? []) this.draws.set(key, value);
-    this.world = new World(prepared.world, knownDraws(header.order, this.draws));
+    this.header = header;
+    this.world = beginLike(header, new World(prepared.world, knownDraws(header.order, this.draws)));
     this.saved = [this.world.fork()];
   }
 
@@ -52,17 +56,10 @@ class Probe {
   }
 
   private perform(event: TraceEvent): void {
-    const { world } = this;
-    world.next();
-    let pending = findExact(world, event);
-    if (pending === null && event.kind === 'fault') {
-      pending = world.scheduleFault(Math.max(world.now, event.at), event.payload as FaultAction);
-    }
+    const pending = reachEvent(this.world, event, this.header);
     if (pending === null)
       throw new Error(`the replay diverges from the trace at ${identityOf(event)}`);
-    // A schedule may let time pass while it holds an event back.
-    world.now = Math.max(world.now, event.at);
-    world.perform(pending);
+    this.world.perform(pending);
   }
 
   private describe(step: number): Probed {

@@ -2,6 +2,7 @@
 import { eventIdentity, EventKind } from '../../../engine/index.ts';
 import type { FaultAction, PendingEvent, World } from '../../../engine/index.ts';
 import { writeFault, type Fault, type WrittenStep } from '../../../faults/index.ts';
+import { formatDuration } from '../../../support/values/index.ts';
 
 export class ScriptNotes {
   readonly steps: WrittenStep[] = [];
@@ -20,6 +21,11 @@ export class ScriptNotes {
     if (event.kind === EventKind.fault && isForced) this.fault(event.payload as FaultAction);
     else this.steps.push(eventIdentity(world, event));
     if (isForced) this.need();
+  }
+
+  /** Time passes without an event. */
+  skip(us: number): void {
+    this.steps.push(`skip ${formatDuration(us)}`);
   }
 
   /** Marks all steps so far as required in the schedule. */

@@ -1,5 +1,5 @@
 /** "Show me": searches for a run in which a mutant turns a lamp red, and shrinks it. */
-import { runPrefix, timed, World } from '../../../engine/index.ts';
+import { runPrefix, timed, UnderSearch, World } from '../../../engine/index.ts';
 import { mutantScenario, scriptScenario } from '../../../load/registry/index.ts';
 import {
   loadScenario,
@@ -17,7 +17,7 @@ import {
   runBatch,
   scopeFor,
 } from '../../../search/index.ts';
-import { UnderSearch, type Found, type Search } from '../../../search/index.ts';
+import type { Found, Search } from '../../../search/index.ts';
 import {
   scheduleOf,
   shrink,

@@ -2,7 +2,7 @@
 import { signal, type Signal } from '@preact/signals';
 import type { Edit, Continuation } from '../fork/edit.ts';
 import type { ForkDone, WorkerAnswer } from '../fork/request.ts';
-import { identityOf } from '../../../trace/index.ts';
+import { identityOf, isAsPlayed } from '../../../trace/index.ts';
 import { divergence, go, openPane, showNotice, show, showBeside, panes, tab } from './app-state.ts';
 import { isPlaying, source } from './app-state.ts';
 import type { TracePane } from './pane.ts';
@@ -24,7 +24,7 @@ export const draft: Signal<string | null> = signal(null);
 /** The default way to continue. Scripted and untimed runs follow their original events. */
 export function defaultContinuation({ store }: TracePane): Continuation {
   const isScript = /^schedule:/m.test(store.header.scenario.text);
-  return isScript || store.header.order === 'untimed' ? 'follow' : 'run';
+  return isScript || isAsPlayed(store.header, isScript) ? 'follow' : 'run';
 }
 
 const runsPrograms = ({ store }: TracePane) => store.header.protocol === 'programs';

@@ -37,9 +37,9 @@ function isSame(session: Session, moves: readonly Move[], world: Session['varian
   return moves.every((move, i) => move === session.moves[i]);
 }
 
-/** Makes a fault happen as early as possible. */
+/** Makes a move happen as early as possible. */
 export function atOnce(move: Move): Move {
-  return move.at === 0 ? move : { ...move, at: 0 };
+  return move.at === 0 && move.notBefore === 0 ? move : { ...move, at: 0, notBefore: 0 };
 }
 
 /** Replaces a fault's placeholders and random shapes with what they resolved to. */

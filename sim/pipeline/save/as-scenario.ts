@@ -1,0 +1,260 @@
+/** Writes a violating run as a scenario that reproduces it, and records that scenario's run. */
+import {
+  endSearchFaults,
+  timed,
+  World,
+  type FaultAction,
+  type Violation,
+} from '../../engine/index.ts';
+import { packageVersion } from '../../support/package/index.ts';
+import type { RunTimeline } from '../../search/index.ts';
+import { formatDuration } from '../../support/values/index.ts';
+import {
+  quietUntil,
+  shrinkRequestOf,
+  withEndedChecks,
+  type Failure,
+  type FaultFreePhase,
+} from '../failure.ts';
+import type { ShrunkFailure } from '../shrink/minimize.ts';
+import { isWithinModel, withPauses } from './pauses.ts';
+import { randomFaultsEnd } from '../../scenario/index.ts';
+import { LONGEST_TEXT, removing, setting, writeEntry, type Edit } from '../../scenario/index.ts';
+import {
+  faultText,
+  isMemberCheck,
+  probe,
+  PROBE_US,
+  sendCommands,
+  writeFault,
+  type Fault,
+  type WrittenStep,
+} from '../../faults/index.ts';
+import {
+  recordSteps,
+  requestsInFlight,
+  scheduleOf,
+  type Shrunk,
+} from '../../search/shrink/index.ts';
+import {
+  followSteps,
+  joinParts,
+  readTrace,
+  runScenario,
+  type Step,
+  type Trace,
+} from '../../trace/index.ts';
+import { begin } from './event-labels.ts';
+import { draftOf, tryChanged, type Subject } from '../../load/run/index.ts';
+import { readyWorld, variantEdits, variantWorld } from '../shrink/variants.ts';
+
+export interface Recording {
+  /** The scenario. It has the steps as its `schedule` if a schedule can express them. */
+  readonly text: string;
+  readonly hasSchedule: boolean;
+  readonly bytes: Uint8Array;
+  readonly trace: Trace;
+}
+
+/** Null if no scenario leads to the violation. */
+export function recordAsScenario({ failure, shrunk }: ShrunkFailure): Recording | null {
+  const { subject, seed, timeline, faultFree } = failure;
+  if (timeline !== undefined) return recordTimeline(failure, timeline);
+  const { variant, violation, steps } = shrunk ?? shrinkRequestOf(failure);
+  const run = { variant, violation, steps };
+  if (faultFree !== undefined) return recordWithFaultFreePhase(subject, run, faultFree, seed);
+  const untuned = withoutIdleTuning(subject, run, seed);
+  // A schedule can skip time, so an invariant with a deadline may fail before this one.
+  const narrow = tryChanged(untuned, setting({ invariants: [violation.invariant] }));
+  return recordAsSchedule(untuned, run, seed) ?? (narrow && recordAsSchedule(narrow, run, seed));
+}
+
+/** The scenario keeps its `expect`, so it fails until the bug is fixed. */
+function recordTimeline(
+  { subject, seed, violation }: Failure,
+  timeline: RunTimeline,
+): Recording | null {
+  const written = withTimeline(subject, seed, timeline);
+  const record = (one: Subject | null) => {
+    const kept = one && recordWholeRun(one, seed);
+    return kept?.trace.footer?.violation?.invariant === violation.invariant ? kept : null;
+  };
+  return record(written) ?? record(written && tryChanged(written, sameEndOfFaults(subject)));
+}
+
+/** By default, random faults end at a time that moves with the duration. */
+export function sameEndOfFaults({ scenario }: Subject): Edit[] {
+  const until = formatDuration(randomFaultsEnd(scenario));
+  return scenario.random_faults === undefined
+    ? setting({ random_faults: { kinds: [], until } })
+    : setting({ until }, 'random_faults');
+}
+
+/** Returns a scenario that runs this timeline with this seed, or null if it would be invalid. */
+export function withTimeline(
+  subject: Subject,
+  seed: string,
+  timeline: RunTimeline,
+): Subject | null {
+  const { faults, durationUs } = timeline;
+  const own = (draftOf(subject).at('faults') ?? []) as readonly object[];
+  const entries = [
+    ...own.filter((_, i) => (subject.scenario.faults[i]?.at ?? 0) < durationUs),
+    ...faults.map(({ fault, atUs, forUs }) => writeEntry(fault, atUs, forUs)),
+  ];
+  return tryChanged(withEndedChecks(subject, timeline), [
+    { path: ['lesson'], value: undefined },
+    { path: ['shows'], value: undefined },
+    { path: ['duration'], value: formatDuration(durationUs) },
+    { path: ['seed'], value: /^\d{1,15}$/.test(seed) ? Number(seed) : seed },
+    { path: ['faults'], value: entries.length === 0 ? undefined : entries },
+  ]);
+}
+
+/** A violating run, shrunk or not. */
+interface Run extends Pick<Shrunk, 'variant' | 'violation'> {
+  readonly steps: readonly Step[];
+}
+
+/** Removes the options that the search tuned and the run does not need. */
+function withoutIdleTuning(searched: Subject, run: Run, seed: string): Subject {
+  return (searched.tunedOptions ?? []).reduce((subject, path) => {
+    const plainer = tryChanged(subject, [{ path, value: undefined }]);
+    if (plainer === null) return subject;
+    // Other options change the messages, so the same steps may now overtake events that are due.
+    const config = variantWorld(plainer, run.variant, seed, run.violation)?.config;
+    if (config !== undefined && !isWithinModel(config, run.steps)) return subject;
+    return recordAsSchedule(plainer, run, seed) === null ? subject : plainer;
+  }, searched);
+}
+
+/** Runs the scenario unchanged and records its trace. */
+export function recordWholeRun(subject: Subject, seed: string): Recording | null {
+  const { text, file, scenario } = subject;
+  if (text.length > LONGEST_TEXT) return null;
+  const parts: Uint8Array[] = [];
+  const about = { engine: packageVersion(), file, text, mutants: scenario.mutants };
+  const sink = (part: Uint8Array) => void parts.push(part);
+  runScenario(subject.prepare(seed), { record: { about, sink } });
+  const bytes = joinParts(parts);
+  const { trace } = readTrace(bytes);
+  return trace === null ? null : { text, hasSchedule: true, bytes, trace };
+}
+
+/** Records a liveness failure as a schedule after which the scenario continues. */
+function recordWithFaultFreePhase(
+  subject: Subject,
+  run: Run,
+  phase: FaultFreePhase,
+  seed: string,
+): Recording | null {
+  const { variant, violation } = run;
+  const write = (schedule: readonly WrittenStep[], ...edits: Edit[]) => {
+    const stopping = variantEdits(subject, variant, violation, schedule, seed);
+    return tryChanged(subject, [...stopping, ...removing('after_schedule'), ...edits]);
+  };
+  const bare = write([]);
+  const world = variantWorld(subject, variant, seed, violation);
+  if (bare === null || world === null) return null;
+  const steps = withPauses(bare.prepare(seed).world, run.steps);
+  const written = scheduleOf(world, nameable(world, steps));
+  const requests = requestsInFlight(world);
+  const closing = phase.faults.filter((fault) => changes(world, fault));
+  // The invariant's deadline counts from a fault, so keep one even if it has no effect.
+  if (closing.length === 0 && steps.length > 0) closing.push({ kind: 'heal', what: 'messages' });
+  const { probes, endUs } = isMemberCheck(violation.invariant)
+    ? commandsAfter(world)
+    : probesAfter(world, phase);
+  const duration = { path: ['duration'], value: formatDuration(Math.ceil(endUs / 1000) * 1000) };
+  // Steps may skip enough time for the invariant to fail before the faults end. In that case the
+  // faults end in a timeline: the invariant waits for the timeline, which waits for the schedule.
+  const isEarly = isViolatedBy(bare, steps, seed);
+  const timeline = { path: ['faults'], value: closing.map((fault) => writeEntry(fault, 0)) };
+  const inSchedule = isEarly ? [] : closing.map((fault) => writeFault(fault as Fault));
+  const schedule = written && [...written, ...inSchedule, ...requests, ...probes];
+  const scheduled = schedule && write(schedule, duration, ...(isEarly ? [timeline] : []));
+  const kept = scheduled && recordWholeRun(scheduled, seed);
+  return kept?.trace.footer?.violation?.invariant === violation.invariant ? kept : null;
+}
+
+/** The requests of a fault-free phase as the steps of a schedule, and the end of that phase. */
+interface WrittenPhase {
+  readonly probes: readonly WrittenStep[];
+  readonly endUs: number;
+}
+
+function probesAfter(world: World, phase: FaultFreePhase): WrittenPhase {
+  const probes = Array.from({ length: phase.probes }, (_, i) => [
+    `run ${formatDuration(i === 0 ? phase.forUs : PROBE_US)}`,
+    writeFault(probe(i + 1)),
+  ]).flat();
+  const endUs = quietUntil(world, phase) + phase.probes * PROBE_US;
+  return { probes, endUs };
+}
+
+/** Plays the phase, because the receiver of each command depends on who leads by then. */
+function commandsAfter(world: World): WrittenPhase {
+  endSearchFaults(world);
+  const probes = sendCommands(world).flatMap(({ request, waitUs }) => [
+    writeFault(request),
+    `run ${formatDuration(waitUs)}`,
+  ]);
+  return { probes, endUs: world.now };
+}
+
+/**
+ * A schedule can name only one of several equal messages: the oldest, or under a fault model the
+ * one that `withPauses` has chosen. Callers check that the run still fails.
+ */
+function nameable({ config }: World, steps: readonly Step[]): readonly Step[] {
+  return config.pausable === undefined ? steps.map((step) => ({ ...step, nth: 0 })) : steps;
+}
+
+/** Performs the fault and returns whether it had an effect. */
+function changes(world: World, fault: FaultAction): boolean {
+  if (world.violation !== null) return false;
+  const drifts = () => world.nodes.map(({ clock }) => clock.driftPpm).join();
+  const before = drifts();
+  let text: string | null = null;
+  const onFault = (done: FaultAction) => void (text = faultText(done, world.nodes.length));
+  world.observer = { afterEvent() {}, onFault };
+  world.perform(world.scheduleFault(world.now, fault));
+  return fault.kind === 'clock-drift' ? drifts() !== before : text !== null;
+}
+
+function isViolatedBy(subject: Subject, steps: readonly Step[], seed: string): boolean {
+  const world = new World(subject.prepare(seed).world, timed);
+  followSteps(world, steps);
+  return world.violation !== null;
+}
+
+function recordAsSchedule(subject: Subject, run: Run, seed: string): Recording | null {
+  const { variant, violation } = run;
+  const write = (schedule: readonly WrittenStep[]) =>
+    tryChanged(subject, variantEdits(subject, variant, violation, schedule, seed));
+  const isViolated = (found: Violation | null) => found?.invariant === violation.invariant;
+  const bare = write([]);
+  if (bare === null) return null;
+  const steps = withPauses(bare.prepare(seed).world, run.steps);
+  const failing = (keepsTimes: boolean): Subject | null => {
+    const fresh = readyWorld(bare.prepare(seed));
+    const schedule = scheduleOf(fresh, nameable(fresh, steps), keepsTimes);
+    const written = schedule && write(schedule);
+    // A step may name a node that the variant has removed, which makes the schedule invalid.
+    if (!written || !isViolated(runScenario(written.prepare(seed)).violation)) return null;
+    return written.text.length > LONGEST_TEXT ? null : written;
+  };
+  const scheduled = failing(false);
+  // Random draws depend on the time, so a run may need a fault to end just when it did.
+  const punctual = scheduled === null && failing(true);
+  if (punctual) return recordWholeRun(punctual, seed);
+  if (scheduled === null) return null;
+  const { text, file } = scheduled;
+  const about = { engine: packageVersion(), file, text, mutants: subject.scenario.mutants };
+  // A schedule may move a step (a request is written where it arrives), so record what it does.
+  const done = begin(scheduled, seed).steps;
+  const { bytes, world } = recordSteps(scheduled.prepare(seed).world, done, about);
+  const { trace } = readTrace(bytes);
+  if (trace === null || !isViolated(world.violation)) return null;
+  return { text, hasSchedule: true, bytes, trace };
+}

@@ -1,0 +1,47 @@
+/** The law of traces, for failures: each is saved, and every command can use its trace. */
+import { writeFileSync } from 'node:fs';
+import { assert, expect, test } from 'vitest';
+import { catalogue } from '../../../sim/load/registry/index.ts';
+import { openAsWritten } from '../../../sim/load/run/index.ts';
+import { failureOf, minimize, searchOf, type ShrunkFailure } from '../../../sim/pipeline/index.ts';
+import { recordAsPlayed } from '../../../sim/pipeline/save/as-played.ts';
+import { explore } from '../../../sim/search/index.ts';
+import { temporaryFolder } from '../../cli/harness.ts';
+import { amount } from '../../helpers/amount.ts';
+import { slow } from '../../helpers/slow.ts';
+import { expectUsable, savedFailure, SCENARIO, withSubject } from './commands.ts';
+import { costlySubjects, otherSubjects, quickSubjects } from './subjects.ts';
+
+const root = temporaryFolder();
+const seeds = amount([1], [1, 2, 3, 4, 5, 6, 7]);
+
+/** Most failures get a scenario, so this saves one as if it had none. */
+async function expectUsableAsPlayed(run: ShrunkFailure, path: string): Promise<void> {
+  const kept = recordAsPlayed(run);
+  assert(kept !== null, 'the run is recorded as it was played');
+  expect(kept).toMatchObject({ hasSchedule: false, trace: { header: { asPlayed: true } } });
+  writeFileSync(path, kept.bytes);
+  await expectUsable(path);
+}
+
+const subjects = { ...quickSubjects, ...otherSubjects, ...amount({}, costlySubjects) };
+
+for (const [name, wrong] of Object.entries(subjects)) {
+  const check = name in quickSubjects ? test : slow;
+
+  check.each(seeds)(`${name}: the saved trace is usable (seed %i)`, (seed) =>
+    withSubject(wrong, root, async () => expectUsable(await savedFailure(seed))),
+  );
+
+  slow.each(seeds)(`${name}: the run as it was played is usable (seed %i)`, (seed) =>
+    withSubject(wrong, root, async () => {
+      const opened = await openAsWritten(JSON.stringify(wrong.scenario), SCENARIO, catalogue);
+      assert(opened.ok);
+      const { found } = explore(searchOf(opened.open, { seed: String(seed) }), { runs: 5000 });
+      assert(found !== null);
+      const failure = failureOf(opened.open, found);
+      await expectUsableAsPlayed({ failure, shrunk: null }, 'found.msgpack');
+      await expectUsableAsPlayed(await minimize(failure, { budget: 100_000 }), 'shrunk.msgpack');
+    }),
+  );
+}
