@@ -103,7 +103,7 @@ export function requestsText(requests: Readonly<Record<string, number>>): string
     const percent = Math.round((100 * n) / all);
     return `${status} × ${percent === 100 && n < all ? '>99' : percent || '<1'} %`;
   });
-  return `${all.toLocaleString('en')} ${all === 1 ? 'request' : 'requests'}: ${shares.join(', ')}`;
+  return `${number(all)} ${all === 1 ? 'request' : 'requests'}: ${shares.join(', ')}`;
 }
 
 export const NO_REPLY_CHECKED = 'no workload.clients, so no reply was checked';
@@ -188,6 +188,6 @@ function operationsText(operations: Covered['operations']): string {
 export function exitRows({ serverExits = {} }: Covered): (readonly [string, string])[] {
   return Object.entries(serverExits).map(([cause, n], i) => [
     i === 0 ? 'Exits' : '',
-    `${n.toLocaleString('en')} × ${cause.replaceAll(/\p{Cc}/gu, ' ')}`,
+    `${number(n)} × ${cause.replaceAll(/\p{Cc}/gu, ' ')}`,
   ]);
 }

@@ -1,6 +1,7 @@
 /** The progress line of a search. */
 import { perSecond } from '../terminal/index.ts';
 import type { SearchTotals } from '../../pipeline/index.ts';
+import { number as grouped } from '../../support/io/index.ts';
 
 /** `12,288 of 20,000 runs  9,012 runs/s  880,310 events/s  40,211 states  …` */
 export function progressText(
@@ -8,7 +9,7 @@ export function progressText(
   totals: SearchTotals,
   passedMs: number,
 ): string {
-  const number = (value: number) => Math.round(value).toLocaleString('en');
+  const number = (value: number) => grouped(Math.round(value));
   const rate = totals.runs / passedMs;
   const leftMs = Math.min((runs - totals.runs) / rate, timeMs - passedMs);
   return [

@@ -10,6 +10,9 @@ export function table(
   return rows.map(([name, text]) => wrapped(`  ${name.padEnd(width)} `, text, columns)).join('');
 }
 
+/** Groups the digits. Counts avoid `toLocaleString`, whose first call loads Unicode's tables. */
 export function number(value: number): string {
-  return value.toLocaleString('en');
+  const digits = String(value);
+  if (!/^\d+$/.test(digits)) return value.toLocaleString('en');
+  return digits.replaceAll(/\B(?=(?:\d{3})+$)/g, ',');
 }
