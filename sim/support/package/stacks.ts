@@ -5,7 +5,17 @@ import { dirname, join } from 'node:path';
 /** The column in the bundle, and the source's index, line and column, all counted from 0. */
 type Segment = [number, number, number, number];
 
-const DIGITS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
+/** The start of a line in the mappings. A segment is relative to the one before it. */
+interface Cursor {
+  offset: number;
+  readonly segment: Segment;
+}
+
+const BASE64 = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
+const DIGITS = Int8Array.from({ length: 128 }, (_, i) => BASE64.indexOf(String.fromCharCode(i)));
+const END_OF_LINE = ';'.charCodeAt(0);
+const MAPPINGS = '"mappings": "';
+const LINES_PER_MARK = 256;
 
 /** Rewrites the frames of `file` in the text that the current formatter of stacks returns. */
 export function mapStacks(file: string): void {
@@ -32,32 +42,52 @@ export function mapStacks(file: string): void {
 
 /** Node's `SourceMap` builds and sorts all segments, which takes longer than a small run. */
 class Places {
+  private readonly folder: string;
   private readonly sources: readonly string[];
-  private readonly lines: readonly string[];
-  /** The last segment before each line so far. A segment is relative to the one before it. */
-  private readonly starts: Segment[] = [[0, 0, 0, 0]];
+  private readonly mappings: Buffer;
+  /** A cursor at every `LINES_PER_MARK`th line, as far as the mappings have been read. */
+  private readonly marks: Cursor[] = [{ offset: 0, segment: [0, 0, 0, 0] }];
 
   constructor(path: string) {
-    const map = JSON.parse(readFileSync(path, 'utf8')) as { sources: string[]; mappings: string };
-    this.sources = map.sources.map((source) => join(dirname(path), source));
-    this.lines = map.mappings.split(';');
+    const bytes = readFileSync(path);
+    const from = bytes.indexOf(MAPPINGS) + MAPPINGS.length;
+    const to = bytes.indexOf('"', from);
+    const withoutMappings = bytes.toString('utf8', 0, from) + bytes.toString('utf8', to);
+    this.folder = dirname(path);
+    this.sources = (JSON.parse(withoutMappings) as { sources: string[] }).sources;
+    this.mappings = bytes.subarray(from, to);
   }
 
   /** Lines and columns count from 1, as in a stack. */
   at(line: number, column: number): string | undefined {
-    while (this.starts.length < line) this.starts.push(this.last(this.starts.length - 1, Infinity));
-    if (!this.lines[line - 1]) return undefined;
-    const [, source, sourceLine, sourceColumn] = this.last(line - 1, column - 1);
-    return `${this.sources[source]}:${sourceLine + 1}:${sourceColumn + 1}`;
+    const mark = Math.floor((line - 1) / LINES_PER_MARK);
+    while (this.marks.length <= mark) {
+      this.marks.push(this.after(this.marks.length - 1, LINES_PER_MARK));
+    }
+    const cursor = this.after(mark, (line - 1) % LINES_PER_MARK);
+    if ((this.mappings[cursor.offset] ?? END_OF_LINE) === END_OF_LINE) return undefined;
+    this.readLine(cursor, column - 1);
+    const [, source, sourceLine, sourceColumn] = cursor.segment;
+    const file = join(this.folder, this.sources[source] as string);
+    return `${file}:${sourceLine + 1}:${sourceColumn + 1}`;
   }
 
-  /** The last segment of a line that starts at or before `column`. Decodes Base64 VLQ. */
-  private last(line: number, column: number): Segment {
-    const segment: Segment = [...(this.starts[line] as Segment)];
-    const text = this.lines[line] ?? '';
+  /** A new cursor, this many lines after a mark. */
+  private after(mark: number, lines: number): Cursor {
+    const { offset, segment } = this.marks[mark] as Cursor;
+    const cursor: Cursor = { offset, segment: [...segment] };
+    for (let i = 0; i < lines; i++) this.readLine(cursor, Infinity);
+    return cursor;
+  }
+
+  /** Adds the line's segments that start at or before `column` to the cursor. Decodes Base64 VLQ. */
+  private readLine(cursor: Cursor, column: number): void {
+    const { segment } = cursor;
     segment[0] = 0;
-    for (let at = 0, field = 0, value = 0, shift = 0; at < text.length; at++) {
-      const digit = DIGITS.indexOf(text.charAt(at));
+    for (let field = 0, value = 0, shift = 0; cursor.offset < this.mappings.length;) {
+      const byte = this.mappings[cursor.offset++] as number;
+      if (byte === END_OF_LINE) return;
+      const digit = DIGITS[byte] as number;
       if (digit < 0) {
         field = 0;
         continue;
@@ -66,11 +96,10 @@ class Places {
       shift += 5;
       if (digit >= 32) continue;
       const change = value & 1 ? -(value >>> 1) : value >>> 1;
-      if (field === 0 && segment[0] + change > column) break;
+      if (field === 0 && segment[0] + change > column) return;
       if (field < segment.length) segment[field as 0] += change;
       field++;
       value = shift = 0;
     }
-    return segment;
   }
 }
