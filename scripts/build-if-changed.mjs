@@ -1,7 +1,7 @@
 // `prepare` and `prepack`: builds what is not current. npm runs it twice for an install from git,
 // and twice for each `npm pack`.
 //
-// A package needs the pages and the declarations. A checkout gets only the code of dist/, so that
+// A package needs the pages and the declarations. A checkout gets only the bundle in dist/, so that
 // `npx schism` and imports of `schism` work in it. It builds a page when that is first needed.
 
 import { execSync } from 'node:child_process';

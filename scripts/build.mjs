@@ -1,15 +1,26 @@
-// `npm run build`: writes dist/. With `-- --no-types` it skips the declarations, the slowest part.
+// `npm run build`: writes dist/, around a copy of the current bundle. With `-- --no-types` it
+// compiles no separate modules or declarations: those of the exports point at the sources.
 
 import { execSync } from 'node:child_process';
-import { appendFileSync, chmodSync, readFileSync, renameSync, rmSync } from 'node:fs';
-import { join, posix } from 'node:path';
+import { appendFileSync, chmodSync, cpSync, readFileSync, renameSync, rmSync } from 'node:fs';
+import { join, posix, relative } from 'node:path';
 import { build } from 'esbuild';
-import { licencesOf, readSources, writeBundle } from './bundle/bundle.mjs';
-import { exported, OBSERVE, OWN_FAST_CHECK, root, write } from './bundle/entries.mjs';
+import { licencesOf, readSources, writeLoader } from './bundle/bundle.mjs';
+import { currentBundle } from './bundle/current.mjs';
+import { exported, OBSERVE, OWN_FAST_CHECK, programs, root, write } from './bundle/entries.mjs';
 import { installExtras } from './extras.mjs';
-import { noticeProtocols } from './protocol-lists.mjs';
 
 const dist = join(root, 'dist');
+
+/** @param {string} folder of the bundle, whose source map names the sources relative to it */
+function copyBundle(folder) {
+  rmSync(dist, { recursive: true, force: true });
+  cpSync(folder, dist, { recursive: true, filter: (path) => !path.endsWith('.cache') });
+  const map = join(dist, 'bundle.cjs.map');
+  const up = relative(folder, root).replaceAll('\\', '/');
+  write(map, readFileSync(map, 'utf8').replaceAll(`"${up}/`, '"../'));
+  chmodSync(join(dist, 'sim/cli/main.js'), 0o755);
+}
 
 /**
  * Node runs the bundle. Separate modules are for bundlers: Schism's own, for the code that runs in
@@ -31,8 +42,13 @@ async function writeModules(names) {
     const linked = text.replaceAll(specifier, '$1.js"');
     write(path, linked.replaceAll('from "fast-check"', `from "${OWN_FAST_CHECK}"`));
   }
-  // Vitest resolves an export as a bundler does, but then lets Node load it. So the choice between
-  // the bundle and the separate modules is made one step later, by `imports` in package.json.
+}
+
+/**
+ * Vitest resolves an export as a bundler does, but then lets Node load it. So the choice between
+ * the bundle and the separate modules is made one step later, by `imports` in package.json.
+ */
+function deferChoice() {
   for (const name of exported().values()) {
     renameSync(join(dist, `${name}.js`), join(dist, `${name}.separate.js`));
     write(join(dist, `${name}.js`), `export * from '#entry/${name}';\n`);
@@ -76,27 +92,30 @@ function pruneDeclarations(names) {
   for (const name of names) if (!reached.has(name)) rmSync(join(dist, `${name}.d.ts`));
 }
 
-/** Writes declarations that only re-export the sources, so that an editor finds `schism`. */
-function pointTypesAtSources() {
+/** Writes files that only re-export the sources, so that an editor and a bundler find `schism`. */
+function pointAtSources() {
   for (const name of [...exported().values(), OBSERVE]) {
     const source = posix.relative(posix.dirname(`dist/${name}`), name);
     write(join(dist, `${name}.d.ts`), `export * from '${source}.js';\n`);
+    write(join(dist, `${name}.js`), `export * from '${source}.ts';\n`);
   }
 }
 
-noticeProtocols();
-rmSync(dist, { recursive: true, force: true });
-const sources = readSources();
-await writeModules([...sources.keys()]);
-await writeBundle(dist, sources, false);
-await writeMathLibrary();
-chmodSync(join(dist, 'sim/cli/main.js'), 0o755);
+copyBundle((await currentBundle('inherit')) ?? process.exit(1));
 if (process.argv.includes('--no-types')) {
-  pointTypesAtSources();
+  await writeLoader(dist, { modules: root, extension: '.ts' });
+  pointAtSources();
+  // Node itself loads this one.
+  await writeModules([OBSERVE]);
 } else {
+  const names = [...readSources().keys()];
+  await writeLoader(dist, { modules: dist, extension: '.js' });
+  await writeModules(names.filter((name) => !(name in programs)));
+  await writeMathLibrary();
   installExtras(['typescript']);
   // Each further thread would infer the same types again.
   const tsc = 'tsc -p scripts/tsconfig.build.json --emitDeclarationOnly --singleThreaded';
   execSync(tsc, { cwd: root, stdio: 'inherit' });
-  pruneDeclarations([...sources.keys()]);
+  pruneDeclarations(names);
 }
+deferChoice();

@@ -1,7 +1,6 @@
 // Writes the bundle of all entry points, its source map, its loader and its entry files.
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { join, relative } from 'node:path';
 import { build } from 'esbuild';
 import { exported, OWN_FAST_CHECK, programs, root, write, writeEntries } from './entries.mjs';
@@ -30,34 +29,53 @@ const common = {
 
 /**
  * @param {string} folder
- * @param {Map<string, string>} sources
- * @param {boolean} isCheckout whether the separate modules are the sources, or files in `folder`
+ * @param {Record<string, string>} layout as in `sim/support/package/load.ts`, with absolute paths
  */
-export async function writeBundle(folder, sources, isCheckout) {
-  const up = `__dirname + ${JSON.stringify(`/${relative(folder, root)}`)}`;
-  const layout = isCheckout
-    ? `modules: ${up}, extension: '.ts', hooks: ${up} + '/scripts/bundle/hooks.mjs'`
-    : "modules: __dirname, extension: '.js'";
-  const contents = `import { Loader } from './sim/support/package/load.ts';
-    export const loader = new Loader({ folder: __dirname, ${layout} });`;
+export async function writeLoader(folder, { extension, ...paths }) {
+  const fields = Object.entries({ folder, ...paths }).map(
+    ([key, path]) => `${key}: join(__dirname, ${JSON.stringify(relative(folder, path))})`,
+  );
+  const contents = `import { join } from 'node:path';
+    import { Loader } from './sim/support/package/load.ts';
+    export const loader = new Loader({ ${fields.join(', ')}, extension: '${extension}' });`;
   await build({
     ...common,
     stdin: { contents, resolveDir: root },
     footer: { js: 'module.exports = loader;' },
     outfile: join(folder, 'load.cjs'),
   });
+}
+
+/** @param {string} folder */
+export async function writeBundle(folder) {
+  const hooks = join(root, 'scripts/bundle/hooks.mjs');
+  await writeLoader(folder, { modules: root, extension: '.ts', hooks });
   const file = join(folder, 'bundle.cjs');
-  const inputs = await bundle(file, sources);
+  const inputs = await bundle(file, readSources());
   write(join(folder, 'bundle.licences.txt'), licencesOf(inputs));
-  const loader = createRequire(file)('./load.cjs');
-  writeEntries(folder, (name) => Object.keys(loader.load(name)));
+  const code = readFileSync(file, 'latin1');
+  writeEntries(folder, (name) => exportsIn(code, name));
 }
 
 /**
- * The bundle exports a function that takes what `sim/support/package/load.ts` supplies. zod would
- * compile a validator for each schema, which is slower overall; the user's zod keeps its settings.
+ * Reads a module's exports from esbuild's table of them. Evaluating all modules takes far longer.
+ * @param {string} code
+ * @param {string} name
  */
-const banner = `module.exports = function (schismBundle, require, __later, __metaOf) {'use strict';
+function exportsIn(code, name) {
+  const head = String.raw`\n// ${name}\.ts\nvar (\w+) = \{\};\n__export\(\1, \{\n([^}]*)`;
+  const table = new RegExp(head).exec(code)?.[2];
+  if (table === undefined) throw new Error(`the bundle has no table of the exports of ${name}`);
+  return table.match(/[\w$]+(?=: )/g) ?? [];
+}
+
+/**
+ * The bundle is a function that takes what `sim/support/package/load.ts` supplies: as a module it
+ * exports it, and as a script it evaluates to it. zod would compile a validator for each schema,
+ * which is slower overall; the user's zod keeps its settings.
+ */
+const banner = `(this === globalThis ? {} : module).exports =
+(function (schismBundle, require, __later, __metaOf) {'use strict';
 const module = {}, exports = {}, __first = (one) => one, __zodConfig = { jitless: true };`;
 
 /**
@@ -94,7 +112,7 @@ async function bundle(outfile, sources) {
     supported: { 'dynamic-import': false },
     define: { 'import.meta': '__meta', 'globalThis.__zod_globalConfig': '__zodConfig' },
     banner: { js: banner },
-    footer: { js: 'return module.exports;\n};\n//# sourceMappingURL=bundle.cjs.map' },
+    footer: { js: 'return module.exports;\n});\n//# sourceMappingURL=bundle.cjs.map' },
   });
   for (const { path, text } of outputFiles) write(path, path === outfile ? finished(text) : text);
   return Object.keys(metafile.inputs);

@@ -1,5 +1,5 @@
-// Writes the bundle of `npm run sim` into the folder that the argument names.
+// Writes the bundle of the checkout's sources into the folder that the argument names.
 
-import { readSources, writeBundle } from './bundle.mjs';
+import { writeBundle } from './bundle.mjs';
 
-await writeBundle(String(process.argv[2]), readSources(), true);
+await writeBundle(String(process.argv[2]));

@@ -1,67 +1,79 @@
-// Keeps a bundle of the current sources, for `npm run sim` and for the workers of tests.
+// Keeps the one bundle of the current sources: for `npm run sim`, the workers of tests and dist/.
 
-import { createHash } from 'node:crypto';
-import {
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  renameSync,
-  rmSync,
-  statSync,
-  utimesSync,
-} from 'node:fs';
-import { join } from 'node:path';
+// An `import` of a built-in module would evaluate all its lazy exports, such as web streams.
+const { createHash, randomUUID } = process.getBuiltinModule('node:crypto');
+const fs = process.getBuiltinModule('node:fs');
+const { join } = process.getBuiltinModule('node:path');
 
 const root = join(import.meta.dirname, '../..');
 const bundles = join(root, '.cache/sim');
 /** A bundle is kept this long after its last use, because that process may still start workers. */
 const KEPT_MS = 3_600_000;
+/** esbuild is a Go program, which would spend a third of its time on collecting garbage. */
+const LESS_COLLECTION = { GOGC: '400' };
 
-/** Changes with any source or dependency. */
+/** Changes with any source or locked dependency, but not when an extra or a page is added. */
 function stamp() {
-  const sources = ['sim', 'protocols', 'invariants', 'scripts/bundle'].flatMap((folder) =>
-    readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
-      .filter((path) => /\.(?:ts|mjs)$/.test(path))
-      .map((path) => `${folder}/${path}`),
-  );
-  const looks = [...sources, 'package.json', 'node_modules'].map(
-    (path) => `${path} ${statSync(`${root}/${path}`).ctimeMs}`,
-  );
-  return createHash('sha256').update(looks.join()).digest('hex').slice(0, 16);
+  const looks = [];
+  const folders = ['sim', 'protocols', 'invariants', 'scripts/bundle'];
+  // Node's own recursive listing is several times slower.
+  for (const folder of folders) {
+    for (const entry of fs.readdirSync(`${root}/${folder}`, { withFileTypes: true })) {
+      const path = `${folder}/${entry.name}`;
+      if (path === 'sim/report/viewer/bundle') continue;
+      if (entry.isDirectory()) folders.push(path);
+      else if (/\.(?:ts|mjs)$/.test(path)) looks.push(path, fs.statSync(`${root}/${path}`).ctimeMs);
+    }
+  }
+  const hash = createHash('sha256').update(looks.join());
+  for (const name of ['package.json', 'package-lock.json', 'node_modules/.package-lock.json']) {
+    if (fs.existsSync(join(root, name))) hash.update(fs.readFileSync(join(root, name)));
+  }
+  return hash.digest('hex').slice(0, 16);
 }
 
-/** @param {string} folder is created atomically, because several processes may start at once */
-async function make(folder) {
-  mkdirSync(bundles, { recursive: true });
-  for (const old of readdirSync(bundles).map((name) => join(bundles, name))) {
-    if (Date.now() - statSync(old).mtimeMs > KEPT_MS) rmSync(old, { recursive: true, force: true });
+/**
+ * @param {string} folder is created atomically, because several processes may start at once
+ * @param {'ignore' | 'inherit'} stdio
+ */
+function make(folder, stdio) {
+  fs.mkdirSync(bundles, { recursive: true });
+  const remove = (/** @type {string} */ path) => fs.rmSync(path, { recursive: true, force: true });
+  for (const old of fs.readdirSync(bundles).map((name) => join(bundles, name))) {
+    if (Date.now() - fs.statSync(old).mtimeMs > KEPT_MS) remove(old);
   }
-  const unfinished = mkdtempSync(`${folder}-`);
+  // Other users could not read a folder of `mkdtemp`.
+  const unfinished = `${folder}-${randomUUID()}`;
+  fs.mkdirSync(unfinished);
   try {
-    // Bundling evaluates the modules, and this process must have only one copy of them.
-    const { execFileSync } = await import('node:child_process');
+    // In a process of its own, the build leaves no garbage and no esbuild behind in this one.
+    const { execFileSync } = process.getBuiltinModule('node:child_process');
     const script = join(root, 'scripts/bundle/checkout.mjs');
-    execFileSync(process.execPath, [script, unfinished], { stdio: 'ignore' });
-    renameSync(unfinished, folder);
+    const env = { ...LESS_COLLECTION, ...process.env };
+    execFileSync(process.execPath, [script, unfinished], { env, stdio });
+    fs.renameSync(unfinished, folder);
   } finally {
-    rmSync(unfinished, { recursive: true, force: true });
+    remove(unfinished);
   }
 }
 
-/** @returns {Promise<string | null>} the folder of the current bundle */
-export async function currentBundle() {
+/**
+ * @param {'ignore' | 'inherit'} [stdio] where the errors of a build go
+ * @returns {Promise<string | null>} the folder of the current bundle
+ */
+export async function currentBundle(stdio = 'ignore') {
   let folder = join(bundles, stamp());
   try {
-    if (existsSync(folder)) {
-      utimesSync(folder, new Date(), new Date());
+    if (fs.existsSync(folder)) {
+      fs.utimesSync(folder, new Date(), new Date());
       return folder;
     }
     (await import('../protocol-lists.mjs')).noticeProtocols();
     folder = join(bundles, stamp());
-    await make(folder);
-  } catch {
+    make(folder, stdio);
+  } catch (error) {
     // The checkout is read-only, another process won the race, or a source has an error.
+    if (stdio === 'inherit' && !fs.existsSync(folder)) console.error(String(error));
   }
-  return existsSync(folder) ? folder : null;
+  return fs.existsSync(folder) ? folder : null;
 }

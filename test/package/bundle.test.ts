@@ -1,9 +1,11 @@
 /** The bundle behind the entry points: one copy, source lines in stacks, a robust code cache. */
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync } from 'node:fs';
-import { rmSync, writeFileSync } from 'node:fs';
+import { rmSync, statSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { afterAll, beforeAll, expect } from 'vitest';
+import { currentBundle } from '../../scripts/bundle/current.mjs';
+import { exported } from '../../scripts/bundle/entries.mjs';
 import { secondNode } from '../../scripts/second-node.mjs';
 import { slow } from '../helpers/slow.ts';
 import { needs } from '../helpers/needs.ts';
@@ -38,6 +40,27 @@ slow('import and require give one copy, which has its own fast-check', () => {
   expect(said).toBe('true true true undefined');
 });
 
+slow('an import has every name that its module exports', () => {
+  const differing = run(`
+    const namesIn = (module) => Object.keys(module).sort().join();
+    for (const name of ${JSON.stringify([...exported().values()])}) {
+      const imported = await import('./' + name + '.mjs');
+      if (namesIn(imported) !== namesIn(require('./' + name + '.cjs'))) console.log(name);
+    }`);
+  expect(differing).toBe('');
+});
+
+slow('a new package in node_modules leaves the bundle current', async () => {
+  const before = await currentBundle();
+  rmSync(mkdtempSync('node_modules/.extras-'), { recursive: true });
+  expect(before).not.toBeNull();
+  expect(await currentBundle()).toBe(before);
+});
+
+slow('whoever can read the folder of bundles can read the current one', async () => {
+  expect(statSync(String(await currentBundle())).mode).toBe(statSync('.cache/sim').mode);
+});
+
 slow.each([[[]], [['--enable-source-maps']]])('a stack names source lines, with %j', (flags) => {
   const stack = run(
     `try { require('./sim/programs/stand-ins/index.cjs').redis(7); }
@@ -48,6 +71,28 @@ slow.each([[[]], [['--enable-source-maps']]])('a stack names source lines, with 
   const lines = readFileSync('sim/programs/stand-ins/index.ts', 'utf8').split('\n');
   expect(lines[Number(line) - 1]).toContain('const error = new TypeError(optionsMessage(');
   expect(stack).not.toContain('bundle.cjs');
+});
+
+slow('places all over the bundle are mapped as Node maps them', () => {
+  const said = run(`
+    require('./sim/api/history.cjs');
+    const { SourceMap } = require('node:module');
+    const { resolve } = require('node:path');
+    const { readFileSync } = require('node:fs');
+    const map = new SourceMap(JSON.parse(readFileSync('bundle.cjs.map', 'utf8')));
+    const lines = readFileSync('bundle.cjs', 'utf8').split('\\n');
+    let [compared, wrong] = [0, 0];
+    for (let line = lines.length - 1; line > 0; line -= 127) {
+      const column = lines[line].length >> 1;
+      const found = map.findEntry(line, column);
+      if (found.generatedLine !== line) continue;
+      const place = [resolve(found.originalSource), found.originalLine + 1, found.originalColumn + 1];
+      const { stack } = new Error([resolve('bundle.cjs'), line + 1, column + 1].join(':'));
+      compared++;
+      if (!stack.startsWith('Error: ' + place.join(':') + '\\n')) wrong++;
+    }
+    console.log(compared > 1000, wrong);`);
+  expect(said).toBe('true 0');
 });
 
 slow('no text in the bundle looks like an inline source map, which Vitest would parse', () => {

@@ -236,7 +236,7 @@ export const layers: readonly Layer[] = [
     may: everything,
     packages: ['commander', 'tinyglobby', 'tsx', 'yaml', 'zod'],
   },
-  { folder: 'sim/frontends/action', may: ['sim/cli', 'sim/evidence'] },
+  { folder: 'sim/frontends/action', may: ['sim/cli', 'sim/evidence', 'sim/support/package'] },
   {
     folder: 'sim/frontends/simulate',
     may: [

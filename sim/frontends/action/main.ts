@@ -1,8 +1,9 @@
 /** The step of action.yml: tests scenarios, and reports to the job and the pull request. */
 import { spawnSync } from 'node:child_process';
 import { appendFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { ExitCode } from '../../cli/terminal/index.ts';
+import { entryFile } from '../../support/package/index.ts';
 import { comment } from './comment.ts';
 import { readInputs, type Inputs } from './inputs.ts';
 import { reportOf, warningsOf } from './report.ts';
@@ -34,7 +35,7 @@ async function main(inputs: Inputs): Promise<void> {
 
 /** Each command has its own process, so that an invalid file does not stop the others. */
 function schism(args: readonly string[], env: Record<string, string>): CommandResult {
-  const script = join(import.meta.dirname, '../../cli/main.js');
+  const script = fileURLToPath(entryFile('sim/cli/main.ts') as URL);
   const { status, stdout, stderr } = spawnSync(process.execPath, [script, ...args], {
     encoding: 'utf8',
     maxBuffer: Infinity,

@@ -16,23 +16,21 @@ const WRITE_AFTER_MS = 2000;
 const ENOUGH_WORK_MS = 1500;
 
 interface Compiled {
-  /** The `module.exports` of the file. */
-  readonly exports: unknown;
+  /** The value of the script. */
+  readonly value: unknown;
   /** Call this when the first modules have been evaluated. */
   loaded(): void;
 }
 
-/** `file` is ASCII, and uses no variable of CommonJS but `module`. */
+/** `file` is an ASCII script. A wrapper around its text would copy that into V8's heap. */
 export function compile(file: string, purpose: string): Compiled {
   const bytes = fs.readFileSync(file);
   // V8 compares only the length of the source. The tag stands for V8's version and flags.
   const key = [purpose, process.arch, cachedDataVersionTag(), crc32(bytes)].join('-');
   const path = `${file}.${key}.cache`;
   const found = attempt(() => read(path));
-  const source = `(function (module) {${bytes.toString('latin1')}\n})`;
-  const script = new Script(source, { filename: file, cachedData: found?.code });
-  const module = { exports: {} };
-  (script.runInThisContext() as (given: object) => void)(module);
+  const script = new Script(bytes.toString('latin1'), { filename: file, cachedData: found?.code });
+  const value: unknown = script.runInThisContext();
   const workBefore = script.cachedDataRejected === false ? found?.workMs : undefined;
   const save = (workMs: number) =>
     attempt(() => write(path, workMs, () => script.createCachedData()));
@@ -48,7 +46,7 @@ export function compile(file: string, purpose: string): Compiled {
   };
   const timer = setTimeout(extend, WRITE_AFTER_MS).unref();
   process.on('exit', extend);
-  return { exports: module.exports, loaded: () => void (workBefore ?? save(0)) };
+  return { value, loaded: () => void (workBefore ?? save(0)) };
 }
 
 function read(path: string): { code: Buffer; workMs: number } | undefined {

@@ -48,7 +48,7 @@ export class Loader implements Bundle {
     // Node applies a source map only to what it has loaded itself.
     const compiled = process.sourceMapsEnabled ? null : compile(this.file, purpose);
     mapStacks(this.file);
-    const factory = (compiled?.exports ?? this.require(this.file)) as Factory;
+    const factory = (compiled?.value ?? this.require(this.file)) as Factory;
     this.modules = factory(
       this,
       (id: string) => this.external(id),
