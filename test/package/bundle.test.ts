@@ -57,7 +57,7 @@ slow('a new package in node_modules leaves the bundle current', async () => {
   expect(await currentBundle()).toBe(before);
 });
 
-slow('whoever can read the folder of bundles can read the current one', async () => {
+slow('other users can read the bundle, as they can its parent folder', async () => {
   expect(statSync(String(await currentBundle())).mode).toBe(statSync('.cache/sim').mode);
 });
 
@@ -86,7 +86,8 @@ slow('places all over the bundle are mapped as Node maps them', () => {
       const column = lines[line].length >> 1;
       const found = map.findEntry(line, column);
       if (found.generatedLine !== line) continue;
-      const place = [resolve(found.originalSource), found.originalLine + 1, found.originalColumn + 1];
+      const { originalSource, originalLine, originalColumn } = found;
+      const place = [resolve(originalSource), originalLine + 1, originalColumn + 1];
       const { stack } = new Error([resolve('bundle.cjs'), line + 1, column + 1].join(':'));
       compared++;
       if (!stack.startsWith('Error: ' + place.join(':') + '\\n')) wrong++;

@@ -80,7 +80,7 @@ class Places {
     return cursor;
   }
 
-  /** Adds the line's segments that start at or before `column` to the cursor. Decodes Base64 VLQ. */
+  /** Adds the line's segments up to `column` to the cursor. Decodes Base64 VLQ. */
   private readLine(cursor: Cursor, column: number): void {
     const { segment } = cursor;
     segment[0] = 0;
