@@ -241,6 +241,11 @@ const benches: Readonly<Record<string, Bench>> = {
     what: 'processor time of a start beside `node -e 0`, from the package and from the checkout',
     run: async () => (await import('./start.ts')).startBench(),
   },
+  'first-command': {
+    what: "processor time of the install and a newcomer's commands, beside another checkout",
+    onRequest: true,
+    run: async () => (await import('./first-command/index.ts')).firstCommandBench(values),
+  },
   compiled: {
     what: 'the Raft of etcd, compiled to WebAssembly, beside the native one',
     run: async () => (await import('./compiled.ts')).compiledBench(),
