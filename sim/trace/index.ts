@@ -18,7 +18,8 @@ export type { Explanation, Moment } from './explain.ts';
 export { traceDecoder, traceEncoder } from './file/codec.ts';
 export { checksum, frame, frameHead, frameNames, FrameType, magic } from './file/container.ts';
 export { foreignFile } from './file/foreign.ts';
-export { readEnds } from './file/read.ts';
+export { PAGES_KEPT } from './file/paged.ts';
+export { frameHeads, readEnds } from './file/read.ts';
 export type { SavedBy, TraceEnds } from './format.ts';
 export { hasViolation, isInnerSeed, runIdOf, seedText } from './origin.ts';
 export {
@@ -82,6 +83,8 @@ export { notesIn } from './notes.ts';
 export { changedFields, consequences, eventLine, resolvedLabel } from './text/line.ts';
 export {
   mermaidMessages,
+  jsonLines,
+  textLines,
   traceInfo,
   traceJsonLines,
   traceMermaid,
@@ -91,4 +94,4 @@ export { shivizEvents, traceShiviz } from './text/shiviz.ts';
 export { milliseconds, pathText, dropReasonText, fieldText, valueText } from './text/format.ts';
 export { storyLineSchema } from './format.ts';
 export { briefLog } from './brief-log.ts';
-export { traceMessagePack } from './file/plain.ts';
+export { messagePackParts } from './file/plain.ts';

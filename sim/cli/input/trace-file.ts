@@ -17,10 +17,15 @@ export interface TraceFile {
   readonly isWhole: boolean;
 }
 
-/** Throws if no part of the file is usable. */
-export function readTraceFile(path: string, session: Session, command?: string): TraceFile {
-  const source = onDisk(path) ?? readTraceBytes(path, session, command);
-  const { trace, problem } = readPaged(source, undefined, packageVersion());
+/** Throws if no part of the file is usable. From `pagedFrom` bytes on, events stay on the disk. */
+export function readTraceFile(
+  path: string,
+  session: Session,
+  command?: string,
+  pagedFrom?: number,
+): TraceFile {
+  const source = onDisk(path, pagedFrom) ?? readTraceBytes(path, session, command);
+  const { trace, problem } = readPaged(source, pagedFrom, packageVersion());
   if (trace === null) throw unusableTrace(path, problem, session);
   if (problem !== null) session.io.note(`${path}: ${problem}\n`);
   const omitted = omittedText(trace.footer);

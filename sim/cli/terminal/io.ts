@@ -18,6 +18,8 @@ export interface Io {
   print(text: string): void;
   /** Prints code, which a mask would break. Absent if `print` masks no secrets. */
   readonly printUnmasked?: (text: string) => void;
+  /** Resolves when the reader has taken all that was printed. Absent if it always has. */
+  readonly drained?: () => Promise<unknown>;
   /** Writes progress, warnings and errors to standard error. */
   note(text: string): void;
   /** Absent if progress is not shown. */

@@ -34,6 +34,7 @@ export function processIo(): Io {
     err: { isTty: stderr.isTTY },
     print: writeTo(stdout),
     printUnmasked: writeTo(stdout, (text) => text),
+    drained: () => new Promise((resolve) => stdout.write('', resolve)),
     note: writeTo(stderr),
     progress: {
       begin(fallback, { isBlocking, isJson }) {

@@ -2,11 +2,13 @@
  * `schism trace info`, `diff` and `export`. For a damaged trace, they use the intact part and exit
  * with 2.
  */
-import { diffText, diffTraces, traceInfo } from '../../trace/index.ts';
-import { traceMessagePack, traceShiviz, type Trace } from '../../trace/index.ts';
-import { traceJsonLines, traceMermaid, traceText } from '../../trace/index.ts';
+import { inPieces } from '../../support/io/index.ts';
+import { diffText, diffTraces, PAGES_KEPT, traceInfo } from '../../trace/index.ts';
+import { messagePackParts, traceShiviz, type Trace } from '../../trace/index.ts';
+import { jsonLines, textLines, traceMermaid } from '../../trace/index.ts';
 import { ExitCode, UsageError, writeWhole, type Session } from '../terminal/index.ts';
 import type { ExportFlags } from './flags.ts';
+import { refuseLargeFrames } from './large-frames.ts';
 import { traceVitest } from './test-text.ts';
 import { authorizeCode, readTraceFile } from '../input/index.ts';
 
@@ -24,33 +26,56 @@ export function diffCommand(left: string, right: string, session: Session): Exit
   return diffTraces(a.trace, b.trace).index === null ? ExitCode.ok : ExitCode.violated;
 }
 
-type Writer = (trace: Trace, out: string | null) => string | Uint8Array | Promise<string>;
+type Format = ExportFlags['format'];
+type Writer = (trace: Trace, out: string | null) => Iterable<string> | Promise<Iterable<string>>;
 
-const writers: Readonly<Record<ExportFlags['format'], Writer>> = {
-  text: traceText,
-  jsonl: traceJsonLines,
-  mermaid: traceMermaid,
-  shiviz: traceShiviz,
-  vitest: traceVitest,
-  msgpack: traceMessagePack,
+const textWriters: Readonly<Record<Exclude<Format, 'msgpack'>, Writer>> = {
+  text: (trace) => inPieces(textLines(trace)),
+  jsonl: (trace) => inPieces(jsonLines(trace)),
+  mermaid: (trace) => [traceMermaid(trace)],
+  shiviz: (trace) => [traceShiviz(trace)],
+  vitest: async (trace, out) => [await traceVitest(trace, out)],
 };
+
+/** These write each event with its state, in order. The others look back for causes. */
+const EVENT_BY_EVENT: readonly Format[] = ['text', 'jsonl', 'msgpack'];
+/** A shorter trace is read whole, which is faster. */
+const PAGED_FROM_BYTES = 2_000_000;
 
 export async function exportCommand(
   path: string,
   flags: ExportFlags,
   session: Session,
 ): Promise<ExitCode> {
-  const { trace, isWhole } = readTraceFile(path, session);
-  if (flags.format === 'vitest') await authorizeCode(trace, flags, session);
-  if (trace.header.states === false && ['text', 'jsonl', 'msgpack'].includes(flags.format)) {
+  const { format, out } = flags;
+  const isEventByEvent = EVENT_BY_EVENT.includes(format);
+  refuseLargeFrames(path, isEventByEvent ? 1 : PAGES_KEPT);
+  const { trace, isWhole } = readTraceFile(path, session, undefined, PAGED_FROM_BYTES);
+  if (format === 'vitest') await authorizeCode(trace, flags, session);
+  if (trace.header.states === false && isEventByEvent) {
     session.io.note(`${path}: this trace has no states; to record them, run its seed with -v\n`);
   }
-  const content = await writers[flags.format](trace, flags.out ?? null);
-  const { exact } = session;
-  if (flags.out !== undefined) writeWhole(flags.out, content, [path]);
-  else if (typeof content !== 'string') {
-    throw new UsageError(`--format ${flags.format} is binary; name a file with --out`);
-  } else if (flags.format === 'vitest' && exact.printUnmasked) exact.printUnmasked(content);
-  else exact.print(content);
+  if (format === 'msgpack') {
+    if (out === undefined)
+      throw new UsageError('--format msgpack is binary; name a file with --out');
+    writeWhole(out, messagePackParts(trace), [path]);
+  } else {
+    const pieces = await textWriters[format](trace, out ?? null);
+    if (out === undefined) await printAll(pieces, format === 'vitest', session);
+    else writeWhole(out, pieces, [path]);
+  }
   return isWhole ? ExitCode.ok : ExitCode.usage;
+}
+
+/** Waits after each piece, because Node would keep all that a slow reader has not taken. */
+async function printAll(
+  pieces: Iterable<string>,
+  isCode: boolean,
+  { exact }: Session,
+): Promise<void> {
+  for (const piece of pieces) {
+    if (isCode && exact.printUnmasked) exact.printUnmasked(piece);
+    else exact.print(piece);
+    await exact.drained?.();
+  }
 }

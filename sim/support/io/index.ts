@@ -22,6 +22,7 @@ export {
   discard,
   keep,
   openOutput,
+  inPieces,
   TextOutput,
   writeBytes,
   tryToWrite,

@@ -71,15 +71,32 @@ export function discard({ descriptor, draft }: Output): void {
   if (drafts.delete(draft)) rmSync(draft, { force: true });
 }
 
+type Part = string | Uint8Array;
+
+/** Joins lines into pieces that are worth a write. */
+export function* inPieces(lines: Iterable<string>): Generator<string> {
+  let piece = '';
+  for (const line of lines) {
+    piece += line;
+    if (piece.length < PIECE) continue;
+    yield piece;
+    piece = '';
+  }
+  yield piece;
+}
+
 /** Writes a whole file, under the conditions of `openOutput`. */
 export function writeWhole(
   path: string,
-  content: string | Uint8Array,
+  content: Part | Iterable<Part>,
   inputs: readonly string[] = [],
 ): void {
   const output = openOutput(path, inputs);
   try {
-    writeBytes(output, typeof content === 'string' ? new TextEncoder().encode(content) : content);
+    const isOne = typeof content === 'string' || ArrayBuffer.isView(content);
+    for (const part of isOne ? [content] : content) {
+      writeBytes(output, typeof part === 'string' ? new TextEncoder().encode(part) : part);
+    }
   } catch (error) {
     discard(output);
     throw error;

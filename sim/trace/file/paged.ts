@@ -2,7 +2,7 @@
 import { unpack } from './unpack.ts';
 
 /** Enough for a scan that looks a little ahead and back. */
-const PAGES_KEPT = 8;
+export const PAGES_KEPT = 8;
 
 /**
  * A read-only array of `length` items. `load(n)` returns those from n × `pageSize` on. Reading an
@@ -29,10 +29,20 @@ function pagedList<T>(
     if (pages.size > kept) pages.delete(pages.keys().next().value as number);
     return page[index % pageSize];
   };
+  // A plain loop never looks back, so it needs memory for only one page.
+  function* inOrder(): Generator<T> {
+    for (let first = 0; first < length; first += pageSize) {
+      const number = first / pageSize;
+      yield* (pages.get(number) ?? load(number)).slice(0, length - first);
+    }
+  }
   const isItem = (key: string | symbol) =>
     typeof key === 'string' && /^\d+$/.test(key) && Number(key) < length;
   return new Proxy(new Array<T>(length), {
-    get: (list, key): unknown => (isItem(key) ? itemAt(Number(key)) : Reflect.get(list, key)),
+    get(list, key): unknown {
+      if (key === Symbol.iterator) return inOrder;
+      return isItem(key) ? itemAt(Number(key)) : Reflect.get(list, key);
+    },
     has: (list, key) => isItem(key) || Reflect.has(list, key),
     ownKeys: (list) => [...Array.from(list.keys(), String), 'length'],
     getOwnPropertyDescriptor: (list, key) =>

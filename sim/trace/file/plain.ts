@@ -1,12 +1,26 @@
 /** A trace as one MessagePack value, without frames or extension types, for any reader. */
-import { encode } from '@msgpack/msgpack';
+import { Encoder } from '@msgpack/msgpack';
 import { identityOf, labelOf, type Trace } from '../format.ts';
 
-/** The value has what the export as JSON lines has. */
-export function traceMessagePack({ header, start, events, footer }: Trace): Uint8Array {
-  const named = events.map((one) => ({ identity: identityOf(one), label: labelOf(one), ...one }));
-  const value = readable({ header, start, events: named, footer });
-  return encode(value, { ignoreUndefined: true, maxDepth: Infinity });
+const MAP_OF_FOUR = 0x84;
+
+/** The parts of the value, one for each event. It has what the export as JSON lines has. */
+export function* messagePackParts({ header, start, events, footer }: Trace): Generator<Uint8Array> {
+  const encoder = new Encoder({ ignoreUndefined: true, maxDepth: Infinity });
+  const encode = (value: unknown) => encoder.encode(readable(value));
+  yield Uint8Array.of(MAP_OF_FOUR);
+  yield* ['header', header, 'start', start, 'events'].map(encode);
+  yield listHead(events.length);
+  for (const one of events)
+    yield encode({ identity: identityOf(one), label: labelOf(one), ...one });
+  yield* ['footer', footer].map(encode);
+}
+
+/** The bytes before the items of a list, in the shortest of MessagePack's three forms. */
+function listHead(length: number): Uint8Array {
+  if (length < 0x10) return Uint8Array.of(0x90 + length);
+  if (length < 0x1_0000) return Uint8Array.of(0xdc, length >>> 8, length);
+  return Uint8Array.of(0xdd, length >>> 24, length >>> 16, length >>> 8, length);
 }
 
 /** Replaces what readers refuse: a lone surrogate, which is not UTF-8, and the key `__proto__`. */

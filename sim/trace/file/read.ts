@@ -69,13 +69,30 @@ export function readEnds(bytes: ByteSource): TraceEnds | null {
   };
   const header = headerSchema.safeParse(valueAt(magic.length)).data;
   if (header === undefined) return null;
-  for (let at = magic.length; at + frameHead <= bytes.length;) {
-    const head = bytes.subarray(at, at + frameHead);
-    if (head[0] === FrameType.footer)
-      return { header, footer: footerSchema.safeParse(valueAt(at)).data ?? null };
-    at += frameHead + new DataView(head.buffer, head.byteOffset).getUint32(1, true);
+  const last = frameHeads(bytes).find(({ type }) => type === FrameType.footer);
+  const footer = last && footerSchema.safeParse(valueAt(last.start)).data;
+  return { header, footer: footer ?? null };
+}
+
+interface FrameHead {
+  readonly type: number;
+  readonly start: number;
+  /** Of the payload. */
+  readonly length: number;
+}
+
+/** Lists the whole frames of a trace, without reading or checking their payloads. */
+export function frameHeads(bytes: ByteSource): FrameHead[] {
+  if (foreignFile(bytes.subarray(0, magic.length)) !== null) return [];
+  const heads: FrameHead[] = [];
+  for (let start = magic.length; start + frameHead <= bytes.length;) {
+    const head = bytes.subarray(start, start + frameHead);
+    const length = new DataView(head.buffer, head.byteOffset).getUint32(1, true);
+    if (length === 0 || start + frameHead + length > bytes.length) break;
+    heads.push({ type: head[0] as number, start, length });
+    start += frameHead + length;
   }
-  return { header, footer: null };
+  return heads;
 }
 
 interface Frame {

@@ -9,18 +9,27 @@ import { eventLine, resolvedLabel } from './line.ts';
 import { milliseconds, dropReasonText } from './format.ts';
 
 /** One line for each event. */
-export function traceText({ header, events }: Trace): string {
-  return events.map((event) => `${eventLine(header, event)}\n`).join('');
+export function traceText(trace: Trace): string {
+  return [...textLines(trace)].join('');
+}
+
+export function* textLines({ header, events }: Trace): Generator<string> {
+  for (const event of events) yield `${eventLine(header, event)}\n`;
 }
 
 /** JSON lines: the header, the start, each event with its identity and label, the footer. */
-export function traceJsonLines({ header, start, events, footer }: Trace): string {
-  const values: unknown[] = [{ header }, { start }];
+export function traceJsonLines(trace: Trace): string {
+  return [...jsonLines(trace)].join('');
+}
+
+export function* jsonLines({ header, start, events, footer }: Trace): Generator<string> {
+  const line = (value: object) => `${exactJson(value)}\n`;
+  yield line({ header });
+  yield line({ start });
   for (const event of events) {
-    values.push({ event: { identity: identityOf(event), label: labelOf(event), ...event } });
+    yield line({ event: { identity: identityOf(event), label: labelOf(event), ...event } });
   }
-  if (footer !== null) values.push({ footer });
-  return values.map((value) => `${exactJson(value)}\n`).join('');
+  if (footer !== null) yield line({ footer });
 }
 
 /** The most messages in a Mermaid diagram. More would be unreadable. */
@@ -32,17 +41,21 @@ export const mermaidMessages = 50;
  */
 export function traceMermaid(trace: Trace): string {
   const { header, events } = trace;
-  const chain = new Set(explain(trace)?.chain);
-  const all = events.flatMap((event) => messagesOf(header, event));
-  const isLong = all.filter(({ isMessage }) => isMessage).length > mermaidMessages;
-  const wanted = isLong && chain.size > 0 ? all.filter(({ index }) => chain.has(index)) : all;
+  let total = 0;
+  for (const event of events) total += messagesIn(messagesOf(header, event));
+  const isLong = total > mermaidMessages;
+  const chain = new Set(isLong ? explain(trace)?.chain : []);
+  const shown: DiagramLine[] = [];
   let room = mermaidMessages;
-  const shown = wanted.toReversed().filter(({ isMessage }) => !isMessage || room-- > 0);
+  for (let index = events.length - 1; index >= 0 && (room > 0 || !isLong); index--) {
+    if (chain.size > 0 && !chain.has(index)) continue;
+    const latestFirst = messagesOf(header, events[index] as TraceEvent).toReversed();
+    shown.push(...latestFirst.filter(({ isMessage }) => !isMessage || room-- > 0));
+  }
   // Notes before the first message shown would stand alone.
   const first = shown.findLast(({ isMessage }) => isMessage)?.index ?? 0;
   const lines = shown.filter(({ index }) => index >= first || !isLong).toReversed();
-  const total = all.filter(({ isMessage }) => isMessage).length;
-  const count = lines.filter(({ isMessage }) => isMessage).length;
+  const count = messagesIn(lines);
   const names = [...header.nodes, ...header.clients];
   return [
     'sequenceDiagram',
@@ -63,6 +76,10 @@ interface DiagramLine {
   readonly index: number;
   readonly isMessage: boolean;
   readonly text: string;
+}
+
+function messagesIn(lines: readonly DiagramLine[]): number {
+  return lines.filter(({ isMessage }) => isMessage).length;
 }
 
 function messagesOf(header: TraceHeader, event: TraceEvent): DiagramLine[] {

@@ -37,7 +37,7 @@ export function traceShiviz(trace: Trace): string {
 function chosen(trace: Trace): readonly TraceEvent[] {
   const { events } = trace;
   if (events.length <= shivizEvents) return events;
-  const causes = new Set(explain(trace)?.causes);
-  const shown = causes.size === 0 ? events : events.filter(({ index }) => causes.has(index));
-  return shown.slice(-shivizEvents);
+  const causes = explain(trace)?.causes ?? [];
+  if (causes.length === 0) return events.slice(-shivizEvents);
+  return causes.slice(-shivizEvents).map((index) => events[index] as TraceEvent);
 }
