@@ -1,9 +1,10 @@
 // Keeps the one bundle of the current sources: for `npm run sim`, the workers of tests and dist/.
 
-// An `import` of a built-in module would evaluate all its lazy exports, such as web streams.
+import { join } from 'node:path';
+
+// An `import` of these modules would evaluate all its lazy exports, such as web streams.
 const { createHash, randomUUID } = process.getBuiltinModule('node:crypto');
 const fs = process.getBuiltinModule('node:fs');
-const { join } = process.getBuiltinModule('node:path');
 
 const root = join(import.meta.dirname, '../..');
 const bundles = join(root, '.cache/sim');

@@ -47,7 +47,8 @@ export function traceMermaid(trace: Trace): string {
   const chain = new Set(isLong ? explain(trace)?.chain : []);
   const shown: DiagramLine[] = [];
   let room = mermaidMessages;
-  for (let index = events.length - 1; index >= 0 && (room > 0 || !isLong); index--) {
+  for (let index = events.length - 1; index >= 0; index--) {
+    if (isLong && room <= 0) break;
     if (chain.size > 0 && !chain.has(index)) continue;
     const latestFirst = messagesOf(header, events[index] as TraceEvent).toReversed();
     shown.push(...latestFirst.filter(({ isMessage }) => !isMessage || room-- > 0));
