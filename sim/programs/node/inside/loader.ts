@@ -25,6 +25,18 @@ export function lookupPaths(folder: string): string[] {
   return above === folder ? own : [...own, ...lookupPaths(above)];
 }
 
+/** The property `require.cache`. Shared code sees the cache of the process that calls it. */
+export const CACHE: PropertyDescriptor = {
+  configurable: true,
+  get() {
+    const { own } = running();
+    own.mayStub ||= !own.isLoadingPackage;
+    return own.cache;
+  },
+  // Node goes on with its own cache after an assignment.
+  set() {},
+};
+
 /** The module functions of one file. Converted code refers to this object as `__loader`. */
 export class Loader {
   private readonly place: string;
@@ -44,7 +56,7 @@ export class Loader {
     resolve.paths = (name: string) =>
       builtin(name) === undefined ? lookupPaths(posix.dirname(place)) : null;
     require.resolve = resolve;
-    require.cache = {};
+    Object.defineProperty(require, 'cache', CACHE);
     require.extensions = { '.js': require, '.json': require };
     require.main = running().own.main;
     this.require = require;
@@ -70,7 +82,14 @@ export class Loader {
   }
   private load(name: string, how = ''): unknown {
     const module = name.startsWith('.') ? undefined : builtin(name);
-    if (module === undefined) return load(this.find(name, how), this.place);
+    const cache = runtime.current?.own.cache;
+    if (module === undefined) {
+      const source = this.find(name, how);
+      const cached = how !== '' && source.isModern ? undefined : cache?.[source.place];
+      return cached ? cached.exports : load(source, this.place);
+    }
+    const stub = how === '' && !name.startsWith('node:') ? cache?.[name] : undefined;
+    if (stub) return stub.exports;
     const guarded = runtime.current?.startOptions.guardModule?.(name, module);
     return guarded ?? guardDriver(name, module, this.place);
   }
@@ -148,10 +167,14 @@ export function load(source: Source, parent: string): unknown {
   if (substitute !== undefined) return substitute;
   const it = running();
   const { keeper, packages, watch } = it.startOptions.shared as Shared;
-  const isShared = source.isOurs || (source.package !== null && packages.has(source.package));
+  const { cache, mayStub, sharedPackages } = it.own;
+  const isSharable = source.package !== null && packages.has(source.package);
+  const isShared =
+    source.isOurs || (isSharable && (!mayStub || sharedPackages.has(source.package)));
   const owner = isShared && keeper !== null ? keeper : it;
   const { files, isLoadingPackage, refusals } = owner.own;
-  if (!files.has(source)) {
+  const isEvicted = owner === it && !source.isModern && !(source.place in cache);
+  if (!files.has(source) || isEvicted) {
     const work = () => void evaluate(source, parent);
     // A shared file is evaluated in the keeper, so that no process can tell that it was the first.
     runtime.current = owner;
@@ -162,6 +185,7 @@ export function load(source: Source, parent: string): unknown {
       else watch(source, work);
     } catch (error) {
       files.delete(source);
+      delete owner.own.cache[source.place];
       if (source.package === null || isLoadingPackage || owner.own.refusals === refusals)
         throw error;
       // The package failed after using an unsupported feature, which its own error may not mention.
@@ -178,9 +202,12 @@ export function load(source: Source, parent: string): unknown {
       owner.own.isLoadingPackage = isLoadingPackage;
     }
   }
-  const { exports } = files.get(source) as Module;
-  if (source.isModern) namespaces.add(exports as object);
-  return exports;
+  const module = files.get(source) as Module;
+  if (source.isModern) namespaces.add(module.exports as object);
+  if (owner !== it) sharedPackages.add(source.package);
+  // The entry only inherits from a shared module, so that a stub in it stays in this process.
+  if (owner !== it && !source.isModern) cache[source.place] = Object.create(module) as Module;
+  return module.exports;
 }
 
 /** Evaluates a file. The main file has no parent, and may return a promise. */
@@ -207,6 +234,7 @@ export function evaluate(source: Source, parent: string | null): unknown {
   };
   if (parent === null) own.main = module;
   own.files.set(source, module);
+  if (!source.isModern) own.cache[place] = module;
   const loader = new Loader(place);
   const compiled = source.compiled();
   own.isStrict &&= source.isModern;

@@ -175,6 +175,12 @@ export interface Builtins {
   readonly modules: Map<string, unknown>;
   /** The files that it has evaluated, and its main file. */
   readonly files: Map<Source, Module>;
+  /** `require.cache`: the CommonJS modules and their stubs, by file. */
+  readonly cache: Record<string, Pick<Module, 'exports'> | undefined>;
+  /** It has used that cache, so it evaluates further packages itself, and they get its stubs. */
+  mayStub: boolean;
+  /** The packages that it has taken from the keeper. */
+  readonly sharedPackages: Set<string | null>;
   main: Module | undefined;
   isLoadingPackage: boolean;
   /** If set, it has run only ES modules, which cannot assign to an undeclared variable. */

@@ -3,7 +3,7 @@ import module from 'node:module';
 import { posix } from 'node:path';
 import vm from 'node:vm';
 import { running, runtime } from '../../runtime.ts';
-import { Loader, lookupPaths } from '../loader.ts';
+import { CACHE, Loader, lookupPaths } from '../loader.ts';
 import { installMath } from '../math/index.ts';
 import { advise, refusing } from '../refusal.ts';
 
@@ -38,7 +38,6 @@ export const moduleModule = Object.assign(Module, {
   _resolveFilename: (name: string, parent?: Loaded) => requireFor(parent).resolve(name),
   _nodeModulePaths: lookupPaths,
   _extensions: {},
-  _cache: {},
   globalPaths: [],
   builtinModules: [...module.builtinModules],
   isBuiltin: module.isBuiltin,
@@ -51,6 +50,8 @@ export const moduleModule = Object.assign(Module, {
   findSourceMap: () => undefined,
   enableCompileCache() {},
 });
+
+Object.defineProperty(moduleModule, '_cache', CACHE);
 
 type Sandbox = Record<string, unknown>;
 const MARK = '__simulated';
