@@ -220,6 +220,8 @@ export interface Adversary {
    * receiver, and voided the signatures of scripted requests.
    */
   signsByFields?: boolean;
+  /** False to replay a trace of version 0.11.0 or earlier, whose lies knew only Schism's names. */
+  learnsLabels?: boolean;
   /** Chooses the Byzantine nodes. Called once, before any node starts. */
   begin(world: World): void;
   /** True from the moment a node is marked until the end of the run. */

@@ -119,6 +119,7 @@ export class Recorder implements Observer {
       nodes: [...world.nodeIds],
       clients: world.clients.map(({ id }) => id),
       states: this.extent.states ? undefined : false,
+      ...(world.protocol.hasOpaqueState && world.adversary?.learnsLabels && { learnsLabels: true }),
       ...(world.adversary?.signsByFields === false && { asksReceivers: true }),
       ...(world.protocol.hasOpaqueState === true && { hasOpaqueState: true }),
       marksLate: true,

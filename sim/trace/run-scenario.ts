@@ -165,7 +165,10 @@ function recorded({ header, footer }: Trace, { world }: Prepared): Prepared['wor
       footer?.verdicts.some((one) => one.id === id),
   );
   const adversary = world.adversary?.fork() ?? null;
-  if (adversary !== null) adversary.signsByFields = header.asksReceivers !== true;
+  if (adversary !== null) {
+    adversary.signsByFields = header.asksReceivers !== true;
+    adversary.learnsLabels = header.learnsLabels === true;
+  }
   return { ...world, invariants, adversary, maxEvents: undefined };
 }
 

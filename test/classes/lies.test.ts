@@ -109,6 +109,49 @@ slow('a class that compares digests and counts voters survives equivocation', as
   expect(code, text).toBe(0);
 });
 
+/** Only n1 may give orders. An order names its author by a label, at its top or in a `body`. */
+function labelled(label: string, isWrapped: boolean): string {
+  return `
+  export const defaultOptions = { checksAuthor: true };
+  export default (host) => {
+    const labelOf = (node, place = host.nodes.indexOf(node)) => ${label};
+    const decisions = {};
+    let next = 1;
+    return {
+      submit({ value }) {
+        if (host.id !== 'n1') return;
+        const order = { slot: next++, value: 'value ' + value + '.', author: labelOf(host.id) };
+        const fields = { ...order, signature: host.sign(order) };
+        decisions[order.slot] = order.value;
+        const message = { type: 'Order', ...${isWrapped ? '{ body: fields }' : 'fields'} };
+        for (const peer of host.peers) host.send(peer, message);
+      },
+      receive(from, { type, ...fields }) {
+        const { signature, ...order } = fields.body ?? fields;
+        if (labelOf(signature.signer) !== order.author || !host.verify(signature, order)) return;
+        if (host.options.checksAuthor && order.author !== labelOf('n1')) return;
+        decisions[order.slot] ??= order.value;
+      },
+      observe: () => ({ decisions, quorum: 3, role: host.id === 'n1' ? 'primary' : 'backup' }),
+    };
+  };`;
+}
+
+slow.each([
+  ['place', false],
+  ['place + 1', true],
+  ['`replica-${place}`', false],
+])('a Byzantine node gives orders under its own label: %s', async (label, isWrapped) => {
+  const source = labelled(label, isWrapped);
+  const scenario = { ...ATTACKED, network_assumptions: { byzantine: ['n4'] } };
+  const flawed = { ...scenario, options: { checksAuthor: false } };
+  const flags = FLAGS.with(0, '-n100');
+  const { text, trace } = await search(source, flawed, flags);
+  expect(text).toContain('✗ consensus/agreement');
+  expect((await cli(['replay', trace])).out).toContain('the same run');
+  expect((await search(source, scenario, flags)).code).toBe(0);
+});
+
 slow.each([
   ['signature', 'said.seal'],
   ['[signature]', 'said.seal[0]'],

@@ -176,13 +176,14 @@ const WORD = 4;
 
 /** The strings that a lie replaces, with their replacements. Actor names are excluded. */
 function wordsOf(
-  { leaves, world }: LieContext,
+  { leaves, world, labels }: LieContext,
   { field, value, instead }: Alteration,
 ): [string, string][] {
-  return leaves.flatMap(({ path, value: was }): [string, string][] => {
+  return leaves.flatMap(({ path, name, value: was }): [string, string][] => {
     const changed = path === field ? value : undefined;
     const said = instead === undefined ? changed : valueAt(instead, path);
     const isWord = typeof was === 'string' && was.length >= WORD && !world.actorIndex.has(was);
+    if (labels.nodeIn(name, was) !== undefined) return [];
     return isWord && typeof said === 'string' && said !== was ? [[was, said]] : [];
   });
 }

@@ -16,10 +16,11 @@ function oneOf<T>({ draw }: Forger, items: readonly T[]): T | undefined {
 }
 
 /** The fields in which a part says something: not its type, author, signature or evidence. */
-function statedIn({ seen }: Forger, part: Part): string[] {
+function statedIn({ seen, labels }: Forger, part: Part): string[] {
   return Object.keys(part).filter((name) => {
     const value = part[name];
-    return name !== 'type' && !seen.world.actorIndex.has(value as string) && !holdsSignature(value);
+    const isActor = seen.world.actorIndex.has((labels.nodeIn(name, value) ?? value) as string);
+    return name !== 'type' && !isActor && !holdsSignature(value);
   });
 }
 
@@ -212,6 +213,8 @@ export function agreeing(forger: Forger, model: Part, vote: Part): Part | null {
  * names.
  */
 export function asOwn(forger: Forger, message: Part): Part {
-  const named = forger.seen.world.nodeIds.find((id) => Object.values(message).includes(id));
-  return signedAs(forger, message, signatureOf(message)?.signer ?? named ?? forger.self);
+  const { labels, self } = forger;
+  const records = [message, ...partsIn(message).filter((part) => labels.isLearnedIn(part))];
+  const authors = records.map((part) => signatureOf(part)?.signer ?? labels.namedIn(part));
+  return signedAs(forger, message, authors.find((author) => author !== undefined) ?? self);
 }

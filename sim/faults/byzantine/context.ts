@@ -3,6 +3,7 @@ import type { AnyMessage, Payload, PendingEvent, Plain, World } from '../../engi
 import { EventKind, signAs } from '../../engine/index.ts';
 import type { Alteration } from '../fault.ts';
 import type { ByzantineAdversary, OwnLieContext } from './state.ts';
+import type { Labels } from './labels.ts';
 import type { Seen } from './memory.ts';
 import { isEqual, leavesOf, typeOf, valueAt, withContentOf } from './structure.ts';
 import type { Field, Scalar } from './structure.ts';
@@ -34,6 +35,21 @@ export class LieContext {
 
   get leaves(): readonly Field<Scalar>[] {
     return leavesOf(this.payload);
+  }
+
+  get labels(): Labels {
+    return this.adversary.labelsIn(this.world);
+  }
+
+  /** Whether the field names the sender. */
+  readonly isSelf = (name: string, value: unknown): boolean =>
+    this.labels.nodeIn(name, value) === this.self;
+
+  /** The field, which names a node, with another node in it. */
+  naming({ path, name, value }: Field<Scalar>, other: string): Alteration {
+    const { labels } = this;
+    const named = labels.nodeIn(name, value) as string;
+    return { field: path, value: labels.renamed(name, value, named, other) };
   }
 
   /** A random item, or null if there is none. */
@@ -108,7 +124,7 @@ export class LieContext {
     if (instead === undefined) return () => alteration;
     return (payload) => ({
       ...alteration,
-      instead: withContentOf(payload as object, instead as object, this.self) as Plain,
+      instead: withContentOf(payload as object, instead as object, this.isSelf) as Plain,
     });
   }
 }

@@ -62,11 +62,13 @@ export const inventions = {
 
   forge(context) {
     const other = context.pick(context.others);
-    const own = context.pick(context.leaves.filter(({ value }) => value === context.self));
+    const own = context.pick(
+      context.leaves.filter(({ name, value }) => context.isSelf(name, value)),
+    );
     if (other === null) return null;
     const signer = signaturesOf(context.payload)[0];
     if (signer !== undefined) return { field: joined(signer, 'signer'), value: other };
-    return own === null ? null : { field: own.path, value: other };
+    return own === null ? null : context.naming(own, other);
   },
 
   'partial-mac'(context) {
@@ -115,14 +117,14 @@ export const inventions = {
 
 /** Takes another message's content for this position, or changes a field other than a position. */
 function otherContent(context: LieContext): Alteration | null {
-  const { payload, self } = context;
+  const { payload, isSelf } = context;
   const mixed = context.earlier
-    .map((seen) => withContentOf(payload as object, seen.payload as object, self))
+    .map((seen) => withContentOf(payload as object, seen.payload as object, isSelf))
     .filter((candidate) => JSON.stringify(candidate) !== JSON.stringify(payload));
   const other = context.pick(mixed);
   if (other !== null) return { instead: other as Plain };
   const contents = context.leaves.filter(({ name, value }) => {
-    return !(typeof value === 'number' && isPosition(name)) && value !== context.self;
+    return !(typeof value === 'number' && isPosition(name)) && !isSelf(name, value);
   });
   const leaf = context.pick(contents) ?? context.pick(context.leaves);
   return leaf === null ? null : otherValue(context, leaf);
@@ -130,26 +132,24 @@ function otherContent(context: LieContext): Alteration | null {
 
 /** Changes a value slightly, or takes it from another message. */
 function otherValue(context: LieContext, leaf: Field<Scalar>): Alteration | null {
-  const { path, value } = leaf;
+  const { path, name, value } = leaf;
   const known = context.pick(context.valuesOf(leaf));
   if (known !== null && context.draw(2) === 0) return { field: path, value: known as Plain };
+  const node = context.labels.nodeIn(name, value);
+  if (node !== undefined) {
+    const other = context.pick(context.world.nodeIds.filter((id) => id !== node));
+    return other === null ? null : context.naming(leaf, other);
+  }
   switch (typeof value) {
     case 'number':
       return { field: path, add: context.draw(2) === 0 ? 1 : -1 };
     case 'boolean':
       return { field: path, value: !value };
-    case 'string': {
-      const isNode = context.world.nodeIds.includes(value);
-      const other = isNode ? context.pick(nodesBut(context, value)) : damaged(value);
-      return other === null ? null : { field: path, value: other };
-    }
+    case 'string':
+      return { field: path, value: damaged(value) };
     default:
       return known === null ? null : { field: path, value: known as Plain };
   }
-}
-
-function nodesBut(context: LieContext, node: string): readonly string[] {
-  return context.world.nodeIds.filter((id) => id !== node);
 }
 
 /** Changes the last character of a string, such as a digest. */

@@ -21,10 +21,10 @@ export function echo(context: LieContext): Alteration | null {
 
 /** Sends the same message again under another node's name. */
 export function impersonate(context: LieContext): Alteration | null {
-  const own = context.leaves.find(({ value }) => value === context.self);
+  const own = context.leaves.find(({ name, value }) => context.isSelf(name, value));
   const receiver = context.world.nodeIds[context.event.actor];
   const other = context.pick(context.others.filter((node) => node !== receiver));
-  return own === undefined || other === null ? null : { field: own.path, value: other, also: true };
+  return own === undefined || other === null ? null : { ...context.naming(own, other), also: true };
 }
 
 /** Another node's response to the same request, or else a result that was true earlier. */

@@ -69,14 +69,14 @@ export function mixEvidence(context: LieContext): Alteration | null {
 
 /** Also sends a signed part of another message, relabelled with this message's type. */
 export function retype(context: LieContext): Alteration | null {
-  const { payload, event, adversary, self } = context;
+  const { payload, event, adversary, isSelf } = context;
   if (event.kind !== EventKind.message || !isSigned(payload)) return null;
   const type = typeOf(payload);
   const source = context.pick(adversary.memory.types.filter((other) => other !== type));
   const seen = source === null ? null : context.pick(adversary.memory.ofType(source).slice(-4));
   const names = fieldsOf(payload);
   const parts = signedParts(seen?.payload).filter(
-    (part) => hasFields(part, names) && !Object.values(part).includes(self),
+    (part) => hasFields(part, names) && !Object.keys(part).some((name) => isSelf(name, part[name])),
   );
   const part = context.pick(parts);
   if (part === null) return null;

@@ -3,6 +3,7 @@
  * evidence replaces them if there is any, and a flaw otherwise. `signing.ts` signs the result.
  */
 import type { Signature } from '../../engine/index.ts';
+import type { Labels } from './labels.ts';
 import { holdsSignature, isPart, isRequest, signatureOf } from './parts.ts';
 import type { Part, SeenParts } from './parts.ts';
 import { isEqual, isSeal, isSignature } from './structure.ts';
@@ -35,6 +36,7 @@ export interface Claim {
 
 export interface Forger {
   readonly seen: SeenParts;
+  readonly labels: Labels;
   readonly self: string;
   readonly draw: (bound: number) => number;
 }
@@ -45,12 +47,16 @@ export function rewritten(forger: Forger, message: Part, claim: Claim): Part {
 }
 
 /** A part by `author` as the attacker's own, or under another name. The evidence in it stays. */
-export function signedAs({ self }: Forger, part: Part, author: string, name = self): Part {
+export function signedAs(forger: Forger, part: Part, author: string, name = forger.self): Part {
+  const { labels, self } = forger;
   if (isSignature(part)) return toBeSigned(self, part);
   const after: Record<string, unknown> = { ...part };
+  // An envelope names no node itself, and has its author in a record inside it.
+  const isNamed = labels.namedIn(part) !== undefined;
   for (const [key, value] of Object.entries(part)) {
-    if (value === author) after[key] = name;
-    else if (isSignature(value)) after[key] = toBeSigned(self, value);
+    const isBody = !isNamed && labels.isLearnedIn(value) && (signerOf(value) ?? author) === author;
+    if (isSignature(value) || isBody) after[key] = signedAs(forger, value, author, name);
+    else after[key] = labels.renamed(key, value, author, name);
   }
   return after;
 }
@@ -209,7 +215,7 @@ class Rewriter {
 
   /** A part by a further signer, whose fields are nearest to the wanted ones, and within `most`. */
   private nearest(spoiled: Spoiled, others: readonly unknown[], most: number): Part | undefined {
-    const { seen, draw } = this.forger;
+    const { seen, labels, draw } = this.forger;
     // What is hidden has no true evidence.
     if (most === 0 && this.claim.hides === true) return undefined;
     const { was } = spoiled;
@@ -217,7 +223,10 @@ class Rewriter {
     const own = signatureOf(was) as Signature;
     const origin = seen.originOf(own) ?? before;
     const isStated = (name: string): boolean =>
-      name !== 'type' && name in origin && before[name] !== own.signer && !isSeal(before[name]);
+      name !== 'type' &&
+      name in origin &&
+      labels.nodeIn(name, before[name]) !== own.signer &&
+      !isSeal(before[name]);
     const stated = Object.keys(before).filter(isStated);
     // Above all, the part must agree with what the claim has changed.
     const costOf = (name: string): number => (before[name] === after[name] ? 1 : stated.length + 1);

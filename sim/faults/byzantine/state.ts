@@ -7,8 +7,10 @@ import type { Adversary, FaultAction, Payload, PendingEvent } from '../../engine
 import type { Plain, Signature, World } from '../../engine/index.ts';
 import type { ByzantineFault, Alteration } from '../fault.ts';
 import { shuffled } from '../nodes.ts';
+import { Labels } from './labels.ts';
 import { Memory } from './memory.ts';
 import { OpenSignatures } from './open-signatures.ts';
+import type { Part } from './parts.ts';
 import { isAlterable } from './structure.ts';
 
 /** What a protocol can use to forge its own messages. */
@@ -76,6 +78,8 @@ export class ByzantineAdversary implements Adversary {
   /** Null unless the nodes are classes. */
   openSignatures: OpenSignatures | null = null;
   signsByFields = false;
+  learnsLabels = true;
+  private labels: Labels | null = null;
   private groups: readonly (readonly number[])[] = [];
   private readonly propose: Proposer;
 
@@ -118,6 +122,10 @@ export class ByzantineAdversary implements Adversary {
     return [...new Set([node, ...this.groups.filter((group) => group.includes(node)).flat()])];
   }
 
+  labelsIn({ nodeIds }: World): Labels {
+    return (this.labels ??= new Labels(nodeIds));
+  }
+
   setSubstitutions(active: ActiveBehaviours, substitutions: Substitutions): void {
     this.active = this.active.map((one) => (one === active ? { ...one, substitutions } : one));
   }
@@ -125,6 +133,9 @@ export class ByzantineAdversary implements Adversary {
   sent(world: World, event: PendingEvent): void {
     this.memory.saw(event.from, event.payload);
     this.openSignatures?.saw(world, event.payload);
+    if (world.protocol.hasOpaqueState && this.learnsLabels) {
+      this.labelsIn(world).saw(event.from, event.payload as Part);
+    }
     // In untimed order, only the search or a schedule injects lies.
     if (this.active.length === 0 || world.draws.strategy.order !== 'timed') return;
     if (!isAlterable(event)) return;
@@ -163,6 +174,8 @@ export class ByzantineAdversary implements Adversary {
     copy.memory = this.memory.fork();
     copy.openSignatures = this.openSignatures?.fork() ?? null;
     copy.signsByFields = this.signsByFields;
+    copy.learnsLabels = this.learnsLabels;
+    copy.labels = this.labels?.fork() ?? null;
     copy.groups = this.groups;
     return copy;
   }

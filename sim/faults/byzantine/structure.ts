@@ -76,11 +76,15 @@ export function withValue<T>(root: T, path: string, value: unknown): T {
  * The first message with the content of the second. It keeps its positions, sender and signatures.
  * For example, a proposal for slot 5 gets the value that was proposed for slot 4.
  */
-export function withContentOf<T extends object>(message: T, other: object, self: string): T {
+export function withContentOf<T extends object>(
+  message: T,
+  other: object,
+  isSelf: (name: string, value: unknown) => boolean,
+): T {
   const mixed: Record<string, unknown> = {};
   for (const [name, value] of Object.entries(message)) {
     const isPlace = typeof value === 'number' && isPosition(name);
-    const stays = name === 'type' || value === self || isPlace || isSeal(value);
+    const stays = name === 'type' || isSelf(name, value) || isPlace || isSeal(value);
     const theirs = (other as Record<string, unknown>)[name];
     mixed[name] = stays || theirs === undefined ? value : theirs;
   }

@@ -4,6 +4,7 @@
  */
 import { EventKind, isForkable, signAs, type Plain, type World } from '../../engine/index.ts';
 import type { LieContext } from './context.ts';
+import type { Labels } from './labels.ts';
 import type { Memory, Seen } from './memory.ts';
 import { resigned } from './signatures.ts';
 import { isPosition, isSignature, typeOf } from './structure.ts';
@@ -35,39 +36,40 @@ export function inWrongRole(context: LieContext): Plain | null {
 
 /** Another node's message, rewritten as the sender's own. */
 export function asOwnMessage(
-  { world, adversary, self }: LieContext,
+  { world, adversary, labels, self }: LieContext,
   { from, payload }: Seen,
 ): Plain {
   const sender = world.nodeIds[from] as string;
-  return renamed(payload as Plain, { world, memory: adversary.memory, sender, self });
+  return takenOver('', payload as Plain, { world, memory: adversary.memory, labels, sender, self });
 }
 
 interface Renaming {
   readonly world: World;
   readonly memory: Memory;
+  readonly labels: Labels;
   readonly sender: string;
   readonly self: string;
 }
 
 /**
- * Replaces the original sender's name and signatures with the Byzantine node's. Signatures of third
+ * Replaces the original sender's labels and signatures with the Byzantine node's. Signatures of third
  * parties are unchanged.
  */
-function renamed(value: Plain, renaming: Renaming): Plain {
-  const { world, memory, sender, self } = renaming;
-  if (value === sender) return self;
-  if (typeof value !== 'object' || value === null || isForkable(value)) return value;
-  if (Array.isArray(value)) return value.map((item: Plain) => renamed(item, renaming));
+function takenOver(field: string, value: Plain, renaming: Renaming): Plain {
+  const { world, memory, labels, sender, self } = renaming;
+  if (typeof value !== 'object') return labels.renamed(field, value, sender, self);
+  if (value === null || isForkable(value)) return value;
+  if (Array.isArray(value)) return value.map((item: Plain) => takenOver('', item, renaming));
   if (isSignature(value)) {
     const content = value.signer === sender ? memory.signedBy(value) : undefined;
     if (content === undefined) return value;
-    const own = renamed(content, renaming);
+    const own = takenOver('', content, renaming);
     const signature = signAs(world, self, own);
     memory.signed(signature, own);
     return { ...signature };
   }
   return Object.fromEntries(
-    Object.entries(value).map(([key, item]) => [key, renamed(item as Plain, renaming)]),
+    Object.entries(value).map(([key, item]) => [key, takenOver(key, item as Plain, renaming)]),
   );
 }
 

@@ -333,6 +333,7 @@ export class Attackers {
   private forgerOf(attacker = this.nodes[0] as number): Forger {
     return {
       seen: this.seen,
+      labels: adversaryOf(this.driver.world).labelsIn(this.driver.world),
       self: this.nameOf(attacker),
       draw: (bound) => this.driver.below(bound),
     };
