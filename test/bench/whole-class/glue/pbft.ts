@@ -24,7 +24,9 @@ export default function createNode(host: Host): HostedNode {
         if (committed) decisions.set(sequence, committed.request ?? 'no-op');
       }
       const role = pbft.isPrimary ? 'primary' : 'backup';
-      return { decisions, accepted, promised: view, view, role, quorum };
+      // The latest view that the replica has entered or requested.
+      const promised = view;
+      return { decisions, accepted, promised, view, role, quorum };
     },
   };
 }
