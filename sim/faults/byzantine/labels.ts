@@ -88,8 +88,8 @@ export class Labels {
 const completed = new WeakMap<Column, Column>();
 
 /**
- * Continues a numbering, because a liar may not have sent anything yet. The value of a single
- * author counts only if it is that author's place, from 0 or from 1, in a field that is no position.
+ * Continues a numbering, because a Byzantine node may not have sent anything yet. The value of a
+ * single author counts only if it is that author's place, from 0 or 1, and its field no position.
  */
 function complete(field: string, column: Column): Column {
   const first = column.findIndex((label) => label !== undefined);

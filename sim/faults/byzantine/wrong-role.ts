@@ -52,8 +52,8 @@ interface Renaming {
 }
 
 /**
- * Replaces the original sender's labels and signatures with the Byzantine node's. Signatures of third
- * parties are unchanged.
+ * Replaces the original sender's labels and signatures with the Byzantine node's. Signatures of
+ * third parties are unchanged.
  */
 function takenOver(field: string, value: Plain, renaming: Renaming): Plain {
   const { world, memory, labels, sender, self } = renaming;
