@@ -1,5 +1,5 @@
 /** Lets one process at a time choose names in a folder and write under them. */
-import { readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { threadId } from 'node:worker_threads';
 import { codeOf, makeFolder } from './files.ts';
@@ -9,18 +9,28 @@ const MARK = /^\.saving-(\d+)-\d+$/;
 /** After this wait, a mark counts as left behind: another process may have got its pid. */
 const PATIENCE_MS = 30_000;
 
-/** `work` must be synchronous. If the folder is not writable, it runs and reports that itself. */
+/** The number of locks that this thread holds. */
+let depth = 0;
+
+/**
+ * `work` must be synchronous, and may lock the folder again. If the folder is not writable, it runs
+ * and reports that itself.
+ */
 export function withFolderLock<Result>(folder: string, work: () => Result): Result {
   const own = `.saving-${process.pid}-${threadId}`;
+  // A killed process with the same pid may have left such a mark too.
+  if (depth > 0 && existsSync(join(folder, own))) return work();
   try {
     makeFolder(folder);
     acquire(folder, own);
   } catch {
     return work();
   }
+  depth++;
   try {
     return work();
   } finally {
+    depth--;
     rmSync(join(folder, own), { force: true });
   }
 }
