@@ -65,7 +65,7 @@ inputs:
     description: A folder that gets a JUnit report for each scenario
     default: ''
   token:
-    description: The token for posting the comment; leave it empty to post none
+    description: The token for posting the comment; leave it empty to post none. It must be that of the job or of an app, because only a bot's comment is updated
     default: ${{ github.token }}
 outputs:
   traces:

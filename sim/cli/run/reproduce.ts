@@ -22,7 +22,7 @@ export function reproduceRows(
   { call }: Session,
 ): (readonly [string, string])[] {
   const { trace, file, seed, regressionFile, place } = plan;
-  if (outcome !== 'failed' && (trace !== null || file === '-')) return [];
+  if (file === '-' || (outcome !== 'failed' && trace !== null)) return [];
   const source =
     regressionFile === undefined
       ? { seed: !hasSavedSeed(plan) && seed }

@@ -10,13 +10,13 @@ interface Searched
 
 export type Rows = readonly (readonly [string, string])[];
 
-/** Empty unless the search has failed. */
+/** Empty unless the search has failed. No command repeats a scenario from standard input. */
 export function reproduceRows(
   { plan: { file, seed }, verdict, totals, failures = [] }: Searched,
   flags: SearchFlags,
   { call }: Session,
 ): Rows {
-  if (verdict.outcome !== 'failed') return [];
+  if (verdict.outcome !== 'failed' || file === '-') return [];
   const { strategy, maxFailures, shrinkAttempts } = flags;
   // Another machine makes fewer runs in the same time, and after a fix --until-fail would not end.
   const isOpenEnded = totals !== undefined && (flags.time ?? flags.untilFail) !== undefined;
