@@ -108,6 +108,9 @@ export class Acceptor {
       const parts = [one.kind, one.position, { ...one.ballot }, this.pending.includes(one)];
       sum = (sum + finish(hashPlain(seed, parts))) | 0;
     }
+    for (const { position, ballot, isFirst = false } of this.promises) {
+      sum = (sum + finish(hashPlain(seed, [position, { ...ballot }, isFirst]))) | 0;
+    }
     return sum;
   }
 
@@ -155,7 +158,9 @@ function replacing(all: readonly Commitment[], one: Commitment): Commitment[] {
 function brokenPromise(step: Step, position: string, vote: Cast, promise: Ballot): Finding {
   const name = step.world.nodeIds[vote.node];
   const facts = [voteFact(step, position, vote)];
-  const promised = ballotText(promise);
-  const message = `${name} accepts ${ballotText(vote.ballot)} after it has promised ${promised}`;
-  return { key: 'promise broken', message, facts };
+  const deed = `${name} accepts ${ballotText(vote.ballot)} after it has promised`;
+  const message = `${deed} or accepted ${ballotText(promise)}`;
+  // An entry of `known` may quote the earlier wording.
+  const aliases = [{ message: `${deed} ${ballotText(promise)}` }];
+  return { key: 'promise broken', message, facts, aliases };
 }

@@ -1,7 +1,7 @@
 /** Reads the observed fields that `consensus/voting` needs. */
 import { exactText, isObject, type NodeId } from '../../sim/engine/index.ts';
 import { plainKey } from '../history/index.ts';
-import { higher, isSameBallot, NO_BALLOT, readBallot, type Ballot } from './ballot.ts';
+import { higher, isSameBallot, NO_BALLOT, readBallot, type Ballot, type Choose } from './ballot.ts';
 import type { Quorums } from './quorums.ts';
 
 export type Observed = Readonly<Record<string, unknown>>;
@@ -61,8 +61,10 @@ export class FieldReader {
   readonly problems = new Map<string, string>();
   private readonly observed: Observed;
   private readonly before: Shown | undefined;
+  private readonly choose: Choose;
 
-  constructor(observed: Observed, before: Shown | undefined) {
+  constructor(observed: Observed, before: Shown | undefined, choose: Choose) {
+    this.choose = choose;
     this.observed = observed;
     this.before = before;
   }
@@ -83,7 +85,7 @@ export class FieldReader {
 
   private promises(): ReadonlyMap<string, Ballot> {
     const { promised } = this.observed;
-    const ballot = readBallot(promised);
+    const ballot = this.hasPositions(promised) ? undefined : readBallot(promised, this.choose);
     if (ballot !== undefined) return new Map([[ALL, ballot]]);
     if (isObject(promised) && !Array.isArray(promised)) {
       return this.table('promised', this.before?.promised, (one, position) =>
@@ -92,6 +94,18 @@ export class FieldReader {
     }
     this.refuse('promised', promised, `null, a ballot (${BALLOT}), or an object of ballots`);
     return new Map();
+  }
+
+  /** Tells the promises of two positions, such as `{ leader: 3, config: 1 }`, from a pair. */
+  private hasPositions(promised: unknown): boolean {
+    if (!isObject(promised) || Array.isArray(promised)) return false;
+    const { accepted, decisions } = this.observed;
+    const isPosition = (key: string): boolean =>
+      this.before?.promised.has(key) === true ||
+      [accepted, decisions].some((table) => isObject(table) && Object.hasOwn(table, key));
+    const keys = Object.keys(promised);
+    const areNumbers = keys.every((key) => typeof promised[key] === 'number');
+    return keys.length === 2 && areNumbers && !('round' in promised) && keys.some(isPosition);
   }
 
   /** It does not read the unchanged items of a frozen observation again. */
@@ -133,7 +147,7 @@ export class FieldReader {
   }
 
   private ballot(place: string, given: unknown): Ballot | undefined {
-    return readBallot(given) ?? this.refuse(place, given, BALLOT);
+    return readBallot(given, this.choose) ?? this.refuse(place, given, BALLOT);
   }
 
   private value(place: string, value: unknown): Value | undefined {

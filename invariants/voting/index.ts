@@ -1,7 +1,8 @@
 /** `consensus/voting` in its two forms: named by a test, and unasked. */
 import { runFact } from '../../sim/engine/index.ts';
-import type { Invariant, Monitor, Warning, WorldView } from '../../sim/engine/index.ts';
+import type { Invariant, Monitor, RunFact, Warning, WorldView } from '../../sim/engine/index.ts';
 import { VotingMonitor, type VoteSource } from './monitor.ts';
+import { Readings } from './readings.ts';
 
 export { VOTING_FIELDS } from './fields.ts';
 export type { VoteSource } from './monitor.ts';
@@ -30,45 +31,57 @@ function testedKeys({ hasBoundNode, hasBindingVote }: VotingMonitor): string[] {
   return ['promise forgotten', ...(hasBindingVote ? KEYS_OF_VOTES : [])];
 }
 
-/** Throws if the observed fields have these problems, or further ones. */
-type CheckFields = (problems: readonly string[], fields: readonly string[]) => void;
-
-export function namedVoting(source: VoteSource, checkFields: CheckFields): Invariant {
-  const failing = (monitor: VotingMonitor, hasChecked: boolean): Monitor => ({
+/** `hintsFor` names the observed fields that may be misspelt. */
+export function namedVoting(
+  source: VoteSource,
+  hintsFor: (fields: readonly string[]) => string[],
+): Invariant {
+  const failing = (readings: Readings, hints: readonly string[] | null): Monitor => ({
     afterEvent(world, node) {
-      const finding = monitor.afterEvent(world, node);
-      if (hasChecked && monitor.problems.length === 0) return finding;
-      const state = world.nodes[node]?.state;
-      const observed = state && source.observe(state, world);
-      if (observed) checkFields(monitor.problems, Object.keys(observed));
-      hasChecked = Boolean(observed);
-      return finding;
+      const finding = readings.afterEvent(world, node);
+      const { problems } = readings.likeliest;
+      if (hints === null || problems.length > 0) {
+        const state = world.nodes[node]?.state;
+        const observed = state && source.observe(state, world);
+        if (observed) hints = hintsFor(Object.keys(observed));
+        const all = [...problems, ...(hints ?? [])].join('; ');
+        if (observed && problems.length > 0) throw source.mistake(`for ${voting.id}, ${all}`);
+      }
+      const facts = finding && hints?.map((text) => ({ text }));
+      return facts ? { ...finding, facts: [...finding.facts, ...facts] } : finding;
     },
     get judged() {
-      return monitor.judged;
+      return readings.likeliest.judged;
     },
     tallied() {
-      if (monitor.isExcused) return ['voting-excused'];
-      return monitor.judged ? [] : testedKeys(monitor).map((key) => runFact('key-tested', key));
+      const doubts = [hints ?? [], readings.doubt ?? []].flat();
+      const facts = doubts.map((hint) => runFact('rule-hint', { rule: voting.id, hint }));
+      return [...facts, ...factsOf(readings.likeliest)];
     },
-    fork: () => failing(monitor.fork(), hasChecked),
-    hash: (place) => monitor.hash(place),
+    fork: () => failing(readings.fork(), hints),
+    hash: (place) => readings.hash(place),
   });
-  return { ...voting, create: () => failing(new VotingMonitor(source), false) };
+  return { ...voting, create: () => failing(new Readings([new VotingMonitor(source)]), null) };
+}
+
+function factsOf(monitor: VotingMonitor): RunFact[] {
+  if (monitor.isExcused) return ['voting-excused'];
+  return monitor.judged ? [] : testedKeys(monitor).map((key) => runFact('key-tested', key));
 }
 
 /** It only warns, so the run goes on to any violation. It ignores fields of another shape. */
 export function unaskedVoting(source: VoteSource): Invariant {
-  return { ...voting, isOnDemand: true, create: () => new Warner(new VotingMonitor(source), []) };
+  const create = (): Monitor => new Warner(new Readings([new VotingMonitor(source)]), []);
+  return { ...voting, isOnDemand: true, create };
 }
 
 class Warner implements Monitor {
   /** No result lists a check that cannot fail. */
   readonly judged = false;
-  private monitor: VotingMonitor | null;
+  private monitor: Readings | null;
   private warnings: readonly Warning[];
 
-  constructor(monitor: VotingMonitor | null, warnings: readonly Warning[]) {
+  constructor(monitor: Readings | null, warnings: readonly Warning[]) {
     this.monitor = monitor;
     this.warnings = warnings;
   }
@@ -77,7 +90,7 @@ class Warner implements Monitor {
     if (this.monitor === null) return null;
     const finding = this.monitor.afterEvent(world, node);
     if (finding !== null) this.warnings = [{ ...finding, id: BROKEN }];
-    if (finding !== null || this.monitor.problems.length > 0) this.monitor = null;
+    if (finding !== null || this.monitor.likeliest.problems.length > 0) this.monitor = null;
     return null;
   }
 

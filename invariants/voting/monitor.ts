@@ -1,8 +1,9 @@
 /** Checks the rules of voting after each event of a correct node. */
-import { exactText } from '../../sim/engine/index.ts';
-import type { Finding, Monitor, NodeView, World, WorldView } from '../../sim/engine/index.ts';
+import { exactText, finish, hashPlain } from '../../sim/engine/index.ts';
+import type { Finding, NodeView, World, WorldView } from '../../sim/engine/index.ts';
 import { hasLostSyncedData } from '../nodes.ts';
 import { Acceptor } from './acceptor.ts';
+import type { Choice } from './ballot.ts';
 import { ALL, FieldReader, type Observed, type Shown } from './fields.ts';
 import { VotingRecord } from './record.ts';
 import { forgetting, withdrawVotes, type Commitment } from './losses.ts';
@@ -24,7 +25,10 @@ const ORDER_OF_PAIRS = {
   text: 'in one round the greater node counts as higher; otherwise observe [round, -index]',
 };
 
-export class VotingMonitor implements Monitor {
+/** It follows one way to read the ballots. */
+export class VotingMonitor {
+  /** The choices that ballots have left so far. Replaced, never changed. */
+  reading: Readonly<Partial<Record<Choice, boolean>>> = {};
   /** Whether the votes of a decision were counted. */
   judged = false;
   /** Whether a node has given a promise or a vote that it must keep. */
@@ -48,7 +52,8 @@ export class VotingMonitor implements Monitor {
     this.source = source;
   }
 
-  afterEvent(world: WorldView, node: number): Finding | null {
+  /** If a ballot leaves a new choice, `twins` gets a monitor that has yet to see this event. */
+  afterEvent(world: WorldView, node: number, twins: VotingMonitor[]): Finding | null {
     const view = world.nodes[node] as NodeView;
     this.followDisk(view);
     if (view.state === null || this.isExcused) return null;
@@ -61,10 +66,10 @@ export class VotingMonitor implements Monitor {
       const others = this.loading.filter((other) => other !== node);
       this.loading = isWorking && view.incarnation > 0 ? [...others, node] : others;
       if (this.loading.includes(node)) return null;
-      acceptor.incarnation = view.incarnation;
       acceptor.dropPending();
     }
-    const step = this.stepOf(world, view, observed, isStart);
+    const step = this.stepOf(world, view, observed, isStart, twins);
+    acceptor.incarnation = view.incarnation;
     if (this.problems.length > 0) return null;
     const finding = step && this.check(step, acceptor);
     const now = this.record.shown[node] as Shown;
@@ -90,8 +95,22 @@ export class VotingMonitor implements Monitor {
   }
 
   hash(place = (node: number): number => node): number {
-    const ofRecord = this.record.hash(place);
-    return this.acceptors.reduce((sum, one, node) => (sum + one.hash(place(node))) | 0, ofRecord);
+    let sum = this.record.hash(place) + hashPlain(0, [this.isExcused, { ...this.reading }]);
+    this.acceptors.forEach((acceptor, node) => {
+      const waiting = [this.loading.includes(node), [...(this.unsynced[node] ?? [])]];
+      sum = (sum + acceptor.hash(place(node)) + finish(hashPlain(place(node), waiting))) | 0;
+    });
+    return sum | 0;
+  }
+
+  private choose(choice: Choice, twins: VotingMonitor[]): boolean {
+    if (this.reading[choice] === undefined) {
+      const twin = this.fork();
+      twin.reading = { ...this.reading, [choice]: true };
+      twins.push(twin);
+      this.reading = { ...this.reading, [choice]: false };
+    }
+    return this.reading[choice] === true;
   }
 
   private followDisk({ index, state, incarnation, waitsForDisk }: NodeView): void {
@@ -104,12 +123,18 @@ export class VotingMonitor implements Monitor {
   }
 
   /** Null if the node shows nothing new. */
-  private stepOf(world: WorldView, view: NodeView, seen: Observed, isStart: boolean): Step | null {
+  private stepOf(
+    world: WorldView,
+    view: NodeView,
+    seen: Observed,
+    isStart: boolean,
+    twins: VotingMonitor[],
+  ): Step | null {
     const { record } = this;
     const node = view.index;
     const before = record.shown[node];
     if (seen === before?.observed && !isStart) return null;
-    const reader = new FieldReader(seen, before);
+    const reader = new FieldReader(seen, before, (choice) => this.choose(choice, twins));
     const now = reader.read(world.nodeIds);
     this.problems = [...reader.problems.values()];
     record.shown[node] = now;

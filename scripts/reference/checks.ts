@@ -26,7 +26,7 @@ import { writesResume } from '../../sim/programs/maelstrom/adapter/writes-resume
 import { invariantsFor } from '../../sim/programs/maelstrom/invariants.ts';
 import { workloads } from '../../sim/programs/maelstrom/workloads/index.ts';
 import { replicasConverge } from '../../sim/programs/replicas/invariant.ts';
-import { SERVICE_CHECKS, type MaelstromConfig } from '../../sim/scenario/index.ts';
+import { plainIds, SERVICE_CHECKS, type MaelstromConfig } from '../../sim/scenario/index.ts';
 import { byText, quoted, table } from './markdown.ts';
 
 type Check = Pick<Invariant, 'id' | 'title'>;
@@ -116,8 +116,11 @@ function ownRules(): string {
     '`always`': always(rules, []),
     '`eventually`': eventually(rules, []),
     '`sometimes`': sometimes(rules, []),
-    'the `invariants` of a protocol or class': plainInvariants('a module', rules) ?? [],
-    'the `invariants` of a state machine': [ruleInvariant(title, holds, null)],
+    'the `invariants` of a protocol or class':
+      plainInvariants('a module', rules, plainIds('nodes', [title])) ?? [],
+    'the `invariants` of a state machine': [
+      ruleInvariant(title, holds, null, plainIds('state-machine', [title])),
+    ],
   };
   const rows = Object.entries(byPlace).flatMap(([place, made]) =>
     made.map(({ id }) => [quoted([id]), place]),

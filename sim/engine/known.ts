@@ -22,6 +22,8 @@ export interface KnownFailure {
 export interface KnownEntry extends KnownFailure {
   /** Set for an entry of `under_test.known`, which is about the exits of this program only. */
   readonly program?: string;
+  /** The invariants that have `invariant` as their `sharedId`. */
+  readonly numbered?: readonly string[];
   /** Set with `faults`: the kinds that a performed fault counts as. None for the end of a fault. */
   readonly kindsOf?: (done: FaultAction) => readonly string[];
   /** With it, a mask in `key` matches a secret, and no other text. */
@@ -72,7 +74,7 @@ export function accepts(
   program?: string,
   struck: Struck | null = null,
 ): boolean {
-  if (entry.invariant !== invariant) return false;
+  if (entry.invariant !== invariant && !entry.numbered?.includes(invariant)) return false;
   if (entry.program !== undefined && entry.program !== program) return false;
   const { anomaly, message, stack } = finding;
   const keys = [failureKey(finding), aliasKeysOf(finding), anomaly?.mayBe ?? []].flat();

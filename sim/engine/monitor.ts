@@ -159,6 +159,8 @@ export const isEventuallyRule = (id: string): boolean => id.startsWith('eventual
 export interface Invariant {
   /** `group/name`, as scenarios and the command line write it. */
   readonly id: string;
+  /** The id to which `id` adds a number. In a scenario, that one stands for this invariant too. */
+  readonly sharedId?: string;
   /**
    * `always`: it must hold in every state. `eventually`: it requires progress, so a search adds a
    * fault-free phase and an exhaustive search skips it. Default: see `isEventual`.

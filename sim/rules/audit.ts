@@ -1,7 +1,7 @@
 /** Collects doubts about a rule. The forks of a run share one audit, which changes no answer. */
 import { runFact, type RuleDoubt, type RunFact, type WorldView } from '../engine/index.ts';
-import type { Literal } from './code.ts';
-import { isIndex, pathTo, readsOf, type Read } from './reads.ts';
+import { codeOf, isLiteral, type Literal } from './code.ts';
+import { isIndex, pathTo, readsOf, Trial, type Read } from './reads.ts';
 import type { Fields, RuleArgument, RuleTime, RuleView, UserRule } from './view.ts';
 import { misuseIn, ROLES } from './words.ts';
 
@@ -11,7 +11,7 @@ const STRIDE = 127;
 const OF_LIBRARIES = /^(?:toJSON|then|asymmetricMatch|nodeType|href|inspect)$|^[$@_]/;
 const MOST_KNOWN = 40;
 
-interface Suspicion extends Pick<RuleDoubt, 'about' | 'name' | 'detail'> {
+interface Suspicion extends Pick<RuleDoubt, 'about' | 'name' | 'detail' | 'isGuess'> {
   /** The path of the object that the rule has read. */
   readonly path: string;
   /** The field or value that the rule expects. */
@@ -20,6 +20,15 @@ interface Suspicion extends Pick<RuleDoubt, 'about' | 'name' | 'detail'> {
   readonly known: Set<string>;
   /** Set if it is about a node's own field, which is cheap to check at every call. */
   readonly isRefutedBy?: ((node: Fields) => boolean) | undefined;
+}
+
+/** What one sample knows besides a read. */
+interface Sample {
+  /** The protocol's name, or empty for a class or a program. */
+  readonly builtIn: string;
+  readonly nodeIds: readonly string[];
+  /** Absent if an experiment could spoil the rule's variables. */
+  readonly trial: Trial | undefined;
 }
 
 export class Audit {
@@ -44,40 +53,44 @@ export class Audit {
     return ++this.calls % STRIDE === 0 || this.situations.size > before;
   }
 
-  sample({ protocol }: WorldView, argument: RuleArgument, time: RuleTime): void {
-    const { call, code } = this.rule;
+  sample({ protocol, nodeIds }: WorldView, argument: RuleArgument, time: RuleTime): void {
+    const { call, code, memory } = this.rule;
     const builtIn = protocol.hasOpaqueState === true ? '' : protocol.name;
+    const tried = code.changes.length === 0 ? call : memory.spare;
+    const trial = tried && new Trial(tried, argument, time);
     for (const read of readsOf(call, argument, time)) {
       const { path, name, value } = read;
-      const detail = misuseIn(read, builtIn, code);
-      if (detail !== null) {
+      const [detail, isConfirmed] = misuseIn(read, builtIn, code, trial) ?? [];
+      if (detail !== undefined) {
         const isOfOwner = value === undefined || typeof value === 'function';
         const used = isOfOwner ? path : pathTo(path, String(name));
         const known = detail === 'object-as-number' ? fieldsOf(read.owner) : [];
-        this.suspect({ about: 'use', name: used, detail, path, word: '' }, known);
+        const doubt = { about: 'use', name: used, detail, path, word: '' } as const;
+        this.suspect(doubt, known, () => isConfirmed);
       } else if (typeof name === 'string') {
         this.checkField(read, name);
-        if (isLiteral(value)) this.checkValue(read, name, value, builtIn);
+        if (isLiteral(value)) this.checkValue(read, name, value, { builtIn, nodeIds, trial });
       }
     }
     this.refute(argument);
   }
 
   facts(world: WorldView, view: RuleView): RunFact[] {
-    const { id: rule, code, module } = this.rule;
+    const { id: rule, memory, module } = this.rule;
     const doubts = [...this.suspicions.values()].flatMap((one): RunFact[] => {
-      const { about, name, detail, path, word } = one;
+      const { about, name, detail, path, word, isGuess } = one;
       if (this.isOfOtherProgram(one)) return [];
       const isInCode = word !== '' && view.isInCode?.(world, path, word) === true;
       // Inner fields and values that appear only on error are common.
       if (isInCode && (about !== 'field' || one.isRefutedBy === undefined)) return [];
       const known = [...one.known].slice(0, MOST_KNOWN).join('\n');
-      return [runFact('rule-doubt', { rule, about, name, detail, known, isInCode })];
+      const doubt = { rule, about, name, detail, known, isInCode, ...(isGuess && { isGuess }) };
+      return [runFact('rule-doubt', doubt)];
     });
     return [
       ...doubts,
       ...[...this.found].map((key) => runFact('rule-found', key)),
-      ...code.variables.map((variable) => runFact('rule-variable', { rule, variable })),
+      ...memory.facts(rule),
       ...(module?.unchecked ?? []),
     ];
   }
@@ -86,8 +99,7 @@ export class Audit {
   private isOfOtherProgram({ about, path, word }: Suspicion): boolean {
     const program = /^([^.]+)\[\]$/.exec(path)?.[1];
     if (about !== 'field' || program === undefined) return false;
-    const words = String(this.rule.call).split(/[^\w-]+/);
-    if (words.includes(program)) return false;
+    if (codeOf(this.rule.call, new Map()).words.has(program)) return false;
     return [...this.found].some((name) => name.replace(/^[^.]+\./, '') === word);
   }
 
@@ -98,27 +110,34 @@ export class Audit {
       return;
     }
     if (OF_LIBRARIES.test(word) || (depth !== 2 && isKey(owner, word))) return;
-    const isComputed = depth > 2 && classOf(owner) === null && this.rule.code.mayCompute(word);
-    if (isComputed || this.found.has(name)) return;
+    const { words, hasLookup } = this.rule.code;
+    // It may be an absent key of a table, and no misspelt field.
+    const mayBeKey = depth > 2 && classOf(owner) === null && !words.has(word);
+    if ((mayBeKey && hasLookup) || this.found.has(name)) return;
     const isRefutedBy = depth === 2 ? (node: Fields) => word in node : undefined;
-    this.suspect({ about: 'field', name, detail: '', path, word, isRefutedBy }, fieldsOf(owner));
+    const doubt = { about: 'field', name, detail: '', path, word, isRefutedBy } as const;
+    this.suspect(doubt, fieldsOf(owner), () => !mayBeKey);
   }
 
   /**
    * A value that never occurs may be just what the rule forbids. So it is suspect only if:
    * 1. its type is not that of the field,
-   * 2. it differs from a real value only in case, or
-   * 3. it is a role, unless the user's node has one of Raft's roles and the rule names another.
+   * 2. it differs from a real value only in case,
+   * 3. it is a role, unless the user's node has one of Raft's roles and the rule names another, or
+   * 4. it is the `id` of no node.
    */
-  private checkValue({ path, depth }: Read, field: string, value: Literal, builtIn: string): void {
+  private checkValue(read: Read, field: string, value: Literal, sample: Sample): void {
+    const { path, depth } = read;
+    const { builtIn, nodeIds, trial } = sample;
     const { chains, comparisons } = this.rule.code;
     for (const { field: chained, member } of chains) {
       if (chained !== field || member in Object(value)) continue;
       const name = pathTo(pathTo(path, field), member);
-      this.suspect({ about: 'field', name, detail: '', path, word: '' }, [`a ${typeof value}`]);
+      const doubt = { about: 'field', name, detail: '', path, word: '' } as const;
+      this.suspect(doubt, [`a ${typeof value}`], () => trial?.readsMember(read, member));
     }
     for (const { field: compared, literal } of comparisons) {
-      if (compared !== field) continue;
+      if (compared !== field || literal === undefined) continue;
       const name = pathTo(path, field);
       const word = String(literal);
       const detail = JSON.stringify(literal);
@@ -127,21 +146,31 @@ export class Audit {
       const isUsual = !ROLES.has(builtIn) && isRaftRole(literal) && isRaftRole(value);
       const isOddRole = isRole && !isUsual;
       const isSameType = typeof literal === typeof value;
+      const isOfNode = field === 'id' && depth === 2 && nodeIds.includes(String(value));
+      const isCompared = (): boolean | undefined => trial?.compares(read, literal);
       if (value === literal || known.includes(word) || (isSameType && typeof value !== 'string')) {
         this.confirm(name + detail);
       } else if (!isSameType || isOddRole || word.toLowerCase() === String(value).toLowerCase()) {
         const isRefutedBy = depth === 2 ? (node: Fields) => node[field] === literal : undefined;
         const values = [...known, value].map((one) => JSON.stringify(one));
-        this.suspect({ about: 'value', name, detail, path, word, isRefutedBy }, values);
+        this.suspect({ about: 'value', name, detail, path, word, isRefutedBy }, values, isCompared);
+      } else if (isOfNode && !nodeIds.includes(word)) {
+        this.suspect({ about: 'node', name, detail, path, word: '' }, nodeIds, isCompared);
       }
     }
   }
 
-  private suspect(doubt: Omit<Suspicion, 'known'>, known: readonly string[]): void {
+  /** The doubt is a guess until `isConfirmed` has been true once. */
+  private suspect(
+    doubt: Omit<Suspicion, 'known'>,
+    known: readonly string[],
+    isConfirmed: () => boolean | undefined,
+  ): void {
     const key = doubt.name + doubt.detail;
     if (this.found.has(key)) return;
-    const suspicion = this.suspicions.get(key) ?? { ...doubt, known: new Set() };
+    const suspicion = this.suspicions.get(key) ?? { ...doubt, known: new Set(), isGuess: true };
     for (const one of known) suspicion.known.add(one);
+    if (suspicion.isGuess && isConfirmed()) delete suspicion.isGuess;
     this.suspicions.set(key, suspicion);
   }
 
@@ -162,9 +191,6 @@ export class Audit {
 const isList = (argument: RuleArgument): argument is readonly Fields[] => Array.isArray(argument);
 
 const isRaftRole = (value: Literal): boolean => ROLES.get('raft')?.includes(String(value)) === true;
-
-const isLiteral = (value: unknown): value is Literal =>
-  typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean';
 
 /** A number for how many nodes have each role. Many rules look further only at certain roles. */
 function situationOf(argument: RuleArgument): number {

@@ -1,116 +1,82 @@
-/**
- * Finds in the text of a rule what it does with numbers and strings, which no proxy can see.
- * Patterns are enough, because their matches only lead to warnings, or keep an argument from a rule
- * that has a default for it.
- */
+/** Finds in the syntax of a rule what no proxy can see. Each finding is only a thing to try. */
+import type { AnyNode } from 'acorn';
+import { changesIn, nodesIn, syntaxOf, withHelpers } from '../support/syntax/index.ts';
+import type { Declaration } from '../support/syntax/index.ts';
 
 export type Literal = string | number | boolean;
 
 export interface RuleCode {
-  /** As in `node.role === 'leader'`. */
-  readonly comparisons: readonly { readonly field: string; readonly literal: Literal }[];
+  /** As in `node.role === 'leader'`. The literal may be `undefined`. */
+  readonly comparisons: readonly { field: string; literal: Literal | undefined }[];
   /** As in `node.ballot.round`. */
-  readonly chains: readonly { readonly field: string; readonly member: string }[];
-  /** The fields that it compares with undefined, if it does not mention null. */
-  readonly optional: readonly string[];
+  readonly chains: readonly { field: string; member: string }[];
+  /** Its members, destructured fields and literals, and those of its helpers. */
+  readonly words: ReadonlySet<string>;
+  /** As in `table[key]`. */
+  readonly hasLookup: boolean;
   /** Whether it uses `node.leader` only as a condition. */
   readonly testsLeader: boolean;
-  /** The variables of its module that it changes. */
-  readonly variables: readonly string[];
-  /** Whether its body has a default for a second parameter, which is not the time. */
-  readonly hasOwnDefault: boolean;
-  /** Whether the name may be the key in `table[key]`, and so is no misspelt field. */
-  mayCompute(name: string): boolean;
+  /** The outer variables that it changes. */
+  readonly changes: readonly { name: string; isOfModule: boolean }[];
 }
 
-const COMMENT = /(?:^|\s)\/\/.*|\/\*[^]*?\*\//g;
-const DECLARATION = /^(?:export )?(?:const|let|var|function) (\w+)/;
-const LITERAL = /'[^'\n]*'|"[^"\n]*"|(?:true|false|\d+)\b/.source;
-const COMPARISON = new RegExp(
-  String.raw`(\.?)\b(?<!typeof [\w.?[\]]*)(\w+)\s*(?:[!=]==?|[<>]=?)\s*(${LITERAL})`,
-  'g',
-);
-const CHAIN = /(\.?)\b(\w+)(?=\??\.([a-zA-Z]\w*)|(?:\?\.)?\[)/g;
-const OPTIONAL = /\b\w+(?=\s*[!=]==\s*undefined)/g;
-const LEADER_TEST = /(?:(?:filter|some|find)\([\w() ]+=>|&&|!)\s*\w+\.leader(?=\s*(?:\)|&&|\|\|))/g;
-const WRITE = /\.(?:set|add|push)\(|\+\+|\s*(?:[-+]|[|&?]{2})?=(?![=>])/.source;
-const CHANGE = new RegExp(
-  String.raw`(?<![.\w])(\w+)(?:\.\w+|\[[^\]\n]*\])*(?:${WRITE})|\+\+(\w+)`,
-  'g',
-);
+const COMPARING = new Set(['===', '!==', '==', '!=', '<', '<=', '>', '>=']);
 
-/** A rule in a test has no `moduleText`, and may change the test's variables on purpose. */
-export function codeOf(ruleText: string, moduleText?: string): RuleCode {
-  const declarations = declarationsIn(moduleText ?? '');
-  const text = withHelpers(ruleText.replaceAll(COMMENT, ''), declarations);
-  // A bare name may be a field that the rule has destructured.
-  const isField = ([, dot, name = '']: RegExpExecArray): boolean =>
-    dot === '.' ||
-    (!declares(text, name) && new RegExp(`{[\\w\\s,]*\\b${name}\\s*[,}]`).test(text));
-  const changed = [...text.matchAll(CHANGE)].map(([, name, counter]) => name ?? counter ?? '');
-  const hasLookup = /[\w)\].]\s*\[[a-zA-Z]/.test(text);
-  const words = new Set(text.split(/\W+/));
+export function codeOf(rule: object, module: ReadonlyMap<string, Declaration>): RuleCode {
+  const own = syntaxOf(rule);
+  const parts = own === null ? [] : withHelpers(own, (name) => module.get(name));
+  // A released gap must not widen, so other helpers add no comparisons.
+  const plain = (name: string) => (module.get(name)?.beginsLine ? module.get(name) : undefined);
+  const nodes = own === null ? [] : withHelpers(own, plain).flatMap(nodesIn);
+  const destructured = new Set(nodes.flatMap(keysOf));
+  const fieldOf = (node: AnyNode): string[] => {
+    if (node.type === 'Identifier') return destructured.has(node.name) ? [node.name] : [];
+    return memberOf(node.type === 'ChainExpression' ? node.expression : node);
+  };
+  const leaders = (some: AnyNode[]): number =>
+    new Set(some.filter((node) => memberOf(node).includes('leader'))).size;
+  const literals = nodes.flatMap((node) => (node.type === 'Literal' ? String(node.value) : []));
   return {
-    comparisons: [...text.matchAll(COMPARISON)]
-      .filter(isField)
-      .map(([, , field = '', literal = '']) => ({ field, literal: valueOf(literal) })),
-    chains: [...text.matchAll(CHAIN)]
-      .filter(isField)
-      .map(([, , field = '', member = '0']) => ({ field, member })),
-    optional: text.includes('null') ? [] : (text.match(OPTIONAL) ?? []),
-    testsLeader: /\.leader\b/.test(text) && !/\.leader\b/.test(text.replaceAll(LEADER_TEST, '')),
-    hasOwnDefault: !/nowMs|sinceFaultMs/.test(text) && defaultsSecondParameter(ruleText),
-    mayCompute: (name) => hasLookup && !words.has(name),
-    variables: [...new Set(changed)].filter((name) => {
-      const value = declarations.get(name);
-      if (value === undefined) return moduleText !== undefined && isOuterObject(text, name);
-      // A weak map is a cache, whose keys end with their run.
-      return !value.includes('new Weak') && !declares(text, name);
+    comparisons: nodes.flatMap((node) => {
+      if (node.type !== 'BinaryExpression' || !COMPARING.has(node.operator)) return [];
+      const { left, right } = node;
+      const literal = right.type === 'Literal' && isLiteral(right.value) ? right.value : undefined;
+      const isUndefined = right.type === 'Identifier' && right.name === 'undefined';
+      if (literal === undefined && !isUndefined) return [];
+      return fieldOf(left).map((field) => ({ field, literal }));
     }),
+    chains: nodes.flatMap((node) => {
+      if (node.type !== 'MemberExpression') return [];
+      return fieldOf(node.object).map((field) => ({ field, member: memberOf(node)[0] ?? '0' }));
+    }),
+    words: new Set([...nodes.flatMap(memberOf), ...destructured, ...literals]),
+    hasLookup: nodes.some((node) => node.type === 'MemberExpression' && node.computed),
+    testsLeader: leaders(nodes) > 0 && leaders(nodes) === leaders(nodes.flatMap(conditionsOf)),
+    changes: parts.flatMap(changesIn).map(({ name, isOfMember }) => ({
+      name,
+      isOfModule: module.get(name)?.beginsLine ?? isOfMember,
+    })),
   };
 }
 
-/** As in `most ?? 3`, `most ||= 3`, `if (!most) most = 3` or `most === undefined ? 3 : most`. */
-function defaultsSecondParameter(ruleText: string): boolean {
-  const text = ruleText.replaceAll(COMMENT, '');
-  const name = /^[^(]*\(\s*(?:\w+|\[[^\]]*\])\s*,\s*(\w+)/.exec(text)?.[1];
-  if (name === undefined) return false;
-  const fallback = String.raw`\?\?|\|\||=(?![=>])|[!=]==?[\w\s'"]+\?[^.]|\?\s*${name}\b`;
-  return new RegExp(String.raw`(?<![.!\w])${name}\s*(?:${fallback})`).test(text);
+export const isLiteral = (value: unknown): value is Literal =>
+  typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean';
+
+function memberOf(node: AnyNode): string[] {
+  if (node.type !== 'MemberExpression' || node.computed) return [];
+  return node.property.type === 'Identifier' ? [node.property.name] : [];
 }
 
-/** The text after each name that the module declares without indentation. */
-function declarationsIn(moduleText: string): Map<string, string> {
-  const declarations = new Map<string, string>();
-  for (const statement of moduleText.replaceAll(COMMENT, '').split(/\n(?=\w)/)) {
-    const [head, name] = DECLARATION.exec(statement) ?? [];
-    if (head && name) declarations.set(name, statement.slice(head.length));
-  }
-  return declarations;
+function keysOf(node: AnyNode): string[] {
+  if (node.type !== 'ObjectPattern') return [];
+  return node.properties.flatMap((one) => ('key' in one && 'name' in one.key ? one.key.name : []));
 }
 
-function withHelpers(ruleText: string, declarations: ReadonlyMap<string, string>): string {
-  const texts = new Set([ruleText]);
-  for (const text of texts) {
-    // Skips strings, because a word of a message names no helper.
-    for (const [word] of text.matchAll(/'[^'\n]*'|"[^"\n]*"|(?<![\w)]\.)\b\w+/g)) {
-      const helper = declarations.get(word);
-      if (helper !== undefined) texts.add(helper);
-    }
-  }
-  return [...texts].join(';\n');
-}
-
-function declares(text: string, name: string): boolean {
-  return new RegExp(`\\b(?:const|let|var) ${name}\\b`).test(text);
-}
-
-/** A parameter or a local variable would also occur without a member. */
-function isOuterObject(text: string, name: string): boolean {
-  return name !== 'this' && !new RegExp(`(?<![\\w)]\\.)\\b${name}\\b(?![.[])`).test(text);
-}
-
-function valueOf(literal: string): Literal {
-  if (/^\d/.test(literal)) return Number(literal);
-  return /^['"]/.test(literal) ? literal.slice(1, -1) : literal === 'true';
+function conditionsOf(node: AnyNode): AnyNode[] {
+  if (node.type === 'UnaryExpression') return [node.argument];
+  if (node.type === 'LogicalExpression') return [node.left, node.right];
+  if (node.type !== 'CallExpression') return [];
+  const isSearch = memberOf(node.callee).some((name) => ['filter', 'some', 'find'].includes(name));
+  const [test] = node.arguments;
+  return isSearch && test?.type === 'ArrowFunctionExpression' ? [test.body] : [];
 }

@@ -35,16 +35,28 @@ export function doubtsIn(tally: Readonly<Tally>, violated?: readonly string[]): 
     if ((!violated || isProgram) && hasOwnCode(tally, name)) continue;
     if (violated && isInCode && meantBy(doubt) === null) continue;
     const key = `${rule} ${name}${detail}`;
-    merged.set(key, { ...doubt, known: `${merged.get(key)?.known ?? ''}\n${known}` });
+    const other = merged.get(key);
+    const surest = other === undefined || other.isGuess ? doubt : other;
+    merged.set(key, { ...surest, known: `${other?.known ?? ''}\n${known}` });
   }
+  const keepsState = (one: { rule: string; variable: string }): Reason =>
+    reason('rule-keeps-state', one);
   return [
-    ...[...merged.values()].map(warningOf),
-    ...recordsIn(tally, 'rule-variable')
+    ...[...merged.values()].map((one) => (one.isGuess ? asGuess(warningOf(one)) : warningOf(one))),
+    ...recordsIn(tally, 'rule-variable').filter(isAsked).map(keepsState),
+    ...recordsIn(tally, 'rule-variable-untried').filter(isAsked).map(keepsState).map(asGuess),
+    ...recordsIn(tally, 'rule-memory')
       .filter(isAsked)
-      .map(({ rule, variable }) => reason('rule-keeps-state', { rule, variable })),
+      .map((one) => reason('rule-has-memory', one)),
+    ...(violated ? [] : recordsIn(tally, 'rule-hint')).map(({ rule, hint }) =>
+      reason('rule-may-be-wrong', { rule, doubt: `${rule}: ${hint}` }),
+    ),
     ...(violated ? [] : uncheckedIn(tally)),
   ];
 }
+
+const asGuess = ({ data, message }: Reason): Reason =>
+  reason('rule-may-be-wrong', { ...data, doubt: message });
 
 /** What a rule of programs misses at the end of a run has a code such as `value-never-observed`. */
 function hasOwnCode(tally: Readonly<Tally>, path: string): boolean {
@@ -78,9 +90,10 @@ function warningOf(doubt: RuleDoubt): Reason {
       how: MISUSES[detail as RuleMisuse] + fields,
     });
   }
-  if (about === 'value') {
+  if (about !== 'field') {
     const values = known.slice(0, MOST_VALUES);
-    return reason('rule-value-unknown', { rule, field, value: detail, values });
+    const code = about === 'node' ? 'rule-node-unknown' : 'rule-value-unknown';
+    return reason(code, { rule, field, value: detail, values });
   }
   const isType = /^an? /.test(known[0] ?? '');
   const owner = field.replace(/\.\w+$|\[\]$/, '');
@@ -102,6 +115,8 @@ function uncheckedIn(tally: Readonly<Tally>): Reason[] {
       'no-function': 'it must be a function',
       'other-export': 'move it into the export `always`, `eventually` or `sometimes`',
     }[cause];
-    return reason('rule-not-checked', { module, title, remedy });
+    const warning = reason('rule-not-checked', { module, title, remedy });
+    // Another export may be a helper.
+    return cause === 'other-export' ? asGuess(warning) : warning;
   });
 }

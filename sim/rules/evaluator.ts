@@ -3,7 +3,7 @@ import { isObject, runFact, tallyOf } from '../engine/index.ts';
 import type { Finding, RunFact, WorldView } from '../engine/index.ts';
 import { Audit } from './audit.ts';
 import { doubtsIn } from './doubts.ts';
-import { asResult, type KeyedMessage, type RuleResult } from './result.ts';
+import { asResult, holds, type KeyedMessage, type RuleResult } from './result.ts';
 import type { RuleTime, RuleView, UserRule } from './view.ts';
 
 export function timeIn({ now, lastFaultAt, faultsPending }: WorldView): RuleTime {
@@ -34,7 +34,8 @@ export class Evaluator {
     const argument = view.argument(world);
     let result: RuleResult;
     try {
-      result = asResult(view.call(argument, this.clock(world), world), rule.kind === 'always');
+      const answer = view.call(rule.call, argument, this.clock(world), world);
+      result = asResult(answer, rule.kind === 'always');
     } catch (error) {
       if (isObject(error) && typeof error['message'] === 'string') {
         const hints = this.doubtsText(world) + view.errorHint(world);
@@ -42,6 +43,9 @@ export class Evaluator {
       }
       throw error;
     }
+    rule.memory.compare(holds(result), (copy) =>
+      holds(view.call(copy, view.argument(world), timeIn(world), world)),
+    );
     if (audit.isDue(argument, result === true)) audit.sample(world, argument, timeIn(world));
     return result;
   }

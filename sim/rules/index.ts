@@ -6,4 +6,5 @@ export { nodeRules, plainInvariants } from './node-rules.ts';
 export type { ClassRules, NodeRules, WithKeysAndTime } from './node-rules.ts';
 export { readsOf } from './reads.ts';
 export { isKeyedMessage, violationsIn, type KeyedMessage, type RuleResult } from './result.ts';
-export type { AnyRules, RuleModule, RuleModules, RuleTime, RuleView, UserRule } from './view.ts';
+export type { AnyRule, AnyRules, RuleModule, RuleModules, RuleTime } from './view.ts';
+export type { RuleView, UserRule } from './view.ts';

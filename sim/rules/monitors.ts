@@ -1,21 +1,32 @@
 /** Turns the user's `always`, `eventually` and `sometimes` rules into invariants. */
 import type { Finding, Invariant, Monitor, RunFact, WorldView } from '../engine/index.ts';
 import { withRuleIds, type RuleKind } from '../scenario/index.ts';
-import { codeOf } from './code.ts';
+import { declarationsIn } from '../support/syntax/index.ts';
+import { codeOf, type RuleCode } from './code.ts';
 import { Evaluator } from './evaluator.ts';
+import { Memory } from './memory.ts';
 import type { RuleResult } from './result.ts';
-import type { AnyRules, RuleModule, RuleView, UserRule } from './view.ts';
+import type { AnyRule, AnyRules, RuleModule, RuleView, UserRule } from './view.ts';
 
-/** `complete` adds what depends on the kind of node. */
+/** `complete` and `adapt` add what depends on the kind of node. */
 export function ruleInvariants(
   kind: RuleKind,
   rules: AnyRules,
   module: RuleModule | undefined,
   complete: (rule: UserRule) => Omit<Invariant, 'id' | 'title'>,
+  adapt: (rule: AnyRule, code: RuleCode) => AnyRule = (rule) => rule,
 ): Invariant[] {
-  return withRuleIds(kind, rules).map(({ id, title, rule: call }) => {
-    const code = codeOf(String(call), module?.text);
-    return { id, title, canContinue: true, ...complete({ id, kind, title, call, code, module }) };
+  const declarations = declarationsIn(module?.text ?? '');
+  return withRuleIds(kind, rules).map(({ id, title, rule }) => {
+    const code = codeOf(rule, declarations);
+    // A rule in a test has no module, and may change the test's variables on purpose.
+    const memory = new Memory(module === undefined ? [] : code.changes, () => {
+      const copy = module?.reload?.()[title];
+      return copy && adapt(copy, code);
+    });
+    const call = adapt(rule, code);
+    const own = complete({ id, kind, title, call, code, memory, module });
+    return { id, title, canContinue: true, ...own };
   });
 }
 

@@ -3,12 +3,12 @@ import { isObject, runFact } from '../engine/index.ts';
 import type { Finding, Invariant, Monitor, NodeId, Observation } from '../engine/index.ts';
 import type { RunFact, World, WorldView } from '../engine/index.ts';
 import { decidersOf } from '../faults/index.ts';
-import type { RuleKind } from '../scenario/index.ts';
+import type { PlainIds, RuleKind } from '../scenario/index.ts';
 import { formatDuration } from '../support/values/index.ts';
-import { codeOf } from './code.ts';
 import { Always, Eventually, ruleInvariants, Sometimes } from './monitors.ts';
 import { NodesView } from './nodes.ts';
 import { violationsIn, type RuleResult } from './result.ts';
+import { withOwnDefaults } from './time.ts';
 import type { AnyRules, RuleModule, RuleTime, UserRule } from './view.ts';
 
 /** The rules of a class, by their titles. `Observed` is what its `observe` returns. */
@@ -31,8 +31,7 @@ export function nodeRules(
   module: RuleModule,
   own: readonly Invariant[],
 ): Invariant[] {
-  return ruleInvariants(kind, rules, module, (given) => {
-    const rule = withOwnDefaults(given);
+  const complete = (rule: UserRule): Omit<Invariant, 'id' | 'title'> => {
     const about = { source: module.name, correctOnly: true };
     if (kind !== 'eventually') {
       const Kind = kind === 'always' ? Always : Sometimes;
@@ -45,26 +44,26 @@ export function nodeRules(
       deadlineMs: (cluster, world) => deadlineUs(own, cluster, world) / 1000,
       create: () => new ByDeadline(rule, own),
     };
-  });
+  };
+  return ruleInvariants(kind, rules, module, complete, withOwnDefaults);
 }
 
 /** Makes invariants of a module's `{ title: function }`. Null for any other value. */
-export function plainInvariants(source: string, rules: unknown): Invariant[] | null {
+export function plainInvariants(
+  source: string,
+  rules: unknown,
+  idsOf: PlainIds,
+): Invariant[] | null {
   const values = isObject(rules) && !Array.isArray(rules) ? Object.values(rules) : [];
   if (values.length === 0 || values.some((rule) => typeof rule !== 'function')) return null;
-  return ruleInvariants('always', rules as AnyRules, undefined, (given) => {
-    const id = `nodes/${given.title.toLowerCase().replaceAll(/[^\p{L}\p{N}]+/gu, '-')}`;
-    const rule = withOwnDefaults({ ...given, id, code: codeOf(String(given.call), '') });
+  const complete = (given: UserRule) => {
+    const ids = idsOf(given.title);
+    const rule = { ...given, ...ids };
     const create = (): Monitor => new Always(rule, new NodesView(rule));
-    return { id, kind: 'always', source, correctOnly: true, create };
-  });
-}
-
-/** Keeps the time from a rule like `(nodes, most = 1) => …`, whose default it would replace. */
-function withOwnDefaults(rule: UserRule): UserRule {
-  const call = rule.call as (nodes: never) => unknown;
-  const hasDefault = call.length === 1 || rule.code.hasOwnDefault;
-  return hasDefault ? { ...rule, call: (nodes) => call(nodes) } : rule;
+    return { ...ids, kind: 'always', source, correctOnly: true, create } as const;
+  };
+  const module = { name: source, text: '', unchecked: [] };
+  return ruleInvariants('always', rules as AnyRules, module, complete, withOwnDefaults);
 }
 
 /** Both are half of a default run, so that such a run can miss the deadline. */

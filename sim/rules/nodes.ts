@@ -1,7 +1,7 @@
 /** How a rule sees the nodes of a protocol or class. */
 import { hasOverdueLease, protocolKey, type World, type WorldView } from '../engine/index.ts';
 import { violationsIn, type KeyedMessage, type RuleResult } from './result.ts';
-import type { Fields, RuleArgument, RuleTime, RuleView, UserRule } from './view.ts';
+import type { AnyRule, Fields, RuleArgument, RuleTime, RuleView, UserRule } from './view.ts';
 
 export class NodesView implements RuleView {
   readonly aimsFaults = false;
@@ -36,11 +36,10 @@ export class NodesView implements RuleView {
     return nodes;
   }
 
-  call(nodes: RuleArgument, time: RuleTime): unknown {
-    const { kind, call } = this.rule;
+  call(rule: AnyRule, nodes: RuleArgument, time: RuleTime): unknown {
     // `every` is true of no nodes.
-    if (kind !== 'always' && nodes.length === 0) return false;
-    return call(nodes as never, time);
+    if (this.rule.kind !== 'always' && nodes.length === 0) return false;
+    return rule(nodes as never, time);
   }
 
   violationsIn(result: RuleResult): KeyedMessage[] {
@@ -51,7 +50,7 @@ export class NodesView implements RuleView {
 
   /** A scenario's rule that counts a majority may fail only because it does not get every node. */
   evidence(world: WorldView): ReturnType<RuleView['evidence']> {
-    return { facts: [], remark: this.rule.module === undefined ? '' : this.errorHint(world) };
+    return { facts: [], remark: this.rule.module?.reload ? this.errorHint(world) : '' };
   }
 
   errorHint(world: WorldView): string {

@@ -1,4 +1,6 @@
 /** Finds out what a rule reads, by calling it with proxies. */
+import type { Literal } from './code.ts';
+import { holds } from './result.ts';
 import type { AnyRule, RuleArgument, RuleTime } from './view.ts';
 
 export interface Read {
@@ -33,28 +35,81 @@ export function readsOf(
   time: RuleTime,
   mostReads = MOST_READS,
 ): Read[] {
-  const spy = new Spy(mostReads);
-  const nodes = Array.isArray(argument) ? spy.on(argument, 'nodes', 1) : spy.on(argument, '', 0);
-  try {
-    const result = rule(nodes as never, spy.on(time, 'time', NODE_DEPTH + 1) as RuleTime);
-    if (result instanceof Promise) result.catch(() => {});
-  } catch {
-    // The run itself reports a rule that throws.
+  return new Spy(mostReads, ({ value }) => value).call(rule, argument, time).reads;
+}
+
+/** Experiments, in which the rule gets another value for a field that it has read. */
+export class Trial {
+  /** A rule may read one field of many objects, and only the first is tried. */
+  private readonly tried = new Set<string>();
+  private readonly spy: (valueOf: (read: Read) => unknown) => Spy;
+
+  constructor(rule: AnyRule, argument: RuleArgument, time: RuleTime) {
+    this.spy = (valueOf) => new Spy(MOST_READS, valueOf).call(rule, argument, time);
   }
-  return spy.reads;
+
+  /** Whether the rule answers or reads differently for the two values, at one node or at all. */
+  distinguishes(read: Read, one: unknown, other: unknown): boolean {
+    if (!this.isFirst(read, `${String(one)} ${String(other)}`)) return false;
+    return [true, false].some((isAtAll) => {
+      const [a, b] = [one, other].map((value) => this.withValue(read, value, isAtAll));
+      return a?.isTrue !== b?.isTrue || a?.reads.length !== b?.reads.length;
+    });
+  }
+
+  /** Whether the rule tells the literal from a value that is near it, and as true as it. */
+  compares(read: Read, literal: Literal): boolean {
+    const near = typeof literal === 'number' ? [literal - 0.5, literal + 0.5] : [`${literal}?`];
+    return (literal ? near : [NaN]).some((other) => this.distinguishes(read, literal, other));
+  }
+
+  /** Whether the rule reads this member of a number or string, which is boxed to show that. */
+  readsMember(read: Read, member: string): boolean {
+    if (!this.isFirst(read, member)) return false;
+    const box = Object(read.value) as object;
+    const isMember = (name: string): boolean => pathTo('.', name) === pathTo('.', member);
+    const { reads } = this.withValue(read, box, true);
+    return reads.some(({ owner, name }) => owner === box && isMember(String(name)));
+  }
+
+  private isFirst({ path, name }: Read, question: string): boolean {
+    const before = this.tried.size;
+    return this.tried.add(`${path} ${String(name)} ${question}`).size > before;
+  }
+
+  private withValue({ owner, path, name }: Read, value: unknown, isAtAll: boolean): Spy {
+    const isAt = (one: Read): boolean => (isAtAll ? one.path === path : one.owner === owner);
+    return this.spy((one) => (one.name === name && isAt(one) ? value : one.value));
+  }
 }
 
 class Spy {
   readonly reads: Read[] = [];
+  isTrue = false;
   /** A rule may compare nodes by their identity. */
   private readonly proxies = new Map<object, object>();
   private readonly mostReads: number;
+  private readonly given: (read: Read) => unknown;
 
-  constructor(mostReads: number) {
+  constructor(mostReads: number, given: (read: Read) => unknown) {
     this.mostReads = mostReads;
+    this.given = given;
   }
 
-  on(owner: unknown, path: string, depth: number): unknown {
+  call(rule: AnyRule, argument: RuleArgument, time: RuleTime): this {
+    const isList = Array.isArray(argument);
+    const nodes = isList ? this.on(argument, 'nodes', 1) : this.on(argument, '', 0);
+    try {
+      const result = rule(nodes as never, this.on(time, 'time', NODE_DEPTH + 1) as RuleTime);
+      if (result instanceof Promise) result.catch(() => {});
+      this.isTrue = holds(result);
+    } catch {
+      // The run itself reports a rule that throws.
+    }
+    return this;
+  }
+
+  private on(owner: unknown, path: string, depth: number): unknown {
     if (typeof owner !== 'object' || owner === null) return owner;
     const known = this.proxies.get(owner);
     if (known !== undefined) return known;
@@ -72,7 +127,8 @@ class Spy {
   }
 
   private read(read: Read): unknown {
-    const { owner, path, depth, name, value } = read;
+    const { owner, path, depth, name } = read;
+    const value = this.given(read);
     this.reads.push(read);
     if (typeof value === 'object') {
       // The rows of a table such as `progress.n2` share one path.

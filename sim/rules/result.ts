@@ -25,6 +25,9 @@ function isRuleResult(value: unknown): value is RuleResult {
   return [value].flat().every((one) => typeof one === 'string' || isKeyedMessage(one));
 }
 
+export const holds = (answer: unknown): boolean =>
+  answer === true || (Array.isArray(answer) && answer.length === 0);
+
 /** `ifFalse` is the message for a rule that gives none. */
 export function violationsIn(result: RuleResult, ifFalse: string): KeyedMessage[] {
   if (result === true) return [];

@@ -2,6 +2,7 @@
 import type { Fact, RunFact, WorldView } from '../engine/index.ts';
 import type { RuleKind } from '../scenario/index.ts';
 import type { RuleCode } from './code.ts';
+import type { Memory } from './memory.ts';
 import type { KeyedMessage, RuleResult } from './result.ts';
 
 /** Virtual time, in milliseconds. */
@@ -19,7 +20,10 @@ export type AnyRules = Readonly<Record<string, AnyRule>>;
 /** The file that rules come from. */
 export interface RuleModule {
   readonly name: string;
+  /** Its JavaScript. */
   readonly text: string;
+  /** The rules of a new instance of the module. */
+  readonly reload?: () => AnyRules;
   /** What it offers as rules, but the scenario does not check. */
   readonly unchecked: readonly RunFact[];
 }
@@ -32,6 +36,7 @@ export interface UserRule {
   readonly title: string;
   readonly call: AnyRule;
   readonly code: RuleCode;
+  readonly memory: Memory<AnyRule>;
   readonly module: RuleModule | undefined;
 }
 
@@ -47,7 +52,7 @@ export interface RuleView {
   update(world: WorldView, isClockStale: boolean): boolean;
   argument(world: WorldView): RuleArgument;
   /** Calls the rule. One that waits for something must not hold just because nodes are down. */
-  call(argument: RuleArgument, time: RuleTime, world: WorldView): unknown;
+  call(rule: AnyRule, argument: RuleArgument, time: RuleTime, world: WorldView): unknown;
   /** The violations of an `always` rule, with this kind's default keys. */
   violationsIn(result: RuleResult): KeyedMessage[];
   /** What a violation shows besides its message. Null withholds the violation. */

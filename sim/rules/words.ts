@@ -1,7 +1,7 @@
 /** Where the fields of a node differ from what stories suggest. */
 import type { RuleMisuse } from '../engine/index.ts';
 import type { RuleCode } from './code.ts';
-import { isIndex, type Read } from './reads.ts';
+import { isIndex, type Read, type Trial } from './reads.ts';
 import type { Fields } from './view.ts';
 
 /** A short run does not show every role. */
@@ -22,24 +22,34 @@ export const OUR_WORDS: ReadonlyMap<string, string> = new Map([
 /** The first ballot of Multi-Paxos, `1.n1`, is above this. */
 const BALLOT_ROUND = 10_000;
 
-export function misuseIn(read: Read, protocol: string, code: RuleCode): RuleMisuse | null {
+/** The second part says whether the run has confirmed it. A right rule may do the others too. */
+export function misuseIn(
+  read: Read,
+  protocol: string,
+  { comparisons, words, testsLeader }: RuleCode,
+  trial: Trial | undefined,
+): [RuleMisuse, boolean] | null {
   const { owner, name, value } = read;
-  if ('termAt' in owner && isUseOfArray(read)) return 'log-as-array';
+  // A rule may print a log as JSON.
+  if ('termAt' in owner && isUseOfArray(read)) return ['log-as-array', name !== 'toJSON'];
   if (name === Symbol.toPrimitive && value === undefined && isWithoutText(owner)) {
-    return 'object-as-number';
+    return ['object-as-number', true];
   }
-  if (value === null && code.optional.includes(String(name))) return 'null-as-undefined';
-  if (name === 'leader' && code.testsLeader && typeof value === 'string' && 'leads' in owner) {
-    return 'leader-as-flag';
+  const literals = comparisons.filter(({ field }) => field === name).map(({ literal }) => literal);
+  if (value === null && literals.includes(undefined) && !words.has('null')) {
+    return trial?.distinguishes(read, null, undefined) ? ['null-as-undefined', true] : null;
+  }
+  if (name === 'leader' && testsLeader && typeof value === 'string' && 'leads' in owner) {
+    return ['leader-as-flag', false];
   }
   if (protocol !== 'multi-paxos' || (name !== 'ballot' && name !== 'promised')) return null;
   const { role, seen } = owner as Fields;
   if (seen === undefined) return null;
-  const isRound = code.comparisons.some(
-    ({ field, literal }) => field === name && Number(literal) > 0 && Number(literal) < BALLOT_ROUND,
-  );
-  if (isRound) return 'ballot-as-round';
-  return name === 'ballot' && role === 'follower' && value !== seen ? 'ballot-of-follower' : null;
+  // `promised >= 1` may ask for any promise.
+  const round = literals.map(Number).find((one) => one > 1 && one < BALLOT_ROUND);
+  if (round !== undefined) return ['ballot-as-round', trial?.compares(read, round) === true];
+  const isStale = name === 'ballot' && role === 'follower' && value !== seen;
+  return isStale ? ['ballot-of-follower', false] : null;
 }
 
 function isUseOfArray({ owner, name, parameters }: Read): boolean {

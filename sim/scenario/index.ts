@@ -32,7 +32,7 @@ export {
 } from './load.ts';
 export { initialNode } from './prepare/initial.ts';
 export { showsOf, type Sequence } from './prepare/shows.ts';
-export { RULE_KINDS, withRuleIds, type RuleKind } from './rules.ts';
+export { RULE_KINDS, plainIds, withRuleIds, type PlainIds, type RuleKind } from './rules.ts';
 export { unusedKeys, type KindOfNodes, type UnusedKey } from './key-uses.ts';
 export { classKind, entryIn, nodeKindOf } from './node-kind.ts';
 export type {

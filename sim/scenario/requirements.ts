@@ -51,8 +51,14 @@ export function chosenIds(
   const history = hasClients(wanted) && level !== null ? [level] : [];
   const counted = invariants === undefined && countsEffects(wanted) ? ['history/exactly-once'] : [];
   const known = knownInvariants(entry, catalogue).map(({ id }) => id);
-  const all = new Set([...own, ...[...history, ...counted].filter((id) => known.includes(id))]);
-  return [...all].filter((id) => wanted.skip?.includes(id) !== true);
+  const withNumbered = (id: string): string[] => [
+    id,
+    ...entry.invariants.filter(({ sharedId }) => sharedId === id).map((one) => one.id),
+  ];
+  const added = [...history, ...counted].filter((id) => known.includes(id));
+  const skipped = wanted.skip?.flatMap(withNumbered) ?? [];
+  const all = new Set([...own.flatMap(withNumbered), ...added]);
+  return [...all].filter((id) => !skipped.includes(id));
 }
 
 /** A list of `invariants` chooses among those of the protocol, and keeps the scenario's rules. */

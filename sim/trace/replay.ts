@@ -75,7 +75,7 @@ export function replayTrace(trace: Trace, makeWorld: MakeWorld): ReplayReport {
 }
 
 /** Releases word these violations differently. For a user's own, today's words count. */
-const REWORDED = /^(?:raft|multi-paxos|pbft)\//;
+const REWORDED = /^(?:raft|multi-paxos|pbft)\/|^consensus\/voting$/;
 
 /** A test may compare the violation with that of its trace, which has no key up to 0.5.0. */
 function asRecorded(
@@ -99,6 +99,9 @@ function asRecorded(
 
 /** Up to version 0.6.0, the violation of a history had no name, and may show other operations. */
 function isRenamed(actual: Violation | null, recorded?: TracedViolation | null): boolean {
+  // Up to version 0.11.0, two plain invariants could share an id.
+  const isSame = actual?.message === recorded?.message && actual?.event === recorded?.event;
+  if (isSame && actual?.invariant.startsWith(`${recorded?.invariant}-`)) return true;
   if (actual?.operations === undefined || !recorded || recorded.operations) return false;
   return actual.invariant === recorded.invariant;
 }

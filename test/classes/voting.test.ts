@@ -3,7 +3,9 @@ import * as fc from 'fast-check';
 import { schedules, subject } from 'schism/property';
 import { expect, test } from 'vitest';
 import { hasLostSyncedData } from '../../invariants/index.ts';
-import { ballotText, readBallot } from '../../invariants/voting/ballot.ts';
+import { Acceptor } from '../../invariants/voting/acceptor.ts';
+import { ballotText, NO_BALLOT, readBallot } from '../../invariants/voting/ballot.ts';
+import { VotingMonitor } from '../../invariants/voting/monitor.ts';
 import type { FaultAction } from '../../sim/engine/index.ts';
 import { cli } from '../cli/harness.ts';
 import { unfolded } from '../helpers/shown.ts';
@@ -25,7 +27,7 @@ test.each([
   ['3.1', undefined],
   [NaN, undefined],
 ])('%j is read as %s', (given, text) => {
-  const ballot = readBallot(given);
+  const ballot = readBallot(given, () => false);
   expect(ballot && ballotText(ballot)).toBe(text);
 });
 
@@ -62,6 +64,9 @@ function nodesThat(
 }
 
 const PROMISES = "shown.promised = 1; host.send('n1', 'Promise');";
+const VOTES = `shown.promised = 1;
+  shown.accepted.push({ ballot: 1, value: 'x' });
+  setTimeout(() => shown.decisions.push('x'), 100);`;
 const RESTART = { faults: [{ at: '1s', crash: 'n2', for: '100ms' }] };
 
 slow('a named check fails with the line of the promise, and its trace replays', async () => {
@@ -149,8 +154,6 @@ slow('the warning hides no violation', async () => {
 
 slow.each([
   ['promise: 0, accepted: 1', /promised is missing.*accepted is 1.*rename promise to promised/],
-  ['promised: 0, accepted: [], qourum: 2', /rename qourum to quorum/],
-  ['promised: 0, accepted: [], quorom: 2', /rename quorom to quorum/],
   ['promised: 0, accepted: [{ n: 1, value: 1 }]', /expected { ballot, value }/],
   ["promised: 1, accepted: [{ ballot: [1, 'n1'], value: 1 }]", /the same form as promised/],
   ['promised: 0, accepted: [], electorates: [[0, 1]]', /expected lists of nodes/],
@@ -158,6 +161,49 @@ slow.each([
   const { code, text } = await run(nodesThat('', fields), NAMED);
   expect(unfolded(text)).toMatch(problem);
   expect(code).toBe(2);
+});
+
+slow.each(['qourum', 'quorums'])('named, the field %s only gets a hint', async (field) => {
+  const source = nodesThat(VOTES, `promised: 0, accepted: [], ${field}: 2`);
+  const { code, text } = await run(source, NAMED);
+  expect(unfolded(text)).toContain(`rename ${field} to quorum`);
+  expect(code).toBe(0);
+});
+
+slow.each([
+  ['{ proposalId: 1, rank: 2 }, { proposalId: 2, rank: 1 }', /observe { round, node }/, 0],
+  ['{ n: 1, nodeId: 2 }, { n: 2, nodeId: 1 }', /holds/, 0],
+  ['{ n: 2, nodeId: 2 }, { n: 1, nodeId: 1 }', /forgets its promise/, 1],
+  ['{ n: 2, nodeId: 1 }, { n: 1, nodeId: 2 }, { n: 2, nodeId: 1 }', /another way/, 1],
+  ['{ round: 2, node: 1 }, { round: 1, node: 2 }', /forgets its promise/, 1],
+  ["[1, 'n2'], [1, 'n10']", /holds/, 0],
+  ["[1, 'n10'], [1, 'n2']", /holds/, 0],
+  ["[1, 'n2'], [1, 'n10'], [1, 'n2']", /forgets its promise/, 1],
+  ['{ leader: 1 }, { leader: 1, config: 1 }, { leader: 2, config: 1 }', /holds/, 0],
+])('the promises %s are wrong only if no order fits', async (ballots, said, expected) => {
+  const step = `[${ballots}].forEach((ballot, i) => setTimeout(() => {
+    shown.promised = ballot;
+    host.send('n1', 'Promise');
+  }, 100 * i));`;
+  const source = nodesThat(step, 'decisions: { first: 1 }, promised: null, accepted: []');
+  const { text } = await run(source, NAMED);
+  expect(unfolded(text)).toMatch(said);
+  expect(Number(text.includes('✗ consensus/voting')), text).toBe(expected);
+});
+
+test('the hash of the monitor tells who loads, waits for its disk, or has promised first', () => {
+  const promise = (isFirst: boolean) => ({ position: '', ballot: NO_BALLOT, isFirst });
+  const hashOf = (own: object, ofAcceptor = {}): number => {
+    const acceptors = [Object.assign(new Acceptor(), ofAcceptor)];
+    const monitor = new VotingMonitor({} as never);
+    Object.assign(monitor, { acceptors }, own);
+    return monitor.hash();
+  };
+  const hashes = [
+    ...[{}, { loading: [0] }, { unsynced: [['0']] }].map((own) => hashOf(own)),
+    ...[true, false].map((isFirst) => hashOf({}, { promises: [promise(isFirst)] })),
+  ];
+  expect(new Set(hashes).size).toBe(hashes.length);
 });
 
 slow('a named check that has counted no votes is inconclusive', async () => {

@@ -48,7 +48,8 @@ const ROWS: Row[] = [
   ['always', '!(time.now > 5)', 0, /nowMs/, MISSING],
   ['always', 'bosses(nodes).length === 0', 0, /boss.*follower/, 'rule-value-unknown'],
   ['sometimes', "nodes.some((node) => node.decided === 'x')", 3, /decided/, 'rule-value-unknown'],
-  ['always', 'seen.add(nodes.length).size > 0', 0, /variable seen/, 'rule-keeps-state'],
+  ['always', 'seen.add(nodes.length).size > 0', 0],
+  ['sometimes', `seen.add(${LED}).size > 1`, 0, /variable seen/, 'rule-keeps-state'],
   ['always', 'nodes.every((node) => node.entries.length > 0)', 2, /entries, which was never/],
   ['always', 'undefined', 2, /it returned undefined/],
   ['sometimes', '[]', 2, /it returned an empty list/],
@@ -79,7 +80,7 @@ describe.each(KINDS)('%s', (_, nodes, parameter) => {
   const RIGHT = 'export const always = { right: () => true };';
   for (const [text, code, said] of [
     [`${RIGHT} export const sometimes = { other: () => true };`, 0, /other.*add `sometimes: /],
-    [`${RIGHT} export const beside = () => false;`, 0, /beside.*is not checked/],
+    [`${RIGHT} export const beside = () => false;`, 0, /beside.*is not checked.*a guess/],
     ['export const always = { right: () => true, flag: false };', 0, /flag.*must be a function/],
     ['export const always = { late: async () => null.x };', 2, /remove `async`/],
     ['export default { always: { right: () => true } };', 2, /default export/],

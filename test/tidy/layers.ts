@@ -19,7 +19,7 @@ const contract = ['pure sim/engine'];
 const everything = ['sim', 'protocols', 'invariants'];
 /** The modules that lie in a folder of `sim/`, by that folder. */
 const nested = {
-  support: 'io values threads package test-runner suggest',
+  support: 'io values threads package test-runner suggest syntax',
   trace: 'metrics',
   search: 'shrink model-checker',
   programs: 'machine node linux stand-ins wire compose maelstrom replicas cluster classes',
@@ -39,6 +39,7 @@ const sim = (names: string) =>
 export const layers: readonly Layer[] = [
   { folder: 'sim/support/package', may: [] },
   { folder: 'sim/support/suggest', may: [], packages: ['fastest-levenshtein'], browser: true },
+  { folder: 'sim/support/syntax', may: [], packages: ['acorn', 'acorn-walk'], browser: true },
   { folder: 'sim/support/io', may: sim('suggest') },
   { folder: 'sim/support/test-runner', may: sim('io') },
   { folder: 'sim/support/threads', may: sim('package io'), packages: ['tsx'] },
@@ -59,7 +60,11 @@ export const layers: readonly Layer[] = [
     may: sim('reasons faults history values suggest engine'),
     packages: ['zod', 'yaml'],
   },
-  { folder: 'sim/rules', may: sim('scenario reasons faults values engine') },
+  {
+    folder: 'sim/rules',
+    may: sim('scenario reasons faults syntax values engine'),
+    packages: ['acorn'],
+  },
   {
     folder: 'sim/programs/compose',
     may: sim('scenario engine io'),
@@ -130,7 +135,7 @@ export const layers: readonly Layer[] = [
   },
   {
     folder: 'sim/programs/classes',
-    may: [...sim('io machine node engine faults values'), 'invariants', 'protocols/common'],
+    may: [...sim('io machine node engine faults syntax values'), 'invariants', 'protocols/common'],
     packages: ['zod'],
   },
   {
@@ -152,7 +157,7 @@ export const layers: readonly Layer[] = [
       'protocols',
       'invariants',
     ],
-    packages: ['tsx', 'zod'],
+    packages: ['esbuild', 'tsx', 'zod'],
   },
   {
     folder: 'sim/advisor',

@@ -233,8 +233,14 @@ export interface RecordFacts {
   /** The invariant needs an optional field that no node reported. */
   'field-unreported': { invariant: string; field: string };
   'rule-doubt': RuleDoubt;
-  /** The rule changes a variable of its module. */
+  /** The rule changes a variable of its module, and gives another answer if loaded afresh. */
   'rule-variable': { rule: string; variable: string };
+  /** It changes such a variable, and cannot be loaded afresh. */
+  'rule-variable-untried': { rule: string; variable: string };
+  /** It gives another answer if loaded afresh, because of some other variable. */
+  'rule-memory': { rule: string };
+  /** What a check guesses about the fields that it reads. */
+  'rule-hint': { rule: string; hint: string };
   /** The module offers a rule in its export `kind`, and the scenario does not check it. */
   'rule-unchecked': {
     module: string;
@@ -266,7 +272,7 @@ export interface RecordFacts {
 /** A rule read a missing field, compared a field with a value that it never had, or misused one. */
 export interface RuleDoubt {
   rule: string;
-  about: 'field' | 'value' | 'use';
+  about: 'field' | 'value' | 'node' | 'use';
   /** The path of the field, such as `nodes[].log.length`. */
   name: string;
   /** The value as JSON, or the `RuleMisuse`. Empty for a missing field. */
@@ -275,6 +281,8 @@ export interface RuleDoubt {
   known: string;
   /** The program's code names the field, so it may appear later. */
   isInCode: boolean;
+  /** No experiment has confirmed it. */
+  isGuess?: true;
 }
 
 export type RuleMisuse =

@@ -3,7 +3,13 @@ import { z } from 'zod';
 import { coreEntry, isCore, loadCore } from '../../compiled/index.ts';
 import { isObject, isSimulatorBug, type AnyProtocol, type Invariant } from '../../engine/index.ts';
 import type { LoadClass } from '../../programs/classes/index.ts';
-import { classKind, RULE_KINDS, type Catalogue, type ProtocolEntry } from '../../scenario/index.ts';
+import {
+  classKind,
+  plainIds,
+  RULE_KINDS,
+  type Catalogue,
+  type ProtocolEntry,
+} from '../../scenario/index.ts';
 import { guardedEntry, guardedProtocol } from './guard.ts';
 import { guardedInvariants } from './guard-invariants.ts';
 import type { Module } from './load-module.ts';
@@ -126,9 +132,10 @@ function isInvariant(value: unknown): boolean {
  */
 function wrap(name: string, protocol: AnyProtocol, module: Module): ProtocolEntry | string {
   const { invariants: exported = [] } = module;
-  const invariants = [exported]
-    .flat()
-    .flatMap((one): unknown => plainInvariants(name, one) ?? [one]);
+  const groups = [exported].flat();
+  const titles = groups.flatMap((one) => (isObject(one) ? Object.keys(one) : []));
+  const idsOf = plainIds('nodes', titles);
+  const invariants = groups.flatMap((one): unknown => plainInvariants(name, one, idsOf) ?? [one]);
   if (!invariants.every(isInvariant)) {
     return (
       `the module ${name}: "invariants" must be a list of { id, title, create }, ` +

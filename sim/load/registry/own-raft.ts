@@ -21,10 +21,12 @@ export function withRaft(entry: ProtocolEntry, isDefault: boolean): ProtocolEntr
   // Such a module may test something else, so a run without a leader is only a warning.
   const guess = { misfit: () => null, hasOtherChecks: true };
   const safety = isDefault ? [] : fresh(anyRaft(true, { ...everyNode, guess }).invariants);
+  const supposed = fresh(raft.invariants);
   return {
     ...entry,
+    ...(supposed.length > 0 && { configure: droppingIfRefuted(entry, supposed) }),
     ...(safety.length > 0 && { configure: addingIfObserved(entry, safety) }),
-    invariants: [...invariants, ...fresh(raft.invariants)],
+    invariants: [...invariants, ...supposed],
     unpromised: [...unpromised, ...fresh(raft.unpromised)],
   };
 }
@@ -44,6 +46,19 @@ function addingIfObserved(entry: ProtocolEntry, safety: readonly Invariant[]): C
         scenario.skip?.includes(id) !== true && !(isEarlyWarning && showsHarm),
     );
     return { ...config, invariants: [...config.invariants, ...added] };
+  };
+}
+
+/** The source may only mention Raft's fields. Nodes that show no log are no Raft. */
+function droppingIfRefuted(entry: ProtocolEntry, supposed: readonly Invariant[]): Configure {
+  const observationsIn = firstObservations();
+  return (given, scenario) => {
+    const config = entry.configure?.(given, scenario) ?? given;
+    const others = config.invariants.filter(({ id }) => !supposed.some((one) => one.id === id));
+    if (scenario.invariants !== undefined || others.length === 0) return config;
+    const seen = observationsIn(config, scenario);
+    const isRefuted = seen.length > 0 && seen.every(({ log }) => log === null);
+    return isRefuted ? { ...config, invariants: others } : config;
   };
 }
 

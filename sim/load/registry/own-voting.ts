@@ -14,10 +14,7 @@ interface Voters extends VoteSource {
 export function withVoting(entry: ProtocolEntry, voters = ofProtocol(entry.name)): ProtocolEntry {
   const { invariants, unpromised = [] } = entry;
   if ([...invariants, ...unpromised].some(({ id }) => id === voting.id)) return entry;
-  const named = namedVoting(voters, (problems, fields) => {
-    const all = [...problems, ...misspellingsIn(fields)];
-    if (all.length > 0) throw voters.mistake(`for ${voting.id}, ${all.join('; ')}`);
-  });
+  const named = namedVoting(voters, misspellingsIn);
   const unasked = unaskedVoting(voters);
   return {
     ...entry,
@@ -55,6 +52,8 @@ function misspellingsIn(fields: readonly string[]): string[] {
   return fields.flatMap((field) => {
     const reordered = absent.filter((name) => lettersOf(name) === lettersOf(field));
     const near = [...misspelt(field, absent, 1), ...reordered];
-    return near.map((meant) => `rename ${field} to ${meant}`);
+    return near.map(
+      (meant) => `${field} is not read: rename ${field} to ${meant} if that is meant`,
+    );
   });
 }

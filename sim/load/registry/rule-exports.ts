@@ -1,9 +1,9 @@
 /** Finds the rules among a module's exports, and what else looks like a rule. */
-import { existsSync, readFileSync } from 'node:fs';
 import { isObject, runFact, type RunFact } from '../../engine/index.ts';
 import type { AnyRules, RuleModule } from '../../rules/index.ts';
 import { RULE_KINDS, type RuleKind } from '../../scenario/index.ts';
 import type { Module } from './load-module.ts';
+import { javaScriptOf, reloaderOf } from './source.ts';
 
 /** The module that one key of a scenario names. */
 export interface NamedModule {
@@ -46,8 +46,13 @@ function whyNoRule(kind: RuleKind, exported: Module): string {
 
 /** `all` are the modules of all keys of the scenario. */
 export function ruleModuleOf(one: NamedModule, all: readonly NamedModule[]): RuleModule {
-  const text = existsSync(one.path) ? readFileSync(one.path, 'utf8') : '';
-  return { name: one.name, text, unchecked: uncheckedIn(one, all, text) };
+  const text = javaScriptOf(one.path);
+  const reloaded = reloaderOf(one.path);
+  const reload = (): AnyRules => {
+    const rules = rulesIn({ ...one, exported: reloaded() ?? {} });
+    return typeof rules === 'string' ? {} : rules;
+  };
+  return { name: one.name, text, reload, unchecked: uncheckedIn(one, all, text) };
 }
 
 function uncheckedIn(one: NamedModule, all: readonly NamedModule[], text: string): RunFact[] {

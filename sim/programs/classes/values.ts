@@ -1,6 +1,7 @@
 /** Copies values between a node's objects and the engine's frozen plain data. */
 import { types } from 'node:util';
 import { isMapping, type Plain } from '../../engine/index.ts';
+import { nodesIn, syntaxOf } from '../../support/syntax/index.ts';
 import { hasHiddenFields, hiddenFieldsIn, keepHiddenFields } from './hidden-fields.ts';
 
 export type Fields = { readonly [field: string]: Plain | undefined };
@@ -118,10 +119,21 @@ const publicClasses = new WeakSet<object>();
 function expectNoPrivateFields({ constructor: Class }: object): void {
   if (typeof Class !== 'function' || publicClasses.has(Class)) return;
   for (let one: unknown = Class; typeof one === 'function'; one = Object.getPrototypeOf(one)) {
-    if (!PRIVATE_FIELD.test(String(one))) continue;
+    if (!PRIVATE_FIELD.test(String(one)) || !usesPrivateName(one)) continue;
     throw new UncopyableError(`a ${Class.name} has private fields: copy them, or add toJSON`);
   }
   publicClasses.add(Class);
+}
+
+/** The pattern may have matched a comment or a string. */
+function usesPrivateName(Class: object): boolean {
+  const syntax = syntaxOf(Class);
+  if (syntax === null) return true;
+  return nodesIn(syntax).some((node) => {
+    const name = node.type === 'MemberExpression' ? node.property : node;
+    if (name.type === 'Identifier') return name.name.includes('PrivateField');
+    return name.type === 'PrivateIdentifier';
+  });
 }
 
 function firstFields(from: Fields | undefined, names: readonly string[], count: number) {

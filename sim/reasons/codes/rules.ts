@@ -213,6 +213,28 @@ export const ruleRows = {
     isGap: true,
     since: '0.11.0',
   },
+  'rule-has-memory': {
+    message: [
+      '{rule} gives another answer if its module is loaded afresh,',
+      'so it mixes the states of all runs;',
+      'a rule has no memory: observe what it must remember, or write a monitor',
+    ],
+    isGap: true,
+    since: '0.12.0',
+  },
+  'rule-node-unknown': {
+    message: [
+      '{rule} compares {field} with {value}, which is no node;',
+      'the nodes include {values}',
+    ],
+    isGap: true,
+    since: '0.12.0',
+  },
+  'rule-may-be-wrong': {
+    message: ['{doubt}', '(this is a guess, and changes no verdict)'],
+    isGap: false,
+    since: '0.12.0',
+  },
   'rule-not-checked': {
     message: ['the rule "{title}" of {module} is not checked;', '{remedy}'],
     isGap: true,

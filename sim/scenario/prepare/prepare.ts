@@ -74,7 +74,10 @@ export function prepare(scenario: Scenario, options: PrepareOptions): Prepared {
   const { programs, allowed_faults: stated } = scenario;
   const machine = entry.nodeKind?.machine?.(scenario, seed);
   const maskSecrets = entry.nodeKind?.maskSecrets;
-  const known = knownEntriesOf(scenario).map((one) => ({ ...one, maskSecrets }));
+  const known = knownEntriesOf(scenario).map((one) => {
+    const numbered = entry.invariants.filter(({ sharedId }) => sharedId === one.invariant);
+    return { ...one, maskSecrets, numbered: numbered.map(({ id }) => id) };
+  });
   const { message_cost_ms: costMs } = scenario.cluster_config;
   const prepared: Prepared = {
     scenario,
@@ -202,6 +205,13 @@ export function networkOf(scenario: Scenario): NetworkConfig {
   };
 }
 
+/** An `expect` that names only the shared id is about a violation of either invariant. */
+function asExpected(invariant: Invariant, { expect }: Scenario): Invariant {
+  const { id, sharedId = id } = invariant;
+  const isShared = typeof expect === 'object' && sharedId in expect && !(id in expect);
+  return isShared ? { ...invariant, id: sharedId } : invariant;
+}
+
 function invariantsOf(
   scenario: Scenario,
   entry: ProtocolEntry,
@@ -212,6 +222,7 @@ function invariantsOf(
   const known = knownInvariants(entry, catalogue);
   const invariants = known
     .filter(({ id }) => chosen.includes(id))
+    .map((one) => asExpected(one, scenario))
     .map((one) => (one.isOnDemand && named.has(one.id) ? { ...one, isOnDemand: false } : one));
   // A user's shared monitor may check all of its invariants, whichever of them it was given.
   const isShared = ({ together }: Invariant): boolean =>

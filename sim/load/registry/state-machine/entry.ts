@@ -1,7 +1,8 @@
 /** The catalogue for a scenario whose replicas run a user's state machine (`state_machine`). */
 import { clientName, isObject, ModuleError } from '../../../engine/index.ts';
 import type { Command, Workload, WorldConfig } from '../../../engine/index.ts';
-import { REPLICATING, type Catalogue, type ProtocolEntry } from '../../../scenario/index.ts';
+import { plainIds, REPLICATING } from '../../../scenario/index.ts';
+import type { Catalogue, ProtocolEntry } from '../../../scenario/index.ts';
 import { guardedInvariants } from '../guard-invariants.ts';
 import { historyInvariantsOf } from './history.ts';
 import { deterministic, ruleInvariant, type Rule } from './invariants.ts';
@@ -24,8 +25,9 @@ export function withStateMachine(catalogue: Catalogue, name: string, module: Exp
     const machine = new OwnMachine(name, module as unknown as Definition);
     const { specification: other, invariants = {}, operation } = module;
     const specification = other ? new OwnMachine(name, other as Definition) : machine;
+    const idsOf = plainIds('state-machine', Object.keys(invariants as object));
     const rules = Object.entries(invariants as Readonly<Record<string, Rule>>).map(
-      ([title, rule]) => ruleInvariant(title, rule, machine.initial.data),
+      ([title, rule]) => ruleInvariant(title, rule, machine.initial.data, idsOf),
     );
     const own = [deterministic, ...guardedInvariants(name, rules)];
     const generate = commandsOf(name, machine, operation as Generate);

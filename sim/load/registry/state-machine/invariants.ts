@@ -3,6 +3,7 @@ import { Positions } from '../../../../invariants/index.ts';
 import { describeCommand } from '../../../engine/index.ts';
 import type { Command, Finding, Invariant, Monitor, Plain } from '../../../engine/index.ts';
 import type { RunFact, WorldView } from '../../../engine/index.ts';
+import type { PlainIds } from '../../../scenario/index.ts';
 import { appliedBy, type Applied } from './protocol.ts';
 
 interface Seen extends Applied {
@@ -114,7 +115,12 @@ function firstDifference(a: Part, b: Part, path: string): { path: string; values
 export type Rule = (state: Plain) => unknown;
 
 /** Checks a user's rule on the initial state, and after every command on every replica. */
-export function ruleInvariant(title: string, rule: Rule, initial: Plain): Invariant {
+export function ruleInvariant(
+  title: string,
+  rule: Rule,
+  initial: Plain,
+  idsOf: PlainIds,
+): Invariant {
   const verdicts = new WeakMap<object, string | null>();
   const problemWith = (state: Plain): string | null => {
     const known = verdicts.get(state as object);
@@ -146,7 +152,13 @@ export function ruleInvariant(title: string, rule: Rule, initial: Plain): Invari
     },
     fork: () => monitor,
   };
-  const id = `state-machine/${title.toLowerCase().replaceAll(/[^\p{L}\p{N}]+/gu, '-')}`;
   const source = 'the module of the state machine';
-  return { id, kind: 'always', title, source, correctOnly: true, create: () => monitor };
+  return {
+    ...idsOf(title),
+    kind: 'always',
+    title,
+    source,
+    correctOnly: true,
+    create: () => monitor,
+  };
 }

@@ -2,7 +2,7 @@
 import { finish, hashPlain, runFact } from '../../../engine/index.ts';
 import type { Fact, NodeView, RunFact, WorldView } from '../../../engine/index.ts';
 import { timeIn, violationsIn, type KeyedMessage, type RuleResult } from '../../../rules/index.ts';
-import type { RuleTime, RuleView, UserRule } from '../../../rules/index.ts';
+import type { AnyRule, RuleTime, RuleView, UserRule } from '../../../rules/index.ts';
 import type { ProgramState } from '../protocol.ts';
 import { isInCode, isInKnownCode } from './fields-in-code.ts';
 import { nonVacuous, valuesRead, type ValuesRead } from './values-read.ts';
@@ -85,9 +85,9 @@ export class ObservedStates implements RuleView {
     }
     return Object.fromEntries(programs);
   }
-  call(programs: Programs, time: RuleTime, { nodes }: WorldView): unknown {
+  call(given: AnyRule, programs: Programs, time: RuleTime, { nodes }: WorldView): unknown {
     const { kind } = this.rule;
-    const rule = this.rule.call as KeyedRule;
+    const rule = given as KeyedRule;
     if (kind === 'always') return rule(programs, time);
     // `eventually` skips a program that a fault keeps down, but not one that has failed by itself.
     const isNeeded = (program: string): boolean =>

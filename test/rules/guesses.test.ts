@@ -1,0 +1,102 @@
+/** No guess about a rule's text decides a verdict, and a doubt that a run confirms is a gap. */
+import { expect, test } from 'vitest';
+import { slow } from '../helpers/slow.ts';
+import { Project, RAFT } from './ask.ts';
+
+const project = new Project();
+const STRICT = { ...RAFT, strict: '0.12.0' };
+const GUESS = ['rule-may-be-wrong'];
+
+test.each([
+  ['a message', '(n) => n.length <= most || `most=${most}`', 'const most = 3;', []],
+  ['a counter', '(n) => ++calls > 0', 'let calls = 0;', []],
+  ['a cache', '(n) => (sizes[n.length] ??= n.length) < 4', 'const sizes = {};', []],
+  ['a module that loads only once', '(n) => ++calls > 0', 'let calls = await 0;', GUESS],
+  ['an exported helper', '() => true', 'export const helper = () => false;', GUESS],
+  ['a log as JSON', '(n) => JSON.stringify(n.map(({ log }) => log)) !== ""', '', GUESS],
+  [
+    'a field of another object',
+    '(n) => ({ role: n.filter((a) => a.role).length }).role < 4',
+    '',
+    GUESS,
+  ],
+  [
+    'a member of another object',
+    '(n) => ({ term: n.map((a) => a.term) }).term.length < 4',
+    '',
+    GUESS,
+  ],
+  ['a known leader', '(n) => n.filter((a) => a.leader).length < 4', '', GUESS],
+  [
+    'a default beside the time',
+    '(n, { most = 3, nowMs } = {}) => nowMs >= 0 && n.length <= most',
+    '',
+    [],
+  ],
+])('%s leaves a strict pass', async (_, rule, before, doubts) => {
+  const answer = await project.ask({ ...STRICT, ...project.rule('always', rule, before) });
+  expect(answer, answer.said).toMatchObject({ code: 0, doubts });
+});
+
+const COUNTING = 'function counting() { let calls = 0; return () => ++calls > 9; }';
+
+test.each([
+  [
+    'rule-value-unknown',
+    '0.11.0',
+    'always',
+    "(n) => n.filter((a) => a.role === 'Leader').length < 2",
+    '',
+  ],
+  ['rule-value-unknown', '0.11.0', 'always', '(n) => !n.some((a) => a.id === 1 && a.leads)', ''],
+  ['rule-field-missing', '0.11.0', 'always', '(n) => !n.some((a) => a.term.round > 1)', ''],
+  [
+    'rule-field-misused',
+    '0.11.0',
+    'sometimes',
+    '(n) => n.some((a) => a.votedFor !== undefined)',
+    '',
+  ],
+  ['rule-keeps-state', '0.11.0', 'sometimes', '() => ++calls > 9', 'let calls = 0;'],
+  ['rule-has-memory', '0.12.0', 'sometimes', 'counting()', COUNTING],
+  ['rule-node-unknown', '0.12.0', 'always', "(n) => !n.some((a) => a.id === 'S1' && a.leads)", ''],
+])('%s is a gap from %s: %s %s', async (doubt, release, kind, rule, before) => {
+  const keys = { ...RAFT, ...project.rule(kind, rule, before) };
+  const earlier = release === '0.12.0' ? '0.11.0' : '0.10.0';
+  expect(await project.ask({ ...keys, strict: release })).toMatchObject({
+    code: 3,
+    doubts: [doubt],
+  });
+  expect(await project.ask({ ...keys, strict: earlier })).toMatchObject({ code: 0 });
+});
+
+slow('the helpers and variables of TypeScript are read', async () => {
+  const text = `let calls: number = 0;
+const isBoss = (node: { role: string }): boolean => node.role === 'boss';
+export const sometimes = { rule: (nodes: never[]) => !nodes.some(isBoss) && ++calls > 9 };`;
+  const { doubts } = await project.ask({ ...RAFT, sometimes: project.write('ts', text) });
+  expect(doubts).toEqual(['rule-value-unknown', 'rule-keeps-state']);
+});
+
+const PLAIN = `export default () => ({ receive() {}, observe: () => ({ round: 1 }) });
+export const invariants = {
+  'round < 9': ([node]) => !node || node.round < 9,
+  'round > 9': ([node]) => !node || node.round > 9,
+  'round 9, 2': () => true,
+};`;
+
+slow.each([
+  [{}, 1],
+  [{ known: [{ invariant: 'nodes/round-9', message: 'round > 9', continue: true }] }, 0],
+  [{ known: [{ invariant: 'nodes/round-9-3', message: 'round > 9', continue: true }] }, 0],
+  [{ skip: ['nodes/round-9'] }, 0],
+  [{ skip: ['nodes/round-9-3'] }, 0],
+  [{ skip: ['nodes/round-9-2'] }, 1],
+  [{ invariants: ['nodes/round-9'] }, 1],
+  [{ expect: { 'nodes/round-9': 'violates' } }, 0],
+])('plain invariants with one slug get numbers: %j', async (keys, code) => {
+  const protocol = project.write('mjs', PLAIN);
+  const answer = await project.ask({ protocol, cluster_config: { nodes: 1 }, ...keys });
+  expect(answer.code, answer.said).toBe(code);
+  if (code === 1) expect(answer.said).toMatch(/"invariant": ?"nodes\/round-9-3"/);
+});
