@@ -172,7 +172,7 @@ export { endSearchFaults, UnderSearch } from './under-search.ts';
 export { dueAt, dueBefore, firstInTime } from './choices/in-time.ts';
 export type { LogView, RaftObservation } from './logs.ts';
 export { exactJson, exactText } from './plain.ts';
-export { programWorkOf, workOf } from './work.ts';
+export { classWorkOf, programWorkOf, rebuildWorkOf, shrinkWorkOf, workOf } from './work.ts';
 export { leftOf, spend, type StatedBounds } from './stated-bounds.ts';
 export { noteOmittedDecisions, omitsDecisions } from './omitted-fields.ts';
 export { copierOf, type Copier } from './nodes/copier.ts';

@@ -17,6 +17,8 @@ export interface NodeKind {
     readonly shrink: number;
     /** If set, a test shrinks in proportion to its own work, and may do at least this much. */
     readonly leastAllowance?: number;
+    /** The allowance of a shrink, if it is the same for every test. */
+    readonly allowance?: number;
     /** A failing run with more work than this is shrunk with fewer tries. Default: none is. */
     readonly costlyRun?: number;
     /** The work of shrinking by events, if it is less than usual. */
@@ -91,7 +93,7 @@ const protocolKind: NodeKind = {
 /** A class cannot be copied, so each candidate of a shrink builds its nodes again. */
 export const classKind: NodeKind = {
   ...protocolKind,
-  budgets: { ...protocolKind.budgets, leastAllowance: 80_000 },
+  budgets: { ...protocolKind.budgets, allowance: 1_500_000 },
 };
 
 interface Entry {

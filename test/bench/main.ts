@@ -189,7 +189,7 @@ const benches: Readonly<Record<string, Bench>> = {
     run: async () => (await import('./shrink-cost/index.ts')).shrinkCostBench(values),
   },
   verdict: {
-    what: 'processor time of six tests to their report and to their pass, beside another checkout',
+    what: 'processor time to a report or a pass, and from the failure of a class to its report',
     onRequest: true,
     run: async () => (await import('./verdict/index.ts')).verdictBench(values),
   },

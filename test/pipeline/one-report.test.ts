@@ -116,7 +116,7 @@ describe('a failed property', () => {
     throw new Error('it passed');
   }
 
-  slow('tells its run once, with one seed and a line that does not shrink again', () => {
+  slow('tells its run once, with one seed and a line that repeats the report', () => {
     let calls = 0;
     const property = fc.property(anyRun, (run: Schedule) => {
       calls++;
@@ -135,7 +135,7 @@ describe('a failed property', () => {
     calls = 0;
     const again = errorOf(property, { seed: Number(seed), path, endOnFailure: true });
     expect(again.message).toContain('raft/election-safety');
-    expect(again.message).not.toContain('Shrunk');
+    expect(again.message).toBe(message);
     expect(calls).toBe(1);
   });
 

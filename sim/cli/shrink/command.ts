@@ -10,6 +10,7 @@ import {
   minimize,
   openOrigin,
   save,
+  UNLIMITED,
 } from '../../pipeline/index.ts';
 import type { Failure, SavedFailure, Target } from '../../pipeline/index.ts';
 import { shrinkProgressText, toldJson, toldStory } from '../../report/index.ts';
@@ -68,7 +69,9 @@ export async function shrinkCommand(
   const line = new LiveLine(io);
   const onShrink = (progress: ShrinkProgress) => line.show(() => shrinkProgressText(progress));
   try {
-    const first = await minimize(failure, { jobs, signal, onShrink });
+    // This command continues where the allowance of a test has ended a shrink.
+    const shrink = { allowance: UNLIMITED, onShrink };
+    const first = await minimize(failure, { jobs, signal, ...shrink });
     if (first.shrunk === null) {
       return interruption.isOn
         ? giveUp(ExitCode.interrupted, 'interrupted', 'interrupted before a shorter run was found')
@@ -82,7 +85,7 @@ export async function shrinkCommand(
       { ...first, found: null, lengths: [lengthOf(first)] },
       searchable(failure),
       0,
-      { attempts: wanted, jobs, signal, shrink: { onShrink } },
+      { attempts: wanted, jobs, signal, shrink },
     );
     line.clear();
     const origin = await openOrigin(given.footer?.search, failure.subject);

@@ -12,12 +12,14 @@ import {
 import type { Place, Recording } from '../../pipeline/index.ts';
 import { formatStory, foundAgainText, keptText, layOutFailure } from '../../report/index.ts';
 import { rareNeeds, type Cause } from '../../report/index.ts';
+import { shortestOf } from './candidates.ts';
 import { GeneratedScenario } from './generated.ts';
 import { InconclusiveError } from './evidence.ts';
 import { blamedIn, runContextOf } from './holds.ts';
 import { propertyPlace } from './place.ts';
 import { keepRegression, regressionFileOf } from './regressions.ts';
 import { describeSchedule, Schedule } from './schedule.ts';
+import { limitsOf } from './shrink-limits.ts';
 
 type Run = Schedule | GeneratedScenario;
 
@@ -39,13 +41,15 @@ export function throwCounterexample<T>(details: fc.RunDetails<T>, folder: string
   const value = values.find((one) => one instanceof Schedule || one instanceof GeneratedScenario);
   if (value === undefined) return;
   const regressionFile = regressionFileOf(value);
+  const said = messageOf(details);
+  // `toHold` has the whole run in its message, and test runners print the cause of an error.
+  const addsNothing =
+    said === RETURNED_FALSE || said === runContextOf<Run>(blamedIn(value)).matcherMessage;
+  if (value instanceof Schedule && details.runConfiguration.endOnFailure === true) shrink(value);
   keepRegression(value);
   const run = blamedIn(value);
   const name = `${run.subject.file.replace(/\.ya?ml$/, '')}-${seed}`;
   const place = (kept: Recording) => propertyPlace({ name, out: `${folder}/` }, kept, details);
-  const said = messageOf(details);
-  // `toHold` has the whole run in its message, and test runners print the cause of an error.
-  const addsNothing = said === RETURNED_FALSE || said === runContextOf(run).matcherMessage;
   const own = said === RETURNED_FALSE ? 'The property returned false' : said.split('\n')[0];
   const others = values.filter((one) => one !== value).map((one) => fc.stringify(one));
   const rows = [
@@ -64,6 +68,16 @@ export function throwCounterexample<T>(details: fc.RunDetails<T>, folder: string
   );
 }
 
+/**
+ * With `endOnFailure`, fast-check tries no candidate. A run for which `holds` was false needs no
+ * predicate to be shrunk, so its shortest form is reported all the same.
+ */
+function shrink(value: Schedule): void {
+  const runContext = runContextOf(value);
+  const { blamed } = runContext;
+  if (blamed !== undefined) runContext.blamed = shortestOf(blamed, limitsOf(value)) ?? blamed;
+}
+
 const RETURNED_FALSE = 'Property failed by returning false';
 
 function messageOf<T>(details: fc.RunDetails<T>): string {
@@ -74,7 +88,7 @@ function messageOf<T>(details: fc.RunDetails<T>): string {
   return cause === undefined && typeof error === 'string' ? error : fc.stringify(cause);
 }
 
-/** Following the rest of a schedule's path would run Schism's shrinker again. */
+/** The rest of a schedule's path would skip the predicate, which chooses the run to shrink. */
 function optionsText<T>(run: Run, { seed, counterexamplePath }: fc.RunDetails<T>): string {
   const path = run instanceof Schedule ? counterexamplePath?.split(':')[0] : counterexamplePath;
   return `{ seed: ${seed}, path: "${path}", endOnFailure: true }`;

@@ -98,3 +98,6 @@ export function warnOnce(subject: Subject, { message }: Reason): void {
  * later. An arbitrary learns nothing else about its place in a property.
  */
 export const FIRST_BIAS = 2;
+
+/** The `numRuns` of fast-check. */
+export const DEFAULT_RUNS = 100;

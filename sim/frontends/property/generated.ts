@@ -42,6 +42,7 @@ export class GeneratedScenario {
   get run(): ScenarioRun {
     if (this.done === null) {
       this.done = runScenario(this.subject.prepare(this.seed));
+      runContextOf(this).hasRun = true;
       const { seed } = this;
       const record = (changed: Subject): Recording | null => recordWholeRun(changed, seed);
       runContextOf(this).evidence?.addRun({ subject: this.subject, seed, record }, this.done.world);

@@ -35,6 +35,8 @@ interface RunContext<T extends Run> {
   others?: (invariant: string) => Iterable<T>;
   evidence?: Evidence | undefined;
   use: Use;
+  /** Set once a generated scenario has been run. */
+  hasRun?: true;
   /** Whether the run violates nothing but early warnings, once that is known. */
   isHarmless?: boolean;
   /** The run for which `holds` was last false. */

@@ -34,6 +34,7 @@ import {
   type SubjectInput,
 } from '../../load/run/index.ts';
 import { isClassFile } from '../../load/registry/index.ts';
+import { limitsOf, noteRunningTest } from './shrink-limits.ts';
 import { subject } from './subject.ts';
 import type { WithRelease } from '../../reasons/index.ts';
 
@@ -118,6 +119,7 @@ class ScenarioArbitrary extends Drafted<Draft, GeneratedScenario> {
   }
 
   override generate(mrng: fc.Random, bias?: number): fc.Value<GeneratedScenario> {
+    noteRunningTest(mrng);
     const evidence = evidenceFor(this.source, mrng, bias);
     const [first, ...others] = this.kept?.runsFor(mrng, bias, evidence) ?? [];
     const drawn = super.generate(mrng);
@@ -131,7 +133,14 @@ class ScenarioArbitrary extends Drafted<Draft, GeneratedScenario> {
 
   override shrink(value: GeneratedScenario, context?: unknown): Shrinks<GeneratedScenario> {
     forgetEvidence(this.source);
-    return super.shrink(value, context).map((candidate) => this.adopt(candidate));
+    const limits = limitsOf(value);
+    // A predicate may use a scenario without running it.
+    const like = runContextOf(value).hasRun === true ? value : null;
+    const candidates = super.shrink(value, context).takeWhile(() => limits.allowsCandidate(like));
+    return candidates.map((candidate) => {
+      limits.share(candidate.value);
+      return this.adopt(candidate);
+    });
   }
 
   private adopt(generated: fc.Value<GeneratedScenario>): fc.Value<GeneratedScenario> {

@@ -17,7 +17,7 @@ import type {
   SavedFailure,
 } from '../../pipeline/index.ts';
 import type { Subject } from '../../load/run/index.ts';
-import { variantOf, type Variant } from '../../search/shrink/index.ts';
+import { variantOf, type Shrunk, type Variant } from '../../search/shrink/index.ts';
 import { findOldest, followSteps, wantedOf, type Step } from '../../trace/index.ts';
 import { blamedIn, holdsIn, runContextOf, createRunContext } from './holds.ts';
 import { withStoryOf } from './story.ts';
@@ -170,14 +170,27 @@ export function scheduleOf(minimized: ShrunkFailure): Schedule | null {
   const { failure, shrunk } = minimized;
   if (shrunk === null) return null;
   const { subject, seed } = failure;
-  const kept = recordFailure(minimized);
-  if (kept === null) return null;
-  const world = replayRecorded(kept, subject);
   const labels = shrunk.steps.map(({ label }) => label);
   const steps = shrunk.steps.map(({ label: _label, need: _need, ...step }) => step);
   const tell = () => ({ steps, labels, atEnd: failure.atEnd });
-  const outcome = { world, violation: shrunk.violation, tell, minimized };
+  let world: World | undefined;
+  const outcome = {
+    // Few predicates read it, and recording takes several runs.
+    get world(): World {
+      return (world ??= finalWorldOf(minimized, shrunk));
+    },
+    violation: shrunk.violation,
+    tell,
+    minimized,
+  };
   return new Schedule(subject, seed, { outcome }, shrunk.variant);
+}
+
+/** The world at the end of the run that is saved or, if that cannot be recorded, of the steps. */
+function finalWorldOf(minimized: ShrunkFailure, { variant, steps }: Shrunk): World {
+  const { subject, seed } = minimized.failure;
+  const kept = recordFailure(minimized);
+  return kept ? replayRecorded(kept, subject) : follow(subject, seed, variant, steps).world;
 }
 
 /** Performs the steps that are still possible, then runs the end-of-run checks. */

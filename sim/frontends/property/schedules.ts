@@ -3,19 +3,20 @@
  * search`, and the value stands for the runs that the default search can make from that seed.
  */
 import * as fc from 'fast-check';
-import { aside } from '../../engine/index.ts';
 import type { Subject } from '../../load/run/index.ts';
-import { drawRunSeed, limitsLateness, minimizeNow, withOptions } from '../../pipeline/index.ts';
+import { drawRunSeed, withOptions } from '../../pipeline/index.ts';
 import type { ScenarioInput, StatedFaults } from '../../scenario/index.ts';
 import type { Portfolio, Scope } from '../../search/index.ts';
 import { evidenceFor } from './assertion.ts';
-import { warn, type Source } from './evidence.ts';
+import type { Source } from './evidence.ts';
 import { forgetEvidence } from './value-log.ts';
 import type { Shrinks } from './versions.ts';
-import { belongingTo, blamedIn, failingRun, runContextOf, watchUse } from './holds.ts';
+import { runContextOf, watchUse } from './holds.ts';
 import { PROPERTY_OPTIONS, readOptions, type PropertyOptions } from './options.ts';
 import { keepRegression, KeptFailures } from './regressions.ts';
 import { Schedule, scheduleOf } from './schedule.ts';
+import { candidatesOf, type Context } from './candidates.ts';
+import { noteRunningTest, ShrinkLimits } from './shrink-limits.ts';
 import { SeededRuns } from './seeded-runs.ts';
 import type { WithRelease } from '../../reasons/index.ts';
 
@@ -48,9 +49,6 @@ export function schedules(
   return new ScheduleArbitrary(subject, options);
 }
 
-/** 'shrunk' marks a value that Schism's own shrinker has already minimized. */
-type Context = 'shrunk' | undefined;
-
 export class ScheduleArbitrary extends fc.Arbitrary<Schedule> {
   private readonly source: Source;
   private readonly runs: SeededRuns;
@@ -66,13 +64,14 @@ export class ScheduleArbitrary extends fc.Arbitrary<Schedule> {
     this.batch = options.batch ?? 1;
     if (shared.regressions !== undefined) {
       this.kept = new KeptFailures(shared.regressions, test, (failure) => {
-        const shrunk = minimizeNow(failure);
+        const shrunk = new ShrinkLimits().minimize(failure);
         return () => scheduleOf(shrunk);
       });
     }
   }
 
   generate(mrng: fc.Random, bias?: number): fc.Value<Schedule> {
+    noteRunningTest(mrng);
     const evidence = evidenceFor(this.source, mrng, bias);
     const kept = this.kept?.runsFor(mrng, bias, evidence) ?? [];
     const seeds = [drawRunSeed(mrng)];
@@ -99,7 +98,7 @@ export class ScheduleArbitrary extends fc.Arbitrary<Schedule> {
   shrink(value: Schedule, context?: unknown): Shrinks<Schedule> {
     forgetEvidence(this.source);
     if ((context as Context) === 'shrunk') return fc.Stream.nil();
-    return fc.stream(candidates(value)).map((candidate) => {
+    return fc.stream(candidatesOf(value)).map((candidate) => {
       this.kept?.own(candidate.value);
       // Only a counterexample is shrunk, so it is kept even without the plugin.
       if (candidate.context === 'shrunk') keepRegression(candidate.value);
@@ -126,42 +125,4 @@ function firstFailing(kept: readonly Schedule[], fresh: Iterator<Schedule, void>
     }
   };
   return value;
-}
-
-function warnOfShrinker(error: unknown): void {
-  warn(`the shrinker failed with ${String(error)}`);
-}
-
-/** An error from here would make fast-check lose its counterexample. */
-function shortestOf(run: Schedule): Schedule | null {
-  return aside(() => {
-    const failure = run.caught();
-    const shortest = failure && scheduleOf(run.minimized ?? minimizeNow(failure));
-    return shortest && belongingTo(runContextOf(run).written, shortest);
-  }, warnOfShrinker);
-}
-
-function* candidates(value: Schedule): Generator<fc.Value<Schedule>> {
-  const run = blamedIn(value);
-  const shortest = shortestOf(run);
-  if (shortest !== null) {
-    // fast-check follows a `path` without calling the predicate, so the invariant is not known yet.
-    if (runContextOf(value).blamed === undefined) {
-      runContextOf(shortest).others = (invariant) => {
-        const failing = failingRun(value, invariant);
-        return failing === null ? [] : [shortestOf(failing) ?? failing];
-      };
-    }
-    yield new fc.Value(shortest, 'shrunk' satisfies Context);
-  }
-  // Removing events from a run delays them, which a fault model or a protocol may not allow.
-  if (limitsLateness(run.subject)) return;
-  const { steps } = run;
-  for (let size = steps.length >> 1; size >= 1; size >>= 1) {
-    for (let end = steps.length; end > 0; end -= size) {
-      const rest = [...steps.slice(0, Math.max(0, end - size)), ...steps.slice(end)];
-      const candidate = new Schedule(run.subject, run.seed, { steps: rest }, run.variant);
-      yield new fc.Value(belongingTo(runContextOf(run).written, candidate), undefined);
-    }
-  }
 }

@@ -21,13 +21,10 @@ import { saveWarning, stoppingAt, verdictOf, withWarningRuns } from '../../pipel
 import type { TestOptions, WarningRun } from '../../pipeline/index.ts';
 import { plainStyle, printPass } from '../../support/io/index.ts';
 import { droppedIn } from './dropped.ts';
-import { InconclusiveError, warn, type Evidence } from './evidence.ts';
+import { DEFAULT_RUNS, InconclusiveError, warn, type Evidence } from './evidence.ts';
 import { propertyPlace } from './place.ts';
 
 export type VerdictOptions = Pick<TestOptions, 'strict' | 'requireAllRuns'>;
-
-/** That of fast-check. */
-const DEFAULT_RUNS = 100;
 
 const ALWAYS_FALSE =
   'holds() was false for every value; unless the predicate expects that, return its result; ';

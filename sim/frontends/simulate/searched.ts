@@ -19,6 +19,7 @@ import {
   stopVerdict,
   summaryOf,
   testOptions,
+  timeLimitOf,
   unknownOptions,
   checkSearchable,
   whyInconclusive,
@@ -38,7 +39,6 @@ import { pathFrom } from './caller.ts';
 import { SimulationError } from './error.ts';
 import type { Faults } from './options.ts';
 import { runnerTimeout } from '../../support/io/index.ts';
-import { timeLimitOf } from './time-limit.ts';
 import type { StatedBounds } from '../../engine/index.ts';
 
 /** Throws a `SimulationError` or a `UsageError` where the test has to fail. */

@@ -21,6 +21,8 @@ import {
   stopVerdict,
   unshrunkText,
   whyInconclusive,
+  countingCheck,
+  timeLimitOf,
   type Test,
   type TestListener,
   type TestResult,
@@ -47,7 +49,6 @@ import { withRunKeys } from './short-form.ts';
 import { invalidOptionsError, readOptions, type CheckedOptions } from './read-options.ts';
 import { misspeltNotes, phasesOf, withLateServers } from './phases.ts';
 import { runnerTimeout } from '../../support/io/index.ts';
-import { countingCheck, timeLimitOf } from './time-limit.ts';
 
 /** The result of a test that found no violation. */
 export interface Simulated {

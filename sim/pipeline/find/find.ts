@@ -1,13 +1,12 @@
 /** Searches for a failure, shrinks it, and optionally tries further failures. */
 import { setAside, failureId } from '../../engine/index.ts';
-import { nodeKindOf } from '../../scenario/index.ts';
 import { BLOCK, type Found } from '../../search/index.ts';
 import { during } from '../../support/io/index.ts';
 import { failureOf, type Failure } from '../failure.ts';
 import { followThrough, type Followed } from './follow-through.ts';
 import { outageOf } from '../explain/outage.ts';
 import type { SearchTotals } from './totals.ts';
-import { allowanceOf, FEW_FAULTS } from '../shrink/allowance.ts';
+import { allowanceAfter, FEW_FAULTS } from '../shrink/allowance.ts';
 import {
   lengthOf,
   minimize,
@@ -70,9 +69,7 @@ export function shrinkLimits(
   totals: SearchTotals,
   { runs, work = Infinity, shrink = {} }: FindOptions,
 ): NonNullable<FindOptions['shrink']> {
-  const { leastAllowance } = nodeKindOf(subject).budgets;
-  if (leastAllowance === undefined) return shrink;
-  return { allowance: allowanceOf(totals, { runs, work }, leastAllowance), ...shrink };
+  return { allowance: allowanceAfter(subject, totals, { runs, work }), ...shrink };
 }
 
 const mustEnd = ({ signal, isOutOfTime }: FindOptions): boolean =>

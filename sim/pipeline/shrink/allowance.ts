@@ -1,4 +1,9 @@
 /** How much a shrink may spend on a shorter story, in proportion to its test; see `workOf`. */
+import { classWorkOf } from '../../engine/index.ts';
+import type { Subject } from '../../load/run/index.ts';
+import { nodeKindOf } from '../../scenario/index.ts';
+import { BUDGET_BY_EVENTS } from '../../search/shrink/index.ts';
+import type { Failure } from '../failure.ts';
 
 export interface Allowance {
   /** After this much work, a timed shrink only removes faults and behaviours of the machine. */
@@ -33,16 +38,39 @@ interface Amount {
 export function allowanceOf(done: Amount, budget: Amount, leastWork: number): Allowance {
   const workOfRun = Math.max(1, done.work / Math.max(1, done.runs));
   const workOfPass = Math.min(budget.work, budget.runs * workOfRun, MOST_RUNS * workOfRun);
-  const total = Math.max(SHARE_OF_TEST * workOfPass, LEAST_RUNS * workOfRun, leastWork);
+  return allowing(Math.max(SHARE_OF_TEST * workOfPass, LEAST_RUNS * workOfRun, leastWork));
+}
+
+function allowing(total: number): Allowance {
   return { total, inVain: SHARE_IN_VAIN * total };
 }
 
-/** A try repeats the earlier inputs of a class, which its work does not count. */
-const SHARE_FOR_CLASS = 0.5;
-/** The work of a program does count them, although most come from a cache. */
+/** The allowance of a shrink that no test has given one. */
+export function usualAllowance(subject: Subject): Allowance {
+  const { allowance } = nodeKindOf(subject).budgets;
+  return allowance === undefined ? UNLIMITED : allowing(allowance);
+}
+
+/** The allowance of a test's shrink. The amounts are those of `allowanceOf`. */
+export function allowanceAfter(subject: Subject, done: Amount, budget: Amount): Allowance {
+  const { leastAllowance } = nodeKindOf(subject).budgets;
+  if (leastAllowance === undefined) return usualAllowance(subject);
+  return allowanceOf(done, budget, leastAllowance);
+}
+
+/** Most of the steps that a program repeats come from a cache. */
 const SHARE_FOR_PROGRAMS = 4;
 
 /** The budget of a shrink by events that takes about as long as the allowance. */
-export function workByEvents({ total }: Allowance, runsPrograms = false): number {
-  return total * (runsPrograms ? SHARE_FOR_PROGRAMS : SHARE_FOR_CLASS);
+export function budgetByEvents(subject: Subject, { total }: Allowance, most?: number): number {
+  const { budgets, runsPrograms = false } = nodeKindOf(subject);
+  const allowed = runsPrograms ? SHARE_FOR_PROGRAMS * total : total;
+  return Math.min(most ?? budgets.byEvents ?? BUDGET_BY_EVENTS, allowed);
+}
+
+/** What a shrink counts for one unit of a search, in runs like this. It is 1 without a class. */
+export function shrinkUnitsPerUnit({ subject, seed, steps }: Failure): number {
+  const { protocol, nodes } = subject.prepare(seed).world;
+  const events = Math.max(1, steps.length);
+  return 1 + classWorkOf(protocol, events, nodes) / events;
 }

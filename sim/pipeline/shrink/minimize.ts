@@ -1,13 +1,13 @@
 /** Makes a failure as short as possible. Every entry point shrinks through this file. */
 import { nodeKindOf, searchedModelOf } from '../../scenario/index.ts';
 import type { Found } from '../../search/index.ts';
-import { BUDGET_BY_EVENTS, type Shrunk } from '../../search/shrink/index.ts';
+import type { Shrunk } from '../../search/shrink/index.ts';
 import type { Jobs } from '../../support/threads/index.ts';
 import { needsTime, shrinkRequestOf, type Failure } from '../failure.ts';
 import { drive } from '../interruptible.ts';
 import type { Outage } from '../explain/outage.ts';
 import { settlerOf } from '../target.ts';
-import { UNLIMITED, workByEvents, type Allowance } from './allowance.ts';
+import { budgetByEvents, UNLIMITED, usualAllowance, type Allowance } from './allowance.ts';
 import { inAnyOrder, isIndependentOfTime, SHORT_ENOUGH } from './any-order.ts';
 import { asLivenessFailure } from './liveness.ts';
 import { Lookahead } from './lookahead.ts';
@@ -51,7 +51,7 @@ export interface MinimizeOptions extends Omit<InThreads, 'jobs'> {
   readonly jobs?: Jobs | undefined;
   /** The work that the candidates of each stage may do; see `workOf`. */
   readonly budget?: number;
-  /** Default: no limit but the budget. */
+  /** Default: that of the kind of node. Only a class has one. */
   readonly allowance?: Allowance | undefined;
   /** Checked before each candidate in this thread. True ends the shrink with the best so far. */
   readonly isOutOfTime?: (() => boolean) | undefined;
@@ -158,7 +158,8 @@ function keepsTime({ subject: { scenario }, isPunctual, violation }: Failure): b
 
 function* shrinkOnce(given: Failure, effort: Effort, options: Options): Work<ShrunkFailure> {
   const { budgets } = nodeKindOf(given.subject);
-  const { budget = budgets.shrink, allowance = UNLIMITED, lookahead, onTangled } = options;
+  const { budget = budgets.shrink, lookahead, onTangled } = options;
+  const { allowance = usualAllowance(given.subject) } = options;
   const newReplayer = (): Replayer =>
     Object.assign(new Replayer(budget, () => isOver(options), lookahead), { allowance, onTangled });
   const timed = yield* shrinkTimed(given, newReplayer, effort);
@@ -185,9 +186,8 @@ function* shrinkEvents(
   isBrief = false,
 ): Work<ByEvents | null> {
   const { timeline: _, ...found } = given;
-  const { budgets, runsPrograms } = nodeKindOf(given.subject);
-  const { budget: most = budgets.byEvents ?? BUDGET_BY_EVENTS, allowance = UNLIMITED } = options;
-  const budget = Math.min(most, workByEvents(allowance, runsPrograms));
+  const { allowance = usualAllowance(given.subject) } = options;
+  const budget = budgetByEvents(given.subject, allowance, options.budget);
   const limits = {
     effort: { budget, isBrief, skipsDetours: allowance !== UNLIMITED },
     isOutOfTime: () => isOver(options),

@@ -1,5 +1,5 @@
 /** Plays one candidate of a timed shrink. The result is the same in any thread. */
-import { FINAL_CHECK, stepsAside, timed, workOf, World } from '../../engine/index.ts';
+import { FINAL_CHECK, stepsAside, timed, shrinkWorkOf, World } from '../../engine/index.ts';
 import { followSteps, runInSlices, type RunObserver } from '../../trace/index.ts';
 import type { Failure } from '../failure.ts';
 import { prepareCandidate } from './candidate.ts';
@@ -28,7 +28,7 @@ export interface Cost {
 
 export const costOf = (world: World): Cost => ({
   events: world.counters.events,
-  work: workOf(world),
+  work: shrinkWorkOf(world),
 });
 
 /** By this time after the last fault, most hangs have begun. */

@@ -62,7 +62,8 @@ export async function shrinkInThreads(
   const { length } = failure.steps;
   const verdicts = sharedVerdicts();
   const request = { ...shrinkRequestOf(failure), ...effort, verdicts };
-  const hasSlowTries = nodeKindOf(failure.subject).budgets.leastAllowance !== undefined;
+  const { leastAllowance, allowance } = nodeKindOf(failure.subject).budgets;
+  const hasSlowTries = (leastAllowance ?? allowance) !== undefined;
   const until = realMs() + (hasSlowTries ? HERE_WITH_SLOW_TRIES_MS : HERE_MS);
   const here = () => shrinkUntil(request, () => realMs() > until || isOutOfTime());
   const first = length > LONGEST_HERE ? undefined : here();

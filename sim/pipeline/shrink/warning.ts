@@ -1,6 +1,7 @@
 /** Shrinks the run of a warning. Its test may well pass, so the shrink gets little work. */
 import { aside, setAside, WARNING_GROUP } from '../../engine/index.ts';
 import type { Failure } from '../failure.ts';
+import { shrinkUnitsPerUnit } from './allowance.ts';
 import { asLivenessFailure } from './liveness.ts';
 import { minimize, minimizeNow, type MinimizeOptions, type ShrunkFailure } from './minimize.ts';
 
@@ -26,15 +27,18 @@ export function budgetOfWarning({ steps }: Failure, searched: Searched, warnings
 /** A shrink that throws leaves the run as it was found, so that it cannot change the verdict. */
 export async function shrinkWarning(
   failure: Failure,
-  limits: Pick<MinimizeOptions, 'budget' | 'isOutOfTime'>,
+  limits: Pick<MinimizeOptions, 'isOutOfTime'> & { readonly budget: number },
 ): Promise<ShrunkFailure> {
   const canTry = limits.budget !== 0 && limits.isOutOfTime?.() !== true;
-  return orAsFound(canTry ? await minimize(failure, limits).catch(setAside) : null, failure);
+  if (!canTry) return orAsFound(null, failure);
+  const budget = limits.budget * shrinkUnitsPerUnit(failure);
+  return orAsFound(await minimize(failure, { ...limits, budget }).catch(setAside), failure);
 }
 
 /** The same for a property, which is synchronous and does not count its work. */
 export function shrinkWarningNow(failure: Failure): ShrunkFailure {
-  const shortest = aside(() => minimizeNow(failure, { budget: LEAST_WORK }));
+  const budget = LEAST_WORK * shrinkUnitsPerUnit(failure);
+  const shortest = aside(() => minimizeNow(failure, { budget }));
   return orAsFound(shortest, failure);
 }
 

@@ -3,7 +3,7 @@
  * candidate starts from the snapshot before its first difference.
  */
 import { aside, EventKind, takeSteps } from '../../engine/index.ts';
-import { programWorkOf, workOf } from '../../engine/index.ts';
+import { rebuildWorkOf, shrinkWorkOf } from '../../engine/index.ts';
 import type { FaultAction, Violation, World } from '../../engine/index.ts';
 import { giveInputs } from '../../trace/index.ts';
 import { byCause, type Find } from './causes.ts';
@@ -193,24 +193,24 @@ export class Session {
     return { world: this.fork(best.world), at: best.at };
   }
 
-  /** A program cannot be copied, so its fork repeats the work that it has done. */
+  /** Programs and classes cannot be copied, so their forks repeat the work that they have done. */
   fork(world: World): World {
-    this.work += programWorkOf(world);
+    this.work += rebuildWorkOf(world);
     return world.fork();
   }
 
   /** The violation of a finished run, if it is of the wanted kind. */
   check(world: World): Violation | null {
     if (world.violation !== null && this.options.mustSettle === true) return null;
-    const before = workOf(world);
+    const before = shrinkWorkOf(world);
     const violation = world.violation ?? this.options.settle(world);
-    this.work += workOf(world) - before;
+    this.work += shrinkWorkOf(world) - before;
     return violation !== null && isSameKind(violation, this.options.violation) ? violation : null;
   }
 
   /** Performs the moves that are possible, and returns them. */
   perform(world: World, moves: readonly Move[], find: Find = findMove): readonly Move[] {
-    const before = workOf(world);
+    const before = shrinkWorkOf(world);
     const performed: Move[] = [];
     let next = 0;
     let detours = 0;
@@ -234,7 +234,7 @@ export class Session {
       return world.schedule.size <= this.options.mostPending + BACKLOG;
     });
     this.replays++;
-    this.work += workOf(world) - before;
+    this.work += shrinkWorkOf(world) - before;
     return performed;
   }
 
@@ -242,7 +242,7 @@ export class Session {
   private adopt(moves: readonly Move[], shared: number): void {
     this.snapshots = this.snapshots.filter(({ at }) => at <= shared);
     const { world, at } = this.resume(shared);
-    const before = programWorkOf(world);
+    const before = rebuildWorkOf(world);
     const stride = Math.max(STRIDE, Math.ceil(moves.length / SNAPSHOTS));
     const noted = moves.slice(0, at);
     takeSteps(world.protocol, () => {
@@ -253,7 +253,7 @@ export class Session {
       if (noted.length % SWEEP === 0) world.schedule.sweep();
       return true;
     });
-    this.work += moves.length - at + programWorkOf(world) - before;
+    this.work += moves.length - at + rebuildWorkOf(world) - before;
     this.moves = noted;
     this.violation = this.check(world) ?? this.violation;
     this.options.accepted(this);

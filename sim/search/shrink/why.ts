@@ -1,5 +1,5 @@
 /** Records what happens without each step of a shrunk run, which proves that it is minimal. */
-import { programWorkOf, takeSteps, type Violation } from '../../engine/index.ts';
+import { rebuildWorkOf, takeSteps, type Violation } from '../../engine/index.ts';
 import { findMove, isExactly, moveOf, type Move } from './move.ts';
 import type { Session } from './session.ts';
 
@@ -43,7 +43,7 @@ function oldestAfter(moves: readonly Move[], left: number): readonly Move[] {
 function without(session: Session, left: number): Need | null {
   const { moves } = session;
   const { world, at } = session.resume(left);
-  const before = programWorkOf(world);
+  const before = rebuildWorkOf(world);
   const missing: number[] = [];
   const changed: { step: number; label: string }[] = [];
   const step = (i: number) => {
@@ -62,7 +62,7 @@ function without(session: Session, left: number): Need | null {
     return true;
   });
   session.replays++;
-  session.work += moves.length - at + programWorkOf(world) - before;
+  session.work += moves.length - at + rebuildWorkOf(world) - before;
   if (session.check(world) !== null) return null;
   const { violation } = world;
   const instead =

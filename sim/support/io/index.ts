@@ -35,7 +35,7 @@ export { chooseSeed, parseSeed } from './seed.ts';
 export { StartEndedError, StartGuard, withStartLimit, type StartEnding } from './start-limit.ts';
 export { plainStyle, quoted, type Paint, type Style } from './style.ts';
 export { number, table } from './table.ts';
-export { printPass } from './test-output.ts';
+export { printPass, printProgress } from './test-output.ts';
 export { printedMessage, reportError, testStyle } from './thrown-report.ts';
 export { noteText, widthOf, wrapped } from './wrap.ts';
 export {
@@ -53,4 +53,4 @@ export { hideSecrets, matchesHidden, resolveSecrets, secretReferrer } from './se
 export { leadsOutside, relativePath, writtenPath } from './paths.ts';
 export { NODE_BUILD } from './node-build.ts';
 export { isAlive, withFolderLock } from './folder-lock.ts';
-export { runnerTimeout, runningTest, type RunnerTimeout } from './running-test.ts';
+export { runnerTimeout, runningTest, startTestClock, type RunnerTimeout } from './running-test.ts';

@@ -59,6 +59,14 @@ export function runnerTimeout(options: unknown): RunnerTimeout | null {
   return hasRunner ? { ms: USUAL_MS, since: realMs(), isAssumed: true } : null;
 }
 
+/** Where a runner does not reveal when its test began, the timeout counts from the first call. */
+export function startTestClock(made: unknown): void {
+  const globals = globalsOf(made);
+  const jest = bySymbol(globals, 'JEST_STATE_SYMBOL') as JestState | undefined;
+  if (jest) ofJest(jest);
+  else ofVitest(globals['__vitest_worker__'] as VitestWorker | undefined);
+}
+
 interface RunningTest {
   readonly file: string;
   /** Its own name, and those of its suites. */

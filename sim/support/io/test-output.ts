@@ -1,4 +1,5 @@
-/** What a function of the package says when its test passes. */
+/** What a function of the package says while its test runs, and when it passes. */
+import { writeSync } from 'node:fs';
 import { maskSecrets } from './secrets.ts';
 
 /**
@@ -15,4 +16,14 @@ export function printPass(covered: string): void {
   const line = maskSecrets(`passed: ${covered}`);
   if (VITEST_GLOBAL in globalThis) console.log(line);
   else process.stderr.write(`${line}\n`);
+}
+
+/** Writes a line to standard error at once, because a runner may hold back the console. */
+export function printProgress(line: string): void {
+  if (process.env['SCHISM_PROGRESS'] === '0') return;
+  try {
+    writeSync(2, `${maskSecrets(line)}\n`);
+  } catch {
+    // A full or closed pipe loses only progress.
+  }
 }

@@ -1,17 +1,18 @@
 /** Processor time from the start of a test to its report or pass, beside another built checkout. */
-import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { figure, type Row } from '../table.ts';
+import { ENTRY_POINTS, reportRows, type Choice } from './classes/index.ts';
 import { installPackages, measure, TESTS, type Measured, type Trial } from './measure.ts';
+import { stored } from './stored.ts';
 
 /** Lists have commas. */
 interface Flags {
   readonly against?: string;
   readonly only?: string;
   readonly seed?: string;
-  /** `wrong`, `right` or both. */
+  /** `wrong` and `right` time whole tests; `property` and `search` time the reports of classes. */
   readonly columns?: string;
   /** The processor seconds after which a test is stopped. */
   readonly time?: string;
@@ -22,38 +23,43 @@ interface Flags {
 const GOALS = { report: 1.3, meanOfReports: 2, pass: 1 };
 
 export async function verdictBench(flags: Flags): Promise<{ goals: Row[] }> {
-  const { against, only, seed: seeds = '1,1001,2001', columns = 'wrong,right' } = flags;
+  const { against, columns = 'wrong,right,property,search' } = flags;
   const { time = '75', out = join(tmpdir(), 'schism-bench-verdict') } = flags;
-  if (against === undefined) throw new Error('name another built checkout with --against DIR');
+  const only = flags.only?.split(',');
+  const mostSeconds = Number.parseFloat(time);
   const store = resolve(out);
   mkdirSync(store, { recursive: true });
-  installPackages(store);
   const goals: Row[] = [];
-  for (const variant of columns.split(',')) {
-    const rows: Row[] = [];
-    for (const test of only?.split(',') ?? TESTS) {
-      const here: Measured[] = [];
-      const there: Measured[] = [];
-      for (const seed of seeds.split(',')) {
-        const trial = { test, seed, variant, mostSeconds: Number.parseFloat(time) };
-        there.push(await measureOnce(resolve(against), trial, store));
-        here.push(await measureOnce(resolve('.'), trial, store));
-      }
-      rows.push(rowOf(test, variant === 'wrong', here, there));
-    }
-    goals.push(...rows, ...(variant === 'wrong' ? [meanOf(rows)] : []));
+  for (const column of columns.split(',')) {
+    const isOfClasses = ENTRY_POINTS.includes(column);
+    const seeds = (flags.seed ?? (isOfClasses ? '1' : '1,1001,2001')).split(',');
+    const choice = { only, seeds, mostSeconds, against, store };
+    goals.push(...(await (isOfClasses ? reportRows : wholeTestRows)(column, choice)));
   }
   return { goals };
 }
 
-/** A result is stored by the hash of its build, so a release is measured only once. */
+async function wholeTestRows(variant: string, choice: Choice): Promise<Row[]> {
+  const { only, seeds, mostSeconds, against, store } = choice;
+  if (against === undefined) throw new Error('name another built checkout with --against DIR');
+  installPackages(store);
+  const rows: Row[] = [];
+  for (const test of only ?? TESTS) {
+    const here: Measured[] = [];
+    const there: Measured[] = [];
+    for (const seed of seeds) {
+      const trial = { test, seed, variant, mostSeconds };
+      there.push(await measureOnce(resolve(against), trial, store));
+      here.push(await measureOnce(resolve('.'), trial, store));
+    }
+    rows.push(rowOf(test, variant === 'wrong', here, there));
+  }
+  return variant === 'wrong' ? [...rows, meanOf(rows)] : rows;
+}
+
 async function measureOnce(checkout: string, trial: Trial, store: string): Promise<Measured> {
-  const bundle = readFileSync(join(checkout, 'dist/bundle.cjs'));
-  const build = createHash('sha256').update(bundle).digest('hex').slice(0, 12);
   const name = Object.values(trial).join('-');
-  const file = join(store, `${build}-${name}.json`);
-  if (!existsSync(file)) writeFileSync(file, JSON.stringify(await measure(checkout, trial, store)));
-  const measured = JSON.parse(readFileSync(file, 'utf8')) as Measured;
+  const measured = await stored(store, checkout, name, () => measure(checkout, trial, store));
   console.error(`${checkout}: ${name}: ${textOf(measured)}`);
   return measured;
 }

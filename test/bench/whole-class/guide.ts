@@ -53,7 +53,7 @@ export async function olderGuide(library: Library, seed: number, checkout: strin
   };
 }
 
-function recipeOf(library: Library): Property.SubjectInput[] {
+export function recipeOf(library: Library): Property.SubjectInput[] {
   if (library === 'raft') return inSizes(library, [EVERY_MEMBER]);
   if (library === 'paxos') return inSizes(library, [VOTING, EVERY_MEMBER]);
   return [false, true].map((byzantine) => ({
@@ -68,7 +68,7 @@ function inSizes(name: string, invariants: string[], sizes = SIZES): Property.Su
   return sizes.map((nodes) => ({ protocol: glue(name), cluster_config: { nodes }, invariants }));
 }
 
-/** Stops at the first violation, and does not shrink it. */
+/** Stops at the first violation. */
 export function runTest(guide: Guide, bugs: readonly string[]): Outcome {
   const { api, seed, numRuns } = guide;
   let printed = '';

@@ -44,10 +44,9 @@ async function reportsOn(path: string, runs: number): Promise<Record<string, str
   const flags = ['--seed', '1', '--jobs', '1', '--runs', String(runs)];
   const subject = await open(path);
   const property = fc.property(schedules(subject), holds);
+  const asFound = fc.property(fc.noShrink(schedules(subject)), holds);
   const reporter = reportingTo(`${out}property`);
-  const unshrunk = await thrownBy(() =>
-    fc.assert(property, { seed: 1, numRuns: runs, endOnFailure: true, reporter }),
-  );
+  const unshrunk = await thrownBy(() => fc.assert(asFound, { seed: 1, numRuns: runs, reporter }));
   const store = `${path}.store`;
   const campaign = await cli(['campaign', 'start', path, ...flags, '--store', store]);
   const story = /"story":("(?:[^"\\]|\\.)*")/.exec(

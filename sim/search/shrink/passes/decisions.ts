@@ -10,7 +10,7 @@ import {
   nodeName,
   streamOf,
   takeSteps,
-  workOf,
+  shrinkWorkOf,
   valueOf,
 } from '../../../engine/index.ts';
 import type { FaultAction, PendingEvent, World } from '../../../engine/index.ts';
@@ -93,7 +93,7 @@ function tryDecisions(
   silent: ReadonlySet<string>,
 ): boolean {
   const { world } = session.resume(0);
-  const before = workOf(world);
+  const before = shrinkWorkOf(world);
   const performed: Move[] = [];
   const most = session.moves.length - 1;
   const perform = (event: PendingEvent | null): boolean => {
@@ -109,7 +109,7 @@ function tryDecisions(
     if (decision !== undefined) perform(findMove(world, decision));
     return decision !== undefined;
   });
-  session.work += workOf(world) - before;
+  session.work += shrinkWorkOf(world) - before;
   session.replays++;
   return world.violation !== null && session.tryMoves(performed, 0);
 }

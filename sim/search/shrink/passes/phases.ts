@@ -12,7 +12,7 @@ import {
   mix,
   nodeName,
 } from '../../../engine/index.ts';
-import { overdueBefore, takeSteps, valueOf, workOf } from '../../../engine/index.ts';
+import { overdueBefore, takeSteps, valueOf, shrinkWorkOf } from '../../../engine/index.ts';
 import type { FaultAction, PendingEvent, World } from '../../../engine/index.ts';
 import { familyOf } from '../../../faults/index.ts';
 import { moveOf, type Move } from '../move.ts';
@@ -74,7 +74,7 @@ function rebuildIn(variant: Variant, session: Session, parts: Parts): boolean {
 
 function play(session: Session, start: World, parts: Parts, seed: number, moves?: Move[]): World {
   const world = session.fork(start);
-  const before = workOf(world);
+  const before = shrinkWorkOf(world);
   let draws = 0;
   const events = phases(world, parts, (bound) => valueOf(mix(seed, draws++), bound));
   let room = session.moves.length - 1;
@@ -85,7 +85,7 @@ function play(session: Session, start: World, parts: Parts, seed: number, moves?
     return world.perform(next) === null;
   });
   session.replays++;
-  session.work += workOf(world) - before;
+  session.work += shrinkWorkOf(world) - before;
   return world;
 }
 

@@ -1,7 +1,6 @@
 /** The only real time that bounds a test: its option `time`, or the timeout of its runner. */
-import type { TimeLimit } from '../../pipeline/index.ts';
-import { realMs } from '../../support/io/index.ts';
-import type { RunnerTimeout } from '../../support/io/index.ts';
+import { realMs, type RunnerTimeout } from '../support/io/index.ts';
+import type { TimeLimit } from './find/budget.ts';
 
 /** The time that is reserved for writing the files of a failure. */
 const FOR_FILES_MS = 300;

@@ -1,0 +1,93 @@
+/** Ends a property's shrink with the work that a search allows, or before the test's timeout. */
+import { shrinkWorkOf, workOf } from '../../engine/index.ts';
+import {
+  allowanceAfter,
+  budgetByEvents,
+  Deadline,
+  minimizeNow,
+  moreTimeText,
+  timeLimitOf,
+} from '../../pipeline/index.ts';
+import type { Allowance, Failure, ShrunkFailure, TimeLimit } from '../../pipeline/index.ts';
+import { printProgress, runnerTimeout, startTestClock } from '../../support/io/index.ts';
+import { DEFAULT_RUNS, warn } from './evidence.ts';
+import type { Run } from './holds.ts';
+
+/** A shrink that takes longer says that the property has failed. */
+const SILENT_MS = 1000;
+
+/** An object that the running test has made. Under Jest, only such an object leads to the test. */
+let madeByTest: unknown;
+
+/** An arbitrary calls this for each value, with the generator that fast-check has passed. */
+export function noteRunningTest(random: object): void {
+  madeByTest = random;
+  startTestClock(random);
+}
+
+const limitsByRun = new WeakMap<Run, ShrinkLimits>();
+
+/** The limits of the shrink that has made this value, or else those of a new shrink. */
+export function limitsOf(value: Run): ShrinkLimits {
+  return limitsByRun.get(value) ?? new ShrinkLimits();
+}
+
+export class ShrinkLimits {
+  private readonly timeout: TimeLimit | null;
+  private readonly deadline: Deadline;
+  private work = 0;
+  private hasAnnounced = false;
+  private hasWarned = false;
+
+  constructor() {
+    const timeout = runnerTimeout(madeByTest);
+    // As for `search()`, a test that needs more than an assumed timeout has a longer one.
+    this.timeout = timeLimitOf(undefined, timeout?.isAssumed === true ? null : timeout, false);
+    this.deadline = new Deadline(this.timeout);
+  }
+
+  /** Makes a candidate a part of this shrink. */
+  share(candidate: Run): void {
+    limitsByRun.set(candidate, this);
+  }
+
+  /** Runs Schism's shrinker. Its allowance follows from the failing run, so that it repeats. */
+  minimize(failure: Failure, run?: Run): ShrunkFailure {
+    const isOutOfTime = (): boolean => this.isOutOfTime(failure.violation.invariant);
+    const minimized = minimizeNow(failure, { allowance: allowanceFor(failure, run), isOutOfTime });
+    this.work += minimized.shrunk?.events ?? 0;
+    return minimized;
+  }
+
+  /** Whether fast-check may try one more candidate. `like` is a run that costs about as much. */
+  allowsCandidate(like: Run | null): boolean {
+    if (this.isOutOfTime()) return false;
+    if (like === null) return true;
+    this.work += shrinkWorkOf(like.world);
+    if (this.work <= budgetByEvents(like.subject, allowanceFor(like, like))) return true;
+    this.warnOnce('the shrink has used up its budget of work, so a shorter run may fail too');
+    return false;
+  }
+
+  private isOutOfTime(invariant?: string): boolean {
+    if (!this.hasAnnounced && this.deadline.spentMs() >= SILENT_MS) {
+      this.hasAnnounced = true;
+      const failed = invariant === undefined ? 'fails the property' : `violates ${invariant}`;
+      printProgress(`A run ${failed}; shrinking it`);
+    }
+    if (this.timeout === null || !this.deadline.isOutOfTime()) return false;
+    this.warnOnce(`the shrink ran out of time; ${moreTimeText(this.timeout, 3)}`);
+    return true;
+  }
+
+  private warnOnce(message: string): void {
+    if (!this.hasWarned) warn(message);
+    this.hasWarned = true;
+  }
+}
+
+/** An arbitrary does not learn `numRuns`, so its test counts as one with the default. */
+function allowanceFor({ subject }: Pick<Run, 'subject'>, run?: Run): Allowance {
+  const done = { runs: 1, work: run === undefined ? 0 : workOf(run.world) };
+  return allowanceAfter(subject, done, { runs: DEFAULT_RUNS, work: Infinity });
+}

@@ -1,0 +1,89 @@
+/** Processor time from the failure of a class to its report, for a property and for a search. */
+import { resolve } from 'node:path';
+import { figure, type Row } from '../../table.ts';
+import { PAXOS_BUGS, RAFT_BUGS } from '../../whole-class/bugs.ts';
+import { stored } from '../stored.ts';
+import { measureClass, type ClassTrial, type Report } from './measure.ts';
+
+type Bug = Pick<ClassTrial, 'library' | 'bug' | 'isSlow'>;
+
+export const ENTRY_POINTS: readonly string[] = ['property', 'search'];
+
+const GOALS = { nineInTen: 15, longest: 30 };
+
+/** Bugs that a test finds soon even if its nodes start slowly. The last is a stall. */
+const WITH_SLOW_START = ['always-truncates', 'longest-log-wins', 'deposed-without-timer'];
+
+const BUGS: readonly Bug[] = [
+  ...Object.keys(RAFT_BUGS).map((bug): Bug => ({ library: 'raft', bug, isSlow: false })),
+  ...Object.keys(PAXOS_BUGS).map((bug): Bug => ({ library: 'paxos', bug, isSlow: false })),
+  ...WITH_SLOW_START.map((bug): Bug => ({ library: 'raft', bug, isSlow: true })),
+];
+
+export interface Choice {
+  /** The names of tests. For classes: bugs, `raft`, `paxos` or `slow`. Default: all. */
+  readonly only: readonly string[] | undefined;
+  readonly seeds: readonly string[];
+  readonly mostSeconds: number;
+  readonly against: string | undefined;
+  readonly store: string;
+}
+
+export async function reportRows(entry: string, choice: Choice): Promise<Row[]> {
+  const { only, seeds, mostSeconds, against, store } = choice;
+  const here: Report[] = [];
+  const there: Report[] = [];
+  for (const bug of BUGS.filter((one) => only?.some((word) => isNamed(one, word)) ?? true)) {
+    for (const seed of seeds) {
+      const trial = { entry, ...bug, seed, mostSeconds };
+      const report = await measureOnce(resolve('.'), trial, store);
+      if (report === null) continue;
+      here.push(report);
+      const other = against && (await measureOnce(resolve(against), trial, store));
+      if (other) there.push(other);
+    }
+  }
+  const rowOf = (what: string, share: number, goal: number): Row => {
+    const [ours, theirs] = [here, there].map((reports) => atShare(reports, share));
+    return {
+      what: `${entry}: seconds from a failure to its report, ${what} of ${here.length}`,
+      // A test that was stopped has no time.
+      measured: ours?.found ? ours.seconds : NaN,
+      goal: { atMost: goal },
+      baseline: theirs ? `${secondsText(theirs)} there, of ${there.length}` : 'none',
+    };
+  };
+  return [rowOf('nine in ten', 0.9, GOALS.nineInTen), rowOf('the longest', 1, GOALS.longest)];
+}
+
+function isNamed({ library, bug, isSlow }: Bug, word: string): boolean {
+  return isSlow ? word === 'slow' : word === library || word === bug;
+}
+
+/** The report that is at least as slow as this share of all. */
+function atShare(reports: readonly Report[], share: number): Report | undefined {
+  return reports.toSorted((a, b) => a.seconds - b.seconds)[Math.ceil(share * reports.length) - 1];
+}
+
+async function measureOnce(
+  checkout: string,
+  trial: ClassTrial,
+  store: string,
+): Promise<Report | null> {
+  const { entry, bug, isSlow, seed, mostSeconds } = trial;
+  const name = [entry, ...(isSlow ? ['slow'] : []), bug, seed, mostSeconds].join('-');
+  const report = await stored(store, checkout, name, () => measureClass(checkout, trial, store));
+  console.error(`${checkout}: ${name}: ${report === null ? 'no failure' : textOf(report)}`);
+  return report;
+}
+
+function secondsText({ seconds, found }: Report): string {
+  return `${found === null ? 'over ' : ''}${figure(seconds)} s`;
+}
+
+function textOf(report: Report): string {
+  const { found } = report;
+  if (found === null) return secondsText(report);
+  const stopped = found.minimal === true ? '' : ', stopped early';
+  return `${secondsText(report)} (${found.shrunkEvents} events${stopped})`;
+}
