@@ -2,6 +2,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { writtenPath } from '../../sim/support/io/index.ts';
 import { cli, temporaryFolder, tinyScenario } from './harness.ts';
 import { slow } from '../helpers/slow.ts';
 
@@ -247,6 +248,13 @@ describe('what is shown', () => {
     });
     expect(code).toBe(0);
     expect(out).toContain('seed 1');
+  });
+
+  test('no command is offered to reproduce a failure from the standard input', async () => {
+    const rules = scenario('false.mjs', 'export const always = { never: () => false };');
+    const input = `${briefText}always: ${JSON.stringify(writtenPath('.', rules))}`;
+    const { code, out } = await cli(['-', '--seed', '1', '--no-trace'], { input });
+    expect([code, out.includes('Reproduce')]).toEqual([1, false]);
   });
 });
 

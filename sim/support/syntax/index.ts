@@ -1,3 +1,3 @@
 /** Reads a user's JavaScript with a parser, for what no experiment can show. */
 export { declarationsIn, nodesIn, syntaxOf, withHelpers, type Declaration } from './parse.ts';
-export { changesIn, secondParameterOf, type Change } from './variables.ts';
+export { changesIn, secondParameterOf } from './variables.ts';

@@ -2,7 +2,7 @@
 import type { AnyNode } from 'acorn';
 import { nodesIn } from './parse.ts';
 
-export interface Change {
+interface Change {
   /** A variable, or `this`. */
   readonly name: string;
   /** It changes the object, as in `seen.add(id)`, and not the variable. */
