@@ -2,6 +2,7 @@
 import { catalogue as shipped, catalogueFor } from '../load/registry/index.ts';
 import {
   loadScenario,
+  mayLie,
   prepare,
   PROGRAMS,
   type Catalogue,
@@ -22,6 +23,7 @@ export function storyFor(scenario: Scenario): Story | ProgramStory {
   // The state of a WebAssembly module is its memory, which has no fields.
   return new Story({
     isUsers: !shipped.protocols.has(protocol) && !protocol.endsWith('.wasm'),
+    mayLieAtRandom: mayLie(scenario.network_assumptions) && scenario.schedule.length === 0,
     shows: scenario.shows ?? [],
     panel: panelOf(protocol),
   });

@@ -142,9 +142,11 @@ function traceRows({ trace }: Plan, page: string | null, { call }: Session): Row
   ];
 }
 
-/** Only a short run is told whole. */
-function shrinkRows({ plan: { trace }, run }: RunReport, { call }: Session): Row[] {
-  if (trace === null || run.events <= SHORT_RUN) return [];
+/** A short run is told whole, unless it has many lies. */
+function shrinkRows({ plan: { trace }, run, storyData }: RunReport, { call }: Session): Row[] {
+  const told = new Set(storyData.moments.flatMap(({ events = [] }) => events));
+  const isWhole = run.world.adversary === null || told.size > (run.violation?.event ?? -1);
+  if (trace === null || (run.events <= SHORT_RUN && isWhole)) return [];
   return [['Shrink', `${call} shrink ${quoted(trace.path)}`]];
 }
 

@@ -2,18 +2,30 @@
 import type { FaultAction } from '../../engine/index.ts';
 import type { Fault } from '../fault.ts';
 import { list, verb } from '../format.ts';
+import { behaviours as described } from './behaviours.ts';
+
+const MOST_NAMES = 4;
 
 type Kind<K extends Fault['kind']> = Extract<Fault, { readonly kind: K }>;
 
+/** The name of a behaviour does not say what it does, so a single one is explained. */
 export function byzantineText({ nodes, behaviours }: Kind<'byzantine'>): string {
-  const ways = behaviours.length > 4 ? 'in every way' : `(${behaviours.join(', ')})`;
-  return `${list(nodes)} ${verb(nodes.length, 'lies', 'lie')} from now on ${ways}`;
+  const start = `${list(nodes)} ${verb(nodes.length, 'lies', 'lie')} from now on`;
+  const [only, ...others] = behaviours;
+  if (behaviours.length > MOST_NAMES) return `${start} in every way`;
+  if (only === undefined || others.length > 0) return `${start} ${waysText(behaviours)}`;
+  return `${start} (${only}): ${nodes.length === 1 ? 'it' : 'each'} ${described[only].title}`;
 }
 
 /** Other behaviours may still be active, so this names only the ones that end. */
 export function byzantineEndText({ nodes, behaviours }: Kind<'byzantine'>): string {
-  const ways = behaviours.length > 4 ? `${behaviours.length} behaviours` : behaviours.join(', ');
-  return `a Byzantine fault of ${list(nodes)} ends (${ways})`;
+  return `${list(nodes)} ${verb(nodes.length, 'stops', 'stop')} lying ${waysText(behaviours)}`;
+}
+
+/** `in 2 ways (replay, delay)` */
+function waysText(behaviours: readonly string[]): string {
+  const ways = behaviours.length === 1 ? 'in one way' : `in ${behaviours.length} ways`;
+  return behaviours.length > MOST_NAMES ? ways : `${ways} (${behaviours.join(', ')})`;
 }
 
 /** A schedule's lie is `corrupt` by default, but one that names only a link alters no message. */

@@ -4,15 +4,14 @@
  */
 import type { FaultAction, LogEvent, World } from '../../engine/index.ts';
 import { latestFaultText, byzantineFaultsEnd, withForgedFields } from '../../faults/index.ts';
-import { adversaryOf, behaviourOf, isLying, list, verb, type Fault } from '../../faults/index.ts';
+import { adversaryOf, behaviourOf, isLying, type Fault } from '../../faults/index.ts';
 import type { StoryLine } from '../../trace/index.ts';
 import { count, some, type DeferredText } from './format.ts';
+import { lyingAtTimesText, MOST_PERIODS } from './steps/index.ts';
 import { groupBy } from './words.ts';
 
 const MOST_LIES = 6;
 const MOST_WAYS = 3;
-/** A random plan has more Byzantine faults than this. Those of one node are then told as one. */
-const MOST_FAULTS = 4;
 
 /** A period in which a node has a Byzantine fault. */
 export interface ByzantinePeriod {
@@ -88,7 +87,7 @@ export class ByzantineLines {
   }
 
   private get isFolded(): boolean {
-    return this.starts > MOST_FAULTS;
+    return this.starts > MOST_PERIODS;
   }
 
   private started({ now }: World, nodes: readonly string[], text: string): DeferredText {
@@ -101,8 +100,7 @@ export class ByzantineLines {
     }
     return () => {
       if (!this.isFolded) return text;
-      if (added.length === 0) return null;
-      return `${list(added)} ${verb(added.length, 'lies', 'lie')} from now on, at times`;
+      return added.length === 0 ? null : lyingAtTimesText(added);
     };
   }
 

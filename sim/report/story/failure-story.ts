@@ -3,11 +3,9 @@ import type { Violation, World } from '../../engine/index.ts';
 import type { StoryData, StoryLine } from '../../trace/index.ts';
 import { conflictOf, type Answers } from './conflict.ts';
 import { withRemark } from './marked.ts';
-import { isHang, type Steps, type Told } from './steps/index.ts';
+import { isHang, type Scope, type Steps, type Told } from './steps/index.ts';
 import { thrownText } from './thrown.ts';
 
-/** A longer run has not been shrunk, so its overview stands for its steps. */
-export const MOST_STEPS = 1000;
 /** The report lists further facts below the story. */
 const MOST_FACTS = 12;
 
@@ -16,24 +14,17 @@ interface Recorded {
   /** How the nodes begin. */
   readonly start: string;
   readonly steps: Steps;
+  /** The steps to tell, or null for the overview. */
+  readonly scope: Scope | null;
   readonly answers: Answers;
 }
 
-/** Whether the run has failed within the steps that were recorded. */
-export function isToldBySteps(world: World, steps: Steps): boolean {
-  const { violation, lastFaultAt } = world;
-  if (violation === null) return false;
-  // A hang only repeats itself after its last fault, so its beginning is enough.
-  return violation.event < MOST_STEPS || (isHang(world) && lastFaultAt < steps.until);
-}
-
 export function failureStory(world: World, recorded: Recorded): StoryData {
-  const { overview, start, steps, answers } = recorded;
+  const { overview, start, steps, scope, answers } = recorded;
   const violation = world.violation as Violation;
   const { at, event, invariant, message } = violation;
   const hangs = isHang(world);
-  const hasSteps = isToldBySteps(world, steps);
-  const told = hasSteps ? steps.tell() : null;
+  const told = scope && steps.tell(scope);
   const omission = omissionText(told, event + 1);
   const opening = { at: 0, event: -1, events: [], text: start, details: [] };
   // A run goes on after a wrong reply until its history is checked.
@@ -43,7 +34,7 @@ export function failureStory(world: World, recorded: Recorded): StoryData {
   const lines = [...own, ...operations].toSorted((a, b) => a.at - b.at);
   const text = `violation of ${invariant}: ${message}`;
   const last = { at, event, events: [], isRecap: true, text, details: [] } as const;
-  const marked = hasSteps && !hangs ? withFacts(lines, violation, operations) : lines;
+  const marked = told && !hangs ? withFacts(lines, violation, operations) : lines;
   const { ending } = overview;
   return {
     ...overview,

@@ -9,7 +9,8 @@ import type { PendingEvent, SendRecord, World, WorldView } from '../../engine/in
 import type { RunObserver } from '../../trace/index.ts';
 import { kindsWith, type Fault } from '../../faults/index.ts';
 import { Answers } from './conflict.ts';
-import { failureStory, isToldBySteps, MOST_STEPS } from './failure-story.ts';
+import { failureStory } from './failure-story.ts';
+import { MOST_STEPS, scopeOf, stepsToRecord } from './scope.ts';
 import { isLeaderless, Partitions, type Seen } from './partitions.ts';
 import { isPartitionChange } from './sides.ts';
 import { Elections } from './elections.ts';
@@ -21,7 +22,7 @@ import { nodeRows, replicaText, shortLog } from './node-states.ts';
 import { overviewOfNotes, quotedNotes, type NodeNote } from './notes.ts';
 import { ScriptedRequests } from './scripted.ts';
 import { LostEntries } from './lost-entries.ts';
-import { brief, isOnMessage, restates, Steps } from './steps/index.ts';
+import { brief, isOnMessage, restates, Steps, type Scope } from './steps/index.ts';
 import { Summaries } from './summaries.ts';
 import { acceptorsOpening } from './acceptors.ts';
 import { agreement, isInStep, isPrefixOf, opening } from './agreement.ts';
@@ -32,6 +33,8 @@ import { Teller } from './teller.ts';
 interface Settings {
   /** The protocol is a user's module, so its steps are told by its state's fields. */
   readonly isUsers?: boolean;
+  /** The scenario allows Byzantine nodes, and has no schedule. */
+  readonly mayLieAtRandom?: boolean;
   /** The scenario's `shows`. Notes of these kinds are marked. */
   readonly shows?: readonly string[];
   /** It gives the entries of a short log at the end. */
@@ -48,6 +51,9 @@ export class Story extends Teller implements RunObserver {
   private readonly elections = new Elections();
   private partitions!: Partitions;
   private readonly steps: Steps;
+  private beginningEndsAt = 0;
+  private readonly settings: Settings;
+  private readonly mostSteps: number;
   /** How the nodes begin. */
   private start = '';
   private readonly answers = new Answers();
@@ -69,9 +75,12 @@ export class Story extends Teller implements RunObserver {
   /** The node that `agree` last found behind. It is asked first, and usually still is. */
   private lagging = 0;
 
-  constructor({ isUsers = false, shows = [], panel }: Settings = {}) {
+  constructor(settings: Settings = {}) {
     super();
-    this.steps = new Steps({ isUsers, mostEvents: MOST_STEPS, shows });
+    const { isUsers = false, mayLieAtRandom = false, shows = [], panel } = settings;
+    this.settings = settings;
+    this.mostSteps = stepsToRecord(mayLieAtRandom, isUsers);
+    this.steps = new Steps({ isUsers, mostEvents: this.mostSteps, shows });
     this.shows = shows;
     this.panel = panel;
   }
@@ -140,6 +149,7 @@ export class Story extends Teller implements RunObserver {
 
   afterEvent(view: WorldView, record: EventRecord): void {
     const { event } = record;
+    if (record.index < MOST_STEPS) this.beginningEndsAt = record.at;
     this.steps.afterEvent(view, record);
     this.clients.operations.afterEvent(this.world, event);
     this.requests.afterEvent(this.world);
@@ -155,9 +165,16 @@ export class Story extends Teller implements RunObserver {
     const { violation, nodeIds } = world;
     const overview = this.overview();
     const { steps, answers, start } = this;
-    const story =
-      violation === null ? overview : failureStory(world, { overview, start, steps, answers });
+    const recorded = { overview, start, steps, scope: this.scope(), answers };
+    const story = violation === null ? overview : failureStory(world, recorded);
     return { moments: story.moments.map(folded), ending: folded(story.ending), nodeIds };
+  }
+
+  private scope(): Scope | null {
+    const { mostSteps, beginningEndsAt } = this;
+    const { mayLieAtRandom = false } = this.settings;
+    const hasRandomLies = mayLieAtRandom && this.byzantine.lyingPeriods.length > 0;
+    return scopeOf(this.world, { mostSteps, hasRandomLies, beginningEndsAt });
   }
 
   /** In a pass, the steps of a short schedule replace the overview of its events. */
@@ -213,7 +230,7 @@ export class Story extends Teller implements RunObserver {
   /** The steps of a failure have shown each node's state and each answer already. */
   private ending(moreNotes: string | null): StoryLine {
     const { world, seen, clients, byzantine } = this;
-    const isOverview = !isToldBySteps(world, this.steps);
+    const isOverview = this.scope() === null;
     const areLogsShort = world.nodes.every(
       ({ state }) => state === null || shortLog(state, this.panel) !== null,
     );

@@ -2,6 +2,7 @@
 import { EventKind } from '../../../engine/index.ts';
 import { chainTo } from '../../../trace/index.ts';
 import { groupBy } from '../words.ts';
+import { beginsLying, hasLie, withoutChangesOfBehaviour } from './lies.ts';
 import { decisionsOf, effectsOf, eventsOf, isOnMessage, type Group, type Step } from './step.ts';
 
 /** The most lines of a run that is not short. */
@@ -10,6 +11,13 @@ export const PAGE = 32;
 const MOST_FAULTS = 12;
 const MOST_LIES = 6;
 const MOST_MILESTONES = 6;
+/** A run with more events has not been shrunk, so all but its nearest causes are routine. */
+const LONGEST_SHRUNK = 200;
+const MOST_ROUTINE_CAUSES = 5;
+/** With its first line, the first wrong step and the final state, such a story has 20 rows. */
+const ROWS_AMONG_LIES = 13;
+/** So it has only this many milestones, faults and further lies. */
+const MOST_AMONG_LIES = 2;
 
 /** After its last fault, a hang goes round in a cycle. Each kind of line stands once. */
 export function foldRepeats(groups: readonly Group[]): Group[] {
@@ -74,36 +82,96 @@ export interface Question {
 }
 
 /** The facts, the last faults, lies and milestones, and then the nearest causes. */
-export function choose(
-  groups: readonly Group[],
-  { steps, named, isHang, shows }: Question,
-): Group[] {
-  const lineOf = new Map(groups.flatMap((group) => eventsOf(group).map((event) => [event, group])));
-  const linesOf = (events: Iterable<number>): Group[] =>
-    [...events].flatMap((event) => lineOf.get(event) ?? []);
+export function choose(all: readonly Group[], { steps, named, isHang, shows }: Question): Group[] {
+  const groups = withoutChangesOfBehaviour(all);
+  const linesOf = linesByEvent(groups);
   const faults = groups.filter((group) => isFault(group) && !isOnMessage(group.main.fault));
   const lies = groups.filter(altersMessage);
-  const milestones = groups.filter((group) => group.steps.some(({ isMilestone }) => isMilestone));
+  const milestones = groups.filter(hasMilestone);
   if (named.size === 0 && !isHang) {
     const notable = new Set([...faults, ...lies, ...milestones]);
     return groups.filter((group) => notable.has(group));
   }
   const changing = groups.filter(hasEffect);
   const causes = isHang ? [...changing, ...groups] : linesOf(nearestCauses(steps, named));
+  const isUnshrunk = !isHang && steps.length > LONGEST_SHRUNK;
+  const facts = linesOf(named);
+  const further = [...new Set(causes)].filter((one) => isWorthALine(one) && !facts.includes(one));
   const ranked = new Set([
-    ...linesOf(named),
-    ...shows.flatMap((kind) => groups.findLast((group) => decides(group, kind)) ?? []),
+    ...facts,
+    ...shown(groups, shows),
     ...faults.slice(-MOST_FAULTS),
     ...lies.slice(-MOST_LIES),
     ...milestones.slice(-MOST_MILESTONES),
-    ...causes.filter((group) => group.main.kind !== EventKind.disk || hasEffect(group)),
+    ...further.slice(0, isUnshrunk ? MOST_ROUTINE_CAUSES : undefined),
   ]);
   const kept = new Set([...ranked].slice(0, PAGE));
   return groups.filter((group) => kept.has(group));
 }
 
-function decides(group: Group, kind: string): boolean {
-  return decisionsOf(group).some((note) => note.kind === kind);
+/** The facts, the lies that are nearest to them, and then what else fits into a few rows. */
+export function chooseAmongLies(
+  all: readonly Group[],
+  { steps, named, shows }: Question,
+  rowsOf: (group: Group) => number,
+): Group[] {
+  const fits = (chosen: readonly Group[]): boolean =>
+    chosen.length <= ROWS_AMONG_LIES &&
+    chosen.reduce((rows, group) => rows + rowsOf(group), 0) <= ROWS_AMONG_LIES;
+  if (fits(all)) return [...all];
+  const groups = withoutChangesOfBehaviour(all);
+  const linesOf = linesByEvent(groups);
+  const causesOf = (events: Iterable<number>): Group[] =>
+    [...new Set(linesOf(nearestCauses(steps, new Set(events))))].filter(isWorthALine);
+  const facts = linesOf(named);
+  const causes = causesOf(named);
+  const lies = (facts.some(hasLie) ? facts : causes).filter(hasLie);
+  // A lie in an election may do its harm much later.
+  const milestones = groups.filter(hasMilestone).slice(-MOST_AMONG_LIES).toReversed();
+  const withTheirLies = milestones.flatMap((group) => [
+    ...causesOf([group.main.event])
+      .filter(hasLie)
+      .slice(0, facts.some(hasLie) ? 0 : 1),
+    group,
+  ]);
+  const faults = groups.filter((group) => isFault(group) && !isOnMessage(group.main.fault));
+  const kept = new Set([
+    ...facts,
+    ...shown(groups, shows),
+    ...groups.filter(({ main }) => beginsLying(main)),
+    ...lies.slice(0, 1),
+  ]);
+  const ranked = [
+    ...withTheirLies,
+    ...lies.slice(1, 1 + MOST_AMONG_LIES),
+    ...faults
+      .filter((group) => !hasLie(group))
+      .toReversed()
+      .slice(0, MOST_AMONG_LIES),
+    ...causes.slice(0, facts.length + MOST_ROUTINE_CAUSES),
+  ];
+  for (const group of ranked) if (!kept.has(group) && fits([...kept, group])) kept.add(group);
+  return groups.filter((group) => kept.has(group));
+}
+
+function linesByEvent(groups: readonly Group[]): (events: Iterable<number>) => Group[] {
+  const lineOf = new Map(groups.flatMap((group) => eventsOf(group).map((event) => [event, group])));
+  return (events) => [...events].flatMap((event) => lineOf.get(event) ?? []);
+}
+
+function hasMilestone({ steps }: Group): boolean {
+  return steps.some(({ isMilestone }) => isMilestone);
+}
+
+function isWorthALine(group: Group): boolean {
+  return group.main.kind !== EventKind.disk || hasEffect(group);
+}
+
+/** The last line with each of these kinds of notes. */
+function shown(groups: readonly Group[], kinds: readonly string[]): Group[] {
+  const decides = (group: Group, kind: string): boolean =>
+    decisionsOf(group).some((note) => note.kind === kind);
+  return kinds.flatMap((kind) => groups.findLast((group) => decides(group, kind)) ?? []);
 }
 
 function nearestCauses(steps: readonly Step[], named: ReadonlySet<number>): number[] {
@@ -115,7 +183,8 @@ function nearestCauses(steps: readonly Step[], named: ReadonlySet<number>): numb
   });
   const roots = [...named].filter((event) => event < steps.length);
   return chainTo(roots, [], (event) => {
-    const { cause, effects } = steps[event] as Step;
-    return { cause, previous: previous[event] ?? -1, changesState: effects.length > 0 };
+    const { cause, effects, isForged = false } = steps[event] as Step;
+    // A false vote or acknowledgement changes only a count, which no line shows.
+    return { cause, previous: previous[event] ?? -1, changesState: effects.length > 0 || isForged };
   });
 }

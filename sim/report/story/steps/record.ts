@@ -25,9 +25,16 @@ interface Settings {
   readonly shows?: readonly string[];
 }
 
+export interface Scope {
+  /** Only this many of the first events are told. */
+  readonly events?: number;
+  /** Nodes have lied at random, in a run without a schedule. */
+  readonly hasRandomLies?: boolean;
+}
+
 /** What the current event has done so far. */
 interface Current {
-  readonly input: Pick<Step, 'sender' | 'type' | 'content' | 'request' | 'notes'>;
+  readonly input: Pick<Step, 'sender' | 'type' | 'content' | 'request' | 'notes' | 'isForged'>;
   readonly wasUp: boolean;
   readonly logs: LogEvent[];
   readonly lost: SendRecord[];
@@ -72,7 +79,7 @@ export class Steps implements RunObserver {
     const notes = isLost ? ['lost: the node is down'] : this.delays.notesOn(event, input.type);
     const lie = isDelivery(event) ? lieNote(this.all[event.cause]) : [];
     this.current = {
-      input: { ...input, notes: [...lie, ...notes] },
+      input: { ...input, notes: [...lie, ...notes], isForged: lie.length > 0 },
       wasUp: world.nodes[event.actor]?.status === 'up',
       logs: [],
       lost: [],
@@ -139,18 +146,15 @@ export class Steps implements RunObserver {
     for (const node of nodes) this.followWrites(node, step);
   }
 
-  /** The time of the last recorded event. */
-  get until(): number {
-    return this.all.at(-1)?.at ?? 0;
-  }
-
   /** The lines of the run so far. */
-  tell(): Told {
+  tell({ events = Infinity, hasRandomLies = false }: Scope = {}): Told {
     const { world, settings } = this;
-    const isWhole = this.all.length > world.eventIndex;
+    const steps = this.all.slice(0, events);
+    const isWhole = steps.length > world.eventIndex;
     // Raft is safe under any delay. A search keeps the timers of a built-in lease on time.
     const mayNeedTimers = settings.isUsers && !isRaft(world) && isWhole;
-    return tell(world, this.all, mayNeedTimers ? this.delays.overdue() : [], settings.shows ?? []);
+    const overdue = mayNeedTimers ? this.delays.overdue() : [];
+    return tell(world, steps, overdue, { shows: settings.shows ?? [], hasRandomLies });
   }
 
   /** The lines of the schedule of a run that passes, or null if it is too long. */

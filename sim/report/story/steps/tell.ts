@@ -6,7 +6,7 @@ import { BACKTRACKING, noteLines, type NodeNote } from '../notes.ts';
 import type { OverdueTimer } from './delays.ts';
 import { fold } from './fold.ts';
 import { withDistinctWrites } from './inputs.ts';
-import { choose, foldIdleTimers, foldRepeats, PAGE } from './long-run.ts';
+import { choose, chooseAmongLies, foldIdleTimers, foldRepeats, PAGE } from './long-run.ts';
 import { isRaft } from './readers.ts';
 import { restates, withoutRestated } from './restated.ts';
 import { decisionsOf, effectsOf, eventsOf, type Group, type Step } from './step.ts';
@@ -35,7 +35,7 @@ export function tell(
   world: World,
   all: readonly Step[],
   overdue: readonly OverdueTimer[],
-  shows: readonly string[],
+  { shows, hasRandomLies }: { readonly shows: readonly string[]; readonly hasRandomLies: boolean },
 ): Told {
   const { violation } = world;
   // A run goes on after a wrong reply until its history is checked.
@@ -52,8 +52,14 @@ export function tell(
     : steps;
   let groups = fold(told, named);
   groups = !fits(groups) && hangs ? foldRepeats(groups) : foldIdleTimers(groups, named);
-  const isSelection = !fits(groups);
-  if (isSelection) groups = choose(groups, { steps, named, isHang: hangs, shows });
+  const question = { steps, named, isHang: hangs, shows };
+  const { length } = groups;
+  if (hasRandomLies && !hangs) {
+    groups = chooseAmongLies(groups, question, (group) => rowsOf(group, shows, facts));
+  } else if (!fits(groups)) {
+    groups = choose(groups, question);
+  }
+  const isSelection = groups.length < length;
   // The latest comes first, so that one replay of a node serves all its lines.
   const sources = groups.toReversed().map(sourceText).toReversed();
   const lines = groups.flatMap((group, i) => linesOf(group, shows, sources[i]));
@@ -98,6 +104,13 @@ export function linesOf(group: Group, shows: readonly string[], source = ''): St
   const placed = (note: StoryLine): StoryLine => ({ ...note, event, events: [] });
   const line = { ...lead, at, event, events, text, details };
   return [...before.map(placed), line, ...after.map(placed)];
+}
+
+/** Each note and each fact stands below its line. */
+function rowsOf(group: Group, shows: readonly string[], facts: readonly number[]): number {
+  const events = eventsOf(group);
+  const own = facts.filter((event) => events.includes(event));
+  return linesOf(group, shows).reduce((rows, { details }) => rows + 1 + details.length, own.length);
 }
 
 /** A search may hold a timer back without any fault, so no other line would show it. */

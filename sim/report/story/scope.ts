@@ -1,0 +1,33 @@
+/** Decides how many steps of a protocol's run are recorded, and whether they tell its failure. */
+import type { World } from '../../engine/index.ts';
+import { isHang, type Scope } from './steps/index.ts';
+
+/** A longer run has not been shrunk, so its overview stands for its steps. */
+export const MOST_STEPS = 1000;
+/** Only steps show which of many lies has led to a failure. */
+const MOST_STEPS_WITH_LIES = 20_000;
+
+/** A user's code is never played again, so each of its passes would pay for further steps. */
+export function stepsToRecord(mayLie: boolean, isUsers: boolean): number {
+  return mayLie && !isUsers ? MOST_STEPS_WITH_LIES : MOST_STEPS;
+}
+
+interface Course {
+  /** The result of `stepsToRecord`. */
+  readonly mostSteps: number;
+  readonly hasRandomLies: boolean;
+  /** The time of the last event among the first `MOST_STEPS`. */
+  readonly beginningEndsAt: number;
+}
+
+/** The steps that tell the run's failure. Null if it has passed, or if its overview tells it. */
+export function scopeOf(world: World, course: Course): Scope | null {
+  const { violation, lastFaultAt } = world;
+  const { mostSteps, hasRandomLies, beginningEndsAt } = course;
+  if (violation === null) return null;
+  const hangs = isHang(world);
+  const events = hasRandomLies && !hangs ? mostSteps : MOST_STEPS;
+  // A hang only repeats itself after its last fault, so its beginning is enough.
+  const isCovered = violation.event < events || (hangs && lastFaultAt < beginningEndsAt);
+  return isCovered ? { events, hasRandomLies } : null;
+}

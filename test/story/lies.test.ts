@@ -1,0 +1,29 @@
+/** A failure among random lies is told in a few lines, with the lie that has led to it. */
+import { expect } from 'vitest';
+import { catalogue } from '../../sim/load/registry/index.ts';
+import { openScenario } from '../../sim/load/run/index.ts';
+import { storyJson, storyLines } from '../../sim/report/index.ts';
+import { slow } from '../helpers/slow.ts';
+import { plainFile } from './plain-files.ts';
+import { played } from './played.ts';
+
+slow.each([
+  ['raft', 1, 'RequestVoteReply term=3 granted=true (a lie'],
+  ['raft', 2, 'RequestVoteReply term=2 granted=true (a lie'],
+  [
+    'raft',
+    4,
+    'n5 switches to its twin, a second instance with the same identity: n5 drops entry 7',
+  ],
+  // This promise omits slot 119, which gets its second value 300 ms and many lies later.
+  ['multi-paxos', 2, 'accepted=116@6.n2,117@6.n2,118@6.n2 (a lie'],
+  ['multi-paxos', 6, 'n5 switches to its twin'],
+])('%s, seed %i', async (protocol, seed, lie) => {
+  const text = JSON.stringify({ ...JSON.parse(plainFile(protocol, 5, true)), seed });
+  const opened = await openScenario(text, '-', catalogue, { isForRun: true });
+  if (!opened.ok) throw new Error(JSON.stringify(opened.problems));
+  const { story } = played(opened.open);
+  const rows = storyJson(storyLines(story).filter(({ isRecap }) => !isRecap)) ?? [];
+  expect(rows.join('\n')).toContain(lie);
+  expect(rows.length).toBeLessThanOrEqual(20);
+});
