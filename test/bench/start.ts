@@ -13,7 +13,7 @@ const starts = {
 };
 
 export function startBench(): object {
-  execSync('npm run --silent build -- --no-types');
+  execSync('npm run --silent build');
   const cpuMs = (args: readonly string[]) => costOf(args).cpuMs;
   const rows = Object.entries(starts).map(([name, { args, bound }]) => {
     const firstMs = Math.round(cpuMs(args));
