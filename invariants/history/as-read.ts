@@ -1,4 +1,5 @@
 /** Checks a history by its format's conventions: separate keys, and ambiguous reads of null. */
+import { item } from './arrays.ts';
 import { firstOf, inWholeHistory, type Anomaly, type Question } from './names/anomaly.ts';
 import { anomalyOf } from './names/name.ts';
 import { withOtherKey } from './names/other-key.ts';
@@ -64,17 +65,25 @@ function positionsByKey(history: History): Map<string, number[]> {
   return byKey;
 }
 
-/** Checks each key separately and returns the worst result. */
+/** Checks each key separately and returns the worst result, or that of the first wrong answer. */
 function checkKeys(history: History, judge: Judge): CheckResult {
   let worst: CheckResult | null = null;
   let configurations = 0;
   for (const [key, indices] of positionsByKey(history)) {
+    const wrongAt: number = worst?.verdict === 'invalid' ? wrongAnswerAt(worst, history) : Infinity;
+    if (indices.every((index) => item(history, index).invokedAt >= wrongAt)) continue;
     const result = checkPart(history, indices, judge);
+    const isEarlier = wrongAnswerAt(result, history) < wrongAt && !!result.counterexample;
     configurations += result.configurations;
-    if (worst === null || badness(result) > badness(worst)) worst = named(result, key);
-    if (worst.verdict === 'invalid') break;
+    if (worst === null || isEarlier || badness(result) > badness(worst)) worst = named(result, key);
   }
   return { ...(worst ?? judge(history)), configurations, operations: history.length };
+}
+
+/** The time of the last reply in conflict. Without a counterexample, nothing is earlier. */
+function wrongAnswerAt({ counterexample }: CheckResult, history: History): number {
+  const ends = (counterexample?.conflict ?? []).map((at) => item(history, at).completedAt ?? 0);
+  return ends.reduce((last, end) => Math.max(last, end), -Infinity);
 }
 
 function named(result: CheckResult, key: string): CheckResult {

@@ -1,7 +1,7 @@
 /** Builds the reads-from relation of a history whose written values are unique. */
 import type { History, MicroOperation, TransactionInput, Value } from '../../sim/history/index.ts';
 import { item } from './arrays.ts';
-import { type Model, show, valueKey } from './model.ts';
+import { type Model, showKey, showValueKey, valueKey } from './model.ts';
 
 /** The initial state of every key, as a source of reads. */
 export const initialSource = -1;
@@ -88,7 +88,7 @@ export function dependenciesOf(
       );
       const isInitial = step.value === valueKey(initial);
       if (values.has(step.value) || isInitial) {
-        return { outside: `a value of ${show(step.key)} is written twice` };
+        return { outside: `a value of ${showKey(step.key)} is written twice` };
       }
       values.set(step.value, { index, isLast });
     }
@@ -150,7 +150,7 @@ function resolve(known: Known, isRepeatable: boolean): Dependencies {
       if (kind === 'w' || value === undefined || (before === value && isRepeatable)) continue;
       if (before !== undefined && isRepeatable) {
         const did = own.has(key) ? 'written' : 'read';
-        const what = `${valueText(key, value)} after it had ${did} ${keyText(before)}`;
+        const what = `${valueText(key, value)} after it had ${did} ${showValueKey(before)}`;
         return anomaly('internal inconsistency', [index], what);
       }
       const from = sourceOf(known, index, place);
@@ -248,9 +248,5 @@ function anomaly(
 }
 
 function valueText(key: string, value: unknown): string {
-  return `${keyText(value)}${key === '' ? '' : ` of ${show(key)}`}`;
-}
-
-function keyText(value: unknown): string {
-  return typeof value === 'string' ? value.replace(/^"/, '') : String(value);
+  return `${showValueKey(value)}${key === '' ? '' : ` of ${showKey(key)}`}`;
 }

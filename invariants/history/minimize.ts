@@ -51,14 +51,14 @@ export interface Shrinking {
     budget: Budget,
   ) => { readonly verdict: string; readonly configurations: number };
   /** Smaller selections that are probably still invalid. The first invalid one is used. */
-  readonly starts?: (isInvalid: (history: History) => boolean) => readonly (() => Selection)[];
+  readonly starts?: readonly Selection[];
   readonly mayContinue: () => boolean;
 }
 
 /** How many configurations all the checks for one counterexample may explore together. */
 const mostConfigurations = 3_000_000;
 
-/** The limit for a single check. A larger counterexample is better than a long wait. */
+/** The limit for a single check, unless the history is longer. A long wait would be worse. */
 const mostAtOnce = 100_000;
 
 /**
@@ -66,40 +66,46 @@ const mostAtOnce = 100_000;
  * first, so a conflict of k operations among n costs O(k log n) checks, and then tries each alone.
  */
 export function shrink(shrinking: Shrinking): Omit<Counterexample, 'because'> {
-  const { history, weaken, decide, starts, mayContinue } = shrinking;
-  let left = mostConfigurations;
-  let isMinimal = true;
-  const isOver = (): boolean => left <= 0 || !mayContinue();
-  const isInvalid = (candidate: History): boolean => {
-    const budget = { configurations: Math.min(left, mostAtOnce), mayContinue };
-    const { verdict, configurations } = isOver()
-      ? { verdict: 'unknown', configurations: 0 }
-      : decide(candidate, budget);
-    // Every check costs at least 1, so that checkers without configurations also terminate.
-    left -= configurations + 1;
-    if (verdict === 'unknown') isMinimal = false;
-    return verdict === 'invalid';
-  };
-  const steps = { weaken, isInvalid, isOver };
-  let core: Selection = history.map((operation) =>
-    isSilent(operation, weaken) ? null : operation,
-  );
-  for (const start of starts?.(isInvalid) ?? []) {
-    const candidate = start();
-    if (!isInvalid(compact(candidate))) continue;
-    core = candidate;
-    break;
-  }
-  core = weakenOneByOne(weakenByHalves(core, steps), steps);
+  const { history, weaken, starts = [] } = shrinking;
+  const steps = stepsOf(shrinking);
+  const start = starts.find((one) => steps.isInvalid(compact(one))) ?? history;
+  const heard = start.map((one) => (one === null || isSilent(one, weaken) ? null : one));
+  const core = weakenFully(heard, steps);
+  const isFinished = !steps.isOver();
   const shown = withWriters(dropOptional(core, steps), shrinking, steps);
   const positions = shown.flatMap((operation, index) => (operation === null ? [] : [index]));
   return {
     history: positions.map((index) => item(history, index)),
     positions,
-    conflict: positions.filter((index) => shown[index]?.outcome !== 'info'),
+    conflict: positions.filter((index) => shown[index]?.outcome === 'ok'),
     core: compact(shown).filter((operation) => !isSilent(operation, weaken)),
-    minimal: isMinimal,
+    minimal: isFinished && steps.isDecided(),
   };
+}
+
+/** The checks of one counterexample, which share a budget. */
+export function stepsOf(shrinking: Pick<Shrinking, 'weaken' | 'decide' | 'mayContinue'>): Steps {
+  const { weaken, decide, mayContinue } = shrinking;
+  let left = mostConfigurations;
+  let isDecided = true;
+  const isOver = (): boolean => left <= 0 || !mayContinue();
+  const isInvalid = (candidate: History): boolean => {
+    const most = Math.max(mostAtOnce, 2 * candidate.length);
+    const budget = { configurations: Math.min(left, most), mayContinue };
+    const { verdict, configurations } = isOver()
+      ? { verdict: 'unknown', configurations: 0 }
+      : decide(candidate, budget);
+    // Every check costs at least 1, so that checkers without configurations also terminate.
+    left -= configurations + 1;
+    if (verdict === 'unknown') isDecided = false;
+    return verdict === 'invalid';
+  };
+  return { weaken, isInvalid, isOver, isDecided: () => isDecided };
+}
+
+/** Weakens every operation as far as the selection stays invalid. */
+export function weakenFully(start: Selection, steps: Steps): Selection {
+  return weakenOneByOne(weakenByHalves(start, steps), steps);
 }
 
 /** A failed operation that cannot be weakened has no effect on the verdict. */
@@ -111,6 +117,8 @@ interface Steps {
   readonly weaken: Weaken;
   readonly isInvalid: (history: History) => boolean;
   readonly isOver: () => boolean;
+  /** Whether every check so far has had a verdict. */
+  readonly isDecided: () => boolean;
 }
 
 /** The operations that can still be weakened. */

@@ -40,6 +40,8 @@ export interface Model<State = unknown, Input = unknown, Output = unknown> {
   distanceTo?(input: Input, output: Output): Distance<State> | null;
   /** Decides one partition without a search. Null means that a search is needed. */
   judge?(operations: readonly Foreseen<Input, Output>[]): Judgement | null;
+  /** For counterexamples: a model with fewer states, which allows all that this one allows. */
+  readonly coarser?: Model;
   /** The values that it wrote (`left`) and read (`saw`), for counterexamples. Default: `access`. */
   evidence?(
     input: Input,
@@ -116,8 +118,22 @@ export function canonical(value: unknown): string {
   return `{${members.join(',')}}`;
 }
 
+const NUMBER = /^-?([\d.]+(e-?\d+)?|0x[\da-f]+|infinity|nan)$/i;
+/** Also the words for null of Clojure and of our own sentences. */
+const CONSTANT = /^(true|false|null|undefined|nil|nothing)$/;
+
 /** Formats a value for an explanation. Strings are unquoted if that is unambiguous. */
 export function show(value: unknown): string {
-  if (typeof value === 'string' && /^[\w.:/-]+$/.test(value)) return value;
-  return canonical(value);
+  const isText = typeof value === 'string' && !NUMBER.test(value) && !CONSTANT.test(value);
+  return isText ? showKey(value) : canonical(value);
+}
+
+/** Every key is a string, also one that was recorded as a number, so digits need no quotes. */
+export function showKey(key: string): string {
+  return /^[\w.:/-]+$/.test(key) ? key : canonical(key);
+}
+
+/** Like `show`, for the result of `valueKey`. */
+export function showValueKey(key: unknown): string {
+  return typeof key === 'string' && key.startsWith('"') ? show(key.slice(1)) : String(key);
 }

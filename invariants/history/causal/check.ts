@@ -63,7 +63,7 @@ export function checkDependencies(
       const isValid = 'outside' in again || checkAll(again, judge) === null;
       return { verdict: isValid ? 'valid' : 'invalid', configurations: 0 };
     },
-    starts: () => [() => weakenAllBut(history, keep, weaken)],
+    starts: [weakenAllBut(history, keep, weaken)],
     mayContinue: budgetOf(options).mayContinue,
   });
   const final = dependenciesOf(smaller.core, model, rules);

@@ -44,7 +44,8 @@ export function resultOf(found: Finding, history: History, counterexample = true
   if (!counterexample) return { ...base, verdict: 'invalid' };
   const positions = found.positions.toSorted((a, b) => a - b);
   const part = positions.map((position) => item(history, position));
-  const shown = { history: part, core: part, positions, conflict: positions };
+  const conflict = positions.filter((position) => item(history, position).outcome !== 'fail');
+  const shown = { history: part, core: part, positions, conflict };
   return {
     ...base,
     verdict: 'invalid',

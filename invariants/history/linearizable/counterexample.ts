@@ -1,66 +1,101 @@
 /** The small counterexample of a history that is not linearizable, and its explanation. */
-import type { History, Operation } from '../../../sim/history/index.ts';
+import type { History } from '../../../sim/history/index.ts';
 import { item } from '../arrays.ts';
 import { evidenceOf } from '../evidence.ts';
 import { explainOrder, label } from '../explain.ts';
-import { type Selection, type Weaken, asInfo, shrink, weakenAllBut } from '../minimize.ts';
+import { asInfo, shrink, weakenAllBut } from '../minimize.ts';
 import type { Model } from '../model.ts';
+import { isRegister, registerAnomalies } from '../names/registers.ts';
 import type { Budget, Counterexample } from '../result.ts';
 import { weakenFor } from '../weaken.ts';
 import { type Decision, decide } from './decide.ts';
+import { type Prefix, absent, endOf, shortestPrefix } from './first-wrong.ts';
 import type { Conflict } from './judge.ts';
+import { isMinimal, proofOf } from './proof.ts';
+import { suspectsIn } from './suspects.ts';
 
-/** Starts from the failing partition, truncated at the furthest point that the search reached. */
+type Unexplained = Omit<Counterexample, 'because'>;
+
+/** A minimal counterexample of this size is preferred to a smaller one that may not be minimal. */
+const few = 6;
+/** Shrinking a longer history that needs a search takes seconds, if its values repeat. */
+const mostShrunk = 200;
+
+/** The first wrong answer, with the operations that prove it. */
 export function counterexampleOf(
   history: History,
   model: Model,
-  { partition = [], conflict, deepest, parts }: Decision,
+  whole: Decision,
   budget: Budget,
 ): Counterexample {
+  const question = { history, isLinearizable: true };
+  const reads = isRegister(model) ? [...registerAnomalies(question, model)] : [];
+  const suspectedAt = reads.reduce(
+    (first, [position]) => Math.min(first, endOf(item(history, position))),
+    Infinity,
+  );
+  const prefix = shortestPrefix(history, model, whole, { ...budget, suspectedAt });
+  const { partition = [], conflict } = prefix.decision;
   if (conflict?.because) {
     const ruled = fromRule(history, model, partition, conflict);
-    return { ...ruled, minimal: isMinimal(ruled, model, budget) };
+    const scope = prefix.decision === whole ? [] : ['This leaves out what was invoked later.'];
+    return { ...ruled, because: [...ruled.because, ...scope], minimal: isMinimal(ruled, model) };
   }
-  const members = [...partition, ...failedBeside(history, model, partition)].sort((a, b) => a - b);
-  const part = members.flatMap((index) => history[index] ?? []);
+  const members = new Set(partition);
+  const part = prefix.operations.map((one, index) => (members.has(index) ? one : absent));
+  const isAnswered = (index: number): boolean => item(part, index).outcome === 'ok';
+  const [, read] = reads.find(([position]) => isAnswered(position)) ?? [];
+  const suspects =
+    read === undefined
+      ? suspectsIn(part, model, budget.mayContinue)
+      : (read.conflict ?? read.positions).filter(isAnswered);
+  const proof = suspects && proofOf(part, model, suspects, read?.positions);
+  const short = proof && { ...proof, history: proof.positions.map((at) => item(history, at)) };
+  const explained = (found: Unexplained) => ({ ...found, because: because(found, model) });
+  const isCostly = conflict === undefined && partition.length > mostShrunk;
+  if (short !== null && (short.minimal || isCostly)) return explained(short);
+  const shrunk = shrinkPrefix(history, model, prefix, short?.conflict, budget);
+  return explained(short !== null && shrunk.history.length > few ? short : shrunk);
+}
+
+/** Weakens the failing partition, beginning with all that neither proof has named. */
+function shrinkPrefix(
+  history: History,
+  model: Model,
+  { operations, decision: { partition = [], conflict, parts } }: Prefix,
+  proven: readonly number[] | undefined,
+  budget: Budget,
+): Unexplained {
+  const members = onSameKey(history, model, partition);
+  const prefix = members.map((index) => item(operations, index));
   const weaken = weakenFor(model);
+  const split = parts && counterexampleOf(parts.history, model, parts.decision, budget).conflict;
+  const named = split?.map((index) => parts?.origins[index] ?? -1) ?? conflict?.operations;
+  const starts = [proven, named].flatMap((suspects) => {
+    const keep = new Set(suspects?.map((index) => members.indexOf(index)));
+    return keep.size === 0 ? [] : [weakenAllBut(prefix, keep, weaken)];
+  });
   const found = shrink({
-    history: part,
+    history: members.map((index) => item(history, index)),
     weaken,
     evidenceOf: evidenceOf(model),
     mayContinue: budget.mayContinue,
     decide: (candidate, within) => decide(candidate, model, within),
-    starts: (isInvalid) => {
-      const prefix = (): Selection => shortestPrefix(part, weaken, isInvalid);
-      const suspects =
-        parts === undefined
-          ? conflict?.operations
-          : counterexampleOf(parts.history, model, parts.decision, budget).conflict.map(
-              (each) => parts.origins[each] ?? -1,
-            );
-      if (suspects !== undefined) {
-        const keep = new Set(suspects.map((index) => members.indexOf(index)));
-        return [() => weakenAllBut(part, keep, weaken), prefix];
-      }
-      return deepest === undefined ? [prefix] : [() => until(part, deepest, weaken), prefix];
-    },
+    starts: [...starts, prefix],
   });
   const inHistory = (index: number): number => members[index] ?? -1;
   return {
     ...found,
     positions: found.positions.map(inHistory),
     conflict: found.conflict.map(inHistory),
-    because: because(found, model),
   };
 }
 
-/** The failed operations on the same key, because a read may have returned one of their values. */
-function failedBeside(history: History, model: Model, partition: readonly number[]): number[] {
-  const keyOf = (index: number): unknown => model.partitionBy?.(history[index]?.input);
-  const key = keyOf(partition[0] ?? -1);
-  return [...history.keys()].filter(
-    (index) => history[index]?.outcome === 'fail' && keyOf(index) === key,
-  );
+/** Also the failed and later operations, because a read may have returned one of their values. */
+function onSameKey(history: History, model: Model, partition: readonly number[]): number[] {
+  const keyOf = (index: number): unknown => model.partitionBy?.(item(history, index).input);
+  const keys = new Set(partition.map(keyOf));
+  return [...history.keys()].filter((index) => keys.has(undefined) || keys.has(keyOf(index)));
 }
 
 /** A model's own rule gives the operations and the reason, so no search is needed. */
@@ -107,62 +142,8 @@ function failedWriters(history: History, model: Model, readers: readonly number[
   return [...history.keys()].filter((index) => item(left, index).some((what) => seen.has(what)));
 }
 
-/** Larger conflicts are not tested for minimality. */
-const mostAsked = 20;
-const configurationsEach = 10_000;
-
-/** Whether all of the conflict is needed. A rule may name more, to give a simpler reason. */
-function isMinimal(
-  { core, conflict }: Pick<Counterexample, 'core' | 'conflict'>,
-  model: Model,
-  { mayContinue }: Budget,
-): boolean {
-  if (conflict.length > mostAsked) return false;
-  const weaken = weakenFor(model);
-  const budget = { configurations: configurationsEach, mayContinue };
-  return core.every((operation, place) =>
-    weaken(operation).every((weaker) => {
-      const less = core.flatMap((other, index) => (index === place ? (weaker ?? []) : [other]));
-      return decide(less, model, budget).verdict === 'valid';
-    }),
-  );
-}
-
-/** What had happened by `time`: operations still open then are weakened. */
-function until(history: History, time: number, weaken: Weaken): Selection {
-  return history.map((operation) => {
-    if (operation.invokedAt > time) return null;
-    const wasOpen = operation.completedAt === null || operation.completedAt > time;
-    return wasOpen ? (weaken(operation)[0] ?? dropIfOk(operation)) : operation;
-  });
-}
-
-function dropIfOk(operation: Operation): Operation | null {
-  return operation.outcome === 'ok' ? null : operation;
-}
-
-/** Linearizability is closed under prefixes: the shortest bad one is found by bisection. */
-function shortestPrefix(
-  history: History,
-  weaken: Weaken,
-  isInvalid: (history: History) => boolean,
-): Selection {
-  const times = history
-    .flatMap(({ completedAt }) => (completedAt === null ? [] : [completedAt]))
-    .sort((a, b) => a - b);
-  let low = 0;
-  let high = times.length - 1;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    const prefix = until(history, times[middle] ?? 0, weaken).filter((kept) => kept !== null);
-    if (isInvalid(prefix)) high = middle;
-    else low = middle + 1;
-  }
-  return until(history, times[high] ?? Infinity, weaken);
-}
-
 /** Explains the real-time order of the conflicting operations. */
-function because({ core, history }: Omit<Counterexample, 'because'>, model: Model): string[] {
+function because({ core, history }: Unexplained, model: Model): string[] {
   const certain = core.filter(({ outcome }) => outcome === 'ok');
   const [only] = certain;
   if (certain.length !== 1 || only === undefined) {

@@ -1,6 +1,6 @@
 /** A counter that is added to and read. */
 import type { CounterInput, CounterOutput } from '../../../sim/history/index.ts';
-import type { Model } from '../model.ts';
+import { type Model, show } from '../model.ts';
 import { checkCounter } from '../rules/counter.ts';
 import { foreseeCounter } from '../rules/foresee-counter.ts';
 import { type Whole, plus } from './whole.ts';
@@ -26,7 +26,7 @@ export function counter(initial: Whole = 0): Model<Whole, CounterInput, CounterO
     keyOf: String,
     describe(input, output) {
       const on = input.key === undefined ? '' : ` ${input.key}`;
-      const answer = output === undefined || output === null ? '' : ` → ${output}`;
+      const answer = output === undefined || output === null ? '' : ` → ${show(output)}`;
       return input.type === 'read' ? `read${on}${answer}` : `add${on} ${input.by}${answer}`;
     },
   };

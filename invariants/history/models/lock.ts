@@ -1,6 +1,6 @@
 /** A lock that one client holds at a time, plain or with fencing tokens. */
 import type { LockInput, LockOutput } from '../../../sim/history/index.ts';
-import type { Model } from '../model.ts';
+import { type Model, show } from '../model.ts';
 import { type Whole, plus } from './whole.ts';
 
 interface LockState {
@@ -23,11 +23,12 @@ export function mutex(): LockModel {
  * unknown result uses up at least one token (Kleppmann, "How to do distributed locking", 2016).
  */
 export function fencedLock(): LockModel {
-  return lock('fenced-lock', (token, output) => {
+  const fenced = lock('fenced-lock', (token, output) => {
     if (output === undefined) return plus(token, 1);
     const isToken = typeof output === 'number' || typeof output === 'bigint';
     return isToken && output > token ? output : null;
   });
+  return { ...fenced, coarser: mutex() };
 }
 
 function lock(
@@ -51,7 +52,7 @@ function lock(
     isPure: (_input, output) => output === false,
     describe(input, output) {
       const who = input.owner === undefined ? '' : ` by ${input.owner}`;
-      const answer = output === undefined || output === null ? '' : ` → ${String(output)}`;
+      const answer = output === undefined || output === null ? '' : ` → ${show(output)}`;
       return `${input.type}${who}${answer}`;
     },
   };

@@ -9,11 +9,10 @@ import type { CheckResult, Counterexample } from '../result.ts';
 import { LOST_WRITE, firstOf, named, type Anomaly, type Question } from './anomaly.ts';
 import { nameAnswer } from './objects.ts';
 import { withOtherKey } from './other-key.ts';
-import { registerAnomalies } from './registers.ts';
+import { isRegister, registerAnomalies } from './registers.ts';
 import { nameTransactions, staleRegister } from './transactions.ts';
 
 const UNEXPLAINED = 'no order explains what the clients saw';
-const REGISTERS: readonly string[] = ['register', 'cas-register', 'map'];
 
 /** The anomaly behind an invalid result. */
 export function anomalyOf(result: CheckResult, question: Question): Anomaly {
@@ -30,16 +29,18 @@ export function anomalyOf(result: CheckResult, question: Question): Anomaly {
   };
 }
 
-/** Adds the name to a counterexample, and states it in the first sentence. */
+/** Adds the name to a counterexample, states it first, and lists what that sentence names. */
 export function withName(result: CheckResult, question: Question): CheckResult {
   const found = result.counterexample;
   if (found === undefined) return result;
   const own = readIn(found, question, wrongReadsOf(found, question)) ?? proven(found, question);
   const name = own?.key ?? found.name ?? NO_VALID_ORDER;
   const [first = UNEXPLAINED, ...rest] = found.because;
-  const { message } = withOtherKey(own ?? named(name, first, found.conflict), question.history);
-  const because = [message, ...(own ? found.because : rest)];
-  return { ...result, counterexample: { ...found, name, because } };
+  const told = withOtherKey(own ?? named(name, first, found.conflict), question.history);
+  const because = [told.message, ...(own ? found.because : rest)];
+  const positions = [...new Set([...found.positions, ...told.positions])].toSorted((a, b) => a - b);
+  const history = positions.map((position) => item(question.history, position));
+  return { ...result, counterexample: { ...found, name, because, positions, history } };
 }
 
 /** The anomalies of a growing set, or why there is no verdict. See `wrongElements`. */
@@ -57,8 +58,8 @@ type WrongReads = ReadonlyMap<number, Anomaly>;
 
 function wrongReadsOf(found: Counterexample, question: Question): WrongReads {
   const { model } = question;
-  const isRegister = typeof model !== 'string' && REGISTERS.includes(model.name);
-  return isRegister && found.name === undefined ? registerAnomalies(question, model) : new Map();
+  if (!isRegister(model) || found.name !== undefined) return new Map();
+  return registerAnomalies(question, model);
 }
 
 /** The confirmed operations in conflict, beginning with the last reply. */
@@ -84,7 +85,8 @@ function firstAnomaly(found: Counterexample, question: Question, reads: WrongRea
   }
   const because = found.because.join(' ') || UNEXPLAINED;
   const own = proven(found, question);
-  if (own !== null) return { ...own, message: `${own.message} ${because}`, positions, conflict };
+  if (own !== null)
+    return { ...own, message: `${own.message} ${because}`, positions, conflict, wasHidden: true };
   const [otherRead] = reads.values();
   return otherRead ?? { ...named(name, because, positions), conflict };
 }

@@ -13,7 +13,8 @@ interface Register {
   readonly uses: Use[];
   /** By value: a write that was refused. */
   readonly refused: Map<unknown, Use>;
-  /** By value: its last write, and when its last read began. */
+  /** By value: its first and last write, and when its last read began. */
+  readonly firstWritten: Map<unknown, Use>;
   readonly written: Map<unknown, Use>;
   readonly lastReadAt: Map<unknown, number>;
 }
@@ -24,10 +25,16 @@ interface Ending {
   readonly lacks: (newer: Sighting) => boolean;
 }
 
-/** By the position of the wrong answer. */
-export function registerAnomalies(question: Question, model: Model): Map<number, Anomaly> {
+type Asked = Pick<Question, 'history' | 'isLinearizable' | 'finalReads'>;
+
+export function isRegister(model: Question['model']): model is Model {
+  return typeof model !== 'string' && ['register', 'cas-register', 'map'].includes(model.name);
+}
+
+/** By the position of the wrong answer, and for each key in the order of the replies. */
+export function registerAnomalies(question: Asked, model: Model): Map<number, Anomaly> {
   const found = new Map<number, Anomaly>();
-  const readers = lastingReaders(question, model);
+  const readers = question.finalReads === 'inferred' ? lastingReaders(question, model) : [];
   for (const register of registersIn(question, model)) {
     const { wrong, origins } = findWrongReads(register.uses, model.initialValue ?? null);
     const finals = finalReadsOf(register, question, readers);
@@ -44,23 +51,25 @@ export function registerAnomalies(question: Question, model: Model): Map<number,
   return found;
 }
 
-function registersIn({ history }: Question, model: Model): Iterable<Register> {
+function registersIn({ history }: Asked, model: Model): Iterable<Register> {
   const registers = new Map<unknown, Register>();
   for (const [position, operation] of history.entries()) {
     const { client, input, output, outcome, invokedAt: start, completedAt } = operation;
     const part = model.partitionBy?.(input);
     const { key } = input as { readonly key?: string };
     if (!registers.has(part)) {
-      const byValue = { refused: new Map(), written: new Map(), lastReadAt: new Map() };
-      registers.set(part, { key, uses: [], ...byValue });
+      const writes = { refused: new Map(), firstWritten: new Map(), written: new Map() };
+      registers.set(part, { key, uses: [], ...writes, lastReadAt: new Map() });
     }
-    const { uses, refused, written, lastReadAt } = registers.get(part) as Register;
+    const { uses, refused, firstWritten, written, lastReadAt } = registers.get(part) as Register;
     const asked = model.access?.(input, undefined);
     const done = outcome === 'ok' ? model.access?.(input, output) : asked;
     const { observes: reads, produces: writes } = (outcome === 'fail' ? null : done) ?? {};
     const end = outcome === 'ok' ? (completedAt ?? Infinity) : Infinity;
     const use = { position, client, start, end, reads, writes };
     uses.push(use);
+    if (writes !== undefined && !written.has(valueKey(writes)))
+      firstWritten.set(valueKey(writes), use);
     if (writes !== undefined) written.set(valueKey(writes), use);
     else if (asked?.produces !== undefined) refused.set(valueKey(asked.produces), use);
     if (outcome === 'ok' && reads !== undefined) lastReadAt.set(valueKey(reads), start);
@@ -69,13 +78,13 @@ function registersIn({ history }: Question, model: Model): Iterable<Register> {
 }
 
 /** The clients that read, unless they have crashed. */
-function lastingReaders({ history }: Question, model: Model): string[] {
+function lastingReaders({ history }: Asked, model: Model): string[] {
   const last = new Map(history.map(({ client, outcome }) => [client, outcome]));
   const reads = history.filter(({ input }) => model.isPure?.(input, undefined));
   return [...new Set(reads.map(({ client }) => client))].filter((one) => last.get(one) !== 'info');
 }
 
-function finalReadsOf({ uses }: Register, { finalReads }: Question, readers: string[]): Use[] {
+function finalReadsOf({ uses }: Register, { finalReads }: Asked, readers: string[]): Use[] {
   const confirmed = uses.filter(({ end }) => end < Infinity);
   const reads = confirmed.filter((use) => use.reads !== undefined && use.writes === undefined);
   if (finalReads !== 'inferred')
@@ -115,7 +124,7 @@ function nameUnwritten(read: Use, register: Register): Anomaly {
   const seen = readText(read, register);
   const value = valueKey(read.reads ?? null);
   const refused = register.refused.get(value);
-  const later = register.written.get(value) ?? refused;
+  const later = register.firstWritten.get(value) ?? refused;
   if (refused !== undefined && refused.start <= read.end) {
     const text = `${seen}, although ${clientText(refused.client)}'s write of that value failed.`;
     return named(DIRTY_READ, text, [refused.position, read.position]);
@@ -129,6 +138,10 @@ function nameUnwritten(read: Use, register: Register): Anomaly {
   return named(FUTURE_READ, text, [read.position, later.position]);
 }
 
+function positionsOf(uses: readonly (Use | null | undefined)[]): number[] {
+  return [...new Set(uses.flatMap((one) => one?.position ?? []))];
+}
+
 function nameOutdated(
   read: Use,
   { write: own, firstRead }: Origin,
@@ -136,12 +149,15 @@ function nameOutdated(
   register: Register,
   { hasEnded, lacks }: Ending,
 ): Anomaly {
-  const { use, value, write } = newer;
+  const { use, value, write, from } = newer;
   const seen = readText(read, register);
-  const positions = [own, write, use, read].flatMap((one) => one?.position ?? []);
+  // Without a reply in time, only a read shows that the older write came first.
+  const isDatedByRead = own !== null && own.end >= from && (firstRead?.end ?? from) < from;
+  const conflict = positionsOf([isDatedByRead ? firstRead : null, use, read]);
+  const positions = [...conflict, ...positionsOf([own, write])];
   const as = (key: string, text: string, mayBe: string[] = []): Anomaly => ({
     ...named(key, text, positions),
-    conflict: [use.position, read.position],
+    conflict,
     ...(mayBe.length > 0 && { mayBe }),
   });
   const isGone = lacks(newer);
@@ -159,7 +175,11 @@ function nameOutdated(
       `and then ${seen}. The first write had no reply yet, so a client or its driver may have ` +
       `repeated the request. The history is the same if the second write was ${otherwise}.`;
     const twice = named(APPLIED_TWICE, text, [...positions, firstRead.position]);
-    return { ...twice, mayBe: isGone ? [LOST_WRITE] : [LOST_WRITE, STALE_READ] };
+    return {
+      ...twice,
+      conflict: positionsOf([firstRead, use, read]),
+      mayBe: isGone ? [LOST_WRITE] : [LOST_WRITE, STALE_READ],
+    };
   }
   if (read.writes !== undefined && use === write) {
     const text = `${seen}, although ${writeText(use)} had replaced that value.`;

@@ -1,7 +1,14 @@
 /** Grow-only sets: linearizability in time linear in the size of the reads, without a search. */
 import type { SetInput, SetOutput, Value } from '../../../sim/history/index.ts';
 import { item } from '../arrays.ts';
-import { type Contradiction, type Foreseen, type Judgement, show, valueKey } from '../model.ts';
+import {
+  type Contradiction,
+  type Foreseen,
+  type Judgement,
+  show,
+  showValueKey,
+  valueKey,
+} from '../model.ts';
 
 type Operations = readonly Foreseen<SetInput, SetOutput>[];
 
@@ -113,7 +120,7 @@ function groupReads(
       const element = elements.get(key);
       if (element === undefined) {
         const { toOf: reader } = read;
-        const what = typeof key === 'string' ? key.replace(/^"/, '') : String(key);
+        const what = showValueKey(key);
         return {
           conflict: [reader],
           because: (label) => [`${label(reader)} holds ${what}, which no one added.`],

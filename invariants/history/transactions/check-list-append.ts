@@ -145,7 +145,7 @@ function counterexampleOf(
         configurations: 0,
       };
     },
-    starts: () => [() => withWriters(history, keep)],
+    starts: [withWriters(history, keep)],
   });
   const smaller = inferListAppend(found.core, initial);
   const because =

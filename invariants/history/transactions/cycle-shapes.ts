@@ -1,7 +1,7 @@
 /** For each level above read committed, the cycles of list-append transactions that it forbids. */
 import type { History, TransactionInput } from '../../../sim/history/index.ts';
 import { item } from '../arrays.ts';
-import { show } from '../model.ts';
+import { showKey } from '../model.ts';
 import { type Finding, type Versions, nextWriters } from './versions.ts';
 
 /** A dependency between two nodes, each of which is a transaction or a part of one. */
@@ -79,7 +79,7 @@ function writeOrder(
   for (const [key, { writers, unread }] of lists) {
     const link = (before: number, after: number): void => {
       const [from, to] = [name(before, key), name(after, key)];
-      steps.push({ from, to, why: `it appended to ${show(key)} first` });
+      steps.push({ from, to, why: `it appended to ${showKey(key)} first` });
     };
     for (let place = 1; place < writers.length; place += 1) {
       link(item(writers, place - 1), item(writers, place));
@@ -99,7 +99,7 @@ function dependencies(versions: Versions): readonly Step[] {
 function found({ lists }: Versions, { finder, key, length }: Finding, to: string): Step[] {
   const writer = lists.get(key)?.writers[length - 1];
   if (writer === undefined || writer < 0 || writer === finder) return [];
-  const why = `the second found in ${show(key)} what the first had appended`;
+  const why = `the second found in ${showKey(key)} what the first had appended`;
   return [{ from: `${writer}`, to, why }];
 }
 
@@ -109,7 +109,7 @@ function misses(
   from: string,
   name: (writer: number) => string,
 ): Step[] {
-  const why = `the first did not see what the second appended to ${show(read.key)}`;
+  const why = `the first did not see what the second appended to ${showKey(read.key)}`;
   return nextWriters(versions, read)
     .filter((writer) => writer !== read.finder)
     .map((writer) => ({ from, to: name(writer), why }));
@@ -173,7 +173,7 @@ function fractures(versions: Versions, isFromThenOn: boolean): Step[] {
       const writer = Number(seen?.from);
       const isMissed = writers.includes(writer, read.length) || unread.includes(writer);
       if (seen === undefined || !isMissed) return [];
-      const why = `the first did not see what the second appended to ${show(read.key)}`;
+      const why = `the first did not see what the second appended to ${showKey(read.key)}`;
       return [seen, { from: seen.to, to: seen.from, why }];
     });
   });
@@ -183,7 +183,7 @@ function fractures(versions: Versions, isFromThenOn: boolean): Step[] {
 function ownMisses({ reads }: Versions): Step[] {
   return reads.flatMap((read) => {
     const [from, to] = [stepName(read), `${read.finder} own`];
-    const why = `does not find in ${show(read.key)} what it had appended`;
+    const why = `does not find in ${showKey(read.key)} what it had appended`;
     return read.lacksOwn === true
       ? [
           { from, to, why },

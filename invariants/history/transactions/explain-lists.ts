@@ -2,7 +2,7 @@
 import type { History } from '../../../sim/history/index.ts';
 import { item } from '../arrays.ts';
 import { label } from '../explain.ts';
-import { show } from '../model.ts';
+import { showKey } from '../model.ts';
 import { type Cycle, findCycle } from './cycles.ts';
 import { explainOrders } from './explain-orders.ts';
 import { type Level, edgeKinds } from './levels.ts';
@@ -59,7 +59,7 @@ function stepOf({ inference, shown }: Evidence, from: number, to: number, edge: 
   const key = inference.keys[edge] ?? '';
   const reader = inference.longestReader.get(key);
   const seen = reader === undefined ? '' : `, as ${label(item(shown, reader))} shows`;
-  const why = reason(inference.edges.kind[edge] ?? 0, show(key), seen);
+  const why = reason(inference.edges.kind[edge] ?? 0, showKey(key), seen);
   return `${at(from)} comes before ${at(to)}: ${why}`;
 }
 
@@ -87,7 +87,7 @@ function explainUnread(evidence: Evidence): string[] | null {
     const [first, second] = [from, to].map((end) =>
       label(item(shown, item(inference.nodes, nodeAt(end)))),
     );
-    return `${first} appended to ${show(key ?? '')} before ${second}`;
+    return `${first} appended to ${showKey(key ?? '')} before ${second}`;
   };
   return explainOrders(polygraph, {
     side: appendedFirst,

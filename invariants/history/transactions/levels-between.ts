@@ -51,7 +51,7 @@ export function checkLevelBetween(
     weaken: weakenReads(null),
     evidenceOf: evidenceOf(null),
     decide,
-    starts: () => [() => history.map((operation, index) => (circle.has(index) ? operation : null))],
+    starts: [history.map((operation, index) => (circle.has(index) ? operation : null))],
     mayContinue: budgetOf(options).mayContinue,
   });
   const because = (findStepCycle(found.core, shape) ?? []).flatMap(({ from, to, why }) => {

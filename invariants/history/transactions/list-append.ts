@@ -6,7 +6,7 @@ import type {
   Value,
 } from '../../../sim/history/index.ts';
 import { item } from '../arrays.ts';
-import { show, valueKey } from '../model.ts';
+import { show, showKey, valueKey } from '../model.ts';
 import { type Edges, edgeKinds } from './levels.ts';
 import { addEdge, addRealtimeEdges, addSessionEdges } from './order-edges.ts';
 import type { Unread } from './unread.ts';
@@ -160,7 +160,7 @@ function externalReads(
     if (f === 'append') state.own.push(value);
     if (f !== 'r') continue;
     const list = Array.isArray(value) ? (value as readonly Value[]) : [];
-    const reported = `${show(list)} from ${show(key)}`;
+    const reported = `${show(list)} from ${showKey(key)}`;
     const early = futureElement(output, place, key, list);
     if (early !== undefined) {
       report('future-read', `${reported}, and appended ${show(early)} only afterwards`);
@@ -222,13 +222,17 @@ function inferKey(
   const writers = order.map((element) => appends.get(valueKey(element))?.index ?? -1);
   const observed = new Set<unknown>(order.map(valueKey));
   if (observed.size < order.length) {
-    report('duplicate-elements', [longest.index], `a read of ${show(key)} holds an element twice.`);
+    report(
+      'duplicate-elements',
+      [longest.index],
+      `a read of ${showKey(key)} holds an element twice.`,
+    );
   }
   for (const [place, element] of order.entries()) {
     const append = appends.get(valueKey(element));
     const before = place === 0 ? undefined : valueKey(order[place - 1] ?? null);
     if (append?.before === undefined || append.before === before) continue;
-    const because = `${show(key)} holds ${show(element)} out of its transaction's order.`;
+    const because = `${showKey(key)} holds ${show(element)} out of its transaction's order.`;
     report('incompatible-order', [append.index, longest.index], because);
   }
   const firstFailed = writers.findIndex((index) => history[index]?.outcome === 'fail');
@@ -238,7 +242,11 @@ function inferKey(
     link(before, after, edgeKinds.ww, key);
     if (before < 0 || after < 0 || history[before]?.outcome !== 'fail') continue;
     if (history[after]?.outcome === 'fail') continue;
-    report('dirty-update', [before, after], `an element of ${show(key)} follows one that failed.`);
+    report(
+      'dirty-update',
+      [before, after],
+      `an element of ${showKey(key)} follows one that failed.`,
+    );
   }
   const newest = writers.at(-1) ?? -1;
   const unobserved = [...appends].filter(
@@ -252,13 +260,13 @@ function inferKey(
       report(
         'incompatible-order',
         operations,
-        `reads of ${show(key)} return ${show(order)} and ${show(list)}.`,
+        `reads of ${showKey(key)} return ${show(order)} and ${show(list)}.`,
       );
       continue;
     }
     const end = list.length;
     const what = (place: number): string =>
-      `a transaction read ${show(order[place])} in ${show(key)},`;
+      `a transaction read ${show(order[place])} in ${showKey(key)},`;
     if (firstUnknown >= 0 && firstUnknown < end) {
       report('thin-air-read', [index], `${what(firstUnknown)} which no one appended.`);
     }
@@ -286,7 +294,7 @@ function inferKey(
       report(
         'lost-update',
         [rival, index],
-        `two transactions read the same ${show(key)} and both append to it.`,
+        `two transactions read the same ${showKey(key)} and both append to it.`,
       );
     }
     updates.set(end, index);

@@ -3,7 +3,7 @@ import type { History } from '../../../sim/history/index.ts';
 import { item } from '../arrays.ts';
 import { type Node, initialSource } from '../dependencies.ts';
 import { label } from '../explain.ts';
-import { show } from '../model.ts';
+import { showKey } from '../model.ts';
 import { explainOrders } from './explain-orders.ts';
 import { type Edges, type Level, edgeKinds } from './levels.ts';
 import { addRealtimeEdges, addSessionEdges } from './order-edges.ts';
@@ -100,7 +100,7 @@ export function explainRegisters(
 ): string[] | null {
   const notes = new Map<Edge, { readonly kind: number; readonly key: string }>();
   const polygraph = registerOrders(core, nodes, level, (edges, kind, key) => {
-    for (const edge of edges) notes.set(edge, { kind, key: show(key) });
+    for (const edge of edges) notes.set(edge, { kind, key: showKey(key) });
   });
   const name = (end: number): string => {
     const node = level.toleratesWriteSkew ? end >> 1 : end;
