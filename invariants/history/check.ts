@@ -101,7 +101,7 @@ export function checkAndName(
   request: CheckRequest,
 ): CheckResult {
   const question = questionOf(history, model, request);
-  return withName(question.judge(history), {
+  return withName(check(history, model, { earliest: true, ...request }), {
     ...question,
     finalReads: request.quiescentAt ?? 'inferred',
   });

@@ -47,6 +47,11 @@ export interface CheckOptions {
   readonly configurations?: number;
   /** Whether to make a counterexample when invalid. Default true. */
   readonly counterexample?: boolean;
+  /**
+   * Whether the counterexample of a queue, set, counter or bank is the first wrong answer too. A
+   * run does not ask for that, because it can change the name, which is a key of `known`.
+   */
+  readonly earliest?: boolean;
   /** The value of every key before the first transaction. Other models have their own. */
   readonly initial?: Value;
   /**

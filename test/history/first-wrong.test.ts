@@ -86,7 +86,13 @@ const twoKeys = [write('x', 1), write('y', 1), read('y', null), read('x', 7)];
 
 test.each<[string, Model | 'list-append', Step[], conflict: number[], listed?: number[]]>([
   ['the key with the first wrong answer', map(), twoKeys, [1, 2]],
-  ['the first wrong dequeue', queue(), [enqueue(1), enqueue(2), dequeue(2), dequeue(9)], [0, 1, 2]],
+  [
+    'the first wrong dequeue',
+    queue(),
+    [enqueue(1), enqueue(2), dequeue(2), dequeue(9)],
+    [0, 2],
+    [0, 1, 2],
+  ],
   [
     'no failed write',
     map(),

@@ -21,5 +21,6 @@ export function checkLinearizable(
   const base = { verdict, algorithm, operations: history.length, configurations };
   if (exhausted !== undefined) return { ...base, exhausted };
   if (verdict === 'valid' || options.counterexample === false) return base;
-  return { ...base, counterexample: counterexampleOf(history, model, decision, budget) };
+  const counterexample = counterexampleOf(history, model, decision, budget, options.earliest);
+  return { ...base, counterexample };
 }

@@ -20,6 +20,8 @@ type Unexplained = Omit<Counterexample, 'because'>;
 const few = 6;
 /** Shrinking a longer history that needs a search takes seconds, if its values repeat. */
 const mostShrunk = 200;
+/** A second attempt looks only at this many last replies. */
+const mostRetried = 32;
 
 /** The first wrong answer, with the operations that prove it. */
 export function counterexampleOf(
@@ -27,6 +29,7 @@ export function counterexampleOf(
   model: Model,
   whole: Decision,
   budget: Budget,
+  earliest = false,
 ): Counterexample {
   const question = { history, isLinearizable: true };
   const reads = isRegister(model) ? [...registerAnomalies(question, model)] : [];
@@ -34,7 +37,10 @@ export function counterexampleOf(
     (first, [position]) => Math.min(first, endOf(item(history, position))),
     Infinity,
   );
-  const prefix = shortestPrefix(history, model, whole, { ...budget, suspectedAt });
+  const prefix =
+    whole.conflict?.because && !earliest
+      ? { operations: history, decision: whole }
+      : shortestPrefix(history, model, whole, { ...budget, suspectedAt });
   const { partition = [], conflict } = prefix.decision;
   if (conflict?.because) {
     const ruled = fromRule(history, model, partition, conflict);
@@ -45,17 +51,32 @@ export function counterexampleOf(
   const part = prefix.operations.map((one, index) => (members.has(index) ? one : absent));
   const isAnswered = (index: number): boolean => item(part, index).outcome === 'ok';
   const [, read] = reads.find(([position]) => isAnswered(position)) ?? [];
-  const suspects =
-    read === undefined
-      ? suspectsIn(part, model, budget.mayContinue)
-      : (read.conflict ?? read.positions).filter(isAnswered);
-  const proof = suspects && proofOf(part, model, suspects, read?.positions);
+  const named = read && (read.conflict ?? read.positions).filter(isAnswered);
+  const proof = named
+    ? proofOf(part, model, named, read.positions)
+    : searchedProof(part, model, budget);
   const short = proof && { ...proof, history: proof.positions.map((at) => item(history, at)) };
   const explained = (found: Unexplained) => ({ ...found, because: because(found, model) });
   const isCostly = conflict === undefined && partition.length > mostShrunk;
   if (short !== null && (short.minimal || isCostly)) return explained(short);
   const shrunk = shrinkPrefix(history, model, prefix, short?.conflict, budget);
   return explained(short !== null && shrunk.history.length > few ? short : shrunk);
+}
+
+/** A proof is a local minimum. If it is long, there may be a shorter one without one of its reads. */
+function searchedProof(part: History, model: Model, budget: Budget): ReturnType<typeof proofOf> {
+  const proofIn = (some: History, mostReplies?: number) => {
+    const suspects = suspectsIn(some, model, budget.mayContinue, mostReplies);
+    return suspects && proofOf(some, model, suspects);
+  };
+  let best = proofIn(part);
+  for (const index of best?.conflict.slice(0, few) ?? []) {
+    const { input, output } = item(part, index);
+    if (best === null || best.positions.length <= few || !model.isPure?.(input, output)) continue;
+    const other = proofIn(part.with(index, absent), mostRetried);
+    if (other?.minimal && other.positions.length < best.positions.length) best = other;
+  }
+  return best;
 }
 
 /** Weakens the failing partition, beginning with all that neither proof has named. */

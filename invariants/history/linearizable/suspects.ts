@@ -30,6 +30,7 @@ export function suspectsIn(
   history: History,
   exact: Model,
   mayContinue: () => boolean,
+  mostReplies = Infinity,
 ): number[] | null {
   const model = exact.coarser ?? exact;
   const reachable = reachableStates(history, model);
@@ -47,7 +48,7 @@ export function suspectsIn(
   });
   const replies = history.filter(({ outcome }) => outcome === 'ok');
   const ends = replies.map(endOf).toSorted((a, b) => b - a);
-  for (let size = 4; !steps.isOver() && steps.isDecided(); size *= 2) {
+  for (let size = 4; size <= mostReplies && !steps.isOver() && steps.isDecided(); size *= 2) {
     const start = ends[size] ?? -Infinity;
     if (start === -Infinity) unsure = unsureModel(model, statesOf([model.initial], model));
     const recent = [...history.keys()].filter((index) => isAfter(item(history, index), start));
