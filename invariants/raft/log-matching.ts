@@ -92,9 +92,10 @@ class LogMatching implements Checker {
       return null;
     }
     if (link.previousTerm !== previousTerm) {
+      const after = (term: number): string => `term ${entry.term}, after an entry of term ${term}`;
       const facts = [
-        [link.node, link.event, `after term ${link.previousTerm} at index ${index - 1}`] as const,
-        [node, world.eventIndex, `after term ${previousTerm} at index ${index - 1}`] as const,
+        [link.node, link.event, after(link.previousTerm)] as const,
+        [node, world.eventIndex, after(previousTerm)] as const,
       ];
       return differ(world, index, entry, facts, 'predecessor');
     }
@@ -122,7 +123,7 @@ function differ(
     facts: aboutEntry(
       index,
       facts.map(([, event, fact], i) => ({
-        text: `${names[i]} has index ${index} term ${term}: ${fact}`,
+        text: `${names[i]}'s log has entry ${index} (${fact})`,
         node: names[i] as string,
         event,
       })),

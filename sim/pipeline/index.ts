@@ -91,8 +91,9 @@ export { regressionsFirst } from './recheck/first.ts';
 export { Regressions } from './recheck/folder.ts';
 export { knownIn, publicNames, type PastFailure, type Regression } from './recheck/known.ts';
 export { replacedInChanges, replacedInDraft } from './recheck/secrets.ts';
-export { openOrigin, withOrigin } from './recheck/origin.ts';
-export { answerText, countsText, isRepeated, recheck, telling } from './recheck/recheck.ts';
+export { inherited, openOrigin, runsToFind, withOrigin } from './recheck/origin.ts';
+export { recheck, telling } from './recheck/recheck.ts';
+export { answerText, countSentences, doubtText, isRepeated } from './recheck/wording.ts';
 export type { Answer } from './recheck/inquiry.ts';
 export { isSameFailure } from './recheck/known.ts';
 export {

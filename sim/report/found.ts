@@ -151,7 +151,7 @@ export function recheckCommand(trace: string, { call }: Style): string {
   return `${call} replay ${quoted(trace)} --lenient`;
 }
 
-/** The last row of a report: how to learn whether the bug is still there. */
+/** The row that says how to learn whether the bug is still there. */
 function recheckText(paths: ArtifactPaths, style: Style): string {
   const { checkedBy, told = paths } = paths;
   if (checkedBy === undefined) return '';

@@ -20,7 +20,7 @@ export interface FailureParts {
   readonly notes?: readonly string[];
 }
 
-/** The headline, the story, how it was found, the entry for `known`, the report, the next step. */
+/** The headline, the story, how it was found, the report, the next step, the entry for `known`. */
 export function layOutFailure(parts: FailureParts, style: Style): string {
   const { failures, found = '', rows = [], besides = '', warnings = [], paths, notes = [] } = parts;
   // Nothing has run, so there is no run to show and no bug to fix.
@@ -36,8 +36,8 @@ export function layOutFailure(parts: FailureParts, style: Style): string {
     paths === null ? '' : continueText(paths, style),
     ...warnings.map(({ message }) => noteText(`warning: ${message}`, style)),
     besides,
-    acceptText(unexpected, style),
     paths === null ? notes.join('') : keptText(paths, style, hasFix(failures[0])),
+    acceptText(unexpected, style),
   ].join('');
 }
 

@@ -46,6 +46,6 @@ slow('a trace is refreshed when messages of its protocol have changed, not other
 
   enter('harmless', "{ type: 'Release', loan: 0 }");
   const lost = await refresh();
-  expect(lost.out).toContain('lock/mutual-exclusion: not found in 400 runs near it');
+  expect(lost.out).toContain('lock/mutual-exclusion was not found again');
   expect(lost.code).toBe(4);
 });

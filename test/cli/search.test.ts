@@ -88,7 +88,10 @@ describe('what is found', () => {
     expect(found.out).toContain(`Check fix schism replay ${trace} --lenient`);
     expect((await cli(['replay', trace])).out).toContain('✗ the bug happened again');
     const { out: answer } = await cli(['replay', trace, '--lenient']);
-    expect(answer).toMatch(/found this failure in run \d+\. Now the saved run fails/);
+    expect(answer).toMatch(/\n✗ The code still fails: raft\/leader-completeness is violated\.\n/);
+    expect(answer).not.toMatch(/followed|A search/);
+    const { out: counts } = await cli(['replay', trace, '--lenient', '-v']);
+    expect(counts).toMatch(/\nfollowed [^]*A search took \d+ runs? .*tried the saved run\./);
     const replay = await cli(['replay', trace]);
     expect(replay.code).toBe(0);
     expect(replay.out).toContain(`· ${after} events`);

@@ -45,7 +45,7 @@ test('the report says that raft does not promise to tolerate lies', async () => 
   expect(out).toMatch(/raft does not promise to tolerate Byzantine nodes[^]*\n {2}Replay /);
   expect(out).not.toMatch(/`known`|Check fix/);
   const mutant = await cli([...args, '--set', 'mutants=[commit-old-term]']);
-  expect(mutant.out).toMatch(/`known`[^]*Check fix/);
+  expect(mutant.out).toMatch(/Check fix[^]*`known`/);
 });
 
 test.each(['pbft/two-of-four-lie', 'paxos/acceptor-amnesia'])(

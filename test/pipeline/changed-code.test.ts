@@ -63,7 +63,8 @@ function project(name: string) {
 
 slow('only a repeated run gets a tick, and a new search finds a bug that has moved', async () => {
   const { build, search, kept, trace } = project('moved');
-  const lenient = () => cli(['replay', trace, '--lenient', '--allow-outside']);
+  const lenient = (...flags: string[]) =>
+    cli(['replay', trace, '--lenient', '--allow-outside', ...flags]);
   const first = search(20);
   expect(first.code, first.err).toBe(1);
   build(0);
@@ -72,9 +73,10 @@ slow('only a repeated run gets a tick, and a new search finds a bug that has mov
   const guess = await lenient();
   expect(guess).toMatchObject({
     code: 0,
-    out: expect.stringContaining('4 runs near it and 16 runs of a new search'),
+    out: expect.stringMatching(/^.*\n. The violation .* not found again\.\n.*not prove a fix.*\n$/),
   });
   expect(guess.out).not.toContain('✓');
+  expect((await lenient('-v')).out).toMatch(/3\s+runs\s+near\s+it,\s+and\s+16\s+runs\s+of/);
   // No run near the saved one has a second kill.
   build(3, 9);
   const anew = expect.stringMatching(/still fails.* of a new search/);
@@ -97,6 +99,10 @@ slow('the check of a fix tells of a second bug when it meets it', async () => {
   expect([code, answer.outcome]).toEqual([1, 'different']);
   expect(violation.message).toContain('a second bug');
   expect(answer.searched).toBeLessThan(50);
+  // The first search has found only the first bug.
+  expect(answer.runsToFind).toBeGreaterThan(0);
+  const again = await cli(['replay', answer.trace, '--lenient', '--allow-outside', '--json']);
+  expect(JSON.parse(again.out).answer).toMatchObject({ outcome: 'still-fails', runsToFind: null });
 });
 
 slow('saved failures have neither a mask nor a secret of the environment', async () => {

@@ -28,8 +28,8 @@ const promises: Readonly<Record<string, readonly string[]>> = {
   ],
   'byzantine/corrupt-message-without-checksum': [
     'put key=balance value=100',
-    'n1 has index 2 term 1: term 1, put key="balance" value=100',
-    'n2 has index 2 term 1: term 1, put key="balance" value=101',
+    'n1\'s log has entry 2 (term 1, put key="balance" value=100',
+    'n2\'s log has entry 2 (term 1, put key="balance" value=101',
   ],
   'byzantine/equivocating-primary': [
     'n1 lies from now on (equivocate)',

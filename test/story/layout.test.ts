@@ -17,7 +17,7 @@ writeFileSync(run, `setTimeout(() => { throw new Error('${SENTENCE}'); }, 50);`)
 writeFileSync(file, '{ programs: { app: { run: ./app.cjs } }, duration: 1s, seed: 1 }');
 
 const ORDER =
-  /^✗ [^]* ms {2}[^]*\n {2}Found [^]*`known`:\n.*\n {2}Report .*\n {2}Check fix .*\n?$(?![^])/m;
+  /^✗ [^]* ms {2}[^]*\n {2}Found [^]*\n {2}Report .*\n {2}Check fix .*\n.*`known`:\n.*\n?$(?![^])/m;
 
 const thrown = () =>
   reportError(

@@ -30,7 +30,7 @@ slow('Figure 8 takes at most 35 rows, and at most 15 beside its story (seed 3)',
   expect(story.join(' ').replaceAll(/ +/g, ' ')).toMatch(/▶ [^▶]*: n2 commits entry 2 of term 1/);
   expect(text.match(/without entry 2/g)).toHaveLength(1);
   expect(text).toMatch(
-    /Found in run[^]*max_entries: 1[^]*`known`[^]*Report .*\.html\n +Check fix /,
+    /Found in run[^]*max_entries: 1[^]*Report .*\.html\n +Check fix .*\n.*`known`/,
   );
 });
 

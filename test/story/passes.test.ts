@@ -168,7 +168,10 @@ const plain = async (input: string): Promise<string> =>
   (await cli(['run', '-', '--seed', '2', '--no-trace'], { input })).out;
 
 slow.each([
-  ['Raft', /term 4, .*\n +n3 timed out; n5 stepped down at 970 ms; no node won terms 2–3\n/],
+  [
+    'Raft',
+    /term 4, .*\n +n3 timed out; n5 stepped down at 970 ms; earlier elections had no winner \(terms 2 to 3\)\n/,
+  ],
   ['Multi-Paxos', /more elections are won: n2 \(ballot 5.n2\) and n1/],
   ['PBFT with lies', /asks for view 1: it has timed out[^]*becomes primary[^]*faults: \d+ lies,/],
 ] as const)('a plain file of %s tells each fault and leader (seed 2)', async (name, told) => {

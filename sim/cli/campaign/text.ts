@@ -28,7 +28,7 @@ export function headText({ id, targets, seed, shard, commit, merged }: Manifest)
   ].join(' · ');
 }
 
-/** The last line of a finding. */
+/** The line of a finding that has its command. */
 export function commandLine({ recheck, replay }: Reviewed): string {
   return recheck === null ? replay : `Check fix ${recheck}`;
 }
@@ -53,8 +53,9 @@ export function reviewText(
     ];
     const entry = key === undefined || isExpected ? null : knownEntryText({ ...finding, key });
     if (outsideNote !== null) lines.push(outsideNote);
-    else if (entry !== null) lines.push(`to accept it, add to \`known\`: ${entry}`);
     lines.push(commandLine(finding));
+    if (outsideNote === null && entry !== null)
+      lines.push(`to accept it, add to \`known\`: ${entry}`);
     return `  ${label} ${lines.join(`\n${' '.repeat(12)}`)}\n`;
   });
   const shown = reasons.slice(0, SHOWN).map(reasonText);

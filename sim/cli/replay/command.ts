@@ -18,6 +18,8 @@ import { otherHost, type OtherHost } from './host.ts';
 import { nodeBuildsText, otherNodeBuild } from './node-builds.ts';
 import { checkFlags, watched, type Watched } from './watched.ts';
 
+const NO_SEED = 'replay takes no --seed, because a trace has its own; name the trace to replay';
+
 /** Returns the exit code. */
 export async function replayCommand(
   path: string | undefined,
@@ -27,10 +29,8 @@ export async function replayCommand(
   const command = flags.lenient === true ? 'replay --lenient' : 'replay';
   if (path === undefined || flags.seed !== undefined) {
     const words = [path, flags.seed].filter((word) => word !== undefined);
-    const problem = flags.seed === undefined ? 'name a trace' : '--seed: name only a trace';
-    throw new UsageError(
-      `${problem} to replay${nearestTraces(words, `${session.call} ${command}`)}`,
-    );
+    const problem = flags.seed === undefined ? 'name a trace to replay' : NO_SEED;
+    throw new UsageError(`${problem}${nearestTraces(words, `${session.call} ${command}`)}`);
   }
   const { trace, isWhole } = readTraceFile(path, session, command);
   const { header } = trace;

@@ -23,6 +23,7 @@ export function registerReplay(program: Command, io: Io): void {
       'the event for --stacks, --core or --inspect (default: the violating event)',
     )
     .option(...allowOutsideOption)
+    .option('-v, --verbose', 'with --lenient, also print how many runs and events were tried')
     .option('--json', 'print only the result, as JSON')
     .addHelpText('after', help)
     .action(async (path: string | undefined, _flags: object, command: Command) => {

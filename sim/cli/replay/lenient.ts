@@ -4,7 +4,8 @@ import { missingRules } from '../../evidence/index.ts';
 import type { Subject } from '../../load/run/index.ts';
 import {
   answerText,
-  countsText,
+  countSentences,
+  doubtText,
   failureIn,
   knownIn,
   recheck,
@@ -13,7 +14,8 @@ import {
   telling,
 } from '../../pipeline/index.ts';
 import { artifactsOf, openTrace, recordWholeRun, writeArtifacts } from '../../pipeline/index.ts';
-import { derivedOwner, isRepeated, openOrigin, withOrigin } from '../../pipeline/index.ts';
+import { derivedOwner, inherited, isRepeated, openOrigin } from '../../pipeline/index.ts';
+import { runsToFind, withOrigin } from '../../pipeline/index.ts';
 import type { Answer, Regression } from '../../pipeline/index.ts';
 import { keptText, printable, rareNeeds, rareText } from '../../report/index.ts';
 import { count } from '../../report/story/index.ts';
@@ -76,13 +78,16 @@ export async function lenient(
       trace: asked.path,
       searched: asked.searched ?? 0,
       repeated: asked.repeated ?? null,
+      runsToFind: runsToFind(known),
     };
     const counts = { performed, inexact, skipped };
     // JSON form: With `--lenient`
     io.print(`${JSON.stringify({ ...result, followed: counts, needs, answer, ...seen?.json })}\n`);
   } else {
-    io.print(`followed ${performed} of ${count(trace.events.length, 'event')}: `);
-    io.print(`${skipped} skipped, ${inexact} with different content\n`);
+    if (asked === null || session.isVerbose === true) {
+      io.print(`followed ${performed} of ${count(trace.events.length, 'event')}: `);
+      io.print(`${skipped} skipped, ${inexact} with different content\n`);
+    }
     const isGuess = asked ? !isRepeated(known, asked) : skipped > 0;
     const calm = isOpen || isGuess || neverFailed ? paint.warn(paint.open) : paint.good(paint.yes);
     const plain = violation ? 'the run fails now' : 'no invariant is violated';
@@ -94,8 +99,10 @@ export async function lenient(
       io.print(noteText(sentence, session));
     }
     if (neverFailed) io.print(noteText(NEVER_FAILED, session));
-    const counts = asked && missing === null ? countsText(known, asked) : null;
-    if (counts !== null) io.print(noteText(counts, session));
+    const doubt = asked && missing === null ? doubtText(known, asked) : null;
+    if (doubt !== null) io.print(noteText(doubt, session));
+    if (asked && session.isVerbose === true)
+      io.print(noteText(countSentences(known, asked).join(' '), session));
     io.print(rareText(needs, session));
     if (failing) io.print(storyRow(failing.path, session.call));
     if (seen) io.print(seen.text);
@@ -154,7 +161,8 @@ async function ask(path: string, trace: Trace, known: Regression, session: Sessi
     : await searchNear(known, session);
   const { failure } = answer;
   const recording = failure && !isSame ? recordFailure({ failure, shrunk: null }) : null;
-  const origin = recording && (await openOrigin(known.search, known.subject));
+  const search = failure ? inherited(known, failure.violation) : undefined;
+  const origin = recording && (await openOrigin(search, known.subject));
   const kept = failure && withOrigin(recording, origin, failure.subject);
   const name = `${basename(path, '.msgpack')}.again`;
   const place = { name, out: `${dirname(path)}/`, owner: derivedOwner('replay', path, trace) };

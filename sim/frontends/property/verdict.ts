@@ -19,6 +19,7 @@ import {
 } from '../../reasons/index.ts';
 import { saveWarning, stoppingAt, verdictOf, withWarningRuns } from '../../pipeline/index.ts';
 import type { TestOptions, WarningRun } from '../../pipeline/index.ts';
+import { count } from '../../report/story/index.ts';
 import { plainStyle, printPass } from '../../support/io/index.ts';
 import { droppedIn } from './dropped.ts';
 import { DEFAULT_RUNS, InconclusiveError, warn, type Evidence } from './evidence.ts';
@@ -72,8 +73,10 @@ export function reportGaps<T>(
     } else warnings.push(...gaps);
   }
   if (details.interrupted) (requireAllRuns ? reasons : warnings).push(timeWasShort(details));
+  // A value may take several runs, or none.
+  const values = all.runs === details.numRuns ? '' : `${count(details.numRuns, 'value')} in `;
   if (reasons.length === 0 && all.runs !== undefined)
-    printPass(remark + coveredText(coveredBy(all)));
+    printPass(remark + values + coveredText(coveredBy(all)));
   for (const message of new Set(messagesOf(warnings))) warn(message);
   if (reasons.length > 0) throw new InconclusiveError(reasons);
 }

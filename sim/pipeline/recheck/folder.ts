@@ -27,10 +27,11 @@ import { withTimingOf } from '../earlier-machine.ts';
 import { editsOf, parseRegression, regressionText } from './file.ts';
 import { Inquiry, type Answer } from './inquiry.ts';
 import { isSameFailure, knownIn, type Regression } from './known.ts';
-import { originOf, type Origin, type TracedFailure } from './origin.ts';
-import { afterSearch, fileText, needsSearch, whyOpen } from './recheck.ts';
+import { inherited, originOf, type Origin, type TracedFailure } from './origin.ts';
+import { afterSearch, needsSearch } from './recheck.ts';
 import { Share, type Cost } from './share.ts';
 import { droppedKind } from './stated.ts';
+import { fileText, whyOpen } from './wording.ts';
 
 /** Not `.yaml`, which commands and editors take for a scenario. */
 const ENDING = '.regression';
@@ -168,7 +169,8 @@ export class Regressions {
 
   /** The search that found the file which has led to this failure. */
   originOf(failure: Failure): Origin | null {
-    const search = this.leadingTo.get(failure)?.inquiry.known.search;
+    const known = this.leadingTo.get(failure)?.inquiry.known;
+    const search = known && inherited(known, failure.violation);
     return search === undefined ? null : { ...search, test: this.test };
   }
 

@@ -1,4 +1,5 @@
 /** The search that first found a failure. A trace records it, so that a recheck can repeat it. */
+import type { Violation } from '../../engine/index.ts';
 import { subjectOf, tryChanged, type Subject } from '../../load/run/index.ts';
 import { withSearch, type Trace } from '../../trace/index.ts';
 import { withoutDrawnFaults } from '../find/fault-model.ts';
@@ -6,11 +7,12 @@ import type { Recording } from '../save/as-scenario.ts';
 import type { ShrunkFailure } from '../shrink/minimize.ts';
 import { asEdits, changesBetween, isChangeable, OF_RUN, valueAt, withNodes } from './changes.ts';
 import type { Changes } from './changes.ts';
+import { isSameFailure, type PastFailure } from './known.ts';
 
 export interface PastSearch {
   /** The number of runs up to and including the failing one. */
   readonly runs: number;
-  /** The strategy of the failing run. */
+  /** The strategy of the failing run. Without one, no search has found this very failure. */
   readonly strategy?: string | undefined;
   /** The runs that the test makes if it passes, unless only its time limits them. */
   readonly testRuns?: number | undefined;
@@ -32,11 +34,28 @@ export interface TracedFailure extends ShrunkFailure, Pick<PastSearch, 'testRuns
 /** A run in any order has no fault model, so the changes must bring that back too. */
 const MODEL = 'allowed_faults';
 
-export function originOf({ origin, found, testRuns }: TracedFailure, test: Subject): Origin | null {
+export function originOf(failure: TracedFailure, test: Subject): Origin | null {
+  const { origin, found, testRuns, runsToHarm = 0 } = failure;
   if (origin !== undefined) return origin && { ...origin, testRuns: testRuns ?? origin.testRuns };
   if (!found) return null;
   // The search for a further failure skips to the next block, so its run's number is no count.
-  return { test, runs: found.runsMade ?? found.run + 1, strategy: found.arm, testRuns };
+  return {
+    test,
+    runs: (found.runsMade ?? found.run + 1) + runsToHarm,
+    strategy: found.arm,
+    testRuns,
+  };
+}
+
+/** The runs that a search took to find this very failure, or null if none is known to have. */
+export function runsToFind({ search }: PastFailure): number | null {
+  return search?.strategy === undefined ? null : search.runs;
+}
+
+/** Another failure than the saved one keeps the search to repeat, but was not found by it. */
+export function inherited(past: PastFailure, violation: Violation): PastSearch | undefined {
+  const { search } = past;
+  return search && !isSameFailure(past, violation) ? { ...search, strategy: undefined } : search;
 }
 
 /** Adds the search to the trace. `of` has the catalogue that the trace's scenario needs. */

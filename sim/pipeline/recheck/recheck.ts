@@ -1,8 +1,6 @@
-/** Checks a fix: asks whether one past failure is still there, and words the answer. */
-import { missingRules } from '../../evidence/index.ts';
-import { count } from '../../report/story/index.ts';
+/** Checks a fix: asks whether one past failure is still there. */
 import { nodeKindOf } from '../../scenario/index.ts';
-import { Activity, number } from '../../support/io/index.ts';
+import { Activity } from '../../support/io/index.ts';
 import { printable } from '../../support/values/index.ts';
 import { withUsualRun } from '../ending/usual-run.ts';
 import { drive } from '../interruptible.ts';
@@ -14,7 +12,6 @@ import { withoutEarlierFlaws } from './earlier-flaws.ts';
 import { Inquiry, LEAST_RUNS, type Answer, type Listener } from './inquiry.ts';
 import { isSameFailure, type Regression } from './known.ts';
 import { openOrigin } from './origin.ts';
-import type { Excuse } from './player.ts';
 import { SHARE_OF_TEST } from './share.ts';
 
 /** The saved run, and the one whose faults only move with their events. */
@@ -60,11 +57,6 @@ export async function recheck(
   return searched?.isCut && answer.failure === null ? { ...answer, outcome: 'cut' } : answer;
 }
 
-/** Whether the very run that failed has happened again, so that "not found" is no guess. */
-export function isRepeated({ course }: Regression, { repeated }: Answer): boolean {
-  return course !== undefined && repeated === course.events;
-}
-
 /** Also after a repeated run: a short one can be the same although the bug has only moved. */
 export function needsSearch(known: Regression, near: Answer): boolean {
   const isMissed = near.outcome === 'not-found' || (near.outcome === 'untested' && !known.isLost);
@@ -105,78 +97,4 @@ function* askNear(inquiry: Inquiry, wanted: number, isOver: () => boolean): Work
   // The `finally` check of that run may be pending.
   yield;
   return { ...answer, repeated };
-}
-
-const EXCUSES: Record<Excuse, string> = {
-  'late-exit': 'in the saved run, a program now gives up late in the outage and exits',
-  'stops-without-faults': 'the service also stops without faults, so this does not prove a fix',
-  'earlier-simulation': 'the saved run fails only as Schism simulated it before 0.10.0',
-};
-
-function runsText({ runs, searched }: Answer): string {
-  const near = `${count(runs, 'run')} near it`;
-  return searched === undefined ? near : `${near} and ${count(searched, 'run')} of a new search`;
-}
-
-/** What "not found" is worth. */
-function evidenceText(known: Regression, answer: Answer): string {
-  const { course } = known;
-  if (answer.excuse) return EXCUSES[answer.excuse];
-  if (answer.mayBeAccepted)
-    return 'the saved run has a failure that `known` accepts, so this does not prove a fix';
-  if (course === undefined || answer.repeated === undefined)
-    return 'the code may no longer repeat the saved run';
-  const saved = count(course.events, 'saved event');
-  if (isRepeated(known, answer)) return `the code repeats the ${saved} without the violation`;
-  const percent = Math.round((10 * answer.repeated) / course.events) * 10;
-  const where = percent === 0 ? 'near the start' : `after about ${percent} %`;
-  return `the run differs ${where} of the ${saved}, so this does not prove a fix`;
-}
-
-export function answerText(known: Regression, answer: Answer): string {
-  const [{ invariant }, { outcome, failure }] = [known, answer];
-  const missed = `not found in ${runsText(answer)}`;
-  const where = answer.searched === undefined ? '' : ` in run ${answer.searched} of a new search`;
-  if (outcome === 'still-fails') return `still fails: ${invariant} is violated${where}`;
-  if (outcome === 'not-found') return `${invariant}: ${missed}; ${evidenceText(known, answer)}`;
-  if (failure === null) return `inconclusive: ${whyOpen(known, answer)}`;
-  const now = failure.violation.invariant;
-  return `fails differently: ${now} is violated; the saved violation of ${invariant} was ${missed}`;
-}
-
-/** For a test, whose own search stands beside the answer. */
-export function fileText(known: Regression, answer: Answer): string {
-  if (answer.outcome !== 'not-found' || answer.mayBeAccepted) return answerText(known, answer);
-  const near = answer.runs > 1 ? ` and ${count(answer.runs - 1, 'run')} near it` : '';
-  const excuse = answer.excuse ? `; ${EXCUSES[answer.excuse]}` : '';
-  return `${known.invariant}: not found in the saved run${near}${excuse}`;
-}
-
-/** The runs that it took to fail, then and now. Null without an answer. */
-export function countsText({ search }: Regression, answer: Answer): string | null {
-  if (answer.outcome !== 'still-fails' && answer.outcome !== 'not-found') return null;
-  const now = `Now ${presentCounts(answer)}.`;
-  // Only a search that has really happened has a strategy.
-  if (search?.strategy === undefined) return now;
-  return `A search found this failure in run ${number(search.runs)}. ${now}`;
-}
-
-/** Runs near the saved one fail far more often than those of a search, so they count apart. */
-function presentCounts({ outcome, runs, searched }: Answer): string {
-  const near = `${count(runs, 'run')} near the saved one`;
-  if (outcome === 'not-found') {
-    const anew = searched === undefined ? '' : `, and 0 of ${number(searched)} in a new search`;
-    return `0 of ${near} have it${anew}`;
-  }
-  if (searched !== undefined) return `a new search finds it in run ${number(searched)}`;
-  return runs === 1 ? 'the saved run fails' : `it is found within ${near}`;
-}
-
-export function whyOpen({ invariant, subject, isLost }: Regression, answer: Answer): string {
-  const runs = runsText(answer);
-  if (answer.outcome === 'cut') return `stopped after ${runs}; allow more time`;
-  if (isLost) return 'no schedule can express the saved run; search again';
-  if (answer.outcome === 'untested')
-    return `none of ${runs} tested ${invariant}; check that the code still gets that far`;
-  return missingRules(subject.scenario)?.message ?? `${invariant} is not checked here; restore it`;
 }

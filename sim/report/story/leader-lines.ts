@@ -36,7 +36,7 @@ export function leaderLines(
     const failed = lostBefore.get(leader);
     const reasons = [
       ...handOver(world, won[i - 1], leader, attempts),
-      ...(failed ? [`no node won ${spanText(world, failed, won)}`] : []),
+      ...(failed ? [`earlier elections had no winner (${spanText(world, failed, won)})`] : []),
     ];
     const { end } = leader;
     const election = lineAt(leader, electionText(world, leader), reasons.join('; '));
@@ -114,7 +114,7 @@ function spanText(world: World, attempts: readonly Attempt[], won: readonly Lead
   const epochs = [...new Set(attempts.map(({ epoch }) => epoch))].sort((a, b) => a - b);
   const spans = groupBy(epochs, (epoch) => [won.filter((one) => one.epoch < epoch).length]);
   const texts = [...spans.values()].map(([first = 0, ...later]) =>
-    [first, ...later.slice(-1)].map((epoch) => epochNumber(world, epoch)).join('–'),
+    [first, ...later.slice(-1)].map((epoch) => epochNumber(world, epoch)).join(' to '),
   );
   return `${epochWord(world.protocol)}${epochs.length > 1 ? 's' : ''} ${texts.join(', ')}`;
 }

@@ -1,7 +1,7 @@
 /** Tells what nodes have decided, and why, from the notes that their protocol writes. */
 import type { Note, World } from '../../engine/index.ts';
 import type { StoryLine } from '../../trace/index.ts';
-import { byName, untilText } from './format.ts';
+import { count, byName, untilText } from './format.ts';
 import { groupBy } from './words.ts';
 
 /** A kind with more different sentences has one line. */
@@ -104,10 +104,10 @@ export function overviewOfNotes(
   );
   // A failure may have its cause in a rare note.
   const left = violation === null && kinds.length > room + 1 ? kinds.splice(room) : [];
-  const counts = left.map(([kind, { length }]) => `${length} ${kind}`).join(', ');
+  const counts = left.map(([kind, { length }]) => `${kind} (${count(length, 'time')})`).join(', ');
   return {
     lines: [...main, ...kinds.map(([, same]) => noteLine(same, false))],
-    rest: left.length === 0 ? null : `more notes: ${counts}`,
+    rest: left.length === 0 ? null : `the nodes also noted ${counts}`,
   };
 }
 

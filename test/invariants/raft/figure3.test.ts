@@ -97,8 +97,8 @@ describe('Log Matching', () => {
     cluster.append(0, 1, put(1, 7));
     expect(told(cluster.append(2, 1, put(1, 9)))).toEqual([
       'n1 and n3 have an entry with index 2 and term 1 with different contents',
-      '0: n1 has index 2 term 1: term 1, put key="x" value=7 of c1/7',
-      '1: n3 has index 2 term 1: term 1, put key="x" value=9 of c1/9',
+      '0: n1\'s log has entry 2 (term 1, put key="x" value=7 of c1/7)',
+      '1: n3\'s log has entry 2 (term 1, put key="x" value=9 of c1/9)',
     ]);
   });
 
@@ -107,8 +107,8 @@ describe('Log Matching', () => {
     cluster.append(0, 1, 3);
     expect(told(cluster.append(1, 2, 3))).toEqual([
       'n1 and n2 have an entry with index 2 and term 3 after different entries',
-      '0: n1 has index 2 term 3: after term 1 at index 1',
-      '1: n2 has index 2 term 3: after term 2 at index 1',
+      "0: n1's log has entry 2 (term 3, after an entry of term 1)",
+      "1: n2's log has entry 2 (term 3, after an entry of term 2)",
     ]);
   });
 
