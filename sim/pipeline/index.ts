@@ -91,7 +91,7 @@ export { regressionsFirst } from './recheck/first.ts';
 export { Regressions } from './recheck/folder.ts';
 export { knownIn, publicNames, type PastFailure, type Regression } from './recheck/known.ts';
 export { replacedInChanges, replacedInDraft } from './recheck/secrets.ts';
-export { inherited, openOrigin, runsToFind, withOrigin } from './recheck/origin.ts';
+export { inherited, openOrigin, failedInRun, withOrigin } from './recheck/origin.ts';
 export { recheck, telling } from './recheck/recheck.ts';
 export { answerText, countSentences, doubtText, isRepeated } from './recheck/wording.ts';
 export type { Answer } from './recheck/inquiry.ts';

@@ -24,6 +24,6 @@ export function seedText({ header, footer }: TraceEnds): string {
   if (isInnerSeed(seed) && header.scenario.text.includes(`seed: ${seed}\n`))
     return 'the saved seed';
   if (command === undefined || command === 'run') return `seed ${seed}`;
-  const run = command === 'search' && search ? `, run ${search.runs}` : '';
+  const run = command === 'search' && search?.strategy ? `, run ${search.runs}` : '';
   return `${command} with seed ${seed}${run}`;
 }

@@ -89,9 +89,11 @@ describe('what is found', () => {
     expect((await cli(['replay', trace])).out).toContain('✗ the bug happened again');
     const { out: answer } = await cli(['replay', trace, '--lenient']);
     expect(answer).toMatch(/\n✗ The code still fails: raft\/leader-completeness is violated\.\n/);
-    expect(answer).not.toMatch(/followed|A search/);
+    expect(answer).not.toMatch(/followed|original search/);
     const { out: counts } = await cli(['replay', trace, '--lenient', '-v']);
-    expect(counts).toMatch(/\nfollowed [^]*A search took \d+ runs? .*tried the saved run\./);
+    expect(counts).toMatch(
+      /\nfollowed [^]*first failed in run \d+\. This check tried the saved\s+run\./,
+    );
     const replay = await cli(['replay', trace]);
     expect(replay.code).toBe(0);
     expect(replay.out).toContain(`· ${after} events`);

@@ -100,9 +100,9 @@ slow('the check of a fix tells of a second bug when it meets it', async () => {
   expect(violation.message).toContain('a second bug');
   expect(answer.searched).toBeLessThan(50);
   // The first search has found only the first bug.
-  expect(answer.runsToFind).toBeGreaterThan(0);
+  expect(answer.failedInRun).toBeGreaterThan(0);
   const again = await cli(['replay', answer.trace, '--lenient', '--allow-outside', '--json']);
-  expect(JSON.parse(again.out).answer).toMatchObject({ outcome: 'still-fails', runsToFind: null });
+  expect(JSON.parse(again.out).answer).toMatchObject({ outcome: 'still-fails', failedInRun: null });
 });
 
 slow('saved failures have neither a mask nor a secret of the environment', async () => {

@@ -15,7 +15,7 @@ import {
 } from '../../pipeline/index.ts';
 import { artifactsOf, openTrace, recordWholeRun, writeArtifacts } from '../../pipeline/index.ts';
 import { derivedOwner, inherited, isRepeated, openOrigin } from '../../pipeline/index.ts';
-import { runsToFind, withOrigin } from '../../pipeline/index.ts';
+import { failedInRun, withOrigin } from '../../pipeline/index.ts';
 import type { Answer, Regression } from '../../pipeline/index.ts';
 import { keptText, printable, rareNeeds, rareText } from '../../report/index.ts';
 import { count } from '../../report/story/index.ts';
@@ -78,7 +78,7 @@ export async function lenient(
       trace: asked.path,
       searched: asked.searched ?? 0,
       repeated: asked.repeated ?? null,
-      runsToFind: runsToFind(known),
+      failedInRun: failedInRun(known),
     };
     const counts = { performed, inexact, skipped };
     // JSON form: With `--lenient`

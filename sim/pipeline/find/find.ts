@@ -47,7 +47,7 @@ export async function find(
 
 /** Shrinks the failure of the search with these `totals`, or a better run with the same failure. */
 export async function shrinkFound(
-  { target, found, runs, isHarm }: Followed,
+  { target, found, runs }: Followed,
   totals: SearchTotals,
   given: FindOptions,
 ): Promise<ShrunkFailure> {
@@ -60,7 +60,7 @@ export async function shrinkFound(
   const best = options.triesShorterRun
     ? await orShorter(improved, target, totals, options)
     : improved;
-  return runs === 0 ? best : { ...best, furtherRuns: runs, runsToHarm: isHarm ? runs : 0 };
+  return runs === 0 ? best : { ...best, furtherRuns: runs };
 }
 
 /** The limits of a shrink that follows the search with these `totals`. */

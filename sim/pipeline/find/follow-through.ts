@@ -40,8 +40,6 @@ export interface Followed {
   readonly found: Found;
   /** The runs that looked for harm. */
   readonly runs: number;
-  /** They have found it. */
-  readonly isHarm?: true;
 }
 
 interface FollowOptions extends Pick<SearchOptions, 'signal' | 'isOutOfTime'> {
@@ -87,7 +85,7 @@ export async function followThrough(
     attacked ?? (await searchFrom(target, isKept ? 0 : first.run, limits).catch(setAside));
   if (harm === null) return { ...unchanged, runs };
   // The search is repeated by the run that has led here.
-  return { target, found: { ...harm, run: first.run, arm: first.arm }, runs, isHarm: true };
+  return { target, found: { ...harm, run: first.run, arm: first.arm }, runs };
 }
 
 /** Earlier runs had no violation, so the search for harm begins at the run of the warning. */

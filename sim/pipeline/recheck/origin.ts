@@ -34,21 +34,20 @@ export interface TracedFailure extends ShrunkFailure, Pick<PastSearch, 'testRuns
 /** A run in any order has no fault model, so the changes must bring that back too. */
 const MODEL = 'allowed_faults';
 
-export function originOf(failure: TracedFailure, test: Subject): Origin | null {
-  const { origin, found, testRuns, runsToHarm = 0 } = failure;
+export function originOf({ origin, found, testRuns }: TracedFailure, test: Subject): Origin | null {
   if (origin !== undefined) return origin && { ...origin, testRuns: testRuns ?? origin.testRuns };
   if (!found) return null;
   // The search for a further failure skips to the next block, so its run's number is no count.
   return {
     test,
-    runs: (found.runsMade ?? found.run + 1) + runsToHarm,
+    runs: found.runsMade ?? found.run + 1,
     strategy: found.arm,
     testRuns,
   };
 }
 
-/** The runs that a search took to find this very failure, or null if none is known to have. */
-export function runsToFind({ search }: PastFailure): number | null {
+/** The run in which a search met this very failure or its early warning. Null if none did. */
+export function failedInRun({ search }: PastFailure): number | null {
   return search?.strategy === undefined ? null : search.runs;
 }
 

@@ -4,7 +4,7 @@ import { count } from '../../report/story/index.ts';
 import { number } from '../../support/io/index.ts';
 import type { Answer } from './inquiry.ts';
 import type { Regression } from './known.ts';
-import { runsToFind } from './origin.ts';
+import { failedInRun } from './origin.ts';
 import type { Excuse } from './player.ts';
 
 /** Whether the very run that failed has happened again, so that "not found" is no guess. */
@@ -71,12 +71,12 @@ export function fileText(known: Regression, answer: Answer): string {
 /** The counts behind the answer, as sentences. */
 export function countSentences(known: Regression, answer: Answer): string[] {
   const { runs, searched, repeated } = answer;
-  const before = runsToFind(known);
+  const before = failedInRun(known);
   const anew = searched === undefined ? '' : `, and ${count(searched, 'run')} of a new search`;
   const saved = count(known.course?.events ?? 0, 'saved event');
   const same = isRepeated(known, answer) ? 'all' : `at least the first ${repeated}`;
   return [
-    before !== null && `A search took ${count(before, 'run')} to find the saved failure.`,
+    before !== null && `The original search first failed in run ${number(before)}.`,
     runs > 0 && `This check tried ${nearText(answer)}${anew}.`,
     repeated === 0 && `The run differs near the start of the ${saved}.`,
     Boolean(repeated) && `The code repeats ${same} of the ${saved}.`,

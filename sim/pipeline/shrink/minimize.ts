@@ -37,8 +37,6 @@ export interface ShrunkFailure {
   readonly outage?: Outage;
   /** The runs that looked for harm after an early warning. */
   readonly furtherRuns?: number;
-  /** Those runs, if they have found this failure. `found` then counts up to the warning. */
-  readonly runsToHarm?: number;
   /** In its run, the search has kept a process alive after the crash of an earlier failure. */
   readonly isBehindCrash?: true;
 }
