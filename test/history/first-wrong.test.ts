@@ -119,7 +119,7 @@ test('of keys that are checked separately, the one with the first wrong answer i
   expect(counterexample?.conflict).toEqual([1, 2]);
 });
 
-test('whenever the time runs out, a counterexample with a needless operation is not minimal', () => {
+test('whenever time runs out, a needless operation is not called minimal', () => {
   const rounds = [1, 2, 3].flatMap((value) => [write('x', value), read('x', value)]);
   const history = historyOf([...rounds, read('x', 7)]);
   const results = Array.from({ length: 40 }, (_, polls) => {
@@ -132,7 +132,7 @@ test('whenever the time runs out, a counterexample with a needless operation is 
   expect(claims).not.toContain('true true');
 });
 
-test('`no valid order` still accepts an earlier anomaly that it used to hide, and only then', () => {
+test('`no valid order` still accepts an anomaly that it used to hide, and no other', () => {
   const of = (type: string, value: number, output?: boolean): Step => [{ type, value }, output];
   const stale = [of('add', 2), of('add', 1), of('remove', 1), of('contains', 1, true)];
   const isAccepted = (steps: Step[]) => {

@@ -73,9 +73,9 @@ function apply(held: Held, { type, key = '', value = 0, from, to = 0 }: Input) {
   return type === 'release' ? after({ [key]: 0 }) : after({ [key]: 1, token }, token);
 }
 
-export type Size = Pick<HistoryShape<Held>, 'clients' | 'operations' | 'crashOneIn'>;
+type Size = Pick<HistoryShape<Held>, 'clients' | 'operations' | 'crashOneIn'>;
 
-export function rightHistory({ input }: Kind, seed: number, size: Size): History {
+function rightHistory({ input }: Kind, seed: number, size: Size): History {
   const unchanged = { perturb: (_: Random, __: never, output: unknown) => output, perturbOneIn: 1 };
   return randomHistory<Held>(seed, { ...size, initial: {}, input, apply, ...unchanged });
 }

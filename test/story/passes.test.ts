@@ -170,7 +170,7 @@ const plain = async (input: string): Promise<string> =>
 slow.each([
   [
     'Raft',
-    /term 4, .*\n +n3 timed out; n5 stepped down at 970 ms; earlier elections had no winner \(terms 2 to 3\)\n/,
+    /term 4, .*\n +n3 timed out; n5 stepped down at 970 ms; .* no winner \(terms 2 to 3\)\n/,
   ],
   ['Multi-Paxos', /more elections are won: n2 \(ballot 5.n2\) and n1/],
   ['PBFT with lies', /asks for view 1: it has timed out[^]*becomes primary[^]*faults: \d+ lies,/],

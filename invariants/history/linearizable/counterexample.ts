@@ -63,7 +63,7 @@ export function counterexampleOf(
   return explained(short !== null && shrunk.history.length > few ? short : shrunk);
 }
 
-/** A proof is a local minimum. If it is long, there may be a shorter one without one of its reads. */
+/** A proof is a local minimum. If it is long, one without one of its reads may be shorter. */
 function searchedProof(part: History, model: Model, budget: Budget): ReturnType<typeof proofOf> {
   const proofIn = (some: History, mostReplies?: number) => {
     const suspects = suspectsIn(some, model, budget.mayContinue, mostReplies);

@@ -56,7 +56,8 @@ export function shortestPrefix(
     decision = found;
     invalid = Math.min(place, placeOf(conflictEnd(prefix, found)));
   };
-  for (let stride = 8; invalid - valid > 1 && mayContinue(); stride *= 8) {
+  const isOpen = (): boolean => invalid - valid > 1 && mayContinue();
+  for (let stride = 8; isOpen(); stride *= 8) {
     const isSuspected = placeOf(suspectedAt) <= invalid && suspectedAt < Infinity;
     const likely = isSuspected ? suspectedAt : (decision.deepest ?? Infinity);
     const place = Math.min(invalid, placeOf(likely));

@@ -19,8 +19,7 @@ import {
 } from '../../reasons/index.ts';
 import { saveWarning, stoppingAt, verdictOf, withWarningRuns } from '../../pipeline/index.ts';
 import type { TestOptions, WarningRun } from '../../pipeline/index.ts';
-import { count } from '../../report/story/index.ts';
-import { plainStyle, printPass } from '../../support/io/index.ts';
+import { number, plainStyle, printPass } from '../../support/io/index.ts';
 import { droppedIn } from './dropped.ts';
 import { DEFAULT_RUNS, InconclusiveError, warn, type Evidence } from './evidence.ts';
 import { propertyPlace } from './place.ts';
@@ -74,7 +73,8 @@ export function reportGaps<T>(
   }
   if (details.interrupted) (requireAllRuns ? reasons : warnings).push(timeWasShort(details));
   // A value may take several runs, or none.
-  const values = all.runs === details.numRuns ? '' : `${count(details.numRuns, 'value')} in `;
+  const tried = `${number(details.numRuns)} ${details.numRuns === 1 ? 'value' : 'values'}`;
+  const values = all.runs === details.numRuns ? '' : `${tried} in `;
   if (reasons.length === 0 && all.runs !== undefined)
     printPass(remark + values + coveredText(coveredBy(all)));
   for (const message of new Set(messagesOf(warnings))) warn(message);

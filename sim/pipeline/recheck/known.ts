@@ -119,3 +119,14 @@ function stepsFor(event: TraceEvent): WrittenStep[] {
   if (event.kind === 'invoke') return [identity];
   return [`${/timer/i.test(event.kind) ? 'fire' : 'deliver'} ${identity}`];
 }
+
+/** The run in which a search met this very failure or its early warning. Null if none did. */
+export function failedInRun({ search }: PastFailure): number | null {
+  return search?.strategy === undefined ? null : search.runs;
+}
+
+/** Another failure than the saved one keeps the search to repeat, but was not found by it. */
+export function inherited(past: PastFailure, violation: Violation): PastSearch | undefined {
+  const { search } = past;
+  return search && !isSameFailure(past, violation) ? { ...search, strategy: undefined } : search;
+}

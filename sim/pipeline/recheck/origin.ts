@@ -1,5 +1,4 @@
 /** The search that first found a failure. A trace records it, so that a recheck can repeat it. */
-import type { Violation } from '../../engine/index.ts';
 import { subjectOf, tryChanged, type Subject } from '../../load/run/index.ts';
 import { withSearch, type Trace } from '../../trace/index.ts';
 import { withoutDrawnFaults } from '../find/fault-model.ts';
@@ -7,7 +6,6 @@ import type { Recording } from '../save/as-scenario.ts';
 import type { ShrunkFailure } from '../shrink/minimize.ts';
 import { asEdits, changesBetween, isChangeable, OF_RUN, valueAt, withNodes } from './changes.ts';
 import type { Changes } from './changes.ts';
-import { isSameFailure, type PastFailure } from './known.ts';
 
 export interface PastSearch {
   /** The number of runs up to and including the failing one. */
@@ -44,17 +42,6 @@ export function originOf({ origin, found, testRuns }: TracedFailure, test: Subje
     strategy: found.arm,
     testRuns,
   };
-}
-
-/** The run in which a search met this very failure or its early warning. Null if none did. */
-export function failedInRun({ search }: PastFailure): number | null {
-  return search?.strategy === undefined ? null : search.runs;
-}
-
-/** Another failure than the saved one keeps the search to repeat, but was not found by it. */
-export function inherited(past: PastFailure, violation: Violation): PastSearch | undefined {
-  const { search } = past;
-  return search && !isSameFailure(past, violation) ? { ...search, strategy: undefined } : search;
 }
 
 /** Adds the search to the trace. `of` has the catalogue that the trace's scenario needs. */

@@ -3,8 +3,7 @@ import { missingRules } from '../../evidence/index.ts';
 import { count } from '../../report/story/index.ts';
 import { number } from '../../support/io/index.ts';
 import type { Answer } from './inquiry.ts';
-import type { Regression } from './known.ts';
-import { failedInRun } from './origin.ts';
+import { failedInRun, type Regression } from './known.ts';
 import type { Excuse } from './player.ts';
 
 /** Whether the very run that failed has happened again, so that "not found" is no guess. */
