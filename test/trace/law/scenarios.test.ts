@@ -55,11 +55,13 @@ function checkLaws(scenario: Subject, seed: string, pick: number): Trace {
   return trace;
 }
 
-test('generated scenarios obey the law (seed 1)', { timeout: 3_600_000 }, () => {
+const seeds = amount([1], [1, 2, 3, 4, 5, 6, 7, 8, 9, 10]);
+
+test.each(seeds)('generated scenarios obey the law (seed %i)', { timeout: 600_000 }, (seed) => {
   const property = fc.property(plans, fc.nat(), (plan, pick) => {
     checkLaws(scenarioOf(plan), String(plan.seed), pick);
   });
-  fc.assert(property, { seed: 1, numRuns: amount(20, 1000), endOnFailure: true, unbiased: true });
+  fc.assert(property, { seed, numRuns: amount(20, 100), endOnFailure: true, unbiased: true });
 });
 
 test('the generator has every verb and every kind of fault', () => {
