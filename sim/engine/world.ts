@@ -226,16 +226,18 @@ class Cluster implements World {
     else if (isWorthWatching(this)) this.storm = new StormWatch();
     const event = this.take(pending);
     this.advanceTo(event);
-    if (this.now >= this.nextLookAt) {
-      this.nextLookAt = this.now + LOOK_US;
-      this.schedule.noteTime(this.now);
-      if (isWithholding(this, event)) this.lastFaultAt = this.now;
-    }
     this.eventIndex++;
     this.sender = event.kind === EventKind.message ? event.from : -1;
     this.counters.events++;
     (this.counters.byKind[event.kind] as number)++;
     this.observer?.beforeEvent?.(event);
+    // Only now, because a recorder has to see which of several equal messages this one is.
+    if (this.keepsOrder && !isTimer(event)) dropOvertaken(this.schedule, event);
+    if (this.now >= this.nextLookAt) {
+      this.nextLookAt = this.now + LOOK_US;
+      this.schedule.noteTime(this.now);
+      if (isWithholding(this, event)) this.lastFaultAt = this.now;
+    }
     if (event.kind === EventKind.fault) this.strike(event);
     else {
       const threw = this.handle(event);
@@ -304,7 +306,6 @@ class Cluster implements World {
     assert(schedule.has(pending), 'only a pending event can happen');
     if (!isTimer(pending)) {
       schedule.remove(pending);
-      if (this.keepsOrder) dropOvertaken(schedule, pending);
       return pending;
     }
     const owner = pending.actor < this.nodes.length ? this.own(pending.actor) : null;

@@ -7,7 +7,7 @@ const { constant, constantFrom, record } = fc;
 /** The node that lies, in the scenarios that have one. */
 export const LIAR = 'n2';
 
-export const node = constantFrom('n1', 'n2', 'n3', 'n4');
+const node = constantFrom('n1', 'n2', 'n3', 'n4');
 const nodes = fc.oneof(node, constantFrom('{leader}', '{any}')).map((one) => [one]);
 const sides = constantFrom(
   [['n1'], ['n2', 'n3', 'n4']],

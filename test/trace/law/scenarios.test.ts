@@ -2,7 +2,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { faultKinds } from '../../../sim/faults/index.ts';
-import type { Subject } from '../../../sim/load/run/index.ts';
+import { subject, type Subject } from '../../../sim/load/run/index.ts';
 import { recordWholeRun } from '../../../sim/pipeline/index.ts';
 import { answer } from '../../../sim/report/viewer/fork/fork.ts';
 import { probe } from '../../../sim/report/viewer/fork/probe.ts';
@@ -109,4 +109,23 @@ test.each(Object.keys(wishes))('the verb %s is written, and obeys the law (seed 
   const scenario = scenarioOf(plan);
   expect(scenario.scenario.schedule).toHaveLength(plan.wishes.length);
   checkLaws(scenario, String(plan.seed), 7);
+});
+
+test('on an ordered link, the trace says which of two equal messages has arrived', () => {
+  const scenario = subject({
+    protocol: 'raft',
+    cluster_config: { nodes: 3 },
+    disk: { sync_ms: 0 },
+    network_assumptions: { fifo: true },
+    schedule: [
+      'fire n1 election',
+      'run 100ms',
+      'fire n1 heartbeat',
+      'hold n2<-n1 AppendEntries',
+      'run 100ms',
+    ],
+    after_schedule: 'stop',
+  });
+  const { events } = checkLaws(scenario, '1', 0);
+  expect(events.filter(({ nth }) => nth === 1)).toMatchObject([{ stem: 'n2<-n1 AppendEntries' }]);
 });

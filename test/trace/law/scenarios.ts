@@ -101,6 +101,8 @@ export function scenarioOf(plan: Plan): Subject {
     protocol,
     seed,
     duration: ms(DURATION_US),
+    // Copies of messages can multiply without end.
+    max_events: 3000,
     cluster_config: cluster,
     disk: { sync_ms: syncMs },
     network_assumptions: { latency_ms: 10, ...(hasLiar && { byzantine: [LIAR] }) },
