@@ -276,6 +276,8 @@ export const footerSchema = z.object({
   stateHashes: z.array(hash32).optional(),
   /** The rest of a run whose trace reached the size limit. The other fields end at that limit. */
   omitted: z.object({ events: count, violated: z.string().nullable() }).optional(),
+  /** The search has ended its faults only after the last event; see `asPlayed`. */
+  endsFaults: z.literal(true).optional(),
   /** The search that found the violation. `changes` turn the scenario into the searched one. */
   search: z
     .object({

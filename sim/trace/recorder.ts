@@ -261,6 +261,7 @@ export class Recorder implements Observer {
         byKind: Object.fromEntries(kindNames.map((kind, i) => [kind, count(i)])),
       },
       hash: this.rolling.value,
+      ...(this.search?.isOver === true && { endsFaults: true }),
       host: this.states?.host,
       nodeBuild: world.protocol.nodeBuild,
       ...(world.protocol.nodeBuild !== undefined && {

@@ -16,7 +16,7 @@ import { ReplayStrategy } from './draws.ts';
 import { reachEvent } from './follow.ts';
 import { labelOf, type Trace, type TracedNode, type TracedSend } from './format.ts';
 import type { TracedViolation, TraceEvent } from './format.ts';
-import { beginLike } from './inputs.ts';
+import { beginLike, giveInputs } from './inputs.ts';
 import { indexLinks } from './links.ts';
 import { stateHash } from './node-states.ts';
 import { own, same } from './own.ts';
@@ -268,12 +268,12 @@ function compareHashes({ events, footer }: Trace, world: World): Divergence | nu
 /** Runs the end-of-run checks in this world, if the recorded run did. */
 export function endLike({ events, footer }: Trace, world: World): void {
   if (footer === null || world.violation !== null) return;
-  const { reason, violation, counters } = footer;
+  const { reason, violation, counters, endsFaults } = footer;
   const wasAsked = reason === 'time' || reason === 'quiet' || violation !== null;
   if (!wasAsked) return;
   // Version 0.6.0 ended the run at a wrong read, where a monitor now waits for the final reads.
   if (events.at(-1)?.violation !== undefined) return checkAtStop(world);
-  world.now = Math.max(world.now, counters.virtualUs);
+  giveInputs(world, { notBefore: counters.virtualUs, ...(endsFaults && { endsFaults }) });
   world.finish(reason !== 'quiet');
 }
 

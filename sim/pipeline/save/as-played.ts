@@ -1,20 +1,17 @@
 /** Records a failure as it was played, for the runs that no scenario reproduces. */
-import { timed, UnderSearch, World } from '../../engine/index.ts';
+import { endSearchFaults, timed, UnderSearch, World } from '../../engine/index.ts';
 import { tryChanged } from '../../load/run/index.ts';
 import { packageVersion } from '../../support/package/index.ts';
 import { followAsPlayed, joinParts, readTrace, Recorder } from '../../trace/index.ts';
 import { replayPrepared } from '../../trace/index.ts';
-import { passTime, type Failure } from '../failure.ts';
+import { needsTime, passTime, type Failure } from '../failure.ts';
 import type { ShrunkFailure } from '../shrink/minimize.ts';
 import { startupOf, variantEdits } from '../shrink/variants.ts';
 import { withTimeline, type Recording } from './as-scenario.ts';
 
-/** A failure in a scenario that has the settings of its world, and need not have its faults. */
-type PlayedFailure = Pick<Failure, 'subject' | 'seed' | 'steps' | 'violation' | 'faultFree'>;
-
 /** Null if the steps do not lead to the violation, or if their trace does not replay. */
 export function recordAsPlayed(run: ShrunkFailure): Recording | null {
-  const played = playedFailureOf(run);
+  const played = inItsWorld(run);
   if (played === null) return null;
   const { subject, seed, violation } = played;
   const bytes = play(played);
@@ -24,7 +21,8 @@ export function recordAsPlayed(run: ShrunkFailure): Recording | null {
   return divergence === null ? { text: subject.text, hasSchedule: false, bytes, trace } : null;
 }
 
-function playedFailureOf({ failure, shrunk }: ShrunkFailure): PlayedFailure | null {
+/** The failure in a scenario that has the settings of its world, but need not have its faults. */
+function inItsWorld({ failure, shrunk }: ShrunkFailure): Failure | null {
   const { subject, seed, timeline } = failure;
   if (timeline !== undefined) {
     // The steps have the timeline's faults, so the scenario needs only its duration.
@@ -40,7 +38,8 @@ function playedFailureOf({ failure, shrunk }: ShrunkFailure): PlayedFailure | nu
   return { ...failure, subject: bare, violation, steps: [...startup, ...steps] };
 }
 
-function play({ subject, seed, steps, violation, faultFree }: PlayedFailure): Uint8Array {
+function play(failure: Failure): Uint8Array {
+  const { subject, seed, steps, violation, faultFree } = failure;
   const { file, text, scenario } = subject;
   const about = { engine: packageVersion(), file, text, mutants: scenario.mutants };
   const parts: Uint8Array[] = [];
@@ -51,7 +50,8 @@ function play({ subject, seed, steps, violation, faultFree }: PlayedFailure): Ui
   followAsPlayed(world, steps);
   if (world.violation === null && faultFree) passTime(world, faultFree, violation.invariant);
   if (world.violation === null) {
-    // A deadline may have passed after the last event.
+    // The faults may have ended, and a deadline may have passed, after the last event.
+    if (faultFree === undefined && needsTime(failure)) endSearchFaults(world);
     world.now = Math.max(world.now, violation.at);
     world.finish(true);
   }

@@ -168,7 +168,10 @@ function* shrinkOnce(given: Failure, effort: Effort, options: Options): Work<Shr
   if (timed.shrunk !== null && (keepsTime(given) || isOver(options) || needsTime(given)))
     return timed;
   const byEvents = yield* shrinkEvents(timed.failure, options);
-  return byEvents === null ? timed : after(timed, byEvents);
+  if (byEvents !== null) return after(timed, byEvents);
+  if (timed.shrunk !== null || timed.failure === given) return timed;
+  // On the milder machine, the steps may fail only in an order that the fault model forbids.
+  return (yield* shrinkEvents(given, options)) ?? timed;
 }
 
 /** The later result, with the totals of both. */
