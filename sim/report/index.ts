@@ -8,7 +8,8 @@ export { shrinkProgressText, shrinkText, toldJson, toldStory } from './found.ts'
 export type { ArtifactPaths, Told, Reported, ShrinkProgress } from './found.ts';
 export { junitText, type TestCase } from './junit.ts';
 export { pageStory, writeHtmlReport } from './html-report.ts';
-export { catalogueOf, replayStory, storyFor } from './replay-story.ts';
+export { catalogueOf, replayStory } from './replay-story.ts';
+export { playingAgain, storyFor } from './story-for.ts';
 export { formatLines, formatStory, printable, storyJson, storyLines } from './story-text.ts';
 export { unreachedProbes } from './unreached.ts';
 export { rareIn, rareLines, rareNeeds, rareText, type RareNeed } from './rare.ts';

@@ -1,33 +1,13 @@
 /** Builds the story of a recorded run by repeating the run with a story observer. */
 import { catalogue as shipped, catalogueFor } from '../load/registry/index.ts';
-import {
-  loadScenario,
-  mayLie,
-  prepare,
-  PROGRAMS,
-  type Catalogue,
-  type Prepared,
-  type Scenario,
-} from '../scenario/index.ts';
+import { loadScenario, prepare, type Catalogue, type Prepared } from '../scenario/index.ts';
 import { followPrepared, readTrace, runScenario, type RunObserver } from '../trace/index.ts';
-import { openStore, panelOf } from './viewer/index.ts';
-import { ProgramStory, Story, type FullStory, type Harm, type StoryLine } from './story/index.ts';
+import { openStore } from './viewer/index.ts';
+import { ProgramStory, type FullStory, type Harm, type StoryLine } from './story/index.ts';
+import { storyFor } from './story-for.ts';
 
 /** Replaying more events than this would noticeably delay the viewer. */
 const MOST_EVENTS = 100_000;
-
-/** The observer that tells a run of this scenario. */
-export function storyFor(scenario: Scenario): Story | ProgramStory {
-  const { protocol } = scenario;
-  if (protocol === PROGRAMS) return new ProgramStory(scenario);
-  // The state of a WebAssembly module is its memory, which has no fields.
-  return new Story({
-    isUsers: !shipped.protocols.has(protocol) && !protocol.endsWith('.wasm'),
-    mayLieAtRandom: mayLie(scenario.network_assumptions) && scenario.schedule.length === 0,
-    shows: scenario.shows ?? [],
-    panel: panelOf(protocol),
-  });
-}
 
 /**
  * Null if the trace is damaged, if it is a very long pass, or if its scenario now produces a

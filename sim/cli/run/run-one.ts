@@ -20,7 +20,7 @@ import { addingSavedBy, joinParts, reopen, runInSlices, runScenario } from '../.
 import type { RunObserver, ScenarioRun, Sink, Trace } from '../../trace/index.ts';
 import { keep, RunError, TextOutput, UsageError, writeBytes } from '../terminal/index.ts';
 import type { Output, Session } from '../terminal/index.ts';
-import { storyFor, type WrongStep } from '../../report/index.ts';
+import { playingAgain, storyFor, type WrongStep } from '../../report/index.ts';
 import type { StoryData } from '../../report/story/index.ts';
 import { onDisk } from '../input/index.ts';
 import { Progress } from './progress.ts';
@@ -81,7 +81,8 @@ export async function runOne(
   const about = { engine: packageVersion(), file, text: open.text, mutants: open.scenario.mutants };
   const memory: Uint8Array[] = [];
   const sink = sinkOf(plan, flags.verbose > 0 ? memory : null);
-  const story = storyFor(open.scenario);
+  const playAgain = playingAgain(open.text, prepared, () => open.prepare(seed));
+  const story = storyFor(open.scenario, playAgain);
   let world: World | null = null;
   const witness = { begin: (made: World) => void (world = made), afterEvent() {} };
   const reports = reportsOf(plan);

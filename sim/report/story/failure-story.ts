@@ -3,7 +3,7 @@ import type { Violation, World } from '../../engine/index.ts';
 import type { StoryData, StoryLine } from '../../trace/index.ts';
 import { conflictOf, type Answers } from './conflict.ts';
 import { withRemark } from './marked.ts';
-import { isHang, type Scope, type Steps, type Told } from './steps/index.ts';
+import { isHang, type Told } from './steps/index.ts';
 import { thrownText } from './thrown.ts';
 
 /** The report lists further facts below the story. */
@@ -13,18 +13,16 @@ interface Recorded {
   readonly overview: StoryData;
   /** How the nodes begin. */
   readonly start: string;
-  readonly steps: Steps;
-  /** The steps to tell, or null for the overview. */
-  readonly scope: Scope | null;
+  /** Null if the overview stands for the steps. */
+  readonly told: Told | null;
   readonly answers: Answers;
 }
 
 export function failureStory(world: World, recorded: Recorded): StoryData {
-  const { overview, start, steps, scope, answers } = recorded;
+  const { overview, start, told, answers } = recorded;
   const violation = world.violation as Violation;
   const { at, event, invariant, message } = violation;
   const hangs = isHang(world);
-  const told = scope && steps.tell(scope);
   const omission = omissionText(told, event + 1);
   const opening = { at: 0, event: -1, events: [], text: start, details: [] };
   // A run goes on after a wrong reply until its history is checked.

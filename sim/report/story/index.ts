@@ -3,7 +3,7 @@ export { ProgramStory } from './program-story.ts';
 export { says, withRemark } from './marked.ts';
 export type { Harm } from './moments.ts';
 export { SHORT_RUN } from './steps/index.ts';
-export { Story } from './story.ts';
+export { Story, type PlayAgain } from './story.ts';
 export type { StoryLine, StoryData } from '../../trace/index.ts';
 export { capital, count, some, withoutColours } from './format.ts';
 export { foldNames } from '../../support/values/index.ts';

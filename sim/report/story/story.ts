@@ -30,6 +30,8 @@ import { LARGE, namedEpoch, type DeferredText } from './format.ts';
 import type { StoryLine, StoryData } from '../../trace/index.ts';
 import { Teller } from './teller.ts';
 
+export type PlayAgain = (observer: RunObserver, events: number) => void;
+
 interface Settings {
   /** The protocol is a user's module, so its steps are told by its state's fields. */
   readonly isUsers?: boolean;
@@ -39,6 +41,11 @@ interface Settings {
   readonly shows?: readonly string[];
   /** It gives the entries of a short log at the end. */
   readonly panel?: Panel;
+  /**
+   * Shows the first events of the same run to another observer. The run must have no schedule. Only
+   * its failure then needs steps, so they are recorded in that second run.
+   */
+  readonly playAgain?: PlayAgain | undefined;
 }
 
 export class Story extends Teller implements RunObserver {
@@ -77,10 +84,11 @@ export class Story extends Teller implements RunObserver {
 
   constructor(settings: Settings = {}) {
     super();
-    const { isUsers = false, mayLieAtRandom = false, shows = [], panel } = settings;
+    const { isUsers = false, mayLieAtRandom = false, shows = [], panel, playAgain } = settings;
     this.settings = settings;
     this.mostSteps = stepsToRecord(mayLieAtRandom, isUsers);
-    this.steps = new Steps({ isUsers, mostEvents: this.mostSteps, shows });
+    const mostEvents = playAgain === undefined ? this.mostSteps : 0;
+    this.steps = new Steps({ isUsers, mostEvents, shows });
     this.shows = shows;
     this.panel = panel;
   }
@@ -164,10 +172,21 @@ export class Story extends Teller implements RunObserver {
     const { world } = this;
     const { violation, nodeIds } = world;
     const overview = this.overview();
-    const { steps, answers, start } = this;
-    const recorded = { overview, start, steps, scope: this.scope(), answers };
+    const { answers, start } = this;
+    const scope = this.scope();
+    const told = scope && this.recordedSteps().tell(scope, world);
+    const recorded = { overview, start, told, answers };
     const story = violation === null ? overview : failureStory(world, recorded);
     return { moments: story.moments.map(folded), ending: folded(story.ending), nodeIds };
+  }
+
+  private recordedSteps(): Steps {
+    const { playAgain, ...settings } = this.settings;
+    if (playAgain === undefined) return this.steps;
+    const again = new Story(settings);
+    // Whether a write stays unsynced shows only in the events after it.
+    playAgain(again, Math.min(this.mostSteps, this.world.eventIndex) + 1);
+    return again.steps;
   }
 
   private scope(): Scope | null {

@@ -146,9 +146,9 @@ export class Steps implements RunObserver {
     for (const node of nodes) this.followWrites(node, step);
   }
 
-  /** The lines of the run so far. */
-  tell({ events = Infinity, hasRandomLies = false }: Scope = {}): Told {
-    const { world, settings } = this;
+  /** The lines of the run so far. `world`: the whole run, if these steps are only its beginning. */
+  tell({ events = Infinity, hasRandomLies = false }: Scope = {}, world = this.world): Told {
+    const { settings } = this;
     const steps = this.all.slice(0, events);
     const isWhole = steps.length > world.eventIndex;
     // Raft is safe under any delay. A search keeps the timers of a built-in lease on time.
