@@ -12,11 +12,11 @@ export {
   differenceIn,
   EVERY_PACKAGE,
   isKnownToRepeat,
-  programsEntry,
   rememberThatRepeats,
   setAlonePackages,
   takeSharedPackages,
 } from '../programs/cluster/index.ts';
+export { programsEntry } from '../programs/story/index.ts';
 export type {
   Cluster,
   Programs,

@@ -3,7 +3,7 @@ import { catalogue as shipped, catalogueFor } from '../load/registry/index.ts';
 import { loadScenario, prepare, type Catalogue, type Prepared } from '../scenario/index.ts';
 import { followPrepared, readTrace, runScenario, type RunObserver } from '../trace/index.ts';
 import { openStore } from './viewer/index.ts';
-import { ProgramStory, type FullStory, type Harm, type StoryLine } from './story/index.ts';
+import type { FullStory, Harm, StoryLine } from './story/index.ts';
 import { storyFor } from './story-for.ts';
 
 /** Replaying more events than this would noticeably delay the viewer. */
@@ -26,13 +26,13 @@ export function replayStory(
   const loaded = loadScenario(scenario.text, { file: scenario.file, catalogue });
   if (!loaded.ok) return null;
   const prepared = prepare(loaded.scenario, { seed, catalogue });
-  const story = storyFor(loaded.scenario);
+  const story = storyFor(prepared);
   const isOwnRun = store.footer.violation === null && store.header.asPlayed !== true;
   const isSame = isOwnRun
     ? runAgain(prepared, store.count, story) === store.footer.hash
     : follow(bytes, prepared, story);
   if (!isSame) return null;
-  if (story instanceof ProgramStory) story.seeFinally(harm);
+  story.seeFinally?.(harm);
   return loaded.scenario.slow_nodes === true ? withSlowNodes(story.finish()) : story.finish();
 }
 

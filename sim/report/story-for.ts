@@ -1,14 +1,17 @@
 /** Chooses the observer that tells a run. */
 import { catalogue as shipped } from '../load/registry/index.ts';
-import { filesNamedIn, mayLie, PROGRAMS, type Prepared, type Scenario } from '../scenario/index.ts';
+import { filesNamedIn, mayLie, nodeKindOf } from '../scenario/index.ts';
+import type { Prepared, WithNodes } from '../scenario/index.ts';
 import { runScenario } from '../trace/index.ts';
-import { ProgramStory, Story, type PlayAgain } from './story/index.ts';
+import { Story, type PlayAgain, type RunTeller } from './story/index.ts';
 import { panelOf } from './viewer/index.ts';
 
 /** With `playAgain`, a protocol's run prepares the story of a failure only if it fails. */
-export function storyFor(scenario: Scenario, playAgain?: PlayAgain): Story | ProgramStory {
+export function storyFor(of: WithNodes, playAgain?: PlayAgain): RunTeller {
+  const { scenario } = of;
+  const own = nodeKindOf(of).story?.(scenario);
+  if (own !== undefined) return own as RunTeller;
   const { protocol, schedule, shows = [] } = scenario;
-  if (protocol === PROGRAMS) return new ProgramStory(scenario);
   return new Story({
     // The state of a WebAssembly module is its memory, which has no fields.
     isUsers: !shipped.protocols.has(protocol) && !protocol.endsWith('.wasm'),

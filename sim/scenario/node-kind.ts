@@ -28,6 +28,8 @@ export interface NodeKind {
     /** The work of the second shrink, in any order. */
     readonly anyOrder?: number;
   };
+  /** Makes the `RunTeller` of one run (sim/report/story). Default: the story of a protocol. */
+  readonly story?: (scenario: Scenario) => object;
   /** The machines of one run, which the nodes get in place of options. */
   readonly machine?: (scenario: Scenario, seed: string) => MachinePlan;
   /** Where a site of `interruptions` is, such as `node.go:41`, if a run has just reported it. */

@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { catalogue } from '../../sim/load/registry/catalogue.ts';
 import { openScenario } from '../../sim/load/run/open.ts';
-import { ProgramStory } from '../../sim/report/story/index.ts';
+import { ProgramStory } from '../../sim/programs/story/program-story.ts';
 import { runScenario } from '../../sim/trace/run-scenario.ts';
 
 let runs = 0;

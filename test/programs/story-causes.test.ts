@@ -1,6 +1,6 @@
 /** The story of a failure shows its cause. */
 import { describe, expect, test } from 'vitest';
-import { ProgramStory } from '../../sim/report/story/index.ts';
+import { ProgramStory } from '../../sim/programs/story/program-story.ts';
 import { runScenario } from '../../sim/trace/run-scenario.ts';
 import { line, matching, NEVER, SAFE, storyTeller } from './story-lines.ts';
 import { slow } from '../helpers/slow.ts';

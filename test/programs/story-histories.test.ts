@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { catalogue } from '../../sim/load/registry/index.ts';
 import { openScenario } from '../../sim/load/run/index.ts';
-import { NodeLog } from '../../sim/report/story/logs.ts';
-import { Timeline } from '../../sim/report/story/timeline.ts';
+import { NodeLog } from '../../sim/programs/story/logs.ts';
+import { Timeline } from '../../sim/programs/story/timeline.ts';
 import { runScenario } from '../../sim/trace/index.ts';
 import { slow } from '../helpers/slow.ts';
 import { nodeWith } from '../maelstrom/harness.ts';

@@ -4,7 +4,8 @@ import { join } from 'node:path';
 import { expect } from 'vitest';
 import { catalogue } from '../../sim/load/registry/catalogue.ts';
 import { openScenario } from '../../sim/load/run/open.ts';
-import { ProgramStory, type StoryData } from '../../sim/report/story/index.ts';
+import { ProgramStory } from '../../sim/programs/story/program-story.ts';
+import type { StoryData } from '../../sim/report/story/index.ts';
 import { runScenario } from '../../sim/trace/run-scenario.ts';
 import { temporaryFolder } from '../cli/harness.ts';
 

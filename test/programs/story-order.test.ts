@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { catalogueOf, replayStory } from '../../sim/report/replay-story.ts';
-import { ProgramStory } from '../../sim/report/story/index.ts';
+import { ProgramStory } from '../../sim/programs/story/program-story.ts';
 import { readTrace, runScenario } from '../../sim/trace/index.ts';
 import { slow } from '../helpers/slow.ts';
 import { line, matching, SAFE, storyTeller } from './story-lines.ts';

@@ -1,6 +1,6 @@
 /** The words that relate a line of a story to a violation. */
 import { expect, test } from 'vitest';
-import { wordsIn } from '../../sim/report/story/words.ts';
+import { wordsIn } from '../../sim/programs/story/words.ts';
 
 test('times, source places and placeholders are no words', () => {
   expect(wordsIn('order-7 took 12.5 ms (src/app.ts:3:14) $1')).toEqual(['order-7', 'took']);

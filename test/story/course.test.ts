@@ -3,7 +3,7 @@ import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { abridged } from '../../sim/report/story/raft-messages.ts';
+import { abridged } from '../../sim/programs/story/raft-messages.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
 import { expectGolden } from '../helpers/golden.ts';
 import { slow } from '../helpers/slow.ts';

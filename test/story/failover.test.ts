@@ -1,7 +1,7 @@
 /** Servers whose messages are hidden show a failover only in their logs. */
 import { expect, test } from 'vitest';
-import { followAnswers } from '../../sim/report/story/answers.ts';
-import type { Line } from '../../sim/report/story/timeline.ts';
+import { followAnswers } from '../../sim/programs/story/answers.ts';
+import type { Line } from '../../sim/programs/story/timeline.ts';
 
 const CLIENT = 2;
 const shown = { client: 'c1', outcome: 'ok', isInConflict: true } as const;

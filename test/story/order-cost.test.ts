@@ -1,7 +1,7 @@
 /** The check of a story's order must stay linear: a pipeline can have thousands of requests. */
 import { expect, test } from 'vitest';
-import { orderNotes } from '../../sim/report/story/order.ts';
-import type { Line } from '../../sim/report/story/timeline.ts';
+import { orderNotes } from '../../sim/programs/story/order.ts';
+import type { Line } from '../../sim/programs/story/timeline.ts';
 
 /** How often the check reads a field of a line. Each step of all requests is one event. */
 function readsForPipeline(requests: number) {

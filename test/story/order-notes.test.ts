@@ -1,7 +1,7 @@
 /** A line says its time if its place in the list would misstate the order at a node. */
 import { expect, test } from 'vitest';
-import { orderNotes } from '../../sim/report/story/order.ts';
-import type { Line } from '../../sim/report/story/timeline.ts';
+import { orderNotes } from '../../sim/programs/story/order.ts';
+import type { Line } from '../../sim/programs/story/timeline.ts';
 
 function message(text: string, sentMs: number, arrivedMs: number): Line {
   const at = (ms: number) => ({ at: 1000 * ms, event: ms, order: ms });

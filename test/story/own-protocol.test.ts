@@ -52,7 +52,7 @@ test('a message that `describe` cannot describe is shown by its fields', () => {
       throw new Error('no such field');
     },
   });
-  const teller = storyFor(throwing.scenario);
+  const teller = storyFor(throwing);
   runScenario(throwing.prepare('1'), { observers: [teller] });
   expect(JSON.stringify(teller.finish())).toContain('n1 → n2 Grant loan=1');
 });

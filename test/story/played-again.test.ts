@@ -11,7 +11,7 @@ function toldTwice(name: string) {
   const subject = subjectOf(readFileSync(`scenarios/${name}.yaml`, 'utf8'), '-', catalogue);
   const prepare = () => subject.prepare(String(subject.scenario.seed));
   const playAgain = vi.fn(playingAgain(subject.text, prepare(), prepare));
-  const stories = [storyFor(subject.scenario), storyFor(subject.scenario, playAgain)];
+  const stories = [storyFor(subject), storyFor(subject, playAgain)];
   runScenario(prepare(), { observers: stories });
   const [recorded, deferred] = stories.map((story) => story.finish());
   expect(deferred).toEqual(recorded);

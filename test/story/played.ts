@@ -6,7 +6,7 @@ import { readTrace, runScenario, type Trace } from '../../sim/trace/index.ts';
 
 export function played(subject: Subject) {
   const { scenario, text, file } = subject;
-  const teller = storyFor(scenario);
+  const teller = storyFor(subject);
   const parts: Uint8Array[] = [];
   const about = { engine: 'test', file, text, mutants: scenario.mutants };
   const record = { about, sink: (part: Uint8Array) => void parts.push(part.slice()) };

@@ -1,8 +1,8 @@
 /** A write that is lost and then resent has two lines, because only one of them has an effect. */
 import { expect, test } from 'vitest';
-import { followAnswers } from '../../sim/report/story/answers.ts';
-import { loopsOf } from '../../sim/report/story/fold.ts';
-import type { Line } from '../../sim/report/story/timeline.ts';
+import { followAnswers } from '../../sim/programs/story/answers.ts';
+import { loopsOf } from '../../sim/programs/story/fold.ts';
+import type { Line } from '../../sim/programs/story/timeline.ts';
 
 function write(event: number, isLost: boolean): Line {
   const quote = `put x=${event}`;

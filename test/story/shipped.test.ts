@@ -16,7 +16,7 @@ function storyOf(path: string) {
   const trace = readTrace(readFileSync(path)).trace as Trace;
   const { scenario, seed } = trace.header;
   const subject = subjectOf(scenario.text, scenario.file, catalogue);
-  const teller = storyFor(subject.scenario);
+  const teller = storyFor(subject);
   let world!: Parameters<typeof teller.begin>[0];
   const witness = { begin: (made: typeof world) => void (world = made), afterEvent() {} };
   replayPrepared(trace, subject.prepare(seed), [teller, witness]);

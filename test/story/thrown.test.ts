@@ -35,7 +35,9 @@ export { invariants };`;
 }
 
 const placesIn = (text: string): string[] =>
-  [...text.matchAll(/thrown at [^(]*\([^)]*?([\w.-]+:\d+):\d+\)/gi)].map(([, place]) => place!);
+  [...text.matchAll(/thrown at [^(]*\([^)]*?([\w.-]+:\d+):\d+\)/gi)].map(
+    ([, place]) => place ?? '',
+  );
 
 test('a run and `explain` name the line once, also of a module that Node has loaded', async () => {
   const trace = join(folder, 'once.msgpack');
@@ -70,7 +72,8 @@ test('an error of the engine has the line of its call, and a thrown text has non
 });
 
 slow('a property names the line in the sources of Raft, and that of its caller', () => {
-  const keepBefore = (_log, message) => paperRules.keepBefore(null as never, message); // the caller
+  const keepBefore: typeof paperRules.keepBefore = (_log, message) =>
+    paperRules.keepBefore(null as never, message); // the caller
   const protocol = raft({ ...paperRules, keepBefore });
   const property = fc.property(
     schedules(subject({ protocol: './raft.ts', cluster_config: { nodes: 3 } }, { protocol })),
@@ -84,7 +87,7 @@ slow('a property names the line in the sources of Raft, and that of its caller',
   }
   const [inner, outer] = [
     ...report.matchAll(/(?:thrown at|called from) .*?\((.+?):(\d+):\d+\)/g),
-  ].map(([, file, line]) => readFileSync(file!, 'utf8').split('\n')[Number(line) - 1]);
+  ].map(([, file = '', line]) => readFileSync(file, 'utf8').split('\n')[Number(line) - 1]);
   expect(inner).toMatch(/\blog\.lastIndex/);
   expect(outer).toContain('// the caller');
 });

@@ -22,7 +22,7 @@ const nested = {
   support: 'io values threads package test-runner suggest syntax',
   trace: 'metrics',
   search: 'shrink model-checker',
-  programs: 'machine node linux stand-ins wire compose maelstrom replicas cluster classes',
+  programs: 'machine node linux stand-ins wire compose maelstrom replicas cluster classes story',
   load: 'registry run',
   report: 'story viewer',
   frontends: 'simulate property try campaign action advice vitest',
@@ -33,7 +33,7 @@ export const nestedModules = Object.entries(nested).flatMap(([folder, names]) =>
 const sim = (names: string) =>
   names
     .split(' ')
-    .map((name) => nestedModules.find((one) => one.endsWith(`/${name}`)) ?? `sim/${name}`);
+    .map((name) => nestedModules.findLast((one) => one.endsWith(`/${name}`)) ?? `sim/${name}`);
 
 /** The layers, from the bottom up. A folder that is not here may not exist. */
 export const layers: readonly Layer[] = [
@@ -150,10 +150,26 @@ export const layers: readonly Layer[] = [
     packages: ['@msgpack/msgpack', 'immer', 'yaml', 'zod'],
   },
   {
+    folder: 'sim/report/story',
+    may: [
+      ...sim('cluster wire trace metrics scenario faults history values engine io package'),
+      'protocols',
+    ],
+  },
+  {
+    folder: 'sim/programs/story',
+    may: [
+      ...sim('story cluster stand-ins wire maelstrom replicas'),
+      ...sim('trace metrics scenario faults history values engine io'),
+      'protocols',
+    ],
+  },
+  {
     folder: 'sim/load/registry',
     may: [
       ...sim('scenario faults history engine cluster compose maelstrom compiled values io'),
       ...sim('classes replicas rules suggest'),
+      'sim/programs/story',
       'protocols',
       'invariants',
     ],
@@ -175,18 +191,6 @@ export const layers: readonly Layer[] = [
   {
     folder: 'sim/evidence',
     may: sim('advisor registry metrics trace scenario reasons faults history values engine io'),
-  },
-  {
-    folder: 'sim/report/story',
-    may: [
-      ...sim(
-        'registry cluster stand-ins wire maelstrom trace scenario faults history values engine io',
-      ),
-      'sim/support/package',
-      'sim/trace/metrics',
-      'sim/programs/replicas',
-      'protocols',
-    ],
   },
   { folder: 'sim/search', may: sim('trace faults engine') },
   { folder: 'sim/search/model-checker', may: sim('engine') },

@@ -22,6 +22,17 @@ test('a deep import is found, also of a type and between commands', () => {
   ]);
 });
 
+test('reports load programs on demand, except for their types and a few decoders', () => {
+  expect(
+    messages({
+      'sim/report/a.ts': "import { a } from '../programs/cluster/index.ts';",
+      'sim/report/b.ts': "import type { B } from '../programs/cluster/index.ts';",
+      'sim/load/run/c.ts': "const { c } = await import('../../programs/cluster/index.ts');",
+      'sim/pipeline/d.ts': "import { cut } from '../programs/wire/message.ts';",
+    }),
+  ).toEqual(['load sim/programs/cluster/index.ts with import(), or ask the NodeKind']);
+});
+
 test('an entry point that does not list its names is found', () => {
   expect(messages({ 'sim/trace/index.ts': "export * from './a.ts';" })).toHaveLength(1);
 });

@@ -11,10 +11,17 @@ const modules = [
   /^(?:sim|protocols|invariants)\//,
 ];
 
+/** Lists of events decode the bytes of programs, also where no program has been loaded. */
+const decoders = /^sim\/programs\/(?:cluster\/reports\/description|wire\/(?:encoded|message))\.ts$/;
+
+/** A run of a protocol evaluates these folders, so they load programs only on demand. */
+const withoutPrograms = /^sim\/(?:report|pipeline|load)\//;
+
 /** Entered beside `index.ts`, because they are loaded apart from the rest of their module. */
 const otherEntryPoints = [
+  decoders,
   /^protocols\/.*(?:\/entry|\/panel|\.generated)\.ts$/,
-  // The viewer tells a run by its steps, and `index.ts` would add the story of programs.
+  // The viewer tells a run by its steps, and `index.ts` would add Node's modules.
   /^sim\/report\/story\/steps\/index\.ts$/,
   /^sim\/cli\/[^/]+\/command\.ts$/,
   /^sim\/programs\/(?:maelstrom|maelstrom\/adapter|replicas)\/entry\.ts$/,
@@ -29,7 +36,11 @@ const otherEntryPoints = [
 ];
 
 export function checkBoundaries(files: readonly Source[]): Finding[] {
-  return [...files.flatMap(checkEntryPoints), ...checkCycles(files)];
+  return [
+    ...files.flatMap(checkEntryPoints),
+    ...files.flatMap(checkPrograms),
+    ...checkCycles(files),
+  ];
 }
 
 function moduleOf(path: string): string | undefined {
@@ -60,6 +71,17 @@ function checkEntryPoints(file: Source): Finding[] {
     return [{ path, line, message: `import it from ${entry}, not from ${target}` }];
   });
   return [...stars, ...deepImports];
+}
+
+function checkPrograms(file: Source): Finding[] {
+  const { path } = file;
+  if (!withoutPrograms.test(path)) return [];
+  return importsOf(file).flatMap(({ line, specifier, values, isStatic }) => {
+    const target = resolve(path, specifier);
+    const isForbidden = target.startsWith('sim/programs/') && !decoders.test(target);
+    if (!isForbidden || !isStatic || values.length === 0) return [];
+    return [{ path, line, message: `load ${target} with import(), or ask the NodeKind` }];
+  });
 }
 
 /** Imports of types and `import()` count too. */

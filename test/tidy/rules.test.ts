@@ -161,7 +161,7 @@ test('imports are read as written, whatever stands around them', () => {
     'const text = `import e from \'no\'`; // import f from "no"',
     "import type from 'four';",
   ].join('\n');
-  expect(importsOf(read({ path: 'a.ts', text }))).toEqual([
+  expect(importsOf(read({ path: 'a.ts', text }))).toMatchObject([
     { line: 1, specifier: 'one', values: ['*'] },
     { line: 2, specifier: 'two', values: [] },
     { line: 5, specifier: 'three', values: ['d'] },

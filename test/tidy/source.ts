@@ -13,6 +13,8 @@ export interface Import {
   readonly specifier: string;
   /** The names that remain of it at run time; `*` where it lists none. */
   readonly values: readonly string[];
+  /** It has a `from`, unlike `import()`. */
+  readonly isStatic: boolean;
 }
 
 /** A broken rule, and what to do about it. */
@@ -86,7 +88,12 @@ export function importsOf({ text, code }: Source): Import[] {
       const quote = match.index + match[0].length;
       const specifier = text.slice(quote + 1, quoteEnd(text, quote) - 1);
       const values = valuesIn(match.groups?.['names'] ?? '');
-      imports.push({ line: lineOf(text, match.index), specifier, values });
+      imports.push({
+        line: lineOf(text, match.index),
+        specifier,
+        values,
+        isStatic: pattern === from,
+      });
     }
   }
   return imports.toSorted((a, b) => a.line - b.line);

@@ -243,7 +243,7 @@ export class PointRuns {
   private async announce(ran: Subject, seed: string): Promise<void> {
     const { isOver, session } = this.shared;
     if (isOver()) return;
-    const story = storyFor(ran.scenario);
+    const story = storyFor(ran);
     const how = { observers: [story], interrupted: isOver };
     const { violation } = await drive(runInSlices(ran.prepare(seed), how, SLICE));
     if (violation === null) return;

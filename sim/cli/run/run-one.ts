@@ -82,7 +82,7 @@ export async function runOne(
   const memory: Uint8Array[] = [];
   const sink = sinkOf(plan, flags.verbose > 0 ? memory : null);
   const playAgain = playingAgain(open.text, prepared, () => open.prepare(seed));
-  const story = storyFor(open.scenario, playAgain);
+  const story = storyFor(open, playAgain);
   let world: World | null = null;
   const witness = { begin: (made: World) => void (world = made), afterEvent() {} };
   const reports = reportsOf(plan);

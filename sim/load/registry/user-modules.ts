@@ -137,7 +137,8 @@ export async function withCluster(
   rules = 'the rules',
   workloads: Workloads = {},
 ): Promise<Catalogue> {
-  const entry = await clusterEntry(cluster, workloads);
+  const { withStory } = await import('../../programs/story/index.ts');
+  const entry = withStory(await clusterEntry(cluster, workloads));
   // These invariants report errors against the program themselves, so do not blame the rules.
   const invariants = entry.invariants.flatMap((one) =>
     /^(?:raft|finally|workload)\//.test(one.id) ? [one] : guardedInvariants(rules, [one]),

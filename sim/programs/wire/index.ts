@@ -5,4 +5,3 @@ export { cut, shortText, textOf, type DecodedMessage } from './message.ts';
 export { payloadText, type BinaryText } from './payload.ts';
 export { StreamDecoder } from './stream.ts';
 export { describePart, isWrite, nameOfPart, type Item } from './parts.ts';
-export { encodedText, framings } from './encoded.ts';

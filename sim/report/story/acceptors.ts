@@ -4,7 +4,7 @@ import type { World } from '../../engine/index.ts';
 import { verb } from '../../faults/index.ts';
 import { LARGE } from './format.ts';
 import { attempt } from './steps/index.ts';
-import { groupBy } from './words.ts';
+import { groupBy } from './group-by.ts';
 
 /** Null for any other run, and in a large cluster. */
 export function acceptorsOpening({ protocol, config, nodes }: World): string | null {

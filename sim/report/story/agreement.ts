@@ -4,7 +4,7 @@ import { isLeaderless, type Seen } from './partitions.ts';
 import { activePartitions, list, verb } from '../../faults/index.ts';
 import type { Leader } from './elections.ts';
 import { count, LARGE, namedEpoch, some } from './format.ts';
-import { groupBy } from './words.ts';
+import { groupBy } from './group-by.ts';
 
 /**
  * `n2 leads term 2; the 5 logs agree and …`; without leaders `all 3 nodes are up`.

@@ -8,7 +8,7 @@ import { adversaryOf, behaviourOf, isLying, type Fault } from '../../faults/inde
 import type { StoryLine } from '../../trace/index.ts';
 import { count, some, type DeferredText } from './format.ts';
 import { lyingAtTimesText, MOST_PERIODS } from './steps/index.ts';
-import { groupBy } from './words.ts';
+import { groupBy } from './group-by.ts';
 
 const MOST_LIES = 6;
 const MOST_WAYS = 3;

@@ -13,7 +13,7 @@ import {
   totalService,
 } from '../../trace/metrics/index.ts';
 import type { Period, Service } from '../../trace/metrics/index.ts';
-import { groupBy } from './words.ts';
+import { groupBy } from './group-by.ts';
 
 /** With more periods, those with the same faults share a row. */
 const MOST_ROWS = 7;

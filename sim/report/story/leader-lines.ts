@@ -6,7 +6,7 @@ import type { Attempt, Elections, Leader } from './elections.ts';
 import { byName, count, epochNumber, epochWord, LARGE, namedEpoch, some } from './format.ts';
 import type { NodeNote } from './notes.ts';
 import { isHang, restates } from './steps/index.ts';
-import { groupBy } from './words.ts';
+import { groupBy } from './group-by.ts';
 
 /** Of the elections between two faults, the first show the pattern, and the last the result. */
 const FIRST_SHOWN = 3;

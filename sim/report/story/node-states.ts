@@ -3,7 +3,7 @@ import { distinctText } from '../../../protocols/common/index.ts';
 import type { NodeView, Panel, PanelRow, World } from '../../engine/index.ts';
 import { count, LARGE, namedEpoch } from './format.ts';
 import { attempt } from './steps/index.ts';
-import { groupBy } from './words.ts';
+import { groupBy } from './group-by.ts';
 
 /** A longer log is given by its positions only. */
 const MOST_CELLS = 8;

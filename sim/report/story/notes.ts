@@ -2,7 +2,7 @@
 import type { Note, World } from '../../engine/index.ts';
 import type { StoryLine } from '../../trace/index.ts';
 import { count, byName, untilText } from './format.ts';
-import { groupBy } from './words.ts';
+import { groupBy } from './group-by.ts';
 
 /** A kind with more different sentences has one line. */
 const MOST_SENTENCES = 4;

@@ -1,9 +1,10 @@
 /** Decodes binary messages for lists of events. Stored labels stay: replays compare them. */
-import { descriptionsIn } from '../../programs/cluster/index.ts';
-import { cut, encodedText } from '../../programs/wire/index.ts';
+import { descriptionsIn } from '../../programs/cluster/reports/description.ts';
+import { encodedText } from '../../programs/wire/encoded.ts';
+import { cut } from '../../programs/wire/message.ts';
 import { carriedBy } from '../../support/values/index.ts';
 import type { Trace, TraceEvent } from '../../trace/index.ts';
-import { Descriptions } from './describer.ts';
+import { Descriptions } from './descriptions.ts';
 
 const LONGEST = 300;
 

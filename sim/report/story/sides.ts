@@ -1,7 +1,6 @@
 /** The sides of the network, which are the sum of all open partitions. */
 import type { FaultAction, World } from '../../engine/index.ts';
 import { activePartitions, familyOf, groups, type Fault } from '../../faults/index.ts';
-import { adapterDriverOf } from './history.ts';
 
 type Sides<Node> = readonly (readonly Node[])[];
 
@@ -17,16 +16,6 @@ export function isPartitionChange({ kind, what, healed }: FaultAction): boolean 
   if (kind === 'end') return familyOf(what as string) === 'partitions';
   if (kind === 'heal') return 'partitions' in ((healed ?? {}) as object);
   return familyOf(kind) === 'partitions';
-}
-
-/** The clients of a workload relay nothing, so a bridge of only them is told as a partition. */
-export function withoutClientBridge(world: World, done: FaultAction): FaultAction {
-  const fault = done as Fault;
-  if (fault.kind !== 'bridge') return done;
-  const clients = adapterDriverOf(world)?.test.clients ?? [];
-  return fault.bridge.every((node) => clients.includes(node))
-    ? { ...done, kind: 'partition' }
-    : done;
 }
 
 /** `fault` has just begun or ended a partition. */

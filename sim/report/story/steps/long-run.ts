@@ -1,7 +1,7 @@
 /** Makes a long run fit a page: repetitions are folded first, and only then are lines chosen. */
 import { EventKind } from '../../../engine/index.ts';
 import { chainTo } from '../../../trace/index.ts';
-import { groupBy } from '../words.ts';
+import { groupBy } from '../group-by.ts';
 import { beginsLying, hasLie, withoutChangesOfBehaviour } from './lies.ts';
 import { decisionsOf, effectsOf, eventsOf, isOnMessage, type Group, type Step } from './step.ts';
 

@@ -5,7 +5,7 @@ import { pbftHoldings } from '../../../../protocols/pbft/index.ts';
 import type { World } from '../../../engine/index.ts';
 import { list } from '../../../faults/index.ts';
 import { epochWord, namedEpoch, ranges } from '../format.ts';
-import { groupBy } from '../words.ts';
+import { groupBy } from '../group-by.ts';
 import { fieldChanges, fieldsOf, type Fields } from './fields.ts';
 import { droppedEntries, serverChanges, serverOf, type Changes, type Server } from './server.ts';
 import { attempt, brief, type Effect, type Step } from './step.ts';

@@ -8,7 +8,7 @@ import { withForgedFields } from '../../../faults/index.ts';
 import type { RunObserver, StoryLine } from '../../../trace/index.ts';
 import type { NodeNote } from '../notes.ts';
 import { isPartitionChange, overlapText } from '../sides.ts';
-import { groupBy } from '../words.ts';
+import { groupBy } from '../group-by.ts';
 import { Delays } from './delays.ts';
 import { actorName, inputOf } from './inputs.ts';
 import { isRaft, readerOf, type Reader, type Reading } from './readers.ts';

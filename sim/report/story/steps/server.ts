@@ -3,7 +3,7 @@ import type { LogView, World } from '../../../engine/index.ts';
 import { list } from '../../../faults/index.ts';
 import { same } from '../../../trace/index.ts';
 import { namedEpoch } from '../format.ts';
-import { groupBy } from '../words.ts';
+import { groupBy } from '../group-by.ts';
 
 /** Copying more entries after each event would slow the run. */
 const MOST_ENTRIES = 200;

@@ -2,7 +2,7 @@
 import { EventKind } from '../../../engine/index.ts';
 import { ms, verb } from '../../../faults/index.ts';
 import { LARGE, untilText } from '../format.ts';
-import { groupBy } from '../words.ts';
+import { groupBy } from '../group-by.ts';
 import { attempt, effectsOf, type Group, type Step } from './step.ts';
 
 /** `decision`: a note that stands before the changes. */
