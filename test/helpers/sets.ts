@@ -75,8 +75,8 @@ export const RELEASE: readonly string[] = [
   // The galleries.
   'gallery.outside.ts',
   'servers/etcd.outside.ts',
+  'servers/gallery.outside.ts',
   'servers/nats.outside.ts',
-  'servers/servers.outside.ts',
   // The journeys, other than those of the README, fast-check and classes.
   'campaign/newcomer.outside.ts',
   'contributing.outside.ts',
