@@ -7,7 +7,7 @@ import type { SearchContext } from '../search-strategy.ts';
 import { observationOf } from '../strategies/liveness.ts';
 import type { Driver } from './driver.ts';
 import { Attackers } from './attackers.ts';
-import { COUNTS, PERCENT } from './odds.ts';
+import { COUNTS, MOST, PERCENT } from './odds.ts';
 import { Stage } from './stage.ts';
 import { leftOf } from '../../engine/index.ts';
 
@@ -65,10 +65,12 @@ export class Attack {
     const stage = this.stageOf(all);
     if (stage.leader() < 0) stage.changeLeader();
     const rounds = driver.percent(PERCENT.filledLog) ? driver.oneOf(COUNTS.earlierRounds) : 0;
+    const isClass = this.attackers?.faceAClass === true;
     for (let left = rounds; left > 0; left--) stage.serve();
+    if (isClass && rounds === 0 && driver.percent(PERCENT.earlierValue)) stage.serve();
     const wantsAttacker = this.attackers !== null && driver.percent(PERCENT.attackerLeadsFirst);
     const changes = wantsAttacker ? all.length : driver.oneOf([0, driver.below(all.length)]);
-    for (let i = 0; i < changes; i++) {
+    for (let i = 0; i < Math.min(changes, isClass ? MOST.earlierLeaders : changes); i++) {
       if (wantsAttacker && world.isByzantine(stage.leader())) return;
       // The log stays short, and the new leader's first proposal falls into the next stage.
       const stale = new Set([null, world.nodeIds[stage.leader()]]);
@@ -102,7 +104,23 @@ export class Attack {
         changesLeader,
         isCut ? driver.below(2 * all.length * all.length) : Infinity,
       );
+      if (attackers?.faceAClass && driver.percent(PERCENT.lateEnding)) {
+        return this.lateEnding(attackers);
+      }
     }
+  }
+
+  /** The held messages reach all nodes after all, and the attackers may forge their own. */
+  private lateEnding(attackers: Attackers): void {
+    const { driver, all } = this;
+    const { world } = driver;
+    const stage = this.stageOf(all);
+    const lastEvent = world.eventIndex + MOST.lateEvents;
+    stage.isOver = () => world.eventIndex > lastEvent;
+    attackers.turnToAll();
+    const held = driver.held.splice(0).filter((one) => driver.mayPerform(one));
+    driver.fresh.push(...(driver.percent(PERCENT.newestFirst) ? held.toReversed() : held));
+    stage.deliver();
   }
 
   /**

@@ -5,6 +5,7 @@
  */
 import {
   eventIdentity,
+  EventKind,
   type AnyMessage,
   type PendingEvent,
   type Plain,
@@ -75,7 +76,7 @@ export class Attackers {
   private urged: readonly number[] = [];
   private audience: readonly number[] = [];
   /** The probabilities of a lie, in percent, by what a message holds. */
-  private shares = { evidence: 0, values: 0, plain: 0 };
+  private shares = { evidence: 0, values: 0, plain: 0, forestalled: 0 };
 
   constructor(driver: Driver) {
     const { world } = driver;
@@ -95,6 +96,10 @@ export class Attackers {
     };
   }
 
+  get faceAClass(): boolean {
+    return this.untried !== null;
+  }
+
   /** From now on they lie to these nodes, and to no others. */
   turnTo(audience: readonly number[]): void {
     const { driver } = this;
@@ -106,7 +111,17 @@ export class Attackers {
       evidence: driver.oneOf(LIE_SHARES.evidence),
       values: driver.oneOf(LIE_SHARES.values),
       plain: driver.oneOf(LIE_SHARES.plain),
+      forestalled: this.faceAClass ? driver.oneOf(LIE_SHARES.forestalled) : 0,
     };
+  }
+
+  /** From now on they lie to all nodes, and perhaps in every message. */
+  turnToAll(): void {
+    const { driver } = this;
+    this.turnTo([...driver.world.nodes.keys()]);
+    if (!driver.percent(LIE_PERCENT.everyLateMessage)) return;
+    this.aim = 'none';
+    this.shares = { ...this.shares, evidence: 100, values: 100, plain: 100 };
   }
 
   /** Aims later lies at the value of the message that has just arrived. */
@@ -129,7 +144,7 @@ export class Attackers {
   }
 
   leadAClass(): boolean {
-    return this.untried !== null && this.nodes.some((node) => this.leads(node));
+    return this.faceAClass && this.nodes.some((node) => this.leads(node));
   }
 
   /** May replace the copies of an attacker's broadcast, and then delivers the forged ones. */
@@ -172,6 +187,26 @@ export class Attackers {
     const model = asOwn(this.forgerOf(attacker), driver.oneOf([...models.values()]));
     for (const forged of this.accepted(attacker, driver.oneOf(audience), model)) {
       for (const to of audience) this.offer(attacker, to, forged, 'invent');
+    }
+  }
+
+  /** May send a rival version of a correct leader's message first, as if an attacker led. */
+  forestall({ kind, from, actor, payload }: PendingEvent): void {
+    const { driver, shares } = this;
+    if (shares.forestalled === 0 || kind !== EventKind.message) return;
+    const truth = payload as Part;
+    const isOwnRole = this.truths.some((one) => one['type'] === truth['type']);
+    if (isOwnRole || !this.leads(from) || !this.audience.includes(actor)) return;
+    if (!driver.percent(shares.forestalled)) return;
+    const attacker = driver.oneOf(this.nodes);
+    const forger = this.forgerOf(attacker);
+    const model = asOwn(forger, truth);
+    const word = hasEvidence(model) ? undefined : wordOf(forger, model);
+    const forgeries = forgeriesOf(model, () =>
+      word === undefined ? forgeryOf(forger, model) : forgeryAgainst(forger, model, word, false),
+    );
+    for (const forged of this.choose(model, forgeries, () => true)) {
+      this.offer(attacker, actor, forged, 'invent');
     }
   }
 

@@ -14,6 +14,8 @@ export const PERCENT = {
   bothUnheard: 50,
   /** Earlier decisions give the attackers material, but make the run longer. */
   filledLog: 20,
+  /** A forgery cannot compute a digest, so it takes a class's other value from an earlier round. */
+  earlierValue: 60,
   /** Only a leader can equivocate in the first stage, or ignore evidence in a later one. */
   attackerLeadsFirst: 35,
   attackerLeadsNext: 40,
@@ -40,6 +42,10 @@ export const PERCENT = {
   sharedRequest: 40,
   /** Held messages reach one node. More often than not, they would repair the error. */
   lateMessages: 10,
+  /** A class gets all held messages after a stage, which shows whom the lies have deceived. */
+  lateEnding: 30,
+  /** They arrive newest first, so that a node has the votes before the proposal. */
+  newestFirst: 50,
   /** An attacker sends a message that its role never sends. Most receivers check the role. */
   unpromptedLie: 15,
   /** Heartbeats and retransmissions let nodes catch up. */
@@ -58,6 +64,16 @@ export const COUNTS = {
   recentEvents: [0, 8, 32, Infinity],
 };
 
+/** Limits of the plan for a class with attackers. */
+export const MOST = {
+  /** Its timer may only count ticks, so a timeout fires it this many times. */
+  ticks: 8,
+  /** Each change of leader before the first stage takes a quarter of the run's events. */
+  earlierLeaders: 1,
+  /** The events of a late ending. */
+  lateEvents: 80,
+};
+
 /** Probabilities of lies, in percent. */
 export const LIE_PERCENT = {
   /** A run repeats its lies under every name, which multiplies their cost. */
@@ -71,6 +87,8 @@ export const LIE_PERCENT = {
   truthBesideAimed: 10,
   /** A class mostly rejects false evidence, and without the truth its quorum would then stall. */
   truthBesideUntried: 70,
+  /** In a late ending, they forge every message. No quorum depends on their votes any more. */
+  everyLateMessage: 50,
 };
 
 /**
@@ -81,4 +99,6 @@ export const LIE_SHARES = {
   evidence: [0, 100, 100, 100],
   values: [0, 100, 100],
   plain: [0, 0, 0, 50],
+  /** The messages of a correct leader before which a class gets a rival one. */
+  forestalled: [0, 50],
 };

@@ -5,7 +5,7 @@ import type { Scope } from '../scope.ts';
 import { observationOf } from '../strategies/liveness.ts';
 import type { Driver } from './driver.ts';
 import type { Attackers } from './attackers.ts';
-import { COUNTS, PERCENT } from './odds.ts';
+import { COUNTS, MOST, PERCENT } from './odds.ts';
 
 const ORDERS = ['oldest', 'oldest', 'any', 'attackers first', 'attackers first'] as const;
 
@@ -40,9 +40,11 @@ export class Stage {
     this.oldLeader = old;
     const epoch = this.seen(old)?.epoch ?? -1;
     const others = side.filter((node) => node !== old);
+    const isClass = this.attackers?.faceAClass === true;
     // Some protocols suspect a leader only while a request waits.
     if (driver.percent(PERCENT.separateRequests)) for (const node of others) this.ask([node]);
     else if (
+      isClass ||
       driver.percent(PERCENT.sharedRequest) ||
       others.some((node) => driver.timersOf(node).length === 0)
     )
@@ -51,6 +53,8 @@ export class Stage {
     for (const [i, node] of [...others, old, ...others].entries()) {
       if (this.isOver() || (this.seen(this.leader())?.epoch ?? -1) > epoch) return;
       this.timeOut(node);
+      // A tick may pass the request on, and the old leader would then serve it.
+      if (isClass && i < others.length - 1) continue;
       // An attacker can be heard first only if it need not wait for the others' timeouts.
       if (i >= others.length || this.attackers === null || this.order !== 'attackers first')
         this.deliver();
@@ -66,8 +70,15 @@ export class Stage {
       return;
     }
     const epoch = this.seen(node)?.epoch;
-    for (const timer of timers.toReversed()) {
-      if (this.seen(node)?.epoch === epoch) driver.perform(timer);
+    const isWaiting = (): boolean => this.seen(node)?.epoch === epoch;
+    const repeats = this.attackers !== null && node !== this.oldLeader;
+    const { length } = driver.fresh;
+    for (let left = repeats ? MOST.ticks : 1; left > 0 && isWaiting(); left--) {
+      // Each tick may send the same messages again, so only those of the last one arrive.
+      driver.held.push(...driver.fresh.splice(length));
+      for (const timer of driver.timersOf(node).toReversed()) {
+        if (isWaiting()) driver.perform(timer);
+      }
     }
   }
 
@@ -152,7 +163,7 @@ export class Stage {
         // Only a node's first vote may count, so the false one must come before the true one.
         attackers?.back();
         attackers?.lieIn(copies);
-      }
+      } else if (this.passes(next)) attackers?.forestall(next);
       for (const event of copies) {
         if (this.passes(event) && !this.isOver()) driver.perform(event);
         else driver.held.push(event);
