@@ -174,6 +174,11 @@ const benches: Readonly<Record<string, Bench>> = {
     onRequest: true,
     run: async () => (await import('./short-property.ts')).shortPropertyBench(values),
   },
+  'numbered-pbft': {
+    what: "which missing checks the guide's property with lies finds in a PBFT class",
+    onRequest: true,
+    run: async () => (await import('./numbered-pbft/index.ts')).numberedPbftBench(values),
+  },
   'whole-class': {
     what: "how many of the planted bugs the guide's tests find in a Raft, Paxos and PBFT class",
     onRequest: true,

@@ -25,12 +25,18 @@ export function eachAlone(
   return { found, left };
 }
 
-function withEdit(guide: Guide, name: string, { file, find, replace }: Edit): Guide {
+/** Returns the folder of the copy. */
+export function editedCopy(source: string, name: string, { file, find, replace }: Edit): string {
   const folder = `./out/whole-class/${name}`;
-  cpSync(import.meta.dirname, folder, { recursive: true });
+  cpSync(source, folder, { recursive: true });
   const parts = readFileSync(join(folder, file), 'utf8').split(find);
   if (parts.length !== 2) throw new Error(`the edit ${name} must match ${file} exactly once`);
   writeFileSync(join(folder, file), parts.join(replace));
+  return folder;
+}
+
+function withEdit(guide: Guide, name: string, edit: Edit): Guide {
+  const folder = editedCopy(import.meta.dirname, name, edit);
   const scenarios = guide.scenarios.map((scenario) => ({
     ...scenario,
     protocol: `${folder}/glue/${basename(scenario.protocol)}`,
