@@ -125,6 +125,7 @@ class Cluster implements World {
       this.actorIndex = parent.actorIndex;
       this.now = parent.now;
       this.latestEventAt = (parent as Cluster).latestEventAt;
+      this.isEventLate = parent.isEventLate === true;
       this.readyAt = parent.readyAt;
       this.eventIndex = parent.eventIndex;
       this.nodes = parent.nodes.slice();
