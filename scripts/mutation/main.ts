@@ -1,16 +1,24 @@
 /** `npm run mutation`: runs the tests against a random sample of mutants. See README.md. */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { Command, InvalidArgumentError } from 'commander';
+import { Command, InvalidArgumentError, Option } from 'commander';
 import { digest, shuffledMutants } from './mutants.ts';
 import { printReport, survivorsOf, type Results } from './results.ts';
 import { checkoutFiles, hasSwitch, updateSandbox } from './sandbox.ts';
-import { areaOf, suitesOf, type Suite } from './scope.ts';
+import { AREAS, areaOf, suitesOf, type Suite } from './scope.ts';
 import { Trials } from './trials.ts';
 import { Worker } from './worker.ts';
 
 const TEST_LIMIT_MS = { quick: 5000, slow: 20_000 };
 const INTERRUPTED = 130;
+
+interface Options {
+  readonly seed: number;
+  readonly size: number;
+  readonly areas?: readonly string[];
+  readonly quick?: boolean;
+  readonly seconds?: number;
+}
 
 function wholeNumber(text: string): number {
   if (!/^\d+$/.test(text)) throw new InvalidArgumentError('Give a whole number.');
@@ -21,15 +29,18 @@ const command = new Command('npm run mutation --')
   .argument('[tests...]', 'run only the test files whose path contains one of these')
   .option('--seed <number>', 'selects the sample', wholeNumber, 1)
   .option('--size <number>', 'the number of mutants', wholeNumber, 100)
+  .addOption(new Option('--areas <names...>', 'mutate only these').choices(Object.keys(AREAS)))
+  .option('--quick', 'run no slow tests')
   .option('--seconds <number>', 'pause after about this time', wholeNumber)
   .parse();
-const options = command.opts<{ seed: number; size: number; seconds?: number }>();
-const folder = resolve(`out/mutation/seed-${options.seed}-size-${options.size}`);
+const options = command.opts<Options>();
+const areas = Object.keys(AREAS).filter((area) => options.areas?.includes(area) ?? true);
+const folder = resolve(`out/mutation/seed-${options.seed}-size-${options.size}-${areas.join('-')}`);
 const sandbox = join(folder, 'sandbox');
 const resultsFile = join(folder, 'results.json');
 
 async function drawSample(): Promise<Results> {
-  const sources = checkoutFiles().filter((file) => areaOf(file) !== undefined);
+  const sources = checkoutFiles().filter((file) => areas.includes(areaOf(file) ?? ''));
   const all = await shuffledMutants(sources, options.seed);
   const sample = all.slice(0, options.size);
   await updateSandbox(sandbox, sample);
@@ -75,9 +86,11 @@ async function runSuites(suites: readonly Suite[]): Promise<boolean> {
 // Workers end in a listener of `exit`, which a signal would skip.
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => process.exit(INTERRUPTED));
 
-const suites = suitesOf(checkoutFiles()).filter(
-  ({ file }) => command.args.length === 0 || command.args.some((part) => file.includes(part)),
-);
+const suites = suitesOf(checkoutFiles())
+  .filter(({ tier }) => tier === 'quick' || !options.quick)
+  .filter(
+    ({ file }) => command.args.length === 0 || command.args.some((part) => file.includes(part)),
+  );
 if (suites.length === 0) command.error('No test file matches.', { exitCode: 2 });
 const results = existsSync(resultsFile)
   ? (JSON.parse(readFileSync(resultsFile, 'utf8')) as Results)
@@ -86,5 +99,5 @@ await updateSandbox(sandbox, results.sample);
 const trials = new Trials(sandbox, results.statics);
 const isComplete = await runSuites(suites);
 trials.stop();
-if (isComplete) printReport(results, (mutant) => !hasSwitch(sandbox, mutant));
+if (isComplete) printReport(results, areas, (mutant) => !hasSwitch(sandbox, mutant));
 else console.log(`${survivorsOf(results).length} mutants are left. Run it again to go on.`);

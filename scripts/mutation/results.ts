@@ -1,7 +1,7 @@
 /** What is kept of a sample between calls, and its report. */
 import type { Failure } from './messages.ts';
 import type { Mutant } from './mutants.ts';
-import { AREAS, areaOf, GOLDEN } from './scope.ts';
+import { areaOf, GOLDEN } from './scope.ts';
 
 const EXCERPT_LENGTH = 100;
 
@@ -25,7 +25,11 @@ function excerpt(code: string): string {
 }
 
 /** `isGone`: the mutant's line has changed since the sample was drawn. */
-export function printReport(results: Results, isGone: (mutant: Mutant) => boolean): void {
+export function printReport(
+  results: Results,
+  areas: readonly string[],
+  isGone: (mutant: Mutant) => boolean,
+): void {
   const survivors = survivorsOf(results).toSorted(
     (a, b) => a.file.localeCompare(b.file, 'en') || a.line - b.line,
   );
@@ -35,7 +39,7 @@ export function printReport(results: Results, isGone: (mutant: Mutant) => boolea
     const state = isGone(mutant) ? 'line has changed' : 'survived';
     console.log(`${state}: ${file}:${line}  ${excerpt(original)}  →  ${excerpt(replacement)}`);
   }
-  const rows = [...Object.keys(AREAS), 'all'].map((area) => {
+  const rows = [...areas, 'all'].map((area) => {
     const mutants = results.sample.filter(({ file }) => area === 'all' || areaOf(file) === area);
     const kills = mutants.flatMap(({ id }) => results.kills[id] ?? []);
     const counts = {

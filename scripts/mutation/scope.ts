@@ -12,6 +12,10 @@ export const AREAS: Readonly<Record<string, readonly RegExp[]>> = {
     /^sim\/pipeline\/verdict\.ts/,
     /^sim\/evidence\/(?:inconclusive|outcome|tally|untested|warnings)/,
   ],
+  faults: [/^sim\/faults\//],
+  traces: [/^sim\/trace\//],
+  histories: [/^(?:sim|invariants)\/history\//],
+  shrinker: [/^sim\/search\/shrink\//],
 };
 
 export function areaOf(path: string): string | undefined {
@@ -28,6 +32,7 @@ export interface Suite {
 /** The tests that are about the mutated sources. They run first, and their slow tests run too. */
 const RELATED = [
   /^test\/faults\//,
+  /^test\/(?:trace|metrics|history|shrink)\//,
   /^test\/(?:engine|models)\//,
   /^test\/pipeline\/verdict/,
   /^test\/conformance\/faults/,
