@@ -48,37 +48,67 @@ async function drawSample(): Promise<Results> {
   const { failure, reached: statics } = await worker.ask({ load: sources });
   worker.stop();
   if (failure !== null) throw new Error(`the sources do not load; see ${folder}/vitest.log`);
-  return { population: all.length, sample, statics, kills: {}, progress: {}, unusable: [] };
+  return {
+    population: all.length,
+    sample,
+    statics,
+    kills: {},
+    progress: {},
+    setAside: {},
+    unusable: [],
+  };
 }
 
-/** Runs a suite with all survivors at once, up to its next failure. Returns where to go on. */
-async function advance(suite: Suite, first: number): Promise<number | 'done'> {
-  const active = survivorsOf(results).map(({ id }) => id);
+/** One run of a suite with several mutants at once. `key` names it in the results. */
+interface Pass {
+  readonly key: string;
+  readonly suite: Suite;
+  readonly mutants: readonly string[];
+}
+
+/** Runs a pass up to its next failure. Returns where to go on. */
+async function advance({ key, suite, mutants }: Pass, first: number): Promise<number | 'done'> {
+  const setAside = results.setAside[key] ?? [];
+  const active = mutants.filter((id) => !(id in results.kills) && !setAside.includes(id));
+  if (active.length === 0) return 'done';
   const trial = { ...suite, first, active, limitMs: TEST_LIMIT_MS[suite.tier] };
   const { failure } = await trials.run(trial);
   if (failure === null) return 'done';
   const { index, name } = failure;
   const test = `${suite.file}: ${name ?? 'loading the file'}`;
-  const kills = await trials.killsOf({ ...trial, first: index, last: index });
-  if (kills === null) results.unusable.push(test);
-  const killed = Object.entries(kills ?? {});
+  const cause = await trials.causeOf({ ...trial, first: index, last: index });
+  if (cause === null) results.unusable.push(test);
+  if (cause?.partner !== undefined) {
+    results.setAside[key] = [...setAside, cause.partner];
+    return index;
+  }
+  const killed = Object.entries(cause?.kills ?? {});
   for (const [id, kill] of killed) results.kills[id] = { ...kill, file: suite.file };
   console.log(`${Math.round(process.uptime())} s: ${killed.length} killed by ${test}`);
   if (killed.length > 0) return index;
   return name === null ? 'done' : index + 1;
 }
 
+/** Runs a pass, and then another with the mutants that it set aside. False if the time ran out. */
+async function runPass(pass: Pass): Promise<boolean> {
+  const { key, suite } = pass;
+  let next = results.progress[key] ?? 0;
+  while (next !== 'done') {
+    next = await advance(pass, next);
+    results.progress[key] = next;
+    writeFileSync(resultsFile, JSON.stringify(results, null, 2));
+    if (process.uptime() > (options.seconds ?? Infinity)) return false;
+  }
+  const mutants = results.setAside[key];
+  return mutants === undefined || runPass({ key: `${key} again`, suite, mutants });
+}
+
 /** Returns false if the time ran out. */
 async function runSuites(suites: readonly Suite[]): Promise<boolean> {
+  const mutants = results.sample.map(({ id }) => id);
   for (const suite of suites) {
     const key = `${suite.tier} ${suite.file} ${digest(readFileSync(suite.file, 'utf8'))}`;
-    let next = results.progress[key] ?? 0;
-    while (next !== 'done') {
-      next = await advance(suite, next);
-      results.progress[key] = next;
-      writeFileSync(resultsFile, JSON.stringify(results, null, 2));
-      if (process.uptime() > (options.seconds ?? Infinity)) return false;
-    }
+    if (!(await runPass({ key, suite, mutants }))) return false;
   }
   return true;
 }

@@ -12,6 +12,8 @@ export interface Results {
   readonly kills: Record<string, Failure & { readonly file: string }>;
   /** The next test of each suite. The key includes a hash of the file, so a changed one reruns. */
   readonly progress: Record<string, number | 'done'>;
+  /** By the same key: mutants that fail a test only with others. They get a later run of it. */
+  readonly setAside: Record<string, string[]>;
   /** Tests that fail when they run alone without a mutant. They kill nothing. */
   readonly unusable: string[];
 }

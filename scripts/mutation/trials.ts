@@ -8,7 +8,14 @@ const MARGIN_MS = 5000;
 /** A wrong timeout of a group only costs further trials, so its margin is small. */
 const GROUP_MARGIN_MS = 700;
 
-export type Kills = Record<string, Failure>;
+type Kills = Record<string, Failure>;
+
+/** Why a test has failed with a set of mutants. */
+export interface Cause {
+  readonly kills: Kills;
+  /** If there is no kill: a mutant that fails the test only together with others. */
+  readonly partner?: string | undefined;
+}
 
 export class Trials {
   /** Static mutants run while modules load, so that only a new process can switch them. */
@@ -32,7 +39,7 @@ export class Trials {
   }
 
   /** `trial` is one test that has failed. Returns null if it also fails without any mutant. */
-  async killsOf(trial: Trial): Promise<Kills | null> {
+  async causeOf(trial: Trial): Promise<Cause | null> {
     const control = { ...trial, active: [] };
     let usual = await this.run(control);
     if (usual.failure !== null) {
@@ -43,7 +50,9 @@ export class Trials {
 
     // Most static mutants also run later, so the warm process can find them too.
     const kills = await this.bisect(trial, usual);
-    return Object.keys(kills).length > 0 ? kills : this.bisectStatics(trial);
+    if (Object.keys(kills).length > 0) return { kills };
+    const partner = await this.partnerIn(trial);
+    return partner === undefined ? { kills: await this.bisectStatics(trial) } : { kills, partner };
   }
 
   stop(): void {
@@ -68,6 +77,22 @@ export class Trials {
       ...(await this.bisect({ ...trial, active: suspects.slice(0, half) }, usual)),
       ...(await this.bisect({ ...trial, active: suspects.slice(half) }, usual)),
     };
+  }
+
+  /** The last mutant of the shortest prefix of the set that fails the test. */
+  private async partnerIn(trial: Trial): Promise<string | undefined> {
+    const { failure, reached } = await this.plain.ask(trial);
+    if (failure === null) return undefined;
+    const suspects = trial.active.filter((id) => reached.includes(id));
+    let passing = 0;
+    let failing = suspects.length;
+    while (failing - passing > 1) {
+      const middle = Math.floor((passing + failing) / 2);
+      const result = await this.plain.ask({ ...trial, active: suspects.slice(0, middle) });
+      if (result.failure === null) passing = middle;
+      else failing = middle;
+    }
+    return failing > 1 ? suspects[failing - 1] : undefined;
   }
 
   /** Each trial starts a process, so this looks for one mutant only. */
