@@ -2,6 +2,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { Command, InvalidArgumentError, Option } from 'commander';
+import { partOf } from '../../test/helpers/sets.ts';
 import { digest, shuffledMutants } from './mutants.ts';
 import { printReport, survivorsOf, type Results } from './results.ts';
 import { checkoutFiles, hasSwitch, updateSandbox } from './sandbox.ts';
@@ -16,7 +17,7 @@ interface Options {
   readonly seed: number;
   readonly size: number;
   readonly areas?: readonly string[];
-  readonly quick?: boolean;
+  readonly core?: boolean;
   readonly seconds?: number;
 }
 
@@ -30,7 +31,7 @@ const command = new Command('npm run mutation --')
   .option('--seed <number>', 'selects the sample', wholeNumber, 1)
   .option('--size <number>', 'the number of mutants', wholeNumber, 100)
   .addOption(new Option('--areas <names...>', 'mutate only these').choices(Object.keys(AREAS)))
-  .option('--quick', 'run no slow tests')
+  .option('--core', 'run only the tests of `npm test`')
   .option('--seconds <number>', 'pause after about this time', wholeNumber)
   .parse();
 const options = command.opts<Options>();
@@ -117,7 +118,7 @@ async function runSuites(suites: readonly Suite[]): Promise<boolean> {
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => process.exit(INTERRUPTED));
 
 const suites = suitesOf(checkoutFiles())
-  .filter(({ tier }) => tier === 'quick' || !options.quick)
+  .filter(({ file, tier }) => !options.core || partOf(file, tier) === 'core')
   .filter(
     ({ file }) => command.args.length === 0 || command.args.some((part) => file.includes(part)),
   );
