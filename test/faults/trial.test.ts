@@ -51,3 +51,15 @@ test('it notices a deleted field', () => {
     (state) => void delete state.lock,
   );
 });
+
+test('only a handler that throws counts as one, and not a type without a handler', () => {
+  const onMessage = {
+    Broken() {
+      throw new Error('broken');
+    },
+  };
+  const protocol = { durable: [], onMessage } as unknown as AnyProtocol;
+  const receiver = { protocol, nodes: ['n1', 'n2'], id: 'n1', state: {}, nowMs: 0 };
+  const hasThrown = (type: string) => new Trial(receiver, 'n2', { type }).hasThrown;
+  expect(['Broken', 'Unknown'].map(hasThrown)).toEqual([true, false]);
+});
