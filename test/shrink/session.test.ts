@@ -75,6 +75,10 @@ test('the search for reasons removes each needless step, and explains the others
   expect(session.moves.map(({ label }) => label.split(' ')[0])).toEqual(['n2', 'n3<-n2']);
   expect(new Set(lengths).size).toBe(lengths.length);
   expect(needs).toEqual([[1], []].map((missing) => ({ missing, changed: [], instead: null })));
+  // Each step costs two replays: with the same later events, and with the oldest like them.
+  const before = session.replays;
+  whyNeeded(session);
+  expect(session.replays - before).toBe(4);
 });
 
 const changed = (label: string, count = 1) => range(1, count).map((step) => ({ step, label }));
