@@ -118,8 +118,15 @@ test.each<[object | null, string]>([
   [{ savedBy: { command: 'run', seed: '3' } }, 'seed 3'],
   [{ savedBy: { command: 'run', seed: 'a/1' } }, 'the saved seed'],
   [{ savedBy: { command: 'run', seed: 'a/2' } }, 'seed a/2'],
-  [{ savedBy: { command: 'search', seed: '3' }, search: { runs: 4 } }, 'search with seed 3, run 4'],
-  [{ savedBy: { command: 'property', seed: '3' }, search: { runs: 4 } }, 'property with seed 3'],
+  [
+    { savedBy: { command: 'search', seed: '3' }, search: { runs: 4, strategy: 'swarm' } },
+    'search with seed 3, run 4',
+  ],
+  [{ savedBy: { command: 'search', seed: '3' }, search: { runs: 4 } }, 'search with seed 3'],
+  [
+    { savedBy: { command: 'property', seed: '3' }, search: { runs: 4, strategy: 'swarm' } },
+    'property with seed 3',
+  ],
 ])('with the footer %j, the seed is told as: %s', (footer, text) => {
   expect(seedText({ header, footer: footer as TraceFooter })).toBe(text);
 });
