@@ -8,7 +8,7 @@ import { expectGolden } from '../helpers/golden.ts';
 import { withSlashes } from '../helpers/paths.ts';
 import { excerptLike, expectExcerpt, expectShown } from '../helpers/shown.ts';
 import { slow } from '../helpers/slow.ts';
-import { blocks } from './blocks.ts';
+import { blocks, readmeProperty } from './blocks.ts';
 
 const folder = temporaryFolder();
 
@@ -73,7 +73,7 @@ slow("the README's study", async () => {
 test("the README's Raft property", async () => {
   const file = resolve('out/readme-raft.ts');
   mkdirSync('out', { recursive: true });
-  writeFileSync(file, blocks('README.md', 'ts')[0] ?? '');
+  writeFileSync(file, readmeProperty());
   const printed = await import(file).then(() => '', String);
   expectExcerpt('README.md', blocks('README.md', 'text')[1] ?? '', printed);
 });

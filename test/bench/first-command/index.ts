@@ -3,7 +3,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { appendFileSync, existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { blocks } from '../../readme/blocks.ts';
+import { readmeProperty } from '../../readme/blocks.ts';
 import { BUILT } from '../process.ts';
 import { figure, type Row } from '../table.ts';
 
@@ -60,7 +60,7 @@ const jobs: Readonly<Record<string, Job>> = {
     exitCode: 1,
     goal: 1,
     prepare({ folder }) {
-      writeFileSync(join(folder, 'property.mjs'), blocks('README.md', 'ts')[0] ?? '');
+      writeFileSync(join(folder, 'property.mjs'), readmeProperty());
     },
   },
   peers: {

@@ -1,8 +1,9 @@
 /** Properties give the same verdicts, and have valid types, with each version of fast-check. */
 import { expect, test } from 'vitest';
+import { readmeProperty } from '../../readme/blocks.ts';
 import { onNode } from './nodes.ts';
 import { Journey } from './journey.ts';
-import { blocks, checkout } from './project.ts';
+import { checkout } from './project.ts';
 
 const STORY = /\d ms {2}n\d crashes and restarts/;
 const TSC = '--strict --noEmit --skipLibCheck --module nodenext --target esnext';
@@ -33,7 +34,7 @@ test.each([
     ignored: expect.stringContaining(withOtherOption),
   });
 
-  const [example = ''] = blocks('README.md', 'ts');
+  const example = readmeProperty();
   const older = example.replace('plugins: [plugin()]', 'reporter').replace('plugin', 'reporter');
   project.write('vote.mts', option === 'plugin' ? example : older);
   await project.run(`"${checkout.folder}/node_modules/.bin/tsc" ${TSC} vote.mts`);

@@ -33,17 +33,18 @@ async function runWorkflow(project: Project): Promise<void> {
 test.each(nodes)('the commands of the README work as printed on %s Node', async (node) => {
   const isLiteral = node === 'this' || isSoak;
   const project = onNode(node, isLiteral ? new Project() : new Journey());
-  const [[scenario] = [], [search, replay] = [], install = []] = blocks('README.md', 'sh').map(
-    (block) => block.trim().split('\n'),
-  );
+  const shown = blocks('README.md', 'sh').map((block) => block.trim().split('\n'));
+  const [[scenario] = [], [search, replay] = [], install = [], property = []] = shown;
+  const [installVitest = 'false', runVitest = 'false'] = property;
   const runInProject = (line = 'false', code = 0) =>
     project.run(line.replace(/.*npm run sim --/, 'npx --no schism'), code);
   for (const line of install) await project.run(line.replace(/\/path\/to\/\S+/, tarball));
   if (isLiteral) await runWorkflow(project);
   // The shared install has the last fast-check that supports this Node.
   else await project.run('npm install fast-check@latest');
-  project.write('vote.mjs', blocks('README.md', 'ts')[0] ?? '');
-  expect(await project.run('node vote.mjs', 1)).toContain('raft/election-safety');
+  project.write('vote.test.ts', blocks('README.md', 'ts')[0] ?? '');
+  await project.run(installVitest);
+  expect(await project.run(runVitest, 1)).toContain('raft/election-safety');
   await runInProject(scenario);
   expect(await runInProject(search, 1)).toContain('raft/leader-completeness');
   await runInProject(replay);
