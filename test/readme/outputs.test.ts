@@ -1,5 +1,5 @@
 /** What the README and the manual show of a command or a property is what it prints. */
-import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { quoted } from '../../sim/cli/terminal/index.ts';
@@ -8,6 +8,7 @@ import { expectGolden } from '../helpers/golden.ts';
 import { withSlashes } from '../helpers/paths.ts';
 import { excerptLike, expectExcerpt, expectShown } from '../helpers/shown.ts';
 import { slow } from '../helpers/slow.ts';
+import { writeFiles } from '../viewer/teacher.ts';
 import { blocks, readmeProperty } from './blocks.ts';
 
 const folder = temporaryFolder();
@@ -18,14 +19,38 @@ const BLOCK = /```console\n\$ npx --no schism ([^\n]+)\n([^]*?)```/g;
 const PICTURE = /`npx --no schism (trace export [^`]+)` draws:\n\n```mermaid\n([^]*?)```/g;
 
 /** In this order, because a command may read what an earlier one wrote. */
-const commands = ['scenarios', 'passing-runs', 'failures', 'saved-failures', 'search'].flatMap(
-  (name) => {
-    const page = `docs/${name}.md`;
-    const text = readFileSync(page, 'utf8');
-    const found = [...text.matchAll(BLOCK), ...text.matchAll(PICTURE)];
-    return found.map(([, command = '', shown = '']) => ({ page, command, shown }));
-  },
-);
+const pages = [
+  'scenarios',
+  'passing-runs',
+  'report-reference',
+  'saved-failures',
+  'search',
+  'search-reference',
+];
+const commands = pages.flatMap((name) => {
+  const page = `docs/${name}.md`;
+  const text = readFileSync(page, 'utf8');
+  const found = [...text.matchAll(BLOCK), ...text.matchAll(PICTURE)];
+  return found.map(([, command = '', shown = '']) => ({ page, command, shown }));
+});
+
+/** The scenario that a page prints under a comment with its name, or else the example of that name. */
+function scenarioOf(page: string, file: string): string {
+  const printed = blocks(page, 'yaml').find((block) => block.startsWith(`# ${file}\n`));
+  return printed ?? readFileSync(file, 'utf8');
+}
+
+async function expectOutput({ page, command, shown }: (typeof commands)[number]): Promise<void> {
+  const args = command.split(' ');
+  for (const file of args.filter((one) => one.endsWith('.yaml'))) {
+    writeFiles(folder, { [file]: scenarioOf(page, file) });
+  }
+  const here = process.cwd();
+  process.chdir(folder);
+  onTestFinished(() => process.chdir(here));
+  const { out } = await cli(args, { env: { npm_command: 'exec' }, isWary: true });
+  expectShown(page, shown, withSlashes(out));
+}
 
 test('an excerpt follows a reworded output, and keeps its gaps', () => {
   const shown = 'n1 is paused\n…\nn2 votes …\nfound in 0.3 s\n';
@@ -37,14 +62,19 @@ test('an excerpt follows a reworded output, and keeps its gaps', () => {
   expect(commands.length).toBeGreaterThanOrEqual(3);
 });
 
-test.each(commands)('schism $command', async ({ page, command, shown }) => {
-  const args = command.split(' ');
-  for (const file of args.filter((one) => one.endsWith('.yaml'))) cpSync(file, join(folder, file));
-  const here = process.cwd();
-  process.chdir(folder);
-  onTestFinished(() => process.chdir(here));
-  const { out } = await cli(args, { env: { npm_command: 'exec' }, isWary: true });
-  expectShown(page, shown, withSlashes(out));
+const studies = commands.filter(({ command }) => command.includes('--set'));
+test.each(commands.filter((one) => !studies.includes(one)))('schism $command', expectOutput);
+slow.each(studies)('schism $command', expectOutput);
+
+slow("the guide's lies break Raft and Multi-Paxos", async () => {
+  const page = 'docs/scenarios.md';
+  const search = (protocol: string) => {
+    writeFiles(folder, { 'lies.yaml': scenarioOf(page, 'lies.yaml').replace('pbft', protocol) });
+    const flags = ['--runs', '200', '--jobs', '1', '--out', `${folder}/`];
+    return cli(['search', join(folder, 'lies.yaml'), ...flags]);
+  };
+  expectExcerpt(page, blocks(page, 'text')[0] ?? '', (await search('raft')).out);
+  expect((await search('multi-paxos')).out).toContain('✗ multi-paxos/validity');
 });
 
 test("the README's first command tells a story of at most 25 lines", async () => {

@@ -12,7 +12,7 @@ const folder = temporaryFolder();
 
 /** These pages have tests of their own, which run their YAML. */
 const TESTED_ELSEWHERE = [
-  'install.md',
+  'install-reference.md',
   'lecture.md',
   'multi-paxos.md',
   'own-protocol.md',

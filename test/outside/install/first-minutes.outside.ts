@@ -83,7 +83,7 @@ test('Raft with one rule changed is found out, and its page can fork', async () 
 });
 
 test('the scenario of the guide holds', async () => {
-  project.write('split.yaml', blocks('docs/scenarios.md', 'yaml')[0] ?? '');
+  project.write('cluster.yaml', blocks('docs/scenarios.md', 'yaml')[0] ?? '');
   for (const line of blocks('docs/scenarios.md', 'sh')[0]?.trim().split('\n') ?? []) {
     expect(await project.run(line)).not.toBe('');
   }

@@ -7,7 +7,7 @@ import { blocks } from './project.ts';
 const page = 'docs/properties.md';
 const [builtInCluster = '', property = '', ownCluster = ''] = blocks(page, 'ts');
 const [votesTwice = ''] = blocks(page, 'js');
-const [install = '', runTests = '', replay = ''] = blocks(page, 'sh');
+const [install = '', runTests = ''] = blocks(page, 'sh');
 const [report = ''] = blocks(page, 'text');
 /** The Raft that votes twice fails within these. */
 const RUNS = 20;
@@ -21,14 +21,37 @@ async function followInstall(project: Journey): Promise<void> {
   }
 }
 
-/** The last two pages. test/readme compares what their commands print. */
-async function followReplayAndSearch(project: Journey): Promise<void> {
-  await project.run('npx --no schism scenarios/split-brain.yaml');
-  const shown = [...blocks('docs/failures.md', 'console'), ...blocks('docs/search.md', 'console')];
-  for (const block of shown) {
-    await project.run(block.slice('$ '.length, block.indexOf('\n')), block.includes('✓') ? 0 : 1);
-  }
-  project.write('search.test.mjs', blocks('docs/search.md', 'ts')[0] ?? '');
+/** Runs the command of a console block, and compares what it prints. */
+async function expectConsole(project: Journey, guide: string, block: string, code = 0) {
+  const end = block.indexOf('\n');
+  expectExcerpt(
+    guide,
+    block.slice(end + 1),
+    await project.run(block.slice('$ '.length, end), code),
+  );
+}
+
+/** The page on failures goes on from the report `failed`, and fixes `my-raft.mjs`. */
+async function followFailures(project: Journey, failed: string): Promise<void> {
+  const guide = 'docs/failures.md';
+  const [replay = '', checkFix = ''] = blocks(guide, 'console');
+  const lenient = checkFix.slice('$ '.length, checkFix.indexOf('\n'));
+  expectExcerpt(guide, blocks(guide, 'text')[0] ?? '', failed);
+  expect(unfolded(failed)).toContain(lenient);
+  await expectConsole(project, guide, replay);
+  expect(await project.run(lenient, 1)).toContain('The code still fails');
+  project.write('my-raft.mjs', votesTwice.replace(', voteIsFree: () => true', ''));
+  await expectConsole(project, guide, checkFix);
+  expect(await project.run(blocks(guide, 'sh')[0] ?? 'false')).toContain('1 passed (1)');
+}
+
+async function followSearch(project: Journey): Promise<void> {
+  const guide = 'docs/search.md';
+  const [finding = ''] = blocks(guide, 'console');
+  // test/readme compares what this command prints.
+  await project.run(finding.slice('$ '.length, finding.indexOf('\n')), 1);
+  await project.run(shortened(blocks(guide, 'sh')[0] ?? '', RAFT_RUNS));
+  project.write('search.test.mjs', blocks(guide, 'ts')[0] ?? '');
   project.shorten('search.test.mjs', RAFT_RUNS);
   await project.run('node --test search.test.mjs');
 }
@@ -61,9 +84,8 @@ test('the first property judges four Rafts', async () => {
   expect(failed).toContain('1 failed (1)');
   expect(unfolded(report).match(/becomes leader of term 1/g)).toHaveLength(2);
   expectExcerpt(page, report, failed);
-  expect(failed).toContain(replay.trim());
-  expect(await project.run(replay)).toContain('the same run');
-  await followReplayAndSearch(project);
+  await followFailures(project, failed);
+  await followSearch(project);
 
   // The guide to a whole protocol starts from such properties, which `init` makes strict.
   await project.run('npx --no schism init --protocol');

@@ -1,4 +1,4 @@
-/** Each way of docs/install.md, in an empty folder, up to the examples of the manual. */
+/** Each way of docs/install-reference.md, in an empty folder, up to the examples of the manual. */
 import { delimiter, dirname } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { fetchSecondNode, versions } from '../../../scripts/second-node.mjs';
@@ -6,7 +6,7 @@ import { isSoak } from '../../helpers/amount.ts';
 import { RAFT_RUNS, shortened } from './journey.ts';
 import { blocks, checkout, pinned, Project, repository, tarball, tool } from './project.ts';
 
-const page = 'docs/install.md';
+const page = 'docs/install-reference.md';
 const sources = { tarball, git: '' };
 let registry = '';
 beforeAll(async () => {
