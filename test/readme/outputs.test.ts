@@ -34,7 +34,7 @@ const commands = pages.flatMap((name) => {
   return found.map(([, command = '', shown = '']) => ({ page, command, shown }));
 });
 
-/** The scenario that a page prints under a comment with its name, or else the example of that name. */
+/** The block of the page that begins with a comment naming `file`, or else that example. */
 function scenarioOf(page: string, file: string): string {
   const printed = blocks(page, 'yaml').find((block) => block.startsWith(`# ${file}\n`));
   return printed ?? readFileSync(file, 'utf8');
@@ -62,9 +62,9 @@ test('an excerpt follows a reworded output, and keeps its gaps', () => {
   expect(commands.length).toBeGreaterThanOrEqual(3);
 });
 
-const studies = commands.filter(({ command }) => command.includes('--set'));
-test.each(commands.filter((one) => !studies.includes(one)))('schism $command', expectOutput);
-slow.each(studies)('schism $command', expectOutput);
+const costly = commands.filter(({ command }) => /--set|lies\.yaml/.test(command));
+test.each(commands.filter((one) => !costly.includes(one)))('schism $command', expectOutput);
+slow.each(costly)('schism $command', expectOutput);
 
 slow("the guide's lies break Raft and Multi-Paxos", async () => {
   const page = 'docs/scenarios.md';
