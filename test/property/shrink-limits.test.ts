@@ -77,6 +77,7 @@ slow('at the timeout, the report has the wrong step, and says how to continue', 
   const report = withTimeout(1, () => reportOf(property));
   expect(report).toMatch(/forgets its vote[^]*stopped early[^]*Continue .* shrink /);
   expect(warnings()).toMatch(/^warning: the shrink ran out of time; raise the timeout [^\n]*$/);
+  expect(Number(/(\d+)_000/.exec(warnings())?.[1])).toBeGreaterThanOrEqual(30);
   expect(reportOf(property)).not.toContain('stopped early');
 });
 

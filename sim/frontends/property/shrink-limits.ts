@@ -15,6 +15,8 @@ import type { Run } from './holds.ts';
 
 /** A shrink that takes longer says that the property has failed. */
 const SILENT_MS = 1000;
+/** About the time of a class's allowance. */
+const USUAL_SHRINK_MS = 5000;
 
 /** An object that the running test has made. Under Jest, only such an object leads to the test. */
 let madeByTest: unknown;
@@ -76,7 +78,7 @@ export class ShrinkLimits {
       printProgress(`A run ${failed}; shrinking it`);
     }
     if (this.timeout === null || !this.deadline.isOutOfTime()) return false;
-    this.warnOnce(`the shrink ran out of time; ${moreTimeText(this.timeout, 3)}`);
+    this.warnOnce(`the shrink ran out of time; ${longerTimeoutText(this.timeout)}`);
     return true;
   }
 
@@ -84,6 +86,12 @@ export class ShrinkLimits {
     if (!this.hasWarned) warn(message);
     this.hasWarned = true;
   }
+}
+
+/** The property may have been past its timeout when it failed. `searchMs` is then negative. */
+function longerTimeoutText({ kind, ms, searchMs }: TimeLimit): string {
+  const shrinkMs = Math.max(searchMs, USUAL_SHRINK_MS);
+  return moreTimeText({ kind, ms: ms - searchMs, searchMs: shrinkMs }, 3);
 }
 
 /** An arbitrary does not learn `numRuns`, so its test counts as one with the default. */
