@@ -15,8 +15,9 @@ export const NO_BALLOT: Ballot = { round: -Infinity, node: null, rank: null };
  * What a ballot may leave open:
  * - `isSwapped`: of two numbers, the round is the one whose name suggests a node.
  * - `isNumeric`: `n2` is below `n10`.
+ * - `isTable`: two numbers in `promised` are the ballots of two positions.
  */
-export type Choice = 'isSwapped' | 'isNumeric';
+export type Choice = 'isSwapped' | 'isNumeric' | 'isTable';
 /** Answers a choice. It is asked only if the answer matters for the ballot. */
 export type Choose = (choice: Choice) => boolean;
 

@@ -85,8 +85,8 @@ export class FieldReader {
 
   private promises(): ReadonlyMap<string, Ballot> {
     const { promised } = this.observed;
-    const ballot = this.hasPositions(promised) ? undefined : readBallot(promised, this.choose);
-    if (ballot !== undefined) return new Map([[ALL, ballot]]);
+    const ballot = readBallot(promised, this.choose);
+    if (ballot !== undefined && !this.hasPositions(promised)) return new Map([[ALL, ballot]]);
     if (isObject(promised) && !Array.isArray(promised)) {
       return this.table('promised', this.before?.promised, (one, position) =>
         this.ballot(`promised[${position}]`, one),
@@ -99,13 +99,18 @@ export class FieldReader {
   /** Tells the promises of two positions, such as `{ leader: 3, config: 1 }`, from a pair. */
   private hasPositions(promised: unknown): boolean {
     if (!isObject(promised) || Array.isArray(promised)) return false;
+    const areNumbers = Object.values(promised).every((one) => typeof one === 'number');
+    if (!areNumbers || 'round' in promised) return false;
     const { accepted, decisions } = this.observed;
     const isPosition = (key: string): boolean =>
-      this.before?.promised.has(key) === true ||
-      [accepted, decisions].some((table) => isObject(table) && Object.hasOwn(table, key));
-    const keys = Object.keys(promised);
-    const areNumbers = keys.every((key) => typeof promised[key] === 'number');
-    return keys.length === 2 && areNumbers && !('round' in promised) && keys.some(isPosition);
+      [accepted, decisions].some((table) => Object.hasOwn(Object(table) as object, key));
+    if (Object.keys(promised).some(isPosition)) return true;
+    // Only a vote shows which of the two it is. A problem ends the reading that it refutes.
+    if (!Object.values(Object(accepted) as object).some(isObject)) return this.choose('isTable');
+    if (Object.keys(promised).some((key) => this.before?.promised.has(key))) {
+      this.refuse('promised', promised, '{ round, node }, or a ballot for each accepted position');
+    }
+    return false;
   }
 
   /** It does not read the unchanged items of a frozen observation again. */

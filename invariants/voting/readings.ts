@@ -9,7 +9,7 @@ const TWO_WAYS =
 export class Readings {
   /** The readings under which no step was wrong, the likeliest first. Never empty. */
   private monitors: readonly VotingMonitor[];
-  /** The first finding that another reading has outlasted. */
+  /** The first finding of a likeliest reading that another reading has outlasted. */
   private outlasted: Finding | null = null;
 
   constructor(monitors: readonly VotingMonitor[]) {
@@ -34,7 +34,7 @@ export class Readings {
     const left = all.filter(({ problems }, i) => findings[i] === null && problems.length === 0);
     if (left.length > 0) {
       this.monitors = left;
-      this.outlasted ??= finding;
+      this.outlasted ??= findings[0] ?? null;
       return null;
     }
     if (finding === null) return null;

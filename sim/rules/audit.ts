@@ -154,7 +154,7 @@ export class Audit {
         const isRefutedBy = depth === 2 ? (node: Fields) => node[field] === literal : undefined;
         const values = [...known, value].map((one) => JSON.stringify(one));
         this.suspect({ about: 'value', name, detail, path, word, isRefutedBy }, values, isCompared);
-      } else if (isOfNode && !nodeIds.includes(word)) {
+      } else if (isOfNode && word !== '' && !nodeIds.includes(word)) {
         this.suspect({ about: 'node', name, detail, path, word: '' }, nodeIds, isCompared);
       }
     }

@@ -8,19 +8,19 @@ export type Literal = string | number | boolean;
 export interface RuleCode {
   /** As in `node.role === 'leader'`. The literal may be `undefined`. */
   readonly comparisons: readonly { field: string; literal: Literal | undefined }[];
-  /** As in `node.ballot.round`. */
+  /** As in `node.ballot.round`, unless the rule also asks for `typeof node.ballot`. */
   readonly chains: readonly { field: string; member: string }[];
   /** Its members, destructured fields and literals, and those of its helpers. */
   readonly words: ReadonlySet<string>;
   /** As in `table[key]`. */
   readonly hasLookup: boolean;
-  /** Whether it uses `node.leader` only as a condition. */
-  readonly testsLeader: boolean;
   /** The outer variables that it changes. */
   readonly changes: readonly { name: string; isOfModule: boolean }[];
 }
 
 const COMPARING = new Set(['===', '!==', '==', '!=', '<', '<=', '>', '>=']);
+/** `rule-keeps-state` is a released gap, so other changes give `rule-has-memory`. */
+const KEEPING = new Set(['=', '+=', '-=', '||=', '&&=', '??=', '++', 'set', 'add', 'push']);
 
 export function codeOf(rule: object, module: ReadonlyMap<string, Declaration>): RuleCode {
   const own = syntaxOf(rule);
@@ -28,13 +28,19 @@ export function codeOf(rule: object, module: ReadonlyMap<string, Declaration>): 
   // A released gap must not widen, so other helpers add no comparisons.
   const plain = (name: string) => (module.get(name)?.beginsLine ? module.get(name) : undefined);
   const nodes = own === null ? [] : withHelpers(own, plain).flatMap(nodesIn);
-  const destructured = new Set(nodes.flatMap(keysOf));
+  const properties = nodes.flatMap((node) =>
+    node.type === 'ObjectPattern' ? node.properties : [],
+  );
+  // A variable with a default, or of another name, may hold what the field does not.
+  const asIs = properties.filter((one) => 'key' in one && nameOf(one.key) === nameOf(one.value));
+  const destructured = new Set(asIs.flatMap(keyOf));
   const fieldOf = (node: AnyNode): string[] => {
     if (node.type === 'Identifier') return destructured.has(node.name) ? [node.name] : [];
     return memberOf(node.type === 'ChainExpression' ? node.expression : node);
   };
-  const leaders = (some: AnyNode[]): number =>
-    new Set(some.filter((node) => memberOf(node).includes('leader'))).size;
+  const typeTested = nodes.flatMap((node) =>
+    node.type === 'UnaryExpression' && node.operator === 'typeof' ? fieldOf(node.argument) : [],
+  );
   const literals = nodes.flatMap((node) => (node.type === 'Literal' ? String(node.value) : []));
   return {
     comparisons: nodes.flatMap((node) => {
@@ -47,15 +53,16 @@ export function codeOf(rule: object, module: ReadonlyMap<string, Declaration>): 
     }),
     chains: nodes.flatMap((node) => {
       if (node.type !== 'MemberExpression') return [];
-      return fieldOf(node.object).map((field) => ({ field, member: memberOf(node)[0] ?? '0' }));
+      const fields = fieldOf(node.object).filter((field) => !typeTested.includes(field));
+      return fields.map((field) => ({ field, member: memberOf(node)[0] ?? '0' }));
     }),
-    words: new Set([...nodes.flatMap(memberOf), ...destructured, ...literals]),
+    words: new Set([...nodes.flatMap(memberOf), ...properties.flatMap(keyOf), ...literals]),
     hasLookup: nodes.some((node) => node.type === 'MemberExpression' && node.computed),
-    testsLeader: leaders(nodes) > 0 && leaders(nodes) === leaders(nodes.flatMap(conditionsOf)),
-    changes: parts.flatMap(changesIn).map(({ name, isOfMember }) => ({
-      name,
-      isOfModule: module.get(name)?.beginsLine ?? isOfMember,
-    })),
+    changes: parts.flatMap(changesIn).map(({ name, isOfMember, how }) => {
+      const declared = module.get(name);
+      const isOfModule = declared ? declared.beginsLine && !isWeak(declared.node) : isOfMember;
+      return { name, isOfModule: isOfModule && KEEPING.has(how) };
+    }),
   };
 }
 
@@ -67,16 +74,11 @@ function memberOf(node: AnyNode): string[] {
   return node.property.type === 'Identifier' ? [node.property.name] : [];
 }
 
-function keysOf(node: AnyNode): string[] {
-  if (node.type !== 'ObjectPattern') return [];
-  return node.properties.flatMap((one) => ('key' in one && 'name' in one.key ? one.key.name : []));
+function keyOf(property: AnyNode): string[] {
+  return property.type === 'Property' && 'name' in property.key ? [property.key.name] : [];
 }
 
-function conditionsOf(node: AnyNode): AnyNode[] {
-  if (node.type === 'UnaryExpression') return [node.argument];
-  if (node.type === 'LogicalExpression') return [node.left, node.right];
-  if (node.type !== 'CallExpression') return [];
-  const isSearch = memberOf(node.callee).some((name) => ['filter', 'some', 'find'].includes(name));
-  const [test] = node.arguments;
-  return isSearch && test?.type === 'ArrowFunctionExpression' ? [test.body] : [];
-}
+const nameOf = (node: AnyNode): string => (node.type === 'Identifier' ? node.name : '');
+
+const isWeak = (declaration: AnyNode): boolean =>
+  nodesIn(declaration).some((node) => ['WeakMap', 'WeakSet'].includes(nameOf(node)));

@@ -8,13 +8,8 @@ import { OUR_WORDS } from './words.ts';
 const MISUSES: Readonly<Record<RuleMisuse, string>> = {
   'log-as-array': 'as an array; use `lastIndex` and `termAt(i)`, and count from 1',
   'object-as-number': 'as a number or a string, but it is an object; read one of its fields',
-  'leader-as-flag':
-    'as a condition, but followers know a leader too; use `leads`, or compare with null',
   'null-as-undefined': 'as if it could be undefined, but it is null while it is empty',
   'ballot-as-round': 'as a round, but the ballot 3.n2 is 30002; divide by 10000 and round down',
-  'ballot-of-follower':
-    'of a follower, which is its own last attempt to lead; ' +
-    'the ballot 3.n2 of a story is the `epoch` 3.2',
 };
 const ABOUT_CRASHES = /^(?:is)?(?:up|down|alive|crashed|running|status)$/i;
 const MOST_VALUES = 6;
@@ -28,6 +23,8 @@ export function doubtsIn(tally: Readonly<Tally>, violated?: readonly string[]): 
   const merged = new Map<string, RuleDoubt>();
   for (const doubt of recordsIn(tally, 'rule-doubt').filter(isAsked)) {
     const { rule, about, name, detail, known, isInCode } = doubt;
+    // A journal of 0.11.0 may name others.
+    if (about === 'use' && !(detail in MISUSES)) continue;
     if (hasFact(tally, 'rule-found', name + detail)) continue;
     if (about === 'field' && hasFact(tally, 'field-observed', shortName(name))) continue;
     // The error of a rule names a program that does not exist.

@@ -6,38 +6,31 @@ import type { AnyRule, RuleTime } from './view.ts';
 const FIELDS = ['nowMs', 'sinceFaultMs'] as const;
 
 /**
- * A rule that does not require a second argument is called without one, and then with the time.
- * The second answer counts if the rule has read the time for it. Text could not tell that of a
- * bound function, or of one that passes its parameter on.
+ * A rule that does not require a second argument is offered the time, and is called again without
+ * it if it reads none. Text could not tell that of a bound function, or of one that passes it on.
  */
 export function withOwnDefaults(rule: AnyRule, { words }: RuleCode): AnyRule {
   const call = rule as (nodes: readonly unknown[], time?: RuleTime) => unknown;
   const second = secondParameterOf(syntaxOf(rule));
-  if (second === 'none' || (second === 'other' && rule.length !== 1)) return rule;
-  // Otherwise `{ ...defaults, ...options }` would count as a read.
-  const enumerable = FIELDS.some((name) => words.has(name));
+  const namesTime = FIELDS.some((name) => words.has(name));
+  if (second === 'none' || (rule.length !== 1 && (second === 'other' || namesTime))) return rule;
+  if (second === 'scalar' && !namesTime) return (nodes) => call(nodes);
   return (nodes: readonly unknown[], time) => {
     const read = new Set<string>();
     // Without a prototype it is no number or string, so a rule that takes it for one stops.
     const offered = Object.create(null) as RuleTime;
     for (const name of FIELDS) {
-      Object.defineProperty(offered, name, { enumerable, get: () => read.add(name) && time[name] });
+      const get = (): number => read.add(name) && time[name];
+      // If always enumerable, `{ ...defaults, ...options }` would count as a read.
+      Object.defineProperty(offered, name, { enumerable: namesTime, get });
     }
-    const untimed = outcomeOf(() => call([...nodes]));
-    const timed = outcomeOf(() => call([...nodes], offered));
-    return read.size > 0 ? timed() : untimed();
+    try {
+      const answer = call([...nodes], offered);
+      if (read.size > 0) return answer;
+      if (answer instanceof Promise) answer.catch(() => {});
+    } catch (error) {
+      if (read.size > 0) throw error;
+    }
+    return call(nodes);
   };
-}
-
-/** Calls `work` now. The result returns or throws what that has. */
-function outcomeOf(work: () => unknown): () => unknown {
-  try {
-    const value = work();
-    if (value instanceof Promise) value.catch(() => {});
-    return () => value;
-  } catch (error) {
-    return () => {
-      throw error;
-    };
-  }
 }

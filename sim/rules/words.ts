@@ -2,7 +2,6 @@
 import type { RuleMisuse } from '../engine/index.ts';
 import type { RuleCode } from './code.ts';
 import { isIndex, type Read, type Trial } from './reads.ts';
-import type { Fields } from './view.ts';
 
 /** A short run does not show every role. */
 export const ROLES: ReadonlyMap<string, readonly string[]> = new Map([
@@ -26,7 +25,7 @@ const BALLOT_ROUND = 10_000;
 export function misuseIn(
   read: Read,
   protocol: string,
-  { comparisons, words, testsLeader }: RuleCode,
+  { comparisons, words }: RuleCode,
   trial: Trial | undefined,
 ): [RuleMisuse, boolean] | null {
   const { owner, name, value } = read;
@@ -39,17 +38,11 @@ export function misuseIn(
   if (value === null && literals.includes(undefined) && !words.has('null')) {
     return trial?.distinguishes(read, null, undefined) ? ['null-as-undefined', true] : null;
   }
-  if (name === 'leader' && testsLeader && typeof value === 'string' && 'leads' in owner) {
-    return ['leader-as-flag', false];
-  }
   if (protocol !== 'multi-paxos' || (name !== 'ballot' && name !== 'promised')) return null;
-  const { role, seen } = owner as Fields;
-  if (seen === undefined) return null;
+  if (!('seen' in owner)) return null;
   // `promised >= 1` may ask for any promise.
   const round = literals.map(Number).find((one) => one > 1 && one < BALLOT_ROUND);
-  if (round !== undefined) return ['ballot-as-round', trial?.compares(read, round) === true];
-  const isStale = name === 'ballot' && role === 'follower' && value !== seen;
-  return isStale ? ['ballot-of-follower', false] : null;
+  return round === undefined ? null : ['ballot-as-round', trial?.compares(read, round) === true];
 }
 
 function isUseOfArray({ owner, name, parameters }: Read): boolean {

@@ -191,6 +191,32 @@ slow.each([
   expect(Number(text.includes('✗ consensus/voting')), text).toBe(expected);
 });
 
+slow.each([
+  [2, 0],
+  [1, 1],
+])('two positions are no pair, although they precede a vote in ballot %i', async (ballot, code) => {
+  const step = `shown.promised = { leader: 2, config: 3 };
+    host.send('n1', 'Promise');
+    setTimeout(() => {
+      shown.accepted = { leader: { ballot: ${ballot}, value: 'x' } };
+      host.send('n1', 'Accepted');
+    }, 100);
+    setTimeout(() => (shown.decisions = { leader: 'x' }), 200);`;
+  const result = await run(nodesThat(step, 'promised: {}, accepted: {}'), NAMED);
+  expect(result.code, result.text).toBe(code);
+});
+
+slow('a pair that may be two positions still binds', async () => {
+  const step = `shown.promised = { n: 2, nodeId: 2 };
+    host.send('n1', 'Promise');
+    setTimeout(() => {
+      shown.accepted = [{ ballot: { n: 1, nodeId: 1 }, value: 'x' }];
+      host.send('n1', 'Accepted');
+    }, 100);`;
+  const { text } = await run(nodesThat(step, 'promised: null, accepted: []'), NAMED);
+  expect(unfolded(text)).toContain('accepts ballot (1, 1) after it has promised');
+});
+
 test('the hash of the monitor tells who loads, waits for its disk, or has promised first', () => {
   const promise = (isFirst: boolean) => ({ position: '', ballot: NO_BALLOT, isFirst });
   const hashOf = (own: object, ofAcceptor = {}): number => {

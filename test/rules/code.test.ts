@@ -62,3 +62,13 @@ test.each([
   const rule = withOwnDefaults(ruleOf(text), read(text));
   expect(rule([] as never, { nowMs: NOW, sinceFaultMs: 0 })).toBe(expected);
 });
+
+test.each([
+  '(n, isVerbose = false) => n[0].push(isVerbose)',
+  '(n, time) => n[0].push(time ? time.nowMs : 0)',
+  '(n, { nowMs = 0 } = {}) => n[0].push(nowMs)',
+])('%s is called once', (text) => {
+  const got: unknown[] = [];
+  withOwnDefaults(ruleOf(text), read(text))([got] as never, { nowMs: NOW, sinceFaultMs: 0 });
+  expect(got).toEqual([text.includes('nowMs') && NOW]);
+});

@@ -1,5 +1,5 @@
 /** No guess about a rule's text decides a verdict, and a doubt that a run confirms is a gap. */
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { slow } from '../helpers/slow.ts';
 import { Project, RAFT } from './ask.ts';
 
@@ -26,7 +26,10 @@ test.each([
     '',
     GUESS,
   ],
-  ['a known leader', '(n) => n.filter((a) => a.leader).length < 4', '', GUESS],
+  ['a known leader', '(n) => n.filter((a) => a.leader).length < 4', '', []],
+  ['a default of a field', "(n) => n.every(({ role = 'none' }) => role !== 'none')", '', []],
+  ['an empty id', "(n) => n.every((a) => a.id !== '')", '', []],
+  ['a tested type', "(n) => !n.some((a) => typeof a.term === 'object' && a.term.round)", '', []],
   [
     'a default beside the time',
     '(n, { most = 3, nowMs } = {}) => nowMs >= 0 && n.length <= most',
@@ -36,6 +39,17 @@ test.each([
 ])('%s leaves a strict pass', async (_, rule, before, doubts) => {
   const answer = await project.ask({ ...STRICT, ...project.rule('always', rule, before) });
   expect(answer, answer.said).toMatchObject({ code: 0, doubts });
+});
+
+test.each([
+  ['a global', 'process.env.SCHISM_TEST_LOADS += "x";'],
+  ['an import', 'import { env } from "node:process"; env.SCHISM_TEST_LOADS += "x";'],
+])('a side effect through %s is not repeated', async (_, effect) => {
+  vi.stubEnv('SCHISM_TEST_LOADS', '');
+  const rule = project.rule('always', '() => ++calls > 0', `${effect}\nlet calls = 0;`);
+  expect(await project.ask({ ...STRICT, ...rule })).toMatchObject({ code: 0, doubts: GUESS });
+  expect(process.env['SCHISM_TEST_LOADS']).toBe('x');
+  vi.unstubAllEnvs();
 });
 
 const COUNTING = 'function counting() { let calls = 0; return () => ++calls > 9; }';
@@ -59,6 +73,14 @@ test.each([
   ],
   ['rule-keeps-state', '0.11.0', 'sometimes', '() => ++calls > 9', 'let calls = 0;'],
   ['rule-has-memory', '0.12.0', 'sometimes', 'counting()', COUNTING],
+  ['rule-has-memory', '0.12.0', 'sometimes', '() => left-- < 0', 'let left = 9;'],
+  [
+    'rule-has-memory',
+    '0.12.0',
+    'sometimes',
+    '([{ log }]) => seen.has(log) || !seen.add(log)',
+    'const seen = new WeakSet();',
+  ],
   ['rule-node-unknown', '0.12.0', 'always', "(n) => !n.some((a) => a.id === 'S1' && a.leads)", ''],
 ])('%s is a gap from %s: %s %s', async (doubt, release, kind, rule, before) => {
   const keys = { ...RAFT, ...project.rule(kind, rule, before) };
@@ -76,6 +98,22 @@ const isBoss = (node: { role: string }): boolean => node.role === 'boss';
 export const sometimes = { rule: (nodes: never[]) => !nodes.some(isBoss) && ++calls > 9 };`;
   const { doubts } = await project.ask({ ...RAFT, sometimes: project.write('ts', text) });
   expect(doubts).toEqual(['rule-value-unknown', 'rule-keeps-state']);
+});
+
+slow.each([
+  ['two leaders of Raft', "{ role: 'leader', term: 1, commitIndex: 0, log: [] }", 1],
+  ['no Raft', "{ role: 'leader', leads: true, log: null, note: 'term, commitIndex' }", 0],
+])('nodes that start without a log, and then show %s', async (_, shown, code) => {
+  const text = `export const invariants = { fine: () => true };
+export const protocol = {
+  name: 'late',
+  start: (_durable, _options, effects) => (effects.setTimer('load', 100, 100), { isLoaded: false }),
+  onMessage: {},
+  onTimer: { load(state) { state.isLoaded = true; } },
+  observe: ({ isLoaded }) => (isLoaded ? ${shown} : { role: 'loading', log: null }),
+};`;
+  const answer = await project.ask({ ...STRICT, protocol: project.write('mjs', text) });
+  expect(answer.code, answer.said).toBe(code);
 });
 
 const PLAIN = `export default () => ({ receive() {}, observe: () => ({ round: 1 }) });

@@ -20,14 +20,12 @@ test.each([
   ['raft', 'node.log.at(1)?.epoch', /log.at\(\).epoch/],
   ['raft', '!node.progress[node.role]', null],
   ['raft', 'node.crashed', /no node that is down/],
-  ['raft', 'node.leader', /use `leads`/],
   ['raft', 'node.leader && node.leader !== node.id', null],
   ['raft', 'node.votedFor !== undefined', /it is null/],
   ['pbft', "node.role === 'leader'", /primary/],
   ['pbft', 'node.stable > 0', /stable as a number.*: sequence/],
   ['multi-paxos', 'node.isLeader', /did you mean leads/],
   ['multi-paxos', 'node.promised >= 3', /as a round/],
-  ['multi-paxos', 'node.decided > 9 || node.ballot < 0', /ballot of a follower/],
 ])('%s: %s', async (protocol, condition, doubt) => {
   const keys = { ...RAFT, protocol, cluster_config: { nodes: 4 }, ...some('sometimes', condition) };
   const { code, doubts, said } = await project.ask(keys);

@@ -168,7 +168,7 @@ export const layers: readonly Layer[] = [
     folder: 'sim/load/registry',
     may: [
       ...sim('scenario faults history engine cluster compose maelstrom compiled values io'),
-      ...sim('classes replicas rules suggest'),
+      ...sim('classes replicas rules suggest syntax'),
       'sim/programs/story',
       'protocols',
       'invariants',

@@ -287,11 +287,9 @@ export interface RuleDoubt {
 
 export type RuleMisuse =
   | 'log-as-array'
-  | 'leader-as-flag'
   | 'null-as-undefined'
   | 'object-as-number'
-  | 'ballot-as-round'
-  | 'ballot-of-follower';
+  | 'ballot-as-round';
 
 /** What a run lacked, so that a check of a service had nothing to judge. */
 export type ServiceLack = 'request' | 'answer' | 'fault' | 'stop' | 'late-answer';

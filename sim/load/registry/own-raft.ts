@@ -6,6 +6,9 @@ import type { ProtocolEntry, Scenario } from '../../scenario/index.ts';
 
 export const RAFT_EARLY_WARNINGS: readonly string[] = stepRules.map(({ id }) => id);
 
+/** Such a module may test something else, so a run without a leader is only a warning. */
+const guess = { misfit: () => null, hasOtherChecks: true };
+
 /** Whether the source says so. If not, `withRaft` looks at what the nodes observe. */
 export function observesRaft(protocol: Pick<AnyProtocol, 'observe'>): boolean {
   const text = String(Reflect.get(protocol, 'observe'));
@@ -18,13 +21,11 @@ export function withRaft(entry: ProtocolEntry, isDefault: boolean): ProtocolEntr
   const taken = new Set([...invariants, ...unpromised].map(({ id }) => id));
   const fresh = (some: readonly Invariant[]) => some.filter(({ id }) => !taken.has(id));
   const raft = anyRaft(isDefault);
-  // Such a module may test something else, so a run without a leader is only a warning.
-  const guess = { misfit: () => null, hasOtherChecks: true };
   const safety = isDefault ? [] : fresh(anyRaft(true, { ...everyNode, guess }).invariants);
   const supposed = fresh(raft.invariants);
   return {
     ...entry,
-    ...(supposed.length > 0 && { configure: droppingIfRefuted(entry, supposed) }),
+    ...(supposed.length > 0 && { configure: waitingForLogs(entry, supposed) }),
     ...(safety.length > 0 && { configure: addingIfObserved(entry, safety) }),
     invariants: [...invariants, ...supposed],
     unpromised: [...unpromised, ...fresh(raft.unpromised)],
@@ -49,16 +50,23 @@ function addingIfObserved(entry: ProtocolEntry, safety: readonly Invariant[]): C
   };
 }
 
-/** The source may only mention Raft's fields. Nodes that show no log are no Raft. */
-function droppingIfRefuted(entry: ProtocolEntry, supposed: readonly Invariant[]): Configure {
+/** The source may only mention Raft's fields, so a node without a log is no server of Raft. */
+function waitingForLogs(entry: ProtocolEntry, supposed: readonly Invariant[]): Configure {
+  const read: typeof everyNode.read = (world, node) => {
+    const seen = everyNode.read(world, node);
+    return seen?.log ? seen : null;
+  };
+  const waiting = anyRaft(true, { ...everyNode, read, guess }).invariants;
   const observationsIn = firstObservations();
   return (given, scenario) => {
     const config = entry.configure?.(given, scenario) ?? given;
     const others = config.invariants.filter(({ id }) => !supposed.some((one) => one.id === id));
     if (scenario.invariants !== undefined || others.length === 0) return config;
     const seen = observationsIn(config, scenario);
-    const isRefuted = seen.length > 0 && seen.every(({ log }) => log === null);
-    return isRefuted ? { ...config, invariants: others } : config;
+    if (seen.length === 0 || seen.some(({ log }) => log !== null)) return config;
+    const isChosen = ({ id }: Invariant): boolean =>
+      [supposed, config.invariants].every((some) => some.some((one) => one.id === id));
+    return { ...config, invariants: [...others, ...waiting.filter(isChosen)] };
   };
 }
 

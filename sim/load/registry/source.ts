@@ -3,7 +3,24 @@ import { readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type * as Esbuild from 'esbuild';
+import { nodesIn, parsed } from '../../support/syntax/index.ts';
 import type { Module } from './load-module.ts';
+
+/** The only imports that a further instance may have. They change nothing outside it. */
+const PURE_IMPORT = /^(?:node:)?(?:assert|assert\/strict|path|url|util)$/;
+/** Through these, a module can start or change something outside itself. */
+const EFFECTS = new Set([
+  'process',
+  'globalThis',
+  'global',
+  'fetch',
+  'WebSocket',
+  'BroadcastChannel',
+  'MessageChannel',
+  'setTimeout',
+  'setInterval',
+  'setImmediate',
+]);
 
 const requireFrom = (file: string): NodeJS.Require =>
   process.getBuiltinModule('node:module').createRequire(file);
@@ -23,7 +40,7 @@ export function javaScriptOf(path: string): string {
 
 /**
  * Each call of the result evaluates the module and its own files anew, with a silent `console`.
- * Packages are shared. It returns null if that fails, as with a top-level `await`.
+ * It returns null if that fails, as with a top-level `await`, or if it could repeat a side effect.
  */
 export function reloaderOf(path: string): () => Module | null {
   let code: string | null | undefined;
@@ -46,7 +63,7 @@ export function reloaderOf(path: string): () => Module | null {
 }
 
 function bundled(path: string): string | null {
-  const { outputFiles } = esbuild().buildSync({
+  const { outputFiles, metafile } = esbuild().buildSync({
     entryPoints: [path],
     bundle: true,
     packages: 'external',
@@ -54,7 +71,18 @@ function bundled(path: string): string | null {
     format: 'cjs',
     define: { 'import.meta.url': JSON.stringify(pathToFileURL(path).href) },
     write: false,
+    metafile: true,
     logLevel: 'silent',
   });
-  return outputFiles[0]?.text ?? null;
+  const code = outputFiles[0]?.text ?? '';
+  const imports = Object.values(metafile.outputs).flatMap((output) => output.imports);
+  return imports.every((one) => PURE_IMPORT.test(one.path)) && !mayHaveEffects(code) ? code : null;
+}
+
+function mayHaveEffects(code: string): boolean {
+  const syntax = parsed(code);
+  if (syntax === null) return true;
+  return nodesIn(syntax).some((node) =>
+    node.type === 'Identifier' ? EFFECTS.has(node.name) : node.type === 'ImportExpression',
+  );
 }

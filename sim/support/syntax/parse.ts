@@ -9,7 +9,7 @@ export interface Declaration {
   readonly beginsLine: boolean;
 }
 
-function parsed(text: string): Program | null {
+export function parsed(text: string): Program | null {
   try {
     // The text of a function may refer to its class and its module.
     return parse(text, {

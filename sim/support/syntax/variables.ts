@@ -7,6 +7,8 @@ interface Change {
   readonly name: string;
   /** It changes the object, as in `seen.add(id)`, and not the variable. */
   readonly isOfMember: boolean;
+  /** An operator such as `+=`, or a method such as `add`. */
+  readonly how: string;
 }
 
 const ADDING_METHODS = new Set(['set', 'add', 'push', 'unshift']);
@@ -16,14 +18,14 @@ export function changesIn(root: AnyNode): Change[] {
   const nodes = nodesIn(root);
   const locals = nodes.flatMap(patternsOf).flatMap(nodesIn);
   return nodes.flatMap((node): Change[] => {
-    const target = targetOf(node);
+    const [target, how = ''] = targetOf(node) ?? [];
     let owner = target;
     while (owner?.type === 'MemberExpression') owner = owner.object;
-    if (owner?.type === 'ThisExpression') return [{ name: 'this', isOfMember: false }];
+    if (owner?.type === 'ThisExpression') return [{ name: 'this', isOfMember: false, how }];
     if (owner?.type !== 'Identifier') return [];
     const { name } = owner;
     const isLocal = locals.some((local) => isVariable(local, name));
-    return isLocal ? [] : [{ name, isOfMember: owner !== target }];
+    return isLocal ? [] : [{ name, isOfMember: owner !== target, how }];
   });
 }
 
@@ -32,16 +34,22 @@ function patternsOf(node: AnyNode): AnyNode[] {
   return 'params' in node ? node.params : [];
 }
 
-function targetOf(node: AnyNode): AnyNode | null {
-  if (node.type === 'AssignmentExpression') return node.left;
-  if (node.type === 'UpdateExpression') return node.argument;
+function targetOf(node: AnyNode): [target: AnyNode, how: string] | null {
+  if (node.type === 'AssignmentExpression') return [node.left, node.operator];
+  if (node.type === 'UpdateExpression') return [node.argument, node.operator];
   if (node.type !== 'CallExpression' || node.callee.type !== 'MemberExpression') return null;
   const { property } = node.callee;
-  return property.type === 'Identifier' && ADDING_METHODS.has(property.name) ? node.callee : null;
+  const method = property.type === 'Identifier' ? property.name : '';
+  return ADDING_METHODS.has(method) ? [node.callee, method] : null;
 }
 
-/** `defaulted` includes a default in the body, such as `most ?? 3` or `if (!most) most = 3`. */
-export function secondParameterOf(own: AnyNode | null): 'none' | 'defaulted' | 'other' {
+/**
+ * - `scalar`: its default is a number, a string or a boolean.
+ * - `defaulted`: it has another default, or one in the body, such as `most ?? 3`.
+ */
+type SecondParameter = 'none' | 'scalar' | 'defaulted' | 'other';
+
+export function secondParameterOf(own: AnyNode | null): SecondParameter {
   if (own === null || !('params' in own)) return 'other';
   const [first, second] = own.params;
   const body = nodesIn(own.body);
@@ -49,7 +57,9 @@ export function secondParameterOf(own: AnyNode | null): 'none' | 'defaulted' | '
     const hasRest = first?.type === 'RestElement';
     return hasRest || body.some((node) => isVariable(node, 'arguments')) ? 'other' : 'none';
   }
-  if (second.type === 'AssignmentPattern') return 'defaulted';
+  if (second.type === 'AssignmentPattern') {
+    return second.right.type === 'Literal' && second.right.value !== null ? 'scalar' : 'defaulted';
+  }
   if (second.type !== 'Identifier') return 'other';
   return body.some((node) => isFallback(node, second.name)) ? 'defaulted' : 'other';
 }
