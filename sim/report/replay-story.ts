@@ -20,14 +20,15 @@ export function replayStory(
 ): FullStory | null {
   const { store } = openStore(bytes);
   if (store === null || store.footer === null) return null;
-  // A failure always gets its story.
-  if (store.footer.violation === null && store.count > MOST_EVENTS) return null;
+  const { violation, story: saved = null } = store.footer;
+  // A failure gets its story however long it is, but only once.
+  if (store.count > MOST_EVENTS && (violation === null || saved !== null)) return saved;
   const { seed, scenario } = store.header;
   const loaded = loadScenario(scenario.text, { file: scenario.file, catalogue });
   if (!loaded.ok) return null;
   const prepared = prepare(loaded.scenario, { seed, catalogue });
   const story = storyFor(prepared);
-  const isOwnRun = store.footer.violation === null && store.header.asPlayed !== true;
+  const isOwnRun = violation === null && store.header.asPlayed !== true;
   const isSame = isOwnRun
     ? runAgain(prepared, store.count, story) === store.footer.hash
     : follow(bytes, prepared, story);

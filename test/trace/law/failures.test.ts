@@ -14,6 +14,8 @@ import { costlySubjects, otherSubjects, quickSubjects } from './subjects.ts';
 
 const root = temporaryFolder();
 const seeds = amount([1], [1, 2, 3, 4, 5, 6, 7]);
+/** Some stalls of the soak have 200,000 events. */
+const limit = { timeout: amount(120_000, 900_000) };
 
 /** Most failures get a scenario, so this saves one as if it had none. */
 async function expectUsableAsPlayed(run: ShrunkFailure, path: string): Promise<void> {
@@ -29,11 +31,11 @@ const subjects = { ...quickSubjects, ...otherSubjects, ...amount({}, costlySubje
 for (const [name, wrong] of Object.entries(subjects)) {
   const check = name in quickSubjects ? test : slow;
 
-  check.each(seeds)(`${name}: the saved trace is usable (seed %i)`, (seed) =>
+  check.each(seeds)(`${name}: the saved trace is usable (seed %i)`, limit, (seed) =>
     withSubject(wrong, root, async () => expectUsable(await savedFailure(seed))),
   );
 
-  slow.each(seeds)(`${name}: the run as it was played is usable (seed %i)`, (seed) =>
+  slow.each(seeds)(`${name}: the run as it was played is usable (seed %i)`, limit, (seed) =>
     withSubject(wrong, root, async () => {
       const opened = await openAsWritten(JSON.stringify(wrong.scenario), SCENARIO, catalogue);
       assert(opened.ok);

@@ -80,7 +80,6 @@ export const quickSubjects: Record<string, WrongSubject> = {
 
 export const otherSubjects: Record<string, WrongSubject> = {
   'a Raft that elects two leaders': ofMutant('vote-not-persisted'),
-  'a Raft that gives a wrong hint': ofMutant('wrong-nack-hint'),
   'a Multi-Paxos that leaves a gap': ofMutant('paxos-gap-not-filled'),
   'a Multi-Paxos that forgets a promise': ofMutant('paxos-promise-not-persisted'),
   'a class that never decides': ofSequencer('idle'),
@@ -111,6 +110,7 @@ export const otherSubjects: Record<string, WrongSubject> = {
 
 /** These take seconds each, so only the soak has them. */
 export const costlySubjects: Record<string, WrongSubject> = {
+  'a Raft that gives a wrong hint': ofMutant('wrong-nack-hint'),
   'a Raft that retries for ever': ofMutant('empty-retry-forever'),
   'a PBFT that believes a lie': ofMutant('pbft-nv-not-verified'),
 };
