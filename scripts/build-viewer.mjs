@@ -16,18 +16,16 @@ const page = join(root, 'sim/report/viewer/page');
 const bundle = process.argv[2] ?? join(root, 'sim/report/viewer/bundle');
 const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
 
+const OF_PROGRAMS =
+  /\/(?:(?:cluster|classes|programs\/story)\/index|(?:maelstrom|maelstrom\/adapter|replicas)\/entry)\.ts$/;
+
 // Stubs out the registry's code that reads folders and runs programs. A page never calls it.
 /** @type {import('vite').Plugin} */
 const withoutNode = {
   name: 'without-node',
   enforce: 'pre',
   resolveId(id) {
-    if (
-      /\/(?:(?:cluster|classes)\/index|(?:maelstrom|maelstrom\/adapter|replicas)\/entry)\.ts$/.test(
-        id,
-      )
-    )
-      return '\0programs';
+    if (OF_PROGRAMS.test(id)) return '\0programs';
     return id.startsWith('node:') ? `\0none:${id}` : null;
   },
   async load(id) {
