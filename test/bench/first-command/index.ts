@@ -103,6 +103,7 @@ function rowOf(name: string, here: Clone, there: Clone, runs: number): Row {
     const other = secondsOf(job, there);
     const own = secondsOf(job, here);
     if (round < 0) continue;
+    console.error(`${name}: ${figure(own)} s here, ${figure(other)} s there`);
     theirs.push(other);
     ours.push(own);
   }
