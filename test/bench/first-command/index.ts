@@ -54,7 +54,7 @@ const jobs: Readonly<Record<string, Job>> = {
   raft: { command: FIRST, goal: 1.2 },
   'multi-paxos': { command: sim('scenarios/paxos/snapshot-catch-up.yaml'), goal: 1.2 },
   pbft: { command: sim('scenarios/pbft/silent-primary.yaml'), goal: 1.2 },
-  replay: { command: sim('replay traces/raft/commit-old-term.msgpack'), exitCode: 1, goal: 1 },
+  replay: { command: sim('replay traces/raft/commit-old-term.msgpack'), goal: 1 },
   property: {
     command: 'node property.mjs',
     exitCode: 1,
