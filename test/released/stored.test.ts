@@ -20,6 +20,8 @@ test.each([
   ['35beddcf/early.msgpack', 5, 'ca85cb29102b5a39', 'nodes/one-value'],
   ['3513c496/twice.msgpack', 6, '975f4c73d5730106', 'consensus/agreement'],
   ['0d7873c8/rule.msgpack', 1, 'ef05deb27edbba41', 'always/leaderless'],
+  ['47b30db5/held.msgpack', 14, '42d4274593f101a8', null],
+  ['47b30db5/inversion.msgpack', 34, 'eea7af7fec65e2eb', 'history/linearizable'],
 ])('the trace %s opens whole and replays', expectReplay);
 
 slow.each([
@@ -123,6 +125,13 @@ test.each([
     1,
     'always/leaderless',
   ],
+  [
+    '47b30db5',
+    '20270102-214749-d56b',
+    { runs: 20, events: 198, failures: 20, states: 5 },
+    1,
+    'always/no-late-leader',
+  ],
 ])(
   'the campaign of %s has the result that it had',
   async (release, id, totals, findings, invariant) => {
@@ -164,6 +173,7 @@ slow.each([
   ['3513c496', 'twice', 'consensus/agreement'],
   ['0d7873c8', 'rejection', 'programs/no-uncaught-error'],
   ['0d7873c8', 'rule', 'always/leaderless'],
+  ['47b30db5', 'inversion', 'history/linearizable'],
 ])('the regression file of %s for %s still fails', async (release, name, invariant) => {
   const stored = fileOf(`${release}/regressions/${name}`);
   const copy = join(folder, name);
