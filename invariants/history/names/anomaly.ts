@@ -27,8 +27,6 @@ export interface Anomaly {
   readonly conflict?: readonly number[];
   /** Other names that the history neither proves nor rules out. */
   readonly mayBe?: readonly string[];
-  /** Up to version 0.11.0, a later `no valid order` could hide it, so that key still accepts it. */
-  readonly wasHidden?: true;
   /** As in version 0.6.0. The default key is the witness of its finding. */
   readonly alias?: Alias;
   /** Finds the further anomalies of the history, which may take many checks. */

@@ -1,6 +1,6 @@
 /** An anomaly as the finding of a run. */
 import type { Fact, Finding, ShownOperation, World, WorldView } from '../../../sim/engine/index.ts';
-import { NO_VALID_ORDER, type History, type Operation } from '../../../sim/history/index.ts';
+import type { History, Operation } from '../../../sim/history/index.ts';
 import { item } from '../arrays.ts';
 import type { Anomaly } from './anomaly.ts';
 import { clientText } from '../explain.ts';
@@ -32,12 +32,10 @@ export function findingOfAnomaly<Input, Output>(
   const { history, witness, textOf, factOf, mostFacts = Infinity } = display;
   const aliasMessage = anomaly.alias?.message ?? anomaly.message;
   const aliasKey = witness ?? anomaly.alias?.key ?? anomaly.key;
-  const others = display.withOthers ? (anomaly.others?.() ?? []) : [];
-  const hiding = others.some(({ key }) => key === NO_VALID_ORDER) ? [{ key: NO_VALID_ORDER }] : [];
   const findingOf = (one: Anomaly): Finding => ({
     message: one.message,
     key: one.key,
-    aliases: [{ key: one.alias?.key ?? aliasKey }, ...(one.wasHidden ? hiding : [])],
+    aliases: [{ key: one.alias?.key ?? aliasKey }],
     anomaly: { formerMessage: one.alias?.message ?? aliasMessage, mayBe: one.mayBe ?? [] },
     facts: one.positions.slice(-mostFacts).map((position) => {
       const operation = item(history, position);
@@ -53,7 +51,7 @@ export function findingOfAnomaly<Input, Output>(
     ...(witness !== undefined && { witness }),
   });
   if (!display.withOthers) return findingOf(anomaly);
-  return { ...findingOf(anomaly), others: earliestOfEach(others).map(findingOf) };
+  return { ...findingOf(anomaly), others: earliestOfEach(anomaly.others?.() ?? []).map(findingOf) };
 }
 
 function earliestOfEach(anomalies: readonly Anomaly[]): Anomaly[] {

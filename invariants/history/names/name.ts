@@ -85,8 +85,7 @@ function firstAnomaly(found: Counterexample, question: Question, reads: WrongRea
   }
   const because = found.because.join(' ') || UNEXPLAINED;
   const own = proven(found, question);
-  if (own !== null)
-    return { ...own, message: `${own.message} ${because}`, positions, conflict, wasHidden: true };
+  if (own !== null) return { ...own, message: `${own.message} ${because}`, positions, conflict };
   const [otherRead] = reads.values();
   return otherRead ?? { ...named(name, because, positions), conflict };
 }
