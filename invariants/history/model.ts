@@ -42,6 +42,8 @@ export interface Model<State = unknown, Input = unknown, Output = unknown> {
   judge?(operations: readonly Foreseen<Input, Output>[]): Judgement | null;
   /** For counterexamples: a model with fewer states, which allows all that this one allows. */
   readonly coarser?: Model;
+  /** Steps are rationed, so a counterexample is found without a list of the object's states. */
+  readonly hasCostlySteps?: true;
   /** The values that it wrote (`left`) and read (`saw`), for counterexamples. Default: `access`. */
   evidence?(
     input: Input,

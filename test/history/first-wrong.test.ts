@@ -132,22 +132,39 @@ test('whenever time runs out, a needless operation is not called minimal', () =>
   expect(claims).not.toContain('true true');
 });
 
-test('`no valid order` still accepts an anomaly that it used to hide, and no other', () => {
+test('`no valid order` does not accept a stale read that comes before it', () => {
   const of = (type: string, value: number, output?: boolean): Step => [{ type, value }, output];
   const stale = [of('add', 2), of('add', 1), of('remove', 1), of('contains', 1, true)];
-  const isAccepted = (steps: Step[]) => {
-    const question = questionOf(historyOf(steps), set());
-    const anomaly = anomalyOf(question.judge(question.history), question);
-    const display = { history: question.history, textOf: () => '', withOthers: true };
-    expect(anomaly.key).toBe('stale read');
-    return accepts(
-      { invariant: 'a', key: 'no valid order' },
-      'a',
-      findingOfAnomaly(anomaly, display),
-    );
+  const question = questionOf(
+    historyOf([...stale, of('remove', 3), of('contains', 3, true)]),
+    set(),
+  );
+  const anomaly = anomalyOf(question.judge(question.history), question);
+  const display = { history: question.history, textOf: () => '', withOthers: true };
+  const first = findingOfAnomaly(anomaly, display);
+  const entry = { invariant: 'a', key: 'no valid order' };
+  const all = [first, ...(first.others ?? [])];
+  expect(all.map((one) => [one.key, accepts(entry, 'a', one)])).toEqual([
+    ['stale read', false],
+    ['no valid order', true],
+  ]);
+});
+
+test('a model with costly steps spends them on a minimal counterexample', () => {
+  const adds = Array.from({ length: 8 }, (_, index): Step => [{ by: index + 1 }]);
+  let left = 1000;
+  const model: Model<number, { by?: number }, number | null> = {
+    name: 'sum',
+    initial: 0,
+    hasCostlySteps: true,
+    step(sum, { by = 0 }, output) {
+      left--;
+      return by > 0 || output === undefined || output === sum ? sum + by : null;
+    },
   };
-  expect(isAccepted([...stale, of('remove', 3), of('contains', 3, true)])).toBe(true);
-  expect(isAccepted(stale)).toBe(false);
+  const request = { mayContinue: () => left > 0 };
+  const { counterexample } = check(historyOf([...adds, [{}, 0]]), model as Model, request);
+  expect(counterexample).toMatchObject({ minimal: true, conflict: { length: 2 } });
 });
 
 test('a text is quoted if it reads as a number or a constant', () => {

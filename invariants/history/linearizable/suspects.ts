@@ -32,6 +32,7 @@ export function suspectsIn(
   mayContinue: () => boolean,
   mostReplies = Infinity,
 ): number[] | null {
+  if (exact.hasCostlySteps) return null;
   const model = exact.coarser ?? exact;
   const reachable = reachableStates(history, model);
   if (reachable === null) return null;

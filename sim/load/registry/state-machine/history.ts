@@ -53,6 +53,7 @@ function modelOf(machine: OwnMachine): Model<Value, Command, Plain> {
   return {
     name: 'state-machine',
     initial: machine.initial,
+    hasCostlySteps: true,
     step(state, command, output) {
       const next = tryStep(machine, state, command);
       if (next === null) return null;
