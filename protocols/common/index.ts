@@ -5,7 +5,14 @@ export { fieldsPanel } from './fields-panel.ts';
 export { randomPeer, settleMsOf } from './gossip.ts';
 export type { Group, HostEffects, HostMessage, HostState, HostTimer } from './groups.ts';
 export { leaderless } from './leaderless.ts';
-export { distinctText, logPanel, requestName, requestText, requestWithId } from './log-panel.ts';
+export {
+  distinctText,
+  logPanel,
+  requestName,
+  requestText,
+  requestWithId,
+  withSender,
+} from './log-panel.ts';
 export { Log, type LogCursor, type LogEntry } from './log.ts';
 export { LoopbackEffects, withLoopback } from './loopback.ts';
 export { mutantsById, withMutants, type RuleMutant, type RulesOf } from './mutant.ts';

@@ -81,6 +81,15 @@ export function requestName(request: unknown): string | undefined {
   return client === undefined || sequence === undefined ? undefined : `${client}/${sequence}`;
 }
 
+/** `x=1 of c1/3`, for a sentence. The client `script` is the scenario or the search itself. */
+export function withSender(
+  text: string,
+  { client, sequence }: Pick<RequestId, 'client' | 'sequence'>,
+): string {
+  if (client === 'script') return `${text} from the scenario's request ${sequence}`;
+  return `${text} of ${client}/${sequence}`;
+}
+
 type Labelled = Pick<PanelCell, 'text' | 'request'>;
 
 /** `x=1`, or `x=1 of c1/3` if one of `rivals` is another request with the same text. */

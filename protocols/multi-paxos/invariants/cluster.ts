@@ -1,5 +1,6 @@
 /** Helpers that the Multi-Paxos invariants use to read states, disks and quorums. */
 import type { NodeView, WorldView } from '../../../sim/engine/index.ts';
+import { withSender } from '../../common/index.ts';
 import type { Value } from '../messages.ts';
 import type { MultiPaxosOptions } from '../options.ts';
 import type { Slots } from '../slots.ts';
@@ -48,7 +49,7 @@ export function describeValue({ request, acceptors }: Value): string {
   if (acceptors !== undefined) return `the configuration ${acceptors.join(' ')}`;
   const { type, ...fields } = request.command;
   const words = Object.keys(fields).map((field) => ` ${field}=${JSON.stringify(fields[field])}`);
-  return `${type}${words.join('')} of ${request.client}/${request.sequence}`;
+  return withSender(`${type}${words.join('')}`, request);
 }
 
 /** The highest slot that the invariants no longer need to remember. */

@@ -1,5 +1,6 @@
 /** Helpers that Raft's invariants use to read the servers' states. */
 import type { NodeView, WorldView } from '../../../sim/engine/index.ts';
+import { withSender } from '../../common/index.ts';
 import type { Entry } from '../messages.ts';
 import type { RaftState } from '../state.ts';
 import { NONE, type Implementation } from '../../../invariants/index.ts';
@@ -41,5 +42,5 @@ function describeEntry({ term, request }: Entry): string {
   if (request === null) return `term ${term}, no-op`;
   const { type, ...fields } = request.command;
   const words = Object.keys(fields).map((field) => ` ${field}=${JSON.stringify(fields[field])}`);
-  return `term ${term}, ${type}${words.join('')} of ${request.client}/${request.sequence}`;
+  return withSender(`term ${term}, ${type}${words.join('')}`, request);
 }
