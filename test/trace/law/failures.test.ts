@@ -5,6 +5,7 @@ import { catalogue } from '../../../sim/load/registry/index.ts';
 import { openAsWritten } from '../../../sim/load/run/index.ts';
 import { failureOf, minimize, searchOf, type ShrunkFailure } from '../../../sim/pipeline/index.ts';
 import { recordAsPlayed } from '../../../sim/pipeline/save/as-played.ts';
+import { answer } from '../../../sim/report/viewer/fork/fork.ts';
 import { explore } from '../../../sim/search/index.ts';
 import { temporaryFolder } from '../../cli/harness.ts';
 import { amount } from '../../helpers/amount.ts';
@@ -24,6 +25,13 @@ async function expectUsableAsPlayed(run: ShrunkFailure, path: string): Promise<v
   expect(kept).toMatchObject({ hasSchedule: false, trace: { header: { asPlayed: true } } });
   writeFileSync(path, kept.bytes);
   await expectUsable(path);
+  const { header, start, events, footer } = kept.trace;
+  if (header.protocol === 'programs') return;
+  const whole = { before: [], after: [...events], end: footer ?? undefined };
+  const request = { type: 'fork', header, start, ...whole, edits: [], onward: 'follow' } as const;
+  expect(answer(request, header.engine, run.failure.subject.catalogue)).toMatchObject({
+    violation: { invariant: footer?.violation?.invariant },
+  });
 }
 
 const subjects = { ...quickSubjects, ...otherSubjects, ...amount({}, costlySubjects) };

@@ -7,6 +7,7 @@ import { reachEvent, reachStep, type Step } from '../../../trace/index.ts';
 import type { TraceEvent, TraceHeader } from '../../../trace/index.ts';
 import { editText, type Edit } from './edit.ts';
 import { parseRequest } from './engine.ts';
+import type { RunEnd } from './request.ts';
 import { ScriptNotes } from './script.ts';
 
 const WORKLOAD_KEY = /\bk\d+\b/;
@@ -68,13 +69,27 @@ export class Branch {
   runOn({ limits }: Prepared): EndReason {
     const { world } = this;
     endSearchFaults(world);
-    const last = world.counters.events + limits.maxEvents;
+    const endUs = () => world.readyAt + limits.untilUs + (world.config.quietUs ?? 0);
+    return this.runUntil(endUs, limits.maxEvents);
+  }
+
+  /** Continues until the original run ended, because a deadline may pass without an event. */
+  endLike({ counters, endsFaults }: RunEnd, { limits }: Prepared): EndReason {
+    if (endsFaults === true) endSearchFaults(this.world);
+    const reason = this.runUntil(() => counters.virtualUs, limits.maxEvents);
+    return reason === 'time' && this.world.finish(true) !== null ? 'violation' : reason;
+  }
+
+  /** The end is a function, because it moves while programs are starting. */
+  private runUntil(endUs: () => number, maxEvents: number): EndReason {
+    const { world } = this;
+    const last = world.counters.events + maxEvents;
     while (world.violation === null) {
       if (world.counters.events >= last) return 'events';
       this.release();
       if (world.violation !== null) break;
       const event = world.next();
-      const untilUs = world.readyAt + limits.untilUs + (world.config.quietUs ?? 0);
+      const untilUs = endUs();
       if (event === null && this.delayed.length > 0) this.deliverFirst();
       else if (event === null || world.schedule.nextTime > untilUs) {
         world.now = Math.max(world.now, untilUs);

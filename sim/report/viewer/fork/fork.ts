@@ -14,7 +14,8 @@ import {
 } from '../../../trace/index.ts';
 import { Branch } from './branch.ts';
 import { knownDraws, prepareText, rewritten } from './engine.ts';
-import type { ForkDone, ForkRequest, RunRequest, WorkerAnswer, WorkerRequest } from './request.ts';
+import type { ForkDone, ForkRequest, RunEnd, RunRequest } from './request.ts';
+import type { WorkerAnswer, WorkerRequest } from './request.ts';
 import type { ScriptNotes } from './script.ts';
 
 /** Handles a request from the page. A server passes the catalogue of its programs. Never throws. */
@@ -72,20 +73,31 @@ function fork(request: ForkRequest, version: string, known?: Catalogue): WorkerA
   // Stopping with the original events would pass a run whose violation has only been delayed.
   const isTimed = header.order === 'timed' && header.asPlayed !== true;
   const isFree = request.onward === 'run' || (prepared.continues && isTimed);
-  const reason = isFree ? branch.runOn(prepared) : branch.stop();
+  const end = isFree ? null : laterEnd(request);
+  const followed = () => (end === null ? branch.stop() : branch.endLike(end, prepared));
+  const reason = isFree ? branch.runOn(prepared) : followed();
   const hash = recorder.finish(reason, verdicts(world));
-  const isSteered = draws.length > 0;
+  const whyNoYaml = [...(draws.length > 0 ? [steered] : []), ...(end === null ? [] : [played])];
   const done: ForkDone = {
     type: 'done',
     bytes: joinParts(parts),
     hash,
     events: world.counters.events,
     violation: briefViolation(world.violation),
-    yaml: isSteered ? null : yamlOf(header, isFree, prepared, branch.script),
-    notes: [...(isSteered ? [steered] : []), ...untested(prepared)],
+    yaml: whyNoYaml.length > 0 ? null : yamlOf(header, isFree, prepared, branch.script),
+    notes: [...whyNoYaml, ...untested(prepared)],
   };
   return done;
 }
+
+/** Null unless the run was saved as it was played, and time passed after its last event. */
+function laterEnd({ header, before, after, end }: ForkRequest): RunEnd | null {
+  if (header.asPlayed !== true || end === undefined) return null;
+  const lastAt = (after.at(-1) ?? before.at(-1))?.at ?? 0;
+  return end.counters.virtualUs > lastAt ? end : null;
+}
+
+const played = 'no schedule can express the end of this run, so it can be saved only as a trace';
 
 const steered =
   'a search chose durations in this run that do not follow from its seed, so it can be saved ' +

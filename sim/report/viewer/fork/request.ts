@@ -1,5 +1,5 @@
 /** The messages between the page and its worker: plain data that can be posted. */
-import type { TraceEvent, TraceHeader, TraceStart } from '../../../trace/index.ts';
+import type { TraceEvent, TraceFooter, TraceHeader, TraceStart } from '../../../trace/index.ts';
 import type { StoryLine } from '../../../trace/index.ts';
 import type { SceneCut } from '../model/scene.ts';
 import type { Edit, Continuation } from './edit.ts';
@@ -14,7 +14,11 @@ export interface ForkRequest {
   readonly onward: Continuation;
   /** The original events after the fork. Needed for `follow`. */
   readonly after: readonly TraceEvent[];
+  /** How the original run ended. Needed for `follow`, if time passed after its last event. */
+  readonly end?: RunEnd | undefined;
 }
+
+export type RunEnd = Pick<TraceFooter, 'counters' | 'endsFaults'>;
 
 /** Runs a scenario that the user has edited. */
 export interface RunRequest {

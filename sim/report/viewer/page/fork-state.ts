@@ -65,6 +65,7 @@ export function dropThis(pane: TracePane): void {
 
 export async function runFork(pane: TracePane): Promise<void> {
   const { store } = pane;
+  const { footer } = store;
   const at = forkAt.value ?? pane.step.value;
   isRunning.value = true;
   forkProblem.value = null;
@@ -76,6 +77,7 @@ export async function runFork(pane: TracePane): Promise<void> {
     edits: edits.value,
     onward: onward.value,
     after: onward.value === 'follow' ? store.slice(at + 1, store.count) : [],
+    end: footer ? { counters: footer.counters, endsFaults: footer.endsFaults } : undefined,
   });
   isRunning.value = false;
   take(answer, `fork at ${at}`, at, true);
