@@ -98,13 +98,22 @@ export function knownIn(trace: Trace, written: Subject): Regression | null {
 }
 
 /** Progress is judged only while time passes, so such a schedule ends with the last fault. */
-function scheduleIn({ header, events }: Trace, { invariant, at }: Violation, written: Subject) {
-  const { invariants } = written.prepare(header.seed).world;
+function scheduleIn(trace: Trace, { invariant, at }: Violation, written: Subject) {
+  const events = withRequestsOnArrival(trace.events);
+  const { invariants } = written.prepare(trace.header.seed).world;
   if (!invariants.some((one) => one.id === invariant && isEventual(one)))
     return { schedule: events.flatMap(stepsFor), after_schedule: 'stop' };
   const faulty = events.slice(0, events.findLastIndex(({ fault }) => fault !== undefined) + 1);
   const duration = formatDuration(2000 * Math.ceil(at / 1000));
   return { schedule: faulty.flatMap(stepsFor), after_schedule: 'continue', duration };
+}
+
+/** The step that makes a request also delivers it, so it must stand where the request arrived. */
+function withRequestsOnArrival(events: readonly TraceEvent[]): TraceEvent[] {
+  const madeBy = ({ kind, cause = -1 }: TraceEvent): TraceEvent | undefined =>
+    kind === 'request' && events[cause]?.fault?.kind === 'request' ? events[cause] : undefined;
+  const arrived = new Set(events.map((event) => madeBy(event)?.index));
+  return events.filter(({ index }) => !arrived.has(index)).map((event) => madeBy(event) ?? event);
 }
 
 /** The code may have changed, so the event is named without running anything. */
