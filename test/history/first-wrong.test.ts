@@ -143,8 +143,7 @@ test('`no valid order` does not accept a stale read that comes before it', () =>
   const display = { history: question.history, textOf: () => '', withOthers: true };
   const first = findingOfAnomaly(anomaly, display);
   const entry = { invariant: 'a', key: 'no valid order' };
-  const all = [first, ...(first.others ?? [])];
-  expect(all.map((one) => [one.key, accepts(entry, 'a', one)])).toEqual([
+  expect(first.others?.map((one) => [one.key, accepts(entry, 'a', one)])).toEqual([
     ['stale read', false],
     ['no valid order', true],
   ]);
