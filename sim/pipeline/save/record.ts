@@ -8,7 +8,9 @@ import { recordAsScenario, type Recording } from './as-scenario.ts';
 
 /** Null only by a bug of Schism, or if the user's code is not deterministic. */
 export function recordFailure(run: ShrunkFailure): Recording | null {
-  return aside(() => recordAsScenario(run)) ?? aside(() => recordAsPlayed(run));
+  const kept = aside(() => recordAsScenario(run)) ?? aside(() => recordAsPlayed(run));
+  // A shrink that has stopped early may leave steps that no longer lead to the violation.
+  return kept ?? (run.shrunk && recordFailure({ ...run, shrunk: null }));
 }
 
 /** Replays a recorded run and returns its final world. */

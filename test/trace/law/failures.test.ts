@@ -3,7 +3,8 @@ import { writeFileSync } from 'node:fs';
 import { assert, expect, test } from 'vitest';
 import { catalogue } from '../../../sim/load/registry/index.ts';
 import { openAsWritten } from '../../../sim/load/run/index.ts';
-import { failureOf, minimize, searchOf, type ShrunkFailure } from '../../../sim/pipeline/index.ts';
+import { failureOf, minimize, recordFailure, searchOf } from '../../../sim/pipeline/index.ts';
+import type { ShrunkFailure } from '../../../sim/pipeline/index.ts';
 import { recordAsPlayed } from '../../../sim/pipeline/save/as-played.ts';
 import { answer } from '../../../sim/report/viewer/fork/fork.ts';
 import { explore } from '../../../sim/search/index.ts';
@@ -33,6 +34,18 @@ async function expectUsableAsPlayed(run: ShrunkFailure, path: string): Promise<v
     violation: { invariant: footer?.violation?.invariant },
   });
 }
+
+slow('if the shrunk steps do not fail, the whole run is saved (seed 1)', async () => {
+  const { scenario } = otherSubjects['a Raft that elects two leaders']!;
+  const opened = await openAsWritten(JSON.stringify(scenario), SCENARIO, catalogue);
+  assert(opened.ok);
+  const { found } = explore(searchOf(opened.open, { seed: '1' }), { runs: 5000 });
+  assert(found !== null);
+  const { failure, shrunk } = await minimize(failureOf(opened.open, found), { budget: 2000 });
+  assert(shrunk !== null);
+  const kept = recordFailure({ failure, shrunk: { ...shrunk, steps: [] } });
+  expect(kept?.trace.footer?.violation?.invariant).toBe(failure.violation.invariant);
+});
 
 const subjects = { ...quickSubjects, ...otherSubjects, ...amount({}, costlySubjects) };
 
