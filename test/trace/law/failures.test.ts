@@ -36,7 +36,7 @@ async function expectUsableAsPlayed(run: ShrunkFailure, path: string): Promise<v
 }
 
 slow('if the shrunk steps do not fail, the whole run is saved (seed 1)', async () => {
-  const { scenario } = otherSubjects['a Raft that elects two leaders']!;
+  const { scenario } = otherSubjects['a Raft that elects two leaders'] ?? {};
   const opened = await openAsWritten(JSON.stringify(scenario), SCENARIO, catalogue);
   assert(opened.ok);
   const { found } = explore(searchOf(opened.open, { seed: '1' }), { runs: 5000 });
