@@ -1,6 +1,8 @@
 /** Makes the machines of programs and classes behave as in an earlier release. */
 import { changed, withFields, type Subject } from '../load/run/index.ts';
-import { classKind, nodeKindOf, setting, type EarlierBehaviour } from '../scenario/index.ts';
+import { classKind, mayLie, nodeKindOf, setting } from '../scenario/index.ts';
+import type { EarlierBehaviour } from '../scenario/index.ts';
+import { newerRelease } from '../support/values/index.ts';
 
 export function withEarlier(behaviour: EarlierBehaviour, subject: Subject, seed: string): Subject {
   const { scenario } = subject;
@@ -31,4 +33,15 @@ export function withTimingOf(marks: TimingMarks, subject: Subject, seed: string)
   return marks.redisDeadlines === true || !hasRedis
     ? timed
     : withEarlier('early_deadlines', timed, seed);
+}
+
+/** Up to this release, lies did not use a class's own labels, so a seed gave other lies. */
+const LAST_WITHOUT_LABELS = '0.11.0';
+
+/** `release` has written the file that holds the subject's run. */
+export function withLiesOf(release: string | undefined, subject: Subject): Subject {
+  const hasLies = nodeKindOf(subject) === classKind && mayLie(subject.scenario.network_assumptions);
+  if (!hasLies || newerRelease(release, LAST_WITHOUT_LABELS) !== null) return subject;
+  const edits = setting({ lies_ignore_labels: true }, 'network_assumptions');
+  return withFields(subject, changed(subject, edits));
 }

@@ -54,6 +54,7 @@ export const keyUses: Readonly<Record<ScenarioKey, readonly KindOfNodes[]>> = {
   'network_assumptions.fifo': NOT_MAELSTROM,
   'network_assumptions.partition_probability': NOT_MAELSTROM,
   'network_assumptions.byzantine': NOT_MAELSTROM,
+  'network_assumptions.lies_ignore_labels': ['class'],
   'disk.sync_ms': ALL,
   'disk.synced_start': WITH_PHASES,
   'disk.grouped_writes': ['class'],

@@ -33,6 +33,8 @@ export interface AdversaryConfig {
   readonly drawn: number;
   /** If true, random nodes are added to the named ones. Otherwise `drawn` is the total. */
   readonly isBeyondTolerance?: boolean;
+  /** If true, lies do not learn a class's own labels for its nodes. */
+  readonly ignoresLabels?: boolean;
   readonly own: OwnLies | null;
 }
 
@@ -78,7 +80,7 @@ export class ByzantineAdversary implements Adversary {
   /** Null unless the nodes are classes. */
   openSignatures: OpenSignatures | null = null;
   signsByFields = false;
-  learnsLabels = true;
+  learnsLabels: boolean;
   private labels: Labels | null = null;
   private groups: readonly (readonly number[])[] = [];
   private readonly propose: Proposer;
@@ -86,6 +88,7 @@ export class ByzantineAdversary implements Adversary {
   constructor(config: AdversaryConfig, propose: Proposer) {
     this.config = config;
     this.propose = propose;
+    this.learnsLabels = config.ignoresLabels !== true;
   }
 
   begin(world: World): void {

@@ -23,7 +23,7 @@ import { settlerOf } from '../target.ts';
 import { violationOf } from '../shrink/from-trace.ts';
 import { searchAnew, testedIn, type AnewOptions } from './anew.ts';
 import { withLimitsOf, withNodes } from './changes.ts';
-import { withTimingOf } from '../earlier-machine.ts';
+import { withLiesOf, withTimingOf } from '../earlier-machine.ts';
 import { editsOf, parseRegression, regressionText } from './file.ts';
 import { Inquiry, type Answer } from './inquiry.ts';
 import { inherited, isSameFailure, knownIn, type Regression } from './known.ts';
@@ -307,7 +307,7 @@ export class Regressions {
     }
     const dropped = droppedKind(read.open, file.stated, test);
     if (dropped === undefined) {
-      const saved = withLimitsOf(test, read.open);
+      const saved = withLiesOf(file.release, withLimitsOf(test, read.open));
       const subject = withUsualRun(withTimingOf(file, saved, file.seed), test);
       return withRuleUnmasked({ ...file, subject, predatesFineClocks: file.fineClocks !== true });
     }

@@ -116,6 +116,7 @@ export function prepare(scenario: Scenario, options: PrepareOptions): Prepared {
         ? createAdversary({
             ...liarsIn(scenario),
             isBeyondTolerance: scenario.beyond_tolerance,
+            ignoresLabels: scenario.network_assumptions.lies_ignore_labels === true,
             own: entry.lies ?? null,
           })
         : null,

@@ -64,6 +64,13 @@ export const networkAssumptions = z
           'until random faults end. A list: only these nodes may lie, when an entry, a step or ' +
           'a search makes them.',
       ),
+    lies_ignore_labels: z
+      .boolean()
+      .optional()
+      .describe(
+        "true: lies treat a class's own labels for its nodes, such as numbers, as any other " +
+          'value. Schism sets it for a regression file of version 0.11.0 or earlier.',
+      ),
     shape: latencyShape.default('uniform'),
     spread: z
       .number()

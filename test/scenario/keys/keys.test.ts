@@ -74,8 +74,8 @@ async function outcomeOf(kind: KindOfNodes, key: ScenarioKey, probe: Probe): Pro
 }
 
 function isLeftOut(kind: KindOfNodes, key: ScenarioKey): boolean {
-  // Schism writes this key for classes only, and a warning cannot tell a module from a class.
-  if (kind === 'module') return key === 'disk.grouped_writes';
+  // Schism writes these keys for classes only, and a warning cannot tell a module from a class.
+  if (kind === 'module') return keyUses[key].join() === 'class';
   // Loading moves `workload` to this key, so that probe covers it.
   if (kind === 'adapter' && key === 'adapter_workload') return true;
   // For these kinds, only the soak repeats the keys that protocols and programs share.

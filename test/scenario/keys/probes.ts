@@ -86,6 +86,13 @@ export function probesFor(kind: KindOfNodes): Readonly<Record<ScenarioKey, Probe
       value: true,
       given: { duration: '2s', beyond_tolerance: true, cluster_config: { failure_tolerance: 1 } },
     },
+    'network_assumptions.lies_ignore_labels': {
+      value: true,
+      ...(kind === 'class' && {
+        given: { beyond_tolerance: true, network_assumptions: { byzantine: ['n1'] } },
+        read: (subject) => worldOf(subject).adversary?.learnsLabels,
+      }),
+    },
     'disk.sync_ms': { value: 7 },
     'disk.synced_start': { value: true, given: { ...crash, ...withClient } },
     'disk.grouped_writes': { value: true },

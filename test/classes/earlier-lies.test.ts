@@ -1,0 +1,51 @@
+/** A regression file keeps the random lies of the release that wrote it. */
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect } from 'vitest';
+import { cli, temporaryFolder } from '../cli/harness.ts';
+import { slow } from '../helpers/slow.ts';
+
+const folder = temporaryFolder();
+
+const NODE = `export default (host) => {
+  const decisions = new Map();
+  const proposal = { type: 'say', replica: 0, value: 7, note: 3 };
+  const propose = () => host.nodes.slice(1).forEach((to) => host.send(to, proposal));
+  if (host.id === 'n1') setTimeout(propose, 50);
+  return {
+    receive(from, { replica, value }) {
+      if (replica === 0 && !decisions.has(1)) decisions.set(1, value);
+    },
+    observe: () => ({ decisions }),
+  };
+};`;
+
+const SCENARIO = `protocol: ./node.mjs
+cluster_config: { nodes: 4 }
+network_assumptions: { byzantine: true }
+workload: { clients: 0 }
+duration: 200ms
+faults: [{ at: 0ms, byzantine: n1, behaviours: [equivocate] }]`;
+
+/** With this seed, n1 lies about `value` only if it may also choose `replica`. */
+const regression = (release: string): string => `format: 1
+release: ${release}
+singleSyncs: true
+invariant: consensus/agreement
+message: n2 and n4 decide different values at position 1
+changes: {}
+seed: "5"`;
+
+slow.each([
+  ['0.11.0', 1],
+  ['0.12.0', 0],
+])('with a file of %s, a run of a numbered class exits with %i', async (release, code) => {
+  const [scenario, files] = [join(folder, 'lies.yaml'), join(folder, release)];
+  mkdirSync(files);
+  writeFileSync(join(folder, 'node.mjs'), NODE);
+  writeFileSync(scenario, SCENARIO);
+  writeFileSync(join(files, 'agreement.regression'), regression(release));
+  const flags = ['--seed', '5', '--regressions', files, '--no-trace', '--no-html'];
+  const result = await cli(['run', scenario, ...flags]);
+  expect(result.code, result.out + result.err).toBe(code);
+});
