@@ -1,4 +1,5 @@
-/** The released type of `NodeKind.tally`, which cannot change. Other code uses `RunFact`. */
+/** Released types of facts, which cannot change. Other code uses `RunFact`. */
+import type { RunFact } from './tally.ts';
 
 type TallyName =
   | ('runs' | 'us' | 'cut' | 'searched' | 'lied' | 'stalled' | 'stopping' | 'conclusive')
@@ -10,4 +11,11 @@ type TallyGroup =
   | ('status' | 'unanswered' | 'silent' | 'late' | 'read' | 'shown' | 'unnoted' | 'lacks')
   | ('coded' | 'unfit' | 'malformed' | 'unreached' | 'early');
 
+/** The type of `NodeKind.tally`. */
 export type TallyKey = TallyName | `${TallyGroup} ${string}`;
+
+/** The kinds of facts since 0.12.0. Add each new kind here. */
+type NewerFact = `${'rule-hint' | 'rule-memory' | 'rule-variable-untried'} ${string}`;
+
+/** The type of `RuleModule.unchecked`. */
+export type ReleasedRunFact = Exclude<RunFact, NewerFact>;

@@ -1,6 +1,6 @@
 /** The law of traces, for generated scenarios: every trace gives its own run, and no other. */
 import * as fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { assert, expect, test } from 'vitest';
 import { faultKinds } from '../../../sim/faults/index.ts';
 import { subject, type Subject } from '../../../sim/load/run/index.ts';
 import { recordWholeRun } from '../../../sim/pipeline/index.ts';
@@ -17,9 +17,10 @@ let probes = 0;
 
 /** Records the scenario's run, and checks every law on its trace. `pick` chooses what to change. */
 function checkLaws(scenario: Subject, seed: string, pick: number): Trace {
-  const { trace } = recordWholeRun(scenario, seed)!;
+  const trace = recordWholeRun(scenario, seed)?.trace;
+  assert(trace?.footer);
   const { header, start, events } = trace;
-  const { hash, violation } = trace.footer!;
+  const { hash, violation } = trace.footer;
   const replay = (given: Trace) => replayPrepared(given, scenario.prepare(seed));
   expect(replay(trace), scenario.text).toMatchObject({ divergence: null, hash });
 
@@ -51,7 +52,7 @@ function checkLaws(scenario: Subject, seed: string, pick: number): Trace {
   const punctual = events.filter(({ late, kind }) => late === undefined && kind !== 'fault');
   changing(punctual, ({ at }) => ({ at: at + 1 }));
   const messages = events.filter(({ kind }) => kind === 'message');
-  changing(messages, ({ content }) => ({ content: (content! ^ 1) >>> 0 }));
+  changing(messages, ({ content = 0 }) => ({ content: (content ^ 1) >>> 0 }));
   return trace;
 }
 
@@ -72,7 +73,7 @@ test('the generator has every verb and every kind of fault', () => {
 });
 
 const sample = <Value>(arbitrary: fc.Arbitrary<Value>, seed: number) =>
-  fc.sample(arbitrary, { seed, numRuns: 1 })[0]!;
+  fc.sample(arbitrary, { seed, numRuns: 1 })[0] as Value;
 
 /** A short run in which a Byzantine node sends messages, `step` follows, and time passes. */
 function planWith(step: Wish, seed: number): Plan {
@@ -104,12 +105,15 @@ test.each(Object.keys(faults).filter((kind) => !UNUSED_KINDS.includes(kind)) as 
   },
 );
 
-test.each(Object.keys(wishes))('the verb %s is written, and obeys the law (seed 1)', (verb) => {
-  const plan = planWith(sample(wishes[verb]!, 1), 1);
-  const scenario = scenarioOf(plan);
-  expect(scenario.scenario.schedule).toHaveLength(plan.wishes.length);
-  checkLaws(scenario, String(plan.seed), 7);
-});
+test.each(Object.entries(wishes))(
+  'the verb %s is written, and obeys the law (seed 1)',
+  (_verb, wish) => {
+    const plan = planWith(sample(wish, 1), 1);
+    const scenario = scenarioOf(plan);
+    expect(scenario.scenario.schedule).toHaveLength(plan.wishes.length);
+    checkLaws(scenario, String(plan.seed), 7);
+  },
+);
 
 test('on an ordered link, the trace says which of two equal messages has arrived', () => {
   const scenario = subject({

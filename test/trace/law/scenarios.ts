@@ -29,26 +29,34 @@ const events = {
 };
 
 export type Wish =
-  | { readonly verb: keyof typeof events; readonly pick: number; readonly form: number }
+  | { readonly verb: keyof typeof events; readonly pick: number; readonly form: typeof eventStem }
   | { readonly step: WrittenStep };
 
 const ms = (us: number) => `${us / 1000}ms`;
 const naming = (verb: keyof typeof events): fc.Arbitrary<Wish> =>
-  record({ verb: constant(verb), pick: fc.nat(50), form: fc.nat(2) });
+  record({
+    verb: constant(verb),
+    pick: fc.nat(50),
+    form: constantFrom(eventStem, eventLabel, eventIdentity),
+  });
 export const asWish = (fault: object): Wish => ({ step: writeFault(fault as Fault) });
 
-/** A wish for each verb that is no kind of fault. */
-export const wishes: Record<string, fc.Arbitrary<Wish>> = {
-  ...Object.fromEntries(Object.keys(events).map((verb) => [verb, naming(verb as 'hold')])),
+const passingTime = {
   run: fc
     .oneof(durationUs.map(ms), constantFrom('until leader elected', 'until event 20'))
     .map((how) => ({ step: `run ${how}` })),
   skip: durationUs.map((us) => ({ step: `skip ${ms(us)}` })),
 };
 
+/** A wish for each verb that is no kind of fault. */
+export const wishes: Record<string, fc.Arbitrary<Wish>> = {
+  ...Object.fromEntries(Object.keys(events).map((verb) => [verb, naming(verb as 'hold')])),
+  ...passingTime,
+};
+
 const wish = fc.oneof(
   { weight: 2, arbitrary: fc.oneof(...Object.values(wishes)) },
-  { weight: 1, arbitrary: fc.oneof(wishes['run']!, wishes['skip']!) },
+  { weight: 1, arbitrary: fc.oneof(passingTime.run, passingTime.skip) },
   { weight: 1, arbitrary: anyFault.map(asWish) },
 );
 
@@ -155,7 +163,7 @@ function stepFor(one: Wish, world: World): WrittenStep | null {
   const event = pending.toSorted(byAge)[pick % pending.length];
   if (event === undefined) return null;
   if (verb === 'expire') return `expire ${eventStem(world, event)}`;
-  const name = [eventStem, eventLabel, eventIdentity][form]!(world, event);
+  const name = form(world, event);
   if (verb === 'lie') return { lie: { message: name, silence: true } };
   return verb === 'bare' ? name : `${verb} ${name}`;
 }

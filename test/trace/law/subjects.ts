@@ -1,4 +1,5 @@
 /** Wrong protocols, classes and programs, most of which stall. */
+import { assert } from 'vitest';
 import { catalogue, mutants, mutantScenario } from '../../../sim/load/registry/index.ts';
 import { sequencer } from '../../classes/sequencer.ts';
 
@@ -9,11 +10,10 @@ export interface WrongSubject {
 }
 
 function ofMutant(id: string): WrongSubject {
-  const mutant = mutants().find((one) => one.id === id)!;
-  const { expect: _, ...scenario } = mutantScenario(
-    mutant,
-    catalogue.protocols.get(mutant.protocol)!,
-  );
+  const mutant = mutants().find((one) => one.id === id);
+  const entry = mutant && catalogue.protocols.get(mutant.protocol);
+  assert(mutant && entry, `there is a mutant ${id}`);
+  const { expect: _, ...scenario } = mutantScenario(mutant, entry);
   return { scenario };
 }
 
