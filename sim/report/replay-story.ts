@@ -1,7 +1,8 @@
 /** Builds the story of a recorded run by repeating the run with a story observer. */
 import { catalogue as shipped, catalogueFor } from '../load/registry/index.ts';
 import { loadScenario, prepare, type Catalogue, type Prepared } from '../scenario/index.ts';
-import { followPrepared, readTrace, runScenario, type RunObserver } from '../trace/index.ts';
+import { followPrepared, lyingAsRecorded, readTrace, runScenario } from '../trace/index.ts';
+import type { RunObserver } from '../trace/index.ts';
 import { openStore } from './viewer/index.ts';
 import type { FullStory, Harm, StoryLine } from './story/index.ts';
 import { storyFor } from './story-for.ts';
@@ -29,8 +30,9 @@ export function replayStory(
   const prepared = prepare(loaded.scenario, { seed, catalogue });
   const story = storyFor(prepared);
   const isOwnRun = violation === null && store.header.asPlayed !== true;
+  const world = lyingAsRecorded(store.header, prepared.world);
   const isSame = isOwnRun
-    ? runAgain(prepared, store.count, story) === store.footer.hash
+    ? runAgain({ ...prepared, world }, store.count, story) === store.footer.hash
     : follow(bytes, prepared, story);
   if (!isSame) return null;
   story.seeFinally?.(harm);
