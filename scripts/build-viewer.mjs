@@ -16,8 +16,10 @@ const page = join(root, 'sim/report/viewer/page');
 const bundle = process.argv[2] ?? join(root, 'sim/report/viewer/bundle');
 const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
 
-const OF_PROGRAMS =
-  /\/(?:(?:cluster|classes|programs\/story)\/index|(?:maelstrom|maelstrom\/adapter|replicas)\/entry)\.ts$/;
+const OF_PROGRAMS = [
+  /\/(?:cluster|classes|programs\/story)\/index\.ts$/,
+  /\/(?:maelstrom|maelstrom\/adapter|replicas)\/entry\.ts$/,
+];
 
 // Stubs out the registry's code that reads folders and runs programs. A page never calls it.
 /** @type {import('vite').Plugin} */
@@ -25,7 +27,7 @@ const withoutNode = {
   name: 'without-node',
   enforce: 'pre',
   resolveId(id) {
-    if (OF_PROGRAMS.test(id)) return '\0programs';
+    if (OF_PROGRAMS.some((path) => path.test(id))) return '\0programs';
     return id.startsWith('node:') ? `\0none:${id}` : null;
   },
   async load(id) {
