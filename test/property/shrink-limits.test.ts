@@ -71,6 +71,15 @@ slow('endOnFailure reports the same shrunk stall, with its trace', () => {
   expect(report).toBe(reportOf(property));
 });
 
+slow('endOnFailure shrinks no other run, unless a path names it', () => {
+  const anyRun = schedules(subject({ ...raft, mutants: ['vote-not-persisted'] }), { batch: 16 });
+  const property = fc.property(anyRun, (run) => run.holds('raft/election-safety'));
+  const report = reportOf(property, { endOnFailure: true });
+  expect(report).not.toContain('Shrunk');
+  const path = /path: "(\d+)"/.exec(report)?.[1] ?? '';
+  expect(reportOf(property, { endOnFailure: true, path })).toContain('Shrunk');
+});
+
 slow('at the timeout, the report has the wrong step, and says how to continue', () => {
   const anyRun = schedules(subject({ ...raft, mutants: ['vote-not-persisted'] }), { batch: 16 });
   const property = fc.property(anyRun, (run) => run.holds('raft/election-safety'));

@@ -5,6 +5,7 @@ import { plainStyle, reportError, table, type Style } from '../../support/io/ind
 import {
   artifactsOf,
   firstWrongStep,
+  needsTime,
   writeArtifacts,
   writeSaved,
   failuresText,
@@ -45,7 +46,7 @@ export function throwCounterexample<T>(details: fc.RunDetails<T>, folder: string
   // `toHold` has the whole run in its message, and test runners print the cause of an error.
   const addsNothing =
     said === RETURNED_FALSE || said === runContextOf<Run>(blamedIn(value)).matcherMessage;
-  if (value instanceof Schedule && details.runConfiguration.endOnFailure === true) shrink(value);
+  if (value instanceof Schedule) shrinkIfEnded(value, details.runConfiguration);
   keepRegression(value);
   const run = blamedIn(value);
   const name = `${run.subject.file.replace(/\.ya?ml$/, '')}-${seed}`;
@@ -69,13 +70,17 @@ export function throwCounterexample<T>(details: fc.RunDetails<T>, folder: string
 }
 
 /**
- * With `endOnFailure`, fast-check tries no candidate. A run for which `holds` was false needs no
- * predicate to be shrunk, so its shortest form is reported all the same.
+ * With `endOnFailure`, fast-check tries no candidate, and a test may count on the time that this
+ * saves. Two runs are shrunk all the same: that of a `path`, so that the options after `Reproduce`
+ * repeat the report, and a stall, which takes longer to tell unshrunk.
  */
-function shrink(value: Schedule): void {
+function shrinkIfEnded<T>(value: Schedule, { endOnFailure, path = '' }: fc.Parameters<T>): void {
   const runContext = runContextOf(value);
   const { blamed } = runContext;
-  if (blamed !== undefined) runContext.blamed = shortestOf(blamed, limitsOf(value)) ?? blamed;
+  if (endOnFailure !== true || blamed === undefined) return;
+  const failure = blamed.caught();
+  if (path === '' && (failure === null || !needsTime(failure))) return;
+  runContext.blamed = shortestOf(blamed, limitsOf(value)) ?? blamed;
 }
 
 const RETURNED_FALSE = 'Property failed by returning false';
