@@ -14,7 +14,7 @@ export const PATTERNS = {
   stillSplit: /^one partition heals; .* split: ([^;]+)/,
   elected: /^(n\d+) becomes leader of term (\d+)/,
   voters: /, with (\d+) of \d+ votes \((.+)\)/,
-  noWinner: /no node (?:wins|won) terms? ([\d–, ]+)/,
+  noWinner: /(?:no node wins |had no winner \()terms? (\d+(?:(?:, | to )\d+)*)/,
   timedOut: /^(.+) timed out; /,
   deposed: /(n\d+) (?:stepped down at|also leads until) (\d+) ms/,
   commits: /^ {2}(n[\dn ]*?) +committed (\d+) operations?/,
@@ -122,7 +122,7 @@ function elections(text: string, { leaders, votes }: Witness, { match, claim }: 
   }
   const lost = match(text, PATTERNS.noWinner)?.[1];
   if (lost === undefined) return;
-  const winners = numbersIn(lost).filter((term) => leaders.has(term));
+  const winners = numbersIn(lost.replaceAll(' to ', '–')).filter((term) => leaders.has(term));
   claim(text, winners.length === 0, winners);
 }
 
