@@ -144,3 +144,14 @@ test('a message can be made to agree with a vote, moved to its place, or taken o
   const votes = [voteOf(3, 'aa'), voteOf(3, 'bb'), voteOf(3, 'aa', 2)];
   expect(votes.map((vote) => agrees(forger, proposal, vote))).toEqual([true, false, false]);
 });
+
+test.each(['aa cc', 'cc aa aa'])('the unsigned entries %s all stay in their places', (digests) => {
+  const logOf = (text: string) => ({
+    type: 'Log',
+    entries: text.split(' ').map((digest) => ({ digest })),
+  });
+  const outcomes = everyOutcome((draw) =>
+    rewritten(forgerOf(draw), logOf(digests), { edit, flaw: 'missing' }),
+  );
+  for (const outcome of outcomes) expect(outcome).toEqual(logOf(digests.replaceAll('aa', 'bb')));
+});

@@ -1,9 +1,15 @@
 /** A lie is signed over what its receiver verifies. */
 import { expect, test } from 'vitest';
+import { signAs } from '../../sim/engine/index.ts';
+import { Memory } from '../../sim/faults/byzantine/memory.ts';
+import { OpenSignatures } from '../../sim/faults/byzantine/open-signatures.ts';
+import { resigned } from '../../sim/faults/byzantine/signatures.ts';
+import { faultText } from '../../sim/faults/index.ts';
 import { subject } from '../../sim/load/run/index.ts';
 import { joinParts, readTrace } from '../../sim/trace/index.ts';
 import { replayPrepared, runScenario } from '../../sim/trace/run-scenario.ts';
 import { notaries, type NotaryState } from '../helpers/notary.ts';
+import { echoWorld } from '../helpers/worlds/echo.ts';
 
 const scripted = {
   network_assumptions: { byzantine: ['n1'], loss: 0, duplicate: 0, partition_probability: 0 },
@@ -54,4 +60,44 @@ test('a scripted request stays valid inside a lie', () => {
   ];
   const pbft = subject({ protocol: 'pbft', cluster_config: { nodes: 4 }, ...scripted, schedule });
   expect(runScenario(pbft.prepare('1')).script).toBeNull();
+});
+
+test.each<string[]>([['b'], ['b', 'c'], ['c', 'b', 'd']])(
+  'a vote to a class is signed for the last of its lies (case %#)',
+  (...values) => {
+    const lies = values.map((value) => ({
+      lie: { message: 'n2<-n1 Vote', field: 'value', value },
+    }));
+    const schedule = ['deliver n1<-n1 Propose', ...lies, 'deliver n2<-n1 Vote'];
+    const prepared = notaries(4, 'none', { ...scripted, schedule }).prepare('1');
+    Object.assign(prepared.world.adversary ?? {}, { openSignatures: new OpenSignatures() });
+    const { world } = runScenario(prepared);
+    const vote = { type: 'Vote', value: values.at(-1) ?? '' };
+    const state = world.nodes[1]?.state as NotaryState;
+    expect(state.votes['n1']).toEqual({ ...vote, signature: signAs(world, 'n1', vote) });
+  },
+);
+
+test.each<[object, { value: string }]>([
+  [{ value: 'b' }, { value: 'b' }],
+  [{ hint: 2 }, { value: 'a' }],
+])('after the change %j, a signature covers %j, and is new only if that is', (change, covered) => {
+  const { world } = echoWorld();
+  const memory = new Memory();
+  const signature = signAs(world, 'n1', { value: 'a' });
+  memory.signed(signature, { value: 'a' });
+  const before = { type: 'Vote', value: 'a', hint: 1, signature };
+  const after = resigned(world, { memory, owned: ['n1'] }, before, { ...before, ...change });
+  expect(after.signature).toEqual(signAs(world, 'n1', covered));
+  expect(after.signature === signature).toBe(covered.value === 'a');
+});
+
+test.each([
+  ['Vote', 'Vote'],
+  ['Vote#0123abcd', 'Vote'],
+  ['Vote#0123abcdef', 'Vote#0123abcdef'],
+  ['Vote#00000000#0123abcd', 'Vote#00000000'],
+])('a lie about %s is told without the hash at its end', (name, type) => {
+  const lie = { kind: 'lie', how: 'silent', message: `n2<-n1 ${name}`, silence: true };
+  expect(faultText(lie, 4)).toBe(`n1 withholds its ${type} from n2`);
 });

@@ -1,6 +1,6 @@
 /** The pieces of the shrinker that choose candidates, on short lists with a plain answer. */
 import { expect, test } from 'vitest';
-import { EventKind, type Violation } from '../../sim/engine/index.ts';
+import { EventKind, type Violation, type World } from '../../sim/engine/index.ts';
 import { rangesToRemove } from '../../sim/search/shrink/delta.ts';
 import { fewer } from '../../sim/search/shrink/fewer.ts';
 import { isSameKind } from '../../sim/search/shrink/index.ts';
@@ -10,12 +10,14 @@ import { eachFault, faultPairs } from '../../sim/search/shrink/passes/faults.ts'
 import { smallerLies } from '../../sim/search/shrink/passes/lies.ts';
 import { eachNode } from '../../sim/search/shrink/passes/nodes.ts';
 import { eachClient, eachOperation } from '../../sim/search/shrink/passes/operations.ts';
+import { rebuildFromPhases } from '../../sim/search/shrink/passes/phases.ts';
 import { plainRequests } from '../../sim/search/shrink/passes/requests.ts';
 import { eachTerm } from '../../sim/search/shrink/passes/terms.ts';
 import { simplifyValues } from '../../sim/search/shrink/passes/values.ts';
 import { withoutNodes } from '../../sim/search/shrink/rename.ts';
 import type { Session } from '../../sim/search/shrink/session.ts';
 import { simplerVariants, type Variant } from '../../sim/search/shrink/variant.ts';
+import { raftWorld } from '../helpers/worlds/raft.ts';
 import { property, range } from '../models/property.ts';
 
 const plain = {
@@ -279,4 +281,28 @@ test.each<[object, boolean]>([
   } as unknown as Violation;
   const other = { ...one, ...change };
   expect([isSameKind(one, other), isSameKind(other, one)]).toEqual([isSame, isSame]);
+});
+
+test.each([
+  ['restart', true],
+  ['crash', false],
+  ['resume', false],
+])('the phases for a run with a %s restart nodes: %s', (what, restarts) => {
+  const incarnations: number[] = [];
+  const start = raftWorld({ diskSyncUs: 0 });
+  const session = {
+    moves: [fault({ kind: what }, { what }), ...range(1, 80).map(() => run[2])],
+    variant: { instantDisk: true, weather: 'calm' },
+    startOf: () => start,
+    fork: (world: World) => world.fork(),
+    isOver: false,
+    check({ nodes }: World): null {
+      incarnations.push(Math.max(...nodes.map(({ incarnation }) => incarnation)));
+      session.isOver = incarnations.length === 10;
+      return null;
+    },
+  };
+  rebuildFromPhases(session as unknown as Session);
+  expect(incarnations).toHaveLength(10);
+  expect(incarnations.some((one) => one !== start.nodes[0]?.incarnation)).toBe(restarts);
 });

@@ -6,6 +6,7 @@ import type { Trace, TraceEvent, TraceFooter, TraceHeader } from '../../sim/trac
 import { omittedText } from '../../sim/trace/omitted.ts';
 import { hasViolation, seedText } from '../../sim/trace/origin.ts';
 import { milliseconds, pathText, valueText } from '../../sim/trace/text/format.ts';
+import { shownLabel } from '../../sim/trace/text/json-label.ts';
 import { consequences } from '../../sim/trace/text/line.ts';
 import { traceInfo } from '../../sim/trace/text/render.ts';
 import { range } from '../models/property.ts';
@@ -173,4 +174,13 @@ test.each<[string, [round: string, rounds: number] | null]>([
   const cycle = cycleOf({ events, footer } as unknown as Trace);
   expect(cycle && [cycle.events.map(({ stem }) => stem).join(''), cycle.rounds]).toEqual(expected);
   expect(cycle?.lastUs).toBe(expected === null ? undefined : 10 * expected[0].length);
+});
+
+test.each([
+  [{}, 'client sends put key=x to n2'],
+  [{ skipped: 'it is down' }, 'client cannot send put key=x to n2'],
+  [{ kind: 'crash' }, 'fault'],
+])('a scripted request with %j is labelled: %s', (more, label) => {
+  const fault = { kind: 'request', node: 'n2', command: { type: 'put', key: 'x' }, ...more };
+  expect(shownLabel({ stem: 'fault', words: '', fault } as unknown as TraceEvent)).toBe(label);
 });

@@ -10,6 +10,7 @@ import { stateAfter, type TracedNode, type TraceEvent } from '../../sim/trace/in
 import { plainPatch } from '../../sim/trace/file/pack-event.ts';
 import { SnapshotPacker } from '../../sim/trace/file/pack-snapshot.ts';
 import { Packer } from '../../sim/trace/file/packer.ts';
+import { maxDepth } from '../../sim/trace/file/scan.ts';
 import { Mirror } from '../../sim/trace/mirror.ts';
 import { contentOf } from '../../sim/trace/part.ts';
 import { STEADY } from '../../sim/trace/compiled-comparer.ts';
@@ -197,4 +198,16 @@ slow('a snapshot that copies from the last is one that is packed whole (seed 10)
     }
   });
   fc.assert(property, { seed: 10, numRuns: amount(40, 150) });
+});
+
+/** A snapshot, its list of nodes, a node and its state are the first four levels. */
+test.each([
+  [maxDepth, true],
+  [maxDepth + 1, false],
+])('a snapshot with a value at depth %i can be packed: %s', (depth, fits) => {
+  const nested = (levels: number): object => ({ in: levels === 1 ? 1 : nested(levels - 1) });
+  const { root } = new Mirror(nodeOf(nested(depth - 4)));
+  const pack = () => new SnapshotPacker().pack(0, [root]);
+  if (fits) expect(pack).not.toThrow();
+  else expect(pack).toThrow('Too deep');
 });

@@ -1,7 +1,7 @@
 /** A replay reproduces its trace, or names the first event that differs. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { run, timed, type Enabled, type Strategy } from '../../sim/engine/index.ts';
+import { run, timed, World, type Enabled, type Strategy } from '../../sim/engine/index.ts';
 import { followSteps, stepOf } from '../../sim/trace/follow.ts';
 import { identityOf, type Trace } from '../../sim/trace/format.ts';
 import { readTrace } from '../../sim/trace/file/read.ts';
@@ -10,6 +10,7 @@ import { replayTrace } from '../../sim/trace/replay.ts';
 import { joinParts } from '../../sim/trace/file/write.ts';
 import { about, makePinger, pingerWorld, recordPinger, stormy } from '../helpers/worlds/pinger.ts';
 import type { PingerSetup } from '../helpers/worlds/pinger.ts';
+import { echoWorld } from '../helpers/worlds/echo.ts';
 import { raftWorld } from '../helpers/worlds/raft.ts';
 import { slow } from '../helpers/slow.ts';
 
@@ -209,4 +210,16 @@ test('following ends at the first violation', () => {
   const { performed } = followSteps(world, trace.events.map(stepOf));
   expect(world.violation?.invariant).toBe('pinger/few-values');
   expect(performed).toHaveLength(world.eventIndex + 1);
+});
+
+test('a trace that goes on in a world without events says that nothing is pending', () => {
+  const { config } = echoWorld({ everyMs: 0 }).world;
+  const parts: Uint8Array[] = [];
+  const recorder = new Recorder(about, timed, (part) => parts.push(part));
+  recorder.begin(new World(config, recorder.strategy, recorder));
+  recorder.finish('events');
+  const longer = { ...traceOf(joinParts(parts)), events: trace.events.slice(0, 1) };
+  const { divergence } = replayTrace(longer, (...given) => new World(config, ...given));
+  expect(divergence).toMatchObject({ index: 0, actual: null });
+  expect(divergence?.message).toMatch(/cannot happen here; nothing is pending$/);
 });

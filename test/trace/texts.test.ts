@@ -161,3 +161,14 @@ test('ShiViz gets vector clocks: a receipt knows all that its sender knew', () =
     }
   }
 });
+
+test.each([
+  [true, true, 'times, messages and states'],
+  [true, false, 'times and messages'],
+  [false, true, 'times and messages'],
+])('equal traces with states (%s, %s) have the same %s', (left, right, compared) => {
+  const trace = record({}, 50);
+  const having = (states: boolean): Trace =>
+    states ? trace : { ...trace, header: { ...trace.header, states } };
+  expect(diffText(having(left), having(right))).toContain(` events, ${compared}\n`);
+});
