@@ -49,7 +49,14 @@ test.each<[object, object, object]>([
   runUntil(run.world, 7);
   const point = { before: 'write', file: '/data/*' };
   for (const nth of [1, 2]) {
-    inject(run, { kind: 'failpoint', nodes: ['n1', 'n3'], ...point, nth, ...more } as Fault);
+    inject(run, {
+      kind: 'failpoint',
+      effect: 'crash',
+      nodes: ['n1', 'n3'],
+      ...point,
+      nth,
+      ...more,
+    } as Fault);
   }
   const [first, second, third] = run.world.nodes.map(({ disk }) => disk.failpoints);
   expect(second).toEqual([]);
