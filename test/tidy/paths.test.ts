@@ -21,7 +21,7 @@ const sources = files.filter(
 );
 
 /** Beginnings of the paths that a reader makes by following a page. */
-const examples = ['scenarios/leader-crash.', 'protocols/heartbeat'];
+const examples = ['scenarios/leader-crash.', 'scenarios/scenario.schema.', 'protocols/heartbeat'];
 /** Files of an imagined user, in the examples of comments. */
 const usersFiles = ['src/db.ts', 'api.test.ts'];
 

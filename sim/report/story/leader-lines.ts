@@ -109,7 +109,9 @@ function endText(world: World, { name, epoch }: Leader, end: NonNullable<Leader[
   return `${how} and steps down`;
 }
 
-/** `terms 2 to 9, 11`. There may be thousands of ballots, with gaps, so only a winner ends a span. */
+/**
+ * `terms 2 to 9, 11`. There may be thousands of ballots, with gaps, so only a winner ends a span.
+ */
 function spanText(world: World, attempts: readonly Attempt[], won: readonly Leader[]): string {
   const epochs = [...new Set(attempts.map(({ epoch }) => epoch))].sort((a, b) => a - b);
   const spans = groupBy(epochs, (epoch) => [won.filter((one) => one.epoch < epoch).length]);
