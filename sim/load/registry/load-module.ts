@@ -60,10 +60,13 @@ function codeOf(error: unknown): unknown {
   return (error as { readonly code?: unknown } | null)?.code;
 }
 
+/** Frames of Node, of packages, and of the hooks through which a checkout loads its sources. */
+const OF_LOADERS = /node:|node_modules|data:|\/scripts\/sources\/hooks\.mjs:/;
+
 /** The location at which the module threw while loading, or '' if the loader itself threw. */
 function lineOf(error: unknown): string {
   const stack = error instanceof Error ? (error.stack ?? '') : '';
   const calls = stack.split('\n').filter((line) => /^ +at .*:\d+\)?$/.test(line));
-  const own = calls.find((line) => !/node:|node_modules|data:/.test(line)) ?? '';
+  const own = calls.find((line) => !OF_LOADERS.test(line)) ?? '';
   return own === '' || /(?:import|require)Module/.test(own) ? '' : `, thrown ${own.trim()}`;
 }
