@@ -28,7 +28,10 @@ export function requireModule(name: string, path: string): Module | string {
 }
 
 function failureText(name: string, path: string, error: unknown): string {
-  return `the module ${name} cannot be loaded: ${adviceFor(error, path)}${lineOf(error)}`;
+  const reason = existsSync(path)
+    ? adviceFor(error) + lineOf(error)
+    : 'there is no such file beside the scenario';
+  return `the module ${name} cannot be loaded: ${reason}`;
 }
 
 /** Node runs TypeScript natively from 22.18. Older versions need tsx. */
@@ -49,8 +52,7 @@ async function importModule(path: string): Promise<Module> {
 const TYPESCRIPT = 'ERR_UNKNOWN_FILE_EXTENSION';
 
 /** Returns the error's first line. For a syntax error, the second line has the details. */
-function adviceFor(error: unknown, path: string): string {
-  if (!existsSync(path)) return 'there is no such file beside the scenario';
+function adviceFor(error: unknown): string {
   const text = error instanceof Error ? error.message : String(error);
   const [first = '', second = ''] = text.split('\n').filter((line) => line.trim() !== '');
   return first.trimEnd().endsWith(':') ? `${first.trimEnd()} ${second.trim()}` : first;
@@ -60,8 +62,8 @@ function codeOf(error: unknown): unknown {
   return (error as { readonly code?: unknown } | null)?.code;
 }
 
-/** Frames of Node, of packages, and of the hooks through which a checkout loads its sources. */
-const OF_LOADERS = /node:|node_modules|data:|\/scripts\/sources\/hooks\.mjs:/;
+/** Frames of Node, of the simulated Node.js, of packages, and of a checkout's loader. */
+const OF_LOADERS = /node:|schism:|node_modules|data:|\/scripts\/sources\/hooks\.mjs:/;
 
 /** The location at which the module threw while loading, or '' if the loader itself threw. */
 function lineOf(error: unknown): string {
