@@ -52,7 +52,8 @@ export class Trial {
   distinguishes(read: Read, one: unknown, other: unknown): boolean {
     if (!this.isFirst(read, `${String(one)} ${String(other)}`)) return false;
     return [true, false].some((isAtAll) => {
-      const [a, b] = [one, other].map((value) => this.withValue(read, value, isAtAll));
+      const a = this.withValue(read, one, isAtAll);
+      const b = this.withValue(read, other, isAtAll);
       return a?.isTrue !== b?.isTrue || a?.reads.length !== b?.reads.length;
     });
   }

@@ -93,7 +93,7 @@ workload: { clients: 2 }
 seed: 1`;
   const { out: told } = await cli(['run', '-', '--no-trace'], { input });
   const lies = told.split('\n').filter((line) => / lies to |\(a lie/.test(line));
-  expect(lies).not.toEqual([]);
+  expect(lies).toHaveLength(4);
   for (const line of lies) expect(line).toMatch(/, where [\w.]+ (is|has) /);
   expect(told).toContain('prev=15/1 +1 commit=14 (a lie, where entries has length 1 instead of 2)');
 });
