@@ -64,6 +64,20 @@ export function secondParameterOf(own: AnyNode | null): SecondParameter {
   return body.some((node) => isFallback(node, second.name)) ? 'defaulted' : 'other';
 }
 
+/** The fields of the second parameter's default. Null if only running the code would show them. */
+export function defaultFieldsOf(own: AnyNode | null): Record<string, unknown> | null {
+  const second = own !== null && 'params' in own ? own.params[1] : undefined;
+  if (second?.type !== 'AssignmentPattern') return {};
+  if (second.right.type !== 'ObjectExpression') return null;
+  const fields: Record<string, unknown> = {};
+  for (const one of second.right.properties) {
+    if (one.type !== 'Property' || one.computed) return null;
+    if (one.key.type !== 'Identifier' || one.value.type !== 'Literal') return null;
+    fields[one.key.name] = one.value.value;
+  }
+  return fields;
+}
+
 function isFallback(node: AnyNode, name: string): boolean {
   if (node.type === 'AssignmentExpression') return isVariable(node.left, name);
   if (node.type === 'LogicalExpression') {
