@@ -66,6 +66,10 @@ function matchesKey({ key: listed, maskSecrets }: KnownEntry, key: string): bool
   return maskSecrets(listed) === maskSecrets(key);
 }
 
+function withoutQuotes(text: string): string {
+  return text.replaceAll(/"([\w.-]+)"/g, '$1');
+}
+
 /** `struck`: the faults before the failure. */
 export function accepts(
   entry: KnownEntry,
@@ -82,7 +86,9 @@ export function accepts(
   if (entry.faults !== undefined && !faultsIn(entry, struck).some((one) => one.isListed))
     return false;
   const earlier = aliasesOf(finding).map((alias) => alias.message);
-  return [message, stack, ...earlier, anomaly?.formerMessage].some((text) =>
+  // Up to 0.11.0, the sentences about a history had no quotes around a text such as "4".
+  const ofHistory = anomaly ? [message, anomaly.formerMessage].map(withoutQuotes) : [];
+  return [message, stack, ...earlier, anomaly?.formerMessage, ...ofHistory].some((text) =>
     text?.includes(entry.message ?? ''),
   );
 }

@@ -149,6 +149,18 @@ test('`no valid order` does not accept a stale read that comes before it', () =>
   ]);
 });
 
+test.each([
+  ['read 4', true],
+  ['read "4"', true],
+  ['read 5', false],
+])('does the message %s in `known` match a read of the text 4? %s', (message, isAccepted) => {
+  const history = historyOf([[{ type: 'read', key: 'x' }, '4']]);
+  const question = questionOf(history, map());
+  const anomaly = anomalyOf(question.judge(history), question);
+  const finding = findingOfAnomaly(anomaly, { history, textOf: () => '', withOthers: false });
+  expect(accepts({ invariant: 'a', message }, 'a', finding), finding.message).toBe(isAccepted);
+});
+
 test('a model with costly steps spends them on a minimal counterexample', () => {
   const adds = Array.from({ length: 8 }, (_, index): Step => [{ by: index + 1 }]);
   let left = 1000;
