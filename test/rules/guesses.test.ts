@@ -100,10 +100,13 @@ export const sometimes = { rule: (nodes: never[]) => !nodes.some(isBoss) && ++ca
   expect(doubts).toEqual(['rule-value-unknown', 'rule-keeps-state']);
 });
 
+const LEADS = "{ role: 'leader', leads: true, log: null, note: 'term, commitIndex' }";
+
 slow.each([
-  ['two leaders of Raft', "{ role: 'leader', term: 1, commitIndex: 0, log: [] }", 1],
-  ['no Raft', "{ role: 'leader', leads: true, log: null, note: 'term, commitIndex' }", 0],
-])('nodes that start without a log, and then show %s', async (_, shown, code) => {
+  ['two leaders of Raft', "{ role: 'leader', term: 1, commitIndex: 0, log: [] }", {}, 1],
+  ['no Raft', LEADS, {}, 0],
+  ['the expected leaders', LEADS, { expect: { 'raft/election-safety': 'violates' } }, 0],
+])('nodes that start without a log, and then show %s', async (_, shown, keys, code) => {
   const text = `export const invariants = { fine: () => true };
 export const protocol = {
   name: 'late',
@@ -112,7 +115,7 @@ export const protocol = {
   onTimer: { load(state) { state.isLoaded = true; } },
   observe: ({ isLoaded }) => (isLoaded ? ${shown} : { role: 'loading', log: null }),
 };`;
-  const answer = await project.ask({ ...STRICT, protocol: project.write('mjs', text) });
+  const answer = await project.ask({ ...STRICT, ...keys, protocol: project.write('mjs', text) });
   expect(answer.code, answer.said).toBe(code);
 });
 

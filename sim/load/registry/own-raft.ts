@@ -62,12 +62,17 @@ function waitingForLogs(entry: ProtocolEntry, supposed: readonly Invariant[]): C
     const config = entry.configure?.(given, scenario) ?? given;
     const others = config.invariants.filter(({ id }) => !supposed.some((one) => one.id === id));
     if (scenario.invariants !== undefined || others.length === 0) return config;
+    if (supposed.some(({ id }) => expectsViolation(scenario, id))) return config;
     const seen = observationsIn(config, scenario);
     if (seen.length === 0 || seen.some(({ log }) => log !== null)) return config;
     const isChosen = ({ id }: Invariant): boolean =>
       [supposed, config.invariants].every((some) => some.some((one) => one.id === id));
     return { ...config, invariants: [...others, ...waiting.filter(isChosen)] };
   };
+}
+
+function expectsViolation({ expect }: Scenario, id: string): boolean {
+  return (typeof expect === 'object' ? expect[id] : expect) === 'violates';
 }
 
 /** Returns what the nodes observe at their start. It starts them once for each setting. */
