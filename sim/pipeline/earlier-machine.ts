@@ -40,8 +40,13 @@ const LAST_WITHOUT_LABELS = '0.11.0';
 
 /** `release` has written the file that holds the subject's run. */
 export function withLiesOf(release: string | undefined, subject: Subject): Subject {
+  return newerRelease(release, LAST_WITHOUT_LABELS) === null ? withoutLabels(subject) : subject;
+}
+
+/** The same subject unless it is a class with lies. */
+export function withoutLabels(subject: Subject): Subject {
   const hasLies = nodeKindOf(subject) === classKind && mayLie(subject.scenario.network_assumptions);
-  if (!hasLies || newerRelease(release, LAST_WITHOUT_LABELS) !== null) return subject;
+  if (!hasLies) return subject;
   const edits = setting({ lies_ignore_labels: true }, 'network_assumptions');
   return withFields(subject, changed(subject, edits));
 }

@@ -1,4 +1,4 @@
-/** A regression file keeps the random lies of the release that wrote it. */
+/** A regression file or a scenario keeps the random lies of the release that it was written for. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
@@ -48,4 +48,21 @@ slow.each([
   const flags = ['--seed', '5', '--regressions', files, '--no-trace', '--no-html'];
   const result = await cli(['run', scenario, ...flags]);
   expect(result.code, result.out + result.err).toBe(code);
+});
+
+const EXPECTS = 'expect: { consensus/agreement: violates }';
+
+slow.each([
+  [EXPECTS, 'byzantine: true', 0, true],
+  [EXPECTS, 'byzantine: true, lies_ignore_labels: false', 1, false],
+  ['', 'byzantine: true', 0, false],
+])('with "%s" and "%s", seed 5 exits with %i', async (keys, network, code, isRepeated) => {
+  const scenario = join(folder, 'expects.yaml');
+  writeFileSync(join(folder, 'node.mjs'), NODE);
+  writeFileSync(scenario, `${SCENARIO.replace('byzantine: true', network)}\n${keys}`);
+  const trace = join(folder, 'expects.msgpack');
+  const result = await cli(['run', scenario, '--seed', '5', '--out', trace, '--no-html']);
+  expect(result.code, result.out + result.err).toBe(code);
+  expect(result.err.includes('lies_ignore_labels')).toBe(isRepeated);
+  expect((await cli(['replay', trace])).out).toContain('the same run');
 });

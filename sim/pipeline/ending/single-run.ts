@@ -11,6 +11,7 @@ import { withEndedChecks } from '../failure.ts';
 import { drive } from '../interruptible.ts';
 import { sameEndOfFaults, withTimeline } from '../save/as-scenario.ts';
 import { withTimelineApart } from '../shrink/from-trace.ts';
+import { withEarlierLies } from './earlier-lies.ts';
 import { TimelinePlayer } from './timeline-player.ts';
 import { withUsualRun } from './usual-run.ts';
 
@@ -18,7 +19,12 @@ import { withUsualRun } from './usual-run.ts';
 const MOST_REPEATS = 3;
 
 /** Why another run takes the place of the written one. */
-export type RepeatCause = 'length' | 'late-exit' | 'stops-without-faults' | 'interrupted';
+export type RepeatCause =
+  | 'length'
+  | 'late-exit'
+  | 'stops-without-faults'
+  | 'earlier-lies'
+  | 'interrupted';
 
 /**
  * Calls `play` with the scenario, and again if another run decides. A trace begins with its
@@ -32,6 +38,11 @@ export async function playToVerdict<Played extends { readonly run: ScenarioRun }
 ): Promise<Played> {
   let subject = written;
   let played = await play(subject);
+  const earlier = await withEarlierLies(written, seed, played.run, interrupted);
+  if (earlier !== null) {
+    subject = earlier;
+    played = await play(subject, 'earlier-lies');
+  }
   let excusedExit: World['excusedExit'];
   for (let repeats = 0; repeats < MOST_REPEATS && mayBeUndecided(subject, played.run); repeats++) {
     const deciding = await decidingRun(subject, seed, played.run.world, interrupted);

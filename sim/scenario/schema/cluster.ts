@@ -69,7 +69,8 @@ export const networkAssumptions = z
       .optional()
       .describe(
         "true: lies treat a class's own labels for its nodes, such as numbers, as any other " +
-          'value. Schism sets it for a regression file of version 0.11.0 or earlier.',
+          'value, as up to version 0.11.0. If it is left out, Schism sets it for a regression ' +
+          'file of such a version, and for a run that meets `expect` or `shows` only with it.',
       ),
     shape: latencyShape.default('uniform'),
     spread: z
