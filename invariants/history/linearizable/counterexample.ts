@@ -168,8 +168,9 @@ function because({ core, history }: Unexplained, model: Model): string[] {
   const certain = core.filter(({ outcome }) => outcome === 'ok');
   const [only] = certain;
   if (certain.length !== 1 || only === undefined) {
+    const order = explainOrder(certain, model);
     return [
-      ...explainOrder(certain, model),
+      ...(order.length > 0 ? order : ['The operations in conflict overlap in time.']),
       'However, no order that respects this explains the result of every operation.',
     ];
   }
