@@ -6,6 +6,7 @@ import { shrink, type MakeWorld } from '../../search/shrink/index.ts';
 import { followSteps, type Step } from '../../trace/index.ts';
 import { shrinkRequestOf, type Failure } from '../failure.ts';
 import { begin } from '../save/event-labels.ts';
+import { shrinkUnitsPerUnit } from '../shrink/allowance.ts';
 import { limitsLateness } from '../shrink/punctual.ts';
 
 /** The attacks after the run of a wrong step. Those after its shrunk run are cheaper. */
@@ -61,5 +62,6 @@ function neededSteps(failure: Failure): readonly Step[] | null {
   const original = JSON.stringify(request.variant);
   const makeWorld: MakeWorld = (variant, observer) =>
     JSON.stringify(variant) === original ? request.makeWorld(variant, observer) : null;
-  return shrink({ ...request, makeWorld, budget: SHRINK_WORK, isBrief: true })?.steps ?? null;
+  const budget = SHRINK_WORK * shrinkUnitsPerUnit(failure);
+  return shrink({ ...request, makeWorld, budget, isBrief: true })?.steps ?? null;
 }
