@@ -77,10 +77,11 @@ export class SeededRuns {
           followed = { ended: schedule, strategy, runSeed };
         yield schedule;
       }
-      yield* this.failedFirstRun(runSeed, evidence);
     }
-    // These come last, so that the budget cannot change which of the other runs fails first.
+    // These come late, so that the budget cannot change which of the other runs fails first.
     if (followed !== null && this.harms !== null) yield* this.harms.after(followed, evidence);
+    // A `path` makes any value the first, so this run must not hide that value's own failure.
+    yield* this.failedFirstRun(runSeeds[0] as number, evidence);
   }
 
   private player(): Player<Schedule> {
