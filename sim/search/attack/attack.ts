@@ -70,7 +70,7 @@ export class Attack {
     if (isClass && rounds === 0 && driver.percent(PERCENT.earlierValue)) stage.serve();
     const wantsAttacker = this.attackers !== null && driver.percent(PERCENT.attackerLeadsFirst);
     const changes = wantsAttacker ? all.length : driver.oneOf([0, driver.below(all.length)]);
-    for (let i = 0; i < Math.min(changes, isClass ? MOST.earlierLeaders : changes); i++) {
+    for (let i = 0; i < changes; i++) {
       if (wantsAttacker && world.isByzantine(stage.leader())) return;
       // The log stays short, and the new leader's first proposal falls into the next stage.
       const stale = new Set([null, world.nodeIds[stage.leader()]]);

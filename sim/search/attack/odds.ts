@@ -68,8 +68,6 @@ export const COUNTS = {
 export const MOST = {
   /** Its timer may only count ticks, so a timeout fires it this many times. */
   ticks: 8,
-  /** Each change of leader before the first stage takes a quarter of the run's events. */
-  earlierLeaders: 1,
   /** The events of a late ending. */
   lateEvents: 80,
 };
