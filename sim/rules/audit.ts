@@ -10,6 +10,9 @@ const STRIDE = 127;
 /** `JSON.stringify` and libraries of assertions look for these in every object. */
 const OF_LIBRARIES = /^(?:toJSON|then|asymmetricMatch|nodeType|href|inspect)$|^[$@_]/;
 const MOST_KNOWN = 40;
+const LACKS_TIME =
+  'it does not get the time, because it also reads other fields from the default of its second ' +
+  'parameter; write `(nodes, { nowMs = 0, most = 3 } = {})`, and do not bind or wrap the rule';
 
 interface Suspicion extends Pick<RuleDoubt, 'about' | 'name' | 'detail' | 'isGuess'> {
   /** The path of the object that the rule has read. */
@@ -33,6 +36,8 @@ interface Sample {
 
 export class Audit {
   readsTime = false;
+  /** The rule reads the time from a default that Schism cannot replace. */
+  lacksTime = false;
   private readonly rule: UserRule;
   /** By name and detail. */
   private readonly suspicions = new Map<string, Suspicion>();
@@ -91,6 +96,7 @@ export class Audit {
       ...doubts,
       ...[...this.found].map((key) => runFact('rule-found', key)),
       ...memory.facts(rule),
+      ...(this.lacksTime ? [runFact('rule-hint', { rule, hint: LACKS_TIME })] : []),
       ...(module?.unchecked ?? []),
     ];
   }

@@ -4,6 +4,7 @@ import type { Finding, RunFact, WorldView } from '../engine/index.ts';
 import { Audit } from './audit.ts';
 import { doubtsIn } from './doubts.ts';
 import { asResult, holds, type KeyedMessage, type RuleResult } from './result.ts';
+import { wasWithheld } from './time.ts';
 import type { RuleTime, RuleView, UserRule } from './view.ts';
 
 export function timeIn({ now, lastFaultAt, faultsPending }: WorldView): RuleTime {
@@ -34,7 +35,9 @@ export class Evaluator {
     const argument = view.argument(world);
     let result: RuleResult;
     try {
-      const answer = view.call(rule.call, argument, this.clock(world), world);
+      const time = this.clock(world);
+      const answer = view.call(rule.call, argument, time, world);
+      audit.lacksTime ||= wasWithheld(time);
       result = asResult(answer, rule.kind === 'always');
     } catch (error) {
       if (isObject(error) && typeof error['message'] === 'string') {

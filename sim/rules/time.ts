@@ -20,43 +20,59 @@ export function withOwnDefaults(rule: AnyRule, { words }: RuleCode): AnyRule {
   if (second === 'scalar' && !namesTime) return (nodes) => call(nodes);
   const defaults = defaultFieldsOf(syntax);
   return (nodes: readonly unknown[], time) => {
-    const { offered, isTaken } = offerOf(time, defaults, namesTime);
+    const offer = offerOf(time, defaults, namesTime);
+    const isTaken = (): boolean => offer.hasReadTime && !offer.hasReadUnknown;
     try {
-      const answer = call([...nodes], offered);
+      const answer = call([...nodes], offer.time);
       if (isTaken()) return answer;
       if (answer instanceof Promise) answer.catch(() => {});
     } catch (error) {
       if (isTaken()) throw error;
     }
+    if (offer.hasReadTime) withheld.add(time);
     return call(nodes);
   };
 }
 
+const withheld = new WeakSet<RuleTime>();
+
+/** Whether a rule that was called with this time has read it, but has had to keep its default. */
+export function wasWithheld(time: RuleTime): boolean {
+  return withheld.has(time);
+}
+
 interface Offer {
-  readonly offered: RuleTime;
-  /** Whether the rule has read the time, and no field that only its default may have. */
-  readonly isTaken: () => boolean;
+  readonly time: RuleTime;
+  hasReadTime: boolean;
+  /** The rule has looked for a field that only its default may have. */
+  hasReadUnknown: boolean;
 }
 
 function offerOf(time: RuleTime, defaults: object | null, enumerable: boolean): Offer {
-  let hasReadTime = false;
-  let hasReadUnknown = false;
   // Without a prototype it is no number or string, so a rule that takes it for one stops.
   const fields = Object.assign(Object.create(null), defaults) as RuleTime;
+  const watch: ProxyHandler<RuleTime> = {
+    get(_, name): unknown {
+      offer.hasReadUnknown ||= !(name in fields);
+      return Reflect.get(fields, name);
+    },
+    ownKeys() {
+      offer.hasReadUnknown = true;
+      return Reflect.ownKeys(fields);
+    },
+  };
+  const offer: Offer = {
+    time: defaults === null ? new Proxy(fields, watch) : fields,
+    hasReadTime: false,
+    hasReadUnknown: false,
+  };
   for (const name of FIELDS) {
     const get = (): number => {
-      hasReadTime = true;
+      offer.hasReadTime = true;
       return time[name];
     };
     // If always enumerable, `{ ...defaults, ...options }` would count as a read.
     Object.defineProperty(fields, name, { enumerable, get });
   }
-  const get = (_: RuleTime, name: string | symbol): unknown => {
-    hasReadUnknown ||= !(name in fields);
-    return Reflect.get(fields, name);
-  };
-  return {
-    offered: defaults === null ? new Proxy(fields, { get }) : fields,
-    isTaken: () => hasReadTime && !hasReadUnknown,
-  };
+  return offer;
 }

@@ -36,6 +36,12 @@ test.each([
     '',
     [],
   ],
+  [
+    'an unknown default in place of the time',
+    '(n, o = USUAL) => o.nowMs >= 0 && n.length <= o.most',
+    'const USUAL = { most: 3, nowMs: 0 };',
+    GUESS,
+  ],
 ])('%s leaves a strict pass', async (_, rule, before, doubts) => {
   const answer = await project.ask({ ...STRICT, ...project.rule('always', rule, before) });
   expect(answer, answer.said).toMatchObject({ code: 0, doubts });

@@ -67,8 +67,7 @@ export function secondParameterOf(own: AnyNode | null): SecondParameter {
 /** The fields of the second parameter's default. Null if only running the code would show them. */
 export function defaultFieldsOf(own: AnyNode | null): Record<string, unknown> | null {
   const second = own !== null && 'params' in own ? own.params[1] : undefined;
-  if (second?.type !== 'AssignmentPattern') return {};
-  if (second.right.type !== 'ObjectExpression') return null;
+  if (second?.type !== 'AssignmentPattern' || second.right.type !== 'ObjectExpression') return null;
   const fields: Record<string, unknown> = {};
   for (const one of second.right.properties) {
     if (one.type !== 'Property' || one.computed) return null;
