@@ -66,8 +66,9 @@ function matchesKey({ key: listed, maskSecrets }: KnownEntry, key: string): bool
   return maskSecrets(listed) === maskSecrets(key);
 }
 
-function withoutQuotes(text: string): string {
-  return text.replaceAll(/"([\w.-]+)"/g, '$1');
+/** Up to 0.11.0, the sentences about a history had no quotes around a text such as "4". */
+function alsoWithoutQuotes(text: string): string[] {
+  return [text, text.replaceAll(/"([\w.-]+)"/g, '$1')];
 }
 
 /** `struck`: the faults before the failure. */
@@ -86,9 +87,8 @@ export function accepts(
   if (entry.faults !== undefined && !faultsIn(entry, struck).some((one) => one.isListed))
     return false;
   const earlier = aliasesOf(finding).map((alias) => alias.message);
-  // Up to 0.11.0, the sentences about a history had no quotes around a text such as "4".
-  const ofHistory = anomaly ? [message, anomaly.formerMessage].map(withoutQuotes) : [];
-  return [message, stack, ...earlier, anomaly?.formerMessage, ...ofHistory].some((text) =>
+  const ofHistory = anomaly ? [message, anomaly.formerMessage].flatMap(alsoWithoutQuotes) : [];
+  return [message, stack, ...earlier, ...ofHistory].some((text) =>
     text?.includes(entry.message ?? ''),
   );
 }
@@ -148,7 +148,8 @@ export function continuesAfter(entry: KnownEntry, finding: Finding): boolean {
   if (endsRun === true) return false;
   const [alias] = aliasKeysOf(finding);
   const { key = alias, message = '' } = entry;
-  const isFormer = key === alias && anomaly?.formerMessage.includes(message) === true;
+  const former = anomaly ? alsoWithoutQuotes(anomaly.formerMessage) : [];
+  const isFormer = key === alias && former.some((text) => text.includes(message));
   return entry.continue ?? (anomaly !== undefined && !isFormer);
 }
 

@@ -6,7 +6,7 @@ import type { Counterexample, Model } from '../../invariants/history/index.ts';
 import { clientText } from '../../invariants/history/explain.ts';
 import { asInfo } from '../../invariants/history/minimize.ts';
 import { show } from '../../invariants/history/model.ts';
-import { accepts } from '../../sim/engine/known.ts';
+import { accepts, continuesAfter } from '../../sim/engine/known.ts';
 import type { ReadHistory } from '../../sim/history/formats/index.ts';
 import type { History, Operation } from '../../sim/history/index.ts';
 import { slow } from '../helpers/slow.ts';
@@ -159,6 +159,7 @@ test.each([
   const anomaly = anomalyOf(question.judge(history), question);
   const finding = findingOfAnomaly(anomaly, { history, textOf: () => '', withOthers: false });
   expect(accepts({ invariant: 'a', message }, 'a', finding), finding.message).toBe(isAccepted);
+  expect(continuesAfter({ invariant: 'a', message: '→ 4' }, finding)).toBe(false);
 });
 
 test('a model with costly steps spends them on a minimal counterexample', () => {
