@@ -3,24 +3,30 @@ import * as fc from 'fast-check';
 import { expect } from 'vitest';
 import { schedules, subject } from '../../sim/api/property.ts';
 import { RAFT_BUGS } from '../bench/whole-class/bugs.ts';
-import { recipeOf } from '../bench/whole-class/guide.ts';
 import { slow } from '../helpers/slow.ts';
 
+const GLUE = './test/bench/whole-class/glue/raft.ts';
+const invariants = ['liveness/every-member-decides'];
 const bugs = Object.keys(RAFT_BUGS).filter((bug) => bug !== 'overlapping-changes');
 
 function firstFailure(parameters: { path?: string }) {
-  const runs = schedules(subject({ ...recipeOf('raft')[0]!, options: { bugs } }));
+  const runs = schedules(
+    subject({ protocol: GLUE, cluster_config: { nodes: 3 }, invariants, options: { bugs } }),
+  );
   const property = fc.property(runs, (run) => run.holds());
   const details = fc.check(property, { seed: 1, endOnFailure: true, ...parameters });
-  return { path: details.counterexamplePath!, violation: details.counterexample![0].violation! };
+  return {
+    path: details.counterexamplePath ?? '',
+    violation: details.counterexample?.[0].violation,
+  };
 }
 
 slow('with seed 1, although the extra run of a first value has another failure', () => {
   const { path, violation } = firstFailure({});
   // This needs the rough shrink before the attacks, whose budget counts the cost of a class.
-  expect({ path, invariant: violation.invariant }).toEqual({
+  expect({ path, invariant: violation?.invariant }).toEqual({
     path: '3',
     invariant: 'raft/leader-has-votes',
   });
-  expect(firstFailure({ path }).violation.message).toBe(violation.message);
+  expect(firstFailure({ path }).violation?.message).toBe(violation?.message);
 });
