@@ -191,6 +191,8 @@ export interface Invariant {
   readonly waitsForProgress?: boolean;
   /** It waits for reports that the code may never make, so results omit it while it is untested. */
   readonly isOnDemand?: boolean;
+  /** A scenario whose `invariants` lists only such invariants keeps its defaults too. */
+  readonly isAddition?: boolean;
   /** A run makes more requests for it, so a trace that does not list it replays without it. */
   readonly extendsRun?: boolean;
   /** The property, as one sentence. */

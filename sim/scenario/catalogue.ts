@@ -17,6 +17,7 @@ import type {
   WorldConfig,
 } from '../engine/index.ts';
 import type { NodeKind } from './node-kind.ts';
+import type { StatedPromises } from './promises.ts';
 import type { Scenario } from './schema/scenario.ts';
 
 /** The cluster properties from which default options are derived. */
@@ -74,6 +75,18 @@ export interface MutantEntry extends Omit<Mutant, 'control'> {
   readonly sets?: Readonly<Record<string, unknown>>;
 }
 
+/** A bug that an earlier release of a built-in protocol had. Its stored runs may depend on it. */
+export interface Correction {
+  /** The last release that had the bug. */
+  readonly until: string;
+  /** The bug, as one sentence. */
+  readonly bug: string;
+  /** The mutant with which the protocol has the events and states of that release, if any. */
+  readonly mutant?: string;
+  /** Whether the correction can change a run with these options and nodes. Default: true. */
+  affects?(written: Readonly<Record<string, unknown>>, facts: ClusterFacts): boolean;
+}
+
 /** Reductions and default bounds for the exhaustive search of a protocol. */
 export interface ModelChecking {
   /** Nodes are interchangeable: none is named by an option, and the protocol never orders ids. */
@@ -129,6 +142,11 @@ export interface ProtocolEntry {
     /** The scenario deliberately exceeds the protocol's fault tolerance. */
     beyondTolerance: boolean,
   ): readonly OptionProblem[];
+  /** Valid options that make no sense for this cluster. Each is a warning. */
+  optionWarnings?(
+    written: Readonly<Record<string, unknown>>,
+    facts: ClusterFacts,
+  ): readonly OptionProblem[];
   /** Options that quickly expose bugs with these needs, for `schism mutants`. */
   searchOptions?(needs: readonly string[]): Readonly<Record<string, unknown>>;
   /** Administrative commands that a search sends to the leader besides client operations. */
@@ -159,6 +177,8 @@ export interface ProtocolEntry {
     | 'strong-snapshot-isolation'
     | 'read-uncommitted'
     | 'nothing';
+  /** What holds with these options and nodes. It replaces `weakenedBy` and `waives`. */
+  promises?(written: Readonly<Record<string, unknown>>, facts: ClusterFacts): StatedPromises;
   /** The options that can weaken `consistency`. With one, default clients do not check it. */
   readonly weakenedBy?: readonly string[];
   /** Its transport keeps the order within a link: `fifo` is true unless a scenario sets it. */
@@ -185,6 +205,8 @@ export interface ProtocolEntry {
   /** Its own invariant for a required level, if the history checker cannot read its replies. */
   decides?(level: string, written: Readonly<Record<string, unknown>>): string | undefined;
   readonly mutants: readonly MutantEntry[];
+  /** The bugs of earlier releases, for the readers of their traces. */
+  readonly corrections?: readonly Correction[];
   /** Protocol-specific forgeries of a message, in addition to those derived from its structure. */
   readonly lies?: OwnLies;
   /** The exact list of node names, if they are not n1, n2, … */

@@ -14,7 +14,7 @@ import {
   timeForLiveness,
 } from './plain-run.ts';
 import { attemptTimeoutMs, largestLatencyMs } from './prepare/clients.ts';
-import { factsOf } from './prepare/prepare.ts';
+import { factsOf } from './prepare/facts.ts';
 import type { Scenario, ScenarioInput } from './schema/scenario.ts';
 import type { Edit } from './write/edit.ts';
 

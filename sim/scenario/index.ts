@@ -2,6 +2,7 @@
 export type {
   Catalogue,
   ClusterFacts,
+  Correction,
   ModelChecking,
   InitialAcceptor,
   InitialBallot,
@@ -32,6 +33,7 @@ export {
 } from './load.ts';
 export { initialNode } from './prepare/initial.ts';
 export { showsOf, type Sequence } from './prepare/shows.ts';
+export { promisesOf, type Promises, type StatedPromises } from './promises.ts';
 export { RULE_KINDS, plainIds, withRuleIds, type PlainIds, type RuleKind } from './rules.ts';
 export { unusedKeys, type KindOfNodes, type UnusedKey } from './key-uses.ts';
 export { classKind, entryIn, nodeKindOf } from './node-kind.ts';
@@ -44,7 +46,8 @@ export type {
 } from './node-kind.ts';
 export { topologyOf } from './prepare/topology.ts';
 export { drawMachine } from './prepare/machine.ts';
-export { expectationOf, factsOf, prepare } from './prepare/prepare.ts';
+export { factsOf, USUAL_FACTS } from './prepare/facts.ts';
+export { expectationOf, prepare } from './prepare/prepare.ts';
 export type { Expectation, Prepared, PrepareOptions } from './prepare/prepare.ts';
 export { scriptSteps } from './prepare/script.ts';
 export { hasPlannedFaults, randomFaultsEnd } from './prepare/timeline.ts';

@@ -2,6 +2,8 @@
 import type { Invariant } from '../engine/index.ts';
 import { CLUSTER_PROGRESS, coreMakesProgress, MEMBER_PROGRESS } from '../faults/index.ts';
 import type { Catalogue, ProtocolEntry } from './catalogue.ts';
+import { knownFacts, type ClusterSections } from './prepare/facts.ts';
+import { promisesOf } from './promises.ts';
 import type { Scenario } from './schema/scenario.ts';
 import { RULE_KINDS, type RuleKind } from './rules.ts';
 import { inFull } from './schema/clients.ts';
@@ -9,7 +11,8 @@ import { inFull } from './schema/clients.ts';
 /** The sections that the selection depends on. Any of them may be missing or invalid. */
 export type Wanted = Partial<
   Pick<Scenario, 'invariants' | 'skip' | 'consistency_requirement' | 'workload' | 'options'> &
-    Pick<Scenario, 'mutants' | 'expect' | 'default_clients' | 'programs' | RuleKind>
+    Pick<Scenario, 'mutants' | 'expect' | 'default_clients' | 'programs' | RuleKind> &
+    ClusterSections
 >;
 
 /** A list of only these adds to the defaults: a test that asks for them still wants the rest. */
@@ -32,10 +35,11 @@ export function chosenIds(
 ): readonly string[] {
   const { invariants: named = [], options = {} } = wanted;
   const isDefault = (id: string): boolean => entry.invariants.some((one) => one.id === id);
-  const isAddition =
-    named.length > 0 && named.every((id) => ADDITIONS.includes(id) && !isDefault(id));
+  const adds = (id: string): boolean =>
+    ADDITIONS.includes(id) || !!entry.unpromised?.some((one) => one.id === id && one.isAddition);
+  const isAddition = named.length > 0 && named.every((id) => adds(id) && !isDefault(id));
   const invariants = isAddition ? undefined : wanted.invariants;
-  const waived = entry.waives?.(options) ?? [];
+  const { waived, consistency, isWeakened } = promisesOf(entry, options, knownFacts(wanted));
   const expected = typeof wanted.expect === 'object' ? Object.keys(wanted.expect) : [];
   const showsHarm = expected.length + (wanted.mutants?.length ?? 0) > 0;
   const promised = entry.invariants
@@ -44,9 +48,9 @@ export function chosenIds(
     .filter((id) => !waived.includes(id));
   const rules = promised.filter((id) => isNodeRule(wanted, id));
   const own = invariants === undefined ? [...promised, ...named] : [...invariants, ...rules];
-  const mayBeWeaker = wanted.default_clients && entry.weakenedBy?.some((key) => key in options);
-  const guaranteed =
-    invariants === undefined && !mayBeWeaker ? `history/${entry.consistency}` : null;
+  // A scenario that weakens the protocol and states its own clients wants to see the harm.
+  const usual = isWeakened && !wanted.default_clients ? entry.consistency : consistency;
+  const guaranteed = invariants === undefined ? `history/${usual}` : null;
   const level = requiredId(wanted, entry) ?? guaranteed;
   const history = hasClients(wanted) && level !== null ? [level] : [];
   const counted = invariants === undefined && countsEffects(wanted) ? ['history/exactly-once'] : [];

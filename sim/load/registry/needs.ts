@@ -8,6 +8,7 @@ import {
   inFull,
   knownInvariants,
   mayLie,
+  promisesOf,
 } from '../../scenario/index.ts';
 import type { MutantEntry, ProtocolEntry, Scenario, ScenarioInput } from '../../scenario/index.ts';
 import { catalogue } from './catalogue.ts';
@@ -81,8 +82,8 @@ export function lacksOf(scenario: Scenario, runs: Runs): Lack[] {
         ...(runs.lackNodeFaults && mutant.needs.includes('crash') && { faults: ['crash'] }),
       },
     }));
-  const ofOptions = (entry.weakenedBy ?? [])
-    .filter((name) => isChanged(name, scenario, entry))
+  const ofOptions = Object.keys(scenario.options)
+    .filter((name) => weakens(name, scenario, entry) && isChanged(name, scenario, entry))
     .map((name) => ({ name: `options.${name}`, keys: missingHistory(scenario, entry) }));
   return [...ofMutants, ...ofOptions].filter(({ keys }) => Object.keys(keys).length > 0);
 }
@@ -153,6 +154,14 @@ function missingOptions(
     typeof value === 'string' ? inForce[name] !== value : !inForce[name],
   );
   return missing.length === 0 ? {} : { options: Object.fromEntries(missing) };
+}
+
+/** Whether the consistency is weakened, and this option does that alone or together with others. */
+function weakens(name: string, scenario: Scenario, entry: ProtocolEntry): boolean {
+  const { [name]: value, ...others } = scenario.options;
+  const isWeakened = (options: Scenario['options']): boolean =>
+    promisesOf(entry, options, factsOf(scenario)).isWeakened;
+  return isWeakened(scenario.options) && (isWeakened({ [name]: value }) || !isWeakened(others));
 }
 
 /** Whether the scenario gives this option another value than it would have anyway. */

@@ -69,7 +69,9 @@ function duplicatesRequests({ faults, schedule }: Scenario): boolean {
 }
 
 /** The largest median one-way latency of any link, rounded up to whole milliseconds. */
-export function largestLatencyMs({ network_assumptions: network }: Scenario): number {
+export function largestLatencyMs({
+  network_assumptions: network,
+}: Pick<Scenario, 'network_assumptions'>): number {
   const rows = Object.values(network.region_latency_ms ?? {});
   return Math.ceil(Math.max(network.latency_ms, ...rows.flatMap((row) => Object.values(row))));
 }

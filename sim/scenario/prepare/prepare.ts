@@ -12,8 +12,9 @@ import {
 import { createAdversary, performFault, withTimeline } from '../../faults/index.ts';
 import type { ReleasedFault } from '../../faults/index.ts';
 import { Recorder } from '../../history/index.ts';
-import type { Catalogue, ClusterFacts, ProtocolEntry } from '../catalogue.ts';
-import { clientsOf, largestLatencyMs } from './clients.ts';
+import type { Catalogue, ProtocolEntry } from '../catalogue.ts';
+import { clientsOf } from './clients.ts';
+import { factsOf } from './facts.ts';
 import { liarsIn, mayLie } from '../byzantine.ts';
 import { namesLosses } from '../fault-model.ts';
 import { peersOf } from '../peers.ts';
@@ -162,22 +163,6 @@ function pausableIn(scenario: Scenario, { hosts }: ProtocolEntry): Pick<WorldCon
   const isPausable = (_: unknown, i: number) =>
     model.pause?.includes(hosts?.[i] ?? nodeName(i)) === true;
   return { pausable: Array.from({ length: scenario.cluster_config.nodes }, isPausable) };
-}
-
-/** Extracts the cluster properties from which default options are derived. */
-export function factsOf(scenario: Scenario): ClusterFacts {
-  const { cluster_config: cluster, network_assumptions: network, retry } = scenario;
-  const byzantine = mayLie(network);
-  const divisor = byzantine ? 3 : 2;
-  return {
-    nodes: cluster.nodes,
-    latencyMs: largestLatencyMs(scenario),
-    syncMs: scenario.disk.sync_ms,
-    failureTolerance: cluster.failure_tolerance ?? Math.floor((cluster.nodes - 1) / divisor),
-    byzantine,
-    deduplicate: retry.idempotency.required,
-    dedupWindowMs: retry.idempotency.dedup_window_seconds * 1000,
-  };
 }
 
 export function networkOf(scenario: Scenario): NetworkConfig {

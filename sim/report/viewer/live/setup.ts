@@ -1,7 +1,13 @@
 /** The scenario of a live cluster, and the rules that a teacher can switch off in it. */
 import { isEventual } from '../../../engine/index.ts';
 import { catalogue } from '../../../load/registry/index.ts';
-import { writeYaml, type Catalogue, type MutantEntry } from '../../../scenario/index.ts';
+import {
+  promisesOf,
+  USUAL_FACTS,
+  writeYaml,
+  type Catalogue,
+  type MutantEntry,
+} from '../../../scenario/index.ts';
 import { catalogueIn } from '../fork/engine.ts';
 import { lampIds, liveProtocols } from '../model/scene.ts';
 import { isPaperProtocol } from './protocols.ts';
@@ -34,7 +40,8 @@ export function lampsOf(protocol: string, known = catalogueOf(protocol)): string
     .flatMap((name) => catalogue.protocols.get(name)?.invariants ?? [])
     .map(({ id }) => id)
     .filter((id) => !stated.includes(id));
-  const omitted = new Set([...auxiliary, ...(entry?.waives?.({}) ?? [])]);
+  const waived = entry === undefined ? [] : promisesOf(entry, {}, USUAL_FACTS).waived;
+  const omitted = new Set([...auxiliary, ...waived]);
   return (entry?.invariants ?? [])
     .filter((one) => !isEventual(one) && !omitted.has(one.id))
     .map(({ id }) => id);

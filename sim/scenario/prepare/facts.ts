@@ -1,0 +1,48 @@
+/** The facts of a cluster, from which a protocol derives its defaults and its promises. */
+import { mayLie } from '../byzantine.ts';
+import type { ClusterFacts } from '../catalogue.ts';
+import type { Scenario } from '../schema/scenario.ts';
+import { largestLatencyMs } from './clients.ts';
+
+export type ClusterSections = Pick<
+  Scenario,
+  'cluster_config' | 'network_assumptions' | 'disk' | 'retry'
+>;
+
+/** Extracts the cluster properties from which default options are derived. */
+export function factsOf(scenario: Scenario): ClusterFacts {
+  return factsIn(scenario);
+}
+
+function factsIn(scenario: ClusterSections): ClusterFacts {
+  const { cluster_config: cluster, network_assumptions: network, retry } = scenario;
+  const byzantine = mayLie(network);
+  const divisor = byzantine ? 3 : 2;
+  return {
+    nodes: cluster.nodes,
+    latencyMs: largestLatencyMs(scenario),
+    syncMs: scenario.disk.sync_ms,
+    failureTolerance: cluster.failure_tolerance ?? Math.floor((cluster.nodes - 1) / divisor),
+    byzantine,
+    deduplicate: retry.idempotency.required,
+    dedupWindowMs: retry.idempotency.dedup_window_seconds * 1000,
+  };
+}
+
+/** Stands in where no whole scenario is known: three correct nodes on a fast network. */
+export const USUAL_FACTS: ClusterFacts = {
+  nodes: 3,
+  latencyMs: 10,
+  syncMs: 0,
+  failureTolerance: 1,
+  byzantine: false,
+  deduplicate: true,
+  dedupWindowMs: 300_000,
+};
+
+/** The facts of a scenario that is still being checked, whose invalid sections are missing. */
+export function knownFacts(sections: Partial<ClusterSections>): ClusterFacts {
+  const { cluster_config, network_assumptions, disk, retry } = sections;
+  if (!cluster_config || !network_assumptions || !disk || !retry) return USUAL_FACTS;
+  return factsIn({ cluster_config, network_assumptions, disk, retry });
+}
