@@ -64,6 +64,10 @@ class AcknowledgedSurvives implements Monitor {
     this.seen = seen;
   }
 
+  get isVacuous(): boolean {
+    return this.known.size === 0;
+  }
+
   afterEvent(world: WorldView, node: number): Finding | null {
     const replica = this.reading.replica(world, node);
     if (replica === null) {

@@ -1,23 +1,31 @@
 /** Rules about what one node believes. They report a wrong belief before a fault exploits it. */
 import { FEW_NODES, placeIn } from '../protocols/common/index.ts';
-import type { Finding, Invariant, Monitor, NodeId } from '../sim/engine/index.ts';
+import type { Finding, Invariant, NodeId } from '../sim/engine/index.ts';
 import type { World, WorldView } from '../sim/engine/index.ts';
 import { nodeIdOf } from './nodes.ts';
+import { Stateless, type StatelessCheck } from './stateless.ts';
 
-/** `problemOf` returns what the node does wrong, as the rest of a sentence, or null. */
+/**
+ * `problemOf` returns what the node does wrong, as the rest of a sentence, or null. The rule is
+ * vacuous until `hasBelief` is true of some node.
+ */
 export function earlyWarning(
   facts: Pick<Invariant, 'id' | 'title' | 'source'>,
   problemOf: (state: never, world: WorldView, self: NodeId) => string | null,
+  hasBelief: (state: never) => boolean = () => true,
 ): Invariant {
-  const monitor: Monitor = {
-    afterEvent(world, node) {
+  const rule: StatelessCheck = {
+    hasSubject({ nodes }, node) {
+      const state = nodes[node]?.state ?? null;
+      return state !== null && hasBelief(state as never);
+    },
+    check(world, node) {
       const view = world.nodes[node];
       if (view === undefined || view.state === null) return null;
       return warning(world, node, problemOf(view.state as never, world, view.id));
     },
-    fork: () => monitor,
   };
-  return { ...facts, isEarlyWarning: true, create: () => monitor };
+  return { ...facts, isEarlyWarning: true, create: () => new Stateless(rule) };
 }
 
 /** A node that tolerates only crashes is not blamed for believing a Byzantine one. */

@@ -13,6 +13,8 @@ export interface Settling {
 /** O(1) after an event. */
 export class Settled implements Monitor {
   judged = false;
+  /** Until a node starts something, there is nothing to settle. */
+  isVacuous = true;
   private readonly settling: Settling;
   /** The time of the last activity, in microseconds, and each node's last `activity`. */
   private activeAt = 0;
@@ -27,6 +29,7 @@ export class Settled implements Monitor {
     if (state === null) return null;
     const activity = this.settling.activity(state);
     if (this.seen.get(node) === activity) return null;
+    if (this.seen.has(node)) this.isVacuous = false;
     this.seen.set(node, activity);
     this.activeAt = world.now;
     return null;
@@ -45,6 +48,7 @@ export class Settled implements Monitor {
   fork(): Settled {
     const copy = new Settled(this.settling);
     copy.judged = this.judged;
+    copy.isVacuous = this.isVacuous;
     copy.activeAt = this.activeAt;
     copy.seen = new Map(this.seen);
     return copy;

@@ -27,7 +27,7 @@ import {
   type Requirement,
   type Settling,
 } from './requirements.ts';
-import { lastFaultIn, NO_FAULT, readFacts } from './read-after-fault.ts';
+import { lastFaultIn, NO_FAULT, readFacts, showsState } from './read-after-fault.ts';
 import { writeFacts } from './written-value.ts';
 
 /**
@@ -138,6 +138,7 @@ export const historyInvariants: readonly Invariant[] = [
 ];
 
 class HistoryMonitor implements Monitor {
+  isVacuous = true;
   private readonly check: Requirement;
   /** The number of responses at the last check. */
   private seen = 0;
@@ -182,6 +183,7 @@ class HistoryMonitor implements Monitor {
     const copy = new HistoryMonitor(this.check);
     copy.lastFault = this.lastFault;
     copy.facts = this.facts;
+    copy.isVacuous = this.isVacuous;
     copy.seen = this.seen;
     copy.isJudged = this.isJudged;
     return copy;
@@ -205,6 +207,7 @@ class HistoryMonitor implements Monitor {
     const check = (some: ClientHistory) => this.check(some, kind, { settling: settlingOf(world) });
     const result = check(history);
     this.isJudged = result.verdict !== 'unknown' && isTelling(world, history, kind);
+    this.isVacuous &&= !showsState(history);
     this.facts = readFacts(history, this.isJudged, this.lastFault);
     if (result.verdict !== 'invalid') return null;
     const model = modelOf(kind) ?? undefined;

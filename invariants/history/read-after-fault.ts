@@ -46,6 +46,11 @@ export function readFacts(
   return ['has-history', followsFault ? 'has-read-after-fault' : 'has-read'];
 }
 
+/** Whether any response shows something of the state. Without one, every history is valid. */
+export function showsState(history: readonly (Call & { readonly output?: unknown })[]): boolean {
+  return history.some((one) => isConfirmedRead(one) || typeof one.output === 'number');
+}
+
 function isConfirmedRead({ input, outcome }: Call): boolean {
   if (outcome !== 'ok') return false;
   const { type } = input as { readonly type: string };

@@ -33,6 +33,10 @@ class Uniqueness implements Monitor {
     this.before = before;
   }
 
+  get isVacuous(): boolean {
+    return this.ids.size < 2;
+  }
+
   afterEvent(world: WorldView, node: number): Finding | null {
     const { state = null, incarnation = 0, id: name = '' } = world.nodes[node] ?? {};
     if (state === null) return null;

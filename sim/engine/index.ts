@@ -45,6 +45,7 @@ export {
   handlersDoNotThrow,
   isEventual,
   isEventuallyRule,
+  vacuousBy,
 } from './monitor.ts';
 export type {
   Diagnoser,

@@ -128,6 +128,13 @@ export interface Monitor {
   readonly judged?: boolean;
   /** Replaces `judged` in a monitor of several invariants: the ids of the untested ones. */
   readonly unjudged?: readonly string[];
+  /**
+   * True while the property holds only because its subject, such as a commit, has not occurred.
+   * Results say so. Unlike `judged`, it changes no search, and fails only a strict test.
+   */
+  readonly isVacuous?: boolean;
+  /** Replaces `isVacuous` in a monitor of several invariants: the ids of the vacuous ones. */
+  readonly vacuous?: readonly string[];
   /** Whether anything is decided, if the monitor knows that better than `decided` of `observe`. */
   readonly hasSeenDecision?: boolean;
   /**
@@ -240,6 +247,13 @@ export interface Watcher {
 /** The ids of the invariants that a monitor has not exercised so far. */
 export function unjudgedBy({ id, monitor }: Watcher): readonly string[] {
   return monitor.unjudged ?? (monitor.judged === false ? [id] : []);
+}
+
+/** The ids of the invariants that have had nothing to check so far. */
+export function vacuousBy({ id, monitor }: Pick<Watcher, 'id' | 'monitor'>): readonly string[] {
+  const { vacuous, isVacuous } = monitor;
+  if (Array.isArray(vacuous)) return vacuous;
+  return isVacuous === true ? [id] : [];
 }
 
 /** Independent copies, for a world that is forked. */

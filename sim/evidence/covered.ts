@@ -6,6 +6,7 @@ import { activityIn, functionsText } from './class-activity.ts';
 import { excusedIn, excusedText, type Excused } from './excused.ts';
 import { handlersIn, handlersText } from './handlers.ts';
 import { untestedIn } from './untested.ts';
+import { neverJudgedIn } from './vacuous.ts';
 
 export interface Covered {
   readonly runs: number;
@@ -35,7 +36,7 @@ export interface Covered {
     readonly file: string;
     readonly line: number;
   }[];
-  /** The ids of the invariants that no run exercised; absent without any. */
+  /** The ids of the invariants that had nothing to check in any run; absent without any. */
   readonly untested?: readonly string[];
   /** By check of progress: the runs of a search that gave it no answer; absent without any. */
   readonly leftOpen?: Readonly<Record<string, number>>;
@@ -63,7 +64,7 @@ export function coveredBy(tally: Readonly<Tally>, newStates: boolean | null = nu
   const serverExits = countsOf(tally, 'server-exit');
   const leftOpen = tally.searched === undefined ? {} : countsOf(tally, 'left-open');
   const excused = excusedIn(tally);
-  const untested = untestedIn(tally);
+  const untested = [...untestedIn(tally), ...neverJudgedIn(tally)];
   const positions = namesIn(tally, 'decided-up-to').map(Number);
   const highestDecided = positions.reduce((highest, one) => Math.max(highest, one), 0);
   return {

@@ -10,6 +10,7 @@ export { unmetNeeds, unusedKeyWarnings, unusedSettings } from './unused-settings
 export { missingFieldReason, requirementReasons } from './untested.ts';
 export { knownReasons, knownStateWarnings, knownWarnings } from './known.ts';
 export { nothingToCheck } from './nothing-to-check.ts';
+export { vacuousIn } from './vacuous.ts';
 export { goalText, isSometimesRule, notReached, SHOWS, unreachedIn, withKinds } from './goals.ts';
 export { initialWarnings } from './initial.ts';
 export { showsReasons, unsoughtShows } from './shows.ts';

@@ -1,4 +1,7 @@
-/** Finds the invariants that hold only because a run has given them nothing to check. */
+/**
+ * The gap of a run that decided nothing. It is released, so its lists must not grow: a new
+ * invariant's monitor says `isVacuous` instead.
+ */
 import { countsOf, EventKind, isEventual, omitsDecisions } from '../engine/index.ts';
 import type { Tally, World } from '../engine/index.ts';
 import { recorderOf } from '../history/index.ts';

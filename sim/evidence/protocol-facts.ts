@@ -7,6 +7,7 @@ import { catalogue, invariants, RAFT_EARLY_WARNINGS } from '../load/registry/ind
 import { isStrict } from '../reasons/index.ts';
 import { isSometimesRule } from './goals.ts';
 import { nothingToCheck } from './nothing-to-check.ts';
+import { vacuousFacts } from './vacuous.ts';
 
 /** Without `judged` a monitor's deadline is unknown. Less time than this is taken as too little. */
 const LEAST_QUIET_US = 5_000_000;
@@ -71,10 +72,9 @@ export function positionFacts(world: World): RunFact[] {
   return highest > 0 ? [runFact('decided-up-to', highest)] : [];
 }
 
-/** What a built-in protocol had nothing to check for. A user's has `decisionFacts` instead. */
+/** What the run had nothing to check for. Of a user's protocol, `decisionFacts` says more. */
 export function idleFacts({ protocol }: Scenario, world: World): RunFact[] {
-  if (!catalogue.protocols.has(protocol)) return [];
-  return nothingToCheck(world).map((id) => runFact('nothing-to-check', id));
+  return vacuousFacts(world, catalogue.protocols.has(protocol) ? nothingToCheck(world) : []);
 }
 
 /** Nodes that decide nothing never disagree. Without a log, an election may be all that they do. */

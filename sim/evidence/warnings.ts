@@ -17,6 +17,7 @@ import { reason, rowOf, type Reason, isStrict } from '../reasons/index.ts';
 import { slowPackageWarnings } from './slow-packages.ts';
 import { suspiciousSteps } from './suspicious-steps.ts';
 import { unmetNeeds, unusedSettings } from './unused-settings.ts';
+import { vacuousWarnings } from './vacuous.ts';
 
 /** The id of the engine's `Warning`. Null if the reason is about no step of the code under test. */
 export function warningIdOf({ code, data }: Reason): string | null {
@@ -154,7 +155,7 @@ function protocolGaps(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
     Object.entries(countsOf(tally, kind))
       .filter(([, runs]) => runs === tally.runs)
       .map(([id]) => id);
-  const gaps = nothingToCheckWarnings(tally);
+  const gaps = [...nothingToCheckWarnings(tally), ...vacuousWarnings(tally)];
   const withoutPhase = alwaysLacking('no-quiet-phase');
   if (withoutPhase.length > 0) gaps.push(livenessUntested(withoutPhase, tally));
   const unexercised = alwaysLacking('not-exercised');

@@ -3,11 +3,13 @@ import { markWrongStep, storyJson, storyLines } from '../../report/index.ts';
 import { coveredBy, tallyRun } from '../../evidence/index.ts';
 import { messagesOf } from '../../reasons/index.ts';
 import type { RunReport } from './run-one.ts';
+import { idleIn } from './verdicts.ts';
 
 /** docs/generated/json.md is made from the inferred type of the result. */
 export function jsonOf(report: RunReport) {
   const { plan, run, outcome, verdict, prepared, storyData, firstWrongStep } = report;
   const { violation } = run;
+  const idle = idleIn(run);
   return {
     scenario: plan.file,
     /** `unusable`: a step of the schedule cannot be performed. */
@@ -18,7 +20,14 @@ export function jsonOf(report: RunReport) {
     virtualMs: run.virtualUs / 1000,
     hash: run.hash,
     trace: plan.trace?.path ?? null,
-    invariants: run.verdicts.map((one) => ({ id: one.id, outcome: one.outcome })),
+    invariants: run.verdicts.map((one) => ({
+      id: one.id,
+      outcome: one.outcome,
+      ...(idle.includes(one) && {
+        /** It holds only because it had nothing to check; otherwise absent. */
+        isVacuous: true as const,
+      }),
+    })),
     covered: coveredBy(tallyRun(prepared, run.world)),
     doubts: messagesOf(verdict.reasons),
     story: violation && storyJson(storyLines(markWrongStep(storyData, firstWrongStep))),

@@ -3,7 +3,7 @@ import type { Attempt } from '../input/index.ts';
 import { gapLines } from '../testing/index.ts';
 import { needsIn, reasonOf, scriptText } from './report.ts';
 import type { RunReport } from './run-one.ts';
-import { whyOf } from './verdicts.ts';
+import { idleIn, whyOf } from './verdicts.ts';
 import { firstWrongStepLine, rareLines, type TestCase } from '../../report/index.ts';
 
 /** A scenario that was run. */
@@ -15,7 +15,7 @@ export function caseOf(outcome: RunReport): TestCase {
   const reasons = verdict.reasons.filter(({ code }) => code !== 'expected-violation-missing');
   const gaps = gapLines({ ...verdict, reasons });
   if (outcome.outcome === 'passed') {
-    const untested = run.verdicts.filter((one) => one.outcome === 'unknown');
+    const untested = [...run.verdicts.filter((one) => one.outcome === 'unknown'), ...idleIn(run)];
     return {
       ...common,
       kind: 'passed',

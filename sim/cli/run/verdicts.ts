@@ -1,6 +1,6 @@
 /** The verdict of each invariant, and the summary line. */
 import { handlersDoNotThrow } from '../../engine/index.ts';
-import { nothingToCheck } from '../../evidence/index.ts';
+import { vacuousIn } from '../../evidence/index.ts';
 import { outcomeText, warningsText, whyInconclusive } from '../../pipeline/index.ts';
 import type { RunReport } from './run-one.ts';
 import { SHORT_TITLES } from './short-titles.ts';
@@ -64,8 +64,8 @@ function fitting(id: string, title: string, room: number): string {
 }
 
 /** The invariants that hold only because the run gave them nothing to check. */
-function idleIn({ world, verdicts }: RunReport['run']): Verdict[] {
-  const ids = nothingToCheck(world);
+export function idleIn({ world, verdicts }: RunReport['run']): Verdict[] {
+  const ids = vacuousIn(world);
   return verdicts.filter(({ id, outcome }) => outcome === 'holds' && ids.includes(id));
 }
 

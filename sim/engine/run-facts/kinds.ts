@@ -190,6 +190,8 @@ export interface NamedFacts {
   'not-exercised': string;
   /** This invariant had nothing to check, because no node decided anything. */
   'nothing-to-check': string;
+  /** This invariant held only because its subject did not occur. It is not also `open`. */
+  vacuous: string;
   /** This Byzantine node behaved like a correct one. */
   'told-no-lie': string;
   /** This many items of `shows` occurred. */

@@ -69,6 +69,14 @@ class GuardedMonitor implements Monitor {
     return this.monitor.unjudged as readonly string[];
   }
 
+  get isVacuous(): boolean {
+    return this.monitor.isVacuous === true;
+  }
+
+  get vacuous(): readonly string[] {
+    return this.monitor.vacuous as readonly string[];
+  }
+
   get reached(): number {
     return this.monitor.reached ?? 0;
   }

@@ -70,6 +70,14 @@ export const ruleRows = {
     isGap: true,
     since: '0.10.0',
   },
+  'holds-vacuously': {
+    message: [
+      '{invariants} had nothing to check;',
+      'add the requests, faults or time that exercise the property, or list it under `skip`',
+    ],
+    isGap: true,
+    since: '0.13.0',
+  },
   'default-clients-unserved': {
     message: [
       'no operation of the default clients was confirmed in {durationMs};',

@@ -78,6 +78,14 @@ class Spared implements Monitor {
     return this.monitor === null ? this.setting.ids : (this.monitor.unjudged as readonly string[]);
   }
 
+  get isVacuous(): boolean {
+    return this.monitor?.isVacuous === true;
+  }
+
+  get vacuous(): readonly string[] {
+    return this.monitor?.vacuous as readonly string[];
+  }
+
   afterEvent(world: WorldView, node: number): Finding | null {
     return this.ask(world, (one) => one.afterEvent(world, node));
   }

@@ -64,6 +64,7 @@ export const ofScenarios: Examples = {
   }),
   'no-lie-told': run(IDLE_PBFT),
   'nothing-to-check': run(IDLE_PBFT),
+  'holds-vacuously': run({ ...ALONE, protocol: 'unique-ids', schedule: ['request n1 id'] }),
   'default-clients-unserved': run({ ...RAFT, duration: '10ms' }),
   'not-reached': schism('search --runs 2 --jobs 1', { ...ALONE, shows: ['transfer'] }),
   'shows-not-sought': schism('search --runs 2 --jobs 1', {

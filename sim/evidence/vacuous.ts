@@ -1,0 +1,36 @@
+/** The invariants that hold vacuously: their monitors say that the run gave them no subject. */
+import { countOf, namesIn, runFact, vacuousBy } from '../engine/index.ts';
+import type { RunFact, Tally, World } from '../engine/index.ts';
+import { reason, type Reason } from '../reasons/index.ts';
+import { nothingToCheck } from './nothing-to-check.ts';
+
+/** The ids of the invariants that had nothing to check in this run, but count as `judged`. */
+export function vacuousIn(world: World, idle: readonly string[] = nothingToCheck(world)): string[] {
+  const ids = new Set([...idle, ...world.watchers.flatMap(vacuousBy)]);
+  if (ids.size === 0) return [];
+  const { unjudged, violation } = world;
+  return [...ids].filter((id) => id !== violation?.invariant && !unjudged.includes(id));
+}
+
+/** `idle` are the invariants of a built-in protocol whose run decided nothing. */
+export function vacuousFacts(world: World, idle: readonly string[]): RunFact[] {
+  return [
+    ...idle.map((id) => runFact('nothing-to-check', id)),
+    ...vacuousIn(world, idle).map((id) => runFact('vacuous', id)),
+  ];
+}
+
+/** The ids of the invariants that were vacuous in some runs, and untested in all others. */
+export function neverJudgedIn(tally: Readonly<Tally>): string[] {
+  return namesIn(tally, 'vacuous').filter(
+    (id) => countOf(tally, 'vacuous', id) + countOf(tally, 'open', id) === tally.runs,
+  );
+}
+
+/** Histories without a read, and runs without a decision, have older gaps of their own. */
+export function vacuousWarnings(tally: Readonly<Tally>): Reason[] {
+  const invariants = neverJudgedIn(tally).filter(
+    (id) => !id.startsWith('history/') && countOf(tally, 'nothing-to-check', id) !== tally.runs,
+  );
+  return invariants.length === 0 ? [] : [reason('holds-vacuously', { invariants })];
+}
