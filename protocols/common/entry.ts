@@ -2,7 +2,7 @@
 import type { Mutant } from '../../sim/engine/index.ts';
 import type { MutantEntry, OptionProblem, ProtocolEntry } from '../../sim/scenario/index.ts';
 
-export { groupOption, keyOption, nodeOption, optionNames } from './option-names.ts';
+export { groupOption, keyOption, nodeOption, optionNames } from './entry-names.ts';
 
 /** `options` are those that the mutant sets, in the protocol's own format. */
 export function mutantEntry(protocol: string, mutant: Mutant, options: object = {}): MutantEntry {

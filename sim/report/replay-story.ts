@@ -1,7 +1,8 @@
 /** Builds the story of a recorded run by repeating the run with a story observer. */
+import { loadAsRecorded } from '../earlier/index.ts';
 import { catalogue as shipped, catalogueFor } from '../load/registry/index.ts';
-import { loadScenario, prepare, type Catalogue, type Prepared } from '../scenario/index.ts';
-import { followPrepared, lyingAsRecorded, readTrace, runScenario } from '../trace/index.ts';
+import { prepare, type Catalogue, type Prepared } from '../scenario/index.ts';
+import { followPrepared, readTrace, runScenario } from '../trace/index.ts';
 import type { RunObserver } from '../trace/index.ts';
 import { openStore } from './viewer/index.ts';
 import type { FullStory, Harm, StoryLine } from './story/index.ts';
@@ -25,14 +26,13 @@ export function replayStory(
   // A failure gets its story however long it is, but only once.
   if (store.count > MOST_EVENTS && (violation === null || saved !== null)) return saved;
   const { seed, scenario } = store.header;
-  const loaded = loadScenario(scenario.text, { file: scenario.file, catalogue });
+  const loaded = loadAsRecorded(scenario, store.stored, catalogue);
   if (!loaded.ok) return null;
   const prepared = prepare(loaded.scenario, { seed, catalogue });
   const story = storyFor(prepared);
   const isOwnRun = violation === null && store.header.asPlayed !== true;
-  const world = lyingAsRecorded(store.header, prepared.world);
   const isSame = isOwnRun
-    ? runAgain({ ...prepared, world }, store.count, story) === store.footer.hash
+    ? runAgain(prepared, store.count, story) === store.footer.hash
     : follow(bytes, prepared, story);
   if (!isSame) return null;
   story.seeFinally?.(harm);

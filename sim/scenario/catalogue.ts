@@ -17,7 +17,6 @@ import type {
   WorldConfig,
 } from '../engine/index.ts';
 import type { NodeKind } from './node-kind.ts';
-import type { StatedPromises } from './promises.ts';
 import type { Scenario } from './schema/scenario.ts';
 
 /** The cluster properties from which default options are derived. */
@@ -73,6 +72,20 @@ export interface MutantEntry extends Omit<Mutant, 'control'> {
   readonly control: boolean;
   /** The options that it sets unless a scenario states them, as a scenario writes them. */
   readonly sets?: Readonly<Record<string, unknown>>;
+}
+
+/** How the promises for some options and nodes differ from the entry's usual ones. */
+export interface StatedPromises {
+  /** The level that holds. Default: the entry's `consistency`. */
+  readonly consistency?: ProtocolEntry['consistency'];
+  /** The ids of `invariants` that do not apply. They are checked only on request. */
+  readonly waived?: readonly string[];
+  /** The ids of `invariants` that may fail. They are still checked, so that runs show the harm. */
+  readonly atRisk?: readonly string[];
+  /** The ids of `unpromised` invariants that hold. They are checked only on request. */
+  readonly onRequest?: readonly string[];
+  /** False if the cluster may stall after the faults have ended. Default: true. */
+  readonly progress?: boolean;
 }
 
 /** A bug that an earlier release of a built-in protocol had. Its stored runs may depend on it. */

@@ -12,6 +12,7 @@ export type {
   OptionProblem,
   ProtocolEntry,
   ScriptCommand,
+  StatedPromises,
 } from './catalogue.ts';
 export { coerceSpelling } from './check/coerce.ts';
 export { brokenRules, validationRules, type ClusterSize } from './check/cluster-rules.ts';
@@ -33,7 +34,7 @@ export {
 } from './load.ts';
 export { initialNode } from './prepare/initial.ts';
 export { showsOf, type Sequence } from './prepare/shows.ts';
-export { promisesOf, type Promises, type StatedPromises } from './promises.ts';
+export { promisesOf, type Promises } from './promises.ts';
 export { RULE_KINDS, plainIds, withRuleIds, type PlainIds, type RuleKind } from './rules.ts';
 export { unusedKeys, type KindOfNodes, type UnusedKey } from './key-uses.ts';
 export { classKind, entryIn, nodeKindOf } from './node-kind.ts';

@@ -29,6 +29,7 @@ export const keyUses: Readonly<Record<ScenarioKey, readonly KindOfNodes[]>> = {
   options: PROTOCOLS,
   state_machine: ['built-in'],
   mutants: ['built-in', 'module'],
+  earlier_bugs: ['built-in', 'module'],
   initial: ['built-in', 'module'],
   problem_type: ALL,
 
@@ -55,6 +56,7 @@ export const keyUses: Readonly<Record<ScenarioKey, readonly KindOfNodes[]>> = {
   'network_assumptions.partition_probability': NOT_MAELSTROM,
   'network_assumptions.byzantine': NOT_MAELSTROM,
   'network_assumptions.lies_ignore_labels': ['class'],
+  'network_assumptions.lies_signed_by_fields': ['class'],
   'disk.sync_ms': ALL,
   'disk.synced_start': WITH_PHASES,
   'disk.grouped_writes': ['class'],

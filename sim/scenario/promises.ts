@@ -1,22 +1,8 @@
 /** What a protocol promises with given options and nodes. Defaults, warnings and tests ask here. */
 import { isEventual } from '../engine/index.ts';
-import type { ClusterFacts, ProtocolEntry } from './catalogue.ts';
+import type { ClusterFacts, ProtocolEntry, StatedPromises } from './catalogue.ts';
 
-export type ConsistencyLevel = ProtocolEntry['consistency'];
-
-/** How the promises for some options and nodes differ from the entry's usual ones. */
-export interface StatedPromises {
-  /** The level that holds. Default: the entry's `consistency`. */
-  readonly consistency?: ConsistencyLevel;
-  /** The ids of `invariants` that do not apply. They are checked only on request. */
-  readonly waived?: readonly string[];
-  /** The ids of `invariants` that may fail. They are still checked, so that runs show the harm. */
-  readonly atRisk?: readonly string[];
-  /** The ids of `unpromised` invariants that hold. They are checked only on request. */
-  readonly onRequest?: readonly string[];
-  /** False if the cluster may stall after the faults have ended. Default: true. */
-  readonly progress?: boolean;
-}
+type ConsistencyLevel = ProtocolEntry['consistency'];
 
 export interface Promises {
   /** The ids of the protocol's invariants that hold in every run. */

@@ -1,5 +1,6 @@
 /** The schemas and types of the values in a trace file. */
 import { z } from 'zod';
+import { markFields } from './marks.ts';
 import { finish, hex32, kindNames, mixString } from '../engine/index.ts';
 
 /**
@@ -264,14 +265,7 @@ export const footerSchema = z.object({
   host: z.record(z.string(), z.string()).optional(),
   /** For programs: the build of Node that ran them, such as `v20.19.0 linux-x64`. */
   nodeBuild: z.string().optional(),
-  /** For programs: the release that ran them knew Node's order of late timers. */
-  timerLists: z.boolean().optional(),
-  /** The Redis stand-in acted after its deadlines; see `early_deadlines` of a machine. */
-  redisDeadlines: z.boolean().optional(),
-  /** Time passed between two readings of a clock; see `still_clocks` of a machine. */
-  fineClocks: z.boolean().optional(),
-  /** Each synchronous write of a class had its own sync; see `grouped_writes` of a disk. */
-  singleSyncs: z.boolean().optional(),
+  ...markFields,
   /** In a trace without states: the hash of each node after the last event. */
   stateHashes: z.array(hash32).optional(),
   /** The rest of a run whose trace reached the size limit. The other fields end at that limit. */

@@ -75,7 +75,7 @@ export { Recorder, verdictsOf, type About } from './recorder.ts';
 export { endLike, replayTrace } from './replay.ts';
 export type { Divergence, MakeWorld, ReplayReport } from './replay.ts';
 export { followPrepared, replayPrepared, runInSlices, runScenario } from './run-scenario.ts';
-export { lyingAsRecorded } from './run-scenario.ts';
+export { CLASS_MARKS, markFields, PROGRAM_MARKS, type Marks } from './marks.ts';
 export type { RunObserver, ScenarioRun } from './run-scenario.ts';
 export { stateAfter, stateAfterAll, stateAt, type ClusterState } from './state.ts';
 export { isSignature, messageFields, nestedText } from './text/nested.ts';

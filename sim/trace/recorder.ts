@@ -14,6 +14,7 @@ import type { StoryData, TraceEvent, TraceFooter, TraceHeader, Verdict } from '.
 import { countOlderTwins } from './find.ts';
 import { indexLinks } from './links.ts';
 import { isMessage, Messages } from './messages.ts';
+import { CLASS_MARKS, PROGRAM_MARKS } from './marks.ts';
 import { NodeStates, stateHash } from './node-states.ts';
 import { own } from './own.ts';
 import { Rolling, rollSends } from './rolling.ts';
@@ -264,12 +265,8 @@ export class Recorder implements Observer {
       ...(this.search?.isOver === true && { endsFaults: true }),
       host: this.states?.host,
       nodeBuild: world.protocol.nodeBuild,
-      ...(world.protocol.nodeBuild !== undefined && {
-        timerLists: true,
-        redisDeadlines: true,
-        fineClocks: true,
-      }),
-      ...(world.config.disk.syncsSingly && { singleSyncs: true }),
+      ...(world.protocol.nodeBuild !== undefined && PROGRAM_MARKS),
+      ...(world.config.disk.syncsSingly && CLASS_MARKS),
       stateHashes: this.extent.states || currentKind >= 0 ? undefined : world.nodes.map(stateHash),
     };
   }

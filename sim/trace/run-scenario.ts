@@ -155,7 +155,7 @@ export function followPrepared(
  * A recorded run has an end, so it is never stopped as a storm. Nor is it stopped by an early
  * warning that turns on by itself, which the release that recorded it may have lacked.
  */
-function recorded({ header, footer }: Trace, { world }: Prepared): Prepared['world'] {
+function recorded({ footer }: Trace, { world }: Prepared): Prepared['world'] {
   const invariants = world.invariants.filter(
     ({ id, isEarlyWarning, isOnDemand, extendsRun }) =>
       // Even an untested one may have the warning at which the run stops.
@@ -163,20 +163,7 @@ function recorded({ header, footer }: Trace, { world }: Prepared): Prepared['wor
       !((isEarlyWarning && isOnDemand) || (extendsRun && footer)) ||
       footer?.verdicts.some((one) => one.id === id),
   );
-  return { ...lyingAsRecorded(header, world), invariants, maxEvents: undefined };
-}
-
-/** The world with lies that are chosen and signed as in the release that recorded the trace. */
-export function lyingAsRecorded(
-  header: Trace['header'],
-  world: Prepared['world'],
-): Prepared['world'] {
-  const adversary = world.adversary?.fork() ?? null;
-  if (adversary !== null) {
-    adversary.signsByFields = header.asksReceivers !== true;
-    adversary.learnsLabels = header.learnsLabels === true;
-  }
-  return { ...world, adversary };
+  return { ...world, invariants, maxEvents: undefined };
 }
 
 /** The script, one step at a time. */

@@ -6,7 +6,7 @@ import { drawTimeline, permits, type Topology } from '../../sim/faults/index.ts'
 import { catalogue } from '../../sim/load/registry/index.ts';
 import { openAsWritten, subject } from '../../sim/load/run/index.ts';
 import { withoutDrawnFaults } from '../../sim/pipeline/find/fault-model.ts';
-import { openTrace } from '../../sim/pipeline/shrink/from-trace.ts';
+import { openTrace } from '../../sim/pipeline/index.ts';
 import { recordWholeRun, withTimeline } from '../../sim/pipeline/save/as-scenario.ts';
 import { tuned } from '../../sim/pipeline/find/tuning.ts';
 import { drawnTimeline } from '../../sim/scenario/index.ts';
@@ -66,7 +66,8 @@ slow('the trace of a single run keeps its faults, with or without cluster forms'
       assert(run);
       const trace = recordWholeRun({ ...run, text: stated.text }, seed)?.trace;
       assert(trace?.footer);
-      const again = recordWholeRun(await openTrace(trace), seed);
+      const header = { ...trace.header, ...(!hasClusterForms && { engine: '0.5.0' }) };
+      const again = recordWholeRun(await openTrace({ ...trace, header }), seed);
       expect(again?.trace.footer?.hash).toBe(trace.footer.hash);
       hashes.add(trace.footer.hash);
     }

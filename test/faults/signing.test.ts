@@ -7,6 +7,8 @@ import { resigned } from '../../sim/faults/byzantine/signatures.ts';
 import { faultText } from '../../sim/faults/index.ts';
 import { subject } from '../../sim/load/run/index.ts';
 import { joinParts, readTrace } from '../../sim/trace/index.ts';
+import { storedTrace } from '../../sim/earlier/index.ts';
+import { asStored } from '../../sim/pipeline/as-recorded.ts';
 import { replayPrepared, runScenario } from '../../sim/trace/run-scenario.ts';
 import { notaries, type NotaryState } from '../helpers/notary.ts';
 import { echoWorld } from '../helpers/worlds/echo.ts';
@@ -44,7 +46,8 @@ test('a trace replays with the signing that recorded it', () => {
     const parts: Uint8Array[] = [];
     runScenario(prepared, { record: { about, sink: (part) => void parts.push(part) } });
     const { trace } = readTrace(joinParts(parts));
-    const report = trace && replayPrepared(trace, target.prepare('1'));
+    const recorded = trace && asStored(storedTrace(trace), target, 'replay');
+    const report = recorded && replayPrepared(trace, recorded.prepare('1'));
     expect(report?.divergence).toBeNull();
     return report?.hash;
   });

@@ -150,6 +150,10 @@ export const layers: readonly Layer[] = [
     packages: ['@msgpack/msgpack', 'immer', 'yaml', 'zod'],
   },
   {
+    folder: 'sim/earlier',
+    may: ['type sim/trace', 'type sim/faults', ...sim('scenario values engine')],
+  },
+  {
     folder: 'sim/report/story',
     may: [
       ...sim('cluster wire trace metrics scenario faults history values engine io package'),
@@ -199,7 +203,7 @@ export const layers: readonly Layer[] = [
     folder: 'sim/report/viewer',
     may: [
       ...sim('run registry compiled scenario search shrink story faults trace engine package io'),
-      ...sim('values'),
+      ...sim('earlier values'),
       'protocols',
       'invariants',
     ],
@@ -207,13 +211,13 @@ export const layers: readonly Layer[] = [
   },
   {
     folder: 'sim/report',
-    may: sim('viewer story shrink registry trace scenario faults engine io'),
+    may: sim('viewer story shrink earlier registry trace scenario faults engine io'),
   },
   {
     folder: 'sim/pipeline',
     may: [
       ...sim('report story shrink search model-checker run registry trace scenario faults'),
-      ...sim('evidence rules reasons history values engine threads io package'),
+      ...sim('earlier evidence rules reasons history values engine threads io package'),
     ],
     packages: ['pure-rand', 'zod'],
   },

@@ -181,10 +181,19 @@ slow('two runs are aligned by name: first the common part, then each event once'
   const other = opened(await recorded(scenarioText('split-brain'), '42'));
   const same = align(store, other);
   expect(same.divergence).toBe(store.count);
-  const { header, start } = figure8;
+  const { header, stored, start } = figure8;
   const edits = [{ type: 'drop', event: identityOf(figure8.event(20)) } as const];
   const [before, after] = [figure8.slice(0, 20), figure8.slice(20, figure8.count)];
-  const request = { type: 'fork', header, start, before, edits, onward: 'follow', after } as const;
+  const request = {
+    type: 'fork',
+    header,
+    stored,
+    start,
+    before,
+    edits,
+    onward: 'follow',
+    after,
+  } as const;
   const forked = answer(request, header.engine);
   if (forked.type === 'failed') throw new Error(forked.problem);
   const { divergence, toRight, toLeft } = align(figure8, opened(forked.bytes));

@@ -3,6 +3,7 @@
  */
 import { runInThisContext } from 'node:vm';
 import { expect, test } from 'vitest';
+import { storedTrace } from '../../sim/earlier/index.ts';
 import { panelFor } from '../../sim/report/viewer/model/panel.ts';
 import { ownScript } from '../../sim/report/viewer/own-script.ts';
 import { readTrace } from '../../sim/trace/index.ts';
@@ -30,7 +31,16 @@ async function forkOfLock(): Promise<ForkRequest> {
   const at = events.findIndex(({ stem }) => stem.endsWith('Acquire'));
   const before = events.slice(0, at + 1);
   const edits = [{ type: 'crash', node: 'n2' }] as const;
-  return { type: 'fork', header, start, before, edits, onward: 'run', after: [] };
+  return {
+    type: 'fork',
+    header,
+    stored: storedTrace(trace),
+    start,
+    before,
+    edits,
+    onward: 'run',
+    after: [],
+  };
 }
 
 test('with its module a page forks the run of a user, and shows it by its own panel', async () => {

@@ -2,10 +2,12 @@
 import { WARNING_GROUP, type Violation } from '../../engine/index.ts';
 import { printable, rareNeeds, rareText } from '../../report/index.ts';
 import { missingRules } from '../../evidence/index.ts';
-import { moduleNamedIn, type Prepared } from '../../scenario/index.ts';
+import { correctionsSince, storedTrace } from '../../earlier/index.ts';
+import { moduleNamedIn, type Correction, type Prepared } from '../../scenario/index.ts';
 import { momentOf, seedText, whenText } from '../../trace/index.ts';
 import type { Divergence, Moment, Trace } from '../../trace/index.ts';
 import { ExitCode, UsageError, type Session } from '../terminal/index.ts';
+import { correctionsJson, noteEarlierBugs, unrestoredText } from './corrections.ts';
 import { inspect } from './inspect.ts';
 import { lenient, storyRow } from './lenient.ts';
 import { noteStoredScenario } from './stored-scenario.ts';
@@ -45,13 +47,19 @@ export async function replayCommand(
   const inspection = flags.inspect === true ? await inspect(trace, flags, session) : null;
   let prepared: Prepared | undefined;
   try {
-    const subject = await openTrace(trace);
+    const subject = await openTrace(trace, flags.lenient === true ? 'retest' : 'replay');
     prepared = subject.prepare(header.seed);
     if (flags.json !== true) session.io.print(`${path} · ${seedText(trace)}\n`);
     if (flags.lenient === true) return await lenient(path, trace, subject, flags, session);
     noteStoredScenario(path, trace, [], session);
+    const corrections = correctionsSince(storedTrace(trace), subject);
+    noteEarlierBugs(header, corrections, session);
     const replayed = await watched(path, trace, prepared, flags, session, inspection?.observers);
-    return strict(path, trace, isWhole, prepared, flags, session, { ...replayed, other });
+    return strict(path, trace, isWhole, prepared, flags, session, {
+      ...replayed,
+      other,
+      corrections,
+    });
   } catch (error) {
     // A program that lacks one of its files may not even start.
     if (other?.lacksFile !== true || (prepared && error instanceof UsageError)) throw error;
@@ -86,6 +94,11 @@ function notReplayed(
   return ExitCode.diverged;
 }
 
+interface Replayed extends Watched {
+  readonly other: OtherHost | null;
+  readonly corrections: readonly Correction[];
+}
+
 function strict(
   path: string,
   trace: Trace,
@@ -93,7 +106,7 @@ function strict(
   prepared: Prepared,
   flags: ReplayFlags,
   { io, paint, call }: Session,
-  { report, seen, other }: Watched & { readonly other: OtherHost | null },
+  { report, seen, other, corrections }: Replayed,
 ): ExitCode {
   const { divergence, events, hash, violation, notAsked } = report;
   const isAll = isWhole && trace.footer?.omitted === undefined;
@@ -105,14 +118,15 @@ function strict(
     const result = { trace: path, outcome, seed, events, hash, violation, divergence, needs };
     const open = notAsked === null ? {} : { notEvaluated: notAsked };
     const host = divergence === null ? undefined : other?.host;
+    const since = { host, nodeBuilds, corrections: correctionsJson(corrections) };
     // JSON form: An exact replay
-    io.print(`${JSON.stringify({ ...result, ...open, host, nodeBuilds, ...seen?.json })}\n`);
+    io.print(`${JSON.stringify({ ...result, ...open, ...since, ...seen?.json })}\n`);
   } else if (divergence !== null) {
     io.print(`${paint.bad(`${paint.no} diverged`)} ${printable(divergedText(divergence))}\n`);
     io.print(`${seedText(trace)} · the first ${count(events, 'event')} are the same\n`);
     if (other !== null) io.print(`since the trace was recorded:\n  ${other.lines.join('\n  ')}\n`);
     if (nodeBuilds !== undefined) io.print(nodeBuildsText(nodeBuilds));
-    io.print(likelyCause(trace));
+    io.print(unrestoredText(trace.header, corrections) ?? likelyCause(trace));
     if (trace.footer?.violation) io.print(lenientHint);
   } else {
     const all = isAll

@@ -16,7 +16,7 @@ import { replacedInChanges, replacedInDraft } from '../../pipeline/index.ts';
  * is the path of the test, or null for standard output.
  */
 export async function traceVitest(trace: Trace, out: string | null): Promise<string> {
-  const known = knownIn(trace, await openTrace(trace));
+  const known = knownIn(trace, await openTrace(trace, 'retest'));
   const answer = known && (await recheck(known, undefined, { goesPastOthers: true }));
   if (!known || !answer?.failure) {
     const why =

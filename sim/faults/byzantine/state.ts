@@ -35,6 +35,8 @@ export interface AdversaryConfig {
   readonly isBeyondTolerance?: boolean;
   /** If true, lies do not learn a class's own labels for its nodes. */
   readonly ignoresLabels?: boolean;
+  /** If true, a lie is signed over the record around its signature. */
+  readonly signsByFields?: boolean;
   readonly own: OwnLies | null;
 }
 
@@ -79,7 +81,7 @@ export class ByzantineAdversary implements Adversary {
   memory = new Memory();
   /** Null unless the nodes are classes. */
   openSignatures: OpenSignatures | null = null;
-  signsByFields = false;
+  signsByFields: boolean;
   learnsLabels: boolean;
   private labels: Labels | null = null;
   private groups: readonly (readonly number[])[] = [];
@@ -88,6 +90,7 @@ export class ByzantineAdversary implements Adversary {
   constructor(config: AdversaryConfig, propose: Proposer) {
     this.config = config;
     this.propose = propose;
+    this.signsByFields = config.signsByFields === true;
     this.learnsLabels = config.ignoresLabels !== true;
   }
 

@@ -1,9 +1,10 @@
 /** A scenario that states what its seed shows may have been written for the lies of 0.11.0. */
+import { IGNORING_LABELS } from '../../earlier/index.ts';
 import { showsReasons, tallyRun, wantsViolation } from '../../evidence/index.ts';
 import type { Subject } from '../../load/run/index.ts';
-import { expectationOf } from '../../scenario/index.ts';
+import { classKind, expectationOf, nodeKindOf } from '../../scenario/index.ts';
 import { runInSlices, type ScenarioRun } from '../../trace/index.ts';
-import { withoutLabels } from '../earlier-machine.ts';
+import { withEdits } from '../as-recorded.ts';
 import { drive } from '../interruptible.ts';
 
 const SLICE_EVENTS = 1024;
@@ -17,8 +18,8 @@ export async function withEarlierLies(
 ): Promise<Subject | null> {
   if (run.world.adversary?.learnsLabels !== true || !missesPoint(written, run)) return null;
   if (written.scenario.network_assumptions.lies_ignore_labels === false) return null;
-  const earlier = withoutLabels(written);
-  if (earlier === written) return null;
+  if (nodeKindOf(written) !== classKind) return null;
+  const earlier = withEdits(written, IGNORING_LABELS);
   const other = await drive(runInSlices(earlier.prepare(seed), { interrupted }, SLICE_EVENTS));
   return missesPoint(earlier, other) ? null : earlier;
 }

@@ -11,6 +11,7 @@ import { maskedValue, maskSecrets, resolveSecrets } from '../../support/io/index
 import { secretReferrer, UsageError } from '../../support/io/index.ts';
 import { packageVersion } from '../../support/package/index.ts';
 import { newerRelease } from '../../support/values/index.ts';
+import { CLASS_MARKS, markFields, PROGRAM_MARKS } from '../../trace/index.ts';
 import { asEdits, changesBetween, isChangeable, OF_RUN, valueAt } from './changes.ts';
 import { publicNames, type Regression } from './known.ts';
 import { replacedInChanges } from './secrets.ts';
@@ -25,14 +26,7 @@ const schema = z.object({
   format: z.literal(FORMAT),
   /** The version of Schism that wrote the file. */
   release: z.string().optional(),
-  /** For programs: that version knew Node's order of late timers. */
-  timerLists: z.boolean().optional(),
-  /** The Redis stand-in acted after its deadlines; see `early_deadlines` of a machine. */
-  redisDeadlines: z.boolean().optional(),
-  /** Time passed between two readings of a clock; see `still_clocks` of a machine. */
-  fineClocks: z.boolean().optional(),
-  /** Each synchronous write of a class had its own sync; see `grouped_writes` of a disk. */
-  singleSyncs: z.boolean().optional(),
+  ...markFields,
   invariant: z.string(),
   key: z.string().optional(),
   kind: z.string().optional(),
@@ -75,12 +69,8 @@ export function regressionText(known: Regression, message: string, test: Subject
   const data = {
     format: FORMAT,
     release: packageVersion(),
-    ...(nodeKindOf(test).machine !== undefined && {
-      timerLists: true,
-      redisDeadlines: true,
-      fineClocks: true,
-    }),
-    ...(nodeKindOf(test) === classKind && { singleSyncs: true }),
+    ...(nodeKindOf(test).machine !== undefined && PROGRAM_MARKS),
+    ...(nodeKindOf(test) === classKind && CLASS_MARKS),
     invariant,
     key: known.key,
     kind,

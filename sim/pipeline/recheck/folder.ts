@@ -23,7 +23,8 @@ import { settlerOf } from '../target.ts';
 import { violationOf } from '../shrink/from-trace.ts';
 import { searchAnew, testedIn, type AnewOptions } from './anew.ts';
 import { withLimitsOf, withNodes } from './changes.ts';
-import { withLiesOf, withTimingOf } from '../earlier-machine.ts';
+import { hadFlaws, storedRegression } from '../../earlier/index.ts';
+import { asStored } from '../as-recorded.ts';
 import { editsOf, parseRegression, regressionText } from './file.ts';
 import { Inquiry, type Answer } from './inquiry.ts';
 import { inherited, isSameFailure, knownIn, type Regression } from './known.ts';
@@ -307,9 +308,9 @@ export class Regressions {
     }
     const dropped = droppedKind(read.open, file.stated, test);
     if (dropped === undefined) {
-      const saved = withLiesOf(file.release, withLimitsOf(test, read.open));
-      const subject = withUsualRun(withTimingOf(file, saved, file.seed), test);
-      return withRuleUnmasked({ ...file, subject, predatesFineClocks: file.fineClocks !== true });
+      const stored = storedRegression(file);
+      const subject = withUsualRun(asStored(stored, withLimitsOf(test, read.open), 'retest'), test);
+      return withRuleUnmasked({ ...file, subject, predatesFineClocks: hadFlaws(stored, subject) });
     }
     const why = `its ${dropped} is no longer among the test's faults`;
     const message = `${path} was not tried: ${why}; allow that fault, or delete the file`;

@@ -3,7 +3,7 @@ import { WARNING_GROUP, type Violation } from '../../engine/index.ts';
 import { mayBeEntryFor, nodeKindOf } from '../../scenario/index.ts';
 import type { Failure } from '../failure.ts';
 import type { Work } from '../shrink/play.ts';
-import { withoutEarlierFlaws } from './earlier-flaws.ts';
+import { withoutEarlierFlaws } from '../as-recorded.ts';
 import { isSameFailure, type Regression } from './known.ts';
 import { nearSchedule } from './near-schedule.ts';
 import { nearTimeline } from './near-timeline.ts';

@@ -1,9 +1,10 @@
 /** A past failure, in a form that outlives changes of the code. */
+import { hadFlaws, storedTrace } from '../../earlier/index.ts';
 import type { Violation } from '../../engine/index.ts';
 import { aliasKeysOf, isEventual, failureKey, legacyKindOf } from '../../engine/index.ts';
 import { rowOf, writeFault, type Fault, type WrittenStep } from '../../faults/index.ts';
 import { tryChanged, type Subject } from '../../load/run/index.ts';
-import { nodeKindOf, removing, setting } from '../../scenario/index.ts';
+import { removing, setting } from '../../scenario/index.ts';
 import { hideSecrets, matchesHidden } from '../../support/io/index.ts';
 import { formatDuration } from '../../support/values/index.ts';
 import { isAsPlayed, stepOf, type Trace, type TraceEvent } from '../../trace/index.ts';
@@ -65,8 +66,7 @@ export function knownIn(trace: Trace, written: Subject): Regression | null {
   if (violation === null) return null;
   const { seed } = trace.header;
   const names = publicNames(written, violation.invariant);
-  const predatesFineClocks =
-    nodeKindOf(written).runsPrograms === true && trace.footer?.fineClocks !== true;
+  const predatesFineClocks = hadFlaws(storedTrace(trace), written);
   const past = {
     invariant: violation.invariant,
     ...(violation.key === undefined

@@ -8,7 +8,7 @@ import type { Work } from '../shrink/play.ts';
 import { settlerOf } from '../target.ts';
 import { searchAnew, type AnewOptions, type Searched } from './anew.ts';
 import { repeatedEvents } from './course.ts';
-import { withoutEarlierFlaws } from './earlier-flaws.ts';
+import { withoutEarlierFlaws } from '../as-recorded.ts';
 import { Inquiry, LEAST_RUNS, type Answer, type Listener } from './inquiry.ts';
 import { isSameFailure, type Regression } from './known.ts';
 import { openOrigin } from './origin.ts';

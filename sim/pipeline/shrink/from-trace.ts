@@ -1,86 +1,14 @@
 /** The violating run of a trace, ready to be shrunk. */
 import type { Violation } from '../../engine/index.ts';
 import type { ReleasedFault, TimedFault } from '../../faults/index.ts';
-import { UsageError } from '../../support/io/index.ts';
-import { packageVersion } from '../../support/package/index.ts';
-import { newerRelease } from '../../support/values/index.ts';
-import { catalogue } from '../../load/registry/index.ts';
-import { changed, openAsWritten, withFields, type Subject } from '../../load/run/index.ts';
-import {
-  drawnTimeline,
-  faultOf,
-  formatProblems,
-  nodeKindOf,
-  PROGRAMS,
-  removing,
-} from '../../scenario/index.ts';
+import { changed, type Subject } from '../../load/run/index.ts';
+import { drawnTimeline, faultOf, nodeKindOf, removing } from '../../scenario/index.ts';
 import { stepsOf, type Trace } from '../../trace/index.ts';
 import { goingPast, onDemandWarningsIn } from '../find/early-warnings.ts';
-import { withRecordedDraws } from './earlier-draws.ts';
-import { withEarlier, withTimingOf } from '../earlier-machine.ts';
+import { openTrace } from '../as-recorded.ts';
 import { withUsualRun } from '../ending/usual-run.ts';
 import type { Failure } from '../failure.ts';
 import { withoutDrawnFaults } from '../find/fault-model.ts';
-import { withHostDetails } from '../verdict/host-math.ts';
-
-/** Up to this version of the model of Linux, nodes saw the details of the host's files. */
-const LAST_KERNEL_WITH_HOST_DETAILS = 2;
-/** Up to this one, a process saw only itself in /proc. */
-const LAST_KERNEL_WITH_MINIMAL_PROC = 3;
-
-/** Opens the scenario stored in a trace. Throws if it is no longer valid. */
-export async function openTrace(trace: Trace): Promise<Subject> {
-  const { file, text } = trace.header.scenario;
-  const opened = await openAsWritten(text, file, catalogue);
-  if (opened.ok) {
-    const subject = withHostAsRecorded(withServersAsRecorded(opened.open, trace), trace);
-    const recorded = withTimersAsRecorded(withProcAsRecorded(subject, trace), trace);
-    return withRecordedDraws(withClientAsRecorded(recorded, trace), trace);
-  }
-  const problems = formatProblems(opened.problems).trimEnd();
-  const newer = newerRelease(trace.header.engine, packageVersion());
-  const why = newer === null ? '' : ` (${newer})`;
-  throw new UsageError(`the scenario in the trace cannot be used here${why}:\n${problems}`);
-}
-
-/** If no node of the trace is marked, its servers under test were spared. */
-function withServersAsRecorded(subject: Subject, { header, snapshots }: Trace): Subject {
-  const plan = nodeKindOf(subject).machine?.(subject.scenario, header.seed);
-  if (plan?.spares_servers !== false) return subject;
-  const isMarked = snapshots[0]?.nodes.some(({ state }) => 'isTestedServer' in Object(state));
-  if (isMarked !== false) return subject;
-  const machine = { ...plan, spares_servers: true };
-  return withFields(subject, changed(subject, [{ path: ['machine'], value: machine }]));
-}
-
-function sawHostDetails({ header, footer }: Trace): boolean {
-  if (footer === null) return false;
-  // The releases that gave programs the host's `Math` did not record their build of Node.
-  if (footer.host === undefined)
-    return header.protocol === PROGRAMS && footer.nodeBuild === undefined;
-  return Number(footer.host['kernel'] ?? 1) <= LAST_KERNEL_WITH_HOST_DETAILS;
-}
-
-function withHostAsRecorded(subject: Subject, trace: Trace): Subject {
-  return sawHostDetails(trace) ? withHostDetails(subject, trace.header.seed) : subject;
-}
-
-function withProcAsRecorded(subject: Subject, { header, footer }: Trace): Subject {
-  if (footer?.host === undefined) return subject;
-  if (Number(footer.host['kernel'] ?? 1) > LAST_KERNEL_WITH_MINIMAL_PROC) return subject;
-  return withEarlier('minimal_proc', subject, header.seed);
-}
-
-function withTimersAsRecorded(subject: Subject, { header, footer }: Trace): Subject {
-  return footer === null ? subject : withTimingOf(footer, subject, header.seed);
-}
-
-/** Clients count an injected 429 since the release that brought fine clocks. */
-function withClientAsRecorded(subject: Subject, { header, footer }: Trace): Subject {
-  const isEarlier = footer !== null && footer.fineClocks !== true;
-  if (!isEarlier || subject.scenario.client === undefined) return subject;
-  return withEarlier('uncounted_429', subject, header.seed);
-}
 
 /** Returns the violating run of a trace, or null if the trace has no violation. */
 export async function failureIn(trace: Trace): Promise<Failure | null> {

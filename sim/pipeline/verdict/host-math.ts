@@ -2,11 +2,12 @@
  * Programs get a `Math` that is the same on every host, and rules get the host's. A rule that
  * repeats a program's calculation may therefore fail a right program by its last digit.
  */
+import { machineWith } from '../../earlier/index.ts';
 import { failureId, NotSimulatedError, type Violation } from '../../engine/index.ts';
 import type { Subject } from '../../load/run/index.ts';
 import { nodeKindOf } from '../../scenario/index.ts';
 import type { Jobs } from '../../support/threads/index.ts';
-import { withEarlier } from '../earlier-machine.ts';
+import { withEdits } from '../as-recorded.ts';
 import { drive } from '../interruptible.ts';
 import type { Failure } from '../failure.ts';
 import { play, type Played } from '../shrink/play.ts';
@@ -26,7 +27,7 @@ export const REPEATS_WITH_HOST_MATH =
   "A failure disappears with your Node's Math; testing again with machine: { host_details: true }";
 
 export function withHostDetails(subject: Subject, seed: string): Subject {
-  return withEarlier('host_details', subject, seed);
+  return withEdits(subject, machineWith(['host_details'], subject, seed));
 }
 
 /** Tests the target, and does so again with the host's `Math` if a failure disappears with that. */

@@ -66,10 +66,11 @@ export function prepare(scenario: Scenario, options: PrepareOptions): Prepared {
   const { catalogue, seed, history = new Recorder(), careful = false } = options;
   const entry = catalogue.protocols.get(scenario.protocol);
   if (entry === undefined) throw new Error(`there is no protocol ${scenario.protocol}`);
-  const protocol = entry.create(scenario.mutants);
+  const bugs = [...new Set([...(scenario.earlier_bugs ?? []), ...scenario.mutants])];
+  const protocol = entry.create(bugs);
   const protocolOptions = entry.options(scenario.options, factsOf(scenario), scenario.mutants);
   const client =
-    entry.client?.(protocolOptions, scenario.mutants) ?? protocol.client ?? catalogue.defaultClient;
+    entry.client?.(protocolOptions, bugs) ?? protocol.client ?? catalogue.defaultClient;
   const director = withTimeline(directorOf(scenario), drawnTimeline({ scenario, entry }, seed));
   const steps = stepsOf(scenario, entry);
   const { programs, allowed_faults: stated } = scenario;
@@ -118,6 +119,7 @@ export function prepare(scenario: Scenario, options: PrepareOptions): Prepared {
             ...liarsIn(scenario),
             isBeyondTolerance: scenario.beyond_tolerance,
             ignoresLabels: scenario.network_assumptions.lies_ignore_labels === true,
+            signsByFields: scenario.network_assumptions.lies_signed_by_fields === true,
             own: entry.lies ?? null,
           })
         : null,

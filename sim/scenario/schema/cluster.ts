@@ -72,6 +72,13 @@ export const networkAssumptions = z
           'value, as up to version 0.11.0. If it is left out, Schism sets it for a regression ' +
           'file of such a version, and for a run that meets `expect` or `shows` only with it.',
       ),
+    lies_signed_by_fields: z
+      .boolean()
+      .optional()
+      .describe(
+        'true: a lie is signed over the record that holds its signature, whatever its receiver ' +
+          'verifies. Schism sets it for a trace of version 0.6.0 or earlier.',
+      ),
     shape: latencyShape.default('uniform'),
     spread: z
       .number()

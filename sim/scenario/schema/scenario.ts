@@ -202,6 +202,13 @@ export const scenarioSchema = z
       .array(z.string())
       .default([])
       .describe('Deliberate bugs to enable in the protocol; see `schism list mutants`.'),
+    earlier_bugs: z
+      .array(z.string())
+      .optional()
+      .describe(
+        'Mutants that are bugs of an earlier release. Unlike `mutants`, they set no option and ' +
+          'turn off no invariant. Schism sets this to replay a trace of such a release.',
+      ),
     invariants: z
       .array(z.string())
       .min(1)

@@ -42,6 +42,7 @@ export function probesFor(kind: KindOfNodes): Readonly<Record<ScenarioKey, Probe
     protocol: { value: 'multi-paxos' },
     options: { value: kind === 'built-in' || kind === 'compiled' ? options[kind] : { extra: 7 } },
     state_machine: { value: './machine.mjs', given: withWorkload },
+    earlier_bugs: { value: [kind === 'built-in' ? 'fixed-timeout' : 'late'] },
     mutants: { value: [kind === 'built-in' ? 'fixed-timeout' : 'late'] },
     initial: { value: { n1: [1, 2] } },
     problem_type: { value: 'transaction', given: { cluster_config: { failure_tolerance: 1 } } },
@@ -91,6 +92,13 @@ export function probesFor(kind: KindOfNodes): Readonly<Record<ScenarioKey, Probe
       ...(kind === 'class' && {
         given: { beyond_tolerance: true, network_assumptions: { byzantine: ['n1'] } },
         read: (subject) => worldOf(subject).adversary?.learnsLabels,
+      }),
+    },
+    'network_assumptions.lies_signed_by_fields': {
+      value: true,
+      ...(kind === 'class' && {
+        given: { beyond_tolerance: true, network_assumptions: { byzantine: ['n1'] } },
+        read: (subject) => worldOf(subject).adversary?.signsByFields,
       }),
     },
     'disk.sync_ms': { value: 7 },

@@ -1,6 +1,7 @@
 /** The law of traces, for generated scenarios: every trace gives its own run, and no other. */
 import * as fc from 'fast-check';
 import { assert, expect, test } from 'vitest';
+import { storedTrace } from '../../../sim/earlier/index.ts';
 import { faultKinds } from '../../../sim/faults/index.ts';
 import { subject, type Subject } from '../../../sim/load/run/index.ts';
 import { recordWholeRun } from '../../../sim/pipeline/index.ts';
@@ -30,12 +31,22 @@ function checkLaws(scenario: Subject, seed: string, pick: number): Trace {
   expect(lenient.world.violation?.invariant, scenario.text).toBe(violation?.invariant);
 
   const step = events.length - 1;
-  const request = { type: 'probe', run: ++probes, shown: [], header, start, events, step } as const;
+  const stored = storedTrace(trace);
+  const request = {
+    type: 'probe',
+    run: ++probes,
+    shown: [],
+    header,
+    stored,
+    start,
+    events,
+    step,
+  } as const;
   expect(probe(request), scenario.text).toMatchObject({ now: events[step]?.at ?? 0 });
   const half = events.length >> 1;
   const parts = { before: events.slice(0, half), after: events.slice(half) };
   const fork = answer(
-    { type: 'fork', header, start, ...parts, edits: [], onward: 'follow' },
+    { type: 'fork', header, stored, start, ...parts, edits: [], onward: 'follow' },
     header.engine,
   );
   if (scenario.scenario.after_schedule === 'stop' && scenario.scenario.schedule.length > 0)

@@ -10,10 +10,9 @@ import {
   runScenario,
   stepsOf,
   verdictsOf,
-  type TraceHeader,
 } from '../../../trace/index.ts';
 import { Branch } from './branch.ts';
-import { knownDraws, prepareText, rewritten } from './engine.ts';
+import { knownDraws, prepareRecorded, prepareText, rewritten } from './engine.ts';
 import type { ForkDone, ForkRequest, RunEnd, RunRequest } from './request.ts';
 import type { WorkerAnswer, WorkerRequest } from './request.ts';
 import type { ScriptNotes } from './script.ts';
@@ -54,9 +53,10 @@ function rerun({ text, file, seed }: RunRequest, version: string): WorkerAnswer 
 
 function fork(request: ForkRequest, version: string, known?: Catalogue): WorkerAnswer {
   const { header, before } = request;
-  const { text, file } = header.scenario;
-  const prepared = prepareText(text, file, header.seed, known);
-  if (typeof prepared === 'string') return failed(prepared);
+  const recorded = prepareRecorded(header, request.stored, known);
+  if (typeof recorded === 'string') return failed(recorded);
+  const { prepared, text } = recorded;
+  const { file } = header.scenario;
   const parts: Uint8Array[] = [];
   const about = { engine: version, file, text, mutants: header.mutants };
   const draws = [request.start, ...before, ...request.after].flatMap((one) => one.draws ?? []);
@@ -84,7 +84,7 @@ function fork(request: ForkRequest, version: string, known?: Catalogue): WorkerA
     hash,
     events: world.counters.events,
     violation: briefViolation(world.violation),
-    yaml: whyNoYaml.length > 0 ? null : yamlOf(header, isFree, prepared, branch.script),
+    yaml: whyNoYaml.length > 0 ? null : yamlOf(text, header.seed, isFree, prepared, branch.script),
     notes: [...whyNoYaml, ...untested(prepared)],
   };
   return done;
@@ -125,13 +125,14 @@ function verdicts(world: World) {
 
 /** The fork as a scenario. Its schedule lists the events that the seed alone would not produce. */
 function yamlOf(
-  header: TraceHeader,
+  text: string,
+  seed: string,
   isFree: boolean,
   { scenario }: Prepared,
   script: ScriptNotes,
 ): string {
-  return rewritten(header.scenario.text, {
-    seed: /^\d{1,15}$/.test(header.seed) ? Number(header.seed) : header.seed,
+  return rewritten(text, {
+    seed: /^\d{1,15}$/.test(seed) ? Number(seed) : seed,
     schedule: isFree ? script.steps.slice(0, script.needed) : script.steps,
     after_schedule: isFree ? 'continue' : 'stop',
     expect: scenario.expect,

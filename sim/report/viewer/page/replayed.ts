@@ -107,8 +107,9 @@ async function replayTo(run: TracePane): Promise<void> {
   replay.sent += events.length;
   isBusy.value = true;
   const shown = panes.value.map((one) => replayOf(one).id);
-  const { header, start } = store;
-  const answer = await ask({ type: 'probe', run: replay.id, shown, header, start, events, step });
+  const { header, stored, start } = store;
+  const trace = { header, stored, start };
+  const answer = await ask({ type: 'probe', run: replay.id, shown, ...trace, events, step });
   replay.result.value = answer.type === 'failed' ? answer.problem : answer;
   isBusy.value = false;
 }

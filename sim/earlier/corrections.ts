@@ -1,0 +1,48 @@
+/** The rows about built-in protocols: their corrected bugs, and their added checks. */
+import { chosenIds, factsOf, setting, type Correction } from '../scenario/index.ts';
+import type { EarlierRow, Written } from './row.ts';
+import { isUpTo, type StoredRun } from './stored-run.ts';
+
+/** The last release before built-in protocols gained invariants for their own bugs. */
+const LAST_WITH_FEWER_INVARIANTS = '0.12.0';
+
+/** The corrections of the scenario's protocol that came after the stored run, and may change it. */
+export function correctionsSince({ release }: StoredRun, written: Written): Correction[] {
+  const { scenario, catalogue } = written;
+  const all = catalogue.protocols.get(scenario.protocol)?.corrections ?? [];
+  return all.filter(
+    (one) =>
+      isUpTo(release, one.until) && (one.affects?.(scenario.options, factsOf(scenario)) ?? true),
+  );
+}
+
+export const correctedProtocols: EarlierRow = {
+  name: 'a built-in protocol has its earlier bugs',
+  onlyToReplay: true,
+  isIn: (stored, written) => earlierBugs(stored, written).length > 0,
+  edits: (stored, written) => setting({ earlier_bugs: earlierBugs(stored, written) }),
+};
+
+function earlierBugs(stored: StoredRun, written: Written): string[] {
+  return [...new Set(correctionsSince(stored, written).flatMap(({ mutant }) => mutant ?? []))];
+}
+
+/** An invariant that was added for a bug would end the stored run early. */
+export const laterInvariants: EarlierRow = {
+  name: 'a built-in protocol has fewer invariants',
+  onlyToReplay: true,
+  isIn: (stored, written) => uncheckedIds(stored, written).length > 0,
+  edits: (stored, written) =>
+    setting({ skip: [...(written.scenario.skip ?? []), ...uncheckedIds(stored, written)] }),
+};
+
+function uncheckedIds({ release, trace }: StoredRun, { scenario, catalogue }: Written): string[] {
+  const entry = catalogue.protocols.get(scenario.protocol);
+  if (entry?.corrections === undefined || trace === null) return [];
+  if (!isUpTo(release, LAST_WITH_FEWER_INVARIANTS)) return [];
+  const chosen = chosenIds(scenario, entry, catalogue);
+  // A trace that was cut short lists no invariant.
+  if (!chosen.some((id) => trace.checked.includes(id))) return [];
+  const named = typeof scenario.expect === 'object' ? Object.keys(scenario.expect) : [];
+  return chosen.filter((id) => !trace.checked.includes(id) && !named.includes(id));
+}
