@@ -22,6 +22,10 @@ test.each([
   ['0d7873c8/rule.msgpack', 1, 'ef05deb27edbba41', 'always/leaderless'],
   ['47b30db5/held.msgpack', 14, '42d4274593f101a8', null],
   ['47b30db5/inversion.msgpack', 34, 'eea7af7fec65e2eb', 'history/linearizable'],
+  ['c4bc4b02/stale-read-shrunk.msgpack', 135, 'd974401066825197', 'history/linearizable'],
+  ['c4bc4b02/acceptors.msgpack', 363, '1f70d01d015bcaa3', null],
+  ['c4bc4b02/view-change.msgpack', 275, 'd25ea8cd31f28ffa', null],
+  ['c4bc4b02/large.msgpack', 757, 'd6ed08c4dd300b44', null],
 ])('the trace %s opens whole and replays', expectReplay);
 
 slow.each([
@@ -132,6 +136,13 @@ test.each([
     1,
     'always/no-late-leader',
   ],
+  [
+    'c4bc4b02',
+    '20270103-081849-4793',
+    { runs: 20, events: 4096, failures: 11, states: 20 },
+    2,
+    'raft/leader-completeness',
+  ],
 ])(
   'the campaign of %s has the result that it had',
   async (release, id, totals, findings, invariant) => {
@@ -174,6 +185,7 @@ slow.each([
   ['0d7873c8', 'rejection', 'programs/no-uncaught-error'],
   ['0d7873c8', 'rule', 'always/leaderless'],
   ['47b30db5', 'inversion', 'history/linearizable'],
+  ['c4bc4b02', 'double-vote', 'raft/leader-completeness'],
 ])('the regression file of %s for %s still fails', async (release, name, invariant) => {
   const stored = fileOf(`${release}/regressions/${name}`);
   const copy = join(folder, name);
