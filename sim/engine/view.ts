@@ -24,6 +24,8 @@ export interface NodeView {
   readonly sentAt?: number | undefined;
   /** Equals `eventIndex` if the node has begun a write in this event. */
   readonly wroteAt?: number | undefined;
+  /** Its answers to a scenario's own requests, in the last event that had any. */
+  readonly scriptAnswers?: readonly (Answer & { readonly event: number })[] | undefined;
 }
 
 export interface WorldView {

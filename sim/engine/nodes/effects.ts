@@ -240,8 +240,19 @@ export class NodeActions implements Effects<AnyMessage, string> {
     const index = this.world.actorIndex.get(request.client);
     const answer: Answer = { sequence: request.sequence, response };
     if (index !== undefined) this.emit(EventKind.response, index, answer);
-    else if (request.client === 'script')
-      this.world.observer?.onScriptAnswer?.(this.node.index, answer);
+    else if (request.client === 'script') this.answerScript(answer);
+  }
+
+  /** No client waits for it, so only monitors and observers get it. */
+  private answerScript(answer: Answer): void {
+    const { node, world } = this;
+    const { eventIndex: event } = world;
+    const earlier = node.scriptAnswers?.filter((one) => one.event === event) ?? [];
+    node.scriptAnswers = [
+      ...earlier,
+      { sequence: answer.sequence, response: answer.response, event },
+    ];
+    world.observer?.onScriptAnswer?.(node.index, answer);
   }
 
   setTimer(timer: string, atLeastMs: number, atMostMs: number, key = ''): void {

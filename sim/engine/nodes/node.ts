@@ -44,6 +44,7 @@ export class NodeRuntime implements NodeView {
   disk = new Disk();
   sentAt?: number | undefined = undefined;
   wroteAt?: number | undefined = undefined;
+  scriptAnswers?: NodeView['scriptAnswers'] = undefined;
   /** Slots of events that came due while the node was paused or without power, in order. */
   held: number[] = [];
   /** The inactive instance with this identity; see twin.ts. */
@@ -86,6 +87,7 @@ export class NodeRuntime implements NodeView {
     copy.disk = this.disk.fork();
     copy.sentAt = this.sentAt;
     copy.wroteAt = this.wroteAt;
+    copy.scriptAnswers = this.scriptAnswers;
     copy.held = this.held.slice();
     copy.twin = this.twin === null ? null : forkTwin(this.twin);
     copy.archive = this.archive;
