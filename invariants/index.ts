@@ -8,6 +8,7 @@ export { hasLostSyncedData, nodeIdOf } from './nodes.ts';
 export { Positions } from './positions.ts';
 export { ProgressMonitor, timeoutsMs, type Mark, type Progress } from './progress.ts';
 export { Settled } from './settled.ts';
+export { noStall, type Wait } from './stalls.ts';
 export { Stateless } from './stateless.ts';
 export { termination, type TerminationOptions } from './termination.ts';
 export { anyRaft, everyNode } from './raft/any-raft.ts';

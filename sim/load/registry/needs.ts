@@ -46,6 +46,9 @@ const fastClients = (workload: object) => ({
   },
 });
 
+/** So many writers that some update is always in flight. */
+const LOAD = { clients: 20, operations: { kind: 'map', reads: 0 } } as const;
+
 /** The keys that a mutant's row asks for. */
 export function keysFor({ needs, violates, script }: MutantEntry, entry: ProtocolEntry): Keys {
   const needsClients = needs.includes('clients') || violates.some(isOfHistory);
@@ -60,6 +63,7 @@ export function keysFor({ needs, violates, script }: MutantEntry, entry: Protoco
     ...(needs.includes('disk') ? { disk: { sync_ms: 0.5 } } : {}),
     ...(needsClients ? { workload } : {}),
     ...(needs.includes('clocks') ? fastClients(workload) : {}),
+    ...(needs.includes('load') ? { workload: LOAD } : {}),
     ...(needs.includes('liar')
       ? { network_assumptions: { byzantine: [byzantineNodeFor(needs)] } }
       : {}),
