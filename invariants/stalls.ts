@@ -50,7 +50,8 @@ export function noStall<Options>(
     kind: 'eventually',
     isAddition: true,
     holdsOnceJudged: true,
-    needsOnlyQuorum: true,
+    // A majority may be too few for a step, and with nodes down none would have to rejoin.
+    needsOnlyQuorum: false,
     deadlineMs,
     create: () => new Stalls(waiting, deadlineMs),
   };
