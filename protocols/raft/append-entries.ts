@@ -4,6 +4,7 @@ import { applyCommitted } from './commitment.ts';
 import { followLog } from './membership/log.ts';
 import type { AppendEntries, AppendEntriesReply, Entry, RaftEffects } from './messages.ts';
 import * as notes from './notes.ts';
+import { optionsOf } from './options.ts';
 import { attachRound } from './rounds.ts';
 import type { RaftRules } from './rules.ts';
 import { stopTransfer, type RaftState } from './state.ts';
@@ -22,6 +23,7 @@ export function onAppendEntries(
     refuse(state, message, 0, 0, effects);
     return;
   }
+  const mayWriteAsync = !mustWriteBeforePromising(state);
   const isNewTerm = followLeader(rules, state, message.term, message.leaderId, effects);
   const { log } = state;
   // Entries covered by the snapshot are committed, so they match every leader's log.
@@ -40,7 +42,7 @@ export function onAppendEntries(
     return;
   }
   const isChanged = storeEntries(rules, state, message, effects);
-  saveLog(state, isNewTerm, isChanged, effects);
+  if (isNewTerm || isChanged) saveLog(state, isChanged, mayWriteAsync, effects);
   state.commitIndex = rules.followerCommit(state, message);
   applyCommitted(rules, state, effects);
   const reply: AppendEntriesReply = {
@@ -62,14 +64,21 @@ export function onAppendEntries(
  */
 function saveLog(
   state: RaftState,
-  isNewTerm: boolean,
   isChanged: boolean,
+  mayWriteAsync: boolean,
   effects: RaftEffects,
 ): void {
-  if (!isNewTerm && !isChanged) return;
-  const isAsync = state.storage !== null && isChanged;
+  const isAsync = state.storage !== null && isChanged && mayWriteAsync;
   const token = effects.persist({ barrier: !isAsync });
   if (isChanged) noteWrite(state, token);
+}
+
+/**
+ * Dissertation §6.4.1: whether this server must write before it acknowledges any heartbeat. Only a
+ * disk that is not empty tells a restarted server that it may have promised not to vote.
+ */
+function mustWriteBeforePromising(state: RaftState): boolean {
+  return state.currentTerm === 0 && optionsOf(state).reads === 'lease';
 }
 
 /** §5.2: follow the leader of this term. Returns true if the term is new. */

@@ -137,16 +137,29 @@ export function optionsOf({ options }: { readonly options: SparseOptions }): Raf
  * many servers time out within one round trip, and votes split forever.
  */
 export function scaledOptions(nodes: number, latencyMs: number, syncMs: number): RaftOptions {
-  const roundTripMs = 2 * (latencyMs + syncMs);
+  const roundTripMs = roundTripMsOf(latencyMs, syncMs);
   const leastMs = Math.max(defaultOptions.electionTimeoutMinMs, Math.ceil(roundTripMs * 5));
   const spreadMs = Math.max(leastMs, Math.ceil((roundTripMs * nodes) / 4));
   return Object.freeze({
     ...defaultOptions,
     electionTimeoutMinMs: leastMs,
     electionTimeoutMaxMs: leastMs + spreadMs,
-    heartbeatMs: Math.max(1, Math.floor(leastMs / 3)),
-    clockBoundMs: Math.floor(leastMs / 5),
+    heartbeatMs: heartbeatMsFor(leastMs),
+    clockBoundMs: clockBoundMsFor(leastMs),
   });
+}
+
+/** The time for a request and its reply, if both wait for a disk. */
+export function roundTripMsOf(latencyMs: number, syncMs: number): number {
+  return 2 * (latencyMs + syncMs);
+}
+
+export function heartbeatMsFor(electionTimeoutMinMs: number): number {
+  return Math.max(1, Math.floor(electionTimeoutMinMs / 3));
+}
+
+export function clockBoundMsFor(electionTimeoutMinMs: number): number {
+  return Math.floor(electionTimeoutMinMs / 5);
 }
 
 /**
@@ -155,5 +168,7 @@ export function scaledOptions(nodes: number, latencyMs: number, syncMs: number):
  */
 export function driftBoundPpm(options: RaftOptions): number | null {
   const { reads, clockBoundMs, electionTimeoutMinMs } = options;
-  return reads === 'lease' ? Math.floor((clockBoundMs * 500_000) / electionTimeoutMinMs) : null;
+  // A lease without a duration never runs, so nothing depends on clocks.
+  if (reads !== 'lease' || clockBoundMs >= electionTimeoutMinMs) return null;
+  return Math.floor((clockBoundMs * 500_000) / electionTimeoutMinMs);
 }

@@ -53,6 +53,8 @@ export function recordRoundReply(
 ): void {
   const { reading } = state;
   if (reading === null || reply.round === undefined) return;
+  // A refusal has the server's own term, but may answer a round of an earlier term.
+  if (!reply.success) return;
   const { acknowledged, begun } = reading;
   acknowledged[from] = Math.max(acknowledged[from] ?? 0, reply.round);
   noteReached(acknowledged, from, acknowledged[from]);

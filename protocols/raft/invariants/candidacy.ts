@@ -58,7 +58,10 @@ function voteProblem({ world, node, before }: Change): string | null {
 }
 
 /** After a restart, the sender of the vote could vote again in the same term. */
-function countProblem({ world, node, state: { currentTerm: term } }: Change): string | null {
+function countProblem({ world, node, state }: Change): string | null {
+  // A pre-vote is never stored.
+  if (state.role === 'pre-candidate') return null;
+  const term = state.currentTerm;
   const { sender } = world as World;
   const voter = world.nodeIds[sender];
   const stored: readonly string[] = world.protocol.durable;

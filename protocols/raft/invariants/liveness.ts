@@ -16,7 +16,7 @@ import { ledTerm, raftState } from './cluster.ts';
  * A connected majority elects a leader within one or two timeouts. The bound is ten timeouts, to
  * cover split votes and lost messages.
  */
-const defaultElectionTimeouts = 10;
+export const defaultElectionTimeouts = 10;
 
 /**
  * Liveness with a custom bound, counted in maximum election timeouts. It assumes that events run in

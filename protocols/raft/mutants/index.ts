@@ -1,7 +1,7 @@
 /** The Raft mutants, and the protocol with some of them switched on. */
 import { mutantsById } from '../../common/index.ts';
 import { raft, type Raft } from '../index.ts';
-import { paperRules } from '../rules.ts';
+import { paperRules, type RaftRules } from '../rules.ts';
 import { clientMutants } from './clients.ts';
 import { commitmentMutants } from './commitment.ts';
 import { configurationViewMutants } from './configuration-views.ts';
@@ -48,9 +48,10 @@ export const raftMutants: readonly RaftMutant[] = [
 /** Raft with the given mutants applied, or correct Raft if there are none. Every id must exist. */
 export function mutatedRaft(ids: readonly string[]): Raft {
   const mutants = mutantsById(raftMutants, ids);
-  let protocol = raft(Object.assign({}, paperRules, ...mutants.map(({ rules }) => rules)));
+  const rules: RaftRules = Object.assign({}, paperRules, ...mutants.map((mutant) => mutant.rules));
+  let protocol = raft(rules);
   for (const { durable = protocol.durable, handlers } of mutants) {
-    protocol = { ...protocol, durable, ...handlers?.(protocol) };
+    protocol = { ...protocol, durable, ...handlers?.(protocol, rules) };
   }
   return protocol;
 }

@@ -1,5 +1,7 @@
 /** Mutants of leader leases: dissertation §6.4.1. */
-import { wrapAllHandlers, type RaftMutant } from './mutant.ts';
+import { defaultOptions } from '../options.ts';
+import { overrideEffects, wrapAllHandlers, type RaftMutant } from './mutant.ts';
+import { countingRefusals } from './refusals.ts';
 
 const LIN = 'history/linearizable';
 
@@ -134,15 +136,18 @@ export const leaseMutants: readonly RaftMutant[] = [
     needs: ['clients', 'clocks', 'partition'],
     minNodes: 3,
     sources: ['hashicorp/raft#666'],
-    handlers: ({ onMessage }) => ({
-      onMessage: {
-        ...onMessage,
-        AppendEntriesReply(state, from, reply, effects) {
-          const ofThisTerm = { ...reply, term: state.currentTerm };
-          onMessage.AppendEntriesReply(state, from, ofThisTerm, effects);
+    handlers(original, rules) {
+      const onMessage = countingRefusals(original, rules);
+      return {
+        onMessage: {
+          ...onMessage,
+          AppendEntriesReply(state, from, reply, effects) {
+            const ofThisTerm = { ...reply, term: state.currentTerm };
+            onMessage.AppendEntriesReply(state, from, ofThisTerm, effects);
+          },
         },
-      },
-    }),
+      };
+    },
     options: { reads: 'lease' },
     script: {
       ...onClocks,
@@ -182,6 +187,102 @@ export const leaseMutants: readonly RaftMutant[] = [
         ...renewsLease,
         'crash n2',
         'restart n2',
+        ...n1IsElected,
+        ...writesAndReads,
+      ],
+    },
+  },
+  {
+    id: 'lease-outlives-empty-disk',
+    description:
+      'A server renews a lease before its first write is durable. It then takes a restart for ' +
+      'its first start, and votes.',
+    violates: [LIN],
+    needs: ['clients', 'clocks', 'crash', 'disk', 'partition'],
+    minNodes: 3,
+    sources: ['Schism 0.12.0, in its own Raft'],
+    handlers: ({ onMessage }) => ({
+      onMessage: {
+        ...onMessage,
+        AppendEntries(state, from, message, effects) {
+          if (state.currentTerm > 0 || state.storage === null) {
+            return onMessage.AppendEntries(state, from, message, effects);
+          }
+          const { version } = state.log;
+          const hasty = overrideEffects(effects, {
+            persist: (options) =>
+              effects.persist(state.log.version === version ? options : { barrier: false }),
+          });
+          return onMessage.AppendEntries(state, from, message, hasty);
+        },
+      },
+    }),
+    options: { reads: 'lease', asyncStorage: true },
+    script: {
+      ...onClocks,
+      seed: 2,
+      syncMs: 1,
+      steps: [
+        'fire n3 election',
+        'deliver n3 disk',
+        'deliver n1<-n3 RequestVote',
+        'deliver n1 disk',
+        'deliver n3<-n1 RequestVoteReply',
+        'deliver n3 disk',
+        'deliver n1<-n3 AppendEntries',
+        'deliver n1 disk',
+        'deliver n3<-n1 AppendEntriesReply',
+        'fire n1 election',
+        'deliver n1 disk',
+        // n2 has missed the election. It renews the lease while its first write is pending.
+        'deliver n2<-n3 AppendEntries',
+        'fire n3 heartbeat',
+        'deliver n2<-n3 AppendEntries round=1',
+        'deliver n3<-n2 AppendEntriesReply',
+        'crash n2',
+        'restart n2',
+        'deliver n2<-n1 RequestVote term=2',
+        'deliver n2 disk',
+        'deliver n1<-n2 RequestVoteReply term=2',
+        'deliver n1 disk',
+        'c2 invoke',
+        'deliver n1<-c2 put',
+        'deliver n1 disk',
+        'deliver n2<-n1 AppendEntries prev=1/1',
+        'deliver n1<-n2 AppendEntriesReply refused',
+        'deliver n2<-n1 AppendEntries prev=0/0',
+        'deliver n2 disk',
+        'deliver n1<-n2 AppendEntriesReply match=3',
+        'deliver c2<-n1 ok',
+        ...reads,
+      ],
+    },
+  },
+  {
+    id: 'lease-bound-ignores-timeout',
+    description: 'The allowance for clock drift stays 30 ms, however long the election timeout is.',
+    violates: [LIN],
+    needs: ['clients', 'clocks', 'partition', 'long-timeouts'],
+    minNodes: 3,
+    sources: ['Schism 0.12.0, in its own Raft'],
+    handlers: (original) => ({
+      start(durable, options, effects) {
+        const { clockBoundMs } = options.reads === 'lease' ? defaultOptions : options;
+        return original.start(durable, { ...options, clockBoundMs }, effects);
+      },
+    }),
+    options: { reads: 'lease' },
+    script: {
+      ...onClocks,
+      seed: 18,
+      options: { election_timeout_ms: [3000, 3100] },
+      faults: [{ at: '0s', 'clock-drift': { nodes: 'n3', ppm: -100_000 } }],
+      steps: [
+        'fault clock-drift',
+        ...n3Leads,
+        ...renewsLease,
+        'deliver n1<-n3 AppendEntries round=1',
+        'fire n1 election',
         ...n1IsElected,
         ...writesAndReads,
       ],

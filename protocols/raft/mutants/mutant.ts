@@ -10,9 +10,9 @@ export interface RaftMutant extends Mutant {
   readonly rules?: Partial<RaftRules>;
   /**
    * Replacement handlers, for bugs that cannot be expressed by replacing a rule. They can delegate
-   * to the handlers of `original`.
+   * to the handlers of `original`, which was built from `rules`.
    */
-  readonly handlers?: (original: Raft) => Partial<Raft>;
+  readonly handlers?: (original: Raft, rules: RaftRules) => Partial<Raft>;
   /** Replaces the list of durable fields. */
   readonly durable?: readonly (keyof RaftState)[];
   readonly options?: Partial<RaftOptions>;

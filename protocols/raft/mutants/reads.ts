@@ -2,6 +2,7 @@
 import { answerRead } from '../client.ts';
 import { majorityOf } from '../quorum/majority.ts';
 import type { RaftMutant } from './mutant.ts';
+import { countingRefusals } from './refusals.ts';
 
 const LIN = 'history/linearizable';
 
@@ -39,6 +40,58 @@ export const readMutants: readonly RaftMutant[] = [
     sources: ['etcd-io/raft PR#397'],
     rules: { nextRound: () => 1 },
     options: { reads: 'read-index' },
+  },
+  {
+    id: 'read-counts-old-heartbeat',
+    description:
+      'The refusal of a heartbeat from an earlier term confirms the round with the same number.',
+    violates: [LIN],
+    needs: ['clients', 'reorder', 'partition'],
+    minNodes: 3,
+    sources: ['Schism 0.12.0, in its own Raft'],
+    handlers: (original, rules) => ({ onMessage: countingRefusals(original, rules) }),
+    options: { reads: 'read-index' },
+    script: {
+      nodes: 3,
+      clients: 2,
+      seed: 53,
+      latencyMs: 1,
+      steps: [
+        'fire n3 election',
+        'deliver n2<-n3 RequestVote',
+        'deliver n3<-n2 RequestVoteReply',
+        'deliver n2<-n3 AppendEntries',
+        'deliver n3<-n2 AppendEntriesReply',
+        // This read starts round 1 of term 1. Its heartbeat is late.
+        'request n3 get x',
+        'crash n3',
+        'restart n3',
+        'fire n3 election',
+        'deliver n2<-n3 RequestVote term=2',
+        'deliver n3<-n2 RequestVoteReply term=2',
+        'deliver n2<-n3 AppendEntries term=2',
+        'deliver n3<-n2 AppendEntriesReply term=2',
+        'deliver n2<-n3 AppendEntries term=1 round=1',
+        // n1 wins term 3, and commits a write.
+        'deliver n1<-n3 AppendEntries term=1 prev=0/0 +1',
+        'deliver n1<-n3 AppendEntries term=2',
+        'fire n1 election',
+        'deliver n2<-n1 RequestVote term=3',
+        'deliver n1<-n2 RequestVoteReply term=3',
+        'deliver n2<-n1 AppendEntries term=3',
+        'deliver n1<-n2 AppendEntriesReply term=3',
+        'c2 invoke',
+        'deliver n1<-c2 put',
+        'deliver n2<-n1 AppendEntries term=3 prev=3/3 +1',
+        'deliver n1<-n2 AppendEntriesReply match=4',
+        'deliver c2<-n1 ok',
+        // This read starts round 1 of term 2.
+        'c1 invoke',
+        'deliver n3<-c1 get',
+        'deliver n3<-n2 AppendEntriesReply refused',
+        'deliver c1<-n3 ok',
+      ],
+    },
   },
   {
     id: 'read-quorum-minus-one',

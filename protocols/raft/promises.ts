@@ -1,0 +1,50 @@
+/**
+ * What Raft promises with given options. Safety depends only on `reads`. Progress needs the timing
+ * of §5.6, and a server that lags must be able to catch up before the deadline of `raft/liveness`.
+ */
+import type { ClusterFacts, StatedPromises } from '../../sim/scenario/index.ts';
+import { resolvedOptions } from './entry-options.ts';
+import { defaultElectionTimeouts } from './invariants/liveness.ts';
+import { roundTripMsOf, type RaftOptions } from './options.ts';
+
+/** The longest backlog and the largest snapshot for which progress is promised. */
+const BACKLOG_ENTRIES = 1000;
+const SNAPSHOT_CHARACTERS = 32_768;
+
+/** A protocol that embeds Raft passes the options and the facts of one group. */
+export function raftPromises(
+  written: Readonly<Record<string, unknown>>,
+  facts: ClusterFacts,
+): StatedPromises {
+  const options = resolvedOptions(written, facts);
+  const roundTripMs = roundTripMsOf(facts.latencyMs, facts.syncMs);
+  const progress =
+    facts.nodes === 1
+      ? options.electionTimeoutMinMs > 2 * facts.syncMs
+      : keepsLeader(options, roundTripMs) &&
+        resolvesSplitVotes(options, roundTripMs, facts.nodes) &&
+        catchesUp(options, roundTripMs);
+  return { progress, ...(options.reads === 'local' && { consistency: 'nothing' }) };
+}
+
+/** An election ends, and the next heartbeat arrives, before a timeout, even if messages are slow. */
+function keepsLeader(options: RaftOptions, roundTripMs: number): boolean {
+  return options.heartbeatMs + 2 * roundTripMs <= options.electionTimeoutMinMs;
+}
+
+/**
+ * §5.2: timeouts differ so much that a candidate is usually alone for a round trip. Ten elections
+ * in a row then rarely fail. The default range is never narrower.
+ */
+function resolvesSplitVotes(options: RaftOptions, roundTripMs: number, nodes: number): boolean {
+  const spreadMs = options.electionTimeoutMaxMs - options.electionTimeoutMinMs;
+  return spreadMs > 0 && spreadMs >= roundTripMs * Math.max(Math.min(nodes, 5), nodes / 4);
+}
+
+/** Half of the deadline is left for catching up, at one message for each round trip. */
+function catchesUp(options: RaftOptions, roundTripMs: number): boolean {
+  const messages = (defaultElectionTimeouts * options.electionTimeoutMaxMs) / 2 / roundTripMs;
+  if (messages * options.maxEntriesPerAppend < BACKLOG_ENTRIES) return false;
+  if (options.snapshotThreshold === 0) return true;
+  return messages * options.snapshotChunkSize >= SNAPSHOT_CHARACTERS;
+}
