@@ -19,14 +19,15 @@ const raftInvariants = [
   'raft/state-machine-safety',
 ];
 
-test.each([3, 5])('Raft keeps its five invariants on %i nodes', (nodes) => {
+// A majority that is one too small may be right for every odd size.
+test.each([3, 4, 5])('Raft keeps its five invariants on %i nodes', (nodes) => {
   const raft = subject({ protocol: 'raft', cluster_config: { nodes }, workload });
   // Without an id, `holds` checks all other invariants too, such as linearizability.
   const isSafe = fc.property(
     schedules(raft),
     (run) => raftInvariants.every((id) => run.holds(id)) && run.holds(),
   );
-  fc.assert(isSafe, settings);
+  fc.assert(isSafe, { ...settings, numRuns: amount(100, 2000) });
 });
 
 test.each([3, 5])('Multi-Paxos is safe on %i nodes', (nodes) => {
