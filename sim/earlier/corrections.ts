@@ -9,10 +9,12 @@ const LAST_WITH_FEWER_INVARIANTS = '0.12.0';
 /** The corrections of the scenario's protocol that came after the stored run, and may change it. */
 export function correctionsSince({ release }: StoredRun, written: Written): Correction[] {
   const { scenario, catalogue } = written;
-  const all = catalogue.protocols.get(scenario.protocol)?.corrections ?? [];
+  const { corrections: all = [], mutants = [] } = catalogue.protocols.get(scenario.protocol) ?? {};
+  // A mutant may switch on the feature that has the bug.
+  const sets = mutants.filter(({ id }) => scenario.mutants.includes(id)).map((one) => one.sets);
+  const options: typeof scenario.options = Object.assign({}, ...sets, scenario.options);
   return all.filter(
-    (one) =>
-      isUpTo(release, one.until) && (one.affects?.(scenario.options, factsOf(scenario)) ?? true),
+    (one) => isUpTo(release, one.until) && (one.affects?.(options, factsOf(scenario)) ?? true),
   );
 }
 
