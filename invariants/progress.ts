@@ -66,7 +66,7 @@ export class ProgressMonitor implements Monitor {
   /** A run that ends before the deadline leaves the property untested. */
   atStop(world: WorldView): Finding | null {
     // A search declares its faults after the start, and no node may have had an event since.
-    if (world.faultsPending > 0) return null;
+    if (world.faultsPending > 0 || world.lastFaultAt !== this.lastFaultAt) return null;
     return this.phase === 'watching' && world.now > this.deadline ? this.judge(world) : null;
   }
 

@@ -32,7 +32,7 @@ import { Transport } from './network/transport.ts';
 import { checkAfterEvent, checkAtEnd, checkAtStart } from './check-invariants.ts';
 import { changedNodeSince, statusCodesOf } from './check-invariants.ts';
 import type { NodeView, Observer } from './view.ts';
-import { isWithholding, LOOK_US } from './choices/withheld.ts';
+import { endsWithSkip, isWithholding, LOOK_US } from './choices/withheld.ts';
 import { nothingUsed } from './stated-bounds.ts';
 
 export type World = WorldInterface;
@@ -255,6 +255,7 @@ class Cluster implements World {
   }
 
   finish(isTimeUp = false): Violation | null {
+    if (endsWithSkip(this, this.latestEventAt)) this.lastFaultAt = this.now;
     return checkAtEnd(this, isTimeUp);
   }
 

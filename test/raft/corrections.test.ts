@@ -1,0 +1,179 @@
+/** Runs in which release 0.12.0 gave a wrong answer or accused a correct Raft. */
+import { describe, expect, test } from 'vitest';
+import { raftCorrections } from '../../protocols/raft/corrections.ts';
+import { resolvedOptions } from '../../protocols/raft/entry-options.ts';
+import { driftBoundPpm } from '../../protocols/raft/options.ts';
+import { subject, type SubjectInput } from '../../sim/load/run/index.ts';
+import { USUAL_FACTS } from '../../sim/scenario/prepare/facts.ts';
+import { runScenario } from '../../sim/trace/run-scenario.ts';
+import { slow } from '../helpers/slow.ts';
+
+function violated(scenario: object, seed = '1'): string | null {
+  const input = { protocol: 'raft', cluster_config: { nodes: 3 }, ...scenario } as SubjectInput;
+  const run = runScenario(subject(input).prepare(seed));
+  expect(run.script).toBeNull();
+  return run.violation?.invariant ?? null;
+}
+
+/** The first seed with which the mutant serves a stale read must pass without the mutant. */
+function expectStaleReadOnlyWith(mutant: string, scenario: object): void {
+  const seeds = ['1', '2', '3', '4', '5', '6', '7', '8'];
+  const stale = seeds.find(
+    (seed) => violated({ ...scenario, mutants: [mutant] }, seed) === 'history/linearizable',
+  );
+  expect(stale).toBeDefined();
+  expect(violated(scenario, stale)).toBeNull();
+}
+
+const readers = {
+  workload: { clients: 8, operations: { kind: 'register', reads: 0.97 } },
+  retry: { attempt_timeout_ms: 60, max_delay_ms: 50, max_attempts: 100 },
+};
+
+function transfer(at: string, node: string, to: string): object {
+  return { at, request: { node, type: 'transfer-leadership', to } };
+}
+
+describe('a refused heartbeat of an earlier term confirms no read', () => {
+  for (const reads of ['read-index', 'lease', 'follower']) {
+    slow(`with reads: ${reads}`, () => {
+      expectStaleReadOnlyWith('read-counts-old-heartbeat', {
+        ...readers,
+        workload: { clients: 5, operations: { kind: 'register', reads: 0.95 } },
+        options: { reads },
+        duration: '7s',
+        faults: [
+          transfer('500ms', '{leader}', 'n1'),
+          // These heartbeats arrive when n1 leads a later term, which has had fewer rounds.
+          { at: '5s', delay: { median: '1s', shape: 'fixed', between: ['n1', 'n2'] }, for: '50ms' },
+          transfer('5100ms', 'n1', 'n3'),
+          transfer('5400ms', 'n3', 'n1'),
+          { at: '6200ms', isolate: 'n1' },
+        ],
+      });
+    });
+  }
+});
+
+slow('a server with an empty disk renews no lease', () => {
+  expectStaleReadOnlyWith('lease-outlives-empty-disk', {
+    ...readers,
+    options: { reads: 'lease', async_storage: true, election_timeout_ms: [1000, 1200] },
+    network_assumptions: { latency_ms: 10, shape: 'fixed' },
+    duration: '3s',
+    schedule: [
+      'isolate n3',
+      'expire n1 election',
+      'run 10ms',
+      'heal partitions',
+      // n3 has missed the election, so its first write is that of the no-op.
+      { disk: { nodes: 'n3', problem: 'slow', by: '60s' } },
+      'run 100ms',
+      'partition n1 | n2',
+      'run 1400ms',
+      'crash n3',
+      'partition n1 | n2 n3',
+      'heal disks',
+      'run 30ms',
+      'restart n3',
+      'expire n2 election',
+    ],
+  });
+});
+
+describe('the clock bound of a lease', () => {
+  const long = { reads: 'lease', election_timeout_ms: [3000, 3100] };
+
+  test('is a fifth of the minimum election timeout, unless it is stated', () => {
+    const options = resolvedOptions(long, USUAL_FACTS);
+    expect(options.clockBoundMs).toBe(600);
+    expect(driftBoundPpm(options)).toBe(100_000);
+    expect(resolvedOptions({ ...long, clock_bound_ms: 7 }, USUAL_FACTS).clockBoundMs).toBe(7);
+  });
+
+  slow('covers a drift of 9 % with long timeouts', () => {
+    const arrivals = { kind: 'closed', pause_min: '100ms', pause_max: '150ms' };
+    expectStaleReadOnlyWith('lease-bound-ignores-timeout', {
+      ...readers,
+      workload: { ...readers.workload, arrivals },
+      options: long,
+      duration: '11s',
+      faults: [
+        { at: '6s', 'clock-drift': { nodes: '{followers}', ppm: 90_000 } },
+        { at: '6s', 'clock-drift': { nodes: '{leader}', ppm: -90_000 } },
+        { at: '7s', isolate: '{leader}' },
+      ],
+    });
+  });
+
+  test('of an old trace is restored by a mutant only if it was 30 ms', () => {
+    const mutantsFor = (written: Record<string, unknown>, latencyMs: number) =>
+      raftCorrections
+        .filter((one) => one.bug.includes('clock_bound_ms'))
+        .filter((one) => one.affects?.(written, { ...USUAL_FACTS, latencyMs }))
+        .map(({ mutant }) => mutant);
+    expect(mutantsFor(long, 10)).toEqual(['lease-bound-ignores-timeout']);
+    expect(mutantsFor(long, 100)).toEqual([undefined]);
+    expect(mutantsFor({ ...long, clock_bound_ms: 600 }, 10)).toEqual([]);
+    expect(mutantsFor({ ...long, reads: 'log' }, 10)).toEqual([]);
+  });
+});
+
+test('a pre-vote may arrive while its sender stores an earlier vote', () => {
+  const scenario = {
+    options: { pre_vote: true },
+    cluster_config: { nodes: 4 },
+    network_assumptions: { latency_ms: 10, shape: 'fixed' },
+    schedule: [
+      'expire n1 election',
+      'run 15ms',
+      // The requests for votes in term 1 are late, so the next pre-votes overtake them.
+      { delay: { median: '15ms', shape: 'fixed' } },
+      'run 15ms',
+      'heal messages',
+      { disk: { nodes: ['n2', 'n3', 'n4'], problem: 'slow', by: '50ms' } },
+      'expire n1 election',
+      'run 40ms',
+    ],
+    after_schedule: 'stop',
+  };
+  expect(violated(scenario)).toBeNull();
+});
+
+describe.each(['raft', 'multi-paxos'])('time that a schedule of %s skips', (protocol) => {
+  const crash = ['run until leader elected', 'run 50ms', 'crash {leader}', 'run 50ms'];
+  const scenario = { protocol, duration: '9s', schedule: [...crash, 'skip 5s'] };
+
+  test('does not count against the deadline of liveness', () => {
+    expect(violated(scenario)).toBeNull();
+  });
+
+  test('does not count if the run ends with it', () => {
+    expect(violated({ ...scenario, after_schedule: 'stop' })).toBeNull();
+  });
+});
+
+test('a stall is still found after a schedule has skipped time', () => {
+  const scenario = {
+    options: { election_timeout_ms: [150, 150] },
+    network_assumptions: { latency_ms: 10, shape: 'fixed' },
+    duration: '9s',
+    schedule: ['skip 5s'],
+  };
+  expect(violated(scenario)).toBe('raft/liveness');
+});
+
+slow("sessions are lost if the leader's clock jumps beyond their window, as documented", () => {
+  const jumping = (by: string, windowSeconds: number) => ({
+    workload: { clients: 3, operations: 'append' },
+    retry: { idempotency: { dedup_window_seconds: windowSeconds } },
+    duration: '4s',
+    faults: [
+      transfer('500ms', '{leader}', 'n1'),
+      { at: '1s', 'one-way': { from: 'n1', to: ['c1', 'c2', 'c3'] }, for: '200ms' },
+      { at: '1300ms', 'clock-step': { nodes: 'n1', by }, for: '2s' },
+    ],
+  });
+  expect(violated(jumping('6m', 300))).toMatch(/^history\//);
+  expect(violated(jumping('6m', 600))).toBeNull();
+});
