@@ -4,7 +4,7 @@ import type { Finding, RunFact, WorldView } from '../engine/index.ts';
 import { Audit } from './audit.ts';
 import { doubtsIn } from './doubts.ts';
 import { asResult, holds, type KeyedMessage, type RuleResult } from './result.ts';
-import { wasWithheld } from './time.ts';
+import { findingsFor } from './time.ts';
 import type { RuleTime, RuleView, UserRule } from './view.ts';
 
 export function timeIn({ now, lastFaultAt, faultsPending }: WorldView): RuleTime {
@@ -37,7 +37,9 @@ export class Evaluator {
     try {
       const time = this.clock(world);
       const answer = view.call(rule.call, argument, time, world);
-      audit.lacksTime ||= wasWithheld(time);
+      const { lacksTime = false, hasMemory = false } = findingsFor(time) ?? {};
+      audit.lacksTime ||= lacksTime;
+      if (hasMemory) rule.memory.confirm();
       result = asResult(answer, rule.kind === 'always');
     } catch (error) {
       if (isObject(error) && typeof error['message'] === 'string') {

@@ -20,6 +20,11 @@ export class Memory<Rule> {
     this.load = load;
   }
 
+  /** Another experiment has shown that the rule has memory. */
+  confirm(): void {
+    this.result = 'differs';
+  }
+
   /** `ask` gives a copy of the rule the state for which the rule has just answered. */
   compare(isTrue: boolean, ask: (copy: Rule) => boolean): void {
     const answers = isTrue ? this.ofTrue : this.ofFalse;

@@ -74,6 +74,10 @@ test.each([
   '(n, isVerbose = false) => n[0].push(isVerbose)',
   '(n, time) => n[0].push(time ? time.nowMs : 0)',
   '(n, { nowMs = 0 } = {}) => n[0].push(nowMs)',
+  '(n, { isVerbose = false } = {}) => n[0].push(isVerbose)',
+  '(n, options = { isVerbose: false }) => n[0].push({ ...options }.isVerbose)',
+  '(n, { isVerbose } = Object.freeze({ isVerbose: false })) => n[0].push(isVerbose)',
+  '(n, options = Object.freeze({ isVerbose: false })) => n[0].push(options.isVerbose)',
 ])('%s is called once', (text) => {
   const got: unknown[] = [];
   withOwnDefaults(ruleOf(text), read(text))([got] as never, { nowMs: NOW, sinceFaultMs: 0 });

@@ -37,6 +37,12 @@ test.each([
     [],
   ],
   [
+    'a counter beside a default that is passed on',
+    '(n, o = USUAL) => ++calls > 0 && n.length <= mostOf(o)',
+    'let calls = 0; const USUAL = { most: 3 }, mostOf = (o) => o.most;',
+    [],
+  ],
+  [
     'an unknown default in place of the time',
     '(n, o = USUAL) => o.nowMs >= 0 && n.length <= o.most',
     'const USUAL = { most: 3, nowMs: 0 };',
@@ -56,6 +62,26 @@ test.each([
   expect(await project.ask({ ...STRICT, ...rule })).toMatchObject({ code: 0, doubts: GUESS });
   expect(process.env['SCHISM_TEST_LOADS']).toBe('x');
   vi.unstubAllEnvs();
+});
+
+const CHANGES = `let last;
+const USUAL = { isLenient: false };
+function isSame(nodes) {
+  const before = last ?? false;
+  last = nodes.some((node) => node.leads);
+  return before === last;
+}
+const allows = (options) => options.isLenient;`;
+
+test.each([
+  ['(n, { isLenient = false } = {}) => isSame(n) || isLenient', 1],
+  ['(n, options = USUAL) => isSame(n) || options.isLenient', 1],
+  ['((n, unused = 3) => isSame(n)).bind(null)', 1],
+  ['(n, options = USUAL) => isSame(n) || allows(options)', 3],
+])('a second call does not replace the answer of %s', async (rule, code) => {
+  const answer = await project.ask({ ...STRICT, ...project.rule('always', rule, CHANGES) });
+  expect(answer, answer.said).toMatchObject({ code });
+  if (code === 3) expect(answer.doubts).toEqual(['rule-keeps-state']);
 });
 
 const COUNTING = 'function counting() { let calls = 0; return () => ++calls > 9; }';
