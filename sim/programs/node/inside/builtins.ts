@@ -75,6 +75,7 @@ export function createBuiltins(it: Running): Builtins {
     modules: new Map(),
     files: new Map(),
     cache: Object.create(null) as Builtins['cache'],
+    sharedEntries: new Map(),
     mayStub: false,
     sharedPackages: new Set(),
     main: undefined,

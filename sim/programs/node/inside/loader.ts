@@ -4,7 +4,9 @@
 import { posix } from 'node:path';
 import { running, runtime } from '../runtime.ts';
 import { power } from './math/index.ts';
-import { findOnDisk } from './fs/modules.ts';
+import { findOnDisk, isOverwritten } from './fs/modules.ts';
+import { extensions, isHook, noteHooks } from './loader-hooks.ts';
+import { createModule, lookupPaths, ModuleClass, REQUIRE_CACHE, takeShared } from './module-cache.ts';
 import { findSubstitute, guardDriver, packageAt, removeKnownState } from './packages/index.ts';
 import { addOnProblem } from './packages/unsupported.ts';
 import { refusal } from './refusal.ts';
@@ -18,34 +20,30 @@ export function nameBuiltins(find: typeof builtin): void {
 
 const namespaces = new WeakSet();
 
-/** The folders in which Node looks for the packages of a file in `folder`. */
-export function lookupPaths(folder: string): string[] {
-  const above = posix.dirname(folder);
-  const own = folder.endsWith('/node_modules') ? [] : [posix.join(folder, 'node_modules')];
-  return above === folder ? own : [...own, ...lookupPaths(above)];
-}
-
-/** The property `require.cache`. Shared code sees the cache of the process that calls it. */
-export const CACHE: PropertyDescriptor = {
-  configurable: true,
-  get() {
-    const { own } = running();
-    own.mayStub ||= !own.isLoadingPackage;
-    return own.cache;
-  },
-  // Node goes on with its own cache after an assignment.
-  set() {},
-};
-
 /** The module functions of one file. Converted code refers to this object as `__loader`. */
 export class Loader {
   private readonly place: string;
   private ownMeta: object | undefined;
-  readonly require: { (name: string): unknown; resolve(name: string): string };
+  private readonly isOfPackage: boolean;
+  /** All processes share its module. */
+  private readonly isShared: boolean;
+  readonly module: Module;
+  readonly require: {
+    (name: string): unknown;
+    resolve(name: string): string;
+    main: Module | undefined;
+  };
 
-  constructor(place: string) {
+  constructor(place: string, parent?: Module | null) {
+    const it = running();
     this.place = place;
-    const require = (name: string) => this.load(name);
+    this.isOfPackage = place.includes('/node_modules/');
+    this.isShared = it === it.startOptions.shared?.keeper;
+    const usual = (name: string) => this.load(name);
+    const module = createModule(place, parent, usual);
+    this.module = module;
+    const require = (name: string) =>
+      module.require === usual ? this.load(name) : module.require(name);
     const resolve = (name: string, { paths = [] }: { readonly paths?: string[] } = {}): string => {
       if (builtin(name) !== undefined) return name;
       const { shared } = running().startOptions;
@@ -56,9 +54,9 @@ export class Loader {
     resolve.paths = (name: string) =>
       builtin(name) === undefined ? lookupPaths(posix.dirname(place)) : null;
     require.resolve = resolve;
-    Object.defineProperty(require, 'cache', CACHE);
-    require.extensions = { '.js': require, '.json': require };
-    require.main = running().own.main;
+    Object.defineProperty(require, 'cache', REQUIRE_CACHE);
+    require.extensions = extensions;
+    require.main = it.own.main;
     this.require = require;
   }
   import(given: unknown): unknown {
@@ -83,15 +81,24 @@ export class Loader {
   private load(name: string, how = ''): unknown {
     const module = name.startsWith('.') ? undefined : builtin(name);
     const cache = runtime.current?.own.cache;
+    if (!this.isOfPackage && cache !== undefined) noteHooks();
     if (module === undefined) {
       const source = this.find(name, how);
       const cached = how !== '' && source.isModern ? undefined : cache?.[source.place];
-      return cached ? cached.exports : load(source, this.place);
+      const exports = cached ? cached.exports : load(source, this.module);
+      this.addChild(running().own.cache[source.place]);
+      return exports;
     }
     const stub = how === '' && !name.startsWith('node:') ? cache?.[name] : undefined;
     if (stub) return stub.exports;
     const guarded = runtime.current?.startOptions.guardModule?.(name, module);
     return guarded ?? guardDriver(name, module, this.place);
+  }
+  private addChild(child: Module | undefined): void {
+    const { children, loaded } = this.module;
+    // What a shared module requires later depends on earlier runs.
+    if (!child || (this.isShared && loaded) || children.includes(child)) return;
+    children.push(child);
   }
   at(place: string): Loader {
     return new Loader(place);
@@ -113,10 +120,10 @@ export class Loader {
     return (this.ownMeta ??= { url, filename, dirname: posix.dirname(filename), main, resolve });
   }
   private find(name: string, how = ''): Source {
+    const shipped = resolveAt(how + name, this.place);
+    if (shipped !== null && !this.isOfPackage) noteRedirect(name, this.place, shipped);
     const source =
-      resolveAt(how + name, this.place) ??
-      findAlias(name, this.place) ??
-      findOnDisk(name, this.place);
+      (shipped && asOnDisk(shipped)) ?? findAlias(name, this.place) ?? findOnDisk(name, this.place);
     if ((source?.place ?? name).endsWith('.node')) {
       const addOn = addOnName(source?.place ?? name, this.place);
       running().own.refusedAddOn = addOn;
@@ -132,9 +139,16 @@ export class Loader {
 const resolveAt = (name: string, place: string): Source | null =>
   running().startOptions.shared?.sources.resolve(name, place) ?? null;
 
+/** The process may have written another text over a file of the project. */
+function asOnDisk(shipped: Source): Source {
+  const { place } = shipped;
+  if (shipped.package !== null || shipped.isOurs || !isOverwritten(place)) return shipped;
+  return findOnDisk(place, place) ?? shipped;
+}
+
 let isAskingHook = false;
 
-/** Looks in NODE_PATH, and then calls the hook that packages such as module-alias install. */
+/** Looks in NODE_PATH, and then asks the hook that packages such as module-alias install. */
 function findAlias(name: string, place: string): Source | null {
   if (/^[./]/.test(name) || isAskingHook) return null;
   const { NODE_PATH } = running().own.process['env'] as NodeJS.ProcessEnv;
@@ -142,6 +156,18 @@ function findAlias(name: string, place: string): Source | null {
     const found = resolveAt(posix.resolve(folder, name), place);
     if (found !== null) return found;
   }
+  return askHook(name, place);
+}
+
+/** The hook decides only names that no file has, so it is ignored if it redirects another. */
+function noteRedirect(name: string, place: string, found: Source): void {
+  if (isAskingHook || !isHook(Reflect.get(ModuleClass, '_resolveFilename'))) return;
+  const wanted = askHook(name, place);
+  if (wanted === null || wanted === found || wanted === resolveAt(name, place)) return;
+  running().own.ignoredHook ??= 'Module._resolveFilename';
+}
+
+function askHook(name: string, place: string): Source | null {
   const module = builtin('module') as { _resolveFilename(name: string, parent: object): string };
   const parent = { id: place, filename: place, paths: lookupPaths(posix.dirname(place)) };
   isAskingHook = true;
@@ -162,20 +188,23 @@ function addOnName(file: string, parent: string): string {
 }
 
 /** Returns the exports of a file, and evaluates it if necessary. `parent` is the importing file. */
-export function load(source: Source, parent: string): unknown {
+export function load(source: Source, from: Module | string): unknown {
   const substitute = findSubstitute(source);
   if (substitute !== undefined) return substitute;
   const it = running();
   const { keeper, packages, watch } = it.startOptions.shared as Shared;
-  const { cache, mayStub, sharedPackages } = it.own;
-  const isSharable = source.package !== null && packages.has(source.package);
+  const { cache, mayStub, sharedEntries, sharedPackages } = it.own;
+  const parent = typeof from === 'string' ? new Loader(from).module : from;
+  // A process that has deleted a shared file from its cache wants to evaluate it again.
+  const isDeleted = sharedEntries.has(source.place) && !(source.place in cache);
+  const isSharable = source.package !== null && packages.has(source.package) && !isDeleted;
   const isShared =
     source.isOurs || (isSharable && (!mayStub || sharedPackages.has(source.package)));
   const owner = isShared && keeper !== null ? keeper : it;
   const { files, isLoadingPackage, refusals } = owner.own;
   const isEvicted = owner === it && !source.isModern && !(source.place in cache);
   if (!files.has(source) || isEvicted) {
-    const work = () => void evaluate(source, parent);
+    const work = () => void evaluate(source, owner === it ? parent : parent.filename);
     // A shared file is evaluated in the keeper, so that no process can tell that it was the first.
     runtime.current = owner;
     owner.own.isLoadingPackage = source.package !== null;
@@ -192,7 +221,7 @@ export function load(source: Source, parent: string): unknown {
       runtime.current = it;
       const wasLoading = it.own.isLoadingPackage && it !== owner;
       // The entry file of an installed application probes for add-ons as any package does.
-      const isProbe = it.own.main?.loaded === false && packageAt(parent) !== null;
+      const isProbe = it.own.main?.loaded === false && packageAt(parent.filename) !== null;
       it.own.isLoadingPackage = wasLoading || isProbe;
       const refused = refusal(owner.own.refused ?? '');
       it.own.isLoadingPackage = wasLoading;
@@ -205,40 +234,23 @@ export function load(source: Source, parent: string): unknown {
   const module = files.get(source) as Module;
   if (source.isModern) namespaces.add(module.exports as object);
   if (owner !== it) sharedPackages.add(source.package);
-  // The entry only inherits from a shared module, so that a stub in it stays in this process.
-  if (owner !== it && !source.isModern) cache[source.place] = Object.create(module) as Module;
+  if (owner !== it && !source.isModern) takeShared(it, module, parent);
   return module.exports;
 }
 
 /** Evaluates a file. The main file has no parent, and may return a promise. */
-export function evaluate(source: Source, parent: string | null): unknown {
+export function evaluate(source: Source, parent: Module | string | null): unknown {
   const { own } = running();
   const { place } = source;
-  const path = posix.dirname(place);
-  let paths: string[] | undefined;
-  const module: Module = {
-    id: parent === null ? '.' : place,
-    filename: place,
-    path,
-    exports: {},
-    loaded: false,
-    parent: parent === null ? null : { id: parent, filename: parent },
-    children: [],
-    get paths() {
-      return (paths ??= lookupPaths(path));
-    },
-    set paths(next: string[]) {
-      paths = next;
-    },
-    require: (name: string) => loader.require(name),
-  };
+  const loader = new Loader(place, typeof parent === 'string' ? new Loader(parent).module : parent);
+  const { module, require } = loader;
   if (parent === null) own.main = module;
+  require.main = own.main;
   own.files.set(source, module);
   if (!source.isModern) own.cache[place] = module;
-  const loader = new Loader(place);
   const compiled = source.compiled();
   own.isStrict &&= source.isModern;
-  const result = compiled(module.exports, loader.require, module, place, path, loader);
+  const result = compiled(module.exports, require, module, place, posix.dirname(place), loader);
   module.loaded = true;
   removeKnownState(source, module);
   runtime.onEvaluate?.(source, module);

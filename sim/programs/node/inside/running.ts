@@ -155,6 +155,9 @@ export interface Shared {
 export interface Module {
   exports: unknown;
   loaded: boolean;
+  readonly filename: string;
+  /** The modules that it has required. */
+  children: Module[];
   readonly require: (name: string) => unknown;
   readonly [more: string]: unknown;
 }
@@ -176,7 +179,11 @@ export interface Builtins {
   /** The files that it has evaluated, and its main file. */
   readonly files: Map<Source, Module>;
   /** `require.cache`: the CommonJS modules and their stubs, by file. */
-  readonly cache: Record<string, Pick<Module, 'exports'> | undefined>;
+  cache: Record<string, Module | undefined>;
+  /** The entries that it has got for shared modules, also those that it has deleted since. */
+  readonly sharedEntries: Map<string, Module>;
+  /** The first hook into the loader that it has installed, and that was not called. */
+  ignoredHook?: string;
   /** It has used that cache, so it evaluates further packages itself, and they get its stubs. */
   mayStub: boolean;
   /** The packages that it has taken from the keeper. */

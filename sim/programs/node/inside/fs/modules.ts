@@ -1,6 +1,7 @@
 /** Modules that only the simulated disk has: those that a program wrote, or reaches by a link. */
 import { posix } from 'node:path';
 import { bytesOf } from '../../../machine/disk/content.ts';
+import { entryOf, inodeOf, ROOT } from '../../../machine/disk/disk.ts';
 import { running } from '../../runtime.ts';
 import { contentOf, find, lookUp, ownMap } from './tree.ts';
 import { refusal } from '../refusal.ts';
@@ -17,14 +18,26 @@ export function findOnDisk(name: string, from: string): Source | null {
   if (file === undefined) return null;
   const { path, inode } = find(file, 'open');
   if (inode.shipped === path) return sources.resolve(path, from);
-  const written = ownMap<string, Source>('written modules');
-  if (!written.has(path)) {
-    const content = contentOf(inode);
-    const text = Buffer.from(bytesOf(content, 0, content.size)).toString();
+  const written = ownMap<string, { text: string; source: Source }>('written modules');
+  const content = contentOf(inode);
+  const text = Buffer.from(bytesOf(content, 0, content.size)).toString();
+  if (written.get(path)?.text !== text) {
     if (/\.(?:mjs|[cm]?tsx?)$/.test(path) || /^(?:import|export)[\s{]/m.test(text)) {
       throw refusal(`${path} is not a file of the project, so it must be CommonJS or JSON`);
     }
-    written.set(path, sources.fromText(path, text));
+    written.set(path, { text, source: sources.fromText(path, text) });
   }
-  return written.get(path) as Source;
+  return written.get(path)?.source ?? null;
+}
+
+/** Whether the disk has a file of its own at this place. Unlike `lookUp`, it adds no inode. */
+export function isOverwritten(place: string): boolean {
+  const { disk } = running();
+  let inode = inodeOf(disk, ROOT);
+  for (const name of place.split('/').slice(1)) {
+    const entry = entryOf(inode, name);
+    if (entry === undefined || entry.inode === 0) return false;
+    inode = inodeOf(disk, entry.inode);
+  }
+  return inode.kind === 'file' && inode.shipped === null;
 }

@@ -1,10 +1,11 @@
 /** node:module and node:vm. Node's versions would expose the real modules or the real clock. */
 import module from 'node:module';
-import { posix } from 'node:path';
 import vm from 'node:vm';
 import { running, runtime } from '../../runtime.ts';
-import { CACHE, Loader, lookupPaths } from '../loader.ts';
+import { Loader } from '../loader.ts';
+import { extensions, rememberOriginals } from '../loader-hooks.ts';
 import { installMath } from '../math/index.ts';
+import { lookupPaths, MODULE_CACHE, ModuleClass } from '../module-cache.ts';
 import { advise, refusing } from '../refusal.ts';
 
 function createRequire(from: string | URL): Loader['require'] {
@@ -17,32 +18,31 @@ interface Loaded {
   readonly filename: string | null;
 }
 
-function Module(this: object, id = '', parent?: object): void {
-  const place = { id, path: posix.dirname(id), filename: null, parent };
-  Object.assign(this, { ...place, exports: {}, loaded: false, children: [], paths: [] });
-}
 const requireFor = (parent?: Partial<Loaded> | null) =>
   createRequire(parent?.filename || running().startOptions.file);
-Object.assign(Module.prototype as object, {
+Object.assign(ModuleClass.prototype as object, {
   require(this: Loaded, name: string) {
     return requireFor(this)(name);
   },
   ...refusing('Module.prototype', 'load _compile', 'use require, import or node:vm'),
 });
 
-export const moduleModule = Object.assign(Module, {
-  Module,
+const WRAPPER = ['(function (exports, require, module, __filename, __dirname) { ', '\n});'];
+
+export const moduleModule = Object.assign(ModuleClass, {
+  Module: ModuleClass,
   SourceMap: module.SourceMap,
   createRequire,
   _load: (name: string, parent?: Loaded) => requireFor(parent)(name),
   _resolveFilename: (name: string, parent?: Loaded) => requireFor(parent).resolve(name),
   _nodeModulePaths: lookupPaths,
-  _extensions: {},
+  _extensions: extensions,
+  _pathCache: {},
   globalPaths: [],
   builtinModules: [...module.builtinModules],
   isBuiltin: module.isBuiltin,
-  wrap: (code: string) =>
-    `(function (exports, require, module, __filename, __dirname) { ${code}\n});`,
+  wrapper: [...WRAPPER],
+  wrap: (code: string) => WRAPPER.join(code),
   // Tracers call this at startup, and the service works without them.
   register: () => advise('module.register is not simulated: its hooks have no effect'),
   // Imports of Node's modules always see the current exports.
@@ -51,7 +51,8 @@ export const moduleModule = Object.assign(Module, {
   enableCompileCache() {},
 });
 
-Object.defineProperty(moduleModule, '_cache', CACHE);
+Object.defineProperty(moduleModule, '_cache', MODULE_CACHE);
+rememberOriginals();
 
 type Sandbox = Record<string, unknown>;
 const MARK = '__simulated';

@@ -6,13 +6,14 @@ import { refusal } from '../refusal.ts';
 import type { Module, Source } from '../running.ts';
 import { createHasher } from './hashers.ts';
 import { ThreadStream } from './thread-stream.ts';
-import { driverProblem } from './unsupported.ts';
+import { createProxyquire, driverProblem } from './unsupported.ts';
 
 const substitutes = new Map<string | null, (source: Source) => unknown>([
   ['bcrypt', createHasher],
   ['bcryptjs', createHasher],
   ['argon2', createHasher],
   ['@node-rs/argon2', createHasher],
+  ['proxyquire', createProxyquire],
   ['thread-stream', () => ThreadStream],
   ['@sentry/profiling-node', () => ({ nodeProfilingIntegration: () => ({ name: 'Profiling' }) })],
 ]);

@@ -1,5 +1,6 @@
 /** Packages that cannot work in a simulation, and what the user can do about each. */
 import { USE_REAL_NODE } from '../modules/refusals.ts';
+import { refusal } from '../refusal.ts';
 
 const ONLY_POSTGRES = 'run the service on Postgres if its ORM allows that';
 const NO_BROKER = 'turn this part off by the configuration, or put a program in its place';
@@ -21,6 +22,19 @@ const driverProblems = new Map(
 /** Returns undefined unless the package is the driver of an unsupported service. */
 export const driverProblem = (name: string | null): string | undefined =>
   driverProblems.get(name ?? '');
+
+/** A program may load it, but cannot use it: its stubs need a hook into the loader. */
+export function createProxyquire(): unknown {
+  function proxyquire(): never {
+    throw refusal(
+      'proxyquire needs hooks into the loader, which are not simulated: ' +
+        `put the stub into require.cache, or ${USE_REAL_NODE}`,
+    );
+  }
+  const settings = ['callThru', 'noCallThru', 'preserveCache', 'noPreserveCache'];
+  const setters = Object.fromEntries(settings.map((name) => [name, () => proxyquire]));
+  return Object.assign(proxyquire, { load: proxyquire }, setters);
+}
 
 export function addOnProblem(name: string): string {
   const isPrisma = /^@prisma\/client|^\.prisma/.test(name);
