@@ -1,9 +1,10 @@
 /** The same scenario and seed give the same hash under another Node, and from the bundle. */
 import { execFileSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect } from 'vitest';
 import { secondNode } from '../../scripts/second-node.mjs';
-import { cli, main } from '../cli/harness.ts';
+import { cli, main, temporaryFolder } from '../cli/harness.ts';
 import { slow } from '../helpers/slow.ts';
 import { needs } from '../helpers/needs.ts';
 
@@ -38,5 +39,37 @@ describe('the hash of a run', () => {
 
   slow('is the same from the bundle of the command line', () => {
     expect(hashes(process.execPath, main, root)).toEqual(here);
+  });
+});
+
+describe('TypeScript that Node cannot strip', () => {
+  const folder = temporaryFolder();
+  const ALWAYS = 'export const always = { rule: () => false };';
+  const files = {
+    'package.json': '{ "type": "module" }',
+    'helper.ts': 'export type Count = number; export const one: Count = 1;',
+    'enum.ts': `enum Role { Leader } void Role; ${ALWAYS}`,
+    'bare-import.ts': `import { one } from './helper'; void one; ${ALWAYS}`,
+    'js-import.ts': `import { one } from './helper.js'; void one; ${ALWAYS}`,
+    'type-import.ts': `import { Count, one } from './helper.ts'; void (one as Count); ${ALWAYS}`,
+    'indirect.mjs': "export { always } from './bare-import.ts';",
+  };
+  const modules = Object.keys(files).slice(2);
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
+
+  slow.each([
+    ['this Node', process.execPath],
+    ['another version of Node', other],
+  ])('loads on %s', (_, node) => {
+    needs('a second Node: npm run second-node', node !== null);
+    const paths = modules.map((name) => {
+      const scenario = { protocol: 'raft', cluster_config: { nodes: 1 }, always: `./${name}` };
+      const expected = { ...scenario, duration: '1s', expect: { 'always/rule': 'violates' } };
+      writeFileSync(join(folder, `${name}.yaml`), JSON.stringify(expected));
+      return `${name}.yaml`;
+    });
+    const args = [...main, 'run', ...paths, ...asked];
+    const text = execFileSync(node as string, args, { cwd: folder, stdio: 'pipe' });
+    expect(hashesIn(String(text))).toHaveLength(modules.length);
   });
 });

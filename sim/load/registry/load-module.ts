@@ -19,9 +19,16 @@ export async function loadModule(name: string, path: string): Promise<Module | s
 export function requireModule(name: string, path: string): Module | string {
   const load = process.getBuiltinModule('node:module').createRequire(import.meta.url);
   const { typescript = false } = process.features as { readonly typescript?: string | false };
+  const withTsx = (): Module =>
+    (load('tsx/cjs/api') as typeof TsxRequire).require(path, import.meta.url) as Module;
   try {
-    if (typescript !== false || !/\.[cm]?ts$/.test(path)) return load(path) as Module;
-    return (load('tsx/cjs/api') as typeof TsxRequire).require(path, import.meta.url) as Module;
+    if (typescript === false && TYPESCRIPT_FILE.test(path)) return withTsx();
+    try {
+      return load(path) as Module;
+    } catch (error) {
+      if (!needsTsx(error, path)) throw error;
+      return withTsx();
+    }
   } catch (error) {
     return failureText(name, path, error);
   }
@@ -34,13 +41,12 @@ function failureText(name: string, path: string, error: unknown): string {
   return `the module ${name} cannot be loaded: ${reason}`;
 }
 
-/** Node runs TypeScript natively from 22.18. Older versions need tsx. */
 async function importModule(path: string): Promise<Module> {
   const { href } = pathToFileURL(path);
   try {
     return (await import(href)) as Module;
   } catch (error) {
-    if (codeOf(error) !== TYPESCRIPT) throw error;
+    if (!needsTsx(error, path)) throw error;
     // A computed name keeps tsx out of the viewer's bundle.
     const tsx = ['tsx', 'esm', 'api'].join('/');
     const { tsImport } = (await import(tsx)) as typeof Tsx;
@@ -48,8 +54,26 @@ async function importModule(path: string): Promise<Module> {
   }
 }
 
-/** Node's error code for an unknown file type. */
-const TYPESCRIPT = 'ERR_UNKNOWN_FILE_EXTENSION';
+const TYPESCRIPT_FILE = /\.[cm]?ts(?:$|[:'\s])/;
+/** The codes with which Node refuses a syntax, or an import that only TypeScript resolves. */
+const REFUSED = /^ERR_(?:UNSUPPORTED_|IMPORT_|REQUIRE_ESM)|MODULE_NOT_FOUND$/;
+
+/**
+ * Node 20 runs no TypeScript. From 22.18 on it strips types, but it transforms no `enum`, and
+ * treats imports and `__dirname` as in JavaScript. A module that has thrown by itself is not
+ * evaluated again.
+ */
+function needsTsx(error: unknown, path: string): boolean {
+  const code = String(codeOf(error));
+  if (code === 'ERR_UNKNOWN_FILE_EXTENSION' || code === 'ERR_UNSUPPORTED_TYPESCRIPT_SYNTAX')
+    return true;
+  const { name, message, stack = '' } = Object(error) as Partial<Error>;
+  // The lines before the calls name the file that Node was loading.
+  const [heading = ''] = stack.split('\n    at ');
+  if (![path, heading].some((text) => TYPESCRIPT_FILE.test(text))) return false;
+  if (name === 'ReferenceError') return message?.includes('ES module scope') === true;
+  return REFUSED.test(code) || (name === 'SyntaxError' && lineOf(error) === '');
+}
 
 /** Returns the error's first line. For a syntax error, the second line has the details. */
 function adviceFor(error: unknown): string {
