@@ -117,6 +117,8 @@ export class Audit {
     }
     if (OF_LIBRARIES.test(word) || (depth !== 2 && isKey(owner, word))) return;
     const { words, hasLookup } = this.rule.code;
+    // Node's deep comparison asks every object for its `size`.
+    if (word === 'size' && !words.has(word)) return;
     // It may be an absent key of a table, and no misspelt field.
     const mayBeKey = depth > 2 && classOf(owner) === null && !words.has(word);
     if ((mayBeKey && hasLookup) || this.found.has(name)) return;

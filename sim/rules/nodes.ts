@@ -3,6 +3,18 @@ import { hasOverdueLease, protocolKey, type World, type WorldView } from '../eng
 import { violationsIn, type KeyedMessage, type RuleResult } from './result.ts';
 import type { AnyRule, Fields, RuleArgument, RuleTime, RuleView, UserRule } from './view.ts';
 
+/**
+ * Besides what a class has observed, its state has two fields of Schism. A rule can still read
+ * them, but they are not listed, so that it can compare or print whole nodes.
+ */
+function nodeOfClass(id: string, { $disk, $inputs, ...observed }: Fields): Fields {
+  const unlisted = {
+    $disk: { value: $disk, configurable: true },
+    $inputs: { value: $inputs, configurable: true },
+  };
+  return Object.defineProperties({ id, ...observed }, unlisted);
+}
+
 export class NodesView implements RuleView {
   readonly aimsFaults = false;
   private readonly rule: UserRule;
@@ -29,8 +41,8 @@ export class NodesView implements RuleView {
           hasTerms ? { id, term: seen.epoch, ...seen, ...state } : { id, ...seen, ...state },
         );
       } else if (!('isBlank' in seen)) {
-        // The state of a class is what it has observed, and until it has started that is empty.
-        nodes.push({ id, ...state });
+        // A class shows nothing until it has started.
+        nodes.push(nodeOfClass(id, state as Fields));
       }
     }
     return nodes;

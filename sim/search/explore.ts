@@ -7,6 +7,7 @@ import { assert, workOf, type Violation, type World, unlessKnown } from '../engi
 import type { Step } from '../trace/index.ts';
 import { abstractState } from './abstract.ts';
 import { Allotment } from './allotment.ts';
+import { refuseMemory } from './rule-memory.ts';
 import { faultFreeAfter, SearchContext, SHARED_SEED } from './search-strategy.ts';
 import type { SearchStrategy, MakeWorld, Played, Runs, RunTimeline } from './search-strategy.ts';
 import { BLOCK, type Portfolio } from './portfolio.ts';
@@ -340,6 +341,7 @@ export function recordRun(
     context.play(world);
     again = world.violation ?? world.finish();
   }
+  if (again?.message !== violation.message) refuseMemory(played.world, [violation, again]);
   assert(again?.message === violation.message, 'a run fails the same when it is recorded');
   const { peaceFrom, faultFreeFrom = peaceFrom, timeline } = played;
   const found = { run, arm: arm.name, worldSeed, violation, steps: notes.steps };

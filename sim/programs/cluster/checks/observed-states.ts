@@ -81,7 +81,7 @@ export class ObservedStates implements RuleView {
     for (const node of world.nodes) {
       const state = stateOf(node);
       if (!isRunning(state)) continue;
-      programs.get(state.program)?.push({ id: node.id, ...state.shown });
+      programs.get(state.program)?.push({ id: node.id, ...asOfHost(state.shown) });
     }
     return Object.fromEntries(programs);
   }
@@ -161,6 +161,21 @@ export class ObservedStates implements RuleView {
   hash(): number {
     return finish(hashPlain(7, this.shown));
   }
+}
+
+const hostCopies = new WeakMap<object, object>();
+
+/** A program's arrays and objects have its own prototypes, so they would equal no literal of a rule. */
+function asOfHost<Fields extends object>(shown: Fields): Fields {
+  if (!hostCopies.has(shown)) hostCopies.set(shown, frozenCopy(shown) as object);
+  return hostCopies.get(shown) as Fields;
+}
+
+function frozenCopy(value: unknown): unknown {
+  if (typeof value !== 'object' || value === null) return value;
+  if (Array.isArray(value)) return Object.freeze(Array.from(value, frozenCopy));
+  const fields = Object.entries(value).map(([name, field]) => [name, frozenCopy(field)]);
+  return Object.freeze(Object.fromEntries(fields));
 }
 
 function describe(shown: unknown): string {

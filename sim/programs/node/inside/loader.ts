@@ -6,7 +6,13 @@ import { running, runtime } from '../runtime.ts';
 import { power } from './math/index.ts';
 import { findOnDisk, isOverwritten } from './fs/modules.ts';
 import { extensions, isHook, noteHooks } from './loader-hooks.ts';
-import { createModule, lookupPaths, ModuleClass, REQUIRE_CACHE, takeShared } from './module-cache.ts';
+import {
+  createModule,
+  lookupPaths,
+  ModuleClass,
+  REQUIRE_CACHE,
+  takeShared,
+} from './module-cache.ts';
 import { findSubstitute, guardDriver, packageAt, removeKnownState } from './packages/index.ts';
 import { addOnProblem } from './packages/unsupported.ts';
 import { refusal } from './refusal.ts';
