@@ -62,8 +62,9 @@ const mostConfigurations = 3_000_000;
 const mostAtOnce = 100_000;
 
 /**
- * Returns an invalid part of the history, which is minimal unless the budget ran out. It bisects
- * first, so a conflict of k operations among n costs O(k log n) checks, and then tries each alone.
+ * Returns an invalid part of the history, whose core is minimal unless the budget ran out. It
+ * bisects first, so a conflict of k operations among n costs O(k log n) checks, and then tries
+ * each alone.
  */
 export function shrink(shrinking: Shrinking): Omit<Counterexample, 'because'> {
   const { history, weaken, starts = [] } = shrinking;
@@ -74,13 +75,33 @@ export function shrink(shrinking: Shrinking): Omit<Counterexample, 'because'> {
   const isFinished = !steps.isOver();
   const shown = withWriters(dropOptional(core, steps), shrinking, steps);
   const positions = shown.flatMap((operation, index) => (operation === null ? [] : [index]));
-  return {
+  const listed = {
     history: positions.map((index) => item(history, index)),
     positions,
     conflict: positions.filter((index) => shown[index]?.outcome === 'ok'),
-    core: compact(shown).filter((operation) => !isSilent(operation, weaken)),
-    minimal: isFinished && steps.isDecided(),
   };
+  const isNeeded = isFinished && needsEachReply(listed, weaken, (less) => !steps.isInvalid(less));
+  return {
+    ...listed,
+    core: compact(shown).filter((operation) => !isSilent(operation, weaken)),
+    minimal: isNeeded && steps.isDecided(),
+  };
+}
+
+/**
+ * Whether the listed operations are valid if any one in conflict has no reply. A minimal core does
+ * not prove that, because the reply of a related operation may make a second conflict.
+ */
+export function needsEachReply(
+  { history, positions, conflict }: Pick<Counterexample, 'history' | 'positions' | 'conflict'>,
+  weaken: Weaken,
+  isValid: (history: History) => boolean,
+): boolean {
+  return conflict.every((position) => {
+    const place = positions.indexOf(position);
+    const unanswered: Selection = [weakest(item(history, place), weaken)];
+    return isValid(history.toSpliced(place, 1, ...compact(unanswered)));
+  });
 }
 
 /** The checks of one counterexample, which share a budget. */

@@ -37,7 +37,10 @@ export interface Counterexample {
    * and a write that need not have happened is `info`.
    */
   readonly core: History;
-  /** Whether weakening any one operation of `core` would make it valid. */
+  /**
+   * Whether weakening any one operation of `core` would make it valid, and `history` would be valid
+   * if any one operation in conflict had no reply.
+   */
   readonly minimal: boolean;
 }
 

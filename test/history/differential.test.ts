@@ -3,16 +3,18 @@ import { expect } from 'vitest';
 import { checkListAppend } from '../../invariants/history/transactions/check-list-append.ts';
 import { slow } from '../helpers/slow.ts';
 import { falseClaims, unusedForms } from './claims.ts';
-import { differentials, usualName } from './differential.ts';
+import { Claims, differentials, leastMinimalShare, usualName } from './differential.ts';
 
 for (const [name, run] of Object.entries(differentials)) {
   // Seeds 0 … cases-1.
   const cases = name.startsWith('a file') ? 100 : 250;
   slow(`${name} agrees with brute force on ${cases} histories, both verdicts among them`, () => {
+    const claims = new Claims();
     let valid = 0;
-    for (let seed = 0; seed < cases; seed += 1) if (run(seed)) valid += 1;
+    for (let seed = 0; seed < cases; seed += 1) if (run(seed, claims)) valid += 1;
     expect(valid).toBeGreaterThan(cases / 20);
     expect(valid).toBeLessThan(cases - cases / 20);
+    expect(claims.minimal).toBeGreaterThanOrEqual(leastMinimalShare(name) * claims.all);
   });
 }
 

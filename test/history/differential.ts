@@ -25,8 +25,24 @@ import { kinds, transactionShape, weakShape } from './shapes.ts';
 import { isSerializable, isSnapshotIsolated } from './oracles/transactions.ts';
 import { converges, isCausal, keepsSession } from './oracles/weak.ts';
 
-/** Checks the case of one seed; returns whether it is valid. Throws when something differs. */
-export type Differential = (seed: number) => boolean;
+/**
+ * Checks the case of one seed; returns whether it is valid. Throws when something differs. It adds
+ * a counterexample to `claims`.
+ */
+export type Differential = (seed: number, claims?: Claims) => boolean;
+
+export class Claims {
+  all = 0;
+  minimal = 0;
+}
+
+/** The rules of these models give the simplest reason, which may name more than is needed. */
+const BY_RULE = /^linearizable: (?:bank|counter)$/;
+
+/** A short counterexample may win over a minimal one, but that must stay rare. */
+export function leastMinimalShare(name: string): number {
+  return BY_RULE.test(name) ? 0.7 : 0.85;
+}
 
 interface Comparison {
   readonly history: (seed: number) => History;
@@ -47,10 +63,10 @@ function differential({
   weaken,
   nameOf = usualName,
 }: Comparison): Differential {
-  return (seed) => {
+  return (seed, claims = new Claims()) => {
     const history = make(seed);
     const expected = oracle(history);
-    const { verdict, counterexample, algorithm } = check(history);
+    const { verdict, counterexample } = check(history);
     const fail = (why: string): never => {
       const text = history.map((operation) => JSON.stringify(operation)).join('\n');
       throw new Error(`seed ${seed}: ${why}\n${text}`);
@@ -70,10 +86,16 @@ function differential({
     }
     const [untrue] = falseClaims(counterexample.because, counterexample.history, nameOf);
     if (untrue !== undefined) fail(`the history does not say: ${untrue}`);
-    // A rule may name more operations than needed, but must then not claim to be minimal.
-    if (!counterexample.minimal && algorithm === 'intervals') return false;
-    if (!counterexample.minimal) fail('the counterexample is not claimed to be minimal');
     if (counterexample.because.length === 0) fail('the counterexample is not explained');
+    claims.all++;
+    if (!counterexample.minimal) return false;
+    claims.minimal++;
+    for (const position of counterexample.conflict) {
+      const place = counterexample.positions.indexOf(position);
+      const [unanswered = null] = weaken(history[position] as Operation);
+      const less = counterexample.history.toSpliced(place, 1, ...(unanswered ? [unanswered] : []));
+      if (!oracle(less)) fail(`the counterexample needs no reply to operation ${place}`);
+    }
     for (const [place, operation] of part.entries()) {
       for (const weaker of weaken(operation)) {
         const smaller = weaker === null ? part.toSpliced(place, 1) : part.with(place, weaker);

@@ -27,7 +27,7 @@ const NEVER = 2 ** 30;
 test.each(Object.entries(differentials))(
   '%s agrees with brute force (seeds 251 to 310)',
   (_, run) => {
-    expect(range(251, 310).map(run)).toContain(true);
+    expect(range(251, 310).map((seed) => run(seed))).toContain(true);
   },
 );
 

@@ -1,20 +1,34 @@
 /** The history checkers against brute force on very many histories; seeds 0 and up. */
-import { differentials } from '../history/differential.ts';
+import { Claims, differentials, leastMinimalShare } from '../history/differential.ts';
 import type { Soak } from './soak.ts';
+
+/** Enough for the share of minimal counterexamples to be no matter of luck. */
+const SEEDS_PER_PART = 2000;
 
 export const checkers: Soak = {
   what: 'histories for each history checker and form of file, against brute force',
   amount: 100_000,
-  parts: (amount) => amount,
-  run(seed) {
+  parts: (amount) => Math.ceil(amount / SEEDS_PER_PART),
+  run(index, amount) {
+    const first = index * SEEDS_PER_PART;
+    const done = Math.min(SEEDS_PER_PART, amount - first);
     const alarms: string[] = [];
+    const counts = { counterexamples: 0, minimal: 0 };
     for (const [name, run] of Object.entries(differentials)) {
-      try {
-        run(seed);
-      } catch (error) {
-        alarms.push(`${name}, ${(error as Error).message}`);
+      const claims = new Claims();
+      for (let seed = first; seed < first + done; seed++) {
+        try {
+          run(seed, claims);
+        } catch (error) {
+          alarms.push(`${name}, ${(error as Error).message}`);
+        }
       }
+      if (done === SEEDS_PER_PART && claims.minimal < leastMinimalShare(name) * claims.all) {
+        alarms.push(`${name}: only ${claims.minimal} of ${claims.all} counterexamples are minimal`);
+      }
+      counts.counterexamples += claims.all;
+      counts.minimal += claims.minimal;
     }
-    return { done: 1, alarms };
+    return { done, alarms, counts };
   },
 };

@@ -11,7 +11,7 @@ import { weakenFor } from '../weaken.ts';
 import { type Decision, decide } from './decide.ts';
 import { type Prefix, absent, endOf, shortestPrefix } from './first-wrong.ts';
 import type { Conflict } from './judge.ts';
-import { isMinimal, proofOf } from './proof.ts';
+import { asListed, isMinimal, proofOf } from './proof.ts';
 import { suspectsIn } from './suspects.ts';
 
 type Unexplained = Omit<Counterexample, 'because'>;
@@ -45,7 +45,8 @@ export function counterexampleOf(
   if (conflict?.because) {
     const ruled = fromRule(history, model, partition, conflict);
     const scope = prefix.decision === whole ? [] : ['This leaves out what was invoked later.'];
-    return { ...ruled, because: [...ruled.because, ...scope], minimal: isMinimal(ruled, model) };
+    const minimal = isMinimal(ruled, model);
+    return asListed({ ...ruled, because: [...ruled.because, ...scope], minimal }, model);
   }
   const members = new Set(partition);
   const part = prefix.operations.map((one, index) => (members.has(index) ? one : absent));
@@ -58,9 +59,9 @@ export function counterexampleOf(
   const short = proof && { ...proof, history: proof.positions.map((at) => item(history, at)) };
   const explained = (found: Unexplained) => ({ ...found, because: because(found, model) });
   const isCostly = conflict === undefined && partition.length > mostShrunk;
-  if (short !== null && (short.minimal || isCostly)) return explained(short);
+  if (short !== null && (short.minimal || isCostly)) return explained(asListed(short, model));
   const shrunk = shrinkPrefix(history, model, prefix, short?.conflict, budget);
-  return explained(short !== null && shrunk.history.length > few ? short : shrunk);
+  return explained(short !== null && shrunk.history.length > few ? asListed(short, model) : shrunk);
 }
 
 /** A proof is a local minimum. If it is long, one without one of its reads may be shorter. */

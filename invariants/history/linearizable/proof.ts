@@ -2,7 +2,7 @@
 import type { History, Operation } from '../../../sim/history/index.ts';
 import { item } from '../arrays.ts';
 import { evidenceOf } from '../evidence.ts';
-import { asInfo } from '../minimize.ts';
+import { asInfo, needsEachReply } from '../minimize.ts';
 import type { Model } from '../model.ts';
 import type { Counterexample, Verdict } from '../result.ts';
 import { weakenFor } from '../weaken.ts';
@@ -94,6 +94,15 @@ function verdictOf(core: Core, model: Model, weakened: readonly number[] = []): 
     ([at, one]) => (weakened.includes(at) ? weaken(one)[0] : one) ?? [],
   );
   return decide(left, model, budget).verdict;
+}
+
+/** Takes back the claim `minimal` if it holds for the core, but not for the listed operations. */
+export function asListed<Found extends Omit<Counterexample, 'because'>>(
+  found: Found,
+  model: Model,
+): Found {
+  const isValid = (less: History): boolean => decide(less, model, budget).verdict === 'valid';
+  return { ...found, minimal: found.minimal && needsEachReply(found, weakenFor(model), isValid) };
 }
 
 /** Whether all of the conflict is needed. A rule may name more, to give a simpler reason. */

@@ -2,10 +2,11 @@
 import { NO_VALID_ORDER, type History, type RegisterInput } from '../../../sim/history/index.ts';
 import { item } from '../arrays.ts';
 import { wrongElements } from '../eventual/elements.ts';
-import { asInfo } from '../minimize.ts';
+import { asInfo, needsEachReply } from '../minimize.ts';
 import type { Model } from '../model.ts';
 import { set } from '../models/set.ts';
 import type { CheckResult, Counterexample } from '../result.ts';
+import { weakenReads } from '../weaken.ts';
 import { LOST_WRITE, firstOf, named, type Anomaly, type Question } from './anomaly.ts';
 import { nameAnswer } from './objects.ts';
 import { withOtherKey } from './other-key.ts';
@@ -40,7 +41,15 @@ export function withName(result: CheckResult, question: Question): CheckResult {
   const because = [told.message, ...(own ? found.because : rest)];
   const positions = [...new Set([...found.positions, ...told.positions])].toSorted((a, b) => a - b);
   const history = positions.map((position) => item(question.history, position));
-  return { ...result, counterexample: { ...found, name, because, positions, history } };
+  const listed = { ...found, name, because, positions, history };
+  const hasGrown = positions.length > found.positions.length;
+  const minimal = found.minimal && (!hasGrown || isStillMinimal(listed, question));
+  return { ...result, counterexample: { ...listed, minimal } };
+}
+
+function isStillMinimal(listed: Counterexample, { model, judge }: Question): boolean {
+  const weaken = weakenReads(typeof model === 'string' ? null : model);
+  return needsEachReply(listed, weaken, (less) => judge(less).verdict === 'valid');
 }
 
 /** The anomalies of a growing set, or why there is no verdict. See `wrongElements`. */
