@@ -119,3 +119,41 @@ test.each([
   expect(err).toContain(expected);
   expect(code).toBe(2);
 });
+
+const event = (process: string, type: string, f: string, value: string): string =>
+  `{:process ${process}, :type :${type}, :f :${f}, :value ${value}}\n`;
+const done = (f: string, given: string, result = given): string =>
+  event('0', 'invoke', f, given) + event('0', 'ok', f, result);
+
+test.each([
+  ['a read before its write', done('read', 'nil', '0') + done('write', '0'), true],
+  ['a swap', done('cas', '[0 1]'), true],
+  ['a transaction', done('txn', '[[:r 1 nil] [:w 2 1]]', '[[:r 1 0] [:w 2 1]]'), true],
+  ['another key', done('write', '[1 0]') + done('read', '[2 nil]', '[2 0]'), true],
+  ['a stale read', done('write', '0') + done('write', '1') + done('read', 'nil', '0'), false],
+  ['another value', done('write', '1') + done('read', 'nil', '10'), false],
+])('whether a report names --initial 0: %s', async (_, text, isNamed) => {
+  writeFileSync(path('zero.edn'), text);
+  const { code, out } = await cli(['check', path('zero.edn')]);
+  expect([code, out.includes('--initial 0')], out).toEqual([1, isNamed]);
+  const given = await cli(['check', path('zero.edn'), '--initial', '0']);
+  expect([given.code, given.out.includes('--initial 0')]).toEqual([isNamed ? 0 : 1, false]);
+});
+
+const nemesis = [':nemesis', ':info', ':start', 'nil'];
+const withNemesis = [nemesis, write[0], nemesis, write[1], ...read('2')];
+const asMap = ([process = '', type = '', f = '', value = '']: readonly string[]): string =>
+  event(process, type.slice(1), f.slice(1), value);
+
+test.each([
+  ['etcd.log', log(...withNemesis)],
+  ['history.txt', withNemesis.map((row) => `${row.join('\t')}\n`).join('')],
+  ['history.edn', withNemesis.map(asMap).join('')],
+])('start and end count the events of the nemesis: %s', async (name, text) => {
+  writeFileSync(path(name), text);
+  expect((await cli(['check', path(name)])).out).toMatch(/ 4 … 5 +read → 2/);
+  const { counterexample } = JSON.parse((await cli(['check', path(name), '--json'])).out);
+  expect(counterexample.operations).toMatchObject([
+    { invokedAt: 2, completedAt: 3, start: 4, end: 5 },
+  ]);
+});

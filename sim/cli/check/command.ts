@@ -18,6 +18,7 @@ import { toJson } from '../../history/index.ts';
 import { reason, isGap } from '../../reasons/index.ts';
 import { during } from '../../support/io/index.ts';
 import { initialOf } from './initial.ts';
+import { hasUnwrittenZero, INITIAL_HINT } from './initial-hint.ts';
 import type { CheckFlags } from './flags.ts';
 import { pageOf } from './page.ts';
 import { jsonOf, textOf, type Checked } from './report.ts';
@@ -106,6 +107,9 @@ function checkOne({ file, read }: NamedHistory, flags: CheckFlags): Checked {
     const exhausted = 'no operation succeeded, so nothing was tested';
     const result: CheckResult = isVacuous ? { ...found, verdict: 'unknown', exhausted } : found;
     const checked = { file, read, model, modelName, consistency, result, cpuMs };
+    const { counterexample } = result;
+    if (initial === undefined && counterexample && hasUnwrittenZero(checked, counterexample))
+      return { ...checked, hint: INITIAL_HINT };
     const hasGap = result.verdict === 'valid' && writeEvidence(read.history, initial) === 'unread';
     return hasGap ? withUnreadWrites(checked, flags) : checked;
   } catch (error) {

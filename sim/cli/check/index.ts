@@ -24,7 +24,10 @@ export function registerCheck(program: Command, io: Io): void {
       'the level to check (default: linearizable, or strict-serializable for transactions)',
     )
     .option('--format <name>', 'the file format (default: detected)')
-    .option('--initial <value>', 'the initial value, as JSON (default: null, 0, "" or empty)')
+    .option(
+      '--initial <value>',
+      'the initial value, as JSON (default: null for a register, 0 for a counter, else empty)',
+    )
     .addOption(testFlag('strict', 'be inconclusive if no read returned a confirmed write'))
     .option('--json', 'print only JSON, one object per file')
     .option('--html <file>', 'write the counterexample as an HTML report')

@@ -3,6 +3,7 @@ import { describeOperation } from '../../../invariants/history/index.ts';
 import { escapeHtml } from '../../engine/index.ts';
 import type { Operation } from '../../history/index.ts';
 import type { Checked } from './report.ts';
+import { spanOf } from './span.ts';
 
 /** At most this many operations outside the conflict are shown. */
 const mostContext = 400;
@@ -27,7 +28,8 @@ export function pageOf(checked: Checked): string {
     )
     .slice(0, mostContext);
   const title = `${file}: ${result.verdict}, ${modelName} ${consistency}`;
-  const sentences = (counterexample?.because ?? []).map(
+  const hints = checked.hint === undefined ? [] : [checked.hint];
+  const sentences = [...(counterexample?.because ?? []), ...hints].map(
     (sentence) => `<li>${escapeHtml(sentence)}</li>`,
   );
   const exhausted = result.exhausted === undefined ? '' : ` Reason: ${result.exhausted}.`;
@@ -96,7 +98,8 @@ function timeline(
       operation.completedAt === null ? end : (column.get(operation.completedAt) ?? from) + 1;
     const kind = conflict.has(position) ? 'conflict' : operation.outcome;
     const what = describeOperation(operation, model);
-    const when = `${operation.invokedAt} to ${operation.completedAt ?? 'unknown'}`;
+    const span = spanOf(operation, checked.read);
+    const when = `${span.start} to ${span.end ?? 'unknown'}`;
     const row = rowOf.get(operation.client) ?? 1;
     const style = `grid-row:${row};grid-column:${from}/${Math.max(to, from + 1)}`;
     const title = escapeHtml(`${when}, operation ${position}`);

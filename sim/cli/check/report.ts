@@ -11,10 +11,11 @@ import type { Operation } from '../../history/index.ts';
 import type { Reason } from '../../reasons/index.ts';
 import type { Session } from '../terminal/index.ts';
 import type { ReadHistory } from '../../history/formats/index.ts';
+import { spanOf } from './span.ts';
 
 /** The output of `--json`. Fields may be added, but not removed. */
 export function jsonOf(checked: Checked) {
-  const { file, read, modelName, consistency, result, cpuMs, warnings } = checked;
+  const { file, read, modelName, consistency, result, cpuMs, warnings, hint } = checked;
   const { verdict, algorithm, operations, configurations, counterexample, exhausted } = result;
   const strength = transactionResult(result);
   return {
@@ -33,6 +34,7 @@ export function jsonOf(checked: Checked) {
             operations: counterexample.history.map((operation, place) => ({
               ...operation,
               position: counterexample.positions[place],
+              ...spanOf(operation, read),
             })),
           },
     format: read.format,
@@ -41,6 +43,7 @@ export function jsonOf(checked: Checked) {
     algorithm,
     ...(exhausted === undefined ? {} : { exhausted }),
     ...(warnings === undefined ? {} : { warnings }),
+    ...(hint === undefined ? {} : { hint }),
     ...(result.anomalies === undefined ? {} : { anomalies: result.anomalies }),
     ...(strength === null ? {} : { strongest: strength.strongest }),
   };
@@ -64,7 +67,8 @@ export function textOf(checked: Checked, { paint }: Session): string {
   const { anomalies = [] } = result;
   if (anomalies.length > 0) lines.push(`  anomalies: ${anomalies.join(', ')}`);
   if (strength !== null) lines.push(strengthLine(strength));
-  if (counterexample !== undefined) lines.push('', ...conflictLines(counterexample, checked.model));
+  if (counterexample !== undefined) lines.push('', ...conflictLines(counterexample, checked));
+  if (checked.hint !== undefined) lines.push('', `  ${checked.hint}`);
   return `${lines.join('\n')}\n`;
 }
 
@@ -74,10 +78,10 @@ const mostBeside = 6;
 
 function conflictLines(
   { because, conflict, history, positions, minimal }: Counterexample,
-  model: Checked['model'],
+  checked: Checked,
 ): string[] {
   const isInConflict = new Set(conflict);
-  const lineOf = (operation: Operation): string => `    ${operationLine(operation, model)}`;
+  const lineOf = (operation: Operation): string => `    ${operationLine(operation, checked)}`;
   const isConflicting = (place: number): boolean => isInConflict.has(positions[place] ?? -1);
   const inConflict = history.filter((_, place) => isConflicting(place)).map(lineOf);
   const beside = history.filter((_, place) => !isConflicting(place)).map(lineOf);
@@ -111,9 +115,9 @@ function strengthLine({ strongest }: TransactionResult): string {
 }
 
 /** `c1   12 … 15   write 3` */
-function operationLine(operation: Operation, model: Checked['model']): string {
-  const end = operation.outcome === 'info' ? '?' : String(operation.completedAt);
-  const when = `${operation.invokedAt} … ${end}`;
+function operationLine(operation: Operation, { read, model }: Checked): string {
+  const { start, end } = spanOf(operation, read);
+  const when = `${start} … ${operation.outcome === 'info' ? '?' : end}`;
   const what = describeOperation(operation, asModel(model));
   const doubt = { ok: '', info: ' (may have happened, then or later)', fail: ' (failed)' }[
     operation.outcome
@@ -138,6 +142,8 @@ export interface Checked {
   readonly consistency: string;
   readonly result: CheckResult;
   readonly warnings?: readonly Reason[];
+  /** A flag that may change the verdict. */
+  readonly hint?: string;
   /** CPU milliseconds to reach the verdict, excluding the counterexample. */
   readonly cpuMs: number;
 }

@@ -31,6 +31,7 @@ export function withoutDrains(events: readonly LogEvent[], problems: Problem[]):
     const isAlone = end?.type === 'ok' && events[place + 1] === end && Array.isArray(end.value);
     const step = (type: LogEvent['type'], index: number, value: LogEvent['value']): LogEvent => ({
       ...(end ?? event),
+      ...(type === 'invoke' && { position: event.position }),
       process: isAlone ? event.process : `${event.process ?? 'nil'} drain ${index}`,
       type,
       f: 'dequeue',

@@ -28,11 +28,14 @@ const reading = (interpret: Interpret): Interpret => {
 export function readEtcdLog(text: string): ReadHistory {
   const problems: Problem[] = [];
   const events: LogEvent[] = [];
+  let position = -1;
   for (const [index, line] of text.split('\n').entries()) {
     if (isFull(problems)) break;
-    if (!line.includes('jepsen.util -') || /jepsen\.util - :nemesis/.test(line)) continue;
+    if (!line.includes('jepsen.util -')) continue;
+    position++;
+    if (/jepsen\.util - :nemesis/.test(line)) continue;
     const found = linePattern.exec(line);
-    const event = found === null ? null : toEvent(index + 1, found);
+    const event = found === null ? null : toEvent(index + 1, position, found);
     if (typeof event === 'object' && event !== null) events.push(event);
     else problems.push({ line: index + 1, message: event ?? unreadable });
   }
@@ -44,12 +47,13 @@ export function readEtcdLog(text: string): ReadHistory {
   const { interpret } = objectInterpreter(model, objectOperations[model] ?? {});
   const history = pair(events, reading(interpret), problems);
   const known = { model, object: model, isKeyed: false, isNullUnknown: false, quiescentAt: null };
-  return { ...known, format: 'etcd-log', history, problems };
+  const eventPositions = events.map((event) => event.position);
+  return { ...known, format: 'etcd-log', history, eventPositions, problems };
 }
 const unreadable =
   'expected "jepsen.util - PROCESS :invoke|:ok|:fail|:info :read|:write|:cas ARGUMENT"';
 
-function toEvent(line: number, found: RegExpExecArray): LogEvent | string {
+function toEvent(line: number, position: number, found: RegExpExecArray): LogEvent | string {
   const [, process = '', type = '', f = '', text = ''] = found;
   if (f !== 'read' && f !== 'write' && f !== 'cas') return `:${f}: expected :read, :write or :cas`;
   const isTimeout = text.startsWith(':');
@@ -65,6 +69,7 @@ function toEvent(line: number, found: RegExpExecArray): LogEvent | string {
   }
   return {
     line,
+    position,
     process,
     type: type as LogEvent['type'],
     f,

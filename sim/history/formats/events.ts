@@ -36,14 +36,17 @@ export function readEvents(
     const message = `the operations (${found}) match no single model: name one with --model`;
     return unusable(format, [{ line: events[0]?.line ?? 1, message }]);
   }
-  const history = historyOf(events, model, object, problems);
+  const isQueue = 'enqueue' in (objectOperations[object] ?? {});
+  const paired = isQueue ? withoutDrains(events, problems) : events;
+  const history = historyOf(paired, model, object, problems);
+  const eventPositions = paired.map(({ position }) => position);
   problems.sort((a, b) => a.line - b.line);
   const isNullUnknown = registers.includes(object);
-  // An event's position serves as its time.
+  // An event's place among those of the clients serves as its time.
   const final = events.findIndex(({ isFinal }) => isFinal === true);
   const quiescentAt = final < 0 ? null : final;
   const known = { model, object, isKeyed: hasKeys, isNullUnknown, quiescentAt };
-  return { ...known, format, history, problems };
+  return { ...known, format, history, eventPositions, problems };
 }
 
 /** The object that checks a model, or null if logs cannot express the model. */
@@ -72,8 +75,7 @@ function historyOf(
     return pair(transactions, transactionInterpreter(object, model === 'multi-register'), problems);
   }
   const { interpret, done } = objectInterpreter(object, words);
-  const isQueue = 'enqueue' in words;
-  const history = pair(isQueue ? withoutDrains(events, problems) : events, interpret, problems);
+  const history = pair(events, interpret, problems);
   done(problems);
   return history;
 }

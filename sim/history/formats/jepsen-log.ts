@@ -26,11 +26,12 @@ export function readJepsenLog(text: string, model?: string): ReadHistory {
   const hasLogger = new RegExp(logger).test(text);
   // An error or a report of the nemesis may span several lines.
   let isInError = false;
+  let position = 0;
   for (const [index, line] of text.split('\n').entries()) {
     if (isFull(problems)) break;
     const found = operationStart.exec(line);
     if (found !== null) {
-      const event = toEvent(index + 1, line.slice(found[0].length), found, problems);
+      const event = toEvent(index + 1, position++, line.slice(found[0].length), found, problems);
       if (event !== null) events.push(event);
       isInError = event === null || event.error !== undefined;
     } else if (hasLogger ? looksLikeOne.test(line) : !isInError && line.trim() !== '') {
@@ -43,6 +44,7 @@ export function readJepsenLog(text: string, model?: string): ReadHistory {
 
 function toEvent(
   line: number,
+  position: number,
   text: string,
   [, process = '', type]: RegExpExecArray,
   problems: Problem[],
@@ -54,6 +56,7 @@ function toEvent(
     const error = rest.trim();
     return {
       line,
+      position,
       process: process === 'nil' ? null : process,
       type: type as LogEvent['type'],
       f: f === null ? 'txn' : valueName(f).replace(/^:/, ''),

@@ -11,9 +11,10 @@ import { isNil, valueName } from './values.ts';
 export function readEdn(text: string, model?: string): ReadHistory {
   const problems: Problem[] = [];
   const events: LogEvent[] = [];
+  let position = 0;
   try {
     eachEdn(text, (line, value) => {
-      const event = toEvent(line, withoutTag(value), problems);
+      const event = toEvent(line, position++, withoutTag(value), problems);
       if (event !== null) events.push(event);
       return !isFull(problems);
     });
@@ -28,8 +29,9 @@ export function readEdn(text: string, model?: string): ReadHistory {
 export function readJepsenJson(text: string, model?: string): ReadHistory {
   const problems: Problem[] = [];
   const events: LogEvent[] = [];
+  let position = 0;
   eachJson(text, problems, (line, value) => {
-    const event = toEvent(line, value as Value, problems);
+    const event = toEvent(line, position++, value as Value, problems);
     if (event !== null) events.push(event);
   });
   return readEvents('jepsen-json', events, problems, model);
@@ -46,7 +48,12 @@ function withoutTag(value: Value): Value {
 const types: readonly string[] = ['invoke', 'ok', 'fail', 'info'];
 
 /** Null for nemesis events and for invalid ones. */
-function toEvent(line: number, form: Value, problems: Problem[]): LogEvent | null {
+function toEvent(
+  line: number,
+  position: number,
+  form: Value,
+  problems: Problem[],
+): LogEvent | null {
   if (typeof form !== 'object' || form === null || Array.isArray(form)) {
     problems.push({ line, message: 'expected a map with :process, :type, :f and :value' });
     return null;
@@ -69,6 +76,7 @@ function toEvent(line: number, form: Value, problems: Problem[]): LogEvent | nul
   const [key, error] = [field('key'), field('error')];
   return {
     line,
+    position,
     process: process === null ? null : valueName(process),
     type: type as LogEvent['type'],
     f,

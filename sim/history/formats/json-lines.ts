@@ -141,6 +141,7 @@ function asEvent(operation: Operation, index: number): LogEvent {
     | undefined;
   return {
     line: index + 1,
+    position: index,
     process: operation.client,
     type: isReported ? 'ok' : 'info',
     f: String(input['type']),

@@ -5,6 +5,8 @@ import { type Problem, isFull } from './problem.ts';
 /** One line of a log: a process invokes an operation, or learns how it ended. */
 export interface LogEvent {
   readonly line: number;
+  /** Counts the events of the file from 0, also those of the nemesis, as Jepsen's `:index` does. */
+  readonly position: number;
   /** Null where the log names none. */
   readonly process: string | null;
   readonly type: 'invoke' | 'ok' | 'fail' | 'info';

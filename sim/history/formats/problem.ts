@@ -34,6 +34,8 @@ export interface ReadHistory {
   readonly isNullUnknown: boolean;
   /** When the final reads began, with no update in flight. Null if none is marked. */
   readonly quiescentAt: number | null;
+  /** For a log of events: by the time of each, its position in the file. */
+  readonly eventPositions?: readonly number[];
   /** If not empty, the history is unusable. Limited to about `mostProblems`. */
   readonly problems: readonly Problem[];
 }
