@@ -2,6 +2,7 @@
  * What Raft promises with given options. Safety depends only on `reads`. Progress needs the timing
  * of §5.6, and a server that lags must be able to catch up before the deadline of `raft/liveness`.
  */
+import { PROBE_US, PROBES } from '../../sim/faults/index.ts';
 import type { ClusterFacts, StatedPromises } from '../../sim/scenario/index.ts';
 import { resolvedOptions } from './entry-options.ts';
 import { defaultElectionTimeouts } from './invariants/liveness.ts';
@@ -27,9 +28,16 @@ export function raftPromises(
   return { progress, ...(options.reads === 'local' && { consistency: 'nothing' }) };
 }
 
-/** An election ends, and the next heartbeat arrives, before a timeout, even if messages are slow. */
+/**
+ * An election ends, and the next heartbeat arrives, before a timeout, even if messages are slow. If
+ * elections may outlast the requests with which a search checks progress, the leader must also
+ * survive a lost heartbeat.
+ */
 function keepsLeader(options: RaftOptions, roundTripMs: number): boolean {
-  return options.heartbeatMs + 2 * roundTripMs <= options.electionTimeoutMinMs;
+  const { heartbeatMs, electionTimeoutMinMs } = options;
+  if (heartbeatMs + 2 * roundTripMs > electionTimeoutMinMs) return false;
+  if (deadlineMs(options) * 1000 <= PROBES * PROBE_US) return true;
+  return 2 * heartbeatMs + roundTripMs <= electionTimeoutMinMs;
 }
 
 /**
@@ -43,8 +51,12 @@ function resolvesSplitVotes(options: RaftOptions, roundTripMs: number, nodes: nu
 
 /** Half of the deadline is left for catching up, at one message for each round trip. */
 function catchesUp(options: RaftOptions, roundTripMs: number): boolean {
-  const messages = (defaultElectionTimeouts * options.electionTimeoutMaxMs) / 2 / roundTripMs;
+  const messages = deadlineMs(options) / 2 / roundTripMs;
   if (messages * options.maxEntriesPerAppend < BACKLOG_ENTRIES) return false;
   if (options.snapshotThreshold === 0) return true;
   return messages * options.snapshotChunkSize >= SNAPSHOT_CHARACTERS;
+}
+
+function deadlineMs({ electionTimeoutMaxMs }: RaftOptions): number {
+  return defaultElectionTimeouts * electionTimeoutMaxMs;
 }

@@ -29,6 +29,7 @@ test.each([
   [{ election_timeout_ms: [30, 300] }, false],
   [{ election_timeout_ms: [1000, 1010] }, false],
   [{ election_timeout_ms: [1000, 2000], heartbeat_ms: 500 }, true],
+  [{ election_timeout_ms: [12_000, 24_000], heartbeat_ms: 11_000 }, false],
   [{ heartbeat_ms: 140 }, false],
   [{ snapshot_chunk: 4 }, false],
   [{ snapshot_chunk: 4, snapshot_threshold: 0 }, true],
