@@ -92,7 +92,9 @@ export class ProgressMonitor implements Monitor {
   private begin(world: WorldView, since: number): void {
     this.phase = world.faultsPending > 0 ? 'faulty' : 'watching';
     if (this.phase === 'faulty') return;
-    this.deadline = since + this.progress.boundMs(world) * 1000;
+    const boundUs = this.progress.boundMs(world) * 1000;
+    // A search may end its faults long after the last one. Requests at the marks still need time.
+    this.deadline = Math.max(since + boundUs, world.now + boundUs / 2);
     this.marks = world.nodes.map((_, i) => this.progress.markOf(world, i));
   }
 

@@ -51,6 +51,18 @@ describe('once the last fault has ended', () => {
     expect(cluster.event(0, { role: 'follower' })).toBeNull();
   });
 
+  test('a request has time, even if the faults are declared over long after the last', () => {
+    const cluster = settled();
+    cluster.now = 2 * BOUND_US;
+    cluster.append(0, 1);
+    cluster.faultsPending = 0;
+    expect(cluster.event(0)).toBeNull();
+    cluster.now += BOUND_US / 2;
+    expect(cluster.event(0)).toBeNull();
+    cluster.now++;
+    expect(cluster.event(0)).not.toBeNull();
+  });
+
   test('a new leader has to commit an entry of its own term', () => {
     const cluster = settled();
     heal(cluster, 1000);
