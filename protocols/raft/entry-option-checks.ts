@@ -53,7 +53,7 @@ function timingWarnings(options: RaftOptions, { latencyMs }: ClusterFacts): Opti
     found.push({ option: 'election_timeout_ms', message });
   }
   if (heartbeatMs >= leastMs) {
-    const message = `followers time out between two heartbeats; use less than the minimum election timeout (${leastMs})`;
+    const message = `followers time out between two heartbeats; ${belowTimeout(options)}`;
     found.push({ option: 'heartbeat_ms', message });
   }
   return found;
@@ -62,8 +62,12 @@ function timingWarnings(options: RaftOptions, { latencyMs }: ClusterFacts): Opti
 function leaseWarnings(options: RaftOptions): OptionProblem[] {
   const { reads, clockBoundMs, electionTimeoutMinMs: leastMs } = options;
   if (reads !== 'lease' || clockBoundMs < leastMs) return [];
-  const message = `leases have no duration; use less than the minimum election timeout (${leastMs})`;
+  const message = `leases have no duration; ${belowTimeout(options)}`;
   return [{ option: 'clock_bound_ms', message }];
+}
+
+function belowTimeout({ electionTimeoutMinMs }: RaftOptions): string {
+  return `use less than the minimum election timeout (${electionTimeoutMinMs})`;
 }
 
 function unusedOptions(options: RaftOptions): OptionProblem[] {

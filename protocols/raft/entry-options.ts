@@ -152,7 +152,7 @@ export function resolvedOptions(
     Object.assign(all, { clockBoundMs: clockBoundMsFor(electionTimeoutMinMs) });
   }
   // Freezing lets all servers and incarnations share the cached result of `sparse`.
-  return Object.freeze(Object.assign(all, chosen) as RaftOptions);
+  return Object.freeze(Object.assign(all, chosen));
 }
 
 function defined(fields: { readonly [name: string]: unknown }): object {

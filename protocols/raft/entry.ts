@@ -8,10 +8,10 @@ import type { Entry } from './messages.ts';
 import { mutatedRaft, raftMutants } from './mutants/index.ts';
 import { erase } from '../../sim/engine/index.ts';
 import type { InitialNode, ProtocolEntry, ScriptCommand } from '../../sim/scenario/index.ts';
-import { raftCorrections } from './corrections.ts';
+import { raftCorrections } from './entry-corrections.ts';
 import { optionProblems, optionWarnings } from './entry-option-checks.ts';
 import { optionsSchema, resolvedOptions, type Written } from './entry-options.ts';
-import { raftPromises } from './promises.ts';
+import { raftPromises } from './entry-promises.ts';
 import { raftModelChecking } from './entry-exhaustive-search.ts';
 
 export const raftEntry: ProtocolEntry = {

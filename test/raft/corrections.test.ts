@@ -1,6 +1,6 @@
 /** Runs in which release 0.12.0 gave a wrong answer or accused a correct Raft. */
 import { describe, expect, test } from 'vitest';
-import { raftCorrections } from '../../protocols/raft/corrections.ts';
+import { raftCorrections } from '../../protocols/raft/entry-corrections.ts';
 import { resolvedOptions } from '../../protocols/raft/entry-options.ts';
 import { driftBoundPpm } from '../../protocols/raft/options.ts';
 import { subject, type SubjectInput } from '../../sim/load/run/index.ts';
