@@ -16,7 +16,7 @@ import type {
 import * as notes from './notes.ts';
 import type { MultiPaxosRules } from './rules.ts';
 import { noteBallot, type MultiPaxosState } from './state.ts';
-import { follow, reject, restartElectionTimer, stepDown } from './following.ts';
+import { follow, reject, restartElectionTimer, yieldTo } from './following.ts';
 
 /** Phase 1b. */
 export function onPrepare(
@@ -39,10 +39,7 @@ export function onPrepare(
   const before = state.promised;
   if (promise(state, ballot)) {
     if (rules.persistsPromises) effects.persist({ barrier: rules.promiseWaitsForDisk });
-    if (state.role !== 'follower' && ballot > state.ballot) {
-      effects.note?.(...notes.preempted(state, ballot));
-      stepDown(rules, state, effects);
-    }
+    yieldTo(rules, state, ballot, effects);
     if (state.leaderId !== from) state.leaderId = null;
     // Give the proposer time to use the promise.
     restartElectionTimer(rules, state, effects);
@@ -64,6 +61,7 @@ export function onAccept(
     return;
   }
   if (ballot >= state.seen) follow(rules, state, from, ballot, effects);
+  else if (rules.yieldsToOwnAcceptor) yieldTo(rules, state, ballot, effects);
   // The slot is decided and compacted. The proposer is behind, so send it the chosen values.
   if (slot <= state.accepted.base) {
     sendChosen(rules, state, from, slot, effects);

@@ -4,7 +4,7 @@
  */
 import { deepFreeze, type NodeId } from '../../sim/engine/index.ts';
 import { Machine } from '../common/index.ts';
-import { isLearner } from './configuration.ts';
+import { eligibleOf, isLearner, latestConfiguration } from './configuration.ts';
 import { decide, learn } from './learner.ts';
 import type { CatchUp, CaughtUp, InstallSnapshot, MultiPaxosEffects } from './messages.ts';
 import * as notes from './notes.ts';
@@ -36,6 +36,18 @@ export function askRandomNode(state: MultiPaxosState, effects: MultiPaxosEffects
   const others = state.nodes.filter((node) => node !== effects.self);
   const node = others[effects.choose(others.length)];
   if (node !== undefined) effects.send(node, { type: 'CatchUp', slot: state.decided + 1 });
+}
+
+/**
+ * Tells the proposers how far this node has decided, if it knows of a change of acceptors. A
+ * proposer that has missed the change campaigns among the old acceptors, which may be gone.
+ */
+export function announceChange(state: MultiPaxosState, effects: MultiPaxosEffects): void {
+  const { from, acceptors } = latestConfiguration(state);
+  if (from === 1) return;
+  for (const node of eligibleOf(state.options, acceptors)) {
+    effects.send(node, { type: 'CaughtUp', chosen: [], decided: state.decided });
+  }
 }
 
 export function onCatchUp(
@@ -74,6 +86,10 @@ export function onCaughtUp(
   effects: MultiPaxosEffects,
 ): void {
   const before = state.decided;
+  const isAnnouncement = message.chosen.length === 0;
+  if (isAnnouncement && message.decided > before) {
+    effects.send(from, { type: 'CatchUp', slot: before + 1 });
+  }
   for (const { slot, ballot, value } of message.chosen) {
     learn(rules, state, slot, { ballot, value }, effects);
   }

@@ -5,11 +5,17 @@
 import { placeIn } from '../common/index.ts';
 import type { NodeId } from '../../sim/engine/index.ts';
 import type { Configuration } from './messages.ts';
-import type { MultiPaxosRules } from './rules.ts';
+import type { MultiPaxosOptions } from './options.ts';
+import { paperRules, type MultiPaxosRules } from './rules.ts';
 import type { MultiPaxosState } from './state.ts';
 
 export function latestConfiguration({ configurations }: MultiPaxosState): Configuration {
   return configurations[configurations.length - 1] as Configuration; // There is at least one.
+}
+
+/** The first slot of the acceptors in force. The slots before it need no acceptors any more. */
+export function handoverSlot({ configurations }: Pick<MultiPaxosState, 'configurations'>): number {
+  return configurations[0]?.from ?? 1;
 }
 
 /** The acceptors of a slot, which must be decided or at most α beyond the decided prefix. */
@@ -53,9 +59,22 @@ export function isPrepared(
   acceptors: readonly NodeId[],
 ): boolean {
   const { options, promises, nodes } = state;
-  const first = options.acceptors?.length ?? nodes.length;
-  const quorum = rules.prepareQuorum(options, acceptors.length, first);
+  const quorum = rules.prepareQuorum(options, acceptors.length, firstSize(options, nodes));
   return rules.isPrepared(rules.counted(acceptors, promises), quorum);
+}
+
+/** How many of that many acceptors form a quorum of both phases, by the papers' rules. */
+export function largerQuorum(
+  options: MultiPaxosOptions,
+  nodes: readonly NodeId[],
+  acceptors: number,
+): number {
+  const prepare = paperRules.prepareQuorum(options, acceptors, firstSize(options, nodes));
+  return Math.max(prepare, paperRules.acceptQuorum(options, acceptors));
+}
+
+function firstSize({ acceptors }: MultiPaxosOptions, nodes: readonly NodeId[]): number {
+  return (acceptors ?? nodes).length;
 }
 
 /** Whether phase 1 is complete for every open slot. */
@@ -94,6 +113,20 @@ export function isProposer(state: MultiPaxosState, node: NodeId): boolean {
   const { proposers } = state.options;
   if (proposers !== null) return proposers.includes(node);
   return placeIn(latestConfiguration(state).acceptors, node) >= 0;
+}
+
+/**
+ * The nodes that can lead these acceptors. An acceptor that is no learner never finds out that it
+ * was added. If all of `acceptors` can, it returns that same list.
+ */
+export function eligibleOf(
+  { proposers, learners }: MultiPaxosOptions,
+  acceptors: readonly NodeId[],
+): readonly NodeId[] {
+  if (proposers !== null) return proposers;
+  if (learners === null) return acceptors;
+  const learning = acceptors.filter((node) => learners.includes(node));
+  return learning.length === acceptors.length ? acceptors : learning;
 }
 
 export function isLearner({ options }: MultiPaxosState, node: NodeId): boolean {

@@ -3,8 +3,8 @@
  * 1. A pre-empted proposer waits a random time, with exponential backoff (PMMC §3).
  */
 import type { NodeId } from '../../sim/engine/index.ts';
-import { askRandomNode, askIfBehind, noteAhead } from './catch-up.ts';
-import { isProposer } from './configuration.ts';
+import { announceChange, askRandomNode, askIfBehind, noteAhead, sendChosen } from './catch-up.ts';
+import { handoverSlot, isProposer } from './configuration.ts';
 import { grantLease } from './lease.ts';
 import type { Heartbeat, MultiPaxosEffects, Rejected } from './messages.ts';
 import * as notes from './notes.ts';
@@ -22,8 +22,12 @@ export function onElectionTimeout(
   const mayLead = isProposer(state, effects.self);
   if (!mayLead || !rules.respectsLease(state, effects.self)) {
     restartElectionTimer(rules, state, effects);
-    if (!mayLead) askRandomNode(state, effects);
-    else effects.note?.(...notes.leaseRespected(state, 'starts no ballot'));
+    if (mayLead) {
+      effects.note?.(...notes.leaseRespected(state, 'starts no ballot'));
+    } else {
+      askRandomNode(state, effects);
+      if (rules.announcesChanges) announceChange(state, effects);
+    }
     return;
   }
   if (state.role === 'candidate') {
@@ -60,7 +64,14 @@ export function onHeartbeat(
     return;
   }
   follow(rules, state, from, ballot, effects);
-  grantLease(state, from, ballot, round, effects);
+  grantLease(rules, state, from, ballot, round, effects);
+  // The leader still needs acceptors that have handed over, and that may be gone.
+  const isOutOfDate = decided + 1 < handoverSlot(state);
+  if (isOutOfDate && rules.announcesChanges) sendChosen(rules, state, from, decided + 1, effects);
+  // The node that was ahead may be gone, and this one knows as much.
+  if (rules.asksCurrentLeader && state.ahead?.decided === decided) {
+    state.ahead = { node: from, decided };
+  }
   // By now this node should have learned everything that the previous heartbeat announced.
   askIfBehind(state, effects);
   noteAhead(state, from, decided);

@@ -1,17 +1,19 @@
 /** Registers Multi-Paxos for scenarios: its options, invariants and mutants. */
 import { z } from 'zod';
+import { corrections } from './entry-corrections.ts';
 import { initialDisks, initialProblems } from './entry-initial.ts';
-import { internal, multiPaxosInvariants } from './invariants/index.ts';
+import { optionWarnings, promises } from './entry-promises.ts';
+import { internal, multiPaxosInvariants, onRequest } from './invariants/index.ts';
 import { multiPaxosMutants, mutatedMultiPaxos } from './mutants/index.ts';
 import { scaledOptions, type MultiPaxosOptions } from './options.ts';
 import { administrationProblem } from './reconfiguration.ts';
 import { erase, merged, nodeName } from '../../sim/engine/index.ts';
 import type { ClusterFacts, ProtocolEntry, ScriptCommand } from '../../sim/scenario/index.ts';
-import { mutantEntry } from '../common/entry.ts';
+import { mutantEntry, nodeOption } from '../common/entry.ts';
 
 const count = (least: number) => z.int().min(least).max(1_000_000_000).optional();
 const milliseconds = z.number().positive().max(3_600_000).optional();
-const names = z.array(z.string()).min(1).optional();
+const names = z.array(nodeOption()).min(1).optional();
 const quorum = z.int().min(1).max(1000).optional();
 
 const optionsSchema = z
@@ -25,7 +27,8 @@ const optionsSchema = z
       'The nodes that apply chosen values. Must include all proposers. Default: all nodes.',
     ),
     prepare_quorum: quorum.describe(
-      'The phase 1 quorum: how many promises a leader needs. Default: a majority.',
+      'The phase 1 quorum: how many promises a leader needs. Default: a majority. It grows when ' +
+        'acceptors are added, so that the quorums still overlap.',
     ),
     accept_quorum: quorum.describe(
       'The phase 2 quorum: how many acceptances choose a value. Default: a majority. The two ' +
@@ -67,7 +70,8 @@ const optionsSchema = z
       .optional()
       .describe('The maximum clock drift, in parts per million. Default: 200000.'),
     snapshot_threshold: count(0).describe(
-      'Take a snapshot after this many applied slots; 0 means never. Default: 1000.',
+      'Take a snapshot and compact the log after this many applied slots; 0 means never. ' +
+        'Default: 1000.',
     ),
     trailing_slots: count(0).describe(
       'How many applied slots are kept after a snapshot. Default: 0.',
@@ -88,8 +92,9 @@ export const multiPaxosEntry: ProtocolEntry = {
     snapshot_threshold: needs.includes('snapshot') ? 1 : 0,
   }),
   consistency: 'linearizable',
-  weakenedBy: ['reads'],
+  promises: (written, facts) => promises(options(written, facts, []), facts),
   invariants: multiPaxosInvariants,
+  unpromised: onRequest,
   promisesProgress: true,
   internal: internal.map(({ id }) => id),
   mutants: multiPaxosMutants.map((mutant) => mutantEntry('multi-paxos', mutant, mutant.options)),
@@ -102,6 +107,8 @@ export const multiPaxosEntry: ProtocolEntry = {
     disks: (nodes, all) => initialDisks(nodes, all as MultiPaxosOptions),
   },
   optionProblems,
+  optionWarnings: (written, facts) => optionWarnings(written, options(written, facts, []), facts),
+  corrections,
   searchRequests,
   requestProblem: administrationProblem,
 };
@@ -115,7 +122,10 @@ function options(
   const needed = multiPaxosMutants.filter(({ id }) => mutants.includes(id));
   const { latencyMs, syncMs, deduplicate, dedupWindowMs } = facts;
   const [electionTimeoutMinMs, electionTimeoutMaxMs] = written.election_timeout_ms ?? [];
-  const heartbeatMs = electionTimeoutMinMs && Math.max(1, Math.floor(electionTimeoutMinMs / 3));
+  const heartbeatMs =
+    electionTimeoutMinMs === undefined
+      ? undefined
+      : Math.max(1, Math.floor(electionTimeoutMinMs / 3));
   const all = Object.assign(
     merged(scaledOptions(latencyMs, syncMs), { deduplicate, dedupWindowMs }),
     ...needed.map((mutant) => mutant.options ?? {}),

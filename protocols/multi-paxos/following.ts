@@ -41,6 +41,18 @@ export function stepDown(
   restartElectionTimer(rules, state, effects);
 }
 
+/** Steps down if this ballot is higher than the node's own. */
+export function yieldTo(
+  rules: MultiPaxosRules,
+  state: MultiPaxosState,
+  ballot: Ballot,
+  effects: MultiPaxosEffects,
+): void {
+  if (state.role === 'follower' || ballot <= state.ballot) return;
+  effects.note?.(...notes.preempted(state, ballot));
+  stepDown(rules, state, effects);
+}
+
 /** Follows the proposer of this ballot and restarts the election timer. */
 export function follow(
   rules: MultiPaxosRules,
@@ -50,10 +62,7 @@ export function follow(
   effects: MultiPaxosEffects,
 ): void {
   noteBallot(state, ballot);
-  if (state.role !== 'follower' && ballot > state.ballot) {
-    effects.note?.(...notes.preempted(state, ballot));
-    stepDown(rules, state, effects);
-  }
+  yieldTo(rules, state, ballot, effects);
   if (state.role !== 'follower') return;
   state.leaderId = leaderId;
   state.failures = 0;

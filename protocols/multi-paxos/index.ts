@@ -1,11 +1,11 @@
 /** Multi-Paxos: maps messages to handlers. design.md maps the papers to files. */
-import type { LogView, Observation, Protocol, WriteToken } from '../../sim/engine/index.ts';
+import type { Protocol, WriteToken } from '../../sim/engine/index.ts';
 import { defaultClient, Machine } from '../common/index.ts';
 import { onAccept, onPrepare } from './acceptor.ts';
-import { epochOf, noBallot } from './ballot.ts';
+import { noBallot } from './ballot.ts';
 import { onCatchUp, onCaughtUp, onInstallSnapshot } from './catch-up.ts';
 import { onRequest } from './client.ts';
-import { openConfigurations } from './configuration.ts';
+import { latestConfiguration } from './configuration.ts';
 import { onElectionTimeout, onHeartbeat, onRejected } from './election.ts';
 import {
   driftBoundPpm,
@@ -13,6 +13,7 @@ import {
   onGranted,
   onLeaseTimer,
   onMasterTimer,
+  recountGrants,
   usesLeases,
 } from './lease.ts';
 import { onLearn } from './learner.ts';
@@ -23,11 +24,12 @@ import {
   type MultiPaxosTimer,
 } from './messages.ts';
 import { noteKinds } from './note-kinds.ts';
+import { observe } from './observe.ts';
 import type { MultiPaxosOptions } from './options.ts';
 import { onHeartbeatTimer, prepareNewcomers } from './proposer/leader.ts';
 import { onOwnPromise, onPromised } from './proposer/prepare.ts';
 import { count, onAccepted, proposeMore } from './proposer/propose.ts';
-import { paperRules, type MultiPaxosRules } from './rules.ts';
+import { paperRules, type GivenRules, type MultiPaxosRules } from './rules.ts';
 import { Slots } from './slots.ts';
 import type { MultiPaxosState } from './state.ts';
 import { restartElectionTimer } from './following.ts';
@@ -42,7 +44,8 @@ export type MultiPaxos = Protocol<
 >;
 
 /** Builds the protocol from a set of rules, by default the papers'. */
-export function multiPaxos(rules: MultiPaxosRules = paperRules): MultiPaxos {
+export function multiPaxos(given: GivenRules = paperRules): MultiPaxos {
+  const rules: MultiPaxosRules = { ...paperRules, ...given };
   return {
     name: 'multi-paxos',
     paper: 'Lamport, Paxos Made Simple, 2001',
@@ -133,7 +136,10 @@ function settle(
   effects: MultiPaxosEffects,
 ): void {
   if (state.role !== 'leader') return;
-  if (state.configurations !== before) prepareNewcomers(state, rules, effects);
+  if (state.configurations !== before) {
+    if (latestConfiguration(state).from !== before.at(-1)?.from) recountGrants(rules, state);
+    prepareNewcomers(state, rules, effects);
+  }
   proposeMore(rules, state, effects);
 }
 
@@ -195,43 +201,5 @@ function initialState(
     leaderId: null,
     nodes,
     options,
-  };
-}
-
-function observe(state: MultiPaxosState): Observation {
-  const { role, decided, applied, leaderId } = state;
-  const { prepareQuorum, acceptQuorum, proposers } = state.options;
-  return {
-    role,
-    epoch: epochOf(role === 'follower' ? state.seen : state.ballot, state.nodes.length),
-    leads: role === 'leader',
-    leader: leaderId,
-    decided,
-    applied,
-    log: logOf(state),
-    electorates: openConfigurations(paperRules, state).map(({ acceptors }) => acceptors),
-    ...(prepareQuorum === null || acceptQuorum === null
-      ? {}
-      : { quorum: Math.max(prepareQuorum, acceptQuorum) }),
-    ...(proposers === null ? {} : { eligible: proposers }),
-  };
-}
-
-/**
- * A protocol-independent view of the log: chosen or accepted values up to the first gap. An entry's
- * term is the ballot under which its value was first proposed.
- */
-function logOf({ chosen, accepted, decided, nodes }: MultiPaxosState): LogView {
-  const valueIn = (slot: number) => (chosen.get(slot) ?? accepted.get(slot))?.value;
-  let lastIndex = decided;
-  while (valueIn(lastIndex + 1) !== undefined) lastIndex++;
-  return {
-    firstIndex: chosen.base + 1,
-    lastIndex,
-    termAt(index) {
-      const value = index > lastIndex ? undefined : valueIn(index);
-      const origin = index === chosen.base ? chosen.baseOrigin : value?.origin;
-      return origin === undefined ? -1 : epochOf(origin, nodes.length);
-    },
   };
 }

@@ -7,6 +7,7 @@ import { epochOf } from './ballot.ts';
 import { withoutOld } from './configuration.ts';
 import type { Learn, MultiPaxosEffects, Proposal, Value } from './messages.ts';
 import * as notes from './notes.ts';
+import { takeChange } from './reconfiguration.ts';
 import type { MultiPaxosRules } from './rules.ts';
 import { takeSnapshotIfDue } from './snapshot.ts';
 import type { MultiPaxosState } from './state.ts';
@@ -34,6 +35,8 @@ export function learn(
   decide(rules, state, effects);
 }
 
+const noSlots: readonly number[] = [];
+
 /** Advances the decided prefix up to the first gap. */
 export function decide(
   rules: MultiPaxosRules,
@@ -41,41 +44,51 @@ export function decide(
   effects: MultiPaxosEffects,
 ): void {
   const before = state.decided;
+  let skipped = noSlots;
   for (;;) {
     const slot = state.decided + 1;
     const next = state.chosen.get(slot);
     if (next === undefined) break;
     state.decided = slot;
-    const { acceptors } = next.value;
-    if (acceptors !== undefined) {
-      const from = rules.activeFrom(slot, state.options.window);
-      state.configurations = [...state.configurations, { from, acceptors }];
-      if (state.role === 'leader') effects.note?.(...notes.newAcceptors(acceptors, slot, from));
+    const { value } = next;
+    if (isChange(value) && !takeChange(rules, state, slot, value, effects)) {
+      skipped = [...skipped, slot];
     }
   }
   if (state.decided > before) {
     state.configurations = withoutOld(state.configurations, state.decided);
   }
-  apply(rules, state, effects);
+  apply(rules, state, skipped, effects);
 }
 
-function apply(rules: MultiPaxosRules, state: MultiPaxosState, effects: MultiPaxosEffects): void {
+function isChange(value: Value): value is Required<Value> {
+  return value.acceptors !== undefined;
+}
+
+/** `skipped` are the slots whose change of acceptors has had no effect. */
+function apply(
+  rules: MultiPaxosRules,
+  state: MultiPaxosState,
+  skipped: readonly number[],
+  effects: MultiPaxosEffects,
+): void {
   const last = rules.appliesUpTo(state);
   if (state.applied >= last) return;
   while (state.applied < last) {
     state.applied++;
     const value = state.chosen.get(state.applied)?.value;
-    if (value !== undefined) applyValue(state, value, effects);
+    if (value !== undefined) applyValue(state, value, skipped.includes(state.applied), effects);
   }
   const index = state.applied;
   const term = epochOf(state.seen, state.nodes.length);
   effects.log({ event: 'commit_applied', term, context: { index } });
-  takeSnapshotIfDue(state, effects);
+  takeSnapshotIfDue(rules, state, effects);
 }
 
 function applyValue(
   state: MultiPaxosState,
   { request, acceptors }: Value,
+  isSkipped: boolean,
   effects: MultiPaxosEffects,
 ): void {
   if (request === null) {
@@ -84,9 +97,10 @@ function applyValue(
   }
   if (effects.note && acceptors === undefined) notes.ifDuplicate(state, request, effects);
   // Configurations never reach the state machine.
-  const response =
-    acceptors === undefined ? state.machine.apply(request, request.stamp) : configured;
+  const ofChange = isSkipped ? outdated : configured;
+  const response = acceptors === undefined ? state.machine.apply(request, request.stamp) : ofChange;
   if (state.role === 'leader') effects.respond(request, response);
 }
 
 const configured: Response = Object.freeze({ type: 'ok', value: null });
+const outdated: Response = Object.freeze({ type: 'error', code: 'INVALID_TERM' });

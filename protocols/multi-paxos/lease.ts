@@ -6,7 +6,7 @@
  */
 import type { NodeId } from '../../sim/engine/index.ts';
 import { isAcceptQuorum, isPreparedForAll, openConfigurations } from './configuration.ts';
-import type { Ballot } from './ballot.ts';
+import { noBallot, type Ballot } from './ballot.ts';
 import type { Granted, MultiPaxosEffects } from './messages.ts';
 import type { MultiPaxosOptions } from './options.ts';
 import type { MultiPaxosRules } from './rules.ts';
@@ -37,8 +37,9 @@ export function beginLeaseRound(
   countGrants(rules, state);
 }
 
-/** Grants the lease, unless the acceptor has promised a higher ballot. */
+/** Grants the lease, unless the acceptor has promised a higher ballot or another lease runs. */
 export function grantLease(
+  rules: MultiPaxosRules,
   state: MultiPaxosState,
   from: NodeId,
   ballot: Ballot,
@@ -46,9 +47,22 @@ export function grantLease(
   effects: MultiPaxosEffects,
 ): void {
   if (!usesLeases(state) || state.promised > ballot) return;
-  if (state.leaseHolder !== null && state.leaseHolder !== from && state.leaseHolder !== '') return;
+  if (!isFreeFor(rules, state, from, ballot)) return;
+  // Without a promise the disk may be empty, and a restart would look like a first start.
+  const mayBeUnwritten = state.promised === noBallot && state.leaseHolder === null;
+  if (mayBeUnwritten && rules.writesBeforeGrant) effects.persist();
   holdLease(state, from, effects);
   effects.send(from, { type: 'Granted', ballot, round });
+}
+
+function isFreeFor(
+  rules: MultiPaxosRules,
+  { leaseHolder, promised }: MultiPaxosState,
+  from: NodeId,
+  ballot: Ballot,
+): boolean {
+  if (leaseHolder !== '') return leaseHolder === null || leaseHolder === from;
+  return ballot > promised ? rules.grantsHigherAfterRestart : rules.grantsPromisedAfterRestart;
 }
 
 /**
@@ -77,6 +91,13 @@ export function onGranted(
   const { grants } = state;
   if (state.role !== 'leader' || ballot !== state.ballot || round !== grants.round) return;
   if (!grants.nodes.includes(from)) grants.nodes.push(from);
+  countGrants(rules, state);
+}
+
+/** A configuration has opened. The lease goes on only if a quorum of it has granted it too. */
+export function recountGrants(rules: MultiPaxosRules, state: MultiPaxosState): void {
+  if (!usesLeases(state) || !rules.recountsGrants) return;
+  state.leasedRound = -1;
   countGrants(rules, state);
 }
 

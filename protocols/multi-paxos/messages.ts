@@ -104,6 +104,7 @@ export interface CatchUp {
   readonly slot: number;
 }
 
+/** The reply to a CatchUp. Without values, it announces that the sender has some. */
 export interface CaughtUp {
   readonly type: 'CaughtUp';
   readonly chosen: readonly SlotProposal[];

@@ -19,7 +19,9 @@ export const noteKinds = {
     'A leader answers a read without checking that it still leads. Needs `options.reads`.',
   reconfigure: 'A leader learns that a new set of acceptors is chosen.',
   'change-in-progress': 'A leader refuses a change of acceptors, because the last is not in force.',
-  'change-refused': 'A leader refuses a change that would leave no acceptors, or the same ones.',
+  'change-refused':
+    'A leader refuses a change that would leave no acceptors, no proposer, or the same acceptors.',
+  'change-skipped': 'A leader skips a chosen change of acceptors, because it would undo another.',
   'leader-removed': 'A leader steps down, because it is no longer a proposer.',
 } satisfies NoteKinds;
 

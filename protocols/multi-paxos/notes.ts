@@ -89,7 +89,19 @@ export function newAcceptors(acceptors: readonly NodeId[], slot: number, from: n
   return ['reconfigure', `${decision}: it has learned that change in slot ${slot}`];
 }
 
-export function changeRefused(acceptors: readonly NodeId[]): Note {
-  const reason = acceptors.length === 0 ? 'none would be left' : 'they would stay the same';
-  return ['change-refused', `refuses a change of acceptors: ${reason}`];
+const REFUSALS = {
+  'no-acceptor': 'none would be left',
+  'no-difference': 'they would stay the same',
+  'no-proposer': 'none of them would be a learner, so none could lead',
+};
+
+export type Refusal = keyof typeof REFUSALS;
+
+export function changeRefused(refusal: Refusal): Note {
+  return ['change-refused', `refuses a change of acceptors: ${REFUSALS[refusal]}`];
+}
+
+export function changeSkipped(slot: number): Note {
+  const reason = 'it was computed from acceptors that another change has replaced';
+  return ['change-skipped', `skips the change of acceptors in slot ${slot}: ${reason}`];
 }

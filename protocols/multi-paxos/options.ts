@@ -16,7 +16,7 @@ export interface MultiPaxosOptions {
   readonly electionTimeoutMinMs: number;
   readonly electionTimeoutMaxMs: number;
   readonly heartbeatMs: number;
-  /** Takes a snapshot after this many applied slots; 0 means never. */
+  /** Takes a snapshot and compacts after this many applied slots; 0 means never. */
   readonly snapshotThreshold: number;
   /** How many applied slots are kept after a snapshot, for slightly lagging learners. */
   readonly trailingSlots: number;

@@ -1,7 +1,7 @@
 /** Configuration changes, which take effect α slots after they are chosen: Paxos Made Simple §3. */
 import type { Command, NodeId, Request } from '../../sim/engine/index.ts';
-import { latestConfiguration } from './configuration.ts';
-import type { MultiPaxosEffects } from './messages.ts';
+import { eligibleOf, latestConfiguration } from './configuration.ts';
+import type { MultiPaxosEffects, Value } from './messages.ts';
 import * as notes from './notes.ts';
 import type { MultiPaxosRules } from './rules.ts';
 import type { MultiPaxosState } from './state.ts';
@@ -24,20 +24,64 @@ export function onChangeMembership(
     return;
   }
   const { client, sequence, command } = request;
-  const { acceptors: present } = latestConfiguration(state);
-  const added = namesIn(command['add']);
-  const removed = namesIn(command['remove']);
-  const acceptors = state.nodes.filter(
-    (node) => (present.includes(node) || added.includes(node)) && !removed.includes(node),
-  );
-  const isSame = acceptors.length === present.length && acceptors.every((n) => present.includes(n));
-  if (acceptors.length === 0 || isSame) {
-    effects.note?.(...notes.changeRefused(acceptors));
+  const acceptors = acceptorsAfter(state, command);
+  const refusal = refusalOf(rules, state, acceptors);
+  if (refusal !== null) {
+    effects.note?.(...notes.changeRefused(refusal));
     effects.respond(request, { type: 'error', code: 'PERMANENT_FAILURE' });
     return;
   }
   const logged = { client, sequence, command, stamp: effects.now() };
   state.waiting.push({ request: logged, acceptors: Object.freeze(acceptors) });
+}
+
+function refusalOf(
+  rules: MultiPaxosRules,
+  state: MultiPaxosState,
+  acceptors: readonly NodeId[],
+): notes.Refusal | null {
+  if (acceptors.length === 0) return 'no-acceptor';
+  if (areSame(acceptors, latestConfiguration(state).acceptors)) return 'no-difference';
+  const canBeLed = eligibleOf(state.options, acceptors).length > 0;
+  return canBeLed || !rules.keepsAProposer ? null : 'no-proposer';
+}
+
+/**
+ * Adds the configuration of a change that has just been decided in `slot`. Returns false if the
+ * change is outdated: it was computed from earlier acceptors, and would undo the last change.
+ */
+export function takeChange(
+  rules: MultiPaxosRules,
+  state: MultiPaxosState,
+  slot: number,
+  { request, acceptors }: Required<Value>,
+  effects: MultiPaxosEffects,
+): boolean {
+  const isOutdated =
+    request !== null && !areSame(acceptors, acceptorsAfter(state, request.command));
+  const isLeader = state.role === 'leader';
+  if (isOutdated && rules.skipsOutdatedChanges) {
+    if (isLeader) effects.note?.(...notes.changeSkipped(slot));
+    return false;
+  }
+  const from = rules.activeFrom(slot, state.options.window);
+  state.configurations = [...state.configurations, { from, acceptors }];
+  if (isLeader) effects.note?.(...notes.newAcceptors(acceptors, slot, from));
+  return true;
+}
+
+/** The latest acceptors, with the additions and removals of this command. */
+function acceptorsAfter(state: MultiPaxosState, command: Command): NodeId[] {
+  const { acceptors: present } = latestConfiguration(state);
+  const added = namesIn(command['add']);
+  const removed = namesIn(command['remove']);
+  return state.nodes.filter(
+    (node) => (present.includes(node) || added.includes(node)) && !removed.includes(node),
+  );
+}
+
+function areSame(some: readonly NodeId[], others: readonly NodeId[]): boolean {
+  return some.length === others.length && some.every((node) => others.includes(node));
 }
 
 /** Validates an administrative request. Returns an error message, or null if it is valid. */

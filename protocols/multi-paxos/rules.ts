@@ -5,7 +5,7 @@
  * PML: Chandra, Griesemer and Redstone, Paxos Made Live, 2007; FPaxos: Howard, Malkhi and
  * Spiegelman, Flexible Paxos, 2016.
  */
-import { placeIn } from '../common/index.ts';
+import { placeIn, type RulesOf, type WithOptional } from '../common/index.ts';
 import type { NodeId } from '../../sim/engine/index.ts';
 import { ballotOf, roundOf, type Ballot } from './ballot.ts';
 import type { Proposal, SlotProposal, Value } from './messages.ts';
@@ -36,9 +36,11 @@ export const paperRules = {
    * FPaxos §3: the phase 1 quorum size. It grows with the configuration to preserve the overlap.
    */
   prepareQuorum: (options: MultiPaxosOptions, acceptors: number, first: number): number => {
-    const { prepareQuorum } = options;
-    if (prepareQuorum === null) return majorityOf(acceptors);
-    return Math.min(acceptors, prepareQuorum + Math.max(0, acceptors - first));
+    const { prepareQuorum, acceptQuorum } = options;
+    const added = Math.max(0, acceptors - first);
+    if (prepareQuorum !== null) return Math.min(acceptors, prepareQuorum + added);
+    if (acceptQuorum === null || added === 0) return majorityOf(acceptors);
+    return Math.max(majorityOf(acceptors), acceptors - acceptQuorum + 1);
   },
 
   /** FPaxos §3: the phase 2 quorum size. Each such quorum overlaps with every phase 1 quorum. */
@@ -108,7 +110,7 @@ export const paperRules = {
   /** PMS §3, end: a configuration chosen in slot i is in force from slot i + α on. */
   activeFrom: (slot: number, window: number): number => slot + window,
 
-  /** Only one change may be pending, so that each one builds on the previous configuration. */
+  /** A leader refuses a change at once if it has another pending; see `skipsOutdatedChanges`. */
   isChangeUnderWay: (state: MultiPaxosState): boolean =>
     (state.configurations.at(-1)?.from ?? 0) > state.decided + 1 ||
     state.waiting.some(({ acceptors }) => acceptors !== undefined) ||
@@ -161,14 +163,63 @@ export const paperRules = {
 
   /** Whether a proposer counts its own promise and acceptances only once they are on disk. */
   ownAnswersWaitForDisk: true,
+
+  /** PMS §2.4: a proposer abandons its ballot when its own acceptor accepts a higher one. */
+  yieldsToOwnAcceptor: true,
+
+  /** A lagging learner asks the current leader rather than an earlier node that knew as much. */
+  asksCurrentLeader: true,
+
+  /**
+   * A chosen change has no effect if another change has replaced the acceptors from which it was
+   * computed. A leader cannot prevent that, because a later phase 1 may still find an older change.
+   */
+  skipsOutdatedChanges: true,
+
+  /** A change is refused if none of the new acceptors could lead. */
+  keepsAProposer: true,
+
+  /** A learner takes a snapshot when new acceptors take over, because the old ones may then go. */
+  storesHandover: true,
+
+  /** A learner that knows of a change of acceptors tells the proposers that may have missed it. */
+  announcesChanges: true,
+
+  /** PML §5.2: an acceptor grants only with something on its disk, by which it knows a restart. */
+  writesBeforeGrant: true,
+
+  /**
+   * Whether an acceptor that waits after a restart grants the lease to the ballot that it has
+   * promised. It must not: its forgotten grant may be for a higher one.
+   */
+  grantsPromisedAfterRestart: false,
+
+  /**
+   * Whether an acceptor that waits after a restart grants the lease to a higher ballot. It must
+   * not: that ballot may have won among other acceptors while the forgotten grant runs.
+   */
+  grantsHigherAfterRestart: false,
+
+  /** A master counts its grants again for new acceptors, whom the old grants do not bind. */
+  recountsGrants: true,
 } satisfies Record<string, unknown>;
 
-/** Boolean literals are widened so that a mutant can flip them. */
-export type MultiPaxosRules = {
-  readonly [Rule in keyof typeof paperRules]: (typeof paperRules)[Rule] extends boolean
-    ? boolean
-    : (typeof paperRules)[Rule];
-};
+export type MultiPaxosRules = RulesOf<typeof paperRules>;
+
+/** The rules that a caller passes. Those that it leaves out are the papers'. */
+export type GivenRules = WithOptional<
+  MultiPaxosRules,
+  | 'yieldsToOwnAcceptor'
+  | 'asksCurrentLeader'
+  | 'skipsOutdatedChanges'
+  | 'keepsAProposer'
+  | 'storesHandover'
+  | 'announcesChanges'
+  | 'writesBeforeGrant'
+  | 'grantsPromisedAfterRestart'
+  | 'grantsHigherAfterRestart'
+  | 'recountsGrants'
+>;
 
 function majorityOf(nodes: number): number {
   return (nodes >> 1) + 1;

@@ -1,23 +1,39 @@
 /** Snapshots and truncation: Paxos Made Live §5.5. Each node snapshots its own applied state. */
 import { deepFreeze } from '../../sim/engine/index.ts';
+import { handoverSlot } from './configuration.ts';
 import type { MultiPaxosEffects, Snapshot } from './messages.ts';
+import type { MultiPaxosRules } from './rules.ts';
 import type { MultiPaxosState } from './state.ts';
 
-/** The snapshot's slots are decided, so the acceptor discards them in the same write. */
-export function takeSnapshotIfDue(state: MultiPaxosState, effects: MultiPaxosEffects): void {
-  const { snapshotThreshold, trailingSlots } = state.options;
-  const { applied, chosen, accepted } = state;
-  const since = applied - (state.snapshot?.slot ?? 0);
-  if (snapshotThreshold === 0 || since < snapshotThreshold) return;
+/**
+ * Takes a snapshot after `snapshotThreshold` slots, and compacts them. It also takes one when new
+ * acceptors have taken over. Without that, a restarted node would have to relearn the change from
+ * the old acceptors.
+ */
+export function takeSnapshotIfDue(
+  rules: MultiPaxosRules,
+  state: MultiPaxosState,
+  effects: MultiPaxosEffects,
+): void {
+  const { snapshotThreshold } = state.options;
+  const { applied, chosen, snapshot } = state;
+  const isLong = snapshotThreshold > 0 && applied - (snapshot?.slot ?? 0) >= snapshotThreshold;
+  const isHandedOver = handoverSlot(state) > (snapshot === null ? 1 : handoverSlot(snapshot));
+  if (!isLong && !(isHandedOver && rules.storesHandover)) return;
   state.snapshot = deepFreeze<Snapshot>({
     slot: applied,
     origin: chosen.get(applied)?.value.origin ?? 0,
     machine: state.machine.snapshot(),
     configurations: state.configurations,
   });
-  const base = applied - trailingSlots;
+  if (isLong) compact(state);
+  effects.persist({ barrier: false });
+}
+
+/** The snapshot's slots are decided, so the acceptor discards them in the same write. */
+function compact({ applied, chosen, accepted, options }: MultiPaxosState): void {
+  const base = applied - options.trailingSlots;
   const origin = chosen.get(base)?.value.origin ?? 0;
   chosen.truncate(base, origin);
   accepted.truncate(base, origin);
-  effects.persist({ barrier: false });
 }

@@ -60,7 +60,8 @@ const led: Readonly<Record<string, string>> = {
 const timed = multiPaxosMutants.filter(
   ({ violates: [first = ''] }) => isEventual({ id: first }) || first.startsWith('history/'),
 );
-const hunted = timed.filter(({ id }) => !Object.hasOwn(led, id));
+// corrections.test.ts runs the scripts.
+const hunted = timed.filter(({ id, script }) => !Object.hasOwn(led, id) && script === undefined);
 
 test.each(Object.entries(led))('%s is what the scenario paxos/%s is about', (id, scenario) => {
   const file = new URL(`../../scenarios/paxos/${scenario}.yaml`, import.meta.url);

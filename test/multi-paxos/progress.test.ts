@@ -1,7 +1,8 @@
 /** When liveness applies, and that progress is then made in time. */
 import { expect, test } from 'vitest';
-import { Rng, drawCore } from '../../sim/search/index.ts';
+import { Rng, demandProgress, drawCore } from '../../sim/search/index.ts';
 import { runText } from '../helpers/scenario-run.ts';
+import { scripted, violated } from './scripts.ts';
 
 const separateRoles = `
 name: two proposers that do not accept
@@ -38,4 +39,32 @@ faults: [{ at: 0s, isolate: n1, for: 30s }]
   const world = runText(text, seed);
   expect(world.violation ?? world.finish()).toBeNull();
   expect(world.unjudged).not.toContain('multi-paxos/liveness');
+});
+
+test('liveness waits for a lease that outlasts its 15 timeouts, but not for ever', () => {
+  const options = { reads: 'lease', lease_ms: 5000 };
+  const afterCrash = ['fire n1 election', 'run 1s', 'crash n1', 'run 20s'];
+  const world = scripted(3, options, afterCrash);
+  expect(violated(world)).toBeNull();
+  expect(world.unjudged).not.toContain('multi-paxos/liveness');
+  const leaderless = ['fire n1 election', 'request n1 change-membership add=n2 remove=n1'];
+  const steps = [...leaderless, 'run 1s', 'request n1 put x 1', 'run 20s'];
+  const mutants = ['paxos-change-leaves-no-proposer'];
+  expect(violated(scripted(2, options, steps, { mutants }))).toBe('multi-paxos/liveness');
+});
+
+test('no progress is required while all nodes are down', () => {
+  const text = `
+protocol: multi-paxos
+cluster_config: { nodes: 3 }
+workload: { clients: 1 }
+duration: 10s
+faults: [{ at: 1s, crash: [n1, n2, n3] }]
+`;
+  expect(violated(runText(text, '1'))).toBeNull();
+});
+
+test('a short check of progress also waits for a long lease', () => {
+  const world = scripted(1, { reads: 'lease', lease_ms: 9000 }, ['run 1s', 'crash n1']);
+  expect(demandProgress(world, [0], { boundUs: 4_000_000, requests: 4 })).toBeNull();
 });

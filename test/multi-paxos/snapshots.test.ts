@@ -1,6 +1,7 @@
 /** Cases in which a snapshot hides a step from the invariants. */
 import { expect, test } from 'vitest';
 import { GeneratedScenario } from '../../sim/frontends/property/index.ts';
+import { scripted, violated } from './scripts.ts';
 
 test('a value that is chosen and in a snapshot within one event has been chosen (seed 1)', () => {
   const run = new GeneratedScenario(
@@ -88,4 +89,16 @@ after_schedule: stop
   );
   expect(run.run.script).toBeNull();
   expect(run.violation).toBeNull();
+});
+
+test('a value that is proposed and compacted within one event has been proposed', () => {
+  const options = { accept_quorum: 1, prepare_quorum: 2, snapshot_threshold: 1 };
+  const world = scripted(2, options, [
+    'fire n1 election',
+    'deliver n2<-n1 Prepare',
+    'deliver n1<-n2 Promised',
+    'request n1 put x 1',
+    'deliver n2<-n1 Accept',
+  ]);
+  expect(violated(world)).toBeNull();
 });

@@ -64,5 +64,8 @@ export const multiPaxosClaims: Claims<MultiPaxosNoteKind, MultiPaxosState, unkno
     ),
   'change-in-progress': proposesNothing,
   'change-refused': proposesNothing,
+  'change-skipped': ({ numbers: [slot = 0], after }) =>
+    after.decided >= slot &&
+    after.configurations.every(({ from }) => from !== slot + after.options.window),
   'leader-removed': stepsDown,
 };

@@ -57,11 +57,15 @@ function staleRead(
   return null;
 }
 
-test.each([
-  ['a lease whose timer may be late for ever', { protocol: 'multi-paxos', isBounded: false }],
-  ['a lease that never ends', { protocol: 'raft', mutants: ['lease-without-checkquorum'] }],
-])('%s lets a leader answer with old values', (_name, subject) => {
+test('a lease that never ends lets a leader answer with old values', () => {
+  const subject = { protocol: 'raft', mutants: ['lease-without-checkquorum'] };
   expect(staleRead(subject)?.invariant).toBe('history/linearizable');
+});
+
+// About one run in 2,000 shows it.
+slow('a lease whose timer may be late for ever lets a leader answer with old values', () => {
+  const subject = { protocol: 'multi-paxos', isBounded: false };
+  expect(staleRead(subject, 10_000)?.invariant).toBe('history/linearizable');
 });
 
 test.each(['multi-paxos', 'raft'])('%s reads nothing stale under leases in any order', (name) => {

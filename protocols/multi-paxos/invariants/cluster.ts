@@ -15,6 +15,10 @@ export function stateOf(world: WorldView, node: number): MultiPaxosState | null 
   return (world.nodes[node] as NodeView).state as MultiPaxosState | null;
 }
 
+export function isUp(world: WorldView, node: number): boolean {
+  return world.nodes[node]?.status === 'up';
+}
+
 /** The node's accepted proposals on disk, or null if there are none. */
 export function storedBy(world: WorldView, node: number): Slots | null {
   const { durable }: { readonly durable: Partial<MultiPaxosState> | null } = world.nodes[
@@ -33,9 +37,23 @@ export function acceptQuorumOf(world: WorldView, acceptors: number): number {
   return acceptQuorum === null ? (acceptors >> 1) + 1 : Math.min(acceptors, acceptQuorum);
 }
 
+/** The size of a phase 1 quorum. With added acceptors, it grows to keep the overlap. */
+export function prepareQuorumOf(world: WorldView, acceptors: number): number {
+  const { prepareQuorum, acceptors: first } = optionsOf(world);
+  const added = Math.max(0, acceptors - (first ?? world.nodeIds).length);
+  if (prepareQuorum !== null) return Math.min(acceptors, prepareQuorum + added);
+  const overlapping = added === 0 ? 0 : acceptors - acceptQuorumOf(world, acceptors) + 1;
+  return Math.max((acceptors >> 1) + 1, overlapping);
+}
+
 /** Formats a ballot as `3.n2` (round and node); see protocols/multi-paxos/ballot.ts. */
 export function ballotText(ballot: number): string {
   return ballot === 0 ? '0' : `${Math.floor(ballot / 10_000)}.n${ballot % 10_000}`;
+}
+
+/** The index of the node to which a ballot belongs. */
+export function proposerOf(ballot: number): number {
+  return (ballot % 10_000) - 1;
 }
 
 /** Usually the same object. After a bug or a load from a file, compare the contents. */

@@ -2,14 +2,17 @@
 import type { Invariant } from '../../../sim/engine/index.ts';
 import { agreement, integrity } from './agreement.ts';
 import { monotonicBallot, monotonicPromise, oneLeaderABallot, promiseKept } from './ballots.ts';
+import { changeKept } from './change-kept.ts';
 import { chosenByQuorum, oneProposalABallot } from './chosen-by-quorum.ts';
+import { currentAcceptorsSuffice } from './current-acceptors.ts';
+import { learnersCatchUp } from './learners-catch-up.ts';
 import { liveness } from './liveness.ts';
 import { configurationOfSlot, logPrefix, monotonicDecided } from './log-prefix.ts';
 import { campaignsAgain, promiseOnDisk, recoveryComplete } from './phase-one.ts';
 import { validity } from './validity.ts';
 
 /** The protocol's guarantees. The other invariants are steps of their proof. */
-const promised: readonly Invariant[] = [agreement, validity, logPrefix];
+const promised: readonly Invariant[] = [agreement, validity, logPrefix, changeKept];
 
 /** The safety invariants, in checking order. */
 export const safety: readonly Invariant[] = [
@@ -25,6 +28,7 @@ export const safety: readonly Invariant[] = [
   logPrefix,
   monotonicDecided,
   configurationOfSlot,
+  changeKept,
 ];
 
 export const internal: readonly Invariant[] = safety.filter((one) => !promised.includes(one));
@@ -36,3 +40,6 @@ export const multiPaxosInvariants: readonly Invariant[] = [
   campaignsAgain,
   liveness,
 ];
+
+/** Further checks of progress. They hold, but a scenario has to ask for them. */
+export const onRequest: readonly Invariant[] = [currentAcceptorsSuffice, learnersCatchUp];

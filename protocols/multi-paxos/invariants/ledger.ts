@@ -5,6 +5,7 @@
 import { placeIn } from '../../common/index.ts';
 import { finish, hashPlain, mix, type NodeId, type WorldView } from '../../../sim/engine/index.ts';
 import type { Configuration, Proposal, Snapshot, Value } from '../messages.ts';
+import type { MultiPaxosState } from '../state.ts';
 import { nodeIdOf, Positions } from '../../../invariants/index.ts';
 import { acceptQuorumOf, isSameValue, optionsOf } from './cluster.ts';
 import { isHolder, nodesOf, withHolder, type Holders } from './holders.ts';
@@ -27,6 +28,16 @@ export interface Choice {
   readonly how: 'a quorum stores it' | 'learned';
 }
 
+/** An outdated change of acceptors that has taken effect. */
+interface Undoing {
+  readonly slot: number;
+  readonly choice: Choice;
+  /** The acceptors that it has replaced. */
+  readonly before: readonly NodeId[];
+}
+
+type Learner = Pick<MultiPaxosState, 'decided' | 'configurations'>;
+
 interface Record {
   readonly held: readonly Held[];
   readonly choice: Choice | null;
@@ -40,14 +51,20 @@ export class Ledger {
   decided: number;
   /** Some slot is chosen, perhaps behind a hole. */
   hasChoice: boolean;
+  undoing: Undoing | null;
   private configurations: readonly Configuration[];
 
   constructor(world: WorldView | null, from?: Ledger) {
     this.records = from?.records.fork() ?? new Positions();
     this.decided = from?.decided ?? 0;
     this.hasChoice = from?.hasChoice ?? false;
+    this.undoing = from?.undoing ?? null;
     const first = world && (optionsOf(world).acceptors ?? world.nodeIds);
     this.configurations = from?.configurations ?? [{ from: 1, acceptors: first ?? [] }];
+  }
+
+  get hasChange(): boolean {
+    return this.configurations.length > 1;
   }
 
   fork(): Ledger {
@@ -90,14 +107,26 @@ export class Ledger {
   /**
    * Advances the chosen prefix to track its configurations. A slot may be chosen and compacted in
    * one event. Then only the snapshot shows whether it held a configuration.
+   *
+   * Paxos does not say what an outdated change means, so the first learner to decide its slot shows
+   * whether it takes effect. No slot that depends on it can be proposed before then.
    */
-  advance(window: number, snapshot: Snapshot | null): void {
+  advance(window: number, snapshot: Snapshot | null, learner: Learner | null = null): void {
     for (;;) {
       const slot = this.decided + 1;
       const choice = this.choiceOf(slot);
       if (choice === null && slot > Math.max(this.records.floor, snapshot?.slot ?? 0)) return;
-      this.decided = slot;
       const from = slot + window;
+      const before = this.acceptorsAt(Infinity);
+      if (choice !== null && isOutdated(choice.value, before)) {
+        if (learner === null || learner.decided < slot) return;
+        if (!learner.configurations.some((one) => one.from === from)) {
+          this.decided = slot;
+          continue;
+        }
+        this.undoing = { slot, choice, before };
+      }
+      this.decided = slot;
       const acceptors = (choice?.value ?? snapshot?.configurations.find((one) => one.from === from))
         ?.acceptors;
       if (acceptors === undefined) continue;
@@ -150,6 +179,18 @@ export class Ledger {
     const isAcceptor = (node: number) => placeIn(acceptors, nodeIdOf(world, node)) >= 0;
     return nodesOf(holders).filter(isAcceptor).length >= quorum;
   }
+}
+
+/** Whether this is a change whose acceptors are not `before` with its additions and removals. */
+function isOutdated({ request, acceptors }: Value, before: readonly NodeId[]): boolean {
+  if (acceptors === undefined || request?.command.type !== 'change-membership') return false;
+  const named = (field: string): string[] => {
+    const names = request.command[field];
+    return typeof names === 'string' ? names.split(/[\s,]+/) : [];
+  };
+  const isMeant = (node: NodeId): boolean =>
+    (before.includes(node) || named('add').includes(node)) && !named('remove').includes(node);
+  return [...before, ...acceptors].some((node) => isMeant(node) !== acceptors.includes(node));
 }
 
 /** Copies the list without `old` and with `last` appended. Sized exactly: thousands are kept. */

@@ -1,5 +1,6 @@
 /** Bounded liveness: the cluster decides again soon after the last fault ends. */
-import type { Fact, Invariant, NodeId, WorldView } from '../../../sim/engine/index.ts';
+import type { Fact, Invariant, WorldView } from '../../../sim/engine/index.ts';
+import type { Configuration } from '../messages.ts';
 import type { MultiPaxosOptions } from '../options.ts';
 import type { MultiPaxosState } from '../state.ts';
 import {
@@ -9,58 +10,61 @@ import {
   type Mark,
   type Progress,
 } from '../../../invariants/index.ts';
-import { acceptQuorumOf, ballotText, optionsOf, stateOf } from './cluster.ts';
+import {
+  acceptQuorumOf,
+  ballotText,
+  isUp,
+  optionsOf,
+  prepareQuorumOf,
+  stateOf,
+} from './cluster.ts';
 
 /** Counted in maximum election timeouts without backoff. Duelling proposers need several. */
-const defaultElectionTimeouts = 15;
+const ELECTION_TIMEOUTS = 15;
+/** The grants to the last leader must expire, and then those that rivals have split. */
+const LEASES = 2;
+/** A proposal is overdue after this many heartbeats, unless they are less than one timeout. */
+const OVERDUE_HEARTBEATS = 10;
 
 /**
  * Assumes that events run in virtual-time order, and that a proposer and quorums of both phases are
  * up at the deadline.
  */
-function livenessWithin(electionTimeouts: number): Invariant {
-  const progress = progressWithin(electionTimeouts);
-  return {
-    id: 'multi-paxos/liveness',
-    holdsOnceJudged: true,
-    deadlineMs: deadlineAfter(electionTimeouts),
-    needsOnlyQuorum: true,
-    title: `a leader decides a slot within ${electionTimeouts} election timeouts of the last fault`,
-    source: 'Paxos Made Simple, §2.4',
-    create: () => new ProgressMonitor(progress),
-  };
+export const liveness: Invariant = {
+  id: 'multi-paxos/liveness',
+  holdsOnceJudged: true,
+  deadlineMs,
+  needsOnlyQuorum: true,
+  title: `a leader decides a slot within ${ELECTION_TIMEOUTS} election timeouts of the last fault`,
+  source: 'Paxos Made Simple, §2.4',
+  create: () => new ProgressMonitor(leaderProgress),
+};
+
+/** No node campaigns while a lease runs. That costs time if it outlasts an election timeout. */
+export function deadlineMs(cluster: Pick<WorldView, 'options' | 'network'>): number {
+  const options = cluster.options as MultiPaxosOptions;
+  const { reads, leaseMs, electionTimeoutMinMs, electionTimeoutMaxMs } = options;
+  const waitMs = reads === 'lease' ? Math.max(0, leaseMs - electionTimeoutMinMs) : 0;
+  return LEASES * waitMs + timeoutsMs(cluster, ELECTION_TIMEOUTS, electionTimeoutMaxMs);
 }
 
-export const liveness = livenessWithin(defaultElectionTimeouts);
-
-function deadlineAfter(electionTimeouts: number): NonNullable<Invariant['deadlineMs']> {
-  return (cluster) =>
-    timeoutsMs(
-      cluster,
-      electionTimeouts,
-      (cluster.options as MultiPaxosOptions).electionTimeoutMaxMs,
-    );
-}
-
-function progressWithin(electionTimeouts: number): Progress {
-  return {
-    boundMs: deadlineAfter(electionTimeouts),
-    markOf: (world, node) => {
-      const state = stateOf(world, node);
-      const leads = state?.role === 'leader' ? state.ballot : 0;
-      return { leads, last: state?.decided ?? 0 };
-    },
-    isNew,
-    isServed,
-    standing: (world) => {
-      const settled = world.nodes.map((_, i) => i).filter((i) => isSettled(world, i));
-      if (settled.length === 0) return 'stuck';
-      return settled.some((i) => isIdleLeader(world, i)) ? 'idle' : 'busy';
-    },
-    missing: 'no leader decided a slot',
-    describe,
-  };
-}
+export const leaderProgress: Progress = {
+  boundMs: deadlineMs,
+  markOf: (world, node) => {
+    const state = stateOf(world, node);
+    const leads = state?.role === 'leader' ? state.ballot : 0;
+    return { leads, last: state?.decided ?? 0 };
+  },
+  isNew,
+  isServed,
+  standing: (world) => {
+    const settled = settledLeaders(world);
+    if (settled.length === 0) return 'stuck';
+    return settled.some(isIdle) ? 'idle' : 'busy';
+  },
+  missing: 'no leader decided a slot',
+  describe,
+};
 
 /** Whether a leader has finished recovery and has decided a slot since the mark. */
 function isNew(world: WorldView, node: number, { last }: Mark): boolean {
@@ -69,53 +73,56 @@ function isNew(world: WorldView, node: number, { last }: Mark): boolean {
   return state.decided > last && state.decided >= state.recoversUpTo;
 }
 
-/** Whether this leader has a quorum and has decided all slots that were open at its election. */
-function isSettled(world: WorldView, node: number): boolean {
-  const state = stateOf(world, node);
-  if (state?.role !== 'leader' || state.decided < state.recoversUpTo) return false;
-  const oldest = Object.values(state.proposals).reduce(
-    (most, { ticks }) => Math.max(most, ticks),
-    0,
-  );
-  const follows = (other: number) => stateOf(world, other)?.seen === state.ballot;
-  return oldest < 10 && isQuorum(world, acceptorsOf(state), follows);
-}
-
-function isIdleLeader(world: WorldView, node: number): boolean {
-  const state = stateOf(world, node);
-  return state !== null && Object.keys(state.proposals).length === 0 && state.waiting.length === 0;
-}
-
-/** Whether a proposer is up, and every configuration in use has its quorums up. */
-function isServed(world: WorldView): boolean {
-  const isUp = (node: number) => world.nodes[node]?.status === 'up';
-  const { proposers } = optionsOf(world);
-  if (proposers?.every((name) => !isUp(world.nodeIds.indexOf(name))) === true) return false;
-  return world.nodes.every((_, node) => {
-    const state = isUp(node) ? stateOf(world, node) : null;
-    return state === null || isQuorum(world, acceptorsOf(state), isUp);
+/** The leaders that have a quorum, and have decided all slots that were open at their election. */
+export function settledLeaders(world: WorldView): MultiPaxosState[] {
+  return runningStates(world).filter((state) => {
+    if (state.role !== 'leader' || state.decided < state.recoversUpTo) return false;
+    const follows = (other: number) => stateOf(world, other)?.seen === state.ballot;
+    return !hasOverdueProposal(state) && areQuorums(world, state.configurations, follows);
   });
 }
 
-function acceptorsOf({ configurations }: MultiPaxosState): readonly (readonly NodeId[])[] {
-  return configurations.map(({ acceptors }) => acceptors);
+function hasOverdueProposal({ proposals, options }: MultiPaxosState): boolean {
+  const { heartbeatMs, electionTimeoutMaxMs } = options;
+  const limit = Math.max(OVERDUE_HEARTBEATS, electionTimeoutMaxMs / heartbeatMs);
+  return Object.values(proposals).some(({ ticks }) => ticks >= limit);
 }
 
-/** Whether the counted nodes form quorums of both phases in each of these groups. */
-function isQuorum(
+function isIdle({ proposals, waiting }: MultiPaxosState): boolean {
+  return Object.keys(proposals).length === 0 && waiting.length === 0;
+}
+
+/** Whether some node is up, and every node that is up has what it needs in its own view. */
+function isServed(world: WorldView): boolean {
+  const states = runningStates(world);
+  const isServedIn = ({ configurations }: MultiPaxosState): boolean =>
+    areQuorums(world, configurations, (node) => isUp(world, node)) &&
+    configurations.slice(-1).every((latest) => !areProposersDown(world, latest));
+  return states.length > 0 && states.every(isServedIn);
+}
+
+/** A configuration that has no proposer at all is no excuse: the protocol has chosen it. */
+export function areProposersDown(world: WorldView, { acceptors }: Configuration): boolean {
+  const { proposers, learners } = optionsOf(world);
+  const eligible = proposers ?? acceptors.filter((name) => learners?.includes(name) ?? true);
+  return eligible.length > 0 && !eligible.some((name) => isUp(world, world.nodeIds.indexOf(name)));
+}
+
+/** Whether the counted nodes form quorums of both phases in each of these configurations. */
+export function areQuorums(
   world: WorldView,
-  groups: readonly (readonly NodeId[])[],
+  configurations: readonly Configuration[],
   isCounted: (node: number) => boolean,
 ): boolean {
-  const { prepareQuorum, acceptors } = optionsOf(world);
-  const first = acceptors?.length ?? world.nodes.length;
-  return groups.every((group) => {
-    const counted = group.filter((name) => isCounted(world.nodeIds.indexOf(name))).length;
-    const size = group.length;
-    const prepare =
-      prepareQuorum === null ? (size >> 1) + 1 : prepareQuorum + Math.max(0, size - first);
-    return counted >= Math.min(size, prepare) && counted >= acceptQuorumOf(world, size);
+  return configurations.every(({ acceptors }) => {
+    const counted = acceptors.filter((name) => isCounted(world.nodeIds.indexOf(name))).length;
+    const size = acceptors.length;
+    return counted >= prepareQuorumOf(world, size) && counted >= acceptQuorumOf(world, size);
   });
+}
+
+function runningStates(world: WorldView): MultiPaxosState[] {
+  return world.nodes.flatMap(({ index }) => (isUp(world, index) && stateOf(world, index)) || []);
 }
 
 function describe(world: WorldView, node: number): Fact {

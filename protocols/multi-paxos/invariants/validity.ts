@@ -2,7 +2,15 @@
 import { finish, hashPlain, mix, type Finding, type WorldView } from '../../../sim/engine/index.ts';
 import type { Value } from '../messages.ts';
 import { nodeIdOf, Positions } from '../../../invariants/index.ts';
-import { ballotText, describeValue, isSameValue, lowestBase, storedBy } from './cluster.ts';
+import {
+  acceptQuorumOf,
+  ballotText,
+  describeValue,
+  isSameValue,
+  lowestBase,
+  proposerOf,
+  storedBy,
+} from './cluster.ts';
 import { paxosInvariant, type Change, type Checker, type SlotChange } from './watch.ts';
 
 export const validity = paxosInvariant(
@@ -26,6 +34,13 @@ function storedAtFirst(world: WorldView): Positions<readonly Value[]> {
   return proposed;
 }
 
+/** A proposer that is a quorum by itself can propose, decide and compact a slot in one event. */
+function isCompactedUnseen({ world, ledger, slot, proposal }: SlotChange): boolean {
+  if (acceptQuorumOf(world, ledger.acceptorsAt(slot).length) > 1) return false;
+  const proposer = proposerOf(proposal.value.origin);
+  return proposer in world.nodes && (storedBy(world, proposer)?.base ?? 0) >= slot;
+}
+
 class Validity implements Checker {
   /** The client requests that were proposed for each slot. */
   private readonly proposed: Positions<readonly Value[]>;
@@ -47,13 +62,14 @@ class Validity implements Checker {
     return null;
   }
 
-  onAccepted({ world, node, state, slot, proposal }: SlotChange): Finding | null {
+  onAccepted(change: SlotChange): Finding | null {
+    const { world, node, state, slot, proposal } = change;
     const { value } = proposal;
     if (value.request === null || slot <= this.proposed.floor) return null;
     const known = this.proposed.get(slot) ?? [];
     if (known.some((other) => isSameValue(other, value))) return null;
     const isOwn = state.role === 'leader' && state.ballot === value.origin;
-    if (isOwn && state.chosen.get(slot)?.value === value) {
+    if ((isOwn && state.chosen.get(slot)?.value === value) || isCompactedUnseen(change)) {
       this.take(slot, value);
       return null;
     }

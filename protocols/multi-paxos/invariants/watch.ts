@@ -21,7 +21,7 @@ import { Ledger, type Choice } from './ledger.ts';
 
 export type { Change, Checker, SlotChange, StoredChange } from './checker.ts';
 
-type Facts = Pick<Invariant, 'id' | 'title' | 'source' | 'isEarlyWarning'>;
+type Facts = Pick<Invariant, 'id' | 'title' | 'source' | 'isEarlyWarning' | 'isOnDemand'>;
 
 const makers = new Map<string, (world: WorldView) => Checker>();
 
@@ -35,11 +35,13 @@ export function paxosInvariant(facts: Facts, create: (world: WorldView) => Check
   };
 }
 
-function together(world: WorldView, invariants: readonly Pick<Invariant, 'id'>[]): Monitor {
+function together(world: WorldView, invariants: readonly Facts[]): Monitor {
   const checkers = invariants.map(({ id }) =>
     (makers.get(id) as (of: WorldView) => Checker)(world),
   );
-  return new Watch(hooksOf(invariants, checkers, hookNames), checkers, new Ledger(world), []);
+  const hooks = hooksOf(invariants, checkers, hookNames);
+  const aboutChanges = invariants.filter(({ isOnDemand }) => isOnDemand).map(({ id }) => id);
+  return new Watch(hooks, aboutChanges, checkers, new Ledger(world), []);
 }
 
 const unseen: Before = {
@@ -61,13 +63,22 @@ type PaxosHooks = Hooks<Checker, (typeof hookNames)[number]>;
 
 class Watch implements Monitor {
   private readonly hooks: PaxosHooks;
+  /** The ids of the invariants that are untested until a change of acceptors is chosen. */
+  private readonly aboutChanges: readonly string[];
   private readonly checkers: readonly Checker[];
   private readonly ledger: Ledger;
   /** Indexed by node. Elements are replaced, never mutated. */
   private readonly seen: Before[];
 
-  constructor(hooks: PaxosHooks, checkers: readonly Checker[], ledger: Ledger, seen: Before[]) {
+  constructor(
+    hooks: PaxosHooks,
+    aboutChanges: readonly string[],
+    checkers: readonly Checker[],
+    ledger: Ledger,
+    seen: Before[],
+  ) {
     this.hooks = hooks;
+    this.aboutChanges = aboutChanges;
     this.checkers = checkers;
     this.ledger = ledger;
     this.seen = seen;
@@ -75,6 +86,10 @@ class Watch implements Monitor {
 
   get hasSeenDecision(): boolean {
     return this.ledger.hasChoice;
+  }
+
+  get unjudged(): readonly string[] {
+    return this.ledger.hasChange ? [] : this.aboutChanges;
   }
 
   afterEvent(world: WorldView, node: number): Answer {
@@ -102,7 +117,13 @@ class Watch implements Monitor {
 
   fork(): Monitor {
     const checkers = this.checkers.map((checker) => checker.fork());
-    return new Watch(this.hooks, checkers, this.ledger.fork(), this.seen.slice());
+    return new Watch(
+      this.hooks,
+      this.aboutChanges,
+      checkers,
+      this.ledger.fork(),
+      this.seen.slice(),
+    );
   }
 
   hash(place = (node: number) => node): number {
@@ -212,7 +233,8 @@ class Watch implements Monitor {
   }
 
   private advance(world: WorldView, node: number): void {
-    this.ledger.advance(optionsOf(world).window, stateOf(world, node)?.snapshot ?? null);
+    const state = stateOf(world, node);
+    this.ledger.advance(optionsOf(world).window, state?.snapshot ?? null, state);
   }
 
   private note(node: number, before: Before): void {

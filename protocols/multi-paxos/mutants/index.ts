@@ -4,6 +4,8 @@ import { multiPaxos, type MultiPaxos } from '../index.ts';
 import { paperRules } from '../rules.ts';
 import { acceptanceMutants } from './acceptance.ts';
 import { ballotMutants } from './ballots.ts';
+import { correctedChangeMutants } from './corrected-changes.ts';
+import { correctedLeaseMutants } from './corrected-leases.ts';
 import { AGREEMENT, type MultiPaxosMutant } from './mutant.ts';
 import { reconfigurationMutants } from './reconfiguration.ts';
 import { recoveryMutants } from './recovery.ts';
@@ -38,6 +40,8 @@ export const multiPaxosMutants: readonly MultiPaxosMutant[] = [
   ...recoveryMutants,
   ...acceptanceMutants,
   ...reconfigurationMutants,
+  ...correctedChangeMutants,
+  ...correctedLeaseMutants,
 ].map(withRemark);
 
 function withRemark(mutant: MultiPaxosMutant): MultiPaxosMutant {

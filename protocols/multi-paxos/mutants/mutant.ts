@@ -16,6 +16,10 @@ export interface MultiPaxosMutant extends Mutant {
 export const AGREEMENT = 'multi-paxos/agreement';
 export const INTEGRITY = 'multi-paxos/integrity';
 export const LIVENESS = 'multi-paxos/liveness';
+export const LINEARIZABLE = 'history/linearizable';
+
+/** The source of a bug that this implementation had itself. */
+export const UNTIL_0_12 = 'the built-in Multi-Paxos of Schism 0.12.0';
 
 /** n1 becomes the leader of ballot 1.n1 with the promise of n2. */
 export const n1Leads: readonly string[] = [

@@ -1,9 +1,15 @@
 /** Mutants of configurations, snapshots and leases: PMS §3, end; Paxos Made Live §5. */
-import { AGREEMENT, INTEGRITY, n1Chooses, n1Leads, type MultiPaxosMutant } from './mutant.ts';
+import {
+  AGREEMENT,
+  INTEGRITY,
+  LINEARIZABLE,
+  n1Chooses,
+  n1Leads,
+  type MultiPaxosMutant,
+} from './mutant.ts';
 
 const QUORUM = 'multi-paxos/chosen-by-quorum';
 const CONFIGURATION = 'multi-paxos/configuration-of-slot';
-const LINEARIZABLE = 'history/linearizable';
 
 const type = 'change-membership';
 const three = { acceptors: ['n1', 'n2', 'n3'], window: 2 };

@@ -1,0 +1,176 @@
+/** Bugs that this implementation once had in changes of acceptors, and in catching up. */
+import { paperRules } from '../rules.ts';
+import {
+  AGREEMENT,
+  LIVENESS,
+  n1Chooses,
+  n1Leads,
+  UNTIL_0_12,
+  type MultiPaxosMutant,
+} from './mutant.ts';
+
+const CURRENT_ACCEPTORS = 'multi-paxos/current-acceptors-suffice';
+
+const type = 'change-membership';
+const sources = [UNTIL_0_12, 'Paxos Made Simple §3, end'];
+
+/** n2 accepts what n1 has proposed in this slot, and n1 learns that it is chosen. */
+function chosenIn(slot: number): string[] {
+  return [`deliver n2<-n1 Accept slot=${slot}`, `deliver n1<-n2 Accepted slot=${slot}`];
+}
+
+export const correctedChangeMutants: readonly MultiPaxosMutant[] = [
+  {
+    id: 'paxos-quorums-stop-overlapping',
+    description:
+      'With only `accept_quorum` set, phase 1 still needs just a majority after acceptors are ' +
+      'added.',
+    violates: [AGREEMENT, 'multi-paxos/integrity'],
+    needs: ['membership', 'partition'],
+    minNodes: 3,
+    sources: [UNTIL_0_12, 'Howard, Malkhi and Spiegelman, Flexible Paxos, 2016'],
+    rules: {
+      prepareQuorum: (options, acceptors, first) =>
+        paperRules.prepareQuorum({ ...options, acceptQuorum: null }, acceptors, first),
+    },
+    options: { acceptors: ['n1', 'n2'], acceptQuorum: 1 },
+    requests: [{ type, add: 'n3' }],
+    script: {
+      nodes: 3,
+      options: { acceptors: ['n1', 'n2'], accept_quorum: 1, window: 1 },
+      steps: [
+        ...n1Leads,
+        'request n1 change-membership add=n3',
+        'request n1 put x 1',
+        'deliver n2<-n1 Learn slot=1',
+        'fire n2 election',
+        'deliver n3<-n2 Prepare',
+        'deliver n2<-n3 Promised',
+        'request n2 put x 2',
+      ],
+    },
+  },
+  {
+    id: 'paxos-change-undone',
+    description:
+      'A change of acceptors takes effect although it was computed before the previous change, ' +
+      'which it undoes.',
+    violates: ['multi-paxos/change-kept'],
+    needs: ['membership', 'reorder'],
+    minNodes: 3,
+    sources,
+    rules: { skipsOutdatedChanges: false },
+    requests: [
+      { type, remove: 'n3' },
+      { type, remove: 'n2' },
+    ],
+    script: {
+      nodes: 3,
+      steps: [
+        ...n1Leads,
+        'request n1 put x 1',
+        'request n1 change-membership remove=n3',
+        ...chosenIn(2),
+        'request n1 change-membership remove=n2',
+        ...chosenIn(3),
+        ...chosenIn(1),
+      ],
+    },
+  },
+  {
+    id: 'paxos-change-leaves-no-proposer',
+    description:
+      'A leader accepts a change after which no acceptor is a learner, so none can lead.',
+    violates: [LIVENESS, 'liveness/core-makes-progress'],
+    needs: ['membership'],
+    minNodes: 2,
+    sources,
+    rules: { keepsAProposer: false },
+    options: { acceptors: ['n1'], learners: ['n1'] },
+    requests: [{ type, add: 'n2', remove: 'n1' }],
+    script: {
+      nodes: 2,
+      options: { acceptors: ['n1'], learners: ['n1'], window: 1 },
+      steps: [
+        'fire n1 election',
+        'request n1 change-membership add=n2 remove=n1',
+        'run 1s',
+        'request n1 put x 1',
+        'run 6s',
+      ],
+    },
+  },
+  {
+    id: 'paxos-acceptors-forgotten',
+    description:
+      'Only the old acceptors store a change, so after a restart the new ones need the old ones.',
+    violates: [CURRENT_ACCEPTORS],
+    needs: ['membership', 'crash'],
+    minNodes: 2,
+    sources,
+    rules: { storesHandover: false },
+    options: { acceptors: ['n1'] },
+    requests: [{ type, add: 'n2', remove: 'n1' }],
+    script: {
+      nodes: 2,
+      options: { acceptors: ['n1'], window: 1 },
+      steps: [
+        'fire n1 election',
+        'request n1 change-membership add=n2 remove=n1',
+        'run 1s',
+        'crash n1 n2',
+        'restart n2',
+        'run 6s',
+      ],
+    },
+  },
+  {
+    id: 'paxos-change-not-announced',
+    description:
+      'No node tells a proposer of a change that it has missed, so it asks only the old acceptors.',
+    violates: [CURRENT_ACCEPTORS],
+    needs: ['membership', 'crash'],
+    minNodes: 3,
+    sources,
+    rules: { announcesChanges: false },
+    options: { acceptors: ['n1'], proposers: ['n1', 'n2'] },
+    requests: [{ type, add: 'n3', remove: 'n1' }],
+    script: {
+      nodes: 3,
+      options: { acceptors: ['n1'], proposers: ['n1', 'n2'], window: 1 },
+      steps: [
+        'crash n2',
+        'fire n1 election',
+        'request n1 change-membership add=n3 remove=n1',
+        'run 1s',
+        'crash n1',
+        'run 1s',
+        'restart n2',
+        'run 6s',
+      ],
+    },
+  },
+  {
+    id: 'paxos-catch-up-from-dead-leader',
+    description:
+      'A lagging learner keeps asking the last leader, as long as the new one is no further ahead.',
+    violates: ['multi-paxos/learners-catch-up'],
+    needs: ['crash', 'loss'],
+    minNodes: 3,
+    sources: [UNTIL_0_12, 'Paxos Made Simple §2.3'],
+    rules: { asksCurrentLeader: false },
+    script: {
+      nodes: 3,
+      steps: [
+        ...n1Chooses,
+        'deliver n2<-n1 Learn',
+        'drop n3<-n1 Learn',
+        'fire n1 heartbeat',
+        'deliver n3<-n1 Heartbeat decided=1',
+        'crash n1',
+        'fire n2 election',
+        'run 10s',
+      ],
+    },
+  },
+];
