@@ -190,7 +190,9 @@ export function demandProgress(
   const wholeUs = wholePhaseUs({ ...world.config, invariants });
   const isKnown = () => wholeUs === 0 && hasSeenProgress(world, invariants);
   pass(world, world.now + Math.max(boundUs, wholeUs), isKnown);
-  if (boundUs >= defaultLiveness.boundUs) outlastDeadlines(world, invariants);
+  // A short check may have probes too: while all nodes are down, none shows its log.
+  const isWhole = boundUs >= defaultLiveness.boundUs || (checksProgress && takesProbes(world));
+  if (isWhole) outlastDeadlines(world, invariants);
   if (!checksProgress || !takesProbes(world)) return world.finish();
   const since = world.now;
   let before = highestDecided(world);
