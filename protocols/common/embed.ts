@@ -24,9 +24,11 @@ import {
 import type { Answer, Ask, Group, HostEffects, HostMessage } from './groups.ts';
 import type { HostState, Inner, Pending } from './groups.ts';
 
-/** How long to wait for a response before resending a request, in milliseconds. */
 export interface HostOptions {
+  /** How long to wait for a response before resending a request, in milliseconds. */
   readonly askAgainMs: number;
+  /** Whether every request follows its hint. Otherwise only the first that learns of a leader. */
+  readonly redirectsEach?: boolean;
 }
 
 /** Of all that the inner protocol decides, a host tells only who leads. */
@@ -99,7 +101,7 @@ export class Host {
     effects: HostEffects,
   ): void {
     const [name = '', timer = '', ...rest] = key.split('/');
-    const inside = this.inside(state, name, groups, effects);
+    const inside = this.inside(state, unescaped(name), groups, effects);
     if (inside === null) return;
     this.inner.onTimer[timer]?.(inside.state, inside.scoped, rest.join('/'));
   }
@@ -147,8 +149,12 @@ export class Host {
       if (response.type === 'ok') state.leaders[name] = from;
       return { tag, response };
     }
-    if (from !== state.leaders[name]) return null;
     const { hint } = response;
+    if (from !== state.leaders[name]) {
+      const isRedirect = this.options.redirectsEach === true && hint === state.leaders[name];
+      if (isRedirect) this.send(state, pending, effects);
+      return null;
+    }
     const group = groups.find((one) => one.name === name);
     if (hint !== undefined && hint !== from) {
       state.leaders[name] = hint;
@@ -225,6 +231,15 @@ function freeSession({ pending, life }: HostState, self: NodeId): ClientId {
   let number = 1;
   while (taken.has(`${self}.${life}.${number}`)) number++;
   return `${self}.${life}.${number}`;
+}
+
+/** A group's name in a timer's key, whose parts are separated by slashes. */
+function escaped(name: string): string {
+  return /[%/]/.test(name) ? name.replaceAll('%', '%25').replaceAll('/', '%2F') : name;
+}
+
+function unescaped(part: string): string {
+  return part.includes('%') ? decodeURIComponent(part) : part;
 }
 
 /** The inner protocol's effects, restricted to its own group. */
@@ -322,6 +337,6 @@ class GroupEffects implements Effects<AnyMessage, string> {
   }
 
   private keyOf(timer: string, key: string): string {
-    return `${this.group.name}/${timer}/${key}`;
+    return `${escaped(this.group.name)}/${timer}/${key}`;
   }
 }

@@ -1,15 +1,12 @@
 /** Loopback: a node's messages to itself are handled in the same event, right after the sender. */
-import {
-  assert,
-  type Effects,
-  type Protocol,
-  type WriteNote,
-  type WriteToken,
-} from '../../sim/engine/index.ts';
+import type { Effects, Protocol, WriteNote, WriteToken } from '../../sim/engine/index.ts';
 
 type Tagged = { readonly type: string };
 
-/** More loopback messages than this in one event mean that handlers are in an infinite loop. */
+/**
+ * How many loopback messages one event handles. Further ones travel over the network, so every
+ * event ends, however many clients wait and even if handlers answer each other for ever.
+ */
 const MAX_LOOPBACK_MESSAGES = 1000;
 
 /**
@@ -28,12 +25,9 @@ export function withLoopback<State, Message extends Tagged, Timer extends string
     const own = new LoopbackEffects(effects);
     act(own);
     for (let i = 0; i < own.queue.length; i++) {
-      assert(
-        i < MAX_LOOPBACK_MESSAGES,
-        'a node sends itself a bounded number of messages in one event',
-      );
       const message = own.queue[i] as Message;
-      handlers[message.type]?.(state, own.self, message, own);
+      if (i < MAX_LOOPBACK_MESSAGES) handlers[message.type]?.(state, own.self, message, own);
+      else effects.send(own.self, message);
     }
   };
 
