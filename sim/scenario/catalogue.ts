@@ -24,6 +24,8 @@ export interface ClusterFacts {
   readonly nodes: number;
   /** The largest median one-way latency of any link, in milliseconds. */
   readonly latencyMs: number;
+  /** The longest one-way latency that the network's shape allows without a fault. */
+  readonly longestLatencyMs?: number;
   /** How long a disk takes to sync, in milliseconds. */
   readonly syncMs: number;
   readonly failureTolerance: number;

@@ -3,7 +3,7 @@ import type { Invariant } from '../engine/index.ts';
 import { CLUSTER_PROGRESS, coreMakesProgress, MEMBER_PROGRESS } from '../faults/index.ts';
 import type { Catalogue, ProtocolEntry } from './catalogue.ts';
 import { knownFacts, type ClusterSections } from './prepare/facts.ts';
-import { promisesOf } from './promises.ts';
+import { promisesOf, type Promises } from './promises.ts';
 import type { Scenario } from './schema/scenario.ts';
 import { RULE_KINDS, type RuleKind } from './rules.ts';
 import { inFull } from './schema/clients.ts';
@@ -39,20 +39,19 @@ export function chosenIds(
     ADDITIONS.includes(id) || !!entry.unpromised?.some((one) => one.id === id && one.isAddition);
   const isAddition = named.length > 0 && named.every((id) => adds(id) && !isDefault(id));
   const invariants = isAddition ? undefined : wanted.invariants;
-  const { waived, consistency, isWeakened } = promisesOf(entry, options, knownFacts(wanted));
-  const expected = typeof wanted.expect === 'object' ? Object.keys(wanted.expect) : [];
+  const promises = promisesOf(entry, options, knownFacts(wanted));
+  const expected = expectedIds(wanted);
   const showsHarm = expected.length + (wanted.mutants?.length ?? 0) > 0;
   const promised = entry.invariants
     .filter(({ id, isEarlyWarning }) => !(isEarlyWarning && showsHarm) || expected.includes(id))
     .map(({ id }) => id)
-    .filter((id) => !waived.includes(id));
+    .filter((id) => !promises.waived.includes(id));
   const rules = promised.filter((id) => isNodeRule(wanted, id));
   const own = invariants === undefined ? [...promised, ...named] : [...invariants, ...rules];
-  // A scenario that weakens the protocol and states its own clients wants to see the harm.
-  const usual = isWeakened && !wanted.default_clients ? entry.consistency : consistency;
-  const guaranteed = invariants === undefined ? `history/${usual}` : null;
-  const level = requiredId(wanted, entry) ?? guaranteed;
-  const history = hasClients(wanted) && level !== null ? [level] : [];
+  const required = requiredId(wanted, entry);
+  const guaranteed = invariants === undefined ? guaranteedIds(wanted, entry, promises) : [];
+  const levels = required === null ? guaranteed : [required];
+  const history = hasClients(wanted) ? levels : [];
   const counted = invariants === undefined && countsEffects(wanted) ? ['history/exactly-once'] : [];
   const known = knownInvariants(entry, catalogue).map(({ id }) => id);
   const withNumbered = (id: string): string[] => [
@@ -63,6 +62,21 @@ export function chosenIds(
   const skipped = wanted.skip?.flatMap(withNumbered) ?? [];
   const all = new Set([...own.flatMap(withNumbered), ...added]);
   return [...all].filter((id) => !skipped.includes(id));
+}
+
+/** The checks of the clients' history for a scenario that requires no level. */
+function guaranteedIds(wanted: Wanted, entry: ProtocolEntry, promises: Promises): string[] {
+  const usual = `history/${entry.consistency}`;
+  const promised = `history/${promises.consistency}`;
+  // A scenario that weakens the protocol and states its own clients wants to see the harm.
+  if (promises.isWeakened) return [wanted.default_clients ? promised : usual];
+  // A stronger level must not pre-empt a violation that the scenario expects.
+  const expected = expectedIds(wanted);
+  return expected.length === 0 || expected.includes(promised) ? [usual, promised] : [usual];
+}
+
+function expectedIds({ expect }: Wanted): string[] {
+  return typeof expect === 'object' ? Object.keys(expect) : [];
 }
 
 /** A list of `invariants` chooses among those of the protocol, and keeps the scenario's rules. */

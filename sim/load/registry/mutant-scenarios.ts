@@ -1,5 +1,6 @@
 /** Builds a small scenario for each mutant, with just what its bug needs. */
 import type { MutantEntry, ProtocolEntry, ScenarioInput } from '../../scenario/index.ts';
+import { catalogue } from './catalogue.ts';
 import { keysFor, operationsFor } from './needs.ts';
 
 /**
@@ -35,6 +36,8 @@ export function scriptScenario({
   ...mutant
 }: MutantEntry): ScenarioInput | null {
   if (script === undefined) return null;
+  const sendsTransactions = catalogue.protocols.get(mutant.protocol)?.operations === 'list-append';
+  const operations = sendsTransactions ? 'list-append' : operationsFor(violates);
   return {
     name: `the script of ${id}: ${mutant.description}`,
     protocol: mutant.protocol,
@@ -45,9 +48,7 @@ export function scriptScenario({
       ...(script.latencyMs === undefined ? {} : { latency_ms: script.latencyMs }),
       ...(script.liars === undefined ? {} : { byzantine: [...script.liars] }),
     },
-    ...(script.clients === undefined
-      ? {}
-      : { workload: { clients: script.clients, operations: operationsFor(violates) } }),
+    ...(script.clients === undefined ? {} : { workload: { clients: script.clients, operations } }),
     ...(script.faults === undefined ? {} : { faults: [...script.faults] }),
     mutants: [id],
     seed: script.seed ?? 1,

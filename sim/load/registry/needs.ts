@@ -32,6 +32,9 @@ export const TUNED_NEEDS: readonly string[] = ['snapshot', 'pieces'];
 /** The options for these needs only make a bug show sooner. */
 const HASTENED_NEEDS: readonly string[] = ['membership', 'delay'];
 
+/** Their options count as weakening only since 0.13.0, and a released gap is never widened. */
+const WEAKENED_LATER: readonly string[] = ['three-phase-commit', 'commit-over-raft'];
+
 /** The number of clients for bugs that only clients can observe. A script may ask for more. */
 const CLIENTS = 2;
 const OPERATION_LIMIT = 5;
@@ -86,7 +89,7 @@ export function lacksOf(scenario: Scenario, runs: Runs): Lack[] {
         ...(runs.lackNodeFaults && mutant.needs.includes('crash') && { faults: ['crash'] }),
       },
     }));
-  const ofOptions = Object.keys(scenario.options)
+  const ofOptions = Object.keys(WEAKENED_LATER.includes(entry.name) ? {} : scenario.options)
     .filter((name) => weakens(name, scenario, entry) && isChanged(name, scenario, entry))
     .map((name) => ({ name: `options.${name}`, keys: missingHistory(scenario, entry) }));
   return [...ofMutants, ...ofOptions].filter(({ keys }) => Object.keys(keys).length > 0);

@@ -1,4 +1,5 @@
 /** The facts of a cluster, from which a protocol derives its defaults and its promises. */
+import { latencyOf } from '../../engine/index.ts';
 import { mayLie } from '../byzantine.ts';
 import type { ClusterFacts } from '../catalogue.ts';
 import type { Scenario } from '../schema/scenario.ts';
@@ -21,12 +22,19 @@ function factsIn(scenario: ClusterSections): ClusterFacts {
   return {
     nodes: cluster.nodes,
     latencyMs: largestLatencyMs(scenario),
+    longestLatencyMs: longestLatencyMs(scenario),
     syncMs: scenario.disk.sync_ms,
     failureTolerance: cluster.failure_tolerance ?? Math.floor((cluster.nodes - 1) / divisor),
     byzantine,
     deduplicate: retry.idempotency.required,
     dedupWindowMs: retry.idempotency.dedup_window_seconds * 1000,
   };
+}
+
+function longestLatencyMs(scenario: ClusterSections): number {
+  const { shape, spread } = scenario.network_assumptions;
+  const medianUs = largestLatencyMs(scenario) * 1000;
+  return latencyOf(shape, medianUs, Math.round(spread * 1000), (bound) => bound - 1) / 1000;
 }
 
 /** Stands in where no whole scenario is known: three correct nodes on a fast network. */
