@@ -1,17 +1,18 @@
 /** The options that place keys on shards, and validation of options that name nodes. */
 import { z } from 'zod';
+import { keyOption, nodeOption } from '../common/entry.ts';
 import type { Homes } from './operations.ts';
-import type { OptionProblem } from '../../sim/scenario/index.ts';
+import type { ClusterFacts, OptionProblem } from '../../sim/scenario/index.ts';
 
 /** Part of the options of every protocol whose shards are nodes. */
 export const homeOptions = {
   shards: z
-    .array(z.string())
+    .array(nodeOption())
     .min(1)
     .optional()
     .describe('The nodes that hold keys, such as [n2, n3]. Default: all nodes.'),
   placement: z
-    .record(z.string(), z.string())
+    .record(keyOption(), nodeOption())
     .optional()
     .describe('Explicit key placement, such as { x: n2, y: n3 }. Other keys are placed by hash.'),
 };
@@ -43,6 +44,11 @@ export const attemptOptions = {
     .optional()
     .describe('The delay before the first retry. Doubles with each attempt. Default: 5.'),
 };
+
+/** A slow round trip on the default network, in which each side waits for two syncs. */
+export function usualRoundTripMs({ latencyMs, syncMs }: ClusterFacts): number {
+  return 3 * latencyMs + 4 * syncMs;
+}
 
 /** Validates the node names in `coordinator`, `shards` and `placement`. */
 export function nameProblems(

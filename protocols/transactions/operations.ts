@@ -89,8 +89,7 @@ export function homeOf(
 
 /** A key's shard: its explicit placement, or else by hash. */
 export function shardOf(key: string, shards: readonly NodeId[], placement: Placement): NodeId {
-  const placed = placement[key];
-  if (placed !== undefined) return placed;
+  if (Object.hasOwn(placement, key)) return placement[key] as NodeId;
   return shards[(finish(mixString(17, key)) >>> 0) % shards.length] as NodeId;
 }
 

@@ -77,7 +77,10 @@ describe('a plain file', () => {
   slow.each(stores.map(({ name }) => name))('of %s serves them, with no gap', async (protocol) => {
     const scenario = { protocol, cluster_config: { nodes: 6 }, strict: '0.10.0' };
     const { code, data, confirmed } = await run(scenario);
-    expect({ code, data }).toEqual({ code: 0, data: {} });
+    // With the default capacity no step of a saga fails, so none is compensated.
+    const invariants = ['saga/taken-back-in-reverse', 'saga/values-restored'];
+    const warned = protocol === 'saga' ? { 'holds-vacuously': { invariants } } : {};
+    expect({ code, data }).toEqual({ code: 0, data: warned });
     expect(confirmed).toBeGreaterThan(20);
   });
 

@@ -1,8 +1,6 @@
 /** Weaker and replicated protocols under faults: each keeps its promise; mutants are found. */
 import { describe, expect, test } from 'vitest';
-import { percolatorMutants } from '../../protocols/transactions/percolator/mutants.ts';
-import { replicatedMutants } from '../../protocols/transactions/replicated/mutants.ts';
-import { sagaMutants } from '../../protocols/transactions/saga/mutants.ts';
+import { errors } from '../helpers/mutant-trial.ts';
 import { everyFault, runText } from '../helpers/scenario-run.ts';
 import { slow } from '../helpers/slow.ts';
 
@@ -19,17 +17,12 @@ ${more}`;
 }
 
 slow.each([
-  ['percolator', 'keeps strong snapshot isolation', '{}', ''],
-  [
-    'percolator with locked reads',
-    'is strictly serializable',
-    '{ isolation: serializable }',
-    'consistency_requirement: linearizable',
-  ],
-  ['saga', 'leaves nothing half done', '{ capacity: 5 }', ''],
-  ['commit-over-raft', 'is strictly serializable', '{ patience: 1 }', ''],
-])('%s %s under every fault (8 seeds)', (name, _promise, options, more) => {
-  const text = scenario(name.split(' ')[0] ?? '', options, more);
+  ['percolator', 'keeps strong snapshot isolation', '{}'],
+  ['percolator with locked reads', 'is strictly serializable', '{ isolation: serializable }'],
+  ['saga', 'leaves nothing half done', '{ capacity: 5 }'],
+  ['commit-over-raft', 'is strictly serializable', '{ patience: 1 }'],
+])('%s %s under every fault (8 seeds)', (name, _promise, options) => {
+  const text = scenario(name.split(' ')[0] ?? '', options);
   let operations = 0;
   for (let seed = 1; seed <= 8; seed++) {
     const world = runText(text, String(seed));
@@ -44,17 +37,29 @@ slow.each([
 const MAX_SEEDS = 30;
 
 describe(`within ${MAX_SEEDS} seeds`, () => {
-  const mutants = [
-    ...percolatorMutants.map((mutant) => ['percolator', '{}', mutant] as const),
-    ...replicatedMutants.map((mutant) => ['commit-over-raft', '{ patience: 1 }', mutant] as const),
-    ...sagaMutants.map((mutant) => ['saga', '{ capacity: 5 }', mutant] as const),
+  const optionsOf: Record<string, string> = {
+    percolator: '{}',
+    'commit-over-raft': '{ patience: 1 }',
+    saga: '{ capacity: 5 }',
+  };
+  // The mutants that random faults expose. mutants.test.ts searches for the others.
+  const ids = [
+    'lost-update-rmw',
+    'percolator-reads-past-locks',
+    'percolator-commit-without-lock',
+    'tso-goes-back',
+    'txn-recovery-stale-state',
+    'txn-record-forgotten',
+    'saga-step-twice',
+    'saga-undone-in-order',
+    'saga-log-not-forced',
   ];
-  test.each(mutants.map(([protocol, options, mutant]) => ({ protocol, options, ...mutant })))(
+  test.each(errors.filter(({ id }) => ids.includes(id)))(
     '$id is caught by an invariant that it declares',
-    ({ protocol, options, id, violates }) => {
+    ({ protocol, id, violates }) => {
       let found: string | undefined;
       for (let seed = 1; seed <= MAX_SEEDS && found === undefined; seed++) {
-        const text = scenario(protocol, options, `mutants: [${id}]\n`);
+        const text = scenario(protocol, optionsOf[protocol] ?? '', `mutants: [${id}]\n`);
         found = runText(text, String(seed)).violation?.invariant;
       }
       expect(violates).toContain(found);

@@ -1,3 +1,21 @@
 /** Two-phase commit and its overridable rules. */
-export { twoPhaseCommit } from './index.ts';
-export { twoPhaseRules as paperRules, type CommitRules } from './rules.ts';
+import { twoPhaseCommit as build, type CommitProtocol } from './index.ts';
+import { twoPhaseRules as paperRules, type CommitRules as AllRules } from './rules.ts';
+import type { WithOptional } from '../../common/index.ts';
+
+export { paperRules };
+
+export type CommitRules = WithOptional<
+  AllRules,
+  | 'byAge'
+  | 'refusesLostWork'
+  | 'logsResponse'
+  | 'isUnderWay'
+  | 'keepsStandings'
+  | 'distrustsRestarted'
+>;
+
+/** Builds the protocol from a set of rules, by default the paper's. */
+export function twoPhaseCommit(rules: CommitRules = paperRules): CommitProtocol {
+  return build({ ...paperRules, ...rules });
+}

@@ -129,7 +129,7 @@ export function decide(
   const decision: Decision = Object.freeze({ id, participants, acknowledged: [] });
   state.decisions = [...state.decisions, decision];
   const answer = answerOf(transaction);
-  remember(state.sessions, answer, answer.response);
+  if (rules.logsResponse) remember(state.sessions, answer, answer.response);
   transaction.token = effects.persist({ barrier: false });
   if (!rules.decisionWaitsForDisk) announce(rules, state, transaction, effects);
 }

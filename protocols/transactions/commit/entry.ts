@@ -6,21 +6,23 @@ import {
   twoPhaseInvariants,
   twoPhaseWeaknesses,
 } from '../invariants/index.ts';
-import { threePhaseCommit } from './index.ts';
+import { threePhasePromises, threePhaseWarnings } from './entry-promises.ts';
+import { twoPhasePromises, twoPhaseWarnings } from './entry-promises.ts';
+import { mutatedThreePhase, threePhaseMutants } from './mutants-three-phase.ts';
 import { commitMutants, mutatedCommit } from './mutants.ts';
 import { defaultOptions, type CommitOptions } from './options.ts';
 import { deadlockPolicies } from '../locking/deadlocks.ts';
 import { erase } from '../../../sim/engine/index.ts';
 import type { ClusterFacts, ProtocolEntry } from '../../../sim/scenario/index.ts';
-import { mutantEntry } from '../../common/entry.ts';
+import { mutantEntry, nodeOption } from '../../common/entry.ts';
+import { threePhaseCorrections, twoPhaseCorrections } from '../entry-corrections.ts';
 import { attemptOptions, homeOptions, homesOf, nameProblems } from '../entry-options.ts';
 
 const milliseconds = z.number().positive().max(3_600_000).optional();
 
 const optionsSchema = z
   .strictObject({
-    coordinator: z
-      .string()
+    coordinator: nodeOption()
       .optional()
       .describe(
         'The node that coordinates all transactions, such as n1. Default: the node that the ' +
@@ -71,27 +73,34 @@ export const twoPhaseCommitEntry: ProtocolEntry = {
   optionsSchema,
   options,
   optionProblems: nameProblems,
+  optionWarnings: (written, facts) => twoPhaseWarnings(written, options(written, facts), facts),
   consistency: 'linearizable',
+  promises: (written, facts) => twoPhasePromises(options(written, facts), facts),
   invariants: twoPhaseInvariants,
   unpromised: twoPhaseWeaknesses,
   operations: 'list-append',
   mutants: commitMutants.map((mutant) => mutantEntry('two-phase-commit', mutant)),
-  searchOptions,
+  corrections: twoPhaseCorrections,
+  searchOptions: (needs) => ({ patience: 1, ...optionsFor(needs) }),
 };
 
 export const threePhaseCommitEntry: ProtocolEntry = {
   name: 'three-phase-commit',
   description:
     'Two-phase commit with an extra phase: non-blocking under crashes, unsafe in a partition.',
-  create: () => erase(threePhaseCommit()),
+  create: (mutants) => erase(mutatedThreePhase(mutants)),
   optionsSchema,
   options,
   optionProblems: nameProblems,
+  optionWarnings: (written, facts) => threePhaseWarnings(written, options(written, facts), facts),
   consistency: 'linearizable',
+  promises: (written, facts) => threePhasePromises(options(written, facts), facts),
   invariants: threePhaseInvariants,
   unpromised: threePhaseWeaknesses,
   operations: 'list-append',
-  mutants: [],
+  mutants: threePhaseMutants.map((mutant) => mutantEntry('three-phase-commit', mutant)),
+  corrections: threePhaseCorrections,
+  searchOptions: optionsFor,
 };
 
 function options(
@@ -117,10 +126,11 @@ function options(
   });
 }
 
-/** A dedicated coordinator and two shards: the smallest cluster in which shards can disagree. */
-function searchOptions(needs: readonly string[]): Readonly<Record<string, unknown>> {
+/** The options that a mutant's needs stand for. */
+function optionsFor(needs: readonly string[]): Readonly<Record<string, unknown>> {
   return {
-    patience: 1,
+    ...(needs.includes('long-backoff') ? { backoff_ms: 4000 } : {}),
+    ...(needs.includes('short-ticks') ? { resend_ms: 5, patience: 20 } : {}),
     ...(needs.includes('cooperative') ? { termination: 'cooperative' } : {}),
   };
 }

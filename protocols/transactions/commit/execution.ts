@@ -1,6 +1,6 @@
 /** A shard executes steps under strict two-phase locking: BHG §3. See locking/ for deadlocks. */
 import type { NodeId } from '../../../sim/engine/index.ts';
-import { waitDie, woundWait, type Verdict, type Wait } from '../locking/deadlocks.ts';
+import type { Verdict, Wait } from '../locking/deadlocks.ts';
 import { acquire, blockersOf, type Claim, type Grant } from '../locking/locks.ts';
 import { after, writes } from '../operations.ts';
 import type { CommitEffects, EndDeadlock, Execute, Reason, TransactionId } from './messages.ts';
@@ -34,7 +34,7 @@ export function onExecute(
   }
   const workspace = known ?? openWorkspace(state, id, from, age, effects.choose(EPOCHS));
   if (workspace.phase !== 'active' || position < workspace.position) return;
-  if (epoch !== null && epoch !== workspace.epoch) {
+  if (rules.refusesLostWork && epoch !== null && epoch !== workspace.epoch) {
     // The workspace was lost, and a delayed first step has since opened a new one.
     effects.note?.('work-lost', say.lostWork(id));
     giveUp(rules, state, workspace, 'lost', effects);
@@ -119,9 +119,9 @@ function verdictOn(
   claim: Claim,
   blockers: readonly Claim[],
 ): Verdict {
-  if (options.deadlocks === 'wait-die') return waitDie(claim, blockers);
-  if (options.deadlocks === 'wound-wait') return woundWait(claim, blockers);
-  return rules.waits(claim, blockers);
+  const { deadlocks } = options;
+  const isByAge = deadlocks === 'wait-die' || deadlocks === 'wound-wait';
+  return isByAge ? rules.byAge[deadlocks](claim, blockers) : rules.waits(claim, blockers);
 }
 
 /** Aborts a transaction unless it has voted. After that, only the coordinator may decide. */

@@ -63,7 +63,7 @@ function commitProtocol(name: string, paper: string, rules: CommitRules): Commit
       Inquire: (state, from, message, effects) =>
         inquiry.onInquire(rules, state, from, message, effects),
       Active: (state, _from, message) => inquiry.onActive(state, message),
-      Stands: (state, from, message) => inquiry.onStands(state, from, message),
+      Stands: (state, from, message) => inquiry.onStands(rules, state, from, message),
       WaitsFor: onWaitsFor,
       EndDeadlock: (state, _from, message, effects) =>
         execution.onEndDeadlock(rules, state, message, effects),

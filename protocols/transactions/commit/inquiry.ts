@@ -17,6 +17,7 @@ import {
   transactionOf,
   workspaceOf,
   type CommitState,
+  type Report,
   type Transaction,
   type Workspace,
 } from './state.ts';
@@ -87,12 +88,20 @@ function ask(
     terminate(rules, state, workspace, effects);
     if (workspaceOf(state, id) === undefined) return;
   }
-  if (standings.length > 0) workspace.standings = [];
+  if (standings.length > 0) workspace.standings = afterTick(rules, state, standings);
   // In two-phase commit, a restarted coordinator asks itself, and then presumes abort.
   const isAsked = coordinator !== effects.self || !rules.preCommits;
   const peers = peersOf(rules, state, workspace, effects.self);
   const asked = new Set(isAsked ? [coordinator, ...peers] : peers);
   for (const node of asked) effects.send(node, { type: 'Inquire', id });
+}
+
+/** The reports that still count at the next tick. */
+function afterTick(rules: CommitRules, { options }: CommitState, reports: Report[]): Report[] {
+  if (!rules.keepsStandings) return [];
+  return reports
+    .map((report) => ({ ...report, silence: (report.silence ?? 0) + 1 }))
+    .filter(({ silence }) => silence < options.patience);
 }
 
 /** The other participants, if the termination protocol asks them too. */
@@ -114,9 +123,9 @@ function terminate(
   workspace: Workspace,
   effects: CommitEffects,
 ): void {
-  const { id, phase, standings } = workspace;
+  const { id, phase } = workspace;
   if (phase === 'active') return;
-  const others = standings.map(({ standing }) => standing);
+  const others = trustedReports(rules, workspace).map(({ standing }) => standing);
   const verdict = rules.terminate(phase, others, isFirst(workspace, effects.self));
   const peers = peersOf(rules, state, workspace, effects.self);
   if (verdict === 'wait') return;
@@ -130,6 +139,12 @@ function terminate(
   else abortHere(rules, state, workspace, effects);
   const type = verdict === 'commit' ? 'Commit' : 'Abort';
   for (const node of peers) effects.send(node, { type, id });
+}
+
+/** After a total failure every report counts, because all are back and none has decided. */
+function trustedReports(rules: CommitRules, { standings, wasDown }: Workspace): Report[] {
+  if (wasDown || !rules.distrustsRestarted) return standings;
+  return standings.filter((one) => !one.wasDown || one.standing !== 'pre-committed');
 }
 
 /**
@@ -155,7 +170,7 @@ export function onInquire(
   }
   const outcome = state.outcomes.get(id);
   const workspace = workspaceOf(state, id);
-  if (transactionOf(state, id) !== undefined) effects.send(from, { type: 'Active', id });
+  if (isUnderWay(rules, state, id)) effects.send(from, { type: 'Active', id });
   else if (outcome !== undefined) {
     effects.send(from, { type: outcome === 'committed' ? 'Commit' : 'Abort', id });
   } else if (workspace !== undefined && workspace.phase !== 'active') {
@@ -184,7 +199,7 @@ function answerAsCoordinator(
   id: string,
   effects: CommitEffects,
 ): void {
-  const isInProgress = transactionOf(state, id) !== undefined;
+  const isInProgress = isUnderWay(rules, state, id);
   // A read-only shard has nothing to commit, and the decision is not kept for it.
   const isParticipant = decisionOf(state, id)?.participants.includes(from) === true;
   if (rules.presumesAbort(isInProgress) && !isParticipant) {
@@ -194,6 +209,11 @@ function answerAsCoordinator(
     }
     effects.send(from, { type: 'Abort', id });
   } else effects.send(from, { type: isInProgress ? 'Active' : 'Commit', id });
+}
+
+function isUnderWay(rules: CommitRules, state: CommitState, id: string): boolean {
+  const transaction = transactionOf(state, id);
+  return transaction !== undefined && rules.isUnderWay(transaction);
 }
 
 /** Whether this node began the transaction before its last start, and has no record of it. */
@@ -207,12 +227,17 @@ export function onActive(state: CommitState, { id }: Active): void {
 }
 
 export function onStands(
+  rules: CommitRules,
   state: CommitState,
   from: NodeId,
   { id, standing, wasDown }: Stands,
 ): void {
   const workspace = workspaceOf(state, id);
   if (workspace === undefined) return;
+  // A pre-commit is final, so a report without it has been overtaken.
+  const known = workspace.standings.find(({ node }) => node === from);
+  const isOvertaken = known?.standing === 'pre-committed' && standing === 'prepared';
+  if (isOvertaken && rules.keepsStandings) return;
   const others = workspace.standings.filter(({ node }) => node !== from);
   workspace.standings = [...others, { node: from, standing, wasDown }];
 }

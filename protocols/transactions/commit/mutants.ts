@@ -6,7 +6,15 @@ import { twoPhaseRules, type CommitRules } from './rules.ts';
 const ATOMICITY = 'transactions/atomicity';
 const VALIDITY = 'transactions/validity';
 const DURABLE = 'transactions/decision-is-durable';
+const PROGRESS = 'transactions/progress';
 const LINEARIZABLE = 'history/linearizable';
+
+/** n1 coordinates, and each shard has one key. */
+export const twoShards = {
+  coordinator: 'n1',
+  shards: ['n2', 'n3'],
+  placement: { x: 'n2', y: 'n3' },
+};
 
 export const commitMutants: readonly RuleMutant<CommitRules>[] = [
   {
@@ -85,6 +93,71 @@ export const commitMutants: readonly RuleMutant<CommitRules>[] = [
     minNodes: 2,
     sources: ['Bernstein, Hadzilacos and Goodman 1987, §3.3', 'dirty reads: Adya 1999, G1a'],
     rules: { locksLastUntilTheEnd: false },
+  },
+  {
+    id: '2pc-votes-for-lost-work',
+    description:
+      'A shard that has lost a transaction votes yes, because a late first step has reopened it.',
+    violates: ['transactions/vote-covers-work', VALIDITY, LINEARIZABLE],
+    needs: ['clients', 'crash', 'delay'],
+    minNodes: 2,
+    sources: ['Bernstein, Hadzilacos and Goodman 1987, §3.2'],
+    rules: { refusesLostWork: false },
+    script: {
+      nodes: 3,
+      options: { ...twoShards, placement: { x: 'n2', z: 'n2' } },
+      steps: [
+        'request n1 txn ops=append:x:1,append:z:2',
+        'duplicate n2<-n1 Execute',
+        'deliver n2<-n1 Execute',
+        'hold n2<-n1 Execute',
+        'deliver n1<-n2 Executed',
+        'deliver n2<-n1 Execute append z',
+        'deliver n1<-n2 Executed',
+        'crash n2',
+        'restart n2',
+        // The copy of the first step arrives, and n2 votes without the second.
+        'deliver n2<-n1 Execute',
+        'deliver n2<-n1 Prepare',
+      ],
+    },
+  },
+  {
+    id: '2pc-response-not-logged',
+    description:
+      "The client's response is not logged with the decision, so a retry after a crash runs again.",
+    violates: ['history/exactly-once', LINEARIZABLE],
+    needs: ['clients', 'crash'],
+    minNodes: 2,
+    sources: ['Lee et al., Implementing Linearizability at Large Scale and Low Latency, 2015'],
+    rules: { logsResponse: false },
+  },
+  {
+    id: '2pl-younger-waits',
+    description: 'Under wait-die, a younger transaction waits for an older one instead of dying.',
+    violates: ['transactions/no-deadlock', PROGRESS],
+    needs: ['clients'],
+    minNodes: 2,
+    sources: ['Rosenkrantz, Stearns and Lewis 1978, §4'],
+    rules: { byAge: { ...twoPhaseRules.byAge, 'wait-die': twoPhaseRules.waits } },
+    script: {
+      nodes: 3,
+      options: { ...twoShards, patience: 1 },
+      steps: [
+        'request n1 txn ops=append:x:1,append:y:1',
+        'request n1 txn ops=append:y:2,append:x:2',
+        'run 2s',
+      ],
+    },
+  },
+  {
+    id: '2pc-active-in-backoff',
+    description: 'While it waits to retry, the coordinator reports the aborted attempt as active.',
+    violates: ['transactions/doubt-ends', PROGRESS],
+    needs: ['clients', 'loss', 'long-backoff'],
+    minNodes: 2,
+    sources: ['Schism 0.12.0'],
+    rules: { isUnderWay: () => true },
   },
 ];
 

@@ -37,7 +37,7 @@ export function onPrepare(
   if (workspace.phase !== 'active') {
     workspace.wasDown = false;
     effects.send(from, { type: 'Prepared', id, readOnly: false });
-  } else if (epoch !== workspace.epoch) {
+  } else if (rules.refusesLostWork && epoch !== workspace.epoch) {
     // A delayed first step opened a new workspace. The earlier reads and writes are gone.
     effects.note?.('work-lost', say.lostWork(id));
     giveUp(rules, state, workspace, 'lost', effects);

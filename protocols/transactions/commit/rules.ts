@@ -5,7 +5,7 @@
  * Hadzilacos and Goodman, Concurrency Control and Recovery in Database Systems, 1987.
  */
 import type { RulesOf } from '../../common/index.ts';
-import type { Verdict } from '../locking/deadlocks.ts';
+import { waitDie, woundWait, type Verdict } from '../locking/deadlocks.ts';
 import type { Claim } from '../locking/locks.ts';
 import type { Standing } from './messages.ts';
 import type { Decision, Transaction } from './state.ts';
@@ -20,6 +20,12 @@ export const twoPhaseRules = {
   /** Without age-based deadlock prevention, a blocked step simply waits. */
   waits: (_claim: Claim, _blockers: readonly Claim[]): Verdict => ({ dies: false, wounds: [] }),
 
+  /** Rosenkrantz, Stearns and Lewis 1978: the policies that prevent deadlocks by age. */
+  byAge: { 'wait-die': waitDie, 'wound-wait': woundWait },
+
+  /** BHG §3.2: a shard that has lost a transaction's locks refuses it, even if it has new ones. */
+  refusesLostWork: true,
+
   /** BHG §3.3: write locks are kept until the transaction has ended. */
   locksLastUntilTheEnd: true,
 
@@ -28,6 +34,12 @@ export const twoPhaseRules = {
 
   /** GL §3.1: the coordinator persists the decision before it announces it. */
   decisionWaitsForDisk: true,
+
+  /** The client's response is written with the decision, so a retry is not executed again. */
+  logsResponse: true,
+
+  /** An attempt that is backing off has been aborted. Its retry gets a new id. */
+  isUnderWay: ({ phase }: Transaction): boolean => phase !== 'backing off',
 
   /** GL §3: the coordinator may abort as long as it has not decided. */
   mayAbort: (phase: Transaction['phase']): boolean =>
@@ -40,6 +52,15 @@ export const twoPhaseRules = {
   /** MLO §3.2: an unknown transaction is presumed aborted, but one in progress is not. */
   presumesAbort: (isInProgress: boolean): boolean => !isInProgress,
 
+  /**
+   * Whether a peer's report counts for `patience` ticks, like the coordinator's. Otherwise it
+   * counts for one tick, which suffices if no decision rests on a peer's silence.
+   */
+  keepsStandings: false as boolean,
+
+  /** BHG §7.5: a pre-commit at a restarted peer proves nothing, since others may have aborted. */
+  distrustsRestarted: false as boolean,
+
   /** BHG §7.4: a participant that has voted yes must not decide alone. */
   terminate: (_own: Standing, _others: readonly Standing[], _isFirst: boolean): Termination =>
     'wait',
@@ -50,6 +71,8 @@ export type CommitRules = RulesOf<typeof twoPhaseRules>;
 export const threePhaseRules: CommitRules = {
   ...twoPhaseRules,
   preCommits: true,
+  keepsStandings: true,
+  distrustsRestarted: true,
 
   /**
    * BHG §7.5, termination rules: the first responding participant decides. If any is pre-committed,

@@ -80,9 +80,18 @@ export interface Workspace {
   silence: number;
   /** Whether it has crashed since its vote and not heard from the coordinator since. */
   wasDown: boolean;
-  /** What other in-doubt participants have reported since the last tick. */
-  standings: { node: NodeId; standing: Standing; wasDown: boolean }[];
+  /** What the other in-doubt participants have reported, unless they count as failed. */
+  standings: Report[];
 }
+
+/** A peer's answer to an inquiry. */
+export type Report = {
+  readonly node: NodeId;
+  readonly standing: Standing;
+  readonly wasDown: boolean;
+  /** The number of ticks since it arrived. Absent before the first. */
+  readonly silence?: number;
+};
 
 export interface CommitState {
   // On disk.

@@ -43,6 +43,10 @@ class Atomicity implements Monitor {
     return this.known.size > 0;
   }
 
+  get isVacuous(): boolean {
+    return this.known.size === 0;
+  }
+
   afterEvent(world: WorldView, node: number): Finding | null {
     const durable = durableOf(world, node);
     if (durable === null) return null;

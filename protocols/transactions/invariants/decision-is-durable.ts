@@ -15,6 +15,7 @@ export const decisionIsDurable: Invariant = {
 
 /** O(changes) after an event that changed the outcomes on a disk, else O(1). */
 class DecisionIsDurable implements Monitor {
+  isVacuous = true;
   private readonly seen: Map<number, Table<Fate>>;
 
   constructor(seen: Map<number, Table<Fate>>) {
@@ -27,9 +28,13 @@ class DecisionIsDurable implements Monitor {
     if (outcomes === undefined || outcomes.version === before?.version) return null;
     this.seen.set(node, outcomes.fork());
     for (const [id, outcome] of outcomes.entriesNotIn(before)) {
-      if (outcome !== 'committed' || isDecided(world, node, id)) continue;
       const name = nodeIdOf(world, node);
       const coordinator = id.slice(0, id.indexOf('.'));
+      // If the coordinator is a participant, its own outcome on disk also counts as the record.
+      if (outcome !== 'committed' || coordinator === name) continue;
+      this.isVacuous = false;
+      const decisions = durableOf(world, world.nodeIds.indexOf(coordinator))?.decisions ?? [];
+      if (decisions.some((decision) => decision.id === id)) continue;
       return {
         message: `${name} commits ${id}, but the disk of ${coordinator} has no commit record`,
         facts: [{ text: `${name} commits ${id}`, node: name, event: world.eventIndex }],
@@ -40,14 +45,8 @@ class DecisionIsDurable implements Monitor {
   }
 
   fork(): DecisionIsDurable {
-    return new DecisionIsDurable(new Map(this.seen));
+    const copy = new DecisionIsDurable(new Map(this.seen));
+    copy.isVacuous = this.isVacuous;
+    return copy;
   }
-}
-
-/** If the coordinator is a participant, its own outcome on disk also counts as the record. */
-function isDecided(world: WorldView, node: number, id: string): boolean {
-  const coordinator = world.nodeIds.indexOf(id.slice(0, id.indexOf('.')));
-  if (coordinator === node) return true;
-  const decisions = durableOf(world, coordinator)?.decisions ?? [];
-  return decisions.some((decision) => decision.id === id);
 }

@@ -14,7 +14,7 @@ export interface Changed {
 }
 
 /** The fields of a group's replica that the invariants read. */
-interface Replica {
+export interface Replica {
   readonly machine: Machine;
   readonly lastApplied: number;
 }
@@ -71,7 +71,7 @@ function isRecord([key]: readonly [string, unknown]): boolean {
 }
 
 /** By group; none while the node is down. */
-function replicasOf(world: WorldView, node: number): Readonly<Record<string, Replica>> {
+export function replicasOf(world: WorldView, node: number): Readonly<Record<string, Replica>> {
   const state = (world.nodes[node]?.state ?? null) as ReplicatedState | null;
   return (state?.groups ?? {}) as unknown as Readonly<Record<string, Replica>>;
 }

@@ -3,6 +3,7 @@ import type { Invariant } from '../../../sim/engine/index.ts';
 import { atomicity } from './atomicity.ts';
 import { decisionIsDurable } from './decision-is-durable.ts';
 import { locksExclude } from './locks.ts';
+import { commitProgress } from './progress/commit.ts';
 import { validity } from './validity.ts';
 import { voteCoversWork } from './vote-covers-work.ts';
 import { doubtEnds, noDeadlock, nonBlocking } from './waiting.ts';
@@ -25,8 +26,13 @@ export const threePhaseInvariants: readonly Invariant[] = [
 ];
 
 /**
- * Optional invariants that these protocols do not guarantee. Two-phase commit blocks, deadlocks end
- * only with a policy, and doubt ends only if no partition remains.
+ * Invariants that are checked on request. Two-phase commit blocks, deadlocks end only with a
+ * policy, and doubt ends only if no partition remains.
  */
-export const twoPhaseWeaknesses: readonly Invariant[] = [nonBlocking, doubtEnds, noDeadlock];
-export const threePhaseWeaknesses: readonly Invariant[] = [doubtEnds, noDeadlock];
+export const twoPhaseWeaknesses: readonly Invariant[] = [
+  nonBlocking,
+  doubtEnds,
+  noDeadlock,
+  commitProgress,
+];
+export const threePhaseWeaknesses: readonly Invariant[] = [doubtEnds, noDeadlock, commitProgress];

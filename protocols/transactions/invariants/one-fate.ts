@@ -21,6 +21,10 @@ class OneFate implements Monitor {
     this.changes = changes;
   }
 
+  get isVacuous(): boolean {
+    return this.committed.size === 0;
+  }
+
   afterEvent(world: WorldView, node: number): Finding | null {
     for (const { group, records } of this.changes.of(world, node)) {
       for (const [key, record] of records) {

@@ -13,6 +13,7 @@ export const validity: Invariant = {
 
 /** O(participants) for each new commit record, else O(1). */
 class Validity implements Monitor {
+  isVacuous = true;
   private readonly seen: Map<number, readonly Decision[]>;
 
   constructor(seen: Map<number, readonly Decision[]>) {
@@ -26,6 +27,7 @@ class Validity implements Monitor {
     this.seen.set(node, decisions);
     for (const decision of decisions) {
       if (before?.some(({ id }) => id === decision.id) === true) continue;
+      this.isVacuous = false;
       const finding = unprepared(world, node, decision);
       if (finding !== null) return finding;
     }
@@ -33,7 +35,9 @@ class Validity implements Monitor {
   }
 
   fork(): Validity {
-    return new Validity(new Map(this.seen));
+    const copy = new Validity(new Map(this.seen));
+    copy.isVacuous = this.isVacuous;
+    return copy;
   }
 }
 

@@ -21,4 +21,6 @@ export const voteCoversWork: Invariant = earlyWarning(
     }
     return null;
   },
+  ({ workspaces }: CommitState) =>
+    workspaces.some(({ phase, step }) => phase !== 'active' && step !== null),
 );

@@ -37,6 +37,10 @@ class VotesLast implements Monitor {
     this.changes = changes;
   }
 
+  get isVacuous(): boolean {
+    return this.committed.size === 0;
+  }
+
   afterEvent(world: WorldView, node: number): Finding | null {
     const name = nodeIdOf(world, node);
     const life = `${name}/${world.nodes[node]?.incarnation ?? 0}`;

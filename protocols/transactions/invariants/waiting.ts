@@ -11,7 +11,7 @@ export const nonBlocking: Invariant = {
   id: 'transactions/non-blocking',
   title: 'a running participant stays in doubt no longer than the termination protocol takes',
   source: 'Skeen 1981; Bernstein, Hadzilacos and Goodman 1987, §7.3, AC5',
-  create: () => new Waiting(inDoubt, 4, 'is in doubt about', new Map()),
+  create: () => new Waiting({ waiters: inDoubt, patiences: 4, verb: 'is in doubt about' }),
 };
 
 /** What two-phase commit does guarantee: participants leave doubt once faults have ended. */
@@ -19,18 +19,35 @@ export const doubtEnds: Invariant = {
   id: 'transactions/doubt-ends',
   title: 'once all nodes are up and faults have ended, no participant stays in doubt for long',
   source: 'Bernstein, Hadzilacos and Goodman 1987, §7.3, AC5',
-  create: () => new Waiting(inDoubtWithAll, 4, 'is, with all nodes up, in doubt about', new Map()),
+  create: () =>
+    new Waiting({
+      waiters: inDoubtWithAll,
+      patiences: 4,
+      verb: 'is, with all nodes up, in doubt about',
+    }),
 };
 
 export const noDeadlock: Invariant = {
   id: 'transactions/no-deadlock',
   title: 'a deadlock does not last long',
   source: 'Bernstein, Hadzilacos and Goodman 1987, §3.5; Rosenkrantz, Stearns and Lewis 1978',
-  create: () => new Waiting(deadlocked, 10, 'has a deadlock involving', new Map()),
+  create: () =>
+    new Waiting({
+      waiters: deadlocked,
+      patiences: 10,
+      verb: 'has a deadlock involving',
+      hasSubject: hasLocks,
+    }),
 };
 
-/** Selects the node's waiting transactions that an invariant is about. */
-type Waiters = (world: WorldView, state: CommitState) => readonly string[];
+interface Wait {
+  /** Selects the node's waiting transactions that an invariant is about. */
+  waiters(world: WorldView, state: CommitState): readonly string[];
+  readonly patiences: number;
+  readonly verb: string;
+  /** Whether such a wait could begin at this node. Default: only if one has. */
+  hasSubject?(state: CommitState): boolean;
+}
 
 /**
  * Records when each transaction started waiting, and reports a wait longer than `patiences` failure
@@ -38,16 +55,13 @@ type Waiters = (world: WorldView, state: CommitState) => readonly string[];
  * message may be delayed.
  */
 class Waiting implements Monitor {
-  private readonly waiters: Waiters;
-  private readonly patiences: number;
-  private readonly verb: string;
+  isVacuous = true;
+  private readonly wait: Wait;
   /** By node and transaction: since when, in microseconds. */
   private readonly since: Map<string, number>;
 
-  constructor(waiters: Waiters, patiences: number, verb: string, since: Map<string, number>) {
-    this.waiters = waiters;
-    this.patiences = patiences;
-    this.verb = verb;
+  constructor(wait: Wait, since = new Map<string, number>()) {
+    this.wait = wait;
     this.since = since;
   }
 
@@ -55,7 +69,8 @@ class Waiting implements Monitor {
     const state = stateOf(world, node);
     const name = nodeIdOf(world, node);
     const isJudged = state !== null && world.faultsPending === 0;
-    const waiting = isJudged ? this.waiters(world, state) : [];
+    const waiting = isJudged ? this.wait.waiters(world, state) : [];
+    if (isJudged) this.isVacuous &&= waiting.length === 0 && this.wait.hasSubject?.(state) !== true;
     for (const key of this.since.keys()) {
       const [who, id] = key.split(' ') as [string, string];
       if (who === name && !waiting.includes(id)) this.since.delete(key);
@@ -64,13 +79,13 @@ class Waiting implements Monitor {
       const key = `${name} ${id}`;
       const since = this.since.get(key);
       if (since === undefined) this.since.set(key, world.now);
-      else if (world.now - since > boundUs(world, this.patiences)) {
+      else if (world.now - since > boundUs(world, this.wait.patiences)) {
         const forMs = Math.round((world.now - since) / 1000);
-        const message = `${name} ${this.verb} ${id} for ${forMs} ms`;
+        const message = `${name} ${this.wait.verb} ${id} for ${forMs} ms`;
         return {
           message,
           facts: [{ text: message, node: name, event: world.eventIndex }],
-          witness: this.verb,
+          witness: this.wait.verb,
         };
       }
     }
@@ -78,7 +93,9 @@ class Waiting implements Monitor {
   }
 
   fork(): Waiting {
-    return new Waiting(this.waiters, this.patiences, this.verb, new Map(this.since));
+    const copy = new Waiting(this.wait, new Map(this.since));
+    copy.isVacuous = this.isVacuous;
+    return copy;
   }
 
   hash(): number {
@@ -115,8 +132,12 @@ function inDoubtWithAll(world: WorldView, state: CommitState): readonly string[]
   return world.nodes.every(({ status }) => status === 'up') ? inDoubt(world, state) : [];
 }
 
+function hasLocks({ locks }: CommitState): boolean {
+  return locks.length > 0;
+}
+
 /** This node's waiting transactions that are on a cycle of the global waits-for graph. */
-function deadlocked(world: WorldView, own: CommitState): readonly string[] {
+export function deadlocked(world: WorldView, own: CommitState): readonly string[] {
   if (own.locks.every(({ queue }) => queue.length === 0)) return [];
   const edges = new Map<string, string[]>();
   for (const node of world.nodes) {

@@ -1,3 +1,16 @@
 /** Percolator and its overridable rules. */
-export { percolator } from './index.ts';
-export { paperRules, type PercolatorRules } from './rules.ts';
+import { percolator as build, type Percolator } from './index.ts';
+import { paperRules, type PercolatorRules as AllRules } from './rules.ts';
+import type { WithOptional } from '../../common/index.ts';
+
+export { paperRules };
+
+export type PercolatorRules = WithOptional<
+  AllRules,
+  'isExpired' | 'locksReads' | 'consultsIntent' | 'asksOwnPrimary'
+>;
+
+/** Builds the protocol from a set of rules, by default the paper's. */
+export function percolator(rules: PercolatorRules = paperRules): Percolator {
+  return build({ ...paperRules, ...rules });
+}

@@ -18,6 +18,7 @@ import type { PercolatorState, Transaction } from './state.ts';
 type TransactionRequest = Pick<Transaction, 'request' | 'command' | 'steps'>;
 
 export function onRequest(
+  rules: PercolatorRules,
   state: PercolatorState,
   request: Request,
   effects: PercolatorEffects,
@@ -34,7 +35,7 @@ export function onRequest(
   if (isUnderWay || state.asked.some((one) => one.client === client)) return;
   const { deduplicate } = state.options;
   const known = deduplicate ? knownAnswer(state.sessions, request) : null;
-  const intent = deduplicate ? state.intents.get(client) : undefined;
+  const intent = deduplicate && rules.consultsIntent ? state.intents.get(client) : undefined;
   if (known !== null) effects.respond(request, known);
   else if (intent?.sequence === sequence) askFate(state, client, effects);
   else attempt(state, { request: { client, sequence }, command: command.type, steps }, 1, effects);
@@ -120,6 +121,7 @@ function resendPhase(
 }
 
 export function onGetReply(
+  rules: PercolatorRules,
   state: PercolatorState,
   { id, key, value }: GetReply,
   effects: PercolatorEffects,
@@ -129,12 +131,13 @@ export function onGetReply(
   if (transaction.snapshot.some(([known]) => known === key)) return;
   transaction.snapshot.push([key, value]);
   if (transaction.snapshot.length === keysOf(transaction.steps).length) {
-    execute(state, transaction, effects);
+    execute(rules, state, transaction, effects);
   }
 }
 
 /** After all reads, performs the steps on the snapshot and locks the written keys. */
 function execute(
+  rules: PercolatorRules,
   state: PercolatorState,
   transaction: Transaction,
   effects: PercolatorEffects,
@@ -147,7 +150,7 @@ function execute(
   }
   const { found, held } = performed;
   transaction.answer = answerTo(command, steps, found);
-  const locksReads = state.options.isolation === 'serializable';
+  const locksReads = rules.locksReads && state.options.isolation === 'serializable';
   for (const key of keysOf(steps)) {
     const isWritten = steps.some((step) => step[1] === key && writes(step));
     if (!isWritten && !locksReads) continue;
@@ -283,9 +286,18 @@ export function onFate(
   effects.persist();
 }
 
-export function onTickTimer(state: PercolatorState, effects: PercolatorEffects): void {
+export function onTickTimer(
+  rules: PercolatorRules,
+  state: PercolatorState,
+  effects: PercolatorEffects,
+): void {
   state.ticks = false;
   for (const transaction of state.transactions.slice()) resendPhase(state, transaction, effects);
+  if (rules.asksOwnPrimary) {
+    state.asked = state.asked.filter(
+      ({ client, start }) => state.intents.get(client)?.start === start,
+    );
+  }
   for (const { client, start } of state.asked) {
     const primary = state.intents.get(client)?.primary;
     if (primary === undefined) continue;

@@ -1,18 +1,20 @@
 /** Registers Percolator for scenarios: its options, invariants and mutants. */
 import { z } from 'zod';
 import { percolatorInvariants } from './invariants.ts';
+import { percolatorProgress } from '../invariants/progress/percolator.ts';
 import { mutatedPercolator, percolatorMutants } from './mutants.ts';
 import { defaultOptions, type PercolatorOptions } from './state.ts';
 import { erase } from '../../../sim/engine/index.ts';
-import type { ClusterFacts, ProtocolEntry } from '../../../sim/scenario/index.ts';
-import { mutantEntry } from '../../common/entry.ts';
+import type { ClusterFacts, OptionProblem, ProtocolEntry } from '../../../sim/scenario/index.ts';
+import { mutantEntry, nodeOption } from '../../common/entry.ts';
+import { percolatorCorrections } from '../entry-corrections.ts';
 import { attemptOptions, homeOptions, homesOf, nameProblems } from '../entry-options.ts';
 
 const milliseconds = z.number().positive().max(3_600_000).optional();
 
 const optionsSchema = z
   .strictObject({
-    oracle: z.string().optional().describe('The node that issues all timestamps. Default: n1.'),
+    oracle: nodeOption().optional().describe('The node that issues all timestamps. Default: n1.'),
     ...homeOptions,
     isolation: z
       .enum(['snapshot', 'serializable'], { error: 'expected snapshot or serializable' })
@@ -45,12 +47,36 @@ export const percolatorEntry: ProtocolEntry = {
     nameProblems({ ...written, coordinator: written['oracle'] }, nodes).map((problem) =>
       problem.option === 'coordinator' ? { ...problem, option: 'oracle' } : problem,
     ),
+  optionWarnings,
   consistency: 'strong-snapshot-isolation',
+  promises: ({ isolation }) => ({
+    ...(isolation === 'serializable' && { consistency: 'linearizable' }),
+    onRequest: [percolatorProgress.id],
+  }),
   invariants: percolatorInvariants,
+  unpromised: [percolatorProgress],
   operations: 'list-append',
   mutants: percolatorMutants.map((mutant) => mutantEntry('percolator', mutant)),
-  searchOptions: () => ({ lock_ttl_ms: 1, resend_ms: 5 }),
+  corrections: percolatorCorrections,
+  searchOptions: (needs) => ({
+    lock_ttl_ms: 1,
+    resend_ms: 5,
+    ...(needs.includes('serializable') && { isolation: 'serializable' }),
+  }),
 };
+
+function optionWarnings(
+  written: Readonly<Record<string, unknown>>,
+  facts: ClusterFacts,
+): OptionProblem[] {
+  const { lockTtlMs } = options(written, facts);
+  const roundTripMs = 2 * facts.latencyMs;
+  if (facts.nodes === 1 || lockTtlMs >= roundTripMs) return [];
+  const message =
+    `locks expire after ${lockTtlMs} ms, within a round trip of ${roundTripMs} ms, so readers ` +
+    'abort transactions whose coordinators are alive; raise it';
+  return [{ option: 'lock_ttl_ms', message }];
+}
 
 function options(
   writtenOptions: Readonly<Record<string, unknown>>,

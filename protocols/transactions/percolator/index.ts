@@ -33,7 +33,8 @@ export function percolator(rules: PercolatorRules = paperRules): Percolator {
       GivenTimestamp: (state, _from, message, effects) =>
         coordinator.onGivenTimestamp(state, message, effects),
       Get: (state, from, message, effects) => rows.onGet(rules, state, from, message, effects),
-      GetReply: (state, _from, message, effects) => coordinator.onGetReply(state, message, effects),
+      GetReply: (state, _from, message, effects) =>
+        coordinator.onGetReply(rules, state, message, effects),
       Prewrite: (state, from, message, effects) =>
         rows.onPrewrite(rules, state, from, message, effects),
       PrewriteReply: (state, _from, message, effects) =>
@@ -48,10 +49,10 @@ export function percolator(rules: PercolatorRules = paperRules): Percolator {
         coordinator.onFate(rules, state, from, message, effects),
     },
     onTimer: {
-      tick: coordinator.onTickTimer,
+      tick: (state, effects) => coordinator.onTickTimer(rules, state, effects),
       backoff: (state, effects, id) => coordinator.onBackoffTimer(state, id, effects),
     },
-    onRequest: coordinator.onRequest,
+    onRequest: (state, request, effects) => coordinator.onRequest(rules, state, request, effects),
     client: clientOf({ begins: 'anywhere', mayMove: () => false }),
     observe: leaderless('shard'),
     summary,

@@ -10,20 +10,20 @@ export const percolatorInvariants: readonly Invariant[] = [
     title:
       'a transaction committed at one key is never rolled back at another, and has one commit time',
     source: 'Peng and Dabek 2010, §2.2, Commit',
-    create: () => new RowMonitor(fates, new Map(), new Map()),
+    create: () => new RowMonitor(fates, 1, new Map(), new Map()),
   },
   {
     id: 'percolator/timestamps-grow',
     title:
       "a commit timestamp is later than the start timestamp and than the key's existing versions",
     source: 'Peng and Dabek 2010, §2.3',
-    create: () => new RowMonitor(times, new Map(), new Map()),
+    create: () => new RowMonitor(times, 1, new Map(), new Map()),
   },
   {
     id: 'percolator/no-lost-update',
     title: 'a transaction that overwrites a version started after that version was committed',
     source: 'Berenson et al. 1995, first committer wins; Peng and Dabek 2010, §2.2, Prewrite',
-    create: () => new RowMonitor(updates, new Map(), new Map()),
+    create: () => new RowMonitor(updates, 2, new Map(), new Map()),
   },
 ];
 
@@ -34,12 +34,21 @@ type Check = (row: Part, known: Map<number, string>) => string | null;
 
 /** Reads disks. O(versions of the rows that changed) after an event that changed rows. */
 class RowMonitor implements Monitor {
+  isVacuous = true;
   private readonly check: Check;
+  /** How many versions a row needs before the check has something to judge. */
+  private readonly versions: number;
   private readonly seen: Map<number, Table<Row>>;
   private readonly known: Map<number, string>;
 
-  constructor(check: Check, seen: Map<number, Table<Row>>, known: Map<number, string>) {
+  constructor(
+    check: Check,
+    versions: number,
+    seen: Map<number, Table<Row>>,
+    known: Map<number, string>,
+  ) {
     this.check = check;
+    this.versions = versions;
     this.seen = seen;
     this.known = known;
   }
@@ -51,6 +60,7 @@ class RowMonitor implements Monitor {
     if (rows === undefined || rows.version === before?.version) return null;
     this.seen.set(node, rows.fork());
     for (const [key, row] of rows.entriesNotIn(before)) {
+      this.isVacuous &&= row.versions.length < this.versions;
       const problem = this.check(newPartOf(row, before?.get(key)), this.known);
       if (problem === null) continue;
       const name = nodeIdOf(world, node);
@@ -61,7 +71,9 @@ class RowMonitor implements Monitor {
   }
 
   fork(): RowMonitor {
-    return new RowMonitor(this.check, new Map(this.seen), new Map(this.known));
+    const copy = new RowMonitor(this.check, this.versions, new Map(this.seen), new Map(this.known));
+    copy.isVacuous = this.isVacuous;
+    return copy;
   }
 }
 

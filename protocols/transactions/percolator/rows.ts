@@ -139,7 +139,7 @@ export function onCheck(
   const { lock, versions } = rowOf(state, key);
   const version = versionOf(versions, start);
   if (version === undefined && lock?.start === start) {
-    const isOld = effects.now() - lock.sinceMs > state.options.lockTtlMs;
+    const isOld = rules.isExpired(effects.now() - lock.sinceMs, state.options.lockTtlMs);
     if (!isOld && !isOwn) return;
     effects.note?.(isOwn ? 'lock-abandoned' : 'lock-expired', say.rollsBack(key, start, isOwn));
   }

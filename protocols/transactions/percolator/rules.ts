@@ -14,6 +14,18 @@ export const paperRules = {
   /** PD §2.2, Commit: a commit succeeds only while the primary is still locked. */
   commitNeedsLock: true,
 
+  /** PD §2.2: an old lock may be removed. Its age is negative if the clock has been set back. */
+  isExpired: (ageMs: number, ttlMs: number): boolean => Math.abs(ageMs) > ttlMs,
+
+  /** With `isolation: serializable`, a transaction also locks the keys that it only reads. */
+  locksReads: true,
+
+  /** After a crash, a retried request asks for the fate of its intent before it runs again. */
+  consultsIntent: true,
+
+  /** Only its own primary knows a transaction's fate. The question ends with the intent. */
+  asksOwnPrimary: true,
+
   /** PD §2.3: the oracle persists its reserved range before it issues a timestamp from it. */
   oracleRemembers: true,
 } satisfies Record<string, unknown>;

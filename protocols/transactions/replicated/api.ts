@@ -1,12 +1,23 @@
 /** Two-phase commit over Raft groups, and its overridable rules. */
 import { raft } from '../../raft/index.ts';
 import { commitOverGroups, type Replicated } from './index.ts';
-import { replicatedRules as paperRules, type ReplicatedRules } from './rules.ts';
+import { replicatedRules as paperRules, type ReplicatedRules as AllRules } from './rules.ts';
+import type { WithOptional } from '../../common/index.ts';
 import { erase } from '../../../sim/engine/index.ts';
 
-export { paperRules, type ReplicatedRules };
+export { paperRules };
+
+export type ReplicatedRules = WithOptional<
+  AllRules,
+  | 'forgetsCommits'
+  | 'recognizesOwnSwap'
+  | 'consultsRecord'
+  | 'locksReads'
+  | 'isOutOfPatience'
+  | 'redirectsEach'
+>;
 
 /** The protocol with these rules, on top of unmodified Raft. */
 export function commitOverRaft(rules: ReplicatedRules = paperRules): Replicated {
-  return commitOverGroups(erase(raft()), rules);
+  return commitOverGroups(erase(raft()), { ...paperRules, ...rules });
 }

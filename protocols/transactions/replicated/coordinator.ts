@@ -7,7 +7,7 @@ import type { Plain, Request, Response } from '../../../sim/engine/index.ts';
 import { backOff } from '../answers.ts';
 import { answerTo, keysOf, perform, stepsOf, writes } from '../operations.ts';
 import { ask, type Context, type Tag } from './context.ts';
-import { fateOf, recordKey, withoutVotes } from './record.ts';
+import { fateOf, isRecordKey, recordKey, withoutVotes } from './record.ts';
 import type { Row, RowLock, TransactionRecord } from './record.ts';
 import { onBlockingLock, onOtherRecord } from './recovery.ts';
 import type { Transaction } from './state.ts';
@@ -18,7 +18,8 @@ export function onRequest(context: Context, request: Request): void {
   const { state, effects } = context;
   const { client, sequence, command } = request;
   const steps = stepsOf(command);
-  if (steps === null) {
+  // Records share the groups' stores with the rows.
+  if (steps === null || keysOf(steps).some(isRecordKey)) {
     effects.respond(request, { type: 'error', code: 'PERMANENT_FAILURE' });
     return;
   }
@@ -94,7 +95,8 @@ function onRead(
       finish(context, transaction, { type: 'error', code: 'DUPLICATE_REQUEST' });
       return;
     }
-    if (record?.sequence === transaction.sequence && record.committed !== null) {
+    const isRetry = context.rules.consultsRecord && record?.sequence === transaction.sequence;
+    if (isRetry && record.committed !== null) {
       // An earlier copy of the request was committed, here or elsewhere.
       finish(context, transaction, { type: 'ok', value: record.committed.answer });
       return;
@@ -120,7 +122,7 @@ function execute(context: Context, transaction: Transaction): void {
   }
   const { found, held } = performed;
   transaction.answer = answerTo(command.type, steps, found);
-  if (rows.length === 1 && !steps.some(writes)) {
+  if ((rows.length === 1 || !context.rules.locksReads) && !steps.some(writes)) {
     finish(context, transaction, { type: 'ok', value: transaction.answer });
     return;
   }
@@ -135,8 +137,9 @@ function execute(context: Context, transaction: Transaction): void {
 
 function onLock(context: Context, transaction: Transaction, key: string, value: Plain): void {
   if (transaction.phase !== 'locking') return;
-  const { swapped } = value as { readonly swapped: boolean };
-  if (swapped) transaction.locked.push(key);
+  const { swapped, saw } = value as { readonly swapped: boolean; readonly saw?: Row | null };
+  const isOwn = context.rules.recognizesOwnSwap && saw?.lock?.id === transaction.id;
+  if (swapped || isOwn) transaction.locked.push(key);
   else transaction.refused++;
   if (transaction.locked.length + transaction.refused < transaction.rows.length) return;
   if (transaction.refused > 0) {
@@ -159,13 +162,15 @@ function decide(context: Context, transaction: Transaction): void {
 function onDecided(context: Context, transaction: Transaction, value: Plain): void {
   if (transaction.phase !== 'deciding') return;
   const { id, record, answer } = transaction;
-  if (noteSwap(transaction, value)) {
-    transaction.record = context.rules.commits(record, transaction, answer);
+  const isSwapped = noteSwap(transaction, value);
+  if (isSwapped) transaction.record = context.rules.commits(record, transaction, answer);
+  const fate = fateOf(transaction.record, transaction);
+  if (isSwapped || (context.rules.recognizesOwnSwap && fate === 'committed')) {
     transaction.phase = 'unlocking';
     context.effects.log({ event: 'commit_applied', context: { transaction: id } });
     unlock(context, transaction, true);
     context.effects.respond(transaction, { type: 'ok', value: answer });
-  } else if (fateOf(transaction.record, transaction) === null) decide(context, transaction);
+  } else if (fate === null) decide(context, transaction);
   else {
     context.effects.note?.(
       'overruled',
@@ -184,8 +189,9 @@ function onUnlocked(context: Context, transaction: Transaction, key: string): vo
 
 function forget(context: Context, transaction: Transaction): void {
   const { id, record } = transaction;
-  if (record?.unlocking.includes(id) !== true) close(context, transaction);
-  else swapRecord(context, transaction, withoutVotes(record, id), 'forget');
+  if (context.rules.forgetsCommits && record?.unlocking.includes(id) === true) {
+    swapRecord(context, transaction, withoutVotes(record, id), 'forget');
+  } else close(context, transaction);
 }
 
 function onForgotten(context: Context, transaction: Transaction, value: Plain): void {

@@ -18,7 +18,7 @@ export function commitOverGroups(
   inner: AnyProtocol,
   rules: ReplicatedRules = replicatedRules,
 ): Replicated {
-  const host = new Host(inner, { askAgainMs: ASK_AGAIN_MS });
+  const host = new Host(inner, { askAgainMs: ASK_AGAIN_MS, redirectsEach: rules.redirectsEach });
   return withLoopback<ReplicatedState, HostMessage, ReplicatedTimer, ReplicatedOptions>({
     name: 'commit-over-raft',
     paper:

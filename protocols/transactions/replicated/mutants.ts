@@ -73,11 +73,107 @@ export const replicatedMutants: readonly RuleMutant<ReplicatedRules>[] = [
       ],
     },
   },
+  {
+    id: 'txn-own-commit-undone',
+    description:
+      'A coordinator repeats its decision after its session has expired, takes its own commit ' +
+      'for an abort, and restores the old values.',
+    violates: ['transactions/votes-last', 'history/linearizable'],
+    needs: ['clients', 'loss'],
+    minNodes: 2,
+    sources: ['Schism 0.12.0'],
+    rules: { recognizesOwnSwap: false },
+    script: {
+      nodes: 2,
+      options: { groups: { g1: ['n1'] } },
+      steps: [
+        'fire n1 inner/g1/election/',
+        ...n2Votes,
+        // It commits, but does not hear of that while the group remembers its session.
+        'deliver n2<-n1 Answer',
+        'deliver n1<-n2 Ask',
+        'drop n2<-n1 Answer',
+        { 'clock-step': { nodes: ['n1'], by: '301s' } },
+        'fire n2 ask',
+        'deliver n1<-n2 Ask',
+        'deliver n2<-n1 Answer',
+        'deliver n1<-n2 Ask',
+      ],
+    },
+  },
+  {
+    id: 'txn-retry-runs-again',
+    description:
+      "A coordinator executes a retried request although the client's record has its commit.",
+    violates: ['transactions/one-fate', 'history/exactly-once', 'history/linearizable'],
+    needs: ['clients', 'loss'],
+    minNodes: 1,
+    sources: ['Lee et al., Implementing Linearizability at Large Scale and Low Latency, 2015'],
+    rules: { consultsRecord: false },
+    script: {
+      nodes: 2,
+      options: { groups: { g1: ['n2'] } },
+      clients: 1,
+      // The client's first transaction is an append.
+      seed: 44,
+      steps: [
+        'fire c1 invoke',
+        'duplicate n2<-c1 txn',
+        'fire n2 inner/g1/election/',
+        'deliver n2<-c1 txn',
+        'run 100ms',
+      ],
+    },
+  },
+  {
+    id: 'txn-reads-take-no-locks',
+    description: 'A transaction that only reads takes no locks, and may see half of another.',
+    violates: ['transactions/answer-is-committed', 'history/linearizable'],
+    needs: ['clients', 'delay'],
+    minNodes: 2,
+    sources: ['Berenson et al. 1995, A5A'],
+    rules: { locksReads: false },
+    script: {
+      nodes: 2,
+      options: { groups: { g1: ['n2'] } },
+      clients: 1,
+      // The client's first transaction reads two keys.
+      seed: 6,
+      steps: ['fire c1 invoke', 'fire n2 inner/g1/election/', 'deliver n2<-c1 txn', 'run 100ms'],
+    },
+  },
+  {
+    id: 'txn-commit-never-forgotten',
+    description: "A client's record keeps the id of every commit, and so grows with time.",
+    violates: ['transactions/commit-is-forgotten'],
+    needs: ['clients'],
+    minNodes: 1,
+    sources: ['Mohan, Lindsay and Obermarck 1986, §3'],
+    rules: { forgetsCommits: false },
+  },
+  {
+    id: 'txn-holder-never-aborted',
+    description: 'The transaction of a crashed coordinator is never aborted, so its locks block.',
+    violates: ['transactions/no-lock-blocks'],
+    needs: ['clients', 'crash'],
+    minNodes: 2,
+    sources: ['Gray and Lamport 2006, §3.3'],
+    rules: { isOutOfPatience: () => false },
+  },
 ];
 
-/** The protocol with the given mutants applied. Every id must exist. */
-export function mutatedReplicated(inner: AnyProtocol, ids: readonly string[]): Replicated {
-  return commitOverGroups(inner, withMutants(replicatedRules, replicatedMutants, ids));
+/** Earlier releases were slower in this way. That does no harm, so it is not among the mutants. */
+const ONE_REDIRECT = 'txn-one-redirect';
+
+/** The protocol with the given mutants applied. Other ids are those of the inner protocol. */
+export function mutatedReplicated(
+  createInner: (mutants: readonly string[]) => AnyProtocol,
+  ids: readonly string[],
+): Replicated {
+  const own = ids.filter((id) => replicatedMutants.some((mutant) => mutant.id === id));
+  const inner = createInner(ids.filter((id) => !own.includes(id) && id !== ONE_REDIRECT));
+  const rules = withMutants(replicatedRules, replicatedMutants, own);
+  return commitOverGroups(inner, { ...rules, redirectsEach: !ids.includes(ONE_REDIRECT) });
 }
 
 function twice(step: string): readonly string[] {

@@ -31,6 +31,10 @@ export function recordKey(client: ClientId): string {
   return `transaction/${client}`;
 }
 
+export function isRecordKey(key: string): boolean {
+  return key.startsWith(recordKey(''));
+}
+
 /** An attempt's outcome, or null if it is undecided. */
 export function fateOf(
   record: TransactionRecord | null,

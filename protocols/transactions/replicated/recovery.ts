@@ -32,7 +32,7 @@ export function onOtherRecord(
   const record = value as TransactionRecord | null;
   const { lock } = row;
   const fate = fateOf(record, lock);
-  const isLate = transaction.meets > state.options.patience;
+  const isLate = rules.isOutOfPatience(transaction.meets, state.options.patience);
   if (fate !== null || (isLate && !rules.recoveryDecides)) {
     const kind = fate === 'committed' ? 'commit-other' : 'release-other';
     effects.note?.(kind, say.releases(lock.id, key, fate));

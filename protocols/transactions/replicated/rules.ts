@@ -14,6 +14,27 @@ export const replicatedRules = {
    * then (Mohan, Lindsay and Obermarck 1986, §3: until all have acknowledged).
    */
   commits: withCommit,
+
+  /** The same: once all its votes are gone, a commit is dropped from the record. */
+  forgetsCommits: true,
+
+  /**
+   * A swap that is repeated after its session has expired is executed again, and fails on its own
+   * effect. So a coordinator looks at what the swap has found.
+   */
+  recognizesOwnSwap: true,
+
+  /** A request is executed only if its client's record has no commit of it. */
+  consultsRecord: true,
+
+  /** Rows are read one by one, so a transaction over several locks them, even if it only reads. */
+  locksReads: true,
+
+  /** A transaction that has met locks more than `patience` times aborts an undecided holder. */
+  isOutOfPatience: (meets: number, patience: number): boolean => meets > patience,
+
+  /** Every request to a group follows the hint that it gets, also if another has got it first. */
+  redirectsEach: true,
 } satisfies Record<string, unknown>;
 
 export type ReplicatedRules = RulesOf<typeof replicatedRules>;

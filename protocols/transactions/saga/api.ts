@@ -1,3 +1,13 @@
 /** Sagas and their overridable rules. */
-export { saga } from './index.ts';
-export { paperRules, type SagaRules } from './rules.ts';
+import { saga as build, type Saga } from './index.ts';
+import { paperRules, type SagaRules as AllRules } from './rules.ts';
+import type { WithOptional } from '../../common/index.ts';
+
+export { paperRules };
+
+export type SagaRules = WithOptional<AllRules, 'compensates' | 'followsWrites' | 'resumes'>;
+
+/** Builds the protocol from a set of rules, by default the paper's. */
+export function saga(rules: SagaRules = paperRules): Saga {
+  return build({ ...paperRules, ...rules });
+}

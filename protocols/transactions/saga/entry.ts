@@ -1,11 +1,13 @@
 /** Registers sagas for scenarios: their options, invariants and mutants. */
 import { z } from 'zod';
-import { sagaInvariants } from './invariants.ts';
+import { sagaInvariants } from './invariants/index.ts';
+import { sagaProgress } from '../invariants/progress/saga.ts';
 import { mutatedSaga, sagaMutants } from './mutants.ts';
 import { defaultOptions, type SagaOptions } from './state.ts';
 import { erase, merged } from '../../../sim/engine/index.ts';
 import type { ClusterFacts, ProtocolEntry } from '../../../sim/scenario/index.ts';
 import { mutantEntry } from '../../common/entry.ts';
+import { sagaCorrections } from '../entry-corrections.ts';
 import { homeOptions, homesOf, nameProblems } from '../entry-options.ts';
 
 const optionsSchema = z
@@ -25,6 +27,12 @@ const optionsSchema = z
   })
   .describe('Saga options.');
 
+/** No workload has a write that may be compensated. These fail at the append to their own write. */
+const writes = [1, 2].map((value) => ({
+  type: 'txn',
+  ops: `w:x:${value},w:y:${value},append:y:0`,
+}));
+
 export const sagaEntry: ProtocolEntry = {
   name: 'saga',
   description: 'Steps that commit one by one, and are compensated if a later one fails.',
@@ -33,10 +41,17 @@ export const sagaEntry: ProtocolEntry = {
   options,
   optionProblems: nameProblems,
   consistency: 'nothing',
+  promises: () => ({ onRequest: [sagaProgress.id] }),
   invariants: sagaInvariants,
+  unpromised: [sagaProgress],
   operations: 'list-append',
   mutants: sagaMutants.map((mutant) => mutantEntry('saga', mutant)),
+  corrections: sagaCorrections,
   searchOptions: (needs) => (needs.includes('failures') ? { capacity: 1 } : {}),
+  searchRequests: (_written, _nodes, mutants) =>
+    sagaMutants.some(({ id, needs }) => mutants.includes(id) && needs.includes('writes'))
+      ? writes
+      : [],
 };
 
 function options(

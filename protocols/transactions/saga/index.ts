@@ -6,7 +6,7 @@ import { notes } from './notes.ts';
 import * as orchestrator from './orchestrator.ts';
 import { paperRules, type SagaRules } from './rules.ts';
 import { onDo, onUndo } from './shard.ts';
-import { start, type SagaOptions, type SagaState } from './state.ts';
+import { ensureTickTimer, start, type SagaOptions, type SagaState } from './state.ts';
 
 export type Saga = Protocol<SagaState, SagaMessage, SagaTimer, SagaOptions>;
 
@@ -17,13 +17,17 @@ export function saga(rules: SagaRules = paperRules): Saga {
     paper: 'Garcia-Molina and Salem, Sagas, SIGMOD 1987',
     notes,
     durable: ['values', 'ledger', 'log', 'sessions', 'life'],
-    start,
+    start(durable, options, effects) {
+      const state = start(durable, options, effects);
+      if (rules.resumes) ensureTickTimer(state, effects);
+      return state;
+    },
     onMessage: {
       Do: (state, from, message, effects) => onDo(rules, state, from, message, effects),
       Done: (state, _from, message, effects) => orchestrator.onDone(rules, state, message, effects),
       Failed: (state, _from, message, effects) =>
         orchestrator.onFailed(rules, state, message, effects),
-      Undo: onUndo,
+      Undo: (state, from, message, effects) => onUndo(rules, state, from, message, effects),
       Undone: (state, _from, message, effects) =>
         orchestrator.onUndone(rules, state, message, effects),
     },

@@ -32,6 +32,57 @@ export const sagaMutants: readonly RuleMutant<SagaRules>[] = [
     sources: ['Garcia-Molina and Salem 1987, §4'],
     rules: { logWaitsForDisk: false },
   },
+  {
+    id: 'saga-first-step-stays',
+    description: 'A failed saga compensates all of its steps but the first.',
+    violates: ['saga/all-or-nothing', 'history/exactly-once'],
+    needs: ['clients', 'failures'],
+    minNodes: 1,
+    sources: ['Garcia-Molina and Salem 1987, §2'],
+    rules: { nextToUndo: (done) => (done.length > 1 ? paperRules.nextToUndo(done) : -1) },
+  },
+  {
+    id: 'saga-undo-changes-nothing',
+    description: 'A shard records a compensation, but leaves the value as it is.',
+    violates: ['saga/values-restored', 'history/exactly-once'],
+    needs: ['clients', 'failures'],
+    minNodes: 1,
+    sources: ['Garcia-Molina and Salem 1987, §2'],
+    rules: { compensates: false },
+  },
+  {
+    id: 'saga-restores-undone-write',
+    description: 'A compensation restores a value whose own write has been compensated meanwhile.',
+    violates: ['saga/values-restored'],
+    needs: ['writes'],
+    minNodes: 2,
+    sources: ['Schism 0.12.0'],
+    rules: { followsWrites: false },
+    script: {
+      nodes: 2,
+      options: { placement: { x: 'n1', y: 'n2' } },
+      steps: [
+        // Both sagas write x, and both fail, because y is not a list.
+        'request n2 put key=y value=0',
+        'request n1 txn ops=w:x:1,append:y:1',
+        'request n1 txn ops=w:x:2,append:y:2',
+        'deliver n2<-n1 Do',
+        'deliver n1<-n2 Failed',
+        'deliver n2<-n1 Do',
+        'deliver n1<-n2 Failed',
+      ],
+    },
+  },
+  {
+    id: 'saga-not-resumed',
+    description:
+      'A restarted orchestrator continues the sagas of its log only when a new one begins.',
+    violates: ['saga/progress'],
+    needs: ['clients', 'crash'],
+    minNodes: 2,
+    sources: ['Garcia-Molina and Salem 1987, §4'],
+    rules: { resumes: false },
+  },
 ];
 
 /** The protocol with the given mutants applied. Every id must exist. */

@@ -9,6 +9,18 @@ export const paperRules = {
   /** GS §2: C_n-1, …, C_1: the last step is compensated first. */
   nextToUndo: (done: readonly number[]): number => done[done.length - 1] ?? -1,
 
+  /** GS §2: a compensation takes back the effect of its step. */
+  compensates: true,
+
+  /**
+   * GS §2: other transactions run between a step and its compensation. If one has overwritten the
+   * key, the compensation changes the value that this later write would restore.
+   */
+  followsWrites: true,
+
+  /** GS §4: after a crash, the sagas that the log shows as unfinished go on. */
+  resumes: true,
+
   /** GS §4: the saga log is on the disk before the next step begins. */
   logWaitsForDisk: true,
 } satisfies Record<string, unknown>;

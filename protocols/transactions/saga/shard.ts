@@ -4,24 +4,30 @@ import { valueText } from '../../common/index.ts';
 import { after, type Step } from '../operations.ts';
 import type { Do, SagaEffects, Undo } from './messages.ts';
 import type { SagaRules } from './rules.ts';
-import type { SagaState } from './state.ts';
+import type { LedgerEntry, ShardState } from './state.ts';
 
 export function onDo(
   rules: SagaRules,
-  state: SagaState,
+  state: ShardState,
   from: NodeId,
   { id, index, step }: Do,
   effects: SagaEffects,
 ): void {
   const name = `${id}/${index}`;
-  if (!rules.isRepeated(state.ledger.get(name))) perform(state, name, step, effects);
+  if (!rules.isRepeated(state.ledger.get(name))) perform(rules, state, name, step, effects);
   const entry = state.ledger.get(name);
   if (entry?.state === 'done') {
     effects.send(from, { type: 'Done', id, index, value: entry.found });
   } else effects.send(from, { type: 'Failed', id, index });
 }
 
-function perform(state: SagaState, name: string, step: Step, effects: SagaEffects): void {
+function perform(
+  rules: SagaRules,
+  state: ShardState,
+  name: string,
+  step: Step,
+  effects: SagaEffects,
+): void {
   const [kind, key] = step;
   const found = state.values.get(key) ?? null;
   const value = after(step, found);
@@ -34,7 +40,10 @@ function perform(state: SagaState, name: string, step: Step, effects: SagaEffect
     state.ledger.set(name, { state: 'failed', found: null });
   } else {
     if (kind !== 'r') state.values.set(key, value);
-    state.ledger.set(name, { state: 'done', found });
+    if (kind === 'w' && rules.followsWrites) {
+      state.ledger.set(name, { state: 'done', found, overwrites: key });
+      state.hasWrites = true;
+    } else state.ledger.set(name, { state: 'done', found });
     effects.log({ event: 'commit_applied', context: { step: name } });
   }
   effects.persist();
@@ -42,7 +51,8 @@ function perform(state: SagaState, name: string, step: Step, effects: SagaEffect
 
 /** A compensation that arrives before its step prevents the step from ever executing. */
 export function onUndo(
-  state: SagaState,
+  rules: SagaRules,
+  state: ShardState,
   from: NodeId,
   { id, index, step }: Undo,
   effects: SagaEffects,
@@ -50,28 +60,60 @@ export function onUndo(
   const name = `${id}/${index}`;
   const entry = state.ledger.get(name);
   if (entry?.state !== 'undone') {
-    if (entry?.state === 'done') compensate(state, step, entry.found, effects);
+    if (entry?.state === 'done' && rules.compensates) {
+      compensate(state, name, step, entry.found, effects);
+    }
     state.ledger.set(name, { state: 'undone', found: null });
     effects.persist();
   }
   effects.send(from, { type: 'Undone', id, index });
 }
 
-/** Removes an appended element, or restores a value unless it has been overwritten since. */
+/** Takes a step out of the key's value, or out of the value that the next write has replaced. */
 function compensate(
-  state: SagaState,
-  [kind, key, value]: Step,
+  state: ShardState,
+  name: string,
+  step: Step,
   found: Plain,
   effects: SagaEffects,
 ): void {
-  const held = state.values.get(key) ?? null;
-  if (kind === 'append' && Array.isArray(held)) {
-    const at = (held as readonly Plain[]).lastIndexOf(value);
-    state.values.set(key, Object.freeze((held as readonly Plain[]).filter((_, i) => i !== at)));
-    if (at >= 0)
-      effects.note?.('undo', `removes ${valueText(value)} from ${key}: the saga has failed`);
-  } else if (kind === 'w' && held === value) {
-    state.values.set(key, found);
-    effects.note?.('undo', `restores ${key}=${valueText(found)}: the saga has failed`);
+  const [kind, key, value] = step;
+  const next = nextWrite(state, name, key);
+  if (next !== undefined) {
+    const [nextName, entry] = next;
+    const earlier = without(step, found, entry.found);
+    if (earlier !== undefined) state.ledger.set(nextName, { ...entry, found: earlier });
+    return;
   }
+  const held = state.values.get(key) ?? null;
+  const restored = without(step, found, held);
+  if (restored === undefined) return;
+  state.values.set(key, restored);
+  if (kind === 'w') {
+    effects.note?.('undo', `restores ${key}=${valueText(found)}: the saga has failed`);
+  } else if ((held as readonly Plain[]).includes(value)) {
+    effects.note?.('undo', `removes ${valueText(value)} from ${key}: the saga has failed`);
+  }
+}
+
+/** The first write of the key after this step that is not compensated. */
+function nextWrite(
+  { hasWrites, ledger }: ShardState,
+  name: string,
+  key: string,
+): readonly [name: string, entry: LedgerEntry] | undefined {
+  if (hasWrites !== true) return undefined;
+  // A table lists its entries in the order in which they were first set.
+  const steps = ledger.entries();
+  const later = steps.slice(steps.findIndex(([other]) => other === name) + 1);
+  return later.find(([, { overwrites }]) => overwrites === key);
+}
+
+/** `held` without the effect of a step that had found `found`. Undefined if it shows none. */
+function without([kind, , value]: Step, found: Plain, held: Plain): Plain | undefined {
+  if (kind === 'w') return held === value ? found : undefined;
+  if (kind === 'r' || !Array.isArray(held)) return undefined;
+  const list = held as readonly Plain[];
+  const at = list.lastIndexOf(value);
+  return Object.freeze(list.filter((_, i) => i !== at));
 }

@@ -25,6 +25,8 @@ export const defaultOptions: SagaOptions = Object.freeze({
 export type LedgerEntry = {
   readonly state: 'done' | 'undone' | 'failed';
   readonly found: Plain;
+  /** The key of a write that is done. Other steps have none. */
+  readonly overwrites?: string;
 };
 
 /** A saga log record: the saga's progress and direction. */
@@ -62,13 +64,19 @@ export interface SagaState {
   readonly options: SagaOptions;
 }
 
+/** A node's state with a volatile hint for the shard. */
+export interface ShardState extends SagaState {
+  /** Set if the ledger may have a write. Otherwise a compensation need not search it. */
+  hasWrites?: true;
+}
+
 export function start(
   durable: Partial<SagaState> | null,
   options: SagaOptions,
   effects: SagaEffects,
 ): SagaState {
   const log = durable?.log ?? new Table<SagaRecord>();
-  const state: SagaState = {
+  const state: ShardState = {
     values: durable?.values ?? new Table(),
     ledger: durable?.ledger ?? new Table(),
     log,
@@ -80,12 +88,13 @@ export function start(
     nodes: effects.nodes,
     options,
   };
+  if (state.ledger.entries().some(([, one]) => one.overwrites !== undefined))
+    state.hasWrites = true;
   for (const id of state.running) {
     if (log.get(id)?.phase === 'back') {
       effects.note?.('resume-compensation', `resumes the compensation of saga ${id} from its log`);
     } else effects.note?.('resume', `resumes saga ${id} from its log`);
   }
-  ensureTickTimer(state, effects);
   return state;
 }
 

@@ -8,7 +8,7 @@ import {
 import { oneFate } from '../../../protocols/transactions/invariants/one-fate.ts';
 import { percolatorInvariants } from '../../../protocols/transactions/percolator/invariants.ts';
 import { votesLast } from '../../../protocols/transactions/invariants/votes-last.ts';
-import { sagaInvariants } from '../../../protocols/transactions/saga/invariants.ts';
+import { sagaInvariants } from '../../../protocols/transactions/saga/invariants/index.ts';
 import { threePhaseDialect, twoPhaseDialect } from './commit.ts';
 import { replicatedDialect } from './commit-over-raft.ts';
 import type { Suite } from './suite.ts';

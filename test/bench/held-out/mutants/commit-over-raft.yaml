@@ -13,7 +13,7 @@ mutants:
     error: A transaction that only reads several rows takes no locks, and sees half of another.
     world: plain
     file: transactions/replicated/coordinator.ts
-    find: rows.length === 1 && !steps.some(writes)
+    find: (rows.length === 1 || !context.rules.locksReads) && !steps.some(writes)
     replace: '!steps.some(writes)'
   - id: abandoned-writes-stay
     error: An abandoned attempt unlocks its rows with the new values.
@@ -25,7 +25,7 @@ mutants:
     error: A failed swap of the record is repeated, though it says that the attempt is aborted.
     world: plain
     file: transactions/replicated/coordinator.ts
-    find: fateOf(transaction.record, transaction) === null
+    find: fate === null
     replace: 'true'
   - id: forgets-after-first-unlock
     error: The commit is forgotten when the first row is unlocked, and others are rolled back.

@@ -49,7 +49,7 @@ mutants:
     error: Old standings are kept, so survivors wait for a peer that has crashed since.
     world: plain
     file: transactions/commit/inquiry.ts
-    find: if (standings.length > 0) workspace.standings = [];
+    find: if (standings.length > 0) workspace.standings = afterTick(rules, state, standings);
     replace: ''
   - id: answer-not-remembered
     error: A commit by termination leaves no answer, so the retry runs again.

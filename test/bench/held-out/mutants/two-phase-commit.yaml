@@ -41,8 +41,8 @@ mutants:
     error: The answer is not written with the decision, so a retry after a crash runs again.
     world: plain
     file: transactions/commit/coordinator.ts
-    find: remember(state.sessions, answer, answer.response); transaction.token
-    replace: transaction.token
+    find: if (rules.logsResponse) remember(state.sessions, answer, answer.response);
+    replace: ''
   - id: any-write-announces
     error: Any finished write announces all decisions, those still being written too.
     world: plain
