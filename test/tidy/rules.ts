@@ -46,6 +46,7 @@ function checkExports(file: Source): Finding[] {
     'scripts/mutation/vitest.config.ts',
     'test/bench/class/as-class.ts',
     'test/bench/numbered-pbft/project/node.mjs',
+    'test/bench/verdict/project/callbacks/node.mjs',
     'test/bench/verdict/project/paxos/node.mjs',
     'test/bench/whole-class/glue',
     'test/classes/voting/node.ts',

@@ -26,13 +26,17 @@ export function eachAlone(
 }
 
 /** Returns the folder of the copy. */
-export function editedCopy(source: string, name: string, { file, find, replace }: Edit): string {
+export function editedCopy(source: string, name: string, edit: Edit): string {
   const folder = `./out/whole-class/${name}`;
   cpSync(source, folder, { recursive: true });
-  const parts = readFileSync(join(folder, file), 'utf8').split(find);
-  if (parts.length !== 2) throw new Error(`the edit ${name} must match ${file} exactly once`);
-  writeFileSync(join(folder, file), parts.join(replace));
+  applyEdit(folder, edit);
   return folder;
+}
+
+export function applyEdit(folder: string, { file, find, replace }: Edit): void {
+  const parts = readFileSync(join(folder, file), 'utf8').split(find);
+  if (parts.length !== 2) throw new Error(`an edit must match ${file} exactly once: ${find}`);
+  writeFileSync(join(folder, file), parts.join(replace));
 }
 
 function withEdit(guide: Guide, name: string, edit: Edit): Guide {

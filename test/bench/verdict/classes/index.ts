@@ -1,27 +1,16 @@
 /** Processor time from the failure of a class to its report, for a property and for a search. */
 import { resolve } from 'node:path';
 import { figure, type Row } from '../../table.ts';
-import { PAXOS_BUGS, RAFT_BUGS } from '../../whole-class/bugs.ts';
 import { stored } from '../stored.ts';
+import { BUGS, type Bug } from './bugs.ts';
 import { measureClass, type ClassTrial, type Report } from './measure.ts';
-
-type Bug = Pick<ClassTrial, 'library' | 'bug' | 'isSlow'>;
 
 export const ENTRY_POINTS: readonly string[] = ['property', 'search'];
 
 const GOALS = { nineInTen: 15, longest: 30 };
 
-/** Bugs that a test finds soon even if its nodes start slowly. The last is a stall. */
-const WITH_SLOW_START = ['always-truncates', 'longest-log-wins', 'deposed-without-timer'];
-
-const BUGS: readonly Bug[] = [
-  ...Object.keys(RAFT_BUGS).map((bug): Bug => ({ library: 'raft', bug, isSlow: false })),
-  ...Object.keys(PAXOS_BUGS).map((bug): Bug => ({ library: 'paxos', bug, isSlow: false })),
-  ...WITH_SLOW_START.map((bug): Bug => ({ library: 'raft', bug, isSlow: true })),
-];
-
 export interface Choice {
-  /** The names of tests. For classes: bugs, `raft`, `paxos` or `slow`. Default: all. */
+  /** The names of tests. For classes: bugs, or their groups. Default: all. */
   readonly only: readonly string[] | undefined;
   readonly seeds: readonly string[];
   readonly mostSeconds: number;
@@ -35,7 +24,7 @@ export async function reportRows(entry: string, choice: Choice): Promise<Row[]> 
   const there: Report[] = [];
   for (const bug of BUGS.filter((one) => only?.some((word) => isNamed(one, word)) ?? true)) {
     for (const seed of seeds) {
-      const trial = { entry, ...bug, seed, mostSeconds };
+      const trial = { entry, bug, seed, mostSeconds };
       const report = await measureOnce(resolve('.'), trial, store);
       if (report === null) continue;
       here.push(report);
@@ -53,11 +42,15 @@ export async function reportRows(entry: string, choice: Choice): Promise<Row[]> 
       baseline: theirs ? `${secondsText(theirs)} there, of ${there.length}` : 'none',
     };
   };
-  return [rowOf('nine in ten', 0.9, GOALS.nineInTen), rowOf('the longest', 1, GOALS.longest)];
+  return [
+    rowOf('the median', 0.5, GOALS.nineInTen),
+    rowOf('nine in ten', 0.9, GOALS.nineInTen),
+    rowOf('the longest', 1, GOALS.longest),
+  ];
 }
 
-function isNamed({ library, bug, isSlow }: Bug, word: string): boolean {
-  return isSlow ? word === 'slow' : word === library || word === bug;
+function isNamed({ group, name }: Bug, word: string): boolean {
+  return word === group || (word === name && group !== 'slow');
 }
 
 /** The report that is at least as slow as this share of all. */
@@ -70,8 +63,8 @@ async function measureOnce(
   trial: ClassTrial,
   store: string,
 ): Promise<Report | null> {
-  const { entry, bug, isSlow, seed, mostSeconds } = trial;
-  const name = [entry, ...(isSlow ? ['slow'] : []), bug, seed, mostSeconds].join('-');
+  const { entry, bug, seed, mostSeconds } = trial;
+  const name = [entry, bug.group, bug.name, seed, mostSeconds].join('-');
   const report = await stored(store, checkout, name, () => measureClass(checkout, trial, store));
   console.error(`${checkout}: ${name}: ${report === null ? 'no failure' : textOf(report)}`);
   return report;

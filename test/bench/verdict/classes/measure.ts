@@ -2,17 +2,15 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { basename, join, resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { BUILT, treeCpuMs } from '../../process.ts';
-import { recipeOf } from '../../whole-class/guide.ts';
+import { applyEdit } from '../../whole-class/edited.ts';
+import type { Bug } from './bugs.ts';
 
 export interface ClassTrial {
   readonly entry: string;
-  readonly library: 'raft' | 'paxos';
-  readonly bug: string;
-  /** Each start of a node evaluates lodash. */
-  readonly isSlow: boolean;
+  readonly bug: Bug;
   readonly seed: string;
   /** The processor seconds after its failure at which the test is stopped. */
   readonly mostSeconds: number;
@@ -28,7 +26,9 @@ export interface Report {
 
 const POLL_MS = 50;
 /** A test that has no failure after these processor seconds is left out. */
-const SECONDS_TO_FIND = 8;
+const SECONDS_TO_FIND = 15;
+/** One run of a stall can have tens of thousands of events. */
+const SECONDS_TO_FIND_STALL = 40;
 const FAILURE = /^Run .*violates /m;
 
 /** Tries the guide's sizes of the cluster in turn. Null if none fails in time. */
@@ -39,16 +39,9 @@ export async function measureClass(
 ): Promise<Report | null> {
   const folder = mkdtempSync(`${store}-class-`);
   try {
-    cpSync(join(import.meta.dirname, '../../whole-class'), folder, { recursive: true });
-    cpSync(join(import.meta.dirname, '../project/property.mjs'), join(folder, 'property.mjs'));
-    mkdirSync(join(folder, 'node_modules'));
-    symlinkSync(checkout, join(folder, 'node_modules/schism'));
-    symlinkSync(resolve('node_modules/fast-check'), join(folder, 'node_modules/fast-check'));
-    if (trial.isSlow) makeSlow(folder, trial.library);
-    for (const scenario of recipeOf(trial.library)) {
-      const protocol = trial.isSlow ? './slow.ts' : `./glue/${basename(scenario.protocol)}`;
-      const written = { ...scenario, protocol, options: { bugs: [trial.bug] } };
-      writeFileSync(join(folder, 'class.yaml'), JSON.stringify(written));
+    writeProject(folder, checkout, trial.bug);
+    for (const scenario of trial.bug.scenarios) {
+      writeFileSync(join(folder, 'class.yaml'), JSON.stringify(scenario));
       const report = await timed(commandOf(checkout, trial), folder, trial);
       if (report !== null) return report;
     }
@@ -58,11 +51,30 @@ export async function measureClass(
   }
 }
 
-function makeSlow(folder: string, library: string): void {
+/** Where each part of a trial's folder comes from. */
+const SOURCES = {
+  '.': '../../whole-class',
+  callbacks: '../project/callbacks',
+  consensus: '../../../examples/consensus',
+  'property.mjs': '../project/property.mjs',
+};
+
+function writeProject(folder: string, checkout: string, { group, edit }: Bug): void {
+  for (const [name, source] of Object.entries(SOURCES)) {
+    cpSync(join(import.meta.dirname, source), join(folder, name), { recursive: true });
+  }
+  mkdirSync(join(folder, 'node_modules'));
+  symlinkSync(checkout, join(folder, 'node_modules/schism'));
+  symlinkSync(resolve('node_modules/fast-check'), join(folder, 'node_modules/fast-check'));
+  if (group === 'slow') addSlowRaft(folder);
+  if (edit !== undefined) applyEdit(folder, edit);
+}
+
+function addSlowRaft(folder: string): void {
   cpSync('node_modules/lodash', join(folder, 'node_modules/lodash'), { recursive: true });
   const lines = [
     "import 'lodash';",
-    `export { default, defaultOptions, searchRequests } from './glue/${library}.ts';`,
+    "export { default, defaultOptions, searchRequests } from './glue/raft.ts';",
   ];
   writeFileSync(join(folder, 'slow.ts'), lines.join('\n'));
 }
@@ -80,7 +92,8 @@ async function timed(args: string[], cwd: string, trial: ClassTrial): Promise<Re
   function poll(): void {
     now = Math.max(now, treeCpuMs(child.pid) / 1000);
     if (FAILURE.test(stderr)) failedAt ??= now;
-    const end = failedAt === null ? SECONDS_TO_FIND : failedAt + trial.mostSeconds;
+    const toFind = trial.bug.group === 'stalls' ? SECONDS_TO_FIND_STALL : SECONDS_TO_FIND;
+    const end = failedAt === null ? toFind : failedAt + trial.mostSeconds;
     if (now >= end) child.kill('SIGKILL');
   }
   child.stderr.on('data', (chunk) => {
