@@ -59,6 +59,15 @@ const required = (from, file) =>
 const ESM = "import { runInThisContext } from 'node:vm';\n";
 const CJS = "'use strict';\nconst { runInThisContext } = require('node:vm');\n";
 
+/**
+ * npx builds a checkout only when it first links it. So there, `npx schism` runs the current
+ * sources, as `npm run sim` does. The package has no such script.
+ */
+const IN_CHECKOUT = `const sim = new URL('../../../scripts/sim.mjs', import.meta.url);
+const isOfNpm = /^"?schism\\b/.test(process.env.npm_lifecycle_script ?? '');
+if (isOfNpm && process.getBuiltinModule('fs').existsSync(sim)) await import(sim.href);
+else `;
+
 /** @param {string} name */
 const loaderFrom = (name) => `${posix.relative(posix.dirname(name), '.')}/load.cjs`;
 
@@ -84,12 +93,13 @@ export function writeEntries(folder, namesOf) {
     `${CJS}module.exports = ${required('__filename', './observe.js')};\n`,
   );
   for (const [file, name] of Object.entries(programs)) {
+    const before = file === 'sim/cli/main' ? IN_CHECKOUT : '';
     write(
       join(folder, `${file}.js`),
       `#!/usr/bin/env node
 const { createRequire } = process.getBuiltinModule('module');
 const loader = createRequire(import.meta.url)('${loaderFrom(file)}');
-await loader.load('${name}', ${purposeOf(file)}).start?.();\n`,
+${before}await loader.load('${name}', ${purposeOf(file)}).start?.();\n`,
     );
   }
 }
