@@ -15,6 +15,7 @@ test.each([
   ['the first leader was Byzantine', [leads(BYZANTINE, 0), leads(1, 1), decides(1, 1)], true],
   ['one node leads again', [leads(0, 1), leads(0, 2), decides(0, 2)], false],
   ['a replica has left the view alone', [leads(0, 0), leads(1, 1), decides(2, 0)], false],
+  ['views begin again at each height', [leads(0, 0), leads(1, 1), decides(1, 0)], true],
   ['a node only catches up', [leads(0, 0), decides(0, 0), leads(1, 1), decides(1, 1)], false],
   ['only a Byzantine node decides', [leads(0, 0), leads(1, 1), decides(BYZANTINE, 1)], false],
 ])('whether a decision follows a change of leader if %s', (_name, steps, counts) => {

@@ -7,6 +7,8 @@ import type { Observation } from '../protocol.ts';
 export interface DecisionsSoFar {
   /** The most positions that a correct node has decided. */
   readonly most: number;
+  /** By node: its epoch after its latest step. */
+  readonly epochs?: Readonly<Record<number, number>>;
   /** The index of the first node that has led. */
   readonly firstLeader?: number;
   /** The lowest epoch in which another node has led. */
@@ -21,10 +23,15 @@ export function withObservation(
   { leads, epoch, decided }: Pick<Observation, 'leads' | 'epoch' | 'decided'>,
   isCorrect: boolean,
 ): DecisionsSoFar {
-  const now = leads ? withLeader(before, node, epoch) : before;
+  const epochBefore = before.epochs?.[node] ?? 0;
+  const moved =
+    epoch === epochBefore ? before : { ...before, epochs: { ...before.epochs, [node]: epoch } };
+  const now = leads ? withLeader(moved, node, epoch) : moved;
   if (!isCorrect || decided <= now.most) return now;
+  // If views begin again at each height, the step that decides has already left its view.
+  const decidedIn = Math.max(epochBefore, epoch);
   // A replica of PBFT can become the primary of the next view alone, while the others go on.
-  const isUnderSuccessor = epoch >= (now.successorEpoch ?? Infinity);
+  const isUnderSuccessor = decidedIn >= (now.successorEpoch ?? Infinity);
   return { ...now, most: decided, ...(isUnderSuccessor && { hasDecidedUnderSuccessor: true }) };
 }
 
