@@ -8,6 +8,7 @@ import {
   aliasKeysOf,
   isFormerKey,
   storedAliases,
+  takeSteps,
 } from '../engine/index.ts';
 import type { SendRecord, Strategy, Violation } from '../engine/index.ts';
 import { describeDifferences, differences } from './difference.ts';
@@ -168,15 +169,19 @@ function perform(
   strategy: ReplayStrategy,
   watch: Watch,
 ): Divergence | null {
-  // A slice would decode all events of a long trace at once.
-  for (let index = from; index < to; index++) {
-    const event = trace.events[index] as TraceEvent;
-    const found = step(event, trace, world, strategy);
-    if (found !== null) return found;
+  let found: Divergence | null = null;
+  let index = from;
+  takeSteps(world.protocol, () => {
+    if (index >= to) return false;
+    // A slice would decode all events of a long trace at once.
+    const event = trace.events[index++] as TraceEvent;
+    found = step(event, trace, world, strategy);
+    if (found !== null) return false;
     rollEvent(rolling, event);
-    if (rolling.value !== watch.value) return compareEvent(event, trace, world, watch);
-  }
-  return null;
+    if (rolling.value !== watch.value) found = compareEvent(event, trace, world, watch);
+    return found === null;
+  });
+  return found;
 }
 
 /** Performs the trace's next event, if that is possible. */

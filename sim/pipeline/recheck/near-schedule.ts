@@ -6,7 +6,7 @@ import { byAge, EventKind, eventIdentity, eventStem, findPending } from '../../e
 import { endingIn, isEventual, mayHappen, overdueBefore, takeSteps } from '../../engine/index.ts';
 import { UnderSearch, type PendingEvent, type PrefixStep, type World } from '../../engine/index.ts';
 import { commandsFor, isMemberCheck, isProbe, lastEventOfCheck } from '../../faults/index.ts';
-import { scriptSteps, type Prepared } from '../../scenario/index.ts';
+import { runUntilTime, scriptSteps, type Prepared } from '../../scenario/index.ts';
 import { Rng } from '../../search/index.ts';
 import type { Failure } from '../failure.ts';
 import { limitsLateness } from '../shrink/punctual.ts';
@@ -132,14 +132,7 @@ function checkMembers(world: World): boolean {
   const lastEvent = lastEventOfCheck(world);
   for (const { request, waitUs } of commandsFor(world)) {
     scriptSteps([{ type: 'fault', fault: request }], Infinity)[0]?.(world);
-    const untilUs = world.now + waitUs;
-    while (world.violation === null) {
-      if (world.counters.events >= lastEvent) return false;
-      const event = world.next();
-      if (event === null || world.nextTime() > untilUs) break;
-      world.perform(event);
-    }
-    if (world.violation === null) world.now = Math.max(world.now, untilUs);
+    if (!runUntilTime(world, world.now + waitUs, lastEvent)) return false;
   }
   return true;
 }

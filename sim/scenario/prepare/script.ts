@@ -10,6 +10,7 @@ import {
   findPending,
   isWork,
   mayHappen,
+  takeSteps,
   type PendingEvent,
   type PrefixStep,
   type World,
@@ -44,7 +45,8 @@ function performStep(world: World, step: ScriptStep, untilUs: number): string | 
       return performNow(world, step.fault);
     case 'run':
       if (step.isSkipped === true) return skip(world, step.forUs);
-      return runFor(world, Math.min(untilUs, world.now + step.forUs));
+      runUntilTime(world, Math.min(untilUs, world.now + step.forUs));
+      return null;
     case 'run-until':
       return runUntil(world, step.condition, untilUs);
     case 'perform':
@@ -160,15 +162,22 @@ function skip(world: World, us: number): null {
   return null;
 }
 
-/** Events in the order of virtual time, up to and including those at `untilUs`. */
-function runFor(world: World, untilUs: number): null {
-  while (world.violation === null) {
+/**
+ * Performs events in the order of virtual time, up to and including those at `untilUs`. Returns
+ * false if the world's count of events has reached `lastEvent` before that.
+ */
+export function runUntilTime(world: World, untilUs: number, lastEvent = Infinity): boolean {
+  const isCut = (): boolean => world.violation === null && world.counters.events >= lastEvent;
+  takeSteps(world.protocol, () => {
+    if (world.violation !== null || isCut()) return false;
     const event = world.next();
-    if (event === null || world.nextTime() > untilUs) break;
+    if (event === null || world.nextTime() > untilUs) return false;
     world.perform(event);
-  }
+    return true;
+  });
+  if (isCut()) return false;
   if (world.violation === null) world.now = Math.max(world.now, untilUs);
-  return null;
+  return true;
 }
 
 function runUntil(world: World, condition: Condition, untilUs: number): string | null {
