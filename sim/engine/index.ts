@@ -9,7 +9,7 @@ export { timed, valueOf } from './choices/strategy.ts';
 export type { DrawKey, Enabled, Outcome, RunInfo, Strategy } from './choices/strategy.ts';
 export { clone, deepFreeze, isForkable, merged, pick } from './clone.ts';
 export { noteUnchecked, uncheckedOf } from './unchecked.ts';
-export { admitRequest } from './nodes/dispatch.ts';
+export { admitRequest, formerMessages } from './nodes/dispatch.ts';
 export { erase } from './erase.ts';
 export { escapeHtml } from './escape-html.ts';
 export { EventQueue } from './event-queue.ts';

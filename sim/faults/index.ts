@@ -98,3 +98,4 @@ export { isMemberCheck, namesMemberProgress } from './members/checks.ts';
 export { commandsFor, lastEventOfCheck, sendCommands } from './members/commands.ts';
 export { hasLog } from './members/goal.ts';
 export { clusterDecides, everyMemberDecides, LOG_STAYS_BEHIND } from './members/monitor.ts';
+export { stallSoFar } from './members/monitor.ts';

@@ -1,7 +1,7 @@
 /** A violating run in the form that the shrinkers take. */
 import { endingIn, EventKind, isEventual, run, timed, UnderSearch } from '../engine/index.ts';
 import type { FaultAction, Violation, World } from '../engine/index.ts';
-import { isMemberCheck, sendCommands } from '../faults/index.ts';
+import { isMemberCheck, sendCommands, stallSoFar } from '../faults/index.ts';
 import { needsWholePhase, permits, probe, PROBE_US, type Fault } from '../faults/index.ts';
 import { changed, withFields, type Subject } from '../load/run/index.ts';
 import { formatDuration } from '../support/values/index.ts';
@@ -104,23 +104,46 @@ export function quietUntil(world: World, { forUs }: FaultFreePhase): number {
   return Math.max(world.now + forUs, lastsUs);
 }
 
-/** Ends the faults and lets time pass, until the invariant is violated or has seen progress. */
-export function passTime(world: World, phase: FaultFreePhase, id: string): Violation | null {
+/** Returns false if a fault would outlast the phase. */
+function endFaults(world: World, phase: FaultFreePhase): boolean {
   // A fault that a step has scheduled, such as the kill after a stop, would never be ended.
   let isFaultPending = false;
   world.schedule.each(({ kind, payload }) => {
     // A single lie needs no end.
     isFaultPending ||= kind === EventKind.fault && (payload as FaultAction).kind !== 'lie';
   });
-  if (isFaultPending) return null;
-  const perform = (fault: FaultAction) =>
-    world.violation ?? world.perform(world.scheduleFault(world.now, fault));
+  if (isFaultPending) return false;
   for (const [i, fault] of phase.faults.entries()) {
     // The invariant's deadline counts from the last of these actions.
     const { director } = world;
     if (director instanceof UnderSearch) director.isOver = i === phase.faults.length - 1;
-    perform(fault);
+    performFault(world, fault);
   }
+  return true;
+}
+
+function performFault(world: World, fault: FaultAction): void {
+  if (world.violation === null) world.perform(world.scheduleFault(world.now, fault));
+}
+
+/** A check of a class that has no answer after this many commands has seldom one at its end. */
+const SHORT_CHECKS = [5, 7];
+
+/** Whether the first commands of its check find the world in the stall of `violation`. */
+function seemsStalled(
+  world: World,
+  phase: FaultFreePhase,
+  violation: Violation,
+  commands: number,
+): boolean {
+  if (!endFaults(world, phase)) return false;
+  sendCommands(world, commands);
+  return world.violation === null && stallSoFar(world, violation.invariant) === violation.key;
+}
+
+/** Ends the faults and lets time pass, until the invariant is violated or has seen progress. */
+export function passTime(world: World, phase: FaultFreePhase, id: string): Violation | null {
+  if (!endFaults(world, phase)) return null;
   if (isMemberCheck(id)) {
     sendCommands(world);
     return world.violation;
@@ -135,7 +158,7 @@ export function passTime(world: World, phase: FaultFreePhase, id: string): Viola
     if (reason === 'violation' || (mayStopEarly && !isOpen())) break;
     if (reason === 'events') continue;
     if (probes === phase.probes) break;
-    perform(probe(++probes));
+    performFault(world, probe(++probes));
     untilUs += PROBE_US;
   }
   return world.violation;
@@ -172,5 +195,11 @@ export function shrinkRequestOf(failure: Failure): ShrinkRequest {
       mustSettle: true,
       settle: (ended: World) => passTime(ended, faultFree, violation.invariant),
     }),
+    ...(faultFree &&
+      isMemberCheck(violation.invariant) && {
+        shortWaits: SHORT_CHECKS.map(
+          (commands) => (ended: World) => seemsStalled(ended, faultFree, violation, commands),
+        ),
+      }),
   };
 }

@@ -13,7 +13,12 @@ export { find, improve } from './find/find.ts';
 export { openTrace } from './as-recorded.ts';
 export { failureIn } from './shrink/from-trace.ts';
 export { SearchTotals } from './find/totals.ts';
-export { allowanceAfter, budgetByEvents, UNLIMITED, type Allowance } from './shrink/allowance.ts';
+export {
+  allowanceAfter,
+  budgetOfCandidates,
+  UNLIMITED,
+  type Allowance,
+} from './shrink/allowance.ts';
 export { Deadline } from './deadline.ts';
 export { countingCheck, timeLimitOf } from './time-limit.ts';
 export { limitsLateness } from './shrink/punctual.ts';
@@ -29,6 +34,7 @@ export {
   describe,
   refreshArtifacts,
   save,
+  addOrigin,
   artifactsOf,
   shrunkArtifacts,
   writeArtifacts,
@@ -92,7 +98,13 @@ export { regressionsFirst } from './recheck/first.ts';
 export { Regressions } from './recheck/folder.ts';
 export { knownIn, publicNames, type PastFailure, type Regression } from './recheck/known.ts';
 export { replacedInChanges, replacedInDraft } from './recheck/secrets.ts';
-export { openOrigin, withOrigin } from './recheck/origin.ts';
+export {
+  openOrigin,
+  originOfTrace,
+  SINGLE_RUN,
+  withOrigin,
+  type Origin,
+} from './recheck/origin.ts';
 export { failedInRun, inherited } from './recheck/known.ts';
 export { recheck, telling } from './recheck/recheck.ts';
 export { answerText, countSentences, doubtText, isRepeated } from './recheck/wording.ts';

@@ -10,10 +10,14 @@ export interface WrongStep extends Pick<Violation, 'invariant' | 'event' | 'at' 
 }
 
 /** `runs`: how many further runs looked for harm, or `same` if only this run went on. */
-export function earlyWarningText(invariant: string, runs: number | 'same'): string {
+export function earlyWarningText(
+  invariant: string,
+  runs: number | 'same',
+  settings: string,
+): string {
   return (
     `This is an early warning: it checks a step of the protocol, not what clients see. ` +
-    `${noHarmText(runs)}\nIf the step is intended, or to look past it, add to the scenario: ` +
+    `${noHarmText(runs)}\nIf the step is intended, or to look past it, add to ${settings}: ` +
     `skip: [${invariant}]`
   );
 }

@@ -32,8 +32,15 @@ export interface Cause {
   readonly storyData: StoryData | null;
 }
 
-/** `told`: a shorter run of the same failure, which the report tells in its place. */
-export function causeText(given: Cause & { readonly told?: Partial<Cause> }, style: Style): string {
+/**
+ * `told`: a shorter run of the same failure, which the report tells in its place. `settings`: where
+ * the user has written the keys of the scenario.
+ */
+export function causeText(
+  given: Cause & { readonly told?: Partial<Cause> },
+  style: Style,
+  settings = 'the scenario',
+): string {
   const cause = asRecorded({ ...given, ...given.told });
   const { violation, warning, firstWrongStep, isExpected, kept, storyData } = cause;
   const story = storyData && markWrongStep(storyData, firstWrongStep);
@@ -43,7 +50,9 @@ export function causeText(given: Cause & { readonly told?: Partial<Cause> }, sty
     kept && faultModelNote(kept.trace),
     violation.isImpossibleStart
       ? IMPOSSIBLE_START
-      : warning && !isExpected && earlyWarningText(violation.invariant, warning.furtherRuns),
+      : warning &&
+        !isExpected &&
+        earlyWarningText(violation.invariant, warning.furtherRuns, settings),
   ];
   const blocks = [
     headline(cause, style) + rareText(cause.rare, style),

@@ -206,11 +206,12 @@ function shrunkLine(reported: Reported, isVerbose: boolean): string {
   if (shrunk === null) return 'Not shrunk: the run could not be reproduced from its events';
   if (shrunk.isKept === true) return 'Not shrunk again';
   const { before, steps, replays, isMinimal, isRough = false } = shrunk;
+  if (endsFaultFree && before === 0) return 'The stall needs no particular order of events';
   // The steps of a hang end at its last fault, but its run goes on.
   const after = (faults && reported.kept?.trace.events.length) ?? steps.length;
   // A run with fewer or simpler faults can have more events.
   const change = faults && after > before ? 'in a run of' : `${before} →`;
-  const length = `${change} ${count(after, 'event')}`;
+  const length = `${change} ${count(after, 'event')}${endsFaultFree ? ' before the stall' : ''}`;
   const events = requests ? `${requests.before} → ${count(requests.after, 'request')}` : length;
   const hadNone = faults?.before === 0 && faults.after === 0 && after <= before;
   const injected = faults && !hadNone && `${faults.before} → ${count(faults.after, 'fault')}`;

@@ -2,7 +2,7 @@
 export { firstWrongStepLine, markWrongStep, type WrongStep } from './early-warning.ts';
 export { causeText, type Cause } from './failure.ts';
 export { whyText } from './why.ts';
-export { layOutFailure, type FailureParts } from './layout.ts';
+export { acceptTextOf, layOutFailure, type FailureParts } from './layout.ts';
 export { foundAgainText, keptText, recheckCommand } from './found.ts';
 export { shrinkProgressText, shrinkText, toldJson, toldStory } from './found.ts';
 export type { ArtifactPaths, Told, Reported, ShrinkProgress } from './found.ts';

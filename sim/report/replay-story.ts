@@ -13,12 +13,13 @@ const MOST_EVENTS = 100_000;
 
 /**
  * Null if the trace is damaged, if it is a very long pass, or if its scenario now produces a
- * different run. `harm`: what is known about a failure of `finally`.
+ * different run. `harm`: what is known about a failure of `finally`. `isShrunk`: see `storyFor`.
  */
 export function replayStory(
   bytes: Uint8Array,
   catalogue: Catalogue = shipped,
   harm: Harm | null = null,
+  isShrunk?: boolean,
 ): FullStory | null {
   const { store } = openStore(bytes);
   if (store === null || store.footer === null) return null;
@@ -29,7 +30,7 @@ export function replayStory(
   const loaded = loadAsRecorded(scenario, store.stored, catalogue);
   if (!loaded.ok) return null;
   const prepared = prepare(loaded.scenario, { seed, catalogue });
-  const story = storyFor(prepared);
+  const story = storyFor(prepared, undefined, isShrunk);
   const isOwnRun = violation === null && store.header.asPlayed !== true;
   const isSame = isOwnRun
     ? runAgain(prepared, store.count, story) === store.footer.hash

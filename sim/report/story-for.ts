@@ -6,8 +6,15 @@ import { runScenario } from '../trace/index.ts';
 import { Story, type PlayAgain, type RunTeller } from './story/index.ts';
 import { panelOf } from './viewer/index.ts';
 
-/** With `playAgain`, a protocol's run prepares the story of a failure only if it fails. */
-export function storyFor(of: WithNodes, playAgain?: PlayAgain): RunTeller {
+/**
+ * With `playAgain`, a protocol's run prepares the story of a failure only if it fails. Unless the
+ * caller knows better, a run with a schedule counts as shrunk.
+ */
+export function storyFor(
+  of: WithNodes,
+  playAgain?: PlayAgain,
+  isShrunk = of.scenario.schedule.length > 0,
+): RunTeller {
   const { scenario } = of;
   const own = nodeKindOf(of).story?.(scenario);
   if (own !== undefined) return own as RunTeller;
@@ -16,6 +23,7 @@ export function storyFor(of: WithNodes, playAgain?: PlayAgain): RunTeller {
     // The state of a WebAssembly module is its memory, which has no fields.
     isUsers: !shipped.protocols.has(protocol) && !protocol.endsWith('.wasm'),
     mayLieAtRandom: mayLie(scenario.network_assumptions) && schedule.length === 0,
+    isShrunk,
     shows,
     panel: panelOf(protocol),
     playAgain,

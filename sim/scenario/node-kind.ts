@@ -95,7 +95,7 @@ const protocolKind: NodeKind = {
 /** A class cannot be copied, so each candidate of a shrink builds its nodes again. */
 export const classKind: NodeKind = {
   ...protocolKind,
-  budgets: { ...protocolKind.budgets, allowance: 1_500_000 },
+  budgets: { ...protocolKind.budgets, allowance: 500_000 },
 };
 
 interface Entry {

@@ -38,7 +38,7 @@ const cases: Record<string, readonly [source: string, code: number, text: string
     4,
   ],
   'constructs a socket': [later("new (await import('net')).Socket()"), 3, 'as a program', 3],
-  'ignores a timeout': [later("await host.call(host.peers[0], 'a', 1)"), 1, 'must catch', 3],
+  'ignores a timeout': [later("await host.call(host.peers[0], 'a', 1)"), 1, 'was not caught', 3],
   'returns nothing': [moduleWith('return;'), 2, 'it returned undefined', 2],
   'misspells a member': [moduleWith('', 'sumbit() {}'), 2, 'never use sumbit', 2],
   'is a class': ['export default class {}', 2, 'expected a function', 1],

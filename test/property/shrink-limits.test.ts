@@ -67,7 +67,7 @@ slow('endOnFailure reports the same shrunk stall, with its trace', () => {
   const report = reportOf(property, { endOnFailure: true });
   const path = /replay (\S+\.msgpack)/.exec(report)?.[1] ?? '';
   expect(readTrace(readFileSync(path)).trace?.footer?.violation?.invariant).toBe('raft/liveness');
-  expect(report).toContain('Shrunk');
+  expect(report).toContain('The stall needs no particular order of events.');
   expect(report).toBe(reportOf(property));
 });
 

@@ -28,28 +28,36 @@ const eventsIn = ({ story }: ReturnType<typeof played>) =>
 
 test('a hang shows its cycle once, and each event is in a line', () => {
   const run = played(subject(splitVotes));
-  expect(run.text).toContain(
-    "n1's election timer fires: n1 becomes candidate in term 1 (and 20 similar, until 3150 ms)",
-  );
-  // The start and the end, and for each node three kinds of steps and two kinds of notes.
-  expect(run.story.moments).toHaveLength(2 + 3 * 5);
+  expect(run.story.moments.at(-2)?.details).toEqual([
+    'the election timer of n1 n2 n3 fires: n1 becomes candidate in term 21; fails to win term ' +
+      '20: it has votes only from n1 (61 times since 150 ms)',
+    'n1 n2 n3 → n1 n2 n3 RequestVote term=20 last=0/0: n2 refuses n1 a vote in term 20: it has ' +
+      'voted for n2 (120 times since 161 ms)',
+    'n1 n2 n3 → n1 n2 n3 RequestVoteReply term=20 granted=false (120 times since 171 ms)',
+  ]);
+  // The start, the cycle and the end, and for both kinds of `shows` a step with its notes.
+  expect(run.story.moments).toHaveLength(3 + 3 + 2);
   expect(new Set(eventsIn(run)).size).toBe(run.trace.events.length);
   expect(run.text).not.toContain('…');
 });
 
-slow('a long hang tells its beginning, and says so', () => {
+slow('the cycle of a long hang counts the events that are not recorded too', () => {
   const { text, trace } = played(subject(sevenNodes));
   expect(text).toContain(`… the lines above tell the first 1000 of ${trace.events.length} events`);
-  expect(text).toContain('similar, until');
+  expect(text).toContain('RequestVoteReply term=10 granted=false (840 times since 171 ms)');
   expect(text).not.toContain('not synced');
 });
 
-slow('a hang with a fault after the recorded steps has an overview, which shows that fault', () => {
-  const late = sevenNodes.replace('100ms, heal: all', '2900ms, crash: n7');
-  const { text } = played(subject(late));
-  expect(text).toMatch(/2900 ms +n7 crashes/);
-  expect(text).toContain('… an overview of');
-});
+slow(
+  'a hang with a fault after the recorded steps has an overview, with that fault and the cycle',
+  () => {
+    const late = sevenNodes.replace('100ms, heal: all', '2900ms, crash: n7');
+    const { text } = played(subject(late));
+    expect(text).toMatch(/2900 ms +n7 crashes/);
+    expect(text).toContain('… an overview of');
+    expect(text).toMatch(/RequestVote .*times since 3011 ms/);
+  },
+);
 
 test('a selection has the facts and the faults, and counts its events', () => {
   const run = played(lostEntries(500));

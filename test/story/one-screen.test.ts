@@ -46,16 +46,17 @@ test('a long run is folded under its own column, and says how to shrink it', asy
   const hang = readFileSync('scenarios/raft/split-votes-for-ever.yaml', 'utf8');
   writeFileSync(file, hang.replace(/^expect: .*/m, ''));
   const { story, text } = await screen(file, '-o', join(folder, 'hang.msgpack'), '--no-html');
-  expect(story.slice(1, 3)).toEqual([
-    "   150 ms  n1's election timer fires: n1 becomes candidate in term 1 (and 20",
-    '           similar, until 3150 ms)',
+  expect(story.slice(6, 9)).toEqual([
+    '  3150 ms  This has repeated to the end, with the fields of one round:',
+    '           the election timer of n1 n2 n3 fires: n1 becomes candidate in term',
+    '           21; fails to win term 20: it has votes only from n1 (61 times since',
   ]);
   expect(text).toMatch(/Shrink +.* shrink .*hang\.msgpack/);
 });
 
 test('a pipe gets whole lines', async () => {
   const { out } = await cli(['scenarios/raft/split-votes-for-ever.yaml', '--no-trace']);
-  expect(out).toContain('candidate in term 1 (and 20 similar, until 3150 ms)\n');
+  expect(out).toContain('in term 21; fails to win term 20: it has votes only from n1 (61 times');
 });
 
 test('a secret with a space is masked before it is folded', () => {
@@ -82,4 +83,14 @@ test('a lesson that is saved from Figure 8 has a beat for the commit', async () 
   const answer = lessonFile({ type: 'lesson', text: figure8, seed, story: [], ending });
   const beat = `n1 commits entry 2 of term 2\n    - when: event ${violation.facts[0]?.event}\n`;
   expect(answer).toEqual({ type: 'lesson', text: expect.stringContaining(beat) });
+});
+
+test("the manual's first failure is not shrunk, so it has only its nearest causes", async () => {
+  const project = join(folder, 'first');
+  await cli(['init', project]);
+  const file = join(project, 'scenarios/leader-crash.yaml');
+  writeFileSync(file, readFileSync(file, 'utf8').replace('#mutants', 'mutants'));
+  const { story } = await screen(file, '--no-trace');
+  expect(story.filter((row) => /^ +\d+ ms/.test(row)).length).toBeLessThanOrEqual(12);
+  expect(story.filter((row) => row.includes('▶'))).toHaveLength(2);
 });

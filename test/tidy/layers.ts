@@ -226,7 +226,7 @@ export const layers: readonly Layer[] = [
     folder: 'sim/frontends/property',
     may: [
       ...sim('pipeline report shrink search run registry trace scenario faults history engine io'),
-      ...sim('evidence reasons classes'),
+      ...sim('evidence reasons classes package'),
       'invariants',
     ],
     packages: ['fast-check', 'vitest'],

@@ -10,14 +10,14 @@ import { test } from 'vitest';
 `;
 
 const RAFT_TEST = `${IMPORTS}
-test.each([3, 5])('Raft is safe and live on %i nodes', { timeout: 300_000 }, async (nodes) => {
+test.each([3, 5])('Raft is safe and live on %i nodes', { timeout: 600_000 }, async (nodes) => {
   const cluster = subject({
     protocol: './consensus/node.ts',
     cluster_config: { nodes },
     invariants: ['liveness/every-member-decides'],
   });
   const anyRun = schedules(cluster, { strict: '${CURRENT_RELEASE}' });
-  const property = fc.property(anyRun, (run) => run.holds());
+  const property = fc.asyncProperty(anyRun, async (run) => run.holds());
   await fc.assert(property, { seed: 1, numRuns: 200, plugins: [plugin()] });
 });
 `;
@@ -32,9 +32,9 @@ cluster_config: { nodes: 3 }
 const ELECTION_TEST = `${IMPORTS}
 const cluster = subject({ protocol: './election/node.ts', cluster_config: { nodes: 3 } });
 
-test('no term has two leaders', { timeout: 120_000 }, async () => {
+test('no term has two leaders', { timeout: 600_000 }, async () => {
   const anyRun = schedules(cluster, { strict: '${CURRENT_RELEASE}' });
-  const property = fc.property(anyRun, (run) => run.holds());
+  const property = fc.asyncProperty(anyRun, async (run) => run.holds());
   await fc.assert(property, { seed: 1, numRuns: 200, plugins: [plugin()] });
 });
 `;

@@ -1,10 +1,12 @@
 /** `schism run`: validates all scenario files, then runs them one by one. */
 import { coveredBy, tallyRun } from '../../evidence/index.ts';
-import { obstacleWarning } from '../../load/run/index.ts';
+import { obstacleWarning, type Subject } from '../../load/run/index.ts';
 import { described } from '../../reasons/index.ts';
 import {
+  addOrigin,
   addToTrace,
   baseNameOf,
+  originOfTrace,
   placeOf,
   safeName,
   limitingStarts,
@@ -115,6 +117,7 @@ export async function runCommand(
       const covered = coveredBy(tallyRun(outcome.plan.open, outcome.run.world));
       writeVerdict(io, { ...outcome.verdict, covered });
       cases.push(caseOf(outcome));
+      await noteTest(outcome, planned.open);
       const page = outcome.run.violation === null ? null : keepReports(outcome, flags, session);
       printResult(outcome, page, flags, session);
       noteSearchedFailure(outcome, session);
@@ -210,6 +213,12 @@ async function many(
   );
   writeVerdict(session.io, { ...verdict, covered });
   return VERDICT_CODES[verdict.outcome];
+}
+
+/** A run that has gone past an early warning skips it, but the check of a fix must not. */
+async function noteTest({ plan, trace, firstWrongStep }: RunReport, test: Subject): Promise<void> {
+  if (!firstWrongStep || trace === null || plan.trace === null || !isFile(plan.trace.path)) return;
+  addOrigin(plan.trace.path, trace, await originOfTrace(trace, test), plan.open);
 }
 
 /**

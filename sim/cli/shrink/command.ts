@@ -8,7 +8,8 @@ import {
   improve,
   lengthOf,
   minimize,
-  openOrigin,
+  openTrace,
+  originOfTrace,
   save,
   UNLIMITED,
 } from '../../pipeline/index.ts';
@@ -88,7 +89,7 @@ export async function shrinkCommand(
       { attempts: wanted, jobs, signal, shrink },
     );
     line.clear();
-    const origin = await openOrigin(given.footer?.search, failure.subject);
+    const origin = await originOfTrace(given, await openTrace(given));
     const saved = save({ ...shortest, found: null, origin }, failure.subject, place, session);
     report(path, saved, shortest.shrunk ?? first.shrunk, flags, session);
     return interruption.isOn ? ExitCode.interrupted : ExitCode.ok;

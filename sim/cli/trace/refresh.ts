@@ -1,7 +1,7 @@
 /** `schism trace refresh`: updates stored traces after a protocol has changed. */
 import {
   answerText,
-  openOrigin,
+  originOfTrace,
   withOrigin,
   knownIn,
   recheck,
@@ -82,7 +82,7 @@ async function refreshed(trace: Trace, signal: AbortSignal): Promise<Refreshed> 
     return { outcome: 'lost', text: answerText(known, answer), files: null };
   const minimized = await minimize(answer.failure, { jobs: defaultJobs(), signal });
   const { invariant } = known;
-  const origin = await openOrigin(trace.footer?.search, subject);
+  const origin = await originOfTrace(trace, subject);
   const kept = withOrigin(recordFailure(minimized), origin, minimized.failure.subject);
   if (kept === null)
     return {
@@ -91,7 +91,8 @@ async function refreshed(trace: Trace, signal: AbortSignal): Promise<Refreshed> 
       files: null,
     };
   const text = `${invariant}, ${trace.events.length} → ${kept.trace.events.length} events`;
-  return { outcome: 'refreshed', text, files: artifactsOf(kept, minimized.failure.subject) };
+  const files = artifactsOf(kept, minimized.failure.subject, { isShrunk: true });
+  return { outcome: 'refreshed', text, files };
 }
 
 /** A trace without a violation is refreshed by running its scenario again. */

@@ -7,11 +7,22 @@ export interface CallSource {
   readonly frames: readonly { readonly file: string; readonly line: number }[];
 }
 
+/** The last callback that ran in the event of a timer, because it was due before that timer. */
+interface DueBefore {
+  /** That of another timer, or `setImmediate`. */
+  readonly name: string;
+  readonly isTimer: boolean;
+  readonly lateMs: number;
+  /** It changed the node's state, so the event's own timer has not fired. */
+  readonly isAlone: boolean;
+}
+
 export interface ClassDetails {
   /** How many inputs the node has taken since its start. */
   readonly steps: number;
   /** The delay with which the class has set the timer that fired. */
   readonly timerMs: number | undefined;
+  readonly dueBefore?: DueBefore | undefined;
   /** Replays the node, unless the source of a later step has been asked for. */
   readonly source: () => CallSource | undefined;
 }
@@ -31,6 +42,8 @@ export interface WithClassDetails<State = object> {
   readonly packages?: ClassPackages;
   /** Whether the timer has had one period since the node's start, and so is no growing timeout. */
   isRoutineTimer?(state: State, name: string, key: string): boolean;
+  /** Unlike `describe`, which stored schedules quote, it keeps the fields of a long record. */
+  readonly describeInStory?: (message: object) => string;
   /** About the inputs after the first `steps`. */
   detailsSince?(state: State, steps: number): ClassDetails;
 }

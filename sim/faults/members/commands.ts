@@ -58,8 +58,8 @@ export function lastEventOfCheck({ config, counters }: World): number {
   return counters.events + (isPbft ? MOST_EVENTS_OF_PBFT : MOST_EVENTS);
 }
 
-/** Sends commands until the check has an answer. The world must use timed order. */
-export function sendCommands(world: World): SentCommand[] {
+/** Sends up to `most` commands, until the check has an answer. The world must use timed order. */
+export function sendCommands(world: World, most = Infinity): SentCommand[] {
   const sent: SentCommand[] = [];
   const commands = commandsFor(world);
   const lastEvent = lastEventOfCheck(world);
@@ -72,7 +72,7 @@ export function sendCommands(world: World): SentCommand[] {
       return true;
     }
     const { done, value: command } = commands.next();
-    if (done === true) return false;
+    if (done === true || sent.length === most) return false;
     sent.push(command);
     waiting = { untilUs: world.now + command.waitUs, maxEvents: STRIDE };
     world.perform(world.scheduleFault(world.now, command.request));

@@ -42,6 +42,12 @@ export const clusterDecides: Invariant = {
   create: () => new MemberProgress(true),
 };
 
+/** The key that the stall would have if the check ended now. Null if there would be none. */
+export function stallSoFar(world: World, id: string): string | null {
+  const monitor = world.watchers.find((watcher) => watcher.id === id)?.monitor;
+  return monitor instanceof MemberProgress ? monitor.keySoFar(world) : null;
+}
+
 /** Only the commands of `sendCommands` start it. A saved failure has them in its schedule. */
 class MemberProgress implements Monitor {
   judged = false;
@@ -105,6 +111,13 @@ class MemberProgress implements Monitor {
     if ('old' in goal && key === 'no progress' && mayLackQuorum(world))
       facts.push(ASSUMES_MAJORITY);
     return { message, key, facts };
+  }
+
+  keySoFar(world: World): string | null {
+    const goal = this.goal ?? { index: Infinity };
+    if (this.judged || !decidersOf(world)(runningIn(world))) return null;
+    const [stuck] = this.awaited(world, goal);
+    return stuck === undefined ? null : stallOf(world, stuck, goal).key;
   }
 
   tallied(): RunFact[] {

@@ -21,6 +21,11 @@ export class Assertion {
   private readonly shares = new Map<Source, Share>();
   private values = 0;
 
+  /** Whether one of our arbitraries has had a part in a value. */
+  get hasRuns(): boolean {
+    return this.shares.size > 0;
+  }
+
   /** Begins the next value. If the property has the plugin twice, it returns the outer one's. */
   beginValue(random: fc.Random): Assertion {
     const outer = assertions.get(random);

@@ -9,18 +9,21 @@ import {
   writeArtifacts,
   writeSaved,
   failuresText,
+  withOrigin,
 } from '../../pipeline/index.ts';
-import type { Place, Recording } from '../../pipeline/index.ts';
+import type { Origin, Place, Recording } from '../../pipeline/index.ts';
 import { formatStory, foundAgainText, keptText, layOutFailure } from '../../report/index.ts';
-import { rareNeeds, type Cause } from '../../report/index.ts';
+import { acceptTextOf, rareNeeds, type FailureParts } from '../../report/index.ts';
 import { shortestOf } from './candidates.ts';
 import { GeneratedScenario } from './generated.ts';
 import { InconclusiveError } from './evidence.ts';
 import { blamedIn, runContextOf } from './holds.ts';
+import { originOfValue } from './origin.ts';
 import { propertyPlace } from './place.ts';
 import { keepRegression, regressionFileOf } from './regressions.ts';
 import { describeSchedule, Schedule } from './schedule.ts';
 import { limitsOf } from './shrink-limits.ts';
+import { withTestFrames } from './stack.ts';
 
 type Run = Schedule | GeneratedScenario;
 
@@ -28,6 +31,7 @@ interface Circumstances {
   readonly place: (kept: Recording) => Place;
   readonly rows: readonly (readonly [string, string])[];
   readonly regressionFile: string | undefined;
+  readonly origin: Origin;
 }
 
 /** Writes the text of a run whose files are saved. */
@@ -57,7 +61,7 @@ export function throwCounterexample<T>(details: fc.RunDetails<T>, folder: string
     ...(others.length === 0 ? [] : [['With', others.join(', ')] as const]),
     ['Reproduce', `${optionsText(run, details)} in fc.assert`] as const,
   ];
-  const circumstances = { place, rows, regressionFile };
+  const circumstances = { place, rows, regressionFile, origin: originOfValue(value, details) };
   const report =
     run instanceof Schedule ? saveSchedule(run, circumstances) : saveScenario(run, circumstances);
   const before = addsNothing && run.violation !== null ? '' : `${own}\n\n`;
@@ -65,7 +69,7 @@ export function throwCounterexample<T>(details: fc.RunDetails<T>, folder: string
     details.verbose === fc.VerbosityLevel.None ? '' : `\n${fc.defaultReportMessage(details)}`;
   throw reportError(
     (style) => before + report(style) + after,
-    (message) => new Error(message, addsNothing ? {} : { cause }),
+    (message) => withTestFrames(() => new Error(message, addsNothing ? {} : { cause })),
   );
 }
 
@@ -99,46 +103,57 @@ function optionsText<T>(run: Run, { seed, counterexamplePath }: fc.RunDetails<T>
   return `{ seed: ${seed}, path: "${path}", endOnFailure: true }`;
 }
 
-function saveSchedule(run: Schedule, { place, rows, regressionFile }: Circumstances): Report {
-  const saved = describeSchedule(run);
+function saveSchedule(run: Schedule, circumstances: Circumstances): Report {
+  const { place, rows, regressionFile, origin } = circumstances;
+  const property = 'subject';
+  const saved = describeSchedule(run, origin);
   if (!saved?.kept) {
     // The first line of a schedule's text has the seed of its world, which is of no use here.
     const steps = `${run.toString().replace(/^.*\n/, '')}\n\n`;
     if (saved === null) return () => steps + table(rows);
     const found = steps + foundAgainText(regressionFile);
-    return (style) => layOutFailure({ failures: [saved], found, rows, paths: null }, style);
+    return (style) =>
+      layOutFailure({ failures: [saved], found, rows, paths: null, property }, style);
   }
   const notes: string[] = [];
   const paths = writeSaved(saved, run.subject, place(saved.kept), plainStyle(notes));
-  return (style) => failuresText([{ ...saved, paths, regressionFile }], style, { rows, notes });
+  return (style) =>
+    failuresText([{ ...saved, paths, regressionFile }], style, { rows, notes, property });
 }
 
 /** The scenario is the value that fast-check has generated, so it is shown with its story. */
 function saveScenario(run: GeneratedScenario, circumstances: Circumstances): Report {
-  const { place, rows, regressionFile } = circumstances;
+  const { place, rows, regressionFile, origin } = circumstances;
   const { violation, subject } = run;
   const scenario = `${run.toString().replaceAll(/^/gm, '  ')}\n\n`;
-  const kept = run.keep();
+  const kept = withOrigin(run.keep(), origin, subject);
   const notes: string[] = [];
-  const artifacts = kept && artifactsOf(kept, subject);
+  const step = violation && kept && firstWrongStep(kept.trace, subject, runContextOf(run).written);
+  const failure = violation && {
+    violation,
+    title: null,
+    isExpected: false,
+    firstWrongStep: step,
+    rare: kept === null ? [] : rareNeeds(kept.trace),
+    kept,
+  };
+  const accepting = acceptTextOf(failure ? [failure] : [], plainStyle());
+  const artifacts = kept && artifactsOf(kept, subject, { accepting });
   const paths = artifacts && writeArtifacts(artifacts, place(kept), plainStyle(notes));
   const storyData = artifacts?.storyData ?? null;
-  if (violation === null) {
+  if (failure === null) {
     return (style) => {
       const story = storyData ? `${formatStory(storyData, style)}\n` : '';
       return scenario + story + table(rows) + (paths ? keptText(paths, style) : notes.join(''));
     };
   }
-  const cause: Cause = {
-    violation,
-    title: null,
-    isExpected: false,
-    firstWrongStep: kept && firstWrongStep(kept.trace, subject, runContextOf(run).written),
-    rare: kept === null ? [] : rareNeeds(kept.trace),
-    kept,
-    storyData,
+  const parts: FailureParts = {
+    failures: [{ ...failure, storyData }],
+    found: scenario + foundAgainText(regressionFile),
+    rows,
+    paths: paths && { ...paths, checkedBy: 'replay' },
+    notes,
+    property: 'base',
   };
-  const found = scenario + foundAgainText(regressionFile);
-  const checked = paths && { ...paths, checkedBy: 'replay' as const };
-  return (style) => layOutFailure({ failures: [cause], found, rows, paths: checked, notes }, style);
+  return (style) => layOutFailure(parts, style);
 }

@@ -28,6 +28,8 @@ export class Evidence {
   readonly tally: Tally = {};
   /** The ids that `holds` was called with. */
   readonly asked = new Set<string>();
+  /** `holds` was called without an id. */
+  asksForAll = false;
   /** One for each value. */
   readonly uses: Use[] = [];
   /** The invariants that at least one run exercised. */

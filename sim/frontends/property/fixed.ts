@@ -11,6 +11,7 @@ import {
 import { Draft } from '../../scenario/index.ts';
 import { maskedValue, plainStyle, reportError, resolveSecrets } from '../../support/io/index.ts';
 import { GeneratedScenario } from './generated.ts';
+import { withTestFrames } from './stack.ts';
 import { subject as subjectFrom } from './subject.ts';
 
 /**
@@ -45,6 +46,6 @@ export async function assertFixed(
   const failures = saved === null ? [] : [saved];
   throw reportError(
     (shown) => `${answerText(known, answer)}\n\n${failuresText(failures, shown, { notes })}`,
-    (message) => new Error(message),
+    (message) => withTestFrames(() => new Error(message)),
   );
 }

@@ -80,6 +80,7 @@ export function holdsIn(value: Run, invariant: string | undefined): boolean {
   const { hasReadViolation = false } = use;
   const failing = invariant === undefined ? value.violation && value : failingRun(value, invariant);
   if (failing !== null) runContext.blamed = failing;
+  if (invariant === undefined && runContext.evidence) runContext.evidence.asksForAll = true;
   use.refuted ??= failing?.violation?.invariant;
   // The reads above are not the predicate's.
   use.hasReadViolation = hasReadViolation;

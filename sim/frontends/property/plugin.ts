@@ -1,5 +1,6 @@
 /** The fast-check plugin. Unlike a reporter, it sees exactly the runs of its own property. */
 import type * as fc from 'fast-check';
+import { nextTurn } from '../../support/io/index.ts';
 import { Assertion } from './assertion.ts';
 import { throwCounterexample } from './counterexample.ts';
 import type { Evidence } from './evidence.ts';
@@ -18,6 +19,7 @@ export interface PluginOptions {
 }
 
 type Generate<T> = (random: fc.Random, runId?: number) => fc.Value<T>;
+type Run = (value: unknown) => unknown;
 
 /** A part of `fc.PluginInstance`, which the types of older versions lack. */
 interface PluginInstance<T> {
@@ -32,14 +34,19 @@ export const evidenceOfPlugin = new WeakMap<object, Evidence[][]>();
  * For fast-check 4.10 and later: `await fc.assert(property, { plugins: [plugin()] })`. When the
  * property fails, the plugin saves the counterexample's scenario and trace, and throws an Error
  * with its story. When it passes, it warns of what the runs have not tested, or throws if the
- * test is `strict`.
+ * test is `strict`. In an asynchronous property, it lets the test runner work after each value.
  */
 export function plugin(options: WithRelease<PluginOptions> = {}): <T>() => PluginInstance<T> {
   const read = readOptions('plugin', options, ['out', 'strict', 'requireAllRuns']);
   notePlugin(isStrict(read.strict) || read.requireAllRuns === true);
-  return () => {
+  return <T>() => {
     let assertion = new Assertion();
-    return {
+    // Its type would change what TypeScript infers for a list of plugins, so it is not declared.
+    const decorateRun =
+      (run: Run): Run =>
+      (value) =>
+        assertion.hasRuns ? afterTurn(run(value)) : run(value);
+    const instance: PluginInstance<T> = {
       decorateGenerate: (generate) => (random, runId) => {
         assertion = assertion.beginValue(random);
         assertion.strict = stricterOf(assertion.strict, read.strict);
@@ -53,5 +60,18 @@ export function plugin(options: WithRelease<PluginOptions> = {}): <T>() => Plugi
         else if (groups.length > 0) reportGaps(details, read, groups, read.out ?? 'out');
       },
     };
+    return Object.assign(instance, { decorateRun });
   };
+}
+
+/**
+ * Lets the event loop turn before the next value of an asynchronous property. Vitest 3 fails a test
+ * whose worker has not read its messages for a minute.
+ */
+function afterTurn(result: unknown): unknown {
+  if (typeof (result as Partial<Promise<unknown>> | null)?.then !== 'function') return result;
+  return (result as Promise<unknown>).then(async (outcome) => {
+    await nextTurn();
+    return outcome;
+  });
 }

@@ -25,6 +25,7 @@ import { forgetEvidence } from './value-log.ts';
 import type { Shrinks } from './versions.ts';
 import { runContextOf, watchUse } from './holds.ts';
 import { PROPERTY_OPTIONS, readOptions, warnOfUnknown, type PropertyOptions } from './options.ts';
+import { inheritOrigin, noteGenerated } from './origin.ts';
 import { KeptFailures } from './regressions.ts';
 import { withOptions, withTimeline, type Failure, type TestOptions } from '../../pipeline/index.ts';
 import {
@@ -87,6 +88,7 @@ class ScenarioArbitrary extends Drafted<Draft, GeneratedScenario> {
   constructor(options: Options, shared: TestOptions) {
     const { base, module, nodes: [least, most] = [3, 5], faults = {} } = options;
     const { fewest, ...clients } = clientsFor(options, least);
+    const isClass = isClassFile(base.protocol ?? '');
     const open = (input: AnyInput): Subject => withOptions(subject(input, module), shared);
     super({
       draw: (mrng) => ({
@@ -97,7 +99,8 @@ class ScenarioArbitrary extends Drafted<Draft, GeneratedScenario> {
         seed: mrng.nextInt(0, 0x7fff_ffff),
       }),
       make: (draft) => new GeneratedScenario(open(inputOf(draft, options)), String(draft.seed)),
-      simpler: (draft) => simpler(draft, least, fewest),
+      // A class may have another bug at another size.
+      simpler: (draft) => simpler(draft, isClass ? draft.nodes : least, fewest),
     });
     let fullest: Subject | undefined;
     this.source = {
@@ -124,6 +127,7 @@ class ScenarioArbitrary extends Drafted<Draft, GeneratedScenario> {
     const [first, ...others] = this.kept?.runsFor(mrng, bias, evidence) ?? [];
     const drawn = super.generate(mrng);
     runContextOf(drawn.value).evidence = evidence;
+    noteGenerated(drawn.value, { test: drawn.value.subject, batch: null, evidence });
     watchUse(first ?? drawn.value, evidence);
     if (first === undefined) return this.adopt(drawn);
     runContextOf(first).others = () => [...others, drawn.value];
@@ -139,6 +143,7 @@ class ScenarioArbitrary extends Drafted<Draft, GeneratedScenario> {
     const candidates = super.shrink(value, context).takeWhile(() => limits.allowsCandidate(like));
     return candidates.map((candidate) => {
       limits.share(candidate.value);
+      inheritOrigin(candidate.value, value);
       return this.adopt(candidate);
     });
   }

@@ -11,6 +11,7 @@ import {
 } from '../../pipeline/index.ts';
 import type {
   Failure,
+  Origin,
   Recording,
   ShrunkFailure,
   RecordedRun,
@@ -157,12 +158,16 @@ export class Schedule {
 }
 
 /** The run with its trace, scenario and story, or null if no invariant is violated. */
-export function describeSchedule(schedule: Schedule): SavedFailure | null {
+export function describeSchedule(
+  schedule: Schedule,
+  origin: Origin | null = null,
+): SavedFailure | null {
   const failure = schedule.caught();
   if (failure === null) return null;
   const { variant, minimized } = schedule;
   const { written } = runContextOf(schedule);
-  return describe(minimized ?? { failure: { ...failure, variant }, shrunk: null }, written);
+  const shortest = minimized ?? { failure: { ...failure, variant }, shrunk: null };
+  return describe({ ...shortest, origin }, written);
 }
 
 /** Converts a shrink result to a Schedule. Null if shrinking failed. */

@@ -13,6 +13,7 @@ import { forgetEvidence } from './value-log.ts';
 import type { Shrinks } from './versions.ts';
 import { runContextOf, watchUse } from './holds.ts';
 import { PROPERTY_OPTIONS, readOptions, type PropertyOptions } from './options.ts';
+import { inheritOrigin, noteGenerated } from './origin.ts';
 import { keepRegression, KeptFailures } from './regressions.ts';
 import { Schedule, scheduleOf } from './schedule.ts';
 import { candidatesOf, type Context } from './candidates.ts';
@@ -53,6 +54,8 @@ export class ScheduleArbitrary extends fc.Arbitrary<Schedule> {
   private readonly source: Source;
   private readonly runs: SeededRuns;
   private readonly batch: number;
+  /** The test limits its runs in a way that its scenario does not state. */
+  private readonly hasOwnScope: boolean;
   private readonly kept: KeptFailures<Schedule> | null = null;
 
   constructor(subject: Subject, options: WithRelease<SchedulesOptions>) {
@@ -62,6 +65,7 @@ export class ScheduleArbitrary extends fc.Arbitrary<Schedule> {
     this.source = { subject: test, requireAllRuns: shared.requireAllRuns === true };
     this.runs = new SeededRuns(test, options);
     this.batch = options.batch ?? 1;
+    this.hasOwnScope = Object.keys(options.scope ?? {}).length > 0;
     if (shared.regressions !== undefined) {
       this.kept = new KeptFailures(shared.regressions, test, (failure) => {
         const shrunk = new ShrinkLimits().minimize(failure);
@@ -78,6 +82,8 @@ export class ScheduleArbitrary extends fc.Arbitrary<Schedule> {
     while (seeds.length < this.batch) seeds.push(drawRunSeed(mrng));
     const value = firstFailing(kept, this.runs.of(seeds, evidence));
     this.kept?.own(value);
+    const batch = this.hasOwnScope ? null : this.batch;
+    noteGenerated(value, { test: this.source.subject, batch, evidence });
     watchUse(value, evidence, value.violation?.invariant);
     return new fc.Value(value, undefined);
   }
@@ -100,6 +106,7 @@ export class ScheduleArbitrary extends fc.Arbitrary<Schedule> {
     if ((context as Context) === 'shrunk') return fc.Stream.nil();
     return fc.stream(candidatesOf(value)).map((candidate) => {
       this.kept?.own(candidate.value);
+      inheritOrigin(candidate.value, value);
       // Only a counterexample is shrunk, so it is kept even without the plugin.
       if (candidate.context === 'shrunk') keepRegression(candidate.value);
       return candidate;

@@ -1,8 +1,8 @@
 /** Ends a property's shrink with the work that a search allows, or before the test's timeout. */
-import { shrinkWorkOf, workOf } from '../../engine/index.ts';
+import { workOf } from '../../engine/index.ts';
 import {
   allowanceAfter,
-  budgetByEvents,
+  budgetOfCandidates,
   Deadline,
   minimizeNow,
   moreTimeText,
@@ -65,8 +65,9 @@ export class ShrinkLimits {
   allowsCandidate(like: Run | null): boolean {
     if (this.isOutOfTime()) return false;
     if (like === null) return true;
-    this.work += shrinkWorkOf(like.world);
-    if (this.work <= budgetByEvents(like.subject, allowanceFor(like, like))) return true;
+    this.work += workOf(like.world);
+    const budget = budgetOfCandidates(like.subject, allowanceFor(like, like), like.world);
+    if (this.work <= budget) return true;
     this.warnOnce('the shrink has used up its budget of work, so a shorter run may fail too');
     return false;
   }

@@ -8,7 +8,8 @@ import { blamedIn, type Run } from './holds.ts';
 export function withStoryOf(value: Run, text: string, { hasViolation = false } = {}): string {
   const run = blamedIn(value);
   const kept = run.violation && run.keep();
-  const story = kept && artifactsOf(kept, run.subject).storyData;
+  const isShrunk = 'minimized' in run && run.minimized !== null;
+  const story = kept && artifactsOf(kept, run.subject, { isShrunk }).storyData;
   if (story === null) return text;
   const lines = storyLines(story).filter(({ isRecap }) => !(hasViolation && isRecap));
   return `${text}\n\n${maskSecrets(formatLines(lines, testStyle()))}`;

@@ -23,6 +23,7 @@ import { number, plainStyle, printPass } from '../../support/io/index.ts';
 import { droppedIn } from './dropped.ts';
 import { DEFAULT_RUNS, InconclusiveError, warn, type Evidence } from './evidence.ts';
 import { propertyPlace } from './place.ts';
+import { withTestFrames } from './stack.ts';
 
 export type VerdictOptions = Pick<TestOptions, 'strict' | 'requireAllRuns'>;
 
@@ -78,7 +79,7 @@ export function reportGaps<T>(
   if (reasons.length === 0 && all.runs !== undefined)
     printPass(remark + values + coveredText(coveredBy(all)));
   for (const message of new Set(messagesOf(warnings))) warn(message);
-  if (reasons.length > 0) throw new InconclusiveError(reasons);
+  if (reasons.length > 0) throw withTestFrames(() => new InconclusiveError(reasons));
 }
 
 function saveFirstRun(

@@ -17,7 +17,7 @@ const LOADS = {
 };
 
 /** What an entry point adds. */
-interface Additions extends Pick<FailureParts, 'rows' | 'notes'> {
+interface Additions extends Pick<FailureParts, 'rows' | 'notes' | 'property'> {
   /** Lines after the one that says how the failure was found. */
   readonly remarks?: string;
   /** Its warnings are shown, and its outcome unless that is `failed`. */

@@ -2,12 +2,11 @@
 import { nodeKindOf } from '../../scenario/index.ts';
 import { attack, faultFreeAfter, isLeaderless, SearchContext } from '../../search/index.ts';
 import type { SearchStrategy } from '../../search/index.ts';
-import { shrink, type MakeWorld } from '../../search/shrink/index.ts';
 import { followSteps, type Step } from '../../trace/index.ts';
-import { shrinkRequestOf, type Failure } from '../failure.ts';
+import type { Failure } from '../failure.ts';
 import { begin } from '../save/event-labels.ts';
-import { shrinkUnitsPerUnit } from '../shrink/allowance.ts';
 import { limitsLateness } from '../shrink/punctual.ts';
+import { roughlyNeededSteps } from '../shrink/rough.ts';
 
 /** The attacks after the run of a wrong step. Those after its shrunk run are cheaper. */
 const ATTACKS = { whole: 8, shrunk: 24 };
@@ -58,10 +57,5 @@ function attackAfter(worldSeed: string, steps: readonly Step[]): SearchStrategy 
 function neededSteps(failure: Failure): readonly Step[] | null {
   const { subject } = failure;
   if (subject.scenario.schedule.length > 0 || nodeKindOf(subject).runsPrograms) return null;
-  const request = shrinkRequestOf(failure);
-  const original = JSON.stringify(request.variant);
-  const makeWorld: MakeWorld = (variant, observer) =>
-    JSON.stringify(variant) === original ? request.makeWorld(variant, observer) : null;
-  const budget = SHRINK_WORK * shrinkUnitsPerUnit(failure);
-  return shrink({ ...request, makeWorld, budget, isBrief: true })?.steps ?? null;
+  return roughlyNeededSteps(failure, SHRINK_WORK);
 }

@@ -8,7 +8,6 @@ import { pastWarnings } from './early-warnings.ts';
 import { mayHaveSameShape, needsOf, type SeenFailure } from './grouping.ts';
 import { disappearsWithHostMath } from '../verdict/host-math.ts';
 import { search } from './search.ts';
-import { shrinkUnitsPerUnit } from '../shrink/allowance.ts';
 import { lengthOf, type ShrunkFailure } from '../shrink/minimize.ts';
 import { expectsViolation, type Target } from '../target.ts';
 import type { Deadline } from '../deadline.ts';
@@ -63,8 +62,7 @@ export async function withFurtherFailures(
   const most = maxFailures ?? (isProtocol ? 1 : FAILURES_OF_PROGRAMS);
   if (most === 1 || expectsViolation(target)) return failures;
   const { replays = 0, events: work = 0 } = shortest.shrunk ?? {};
-  const workPerEvent =
-    (totals.work / Math.max(1, totals.events)) * shrinkUnitsPerUnit(shortest.failure);
+  const workPerEvent = totals.work / Math.max(1, totals.events);
   const hasRules = target.subject
     .prepare(target.seed)
     .world.invariants.some(({ id }) => isOwnRule(id));

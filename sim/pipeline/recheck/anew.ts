@@ -53,7 +53,8 @@ export async function searchAnew(
   const seed = `anew/${sought[0]?.seed}`;
   if (unsearchable(test, seed).length > 0) return null;
   const warnings = warningsIn(test).filter((id) => sought.every((one) => one.invariant !== id));
-  const subject = warnings.length === 0 ? test : (goingPast(test, warnings) ?? test);
+  const pastWarnings = warnings.length === 0 ? null : goingPast(test, warnings);
+  let subject = test;
   const isSought = (violation: Violation | null): boolean =>
     violation !== null && sought.some((one) => isSameFailure(one, violation));
   const strategies = options.strategy ? [options.strategy] : strategiesFor(test, sought);
@@ -67,13 +68,20 @@ export async function searchAnew(
   const tested = new Set<string>();
   for (const [i, strategy] of strategies.entries()) {
     if (runs >= wanted || isOver()) break;
-    const target = { subject, seed: `${seed}/${i}`, strategy, isPickedStrategy };
+    let target = { subject, seed: `${seed}/${i}`, strategy, isPickedStrategy };
     const limits = {
       runs: Math.ceil((wanted - runs) / (strategies.length - i)),
       isOutOfTime: isOver,
     };
     const progress = { done: runs, wanted };
     let totals = await countedSearch(target, { ...limits, ...(jobs && { jobs }) }, progress);
+    // An early warning fails the test too, but it may only precede the past failure.
+    if (pastWarnings && totals.found && warnings.includes(totals.found.violation.invariant)) {
+      other ??= failureOf(subject, totals.found);
+      subject = pastWarnings;
+      target = { ...target, subject };
+      totals = await countedSearch(target, { ...limits, ...(jobs && { jobs }) }, progress);
+    }
     if (options.goesPastOthers && totals.found !== null && !isSought(totals.found.violation)) {
       other ??= failureOf(subject, totals.found);
       // Only this thread can tell the failures apart.

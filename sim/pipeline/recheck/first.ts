@@ -103,7 +103,9 @@ async function findingsOf(
     const shortest = await (isOnlyWarning ? harmOr(asItIs, target, found, options) : asItIs());
     const group = `${failureId(shortest.failure.violation)} ${shapeOf(shortest.shrunk)}`;
     if (groups.has(group)) continue;
-    const origin = regressions.originOf(failure);
+    const { runs = 1, ...past } = regressions.originOf(failure) ?? {};
+    // Whatever has found it first, this test is a search.
+    const origin = { ...past, test: target.subject, runs: Math.max(1, runs) };
     groups.set(group, { ...shortest, origin, regressionFile: regressions.fileOf(failure) });
   }
   return { totals, failures: [...groups.values()] };

@@ -1,5 +1,9 @@
-/** The search that first found a failure. A trace records it, so that a recheck can repeat it. */
+/**
+ * The test that first found a failure. A shrunk run may have fewer nodes and invariants, so its
+ * trace records that test, and a recheck repeats it.
+ */
 import { subjectOf, tryChanged, type Subject } from '../../load/run/index.ts';
+import { removing } from '../../scenario/index.ts';
 import { withSearch, type Trace } from '../../trace/index.ts';
 import { withoutDrawnFaults } from '../find/fault-model.ts';
 import type { Recording } from '../save/as-scenario.ts';
@@ -7,8 +11,11 @@ import type { ShrunkFailure } from '../shrink/minimize.ts';
 import { asEdits, changesBetween, isChangeable, OF_RUN, valueAt, withNodes } from './changes.ts';
 import type { Changes } from './changes.ts';
 
+/** The `runs` of a test that only plays its scenario. A search may exceed what that allows. */
+export const SINGLE_RUN = 0;
+
 export interface PastSearch {
-  /** The number of runs up to and including the failing one. */
+  /** The number of runs up to and including the failing one, or `SINGLE_RUN`. */
   readonly runs: number;
   /** The strategy of the failing run. Without one, no search has found this very failure. */
   readonly strategy?: string | undefined;
@@ -31,6 +38,8 @@ export interface TracedFailure extends ShrunkFailure, Pick<PastSearch, 'testRuns
 
 /** A run in any order has no fault model, so the changes must bring that back too. */
 const MODEL = 'allowed_faults';
+/** A run skips the invariants that it has gone past, and one in any order skips none. */
+const SKIP = 'skip';
 
 export function originOf({ origin, found, testRuns }: TracedFailure, test: Subject): Origin | null {
   if (origin !== undefined) return origin && { ...origin, testRuns: testRuns ?? origin.testRuns };
@@ -54,7 +63,14 @@ export function withOrigin(
   const { runs, strategy, testRuns } = origin;
   const test = withoutDrawnFaults(origin.test);
   const written = subjectOf(kept.text, of.file, of.catalogue);
-  const changes = { ...changesBetween(written, test), [MODEL]: valueAt(test, MODEL) ?? null };
+  const skip = uncheckedIn(test);
+  const changes = {
+    ...changesBetween(written, test),
+    [MODEL]: valueAt(test, MODEL) ?? null,
+    ...(skip.join() !== (written.scenario.skip ?? []).join() && {
+      [SKIP]: skip.length === 0 ? null : skip,
+    }),
+  };
   const search = {
     runs,
     ...(strategy !== undefined && { strategy }),
@@ -63,6 +79,22 @@ export function withOrigin(
   };
   const trace = { ...kept.trace, footer: { ...kept.trace.footer, search } };
   return { ...kept, trace, bytes: withSearch(kept.bytes, () => search) };
+}
+
+/** A recheck drops `expect`, so it must skip the early warnings that this key has turned off. */
+function uncheckedIn(test: Subject): string[] {
+  const { skip = [], expect } = test.scenario;
+  const plain = typeof expect === 'object' ? tryChanged(test, removing('expect')) : null;
+  if (plain === null) return [...skip];
+  const idsIn = (one: Subject): string[] => one.prepare('1').world.invariants.map(({ id }) => id);
+  const checked = idsIn(test);
+  return [...skip, ...idsIn(plain).filter((id) => !checked.includes(id))];
+}
+
+/** The origin for another run with a trace's failure. `written` is the scenario of its test. */
+export async function originOfTrace(trace: Trace, written: Subject): Promise<Origin | null> {
+  const search = searchIn(trace, written);
+  return search === undefined ? { test: written, runs: SINGLE_RUN } : openOrigin(search, written);
 }
 
 /** Without a recorded search, only a fault model says which other runs the code must survive. */
@@ -81,7 +113,9 @@ export async function openOrigin(
   if (search?.changes === undefined) return null;
   const { runs, strategy, testRuns, changes } = search;
   const entries = Object.entries(changes);
-  if (!entries.every(([key, value]) => key === MODEL || isChangeable(key, value))) return null;
+  const isAllowed = ([key, value]: [string, unknown]): boolean =>
+    key === MODEL || key === SKIP || isChangeable(key, value);
+  if (!entries.every(isAllowed)) return null;
   const edited = tryChanged(withoutDrawnFaults(written), asEdits(changes));
   const test = edited && (await withNodes(edited, written));
   return test && { test, runs, strategy, testRuns };

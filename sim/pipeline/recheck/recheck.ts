@@ -11,7 +11,7 @@ import { repeatedEvents } from './course.ts';
 import { withoutEarlierFlaws } from '../as-recorded.ts';
 import { Inquiry, LEAST_RUNS, type Answer, type Listener } from './inquiry.ts';
 import { isSameFailure, type Regression } from './known.ts';
-import { openOrigin } from './origin.ts';
+import { openOrigin, SINGLE_RUN } from './origin.ts';
 import { SHARE_OF_TEST } from './share.ts';
 
 /** The saved run, and the one whose faults only move with their events. */
@@ -29,8 +29,8 @@ export function telling(tell: (line: string) => void): Listener {
 }
 
 /**
- * Tries runs near the saved one, and if none fails, searches anew. Together they have the runs of
- * one passing test, unless `goesPastOthers` says that the caller needs the failure itself.
+ * Tries runs near the saved one, and if none fails, repeats the test. Together they have the runs
+ * of one passing test, unless `goesPastOthers` says that the caller needs the failure itself.
  */
 export async function recheck(
   saved: Regression,
@@ -47,11 +47,12 @@ export async function recheck(
   const isCostly = origin ? inquiry.hasCostlyStart : nodeKindOf(known.subject).runsPrograms;
   const nearRuns = isLimited && isCostly ? Math.max(CLOSEST_RUNS, share) : Infinity;
   const near = await drive(askNear(inquiry, nearRuns, isOver), settlerOf(known.subject));
-  if (origin === null || !needsSearch(known, near)) return near;
+  if (origin === null || !isMissed(known, near)) return near;
+  const test = saved.predatesFineClocks ? withoutEarlierFlaws(origin.test) : origin.test;
+  if (origin.runs === SINGLE_RUN) return afterOwnRun({ ...known, subject: test }, near, isOver);
 
   // Costly runs lower the least size of the search, as they do the number of nearby runs.
   const limits = { affordableRuns: inquiry.affordableRuns, mostRuns: testRuns - share };
-  const test = saved.predatesFineClocks ? withoutEarlierFlaws(origin.test) : origin.test;
   const searched = await searchAnew(test, [known], { ...options, ...limits, isOver });
   const answer = afterSearch(known, near, searched);
   return searched?.isCut && answer.failure === null ? { ...answer, outcome: 'cut' } : answer;
@@ -59,8 +60,21 @@ export async function recheck(
 
 /** Also after a repeated run: a short one can be the same although the bug has only moved. */
 export function needsSearch(known: Regression, near: Answer): boolean {
-  const isMissed = near.outcome === 'not-found' || (near.outcome === 'untested' && !known.isLost);
-  return isMissed && known.search !== undefined;
+  return isMissed(known, near) && known.search !== undefined && known.search.runs !== SINGLE_RUN;
+}
+
+function isMissed({ isLost }: Regression, { outcome }: Answer): boolean {
+  return outcome === 'not-found' || (outcome === 'untested' && !isLost);
+}
+
+/** For a test that does not search: plays its own run, with all its nodes and invariants. */
+async function afterOwnRun(test: Regression, near: Answer, isOver: () => boolean): Promise<Answer> {
+  const inquiry = new Inquiry({ ...test, anchors: undefined }, isOver);
+  await drive(inquiry.trySavedRun(), settlerOf(test.subject));
+  const own = inquiry.answer();
+  const totals = { runs: near.runs + own.runs, work: near.work + own.work };
+  const isNews = own.failure !== null || own.outcome === 'cut' || near.outcome === 'untested';
+  return { ...(isNews ? own : near), ...totals };
 }
 
 export function afterSearch(known: Regression, near: Answer, searched: Searched | null): Answer {

@@ -37,7 +37,7 @@ function tryToSave(bytes: Uint8Array, place: Place): FoundTrace | null {
 
 /** Repeats the run for its story, and adds that to the file for `explain`. Null if that fails. */
 export function addStory(failure: Failure, { place, bytes }: FoundTrace): StoryData | null {
-  const story = aside(() => replayStory(bytes, failure.subject.catalogue));
+  const story = aside(() => replayStory(bytes, failure.subject.catalogue, null, false));
   if (story !== null) tryToSave(withStory(bytes, maskedValue(story)), place);
   return story;
 }

@@ -1,4 +1,5 @@
 /** Saves a failed run: its trace, its scenario, its reports and its logs. */
+import { readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import {
   aside,
@@ -20,6 +21,7 @@ import { isFile, maskedValue, RunError, withFolderLock } from '../../support/io/
 import { packageVersion } from '../../support/package/index.ts';
 import { movedText } from '../../load/registry/index.ts';
 import {
+  acceptTextOf,
   markWrongStep,
   rareNeeds,
   replayStory,
@@ -45,7 +47,7 @@ import { firstWrongStep } from '../find/follow-through.ts';
 import { addLogToError, type LoggedRun } from './inconclusive-log.ts';
 import { scenarioBeside } from './edits.ts';
 import { beside, stemOf, type Place } from './place.ts';
-import { replaceTrace, saveTrace } from './trace-files.ts';
+import { addToTrace, replaceTrace, saveTrace } from './trace-files.ts';
 import type { FinallyExamined } from '../explain/harm.ts';
 import { passesWithMoreTime } from '../explain/more-time.ts';
 import type { ShrunkFailure } from '../shrink/minimize.ts';
@@ -99,6 +101,15 @@ export function refreshArtifacts(path: string, old: Trace, fresh: Artifacts, sty
   });
 }
 
+/** Names the test in the saved trace of a run that has gone past some of that test's invariants. */
+export function addOrigin(path: string, trace: Trace, origin: Origin | null, of: Subject): void {
+  addToTrace(path, trace, () => {
+    const { text } = trace.header.scenario;
+    const saved = { text, hasSchedule: true, bytes: readFileSync(path), trace };
+    replaceTrace(path, (withOrigin(saved, origin, of) ?? saved).bytes);
+  });
+}
+
 function toldBytes({ bytes, storyData }: Artifacts): Uint8Array {
   return withStory(bytes, maskedValue(storyData && withoutAppendix(storyData)));
 }
@@ -116,11 +127,15 @@ function writeBeside(
   return { scenario, trace, page, ...(texts && saveWriteUp(trace, texts, style)) };
 }
 
-/** What is saved of a run that was not shrunk. It replays the run for its story. */
-export function artifactsOf(kept: Recording, subject: Subject): Artifacts {
-  const storyData = aside(() => replayStory(kept.bytes, subject.catalogue));
+/** What is saved of a run without a report of its shrink. It replays the run for its story. */
+export function artifactsOf(
+  kept: Recording,
+  subject: Subject,
+  { isShrunk = false, accepting = '' } = {},
+): Artifacts {
+  const storyData = aside(() => replayStory(kept.bytes, subject.catalogue, null, isShrunk));
   const { invariants } = subject.prepare(kept.trace.header.seed).world;
-  return { ...kept, storyData, writeUp: writeUp(kept.trace, storyData, { invariants }) };
+  return { ...kept, storyData, writeUp: writeUp(kept.trace, storyData, { invariants, accepting }) };
 }
 
 /** What is saved of `run`, which is the failure's own run or the one that is told. */
@@ -134,6 +149,7 @@ export function shrunkArtifacts(
   const style = { ...plainStyle(), isVerbose: true };
   const remarks = {
     invariants: title === null ? [] : [{ id: violation.invariant, title }],
+    accepting: acceptTextOf([saved], style),
     ...(saved.shrunk && { shrinking: shrinkText(kept === saved.kept ? timed : saved, style) }),
   };
   return { ...kept, storyData, writeUp: writeUp(kept.trace, storyData, remarks) };
@@ -200,7 +216,7 @@ export function describe(shortest: ExaminedFailure, expecting: Subject): SavedFa
         : machineNeeds(failure, kept.trace, shrunk?.isMinimal !== false && !shrunk?.isRough),
     rare: kept === null ? [] : rareNeeds(kept.trace),
     kept,
-    ...storyOf(kept, subject, expecting, examined?.harm),
+    ...storyOf(kept, subject, expecting, shrunk !== null, examined?.harm),
     passesWithMoreTime:
       examined?.passesWithMoreTime ??
       (kept !== null && aside(() => passesWithMoreTime(kept, subject)) === true),
@@ -228,10 +244,11 @@ function storyOf(
   kept: Recording | null,
   ran: Subject,
   written: Subject,
+  isShrunk: boolean,
   harm?: Harm | null,
 ): Pick<SavedFailure, 'storyData'> & Pick<Told, 'firstWrongStep'> {
   const step = kept && firstWrongStep(kept.trace, ran, written);
-  const story = kept && aside(() => replayStory(kept.bytes, ran.catalogue, harm));
+  const story = kept && aside(() => replayStory(kept.bytes, ran.catalogue, harm, isShrunk));
   return { firstWrongStep: step, storyData: story && markWrongStep(story, step) };
 }
 
@@ -243,7 +260,7 @@ function toldOf(
   if (anyOrder === undefined) return {};
   const { failure, shrunk } = anyOrder;
   const kept = withOrigin(recordFailure(anyOrder), origin, failure.subject);
-  const story = storyOf(kept, failure.subject, expecting);
+  const story = storyOf(kept, failure.subject, expecting, true);
   const { storyData } = story;
   const violation = kept?.trace.footer?.violation as Violation | undefined;
   return kept && storyData && violation

@@ -1,5 +1,5 @@
 /** How much a shrink may spend on a shorter story, in proportion to its test; see `workOf`. */
-import { classWorkOf } from '../../engine/index.ts';
+import { classWorkOf, shrinkWorkOf, workOf, type World } from '../../engine/index.ts';
 import type { Subject } from '../../load/run/index.ts';
 import { nodeKindOf } from '../../scenario/index.ts';
 import { BUDGET_BY_EVENTS } from '../../search/shrink/index.ts';
@@ -68,7 +68,16 @@ export function budgetByEvents(subject: Subject, { total }: Allowance, most?: nu
   return Math.min(most ?? budgets.byEvents ?? BUDGET_BY_EVENTS, allowed);
 }
 
-/** What a shrink counts for one unit of a search, in runs like this. It is 1 without a class. */
+/** The same for the candidates that fast-check tries, in the units of a search. */
+export function budgetOfCandidates(subject: Subject, allowance: Allowance, like: World): number {
+  const units = Math.max(1, shrinkWorkOf(like)) / Math.max(1, workOf(like));
+  return budgetByEvents(subject, allowance) / units;
+}
+
+/**
+ * What a shrink counts for one unit of a search, in runs like this. It is 1 without a class. Other
+ * folders state budgets, and read costs, only in the units of a search.
+ */
 export function shrinkUnitsPerUnit({ subject, seed, steps }: Failure): number {
   const { protocol, nodes } = subject.prepare(seed).world;
   const events = Math.max(1, steps.length);

@@ -1,10 +1,11 @@
 /** Liveness failures in one form: "these steps, then time passes without faults". */
-import { timed, UnderSearch, World, type FaultAction } from '../../engine/index.ts';
+import { isEventual, timed, UnderSearch, World, type FaultAction } from '../../engine/index.ts';
 import { familyOf, PROBE_US, PROBES, PROGRESS, type Fault } from '../../faults/index.ts';
 import { isMemberCheck } from '../../faults/index.ts';
 import { tryChanged, type Subject } from '../../load/run/index.ts';
-import { chosenIds } from '../../scenario/index.ts';
-import { hasRandomByzantineFaults, removing, setting, type Edit } from '../../scenario/index.ts';
+import { catalogue as builtIn } from '../../load/registry/index.ts';
+import { hasRandomByzantineFaults, nodeKindOf, removing, setting } from '../../scenario/index.ts';
+import type { Edit } from '../../scenario/index.ts';
 import { isSameKind, resolvedFault } from '../../search/shrink/index.ts';
 import { followSteps, type Step } from '../../trace/index.ts';
 import { shrinkRequestOf, type Failure } from '../failure.ts';
@@ -12,6 +13,7 @@ import { Notes } from '../save/event-labels.ts';
 import { withNamedByzantineNodes } from './variants.ts';
 
 const FEWEST_EVENTS = 100_000;
+const EVENTS_OF_CHECK = 512;
 
 /**
  * Splits a failure into the steps that cause the stall and a fault-free phase. Only the steps are
@@ -19,11 +21,29 @@ const FEWEST_EVENTS = 100_000;
  * the violation does not reproduce in this form.
  */
 export function asLivenessFailure(found: Failure): Failure | null {
-  const { seed, violation, atEnd } = found;
   const subject = withoutTimeline(found);
   if (subject === null) return null;
+  const beginning = withoutMostOfCheck(found);
+  return (beginning && split(beginning, subject)) ?? split(found, subject);
+}
+
+/** The check of a class is most of a long stall, and only its first events can have caused that. */
+function withoutMostOfCheck(found: Failure): Failure | null {
+  const { steps, violation, faultFreeFrom = 0 } = found;
+  const kept = Math.max(faultFreeFrom, lastFaultIn(steps) + 1) + EVENTS_OF_CHECK;
+  if (!isMemberCheck(violation.invariant) || steps.length < 2 * kept) return null;
+  return { ...found, steps: steps.slice(0, kept) };
+}
+
+function lastFaultIn(steps: readonly Step[]): number {
+  return steps.findLastIndex(({ fault }) => fault && fault.kind !== 'request');
+}
+
+/** `subject` has no timeline. */
+function split(found: Failure, subject: Subject): Failure | null {
+  const { seed, violation, atEnd } = found;
   const { steps, world } = replay(found);
-  const lastFault = steps.findLastIndex(({ fault }) => fault && fault.kind !== 'request');
+  const lastFault = lastFaultIn(steps);
   const quietUs = violation.at - (steps[lastFault]?.at ?? 0);
   // Other steps may take longer to show the violation, unless it is checked only at the end.
   const forUs = atEnd ? quietUs : 2 * quietUs;
@@ -51,7 +71,7 @@ export function asLivenessFailure(found: Failure): Failure | null {
   return null;
 }
 
-/** Removes the faults, which become steps, and the other invariants, which could fail first. */
+/** Removes the faults, which become steps. */
 function withoutTimeline({ subject, seed, violation: { invariant } }: Failure): Subject | null {
   const { scenario } = subject;
   const isPartitioned = scenario.network_assumptions.partition_probability > 0;
@@ -60,16 +80,25 @@ function withoutTimeline({ subject, seed, violation: { invariant } }: Failure): 
     ...withoutRandomLies(subject, seed),
     ...removing('faults', 'random_faults', 'expect'),
     ...(isPartitioned ? setting({ partition_probability: 0 }, 'network_assumptions') : []),
-    ...setting({ invariants: [invariant] }),
-    ...(isMemberCheck(invariant) ? skippingDefaults(subject) : []),
+    ...setting({ invariants: invariantsOfStall(subject, seed, invariant) }),
   ]);
 }
 
-/** A list that has only the check of a class's progress keeps the defaults. */
-function skippingDefaults(subject: Subject): Edit[] {
-  const { invariants: _, skip: _skip, ...wanted } = subject.scenario;
-  const entry = subject.catalogue.protocols.get(wanted.protocol);
-  return entry ? setting({ skip: [...chosenIds(wanted, entry, subject.catalogue)] }) : [];
+/**
+ * Another check of progress could fail first, so only `stalled` stays. A user's protocol also keeps
+ * its rules of safety, from which its story takes its words.
+ */
+function invariantsOfStall(subject: Subject, seed: string, stalled: string): string[] {
+  const { invariants: named = [], protocol } = subject.scenario;
+  // A list with only such checks adds to the defaults.
+  if (isMemberCheck(stalled)) return [...new Set([...named, stalled])];
+  if (builtIn.protocols.has(protocol) || nodeKindOf(subject).runsPrograms) return [stalled];
+  const safety = subject
+    .prepare(seed)
+    .world.invariants.filter((one) => !isEventual(one) && !one.isOnDemand)
+    .map(({ id }) => id);
+  // A simpler world may have no clients, and then no history.
+  return [...new Set([stalled, ...safety.filter((id) => !id.startsWith('history/'))])];
 }
 
 /** `byzantine: true` implies a timeline of random lies. A list of the same nodes does not. */

@@ -7,7 +7,8 @@ import { needsTime, shrinkRequestOf, type Failure } from '../failure.ts';
 import { drive } from '../interruptible.ts';
 import type { Outage } from '../explain/outage.ts';
 import { settlerOf } from '../target.ts';
-import { budgetByEvents, UNLIMITED, usualAllowance, type Allowance } from './allowance.ts';
+import { budgetByEvents, shrinkUnitsPerUnit, UNLIMITED, usualAllowance } from './allowance.ts';
+import type { Allowance } from './allowance.ts';
 import { inAnyOrder, isIndependentOfTime, SHORT_ENOUGH } from './any-order.ts';
 import { asLivenessFailure } from './liveness.ts';
 import { Lookahead } from './lookahead.ts';
@@ -49,7 +50,7 @@ interface ByEvents {
 export interface MinimizeOptions extends Omit<InThreads, 'jobs'> {
   /** Default: this thread only. Other threads load the scenario from its text. */
   readonly jobs?: Jobs | undefined;
-  /** The work that the candidates of each stage may do; see `workOf`. */
+  /** The work that the candidates of each stage may do, in the units of a search; see `workOf`. */
   readonly budget?: number;
   /** Default: that of the kind of node. Only a class has one. */
   readonly allowance?: Allowance | undefined;
@@ -87,7 +88,7 @@ export async function minimize(found: Failure, options: MinimizeOptions): Promis
   }
   async function replace(spent: number): Promise<void> {
     await settle();
-    replacement = (await options.replaceTangled?.(spent)) ?? null;
+    replacement = (await options.replaceTangled?.(spent / shrinkUnitsPerUnit(failure))) ?? null;
   }
   const next = () => (replacement ? work.return(replacement) : work.next(answer));
   // After each `await`, the simulated Node.js must scan all shared objects for changes by the test.
@@ -123,8 +124,23 @@ type Work<Result> = Generator<EventShrink | void, Result, Shrunk | null | void>;
 
 const SECOND_WORK = 1_000_000;
 
-/** `before`: the number of events that were found. */
+/** Turns the caller's budget into the units of a shrink, and the costs back. */
 function* minimizing(found: Failure, before: number, options: Options): Work<ShrunkFailure> {
+  const units = shrinkUnitsPerUnit(found);
+  if (units === 1) return yield* inStages(found, before, options);
+  const budget = options.budget !== undefined && { budget: units * options.budget };
+  const result = yield* inStages(found, before, { ...options, ...budget });
+  const converted = (one: Shrunk): Shrunk => ({ ...one, events: Math.ceil(one.events / units) });
+  const { shrunk, anyOrder } = result;
+  return {
+    ...result,
+    shrunk: shrunk && converted(shrunk),
+    ...(anyOrder && { anyOrder: { ...anyOrder, shrunk: converted(anyOrder.shrunk) } }),
+  };
+}
+
+/** `before`: the number of events that were found. */
+function* inStages(found: Failure, before: number, options: Options): Work<ShrunkFailure> {
   const given = withinAssumptions(found);
   const whole = { before, onlyRemoves: false, signal: options.signal };
   if (!keepsTime(given) || !isIndependentOfTime(given))
@@ -191,8 +207,12 @@ function* shrinkEvents(
   const { timeline: _, ...found } = given;
   const { allowance = usualAllowance(given.subject) } = options;
   const budget = budgetByEvents(given.subject, allowance, options.budget);
+  const frugality = allowance !== UNLIMITED && {
+    inVain: (budget * allowance.inVain) / allowance.total,
+    skipsDetours: true,
+  };
   const limits = {
-    effort: { budget, isBrief, skipsDetours: allowance !== UNLIMITED },
+    effort: { budget, isBrief, ...frugality },
     isOutOfTime: () => isOver(options),
   };
   const forms = needsTime(found) ? [true, false] : [false, true];

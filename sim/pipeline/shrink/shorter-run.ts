@@ -8,9 +8,8 @@ import { nodeKindOf, setting } from '../../scenario/index.ts';
 import type { Found } from '../../search/index.ts';
 import type { Shrunk } from '../../search/shrink/index.ts';
 import { followSteps } from '../../trace/index.ts';
-import { failureOf, shrinkRequestOf } from '../failure.ts';
+import { shrinkRequestOf } from '../failure.ts';
 import { repeatRun, search } from '../find/search.ts';
-import { shrinkUnitsPerUnit } from './allowance.ts';
 import type { ShrunkFailure } from './minimize.ts';
 import { randomStrategies } from '../find/strategies.ts';
 import type { Target } from '../target.ts';
@@ -35,11 +34,6 @@ export function toldIn({ anyOrder, shrunk }: ShrunkFailure): Shrunk | null {
 export function workOfLong(one: ShrunkFailure): number {
   const told = toldIn(one);
   return told !== null && told.steps.length > READABLE_EVENTS ? told.events : 0;
-}
-
-/** The same, in the units of a search. */
-function searchWorkOf(long: ShrunkFailure): number {
-  return workOfLong(long) / shrinkUnitsPerUnit(long.failure);
 }
 
 /** The seed that repeats the first run also repeats a search of this target. */
@@ -67,10 +61,9 @@ async function firstAlike(
 export function anotherRun(
   given: Target,
   first: Found,
-  workOfShrink: number,
+  work: number,
   isOver: () => boolean,
 ): Promise<Found | null> {
-  const work = workOfShrink / shrinkUnitsPerUnit(failureOf(given.subject, first));
   return firstAlike(targetAfter(first, given, 'fewer'), first, work, isOver);
 }
 
@@ -101,7 +94,7 @@ async function withFewerEpochs(
   const isPicked = arm !== target.strategy && randomStrategies.includes(arm);
   const strategy = isPicked && { strategy: arm, isPickedStrategy: true };
   const bounded = { ...target, ...strategy, subject: withFields(target.subject, edited) };
-  return firstAlike(bounded, long.found, SHARE_FOR_FEWER_EPOCHS * searchWorkOf(long), isOver);
+  return firstAlike(bounded, long.found, SHARE_FOR_FEWER_EPOCHS * workOfLong(long), isOver);
 }
 
 /** How many epochs of the told run's average length are readable. It is 0 if no bound can help. */
@@ -126,7 +119,7 @@ async function soonest(
   workOfRun: number,
   isOver: () => boolean,
 ): Promise<Found | null> {
-  const work = SHARE_FOR_SOONEST * searchWorkOf(long);
+  const work = SHARE_FOR_SOONEST * workOfLong(long);
   const runs = Math.min(MOST_RUNS, Math.floor(work / workOfRun));
   if (runs === 0 || isOver()) return null;
   const id = failureId(long.found.violation);

@@ -22,7 +22,7 @@ export interface InThreads {
 /** A failure to shrink by its events, and the limits of that. */
 export interface EventShrink {
   readonly failure: Failure;
-  readonly effort: Pick<ShrinkRequest, 'budget' | 'isBrief' | 'skipsDetours'>;
+  readonly effort: Pick<ShrinkRequest, 'budget' | 'inVain' | 'isBrief' | 'skipsDetours'>;
   readonly isOutOfTime: () => boolean;
 }
 

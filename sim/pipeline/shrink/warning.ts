@@ -1,7 +1,6 @@
 /** Shrinks the run of a warning. Its test may well pass, so the shrink gets little work. */
 import { aside, setAside, WARNING_GROUP } from '../../engine/index.ts';
 import type { Failure } from '../failure.ts';
-import { shrinkUnitsPerUnit } from './allowance.ts';
 import { asLivenessFailure } from './liveness.ts';
 import { minimize, minimizeNow, type MinimizeOptions, type ShrunkFailure } from './minimize.ts';
 
@@ -31,14 +30,12 @@ export async function shrinkWarning(
 ): Promise<ShrunkFailure> {
   const canTry = limits.budget !== 0 && limits.isOutOfTime?.() !== true;
   if (!canTry) return orAsFound(null, failure);
-  const budget = limits.budget * shrinkUnitsPerUnit(failure);
-  return orAsFound(await minimize(failure, { ...limits, budget }).catch(setAside), failure);
+  return orAsFound(await minimize(failure, limits).catch(setAside), failure);
 }
 
 /** The same for a property, which is synchronous and does not count its work. */
 export function shrinkWarningNow(failure: Failure): ShrunkFailure {
-  const budget = LEAST_WORK * shrinkUnitsPerUnit(failure);
-  const shortest = aside(() => minimizeNow(failure, { budget }));
+  const shortest = aside(() => minimizeNow(failure, { budget: LEAST_WORK }));
   return orAsFound(shortest, failure);
 }
 

@@ -9,7 +9,8 @@ import { supervised } from './supervise.ts';
 export function detailsSince(inputs: Inputs, known: number): ClassDetails {
   const steps = stepsTo(inputs.last, ({ number }) => number <= known);
   const copy = inputs.fork();
-  return { steps: inputs.version, timerMs: steps[0]?.timerMs, source: () => sourceOf(copy, steps) };
+  const { timerMs, dueBefore } = steps[0] ?? {};
+  return { steps: inputs.version, timerMs, dueBefore, source: () => sourceOf(copy, steps) };
 }
 
 function sourceOf(inputs: Inputs, steps: readonly Step[]): CallSource | undefined {

@@ -1,7 +1,7 @@
 /** The `host` of one node: its messages, calls and writes. */
 import { contentHash, hex32, type Effects, type NodeId, type Plain } from '../../engine/index.ts';
 import { asHost, type Timer, type Timers } from '../node/index.ts';
-import { currentFrames } from './errors.ts';
+import { currentFrames, UNHANDLED_TIMEOUT } from './errors.ts';
 import { bodyOf, envelopeOf, replyTo, typeOf, type Envelope } from './messages.ts';
 import type { Output, Start } from './step.ts';
 import type { SimulatedHost } from './types.ts';
@@ -96,7 +96,7 @@ export class HostPorts {
     this.calls.delete(key);
     this.hasTimedOut = true;
     const error = systemError('ETIMEDOUT', text);
-    if (frames !== '') error.stack = `Error: ${text}, and the caller must catch that${frames}`;
+    if (frames !== '') error.stack = `Error: ${text}${UNHANDLED_TIMEOUT}${frames}`;
     reject(error);
   };
 

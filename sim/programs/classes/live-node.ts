@@ -1,6 +1,6 @@
 /** The running objects of one node. It plays one step at a time. */
 import { inspect } from 'node:util';
-import type { NodeId, Plain, Request, Response } from '../../engine/index.ts';
+import type { ClassDetails, NodeId, Plain, Request, Response } from '../../engine/index.ts';
 import type { Timer, Timers } from '../node/index.ts';
 import type { ClassCode } from './code.ts';
 import { callersNow, CREATE, currentFrames, isSlip, mistake } from './errors.ts';
@@ -15,6 +15,8 @@ import type { CreateNode, HostedNode } from './types.ts';
 import { isFields, restored, shown, stored, UncopyableError } from './values.ts';
 import type { Builtins, Fields } from './values.ts';
 import { OpenWork } from './work.ts';
+
+type DueBefore = NonNullable<ClassDetails['dueBefore']>;
 
 /** Their answer is null, whatever `submit` returns. */
 const WRITES = new Set(['put', 'delete', 'append']);
@@ -71,7 +73,8 @@ export class LiveNode implements Owner {
     this.builtins = code.builtins;
     this.process = new ClassProcess(code, start.id, start.seed, (text) => this.print(text), {
       deferWork: (what, done) => this.work.add(what, done),
-      mayRunImmediates: () => this.turns.mayRunImmediates(!this.isUndisturbed && !this.isObserving),
+      mayRunImmediates: () =>
+        this.turns.mayRunImmediates(!this.isUndisturbed && !this.isObserving, this.step.steady),
     });
     this.timers = this.process.instance.timers;
     this.ports = new HostPorts(this, start);
@@ -163,9 +166,21 @@ export class LiveNode implements Owner {
   private fireUpTo(last: Timer | undefined): void {
     if (last === undefined) return;
     const { at, order } = last;
-    this.step.timerMs = last.ms;
     const now = Math.max(at, this.step.steady);
-    while (last.index >= 0 && last.order === order && !this.hasChanged) this.fireNext(now);
+    const isPending = (): boolean => last.index >= 0 && last.order === order;
+    let before: Omit<DueBefore, 'isAlone'> | undefined;
+    let hasFired = false;
+    while (isPending() && !this.hasChanged) {
+      const late = now - this.turns.pollingSince;
+      const dueAt = this.timers.next;
+      const timer = this.fireNext(now);
+      hasFired = timer === last;
+      if (timer === null) before = { name: END_OF_TURN, isTimer: false, lateMs: late };
+      else if (!hasFired)
+        before = { name: this.slots.nameOf(timer), isTimer: true, lateMs: now - dueAt };
+      if (timer !== null) this.step.timerMs = timer.ms;
+    }
+    if (before !== undefined) this.step.dueBefore = { ...before, isAlone: !hasFired };
     this.slots.renew(last);
   }
 
@@ -178,13 +193,17 @@ export class LiveNode implements Owner {
     }
   }
 
-  /** Runs the immediates that wait, or else the earliest timer. */
-  private fireNext(now: number): void {
+  /** Runs the immediates that wait, or else the earliest timer, which it returns. */
+  private fireNext(now: number): Timer | null {
     const { turns, process } = this;
-    if (turns.isPolling && process.failure === null) return this.tick(now, () => turns.end());
+    if (turns.isPolling && process.failure === null) {
+      this.tick(now, () => turns.end());
+      return null;
+    }
     const timer = this.timers.take(Infinity) as Timer;
     if (!process.instance.endsPause(timer)) turns.noteInput();
     this.tick(now, () => process.instance.fire(timer));
+    return timer;
   }
 
   private deliver(input: Input): void {

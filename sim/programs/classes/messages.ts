@@ -53,7 +53,7 @@ function writtenType(body: unknown): unknown {
   return undefined;
 }
 
-/** `term=3 granted=true` */
+/** `term=3 granted=true`. Stored schedules quote it, so it cannot change. */
 export function describeEnvelope(envelope: Envelope): string {
   const body = bodyOf(envelope);
   return isFields(body) && !('$' in body) ? describeFields(body) : describeValue(body);

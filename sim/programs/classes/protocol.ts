@@ -9,6 +9,7 @@ import { detailsSince } from './details.ts';
 import { mistake } from './errors.ts';
 import { stopAfterWrite } from './failed-writes.ts';
 import { Inputs } from './inputs.ts';
+import { messageText } from './message-text.ts';
 import { describeEnvelope, describeFields, type Envelope } from './messages.ts';
 import { blankLike, observationOf, shapeOf } from './observation.ts';
 import type { Probed } from './probe.ts';
@@ -115,6 +116,7 @@ export function classProtocol(code: ClassCode, probed: Probed): ClassProtocol {
     onWork: (state, name, key, effects) => take(state, { kind: 'work', name, key }, effects),
     observe: ({ $inputs }) => $inputs.observation ?? starting,
     describe: describeEnvelope,
+    describeInStory: (message) => messageText(message as Envelope),
     ...(shape === 'other' &&
       Object.keys(probed.seen).length > 0 && {
         summary: ({ $inputs }) => describeFields($inputs.last?.seen ?? {}),

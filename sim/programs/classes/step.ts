@@ -1,6 +1,7 @@
 /** One event at a node: what went in, and what came out. Types only. */
 import type {
   CallSource,
+  ClassDetails,
   NodeId,
   Plain,
   Request,
@@ -50,8 +51,9 @@ export interface Step {
   readonly results: Plain[];
   /** What `observe` returned afterwards; null until the node has started. */
   seen: Fields | null;
-  /** The delay of the timer that is its input. */
+  /** The delay of the last timer that it has fired. */
   timerMs?: number;
+  dueBefore?: ClassDetails['dueBefore'];
   /** Its writes and sends, once a replay has kept their stacks. */
   sources?: CallSource[];
   /** The two lanes of the hash of all inputs up to here, once something has asked for it. */

@@ -53,6 +53,10 @@ export class TimerSlots {
     return this.ids.get(`${name}/${key}`)?.timer;
   }
 
+  nameOf(timer: Timer): string {
+    return timer._onTimeout === this.onTimeout ? TIMEOUT : nameOf(timer);
+  }
+
   /** The engine has fired it. If an earlier timer ran in its place, `update` sets it again. */
   renew(timer: Timer): void {
     const slot = this.slots.get(timer);
@@ -77,7 +81,7 @@ export class TimerSlots {
       const isTimeout = timer._onTimeout === this.onTimeout;
       // There are many of these, and each gets its turn when it is the next timer.
       if (isTimeout && timer.index > 0) continue;
-      const { name, key } = this.add(timer, isTimeout ? TIMEOUT : nameOf(timer));
+      const { name, key } = this.add(timer, this.nameOf(timer));
       changes.push({ kind: 'timer', name, key, at: timer.at });
       if (isStart && timer.isRepeated) this.ofStart.add(timer);
       if (this.ofStart.has(timer)) this.routine = [...this.routine, { name, key, timer }];

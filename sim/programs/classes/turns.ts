@@ -13,6 +13,8 @@ export const END_OF_TURN = 'setImmediate';
 const MOST_TURNS = 16;
 
 export class Turns {
+  /** The time at which the waiting immediates could first have run, in milliseconds. */
+  pollingSince = 0;
   private readonly work: OpenWork;
   private phase: 'running' | 'polling' | 'ending' = 'running';
   /** A turn that has ended ahead of its event leaves that event to the next turn. */
@@ -33,11 +35,12 @@ export class Turns {
   }
 
   /** The event loop asks this before each round of immediates. */
-  mayRunImmediates(canReceive: boolean): boolean {
+  mayRunImmediates(canReceive: boolean, now: number): boolean {
     if (this.phase === 'ending' || this.left === 0 || !canReceive) {
       this.phase = 'running';
       return true;
     }
+    if (this.phase !== 'polling') this.pollingSince = now;
     this.phase = 'polling';
     if (!this.hasEvent) this.work.add(END_OF_TURN, this.onEvent);
     this.hasEvent = true;

@@ -21,6 +21,8 @@ interface Remarks {
   readonly invariants: readonly Pick<Invariant, 'id' | 'title'>[];
   /** How the run was found and shrunk, as the terminal shows it. */
   readonly shrinking?: string;
+  /** The entries for `known`, as the terminal shows them. */
+  readonly accepting?: string;
   readonly rare?: readonly RareNeed[];
 }
 
@@ -29,6 +31,7 @@ const ROOM = {
   violation: 5000,
   story: 12_000,
   remarks: 2000,
+  accepting: 1000,
   versions: 1500,
   commands: 6000,
   faults: 2500,
@@ -73,6 +76,7 @@ export function writeUp(trace: Trace, story: FullStory | null, remarks: Remarks)
       'What the failure needs',
       codeBlock(rareText(rare, plainStyle()) + shrinking, ROOM.remarks),
     ),
+    section('As a known failure', codeBlock(remarks.accepting ?? '', ROOM.accepting)),
     section(
       'Details',
       folded('Requests and replies', codeBlock(rowsOf(ofKind('request')), ROOM.requests)),

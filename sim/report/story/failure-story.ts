@@ -3,11 +3,17 @@ import type { Violation, World } from '../../engine/index.ts';
 import type { StoryData, StoryLine } from '../../trace/index.ts';
 import { conflictOf, type Answers } from './conflict.ts';
 import { withRemark } from './marked.ts';
-import { isHang, type Told } from './steps/index.ts';
+import { isHang, rowsOfLines, type Told } from './steps/index.ts';
 import { thrownText } from './thrown.ts';
 
 /** The report lists further facts below the story. */
 const MOST_FACTS = 12;
+/** The most rows of a stall's story, with its first line and the final state. */
+const ROWS_OF_STALL = 45;
+/** The final state of a large cluster must not take the place of the cycle. */
+const LEAST_ROWS_OF_STEPS = 24;
+/** Those of the remark on what the story omits. */
+const ROWS_OF_OMISSION = 2;
 
 interface Recorded {
   readonly overview: StoryData;
@@ -15,7 +21,18 @@ interface Recorded {
   readonly start: string;
   /** Null if the overview stands for the steps. */
   readonly told: Told | null;
+  /** What a stall repeats, if the overview stands for its steps. */
+  readonly cycle?: readonly StoryLine[];
   readonly answers: Answers;
+}
+
+/** The rows that the first line and the final state leave to the other lines of a stall. */
+export function rowsForStall(start: string, { ending }: StoryData): number {
+  const fixed = [
+    { text: start, details: [] },
+    { ...ending, text: `final state: ${ending.text}` },
+  ];
+  return Math.max(LEAST_ROWS_OF_STEPS, ROWS_OF_STALL - ROWS_OF_OMISSION - rowsOfLines(fixed));
 }
 
 export function failureStory(world: World, recorded: Recorded): StoryData {
@@ -26,7 +43,7 @@ export function failureStory(world: World, recorded: Recorded): StoryData {
   const omission = omissionText(told, event + 1);
   const opening = { at: 0, event: -1, events: [], text: start, details: [] };
   // A run goes on after a wrong reply until its history is checked.
-  const own = told ? [opening, ...told.lines] : overview.moments.filter((one) => one.at <= at);
+  const own = told ? [opening, ...told.lines] : overviewUntil(at, recorded);
   // A whole story shows when each operation began.
   const operations = omission === null ? [] : conflictOf(world, violation, answers);
   const lines = [...own, ...operations].toSorted((a, b) => a.at - b.at);
@@ -43,6 +60,15 @@ export function failureStory(world: World, recorded: Recorded): StoryData {
       details: omission === null ? ending.details : [...ending.details, `… ${omission}`],
     },
   };
+}
+
+/** A stall keeps the first line, its cycle, and as many of the last lines as fit. */
+function overviewUntil(at: number, { overview, start, cycle }: Recorded): StoryLine[] {
+  const lines = overview.moments.filter((one) => one.at <= at);
+  if (cycle === undefined) return lines;
+  let room = rowsForStall(start, overview) - rowsOfLines(cycle);
+  const omitted = lines.findLastIndex((line, i) => i === 0 || (room -= rowsOfLines([line])) < 0);
+  return [...lines.slice(0, 1), ...lines.slice(omitted + 1), ...cycle];
 }
 
 /** Null if each of the run's events is in a line. */

@@ -16,18 +16,19 @@ interface Course {
   /** The result of `stepsToRecord`. */
   readonly mostSteps: number;
   readonly hasRandomLies: boolean;
-  /** The time of the last event among the first `MOST_STEPS`. */
-  readonly beginningEndsAt: number;
+  readonly isShrunk: boolean;
+  /** The event of the last fault, or -1. The requests of a check are no faults. */
+  readonly lastFault: number;
 }
 
 /** The steps that tell the run's failure. Null if it has passed, or if its overview tells it. */
 export function scopeOf(world: World, course: Course): Scope | null {
-  const { violation, lastFaultAt } = world;
-  const { mostSteps, hasRandomLies, beginningEndsAt } = course;
+  const { violation } = world;
+  const { mostSteps, hasRandomLies, isShrunk, lastFault } = course;
   if (violation === null) return null;
   const hangs = isHang(world);
   const events = hasRandomLies && !hangs ? mostSteps : MOST_STEPS;
   // A hang only repeats itself after its last fault, so its beginning is enough.
-  const isCovered = violation.event < events || (hangs && lastFaultAt < beginningEndsAt);
-  return isCovered ? { events, hasRandomLies } : null;
+  const isCovered = violation.event < events || (hangs && lastFault < MOST_STEPS);
+  return isCovered ? { events, hasRandomLies, isShrunk } : null;
 }

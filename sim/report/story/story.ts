@@ -9,8 +9,8 @@ import type { PendingEvent, SendRecord, World, WorldView } from '../../engine/in
 import type { RunObserver } from '../../trace/index.ts';
 import { kindsWith, type Fault } from '../../faults/index.ts';
 import { Answers } from './conflict.ts';
-import { failureStory } from './failure-story.ts';
-import { MOST_STEPS, scopeOf, stepsToRecord } from './scope.ts';
+import { failureStory, rowsForStall } from './failure-story.ts';
+import { scopeOf, stepsToRecord } from './scope.ts';
 import { isLeaderless, Partitions, type Seen } from './partitions.ts';
 import { isPartitionChange } from './sides.ts';
 import { Elections } from './elections.ts';
@@ -22,7 +22,15 @@ import { nodeRows, replicaText, shortLog } from './node-states.ts';
 import { overviewOfNotes, quotedNotes, type NodeNote } from './notes.ts';
 import { ScriptedRequests } from './scripted.ts';
 import { LostEntries } from './lost-entries.ts';
-import { brief, isOnMessage, restates, Steps, type Scope } from './steps/index.ts';
+import {
+  brief,
+  disturbs,
+  isHang,
+  isOnMessage,
+  restates,
+  Steps,
+  type Scope,
+} from './steps/index.ts';
 import { Summaries } from './summaries.ts';
 import { acceptorsOpening } from './acceptors.ts';
 import { agreement, isInStep, isPrefixOf, opening } from './agreement.ts';
@@ -37,6 +45,8 @@ interface Settings {
   readonly isUsers?: boolean;
   /** The scenario allows Byzantine nodes, and has no schedule. */
   readonly mayLieAtRandom?: boolean;
+  /** The events of its run were chosen by a shrink or by hand. */
+  readonly isShrunk?: boolean;
   /** The scenario's `shows`. Notes of these kinds are marked. */
   readonly shows?: readonly string[];
   /** It gives the entries of a short log at the end. */
@@ -58,7 +68,7 @@ export class Story extends Teller implements RunObserver {
   private readonly elections = new Elections();
   private partitions!: Partitions;
   private readonly steps: Steps;
-  private beginningEndsAt = 0;
+  private lastFault = -1;
   private readonly settings: Settings;
   private readonly mostSteps: number;
   /** How the nodes begin. */
@@ -145,6 +155,7 @@ export class Story extends Teller implements RunObserver {
 
   onFault(done: FaultAction): void {
     this.fault = done;
+    if (disturbs(done)) this.lastFault = this.world.eventIndex;
     this.steps.onFault(done);
   }
 
@@ -157,7 +168,6 @@ export class Story extends Teller implements RunObserver {
 
   afterEvent(view: WorldView, record: EventRecord): void {
     const { event } = record;
-    if (record.index < MOST_STEPS) this.beginningEndsAt = record.at;
     this.steps.afterEvent(view, record);
     this.clients.operations.afterEvent(this.world, event);
     this.requests.afterEvent(this.world);
@@ -169,31 +179,46 @@ export class Story extends Teller implements RunObserver {
 
   /** The story so far. */
   protected tell(): StoryData {
-    const { world } = this;
-    const { violation, nodeIds } = world;
+    const { violation, nodeIds } = this.world;
     const overview = this.overview();
-    const { answers, start } = this;
-    const scope = this.scope();
-    const told = scope && this.recordedSteps().tell(scope, world);
-    const recorded = { overview, start, told, answers };
-    const story = violation === null ? overview : failureStory(world, recorded);
+    const story = violation === null ? overview : this.failure(overview);
     return { moments: story.moments.map(folded), ending: folded(story.ending), nodeIds };
+  }
+
+  private failure(overview: StoryData): StoryData {
+    const { world, answers, start } = this;
+    const scope = this.scope();
+    const known = { overview, start, answers };
+    if (!isHang(world)) {
+      return failureStory(world, {
+        ...known,
+        told: scope && this.recordedSteps().tell(scope, world),
+      });
+    }
+    const steps = this.recordedSteps();
+    if (scope === null)
+      return failureStory(world, { ...known, told: null, cycle: steps.tellCycle(world) });
+    const told = steps.tellStall(scope, world, rowsForStall(start, overview));
+    return failureStory(world, { ...known, told });
   }
 
   private recordedSteps(): Steps {
     const { playAgain, ...settings } = this.settings;
     if (playAgain === undefined) return this.steps;
     const again = new Story(settings);
+    const { eventIndex } = this.world;
+    // The cycle of a stall needs the whole run.
+    const last = isHang(this.world) ? eventIndex : Math.min(this.mostSteps, eventIndex);
     // Whether a write stays unsynced shows only in the events after it.
-    playAgain(again, Math.min(this.mostSteps, this.world.eventIndex) + 1);
+    playAgain(again, last + 1);
     return again.steps;
   }
 
   private scope(): Scope | null {
-    const { mostSteps, beginningEndsAt } = this;
-    const { mayLieAtRandom = false } = this.settings;
+    const { mostSteps, lastFault } = this;
+    const { mayLieAtRandom = false, isShrunk = false } = this.settings;
     const hasRandomLies = mayLieAtRandom && this.byzantine.lyingPeriods.length > 0;
-    return scopeOf(this.world, { mostSteps, hasRandomLies, beginningEndsAt });
+    return scopeOf(this.world, { mostSteps, hasRandomLies, isShrunk, lastFault });
   }
 
   /** In a pass, the steps of a short schedule replace the overview of its events. */

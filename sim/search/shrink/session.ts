@@ -9,6 +9,7 @@ import { giveInputs } from '../../trace/index.ts';
 import { byCause, type Find } from './causes.ts';
 import { findMove, handshakeFor, isExactly, moveOf, type Move } from './move.ts';
 import { performNoted, type ShownBy } from './note.ts';
+import { ShortWaits, type Accepted, type ShortWait } from './short-waits.ts';
 import type { MakeWorld, Variant } from './variant.ts';
 import { isSameKind } from './violation.ts';
 import { Verdicts } from './verdicts.ts';
@@ -20,6 +21,7 @@ export interface SessionOptions {
   /** Continues a run after its last step, for violations that appear only then (liveness). */
   readonly settle: (world: World) => Violation | null;
   readonly mustSettle?: boolean | undefined;
+  readonly shortWaits?: readonly ShortWait[] | undefined;
   readonly allows?: ((fault: FaultAction) => boolean) | undefined;
   readonly shownBy?: ShownBy | undefined;
   /** The work that all candidates together may do. */
@@ -62,6 +64,9 @@ const BACKLOG = 4000;
 /** The most segments that are delivered to make way for one move. */
 const HANDSHAKE = 3;
 
+/** A pass gets at least this many candidates after each gain, however costly they are. */
+const LEAST_TRIES = 12;
+
 /** How many candidates ahead threads may work. */
 const WINDOW = 64;
 
@@ -78,17 +83,68 @@ export class Session {
   private readonly verdicts: Verdicts;
   private root: World | null = null;
   private snapshots: Snapshot[] = [];
+  /** What the current pass may do without a gain, and the totals at its latest gain. */
+  private patience = { inVain: Infinity, work: 0, replays: 0 };
+  private readonly shortWaits: ShortWaits;
 
   constructor(options: SessionOptions, variant: Variant, verdicts: Int32Array = new Int32Array()) {
     this.options = options;
     this.verdicts = new Verdicts(verdicts);
     this.variant = variant;
     this.violation = options.violation;
+    this.shortWaits = new ShortWaits(options.shortWaits ?? []);
   }
 
-  /** True if the budget is spent or the shrink was interrupted. */
+  /** True if the budget is spent, the shrink was interrupted, or the current pass must give way. */
   get isOver(): boolean {
-    return this.work >= this.options.budget || this.options.interrupted();
+    return this.work >= this.options.budget || this.isInVain || this.options.interrupted();
+  }
+
+  private get isInVain(): boolean {
+    const { inVain, work, replays } = this.patience;
+    return this.work - work > inVain && this.replays - replays >= LEAST_TRIES;
+  }
+
+  get mustSettle(): boolean {
+    return this.options.mustSettle === true;
+  }
+
+  /** Runs a pass until it has done `inVain` work without a gain. Returns false if that ended it. */
+  withPatience(inVain: number, pass: () => void): boolean {
+    this.patience = { inVain, work: this.work, replays: this.replays };
+    pass();
+    const hasEnded = !this.isInVain;
+    this.patience.inVain = Infinity;
+    return hasEnded;
+  }
+
+  /**
+   * Gives the best run the whole wait, if only a short one has accepted it. If it then passes, an
+   * earlier run becomes the best again. `refuted`: no such run fails either.
+   */
+  confirm(): 'confirmed' | 'undone' | 'refuted' {
+    if (!this.shortWaits.hasUnconfirmed) return 'confirmed';
+    const confirmed = this.shortWaits.confirm((run) => this.afterWholeWait(run));
+    if (confirmed === null) return 'refuted';
+    const { run, violation } = confirmed;
+    this.violation = violation;
+    if (run.moves === this.moves) return 'confirmed';
+    this.variant = run.variant;
+    this.root = run.root;
+    this.replayBest(run.moves, 0);
+    return 'undone';
+  }
+
+  /** The budget is for candidates, so this work does not count. */
+  private afterWholeWait({ root, moves }: Accepted): Violation | null {
+    const { work } = this;
+    const violation = aside(() => {
+      const world = root.fork();
+      this.perform(world, moves);
+      return this.checkWith(world, this.options.settle);
+    });
+    this.work = work;
+    return violation;
   }
 
   /**
@@ -201,9 +257,15 @@ export class Session {
 
   /** The violation of a finished run, if it is of the wanted kind. */
   check(world: World): Violation | null {
-    if (world.violation !== null && this.options.mustSettle === true) return null;
+    const wait = this.shortWaits.current;
+    if (wait === undefined) return this.checkWith(world, this.options.settle);
+    return this.checkWith(world, (ended) => (wait(ended) ? this.violation : null));
+  }
+
+  private checkWith(world: World, settle: SessionOptions['settle']): Violation | null {
+    if (world.violation !== null && this.mustSettle) return null;
     const before = shrinkWorkOf(world);
-    const violation = world.violation ?? this.options.settle(world);
+    const violation = world.violation ?? settle(world);
     this.work += shrinkWorkOf(world) - before;
     return violation !== null && isSameKind(violation, this.options.violation) ? violation : null;
   }
@@ -238,8 +300,18 @@ export class Session {
     return performed;
   }
 
-  /** Replays the new best run to annotate its moves and take snapshots. */
   private adopt(moves: readonly Move[], shared: number): void {
+    const isGain = moves.length < this.moves.length;
+    const world = this.replayBest(moves, shared);
+    if (this.shortWaits.current === undefined) this.violation = this.check(world) ?? this.violation;
+    else
+      this.shortWaits.add({ moves: this.moves, variant: this.variant, root: this.root as World });
+    if (isGain) Object.assign(this.patience, { work: this.work, replays: this.replays });
+    this.options.accepted(this);
+  }
+
+  /** Replays the new best run to annotate its moves and take snapshots. Returns its last world. */
+  private replayBest(moves: readonly Move[], shared: number): World {
     this.snapshots = this.snapshots.filter(({ at }) => at <= shared);
     const { world, at } = this.resume(shared);
     const before = rebuildWorkOf(world);
@@ -255,7 +327,6 @@ export class Session {
     });
     this.work += moves.length - at + rebuildWorkOf(world) - before;
     this.moves = noted;
-    this.violation = this.check(world) ?? this.violation;
-    this.options.accepted(this);
+    return world;
   }
 }

@@ -4,9 +4,10 @@ import type { FaultAction, PendingEvent, Violation, World } from '../../engine/i
 import { followSteps, type Step } from '../../trace/index.ts';
 import { moveOf, stepOfMove, type Move } from './move.ts';
 import type { ShownBy } from './note.ts';
-import { brief, thorough, type Pass } from './passes/index.ts';
+import { brief, frugal, thorough, type Pass, type Plan } from './passes/index.ts';
 import { atOnce, resolved } from './passes/world.ts';
 import { Session } from './session.ts';
+import { Turns } from './turns.ts';
 import type { MakeWorld, Variant } from './variant.ts';
 import { whyNeeded, type Need } from './why.ts';
 
@@ -24,12 +25,19 @@ export interface ShrinkRequest {
   readonly settle?: (world: World) => Violation | null;
   /** True: a violation during the steps does not count, only one that `settle` finds. */
   readonly mustSettle?: boolean;
+  /**
+   * Shorter forms of `settle`, the shortest first. Each returns whether the world seems to fail.
+   * Candidates get one of these, and only the result gets `settle`.
+   */
+  readonly shortWaits?: readonly ((world: World) => boolean)[];
   /** Whether a candidate may have this fault. Default: any fault. */
   readonly allows?: (fault: FaultAction) => boolean;
   /** With this, the events that change nothing are first removed together. */
   readonly shownBy?: ShownBy | undefined;
   /** The work of all candidates together, in events of a protocol. Default 50 million. */
   readonly budget?: number;
+  /** The work after which a pass without a gain gives way to the others. Default: none does. */
+  readonly inVain?: number;
   /** Leaves out the passes that try pairs and slices of the run. Default: false. */
   readonly isBrief?: boolean;
   /** Leaves out the pass that looks for other events, which forks many worlds. Default: false. */
@@ -90,34 +98,25 @@ export const BUDGET_BY_EVENTS = 50_000_000;
 export function shrink(request: ShrinkRequest): Shrunk | null {
   const { makeWorld, variant, steps, violation, budget = BUDGET_BY_EVENTS } = request;
   const { settle = () => null, interrupted = () => false, onProgress } = request;
-  let pass = 'replay';
+  const turns = new Turns(request.inVain ?? Infinity);
   const accepted = ({ moves, replays }: Session) => {
-    onProgress?.({ pass, before: steps.length, now: moves.length, replays });
+    onProgress?.({ pass: turns.current, before: steps.length, now: moves.length, replays });
   };
   const given = follow(request);
   if (given === null) return null;
   const { mostPending } = given;
   const options = { makeWorld, violation, settle, budget, mostPending, interrupted, accepted };
-  const { allows, mustSettle, shownBy } = request;
+  const { allows, mustSettle, shownBy, shortWaits } = request;
   const session = new Session(
-    { ...options, allows, mustSettle, shownBy },
+    { ...options, allows, mustSettle, shownBy, shortWaits },
     variant,
     request.verdicts,
   );
   // `splice` releases the original moves, which would otherwise stay in memory throughout.
-  if (!begin(session, given.moves.splice(0))) return null;
-  const removed = new Map<string, number>();
+  if (!begin(session, given.moves.splice(0))) return withLongerWait(request);
   let needs: readonly Need[] | null = null;
-  /** Returns whether the pass removed anything. */
-  const perform = ({ name, run }: Pass): boolean => {
-    pass = name;
-    const length = session.moves.length;
-    if (!session.isOver) run(session);
-    const gone = length - session.moves.length;
-    if (gone > 0) removed.set(name, (removed.get(name) ?? 0) + gone);
-    return gone > 0;
-  };
-  const { passes, last: costly } = request.isBrief === true ? brief : thorough;
+  const perform = (pass: Pass): boolean => turns.give(session, pass);
+  const { passes, last: costly } = planOf(request);
   // Detours need many candidates. With `settle` or with programs, each costs a whole run.
   const isCheap = request.settle === undefined && !given.hasPrograms;
   // So do phases, but they can afford the check of a history at the end.
@@ -125,10 +124,15 @@ export function shrink(request: ShrinkRequest): Shrunk | null {
   const last = costly
     .filter(({ name }) => name !== 'detours' || (isCheap && request.skipsDetours !== true))
     .filter(({ name }) => name !== 'phases' || hasPhases);
+  let isOver: boolean;
   do {
     const isShorter = passes.map(perform).includes(true) || last.some(perform);
     if (!isShorter) needs = whyNeeded(session);
-  } while (needs === null && !session.isOver);
+    isOver = session.isOver;
+    const outcome = needs !== null || isOver ? session.confirm() : 'confirmed';
+    if (outcome === 'refuted') return withLongerWait(request);
+    if (outcome === 'undone') needs = null;
+  } while (needs === null && !isOver);
   return {
     steps: session.moves.map((move, i) => ({
       ...stepOfMove(move),
@@ -142,8 +146,20 @@ export function shrink(request: ShrinkRequest): Shrunk | null {
     before: steps.length,
     replays: session.replays,
     events: session.work,
-    passes: [...removed].map(([name, count]) => ({ name, removed: count })),
+    passes: [...turns.removed].map(([name, count]) => ({ name, removed: count })),
   };
+}
+
+/** Begins again, after a short wait has misjudged the run as it was found. Null without one. */
+function withLongerWait(request: ShrinkRequest): Shrunk | null {
+  // The slots of other threads belong to the candidates of the first attempt.
+  const { shortWaits = [], verdicts: _, ...rest } = request;
+  return shortWaits.length === 0 ? null : shrink({ ...rest, shortWaits: shortWaits.slice(1) });
+}
+
+function planOf({ isBrief, inVain }: ShrinkRequest): Plan {
+  if (isBrief === true) return brief;
+  return inVain === undefined ? thorough : frugal;
 }
 
 /** Whether the run, or a part of it, leads to the violation. */

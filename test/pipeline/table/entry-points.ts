@@ -1,6 +1,6 @@
 /** The columns of the table: each way to get a verdict, called as a user calls it. */
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import * as fc from 'fast-check';
 import { search, simulate } from 'schism';
 import * as property from 'schism/property';
@@ -171,7 +171,7 @@ async function ofSchedules(
   predicate: (run: property.Schedule) => boolean | undefined,
 ): Promise<Result> {
   if (scenario === undefined) throw new Error(MODULES.because);
-  const subject = property.subject(scenario, await import(scenario.protocol));
+  const subject = property.subject(scenario, await import(resolve(scenario.protocol)));
   const settings = { seed: SEED, numRuns: runs, plugins: [property.plugin()] };
   return called(() =>
     fc.assert(fc.property(property.schedules(subject, options), predicate), settings),
@@ -185,7 +185,7 @@ async function ofScenarios(
   if (scenario === undefined) throw new Error(MODULES.because);
   const { protocol } = scenario;
   const clients = 'workload' in scenario ? {} : { clients: 0 };
-  const module = await import(protocol);
+  const module = await import(resolve(protocol));
   const settings = {
     seed: SEED,
     numRuns: generatedRuns,

@@ -2,19 +2,36 @@
 import { distinctText, requestName } from '../../../../protocols/common/index.ts';
 import { describeCommand, EventKind, exactText, payloadType } from '../../../engine/index.ts';
 import type { Answer, AnyMessage, PendingEvent, Request, World } from '../../../engine/index.ts';
-import { withoutTags } from '../../../support/values/index.ts';
+import type { ClassDetails, WithClassDetails } from '../../../engine/index.ts';
+import { ms } from '../../../faults/index.ts';
 import { isSignature, messageFields } from '../../../trace/index.ts';
 import { attempt, brief, type Step } from './step.ts';
 
+const LATE_MS = 100;
+
 type Input = Pick<Step, 'sender' | 'type' | 'content' | 'request'>;
+type Incoming = Pick<PendingEvent, 'kind' | 'from' | 'payload' | 'name' | 'key'>;
 
 export function actorName({ nodeIds, clients }: World, actor: number): string | null {
   return nodeIds[actor] ?? clients[actor - nodeIds.length]?.id ?? null;
 }
 
-export function inputOf(world: World, event: PendingEvent): Input {
+export function inputOf(world: World, event: Incoming): Input {
   const { type, content, ...rest } = wholeInput(world, event);
   return { ...rest, type: brief(type), content: brief(content) };
+}
+
+/** A timer of a class first lets what was due before it run, and then may not fire itself. */
+export function asItRan(
+  { notes }: Pick<Step, 'notes'>,
+  { dueBefore }: ClassDetails,
+): Partial<Pick<Step, 'type' | 'content' | 'notes'>> {
+  if (dueBefore === undefined) return {};
+  const { name, isTimer, lateMs, isAlone } = dueBefore;
+  const late = lateMs >= LATE_MS ? [`${ms(1000 * lateMs)} late`] : [];
+  if (isAlone) return { type: name, content: '', notes: late };
+  const isNews = !isTimer && late.length > 0;
+  return isNews ? { notes: [...notes, `after a ${name} that is ${late.join('')}`] } : {};
 }
 
 /** Names the writes that have one command, which would look like one request and its retry. */
@@ -26,7 +43,7 @@ export function withDistinctWrites(steps: readonly Step[]): Step[] {
   );
 }
 
-function wholeInput(world: World, { kind, from, payload, name, key }: PendingEvent): Input {
+function wholeInput(world: World, { kind, from, payload, name, key }: Incoming): Input {
   const sender = actorName(world, from);
   switch (kind) {
     case EventKind.message:
@@ -55,8 +72,9 @@ function fieldsText({ protocol }: World, message: AnyMessage, sender: string | n
   const unsigned = Object.entries(message).filter(
     ([, value]) => !isSignature(value) || value.signer !== sender,
   );
-  // Stored schedules quote `describe`, so only the story drops the tags of a class.
-  const shown = protocol.hasOpaqueState ? (withoutTags(message) as AnyMessage) : message;
-  const described = attempt(() => protocol.describe?.(shown).replace(` of=${sender}`, ''));
+  const { describeInStory } = protocol as WithClassDetails;
+  const described = attempt(() =>
+    (describeInStory?.(message) ?? protocol.describe?.(message))?.replace(` of=${sender}`, ''),
+  );
   return described ?? messageFields(Object.fromEntries(unsigned));
 }

@@ -11,20 +11,16 @@ export const PAGE = 32;
 const MOST_FAULTS = 12;
 const MOST_LIES = 6;
 const MOST_MILESTONES = 6;
-/** A run with more events has not been shrunk, so all but its nearest causes are routine. */
+/** A shrink that has left more events has stopped early, so most of them are routine. */
 const LONGEST_SHRUNK = 200;
+/** In a run that is not shrunk, only this many of the nearest causes have a line. */
 const MOST_ROUTINE_CAUSES = 5;
 /** With its first line, the first wrong step and the final state, such a story has 20 rows. */
 const ROWS_AMONG_LIES = 13;
 /** So it has only this many milestones, faults and further lies. */
 const MOST_AMONG_LIES = 2;
 
-/** After its last fault, a hang goes round in a cycle. Each kind of line stands once. */
-export function foldRepeats(groups: readonly Group[]): Group[] {
-  const calm = groups.findLastIndex(isFault) + 1;
-  return [...groups.slice(0, calm), ...foldCycle(groups.slice(calm), kindOf)];
-}
-
+/** Each kind of line stands once, with its repetitions. */
 export function foldCycle(groups: readonly Group[], keyOf: (group: Group) => string): Group[] {
   const kinds = groupBy(groups, (group) => [keyOf(group)]);
   return [...kinds.values()].map(([first, ...repeats]) => ({ ...(first as Group), repeats }));
@@ -51,11 +47,15 @@ export function foldIdleTimers(all: readonly Group[], named: ReadonlySet<number>
 export function kindOf(group: Group): string {
   const { kind, sender, actors, type, content, notes } = group.main;
   const words = [content, ...notes, ...effectsOf(group).flatMap(({ changes }) => changes)].join();
-  return [kind, sender, actors, type, words.replaceAll(/[\da-f]*\d[\da-f]*/g, '')].join();
+  return [kind, sender, actors, type, withoutNumbers(words)].join();
+}
+
+export function withoutNumbers(text: string): string {
+  return text.replaceAll(/[\da-f]*\d[\da-f]*/g, '');
 }
 
 /** A search sends requests to see whether a cluster works again, which is no fault. */
-function isFault({ main }: Group): boolean {
+export function isFault({ main }: Group): boolean {
   return main.kind === EventKind.fault && main.fault?.kind !== 'request';
 }
 
@@ -64,7 +64,7 @@ export function hasEffect(group: Group): boolean {
 }
 
 /** A loss, a duplicate, or a lie that has changed its receiver. */
-function altersMessage(group: Group): boolean {
+export function altersMessage(group: Group): boolean {
   const kinds = group.steps.map(({ fault }) => fault?.kind);
   return kinds.includes('lie')
     ? hasEffect(group)
@@ -73,28 +73,30 @@ function altersMessage(group: Group): boolean {
 
 export interface Question {
   readonly steps: readonly Step[];
-  /** The events of the violation and its facts; none for a hang, or if the run passes. */
+  /** The events of the violation and its facts; none if the run passes. */
   readonly named: ReadonlySet<number>;
-  /** A hang has its cause in its first changes, and any other violation has it near its facts. */
-  readonly isHang: boolean;
+  /** Its events were chosen by a shrink or by hand, so each of them may matter. */
+  readonly isShrunk: boolean;
   /** The kinds of notes that the scenario is meant to show. */
   readonly shows: readonly string[];
 }
 
 /** The facts, the last faults, lies and milestones, and then the nearest causes. */
-export function choose(all: readonly Group[], { steps, named, isHang, shows }: Question): Group[] {
+export function choose(
+  all: readonly Group[],
+  { steps, named, isShrunk, shows }: Question,
+): Group[] {
   const groups = withoutChangesOfBehaviour(all);
   const linesOf = linesByEvent(groups);
   const faults = groups.filter((group) => isFault(group) && !isOnMessage(group.main.fault));
   const lies = groups.filter(altersMessage);
   const milestones = groups.filter(hasMilestone);
-  if (named.size === 0 && !isHang) {
+  if (named.size === 0) {
     const notable = new Set([...faults, ...lies, ...milestones]);
     return groups.filter((group) => notable.has(group));
   }
-  const changing = groups.filter(hasEffect);
-  const causes = isHang ? [...changing, ...groups] : linesOf(nearestCauses(steps, named));
-  const isUnshrunk = !isHang && steps.length > LONGEST_SHRUNK;
+  const causes = linesOf(nearestCauses(steps, named));
+  const isRoutine = !isShrunk || steps.length > LONGEST_SHRUNK;
   const facts = linesOf(named);
   const further = [...new Set(causes)].filter((one) => isWorthALine(one) && !facts.includes(one));
   const ranked = new Set([
@@ -103,7 +105,7 @@ export function choose(all: readonly Group[], { steps, named, isHang, shows }: Q
     ...faults.slice(-MOST_FAULTS),
     ...lies.slice(-MOST_LIES),
     ...milestones.slice(-MOST_MILESTONES),
-    ...further.slice(0, isUnshrunk ? MOST_ROUTINE_CAUSES : undefined),
+    ...further.slice(0, isRoutine ? MOST_ROUTINE_CAUSES : undefined),
   ]);
   const kept = new Set([...ranked].slice(0, PAGE));
   return groups.filter((group) => kept.has(group));
@@ -159,7 +161,7 @@ function linesByEvent(groups: readonly Group[]): (events: Iterable<number>) => G
   return (events) => [...events].flatMap((event) => lineOf.get(event) ?? []);
 }
 
-function hasMilestone({ steps }: Group): boolean {
+export function hasMilestone({ steps }: Group): boolean {
   return steps.some(({ isMilestone }) => isMilestone);
 }
 
@@ -168,7 +170,7 @@ function isWorthALine(group: Group): boolean {
 }
 
 /** The last line with each of these kinds of notes. */
-function shown(groups: readonly Group[], kinds: readonly string[]): Group[] {
+export function shown(groups: readonly Group[], kinds: readonly string[]): Group[] {
   const decides = (group: Group, kind: string): boolean =>
     decisionsOf(group).some((note) => note.kind === kind);
   return kinds.flatMap((kind) => groups.findLast((group) => decides(group, kind)) ?? []);

@@ -9,10 +9,12 @@ import type { RunObserver, StoryLine } from '../../../trace/index.ts';
 import type { NodeNote } from '../notes.ts';
 import { isPartitionChange, overlapText } from '../sides.ts';
 import { groupBy } from '../group-by.ts';
-import { Delays } from './delays.ts';
-import { actorName, inputOf } from './inputs.ts';
+import { Cycle, disturbs } from './cycle.ts';
+import { Delays, type OverdueTimer } from './delays.ts';
+import { actorName, asItRan, inputOf } from './inputs.ts';
 import { isRaft, readerOf, type Reader, type Reading } from './readers.ts';
 import { scheduleGroups } from './schedule.ts';
+import { cycleLines, tellStall } from './stall.ts';
 import { brief, isDelivery, isOnMessage, type Effect, type Step } from './step.ts';
 import { linesOf, tell, type Told } from './tell.ts';
 
@@ -30,6 +32,8 @@ export interface Scope {
   readonly events?: number;
   /** Nodes have lied at random, in a run without a schedule. */
   readonly hasRandomLies?: boolean;
+  /** Its events were chosen by a shrink or by hand. */
+  readonly isShrunk?: boolean;
 }
 
 /** What the current event has done so far. */
@@ -47,6 +51,8 @@ export class Steps implements RunObserver {
   private readonly settings: Settings;
   /** By event. */
   private readonly all: Step[] = [];
+  /** Unlike the steps, it follows the whole run. */
+  private readonly cycle = new Cycle();
   private world!: World;
   private read!: Reader;
   private delays!: Delays;
@@ -102,6 +108,7 @@ export class Steps implements RunObserver {
 
   onFault(done: FaultAction): void {
     if (this.current !== null) this.current.fault = done;
+    if (disturbs(done)) this.cycle.afterFault(this.world.eventIndex, this.world.now);
   }
 
   /** The line of a response has the value already. */
@@ -115,6 +122,7 @@ export class Steps implements RunObserver {
   afterEvent(_world: WorldView, { index, at, event }: EventRecord): void {
     const { current, world } = this;
     this.current = null;
+    if (this.settings.mostEvents > 0) this.cycle.count(event, at);
     if (current === null) return;
     const { kind, cause, actor } = event;
     const ofFault = isOnMessage(current.fault) ? [] : world.nodes;
@@ -132,6 +140,7 @@ export class Steps implements RunObserver {
       cause,
       actors: [actorName(world, actor) ?? ''],
       ...current.input,
+      ...(kind === EventKind.timer && ofClass && asItRan(current.input, ofClass)),
       ...(kind === EventKind.invoke && { content: this.openCommand(actor) }),
       ...(kind === EventKind.fault && this.faultOf(current)),
       effects: [...readings, ...this.losses(current.lost), ...current.outcomes].filter(
@@ -147,14 +156,30 @@ export class Steps implements RunObserver {
   }
 
   /** The lines of the run so far. `world`: the whole run, if these steps are only its beginning. */
-  tell({ events = Infinity, hasRandomLies = false }: Scope = {}, world = this.world): Told {
-    const { settings } = this;
+  tell(scope: Scope = {}, world = this.world): Told {
+    const { events = Infinity, hasRandomLies = false, isShrunk = false } = scope;
+    const { shows = [] } = this.settings;
     const steps = this.all.slice(0, events);
-    const isWhole = steps.length > world.eventIndex;
-    // Raft is safe under any delay. A search keeps the timers of a built-in lease on time.
-    const mayNeedTimers = settings.isUsers && !isRaft(world) && isWhole;
-    const overdue = mayNeedTimers ? this.delays.overdue() : [];
-    return tell(world, steps, overdue, { shows: settings.shows ?? [], hasRandomLies });
+    const overdue = this.overdueAfter(steps, world);
+    return tell(world, steps, { shows, hasRandomLies, isShrunk, overdue });
+  }
+
+  /** The lines of a stall, in at most `rows` rows. `world` is as for `tell`. */
+  tellStall({ events = Infinity }: Scope, world: World, rows: number): Told {
+    const { cycle } = this;
+    const { shows = [] } = this.settings;
+    const steps = this.all.slice(0, events);
+    return tellStall(world, steps, {
+      shows,
+      cycle,
+      rows,
+      overdue: this.overdueAfter(steps, world),
+    });
+  }
+
+  /** The line of a stall's cycle, for a story that has no other steps. */
+  tellCycle(world: World): StoryLine[] {
+    return cycleLines(world, this.cycle, this.all);
   }
 
   /** The lines of the schedule of a run that passes, or null if it is too long. */
@@ -163,6 +188,12 @@ export class Steps implements RunObserver {
     const groups =
       events > this.all.length ? null : scheduleGroups(this.all.slice(0, events), shows);
     return groups && groups.flatMap((group) => linesOf(group, shows));
+  }
+
+  private overdueAfter(steps: readonly Step[], world: World): OverdueTimer[] {
+    const isWhole = steps.length > world.eventIndex;
+    // Raft is safe under any delay. A search keeps the timers of a built-in lease on time.
+    return this.settings.isUsers && !isRaft(world) && isWhole ? this.delays.overdue() : [];
   }
 
   /** Nothing is known about the writes that are pending when the record ends. */

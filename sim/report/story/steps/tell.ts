@@ -6,7 +6,7 @@ import { BACKTRACKING, noteLines, type NodeNote } from '../notes.ts';
 import type { OverdueTimer } from './delays.ts';
 import { fold } from './fold.ts';
 import { withDistinctWrites } from './inputs.ts';
-import { choose, chooseAmongLies, foldIdleTimers, foldRepeats, PAGE } from './long-run.ts';
+import { choose, chooseAmongLies, foldIdleTimers, PAGE } from './long-run.ts';
 import { isRaft } from './readers.ts';
 import { restates, withoutRestated } from './restated.ts';
 import { decisionsOf, effectsOf, eventsOf, type Group, type Step } from './step.ts';
@@ -31,47 +31,69 @@ export function isHang({ violation, config }: World): boolean {
   return invariant !== undefined && isEventual(invariant);
 }
 
-export function tell(
-  world: World,
-  all: readonly Step[],
-  overdue: readonly OverdueTimer[],
-  { shows, hasRandomLies }: { readonly shows: readonly string[]; readonly hasRandomLies: boolean },
-): Told {
+/** What is known about a run beside its steps. */
+export interface Circumstances {
+  /** The kinds of notes that the scenario is meant to show. */
+  readonly shows: readonly string[];
+  readonly hasRandomLies: boolean;
+  readonly isShrunk: boolean;
+  readonly overdue: readonly OverdueTimer[];
+}
+
+/** The lines of a run that has no stall. */
+export function tell(world: World, all: readonly Step[], circumstances: Circumstances): Told {
   const { violation } = world;
+  const { shows, hasRandomLies, isShrunk, overdue } = circumstances;
   // A run goes on after a wrong reply until its history is checked.
   const last = violation?.event ?? world.eventIndex;
   const steps = withDistinctWrites(all.slice(0, last + 1));
-  const hangs = isHang(world);
   const facts = violation?.facts.flatMap(({ event }) => event ?? []) ?? [];
-  const named = new Set(violation === null || hangs ? [] : [...facts, last]);
-  const fits = ({ length }: readonly Group[]): boolean => last < SHORT_RUN || length <= PAGE;
+  const named = new Set(violation === null ? [] : [...facts, last]);
   const isRoutine = ({ kind, event }: NodeNote): boolean =>
-    !hangs && HARMLESS.includes(kind) && !named.has(event) && !shows.includes(kind);
+    HARMLESS.includes(kind) && !named.has(event) && !shows.includes(kind);
   const told = isRaft(world)
     ? steps.map((step) => ({ ...step, decisions: step.decisions.filter((one) => !isRoutine(one)) }))
     : steps;
-  let groups = fold(told, named);
-  groups = !fits(groups) && hangs ? foldRepeats(groups) : foldIdleTimers(groups, named);
-  const question = { steps, named, isHang: hangs, shows };
+  let groups = foldIdleTimers(fold(told, named), named);
+  const question = { steps, named, isShrunk, shows };
   const { length } = groups;
-  if (hasRandomLies && !hangs) {
+  if (hasRandomLies) {
     groups = chooseAmongLies(groups, question, (group) => rowsOf(group, shows, facts));
-  } else if (!fits(groups)) {
+  } else if (last >= SHORT_RUN && length > PAGE) {
     groups = choose(groups, question);
   }
-  const isSelection = groups.length < length;
+  const lines = [...linesByGroup(groups, shows).values()].flat();
+  return {
+    lines: withOverdueTimers(lines, overdue, world),
+    events: groups.flatMap(eventsOf).length,
+    isSelection: groups.length < length,
+  };
+}
+
+export function linesByGroup(
+  groups: readonly Group[],
+  shows: readonly string[],
+): Map<Group, StoryLine[]> {
   // The latest comes first, so that one replay of a node serves all its lines.
   const sources = groups.toReversed().map(sourceText).toReversed();
-  const lines = groups.flatMap((group, i) => linesOf(group, shows, sources[i]));
-  const involved = violation?.facts.flatMap(({ node }) => node ?? []) ?? [];
+  return new Map(groups.map((group, i) => [group, linesOf(group, shows, sources[i])]));
+}
+
+export function withOverdueTimers(
+  given: readonly StoryLine[],
+  overdue: readonly OverdueTimer[],
+  { violation, now }: World,
+): StoryLine[] {
+  const lines = [...given];
+  if (violation === null) return lines;
+  const involved = violation.facts.flatMap(({ node }) => node ?? []);
   const isInvolved = ({ node }: OverdueTimer): boolean =>
     involved.length === 0 || involved.includes(node);
-  const stalled = violation === null ? [] : overdue.filter(isInvolved);
-  for (const timer of stalled.slice(0, MOST_OVERDUE)) {
+  for (const timer of overdue.filter(isInvolved).slice(0, MOST_OVERDUE)) {
     const place = lines.findLastIndex(({ at }) => at <= timer.deadline) + 1;
-    lines.splice(place, 0, stallLine(timer, world.now));
+    lines.splice(place, 0, overdueLine(timer, now));
   }
-  return { lines, events: groups.flatMap(eventsOf).length, isSelection };
+  return lines;
 }
 
 /** The line of a group, with its notes below it. A note that `shows` names has a marked line. */
@@ -114,7 +136,7 @@ function rowsOf(group: Group, shows: readonly string[], facts: readonly number[]
 }
 
 /** A search may hold a timer back without any fault, so no other line would show it. */
-function stallLine({ node, name, deadline }: OverdueTimer, end: number): StoryLine {
+function overdueLine({ node, name, deadline }: OverdueTimer, end: number): StoryLine {
   const delay = ms(end - deadline);
   const text = `${node}'s ${name} timer is due, but has still not fired ${delay} later`;
   return { at: deadline, events: [], text, details: [] };

@@ -46,6 +46,8 @@ function inputText({ steps, main }: Group): string {
     }
     case EventKind.timer:
     case EventKind.clientTimer: {
+      const { isAlone = false, isTimer = true } = main.ofClass?.dueBefore ?? {};
+      if (isAlone && !isTimer) return `${actor}'s ${type} ends`;
       // A library that wraps its timers has one name for all of them.
       const timerMs = main.ofClass?.timerMs;
       const delay = timerMs === undefined ? '' : ` of ${ms(1000 * timerMs)}`;

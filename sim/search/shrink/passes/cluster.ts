@@ -1,6 +1,5 @@
 /** Tries smaller clusters, which have smaller majorities and so shorter runs. */
-import { EventKind, type Request } from '../../../engine/index.ts';
-import { touches, type Move } from '../move.ts';
+import { touches } from '../move.ts';
 import { withoutNodes } from '../rename.ts';
 import type { Session } from '../session.ts';
 
@@ -8,8 +7,8 @@ import type { Session } from '../session.ts';
 export function fewerNodes(session: Session): void {
   const { moves, variant } = session;
   const { nodes } = variant;
-  // A class would stall for a member that no longer exists, which is not its fault.
-  if (session.runsClass && moves.some(isRequestAboutNode)) return;
+  // A class may have another bug at a size that its test does not have.
+  if (session.runsClass) return;
   const counts = Array.from(
     { length: nodes },
     (_, node) => moves.filter((move) => touches(move, node)).length,
@@ -22,10 +21,4 @@ export function fewerNodes(session: Session): void {
     const gone = idle.slice(0, nodes - left);
     if (session.begin(withoutNodes(moves, nodes, gone), { ...variant, nodes: left })) return;
   }
-}
-
-function isRequestAboutNode({ kind, payload }: Move): boolean {
-  return (
-    kind === EventKind.request && /\bn\d+\b/.test(JSON.stringify((payload as Request).command))
-  );
 }

@@ -11,6 +11,7 @@ import { smallerLies } from './lies.ts';
 import { eachNode } from './nodes.ts';
 import { eachClient, eachOperation } from './operations.ts';
 import { rebuildFromPhases } from './phases.ts';
+import { keepBeginning } from './prefixes.ts';
 import { removeRounds, removeStretches } from './rounds.ts';
 import { eachTerm } from './terms.ts';
 import { removeUnits, type Splitter } from './units.ts';
@@ -21,14 +22,17 @@ export interface Pass {
   /** Its name in progress output and reports. */
   readonly name: string;
   readonly run: (session: Session) => void;
+  /** No shrink ends before it has tried all candidates of this pass, so it never gives way. */
+  readonly isEssential?: boolean;
 }
 
 /** Passes that repeat until they remove nothing, and then those that cost too much for that. */
-interface Plan {
+export interface Plan {
   readonly passes: readonly Pass[];
   readonly last: readonly Pass[];
 }
 
+const beginning: Pass = { name: 'beginning', run: keepBeginning };
 const world: Pass = { name: 'world', run: simplifyWorld };
 const decisions = (attempts: number): Pass => ({
   name: 'decisions',
@@ -53,7 +57,7 @@ const larger: readonly Pass[] = [
 ];
 
 const smaller: readonly Pass[] = [
-  units('events', eachEvent),
+  { ...units('events', eachEvent), isEssential: true },
   { name: 'cluster', run: fewerNodes },
   { name: 'lies', run: smallerLies },
   { name: 'values', run: simplifyValues },
@@ -63,7 +67,7 @@ const pairs: Pass = { name: 'pairs of events', run: removePairs };
 const carried = units('carried values', eachValue);
 
 export const thorough: Plan = {
-  passes: [world, decisions(400), ...larger, rounds(LONG), ...smaller, pairs],
+  passes: [beginning, world, decisions(400), ...larger, rounds(LONG), ...smaller, pairs],
   last: [
     carried,
     rounds(SHORT),
@@ -71,6 +75,12 @@ export const thorough: Plan = {
     { name: 'phases', run: rebuildFromPhases },
     { name: 'detours', run: replaceDetours },
   ],
+};
+
+/** For costly candidates: the pairs, which seldom gain anything, wait for all cheaper passes. */
+export const frugal: Plan = {
+  passes: thorough.passes.filter((pass) => pass !== pairs),
+  last: thorough.last.toSpliced(thorough.last.indexOf(carried) + 1, 0, pairs),
 };
 
 /** For a small budget: only passes whose number of candidates is linear. */
