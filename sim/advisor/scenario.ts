@@ -9,6 +9,7 @@ import type { Context } from './context.ts';
 import { outagesOf } from './outages.ts';
 import { familyOf } from './protocols.ts';
 import { defaultSetup, type Setup } from './setups.ts';
+import type { Situation } from './situation.ts';
 
 interface ContextScenario extends Advised {
   readonly data: Mapping;
@@ -60,6 +61,7 @@ export function scenarioFor(context: Context, written: Mapping): ContextScenario
     ...written,
     cluster_config: {
       ...cluster,
+      ...assumedTolerance(situation, cluster, written),
       ...costIn(written['cluster_config']),
       ...(regions.length > 0 && { regions }),
     },
@@ -94,6 +96,20 @@ export function scenarioFor(context: Context, written: Mapping): ContextScenario
         Array.isArray(skip) && { skip: [...(skip as unknown[]), ...waived] }),
     },
   };
+}
+
+/**
+ * With an f of 0 no node would lie, so the run takes the f that the advice assumes. A cluster that
+ * is too small for it stays as it is: a pass on four nodes would say nothing about three.
+ */
+function assumedTolerance(
+  { byzantine, nodes, failures }: Situation,
+  cluster: NonNullable<Context['cluster_config']>,
+  written: Mapping,
+): object {
+  const isAssumed = byzantine && cluster.failure_tolerance === 0 && cluster.nodes === nodes;
+  const isAdvised = !('protocol' in written) && !dependsOnItsRun(written);
+  return isAssumed && isAdvised ? { failure_tolerance: failures } : {};
 }
 
 /** The key of `cluster_config` that only a scenario has. */

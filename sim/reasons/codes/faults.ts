@@ -70,8 +70,8 @@ export const faultRows = {
   'no-byzantine-tolerance': {
     message: [
       'the scenario has Byzantine nodes, but none misbehaved:',
-      '{nodes} nodes tolerate no Byzantine node; use 4 or more with a failure_tolerance of at',
-      'least 1, or name one and set beyond_tolerance: true',
+      '{nodes} nodes tolerate no Byzantine node while failure_tolerance is 0; raise it to 1,',
+      'which takes 4 nodes or more, or name one and set beyond_tolerance: true',
     ],
     isGap: true,
   },
