@@ -2,7 +2,7 @@
 import * as fc from 'fast-check';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { advise, contextSchema, retryOf } from '../../sim/advisor/index.ts';
-import { verdictOf } from '../../sim/frontends/advice/index.ts';
+import { remedyOf, verdictOf } from '../../sim/frontends/advice/index.ts';
 import type { Advice } from '../../sim/advisor/index.ts';
 import type { AdviceSimulation } from '../../sim/frontends/advice/index.ts';
 import { scaleDown } from '../../sim/frontends/advice/simulation/scale-down.ts';
@@ -200,6 +200,7 @@ test('a scaled-down configuration is inconclusive at best', () => {
     'scaled down to 30010 ms of timeout, because simulating 80010 would take too long',
   ]);
   expect(verdictOf(slowly)).toBe('inconclusive');
+  expect(remedyOf(slowly)).toMatch(/set latency_ms: 1500$/);
   const large = adviceOn({
     problem_type: 'consensus',
     cluster_config: { nodes: 50, failure_tolerance: 12 },
@@ -212,6 +213,26 @@ test('a scaled-down configuration is inconclusive at best', () => {
     'scaled down to 9 nodes per quorum, because simulating 25 would take too long',
   ]);
   expect(advice.configuration.timeout_ms).toBe(large.configuration.timeout_ms);
+});
+
+slow('the values that the remedy names are simulated as they are advised (seed 5)', () => {
+  fc.assert(
+    fc.property(contexts, (context) => {
+      const { situation } = adviceOn(context);
+      const { isExact, limits } = scaleDown(adviceOn(context));
+      if (isExact) return;
+      const named = Object.fromEntries(limits.map(({ key, value }) => [key, value]));
+      const { nodes = situation.nodes, failure_tolerance = situation.failures } = named;
+      const { latency_ms = situation.latencyMs } = named;
+      const smaller = adviceOn({
+        ...context,
+        cluster_config: { ...context.cluster_config, nodes, failure_tolerance },
+        network_assumptions: { ...context.network_assumptions, latency_ms },
+      });
+      expect(scaleDown(smaller).isExact).toBe(true);
+    }),
+    { seed: 5, numRuns: 100 },
+  );
 });
 
 slow('every generated scenario is valid, however slow the network (seed 5)', () => {

@@ -1,5 +1,10 @@
 /** The results of `advise --simulate` as JSON. */
-import { verdictOf, type AdviceSimulation, type Figures } from '../../frontends/advice/index.ts';
+import {
+  remedyOf,
+  verdictOf,
+  type AdviceSimulation,
+  type Figures,
+} from '../../frontends/advice/index.ts';
 import type { Estimate } from '../../trace/metrics/index.ts';
 
 /** docs/generated/json.md is made from the inferred type of the result. */
@@ -10,6 +15,7 @@ export function simulationJson(simulation: AdviceSimulation) {
     nodes,
     remarks,
     outcome: verdictOf(simulation),
+    remedy: remedyOf(simulation),
     runs,
     seed,
     steady: { ...figures(steady), consistency: steady.consistency },

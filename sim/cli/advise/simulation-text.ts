@@ -2,6 +2,7 @@
 import {
   figureLines,
   outcomeText,
+  remedyOf,
   verdictOf,
   type AdviceSimulation,
   type Consistency,
@@ -56,7 +57,9 @@ function consistencyText(consistency: Consistency, session: Session): string {
   return wrapper(session)(`      ${sign(held, session)} `, text);
 }
 
-function verdictText(simulation: AdviceSimulation, { paint }: Session): string {
+function verdictText(simulation: AdviceSimulation, session: Session): string {
+  const { paint } = session;
+  const remedy = wrapper(session)('  ', remedyOf(simulation) ?? '');
   const outages = simulation.failures
     .filter(({ promise }) => promise === 'stops')
     .map(({ scenario }) => `  by design, the service stops: ${scenario}\n`)
@@ -67,7 +70,7 @@ function verdictText(simulation: AdviceSimulation, { paint }: Session): string {
     case 'failed':
       return `${paint.bad(`${paint.no} failed`)}: a guarantee was violated\n`;
     case 'inconclusive':
-      return `${paint.warn(`${paint.open} inconclusive`)}: a guarantee was not tested\n`;
+      return `${paint.warn(`${paint.open} inconclusive`)}: a guarantee was not tested\n${remedy}`;
   }
 }
 

@@ -6,6 +6,7 @@ export { reportPage, reportSvg } from './report/page.ts';
 export {
   mutantProblems,
   simulationSteps,
+  remedyOf,
   verdictOf,
   type AdviceSimulation,
   type SimulationOptions,

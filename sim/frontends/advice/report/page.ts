@@ -3,7 +3,7 @@ import { escapeHtml } from '../../../engine/index.ts';
 import { outputOf, type Advice } from '../../../advisor/index.ts';
 import { figureLines, type Figures } from '../simulation/figures.ts';
 import type { Measured } from '../simulation/measure.ts';
-import { verdictOf, type AdviceSimulation } from '../simulation/simulate.ts';
+import { remedyOf, verdictOf, type AdviceSimulation } from '../simulation/simulate.ts';
 import type { Times } from '../simulation/scenarios.ts';
 import { outcomeText, type Consistency } from '../simulation/summary.ts';
 import { chart, chartSize, chartStyle } from './chart.ts';
@@ -99,8 +99,10 @@ function simulationSection(simulation: AdviceSimulation): string {
       `<p class="dim">${escapeHtml(figuresText(figures))}<br>${sign(held)} ${escapeHtml(kept)}</p>`
     );
   });
+  const remedy = remedyOf(simulation);
   return [
     `<h2>Simulation: ${verdictOf(simulation)}</h2>`,
+    ...(remedy === null ? [] : [`<p>${escapeHtml(remedy)}</p>`]),
     `<p class="dim">${escapeHtml(protocol)} on ${nodes} nodes, ${runs} runs of each scenario, ` +
       `seed ${escapeHtml(seed)}; the charts show the successful operations in the first run of ` +
       'each</p>',

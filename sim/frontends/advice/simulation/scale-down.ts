@@ -16,6 +16,14 @@ export interface ScaledAdvice {
   readonly isExact: boolean;
   /** What was scaled down. */
   readonly remarks: readonly string[];
+  /** The values with which the requirements would be simulated as they are. */
+  readonly limits: readonly Limit[];
+}
+
+/** A key of the requirements, and the value to which it was scaled down. */
+export interface Limit {
+  readonly key: 'nodes' | 'failure_tolerance' | 'latency_ms';
+  readonly value: number;
 }
 
 /** The largest f that is simulated. It is lower for PBFT, whose message count is quadratic. */
@@ -34,19 +42,32 @@ const LONGEST_TIMEOUT_MS = 80_000;
 
 export function scaleDown(asked: Advice): ScaledAdvice {
   const { protocol, participants } = asked;
-  const smaller = participantsOf(protocol, smallerOf(asked));
+  const situation = smallerOf(asked);
+  const limits = limitsOf(asked.situation, situation);
+  const smaller = participantsOf(protocol, situation);
   const configuration = configurationOf(asked, smaller);
   const advice = { ...asked, participants: smaller, acting: smaller, configuration };
   const isExact = JSON.stringify(configuration) === JSON.stringify(asked.configuration);
   const remarks = remarksOn(asked, advice);
-  if (smaller.nodes === participants.nodes) return { advice, isExact, remarks };
+  if (smaller.nodes === participants.nodes) return { advice, isExact, remarks, limits };
   const trials = failureScenarios(protocol, smaller, configuration);
   // Keep the original descriptions and expectations, but use faults that fit the smaller cluster.
   const failures = asked.failures.map((failure, i) => {
     const faults = trials[i]?.trial.faults ?? failure.trial.faults;
     return { ...failure, trial: { ...failure.trial, faults } };
   });
-  return { advice: { ...advice, failures }, isExact, remarks };
+  return { advice: { ...advice, failures }, isExact, remarks, limits };
+}
+
+function limitsOf(asked: Situation, smaller: Situation): Limit[] {
+  const keys = [
+    ['nodes', 'nodes'],
+    ['failure_tolerance', 'failures'],
+    ['latency_ms', 'latencyMs'],
+  ] as const;
+  return keys
+    .filter(([, field]) => smaller[field] < asked[field])
+    .map(([key, field]) => ({ key, value: smaller[field] }));
 }
 
 function smallerOf({ protocol, situation }: Advice): Situation {

@@ -6,7 +6,7 @@ import type { Scenario, ScenarioInput } from '../../../scenario/index.ts';
 import { defaultSetup, type Advice, type Trial } from '../../../advisor/index.ts';
 import { figuresOf, type Figures } from './figures.ts';
 import { measure, type Measured } from './measure.ts';
-import { scaleDown } from './scale-down.ts';
+import { scaleDown, type Limit } from './scale-down.ts';
 import { faultyScenario, steadyScenario, type Times } from './scenarios.ts';
 import { consistencyOf, recoveryOf } from './summary.ts';
 import type { Consistency, Recovery } from './summary.ts';
@@ -29,6 +29,8 @@ export interface AdviceSimulation {
   readonly isExact: boolean;
   /** The ways in which the simulation differs from the advice. */
   readonly remarks: readonly string[];
+  /** The requirements that were scaled down. */
+  readonly limits?: readonly Limit[];
   readonly runs: number;
   readonly seed: string;
   readonly steady: Figures & {
@@ -67,7 +69,7 @@ export function* simulationSteps(
   asked: Advice,
   { runs, seed, mutants = [] }: SimulationOptions,
 ): Generator<SimulationProgress, AdviceSimulation> {
-  const { advice, isExact, remarks } = scaleDown(asked);
+  const { advice, isExact, remarks, limits } = scaleDown(asked);
   const { failures, participants } = advice;
   const setup = defaultSetup(advice);
   let done = 0;
@@ -106,6 +108,7 @@ export function* simulationSteps(
       ...(participants.partitionProbability > 0 ? [partitionsRemark(steady)] : []),
       ...(mutants.length === 0 ? [] : [`injected bugs: ${mutants.join(', ')}`]),
     ],
+    limits,
     runs,
     seed,
     steady: {
@@ -139,6 +142,15 @@ export function verdictOf(simulation: AdviceSimulation): 'passed' | 'failed' | '
   if (!isServed || held.includes(false) || recovered.includes(false)) return 'failed';
   const isTested = isExact && !held.includes(null) && !recovered.includes(null);
   return isTested ? 'passed' : 'inconclusive';
+}
+
+/** How to get a verdict in place of `inconclusive`. Null if there is one. */
+export function remedyOf(simulation: AdviceSimulation): string | null {
+  if (verdictOf(simulation) !== 'inconclusive') return null;
+  const { isExact, limits = [] } = simulation;
+  if (isExact) return 'the runs of this seed left a fault or a check out; try another --seed';
+  const values = limits.map(({ key, value }) => `${key}: ${value}`).join(' and ');
+  return `the configuration was scaled down; to simulate one at full scale, set ${values}`;
 }
 
 /** Loads a generated scenario. A problem in it is an internal error. */
