@@ -1,4 +1,4 @@
 /** PBFT and its overridable rules. */
 export { pbft } from './index.ts';
-export { paperRules, type PbftRules } from './rules.ts';
+export { paperRules, type GivenRules as PbftRules } from './rules.ts';
 export type { PbftState } from './state.ts';

@@ -18,9 +18,11 @@ import type { PbftOptions } from './options.ts';
 import { isReadOnly } from './read-only.ts';
 import { faultsTolerated } from './state.ts';
 
+const UNKNOWN = -1;
+
 export type PbftClientState = {
   readonly options: ClientOptions;
-  /** The index of the replica that it believes to be the primary. */
+  /** The index of the replica that it believes to be the primary, or `UNKNOWN`. */
   primary: number;
   request: Pick<Request, keyof Request> | null;
   /** Each replica's reply to the pending request. */
@@ -33,6 +35,7 @@ export interface ClientRules {
     request: Request,
     effects: Pick<ClientEffects, 'nodes' | 'sign'>,
   ) => Signature | Authenticator;
+  readonly doubtsSilentPrimary: boolean;
   readonly repliesNeeded: (faults: number) => number;
   readonly readRepliesNeeded: (nodes: number, faults: number) => number;
   readonly writeRepliesNeeded: (nodes: number, faults: number) => number;
@@ -78,7 +81,8 @@ export function pbftClient(
     onOperation(state, request, effects) {
       state.request = signed(request, effects);
       state.replies = [];
-      if (isReadOnly({ readOnly }, request)) sendToAll(state.request, effects);
+      const isForAll = state.primary === UNKNOWN || isReadOnly({ readOnly }, request);
+      if (isForAll) sendToAll(state.request, effects);
       else effects.send(effects.nodes[state.primary] as NodeId, state.request);
       waitForReplies(state, effects);
     },
@@ -113,6 +117,7 @@ export function pbftClient(
       const { retry } = options;
       if (timer === 'timeout') {
         if (request.attempt >= retry.maxAttempts) {
+          if (request.attempt === 1 && rules.doubtsSilentPrimary) state.primary = UNKNOWN;
           end(state, effects);
           effects.complete({ type: 'info', error: 'TIMEOUT' });
           return;

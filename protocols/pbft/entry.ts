@@ -1,13 +1,15 @@
 /** Registers PBFT for scenarios: its options, invariants and mutants. */
 import { z } from 'zod';
-import { internal, pbftInvariants } from './invariants/index.ts';
+import { internal, onRequest, pbftInvariants } from './invariants/index.ts';
 import { pbftClient } from './client.ts';
 import { mutatedPbft, mutatedRules, pbftMutants } from './mutants/index.ts';
 import { scaledOptions, type PbftOptions } from './options.ts';
 import { erase } from '../../sim/engine/index.ts';
 import type { ClusterFacts, ProtocolEntry } from '../../sim/scenario/index.ts';
 import { mutantEntry } from '../common/entry.ts';
+import { corrections } from './entry-corrections.ts';
 import { pbftLies } from './entry-byzantine.ts';
+import { doubtsAbout, promisesWith } from './entry-promises.ts';
 
 const count = z.int().min(1).max(1_000_000).optional();
 const milliseconds = z.number().positive().max(3_600_000).optional();
@@ -72,6 +74,9 @@ export const pbftEntry: ProtocolEntry = {
   optionsSchema,
   options,
   optionProblems,
+  optionWarnings: (written, facts) =>
+    doubtsAbout(options(written, facts, []), facts).filter(({ option }) => option in written),
+  promises: (written, facts) => promisesWith(options(written, facts, []), facts),
   // Frequent checkpoints and one request per batch expose bugs in fewer events.
   searchOptions: (needs) => ({
     checkpoint_interval: 2,
@@ -86,9 +91,11 @@ export const pbftEntry: ProtocolEntry = {
   allToAll: { selects: ({ type }) => type === 'Prepare' || type === 'Commit' },
   consistency: 'linearizable',
   invariants: pbftInvariants,
+  unpromised: onRequest,
   internal: internal.map(({ id }) => id),
   lies: pbftLies,
   mutants: pbftMutants.map((mutant) => mutantEntry('pbft', mutant, mutant.options)),
+  corrections,
 };
 
 function options(

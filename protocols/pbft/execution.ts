@@ -9,14 +9,16 @@ import * as notes from './notes.ts';
 import { takeCheckpoint } from './checkpoint.ts';
 import type { PbftRules } from './rules.ts';
 import { primaryOf, type PbftState } from './state.ts';
+import { removeExecuted } from './waiting.ts';
 
-/** Returns true if a committed batch was executed. */
+/** Executes the committed batches. Returns true if the oldest waiting request has made progress. */
 export function executeCommitted(
   rules: PbftRules,
   state: PbftState,
   effects: PbftEffects,
 ): boolean {
   const before = state.lastExecuted;
+  let hasProgressed = false;
   for (;;) {
     const slot = state.slots.get(state.lastExecuted + 1);
     if (slot === undefined || !rules.mayExecute(slot)) break;
@@ -24,14 +26,15 @@ export function executeCommitted(
     if (batch === null || prePrepare === null) break;
     state.lastExecuted = sequence;
     const applied = confirmed(state, prePrepare) ?? execute(rules, state, batch, null, effects);
-    forgetExecuted(state, batch);
+    forgetAssigned(state, batch);
+    if (removeExecuted(rules, state, batch, applied)) hasProgressed = true;
     state.log.append({ term: prePrepare.view, digest: prePrepare.digest, batch, applied });
     if (sequence % state.options.checkpointInterval === 0) takeCheckpoint(rules, state, effects);
   }
   if (state.lastExecuted === before) return false;
   const context = { index: state.lastExecuted };
   effects.log({ event: 'commit_applied', term: state.view, context });
-  return true;
+  return hasProgressed;
 }
 
 /** §5.1: executes and replies to a prepared batch that directly follows the committed prefix. */
@@ -104,12 +107,15 @@ export function repeatReply(
   reply: Response,
   effects: PbftEffects,
 ): void {
-  const { tentative } = state;
-  const isTentative = tentative?.applied.some(
+  const provisional = isTentative(state, request) ? (state.tentative?.view ?? null) : null;
+  effects.respond(request, withPrimary(state, reply, provisional));
+}
+
+/** §5.1: whether the request has taken effect, but has not committed. */
+export function isTentative({ tentative }: PbftState, request: SignedRequest): boolean {
+  return (tentative?.applied ?? []).some(
     ({ client, sequence }) => client === request.client && sequence === request.sequence,
   );
-  const provisional = isTentative === true ? (tentative?.view ?? null) : null;
-  effects.respond(request, withPrimary(state, reply, provisional));
 }
 
 /** §4.1: adds the current primary to a reply, so that the client can find it. */
@@ -119,13 +125,8 @@ function withPrimary(state: PbftState, response: Response, provisional: number |
 }
 
 /** Called only after commit, because a tentative request may have to be ordered again. */
-function forgetExecuted(state: PbftState, batch: Batch): void {
+function forgetAssigned(state: PbftState, batch: Batch): void {
   for (const { client, sequence } of batch) {
     if ((state.assigned[client] ?? Infinity) <= sequence) delete state.assigned[client];
   }
-  if (state.waiting.length === 0 || batch.length === 0) return;
-  state.waiting = state.waiting.filter(
-    ({ client, sequence }) =>
-      !batch.some((done) => done.client === client && done.sequence >= sequence),
-  );
 }

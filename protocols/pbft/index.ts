@@ -12,19 +12,25 @@ import { advanceSlot, onPrePrepare, onVote, propose } from './normal-case.ts';
 import { defaultOptions, type PbftOptions } from './options.ts';
 import { answerReads } from './read-only.ts';
 import { onRelay, onRequest } from './requests.ts';
-import { paperRules, quorumOf, type PbftRules } from './rules.ts';
+import { paperRules, quorumOf, type PbftRules, type GivenRules } from './rules.ts';
 import { fetchState, onBatch, onFetchBatch, onFetchState, onState } from './state-transfer.ts';
 import { announceStatus, onStatus, onStatusTimer } from './status.ts';
 import { isPrimary, primaryOf, type Executed, type PbftState } from './state.ts';
 import { updateStatusTimer, updateViewChangeTimer } from './timers.ts';
-import { announceViewChange, onViewChange, onViewChangeTimer } from './view-change.ts';
+import {
+  announceViewChange,
+  onRepeatedRequest,
+  onViewChange,
+  onViewChangeTimer,
+} from './view-change.ts';
 
 export { pbftHoldings } from './holdings.ts';
 
 export type Pbft = Protocol<PbftState, PbftMessage, PbftTimer, PbftOptions>;
 
 /** Builds the protocol from a set of rules, by default the paper's. */
-export function pbft(rules: PbftRules = paperRules): Pbft {
+export function pbft(given: GivenRules = paperRules): Pbft {
+  const rules: PbftRules = { ...paperRules, ...given };
   /** Runs after every event: executes, proposes and updates timers. */
   const settle = (state: PbftState, effects: PbftEffects) => {
     let hasProgressed = executeCommitted(rules, state, effects);
@@ -82,13 +88,14 @@ export function pbft(rules: PbftRules = paperRules): Pbft {
         settle(state, effects);
       },
       status: (state, effects) => {
-        onStatusTimer(state, effects);
+        onStatusTimer(rules, state, effects);
         updateStatusTimer(state, effects);
       },
       fetch: (state, effects) => fetchState(state, effects),
     },
     onRequest(state, request, effects) {
-      onRequest(rules, state, request, effects);
+      const isRepeated = onRequest(rules, state, request, effects);
+      if (isRepeated) onRepeatedRequest(rules, state, request, effects);
       settle(state, effects);
     },
     signsRequests: true,

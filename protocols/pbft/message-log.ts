@@ -59,6 +59,9 @@ export function draftOf(slot: Slot): { -readonly [Field in keyof Slot]: Slot[Fie
   };
 }
 
+/** A batch that a replica accepted in an earlier view. */
+type EarlierBatch = { readonly sequence: number; readonly digest: string; readonly batch: Batch };
+
 let versions = 0;
 
 export class MessageLog implements Forkable {
@@ -66,6 +69,8 @@ export class MessageLog implements Forkable {
   version = ++versions;
   /** Ordered by sequence number; replaced when anything changes. */
   list: readonly Slot[] = [];
+  /** A later view may order one of these by its digest, even if this replica never prepared it. */
+  private earlier: readonly EarlierBatch[] = [];
   /** Caches both results of `hash` for one version. */
   private hashed: { readonly version: number; readonly lanes: readonly number[] } | null = null;
 
@@ -88,8 +93,28 @@ export class MessageLog implements Forkable {
     return this.list[this.list.length - 1]?.sequence ?? 0;
   }
 
+  /** The batch with this digest, if this replica has accepted it at this number in any view. */
+  batchOf(sequence: number, digest: string): Batch | null {
+    const slot = this.get(sequence);
+    if (slot?.prePrepare?.digest === digest && slot.batch !== null) return slot.batch;
+    if (slot?.certificate?.prePrepare.digest === digest && slot.certified !== null) {
+      return slot.certified;
+    }
+    return this.earlierBatch(sequence, digest);
+  }
+
+  /** Keeps the slot's batch beyond its view, until garbage collection. */
+  keepBatch({ sequence, prePrepare, batch }: Slot): void {
+    if (prePrepare === null || batch === null) return;
+    const { digest } = prePrepare;
+    if (this.earlierBatch(sequence, digest) !== null) return;
+    this.earlier = [...this.earlier, { sequence, digest, batch }];
+    this.version = ++versions;
+  }
+
   /** Garbage collection (§4.3). */
   discardUpTo(sequence: number): void {
+    this.earlier = this.earlier.filter((kept) => kept.sequence > sequence);
     this.replace(this.list.filter((slot) => slot.sequence > sequence));
   }
 
@@ -100,6 +125,7 @@ export class MessageLog implements Forkable {
   fork(): MessageLog {
     const copy = new MessageLog();
     copy.list = this.list;
+    copy.earlier = this.earlier;
     copy.version = this.version;
     copy.hashed = this.hashed;
     return copy;
@@ -117,6 +143,11 @@ export class MessageLog implements Forkable {
     return this.list as unknown as Plain;
   }
 
+  private earlierBatch(sequence: number, digest: string): Batch | null {
+    const kept = this.earlier.find((one) => one.sequence === sequence && one.digest === digest);
+    return kept?.batch ?? null;
+  }
+
   private replace(list: readonly Slot[]): void {
     this.list = list;
     this.version = ++versions;
@@ -125,6 +156,7 @@ export class MessageLog implements Forkable {
   private sum(lane: number): number {
     let sum = 0;
     for (const slot of this.list) sum = (sum + finish(hashPlain(mix(lane, 4), slot, lane))) | 0;
+    for (const kept of this.earlier) sum = (sum + finish(hashPlain(mix(lane, 5), kept, lane))) | 0;
     return sum;
   }
 

@@ -34,7 +34,6 @@ import {
   broadcast,
   isPrimary,
   primaryOf,
-  slotAt,
   type CertifiedCheckpoint,
   type PbftState,
 } from './state.ts';
@@ -192,7 +191,7 @@ function enterView(
   state.lastAssigned = assignments[assignments.length - 1]?.sequence ?? base.sequence;
   startFrom(rules, state, base, effects);
   const batches = prePrepares.map((order) => knownBatch(state, order));
-  clearSlots(state);
+  clearSlots(rules, state);
   reviseTentative(rules, state, prePrepares, effects);
   effects.persist();
   prePrepares.forEach((order, i) => {
@@ -228,20 +227,17 @@ function startFrom(
 
 /** The batch for a digest, if this replica has it. */
 function knownBatch(state: PbftState, { sequence, digest }: OrderHeader): Batch | null {
-  if (digest === nullDigest) return [];
-  const { prePrepare, batch, certificate, certified } = slotAt(state, sequence);
-  if (prePrepare?.digest === digest && batch !== null) return batch;
-  if (certificate?.prePrepare.digest === digest) return certified;
-  return null;
+  return digest === nullDigest ? [] : state.slots.batchOf(sequence, digest);
 }
 
 function hasVotesOf({ prepares, commits }: Slot, view: number): boolean {
   return [...prepares, ...commits].some((vote) => vote.view === view);
 }
 
-/** Discards everything from earlier views except certificates. Keeps votes for this view. */
-function clearSlots(state: PbftState): void {
+/** Discards the pre-prepares and votes of earlier views. Keeps their certificates and batches. */
+function clearSlots(rules: PbftRules, state: PbftState): void {
   for (const slot of state.slots.list) {
+    if (rules.keepsBatches) state.slots.keepBatch(slot);
     if (slot.certificate === null && !hasVotesOf(slot, state.view)) {
       state.slots.discard(slot.sequence);
       continue;

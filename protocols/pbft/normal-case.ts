@@ -11,7 +11,8 @@ import * as notes from './notes.ts';
 import { draftOf, type Slot } from './message-log.ts';
 import { quorumOf, type PbftRules } from './rules.ts';
 import { isOrderSigned, signOrder, signVote } from './signatures.ts';
-import { addWaiting, broadcast, faultsOf, isPrimary, slotAt, type PbftState } from './state.ts';
+import { broadcast, faultsOf, isPrimary, slotAt, type PbftState } from './state.ts';
+import { addWaiting } from './waiting.ts';
 
 /** The primary assigns sequence numbers to waiting requests, up to `maxInProgress` batches. */
 export function propose(rules: PbftRules, state: PbftState, effects: PbftEffects): void {
@@ -118,7 +119,7 @@ export function learnBatch(state: PbftState, sequence: number, batch: Batch): vo
 /** §4.4: a replica that has received a request waits for it to be executed. */
 function noteWaiting(rules: PbftRules, state: PbftState, batch: Batch): void {
   for (const request of batch) {
-    if (rules.lastReply(state.machine, request) === null) addWaiting(state, request);
+    if (rules.lastReply(state.machine, request) === null) addWaiting(rules, state, request);
   }
 }
 

@@ -14,9 +14,12 @@ export const noteKinds = {
     'A replica answers a read-only request without ordering it. Needs `options.read_only`.',
   tentative: 'A replica executes a batch before it has committed it. Needs `options.tentative`.',
   rollback: 'A replica undoes a batch that the new view does not order. Needs `options.tentative`.',
-  'view-timeout': 'A backup asks for the next view, because a request has waited too long.',
+  'view-timeout': 'A replica asks for the next view, because a request has waited too long.',
   'new-view-timeout': 'A replica asks for the next view, because the last one has not begun.',
   'join-view-change': 'A replica asks for a later view, because others have.',
+  'join-for-client':
+    'A replica follows one that has left the view, because a client lacks its reply. Needs ' +
+    '`options.read_only`.',
   'bad-view-change': 'A replica discards a ViewChange whose proof is not valid.',
   'bad-new-view': 'A replica discards a NewView that does not follow from its ViewChanges.',
   'carry-over': 'A new primary orders again what was prepared in earlier views.',

@@ -84,6 +84,11 @@ export function joining(state: PbftState, view: number, others: readonly ViewCha
   return ['join-view-change', `asks for view ${view}: ${who} left view ${state.view}`];
 }
 
+export function joiningForClient({ view }: PbftState, client: string): Note {
+  const why = `${client} lacks a quorum of replies, and a replica has left view ${view}`;
+  return ['join-for-client', `asks for view ${view + 1}: ${why}`];
+}
+
 export function badViewChange({ replica }: ViewChange): Note {
   const reason = 'the proof of the checkpoint or of a prepared request is not valid';
   return ['bad-view-change', `discards ${replica}'s ViewChange: ${reason}`];

@@ -43,16 +43,18 @@ export const defaultOptions: PbftOptions = Object.freeze({
   deduplicate: true,
 });
 
-/**
- * Timeouts for a median one-way latency of `latencyMs` and a disk sync time of `syncMs`. A request
- * takes five message delays and three writes (§4.2, Figure 1).
- */
+/** A request takes five message delays and three writes (§4.2, Figure 1). */
+export function requestMs(latencyMs: number, syncMs: number): number {
+  return 5 * latencyMs + 3 * syncMs;
+}
+
+/** Timeouts for a median one-way latency of `latencyMs` and a disk sync time of `syncMs`. */
 export function scaledOptions(latencyMs: number, syncMs: number): PbftOptions {
-  const requestMs = 5 * latencyMs + 3 * syncMs;
+  const neededMs = requestMs(latencyMs, syncMs);
   return Object.freeze({
     ...defaultOptions,
-    viewChangeMs: Math.max(defaultOptions.viewChangeMs, Math.ceil(4 * requestMs)),
-    statusMs: Math.max(defaultOptions.statusMs, Math.ceil(2 * requestMs)),
-    fetchMs: Math.max(defaultOptions.fetchMs, Math.ceil(requestMs)),
+    viewChangeMs: Math.max(defaultOptions.viewChangeMs, Math.ceil(4 * neededMs)),
+    statusMs: Math.max(defaultOptions.statusMs, Math.ceil(2 * neededMs)),
+    fetchMs: Math.max(defaultOptions.fetchMs, Math.ceil(neededMs)),
   });
 }

@@ -1,37 +1,41 @@
 /** Incoming requests (§4.1). The primary orders them. A backup relays them and starts its timer. */
 import type { Request } from '../../sim/engine/index.ts';
-import { repeatReply } from './execution.ts';
+import { isTentative, repeatReply } from './execution.ts';
 import type { PbftEffects, Relay, SignedRequest } from './messages.ts';
 import * as notes from './notes.ts';
 import { isReadOnly, onRead } from './read-only.ts';
 import type { PbftRules } from './rules.ts';
-import { addWaiting, isPrimary, primaryOf, type PbftState } from './state.ts';
+import { isPrimary, primaryOf, type PbftState } from './state.ts';
+import { addWaiting } from './waiting.ts';
 
-/** Handles a request that came directly from a client. */
+/** Handles a request that came directly from a client. Returns true if it repeated a reply. */
 export function onRequest(
   rules: PbftRules,
   state: PbftState,
   request: Request,
   effects: PbftEffects,
-): void {
+): boolean {
   const { client, sequence, command, signature } = request;
-  if (signature === undefined) return;
+  if (signature === undefined) return false;
   const signed: SignedRequest = Object.freeze({ client, sequence, command, signature });
   if (!rules.isAuthentic(signed, effects)) {
     effects.note?.(...notes.unsignedRequest(signed));
-    return;
+    return false;
   }
   if (isReadOnly(state.options, request)) {
     onRead(rules, state, signed, effects);
-    return;
+    return false;
   }
   const reply = rules.lastReply(state.machine, signed);
   if (reply !== null) {
     repeatReply(state, signed, reply, effects);
-    return;
+    // A restart empties the queue, but executes the prepared batch again.
+    if (rules.awaitsTentative && isTentative(state, signed)) addWaiting(rules, state, signed);
+    return true;
   }
-  addWaiting(state, signed);
+  addWaiting(rules, state, signed);
   if (state.isActive && !isPrimary(state)) relay(state, signed, effects);
+  return false;
 }
 
 /** Handles a request relayed by a backup. Only the primary accepts it. */
@@ -46,7 +50,7 @@ export function onRelay(
     effects.note?.(...notes.unsignedRequest(request));
     return;
   }
-  if (rules.lastReply(state.machine, request) === null) addWaiting(state, request);
+  if (rules.lastReply(state.machine, request) === null) addWaiting(rules, state, request);
 }
 
 /** Relays all waiting requests to a new primary. */

@@ -4,13 +4,13 @@
  * same protocol with one of them replaced.
  */
 import type { ClientEffects, NodeId, Request, Response } from '../../sim/engine/index.ts';
-import type { Machine } from '../common/index.ts';
+import type { Machine, WithOptional } from '../common/index.ts';
 import { digestOf } from './digest.ts';
 import type { Slot } from './message-log.ts';
 import { requestPayload } from './messages.ts';
 import type { Assignment, OrderHeader, Prepare, SignedRequest, Vote } from './messages.ts';
 import type { PbftOptions } from './options.ts';
-import { authenticate, isRequestSigned, isVoteSigned } from './signatures.ts';
+import { authenticate, isRequestSigned, isSignature, isVoteSigned } from './signatures.ts';
 import { faultsOf, primaryOf, type CertifiedCheckpoint, type PbftState } from './state.ts';
 import { viewChangeRules } from './view-change-rules.ts';
 
@@ -49,6 +49,14 @@ export const paperRules = {
         own.sequence === request.sequence &&
         digestOf([own]) === digestOf([request]),
     ),
+
+  /**
+   * §5.2: whether a request in a fetched batch is verified. MACs are not, because the client may
+   * have made a bad one for this replica. The digest shows that a correct replica has verified
+   * its own.
+   */
+  verifiesFetched: ({ authenticators }: PbftOptions, { signature }: SignedRequest): boolean =>
+    authenticators !== true || isSignature(signature),
 
   /** §4.2: a vote must be signed by the replica that it names, even if it was relayed. */
   isVoteAuthentic: isVoteSigned,
@@ -107,6 +115,9 @@ export const paperRules = {
   /** §5.1: a replica rolls back a tentative batch that the new view does not contain. */
   undoesTentative: true,
 
+  /** §4.4, §5.1: a replica waits for a request until it commits, even if it has replied to it. */
+  awaitsTentative: true,
+
   /**
    * §5.1: how many matching tentative replies from one view a client needs. A quorum of them shows
    * that enough replicas have prepared the request for it to commit eventually.
@@ -141,12 +152,21 @@ export const paperRules = {
   proofOf: (request: Request, effects: Pick<ClientEffects, 'nodes' | 'sign'>) =>
     request.attempt === 1 ? authenticate(request, effects) : effects.sign(requestPayload(request)),
 
+  /**
+   * §4.1: backups learn of a failed primary from a request to all replicas. A client that has given
+   * up without sending one therefore sends its next request to all.
+   */
+  doubtsSilentPrimary: true,
+
   /** §2: the client waits for f + 1 matching replies. */
   repliesNeeded: (faults: number): number => faults + 1,
 
-  /** §5.1: a read waits until everything that this replica may have replied to has committed. */
-  readsAfter: ({ tentative, preparedBefore }: PbftState): number =>
-    Math.max(preparedBefore, tentative?.sequence ?? 0),
+  /**
+   * §5.1: a read waits until everything that this replica may have replied to has committed. Below
+   * a stable checkpoint that it has not reached, it no longer knows what that is.
+   */
+  readsAfter: ({ tentative, preparedBefore, stable }: PbftState): number =>
+    Math.max(preparedBefore, stable.sequence, tentative?.sequence ?? 0),
 
   /** §5.1: a read-only request needs a quorum of matching replies, as any replica may lag. */
   readRepliesNeeded: quorum,
@@ -163,6 +183,12 @@ export const paperRules = {
    */
   helpsLaggards: true,
 
+  /**
+   * §4.3: an idle replica asks for what it has missed if another's window is full. The checkpoint
+   * that moves the window may need its vote.
+   */
+  catchesUpWhenIdle: true,
+
   ...viewChangeRules,
 } satisfies Record<string, unknown>;
 
@@ -172,6 +198,21 @@ export type PbftRules = {
     ? boolean
     : (typeof paperRules)[Rule];
 };
+
+/** The rules that 0.13.0 added. */
+type LaterRule =
+  | 'awaitsTentative'
+  | 'catchesUpWhenIdle'
+  | 'doubtsSilentPrimary'
+  | 'forwardsPrepares'
+  | 'joinsForClient'
+  | 'keepsBatches'
+  | 'primaryHasTimer'
+  | 'verifiesFetched'
+  | 'watchesOldest';
+
+/** A program may leave the later rules out, and then gets the paper's. */
+export type GivenRules = WithOptional<PbftRules, LaterRule>;
 
 /** Whether the names are those of different replicas. */
 export function areDistinct(replicas: readonly NodeId[]): boolean {

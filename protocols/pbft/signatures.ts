@@ -50,7 +50,8 @@ export function isRequestSigned(
   return isSignedBy(client, code, codePayload(request, effects.self), effects);
 }
 
-function isSignature(signature: SignedRequest['signature']): signature is Signature {
+/** False for an authenticator. */
+export function isSignature(signature: SignedRequest['signature']): signature is Signature {
   return typeof signature.tag === 'number';
 }
 

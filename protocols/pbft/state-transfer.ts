@@ -16,6 +16,8 @@ import { learnBatch } from './normal-case.ts';
 import { areDistinct, type PbftRules } from './rules.ts';
 import { isCheckpointSigned } from './signatures.ts';
 import { broadcast, faultsOf, slotAt, type CertifiedCheckpoint, type PbftState } from './state.ts';
+import { stopTimer } from './timers.ts';
+import { removeAnswered } from './waiting.ts';
 
 /** Requests the state from each signer of the checkpoint in turn. */
 export function fetchState(state: PbftState, effects: PbftEffects): void {
@@ -122,9 +124,9 @@ function install(
   const later = state.checkpoints.filter((one) => one.sequence > sequence);
   state.checkpoints = Object.freeze([own, ...later]);
   state.lastAssigned = Math.max(state.lastAssigned, sequence);
-  state.waiting = state.waiting.filter(
-    (request) => rules.lastReply(state.machine, request) === null,
-  );
+  const hasProgressed = removeAnswered(rules, state);
+  // The timer starts again after this event, for the next request in the queue.
+  if (hasProgressed && state.isActive && rules.watchesOldest) stopTimer(state, effects);
   stabilise(state, certified ?? { sequence, digest, proof }, effects);
 }
 
@@ -142,12 +144,9 @@ export function onFetchBatch(
   { sequence, digest }: FetchBatch,
   effects: PbftEffects,
 ): void {
-  const { prePrepare, batch, certificate, certified } = slotAt(state, sequence);
   const executed = state.log.at(sequence);
   const known =
-    (prePrepare?.digest === digest ? batch : null) ??
-    (certificate?.prePrepare.digest === digest ? certified : null) ??
-    (executed?.digest === digest ? executed.batch : null);
+    state.slots.batchOf(sequence, digest) ?? (executed?.digest === digest ? executed.batch : null);
   if (known !== null) effects.send(from, { type: 'Batch', sequence, digest, batch: known });
 }
 
@@ -168,9 +167,10 @@ export function onBatch(
     effects.note?.(...notes.wrongDigest(message));
     return;
   }
-  // Skip the check for MACs, since a client may have made a bad one for this replica (§5.2).
-  const isWhole =
-    state.options.authenticators || batch.every((request) => rules.isAuthentic(request, effects));
+  const isWhole = batch.every(
+    (request) =>
+      !rules.verifiesFetched(state.options, request) || rules.isAuthentic(request, effects),
+  );
   if (!isWhole) {
     effects.note?.(...notes.unsignedBatch(message));
     return;

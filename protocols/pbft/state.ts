@@ -74,7 +74,7 @@ export interface PbftState {
   reads: readonly PendingRead[];
   /** The last sequence number that it prepared, and may have executed, before a crash; or 0. */
   readonly preparedBefore: number;
-  /** Requests that are not executed yet, at most one per client. */
+  /** Requests that are not executed yet, at most one per client, in the order of their turns. */
   waiting: readonly SignedRequest[];
   /** On the primary, the last sequence number that it has assigned. */
   lastAssigned: number;
@@ -118,6 +118,11 @@ export function isPrimary(state: PbftState): boolean {
   return primaryOf(state, state.view) === state.self;
 }
 
+/** Whether another replica has asked for a view after the one in which this replica is active. */
+export function isDeserted({ isActive, viewChanges }: PbftState): boolean {
+  return isActive && viewChanges.length > 0;
+}
+
 export function slotAt(state: PbftState, sequence: number): Slot {
   return state.slots.get(sequence) ?? emptySlot(sequence);
 }
@@ -129,12 +134,4 @@ export function broadcast(message: PbftMessage, effects: PbftEffects): void {
     const node = nodes[i] as NodeId;
     if (node !== self) effects.send(node, message);
   }
-}
-
-/** Queues a request for execution, replacing an older one from the same client. */
-export function addWaiting(state: PbftState, request: SignedRequest): void {
-  const { client, sequence } = request;
-  const known = state.waiting.find((other) => other.client === client);
-  if (known !== undefined && known.sequence >= sequence) return;
-  state.waiting = [...state.waiting.filter((other) => other !== known), request];
 }

@@ -13,7 +13,7 @@ import { ownViewChange } from './view-change.ts';
 /** How many slots are resent per STATUS. The next STATUS gets the following ones. */
 const SLOTS_AT_ONCE = 8;
 
-export function onStatusTimer(state: PbftState, effects: PbftEffects): void {
+export function onStatusTimer(rules: PbftRules, state: PbftState, effects: PbftEffects): void {
   state.isStatusArmed = false;
   if (!isMissingSomething(state)) return;
   announceStatus(state, effects);
@@ -24,6 +24,24 @@ export function onStatusTimer(state: PbftState, effects: PbftEffects): void {
     if (node === effects.self) continue;
     if (viewChange !== undefined) effects.send(node, viewChange);
     else repeatSlots(state, node, state.lastExecuted, effects);
+  }
+  if (rules.forwardsPrepares) forwardPrepares(state, effects);
+}
+
+/** Sends the prepares for the numbers in the NEW-VIEW to each replica whose commit is missing. */
+function forwardPrepares(state: PbftState, effects: PbftEffects): void {
+  const { newView, lastExecuted, self } = state;
+  const reordered = newView?.prePrepares.at(-1)?.sequence ?? 0;
+  const last = Math.min(lastExecuted + SLOTS_AT_ONCE, reordered);
+  for (let sequence = lastExecuted + 1; sequence <= last; sequence++) {
+    const { certificate, commits, isPrepared, isCommitted } = slotAt(state, sequence);
+    if (certificate === null || !isPrepared || isCommitted) continue;
+    for (const node of effects.nodes) {
+      if (commits.some(({ replica }) => replica === node)) continue;
+      for (const vote of certificate.prepares) {
+        if (vote.replica !== node && vote.replica !== self) effects.send(node, vote);
+      }
+    }
   }
 }
 
@@ -55,7 +73,8 @@ export function onStatus(
   const high = Math.min(status.stable, stable.sequence) + state.options.windowSize;
   if (status.executed >= high && !isMissingSomething(state)) {
     repeatCheckpoints(state, effects);
-    if (stable.sequence < status.stable) announceStatus(state, effects);
+    const lags = rules.catchesUpWhenIdle && state.lastExecuted < status.executed;
+    if (lags || stable.sequence < status.stable) announceStatus(state, effects);
   }
   const isBehind = status.view < view || (status.view === view && !status.isActive);
   if (isActive) {

@@ -1,7 +1,7 @@
 /** A replica's timers: the view-change timer (§4.4) and the retransmission timer. */
 import type { PbftEffects } from './messages.ts';
 import type { PbftRules } from './rules.ts';
-import { isPrimary, type PbftState } from './state.ts';
+import { isDeserted, isPrimary, type PbftState } from './state.ts';
 
 export function startTimer(rules: PbftRules, state: PbftState, effects: PbftEffects): void {
   const timeoutMs = rules.timeoutMs(state.options, state.failures);
@@ -16,8 +16,8 @@ export function stopTimer(state: PbftState, effects: PbftEffects): void {
 }
 
 /**
- * §4.4: a backup's timer runs while it waits for a request. It restarts when the backup executes a
- * request and still waits for another. During a view change, it times the new view instead.
+ * §4.4: a backup's timer runs while it waits for a request. It restarts when the oldest waiting
+ * request has made progress. During a view change, it times the new view instead.
  */
 export function updateViewChangeTimer(
   rules: PbftRules,
@@ -26,7 +26,8 @@ export function updateViewChangeTimer(
   effects: PbftEffects,
 ): void {
   if (!state.isActive) return;
-  if (isPrimary(state) || !rules.watchesPrimary(state)) stopTimer(state, effects);
+  const hasTimer = !isPrimary(state) || (rules.primaryHasTimer && isDeserted(state));
+  if (!hasTimer || !rules.watchesPrimary(state)) stopTimer(state, effects);
   else if (hasProgressed || !state.isTimerRunning) startTimer(rules, state, effects);
 }
 

@@ -18,7 +18,7 @@ export const viewChangeRules = {
 
   /** §4.5.2: each view change in a row waits twice as long as the one before. */
   timeoutMs: ({ viewChangeMs }: PbftOptions, failures: number): number =>
-    viewChangeMs << Math.min(MOST_DOUBLINGS, Math.max(0, failures - 1)),
+    viewChangeMs * (1 << Math.min(MOST_DOUBLINGS, Math.max(0, failures - 1))),
 
   /**
    * §4.5.2: if f + 1 replicas are in later views, one of them is correct, so join the lowest of
@@ -61,4 +61,32 @@ export const viewChangeRules = {
 
   /** §4.4: the new primary does not reassign requests that are in O. */
   knowsOrders: true,
+
+  /**
+   * §4.3, §4.4: a replica keeps every batch that it has accepted until a stable checkpoint covers
+   * it. Its prepare may be in another replica's certificate, which carries only the digest.
+   */
+  keepsBatches: true,
+
+  /** §4.4: the timer belongs to the oldest waiting request. Serving others does not restart it. */
+  watchesOldest: true,
+
+  /**
+   * The primary runs the timer too, once a replica has left its view. With f replicas down, the two
+   * may be the only ones that wait, and it takes f + 1 to end a view.
+   */
+  primaryHasTimer: true,
+
+  /**
+   * With read-only requests, a replica follows one that has left the view if a client keeps
+   * repeating an executed request. That client needs a quorum of replies, and a replica that has
+   * left executes nothing (Berger et al., arXiv 2107.11144, §4).
+   */
+  joinsForClient: true,
+
+  /**
+   * A replica forwards the prepares of a number that the NEW-VIEW has ordered again. Replicas that
+   * executed it in an earlier view ask for nothing, but their commits are needed.
+   */
+  forwardsPrepares: true,
 };

@@ -1,18 +1,34 @@
 /** View changes: Castro and Liskov, §4.4 and §4.5.2. How a view ends. */
-import { deepFreeze, merged } from '../../sim/engine/index.ts';
+import { deepFreeze, merged, type Request } from '../../sim/engine/index.ts';
 import type { PbftEffects, ViewChange } from './messages.ts';
 import * as notes from './notes.ts';
 import { beginView, isViewChangeValid } from './new-view.ts';
 import { quorumOf, type PbftRules } from './rules.ts';
 import { isViewChangeSigned } from './signatures.ts';
-import { broadcast, faultsOf, isPrimary, type PbftState } from './state.ts';
+import { broadcast, faultsOf, isDeserted, isPrimary, type PbftState } from './state.ts';
 import { startTimer, stopTimer } from './timers.ts';
+
+/** The first attempt goes to the primary, and the second collects the replies that were lost. */
+const USUAL_ATTEMPTS = 2;
 
 /** The primary has not made progress, or the next primary has not started its view in time. */
 export function onViewChangeTimer(rules: PbftRules, state: PbftState, effects: PbftEffects): void {
   state.isTimerRunning = false;
   const waitedMs = rules.timeoutMs(state.options, state.failures);
   effects.note?.(...notes.timeout(state, waitedMs));
+  changeView(rules, state, state.view + 1, effects);
+}
+
+/** A client repeats a request that this replica has executed, so it lacks the replies of others. */
+export function onRepeatedRequest(
+  rules: PbftRules,
+  state: PbftState,
+  { client, attempt }: Request,
+  effects: PbftEffects,
+): void {
+  const needsQuorum = state.options.readOnly === true && attempt > USUAL_ATTEMPTS;
+  if (!rules.joinsForClient || !needsQuorum || !isDeserted(state)) return;
+  effects.note?.(...notes.joiningForClient(state, client));
   changeView(rules, state, state.view + 1, effects);
 }
 

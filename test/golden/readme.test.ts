@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { multiPaxosInvariants } from '../../protocols/multi-paxos/invariants/index.ts';
-import { pbftInvariants } from '../../protocols/pbft/invariants/index.ts';
+import { onRequest, pbftInvariants } from '../../protocols/pbft/invariants/index.ts';
 import { raftEntry } from '../../protocols/raft/entry.ts';
 import { paperRules as multiPaxosRules } from '../../protocols/multi-paxos/rules.ts';
 import { paperRules as pbftRules } from '../../protocols/pbft/rules.ts';
@@ -11,7 +11,7 @@ import { paperRules as raftRules } from '../../protocols/raft/rules.ts';
 const maps = [
   { name: 'raft', rules: raftRules, invariants: raftEntry.invariants },
   { name: 'multi-paxos', rules: multiPaxosRules, invariants: multiPaxosInvariants },
-  { name: 'pbft', rules: pbftRules, invariants: pbftInvariants },
+  { name: 'pbft', rules: pbftRules, invariants: [...pbftInvariants, ...onRequest] },
 ];
 
 describe.each(maps)('the map from the papers to the code of $name', (map) => {

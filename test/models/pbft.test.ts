@@ -175,7 +175,7 @@ function stateOf({ log, slot, lastExecuted, stable }: Executor): object {
   const prePrepare = slot === 'without a batch' ? null : ({ digest } as OrderHeader);
   const isCommitted = slot !== 'prepared';
   if (slot !== 'absent') slots.set({ ...emptySlot(log.lastIndex), prePrepare, isCommitted });
-  return { ...unused, log, slots, lastExecuted, stable: { sequence: stable } };
+  return { ...unused, options: {}, log, slots, lastExecuted, stable: { sequence: stable } };
 }
 
 const definitions: readonly Pick<MonitorModel<Executor>, 'invariant' | 'violates'>[] = [

@@ -1,7 +1,12 @@
 /** The notes of Raft, Multi-Paxos and PBFT are true, with and without mutants. */
 import { readFileSync } from 'node:fs';
 import { describe, expect } from 'vitest';
-import { catalogue, mutants, mutantScenario } from '../../sim/load/registry/index.ts';
+import {
+  catalogue,
+  mutants,
+  mutantScenario,
+  scriptScenario,
+} from '../../sim/load/registry/index.ts';
 import { subject, subjectOf, type Subject } from '../../sim/load/run/index.ts';
 import type { MutantEntry, ProtocolEntry } from '../../sim/scenario/index.ts';
 import { runScenario } from '../../sim/trace/run-scenario.ts';
@@ -32,6 +37,13 @@ function withoutMutants(text: string, protocol: string): Subject {
   const entry = catalogue.protocols.get(protocol) as ProtocolEntry;
   const correct = new Map([[protocol, { ...entry, create: () => entry.create([]) }]]);
   return subjectOf(text, 'correct.yaml', { ...catalogue, protocols: correct });
+}
+
+/** A mutant's script, played by the correct protocol. Its client writes, whatever the seed. */
+function correctedScript(id: string): string {
+  const mutant = mutants().find((one) => one.id === id) as MutantEntry;
+  const workload = { clients: 1, operations: { kind: 'register', reads: 0 } };
+  return JSON.stringify({ ...scriptScenario(mutant), workload, mutants: [] });
 }
 
 function underFaults(mutant: MutantEntry): Subject {
@@ -94,10 +106,13 @@ const protocols = [
     name: 'pbft',
     claims: pbftClaims,
     files: [
-      'byzantine/equivocating-primary',
-      'byzantine/corrupt-message-with-checksum',
-      'byzantine/lost-certificate',
-    ].map(shipped),
+      ...[
+        'byzantine/equivocating-primary',
+        'byzantine/corrupt-message-with-checksum',
+        'byzantine/lost-certificate',
+      ].map(shipped),
+      correctedScript('pbft-readonly-lone-replica'),
+    ],
   },
 ];
 

@@ -70,6 +70,8 @@ export const pbftClaims: Claims<PbftNoteKind, PbftState, PbftMessage> = {
   'view-timeout': (seen) => asks(seen) && seen.before.isActive && seen.before.waiting.length > 0,
   'new-view-timeout': (seen) => asks(seen) && !seen.before.isActive,
   'join-view-change': (seen) => asks(seen) && seen.input.type === 'ViewChange',
+  'join-for-client': (seen) =>
+    asks(seen) && seen.before.viewChanges.some(({ view }) => view > seen.before.view),
   'bad-view-change': discards,
   'bad-new-view': discards,
   'carry-over': (seen) => (ordered(seen) ?? nullDigest) !== nullDigest,

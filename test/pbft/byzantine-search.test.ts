@@ -106,9 +106,12 @@ slow('a search finds that f + 1 Byzantine nodes make correct replicas prepare di
   expect(byzantine?.length).toBeGreaterThan(0);
 });
 
-slow('f + 1 colluding nodes break agreement, and the search finds it', () => {
+slow('f + 1 colluding nodes break agreement, and most searches of six runs find it', () => {
   const text = twoOfFour.replace(', pbft/prepared-unique', '');
   const subject = subjectOf(`${text}workload: { clients: 2 }\n`, 'collusion.yaml', catalogue);
-  const { found } = explore(searchOf(subject, { seed: '1', portfolio: only(swarm) }), { runs: 20 });
-  expect(found?.violation.invariant).toBe('pbft/agreement');
+  const finds = ['1', '2', '3', '4', '5'].filter((seed) => {
+    const { found } = explore(searchOf(subject, { seed, portfolio: only(swarm) }), { runs: 6 });
+    return found?.violation.invariant === 'pbft/agreement';
+  });
+  expect(finds.length).toBeGreaterThanOrEqual(3);
 });

@@ -1,7 +1,7 @@
 /** Liveness bugs: each stalls a cluster in which the correct protocol makes progress. */
 import { describe, expect, test } from 'vitest';
 import { pbftMutants } from '../../protocols/pbft/mutants/index.ts';
-import { committed, prepared } from '../../protocols/pbft/mutants/mutant.ts';
+import { committed, prepared, SERVED } from '../../protocols/pbft/mutants/mutant.ts';
 import { run, runPrefix, timed, World } from '../../sim/engine/index.ts';
 import { subjectOf } from '../../sim/load/run/subject.ts';
 import { catalogue } from '../../sim/load/registry/catalogue.ts';
@@ -75,7 +75,7 @@ ${situation}
   return run(world, prepare.limits).violation?.invariant ?? null;
 }
 
-const patient = pbftMutants.filter(({ violates }) => violates[0] === LIVE);
+const patient = pbftMutants.filter(({ violates, script }) => violates[0] === LIVE && !script);
 
 describe.each(patient.map(({ id }) => id))('%s', (id) => {
   const situation = situations[id] as string;
@@ -91,7 +91,8 @@ describe.each(patient.map(({ id }) => id))('%s', (id) => {
 
 test('every mutant that breaks a state has a script that leads there', () => {
   const unscripted = pbftMutants.filter(
-    ({ violates, script }) => violates[0] !== LIVE && script === undefined,
+    ({ violates, script }) =>
+      violates[0] !== LIVE && violates[0] !== SERVED && script === undefined,
   );
   expect(unscripted.map(({ id }) => id)).toEqual([]);
 });

@@ -1,5 +1,5 @@
-/** An execution is invisible to other nodes until its certificate is on disk. */
-import { expect, test } from 'vitest';
+/** A certificate or an execution is invisible to other nodes until it is on disk. */
+import { describe, expect, test } from 'vitest';
 import type { PbftState } from '../../protocols/pbft/state.ts';
 import { runText } from '../helpers/scenario-run.ts';
 
@@ -47,4 +47,53 @@ test('a null request may take the number of one whose only execution a crash has
 
 test('a checkpoint that a crash has undone contradicts no later one', () => {
   expect(runText(`${text}options: { checkpoint_interval: 1 }`, '1').violation).toBeNull();
+});
+
+/** Returns the invariant that these steps violate, or null. */
+function violated(nodes: number, steps: readonly unknown[], more: object = {}): string | null {
+  const scenario = {
+    protocol: 'pbft',
+    cluster_config: { nodes },
+    disk: { sync_ms: 1 },
+    schedule: steps,
+    duration: '100ms',
+    ...more,
+  };
+  return runText(JSON.stringify(scenario), '1').violation?.invariant ?? null;
+}
+
+describe('a replica that is alone', () => {
+  const again = ['crash n1', 'restart n1', 'request n1 put x 2'];
+
+  test.each([1, 16])('may use a number again that its disk lacks (checkpoints: %i)', (interval) => {
+    const options = { checkpoint_interval: interval };
+    expect(violated(1, ['request n1 put x 1', ...again], { options })).toBeNull();
+  });
+
+  test('is reported if its disk has lost a number that it had stored', () => {
+    const fsync = { disk: { nodes: 'n1', problem: 'lying-fsync' } };
+    const steps = [fsync, 'request n1 put x 1', ...again];
+    const more = { disk: { sync_ms: 0 }, invariants: ['pbft/prepared-unique'] };
+    expect(violated(1, steps, more)).toBe('pbft/prepared-unique');
+  });
+});
+
+test('a backup may prepare another request if a crash has lost its first prepare', () => {
+  const steps = [
+    'request n1 put x 1',
+    'deliver n1 disk',
+    'deliver n2<-n1 PrePrepare',
+    'deliver n2 disk',
+    'deliver n3<-n2 Prepare',
+    'deliver n3<-n1 PrePrepare',
+    'drop n4<-n1 PrePrepare',
+    'crash n3',
+    'restart n3',
+    { amnesia: ['n1'] },
+    'request n1 put x 2',
+    'deliver n1 disk',
+    'deliver n3<-n1 PrePrepare',
+    'deliver n4<-n1 PrePrepare',
+  ];
+  expect(violated(4, steps, { network_assumptions: { byzantine: ['n1'] } })).toBeNull();
 });

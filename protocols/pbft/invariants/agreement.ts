@@ -1,7 +1,8 @@
 /** What correct replicas execute: Castro and Liskov, §3 (safety) and §4.2. */
 import type { Finding, NodeView, WorldView } from '../../../sim/engine/index.ts';
-import { isFromClient } from './requests.ts';
+import { hasMacs, isFromClient } from './requests.ts';
 import type { Slot } from '../message-log.ts';
+import type { Batch } from '../messages.ts';
 import type { Executed, PbftState } from '../state.ts';
 import { nodeIdOf, Positions } from '../../../invariants/index.ts';
 import { contentOf, describe, hashOf, isSameBatch } from './replicas.ts';
@@ -38,7 +39,9 @@ function isUndone({ nodes }: WorldView, sequence: number, first: First): boolean
   return hasCrashed && !isCertified(durable, sequence, first.entry);
 }
 
+/** A replica that is alone may discard the certificate for a checkpoint in the same event. */
 function isCertified(state: Partial<PbftState> | null, sequence: number, { digest }: Executed) {
+  if (state?.checkpoints?.some((own) => own.sequence >= sequence) === true) return true;
   return state?.slots?.get(sequence)?.certificate?.prePrepare.digest === digest;
 }
 
@@ -98,12 +101,36 @@ export const validity = pbftInvariant(
     title: 'a correct replica executes only what a client has signed',
     source: 'Castro and Liskov 1999, §3 and §4.1',
   },
-  () => validityChecker,
+  () => new Validity(new Positions()),
 );
 
-const validityChecker: Checker = {
-  onExecuted({ world, node }, sequence, { batch }) {
-    const forged = batch.find((request) => !isFromClient(world, request));
+/**
+ * §5.2: a faulty replica can damage all MACs in a batch that another fetches by its digest. Such a
+ * batch is valid if a correct replica has accepted an intact copy.
+ */
+class Validity implements Checker {
+  /** With authenticators: the batches with intact proofs that correct replicas have accepted. */
+  private readonly intact: Positions<readonly Batch[]>;
+
+  constructor(intact: Positions<readonly Batch[]>) {
+    this.intact = intact;
+  }
+
+  onSlot({ world, state }: Change, { sequence, batch }: Slot, old: Slot | null): null {
+    if (state.options.authenticators !== true || batch === null || batch === old?.batch)
+      return null;
+    if (this.hasIntact(sequence, batch)) return null;
+    if (!batch.every((request) => isFromClient(world, request))) return null;
+    this.intact.set(sequence, [...(this.intact.get(sequence) ?? []), batch]);
+    this.intact.forget(sequence - REMEMBERED);
+    return null;
+  }
+
+  onExecuted({ world, node }: Change, sequence: number, { batch }: Executed): Finding | null {
+    const forged = batch.find(
+      (request) =>
+        !isFromClient(world, request) && !(hasMacs(request) && this.hasIntact(sequence, batch)),
+    );
     if (forged === undefined) return null;
     const { client } = forged;
     const name = nodeIdOf(world, node);
@@ -114,9 +141,16 @@ const validityChecker: Checker = {
         { text: `${name} executes ${what} at ${sequence}`, node: name, event: world.eventIndex },
       ],
     };
-  },
-  fork: () => validityChecker,
-};
+  }
+
+  fork(): Checker {
+    return new Validity(this.intact.fork());
+  }
+
+  private hasIntact(sequence: number, batch: Batch): boolean {
+    return this.intact.get(sequence)?.some((one) => isSameBatch(one, batch)) === true;
+  }
+}
 
 export const executedOnce = pbftInvariant(
   {

@@ -1,7 +1,8 @@
 /** Certificates: Castro and Liskov, §4.2. */
-import type { Finding, NodeView } from '../../../sim/engine/index.ts';
+import type { Finding, NodeView, World } from '../../../sim/engine/index.ts';
 import type { Slot } from '../message-log.ts';
 import type { Batch, OrderHeader } from '../messages.ts';
+import type { PbftState } from '../state.ts';
 import {
   contentOf,
   correctQuorum,
@@ -15,12 +16,15 @@ import { nodeIdOf } from '../../../invariants/index.ts';
 import { pbftInvariant, type Change, type Checker } from './watch.ts';
 
 interface Prepared {
+  readonly view: number;
   readonly sequence: number;
   readonly digest: string;
   /** The requests; null while the replica knows their digest only. */
   readonly batch: Batch | null;
   readonly node: number;
   readonly event: number;
+  /** The replica's own vote still waited for the disk, so a crash may undo the certificate. */
+  readonly isUnsynced: boolean;
 }
 
 export const preparedUnique = pbftInvariant(
@@ -32,28 +36,53 @@ export const preparedUnique = pbftInvariant(
   () => new PreparedUnique(new Map()),
 );
 
-class PreparedUnique implements Checker {
-  /** Indexed by view and sequence number, above the lowest stable checkpoint. */
-  private readonly prepared: Map<string, Prepared>;
+/** Whether a replica with this state can no longer accept another pre-prepare for the slot. */
+function isBound(state: Partial<PbftState> | null, { view, sequence }: Prepared): boolean {
+  if ((state?.view ?? 0) > view || (state?.stable?.sequence ?? 0) >= sequence) return true;
+  return state?.slots?.get(sequence)?.prePrepare?.view === view;
+}
 
-  constructor(prepared: Map<string, Prepared>) {
+function isSame(one: Prepared, { digest, batch }: Prepared): boolean {
+  if (one.digest !== digest) return false;
+  return batch === null || one.batch === null || isSameBatch(one.batch, batch);
+}
+
+class PreparedUnique implements Checker {
+  /**
+   * Indexed by view and sequence number, above the lowest stable checkpoint. Each list ends with
+   * the first certificate that no crash can undo.
+   */
+  private readonly prepared: Map<string, readonly Prepared[]>;
+
+  constructor(prepared: Map<string, readonly Prepared[]>) {
     this.prepared = prepared;
+  }
+
+  /** No other node has seen a vote that a crash lost on its way to the disk. */
+  onStart({ node, state }: Change): void {
+    const isUndone = (one: Prepared) => one.node === node && one.isUnsynced && !isBound(state, one);
+    for (const [key, known] of this.prepared) {
+      const left = known.filter((one) => !isUndone(one));
+      if (left.length === 0) this.prepared.delete(key);
+      else this.prepared.set(key, left);
+    }
   }
 
   onSlot({ world, node }: Change, slot: Slot, old: Slot | null): Finding | null {
     const { certificate, certified: batch, sequence } = slot;
     if (certificate === null || certificate === old?.certificate) return null;
     const { view, digest } = certificate.prePrepare;
-    const second = { sequence, digest, batch, node, event: world.eventIndex };
-    const first = this.prepared.get(`${view}/${sequence}`);
+    const event = world.eventIndex;
+    const second = { view, sequence, digest, batch, node, event, isUnsynced: false };
+    const known = this.prepared.get(`${view}/${sequence}`) ?? [];
+    const first = known.find((one) => !isSame(one, second));
     if (first === undefined) {
-      this.prepared.set(`${view}/${sequence}`, second);
+      if (known.at(-1)?.isUnsynced === false) return null;
+      const { disk } = (world as World).nodes[node] as World['nodes'][number];
+      second.isUnsynced = disk.blocked && !isBound(disk.content, second);
+      this.prepared.set(`${view}/${sequence}`, [...known, second]);
       return null;
     }
-    const isSame =
-      first.digest === digest &&
-      (batch === null || first.batch === null || isSameBatch(first.batch, batch));
-    if (isSame) return null;
     const who = `${nodeIdOf(world, first.node)} and ${nodeIdOf(world, node)}`;
     return {
       message: `${who} are prepared for different requests at ${sequence} in view ${view}`,
@@ -67,8 +96,8 @@ class PreparedUnique implements Checker {
 
   onStable({ world }: Change): null {
     const lowest = lowestStable(world);
-    for (const [key, { sequence }] of this.prepared) {
-      if (sequence <= lowest) this.prepared.delete(key);
+    for (const [key, known] of this.prepared) {
+      if (known.every(({ sequence }) => sequence <= lowest)) this.prepared.delete(key);
     }
     return null;
   }
@@ -78,7 +107,7 @@ class PreparedUnique implements Checker {
   }
 
   hash(): number {
-    return hashOf([...this.prepared].map(([key, { digest }]) => [key, digest]));
+    return hashOf([...this.prepared].map(([key, [first]]) => [key, first?.digest ?? '']));
   }
 }
 

@@ -11,6 +11,7 @@ import {
 } from './certificates.ts';
 import { checkpointAgreement, stableCheckpoint } from './checkpoints.ts';
 import { liveness } from './liveness.ts';
+import { everyClientServed } from './served.ts';
 import { believedIsPrepared, tentativeJustified } from './tentative.ts';
 import { newViewJustified, viewChangeComplete } from './views.ts';
 
@@ -31,6 +32,9 @@ export const internal: readonly Invariant[] = [
   tentativeJustified,
   believedIsPrepared,
 ];
+
+/** Checked only on request. */
+export const onRequest: readonly Invariant[] = [everyClientServed];
 
 /** In checking order. The first violation ends the run. */
 export const pbftInvariants: readonly Invariant[] = [

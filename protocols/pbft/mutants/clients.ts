@@ -166,7 +166,7 @@ export const clientMutants: readonly PbftMutant[] = [
     needs: ['crash', 'clients'],
     minNodes: 4,
     sources: ['Berger et al., arXiv 2107.11144'],
-    rules: { helpsLaggards: false },
+    rules: { helpsLaggards: false, joinsForClient: false },
     options: { readOnly: true },
   },
 ];

@@ -3,6 +3,8 @@ import { withMutants } from '../../common/index.ts';
 import { pbft, type Pbft } from '../index.ts';
 import { paperRules, type PbftRules } from '../rules.ts';
 import { clientMutants } from './clients.ts';
+import { correctedMutants } from './corrected.ts';
+import { correctedStallMutants } from './corrected-stalls.ts';
 import { byzantineMutants } from './byzantine.ts';
 import { byzantineViewChangeMutants } from './byzantine-view-changes.ts';
 import { CHECKPOINTS, COMMITTED, KEPT, NEW_VIEW, type PbftMutant } from './mutant.ts';
@@ -39,6 +41,8 @@ export const pbftMutants: readonly PbftMutant[] = [
   ...byzantineViewChangeMutants,
   ...clientMutants,
   ...tentativeMutants,
+  ...correctedMutants,
+  ...correctedStallMutants,
 ].map(withRemark);
 
 function withRemark(mutant: PbftMutant): PbftMutant {

@@ -17,7 +17,11 @@ export const LIVE = 'pbft/liveness';
 export const NEW_VIEW = 'pbft/new-view-justified';
 export const ONE_ORDER = 'pbft/one-pre-prepare';
 export const ONCE = 'pbft/executed-once';
+export const SERVED = 'pbft/every-client-served';
 export const VALIDITY = 'pbft/validity';
+
+/** The source of a bug that this implementation has had. */
+export const RELEASED = 'Schism 0.12.0';
 
 /** `deliver n2<-n1 Prepare view=0` for each pair of receiver and sender. */
 function delivered(what: string, pairs: readonly string[]): string[] {

@@ -197,7 +197,8 @@ export const viewChangeMutants: readonly PbftMutant[] = [
     needs: ['crash', 'pause'],
     minNodes: 4,
     sources: ['Castro and Liskov §4.5.2'],
-    rules: { viewToJoin: () => null },
+    // The primary's timer would make it follow too.
+    rules: { viewToJoin: () => null, primaryHasTimer: false },
   },
   {
     id: 'pbft-vc-timer-not-doubled',

@@ -1,0 +1,68 @@
+/** The bugs of earlier releases. With all their mutants, PBFT has the runs of 0.12.0. */
+import type { Correction } from '../../sim/scenario/index.ts';
+
+const isOn = (option: string) => (written: Readonly<Record<string, unknown>>) =>
+  written[option] === true;
+
+export const corrections: readonly Correction[] = [
+  {
+    until: '0.12.0',
+    bug: 'A new view discarded batches that a later view could order.',
+    mutant: 'pbft-unprepared-batch-discarded',
+  },
+  {
+    until: '0.12.0',
+    bug: 'Any execution restarted the view-change timer, so a primary could starve a client.',
+    mutant: 'pbft-timer-restarted-by-others',
+  },
+  {
+    until: '0.12.0',
+    bug: 'A primary waited forever for the commit of a replica that had left its view.',
+    mutant: 'pbft-primary-has-no-timer',
+  },
+  {
+    until: '0.12.0',
+    bug: 'A lost prepare for a number that a new view had ordered again was never replaced.',
+    mutant: 'pbft-reordered-prepares-not-forwarded',
+  },
+  {
+    until: '0.12.0',
+    bug: 'An idle replica stayed behind, although a full window waited for its checkpoint.',
+    mutant: 'pbft-idle-replica-stays-behind',
+  },
+  {
+    until: '0.12.0',
+    bug: 'A client that did not retry sent every request to a dead primary.',
+    mutant: 'pbft-client-asks-only-primary',
+  },
+  {
+    until: '0.12.0',
+    bug: 'The view-change timeout was cut to whole milliseconds before it was doubled.',
+    mutant: 'pbft-vc-timeout-truncated',
+    affects: (written) => 'view_change_ms' in written,
+  },
+  {
+    until: '0.12.0',
+    bug: 'With `authenticators`, the signatures in a fetched batch were not verified.',
+    mutant: 'pbft-fetched-signature-unchecked',
+    affects: isOn('authenticators'),
+  },
+  {
+    until: '0.12.0',
+    bug: 'With `tentative`, a restarted replica did not wait for a request to commit.',
+    mutant: 'pbft-tentative-not-awaited',
+    affects: isOn('tentative'),
+  },
+  {
+    until: '0.12.0',
+    bug: 'With `read_only`, a replica answered reads before it had the state of its new view.',
+    mutant: 'pbft-readonly-below-checkpoint',
+    affects: isOn('read_only'),
+  },
+  {
+    until: '0.12.0',
+    bug: 'With `read_only`, a client waited forever for a replica that had left the view.',
+    mutant: 'pbft-readonly-lone-replica',
+    affects: isOn('read_only'),
+  },
+];

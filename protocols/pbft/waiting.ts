@@ -1,0 +1,78 @@
+/**
+ * The queue of waiting requests (§4.4). It has one place for each client. The view-change timer
+ * belongs to the first place, so that a primary cannot starve one client while it serves others.
+ */
+import type { Batch, SignedRequest } from './messages.ts';
+import type { PbftRules } from './rules.ts';
+import { isPrimary, type PbftState } from './state.ts';
+
+/**
+ * How far beyond the executed prefix a sequence number shows that a request is on its way. It is
+ * not the window, which may be so large that a faulty primary could park a request in it.
+ */
+const LOOK_AHEAD = 32;
+
+/**
+ * At a backup, a client keeps its place until it is served, even if it gives up a request for a
+ * newer one. The primary orders requests as they arrive.
+ */
+function keepsPlaces(rules: PbftRules, state: PbftState): boolean {
+  return rules.watchesOldest && !isPrimary(state);
+}
+
+/** Queues a request, which replaces an older one of the same client. */
+export function addWaiting(rules: PbftRules, state: PbftState, request: SignedRequest): void {
+  const { waiting } = state;
+  const known = waiting.find(({ client }) => client === request.client);
+  if (known !== undefined && known.sequence >= request.sequence) return;
+  state.waiting =
+    known !== undefined && keepsPlaces(rules, state)
+      ? waiting.map((other) => (other === known ? request : other))
+      : [...waiting.filter((other) => other !== known), request];
+}
+
+/**
+ * Removes the requests of a committed batch, of which `applied` took effect. Returns whether the
+ * batch was progress for the first client in the queue.
+ */
+export function removeExecuted(
+  rules: PbftRules,
+  state: PbftState,
+  batch: Batch,
+  applied: Batch,
+): boolean {
+  const [oldest] = state.waiting;
+  if (oldest === undefined) return true;
+  const left = state.waiting.filter((request) => !covers(batch, request));
+  state.waiting = left;
+  if (left.length === 0 || !rules.watchesOldest) return true;
+  // A slow replica already waits for the next request of a client that it has just served.
+  const isServed = ({ client }: SignedRequest) => applied.some((done) => done.client === client);
+  if (keepsPlaces(rules, state) && left.some(isServed)) {
+    state.waiting = [...left.filter((request) => !isServed(request)), ...left.filter(isServed)];
+  }
+  return left[0] !== oldest || isServed(oldest) || isOrdered(state, oldest);
+}
+
+/** Removes the requests that a fetched state contains. Returns whether the first is among them. */
+export function removeAnswered(rules: PbftRules, state: PbftState): boolean {
+  const [oldest] = state.waiting;
+  state.waiting = state.waiting.filter(
+    (request) => rules.lastReply(state.machine, request) === null,
+  );
+  return state.waiting[0] !== oldest;
+}
+
+/** Whether the batch has this request, or a later one of its client. */
+function covers(batch: Batch, { client, sequence }: SignedRequest): boolean {
+  return batch.some((one) => one.client === client && one.sequence >= sequence);
+}
+
+/** A replica that catches up must first execute all that precedes the request. */
+function isOrdered({ slots, lastExecuted }: PbftState, request: SignedRequest): boolean {
+  const last = Math.min(slots.last, lastExecuted + LOOK_AHEAD);
+  for (let sequence = lastExecuted + 1; sequence <= last; sequence++) {
+    if (covers(slots.get(sequence)?.batch ?? [], request)) return true;
+  }
+  return false;
+}

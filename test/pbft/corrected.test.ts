@@ -1,0 +1,71 @@
+/** Each bug of an earlier release does its harm with its mutant, and none without it. */
+import { describe, expect, test } from 'vitest';
+import { corrections } from '../../protocols/pbft/entry-corrections.ts';
+import { fetchedFromLiar } from '../../protocols/pbft/mutants/corrected.ts';
+import { SERVED, VALIDITY } from '../../protocols/pbft/mutants/mutant.ts';
+import { mutants, scriptScenario } from '../../sim/load/registry/index.ts';
+import type { MutantEntry } from '../../sim/scenario/index.ts';
+import { runText } from '../helpers/scenario-run.ts';
+import { slow } from '../helpers/slow.ts';
+
+const four = { protocol: 'pbft', cluster_config: { nodes: 4 } };
+
+/** A script cannot say how clients retry. */
+const withoutRetries = {
+  ...four,
+  workload: { clients: 1 },
+  retry: { max_attempts: 1 },
+  faults: [{ at: '100ms', crash: 'n1' }],
+  invariants: [SERVED],
+  options: { view_change_ms: 100 },
+  duration: '10s',
+};
+
+function outcome(scenario: { seed?: unknown; [key: string]: unknown }): string | null {
+  const seed = JSON.stringify(scenario.seed ?? 1);
+  return runText(JSON.stringify(scenario), seed).violation?.invariant ?? null;
+}
+
+describe.each(corrections.map(({ mutant }) => mutant))('%s', (id) => {
+  const mutant = mutants().find((one) => one.id === id) as MutantEntry;
+  const witness = scriptScenario(mutant) ?? withoutRetries;
+
+  slow('does its harm', () => {
+    expect(outcome({ ...witness, mutants: [id] })).toBe(mutant.violates[0]);
+  });
+
+  slow('is corrected', () => {
+    expect(outcome({ ...witness, mutants: [], invariants: [SERVED], expect: 'holds' })).toBeNull();
+  });
+});
+
+describe('with authenticators, a fetched batch', () => {
+  const damaged = {
+    ...four,
+    options: { authenticators: true },
+    network_assumptions: { byzantine: ['n1'] },
+    disk: { sync_ms: 0 },
+    workload: { clients: 1, operations: { kind: 'register', reads: 0 } },
+    schedule: [
+      'c1 invoke',
+      'deliver n1<-c1 put',
+      ...fetchedFromLiar({ field: 'batch.0.signature', value: {} }),
+    ],
+    after_schedule: 'stop',
+  };
+
+  test('is valid without its MACs, because correct replicas have verified them', () => {
+    const world = runText(JSON.stringify(damaged), '1');
+    expect(world.violation).toBeNull();
+    expect(world.protocol.observe(world.nodes[1]?.state ?? {}).decided).toBe(1);
+  });
+
+  test('is invalid if no correct replica has seen its MACs', () => {
+    const lies = ['n3', 'n4'].map((node) => ({
+      lie: { message: `${node}<-n1 PrePrepare`, field: 'batch.0.signature', value: {} },
+    }));
+    const schedule = damaged.schedule.toSpliced(2, 0, ...lies);
+    const mutated = { ...damaged, schedule, mutants: ['pbft-unauthenticated-request'] };
+    expect(outcome(mutated)).toBe(VALIDITY);
+  });
+});
