@@ -17,6 +17,12 @@ export function noteAhead(state: MultiPaxosState, node: NodeId, decided: number)
   if (decided > Math.max(state.decided, state.ahead?.decided ?? 0)) state.ahead = { node, decided };
 }
 
+/** Turns to the leader if it knows as much as the node that was ahead, which may be gone. */
+export function preferLeader(state: MultiPaxosState, leader: NodeId, decided: number): void {
+  if (state.ahead?.decided !== decided || !state.nodes.includes(leader)) return;
+  state.ahead = { node: leader, decided };
+}
+
 /** Asks the node known to be ahead, unless this node has caught up in the meantime. */
 export function askIfBehind(state: MultiPaxosState, effects: MultiPaxosEffects): void {
   const { ahead, decided } = state;

@@ -3,7 +3,14 @@
  * 1. A pre-empted proposer waits a random time, with exponential backoff (PMMC §3).
  */
 import type { NodeId } from '../../sim/engine/index.ts';
-import { announceChange, askRandomNode, askIfBehind, noteAhead, sendChosen } from './catch-up.ts';
+import {
+  announceChange,
+  askRandomNode,
+  askIfBehind,
+  noteAhead,
+  preferLeader,
+  sendChosen,
+} from './catch-up.ts';
 import { handoverSlot, isProposer } from './configuration.ts';
 import { grantLease } from './lease.ts';
 import type { Heartbeat, MultiPaxosEffects, Rejected } from './messages.ts';
@@ -68,10 +75,7 @@ export function onHeartbeat(
   // The leader still needs acceptors that have handed over, and that may be gone.
   const isOutOfDate = decided + 1 < handoverSlot(state);
   if (isOutOfDate && rules.announcesChanges) sendChosen(rules, state, from, decided + 1, effects);
-  // The node that was ahead may be gone, and this one knows as much.
-  if (rules.asksCurrentLeader && state.ahead?.decided === decided) {
-    state.ahead = { node: from, decided };
-  }
+  if (rules.asksCurrentLeader) preferLeader(state, from, decided);
   // By now this node should have learned everything that the previous heartbeat announced.
   askIfBehind(state, effects);
   noteAhead(state, from, decided);
