@@ -93,10 +93,7 @@ class Stalls implements Monitor {
     // The event may have ended a wait that had already lasted too long.
     const stall = this.stall(world, deadlineUs);
     this.look(world);
-    const isWaiting = this.waits.size > 0;
-    const dueUs = isWaiting ? 2 * deadlineUs : QUIET_SHARE * deadlineUs;
-    const hasEvidence = this.hasProgressed || this.waiting.judgesIdleCluster;
-    this.judged ||= stall !== null || (hasEvidence && world.now >= this.calmSince + dueUs);
+    this.judged ||= stall !== null || this.hasRecovered(world.now - this.calmSince, deadlineUs);
     return stall;
   }
 
@@ -107,6 +104,15 @@ class Stalls implements Monitor {
 
   fork(): Stalls {
     return Object.assign(new Stalls(this.waiting, this.deadlineMs), this);
+  }
+
+  /** Under load some wait is always open. Then a whole deadline must pass, and none be old. */
+  private hasRecovered(calmUs: number, deadlineUs: number): boolean {
+    if (!this.hasProgressed && !this.waiting.judgesIdleCluster) return false;
+    const quietUs = QUIET_SHARE * deadlineUs;
+    if (this.waits.size === 0) return calmUs >= quietUs;
+    const isRecent = ({ isOpen, waitedUs }: Timed): boolean => isOpen && waitedUs < quietUs;
+    return calmUs >= deadlineUs && [...this.waits.values()].every(isRecent);
   }
 
   private restart(world: WorldView): void {
