@@ -1,3 +1,13 @@
 /** The ABD register and its overridable rules. */
-export { quorumRegister } from './index.ts';
-export { paperRules, type RegisterRules } from './rules.ts';
+import type { WithOptional } from '../common/index.ts';
+import { quorumRegister as fromAllRules, type QuorumRegister } from './index.ts';
+import { paperRules, type RegisterRules as AllRules } from './rules.ts';
+
+export { paperRules };
+
+export type RegisterRules = WithOptional<AllRules, 'acknowledgesKnownVersion'>;
+
+/** Builds the protocol from a set of rules, by default the papers'. */
+export function quorumRegister(rules: RegisterRules = paperRules): QuorumRegister {
+  return fromAllRules({ ...paperRules, ...rules });
+}

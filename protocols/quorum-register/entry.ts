@@ -2,12 +2,14 @@
 import { z } from 'zod';
 import { registerInvariants } from './invariants/index.ts';
 import { liveness } from './invariants/liveness.ts';
+import { progress } from './invariants/progress.ts';
 import { mutantEntry } from '../common/entry.ts';
 import { settleMsOf } from '../common/index.ts';
 import { mutatedRegister, registerMutants } from './mutants.ts';
 import { defaultOptions, type RegisterOptions } from './options.ts';
+import { givesUpEarly, registerPromises } from './entry-promises.ts';
 import { erase } from '../../sim/engine/index.ts';
-import type { ClusterFacts, ProtocolEntry } from '../../sim/scenario/index.ts';
+import type { ClusterFacts, OptionProblem, ProtocolEntry } from '../../sim/scenario/index.ts';
 
 const quorum = z.int().min(1).max(1000).optional();
 
@@ -72,11 +74,12 @@ export const quorumRegisterEntry: ProtocolEntry = {
   optionsSchema,
   options,
   optionProblems,
+  optionWarnings,
   searchOptions: (needs) => (needs.includes('anti-entropy') ? { anti_entropy_ms: 50 } : {}),
   consistency: 'linearizable',
-  weakenedBy: ['read_quorum', 'write_quorum', 'write_back', 'timestamps'],
+  promises: (written, facts) => registerPromises(options(written, facts), facts),
   invariants: registerInvariants,
-  unpromised: [liveness],
+  unpromised: [liveness, progress],
   mutants: registerMutants.map((mutant) => mutantEntry('quorum-register', mutant)),
 };
 
@@ -110,4 +113,21 @@ function optionProblems(written: Readonly<Record<string, unknown>>, nodes: numbe
       option,
       message: `expected at most ${nodes}, the number of nodes, found ${String(written[option])}`,
     }));
+}
+
+function optionWarnings(
+  written: Readonly<Record<string, unknown>>,
+  facts: ClusterFacts,
+): OptionProblem[] {
+  const chosen = options(written, facts);
+  const warnings: OptionProblem[] = [];
+  if (chosen.antiEntropyMs === null && 'settle_ms' in written) {
+    const message = 'without anti_entropy_ms, only reads repair a replica; set that option too';
+    warnings.push({ option: 'settle_ms', message });
+  }
+  if (givesUpEarly(chosen, facts)) {
+    const message = 'a coordinator may give up before its answers arrive; raise it, or resends';
+    warnings.push({ option: 'resend_ms', message });
+  }
+  return warnings;
 }

@@ -72,6 +72,15 @@ export const registerMutants: readonly RuleMutant<RegisterRules>[] = [
     sources: ['Dynamo (SOSP 2007) §4.7: leaves are hashes of the values'],
     rules: { fingerprint: (key) => paperRules.fingerprint(key, initial) },
   },
+  {
+    id: 'abd-known-version-unanswered',
+    description: 'A replica ignores a version that it already has, so reads never get a quorum.',
+    violates: ['quorum-register/progress'],
+    needs: ['clients'],
+    minNodes: 2,
+    sources: ['LS §4, propagation phase'],
+    rules: { acknowledgesKnownVersion: false },
+  },
 ];
 
 /** The protocol with the given mutants applied. Every id must exist. */

@@ -1,3 +1,13 @@
 /** Primary-backup replication and its overridable rules. */
-export { replication } from './index.ts';
-export { paperRules, type ReplicationRules } from './rules.ts';
+import type { WithOptional } from '../common/index.ts';
+import { replication as fromAllRules, type Replication } from './index.ts';
+import { paperRules, type ReplicationRules as AllRules } from './rules.ts';
+
+export { paperRules };
+
+export type ReplicationRules = WithOptional<AllRules, 'proposesAgain'>;
+
+/** Builds the protocol from a set of rules, by default the correct ones. */
+export function replication(rules: ReplicationRules = paperRules): Replication {
+  return fromAllRules({ ...paperRules, ...rules });
+}

@@ -1,11 +1,13 @@
 /** Registers primary-backup replication for scenarios: its options, invariants and mutants. */
 import { z } from 'zod';
 import { replicationInvariants } from './invariants/index.ts';
+import { progress } from './invariants/progress.ts';
 import { mutatedReplication, mutatedRules, replicationMutants } from './mutants.ts';
 import { scaledOptions, type ReplicationOptions } from './options.ts';
+import { replicationPromises } from './entry-promises.ts';
 import { clientFor } from './requests.ts';
 import { erase } from '../../sim/engine/index.ts';
-import type { ClusterFacts, ProtocolEntry } from '../../sim/scenario/index.ts';
+import type { ClusterFacts, OptionProblem, ProtocolEntry } from '../../sim/scenario/index.ts';
 import { mutantEntry } from '../common/entry.ts';
 
 const milliseconds = z.number().positive().max(3_600_000);
@@ -79,12 +81,14 @@ export const replicationEntry: ProtocolEntry = {
   optionsSchema,
   options,
   optionProblems,
+  optionWarnings,
   // One entry per message exposes bugs in fewer events.
   searchOptions: () => ({ max_entries: 1 }),
   client: (chosen, mutants) => clientFor(mutatedRules(mutants), chosen as ReplicationOptions),
   consistency: 'linearizable',
-  weakenedBy: ['acknowledgement', 'wait_for', 'fallback_ms', 'reads'],
+  promises: (written, facts) => replicationPromises(options(written, facts), facts),
   invariants: replicationInvariants,
+  unpromised: [progress],
   mutants: replicationMutants.map((mutant) => mutantEntry('replication', mutant)),
 };
 
@@ -119,4 +123,27 @@ function optionProblems(written: Readonly<Record<string, unknown>>, nodes: numbe
   if (waitFor < nodes || waitFor <= 1) return [];
   const message = `expected at most ${nodes - 1}, the number of backups, found ${waitFor}`;
   return [{ option: 'wait_for', message }];
+}
+
+function optionWarnings(
+  written: Readonly<Record<string, unknown>>,
+  facts: ClusterFacts,
+): OptionProblem[] {
+  const { acknowledgement, heartbeatMs, failoverMinMs } = options(written, facts);
+  const warnings: OptionProblem[] = [];
+  if (acknowledgement !== 'semi-synchronous' && 'wait_for' in written) {
+    const message = `it has no effect with acknowledgement: ${acknowledgement}; remove it`;
+    warnings.push({ option: 'wait_for', message });
+  }
+  if (acknowledgement === 'asynchronous' && 'fallback_ms' in written) {
+    const message = 'it has no effect, because an asynchronous primary never waits; remove it';
+    warnings.push({ option: 'fallback_ms', message });
+  }
+  if (facts.nodes > 1 && heartbeatMs >= failoverMinMs) {
+    const message =
+      `backups depose a healthy primary, because they wait only ${failoverMinMs} ms for a ` +
+      'heartbeat; lower it, or raise failover_timeout_ms';
+    warnings.push({ option: 'heartbeat_ms', message });
+  }
+  return warnings;
 }

@@ -120,6 +120,15 @@ export const replicationMutants: readonly RuleMutant<ReplicationRules>[] = [
     sources: ['MongoDB 2.4.3 (Jepsen 284)'],
     rules: { clientAsksAgain: false },
   },
+  {
+    id: 'view-proposed-once',
+    description: 'A candidate never proposes another view, so a split vote leaves no primary.',
+    violates: ['replication/progress'],
+    needs: ['partition'],
+    minNodes: 2,
+    sources: ['Liskov and Cowling 2012, §4.2 (a view change may fail too)'],
+    rules: { proposesAgain: false },
+  },
 ];
 
 /** The rules with the given mutants applied. Every id must exist. */

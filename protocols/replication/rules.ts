@@ -50,6 +50,9 @@ export const paperRules = {
       ? one.lastIndex > other.lastIndex
       : one.lastEpoch > other.lastEpoch,
 
+  /** A candidate that gets too few promises proposes the next epoch after its timeout. */
+  proposesAgain: true,
+
   /** A client retries after a timeout, because its write may have been applied or lost. */
   clientAsksAgain: true,
 } satisfies Record<string, unknown>;

@@ -19,6 +19,7 @@ export function onFailoverTimer(
   if (state.role === 'candidate') {
     const needed = rules.viewQuorum(state.options, state.nodes.length);
     effects.note?.('no-view', say.noView(state, needed));
+    if (!rules.proposesAgain) return;
   }
   becomeBackup(state, state.epoch + 1, null, effects);
   state.role = 'candidate';

@@ -15,6 +15,7 @@ export const acknowledgedIsStored: Invariant = {
 
 /** O(clients + nodes) after an event in which a coordinator's writes changed, else O(1). */
 class AcknowledgedIsStored implements Monitor {
+  isVacuous = true;
   /** By node: the writes that it coordinated, as they were last seen. */
   private readonly seen: Map<number, Table<Write>>;
 
@@ -29,6 +30,7 @@ class AcknowledgedIsStored implements Monitor {
     this.seen.set(node, writes.fork());
     for (const [client, write] of writes.entries()) {
       if (!write.acknowledged || before?.get(client) === write) continue;
+      this.isVacuous = false;
       const finding = missing(world, node, client, write);
       if (finding !== null) return finding;
     }
@@ -36,7 +38,9 @@ class AcknowledgedIsStored implements Monitor {
   }
 
   fork(): AcknowledgedIsStored {
-    return new AcknowledgedIsStored(new Map(this.seen));
+    const copy = new AcknowledgedIsStored(new Map(this.seen));
+    copy.isVacuous = this.isVacuous;
+    return copy;
   }
 }
 

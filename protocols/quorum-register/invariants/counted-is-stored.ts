@@ -24,4 +24,6 @@ export const countedIsStored: Invariant = earlyWarning(
     }
     return null;
   },
+  ({ operations }: RegisterState) =>
+    operations.some(({ phase, version }) => phase === 'propagate' && version.counter > 0),
 );

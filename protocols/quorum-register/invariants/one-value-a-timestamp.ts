@@ -14,6 +14,7 @@ export const oneValueATimestamp: Invariant = {
 
 /** O(changed keys) after an event. Nodes are compared only after a conflict. */
 class OneValueATimestamp implements Monitor {
+  isVacuous = true;
   /** By node: its registers as they were last seen. */
   private readonly looked: Map<number, Table<Version>>;
 
@@ -36,6 +37,7 @@ class OneValueATimestamp implements Monitor {
     for (const [key, { counter, node: writer, value }] of registers.entriesNotIn(before)) {
       const [write, text] = [`${counter} ${writer} ${key}`, JSON.stringify(value)];
       const first = this.values.get(write);
+      this.isVacuous &&= first === undefined;
       if (first === undefined) this.values.set(write, text);
       else if (first !== text) this.hasConflict = true;
     }
@@ -54,7 +56,9 @@ class OneValueATimestamp implements Monitor {
   }
 
   fork(): OneValueATimestamp {
-    return new OneValueATimestamp(new Map(this.looked), this.values.fork(), this.hasConflict);
+    const copy = new OneValueATimestamp(new Map(this.looked), this.values.fork(), this.hasConflict);
+    copy.isVacuous = this.isVacuous;
+    return copy;
   }
 }
 

@@ -20,6 +20,7 @@ interface Before {
 
 /** O(keys) after an event that changed a register, else O(1). */
 class TimestampsGrow implements Monitor {
+  isVacuous = true;
   private readonly before: Map<number, Before>;
 
   constructor(before: Map<number, Before>) {
@@ -39,6 +40,7 @@ class TimestampsGrow implements Monitor {
     // A crash may lose unsynced versions. That is not a violation.
     if (before?.incarnation !== incarnation) return null;
     for (const [key, old] of before.registers.entries()) {
+      this.isVacuous = false;
       const now = registers.get(key);
       if (now === old || (now !== undefined && compareTimestamps(now, old) >= 0)) continue;
       return fell(world, node, key, old, now ?? null);
@@ -47,7 +49,9 @@ class TimestampsGrow implements Monitor {
   }
 
   fork(): TimestampsGrow {
-    return new TimestampsGrow(new Map(this.before));
+    const copy = new TimestampsGrow(new Map(this.before));
+    copy.isVacuous = this.isVacuous;
+    return copy;
   }
 }
 

@@ -1,6 +1,7 @@
 /** Helpers that the primary-backup invariants use to read node states. */
 import type { WorldView } from '../../../sim/engine/index.ts';
 import type { Entry } from '../messages.ts';
+import type { ReplicationOptions } from '../options.ts';
 import type { ReplicationState } from '../state.ts';
 import type { Log } from '../../common/index.ts';
 
@@ -13,4 +14,12 @@ export function stateOf(world: WorldView, node: number): ReplicationState | null
 export function durableLog(world: WorldView, node: number): Log<Entry> | null {
   const durable: Partial<ReplicationState> | null | undefined = world.nodes[node]?.durable;
   return durable?.log ?? null;
+}
+
+/** The copies of an acknowledged write. The protocol's own count is the code under test. */
+export function disksPromised(world: WorldView): number {
+  const { acknowledgement, waitFor } = world.options as ReplicationOptions;
+  const { length } = world.nodes;
+  if (acknowledgement === 'synchronous') return length;
+  return acknowledgement === 'asynchronous' ? 1 : Math.min(waitFor + 1, length);
 }

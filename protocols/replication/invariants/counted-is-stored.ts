@@ -21,4 +21,5 @@ export const countedIsStored: Invariant = earlyWarning(
     }
     return null;
   },
+  ({ progress }: ReplicationState) => Object.values(progress).some(({ match }) => match > 0),
 );

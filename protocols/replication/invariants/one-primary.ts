@@ -24,6 +24,10 @@ class OnePrimary implements Monitor {
     this.byEpoch = byEpoch;
   }
 
+  get isVacuous(): boolean {
+    return this.byEpoch.size === 0;
+  }
+
   afterEvent(world: WorldView, node: number): Finding | null {
     const state = stateOf(world, node);
     if (state?.role !== 'primary') return null;

@@ -26,6 +26,7 @@ interface Link {
  * an event.
  */
 class SameLog implements Monitor {
+  isVacuous = true;
   /** By position and epoch: `4/2`. */
   private readonly links: Map<string, Link>;
   private readonly cursors: Map<number, LogCursor>;
@@ -49,6 +50,7 @@ class SameLog implements Monitor {
       const key = `${index}/${entry.term}`;
       const previousTerm = log.termAt(index - 1);
       const link = this.links.get(key);
+      this.isVacuous &&= link === undefined;
       if (link === undefined) {
         this.links.set(key, { entry, previousTerm, node, event: world.eventIndex });
       } else if (link.previousTerm !== previousTerm || !isSameEntry(link.entry, entry)) {
@@ -59,7 +61,9 @@ class SameLog implements Monitor {
   }
 
   fork(): SameLog {
-    return new SameLog(new Map(this.links), new Map(this.cursors));
+    const copy = new SameLog(new Map(this.links), new Map(this.cursors));
+    copy.isVacuous = this.isVacuous;
+    return copy;
   }
 
   hash(): number {

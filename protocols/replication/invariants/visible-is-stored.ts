@@ -1,8 +1,7 @@
 /** A write that becomes visible is on as many disks as the acknowledgement mode promises. */
 import type { Finding, Invariant, Monitor, WorldView } from '../../../sim/engine/index.ts';
-import type { ReplicationOptions } from '../options.ts';
 import { describeAt, isSameEntry, nodeIdOf } from '../../../invariants/index.ts';
-import { durableLog, stateOf } from './cluster.ts';
+import { disksPromised, durableLog, stateOf } from './cluster.ts';
 
 export const visibleIsStored: Invariant = {
   id: 'replication/visible-is-stored',
@@ -19,6 +18,7 @@ interface Seen {
 
 /** O(new positions × nodes) after an event of a primary, else O(1). */
 class VisibleIsStored implements Monitor {
+  isVacuous = true;
   private readonly seen: Map<number, Seen>;
 
   constructor(seen: Map<number, Seen>) {
@@ -35,6 +35,7 @@ class VisibleIsStored implements Monitor {
     // Entries that it applied as a backup were acknowledged by another primary.
     if (before?.epoch !== epoch) return null;
     for (let index = before.upTo + 1; index <= upTo; index++) {
+      this.isVacuous = false;
       const entry = log.at(index);
       const holders = world.nodeIds.filter((_, other) =>
         isSameEntry(durableLog(world, other)?.at(index), entry),
@@ -57,14 +58,8 @@ class VisibleIsStored implements Monitor {
   }
 
   fork(): VisibleIsStored {
-    return new VisibleIsStored(new Map(this.seen));
+    const copy = new VisibleIsStored(new Map(this.seen));
+    copy.isVacuous = this.isVacuous;
+    return copy;
   }
-}
-
-/** Computed independently of the protocol, because that is the code under test. */
-function disksPromised(world: WorldView): number {
-  const { acknowledgement, waitFor } = world.options as ReplicationOptions;
-  const { length } = world.nodes;
-  if (acknowledgement === 'synchronous') return length;
-  return acknowledgement === 'asynchronous' ? 1 : Math.min(waitFor + 1, length);
 }
