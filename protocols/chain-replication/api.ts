@@ -1,3 +1,13 @@
 /** Chain replication and its overridable rules. */
-export { chainReplication } from './index.ts';
-export { paperRules, type ChainRules } from './rules.ts';
+import type { WithOptional } from '../common/index.ts';
+import { chainReplication as fromAllRules, type ChainReplication } from './index.ts';
+import { paperRules, type ChainRules as AllRules } from './rules.ts';
+
+export { paperRules };
+
+export type ChainRules = WithOptional<AllRules, 'drainsForJoiner' | 'confirmsReads'>;
+
+/** Builds the protocol from a set of rules, by default the paper's. */
+export function chainReplication(rules: ChainRules = paperRules): ChainReplication {
+  return fromAllRules({ ...paperRules, ...rules });
+}

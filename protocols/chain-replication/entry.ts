@@ -1,10 +1,18 @@
 /** Registers chain replication for scenarios: its options, invariants and mutants. */
 import { z } from 'zod';
+import { chainCorrections } from './entry-corrections.ts';
 import { chainInvariants } from './invariants/index.ts';
+import { progress } from './invariants/progress.ts';
+import { updatePropagation } from './invariants/update-propagation.ts';
 import { chainMutants, mutatedChain } from './mutants.ts';
 import { scaledOptions, type ChainOptions } from './options.ts';
 import { erase } from '../../sim/engine/index.ts';
-import type { ClusterFacts, ProtocolEntry } from '../../sim/scenario/index.ts';
+import type {
+  ClusterFacts,
+  OptionProblem,
+  ProtocolEntry,
+  StatedPromises,
+} from '../../sim/scenario/index.ts';
 import { mutantEntry } from '../common/entry.ts';
 
 const milliseconds = z.number().positive().max(3_600_000);
@@ -50,12 +58,15 @@ export const chainReplicationEntry: ProtocolEntry = {
   create: (mutants) => erase(mutatedChain(mutants)),
   optionsSchema,
   options,
+  optionWarnings,
   // One entry per message exposes bugs in fewer events.
   searchOptions: () => ({ max_entries: 1 }),
   consistency: 'linearizable',
-  weakenedBy: ['reads'],
+  promises,
   invariants: chainInvariants,
+  unpromised: [progress],
   mutants: chainMutants.map((mutant) => mutantEntry('chain-replication', mutant)),
+  corrections: chainCorrections,
 };
 
 function options(
@@ -77,4 +88,33 @@ function options(
     deduplicate,
     dedupWindowMs,
   });
+}
+
+function promises(written: Readonly<Record<string, unknown>>, facts: ClusterFacts): StatedPromises {
+  const chosen = options(written, facts);
+  // The master never removes the only server.
+  const hasOneServer = facts.nodes <= 2;
+  return {
+    ...(chosen.reads === 'tail' && !hasOneServer && { consistency: 'nothing' }),
+    waived: hasOneServer ? [updatePropagation.id] : [],
+    onRequest: [progress.id],
+    progress: hasOneServer || chosen.suspectMinMs >= leastSuspectMs(chosen, facts),
+  };
+}
+
+/** The master must not suspect a server whose heartbeat is lost, while the next one is slow. */
+function leastSuspectMs({ aliveMs }: ChainOptions, { latencyMs, syncMs }: ClusterFacts): number {
+  return 2 * aliveMs + 3 * (latencyMs + syncMs);
+}
+
+function optionWarnings(
+  written: Readonly<Record<string, unknown>>,
+  facts: ClusterFacts,
+): OptionProblem[] {
+  const { aliveMs, suspectMinMs } = options(written, facts);
+  if (facts.nodes <= 2 || aliveMs < suspectMinMs) return [];
+  const message =
+    `the master removes running servers, because it waits only ${suspectMinMs} ms for a ` +
+    'heartbeat; lower it, or raise suspect_ms';
+  return [{ option: 'alive_ms', message }];
 }

@@ -97,6 +97,7 @@ export function advanceStableIndex(
   effects: ChainEffects,
 ): void {
   if (!rules.answers(isHead(state), isTail(state)) || state.stored <= state.stable) return;
+  if (state.isDraining) return;
   applyStable(rules, state, state.stored, effects);
   effects.log({
     event: 'log_replicated',
@@ -145,10 +146,25 @@ function sendUp(state: ChainState, effects: ChainEffects): void {
   effects.send(to, { type: 'Stored', epoch: configuration.epoch, index: log.lastIndex, stable });
 }
 
+/**
+ * Called with every heartbeat. A joining server that has an update of this epoch has the whole
+ * history from before its join. Under load it stays behind, unless the tail stops acknowledging.
+ */
+export function drainForJoiner(rules: ChainRules, state: ChainState, effects: ChainEffects): void {
+  const { configuration, log, match } = state;
+  const { epoch, joining } = configuration;
+  if (!rules.drainsForJoiner || joining === null || !isTail(state) || state.isDraining) return;
+  if (log.termAt(match) !== epoch) return;
+  effects.note?.('drain', `acknowledges no further update, so that ${joining} can catch up`);
+  state.isDraining = true;
+}
+
 /** §3.3: the old tail steps down before the joining server becomes the tail. */
 function handOver(rules: ChainRules, state: ChainState, effects: ChainEffects): void {
-  const isReady = rules.isCaughtUp(state.match, state.log.lastIndex);
-  if (state.handingOver || !isReady) return;
+  // Updates after `stable` reach the next tail like any others, and it answers their clients.
+  const needed = state.isDraining ? state.stable : state.log.lastIndex;
+  if (state.handingOver || !rules.isCaughtUp(state.match, needed)) return;
+  delete state.isDraining;
   if (rules.stopsBeforeHandingOver) {
     state.handingOver = true;
     effects.persist();

@@ -19,7 +19,13 @@ import { onConfirmed, onRequest } from './requests.ts';
 import { paperRules, type ChainRules } from './rules.ts';
 import { isHead, isMaster, isTail, type ChainState } from './state.ts';
 
-export type ChainReplication = Protocol<ChainState, ChainMessage, ChainTimer, ChainOptions>;
+/** The released type lists the state's fields in `durable`, so it must not gain one. */
+export type ChainReplication = Protocol<
+  Omit<ChainState, 'isDraining'>,
+  ChainMessage,
+  ChainTimer,
+  ChainOptions
+>;
 
 /** Builds the protocol from a set of rules, by default the paper's. */
 export function chainReplication(rules: ChainRules = paperRules): ChainReplication {
@@ -65,7 +71,10 @@ export function chainReplication(rules: ChainRules = paperRules): ChainReplicati
       Confirm: onConfirm,
       Confirmed: (state, _from, message, effects) => onConfirmed(state, message, effects),
     },
-    onTimer: { alive: onAliveTimer, suspect: onSuspectTimer },
+    onTimer: {
+      alive: (state, effects) => onAliveTimer(rules, state, effects),
+      suspect: onSuspectTimer,
+    },
     onRequest: (state, request, effects) => onRequest(rules, state, request, effects),
     onPersisted: (state, token, effects) => onPersisted(rules, state, token, effects),
     observe,

@@ -5,7 +5,12 @@
  */
 import { placeIn } from '../common/index.ts';
 import type { NodeId } from '../../sim/engine/index.ts';
-import { advanceStableIndex, announceHandOver, resendUnacknowledged } from './forward.ts';
+import {
+  advanceStableIndex,
+  announceHandOver,
+  drainForJoiner,
+  resendUnacknowledged,
+} from './forward.ts';
 import type {
   Alive,
   CaughtUp,
@@ -27,11 +32,12 @@ export function begin(state: ChainState, effects: ChainEffects): void {
 }
 
 /** Sends a heartbeat to the master, and resends messages that may have been lost. */
-export function onAliveTimer(state: ChainState, effects: ChainEffects): void {
+export function onAliveTimer(rules: ChainRules, state: ChainState, effects: ChainEffects): void {
   const { epoch } = state.configuration;
   effects.send(masterOf(state.nodes), { type: 'Alive', epoch });
   resendUnacknowledged(state, effects);
   if (state.handingOver) announceHandOver(state, effects);
+  drainForJoiner(rules, state, effects);
   restartAlive(state, effects);
 }
 
@@ -105,6 +111,7 @@ export function onConfigure(
   const wasTail = isTail(state);
   state.configuration = { epoch, chain, joining };
   state.handingOver = false;
+  delete state.isDraining;
   for (const read of state.reads) effects.note?.('unconfirmed-read', say.dropsRead(read.key));
   state.reads = [];
   if (joining === state.self) {

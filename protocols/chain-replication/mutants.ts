@@ -63,6 +63,26 @@ export const chainMutants: readonly RuleMutant<ChainRules>[] = [
     sources: ['van Renesse and Schneider 2004, §2 (servers keep Hist in stable storage)'],
     rules: { forwardingWaitsForDisk: false },
   },
+  {
+    id: 'chain-read-unconfirmed',
+    description: 'A tail that was wrongly removed keeps answering reads from its old state.',
+    violates: ['history/linearizable'],
+    needs: ['clients', 'partition'],
+    minNodes: 3,
+    sources: ['van Renesse and Schneider 2004, §3 (fail-stop is assumed)'],
+    rules: { confirmsReads: () => false },
+  },
+  {
+    id: 'chain-join-awaits-quiet',
+    description:
+      'The tail hands over only when the joining server has its whole history, which never ' +
+      'happens under load.',
+    violates: ['chain-replication/progress'],
+    needs: ['clients', 'load', 'crash'],
+    minNodes: 3,
+    sources: ['Schism 0.12.0'],
+    rules: { drainsForJoiner: false },
+  },
 ];
 
 /** The protocol with the given mutants applied. Every id must exist. */

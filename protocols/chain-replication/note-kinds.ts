@@ -4,6 +4,7 @@ import type { NoteKinds } from '../../sim/engine/index.ts';
 export const notes = {
   remove: 'The master removes a silent server.',
   rejoin: 'A server erases its history, to copy that of the tail.',
+  drain: 'A tail stops acknowledging updates, so that a joining server catches up.',
   extend: 'The master makes a joining server the tail.',
   'new-head': 'A server becomes the head.',
   'new-tail': 'A server becomes the tail.',

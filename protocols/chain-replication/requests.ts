@@ -16,7 +16,7 @@ export function onRequest(
   if (command.type === 'get') {
     const key = typeof command['key'] === 'string' ? command['key'] : '';
     if (!isTail(state)) refuse(state, request, tailOf(configuration), effects);
-    else if (state.options.reads === 'tail' || isMaster(state)) {
+    else if (!rules.confirmsReads(state.options) || isMaster(state)) {
       effects.note?.(
         'local-read',
         'answers a read without asking the master: it takes itself for the tail',

@@ -2,6 +2,7 @@
  * The rules of the paper, one function each: van Renesse and Schneider, Chain Replication, 2004.
  * `chainReplication` builds the protocol from them, and a mutant replaces one.
  */
+import type { ChainOptions } from './options.ts';
 
 export const paperRules = {
   /** §3: the master numbers chains by epoch. Messages from another epoch are ignored. */
@@ -15,6 +16,15 @@ export const paperRules = {
 
   /** §3.3: a server becomes the tail only when it has everything that the current tail has. */
   isCaughtUp: (index: number, lastIndex: number): boolean => index >= lastIndex,
+
+  /**
+   * §3.3: the tail does not wait for a moment without updates, which a load never gives. Once the
+   * joining server has the history from before its join, the tail acknowledges no further update.
+   */
+  drainsForJoiner: true,
+
+  /** A tail that may have been removed reads only after the master has confirmed it. */
+  confirmsReads: (options: ChainOptions): boolean => options.reads === 'confirmed',
 
   /** A tail that is handing over stops answering, and persists that fact. */
   stopsBeforeHandingOver: true,

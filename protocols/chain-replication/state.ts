@@ -32,6 +32,8 @@ export interface ChainState {
   /** The next log index to send to the successor. */
   next: number;
   reads: PendingRead[];
+  /** Set while the tail acknowledges no further update, so that the joining server catches up. */
+  isDraining?: true;
 
   readonly self: NodeId;
   readonly nodes: readonly NodeId[];

@@ -55,8 +55,9 @@ const rough: readonly Fault[] = [
 
 const SEEDS = 30;
 
-/** These need a server to restart before the master suspects it: see traces/. */
-const hunted = chainMutants.filter(({ id }) => id !== 'chain-forward-before-fsync');
+/** These need a quick restart, a removed tail or load: see traces/ and promises.test.ts. */
+const rare = ['chain-forward-before-fsync', 'chain-read-unconfirmed', 'chain-join-awaits-quiet'];
+const hunted = chainMutants.filter(({ id }) => !rare.includes(id));
 
 describe(`within ${SEEDS} seeds`, () => {
   test.each(hunted.map((mutant) => [mutant.id, mutant] as const))(

@@ -23,6 +23,7 @@ interface Compared {
 
 /** O(new updates) after an event; O(history) when the chain has changed, or a server restarted. */
 class UpdatePropagation implements Monitor {
+  isVacuous = true;
   private readonly compared: Map<number, Compared>;
 
   constructor(compared: Map<number, Compared>) {
@@ -43,7 +44,9 @@ class UpdatePropagation implements Monitor {
   }
 
   fork(): UpdatePropagation {
-    return new UpdatePropagation(new Map(this.compared));
+    const copy = new UpdatePropagation(new Map(this.compared));
+    copy.isVacuous = this.isVacuous;
+    return copy;
   }
 
   private comparePair(world: WorldView, before: number, node: number): Finding | null {
@@ -53,6 +56,7 @@ class UpdatePropagation implements Monitor {
     // Skip a predecessor that has not learned of the new chain yet.
     if (predecessor.configuration.epoch !== epoch) return null;
     const { lastIndex } = state.log;
+    this.isVacuous &&= lastIndex === 0;
     const lives = [before, node].map((one) => `${one}/${world.nodes[one]?.incarnation}`).join();
     const last = this.compared.get(node);
     const isSame = last?.epoch === epoch && last.lives === lives;
