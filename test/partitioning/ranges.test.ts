@@ -83,8 +83,15 @@ slow('ranges that balance themselves are linearizable under every fault (8 seeds
 /** Seeds 1 to 40. Stops at the first violation. */
 const MAX_SEEDS = 40;
 
-/** Mutants that need a very late message are covered by scripts (test/regression). */
-const hunted = rangeMutants.filter(({ needs }) => !needs.includes('duplicate'));
+/** These need a very late message, a scan or a further check: see test/regression and promises. */
+const rare = [
+  'split-clobbers-uninitialised',
+  'late-routes-discard-range',
+  'scan-trusts-new-routes',
+  'transfer-omits-sessions',
+  'transfer-sent-once',
+];
+const hunted = rangeMutants.filter(({ id }) => !rare.includes(id));
 
 slow.each(hunted.map((mutant) => [mutant.id, mutant] as const))(
   `%s is caught within ${MAX_SEEDS} seeds by an invariant that it declares`,

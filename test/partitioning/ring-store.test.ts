@@ -63,7 +63,10 @@ slow.each([
   expect(judged).toBeGreaterThan(3);
 });
 
-test.each(ringMutants.filter(({ needs }) => !needs.includes('delay')))(
+/** The others need an empty ring, a late message or a check of reads: see promises.test.ts. */
+const hunted = ['ring-concurrent-join', 'ring-last-arrival-wins'];
+
+test.each(ringMutants.filter(({ id }) => hunted.includes(id)))(
   '$id is caught within 10 seeds by an invariant that it declares',
   ({ id, violates }) => {
     for (const membership of ['whole', 'changes']) {

@@ -18,7 +18,8 @@ describe.each(scripts)('the script of $protocol/$id', ({ subject, violates, entr
 
   test('violates the invariant of its record at its last step, and not before', () => {
     expect(failure).toBeNull();
-    expect(world.violation?.invariant).toBe(violates[0]);
+    // Some invariants look only when a run stops.
+    expect((world.violation ?? world.finish())?.invariant).toBe(violates[0]);
     expect(stepsSaid(subject)).toBeGreaterThan(0);
     const { world: config } = subject.prepare(seed);
     const before = new World(config, timed);

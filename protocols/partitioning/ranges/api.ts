@@ -1,12 +1,22 @@
 /** Range partitioning with a Raft-replicated directory, and its overridable rules. */
+import type { WithOptional } from '../../common/index.ts';
 import { raft } from '../../raft/index.ts';
 import { rangePartitioning as rangesOver, type RangePartitioning } from './index.ts';
-import { rules as paperRules, type RangeRules } from './rules.ts';
+import { rules as paperRules, type RangeRules as AllRules } from './rules.ts';
 import { erase } from '../../../sim/engine/index.ts';
 
-export { paperRules, type RangeRules };
+export { paperRules };
+
+export type RangeRules = WithOptional<
+  AllRules,
+  | 'resendsTransfer'
+  | 'movesSessions'
+  | 'keepsCopyNewerThanRoutes'
+  | 'awaitsDirectory'
+  | 'scanTellsEnd'
+>;
 
 /** The protocol with these rules, on top of unmodified Raft. */
 export function rangePartitioning(rules: RangeRules = paperRules): RangePartitioning {
-  return rangesOver(erase(raft()), rules);
+  return rangesOver(erase(raft()), { ...paperRules, ...rules });
 }

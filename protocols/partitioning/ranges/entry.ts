@@ -1,13 +1,19 @@
 /** Registers range partitioning for scenarios, with Raft as the directory's protocol. */
 import { z } from 'zod';
-import { rangeInvariants, reachable } from './invariants.ts';
 import { administration } from './administration.ts';
+import { rangeCorrections } from './entry-corrections.ts';
+import { boundaryProblems, rangePromises, rangeWarnings } from './entry-promises.ts';
+import { raftCorrections, raftGroup, withRaft, type RaftGroup } from './entry-raft.ts';
+import { rangeRequests } from './entry-requests.ts';
+import { asksOnce } from './invariants/asks-once.ts';
+import { rangeInvariants } from './invariants/index.ts';
+import { progress } from './invariants/progress.ts';
+import { reachable } from './invariants/reachable.ts';
 import { mutatedRanges, rangeMutants } from './mutants.ts';
 import { defaultOptions, type RangeOptions } from './options.ts';
-import { raft } from '../../raft/index.ts';
 import { erase, nodeName } from '../../../sim/engine/index.ts';
 import type { ClusterFacts, ProtocolEntry, ScriptCommand } from '../../../sim/scenario/index.ts';
-import { innerProblems, mutantEntry } from '../../common/entry.ts';
+import { innerProblems, keyOption, mutantEntry, nodeOption } from '../../common/entry.ts';
 import { raftEntry } from '../../raft/entry.ts';
 
 const count = z.int().min(1).max(1_000_000).optional();
@@ -16,7 +22,7 @@ const milliseconds = z.number().positive().max(3_600_000).optional();
 const optionsSchema = z
   .strictObject({
     directory: z
-      .array(z.string())
+      .array(nodeOption())
       .min(1)
       .optional()
       .describe(
@@ -25,11 +31,11 @@ const optionsSchema = z
       ),
     raft: raftEntry.optionsSchema.optional().describe('The Raft options of the directory.'),
     boundaries: z
-      .array(z.string().min(1))
+      .array(keyOption().min(1))
       .optional()
       .describe('The keys at which the initial ranges are split, such as [k4, k7].'),
     owners: z
-      .array(z.string())
+      .array(nodeOption())
       .min(1)
       .optional()
       .describe('The owners of the initial ranges, assigned round-robin. Default: all nodes.'),
@@ -49,6 +55,13 @@ const optionsSchema = z
       'How long a node waits before it resends an unanswered message.',
     ),
     patience: count.describe('How many times a router resends before it gives up. Default: 20.'),
+    search_requests: z
+      .enum(['moves', 'all'], { error: 'expected moves or all' })
+      .optional()
+      .describe(
+        'What a search requests besides the operations of clients. moves (default): it moves the ' +
+          'first range. all: it also splits, merges and scans ranges, and moves a second one.',
+      ),
   })
   .describe('Range partitioning options.');
 
@@ -57,17 +70,31 @@ type Written = z.output<typeof optionsSchema>;
 export const rangePartitioningEntry: ProtocolEntry = {
   name: 'range-partitioning',
   description: 'Key ranges that split, merge and move, with a directory replicated by Raft.',
-  create: (mutants) => erase(mutatedRanges(erase(raft()), mutants)),
+  create(mutants) {
+    const { raft, ownIds } = withRaft(rangeMutants, mutants);
+    return erase(mutatedRanges(raft, ownIds));
+  },
   optionsSchema,
   options,
   optionProblems,
+  optionWarnings: (written, facts) =>
+    rangeWarnings(written, options(written, facts), facts, raftGroupsIn(written, facts)),
   consistency: 'linearizable',
+  promises: (written, facts) =>
+    rangePromises(options(written, facts), facts, raftGroupsIn(written, facts), rangeInvariants),
   invariants: rangeInvariants,
-  unpromised: [reachable],
+  internal: [asksOnce.id],
+  unpromised: [reachable, progress],
   operations: 'map',
   mutants: rangeMutants.map((mutant) => mutantEntry('range-partitioning', mutant)),
-  searchOptions: () => ({ directory: ['n1'], boundaries: ['k5'], resend_ms: 20 }),
-  searchRequests: (_written, nodes) => nodes.map((to) => ({ type: 'move-range', key: 'k1', to })),
+  corrections: [...rangeCorrections, ...raftCorrections(raftGroupsIn)],
+  searchOptions: (needs) => ({
+    directory: ['n1'],
+    boundaries: ['k5'],
+    resend_ms: 20,
+    ...(needs.includes('split') && { search_requests: 'all' }),
+  }),
+  searchRequests: rangeRequests,
   requestProblem,
 };
 
@@ -97,6 +124,13 @@ function options(
   });
 }
 
+function raftGroupsIn(
+  written: Readonly<Record<string, unknown>>,
+  facts: ClusterFacts,
+): RaftGroup[] {
+  return [raftGroup(options(written, facts).directory, written, facts)];
+}
+
 function optionProblems(writtenOptions: Readonly<Record<string, unknown>>, nodes: number) {
   const written: Written = optionsSchema.parse(writtenOptions);
   const names = Array.from({ length: nodes }, (_, i) => nodeName(i));
@@ -105,7 +139,11 @@ function optionProblems(writtenOptions: Readonly<Record<string, unknown>>, nodes
       .filter((name) => !names.includes(name))
       .map((name) => ({ option, message: `expected one of n1 to n${nodes}, found "${name}"` })),
   );
-  return [...strangers, ...innerProblems(raftEntry, written.raft ?? {}, nodes)];
+  return [
+    ...strangers,
+    ...boundaryProblems(written.boundaries ?? [], written.owners ?? names),
+    ...innerProblems(raftEntry, written.raft ?? {}, nodes),
+  ];
 }
 
 /** Checks an administrative request for missing fields and unknown nodes. */

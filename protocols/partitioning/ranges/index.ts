@@ -130,7 +130,8 @@ function onDirectory(
   else if (about.why === 'begin') {
     state.looksUp = false;
     router.lookUp(host, state, effects);
-  } else if (about.why === 'incoming') owner.onIncomingRead(state, about.start, value, effects);
+  } else if (about.why === 'incoming')
+    owner.onIncomingRead(rules, state, about.start, value, effects);
   else if (about.why === 'change') {
     if (value === null) router.lookUp(host, state, effects);
     else owner.onDirectoryRead(host, state, about, value, rules, effects);

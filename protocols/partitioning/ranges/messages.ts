@@ -16,6 +16,8 @@ export type Forwarded = RequestId & {
   readonly type: 'Forwarded';
   /** The range that answered. A scan gets answers from several. */
   readonly start: string;
+  /** For a scan: the exclusive end key of that range, or null if it is unbounded. */
+  readonly end?: string | null;
   readonly response: Response;
 };
 

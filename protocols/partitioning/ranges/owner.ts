@@ -3,10 +3,10 @@ import type { NodeId, Plain } from '../../../sim/engine/index.ts';
 import { Machine, type Host, type MachineSnapshot } from '../../common/index.ts';
 import type { Activate, Forward, RangeEffects, Transfer, Transferred } from './messages.ts';
 import * as say from './notes.ts';
-import { scanned } from './router.ts';
-import { changed, contains, isOutdated, later, routesIn } from './routes.ts';
+import { changed, contains, isOutdated, later, routeOf, routesIn } from './routes.ts';
 import type { Change, Routes } from './routes.ts';
 import type { RangeRules } from './rules.ts';
+import { scanned } from './scan.ts';
 import { groupsOf, heldAt, ensureTickTimer, type Held, type RangeState } from './state.ts';
 
 export function onForward(
@@ -27,7 +27,8 @@ export function onForward(
   if (command.type === 'scan') {
     const value = scanned(held.machine.snapshot().values, command);
     const response = { type: 'ok', value } as const;
-    effects.send(from, { type: 'Forwarded', client, sequence, start, response });
+    const extent = rules.scanTellsEnd ? { start, end: held.end } : { start };
+    effects.send(from, { type: 'Forwarded', client, sequence, ...extent, response });
     return;
   }
   const { key } = command;
@@ -94,7 +95,8 @@ export function advanceChange(
   const { change, start, end, epoch } = held;
   if (change === null) return;
   if (change.kind === 'move' && !state.confirmed.includes(start)) {
-    const content = held.machine.snapshot();
+    const whole = held.machine.snapshot();
+    const content = rules.movesSessions ? whole : { ...whole, sessions: [] };
     effects.send(change.to, { type: 'Transfer', start, end, epoch: epoch + 1, content });
     if (rules.waitsForTransfer) return;
   }
@@ -108,13 +110,17 @@ function ask(
   tag: { readonly why: string; readonly start: string; readonly epoch: number },
   effects: RangeEffects,
 ): void {
-  const isAsked = state.pending.some(({ tag: other }) => {
-    const { start, why } = other as { readonly start?: string; readonly why: string };
-    return start === tag.start && (why === 'change' || why === 'changed');
-  });
-  if (isAsked) return;
+  if (isAsking(state, tag.start, 'change', 'changed')) return;
   const [group] = groupsOf(state.options);
   host.ask(state, group, command, tag, effects);
+}
+
+/** Whether the directory has yet to answer a request about this range, for one of these reasons. */
+function isAsking({ pending }: RangeState, start: string, ...reasons: string[]): boolean {
+  return pending.some(({ tag }) => {
+    const about = tag as { readonly start?: string; readonly why: string };
+    return about.start === start && reasons.includes(about.why);
+  });
 }
 
 /**
@@ -288,8 +294,12 @@ function activate(state: RangeState, held: Held, effects: RangeEffects): void {
   effects.persist();
 }
 
-/** Handles the directory's answer to a node that holds a range but has not received Activate. */
+/**
+ * Handles the directory's answer to a node that holds a range but has not received Activate. The
+ * node may have asked about an earlier copy, so the routes may be much older than this one.
+ */
 export function onIncomingRead(
+  rules: RangeRules,
   state: RangeState,
   start: string,
   value: Plain,
@@ -299,10 +309,12 @@ export function onIncomingRead(
   const routes = routesIn(value);
   // An empty directory may still assign the range to this node.
   if (held?.phase !== 'incoming' || routes === null) return;
-  const route = routes.find((one) => one.start === start);
-  if (route?.owner === effects.self && route.epoch === held.epoch) {
+  const route = routeOf(routes, start);
+  if (route === undefined) return;
+  const isListed = route.start === start;
+  if (isListed && route.owner === effects.self && route.epoch === held.epoch) {
     activate(state, held, effects);
-  } else if (route === undefined || route.epoch >= held.epoch) {
+  } else if (route.epoch >= held.epoch || (!isListed && !rules.keepsCopyNewerThanRoutes)) {
     // Another node owns the range in this epoch or a later one, so discard the copy.
     effects.note?.(
       'discard',
@@ -322,8 +334,12 @@ export function retryChanges(
 ): void {
   for (const held of state.held.slice()) {
     const { phase, start, epoch, change } = held;
-    if (change !== null) advanceChange(host, rules, state, held, effects);
-    else if (phase === 'incoming') {
+    if (change !== null) {
+      const isSent = change.kind === 'move' && !state.confirmed.includes(start);
+      if (!isSent || rules.resendsTransfer) advanceChange(host, rules, state, held, effects);
+    } else if (phase === 'incoming') {
+      // The host resends a request until it is answered.
+      if (rules.awaitsDirectory && isAsking(state, start, 'incoming')) continue;
       ask(host, state, { type: 'get', key: 'routes' }, { why: 'incoming', start, epoch }, effects);
     }
   }

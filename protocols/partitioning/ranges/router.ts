@@ -1,8 +1,9 @@
 /** The router: the node that a client contacts finds the owner, using routes that may be stale. */
-import type { Command, NodeId, Plain, Request, Response } from '../../../sim/engine/index.ts';
+import type { NodeId, Plain, Request, Response } from '../../../sim/engine/index.ts';
 import type { Host } from '../../common/index.ts';
 import type { Forwarded, Misrouted, RangeEffects } from './messages.ts';
-import { contains, endOf, later, routeOf, routesIn, type Route } from './routes.ts';
+import { later, routeOf, routesIn, type Route } from './routes.ts';
+import { joinParts, unscanned } from './scan.ts';
 import { firstRoutes, groupsOf, ensureTickTimer, type RangeState, type Routed } from './state.ts';
 
 const KEY = 'routes';
@@ -40,17 +41,10 @@ function forward(host: Host, state: RangeState, routed: Routed, effects: RangeEf
 /** The ranges that have not answered yet. */
 function targetsOf(state: RangeState, { request, parts }: Routed): readonly Route[] {
   const routes = state.routes ?? [];
-  const { type, key, from, to } = request.command;
-  if (type !== 'scan') {
-    const route = routeOf(routes, key as string);
-    return route === undefined ? [] : [route];
-  }
-  const [first, last] = [typeof from === 'string' ? from : '', typeof to === 'string' ? to : null];
-  return routes.filter(({ start }) => {
-    const end = endOf(routes, start);
-    const isReached = (last === null || start < last) && (end === null || end > first);
-    return isReached && !parts.some((part) => part.start === start);
-  });
+  const { command } = request;
+  if (command.type === 'scan') return unscanned(routes, command, parts);
+  const route = routeOf(routes, command['key'] as string);
+  return route === undefined ? [] : [route];
 }
 
 /** Asks the directory for the routes, unless a request is already pending. */
@@ -91,7 +85,7 @@ export function onRoutes(
 
 export function onForwarded(
   state: RangeState,
-  { client, sequence, start, response }: Forwarded,
+  { client, sequence, start, end, response }: Forwarded,
   effects: RangeEffects,
 ): void {
   const routed = find(state, { client, sequence });
@@ -100,12 +94,10 @@ export function onForwarded(
     finish(state, routed, response, effects);
     return;
   }
-  if (routed.parts.some((part) => part.start === start)) return;
-  routed.parts.push({ start, value: response.value });
-  if (targetsOf(state, routed).length > 0) return;
-  const parts = routed.parts.toSorted((a, b) => (a.start < b.start ? -1 : 1));
-  const value = parts.flatMap((part) => part.value as readonly Plain[]);
-  finish(state, routed, { type: 'ok', value }, effects);
+  if (routed.parts.some((part) => part.start === start && part.end === end)) return;
+  routed.parts.push({ start, ...(end !== undefined && { end }), value: response.value });
+  if (state.routes === null || targetsOf(state, routed).length > 0) return;
+  finish(state, routed, { type: 'ok', value: joinParts(routed.parts) }, effects);
 }
 
 /** The route is stale, so refresh it from the directory. */
@@ -150,14 +142,4 @@ function find(
   return state.routed.find(
     ({ request }) => request.client === client && request.sequence === sequence,
   );
-}
-
-/** The entries of a range that a scan covers, as `[key, value]` in key order. */
-export function scanned(
-  values: readonly (readonly [string, Plain])[],
-  { from, to }: Command,
-): Plain {
-  const first = typeof from === 'string' ? from : '';
-  const last = typeof to === 'string' ? to : null;
-  return values.filter(([key]) => contains(first, last, key)).map(([key, value]) => [key, value]);
 }

@@ -19,6 +19,21 @@ export const rules = {
   /** A delayed copy must not overwrite state that the receiver has served since. */
   takesTransfer: (held: Held | undefined, epoch: number): boolean =>
     held === undefined || held.epoch < epoch,
+
+  /** A transfer may be lost, so the owner repeats it until the next owner confirms it. */
+  resendsTransfer: true,
+
+  /** MIT 6.5840, lab 5: client sessions move with a range, so the next owner knows retries. */
+  movesSessions: true,
+
+  /** Routes that lack a range may be older than the range. Only their epoch tells. */
+  keepsCopyNewerThanRoutes: true,
+
+  /** The holder of an incoming range asks the directory again only after an answer. */
+  awaitsDirectory: true,
+
+  /** A range's answer to a scan says where the range ends, because the routes may have changed. */
+  scanTellsEnd: true,
 } satisfies Record<string, unknown>;
 
 export type RangeRules = RulesOf<typeof rules>;

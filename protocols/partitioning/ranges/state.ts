@@ -25,11 +25,18 @@ export interface Held {
   machine: Machine;
 }
 
+/** One range's answer to a scan. Only a mutant omits `end`. */
+export interface Part {
+  readonly start: string;
+  readonly end?: string | null;
+  readonly value: Plain;
+}
+
 /** A request that this node routes. */
 export interface Routed {
   readonly request: Request;
   /** For a scan, the ranges' answers so far. */
-  parts: { start: string; value: Plain }[];
+  parts: Part[];
   /** How many timer ticks the request has waited. */
   ticks: number;
 }

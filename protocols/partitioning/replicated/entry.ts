@@ -7,18 +7,24 @@ import type {
   ProtocolEntry,
   ScriptCommand,
 } from '../../../sim/scenario/index.ts';
-import { mutantEntry } from '../../common/entry.ts';
+import { groupOption, mutantEntry, nodeOption } from '../../common/entry.ts';
 import { withMutants } from '../../common/index.ts';
 import { raftEntry } from '../../raft/entry.ts';
-import { raft } from '../../raft/index.ts';
 import { rangePartitioningEntry as ranges } from '../ranges/entry.ts';
+import { rangeCorrections } from '../ranges/entry-corrections.ts';
+import { boundaryProblems, rangePromises, rangeWarnings } from '../ranges/entry-promises.ts';
+import { raftCorrections, raftGroup, withRaft, type RaftGroup } from '../ranges/entry-raft.ts';
+import { rangeRequests } from '../ranges/entry-requests.ts';
+import { ownerInvariants } from '../ranges/invariants/index.ts';
+import { sessionsMove } from '../ranges/invariants/sessions-move.ts';
+import { rangeMutants } from '../ranges/mutants.ts';
 import type { RangeOptions } from '../ranges/options.ts';
 import { firstHeld } from '../ranges/state.ts';
 import { rangesOverGroups } from './index.ts';
 import { amongOwners, inEachGroup } from './invariants/groups.ts';
+import { progress } from './invariants/progress.ts';
 import { replicatedMutants } from './mutants.ts';
-import { paperRules } from './rules.ts';
-import { sessionsMove } from './invariants/sessions-move.ts';
+import { paperRules, type ReplicatedRules } from './rules.ts';
 import type { ReplicatedOptions } from './state.ts';
 
 const GROUP_NAME = /^g\d+$/;
@@ -26,7 +32,7 @@ const DEFAULT_GROUP_SIZE = 3;
 
 const ownSchema = z.object({
   groups: z
-    .record(z.string(), z.array(z.string()).min(1))
+    .record(groupOption(), z.array(nodeOption()).min(1))
     .optional()
     .describe(
       'The Raft groups, which get the initial ranges round-robin: { g1: [n1, n2, n3], g2: [n3, ' +
@@ -43,26 +49,46 @@ type Written = Readonly<Record<string, unknown>>;
 export const replicatedRangesEntry: ProtocolEntry = {
   name: 'replicated-ranges',
   description: 'Key ranges that split, merge and move between Raft groups.',
-  create: (mutants) =>
-    erase(rangesOverGroups(erase(raft()), withMutants(paperRules, replicatedMutants, mutants))),
+  create(mutants) {
+    // An older trace has the mutants of range partitioning.
+    const all = [...replicatedMutants, ...rangeMutants];
+    const { raft, ownIds } = withRaft(all, mutants);
+    return erase(rangesOverGroups(raft, withMutants<ReplicatedRules>(paperRules, all, ownIds)));
+  },
   optionsSchema: ranges.optionsSchema
     .omit({ owners: true })
     .extend(ownSchema.shape)
     .describe('Options of replicated ranges.'),
   options,
   optionProblems,
+  optionWarnings: (written, facts) =>
+    rangeWarnings(written, options(written, facts).owner, facts, raftGroupsIn(written, facts)),
   consistency: 'linearizable',
+  promises: (written, facts) =>
+    rangePromises(options(written, facts), facts, raftGroupsIn(written, facts), ownerInvariants),
   invariants: [
-    ...amongOwners([...ranges.invariants, sessionsMove], firstHeld),
+    ...amongOwners([...ownerInvariants, sessionsMove], firstHeld),
     // The view of a group does not show the faults that excuse a wrong count.
     ...inEachGroup(raftEntry.invariants.filter(({ isOnDemand }) => !isOnDemand)),
   ],
+  unpromised: [progress],
   internal: raftEntry.internal ?? [],
   operations: 'map',
   mutants: replicatedMutants.map((mutant) => mutantEntry('replicated-ranges', mutant)),
+  corrections: [
+    {
+      until: '0.12.0',
+      bug: 'The checks of ranges accused a move between two groups that took only one event.',
+    },
+    ...rangeCorrections,
+    ...raftCorrections(raftGroupsIn),
+  ],
   searchOptions: () => ({ directory: ['n1'] }),
   searchRequests: (written, nodes) =>
-    groupsIn(written, nodes.length).map(([to]) => ({ type: 'move-range', key: 'k1', to })),
+    rangeRequests(
+      written,
+      groupsIn(written, nodes.length).map(([name]) => name),
+    ),
   requestProblem,
 };
 
@@ -89,8 +115,15 @@ function options(written: Written, facts: ClusterFacts): ReplicatedOptions {
     return Object.freeze({ name, members: Object.freeze(members), options });
   });
   const owners = groups.map(({ name }) => name);
-  const owner = ranges.options({ ...withoutGroups(written), owners }, facts, []) as RangeOptions;
+  const shared = ranges.options(withoutGroups(written), facts, []) as RangeOptions;
+  const owner = Object.freeze({ ...shared, owners: Object.freeze(owners) });
   return Object.freeze({ ...owner, balance: false, groups: Object.freeze(groups), owner });
+}
+
+function raftGroupsIn(written: Written, facts: ClusterFacts): RaftGroup[] {
+  const { directory, groups } = options(written, facts);
+  const all = [directory, ...groups.map(({ members }) => members)];
+  return all.map((members) => raftGroup(members, written, facts));
 }
 
 function optionProblems(written: Written, nodes: number): OptionProblem[] {
@@ -105,8 +138,11 @@ function optionProblems(written: Written, nodes: number): OptionProblem[] {
       else if (members.indexOf(member) < i) messages.push(`${member} is listed twice in ${name}`);
     }
   }
+  const { boundaries = [], ...shared } = withoutGroups(written);
+  const owners = groups.map(([name]) => name);
   return [
-    ...(ranges.optionProblems?.(withoutGroups(written), nodes, false) ?? []),
+    ...(ranges.optionProblems?.(shared, nodes, false) ?? []),
+    ...boundaryProblems(boundaries as readonly string[], owners),
     ...messages.map((message) => ({ option: 'groups', message })),
   ];
 }

@@ -25,7 +25,7 @@ export function rangesOverGroups(
   raft: AnyProtocol,
   rules: ReplicatedRules = paperRules,
 ): ReplicatedRanges {
-  const ranges = rangePartitioning(raft);
+  const ranges = rangePartitioning(raft, rules);
   const host = new Host(raft, { askAgainMs: ASK_AGAIN_MS });
   const ownerOf = ({ options }: ReplicatedState): Owner => ({
     ranges,

@@ -56,7 +56,7 @@ export function armTimers(state: ReplicatedState, effects: Transport): void {
     // A group that has had no input yet must report its load too.
     const initial = owner.balance ? [{ name: 'balance', ms: owner.balanceMs }] : [];
     for (const { name, ms } of stored?.timers ?? initial) {
-      // Each tick would add a request to those that the directory has not answered.
+      // The `ask` timer repeats a request to the directory, so ticks would only fill the log.
       if (name === 'tick' && stored?.rest.pending.length !== 0) continue;
       const key = `${group}/${name}`;
       if (state.armed.includes(key)) continue;

@@ -33,4 +33,14 @@ export const replicatedMutants: readonly RuleMutant<ReplicatedRules>[] = [
     sources: ['MIT 6.5840, lab 5'],
     rules: { movesSessions: false },
   },
+  {
+    id: 'group-sends-transfer-once',
+    description:
+      'A group does not repeat a transfer that was lost with a leader, so its range stays frozen.',
+    violates: ['partitioning/progress'],
+    needs: ['move', 'loss'],
+    minNodes: 3,
+    sources: ['MIT 6.5840, lab 5'],
+    rules: { resendsTransfer: false },
+  },
 ];

@@ -70,8 +70,7 @@ export function step(
       ranges.onTimer[event.timer](state, effects, '');
     }
   });
-  const outputs = rules.movesSessions ? effects.outputs : effects.outputs.map(withoutSessions);
-  return { stored: store(state, effects.timers, term), outputs };
+  return { stored: store(state, effects.timers, term), outputs: effects.outputs };
 }
 
 /** Administrative requests arrive through a router, like those of clients. */
@@ -93,12 +92,6 @@ function receive(
     }
   }
   ranges.onMessage[message.type](state, sender, message as never, effects);
-}
-
-function withoutSessions(output: Output): Output {
-  const { message } = output;
-  if (message.type !== 'Transfer') return output;
-  return { ...output, message: { ...message, content: { ...message.content, sessions: [] } } };
 }
 
 function unavailable(): never {

@@ -8,7 +8,7 @@ import {
 } from '../../../sim/engine/index.ts';
 import { changeRing } from './handover.ts';
 import type { Fetched, StoreEffects, Stored, Version } from './messages.ts';
-import { isLater } from './rules.ts';
+import type { StoreRules } from './rules.ts';
 import { nextStamp, ownersHere, type Operation, type StoreState } from './state.ts';
 
 export function onRequest(state: StoreState, request: Request, effects: StoreEffects): void {
@@ -79,6 +79,7 @@ function ask(
 }
 
 export function onStored(
+  rules: StoreRules,
   state: StoreState,
   from: NodeId,
   stored: Stored,
@@ -87,7 +88,7 @@ export function onStored(
   const operation = find(state, stored);
   if (operation === undefined || operation.isRead || operation.answered.includes(from)) return;
   operation.answered.push(from);
-  if (operation.answered.length < quorumOf(state, operation)) return;
+  if (operation.answered.length < quorumOf(rules, state, operation)) return;
   const write = state.writes.get(operation.client);
   if (write?.sequence === operation.sequence) {
     state.writes.set(operation.client, merged(write, { confirmed: true }));
@@ -97,6 +98,7 @@ export function onStored(
 
 /** Keeps the newest of the answers. */
 export function onFetched(
+  rules: StoreRules,
   state: StoreState,
   from: NodeId,
   fetched: Fetched,
@@ -107,15 +109,15 @@ export function onFetched(
   operation.answered.push(from);
   const { version } = fetched;
   const best = operation.version;
-  if (version !== null && (best === null || isLater(version, best))) operation.version = version;
-  if (operation.answered.length < quorumOf(state, operation)) return;
+  if (version !== null && (best === null || rules.readerTakes(best, version)))
+    operation.version = version;
+  if (operation.answered.length < quorumOf(rules, state, operation)) return;
   finish(state, operation, { type: 'ok', value: operation.version?.value ?? null }, effects);
 }
 
-/** D §4.5: W or R, capped by the number of owners in a small ring. */
-function quorumOf(state: StoreState, { key, isRead }: Operation): number {
+function quorumOf(rules: StoreRules, state: StoreState, { key, isRead }: Operation): number {
   const { readQuorum, writeQuorum } = state.options;
-  return Math.min(isRead ? readQuorum : writeQuorum, ownersHere(state, key).length);
+  return rules.quorum(isRead ? readQuorum : writeQuorum, ownersHere(state, key).length);
 }
 
 export function onResendTimer(state: StoreState, effects: StoreEffects): void {

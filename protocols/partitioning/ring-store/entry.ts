@@ -1,11 +1,19 @@
 /** Registers the ring store for scenarios: its options, invariants and mutants. */
 import { z } from 'zod';
-import { ringInvariants } from './invariants.ts';
+import { ringCorrections } from './entry-corrections.ts';
+import { confirmationsCurrent } from './invariants/confirmations-current.ts';
+import { ringInvariants } from './invariants/index.ts';
+import { progress } from './invariants/progress.ts';
 import { mutatedRing, ringMutants } from './mutants.ts';
 import { defaultOptions, type StoreOptions } from './state.ts';
 import { erase, nodeName } from '../../../sim/engine/index.ts';
-import type { ClusterFacts, ProtocolEntry } from '../../../sim/scenario/index.ts';
-import { mutantEntry } from '../../common/entry.ts';
+import type {
+  ClusterFacts,
+  OptionProblem,
+  ProtocolEntry,
+  StatedPromises,
+} from '../../../sim/scenario/index.ts';
+import { mutantEntry, nodeOption } from '../../common/entry.ts';
 
 const count = z.int().min(1).max(1000).optional();
 const milliseconds = z.number().positive().max(3_600_000).optional();
@@ -13,7 +21,7 @@ const milliseconds = z.number().positive().max(3_600_000).optional();
 const optionsSchema = z
   .strictObject({
     members: z
-      .array(z.string())
+      .array(nodeOption())
       .min(1)
       .optional()
       .describe(
@@ -47,13 +55,18 @@ export const consistentHashingEntry: ProtocolEntry = {
   optionsSchema,
   options,
   optionProblems,
+  optionWarnings,
   consistency: 'eventual',
+  promises,
   invariants: ringInvariants,
+  unpromised: [progress],
   operations: 'map',
   // Use one copy, because no key ever moves if every node has a copy.
-  searchOptions: () => ({ copies: 1, write_quorum: 1, read_quorum: 1 }),
+  searchOptions: (needs) =>
+    needs.includes('quorum') ? {} : { copies: 1, write_quorum: 1, read_quorum: 1 },
   searchRequests: () => [{ type: 'join-ring' }, { type: 'leave-ring' }],
   mutants: ringMutants.map((mutant) => mutantEntry('consistent-hashing', mutant)),
+  corrections: ringCorrections,
 };
 
 function options(
@@ -74,6 +87,29 @@ function options(
     gossipMs: written.gossip_ms ?? Math.max(defaultOptions.gossipMs, patienceMs),
     ...(written.membership === 'changes' && { membership: written.membership }),
   });
+}
+
+function promises(written: Readonly<Record<string, unknown>>, facts: ClusterFacts): StatedPromises {
+  return {
+    onRequest: [progress.id],
+    // A lone node has no peer that could confirm a copy.
+    waived: facts.nodes === 1 ? [confirmationsCurrent.id] : [],
+    progress: !givesUpEarly(options(written, facts), facts),
+  };
+}
+
+/** A request takes a round trip and two syncs, and twice that if its messages are slow. */
+function givesUpEarly({ resendMs, resends }: StoreOptions, facts: ClusterFacts): boolean {
+  return resends * resendMs < 4 * (facts.latencyMs + facts.syncMs);
+}
+
+function optionWarnings(
+  written: Readonly<Record<string, unknown>>,
+  facts: ClusterFacts,
+): OptionProblem[] {
+  if (!givesUpEarly(options(written, facts), facts)) return [];
+  const message = 'a coordinator may give up before its answers arrive; raise it';
+  return [{ option: 'resend_ms', message }];
 }
 
 function optionProblems(writtenOptions: Readonly<Record<string, unknown>>, nodes: number) {

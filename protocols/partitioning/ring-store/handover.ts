@@ -72,6 +72,7 @@ export function onGossipTimer(rules: StoreRules, state: StoreState, effects: Sto
     effects.send(peer, { type: 'Handover', ring: ringToSend(state), items });
   }
   if (!rules.keepsUntilTaken) forget(state, () => true, effects);
+  else if (rules.deletesLateCopy) forgetTaken(rules, state, effects);
   restartGossip(state, effects);
 }
 
@@ -146,7 +147,16 @@ export function onTakenOver(
     const by = known !== undefined && isSame(known.version, version) ? known.by : [];
     if (!by.includes(from)) state.taken[key] = { version, by: [...by, from] };
   }
-  forget(state, (key, version) => unconfirmedOwners(state, key, version).length === 0, effects);
+  forgetTaken(rules, state, effects);
+}
+
+/** Deletes the keys of other nodes that all their owners have confirmed. */
+function forgetTaken(rules: StoreRules, state: StoreState, effects: StoreEffects): void {
+  const isTaken = (key: string, version: Version): boolean => {
+    if (rules.keepsWithoutOwner && ownersHere(state, key).length === 0) return false;
+    return unconfirmedOwners(state, key, version).length === 0;
+  };
+  forget(state, isTaken, effects);
 }
 
 /** Deletes keys that this node no longer owns, if they are stored elsewhere. */

@@ -24,9 +24,11 @@ export function ringStore(rules: StoreRules = paperRules): RingStore {
     onMessage: {
       Store: (state, from, message, effects) =>
         handover.onStore(rules, state, from, message, effects),
-      Stored: coordinator.onStored,
+      Stored: (state, from, message, effects) =>
+        coordinator.onStored(rules, state, from, message, effects),
       Fetch: handover.onFetch,
-      Fetched: coordinator.onFetched,
+      Fetched: (state, from, message, effects) =>
+        coordinator.onFetched(rules, state, from, message, effects),
       Handover: (state, from, message, effects) =>
         handover.onHandover(rules, state, from, message, effects),
       TakenOver: (state, from, message, effects) =>

@@ -68,6 +68,73 @@ export const ringMutants: readonly RuleMutant<StoreRules>[] = [
     sources: ['Thomas, TODS 1979 (the rule that it breaks)', 'DeCandia et al. 2007, §4.4'],
     rules: { takes: () => true },
   },
+  {
+    id: 'ring-empty-deletes-all',
+    description: 'A node that sees an empty ring deletes its keys, because no owner lacks them.',
+    violates: [STORED],
+    needs: ['clients', 'join'],
+    minNodes: 2,
+    sources: ['Schism 0.12.0'],
+    rules: { keepsWithoutOwner: false },
+    script: {
+      nodes: 2,
+      options: { members: ['n1'] },
+      steps: [
+        'request n1 put k1 5',
+        'request n1 leave-ring',
+        'deliver n2<-n1 Handover',
+        'deliver n1<-n2 TakenOver',
+      ],
+    },
+  },
+  {
+    id: 'ring-keeps-late-copy',
+    description:
+      'A node deletes keys only after a confirmation, so it keeps a copy that arrives later.',
+    violates: [AGREE],
+    needs: ['clients', 'join', 'delay'],
+    minNodes: 3,
+    sources: ['Schism 0.12.0'],
+    rules: { deletesLateCopy: false },
+    script: {
+      nodes: 3,
+      options: { members: ['n1'], copies: 1, write_quorum: 1, read_quorum: 1 },
+      steps: [
+        'request n3 put k1 1',
+        'fire n3 resend',
+        'deliver n1<-n3 Store',
+        'hold n1<-n3 Store',
+        'deliver n3<-n1 Stored',
+        'request n2 join-ring',
+        'deliver n1<-n2 Handover',
+        'request n1 leave-ring',
+        // The second confirmation arrives after n1 has deleted its copy.
+        'fire n1 gossip',
+        'fire n1 gossip',
+        'run 40ms',
+        'deliver n1<-n3 Store',
+        'run 2s',
+      ],
+    },
+  },
+  {
+    id: 'ring-first-answer',
+    description: 'A read returns the first version that arrives instead of the newest one.',
+    violates: ['consistent-hashing/reads-see-confirmed'],
+    needs: ['clients', 'quorum'],
+    minNodes: 3,
+    sources: ['DeCandia et al. 2007, §4.5'],
+    rules: { readerTakes: () => false },
+  },
+  {
+    id: 'ring-quorum-exceeds-owners',
+    description: 'A coordinator waits for W or R answers although the ring has fewer nodes.',
+    violates: ['consistent-hashing/progress'],
+    needs: ['clients', 'quorum', 'join'],
+    minNodes: 2,
+    sources: ['DeCandia et al. 2007, §4.5'],
+    rules: { quorum: (wanted) => wanted },
+  },
 ];
 
 /** The protocol with the given mutants applied. Every id must exist. */

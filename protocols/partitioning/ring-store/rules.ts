@@ -11,6 +11,18 @@ export const paperRules = {
   /** D §4.8: a former owner keeps a key until all current owners have it. */
   keepsUntilTaken: true,
 
+  /** In an empty ring no owner has a key, so its holder keeps it until a node joins. */
+  keepsWithoutOwner: true,
+
+  /** A copy that arrives after its owners have confirmed it is deleted at the next gossip. */
+  deletesLateCopy: true,
+
+  /** D §4.5: a read returns the newest of the answers. */
+  readerTakes: (best: Version, answer: Version): boolean => isLater(answer, best),
+
+  /** W or R. A ring with fewer owners than that needs only all of them. */
+  quorum: (wanted: number, owners: number): number => Math.min(wanted, owners),
+
   /**
    * A confirmation counts only in the same ring. Otherwise the sender may have passed the key on.
    */
@@ -19,6 +31,6 @@ export const paperRules = {
 
 export type StoreRules = RulesOf<typeof paperRules>;
 
-export function isLater(one: Version, other: Version): boolean {
+function isLater(one: Version, other: Version): boolean {
   return one.at === other.at ? one.node > other.node : one.at > other.at;
 }

@@ -1,6 +1,6 @@
 /** The transaction and partitioning protocols that have conversations. */
-import { rangeInvariants } from '../../../protocols/partitioning/ranges/invariants.ts';
-import { ringInvariants } from '../../../protocols/partitioning/ring-store/invariants.ts';
+import { rangeInvariants } from '../../../protocols/partitioning/ranges/invariants/index.ts';
+import { ringInvariants } from '../../../protocols/partitioning/ring-store/invariants/index.ts';
 import {
   threePhaseInvariants,
   twoPhaseInvariants,

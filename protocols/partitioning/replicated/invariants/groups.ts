@@ -1,5 +1,5 @@
 /** Applies Raft's invariants to each group, and those of ranges to what the groups have applied. */
-import { mix } from '../../../../sim/engine/index.ts';
+import { mix, vacuousBy } from '../../../../sim/engine/index.ts';
 import type {
   Finding,
   Invariant,
@@ -18,7 +18,10 @@ export function inEachGroup(all: readonly Invariant[]): Invariant[] {
   const shared = all[0]?.together;
   if (shared === undefined) return [];
   const together = (world: WorldView, chosen: readonly Invariant[]): Monitor =>
-    new EachGroup(groupViews(world).map((view) => shared(view, chosen)));
+    new EachGroup(
+      groupViews(world).map((view) => shared(view, chosen)),
+      chosen,
+    );
   return all
     .filter((invariant) => invariant.together === shared)
     .map((invariant) => ({
@@ -39,12 +42,21 @@ function groupViews(world: WorldView): WorldView[] {
 
 class EachGroup implements Monitor {
   private readonly monitors: readonly Monitor[];
+  private readonly chosen: readonly Invariant[];
   /** Built on first use, because a fork belongs to another world. */
   private views: readonly WorldView[] = [];
   private viewed: WorldView | null = null;
 
-  constructor(monitors: readonly Monitor[]) {
+  constructor(monitors: readonly Monitor[], chosen: readonly Invariant[]) {
     this.monitors = monitors;
+    this.chosen = chosen;
+  }
+
+  /** The invariants that no group has given anything to check. */
+  get vacuous(): string[] {
+    const isVacuous = (id: string): boolean =>
+      this.monitors.every((monitor) => vacuousBy({ id, monitor }).includes(id));
+    return this.chosen.map(({ id }) => id).filter(isVacuous);
   }
 
   afterEvent(world: WorldView, node: number): Finding | null {
@@ -61,7 +73,10 @@ class EachGroup implements Monitor {
   }
 
   fork(): Monitor {
-    return new EachGroup(this.monitors.map((monitor) => monitor.fork()));
+    return new EachGroup(
+      this.monitors.map((monitor) => monitor.fork()),
+      this.chosen,
+    );
   }
 
   hash(): number {
@@ -100,6 +115,18 @@ function ownerView(id: string, index: number, state: object, applied: number): O
   return { id, index, status: 'up', state, durable: state, incarnation: 0, applied };
 }
 
+/** The group as this member has it, if the member has applied more than was known. */
+function latestOf(known: OwnerView, member: RangeState): OwnerView {
+  const { id, index, applied } = known;
+  const replica = member.groups[id] as Replica | undefined;
+  if (replica === undefined || replica.lastApplied <= applied) return known;
+  const stored = replica.machine.read('owner' satisfies typeof OWNER_KEY) as Stored | null;
+  if (stored === null) return known;
+  // The invariants read a range's machine only through its snapshot.
+  const held = stored.held.map((one) => ({ ...one, machine: { snapshot: () => one.machine } }));
+  return ownerView(id, index, { held }, replica.lastApplied);
+}
+
 type Check = { readonly id: string; readonly monitor: Monitor };
 
 class AmongOwners implements Monitor {
@@ -111,19 +138,18 @@ class AmongOwners implements Monitor {
     this.owners = owners;
   }
 
+  get vacuous(): string[] {
+    return this.checks.flatMap(vacuousBy);
+  }
+
   afterEvent(world: WorldView, node: number): Finding | null {
     const { state, id: member } = world.nodes[node] as NodeView;
     if (state === null) return null;
+    // In one event, a range may leave one group of this node and reach another.
+    const before = this.owners;
+    this.owners = before.map((known) => latestOf(known, state as RangeState));
     const { owner } = world.options as ReplicatedOptions;
-    for (const { id, index, applied } of this.owners) {
-      const replica = (state as RangeState).groups[id] as Replica | undefined;
-      if (replica === undefined || replica.lastApplied <= applied) continue;
-      const stored = replica.machine.read('owner' satisfies typeof OWNER_KEY) as Stored | null;
-      if (stored === null) continue;
-      // The invariants read a range's machine only through its snapshot.
-      const held = stored.held.map((one) => ({ ...one, machine: { snapshot: () => one.machine } }));
-      const latest = ownerView(id, index, { held }, replica.lastApplied);
-      this.owners = this.owners.with(index, latest);
+    for (const { index } of this.owners.filter((one, i) => one !== before[i])) {
       const view = new View(world, this.owners, owner);
       for (const { id: invariant, monitor } of this.checks) {
         const finding = monitor.afterEvent(view, index);

@@ -1,0 +1,28 @@
+/** The bugs that earlier releases of the ring store had, for the readers of their traces. */
+import type { Correction } from '../../../sim/scenario/index.ts';
+
+export const ringCorrections: readonly Correction[] = [
+  {
+    until: '0.12.0',
+    bug: 'A node that saw an empty ring deleted all its keys.',
+    mutant: 'ring-empty-deletes-all',
+  },
+  {
+    until: '0.12.0',
+    bug: 'A node kept a copy for good if it arrived after its owners had confirmed it.',
+    mutant: 'ring-keeps-late-copy',
+  },
+  {
+    until: '0.12.0',
+    bug: 'The check acknowledged-is-stored allowed an empty ring to lose the last copy of a key.',
+  },
+  {
+    until: '0.12.0',
+    bug: 'The check copies-agree gave a slow or lossy network too little time.',
+  },
+  {
+    until: '0.12.0',
+    bug: 'The check acknowledged-is-stored demanded two copies of a ring that keeps one.',
+    affects: ({ copies, write_quorum: quorum }) => copies === 1 && quorum === undefined,
+  },
+];

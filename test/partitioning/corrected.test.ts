@@ -1,0 +1,208 @@
+/** Bugs of release 0.12.0 in the protocols of partitioning, and in their invariants. */
+import { describe, expect, test } from 'vitest';
+import type { RangeState } from '../../protocols/partitioning/ranges/state.ts';
+import type { StoreState } from '../../protocols/partitioning/ring-store/state.ts';
+import type { World } from '../../sim/engine/index.ts';
+import { mutants } from '../../sim/load/registry/catalogue.ts';
+import { scriptScenario } from '../../sim/load/registry/mutant-scenarios.ts';
+import type { MutantEntry, ScenarioInput } from '../../sim/scenario/index.ts';
+import { writeYaml } from '../../sim/scenario/write/yaml.ts';
+import { runText } from '../helpers/scenario-run.ts';
+
+function played(scenario: object, look?: (world: World) => void) {
+  const world = runText(writeYaml(scenario), '1', look);
+  world.finish();
+  return world;
+}
+
+/** The mutant's script as a scenario that goes on afterwards, with all default invariants. */
+function witness(id: string) {
+  const mutant = mutants().find((one) => one.id === id) as MutantEntry;
+  const script = scriptScenario(mutant) as ScenarioInput;
+  const { invariants: _invariants, after_schedule: _after, mutants: _mutants, ...rest } = script;
+  return { ...rest, duration: '4s', expect: 'holds' };
+}
+
+describe('the ring', () => {
+  const holdersOf = (world: World) =>
+    world.nodes.filter(({ state }) => (state as StoreState).items.get('k1')).map(({ id }) => id);
+
+  test('keeps a key while its only member is replaced', () => {
+    const scenario = {
+      protocol: 'consistent-hashing',
+      options: { members: ['n1'] },
+      cluster_config: { nodes: 3 },
+      duration: '4s',
+      faults: [
+        { at: '100ms', request: { node: 'n1', type: 'put', key: 'k1', value: 1 } },
+        { at: '900ms', isolate: 'n2', for: '500ms' },
+        { at: '1s', request: { node: 'n2', type: 'join-ring' } },
+        { at: '1100ms', request: { node: 'n1', type: 'leave-ring' } },
+      ],
+    };
+    const world = played(scenario);
+    expect(world.violation).toBeNull();
+    expect(holdersOf(world)).toEqual(['n2']);
+    expect(played({ ...scenario, mutants: ['ring-empty-deletes-all'] }).violation?.message).toBe(
+      'k1=1 was confirmed by n1, but is on no disk',
+    );
+  });
+
+  test('deletes a copy that arrives after its last confirmation', () => {
+    const scenario = witness('ring-keeps-late-copy');
+    const world = played(scenario);
+    expect(world.violation).toBeNull();
+    expect(holdersOf(world)).toEqual(['n2']);
+    expect(played({ ...scenario, mutants: ['ring-keeps-late-copy'] }).violation?.message).toBe(
+      'k1 is on 2 nodes, but should be on 1',
+    );
+  });
+
+  test('is not accused for keeping one copy, if that is all it should keep', () => {
+    const world = played({
+      protocol: 'consistent-hashing',
+      options: { copies: 1 },
+      cluster_config: { nodes: 3 },
+      schedule: ['request n1 put k1 1'],
+      duration: '200ms',
+    });
+    expect(world.violation).toBeNull();
+    expect(holdersOf(world)).toHaveLength(1);
+  });
+
+  test('is not accused during a handover, if gossip is faster than the network', () => {
+    const scenario = {
+      protocol: 'consistent-hashing',
+      options: { members: ['n1'], copies: 1, write_quorum: 1, gossip_ms: 10 },
+      cluster_config: { nodes: 2 },
+      network_assumptions: { latency_ms: 100, shape: 'fixed' },
+      schedule: ['request n1 put k1 1', 'request n2 join-ring', 'request n1 leave-ring'],
+    };
+    const early = played({ ...scenario, duration: '280ms' });
+    expect(early.violation).toBeNull();
+    expect(early.unjudged).toContain('consistent-hashing/copies-agree');
+    const late = played({ ...scenario, duration: '600ms' });
+    expect(late.violation).toBeNull();
+    expect(late.unjudged).not.toContain('consistent-hashing/copies-agree');
+  });
+});
+
+describe('ranges', () => {
+  const stateOf = (world: World, node: number) => world.nodes[node]?.state as RangeState;
+
+  test('survive an answer of the directory about an earlier copy', () => {
+    const scenario = witness('late-routes-discard-range');
+    const world = played(scenario);
+    expect(world.violation).toBeNull();
+    const range = stateOf(world, 1).held.find(({ start }) => start === 'k5');
+    expect([range?.phase, range?.machine.read('k7')]).toEqual(['serving', 1]);
+    const { violation } = played({ ...scenario, mutants: ['late-routes-discard-range'] });
+    expect(violation?.invariant).toBe('partitioning/nothing-lost');
+  });
+
+  test('keep one request while the directory is down, and finish the move afterwards', () => {
+    const scenario = {
+      protocol: 'range-partitioning',
+      options: { owners: ['n4'] },
+      cluster_config: { nodes: 4 },
+      duration: '6s',
+      faults: [
+        { at: '1s', crash: ['n1', 'n2'], for: '3s' },
+        { at: '2s', request: { node: 'n4', type: 'move-range', key: 'k1', to: 'n3' } },
+      ],
+    };
+    let most = 0;
+    const world = played(scenario, (now) => {
+      most = Math.max(most, stateOf(now, 2).pending.length);
+    });
+    expect(world.violation).toBeNull();
+    expect(most).toBe(1);
+    expect(stateOf(world, 2).held.map(({ phase }) => phase)).toEqual(['serving']);
+    const { violation } = played({ ...scenario, mutants: ['directory-requests-pile-up'] });
+    expect(violation?.invariant).toBe('partitioning/asks-once');
+  });
+
+  test('are not accused if a crash undoes an activation and a write that no client has seen', () => {
+    const world = played({
+      protocol: 'range-partitioning',
+      options: { directory: ['n1'], owners: ['n1'] },
+      cluster_config: { nodes: 2 },
+      duration: '3s',
+      schedule: [
+        'run 1s',
+        'request n1 get k1',
+        'run 100ms',
+        'request n1 move-range key=k1 to=n2',
+        'deliver n1 disk',
+        'deliver n2<-n1 Transfer',
+        'deliver n2 disk',
+        'deliver n1<-n2 Transferred',
+        ...Array(4).fill('deliver n1 disk'),
+        'request n1 put k1 1',
+        'deliver n2<-n1 Activate',
+        'deliver n2<-n1 Forward',
+        'crash n2',
+        'restart n2',
+      ],
+    });
+    expect(world.violation).toBeNull();
+    expect(stateOf(world, 1).held.map(({ phase }) => phase)).toEqual(['serving']);
+  });
+
+  function scanAnswer(scenario: object) {
+    let answer: unknown;
+    const world = played(scenario, ({ nodes }) => {
+      const values = nodes[0]?.scriptAnswers?.map(
+        ({ response }) => 'value' in response && response.value,
+      );
+      answer ??= values?.find(Array.isArray);
+    });
+    expect(world.violation).toBeNull();
+    return answer;
+  }
+
+  test('are scanned without omitting a key, if two merge meanwhile', () => {
+    const scenario = witness('scan-trusts-new-routes');
+    expect(scanAnswer(scenario)).toEqual([['k4', 4]]);
+    expect(played({ ...scenario, mutants: ['scan-trusts-new-routes'] }).violation?.message).toBe(
+      'n1 answers a scan without k4, which was stored throughout',
+    );
+  });
+
+  test('are scanned without repeating a key, if one splits after its answer', () => {
+    const scenario = {
+      ...witness('scan-trusts-new-routes'),
+      schedule: [
+        'run 1s',
+        ...[1, 2, 7].flatMap((n) => [`request n1 put k${n} ${n}`, 'run 100ms']),
+        'request n1 scan',
+        'deliver n2<-n1 Forward',
+        'drop n2<-n1 Forward',
+        'deliver n1<-n2 Forwarded',
+        'request n2 split-range key=k2',
+        'run 10ms',
+        // The router learns of the split before it resends the scan.
+        'request n1 get k2',
+        'run 10ms',
+      ],
+    };
+    expect(String(scanAnswer(scenario))).toBe('k1,1,k2,2,k7,7');
+    expect(played({ ...scenario, mutants: ['scan-trusts-new-routes'] }).violation?.message).toBe(
+      'n1 answers a scan with k2 twice, or out of order',
+    );
+  });
+});
+
+test('replicated ranges are not accused if a range changes its group within one event', () => {
+  const world = played({
+    protocol: 'replicated-ranges',
+    cluster_config: { nodes: 1 },
+    disk: { sync_ms: 0 },
+    duration: '2s',
+    schedule: ['run 1s', 'request n1 move-range key=k1 to=g2'],
+  });
+  expect(world.violation).toBeNull();
+  expect(world.nodes[0]?.state && world.protocol.summary?.(world.nodes[0].state)).toBe(
+    'g1 holds no range; g2 holds […, …)',
+  );
+});
