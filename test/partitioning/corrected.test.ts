@@ -122,7 +122,7 @@ describe('ranges', () => {
     expect(violation?.invariant).toBe('partitioning/asks-once');
   });
 
-  test('are not accused if a crash undoes an activation and a write that no client has seen', () => {
+  test('are not accused if a crash undoes an activation and an unconfirmed write', () => {
     const world = played({
       protocol: 'range-partitioning',
       options: { directory: ['n1'], owners: ['n1'] },
