@@ -64,7 +64,7 @@ const CJS = "'use strict';\nconst { runInThisContext } = require('node:vm');\n";
  * sources, as `npm run sim` does. The package has no such script.
  */
 const IN_CHECKOUT = `const sim = new URL('../../../scripts/sim.mjs', import.meta.url);
-const isOfNpm = /^"?schism\\b/.test(process.env.npm_lifecycle_script ?? '');
+const isOfNpm = /^\\W?schism\\b/.test(process.env.npm_lifecycle_script ?? '');
 if (isOfNpm && process.getBuiltinModule('fs').existsSync(sim)) await import(sim.href);
 else `;
 
