@@ -20,6 +20,7 @@ import { simulatedConsole } from '../console.ts';
 import { keepConstructors } from '../constructors.ts';
 import { fsModule, fsPromises } from '../fs/index.ts';
 import { nameBuiltins } from '../loader.ts';
+import { rememberOriginals } from '../loader-hooks.ts';
 import { overlay } from '../overlay.ts';
 import { net } from '../net/index.ts';
 import { nameModules, simulatedProcess } from '../process.ts';
@@ -107,6 +108,8 @@ for (const [name, simulated] of modules) {
   if (['console', 'http', 'https', 'process', 'sys'].includes(name)) continue;
   keepConstructors(simulated as object, process.getBuiltinModule(name) as object);
 }
+
+rememberOriginals();
 
 // Tracers, mocks and graceful-fs patch these modules, so each program needs its own view.
 for (const name of ['crypto', 'dns', 'fs', 'net', 'os', 'tls']) {

@@ -3,7 +3,7 @@ import module from 'node:module';
 import vm from 'node:vm';
 import { running, runtime } from '../../runtime.ts';
 import { Loader } from '../loader.ts';
-import { extensions, rememberOriginals } from '../loader-hooks.ts';
+import { extensions } from '../loader-hooks.ts';
 import { installMath } from '../math/index.ts';
 import { lookupPaths, MODULE_CACHE, ModuleClass } from '../module-cache.ts';
 import { advise, refusing } from '../refusal.ts';
@@ -52,7 +52,6 @@ export const moduleModule = Object.assign(ModuleClass, {
 });
 
 Object.defineProperty(moduleModule, '_cache', MODULE_CACHE);
-rememberOriginals();
 
 type Sandbox = Record<string, unknown>;
 const MARK = '__simulated';
