@@ -1,6 +1,6 @@
 /** Counts what happened in a run. */
 import { addFact, runFact, writeStopsIn } from '../engine/index.ts';
-import type { FaultAction, RunFact, Tally, World } from '../engine/index.ts';
+import type { FaultAction, RunFact, Tally, WithClassDetails, World } from '../engine/index.ts';
 import { familyOf, isArming, isMiss, isUnreached } from '../faults/index.ts';
 import { recorderOf } from '../history/index.ts';
 import { entryIn, faultOf, nodeKindOf, requiredId, type WithNodes } from '../scenario/index.ts';
@@ -82,6 +82,8 @@ export function tallyRun(of: WithNodes, world: World, tally: Tally = {}): Tally 
     for (const fact of positionFacts(world)) addFact(tally, fact);
     for (const fact of classDecisionFacts(world)) addFact(tally, fact);
     tallyPackages(world, tally);
+    const { ignoredHook } = world.protocol as WithClassDetails;
+    if (ignoredHook !== undefined) addFact(tally, runFact('hook-ignored', ignoredHook));
     for (const fact of idleFacts(scenario, world)) addFact(tally, fact);
     for (const fact of protocolFacts(scenario, world)) addFact(tally, fact);
   }

@@ -83,10 +83,13 @@ function undecidedRestarts(tally: Readonly<Tally>): Reason[] {
   return isUntested && nodes.length > 0 ? [reason('restart-undecided', { nodes })] : [];
 }
 
-/** Unlike other warnings, this one also belongs to a result with a violation. */
+/** Unlike other warnings, these also belong to a result with a violation. */
 export function refusalWarnings(tally: Readonly<Tally>): Reason[] {
   const calls = namesIn(tally, 'call-refused');
-  return calls.length === 0 ? [] : [reason('calls-refused', { calls })];
+  return [
+    ...(calls.length === 0 ? [] : [reason('calls-refused', { calls })]),
+    ...namesIn(tally, 'hook-ignored').map((hook) => reason('loader-hook-ignored', { hook })),
+  ];
 }
 
 /** The most common faults of a service that the default lacks. */

@@ -212,6 +212,8 @@ export interface NamedFacts {
   'connection-unbroken': string;
   /** This call is not simulated, and returned an error. */
   'call-refused': string;
+  /** This hook into Node's loader was in place, and was not called. */
+  'hook-ignored': string;
   /** A Raft server took a step of this suspicious kind. */
   'raft-suspicion': RaftSuspicion;
 }

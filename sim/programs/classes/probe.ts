@@ -23,6 +23,7 @@ export interface Probed {
   readonly deduplicates: boolean;
   /** The files that a node has evaluated for its start, without those of shared packages. */
   readonly files: readonly Source[];
+  readonly ignoredHook: string | undefined;
 }
 
 export function exportsOf(code: ClassCode): Exports {
@@ -66,8 +67,9 @@ function probeOne(code: ClassCode, start: Start): Probed {
     const { node, seen, process } = inputs.live ?? {};
     if (node && seen && process) {
       const takesCommands = node.submit !== undefined;
-      const files = [...process.instance.own.files.keys()];
-      return { seen, takesCommands, deduplicates: node.deduplicates === true, files };
+      const deduplicates = node.deduplicates === true;
+      const { files, ignoredHook } = process.instance.own;
+      return { seen, takesCommands, deduplicates, files: [...files.keys()], ignoredHook };
     }
     const armed = inputs.isWriting ? [] : [...timers.values()].filter(({ at }) => at !== null);
     const [next] = armed.toSorted((a, b) => Number(a.at) - Number(b.at));

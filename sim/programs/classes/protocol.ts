@@ -124,6 +124,7 @@ export function classProtocol(code: ClassCode, probed: Probed): ClassProtocol {
     takeSteps,
     lacksVotes: decides && shape !== 'raft' && !('promised' in blank && 'accepted' in blank),
     packages: { evaluated: packageSizesOf(probed.files), shared: code.shared.packages },
+    ignoredHook: probed.ignoredHook,
     isRoutineTimer: ({ $inputs }, name, key) =>
       name === TICKS || $inputs.routineTimers.some((one) => one.name === name && one.key === key),
     detailsSince: ({ $inputs }, steps) => detailsSince($inputs, steps),

@@ -77,6 +77,7 @@ function isSuspect({ program, life }: ProgramState, tally: Tally): boolean {
 class RefusedCalls implements Monitor {
   /** Those of this run, also before a restart. Replaced, never changed: forks share it. */
   private refusals: readonly Refusal[] = [];
+  private ignoredHook: string | undefined;
 
   private get calls(): string[] {
     return [...new Set(this.refusals.map(({ call }) => call))];
@@ -100,7 +101,8 @@ class RefusedCalls implements Monitor {
     if (!state) return null;
     const node = world.nodeIds[index] as string;
     checkNodeApis(state, node);
-    const { refusedCalls } = state.life.lastTick;
+    const { refusedCalls, ignoredHook } = state.life.lastTick;
+    this.ignoredHook ??= ignoredHook;
     if (refusedCalls === undefined) return null;
     for (const call of refusedCalls) this.note(state, index, call);
     const failure = failureOf(world, index, state);
@@ -114,6 +116,7 @@ class RefusedCalls implements Monitor {
     return [
       ...this.calls.map((call) => runFact('call-refused', call)),
       ...suspects.map(({ program, call }) => runFact('suspect-call', { program, call })),
+      ...(this.ignoredHook === undefined ? [] : [runFact('hook-ignored', this.ignoredHook)]),
     ];
   }
 

@@ -170,6 +170,8 @@ export class Outputs implements World {
   endless: string | null = null;
   /** The first unsupported call that the program made, in this tick or before. */
   refused: string | null = null;
+  /** The first hook into Node's loader that was not called, in this tick or before. */
+  ignoredHook: string | undefined;
   /** The system calls that the model of Linux lacks and has failed, in this tick or before. */
   refusedCalls: readonly string[] | undefined;
 

@@ -278,6 +278,7 @@ function runTick({ realm, cache }: Origin, it: Instance, input: Input, moment: M
   endFileCalls?.();
   it.world = silentWorld;
   outputs.refused = it.own.refusedInUse;
+  outputs.ignoredHook = it.own.ignoredHook;
   const excess = it.excess === null ? cache.heap.afterTick(it.id) : excessText(it.id, it.excess);
   if (excess === null) return outputs;
   it.dispose();

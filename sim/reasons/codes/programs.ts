@@ -73,6 +73,14 @@ export const programRows = {
     ],
     isGap: false,
   },
+  'loader-hook-ignored': {
+    message: [
+      'the code has replaced {hook}, but the simulated Node.js calls no hook of the loader;',
+      "put a stub into require.cache, or give the program runtime: 'node'",
+    ],
+    isGap: true,
+    since: '0.13.0',
+  },
   'no-traps': {
     message: [
       'threads of {file} changed only at system calls, because it is {why};',

@@ -223,7 +223,7 @@ export const ruleRows = {
   },
   'rule-has-memory': {
     message: [
-      '{rule} gives another answer if its module is loaded afresh,',
+      '{rule} gives another answer if it is asked again or its module is loaded afresh,',
       'so it mixes the states of all runs;',
       'a rule has no memory: observe what it must remember, or write a monitor',
     ],

@@ -30,6 +30,7 @@ const crashLoop = restarting(Infinity);
 
 export const ofPrograms: Examples = {
   'requirement-no-operations': run({ ...APP, consistency_requirement: 'causal' }, app(IDLE)),
+  'loader-hook-ignored': run(APP, app(`require('module')._load = () => 1; require('os'); ${IDLE}`)),
   'key-unused': run({ ...APP, retry: { max_attempts: 1 } }, app(IDLE)),
   'connections-unbroken': search(2, SERVICE, service('response.end();')),
   'fault-kinds-unused': search(2, { ...FOUR, faults: ['break'] }, app(IDLE)),
