@@ -89,6 +89,7 @@ export function refusalWarnings(tally: Readonly<Tally>): Reason[] {
   return [
     ...(calls.length === 0 ? [] : [reason('calls-refused', { calls })]),
     ...namesIn(tally, 'hook-ignored').map((hook) => reason('loader-hook-ignored', { hook })),
+    ...namesIn(tally, 'unconfirmed').map((doubt) => reason('unconfirmed', { doubt })),
   ];
 }
 

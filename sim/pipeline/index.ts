@@ -110,13 +110,12 @@ export { recheck, telling } from './recheck/recheck.ts';
 export { answerText, countSentences, doubtText, isRepeated } from './recheck/wording.ts';
 export type { Answer } from './recheck/inquiry.ts';
 export { isSameFailure } from './recheck/known.ts';
-export {
-  confirmWithHostMath,
-  lacksFailure,
-  mayDependOnMath,
-  REPEATS_WITH_HOST_MATH,
-  withHostDetails,
-} from './verdict/host-math.ts';
+export { settingsFor } from './confirm/before-search.ts';
+export { Confirmation } from './confirm/confirmation.ts';
+export { failedRunOf, failedSeed, type FailedRun } from './confirm/failed-run.ts';
+export { joinedSettings, retesting, withSettings, type Retest } from './confirm/retest.ts';
+export { confirmPass, doubtAboutPass } from './confirm/sharing.ts';
+export { EARLY_RUNS, type EarlyRun } from './find/totals.ts';
 export {
   saveWarning,
   saveWarningOfSeed,
@@ -127,6 +126,5 @@ export { warningPlace, withWarningRuns, type WarningRun } from './save/warning-r
 export { shrinkWarning, shrinkWarningNow } from './shrink/warning.ts';
 export { addLogToError, checkSearchable, withLog } from './save/inconclusive-log.ts';
 export { playToVerdict, type RepeatCause } from './ending/single-run.ts';
-export { withoutSharedState } from './sharing/check.ts';
 export { exhaustWithGoals, type GoalsExhausted } from './witness/exhaust.ts';
 export { witnessSummary, witnessText, type WitnessSummary } from './witness/save.ts';

@@ -1,9 +1,11 @@
 /** A whole test, in its stages: find, shrink, explain, save, verdict. */
 import { setAside } from '../engine/index.ts';
-import { confirmCrash } from '../load/run/index.ts';
 import { nodeKindOf } from '../scenario/index.ts';
 import type { Found } from '../search/index.ts';
 import { during } from '../support/io/index.ts';
+import { Confirmation } from './confirm/confirmation.ts';
+import { failedRunOf } from './confirm/failed-run.ts';
+import { retesting } from './confirm/retest.ts';
 import { Deadline } from './deadline.ts';
 import { examineFinally } from './explain/harm.ts';
 import { failureOf, type Failure } from './failure.ts';
@@ -19,12 +21,9 @@ import { SHARE_OF_TEST } from './recheck/share.ts';
 import { addStory, saveFound } from './save/save-found.ts';
 import { saveFailures, standalone, throwWithFiles, withEvidence } from './save/test-files.ts';
 import type { Explained } from './save/test-files.ts';
-import { SharedStateError, SharingCheck } from './sharing/check.ts';
-import { withSeparate } from './sharing/stateful.ts';
 import type { ShrunkFailure } from './shrink/minimize.ts';
 import type { Target } from './target.ts';
 import { testBudget, type Test, type TestListener, type TestResult } from './test.ts';
-import { confirmWithHostMath, orWithHostMath } from './verdict/host-math.ts';
 import { testVerdict } from './verdict/test-verdict.ts';
 
 /** What all stages of a test share. */
@@ -33,19 +32,14 @@ interface Running {
   readonly listener: TestListener;
   readonly deadline: Deadline;
   readonly options: FindOptions;
+  readonly confirmation: Confirmation;
 }
 
 export async function runTest(test: Test, listener: TestListener): Promise<TestResult> {
   const deadline = new Deadline(test.limit, test.options.signal, test.clock);
-  for (let { target } = test; ;) {
-    try {
-      return await runStages({ ...test, target }, listener, deadline);
-    } catch (error) {
-      if (!(error instanceof SharedStateError)) throw error;
-      listener.tell(error.message);
-      target = { ...target, subject: withSeparate(target.subject, error.packages) };
-    }
-  }
+  return retesting(test.target, listener.tell, (subject) =>
+    runStages({ ...test, target: { ...test.target, subject } }, listener, deadline),
+  );
 }
 
 async function runStages(
@@ -53,10 +47,18 @@ async function runStages(
   listener: TestListener,
   deadline: Deadline,
 ): Promise<TestResult> {
-  const running = { test, listener, deadline, options: optionsOf(test, listener, deadline) };
-  const { totals, failures: shrunk } = await orWithHostMath(test.target, listener.tell, (target) =>
-    keptOrNew(target, running),
-  ).catch((error: unknown) => throwWithFiles(error, test));
+  const options = optionsOf(test, listener, deadline);
+  const confirmation = new Confirmation(test.target.subject, {
+    signal: options.signal,
+    isOutOfTime: deadline.isOutOfTime,
+    isOver: deadline.isOver,
+    hasThreads: (options.jobs?.threads ?? 1) > 1,
+    tell: listener.tell,
+  });
+  const running = { test, listener, deadline, options, confirmation };
+  const { totals, failures: shrunk } = await keptOrNew(test.target, running).catch(
+    (error: unknown) => throwWithFiles(error, test),
+  );
   const reached = deadline.isOutOfTime() ? test.limit : null;
   const explained = await during('explaining the failure', () => explain(shrunk, running));
   const testRuns = passingRuns(testBudget(test), totals);
@@ -70,12 +72,11 @@ async function runStages(
 /** The failures of the test's regression files, or else new ones. */
 function keptOrNew(target: Target, running: Running): Promise<Findings> {
   const { test, listener, options } = running;
-  const sharing = new SharingCheck(target.subject, running.deadline, listener.tell);
   const regressions = {
     folder: test.options.regressions,
     tell: listener.tell,
     isShareOver: shareOfTime(running),
-    confirm: (failure: Failure) => sharing.confirmFailure(failure),
+    confirm: (failure: Failure) => confirm(failure, running),
     announce: (failure: Failure) => announce({ failure, run: 0, next: 'shrinking' }, running),
   };
   return regressionsFirst(target, { ...options, regressions }, () =>
@@ -92,25 +93,29 @@ function shareOfTime({ test, deadline }: Running): (() => boolean) | undefined {
 }
 
 async function findAndShrink(target: Target, running: Running): Promise<Findings> {
-  const { test, deadline, options } = running;
+  const { test, deadline, options, confirmation } = running;
   const totals = await searchFirst(target, running);
   if (totals.found === null) return { totals, failures: [] };
 
+  await confirm(failureOf(target.subject, totals.found), running);
   await announceWarning(target, totals.found, running);
   const harm = await followThrough(target, totals.found, options);
   const failure = failureOf(harm.target.subject, harm.found);
-  await confirmWithHostMath(failure, options);
-  await confirmCrash(target.subject, failure.violation, options);
+  if (harm.found !== totals.found) await confirm(failure, running);
   const isCostly = isCostlyToShrink(failure, totals);
   await announce({ failure, run: harm.found.run, next: 'shrinking', isCostly }, running);
 
   const first = await during('shrinking', () => shrinkFound(harm, totals, options));
   // A shrink can turn a real failure into one that only `Math` causes.
-  await confirmWithHostMath(first.failure, options.signal && { signal: options.signal });
-  const further = { ...options, deadline, maxFailures: test.options.maxFailures };
+  await confirm(first.failure, running);
+  const further = { ...options, deadline, confirmation, maxFailures: test.options.maxFailures };
   const failures = await withFurtherFailures(first, target, totals, further);
   announceReplacement(failures[0] ?? first, running);
   return { totals, failures };
+}
+
+function confirm(failure: Failure, { confirmation, options }: Running): Promise<void> {
+  return confirmation.confirm(failedRunOf(failure, options.signal));
 }
 
 /** A further failure may take the place of the one whose run `announce` has named. */

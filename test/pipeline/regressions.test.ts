@@ -234,7 +234,11 @@ slow('a file that tests nothing is inconclusive at every entry point', async () 
 });
 
 test('a file that is cut short is inconclusive', async () => {
-  const regressions = { folder: folderWith('short', past.invariant), tell() {} };
+  const regressions = {
+    folder: folderWith('short', past.invariant),
+    tell() {},
+    confirm: () => Promise.resolve(),
+  };
   const target = { subject: subject(brief), seed: '1' };
   const options = { runs: 1, regressions, isOutOfTime: () => true };
   const searchAnew = async () => ({ totals: await searchTarget(target, options), failures: [] });

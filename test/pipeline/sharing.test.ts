@@ -10,10 +10,10 @@ import { brief, inFolder, schism, verdictIn } from './table/results.ts';
 const folder = temporaryFolder();
 
 /** Two workers each take an id, but only once their server has failed. */
-function scenarioWith(id: string, rule: string, more: object = {}, tickMs = 200): string {
+function scenarioWith(id: string, rule: string): string {
   const programs = { db: { run: './db.cjs' }, worker: { run: './worker.cjs', count: 2 } };
   return writeScenario(
-    { programs, faults: { kill: ['db'] }, always: `./${rule}.mjs`, duration: '1s', ...more },
+    { programs, faults: { kill: ['db'] }, always: `./${rule}.mjs`, duration: '1s' },
     {
       'node_modules/ids/index.js': 'let count = 0; exports.next = () => ++count;',
       'node_modules/same/index.js': 'module.exports = (value) => value;',
@@ -21,7 +21,7 @@ function scenarioWith(id: string, rule: string, more: object = {}, tickMs = 200)
       'worker.cjs': `const { observe } = require('schism/observe');
         const ids = require('ids'), same = require('same');
         observe({ id: 0 });
-        setInterval(() => {}, ${tickMs});
+        setInterval(() => {}, 200);
         require('net').connect(80, 'db').on('error', () => {})
           .on('close', () => observe({ id: same(${id}) }));`,
       'unique.mjs':
@@ -80,21 +80,6 @@ slow('a counter that only restarts use does not outlive its process', () =>
 );
 
 const faults = [{ at: '600ms', for: '100ms', kill: ['db'] }];
-
-slow.each([
-  ['unique', 'failed always/unique'],
-  ['first', 'passed'],
-])('run judges the rule "%s" without sharing', (rule, verdict) =>
-  inFolder(folder, async () => {
-    // The workers are busy, so the trial run ends before the fault.
-    const file = scenarioWith('ids.next()', rule, { faults }, 2);
-    const ran = await schism(['run', file, '--seed', '1', '--json', '--no-trace']);
-    expect(brief(verdictIn(ran))).toBe(verdict);
-    expect(ran.err).toContain('shared the state of ids;');
-    const many = await schism(['run', file, '--seed', '1', '--json', '--runs', '2', '-j1']);
-    expect(brief(verdictIn(many))).toBe(verdict);
-  }),
-);
 
 slow('a regression file that fails only by sharing passes', () =>
   inFolder(folder, async () => {

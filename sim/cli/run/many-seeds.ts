@@ -1,6 +1,6 @@
 /** `run --runs` and `--set`: runs every point of a study with the same seeds. */
 import type { Covered } from '../../evidence/index.ts';
-import { isLimit, limitedRun, sourceOf, withoutSharedState } from '../../pipeline/index.ts';
+import { confirmPass, isLimit, limitedRun, retesting, sourceOf } from '../../pipeline/index.ts';
 import type { LimitedRun, TestOptions, Verdict } from '../../pipeline/index.ts';
 import { realMs } from '../../support/io/index.ts';
 import { inOrder, type Jobs } from '../../support/threads/index.ts';
@@ -59,12 +59,13 @@ export async function runMany(
     isOver,
     announced: new Set<string>(),
   };
+  const tell = (line: string): void => io.note(`${line}\n`);
   const points: PointRuns[] = [];
   for (const [i, one] of opened.entries()) {
-    const firstRun = { subject: one.open, seed: first, events: Infinity };
-    const open = await withoutSharedState(one.open, firstRun, isTimeUp, (text) =>
-      io.note(`${text}\n`),
-    );
+    const open = await retesting({ subject: one.open, seed: first }, tell, async (subject) => {
+      await confirmPass({ subject, seed: first, events: Infinity }, { isOver: isTimeUp, tell });
+      return subject;
+    });
     const filePrefix = opened.length === 1 ? '' : `point-${i + 1}-seed-`;
     points.push(new PointRuns({ ...one, open }, filePrefix, shared));
   }

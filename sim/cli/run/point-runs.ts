@@ -7,6 +7,7 @@ import {
   artifactsOf,
   baseNameOf,
   checkPlace,
+  Confirmation,
   confirmedNeeds,
   drive,
   endsSearch,
@@ -23,6 +24,7 @@ import {
   writeArtifacts,
 } from '../../pipeline/index.ts';
 import type {
+  Failure,
   LimitedRun,
   Place,
   TestOptions,
@@ -80,7 +82,7 @@ export class PointRuns {
   /** By the id of a warning, its first run. */
   private readonly warnedIn = new Map<string, { seed: string; ran: Subject }>();
   /** The failures that regression files have led to. */
-  private kept: Readonly<Awaited<ReturnType<Regressions['trySaved']>>> = [];
+  private kept: readonly Failure[] = [];
   private done = 0;
   private work = 0;
 
@@ -106,14 +108,21 @@ export class PointRuns {
   }
 
   async trySavedRegressions(): Promise<void> {
-    this.kept = (await this.regressions?.trySaved(this.shared.isOver)) ?? [];
+    await this.keep(await this.regressions?.trySaved(this.shared.isOver));
   }
 
   async tryNearRegressions(): Promise<void> {
     const { regressions, done: runs, work, tally } = this;
     const { isOver } = this.shared;
     if (this.kept.length + this.failures.length > 0) regressions?.close();
-    else this.kept = (await regressions?.tryFurther({ runs, work, tally }, { isOver })) ?? [];
+    else await this.keep(await regressions?.tryFurther({ runs, work, tally }, { isOver }));
+  }
+
+  private async keep(failures: readonly Failure[] = []): Promise<void> {
+    const { isOver, session } = this.shared;
+    const tell = (line: string): void => session.io.note(`${line}\n`);
+    const confirmation = new Confirmation(this.open, { isOver, isOutOfTime: isOver, tell });
+    this.kept = await confirmation.withoutExcused(failures);
   }
 
   async add(seed: string, ending: Ending | LimitedRun | null): Promise<void> {

@@ -3,6 +3,7 @@ import { workOf } from '../../engine/index.ts';
 import { tallyRun } from '../../evidence/index.ts';
 import { changed, subjectOf } from '../../load/run/index.ts';
 import {
+  Confirmation,
   expectsViolation,
   recordFailure,
   Regressions,
@@ -31,15 +32,17 @@ export async function askFirst(
 ): Promise<Asked> {
   if (folder === undefined || expectsViolation({ subject: plan.open, seed: plan.seed }))
     return { plan, further: () => Promise.resolve(null), conclude: (report) => report };
-  const regressions = new Regressions(folder, plan.open, (line) => io.note(`${line}\n`));
-  let [failure] = await regressions.trySaved(isOver);
+  const tell = (line: string): void => io.note(`${line}\n`);
+  const regressions = new Regressions(folder, plan.open, tell);
+  const confirmation = new Confirmation(plan.open, { isOver, isOutOfTime: isOver, tell });
+  let [failure] = await confirmation.withoutExcused(await regressions.trySaved(isOver));
   const further = async ({ run, prepared, verdict }: RunReport): Promise<Plan | null> => {
     if (failure !== undefined || verdict.failures.length > 0) {
       regressions.close();
       return null;
     }
     const own = { runs: 1, work: workOf(run.world), tally: tallyRun(prepared, run.world) };
-    [failure] = await regressions.tryFurther(own, { isOver });
+    [failure] = await confirmation.withoutExcused(await regressions.tryFurther(own, { isOver }));
     return failure ? planOf(failure, planWith(plan, plan.open), regressions) : null;
   };
   const conclude = (report: RunReport): RunReport => {

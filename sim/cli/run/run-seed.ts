@@ -1,15 +1,17 @@
 /** One run of `run --runs`, in any thread. */
-import { unlessKnown, warningIdsIn, workOf } from '../../engine/index.ts';
-import { tallyRun, undecidedIn, wantsViolation, type Tally } from '../../evidence/index.ts';
+import { addFact, runFact, unlessKnown, warningIdsIn, workOf } from '../../engine/index.ts';
+import { mayViolate, tallyRun, undecidedIn, wantsViolation } from '../../evidence/index.ts';
+import type { Tally } from '../../evidence/index.ts';
 import type { Subject } from '../../load/run/index.ts';
 import {
+  Confirmation,
   drive,
+  failedSeed,
   followRun,
-  mayDependOnMath,
   playToVerdict,
   reopen,
+  retesting,
   violatedBy,
-  withHostDetails,
   withWrongStep,
   type SubjectSource,
   type ViolationSummary,
@@ -73,21 +75,44 @@ export function runnerOf(
   first: string,
   { mustStop = (): boolean => false, isLate = (): boolean => false } = {},
 ): Perform<Ending | null> {
+  const limits = { isOutOfTime: mustStop, isOver: mustStop };
+  const all = points.map((one) => ({ ...one, confirmation: new Confirmation(one.open, limits) }));
   return (index, tick) => {
     if (mustStop() || (index > 0 && isLate())) return null;
     const play: Play = (prepared, observers) =>
       drive(runInSlices(prepared, { observers, interrupted: mustStop }, SLICE), undefined, tick);
-    const { point, seed } = runAt(index, points, first);
-    return runSeed(seed, point.name, point.open, play, mustStop);
+    const { point, seed } = runAt(index, all, first);
+    return runSeed(seed, point, play, mustStop);
   };
 }
 
 type Play = (prepared: Prepared, observers: RunObserver[]) => Promise<ScenarioRun>;
 
+interface Tested {
+  readonly name: string;
+  readonly open: Subject;
+  readonly confirmation: Confirmation;
+}
+
 async function runSeed(
   seed: string,
-  name: string,
-  open: Subject,
+  point: Tested,
+  play: Play,
+  mustStop: () => boolean,
+): Promise<Ending | null> {
+  try {
+    const test = (subject: Subject) => runOnce(seed, subject, point, play, mustStop);
+    return await retesting({ subject: point.open, seed }, () => {}, test);
+  } catch (error) {
+    if (error instanceof UsageError) throw error;
+    throw new RunError(error, `${point.name}, seed ${seed}`, { seed });
+  }
+}
+
+async function runOnce(
+  seed: string,
+  given: Subject,
+  { name, open, confirmation }: Tested,
   play: Play,
   mustStop: () => boolean,
 ): Promise<Ending | null> {
@@ -100,41 +125,39 @@ async function runSeed(
     if (meter !== null) figures = meter.figures();
     return { subject, prepared, run };
   };
-  try {
-    const { subject, prepared, run } = await playToVerdict(open, seed, playOnce, mustStop);
-    if (run.script !== null)
-      throw new UsageError(`${name}, seed ${seed}: ${scriptText(open, run)}`);
-    if (run.reason === 'interrupted') return null;
-    if (run.violation !== null && mayDependOnMath(open)) {
-      const onHost = await runSeed(seed, name, withHostDetails(open, seed), play, mustStop);
-      if (onHost?.failure === null) return onHost;
-    }
-    const { expectation } = prepared;
-    const isUndecided = wantsViolation(expectation)
-      ? run.reason === 'events'
-      : undecidedIn(run, prepared).length > 0;
-    let onward = subject;
-    const followed = await followRun(subject, run.violation, async (past) => {
-      const played = await playToVerdict(past, seed, playOnce, mustStop);
-      onward = played.subject;
-      return played.run.violation;
-    });
-    const harm =
-      followed?.harm && withWrongStep(violatedBy(followed.harm, expectation), run.violation);
-    const ran = harm ? onward : subject;
-    const violation = unlessKnown(run.violation);
-    return {
-      failure: harm ?? (violation && violatedBy(violation, expectation)),
-      isOpen: run.violation === null && isUndecided,
-      isKnown: run.violation?.isKnown === true,
-      figures,
-      tally: tallyRun(prepared, run.world),
-      work: workOf(run.world),
-      ...(ran !== open && { text: ran.text }),
-      warningIds: warningIdsIn(run.world),
-    };
-  } catch (error) {
-    if (error instanceof UsageError) throw error;
-    throw new RunError(error, `${name}, seed ${seed}`, { seed });
+  const { subject, prepared, run } = await playToVerdict(given, seed, playOnce, mustStop);
+  if (run.script !== null) throw new UsageError(`${name}, seed ${seed}: ${scriptText(open, run)}`);
+  if (run.reason === 'interrupted') return null;
+  const { expectation } = prepared;
+  const violation = unlessKnown(run.violation);
+  const tally = tallyRun(prepared, run.world);
+  if (violation !== null) {
+    const isAccepted = mayViolate(expectation, violation.invariant);
+    const failed = { subject, seed, events: run.events, violation, isAccepted };
+    await confirmation.confirm(failedSeed(failed, mustStop));
+    const doubt = confirmation.doubtAbout(violation);
+    if (doubt !== undefined) addFact(tally, runFact('unconfirmed', doubt));
   }
+  const isUndecided = wantsViolation(expectation)
+    ? run.reason === 'events'
+    : undecidedIn(run, prepared).length > 0;
+  let onward = subject;
+  const followed = await followRun(subject, run.violation, async (past) => {
+    const played = await playToVerdict(past, seed, playOnce, mustStop);
+    onward = played.subject;
+    return played.run.violation;
+  });
+  const harm =
+    followed?.harm && withWrongStep(violatedBy(followed.harm, expectation), run.violation);
+  const ran = harm ? onward : subject;
+  return {
+    failure: harm ?? (violation && violatedBy(violation, expectation)),
+    isOpen: run.violation === null && isUndecided,
+    isKnown: run.violation?.isKnown === true,
+    figures,
+    tally,
+    work: workOf(run.world),
+    ...(ran !== open && { text: ran.text }),
+    warningIds: warningIdsIn(run.world),
+  };
 }

@@ -1,19 +1,21 @@
 /** A single run that goes on after an early warning, or while a program may still recover. */
-import { outageExitWarnings, tallyRun } from '../../evidence/index.ts';
+import { unlessKnown } from '../../engine/index.ts';
+import { mayViolate, outageExitWarnings, tallyRun } from '../../evidence/index.ts';
 import type { Subject } from '../../load/run/index.ts';
 import {
+  Confirmation,
+  confirmPass,
   drive,
+  failedSeed,
   firstWrongStep,
   followRun,
   withWrongStep,
-  lacksFailure,
-  mayDependOnMath,
-  REPEATS_WITH_HOST_MATH,
-  withHostDetails,
   playToVerdict,
-  withoutSharedState,
+  retesting,
+  verdictOf,
   type RepeatCause,
 } from '../../pipeline/index.ts';
+import { reason } from '../../reasons/index.ts';
 import { formatDuration } from '../../support/values/index.ts';
 import { runInSlices } from '../../trace/index.ts';
 import { openOutput, type Output, type Session } from '../terminal/index.ts';
@@ -29,14 +31,44 @@ export async function runToHarm(
   session: Session,
   interrupted: () => boolean,
 ): Promise<RunReport> {
-  const first = await runToVerdict(given, flags, session, interrupted);
-  const { plan } = first;
   const tell = (line: string): void => session.io.note(`${line}\n`);
-  const ran = { subject: plan.open, seed: plan.seed, events: first.run.events };
-  const separate = await withoutSharedState(given.open, ran, interrupted, tell);
-  if (separate !== given.open) {
-    return runToHarm(planWith(plan, separate), written, flags, session, interrupted);
-  }
+  const limits = { isOutOfTime: interrupted, isOver: interrupted, tell };
+  let latest: Plan | undefined;
+  return retesting({ subject: given.open, seed: given.seed }, tell, async (open) => {
+    const plan = latest === undefined ? given : planWith(latest, open);
+    const first = await runToVerdict(plan, flags, session, interrupted);
+    latest = first.plan;
+    const ran = { subject: latest.open, seed: latest.seed, events: first.run.events };
+    const violation = unlessKnown(first.run.violation);
+    const confirmation = new Confirmation(written, limits);
+    if (violation === null) await confirmPass(ran, limits);
+    else {
+      const isAccepted = mayViolate(first.prepared.expectation, violation.invariant);
+      await confirmation.confirm(failedSeed({ ...ran, violation, isAccepted }, interrupted));
+    }
+    const report = await toHarm(first, written, flags, session, interrupted);
+    const doubt = violation && confirmation.doubtAbout(violation);
+    return doubt ? withDoubt(report, doubt) : report;
+  });
+}
+
+function withDoubt(report: RunReport, doubt: string): RunReport {
+  const { failures, reasons, warnings = [] } = report.verdict;
+  const all = [...warnings, reason('unconfirmed', { doubt })];
+  const { strict } = report.plan.open.scenario;
+  const verdict = verdictOf({ failures, reasons, warnings: all, strict });
+  return { ...report, verdict, outcome: verdict.outcome };
+}
+
+/** Goes on from an early warning to its harm. */
+async function toHarm(
+  first: RunReport,
+  written: Subject,
+  flags: RunFlags,
+  session: Session,
+  interrupted: () => boolean,
+): Promise<RunReport> {
+  const { plan } = first;
   const { violation } = first.run;
   if (violation === null) return first;
   const play = async (subject: Subject) => ({
@@ -44,13 +76,6 @@ export async function runToHarm(
   });
   const repeat = async (subject: Subject) =>
     (await playToVerdict(subject, plan.seed, play, interrupted)).run.violation;
-  if (mayDependOnMath(plan.open)) {
-    const onHost = withHostDetails(plan.open, plan.seed);
-    if (lacksFailure(await repeat(onHost), violation) && !interrupted()) {
-      session.io.note(`${REPEATS_WITH_HOST_MATH}\n`);
-      return runToHarm(planWith(plan, onHost), written, flags, session, interrupted);
-    }
-  }
   const followed = await followRun(plan.open, violation, repeat);
   if (followed === null)
     return noting(first, first.trace && firstWrongStep(first.trace, plan.open, written));

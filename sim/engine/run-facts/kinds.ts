@@ -214,6 +214,8 @@ export interface NamedFacts {
   'call-refused': string;
   /** This hook into Node's loader was in place, and was not called. */
   'hook-ignored': string;
+  /** Why the simulator may have decided a result that passes the test. */
+  unconfirmed: string;
   /** A Raft server took a step of this suspicious kind. */
   'raft-suspicion': RaftSuspicion;
 }

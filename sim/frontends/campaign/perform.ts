@@ -1,16 +1,19 @@
 /**
  * Performs one job: runs a batch, shrinks one of its failing runs, or records a warning's run.
  */
-import { aliasKeysOf, storedAliases } from '../../engine/index.ts';
+import { addFact, aliasKeysOf, runFact, storedAliases } from '../../engine/index.ts';
 import { failureId, failureKey, legacyKindOf, type Violation } from '../../engine/index.ts';
 import { maskedValue, maskSecrets, plainStyle } from '../../support/io/index.ts';
 import { describe, find, lengthOf, search, shapeOf } from '../../pipeline/index.ts';
 import {
-  confirmWithHostMath,
+  Confirmation,
+  failedRunOf,
   failureOf,
   firstLimit,
-  mayDependOnMath,
+  joinedSettings,
+  retesting,
   violatedIn,
+  withSettings,
   type ShrunkFailure,
 } from '../../pipeline/index.ts';
 import { nodeKindOf } from '../../scenario/index.ts';
@@ -22,7 +25,7 @@ import {
 } from '../../pipeline/index.ts';
 import { causeText, withoutAppendix } from '../../report/index.ts';
 import { mayViolate } from '../../evidence/index.ts';
-import type { Subject } from '../../load/run/index.ts';
+import { perSubject, type Subject } from '../../load/run/index.ts';
 import type { Failure, Job, JobResult, BatchResult, Shrunk } from './records.ts';
 import { sampled } from './state-sample.ts';
 
@@ -37,7 +40,7 @@ const WARNING_WORK = SHRINK_WORK / 10;
  */
 export async function perform(
   job: Job,
-  subject: Subject,
+  written: Subject,
   onRun: () => void,
   strategy?: string,
 ): Promise<JobResult> {
@@ -45,6 +48,7 @@ export async function perform(
     onRun();
     return Date.now() >= (job.until ?? Infinity);
   };
+  const subject = withSettings(written, job.settings ?? {}, job.seed);
   const isPickedStrategy = job.arm !== strategy;
   const target = { subject, seed: job.seed, strategy: job.arm, isPickedStrategy };
   if (job.warning !== undefined) {
@@ -58,7 +62,7 @@ export async function perform(
     const shortest = await shrinkWarning(failure, { budget: WARNING_WORK, isOutOfTime });
     return shrunkRecord(shortest, failure.subject);
   }
-  if (job.shrink === undefined) return runBatch(job, target, onRun);
+  if (job.shrink === undefined) return confirmedBatch(job, target, written, onRun);
   const { run } = job.shrink;
   // Repeat the batch from its first run, because a strategy may learn from earlier runs.
   const { shortest } = await find(target, {
@@ -127,11 +131,42 @@ export function shrunkRecord(shortest: ShrunkFailure, subject: Subject): Shrunk 
   };
 }
 
-async function runBatch(job: Job, target: Target, onRun: () => void): Promise<BatchResult> {
+/** A worker confirms each kind of failure once for a scenario and its settings. */
+const confirmations = perSubject(() => new Map<string, Confirmation>());
+
+/** Repeats the batch with other settings if the simulator has caused one of its failures. */
+function confirmedBatch(
+  job: Job,
+  target: Target,
+  written: Subject,
+  onRun: () => void,
+): Promise<BatchResult> {
+  const neverStops = (): boolean => {
+    onRun();
+    return false;
+  };
+  return retesting(target, onRun, async (subject, added) => {
+    const known = confirmations(written);
+    const limits = { isOver: neverStops, isOutOfTime: neverStops };
+    const confirmation = known.get(subject.text) ?? new Confirmation(subject, limits);
+    known.set(subject.text, confirmation);
+    const played = await runBatch(job, { ...target, subject }, confirmation, onRun);
+    if (subject === target.subject) return played;
+    return { ...played, settings: joinedSettings(job.settings ?? {}, added) };
+  });
+}
+
+async function runBatch(
+  job: Job,
+  target: Target,
+  confirmation: Confirmation,
+  onRun: () => void,
+): Promise<BatchResult> {
   const { subject } = target;
   const since = process.cpuUsage();
   const { expectation } = subject.prepare(job.seed);
   const failures = new Map<string, Failure>();
+  const violations = new Map<Failure, Violation>();
   const { events, states, probes, tally, warnedIn, limited, runs } = await search(target, {
     runs: job.runs,
     returnsAtLimit: true,
@@ -150,16 +185,21 @@ async function runBatch(job: Job, target: Target, onRun: () => void): Promise<Ba
         run,
         count: 0,
       };
-      failure.count++;
+      if (failure.count++ === 0) violations.set(failure, violation);
       failures.set(kind, failure);
       return false;
     },
   });
   const limit = failures.size === 0 ? firstLimit(limited, runs) : null;
   if (limit !== null) throw limit.error;
-  for (const { run } of mayDependOnMath(subject) ? failures.values() : []) {
-    const { found } = await search(target, { runs: run + 1, isWanted: onlyRun(run, onRun) });
-    if (found !== null) await confirmWithHostMath(failureOf(subject, found));
+  for (const [{ run, isExpected: isAccepted }, violation] of violations) {
+    if (confirmation.isNeededFor(violation)) {
+      const { found } = await search(target, { runs: run + 1, isWanted: onlyRun(run, onRun) });
+      const failed = found && failedRunOf(failureOf(subject, found));
+      if (failed !== null) await confirmation.confirm({ ...failed, isAccepted });
+    }
+    const doubt = confirmation.doubtAbout(violation);
+    if (doubt !== undefined) addFact(tally, runFact('unconfirmed', maskSecrets(doubt)));
   }
   const { user, system } = process.cpuUsage(since);
   return {

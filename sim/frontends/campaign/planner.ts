@@ -3,7 +3,7 @@
  * are applied in batch order regardless of when they arrive. Round r + 2 is planned when round r
  * completes, so workers can run round r + 1 while the slowest batch of round r finishes.
  */
-import { idOf, shrinkJob } from './records.ts';
+import { asPlayed, idOf, shrinkJob } from './records.ts';
 import type { Job, Manifest, JobResult, BatchResult, Target } from './records.ts';
 import { Share } from './shares.ts';
 import { StateSample } from './state-sample.ts';
@@ -99,11 +99,12 @@ export class Planner {
     while (actions.length < roundBatches && this.runsLeft > 0 && plans.length > 0) {
       const plan = Share.next(plans);
       const arm = Share.next(plan.arms);
-      const { file, batchEvents } = plan.target;
+      const { file, batchEvents, settings } = plan.target;
       const fitting = Math.ceil(batchEvents / Math.max(MIN_RUN_EVENTS, arm.events / arm.runs));
       const runs = Math.min(fitting, this.batchRunsMax, this.runsLeft);
       const { level } = plan.states;
-      const job = { file, arm: arm.name, seed: `${stem}-${plan.batches++}`, runs, level };
+      const batch = { file, arm: arm.name, seed: `${stem}-${plan.batches++}`, runs, level };
+      const job = { ...batch, ...(settings && { settings }) };
       this.runsLeft -= runs;
       this.open.set(idOf(job), { job, plan, arm, outcome: null });
       actions.push({ type: 'submit', job, isUrgent: false });
@@ -142,7 +143,8 @@ function lose({ plan, job }: Batch): Action[] {
  * a given failure has a run shrunk, and a common failure cannot use up the campaign's time. An
  * expected failure is shrunk only once.
  */
-function learn({ job, plan, arm }: Batch, played: BatchResult): Action[] {
+function learn({ job: planned, plan, arm }: Batch, played: BatchResult): Action[] {
+  const job = asPlayed(planned, played);
   const { kinds, probes, states } = plan;
   const known = kinds.size + probes.size;
   plan.lostInRow = 0;

@@ -21,6 +21,12 @@ const whole = z.int().min(0);
 const text = z.string();
 const stopCode = z.custom<StopCode>((code) => typeof code === 'string');
 
+/** What a check has added to a scenario, because the simulator had changed a result. */
+const settings = z.object({
+  separate: z.array(text).readonly().exactOptional(),
+  hostDetails: z.literal(true).exactOptional(),
+});
+
 const target = z.object({
   /** Relative to the folder in which the campaign runs. */
   file: text,
@@ -37,6 +43,7 @@ const target = z.object({
   bounds: text,
   /** The parsed scenario, because its file may be gone at report time. Older campaigns lack it. */
   scenario: z.custom<Scenario>((value) => scenarioParts.safeParse(value).success).optional(),
+  settings: settings.exactOptional(),
 });
 
 export const manifestSchema = z.object({
@@ -84,6 +91,7 @@ export const jobSchema = z.object({
   runs: whole,
   /** Selects the end states to report: see `StateSample`. */
   level: whole,
+  settings: settings.exactOptional(),
   /** If present, the job shrinks this run of the batch. Otherwise it runs the batch. */
   shrink: z.object({ run: whole, kind: text }).optional(),
   /** If present, the job records this run of the batch up to its warning. */
@@ -122,6 +130,8 @@ const played = z.object({
   tally: z.record(text, z.number()).optional(),
   failures: z.array(failure),
   warnings: z.array(warned).exactOptional(),
+  /** If present, the batch was repeated with these in place of the job's. */
+  settings: settings.exactOptional(),
   cpuMs: z.number(),
 });
 
@@ -224,6 +234,11 @@ export class CampaignError extends Error {}
 /** Equal jobs have equal ids. BullMQ rejects ids that are numbers or contain a colon. */
 export function idOf({ file, arm, seed, runs, shrink, warning }: Job): string {
   return `job-${digest(JSON.stringify([file, arm, seed, runs, warning?.id ?? shrink?.run]))}`;
+}
+
+/** The job whose runs are those of this result. */
+export function asPlayed(batch: Job, { settings: used }: BatchResult): Job {
+  return used === undefined ? batch : { ...batch, settings: used };
 }
 
 export function shrinkJob(batch: Job, { run, kind }: Failure): Job {

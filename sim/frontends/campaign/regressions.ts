@@ -3,8 +3,9 @@ import { join } from 'node:path';
 import { failureId } from '../../engine/index.ts';
 import type { Subject } from '../../load/run/index.ts';
 import type { Reason } from '../../reasons/index.ts';
-import { Regressions } from '../../pipeline/index.ts';
-import { regressionsFirst, SearchTotals } from '../../pipeline/index.ts';
+import { Confirmation, failedRunOf, Regressions } from '../../pipeline/index.ts';
+import { regressionsFirst, retesting, SearchTotals, withSettings } from '../../pipeline/index.ts';
+import type { Failure } from '../../pipeline/index.ts';
 import { readTrace } from '../../trace/index.ts';
 import { traceOf } from './finding-trace.ts';
 import type { Finding } from './findings.ts';
@@ -33,19 +34,13 @@ export function regressionFolder({ regressions }: Manifest, file: string): strin
 export async function tryRegressions(manifest: Manifest, host: RegressionHost): Promise<Entry[]> {
   const { seed, targets } = manifest;
   const entries: Entry[] = [];
-  for (const { file } of targets) {
+  for (const { file, settings = {} } of targets) {
     const folder = regressionFolder(manifest, file);
     if (folder === undefined) continue;
     const subject = await host.open(file);
-    const { totals, failures } = await regressionsFirst(
-      { subject, seed },
-      {
-        runs: 0,
-        regressions: { folder, tell: host.tell, laterSearch: SEARCH_OF_SCENARIO },
-        shrink: { budget: SHRINK_WORK },
-      },
-      // The workers do the search.
-      () => Promise.resolve({ totals: new SearchTotals(), failures: [] }),
+    const target = { subject: withSettings(subject, settings, seed), seed };
+    const { totals, failures } = await retesting(target, host.tell, (tested) =>
+      askFiles(folder, tested, seed, host),
     );
     for (const [run, failure] of failures.entries()) {
       const outcome = shrunkRecord(failure, subject);
@@ -59,6 +54,26 @@ export async function tryRegressions(manifest: Manifest, host: RegressionHost): 
     entries.push({ type: 'regressions', atMs: 0, file, failing, reasons, warnings });
   }
   return entries;
+}
+
+function askFiles(
+  folder: string,
+  subject: Subject,
+  seed: string,
+  { tell }: RegressionHost,
+): ReturnType<typeof regressionsFirst> {
+  const confirmation = new Confirmation(subject, { tell });
+  const confirm = (failure: Failure) => confirmation.confirm(failedRunOf(failure));
+  return regressionsFirst(
+    { subject, seed },
+    {
+      runs: 0,
+      regressions: { folder, tell, confirm, laterSearch: SEARCH_OF_SCENARIO },
+      shrink: { budget: SHRINK_WORK },
+    },
+    // The workers do the search.
+    () => Promise.resolve({ totals: new SearchTotals(), failures: [] }),
+  );
 }
 
 /** Adds a file for each finding, unless a file already leads to that failure. */

@@ -1,6 +1,7 @@
 /** Aggregates the entries of a journal. */
 import { addFact } from '../../engine/index.ts';
 import { Findings } from './findings.ts';
+import { asPlayed } from './records.ts';
 import type {
   Ending,
   Entry,
@@ -152,7 +153,8 @@ export class Summary {
     for (const [id, runs] of Object.entries(played.probes)) {
       coverage.probes.set(id, (coverage.probes.get(id) ?? 0) + runs);
     }
-    for (const failure of played.failures) this.findings.takeFailure(job, failure);
+    for (const failure of played.failures)
+      this.findings.takeFailure(asPlayed(job, played), failure);
     if (this.batches++ % this.batchesPerPoint === 0) this.points.push(this.now);
     if (this.points.length > MAX_POINTS) {
       this.points = this.points.filter((_, index) => index % 2 === 0);

@@ -15,6 +15,7 @@ import type { Origin, Place, Recording } from '../../pipeline/index.ts';
 import { formatStory, foundAgainText, keptText, layOutFailure } from '../../report/index.ts';
 import { acceptTextOf, rareNeeds, type FailureParts } from '../../report/index.ts';
 import { shortestOf } from './candidates.ts';
+import { confirmCounterexample } from './confirm.ts';
 import { GeneratedScenario } from './generated.ts';
 import { InconclusiveError } from './evidence.ts';
 import { blamedIn, runContextOf } from './holds.ts';
@@ -37,14 +38,32 @@ interface Circumstances {
 /** Writes the text of a run whose files are saved. */
 type Report = (style: Style) => string;
 
-/** Throws for a failed property. It returns if no argument of the predicate is a run. */
-export function throwCounterexample<T>(details: fc.RunDetails<T>, folder: string): void {
+/**
+ * Throws for a failed property, or with `canWait` may return a promise that rejects. It returns
+ * nothing if no argument of the predicate is a run.
+ */
+export function throwCounterexample<T>(
+  details: fc.RunDetails<T>,
+  folder: string,
+  canWait = false,
+): Promise<never> | undefined {
   if (isSimulatorBug(details.errorInstance)) throw details.errorInstance;
-  const { errorInstance: cause, seed } = details;
+  const { errorInstance: cause } = details;
   if (cause instanceof InconclusiveError) throw cause;
   const values: unknown[] = Array.isArray(details.counterexample) ? details.counterexample : [];
   const value = values.find((one) => one instanceof Schedule || one instanceof GeneratedScenario);
-  if (value === undefined) return;
+  if (value === undefined) return undefined;
+  const fail = (): never => throwReport(value, values, details, folder);
+  return confirmCounterexample(value, canWait)?.then(fail) ?? fail();
+}
+
+function throwReport<T>(
+  value: Run,
+  values: readonly unknown[],
+  details: fc.RunDetails<T>,
+  folder: string,
+): never {
+  const { errorInstance: cause, seed } = details;
   const regressionFile = regressionFileOf(value);
   const said = messageOf(details);
   // `toHold` has the whole run in its message, and test runners print the cause of an error.

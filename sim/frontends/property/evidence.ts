@@ -3,7 +3,8 @@ import { warningIdsIn, type World } from '../../engine/index.ts';
 import { tallyRun, type Tally } from '../../evidence/index.ts';
 import { perSubject, type Subject } from '../../load/run/index.ts';
 import { messagesOf, type Reason, type Strict } from '../../reasons/index.ts';
-import { verdictOf, withOptions, type Recording, type Verdict } from '../../pipeline/index.ts';
+import { EARLY_RUNS, verdictOf, withOptions } from '../../pipeline/index.ts';
+import type { EarlyRun, Recording, Verdict } from '../../pipeline/index.ts';
 import { maskSecrets } from '../../support/io/index.ts';
 import type { Use } from './dropped.ts';
 
@@ -16,6 +17,8 @@ export interface Source {
 interface RepeatableRun {
   readonly subject: Subject;
   readonly seed: string;
+  /** The faults that a search has drawn for it. */
+  readonly timeline?: EarlyRun['timeline'];
   /** Records the same run of a changed subject. */
   record(changed: Subject): Recording | null;
 }
@@ -38,6 +41,8 @@ export class Evidence {
   readonly gaps = new Map<string, Reason>();
   /** By the id of a warning, the first run that had it. */
   readonly warnedIn = new Map<string, RepeatableRun>();
+  /** The first runs, for the check of shared packages. */
+  readonly earlyRuns: (EarlyRun & { readonly subject: Subject })[] = [];
   /** Called with each run that is added. */
   onRun: ((world: World) => void) | undefined;
   /** How strict the plugin makes the test, whatever the arbitrary's options are. */
@@ -59,6 +64,9 @@ export class Evidence {
 
   addRun(run: RepeatableRun, world: World): void {
     this.onRun?.(world);
+    const { subject, timeline } = run;
+    if (this.earlyRuns.length < EARLY_RUNS)
+      this.earlyRuns.push({ subject, seed: world.config.seed, timeline });
     tallyRun(this.asJudged(run.subject), world, this.tally);
     for (const id of warningIdsIn(world)) if (!this.warnedIn.has(id)) this.warnedIn.set(id, run);
     const { unjudged } = world;

@@ -41,27 +41,37 @@ export function plugin(options: WithRelease<PluginOptions> = {}): <T>() => Plugi
   notePlugin(isStrict(read.strict) || read.requireAllRuns === true);
   return <T>() => {
     let assertion = new Assertion();
+    // fast-check waits for the plugins of an asynchronous property only.
+    let isAsync = false;
     // Its type would change what TypeScript infers for a list of plugins, so it is not declared.
     const decorateRun =
       (run: Run): Run =>
-      (value) =>
-        assertion.hasRuns ? afterTurn(run(value)) : run(value);
+      (value) => {
+        const result = run(value);
+        isAsync ||= isPromise(result);
+        return assertion.hasRuns ? afterTurn(result) : result;
+      };
     const instance: PluginInstance<T> = {
       decorateGenerate: (generate) => (random, runId) => {
         assertion = assertion.beginValue(random);
         assertion.strict = stricterOf(assertion.strict, read.strict);
         return generate(random, runId);
       },
-      onAllRunsComplete(details) {
+      onAllRunsComplete(details): unknown {
         const groups = assertion.groups();
         evidenceOfPlugin.set(details, groups);
         // As a global plugin, it also sees properties without a run. Those are left to fast-check.
-        if (details.failed) throwCounterexample(details, read.out ?? 'out');
-        else if (groups.length > 0) reportGaps(details, read, groups, read.out ?? 'out');
+        if (details.failed) return throwCounterexample(details, read.out ?? 'out', isAsync);
+        if (groups.length > 0) reportGaps(details, read, groups, read.out ?? 'out');
+        return undefined;
       },
     };
     return Object.assign(instance, { decorateRun });
   };
+}
+
+function isPromise(result: unknown): result is Promise<unknown> {
+  return typeof (result as Partial<Promise<unknown>> | null)?.then === 'function';
 }
 
 /**
@@ -69,8 +79,8 @@ export function plugin(options: WithRelease<PluginOptions> = {}): <T>() => Plugi
  * whose worker has not read its messages for a minute.
  */
 function afterTurn(result: unknown): unknown {
-  if (typeof (result as Partial<Promise<unknown>> | null)?.then !== 'function') return result;
-  return (result as Promise<unknown>).then(async (outcome) => {
+  if (!isPromise(result)) return result;
+  return result.then(async (outcome) => {
     await nextTurn();
     return outcome;
   });

@@ -37,6 +37,6 @@ function report<T>(details: fc.RunDetails<T>, folder: string, options: VerdictOp
   const values = numRuns + numSkips + uncounted - (runConfiguration.examples?.length ?? 0);
   const groups = evidenceOfPlugin.get(details) ?? takeEvidence(values);
   if (!details.failed) return reportGaps(details, options, groups, folder);
-  throwCounterexample(details, folder);
+  void throwCounterexample(details, folder);
   throw new Error(fc.defaultReportMessage(details), cause === null ? {} : { cause });
 }

@@ -1,6 +1,6 @@
 /** The verdict of a property that has not failed. */
 import type * as fc from 'fast-check';
-import { handlersDoNotThrow } from '../../engine/index.ts';
+import { addFact, handlersDoNotThrow, runFact } from '../../engine/index.ts';
 import {
   addTally,
   coveredBy,
@@ -18,6 +18,7 @@ import {
   isStrict,
 } from '../../reasons/index.ts';
 import { saveWarning, stoppingAt, verdictOf, withWarningRuns } from '../../pipeline/index.ts';
+import { doubtAboutPass } from '../../pipeline/index.ts';
 import type { TestOptions, WarningRun } from '../../pipeline/index.ts';
 import { number, plainStyle, printPass } from '../../support/io/index.ts';
 import { droppedIn } from './dropped.ts';
@@ -53,6 +54,8 @@ export function reportGaps<T>(
     // A predicate may use a generated scenario without running it.
     if (tally.runs === undefined) continue;
     addTally(all, tally);
+    const doubt = doubtAboutSharing(group);
+    if (doubt !== null) addFact(tally, runFact('unconfirmed', doubt));
     const uses = group.flatMap((evidence) => evidence.uses);
     const dropped = droppedIn(uses, details.numRuns);
     for (const gap of dropped.gaps) (isGap(gap, strict) ? reasons : warnings).push(gap);
@@ -80,6 +83,14 @@ export function reportGaps<T>(
     printPass(remark + values + coveredText(coveredBy(all)));
   for (const message of new Set(messagesOf(warnings))) warn(message);
   if (reasons.length > 0) throw withTestFrames(() => new InconclusiveError(reasons));
+}
+
+/** Generated scenarios differ, so only the runs of the first one are repeated. */
+function doubtAboutSharing(group: readonly Evidence[]): string | null {
+  const runs = group.flatMap(({ earlyRuns }) => earlyRuns);
+  const subject = runs[0]?.subject;
+  const ofSubject = runs.filter((run) => run.subject === subject);
+  return subject === undefined ? null : doubtAboutPass(subject, ofSubject);
 }
 
 function saveFirstRun(

@@ -6,7 +6,8 @@ import { isBehindCrash, surviving } from './behind-crash.ts';
 import { minimizeFound, shrinkLimits, type FindOptions } from './find.ts';
 import { pastWarnings } from './early-warnings.ts';
 import { mayHaveSameShape, needsOf, type SeenFailure } from './grouping.ts';
-import { disappearsWithHostMath } from '../verdict/host-math.ts';
+import type { Confirmation } from '../confirm/confirmation.ts';
+import { failedRunOf } from '../confirm/failed-run.ts';
 import { search } from './search.ts';
 import { lengthOf, type ShrunkFailure } from '../shrink/minimize.ts';
 import { expectsViolation, type Target } from '../target.ts';
@@ -37,6 +38,7 @@ const idOf = (one: ShrunkFailure) => failureId(violationOf(one));
 
 interface DistinctOptions extends FindOptions {
   readonly deadline: Deadline;
+  readonly confirmation: Confirmation;
   readonly maxFailures: number | undefined;
 }
 
@@ -48,7 +50,7 @@ export async function withFurtherFailures(
   shortest: ShrunkFailure,
   given: Target,
   totals: SearchTotals,
-  { deadline, maxFailures, ...options }: DistinctOptions,
+  { deadline, confirmation, maxFailures, ...options }: DistinctOptions,
 ): Promise<ShrunkFailure[]> {
   const failures = [shortest];
   // An early warning is no further failure.
@@ -96,7 +98,7 @@ export async function withFurtherFailures(
     const found = { ...next.found, runsMade: done };
     last = await minimizeFound(target, found, { ...options, shrink });
     if (isBehindCrash(last.failure, given.subject)) last = { ...last, isBehindCrash: true };
-    const isReal = !(await disappearsWithHostMath(last.failure, options.signal));
+    const isReal = await confirmation.stands(failedRunOf(last.failure, options.signal));
     if (!isReal || !insert(failures, last))
       repeated.push({ ...seenOf(last), needs: [], fromUs: 0 });
   }

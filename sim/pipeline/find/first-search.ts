@@ -1,7 +1,7 @@
 /** A test's search for its first failure, within its time. */
 import type { Reason } from '../../reasons/index.ts';
+import { SharingCheck } from '../confirm/sharing.ts';
 import type { Deadline } from '../deadline.ts';
-import { SharingCheck } from '../sharing/check.ts';
 import type { Target } from '../target.ts';
 import { testBudget, type Test, type TestListener } from '../test.ts';
 import { testVerdict } from '../verdict/test-verdict.ts';
@@ -58,7 +58,7 @@ export async function searchFirst(
   const totals = await search(target, watched, isEnough);
   totals.witnesses = finder.witnesses;
   if (hasEnough || deadline.isOutOfTime()) totals.cut = cutAt(totals);
-  await sharing.confirm(totals.found);
+  await sharing.conclude(totals.found === null);
   listener.onSearched?.(totals);
   return totals;
 }

@@ -6,7 +6,6 @@ import { minimizeFailure, minimizeFound, type FindOptions } from '../find/find.t
 import { warningsIn } from '../find/early-warnings.ts';
 import { followThrough } from '../find/follow-through.ts';
 import { shapeOf } from '../find/grouping.ts';
-import { confirmWithHostMath } from '../verdict/host-math.ts';
 import { recordFailure } from '../save/record.ts';
 import { asKept, lengthOf, type ShrunkFailure } from '../shrink/minimize.ts';
 import { expectsViolation, type Target } from '../target.ts';
@@ -25,8 +24,8 @@ interface RegressionOptions extends FindOptions {
   readonly regressions?: {
     readonly folder: string | undefined;
     readonly tell: (line: string) => void;
-    /** Gets the first failure, and throws if the test must begin anew. */
-    readonly confirm?: (failure: Failure) => Promise<void>;
+    /** Gets each failure, and throws if the simulator has caused it. */
+    readonly confirm: (failure: Failure) => Promise<void>;
     /** Gets the first failure before it is shrunk, unless a file holds that very run. */
     readonly announce?: (failure: Failure) => Promise<void>;
     /** For a search that uses all its time: nearby runs come before it, until this is true. */
@@ -81,8 +80,7 @@ async function findingsOf(
   const totals = new SearchTotals();
   const groups = new Map<string, TracedFailure>();
   for (const failure of failing) {
-    await confirmWithHostMath(failure, options);
-    if (failure === failing[0]) await options.regressions?.confirm?.(failure);
+    await options.regressions?.confirm(failure);
     const { seed: worldSeed, violation, steps, atEnd } = failure;
     const found = { run: totals.runs++, arm: 'regressions', worldSeed, violation, steps, atEnd };
     totals.found ??= found;

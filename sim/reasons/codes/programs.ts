@@ -81,6 +81,11 @@ export const programRows = {
     isGap: true,
     since: '0.13.0',
   },
+  unconfirmed: {
+    message: ['the simulator may have decided this result:', '{doubt}'],
+    isGap: true,
+    since: '0.13.0',
+  },
   'no-traps': {
     message: [
       'threads of {file} changed only at system calls, because it is {why};',

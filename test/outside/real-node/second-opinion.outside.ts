@@ -4,8 +4,9 @@ import { join } from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
 import { GeneratedScenario } from '../../../sim/frontends/property/index.ts';
 import { simulate } from '../../../sim/index.ts';
-import { confirmCrash } from '../../../sim/load/run/index.ts';
+import { Confirmation, failedSeed } from '../../../sim/pipeline/index.ts';
 import { cli, temporaryFolder } from '../../cli/harness.ts';
+import { crashRow, DIFFERS, entryNames, expectCell } from '../../pipeline/confirm/table.ts';
 import { isSkipped, missingC } from '../languages/nodes.ts';
 
 const folder = temporaryFolder();
@@ -17,15 +18,13 @@ function file(text: string): string {
   return path;
 }
 
-/** The simulated Node.js ignores the assignment. */
-const DIFFERS = 'global.Promise = class extends Promise { static own() {} }; Promise.own();';
-
 async function confirm(scenario: object, isOutOfTime = (): boolean => false): Promise<void> {
   const { subject } = await GeneratedScenario.open(JSON.stringify(scenario), '1');
   const runs = '12345678'.split('').map((seed) => new GeneratedScenario(subject, seed));
-  const violation = runs.find((run) => !run.holds())?.violation;
+  const { violation, seed = '' } = runs.find((run) => !run.holds()) ?? {};
   if (!violation) throw new Error('no run crashes');
-  return confirmCrash(subject, violation, { isOutOfTime });
+  const failed = failedSeed({ subject, seed, violation, events: Infinity });
+  return new Confirmation(subject, { isOutOfTime }).confirm(failed);
 }
 
 describe.skipIf(isSkipped('the real node', missingC))('the real node', () => {
@@ -64,9 +63,21 @@ describe.skipIf(isSkipped('the real node', missingC))('the real node', () => {
     await expect(confirm(scenario, () => true)).resolves.toBeUndefined();
   });
 
-  test('is asked by a search', async () => {
-    const programs = { app: { run: file(`setInterval(() => { ${DIFFERS} }, 100);`) } };
-    await expect(simulate({ programs, runs: 2, seed: 1 })).rejects.toThrow(/^inconclusive.*'node'/);
+  test.each(entryNames)('is asked by %s', (name) => expectCell(crashRow, name, folder));
+
+  test.each([
+    ['run', '--no-trace'],
+    ['run', '--runs', '2', '--jobs', '1'],
+  ])('only warns of a crash that is expected: %s %s', async (...words) => {
+    const scenario = {
+      programs: { app: { run: file(`setInterval(() => { ${DIFFERS} }, 100);`) } },
+      duration: '1s',
+      expect: { 'programs/no-uncaught-error': 'violates' },
+    };
+    const path = join(folder, 'expected.yaml');
+    writeFileSync(path, JSON.stringify(scenario));
+    const { code, out } = await cli([...words, path, '--seed', '1', '--json']);
+    expect([code, out]).toEqual([0, expect.stringContaining('"unconfirmed"')]);
   });
 
   test('runs a service that try cannot start otherwise', async () => {

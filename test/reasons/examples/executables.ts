@@ -2,7 +2,8 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { command } from '../../pipeline/table/results.ts';
-import { run, write, type Examples } from '../example.ts';
+import { DIFFERS } from '../../pipeline/confirm/table.ts';
+import { APP, run, write, type Examples } from '../example.ts';
 
 /** Schism cannot list the routes of an executable. */
 const SERVER = String.raw`
@@ -33,6 +34,10 @@ function compile(name: string, ...flags: string[]): string {
 export const ofExecutables: Examples = {
   'calls-refused': () =>
     run({ programs: { app: { run: compile('refused.c'), args: ['runs'] } } })(),
+  unconfirmed: run(
+    { ...APP, expect: { 'programs/no-uncaught-error': 'violates' } },
+    { 'app.cjs': `setInterval(() => { ${DIFFERS} }, 100);` },
+  ),
   'routes-unknown': () => {
     write({
       'server.c': SERVER,

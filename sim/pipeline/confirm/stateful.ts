@@ -7,8 +7,8 @@ import { changed, findStateful, withFields, type Subject } from '../../load/run/
 import { nodeKindOf, setting } from '../../scenario/index.ts';
 import type { RunTimeline } from '../../search/index.ts';
 import { runInSlices, type RunObserver } from '../../trace/index.ts';
-import { drive } from '../interruptible.ts';
 import { prepareWith } from '../save/event-labels.ts';
+import { perform, type Steps } from './steps.ts';
 
 export interface RepeatedRun {
   readonly subject: Subject;
@@ -38,18 +38,32 @@ export async function statefulIn(
   isOver: () => boolean,
 ): Promise<string[] | null> {
   const shared = sharedIn(run.subject);
-  const courseWith = (separate: readonly string[], events = run.events): Promise<number[]> =>
-    courseOf({ ...run, subject: withSeparate(run.subject, separate), events }, isOver);
-  const asSearched = await courseOf(run, isOver);
-  const truth = await courseWith(shared);
+  const courseWith = (separate: readonly string[], events = run.events): Promise<number[]> => {
+    const subject = withSeparate(run.subject, separate);
+    return perform(courseOf({ ...run, subject, events }, isOver), subject);
+  };
+  const { truth, first } = await perform(compared(run, isOver), run.subject);
   if (isOver()) return null;
-  const first = deviationOf(asSearched, truth);
   if (first === null) return [];
 
   const stateful = await findStateful(shared, first, async (names, events) =>
     isOver() ? null : deviationOf(await courseWith(names, events), truth.slice(0, events)),
   );
   return isOver() ? shared : stateful;
+}
+
+interface Comparison {
+  /** The course of the run without sharing. */
+  readonly truth: readonly number[];
+  /** Null if sharing does not change it. */
+  readonly first: { readonly events: number } | null;
+}
+
+export function* compared(run: RepeatedRun, isOver: () => boolean): Steps<Comparison> {
+  const asSearched = yield* courseOf(run, isOver);
+  const subject = withSeparate(run.subject, sharedIn(run.subject));
+  const truth = yield* courseOf({ ...run, subject }, isOver);
+  return { truth, first: deviationOf(asSearched, truth) };
 }
 
 /** How many events show that the two differ; null if they agree. */
@@ -64,7 +78,7 @@ function deviationOf(
 }
 
 /** For each event, a hash of what its node has received, printed, observed and written. */
-async function courseOf(run: RepeatedRun, isOver: () => boolean): Promise<number[]> {
+function* courseOf(run: RepeatedRun, isOver: () => boolean): Steps<number[]> {
   const { subject, seed, timeline, events } = run;
   const { fingerprint, shownBy, writtenBy } = nodeKindOf(subject);
   const course: number[] = [];
@@ -79,8 +93,7 @@ async function courseOf(run: RepeatedRun, isOver: () => boolean): Promise<number
   // The user's rules and `finally` are called only for the runs that count.
   const prepared = { ...whole, world: { ...whole.world, invariants: [] } };
   const interrupted = (): boolean => course.length >= events || isOver();
-  await drive(
-    stepsAside(runInSlices(prepared, { observers: [observer], interrupted }, SLICE_EVENTS)),
-  );
+  const slices = runInSlices(prepared, { observers: [observer], interrupted }, SLICE_EVENTS);
+  for (const _ of stepsAside(slices)) yield;
   return course.slice(0, events);
 }

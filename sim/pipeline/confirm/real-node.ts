@@ -9,12 +9,13 @@ import {
   type Violation,
   type World,
 } from '../../engine/index.ts';
-import { prepare, removing, REPLICA, setting } from '../../scenario/index.ts';
+import { nodeKindOf, prepare, removing, REPLICA, setting } from '../../scenario/index.ts';
 import { runInSlices } from '../../trace/index.ts';
-import { catalogue } from '../registry/index.ts';
+import { catalogue } from '../../load/registry/index.ts';
 import { nextTurn } from '../../support/io/index.ts';
-import { openAsWritten } from './open.ts';
-import { draftOf, type Subject } from './subject.ts';
+import { draftOf, openAsWritten, type Subject } from '../../load/run/index.ts';
+import type { Check, Limits } from './check.ts';
+import { awaited } from './steps.ts';
 
 const CRASHES = ['programs/no-uncaught-error', 'programs/comes-back', 'service/no-exit'];
 /** A seed gives another order of events on each runtime, so one run would excuse many a race. */
@@ -24,11 +25,6 @@ const SEEDS = Array.from({ length: 12 }, (_, i) => String(8 * i));
 const LOOP_CRASHES = 10;
 /** One event may start the real `node`, which takes as long as hundreds of others. */
 const SLICE_EVENTS = 8;
-
-interface Limits {
-  readonly signal?: AbortSignal;
-  readonly isOutOfTime?: () => boolean;
-}
 
 interface CalmRun {
   readonly violation: Violation;
@@ -57,15 +53,31 @@ class UncheckedCrash extends NotSimulatedError {
   }
 }
 
+export const realNode: Check = {
+  isAboutFailure: true,
+  applies({ violation }, { test }) {
+    const { faults, schedule, random_faults: random, maelstrom } = test.scenario;
+    const hasOwnFaults = faults.length + schedule.length > 0 || Boolean(random);
+    return CRASHES.includes(violation.invariant) && !hasOwnFaults && !maelstrom;
+  },
+  *confirm({ violation }, circumstances) {
+    const { test, canWait } = circumstances;
+    // Only programs on the simulated Node.js have a list of shared packages.
+    if (!canWait) return nodeKindOf(test).sharedPackages === undefined ? null : NOT_TRIED;
+    yield* awaited(confirmCrash(test, violation, circumstances));
+    return null;
+  },
+};
+
+const NOT_TRIED =
+  'a synchronous property cannot check that the real node has this crash too; ' +
+  'use fc.asyncProperty with the plugin';
+
 /**
  * Throws if every run without faults has this crash, and none on the real `node` has it. It also
  * throws if time runs out before that is known, because the program may be right.
  */
-export async function confirmCrash(
-  subject: Subject,
-  violation: Violation,
-  limits: Limits = {},
-): Promise<void> {
+async function confirmCrash(subject: Subject, violation: Violation, limits: Limits): Promise<void> {
   // Where a run of the check cannot be made, as on the real `node`, the failure stands.
   const confirmed = (await isConfirmed(subject, violation, limits).catch(setAside)) ?? true;
   if (confirmed instanceof NotSimulatedError) throw confirmed;
@@ -89,10 +101,8 @@ async function isConfirmed(
 ): Promise<boolean | NotSimulatedError> {
   const isInterrupted = (): boolean => limits.signal?.aborted === true;
   const mustStop = (): boolean => isInterrupted() || limits.isOutOfTime?.() === true;
-  const { invariant, message, at, facts } = violation;
-  const { programs = {}, faults, schedule, random_faults: random, maelstrom } = subject.scenario;
-  if (!CRASHES.includes(invariant) || faults.length + schedule.length > 0 || random || maelstrom)
-    return true;
+  const { message, at, facts } = violation;
+  const { programs = {} } = subject.scenario;
   const node = facts[0]?.node ?? violation.node ?? '';
   const program = programOf(node, programs);
   const sought = { violation, node, mustStop };

@@ -1,0 +1,59 @@
+/** Begins a test anew if a setting of the simulator has decided its result. */
+import { machineWith } from '../../earlier/index.ts';
+import { NotSimulatedError } from '../../engine/index.ts';
+import type { Subject } from '../../load/run/index.ts';
+import { withEdits } from '../as-recorded.ts';
+import { withSeparate } from './stateful.ts';
+
+/** Settings that make a test more faithful, but slower or less portable. Campaigns store them. */
+export interface Settings {
+  /** Each process evaluates these packages itself. */
+  readonly separate?: readonly string[];
+  /** Programs get the host's `Math`. */
+  readonly hostDetails?: true;
+}
+
+export function withSettings(subject: Subject, settings: Settings, seed: string): Subject {
+  const { separate = [], hostDetails } = settings;
+  const apart = separate.length === 0 ? subject : withSeparate(subject, separate);
+  return hostDetails ? withEdits(apart, machineWith(['host_details'], apart, seed)) : apart;
+}
+
+/** The caller must repeat its test with these settings. The message tells the user so. */
+export class Retest extends Error {
+  readonly settings: Settings;
+  /** Why the test is inconclusive if it cannot be repeated. */
+  readonly remedy: string;
+
+  constructor(settings: Settings, message: string, remedy: string) {
+    super(message);
+    this.settings = settings;
+    this.remedy = remedy;
+  }
+}
+
+export function joinedSettings(settings: Settings, more: Settings): Settings {
+  const separate = [...new Set([...(settings.separate ?? []), ...(more.separate ?? [])])];
+  return { ...settings, ...more, ...(separate.length > 0 && { separate }) };
+}
+
+/** `test` gets the subject, and the settings that have been added to it. */
+export async function retesting<Result>(
+  first: { readonly subject: Subject; readonly seed: string },
+  tell: (line: string) => void,
+  test: (subject: Subject, settings: Settings) => Promise<Result>,
+): Promise<Result> {
+  for (let settings: Settings = {}; ;) {
+    try {
+      return await test(withSettings(first.subject, settings, first.seed), settings);
+    } catch (error) {
+      if (!(error instanceof Retest)) throw error;
+      const next = joinedSettings(settings, error.settings);
+      // The changes of a regression file may undo a setting.
+      if (JSON.stringify(next) === JSON.stringify(settings))
+        throw new NotSimulatedError(error.remedy);
+      tell(error.message);
+      settings = next;
+    }
+  }
+}
