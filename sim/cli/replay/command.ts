@@ -4,7 +4,7 @@ import { printable, rareNeeds, rareText } from '../../report/index.ts';
 import { missingRules } from '../../evidence/index.ts';
 import { correctionsSince, storedTrace } from '../../earlier/index.ts';
 import { moduleNamedIn, type Correction, type Prepared } from '../../scenario/index.ts';
-import { momentOf, seedText, whenText } from '../../trace/index.ts';
+import { momentOf, seedText, snapshotEvery, whenText } from '../../trace/index.ts';
 import type { Divergence, Moment, Trace } from '../../trace/index.ts';
 import { ExitCode, UsageError, type Session } from '../terminal/index.ts';
 import { correctionsJson, noteEarlierBugs, unrestoredText } from './corrections.ts';
@@ -134,10 +134,13 @@ function strict(
       : `the ${isWhole ? 'recorded' : 'intact'} part is the same run`;
     const calm = isAll && notAsked === null ? paint.good(paint.yes) : paint.warn(paint.open);
     const ends = trace.footer?.stateHashes ? 'final states' : 'initial states';
-    const states = trace.header.states === false ? ends : 'states';
+    const compared =
+      trace.header.states === false
+        ? `times, messages, faults and ${ends} match the trace`
+        : `times, messages and faults match the trace, as do states every ${snapshotEvery} events and at the end`;
     const what = violation?.invariant.startsWith(WARNING_GROUP) === true ? 'warning' : 'bug';
     const sign = violation === null ? calm : `${paint.bad(paint.no)} the ${what} happened again\n `;
-    io.print(`${sign} ${all}: times, messages, faults and ${states} match the trace\n`);
+    io.print(`${sign} ${all}: ${compared}\n`);
     if (violation !== null) io.print(`  ${violationText(violation, momentOf(trace, violation))}\n`);
     if (notAsked !== null) {
       io.print(
