@@ -37,7 +37,7 @@ function withTime(
   return fields as RuleTime;
 }
 
-/** Whether the rule only reads named fields of its second parameter, and passes it to no function. */
+/** Whether the rule only reads named fields of its second parameter, and never passes it on. */
 function showsAllReads(rule: AnyNode | null): boolean {
   if (rule === null || !('params' in rule)) return false;
   const second = rule.params[1];

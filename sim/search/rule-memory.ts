@@ -1,4 +1,4 @@
-/** All runs share the variables of a user's rule, so a rule that remembers does not repeat a run. */
+/** All runs share the variables of a user's rule, so one that remembers does not repeat a run. */
 import { ModuleError, type Violation, type World } from '../engine/index.ts';
 
 /** The ids of rules, and of the plain invariants of a module. */

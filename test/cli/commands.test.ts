@@ -27,7 +27,8 @@ beforeAll(async () => {
 describe('replay', () => {
   test('finds the same run', async () => {
     const { code, out } = await cli(['replay', trace]);
-    expect(out).toContain('the same run: times, messages and faults match the trace, as do states every 500 events and at the end');
+    expect(out).toContain('the same run: times, messages and faults match the trace, ');
+    expect(out).toContain('as do states every 500 events and at the end');
     expect(out).toMatch(/seed 1 · \d+ events · hash [0-9a-f]{16}\n$/);
     expect(code).toBe(0);
   });

@@ -1,4 +1,4 @@
-/** `finally` does not fail a program by the last digit. `confirm/table.ts` has the same for rules. */
+/** `finally` does not fail a program by the last digit. `confirm/table.ts` tests rules. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';

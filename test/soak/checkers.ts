@@ -2,7 +2,7 @@
 import { Claims, differentials, leastMinimalShare } from '../history/differential.ts';
 import type { Soak } from './soak.ts';
 
-/** Enough for the share of minimal counterexamples to be no matter of luck. */
+/** Enough for the share of minimal counterexamples to vary little with the seeds. */
 const SEEDS_PER_PART = 2000;
 
 export const checkers: Soak = {

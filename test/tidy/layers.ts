@@ -218,7 +218,7 @@ export const layers: readonly Layer[] = [
     folder: 'sim/pipeline',
     may: [
       ...sim('report story shrink search model-checker run registry trace scenario faults'),
-      ...sim('earlier evidence rules reasons history values engine threads io package'),
+      ...sim('earlier evidence rules reasons history values engine threads io package cluster'),
     ],
     packages: ['pure-rand', 'zod'],
   },

@@ -6,7 +6,7 @@ import type { Checked } from './report.ts';
 const REGISTERS: readonly unknown[] = ['register', 'cas-register', 'map', 'rw-register'];
 
 export const INITIAL_HINT =
-  'Nobody had written the 0 that was found here. If registers start at 0, pass --initial 0.';
+  'No client had written the 0 that was found here. If registers start at 0, pass --initial 0.';
 
 /** Whether an operation in conflict has found a 0 before anyone had begun to write one. */
 export function hasUnwrittenZero(

@@ -134,10 +134,11 @@ function strict(
       : `the ${isWhole ? 'recorded' : 'intact'} part is the same run`;
     const calm = isAll && notAsked === null ? paint.good(paint.yes) : paint.warn(paint.open);
     const ends = trace.footer?.stateHashes ? 'final states' : 'initial states';
+    const sampled = `states every ${snapshotEvery} events and at the end`;
     const compared =
       trace.header.states === false
         ? `times, messages, faults and ${ends} match the trace`
-        : `times, messages and faults match the trace, as do states every ${snapshotEvery} events and at the end`;
+        : `times, messages and faults match the trace, as do ${sampled}`;
     const what = violation?.invariant.startsWith(WARNING_GROUP) === true ? 'warning' : 'bug';
     const sign = violation === null ? calm : `${paint.bad(paint.no)} the ${what} happened again\n `;
     io.print(`${sign} ${all}: ${compared}\n`);

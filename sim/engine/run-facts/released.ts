@@ -15,7 +15,14 @@ type TallyGroup =
 export type TallyKey = TallyName | `${TallyGroup} ${string}`;
 
 /** The kinds of facts since 0.12.0. Add each new kind here. */
-type NewerFact = `${'rule-hint' | 'rule-memory' | 'rule-variable-untried' | 'vacuous'} ${string}`;
+type NewerKind =
+  | 'hook-ignored'
+  | 'unconfirmed'
+  | 'rule-hint'
+  | 'rule-memory'
+  | 'rule-variable-untried'
+  | 'vacuous';
+type NewerFact = `${NewerKind} ${string}`;
 
 /** The type of `RuleModule.unchecked`. */
 export type ReleasedRunFact = Exclude<RunFact, NewerFact>;

@@ -28,7 +28,8 @@ export const hostMath: Check = {
     if (!(yield* disappearsWith(withSettings(subject, SETTINGS, seed), run))) return null;
     throw new Retest(
       SETTINGS,
-      "A failure disappears with your Node's Math; testing again with machine: { host_details: true }",
+      "A failure disappears with your Node's Math; " +
+        'testing again with machine: { host_details: true }',
       `${violation.invariant} fails with Schism's Math, but not with that of your Node: ` +
         'allow a tolerance, or set machine: { host_details: true }',
     );

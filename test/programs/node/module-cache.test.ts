@@ -44,7 +44,8 @@ const USES = `
   require('./leaf.cjs');
   try { require('./broken.cjs'); } catch {}
   say(children(module), children(entry('./branch.cjs')), entry('./broken.cjs'));
-  say(entry('./leaf.cjs').parent === entry('./branch.cjs'), entry('./branch.cjs').parent === module);
+  say(entry('./leaf.cjs').parent === entry('./branch.cjs'));
+  say(entry('./branch.cjs').parent === module);
   say(module.parent, module instanceof Module, module.constructor === Module, Object.keys(module));
   say(require.main === module, require.cache === Module._cache, typeof Module._pathCache);
   say(require.extensions === Module._extensions, Object.keys(require.extensions));

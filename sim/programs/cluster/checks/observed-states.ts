@@ -165,7 +165,7 @@ export class ObservedStates implements RuleView {
 
 const hostCopies = new WeakMap<object, object>();
 
-/** A program's arrays and objects have its own prototypes, so they would equal no literal of a rule. */
+/** A program's arrays and objects have its own prototypes, unlike the literals of a rule. */
 function asOfHost<Fields extends object>(shown: Fields): Fields {
   if (!hostCopies.has(shown)) hostCopies.set(shown, frozenCopy(shown) as object);
   return hostCopies.get(shown) as Fields;

@@ -1,4 +1,4 @@
-/** Notices hooks into Node's loader. This loader calls none, so a run that has one gets a warning. */
+/** Notices hooks into Node's loader. This loader calls none, so they get a warning. */
 import { running } from '../runtime.ts';
 import { ModuleClass } from './module-cache.ts';
 import { overlay, perProcess } from './overlay.ts';

@@ -92,7 +92,7 @@ export class Loader {
       const source = this.find(name, how);
       const cached = how !== '' && source.isModern ? undefined : cache?.[source.place];
       const exports = cached ? cached.exports : load(source, this.module);
-      this.addChild(running().own.cache[source.place]);
+      this.addChild(running().own.cache[source.place] as Module | undefined);
       return exports;
     }
     const stub = how === '' && !name.startsWith('node:') ? cache?.[name] : undefined;

@@ -74,7 +74,9 @@ function completeCache(it: Running): void {
     const children = entry.children.filter(({ filename }) => packageAt(filename) !== null);
     entry.children = children.map(
       (child) =>
-        cache[child.filename] ?? sharedEntries.get(child.filename) ?? takeShared(it, child, entry),
+        (cache[child.filename] as Module | undefined) ??
+        sharedEntries.get(child.filename) ??
+        takeShared(it, child, entry),
     );
   }
 }

@@ -179,7 +179,7 @@ export interface Builtins {
   /** The files that it has evaluated, and its main file. */
   readonly files: Map<Source, Module>;
   /** `require.cache`: the CommonJS modules and their stubs, by file. */
-  cache: Record<string, Module | undefined>;
+  cache: Record<string, Pick<Module, 'exports'> | undefined>;
   /** The entries that it has got for shared modules, also those that it has deleted since. */
   readonly sharedEntries: Map<string, Module>;
   /** The first hook into the loader that it has installed, and that was not called. */
