@@ -28,6 +28,7 @@ test.each([
     { type: 'vote', header: { hash: 'a'.repeat(64), height: 7, view: 3 }, sender: { id: 2 } },
     `header={hash:${'a'.repeat(16)}…,height:7,view:3} sender={id:2}`,
   ],
+  ['short arguments', { type: 'vote', args: { term: 3 } }, 'term=3'],
   ['a plain text', 'ping', 'ping'],
 ])('a message with %s shows each number', (_form, body, text) => {
   expect(messageText(envelopeOf(body, 'call'))).toBe(text);

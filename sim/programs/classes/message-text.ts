@@ -7,6 +7,7 @@ import { bodyOf, type Envelope } from './messages.ts';
 const LONGEST_VALUE = 60;
 /** Inside such a value, a longer text is cut. It is mostly a digest or a signature. */
 const LONGEST_NESTED_TEXT = 16;
+const WRAPPER = /^(?:args|arguments|params|payload|body|\d+)$/;
 
 /** `term=3 entries=[{term:2,…},{term:3,…}]`, also for `{ type, args }` and for a JSON text. */
 export function messageText(envelope: Envelope): string {
@@ -27,13 +28,15 @@ function parsed(body: unknown): unknown {
 function partsOf(body: unknown, type: string): string[] {
   if (!isObject(body)) return [valueText(body)];
   const fields = Object.entries(body).filter(([name, value]) => name !== 'type' && value !== type);
-  const [only, ...others] = fields.map(([, value]) => value);
-  const record = others.length === 0 ? recordIn(only) : null;
+  const [only, ...others] = fields;
+  const record = only !== undefined && others.length === 0 ? recordIn(only) : null;
   if (record !== null) return Object.entries(record).map(fieldText);
   return Array.isArray(body) ? fields.map(([, value]) => valueText(value)) : fields.map(fieldText);
 }
 
-function recordIn(value: unknown): object | null {
+/** A short record keeps a name that says something, as in `ballot={round:7}`. */
+function recordIn([name, value]: readonly [string, unknown]): object | null {
+  if (!WRAPPER.test(name) && wholeText(value).length <= LONGEST_VALUE) return null;
   const record: unknown = Array.isArray(value) && value.length === 1 ? value[0] : value;
   const isRecord = isObject(record) && !Array.isArray(record);
   return isRecord && Object.keys(record).length > 0 ? record : null;

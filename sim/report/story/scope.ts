@@ -3,7 +3,7 @@ import type { World } from '../../engine/index.ts';
 import { isHang, type Scope } from './steps/index.ts';
 
 /** A longer run has not been shrunk, so its overview stands for its steps. */
-export const MOST_STEPS = 1000;
+const MOST_STEPS = 1000;
 /** Only steps show which of many lies has led to a failure. */
 const MOST_STEPS_WITH_LIES = 20_000;
 
