@@ -13,10 +13,9 @@ const STATUS_ROUNDS = 8;
 const MOST_GROWTH = 256;
 
 export function promisesWith(options: PbftOptions, facts: ClusterFacts): StatedPromises {
-  // A retry takes effect again, with another result. Nor can a replica tell that it was served.
-  if (!options.deduplicate) {
-    return { consistency: 'nothing', atRisk: [executedOnce.id], progress: false };
-  }
+  // A retry takes effect again, and a replica cannot tell that it was served. The history is
+  // linearizable up to the first such retry, and default clients go on checking that.
+  if (!options.deduplicate) return { atRisk: [executedOnce.id], progress: false };
   // §5.2: a faulty backup can relay a request whose MAC only the primary accepts. If its client
   // does not retry, no backup learns of the request.
   const mayDamageMacs = options.authenticators === true && facts.byzantine;

@@ -24,7 +24,7 @@ test.each([
 ])('%j in the cluster %j promises all but %j', (options, facts, missing) => {
   const { invariants, consistency } = promisesOf(pbftEntry, options, factsWith(facts));
   expect(all.filter((id) => !invariants.includes(id))).toEqual(missing);
-  expect(consistency).toBe('deduplicate' in facts ? 'nothing' : 'linearizable');
+  expect(consistency).toBe('linearizable');
 });
 
 test.each([
