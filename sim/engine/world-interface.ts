@@ -24,6 +24,8 @@ export interface World extends WorldView {
   readonly nodeIds: readonly NodeId[];
   /** The actor whose message the current event delivers; -1 for any other event. */
   readonly sender: number;
+  /** The actor whose request or response the current event delivers; -1 for any other event. */
+  readonly caller: number;
   readonly actorIndex: ReadonlyMap<string, number>;
   now: number;
   /** Time has passed since the previous event, and the current one was overdue by then. */

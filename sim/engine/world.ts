@@ -44,6 +44,7 @@ class Cluster implements World {
   readonly keepsOrder: boolean;
   readonly nodeIds: readonly NodeId[];
   sender = -1;
+  caller = -1;
   readonly actorIndex: ReadonlyMap<string, number>;
   now = 0;
   isStarting: boolean;
@@ -229,6 +230,8 @@ class Cluster implements World {
     this.advanceTo(event);
     this.eventIndex++;
     this.sender = event.kind === EventKind.message ? event.from : -1;
+    const isCall = event.kind === EventKind.request || event.kind === EventKind.response;
+    this.caller = isCall ? event.from : -1;
     this.counters.events++;
     (this.counters.byKind[event.kind] as number)++;
     this.observer?.beforeEvent?.(event);
