@@ -17,6 +17,8 @@ import { acceptsFailures, findingOfAnomaly } from './names/finding.ts';
 import { anomalyOf } from './names/name.ts';
 import {
   causal,
+  causalConvergence,
+  causalMemory,
   eventual,
   isolation,
   linearizable,
@@ -67,9 +69,25 @@ export const historyInvariants: readonly Invariant[] = [
     {
       id: 'history/causal',
       title: 'an operation is visible only after all operations that causally precede it',
-      source: 'Ahamad et al. 1995; Bouajjani et al., POPL 2017 (CM)',
+      source: 'Ahamad et al. 1995; Bouajjani et al., POPL 2017 (CM or CCv)',
     },
     causal,
+  ),
+  invariantOf(
+    {
+      id: 'history/causal-memory',
+      title: 'causal, and each client explains all its reads by one order of the writes',
+      source: 'Ahamad et al. 1995; Bouajjani et al., POPL 2017 (CM)',
+    },
+    causalMemory,
+  ),
+  invariantOf(
+    {
+      id: 'history/causal-convergence',
+      title: 'causal, and all clients order concurrent writes in the same way',
+      source: 'Lloyd et al., SOSP 2011; Bouajjani et al., POPL 2017 (CCv)',
+    },
+    causalConvergence,
   ),
   invariantOf(
     {

@@ -144,7 +144,13 @@ class Recorded implements Monitor {
     const { consistency } = this;
     let result: CheckResult;
     try {
-      result = checkAsRead(read, true, (part) => check(part, model, { consistency }));
+      const at = (level: string): CheckResult =>
+        checkAsRead(read, true, (part) => check(part, model, { consistency: level }));
+      result = at(consistency);
+      // For `check`, causal means causal convergence. In a scenario, causal memory is right too.
+      const asMemory =
+        consistency === 'causal' && result.verdict === 'invalid' && at('causal-memory');
+      if (asMemory && asMemory.verdict !== 'invalid') result = asMemory;
     } catch (error) {
       throw error instanceof ConsistencyError
         ? new ModuleError('programs', 'consistency', error)

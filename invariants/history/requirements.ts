@@ -2,7 +2,7 @@
 import { merged } from '../../sim/engine/index.ts';
 import { toModelOperations } from '../../sim/history/index.ts';
 import type { ClientHistory, History, OperationsConfig } from '../../sim/history/index.ts';
-import { checkCausal } from './causal/check.ts';
+import { checkCausal, checkEitherCausal } from './causal/check.ts';
 import { findWrongList } from './causal/lists.ts';
 import { checkConvergence } from './convergence.ts';
 import { resultOf } from './eventual/index.ts';
@@ -88,13 +88,27 @@ export function isolation(level: string): Requirement {
   };
 }
 
-/** An operation is visible only after all operations that causally precede it. */
-export const causal: Requirement = (history, kind, options = {}) => {
-  const words = toModelOperations(history, kind);
-  const result = checkCausal(words, modelOf(kind), 'CM', options);
-  const found = kind === 'list-append' && result.verdict === 'valid' ? findWrongList(words) : null;
-  return found === null ? result : resultOf(found, words, options.counterexample);
-};
+/**
+ * An operation is visible only after all operations that causally precede it: as causal memory
+ * (CM), as causal convergence (CCv), or as either.
+ */
+function causalAs(level: 'CM' | 'CCv' | 'either'): Requirement {
+  return (history, kind, options = {}) => {
+    const words = toModelOperations(history, kind);
+    const model = modelOf(kind);
+    const result =
+      level === 'either'
+        ? checkEitherCausal(words, model, options)
+        : checkCausal(words, model, level, options);
+    const isList = kind === 'list-append' && result.verdict === 'valid';
+    const found = isList ? findWrongList(words) : null;
+    return found === null ? result : resultOf(found, words, options.counterexample);
+  };
+}
+
+export const causal = causalAs('either');
+export const causalMemory = causalAs('CM');
+export const causalConvergence = causalAs('CCv');
 
 /** Once writes have stopped and propagated, all reads of a key agree. */
 export const eventual: Requirement = (history, kind, { settling, ...options } = {}) => {

@@ -62,6 +62,7 @@ export {
 } from './requirements.ts';
 export { inFull, operationKinds, workloadConfig } from './schema/clients.ts';
 export {
+  checkedLevel,
   clusterConfig,
   consistencyRequirement,
   diskConfig,

@@ -15,7 +15,7 @@ import {
 } from './schema/programs.ts';
 import { composeConfig, setupCommand, type ComposeConfig } from './schema/programs.ts';
 import type { Problem } from './check/problems.ts';
-import { consistencyRequirement } from './schema/cluster.ts';
+import { checkedLevel } from './schema/cluster.ts';
 import { readSource, type Source } from './check/source.ts';
 
 /** The protocol that runs programs, as the catalogue names it. */
@@ -62,7 +62,7 @@ const section = z.object({
   setup: setupCommand.optional().catch(undefined),
   quiet: z.unknown().optional(),
   invariants: z.array(z.string()).catch([]),
-  consistency_requirement: consistencyRequirement.catch('linearizable'),
+  consistency_requirement: checkedLevel.catch('linearizable'),
 });
 /** The sections of a scenario that concern programs. */
 export type ProgramsSection = z.output<typeof section>;

@@ -126,5 +126,5 @@ test('a causal violation of lists keeps its reason, although a list is wrong too
   const history = timedHistory(steps).map((one) => ({ ...one, client: 'c1' }));
   const own = checkCausal(toModelOperations(history, 'list-append'), null, 'CM', {});
   expect(own.verdict).toBe('invalid');
-  expect(causal(history, 'list-append')).toEqual(own);
+  expect(causal(history, 'list-append').counterexample).toEqual(own.counterexample);
 });

@@ -35,6 +35,24 @@ export function checkCausal(
   );
 }
 
+/**
+ * Accuses only a history that has neither causal convergence nor causal memory. Neither level
+ * implies the other, and "causal" is the usual name of both.
+ */
+export function checkEitherCausal(
+  history: History,
+  model: Model | null,
+  options: CheckOptions = {},
+): CheckResult {
+  const judge: Judge = (nodes, sessions) => {
+    const ofConvergence = findPattern(nodes, sessions, 'CCv');
+    const ofMemory = ofConvergence && findPattern(nodes, sessions, 'CM');
+    if (ofConvergence === null || ofMemory === null) return null;
+    return { ...ofMemory, nodes: [...new Set([...ofMemory.nodes, ...ofConvergence.nodes])] };
+  };
+  return checkDependencies(history, model, judge, 'bad patterns (CCv and CM)', options);
+}
+
 /** Runs a check on a history's dependencies and builds the result. */
 export function checkDependencies(
   history: History,

@@ -5,7 +5,7 @@ import { strategiesWithinModel, testOptions, type TestOptions } from '../../pipe
 import type { Describe, Finally } from '../../programs/cluster/index.ts';
 import type { TimedRule } from '../../programs/cluster/index.ts';
 import { standIns, type StandIn } from '../../programs/stand-ins/index.ts';
-import { composeConfig, consistencyRequirement, knownFailures } from '../../scenario/index.ts';
+import { composeConfig, checkedLevel, knownFailures } from '../../scenario/index.ts';
 import {
   programConfig,
   programs,
@@ -52,7 +52,7 @@ export interface CheckedOptions extends TestOptions {
   readonly eventually: Readonly<Record<string, TimedRule>>;
   readonly sometimes: Readonly<Record<string, TimedRule>>;
   readonly describe?: Describe | undefined;
-  readonly consistency?: undefined | z.output<typeof consistencyRequirement>;
+  readonly consistency?: undefined | z.output<typeof checkedLevel>;
   readonly checks: readonly ServiceCheck[];
   readonly skip: string[];
   readonly known: readonly KnownFailure[];
@@ -110,7 +110,7 @@ const schema = testOptions.omit({ jobs: true, bin: true, bounds: true }).extend(
       error: "expected a function: (bytes) => 'Vote term=3'",
     })
     .optional(),
-  consistency: consistencyRequirement.optional(),
+  consistency: checkedLevel.optional(),
   checks: serviceChecks.default([]),
   skip: testOptions.shape.skip.default([]),
   known: knownFailures.default([]),

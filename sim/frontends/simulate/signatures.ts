@@ -20,7 +20,8 @@ type WithKeys<Options, Name extends string> = Omit<Options, keyof KeyedRuleOptio
 
 /** Programs read these fields of `SimulateOptions`, so only `simulate` takes the further names. */
 type WithMachine<Options extends Pick<SimulateOptions, 'machine'> & { readonly faults?: unknown }> =
-  Omit<Options, 'machine' | 'faults'> & {
+  Omit<Options, 'machine' | 'faults' | 'consistency'> & {
+    readonly consistency?: SimulateOptions['consistency'] | 'causal-memory' | 'causal-convergence';
     readonly machine?: MachineName | NonNullable<Options['machine']>;
     readonly faults?: readonly FaultName[] | NonNullable<Options['faults']>;
   };
@@ -46,11 +47,14 @@ type ProgramsForm<Name extends string> = WithMachine<
   WithKeys<WithStandIns<WithRelease<SimulateOptions<Name>>, Name>, Name>
 >;
 
-/** Options that several tests can share. `Name` has the programs that its faults name. */
-export type SharedOptions<Name extends string = never> = Omit<
+type UntypedOptions<Name extends string> = Omit<
   ProgramsForm<Name>,
   'programs' | keyof TypedChecks<unknown>
 >;
+
+/** Options that several tests can share. `Name` has the programs that its faults name. */
+export type SharedOptions<Name extends string = never> = Omit<UntypedOptions<Name>, 'consistency'> &
+  Pick<SimulateOptions, 'consistency'>;
 
 /**
  * Exact types could refuse a test of 0.9.0 or earlier. So only a test that cannot be that old gets
@@ -73,7 +77,7 @@ type WithKnownKeys<Programs> = {
 
 type TypedForm<Programs> = {
   readonly programs: Programs & NoInfer<WithKnownKeys<Programs>>;
-} & SharedOptions<NoInfer<keyof Programs & string>> &
+} & UntypedOptions<NoInfer<keyof Programs & string>> &
   TypedChecks<NoInfer<Programs>> &
   OnlyIfNew<Programs>;
 

@@ -28,7 +28,7 @@ export function checkStateMachine(
     'every command of your own state machine goes through the log: remove this key';
   if ((options['reads'] ?? 'log') !== 'log') refuse(['options', 'reads'], throughLog);
   if (options['read_only'] === true) refuse(['options', 'read_only'], throughLog);
-  if (level === 'causal' || level === 'eventual') {
+  if (level !== undefined && level !== 'linearizable' && level !== 'sequential') {
     refuse(['consistency_requirement'], 'expected linearizable or sequential for a state machine');
   }
   for (const key of ['operations', 'updates']) {

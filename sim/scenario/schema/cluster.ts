@@ -138,12 +138,21 @@ export const diskConfig = z
   })
   .describe('The disks of all nodes.');
 
+const ABOUT_LEVEL =
+  'The consistency level that the client history must satisfy. Without `workload` it adds ' +
+  'clients. Default: the level that `protocol` guarantees; without one, eventual.';
+
+/** The levels that a problem can state. */
 export const consistencyRequirement = z
   .enum(['linearizable', 'sequential', 'causal', 'eventual'])
+  .describe(ABOUT_LEVEL);
+
+/** A test can also name one meaning of `causal`. Programs read the type, so it gains no member. */
+export const checkedLevel = z
+  .enum([...consistencyRequirement.options, 'causal-memory', 'causal-convergence'])
   .describe(
-    'The consistency level that the client history must satisfy. Without `workload` it adds ' +
-      'clients. Default: the level that `protocol` guarantees; without one, eventual.',
-  );
+    `${ABOUT_LEVEL} \`causal\` accepts both causal memory and causal convergence.`,
+  ) as z.ZodType as typeof consistencyRequirement;
 
 export const problemType = z
   .enum(['consensus', 'replication', 'partitioning', 'transaction', 'conflict_resolution'])

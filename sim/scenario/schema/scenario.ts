@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { knownFailures } from './known.ts';
 import {
   clusterConfig,
-  consistencyRequirement,
+  checkedLevel,
   diskConfig,
   networkAssumptions,
   problemType,
@@ -108,7 +108,7 @@ export const scenarioSchema = z
       .describe('Written by Schism: `faults` has the outages that the stated problem tolerates.'),
     cluster_config: clusterConfig,
     network_assumptions: networkAssumptions.prefault({}),
-    consistency_requirement: consistencyRequirement.optional(),
+    consistency_requirement: checkedLevel.optional(),
     disk: diskConfig.prefault({}),
     duration: duration
       .default(10_000_000)

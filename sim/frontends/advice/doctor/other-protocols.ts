@@ -36,6 +36,8 @@ const stronger: Readonly<Record<string, readonly string[]>> = {
   serializable: ['linearizable'],
   sequential: ['linearizable', 'sequential'],
   causal: ['linearizable', 'sequential', 'causal'],
+  'causal-memory': ['linearizable', 'sequential'],
+  'causal-convergence': ['linearizable', 'sequential'],
   'read-committed': ['linearizable', 'strong-snapshot-isolation'],
 };
 
