@@ -1,7 +1,9 @@
 /** The invariants that hold vacuously: their monitors say that the run gave them no subject. */
 import { countOf, namesIn, runFact, vacuousBy } from '../engine/index.ts';
 import type { RunFact, Tally, World } from '../engine/index.ts';
+import { catalogue } from '../load/registry/index.ts';
 import { reason, type Reason } from '../reasons/index.ts';
+import { factsOf, promisesOf, type Scenario } from '../scenario/index.ts';
 import { nothingToCheck } from './nothing-to-check.ts';
 
 /** The ids of the invariants that had nothing to check in this run, but count as `judged`. */
@@ -28,9 +30,21 @@ export function neverJudgedIn(tally: Readonly<Tally>): string[] {
 }
 
 /** Histories without a read, and runs without a decision, have older gaps of their own. */
-export function vacuousWarnings(tally: Readonly<Tally>): Reason[] {
-  const invariants = neverJudgedIn(tally).filter(
-    (id) => !id.startsWith('history/') && countOf(tally, 'nothing-to-check', id) !== tally.runs,
-  );
+export function vacuousWarnings(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
+  const idle = idleIn(scenario);
+  const invariants = neverJudgedIn(tally)
+    .filter((id) => !idle.includes(id))
+    .filter(
+      (id) => !id.startsWith('history/') && countOf(tally, 'nothing-to-check', id) !== tally.runs,
+    );
   return invariants.length === 0 ? [] : [reason('holds-vacuously', { invariants })];
+}
+
+/** The invariants for which the options provide no subject, unless the scenario names them. */
+function idleIn(scenario: Scenario): string[] {
+  const { protocol, options, mutants, invariants: named = [] } = scenario;
+  const entry = catalogue.protocols.get(protocol);
+  if (entry === undefined) return [];
+  const { idle } = promisesOf(entry, options, factsOf(scenario), mutants);
+  return idle.filter((id) => !named.includes(id));
 }

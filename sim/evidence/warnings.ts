@@ -159,7 +159,7 @@ function protocolGaps(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
     Object.entries(countsOf(tally, kind))
       .filter(([, runs]) => runs === tally.runs)
       .map(([id]) => id);
-  const gaps = [...nothingToCheckWarnings(tally), ...vacuousWarnings(tally)];
+  const gaps = [...nothingToCheckWarnings(tally), ...vacuousWarnings(scenario, tally)];
   const withoutPhase = alwaysLacking('no-quiet-phase');
   if (withoutPhase.length > 0) gaps.push(livenessUntested(withoutPhase, tally));
   const unexercised = alwaysLacking('not-exercised');

@@ -86,6 +86,8 @@ export interface StatedPromises {
   readonly atRisk?: readonly string[];
   /** The ids of `unpromised` invariants that hold. They are checked only on request. */
   readonly onRequest?: readonly string[];
+  /** The ids of `invariants` that have no subject with these options. That is then no gap. */
+  readonly idle?: readonly string[];
   /** False if the cluster may stall after the faults have ended. Default: true. */
   readonly progress?: boolean;
 }
@@ -192,8 +194,15 @@ export interface ProtocolEntry {
     | 'strong-snapshot-isolation'
     | 'read-uncommitted'
     | 'nothing';
-  /** What holds with these options and nodes. It replaces `weakenedBy` and `waives`. */
-  promises?(written: Readonly<Record<string, unknown>>, facts: ClusterFacts): StatedPromises;
+  /**
+   * What holds with these options and nodes. It replaces `weakenedBy` and `waives`. `mutants` count
+   * only for the options that they set.
+   */
+  promises?(
+    written: Readonly<Record<string, unknown>>,
+    facts: ClusterFacts,
+    mutants?: readonly string[],
+  ): StatedPromises;
   /** The options that can weaken `consistency`. With one, default clients do not check it. */
   readonly weakenedBy?: readonly string[];
   /** Its transport keeps the order within a link: `fifo` is true unless a scenario sets it. */

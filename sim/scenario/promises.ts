@@ -9,6 +9,8 @@ export interface Promises {
   readonly invariants: readonly string[];
   /** The ids of the entry's `invariants` that are checked only on request. */
   readonly waived: readonly string[];
+  /** The ids of the invariants that can have nothing to check. */
+  readonly idle: readonly string[];
   readonly consistency: ConsistencyLevel;
   /** Whether `consistency` is weaker than the level for which the protocol is known. */
   readonly isWeakened: boolean;
@@ -29,16 +31,22 @@ const WEAKEST_FIRST: readonly ConsistencyLevel[] = [
 ];
 
 /** `written` are the options as a scenario writes them. They need not be valid. */
-export function promisesOf(entry: ProtocolEntry, written: Written, facts: ClusterFacts): Promises {
-  const stated = statedBy(entry, written, facts);
+export function promisesOf(
+  entry: ProtocolEntry,
+  written: Written,
+  facts: ClusterFacts,
+  mutants: readonly string[] = [],
+): Promises {
+  const stated = statedBy(entry, written, facts, mutants);
   const { consistency = entry.consistency, progress = true } = stated;
-  const { waived = [], atRisk = [], onRequest = [] } = stated;
+  const { waived = [], atRisk = [], onRequest = [], idle = [] } = stated;
   const usual = entry.invariants.filter(({ id }) => !waived.includes(id) && !atRisk.includes(id));
   const further = (entry.unpromised ?? []).filter(({ id }) => onRequest.includes(id));
   const holding = [...usual, ...further].filter((one) => progress || !isEventual(one));
   return {
     invariants: holding.map(({ id }) => id),
     waived,
+    idle,
     consistency,
     isWeakened: WEAKEST_FIRST.indexOf(consistency) < WEAKEST_FIRST.indexOf(entry.consistency),
     progress,
@@ -46,10 +54,15 @@ export function promisesOf(entry: ProtocolEntry, written: Written, facts: Cluste
 }
 
 /** `weakenedBy` and `waives` are the short forms of an entry without `promises`. */
-function statedBy(entry: ProtocolEntry, written: Written, facts: ClusterFacts): StatedPromises {
+function statedBy(
+  entry: ProtocolEntry,
+  written: Written,
+  facts: ClusterFacts,
+  mutants: readonly string[],
+): StatedPromises {
   if (entry.promises !== undefined) {
     const isValid = entry.optionsSchema.safeParse(written).success;
-    return entry.promises(isValid ? written : {}, facts);
+    return entry.promises(isValid ? written : {}, facts, mutants);
   }
   const mayBeWeaker = entry.weakenedBy?.some((key) => key in written) === true;
   return { waived: entry.waives?.(written) ?? [], ...(mayBeWeaker && { consistency: 'nothing' }) };

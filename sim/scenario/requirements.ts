@@ -39,7 +39,7 @@ export function chosenIds(
     ADDITIONS.includes(id) || !!entry.unpromised?.some((one) => one.id === id && one.isAddition);
   const isAddition = named.length > 0 && named.every((id) => adds(id) && !isDefault(id));
   const invariants = isAddition ? undefined : wanted.invariants;
-  const promises = promisesOf(entry, options, knownFacts(wanted));
+  const promises = promisesOf(entry, options, knownFacts(wanted), wanted.mutants);
   const expected = expectedIds(wanted);
   const showsHarm = expected.length + (wanted.mutants?.length ?? 0) > 0;
   const promised = entry.invariants

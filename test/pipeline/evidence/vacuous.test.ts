@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { addTally, coveredBy, type Tally } from '../../../sim/evidence/index.ts';
 import { vacuousWarnings } from '../../../sim/evidence/vacuous.ts';
 import { runFact } from '../../../sim/engine/index.ts';
+import { subject } from '../../../sim/load/run/index.ts';
 import { cli } from '../../cli/harness.ts';
 
 const ID = 'unique-ids/uniqueness';
@@ -54,10 +55,11 @@ test('a history of writes alone has nothing to check', async () => {
 });
 
 test('one run with a subject closes the gap of a search', () => {
+  const { scenario } = subject(ONE_ID);
   const tally: Tally = { runs: 3, [runFact('vacuous', ID)]: 2, [runFact('open', ID)]: 1 };
   expect(coveredBy(tally).untested).toEqual([ID]);
-  expect(vacuousWarnings(tally)).toHaveLength(1);
+  expect(vacuousWarnings(scenario, tally)).toHaveLength(1);
   addTally(tally, { runs: 1 });
   expect(coveredBy(tally).untested).toBeUndefined();
-  expect(vacuousWarnings(tally)).toEqual([]);
+  expect(vacuousWarnings(scenario, tally)).toEqual([]);
 });
