@@ -1,12 +1,13 @@
 /** Registers broadcast for scenarios: its options, invariants and mutants. */
 import { z } from 'zod';
+import { deliversAll, integrity } from './invariants/delivery.ts';
 import { causalOrder, fifoOrder, totalOrder } from './invariants/order.ts';
 import { frugal, reachesAll } from './invariants/spread.ts';
 import { broadcastMutants, mutatedBroadcast } from './mutants.ts';
 import { erase } from '../../sim/engine/index.ts';
 import type { ProtocolEntry } from '../../sim/scenario/index.ts';
 import { mutantEntry } from '../common/entry.ts';
-import type { BroadcastOptions } from './state.ts';
+import type { BroadcastOptions, Order } from './state.ts';
 
 const broadcastOptions = z
   .strictObject({
@@ -18,7 +19,7 @@ const broadcastOptions = z
       .describe('The order in which posts are delivered. Default: causal.'),
     spread: z
       .enum(['direct', 'flood', 'tree'], { error: 'expected direct, flood or tree' })
-      .default('direct')
+      .optional()
       .describe(
         'How a post spreads. direct (default): the author sends it to every node. flood: every ' +
           'node forwards it to every node. tree: nodes forward it to their neighbours in a tree.',
@@ -26,30 +27,52 @@ const broadcastOptions = z
   })
   .describe('Broadcast options.');
 
+const WAIVED: Readonly<Record<Order, readonly string[]>> = {
+  none: [fifoOrder.id, causalOrder.id, totalOrder.id],
+  fifo: [causalOrder.id, totalOrder.id],
+  causal: [totalOrder.id],
+  total: [],
+};
+
 export const broadcastEntry: ProtocolEntry = {
   name: 'broadcast',
   description:
     'Broadcast in FIFO, causal or total order, sent directly, by flooding or along a tree.',
   create: (mutants) => erase(mutatedBroadcast(mutants)),
   optionsSchema: broadcastOptions,
-  options(written, _facts, mutants) {
-    const { order, spread } = broadcastOptions.parse(written);
-    const needed = broadcastMutants.find(({ id }) => mutants.includes(id))?.order;
-    return Object.freeze({ order: order ?? needed ?? 'causal', spread });
-  },
+  options: (written, _facts, mutants) => optionsOf(written, mutants),
   allToAll: {
     selects: ({ type }, options) =>
       type === 'Post' && (options as BroadcastOptions).spread === 'flood',
   },
   consistency: 'nothing',
   searchRequests: () => [{ type: 'post', text: 'news' }],
-  invariants: [fifoOrder, causalOrder],
-  waives({ order }) {
-    if (order === 'none') return [fifoOrder.id, causalOrder.id];
-    return order === 'fifo' ? [causalOrder.id] : [];
+  invariants: [fifoOrder, causalOrder, totalOrder, integrity],
+  unpromised: [reachesAll, frugal, deliversAll],
+  promises(written, { nodes }, mutants = []) {
+    const { order, spread } = optionsOf(written, mutants);
+    const isFrugal = nodes === 1 || (order !== 'total' && (spread !== 'flood' || nodes === 2));
+    return {
+      waived: WAIVED[order],
+      idle: nodes === 1 ? [totalOrder.id] : [],
+      onRequest: isFrugal ? [deliversAll.id, frugal.id] : [deliversAll.id],
+    };
   },
-  unpromised: [totalOrder, reachesAll, frugal],
+  // It had no bug, but its older traces replay without the invariants that came later.
+  corrections: [],
   mutants: broadcastMutants.map((mutant) =>
-    mutantEntry('broadcast', mutant, { order: mutant.order }),
+    mutantEntry('broadcast', mutant, { order: mutant.order, spread: mutant.spread }),
   ),
 };
+
+function optionsOf(
+  written: Readonly<Record<string, unknown>>,
+  mutants: readonly string[],
+): BroadcastOptions {
+  const { order, spread } = broadcastOptions.parse(written);
+  const needed = broadcastMutants.find(({ id }) => mutants.includes(id));
+  return Object.freeze({
+    order: order ?? needed?.order ?? 'causal',
+    spread: spread ?? needed?.spread ?? 'direct',
+  });
+}

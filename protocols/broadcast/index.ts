@@ -12,13 +12,14 @@ import {
   type BroadcastMessage,
   type Post,
 } from './messages.ts';
-import { paperRules, type BroadcastRules } from './rules.ts';
+import { paperRules, type AllRules, type BroadcastRules } from './rules.ts';
 import { spread, sendToEach } from './spread.ts';
 import type { BroadcastOptions, BroadcastState } from './state.ts';
 
 export type Broadcast = Protocol<BroadcastState, BroadcastMessage, never, BroadcastOptions>;
 
-export function broadcast(rules: BroadcastRules = paperRules): Broadcast {
+export function broadcast(given: BroadcastRules = paperRules): Broadcast {
+  const rules: AllRules = { ...paperRules, ...given };
   return {
     name: 'broadcast',
     paper: 'Hadzilacos and Toueg, A Modular Approach to Fault-Tolerant Broadcasts, 1994',
@@ -40,9 +41,9 @@ export function broadcast(rules: BroadcastRules = paperRules): Broadcast {
     }),
     onMessage: {
       Post(state, from, post, effects) {
-        if (isKnown(state, post)) return;
+        if (isKnown(rules, state, post)) return;
         acceptPost(rules, state, post, effects);
-        spread(state, post, from, effects);
+        spread(rules, state, post, from, effects);
       },
       Place(state, _from, { place, post }, effects) {
         state.places[place] = post;
@@ -64,7 +65,7 @@ export function broadcast(rules: BroadcastRules = paperRules): Broadcast {
           after: Object.freeze({ ...state.counts }),
         });
         acceptPost(rules, state, post, effects);
-        spread(state, post, null, effects);
+        spread(rules, state, post, null, effects);
       }
       effects.respond(request, {
         type: 'ok',
@@ -77,14 +78,18 @@ export function broadcast(rules: BroadcastRules = paperRules): Broadcast {
   };
 }
 
-function isKnown({ delivered, waiting }: BroadcastState, { author, number }: Post): boolean {
+function isKnown(
+  rules: AllRules,
+  { delivered, waiting }: BroadcastState,
+  { author, number }: Post,
+): boolean {
   const isIt = (one: Post) => one.number === number && one.author === author;
-  return delivered.some(isIt) || waiting.some(isIt);
+  return (rules.remembersDelivered && delivered.some(isIt)) || waiting.some(isIt);
 }
 
 /** Accepts a post. It is persisted before it is forwarded. */
 function acceptPost(
-  rules: BroadcastRules,
+  rules: AllRules,
   state: BroadcastState,
   post: Post,
   effects: BroadcastEffects,
@@ -99,7 +104,7 @@ function acceptPost(
 
 /** Delivers all deliverable posts in arrival order. Returns why the last of the others waits. */
 function deliver(
-  rules: BroadcastRules,
+  rules: AllRules,
   state: BroadcastState,
   effects: BroadcastEffects,
 ): Obstacle | null {
@@ -113,6 +118,7 @@ function deliver(
     if (post === undefined) return obstacle;
     state.delivered.push(post);
     state.counts = { ...state.counts, [post.author]: (state.counts[post.author] ?? 0) + 1 };
+    if (!rules.releasesAll) return null;
     if (state.options.order !== 'total' || !rules.isSequencer(effects.self, effects.nodes))
       continue;
     const others = effects.nodes.filter((node) => node !== effects.self);
@@ -130,7 +136,7 @@ type Obstacle = 'sequencer' | 'author' | 'context';
  * nodes follow its sequence.
  */
 function obstacleTo(
-  rules: BroadcastRules,
+  rules: AllRules,
   { options, counts, places, delivered }: BroadcastState,
   post: Post,
   { self, nodes }: BroadcastEffects,

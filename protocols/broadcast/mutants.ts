@@ -1,12 +1,14 @@
-/** Mutants that deliver posts in the wrong order. */
+/** Mutants that deliver posts in the wrong order, twice or never, or that waste messages. */
 import { withMutants, type RuleMutant } from '../common/index.ts';
 import { broadcast, type Broadcast } from './index.ts';
-import { paperRules, type BroadcastRules } from './rules.ts';
-import type { Order } from './state.ts';
+import { paperRules, type AllRules } from './rules.ts';
+import type { BroadcastOptions, Order } from './state.ts';
 
-export interface BroadcastMutant extends RuleMutant<BroadcastRules> {
+export interface BroadcastMutant extends RuleMutant<AllRules> {
   /** The delivery order that exposes the bug. */
   readonly order: Order;
+  /** The way of spreading that exposes it, if not the default. */
+  readonly spread?: BroadcastOptions['spread'];
 }
 
 export const broadcastMutants: readonly BroadcastMutant[] = [
@@ -63,8 +65,58 @@ export const broadcastMutants: readonly BroadcastMutant[] = [
       steps: ['request n1 post text=yes', 'request n2 post text=no'],
     },
   },
+  {
+    id: 'broadcast-delivers-again',
+    description: 'A node recognizes a second copy of a post only while it holds the first back.',
+    violates: ['broadcast/integrity'],
+    needs: ['requests'],
+    minNodes: 3,
+    sources: ['Hadzilacos and Toueg, TR 94-1425, §3.1 (integrity)'],
+    order: 'none',
+    spread: 'flood',
+    rules: { remembersDelivered: false },
+    script: {
+      nodes: 3,
+      steps: [
+        'request n1 post text=news',
+        'deliver n2<-n1 Post',
+        'deliver n3<-n1 Post',
+        'deliver n3<-n2 Post',
+      ],
+    },
+  },
+  {
+    id: 'broadcast-keeps-waiting',
+    description: 'A post that was held back stays there when the missing post arrives.',
+    violates: ['broadcast/delivers-all'],
+    needs: ['requests', 'reorder'],
+    minNodes: 2,
+    sources: ['Birman, Schiper and Stephenson, ACM TOCS 9(3), 1991, §5.1 (the delay queue)'],
+    order: 'causal',
+    rules: { releasesAll: false },
+    script: {
+      nodes: 2,
+      steps: [
+        'request n1 post text=first',
+        'request n1 post text=second',
+        'deliver n2<-n1 Post n1/2',
+        'deliver n2<-n1 Post n1/1',
+      ],
+    },
+  },
+  {
+    id: 'broadcast-echoes',
+    description: 'A node passes a post back to the neighbour from which it came.',
+    violates: ['broadcast/frugal'],
+    needs: ['requests'],
+    minNodes: 2,
+    sources: ['Fly.io and Jepsen, Gossip Glomers 3d (messages per operation)'],
+    order: 'causal',
+    spread: 'tree',
+    rules: { skipsSender: false },
+  },
 ];
 
 export function mutatedBroadcast(ids: readonly string[]): Broadcast {
-  return broadcast(withMutants(paperRules, broadcastMutants, ids));
+  return broadcast(withMutants<AllRules>(paperRules, broadcastMutants, ids));
 }

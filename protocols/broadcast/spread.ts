@@ -2,6 +2,7 @@
 import { placeIn } from '../common/index.ts';
 import type { NodeId } from '../../sim/engine/index.ts';
 import type { BroadcastEffects, BroadcastMessage, Post } from './messages.ts';
+import type { AllRules } from './rules.ts';
 import type { BroadcastState } from './state.ts';
 
 /** The number of children per tree node. */
@@ -9,13 +10,14 @@ const CHILDREN = 2;
 
 /** Forwards a newly received post. `from` is null at the author. */
 export function spread(
+  rules: AllRules,
   state: BroadcastState,
   post: Post,
   from: NodeId | null,
   effects: BroadcastEffects,
 ): void {
   const { self, nodes } = effects;
-  const isOther = (node: NodeId) => node !== self && node !== from;
+  const isOther = (node: NodeId) => node !== self && (node !== from || !rules.skipsSender);
   switch (state.options.spread) {
     case 'direct':
       if (from === null) sendToEach(state, nodes.filter(isOther), post, effects);

@@ -286,9 +286,10 @@ test('an option with weaker guarantees is checked against those, unless the scen
   };
   const broadcast = (order: string) => `protocol: broadcast\noptions: { order: ${order} }\n`;
   const [fifo, causal] = ['broadcast/fifo-order', 'broadcast/causal-order'];
-  expect(idsOf(broadcast('none'))).toEqual([]);
-  expect(idsOf(broadcast('fifo'))).toEqual([fifo]);
-  expect(idsOf(broadcast('causal'))).toEqual([fifo, causal]);
+  const integrity = 'broadcast/integrity';
+  expect(idsOf(broadcast('none'))).toEqual([integrity]);
+  expect(idsOf(broadcast('fifo'))).toEqual([fifo, integrity]);
+  expect(idsOf(broadcast('causal'))).toEqual([fifo, causal, integrity]);
   expect(idsOf(`${broadcast('fifo')}invariants: [${causal}]\n`)).toEqual([causal]);
   const clocks = (clock: string) =>
     idsOf(`protocol: conflict-resolution\noptions: { clock: ${clock} }\n`);

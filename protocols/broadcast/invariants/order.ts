@@ -2,6 +2,7 @@
 import type { Finding, Invariant, Monitor, WorldView } from '../../../sim/engine/index.ts';
 import type { Counts, Post } from '../messages.ts';
 import type { BroadcastState } from '../state.ts';
+import { deliveredBy, firstNewPlace, idOf, type Examined } from './posts.ts';
 
 export const fifoOrder: Invariant = {
   id: 'broadcast/fifo-order',
@@ -21,10 +22,7 @@ export const totalOrder: Invariant = {
   id: 'broadcast/total-order',
   title: 'all nodes deliver the same posts in the same order',
   source: 'Hadzilacos and Toueg, TR 94-1425, §3.4',
-  create: () => {
-    const monitor: Monitor = { afterEvent: checkSameOrder, fork: () => monitor };
-    return monitor;
-  },
+  create: () => new SameOrder(),
 };
 
 /** A node's last observed progress. */
@@ -47,6 +45,8 @@ interface Needed {
  * post, and O(authors) per delivery unless the numbers suggest a violation.
  */
 class Context implements Monitor {
+  /** Until a node delivers a post that others must precede. */
+  isVacuous = true;
   private readonly relevant: (before: readonly Post[], post: Post) => readonly Post[];
   /** Indexed by post id. */
   private contexts = new Map<string, Needed>();
@@ -79,6 +79,7 @@ class Context implements Monitor {
     for (let place = before.delivered; place < delivered.length; place++) {
       const post = delivered[place] as Post;
       const { posts = [], highest = [] } = this.contexts.get(idOf(post)) ?? {};
+      if (posts.length > 0) this.isVacuous = false;
       if (highest.some(([author, number]) => (reached[author] ?? 0) < number)) {
         const earlier = new Set(delivered.slice(0, place).map(idOf));
         const missing = posts.find((one) => !earlier.has(idOf(one)));
@@ -92,6 +93,7 @@ class Context implements Monitor {
 
   fork(): Context {
     const copy = new Context(this.relevant);
+    copy.isVacuous = this.isVacuous;
     copy.contexts = new Map(this.contexts);
     copy.looked = new Map(this.looked);
     return copy;
@@ -123,30 +125,39 @@ function tooEarly(world: WorldView, name: string, post: Post, missing: Post): Fi
   };
 }
 
-/** O(nodes × posts). */
-function checkSameOrder(world: WorldView, node: number): Finding | null {
-  const own = deliveredBy(world, node);
-  for (let other = 0; other < world.nodes.length; other++) {
-    const theirs = deliveredBy(world, other);
-    const place = own.findIndex((post, i) => {
-      return theirs[i] !== undefined && theirs[i] !== post && idOf(theirs[i]) !== idOf(post);
-    });
-    if (place < 0) continue;
-    const facts = [other, node].map((one) => {
-      const name = world.nodeIds[one] ?? '';
-      const text = JSON.stringify(deliveredBy(world, one)[place]?.text);
-      return { text: `${name} delivers ${text} as number ${place + 1}`, node: name };
-    });
-    return { message: facts.map(({ text }) => text).join(', '), facts };
+/** O(nodes) per delivery. */
+class SameOrder implements Monitor {
+  /** Until two nodes have delivered two posts each. */
+  isVacuous = true;
+  private examined: Examined = new Map();
+
+  afterEvent(world: WorldView, node: number): Finding | null {
+    const own = deliveredBy(world, node);
+    const first = firstNewPlace(this.examined, world, node);
+    for (let other = 0; first < own.length && other < world.nodes.length; other++) {
+      const theirs = other === node ? [] : deliveredBy(world, other);
+      for (let place = first; place < Math.min(own.length, theirs.length); place++) {
+        if (place > 0) this.isVacuous = false;
+        if (idOf(own[place] as Post) === idOf(theirs[place] as Post)) continue;
+        return inOtherOrder(world, [other, node], place);
+      }
+    }
+    return null;
   }
-  return null;
+
+  fork(): SameOrder {
+    const copy = new SameOrder();
+    copy.isVacuous = this.isVacuous;
+    copy.examined = new Map(this.examined);
+    return copy;
+  }
 }
 
-function deliveredBy(world: WorldView, node: number): readonly Post[] {
-  const state = world.nodes[node]?.state ?? null;
-  return state === null ? [] : (state as BroadcastState).delivered;
-}
-
-function idOf({ author, number }: Post): string {
-  return `${author}/${number}`;
+function inOtherOrder(world: WorldView, nodes: readonly number[], place: number): Finding {
+  const facts = nodes.map((one) => {
+    const name = world.nodeIds[one] ?? '';
+    const text = JSON.stringify(deliveredBy(world, one)[place]?.text);
+    return { text: `${name} delivers ${text} as number ${place + 1}`, node: name };
+  });
+  return { message: facts.map(({ text }) => text).join(', '), facts };
 }
