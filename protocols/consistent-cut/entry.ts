@@ -1,6 +1,9 @@
 /** Registers consistent cuts for scenarios: the options, invariants and mutants. */
 import { z } from 'zod';
-import { reliableChannels, total } from './invariants.ts';
+import { corrections } from './entry-corrections.ts';
+import { reliableChannels } from './invariants/channels.ts';
+import { liveness } from './invariants/liveness.ts';
+import { partsComplete, total } from './invariants/snapshots.ts';
 import { cutMutants, mutatedConsistentCut } from './mutants.ts';
 import { erase } from '../../sim/engine/index.ts';
 import { milliseconds, type ProtocolEntry } from '../../sim/scenario/index.ts';
@@ -30,6 +33,12 @@ export const consistentCutEntry: ProtocolEntry = {
     const resendMs = rest.resend_ms ?? Math.max(50, Math.ceil(6 * (latencyMs + syncMs)));
     return Object.freeze({ opening, payMs, snapshotMs, resendMs });
   },
+  optionWarnings(written, { latencyMs }) {
+    const { resend_ms: resendMs = Infinity } = cutOptions.parse(written);
+    if (resendMs >= 2 * latencyMs) return [];
+    const message = `a round trip takes ${2 * latencyMs} ms, so all is sent twice; raise it`;
+    return [{ option: 'resend_ms', message }];
+  },
   allToAll: {
     selects(sent) {
       const message = sent as CutMessage;
@@ -38,6 +47,12 @@ export const consistentCutEntry: ProtocolEntry = {
     eventsEach: 2,
   },
   consistency: 'nothing',
-  invariants: [total, reliableChannels],
+  invariants: [total, reliableChannels, partsComplete],
+  unpromised: [liveness],
+  promises: (_written, { nodes }) => ({
+    onRequest: [liveness.id],
+    idle: nodes === 1 ? [reliableChannels.id] : [],
+  }),
+  corrections,
   mutants: cutMutants.map((mutant) => mutantEntry('consistent-cut', mutant)),
 };

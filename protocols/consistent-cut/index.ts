@@ -4,21 +4,45 @@
  * including money in flight.
  */
 import { merged, type NodeId, type Protocol } from '../../sim/engine/index.ts';
-import { randomPeer, leaderless } from '../common/index.ts';
-import { isNext, onReceipt, put, resend } from './links.ts';
-import { describeMessage, type CutEffects, type CutMessage, type CutTimer } from './messages.ts';
+import { randomPeer, leaderless, type RulesOf, type WithOptional } from '../common/index.ts';
+import { isNext, onReceipt, put, putToAll, resend } from './links.ts';
+import {
+  describeMessage,
+  type Body,
+  type CutEffects,
+  type CutMessage,
+  type CutTimer,
+} from './messages.ts';
 import type { CutOptions, CutState } from './state.ts';
 
 export const paperRules = {
   /** §3.1, the marker-receiving rule: the state of a channel is what arrives before its marker. */
   isInFlight: (open: readonly NodeId[], from: NodeId): boolean => open.includes(from),
+
+  /** A node has room for one snapshot, so the next marker waits until its part is complete. */
+  finishesPart: true,
+
+  /** §3.1: recording and sending the markers are one step, which a crash must not split. */
+  storesMarkersTogether: true,
+
+  /** §2.1, reliable channels: a receipt covers only what has arrived in order. */
+  receiptFor: (received: number, _arrived: number): number => received,
+
+  /** A restarted node resends what is not acknowledged. */
+  resendsAfterRestart: true,
 };
 
-export type CutRules = typeof paperRules;
+export type AllRules = RulesOf<typeof paperRules>;
+
+export type CutRules = WithOptional<
+  AllRules,
+  'finishesPart' | 'storesMarkersTogether' | 'receiptFor' | 'resendsAfterRestart'
+>;
 
 export type ConsistentCut = Protocol<CutState, CutMessage, CutTimer, CutOptions>;
 
-export function consistentCut(rules: CutRules = paperRules): ConsistentCut {
+export function consistentCut(given: CutRules = paperRules): ConsistentCut {
+  const rules: AllRules = { ...paperRules, ...given };
   return {
     name: 'consistent-cut',
     paper: 'Chandy and Lamport, Distributed Snapshots, ACM TOCS 3(1), 1985',
@@ -30,19 +54,22 @@ export function consistentCut(rules: CutRules = paperRules): ConsistentCut {
     start(durable, options, effects) {
       const fresh = { coins: options.opening, links: {}, recording: null };
       const state: CutState = merged({ ...fresh, ...durable }, { options });
-      for (const node of Object.keys(state.links)) resend(state, node, effects);
+      if (rules.resendsAfterRestart) {
+        for (const node of Object.keys(state.links)) resend(state, node, effects);
+      }
       effects.setTimer('pay', options.payMs, 2 * options.payMs);
       if (effects.self === effects.nodes[0]) restartSnapshots(state, effects);
       return state;
     },
     onMessage: {
       Parcel(state, from, { number, body }, effects) {
-        if (isNext(state, from, number)) {
-          if (body.kind === 'marker') onMarker(state, from, body.snapshot, effects);
+        const mustWait = rules.finishesPart && isEarlyMarker(state, body);
+        if (!mustWait && isNext(state, from, number)) {
+          if (body.kind === 'marker') onMarker(rules, state, from, body.snapshot, effects);
           else receive(rules, state, from, body.amount, effects);
           effects.persist();
         }
-        const upTo = state.links[from]?.received ?? 0;
+        const upTo = rules.receiptFor(state.links[from]?.received ?? 0, number);
         effects.send(from, { type: 'Receipt', upTo });
       },
       Receipt: (state, from, { upTo }, effects) => onReceipt(state, from, upTo, effects),
@@ -54,7 +81,7 @@ export function consistentCut(rules: CutRules = paperRules): ConsistentCut {
         effects.setTimer('pay', state.options.payMs, 2 * state.options.payMs);
       },
       snapshot(state, effects) {
-        begin(state, effects);
+        begin(rules, state, effects);
         restartSnapshots(state, effects);
       },
       resend: (state, effects, to) => resend(state, to, effects),
@@ -64,7 +91,7 @@ export function consistentCut(rules: CutRules = paperRules): ConsistentCut {
       const { type, to, amount } = request.command;
       const isPayment = type === 'pay' && typeof to === 'string' && typeof amount === 'number';
       if (isPayment && effects.nodes.includes(to)) pay(state, to, amount, effects);
-      else if (type === 'snapshot') begin(state, effects);
+      else if (type === 'snapshot') begin(rules, state, effects);
       else {
         effects.respond(request, { type: 'error', code: 'PERMANENT_FAILURE' });
         return;
@@ -103,27 +130,47 @@ function receive(
   );
 }
 
+/** Whether it starts the next snapshot while this node's part is incomplete. It will be resent. */
+function isEarlyMarker({ recording }: CutState, body: Body): boolean {
+  if (body.kind !== 'marker' || recording === null) return false;
+  return body.snapshot > recording.number && recording.open.length > 0;
+}
+
 /** A snapshot's first marker makes the node record its state. Each marker closes its channel. */
-function onMarker(state: CutState, from: NodeId, number: number, effects: CutEffects): void {
-  if (number > (state.recording?.number ?? 0)) record(state, number, from, effects);
+function onMarker(
+  rules: AllRules,
+  state: CutState,
+  from: NodeId,
+  number: number,
+  effects: CutEffects,
+): void {
+  if (number > (state.recording?.number ?? 0)) record(rules, state, number, from, effects);
   const { recording } = state;
   if (recording?.number !== number) return;
   recording.open = recording.open.filter((node) => node !== from);
 }
 
 /** Starts a snapshot, unless the previous one is still incomplete on this node. */
-function begin(state: CutState, effects: CutEffects): void {
+function begin(rules: AllRules, state: CutState, effects: CutEffects): void {
   if ((state.recording?.open.length ?? 0) > 0) return;
-  record(state, (state.recording?.number ?? 0) + 1, null, effects);
+  record(rules, state, (state.recording?.number ?? 0) + 1, null, effects);
 }
 
 /** §3.1, the marker-sending rule: record, then send a marker before anything else. */
-function record(state: CutState, number: number, from: NodeId | null, effects: CutEffects): void {
+function record(
+  rules: AllRules,
+  state: CutState,
+  number: number,
+  from: NodeId | null,
+  effects: CutEffects,
+): void {
   const others = effects.nodes.filter((node) => node !== effects.self);
   const open = others.filter((node) => node !== from);
   state.recording = { number, coins: state.coins, inFlight: 0, open };
   effects.note?.('record', `records ${state.coins} coins for snapshot ${number}`);
-  for (const node of others) put(state, node, { kind: 'marker', snapshot: number }, effects);
+  const marker: Body = { kind: 'marker', snapshot: number };
+  if (rules.storesMarkersTogether) putToAll(state, others, marker, effects);
+  else for (const node of others) put(state, node, marker, effects);
 }
 
 function restartSnapshots({ options }: CutState, effects: CutEffects): void {

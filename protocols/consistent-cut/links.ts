@@ -8,12 +8,24 @@ import type { CutState, Link } from './state.ts';
 
 /** Queues a message. It is persisted before it is sent, so a crash cannot undo a payment. */
 export function put(state: CutState, to: NodeId, body: Body, effects: CutEffects): void {
-  const link = ensureLink(state, to);
-  link.outgoing.push(body);
-  effects.persist();
-  const number = link.acknowledged + link.outgoing.length;
-  effects.send(to, { type: 'Parcel', number, body });
-  if (link.outgoing.length === 1) startResending(state, to, effects);
+  putToAll(state, [to], body, effects);
+}
+
+/** Queues all copies before the first write, so that a crash leaves all of them or none. */
+export function putToAll(
+  state: CutState,
+  nodes: readonly NodeId[],
+  body: Body,
+  effects: CutEffects,
+): void {
+  for (const to of nodes) ensureLink(state, to).outgoing.push(body);
+  for (const to of nodes) {
+    const link = ensureLink(state, to);
+    effects.persist();
+    const number = link.acknowledged + link.outgoing.length;
+    effects.send(to, { type: 'Parcel', number, body });
+    if (link.outgoing.length === 1) startResending(state, to, effects);
+  }
 }
 
 /** Whether the parcel is the next in order. Duplicates and early parcels are ignored. */

@@ -2,7 +2,7 @@
 import { safety } from '../../../protocols/multi-paxos/invariants/index.ts';
 import { pbftInvariants } from '../../../protocols/pbft/invariants/index.ts';
 import { fifoOrder } from '../../../protocols/broadcast/invariants/order.ts';
-import { total } from '../../../protocols/consistent-cut/invariants.ts';
+import { total } from '../../../protocols/consistent-cut/invariants/snapshots.ts';
 import { agreement } from '../../../protocols/two-generals/invariants.ts';
 import { uniqueness } from '../../../protocols/unique-ids/invariants.ts';
 import { chainInvariants } from '../../../protocols/chain-replication/invariants/index.ts';
