@@ -1,9 +1,11 @@
 /** Registers the overloaded server for scenarios: its options, invariants and mutants. */
 import { z } from 'zod';
+import { corrections } from './entry-corrections.ts';
 import { liveness } from './invariants.ts';
 import { mutatedOverload, overloadMutants } from './mutants.ts';
 import { erase } from '../../sim/engine/index.ts';
-import { milliseconds, type ProtocolEntry } from '../../sim/scenario/index.ts';
+import { milliseconds } from '../../sim/scenario/index.ts';
+import type { ClusterFacts, OptionProblem, ProtocolEntry } from '../../sim/scenario/index.ts';
 import { mutantEntry } from '../common/entry.ts';
 
 const overloadOptions = z
@@ -23,15 +25,42 @@ export const overloadEntry: ProtocolEntry = {
   description: 'A server with a queue, and clients that retry after a timeout.',
   create: (mutants) => erase(mutatedOverload(mutants)),
   optionsSchema: overloadOptions,
-  options(written) {
+  options(written, { latencyMs }) {
     const parsed = overloadOptions.parse(written);
     const { service_ms: serviceMs, patience_ms: patienceMs, recover_ms: recoverMs } = parsed;
-    return Object.freeze({ serviceMs, patienceMs, recoverMs });
+    return Object.freeze({ serviceMs, patienceMs, recoverMs, roundTripMs: 2 * latencyMs });
   },
+  optionWarnings: whyNeverOnTime,
   // These values let the two clients of a search overload the server.
-  searchOptions: (needs) =>
-    needs.includes('overload') ? { service_ms: 100, patience_ms: 150 } : {},
+  searchOptions(needs) {
+    if (needs.includes('full-queue')) return { service_ms: 100, patience_ms: 185 };
+    return needs.includes('overload') ? { service_ms: 100, patience_ms: 150 } : {};
+  },
   consistency: 'nothing',
   invariants: [liveness],
+  promises: (written, facts) => ({ progress: whyNeverOnTime(written, facts).length === 0 }),
+  corrections,
   mutants: overloadMutants.map((mutant) => mutantEntry('overload', mutant)),
 };
+
+/** The options with which even a server without a queue can miss its deadline. */
+function whyNeverOnTime(
+  written: Readonly<Record<string, unknown>>,
+  { latencyMs }: ClusterFacts,
+): OptionProblem[] {
+  const parsed = overloadOptions.parse(written);
+  const { service_ms: serviceMs, patience_ms: patienceMs, recover_ms: recoverMs } = parsed;
+  const answerMs = serviceMs + 2 * latencyMs;
+  const problems: OptionProblem[] = [];
+  if (answerMs >= patienceMs) {
+    const message =
+      `an answer takes ${answerMs} ms with the network, but clients wait ${patienceMs} ms; ` +
+      'lower service_ms or raise patience_ms';
+    problems.push({ option: 'service_ms' in written ? 'service_ms' : 'patience_ms', message });
+  }
+  if (recoverMs <= serviceMs) {
+    const message = `a request that a fault has delayed may take ${serviceMs} ms more; raise it`;
+    problems.push({ option: 'recover_ms', message });
+  }
+  return problems;
+}

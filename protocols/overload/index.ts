@@ -4,11 +4,13 @@
  * takes `serviceMs`. A client gives up or retries after `patienceMs`.
  */
 import type { Protocol, RequestId } from '../../sim/engine/index.ts';
-import { leaderless } from '../common/index.ts';
+import { leaderless, type RulesOf, type WithOptional } from '../common/index.ts';
 
 export type OverloadOptions = {
   readonly serviceMs: number;
   readonly patienceMs: number;
+  /** The median time that a request and its answer spend in the network. Default: 0. */
+  readonly roundTripMs?: number;
   /** Answers must be on time again this long after the last fault. */
   readonly recoverMs: number;
 };
@@ -31,16 +33,27 @@ export interface OverloadState {
   readonly options: OverloadOptions;
 }
 
+/** A full queue keeps every request to the limit, so the limit must allow for a slow round trip. */
+const SLOW_ROUND_TRIP = 1.5;
+
 export const paperRules = {
   /** HotOS 2021, §4 (load shedding): skip a request whose client will have timed out. */
   isWorthwhile: (waitedMs: number, { patienceMs, serviceMs }: OverloadOptions): boolean =>
     waitedMs + serviceMs <= patienceMs,
+
+  /** The client's timeout also runs while the request and its answer are in the network. */
+  countsNetwork: true,
+
+  /** After it has dropped requests, the server goes on with the next. */
+  resumesAfterShedding: true,
 };
 
-export type OverloadRules = typeof paperRules;
+export type AllRules = RulesOf<typeof paperRules>;
+export type OverloadRules = WithOptional<AllRules, 'countsNetwork' | 'resumesAfterShedding'>;
 export type Overload = Protocol<OverloadState, never, 'served', OverloadOptions>;
 
-export function overload(rules: OverloadRules = paperRules): Overload {
+export function overload(given: OverloadRules = paperRules): Overload {
+  const rules: AllRules = { ...paperRules, ...given };
   return {
     name: 'overload',
     paper: 'Bronson et al., Metastable Failures in Distributed Systems, HotOS 2021',
@@ -55,16 +68,16 @@ export function overload(rules: OverloadRules = paperRules): Overload {
       late: 0,
       shed: 0,
       waitedMs: 0,
-      options,
+      options: rules.countsNetwork ? options : withoutNetwork(options),
     }),
     onMessage: {},
     onTimer: {
       served(state, effects) {
-        const { patienceMs, serviceMs } = state.options;
+        const { patienceMs, serviceMs, roundTripMs = 0 } = state.options;
         const done = state.queue.shift();
         if (done !== undefined) {
           state.waitedMs = effects.now() - done.sinceMs;
-          if (state.waitedMs <= patienceMs) state.inTime++;
+          if (state.waitedMs + roundTripMs <= patienceMs) state.inTime++;
           else {
             state.late++;
             effects.note?.(
@@ -75,7 +88,10 @@ export function overload(rules: OverloadRules = paperRules): Overload {
           effects.respond(done, { type: 'ok', value: null });
         }
         const isDue = ({ sinceMs }: Waiting) =>
-          rules.isWorthwhile(effects.now() - sinceMs, state.options);
+          rules.isWorthwhile(
+            effects.now() - sinceMs + SLOW_ROUND_TRIP * roundTripMs,
+            state.options,
+          );
         const next = state.queue.findIndex(isDue);
         const thrown = next < 0 ? state.queue.length : next;
         state.queue.splice(0, thrown);
@@ -85,6 +101,7 @@ export function overload(rules: OverloadRules = paperRules): Overload {
             'shed',
             `sheds the oldest requests: it cannot answer within ${patienceMs} ms`,
           );
+          if (!rules.resumesAfterShedding) return;
         }
         if (state.queue.length > 0) effects.setTimer('served', serviceMs, serviceMs);
       },
@@ -99,4 +116,8 @@ export function overload(rules: OverloadRules = paperRules): Overload {
       `${inTime} answers in time, ${late} too late, ${shed} requests dropped, ${queue.length} ` +
       'waiting',
   };
+}
+
+function withoutNetwork({ serviceMs, patienceMs, recoverMs }: OverloadOptions): OverloadOptions {
+  return Object.freeze({ serviceMs, patienceMs, recoverMs });
 }

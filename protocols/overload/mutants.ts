@@ -1,8 +1,8 @@
 /** Mutants that keep an overload going. */
 import { withMutants, type RuleMutant } from '../common/index.ts';
-import { overload, paperRules, type Overload, type OverloadRules } from './index.ts';
+import { overload, paperRules, type AllRules, type Overload } from './index.ts';
 
-export const overloadMutants: readonly RuleMutant<OverloadRules>[] = [
+export const overloadMutants: readonly RuleMutant<AllRules>[] = [
   {
     id: 'overload-serves-the-gone',
     description:
@@ -13,8 +13,27 @@ export const overloadMutants: readonly RuleMutant<OverloadRules>[] = [
     sources: ['Bronson et al., HotOS 2021, §2.1 (retries)'],
     rules: { isWorthwhile: () => true },
   },
+  {
+    id: 'overload-forgets-network',
+    description:
+      'A server sheds by the time in its queue alone, so its answers time out on their way back.',
+    violates: ['overload/liveness'],
+    needs: ['clients', 'full-queue'],
+    minNodes: 1,
+    sources: ['Schism up to 0.12.0'],
+    rules: { countsNetwork: false },
+  },
+  {
+    id: 'overload-stops-after-shedding',
+    description: 'A server that has dropped requests does not start on those that are left.',
+    violates: ['overload/liveness'],
+    needs: ['clients', 'overload'],
+    minNodes: 1,
+    sources: ['Bronson et al., HotOS 2021, §4 (rarely run code for overload)'],
+    rules: { resumesAfterShedding: false },
+  },
 ];
 
 export function mutatedOverload(ids: readonly string[]): Overload {
-  return overload(withMutants(paperRules, overloadMutants, ids));
+  return overload(withMutants<AllRules>(paperRules, overloadMutants, ids));
 }

@@ -1,0 +1,10 @@
+/** The bugs that earlier releases had. */
+import type { Correction } from '../../sim/scenario/index.ts';
+
+export const corrections: readonly Correction[] = [
+  {
+    until: '0.12.0',
+    bug: 'The server ignored the time that requests and answers spend in the network.',
+    mutant: 'overload-forgets-network',
+  },
+];
