@@ -1,16 +1,24 @@
 /** Registers conflict resolution for scenarios: its options, invariants and mutants. */
 import { z } from 'zod';
+import { anywhereClient, joiningPieces, stickyClient } from './clients.ts';
+import { corrections } from './entry-corrections.ts';
 import { conflictInvariants } from './invariants/index.ts';
 import { causal } from './invariants/causality.ts';
-import { ownWriteWins } from './invariants/own-writes.ts';
+import { concurrentUpdates } from './invariants/concurrent-updates.ts';
+import { ownWriteWins, unseenStays } from './invariants/own-writes.ts';
+import { strongConvergence } from './invariants/strong-convergence.ts';
 import { mutantEntry } from '../common/entry.ts';
 import { settleMsOf } from '../common/index.ts';
-import { conflictMutants, mutatedConflictResolution } from './mutants.ts';
+import { conflictMutants, mutatedConflictResolution, type ConflictMutant } from './mutants.ts';
 import { defaultOptions, type ConflictOptions } from './options.ts';
-import { stickyClient } from './requests.ts';
 import { typeNames } from './types/index.ts';
 import { erase } from '../../sim/engine/index.ts';
-import type { ClusterFacts, ProtocolEntry } from '../../sim/scenario/index.ts';
+import type {
+  ClusterFacts,
+  OptionProblem,
+  ProtocolEntry,
+  StatedPromises,
+} from '../../sim/scenario/index.ts';
 
 const optionsSchema = z
   .strictObject({
@@ -77,29 +85,79 @@ export const conflictResolutionEntry: ProtocolEntry = {
   create: (mutants) => erase(mutatedConflictResolution(mutants)),
   optionsSchema,
   options,
-  client: (chosen) =>
-    (chosen as ConflictOptions).sessions === undefined ? undefined : stickyClient,
+  optionWarnings,
+  client(chosen, mutants) {
+    const { sessions, type } = chosen as ConflictOptions;
+    const mutated = conflictMutants.find(({ id, client }) => client && mutants.includes(id));
+    const client = mutated?.client ?? (sessions === undefined ? undefined : stickyClient);
+    return type === 'sequence' ? joiningPieces(client ?? anywhereClient) : client;
+  },
   consistency: 'eventual',
   invariants: conflictInvariants,
-  unpromised: [causal],
+  unpromised: [causal, concurrentUpdates],
+  promises,
   operationsFor(written, mutants) {
-    const type = (written as Written).type ?? neededType(mutants);
+    const type = (written as Written).type ?? firstOf(mutants)?.type;
     if (type === 'g-counter' || type === 'pn-counter') return 'counter';
     return type === 'sequence' ? 'append' : 'register';
   },
   // Reads of the other types return siblings or merged values, which no single write explains.
   decides: (level, { type = defaultOptions.type }) =>
-    level === 'causal' && type !== 'lww-register' ? causal.id : undefined,
-  // With physical clocks, writes can tie, and a clock can be behind a version that it has seen.
-  waives: ({ clock }) => (clock === 'physical' ? [ownWriteWins.id] : []),
-  mutants: conflictMutants.map((mutant) =>
-    mutantEntry('conflict-resolution', mutant, { type: mutant.type }),
-  ),
+    level.startsWith('causal') && type !== 'lww-register' ? causal.id : undefined,
+  mutants: conflictMutants.map((mutant) => {
+    const { type, gossip, sessions } = mutant;
+    return mutantEntry('conflict-resolution', mutant, { type, gossip, sessions });
+  }),
+  corrections,
 };
 
-/** The type that exposes a mutant's bug. It is the default unless the scenario sets another. */
-function neededType(mutants: readonly string[]) {
-  return conflictMutants.find(({ id }) => mutants.includes(id))?.type;
+/** The options that expose its bug are the defaults, unless the scenario sets others. */
+function firstOf(mutants: readonly string[]): ConflictMutant | undefined {
+  return conflictMutants.find(({ id }) => mutants.includes(id));
+}
+
+function promises(
+  written: Readonly<Record<string, unknown>>,
+  facts: ClusterFacts,
+  mutants: readonly string[] = [],
+): StatedPromises {
+  const { type, clock, sessions, gossipMs, settleMs } = options(written, facts, mutants);
+  const hasSiblings = type === 'mv-register' || type === 'version-vectors';
+  // With a single replica, every session sticks to it.
+  const isCausal = sessions === 'causal' || facts.nodes === 1;
+  return {
+    // With physical clocks, writes can tie, and a clock can be behind a version that it has seen.
+    waived: clock === 'physical' ? [ownWriteWins.id] : [],
+    idle: [
+      ...(type === 'lww-register' ? [] : [ownWriteWins.id]),
+      ...(hasSiblings ? [] : [unseenStays.id]),
+      ...(facts.nodes === 1 ? [strongConvergence.id] : []),
+    ],
+    onRequest: isCausal ? [causal.id, concurrentUpdates.id] : [concurrentUpdates.id],
+    progress: facts.nodes === 1 || settleMs >= settleMsOf(gossipMs, facts.latencyMs + facts.syncMs),
+  };
+}
+
+function optionWarnings(
+  writtenOptions: Readonly<Record<string, unknown>>,
+  facts: ClusterFacts,
+): OptionProblem[] {
+  const written: Written = optionsSchema.parse(writtenOptions);
+  const { type, gossip, gossipMs, settleMs } = options(writtenOptions, facts, []);
+  const roundMs = gossipMs + facts.latencyMs + facts.syncMs;
+  const warnings: OptionProblem[] = [];
+  if (written.clock !== undefined && type !== 'lww-register') {
+    warnings.push({ option: 'clock', message: 'only an lww-register has timestamps; remove it' });
+  }
+  if (written.deltas_kept !== undefined && gossip === 'state') {
+    const message = 'replicas send their whole state; remove it, or set gossip: delta';
+    warnings.push({ option: 'deltas_kept', message });
+  }
+  if (settleMs < roundMs && facts.nodes > 1) {
+    const message = `one round of gossip takes ${roundMs} ms, so replicas may differ; raise it`;
+    warnings.push({ option: 'settle_ms', message });
+  }
+  return warnings;
 }
 
 function options(
@@ -109,9 +167,11 @@ function options(
 ): ConflictOptions {
   const written: Written = optionsSchema.parse(writtenOptions);
   const gossipMs = written.gossip_ms ?? defaultOptions.gossipMs;
-  const gossip = written.gossip ?? defaultOptions.gossip;
+  const needed = firstOf(mutants);
+  const gossip = written.gossip ?? needed?.gossip ?? defaultOptions.gossip;
+  const sessions = written.sessions ?? needed?.sessions;
   return Object.freeze({
-    type: written.type ?? neededType(mutants) ?? defaultOptions.type,
+    type: written.type ?? needed?.type ?? defaultOptions.type,
     clock: written.clock ?? defaultOptions.clock,
     gossip: gossip === 'neighbours' ? 'delta' : gossip,
     ...(gossip === 'neighbours' && { peers: gossip }),
@@ -119,6 +179,6 @@ function options(
     deltasKept: written.deltas_kept ?? defaultOptions.deltasKept,
     settleMs: written.settle_ms ?? settleMsOf(gossipMs, latencyMs + syncMs),
     deduplicate,
-    ...(written.sessions === undefined ? {} : { sessions: written.sessions }),
+    ...(sessions === undefined ? {} : { sessions }),
   });
 }

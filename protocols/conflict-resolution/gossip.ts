@@ -9,7 +9,7 @@ import { receiveClock } from './hybrid-clock.ts';
 import type { ConflictEffects, Deltas, KeyedItem, Whole } from './messages.ts';
 import { changedItems, nextPeers } from './neighbours.ts';
 import { noteConflict } from './notes.ts';
-import type { ConflictRules } from './rules.ts';
+import type { AllRules, ConflictRules } from './rules.ts';
 import { itemOf, storeItem, type GossipState } from './state.ts';
 import { isSameData } from './types/canonical.ts';
 import { areConcurrent, join, sum } from './vectors.ts';
@@ -18,11 +18,7 @@ export function restartGossip({ options }: GossipState, effects: ConflictEffects
   effects.setTimer('gossip', options.gossipMs, options.gossipMs);
 }
 
-export function onGossipTimer(
-  rules: ConflictRules,
-  state: GossipState,
-  effects: ConflictEffects,
-): void {
+export function onGossipTimer(rules: AllRules, state: GossipState, effects: ConflictEffects): void {
   if (rules.forgetsTombstones) forgetTombstones(rules, state, effects);
   const { overlay } = state;
   const peers = overlay ? nextPeers(overlay, effects) : [randomPeer(state.nodes, effects)];
@@ -31,6 +27,7 @@ export function onGossipTimer(
     const message = gossipFor(rules, state, peer);
     if (message === null) continue;
     effects.send(peer, message);
+    if (!rules.awaitsAcknowledgement) state.acknowledged[peer] = message.upTo;
     if (overlay) overlay.unanswered[peer] = (overlay.unanswered[peer] ?? 0) + 1;
   }
   restartGossip(state, effects);

@@ -1,13 +1,14 @@
 /** Conflict resolution between replicas that write locally: maps messages to handlers. */
 import type { Protocol } from '../../sim/engine/index.ts';
 import { leaderless, Table } from '../common/index.ts';
+import { anywhereClient } from './clients.ts';
 import { onAcknowledge, onGossip, onGossipTimer, restartGossip } from './gossip.ts';
 import { clockAtStart } from './hybrid-clock.ts';
 import { describeMessage, type ConflictMessage, type ConflictTimer } from './messages.ts';
 import { notes } from './notes.ts';
 import type { ConflictOptions } from './options.ts';
-import { anywhereClient, onRequest } from './requests.ts';
-import { paperRules, type ConflictRules } from './rules.ts';
+import { onRequest } from './requests.ts';
+import { paperRules, type AllRules, type ConflictRules } from './rules.ts';
 import type { ConflictState, GossipState } from './state.ts';
 import { summary } from './summary.ts';
 
@@ -21,7 +22,8 @@ export type ConflictResolution = Protocol<
 >;
 
 /** Builds the protocol from a set of rules, by default the papers'. */
-export function conflictResolution(rules: ConflictRules = paperRules): ConflictResolution {
+export function conflictResolution(given: ConflictRules = paperRules): ConflictResolution {
+  const rules: AllRules = { ...paperRules, ...given };
   return {
     name: 'conflict-resolution',
     paper:
@@ -44,7 +46,7 @@ export function conflictResolution(rules: ConflictRules = paperRules): ConflictR
         options,
       };
       if (options.peers === 'neighbours') state.overlay = { turn: 0, unanswered: {} };
-      restartGossip(state, effects);
+      if (durable === null || rules.gossipsAfterRestart) restartGossip(state, effects);
       return state;
     },
     onMessage: {

@@ -1,23 +1,53 @@
 /** The mutants of conflict resolution: one deliberate, documented bug each. */
 import type { Plain } from '../../sim/engine/index.ts';
-import { withMutants, type RuleMutant } from '../common/index.ts';
+import { clientOf, withMutants, type RuleMutant } from '../common/index.ts';
 import { tick } from './hybrid-clock.ts';
 import { conflictResolution, type ConflictResolution } from './index.ts';
-import { paperRules, type ConflictRules } from './rules.ts';
+import { paperRules, type AllRules } from './rules.ts';
 import { replicatedTypes, type TypeName } from './types/index.ts';
+import { gCounter } from './types/counters.ts';
+import { dotOf, storeOf, type DotStore } from './types/dots.ts';
 import type { LwwState } from './types/lww-register.ts';
+import { orSet } from './types/or-set.ts';
+import type { ReplicatedType } from './types/type.ts';
 import { versionVectors } from './types/version-vector.ts';
-import { zero, type Vector } from './vectors.ts';
+import { sum, zero, type Vector } from './vectors.ts';
 
-export interface ConflictMutant extends RuleMutant<ConflictRules> {
+export interface ConflictMutant extends RuleMutant<AllRules> {
   /** The data type that exposes the bug. */
   readonly type: TypeName;
+  /** Further options that expose it. */
+  readonly gossip?: 'delta';
+  readonly sessions?: 'causal';
+  /** The client, if the bug is there. */
+  readonly client?: ReturnType<typeof clientOf>;
 }
 
 const CONVERGES = 'conflict-resolution/strong-convergence';
 const GROWS = 'conflict-resolution/knowledge-grows';
 const OWN_WRITE = 'conflict-resolution/own-write-wins';
 const UNSEEN_STAYS = 'conflict-resolution/unseen-stays';
+const CAUSAL = 'conflict-resolution/causal';
+const KEEPS_CONCURRENT = 'conflict-resolution/concurrent-updates';
+
+/** One count for all nodes, of which a merge keeps the greater. */
+const sharedCount: ReplicatedType<Vector> = {
+  ...gCounter,
+  update(state, command, stamp) {
+    const delta = gCounter.update(zero, command, stamp);
+    return delta && { all: sum(state) + sum(delta) };
+  },
+};
+
+/** A deletion also covers the next update of each node that it knows. */
+const removingUnseen: ReplicatedType<DotStore> = {
+  ...orSet,
+  update(state, command, stamp) {
+    if (command.type !== 'delete') return orSet.update(state, command, stamp);
+    const next = Object.entries(state.context.vector).map(([node, seen]) => dotOf(node, seen + 1));
+    return storeOf({}, [...Object.keys(state.dots), ...next, dotOf(stamp.node, stamp.counter)]);
+  },
+};
 
 export const conflictMutants: readonly ConflictMutant[] = [
   {
@@ -104,11 +134,93 @@ export const conflictMutants: readonly ConflictMutant[] = [
       },
     },
   },
+  {
+    id: 'crdt-counter-keeps-greater',
+    description:
+      'A counter is one number, and a merge keeps the greater, so concurrent adds are lost.',
+    violates: [KEEPS_CONCURRENT],
+    needs: ['clients', 'counter'],
+    minNodes: 2,
+    sources: ['Shapiro et al., A comprehensive study of CRDTs, 2011, §3.1.2'],
+    type: 'g-counter',
+    rules: { types: { ...replicatedTypes, 'g-counter': sharedCount } },
+    script: {
+      nodes: 2,
+      steps: ['request n1 add x 1', 'request n2 add x 1', 'fire n1 gossip', 'deliver n2<-n1 Whole'],
+    },
+  },
+  {
+    id: 'crdt-remove-wins',
+    description: 'A deletion from a set also removes an add that it had not seen.',
+    violates: [KEEPS_CONCURRENT],
+    needs: ['clients', 'deletes'],
+    minNodes: 2,
+    sources: ['Bieniusa et al., An optimized conflict-free replicated set, 2012'],
+    type: 'or-set',
+    rules: { types: { ...replicatedTypes, 'or-set': removingUnseen } },
+  },
+  {
+    id: 'crdt-retry-applied-again',
+    description: 'A replica applies the retry of an update as a new update.',
+    violates: ['history/exactly-once'],
+    needs: ['clients', 'counter', 'loss'],
+    minNodes: 1,
+    sources: ['Jepsen on Cassandra counters, 2013'],
+    type: 'g-counter',
+    rules: { isKnown: () => false },
+  },
+  {
+    id: 'crdt-answers-before-disk',
+    description: 'A replica confirms an update before it is on the disk.',
+    violates: ['conflict-resolution/durability'],
+    needs: ['clients', 'disk', 'crash'],
+    minNodes: 1,
+    sources: ['Almeida et al. 2018, §6 (the state is durable)'],
+    type: 'lww-register',
+    rules: { answerWaitsForDisk: false },
+  },
+  {
+    id: 'gossip-ends-at-restart',
+    description: 'A restarted replica no longer gossips, so its updates reach no other.',
+    violates: ['conflict-resolution/liveness'],
+    needs: ['clients', 'crash', 'quiescence'],
+    minNodes: 2,
+    sources: ['Demers et al., PODC 1987, §1.3 (anti-entropy)'],
+    type: 'lww-register',
+    rules: { gossipsAfterRestart: false },
+  },
+  {
+    id: 'delta-sent-once',
+    description: 'A change is sent only once, so after a loss later changes arrive without it.',
+    violates: [CAUSAL],
+    needs: ['clients', 'deletes', 'loss'],
+    minNodes: 2,
+    sources: ['Almeida et al. 2018, §6 (the causal delta-merging condition)'],
+    type: 'lww-register',
+    gossip: 'delta',
+    sessions: 'causal',
+    rules: { awaitsAcknowledgement: false },
+  },
+  {
+    id: 'session-read-moves',
+    description: 'After a timeout, a causal session retries its read at another replica.',
+    violates: [CAUSAL],
+    needs: ['clients', 'counter', 'partition'],
+    minNodes: 2,
+    sources: ['Terry et al., PDIS 1994, §3.2 (monotonic reads)'],
+    type: 'g-counter',
+    sessions: 'causal',
+    rules: {},
+    client: clientOf({
+      begins: 'where it succeeded',
+      mayMove: ({ command }) => command.type === 'get',
+    }),
+  },
 ];
 
 /** The protocol with the given mutants applied. Every id must exist. */
 export function mutatedConflictResolution(ids: readonly string[]): ConflictResolution {
-  return conflictResolution(withMutants(paperRules, conflictMutants, ids));
+  return conflictResolution(withMutants<AllRules>(paperRules, conflictMutants, ids));
 }
 
 function keepOwnOfTies(one: LwwState, other: LwwState): LwwState {

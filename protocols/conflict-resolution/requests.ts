@@ -1,24 +1,11 @@
 /** Updates and reads. Any replica answers immediately and informs the others later. */
 import { deepFreeze, type Plain, type Request } from '../../sim/engine/index.ts';
-import { clientOf } from '../common/index.ts';
 import { timestampOf } from './hybrid-clock.ts';
 import type { ConflictEffects } from './messages.ts';
 import { noteWrite } from './notes.ts';
 import type { ConflictRules } from './rules.ts';
 import { itemOf, storeItem, type ConflictState } from './state.ts';
 import { increment } from './vectors.ts';
-
-/**
- * A new operation goes to any node. An update is retried only at the node that first received it,
- * because another node could not recognize it and would apply it again.
- */
-export const anywhereClient = clientOf({
-  begins: 'anywhere',
-  mayMove: ({ command }) => command.type === 'get',
-});
-
-/** A client that sticks to one replica, so that its reads are monotonic and causal. */
-export const stickyClient = clientOf({ begins: 'where it succeeded', mayMove: () => false });
 
 export function onRequest(
   rules: ConflictRules,

@@ -1,5 +1,6 @@
 /** The rules from which `conflictResolution` builds the protocol. A mutant replaces one. */
 import type { Plain } from '../../sim/engine/index.ts';
+import type { RulesOf, WithOptional } from '../common/index.ts';
 import { tick, type ClockKind, type HybridClock } from './hybrid-clock.ts';
 import type { ConflictOptions } from './options.ts';
 import { replicatedTypes } from './types/index.ts';
@@ -28,11 +29,14 @@ export const paperRules = {
 
   /** An update is answered once it is on the node's disk. */
   answerWaitsForDisk: true,
+
+  /** A peer has a change only once it has acknowledged it. Until then the change is sent again. */
+  awaitsAcknowledgement: true,
+
+  /** A restarted replica gossips again. */
+  gossipsAfterRestart: true,
 } satisfies Record<string, unknown>;
 
-/** Boolean literals are widened so that a mutant can flip them. */
-export type ConflictRules = {
-  readonly [Rule in keyof typeof paperRules]: (typeof paperRules)[Rule] extends boolean
-    ? boolean
-    : (typeof paperRules)[Rule];
-};
+export type AllRules = RulesOf<typeof paperRules>;
+
+export type ConflictRules = WithOptional<AllRules, 'awaitsAcknowledgement' | 'gossipsAfterRestart'>;

@@ -85,8 +85,15 @@ const rough: readonly Fault[] = [
 ];
 
 const SEEDS = 12;
-/** Two writes of one microsecond are rare: see traces/. */
-const hunted = conflictMutants.filter(({ id }) => id !== 'lww-tie-drop');
+/** These faults expose them. test/small-protocols has a search for every mutant. */
+const HUNTED = [
+  'lww-clock-skew',
+  'tombstone-gc-resurrection',
+  'crdt-counter-retry',
+  'crdt-merge-noncommutative',
+  'version-vector-per-server',
+];
+const hunted = conflictMutants.filter(({ id }) => HUNTED.includes(id));
 
 describe(`within ${SEEDS} seeds`, () => {
   test.each(hunted)('$id is caught by its invariant', ({ id, type, violates }) => {

@@ -1,11 +1,18 @@
 /** Causal consistency: a replica has an update's causes before it has the update. */
-import type { Finding, Invariant, Monitor, Plain, WorldView } from '../../../sim/engine/index.ts';
+import type {
+  Finding,
+  Invariant,
+  Monitor,
+  Plain,
+  World,
+  WorldView,
+} from '../../../sim/engine/index.ts';
 import type { Table } from '../../common/index.ts';
 import type { Item } from '../messages.ts';
 import type { ConflictState } from '../state.ts';
-import { observeChange, includes, stateOf, type Before } from './replicas.ts';
+import { ConfirmedReads } from './confirmed-reads.ts';
+import { found, missingIn, observeChange, stateOf, type Before } from './replicas.ts';
 import { plainKey } from '../../../invariants/history/index.ts';
-import { nodeIdOf } from '../../../invariants/index.ts';
 
 export const causal: Invariant = {
   id: 'conflict-resolution/causal',
@@ -33,19 +40,28 @@ interface Session {
  * replica had when it was made. A client has seen everything that its replica had when it answered.
  */
 class CausesFirst implements Monitor {
+  isVacuous = true;
+  private reads = new ConfirmedReads();
   private replicas = new Map<number, Before>();
   private causes = new Map<string, Table<Item>>();
   private answers = new Map<number, Answered>();
   private sessions = new Map<string, Session>();
 
-  afterEvent(world: WorldView, node: number): Finding | null {
+  afterEvent(world: World, node: number): Finding | null {
     const state = stateOf(world, node);
     if (state === null) return null;
+    this.reads.noteRequest(world, node, state);
     return this.ofUpdates(world, node) ?? this.ofAnswers(world, node, state);
+  }
+
+  afterClient(world: World): Finding | null {
+    return this.reads.check(world, this.causes);
   }
 
   fork(): CausesFirst {
     const copy = new CausesFirst();
+    copy.isVacuous = this.isVacuous;
+    copy.reads = this.reads.fork();
     copy.replicas = new Map(this.replicas);
     copy.causes = new Map(this.causes);
     copy.answers = new Map(this.answers);
@@ -54,6 +70,7 @@ class CausesFirst implements Monitor {
   }
 
   private ofUpdates(world: WorldView, node: number): Finding | null {
+    const isSameLife = this.replicas.get(node)?.incarnation === world.nodes[node]?.incarnation;
     const change = observeChange(world, node, this.replicas);
     if (change === null) return null;
     const { state, before } = change;
@@ -62,7 +79,9 @@ class CausesFirst implements Monitor {
       for (const [maker, count] of Object.entries(updates)) {
         if ((known[maker] ?? 0) >= count) continue;
         const id = `${key}/${maker}/${count}`;
-        const causes = this.causes.get(id);
+        this.isVacuous = false;
+        // A crash may have undone an earlier update with this number, and its causes.
+        const causes = isSameLife && maker === state.self ? undefined : this.causes.get(id);
         if (causes === undefined) this.causes.set(id, before);
         const missing = causes === undefined ? null : missingIn(state.items, causes);
         if (missing === null) continue;
@@ -88,6 +107,8 @@ class CausesFirst implements Monitor {
     // Answers that are present when an incarnation starts were given before the restart.
     if (last?.incarnation !== incarnation) return null;
     for (const client of answeredSince(last, state)) {
+      // A scenario or a search sends its own requests to any node, so they are no sticky session.
+      if (client === 'script' && state.options.sessions === 'causal') continue;
       const session = this.sessions.get(client);
       // The last answer before a crash may never have been sent, because it waited for the disk.
       const isNewLife = session?.node === node && session.incarnation !== incarnation;
@@ -120,20 +141,4 @@ function answeredSince({ writes, reads }: Answered, state: ConflictState): Set<s
 
 function isSame(one: Plain | undefined, other: Plain = null): boolean {
   return one === other || (one !== undefined && plainKey(one) === plainKey(other));
-}
-
-/** A key for which `items` lacks an update in `wanted`, or null if it has them all. */
-function missingIn(items: Table<Item>, wanted: Table<Item>): string | null {
-  for (const [key, { updates }] of wanted.entries()) {
-    if (!includes(items.get(key)?.updates, updates)) return key;
-  }
-  return null;
-}
-
-function found(world: WorldView, node: number, what: string): Finding {
-  const name = nodeIdOf(world, node);
-  return {
-    message: `${name} ${what}`,
-    facts: [{ text: `${name} ${what}`, node: name, event: world.eventIndex }],
-  };
 }

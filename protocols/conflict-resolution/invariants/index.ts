@@ -1,5 +1,6 @@
 /** The invariants of conflict resolution. Client-visible checks are in `invariants/history`. */
 import type { Invariant } from '../../../sim/engine/index.ts';
+import { durability } from './durability.ts';
 import { knowledgeGrows } from './knowledge-grows.ts';
 import { liveness } from './liveness.ts';
 import { ownWriteWins, unseenStays } from './own-writes.ts';
@@ -11,5 +12,6 @@ export const conflictInvariants: readonly Invariant[] = [
   knowledgeGrows,
   ownWriteWins,
   unseenStays,
+  durability,
   liveness,
 ];

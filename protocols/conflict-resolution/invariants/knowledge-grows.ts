@@ -12,6 +12,7 @@ export const knowledgeGrows: Invariant = {
 
 /** O(changed keys) after an event that changed a replica, else O(1). */
 class KnowledgeGrows implements Monitor {
+  isVacuous = true;
   private readonly seen: Map<number, Before>;
 
   constructor(seen: Map<number, Before>) {
@@ -21,6 +22,7 @@ class KnowledgeGrows implements Monitor {
   afterEvent(world: WorldView, node: number): Finding | null {
     const change = observeChange(world, node, this.seen);
     if (change === null) return null;
+    this.isVacuous &&= change.state.items.entries().length === 0;
     for (const [key, item] of change.before.entriesNotIn(change.state.items)) {
       const now = change.state.items.get(key);
       if (includes(now?.updates, item.updates)) continue;
@@ -38,6 +40,8 @@ class KnowledgeGrows implements Monitor {
   }
 
   fork(): KnowledgeGrows {
-    return new KnowledgeGrows(new Map(this.seen));
+    const copy = new KnowledgeGrows(new Map(this.seen));
+    copy.isVacuous = this.isVacuous;
+    return copy;
   }
 }

@@ -12,14 +12,14 @@ export const ownWriteWins: Invariant = {
   id: 'conflict-resolution/own-write-wins',
   title: 'a write wins over the version that its replica held (last writer wins)',
   source: 'Lamport 1978: what may have caused a write has an earlier timestamp',
-  create: (world) => new OwnWrites(world, lostToSeen),
+  create: (world) => new OwnWrites(world, { hasRival: hasVersion, problem: lostToSeen }),
 };
 
 export const unseenStays: Invariant = {
   id: 'conflict-resolution/unseen-stays',
   title: 'a write replaces only the siblings that its client had read or written',
   source: 'Preguiça et al., PODC 2012 (dotted version vectors)',
-  create: (world) => new OwnWrites(world, lostUnseen),
+  create: (world) => new OwnWrites(world, { hasRival: hasSiblings, problem: lostUnseen }),
 };
 
 /** A write: the item before and after, and what its client had seen. */
@@ -31,7 +31,11 @@ interface Written {
   readonly context: Plain;
 }
 
-type Check = (written: Written, self: string, type: ConflictOptions['type']) => string | null;
+interface Check {
+  /** Whether the item has a version of the kind that the invariant speaks of. */
+  hasRival(type: ConflictOptions['type'], before: Item | undefined): boolean;
+  problem(written: Written, self: string, type: ConflictOptions['type']): string | null;
+}
 
 interface Seen {
   readonly incarnation: number;
@@ -42,6 +46,7 @@ interface Seen {
 
 /** O(contexts of clients at the replica + changed keys) after an event. */
 class OwnWrites implements Monitor {
+  isVacuous = true;
   private readonly check: Check;
   private readonly type: ConflictOptions['type'];
   private seen = new Map<number, Seen>();
@@ -72,7 +77,8 @@ class OwnWrites implements Monitor {
       const isOwn = (item.updates[self] ?? 0) > (before?.updates[self] ?? 0);
       if (client === undefined || !isOwn) continue;
       const context = last.contexts[`${client}/${key}`] ?? null;
-      const message = this.check({ key, client, before, item, context }, self, this.type);
+      this.isVacuous &&= !this.check.hasRival(this.type, before);
+      const message = this.check.problem({ key, client, before, item, context }, self, this.type);
       if (message === null) continue;
       const name = nodeIdOf(world, node);
       const facts = [before, item].map((one, i) => ({
@@ -87,9 +93,18 @@ class OwnWrites implements Monitor {
 
   fork(): OwnWrites {
     const copy = new OwnWrites({ options: { type: this.type } }, this.check);
+    copy.isVacuous = this.isVacuous;
     copy.seen = new Map(this.seen);
     return copy;
   }
+}
+
+function hasVersion(type: string, item: Item | undefined): boolean {
+  return type === 'lww-register' && item !== undefined;
+}
+
+function hasSiblings(type: string, item: Item | undefined): boolean {
+  return siblings(type, item).length > 0;
 }
 
 function lostToSeen({ key, client, item }: Written, self: string, type: string): string | null {

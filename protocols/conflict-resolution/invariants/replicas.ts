@@ -3,8 +3,9 @@ import { Table } from '../../common/index.ts';
 import type { Item } from '../messages.ts';
 import type { ConflictState } from '../state.ts';
 import type { Vector } from '../vectors.ts';
-import type { WorldView } from '../../../sim/engine/index.ts';
+import type { Finding, WorldView } from '../../../sim/engine/index.ts';
 import { plainKey } from '../../../invariants/history/index.ts';
+import { nodeIdOf } from '../../../invariants/index.ts';
 
 /** Null while the node is down. */
 export function stateOf(world: WorldView, node: number): ConflictState | null {
@@ -43,4 +44,21 @@ export function observeChange(world: WorldView, node: number, seen: Map<number, 
   if (isSame && last.items.version === state.items.version) return null;
   seen.set(node, { incarnation, items: state.items.fork() });
   return { state, before: isSame ? last.items : new Table<Item>() };
+}
+
+/** A key for which `items` lacks an update in `wanted`, or null if it has them all. */
+export function missingIn(items: Table<Item>, wanted: Table<Item>): string | null {
+  for (const [key, { updates }] of wanted.entries()) {
+    if (!includes(items.get(key)?.updates, updates)) return key;
+  }
+  return null;
+}
+
+/** `what` is the rest of a sentence about the node. */
+export function found(world: WorldView, node: number, what: string): Finding {
+  const name = nodeIdOf(world, node);
+  return {
+    message: `${name} ${what}`,
+    facts: [{ text: `${name} ${what}`, node: name, event: world.eventIndex }],
+  };
 }

@@ -21,6 +21,8 @@ interface Group {
 
 /** Compares a changed item with its group, and with all replicas only on a mismatch. */
 class StrongConvergence implements Monitor {
+  /** Until two replicas have the same updates of a key. */
+  isVacuous = true;
   private readonly seen: Map<number, Before>;
   private readonly groups: Map<number, Group>;
 
@@ -49,12 +51,15 @@ class StrongConvergence implements Monitor {
   }
 
   fork(): StrongConvergence {
-    return new StrongConvergence(new Map(this.seen), new Map(this.groups));
+    const copy = new StrongConvergence(new Map(this.seen), new Map(this.groups));
+    copy.isVacuous = this.isVacuous;
+    return copy;
   }
 
   /** Returns whether the item agrees with all in its group. */
   private enter(id: number, item: Item): boolean {
     const group = this.groups.get(id) ?? { size: 0, item };
+    if (group.size > 0) this.isVacuous = false;
     const agrees = group.item !== null && isSameState(group.item, item);
     this.groups.set(id, { size: group.size + 1, item: agrees ? item : null });
     return agrees;

@@ -60,7 +60,7 @@ export function keysFor({ needs, violates, script }: MutantEntry, entry: Protoco
     clients: Math.max(CLIENTS, script?.clients ?? 0),
     operations: entry.operations ?? operationsNeeded(needs) ?? operationsFor(violates),
     // Convergence is checked only after the clients have finished.
-    ...(isWeakness ? { limit: OPERATION_LIMIT } : {}),
+    ...(isWeakness || needs.includes('quiescence') ? { limit: OPERATION_LIMIT } : {}),
   };
   return {
     ...(needs.includes('disk') ? { disk: { sync_ms: 0.5 } } : {}),
