@@ -4,14 +4,14 @@
  * general confirms each new message. Each confirmation adds one level of "he knows that I know".
  */
 import type { Effects, Protocol } from '../../sim/engine/index.ts';
-import { leaderless } from '../common/index.ts';
+import { leaderless, type RulesOf, type WithOptional } from '../common/index.ts';
 
 /** `level` 1 is the proposal; level k + 1 confirms that level k has arrived. */
 type Messenger = { readonly type: 'Messenger'; readonly level: number };
 
 type GeneralsTimer = 'messenger' | 'dawn';
 
-type GeneralsOptions = {
+export type GeneralsOptions = {
   /** A general attacks after this many levels, or only when certain if null. */
   readonly enough: number | null;
   /** How long a general waits before resending the last message. */
@@ -34,13 +34,18 @@ export const paperRules = {
    * certainty.
    */
   isCertain: (_heard: number): boolean => false,
+
+  /** A general who has restarted before dawn waits for it again. */
+  wakesAfterRestart: true,
 };
 
-export type GeneralsRules = typeof paperRules;
+export type AllRules = RulesOf<typeof paperRules>;
+export type GeneralsRules = WithOptional<AllRules, 'wakesAfterRestart'>;
 export type TwoGenerals = Protocol<GeneralsState, Messenger, GeneralsTimer, GeneralsOptions>;
 type GeneralsEffects = Effects<Messenger, GeneralsTimer>;
 
-export function twoGenerals(rules: GeneralsRules = paperRules): TwoGenerals {
+export function twoGenerals(given: GeneralsRules = paperRules): TwoGenerals {
+  const rules: AllRules = { ...paperRules, ...given };
   return {
     name: 'two-generals',
     paper: 'Akkoyunlu, Ekanadham and Huber, SOSP 1975; Gray, Notes on Data Base Operating Systems',
@@ -48,7 +53,8 @@ export function twoGenerals(rules: GeneralsRules = paperRules): TwoGenerals {
     durable: ['heard', 'decision'],
     start(durable, options, effects) {
       const state: GeneralsState = { heard: 0, decision: null, ...durable, options };
-      if (state.decision === null && isGeneral(effects)) {
+      const isAwake = durable === null || rules.wakesAfterRestart;
+      if (state.decision === null && isGeneral(effects) && isAwake) {
         effects.setTimer('dawn', options.dawnMs, options.dawnMs);
         send(state, effects);
       }

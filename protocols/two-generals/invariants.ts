@@ -1,15 +1,13 @@
-/** The two properties that the generals need but cannot both have: agreement and an attack. */
+/** The generals decide at dawn. They need agreement and an attack, but cannot have both. */
+import { Settled, Stateless } from '../../invariants/index.ts';
 import type { Finding, Invariant, Monitor, WorldView } from '../../sim/engine/index.ts';
-import type { GeneralsState } from './index.ts';
+import type { GeneralsOptions, GeneralsState } from './index.ts';
 
 export const agreement: Invariant = {
   id: 'two-generals/agreement',
   title: 'no general attacks alone',
   source: 'Gray, Notes on Data Base Operating Systems, 1978, §5.8.3.3.1',
-  create: () => {
-    const monitor: Monitor = { afterEvent: attacksAlone, fork: () => monitor };
-    return monitor;
-  },
+  create: () => new Stateless({ hasSubject: haveBothDecided, check: attacksAlone }),
 };
 
 export const attack: Invariant = {
@@ -22,10 +20,46 @@ export const attack: Invariant = {
   },
 };
 
-function generals({ nodes }: WorldView) {
-  return nodes.slice(0, 2).flatMap(({ id, state }) => {
-    return state === null ? [] : [{ id, ...(state as GeneralsState) }];
+export const liveness: Invariant = {
+  id: 'two-generals/liveness',
+  isAddition: true,
+  holdsOnceJudged: true,
+  needsOnlyQuorum: false,
+  deadlineMs: ({ options }) => nightMs(options),
+  title: 'both generals decide, at the latest one night after the last fault',
+  source: 'Gray, Notes on Data Base Operating Systems, 1978, §5.8.3.3.1',
+  create: () =>
+    new Settled({
+      activity: (state) => Number((state as GeneralsState).decision !== null),
+      settleMs: nightMs,
+      judge: undecided,
+    }),
+};
+
+/** A restart begins the night again, and a clock may be slow. */
+function nightMs(options: unknown): number {
+  return 2 * (options as GeneralsOptions).dawnMs;
+}
+
+type General = Pick<GeneralsState, 'heard' | 'decision'> & { readonly id: string };
+
+/** A general who is down has still done what his disk says. */
+function generals({ nodes }: WorldView): General[] {
+  return nodes.slice(0, 2).flatMap(({ id, state, durable }) => {
+    const known = (state ?? durable) as GeneralsState | null;
+    return known === null ? [] : [{ id, heard: known.heard, decision: known.decision }];
   });
+}
+
+function haveBothDecided(world: WorldView): boolean {
+  return generals(world).filter(({ decision }) => decision !== null).length === 2;
+}
+
+function undecided(world: WorldView): Finding | null {
+  const waiting = generals(world).find(({ decision }) => decision === null);
+  if (waiting === undefined) return null;
+  const message = `${waiting.id} has not decided, although dawn has passed`;
+  return { message, facts: [{ text: message, node: waiting.id }] };
 }
 
 function attacksAlone(world: WorldView): Finding | null {

@@ -1,6 +1,6 @@
 /** Registers unique ids for scenarios: the invariants and mutants. */
 import { z } from 'zod';
-import { uniqueness } from './invariants.ts';
+import { alwaysIssues, uniqueness } from './invariants.ts';
 import { idMutants, mutatedUniqueIds } from './mutants.ts';
 import { erase } from '../../sim/engine/index.ts';
 import type { ProtocolEntry } from '../../sim/scenario/index.ts';
@@ -14,5 +14,7 @@ export const uniqueIdsEntry: ProtocolEntry = {
   options: () => Object.freeze({}),
   consistency: 'nothing',
   invariants: [uniqueness],
+  unpromised: [alwaysIssues],
+  promises: () => ({ onRequest: [alwaysIssues.id] }),
   mutants: idMutants.map((mutant) => mutantEntry('unique-ids', mutant)),
 };

@@ -1,5 +1,6 @@
-/** Ids must be unique. */
-import type { Finding, Invariant, Monitor, WorldView } from '../../sim/engine/index.ts';
+/** Ids must be unique, and every request must get one. */
+import { nodeIdOf } from '../../invariants/index.ts';
+import type { Finding, Invariant, Monitor, World, WorldView } from '../../sim/engine/index.ts';
 import { historyOf } from '../../sim/history/index.ts';
 import type { IdState } from './index.ts';
 
@@ -9,6 +10,41 @@ export const uniqueness: Invariant = {
   source: 'Leach, Mealling and Salz, RFC 4122, §4.1.5 (clocks that are set back)',
   create: () => new Uniqueness(new Map(), new Map()),
 };
+
+export const alwaysIssues: Invariant = {
+  id: 'unique-ids/always-issues',
+  isAddition: true,
+  title: "a running generator issues an id for every client's request, whatever its clock says",
+  source: 'Snowflake, README: "uncoordinated" (high availability)',
+  create: () => new AlwaysIssues(),
+};
+
+/** O(1) after an event. */
+class AlwaysIssues implements Monitor {
+  isVacuous = true;
+  /** By node: how many ids it had issued after its last event. */
+  private given: number[] = [];
+
+  afterEvent(world: World, node: number): Finding | null {
+    const state = (world.nodes[node]?.state ?? null) as IdState | null;
+    if (state === null) return null;
+    const before = this.given[node];
+    this.given[node] = state.given;
+    if (world.caller < 0) return null;
+    this.isVacuous = false;
+    if (state.given !== before) return null;
+    const name = nodeIdOf(world, node);
+    const message = `${name} receives a request and issues no id`;
+    return { message, facts: [{ text: message, node: name, event: world.eventIndex }] };
+  }
+
+  fork(): AlwaysIssues {
+    const copy = new AlwaysIssues();
+    copy.isVacuous = this.isVacuous;
+    copy.given = [...this.given];
+    return copy;
+  }
+}
 
 /** A generator's last observed state. */
 interface Before {

@@ -1,10 +1,10 @@
 /** Mutants that mishandle a clock that is set back. */
 import { withMutants, type RuleMutant } from '../common/index.ts';
-import { paperRules, uniqueIds, type IdRules, type UniqueIds } from './index.ts';
+import { paperRules, uniqueIds, type AllRules, type UniqueIds } from './index.ts';
 
 const UNIQUE = ['unique-ids/uniqueness'];
 
-export const idMutants: readonly RuleMutant<IdRules>[] = [
+export const idMutants: readonly RuleMutant<AllRules>[] = [
   {
     id: 'id-clock-back',
     description: 'An id uses the current clock time, even if the clock has jumped back.',
@@ -34,8 +34,17 @@ export const idMutants: readonly RuleMutant<IdRules>[] = [
     rules: { onDisk: ['given', 'latest'] },
     script: { nodes: 1, steps: ['request n1 id', 'crash n1', 'restart n1', 'request n1 id'] },
   },
+  {
+    id: 'id-refused-while-behind',
+    description: 'A generator refuses requests until its clock has caught up with its last id.',
+    violates: ['unique-ids/always-issues'],
+    needs: ['clients', 'clock', 'load'],
+    minNodes: 1,
+    sources: ['Snowflake, README: "system clock dependency"'],
+    rules: { servesWhileBehind: false },
+  },
 ];
 
 export function mutatedUniqueIds(ids: readonly string[]): UniqueIds {
-  return uniqueIds(withMutants(paperRules, idMutants, ids));
+  return uniqueIds(withMutants<AllRules>(paperRules, idMutants, ids));
 }
