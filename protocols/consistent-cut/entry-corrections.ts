@@ -14,4 +14,9 @@ export const corrections: readonly Correction[] = [
     mutant: 'cut-markers-stored-singly',
     affects: (_written, { nodes, syncMs }) => nodes >= 3 && syncMs > 0,
   },
+  {
+    until: '0.12.0',
+    bug: 'consistent-cut/total skipped a snapshot if the next had begun before it was complete.',
+    affects: (_written, { nodes }) => nodes >= 2,
+  },
 ];

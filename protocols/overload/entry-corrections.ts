@@ -7,4 +7,8 @@ export const corrections: readonly Correction[] = [
     bug: 'The server ignored the time that requests and answers spend in the network.',
     mutant: 'overload-forgets-network',
   },
+  {
+    until: '0.12.0',
+    bug: 'overload/liveness held although the answers reached their clients too late.',
+  },
 ];

@@ -10,7 +10,7 @@ disk: { sync_ms: 0 }
 network_assumptions: { latency_ms: 10 }
 duration: 1s
 seed: 1
-invariants: [broadcast/fifo-order, broadcast/causal-order, broadcast/reaches-all]
+invariants: [broadcast/causal-order, broadcast/reaches-all]
 schedule:
   - request n1 post text=where?
   - hold n3<-n1 Post

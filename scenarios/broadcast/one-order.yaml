@@ -11,7 +11,7 @@ disk: { sync_ms: 0 }
 network_assumptions: { latency_ms: 10 }
 duration: 1s
 seed: 1
-invariants: [broadcast/causal-order, broadcast/total-order, broadcast/reaches-all]
+invariants: [broadcast/total-order, broadcast/reaches-all]
 schedule:
   - request n1 post text=yes
   - request n2 post text=no

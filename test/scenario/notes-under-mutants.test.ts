@@ -154,7 +154,7 @@ const cases = [
   ),
   claims<BroadcastState>(
     ['broadcast/one-order', 'broadcast/answer-after-question'],
-    [/^holds back "(.*)"/, ({ delivered }, text) => delivered.every((post) => post.text !== text)],
+    [/^holds back "(.*)"/, ({ waiting }, text) => waiting.some((post) => post.text === text)],
     [
       /^gives "(.*)" the place (\d+)/,
       ({ delivered }, text, place) => delivered[+place - 1]?.text === text,
@@ -166,7 +166,10 @@ const cases = [
   ),
   claims<OverloadState>(
     ['overload/retries-for-ever'],
-    [/too late/, ({ waitedMs, options }) => waitedMs > options.patienceMs],
+    [
+      /too late/,
+      ({ waitedMs, options }) => waitedMs + (options.roundTripMs ?? 0) > options.patienceMs,
+    ],
     [/^sheds/, ({ shed }) => shed > 0],
   ),
   claims<IdState>(

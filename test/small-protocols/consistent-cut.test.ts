@@ -1,5 +1,8 @@
 /** Snapshots complete and are added up, also while the next one has begun. */
 import { expect, test } from 'vitest';
+import { total } from '../../protocols/consistent-cut/invariants/snapshots.ts';
+import type { Recording } from '../../protocols/consistent-cut/state.ts';
+import type { WorldView } from '../../sim/engine/index.ts';
 import { run } from './run.ts';
 
 const TOTAL = 'consistent-cut/total';
@@ -60,4 +63,18 @@ test('a crash after the first write of a snapshot leaves no channel without a ma
   expect(await run(scenario)).toMatchObject({ code: 0, untested: [] });
   const old = await run({ ...scenario, mutants: ['cut-markers-stored-singly'] });
   expect(old.violated).toBe('consistent-cut/liveness');
+});
+
+test('a part that a crash has undone is not added up', () => {
+  const nodes = [0, 1].map((index) => ({ index, state: { recording: null as Recording | null } }));
+  const world = { nodes, nodeIds: ['n1', 'n2'], options: { opening: 10 } } as unknown as WorldView;
+  const monitor = total.create(world);
+  const record = (node: number, coins: number, open: string[]) => {
+    const recording = { number: 1, coins, inFlight: 0, open };
+    nodes[node] = { index: node, state: { recording } };
+    return monitor.afterEvent(world, node)?.message ?? null;
+  };
+  const steps = [record(1, 10, []), record(1, 5, ['n1']), record(0, 15, []), record(1, 5, [])];
+  expect(steps).toEqual([null, null, null, null]);
+  expect(monitor.isVacuous).toBe(false);
 });

@@ -1,7 +1,7 @@
 /** Once the faults have ended, snapshots complete. */
 import type { Finding, Invariant, Monitor, World, WorldView } from '../../../sim/engine/index.ts';
 import type { CutOptions, CutState } from '../state.ts';
-import { recordingOf } from './snapshots.ts';
+import { completedBy, recordingOf } from './snapshots.ts';
 
 export const liveness: Invariant = {
   id: 'consistent-cut/liveness',
@@ -74,12 +74,6 @@ class Advance implements Monitor {
       ...world.nodes.map(({ index }) => recordingOf(world, index)?.number ?? 0),
     );
   }
-}
-
-/** The number of the last snapshot of which the node's part is complete. */
-function completedBy(world: WorldView, node: number): number {
-  const { number = 0, open = [] } = recordingOf(world, node) ?? {};
-  return open.length === 0 ? number : number - 1;
 }
 
 /** Changes when the node's snapshot does, or when a marker for it moves up in its channel. */

@@ -23,6 +23,13 @@ export function recordingOf({ nodes }: WorldView, node: number): Recording | nul
   return ((nodes[node]?.state ?? null) as CutState | null)?.recording ?? null;
 }
 
+/** The number of the last snapshot of which the node's part is complete. */
+export function completedBy(world: WorldView, node: number): number {
+  const recording = recordingOf(world, node);
+  if (recording === null) return 0;
+  return recording.open.length === 0 ? recording.number : recording.number - 1;
+}
+
 type Part = Readonly<Omit<Recording, 'open'>>;
 
 /**
@@ -36,12 +43,16 @@ class Total implements Monitor {
 
   afterEvent(world: WorldView, node: number): Finding | null {
     const recording = recordingOf(world, node);
-    if (recording === null || recording.open.length > 0) return null;
-    const { number, coins, inFlight } = recording;
+    if (world.nodes[node]?.state === null) return null;
     const kept = this.parts.get(node) ?? [];
     const [last] = kept;
+    // A crash has undone that part, and the node may record other coins the next time.
+    if (last !== undefined && last.number > completedBy(world, node)) {
+      this.parts.set(node, kept.slice(1));
+    }
+    if (recording === null || recording.open.length > 0) return null;
+    const { number, coins, inFlight } = recording;
     if (last?.number === number && last.coins === coins && last.inFlight === inFlight) return null;
-    // A crash may have undone a part with this number.
     const earlier = kept.filter((part) => part.number === number - 1);
     this.parts.set(node, [{ number, coins, inFlight }, ...earlier]);
     return this.addUp(world, number);
