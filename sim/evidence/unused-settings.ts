@@ -2,8 +2,8 @@
 import { hasFact, namesIn, type Tally } from '../engine/index.ts';
 import { availabilityLimits, isMadeFor } from '../advisor/index.ts';
 import { familyOf } from '../faults/index.ts';
-import { hasOnlyOutages, networkAssumptions, type Scenario } from '../scenario/index.ts';
-import { lacksOf } from '../load/registry/index.ts';
+import { factsOf, hasOnlyOutages, networkAssumptions, type Scenario } from '../scenario/index.ts';
+import { catalogue, lacksOf } from '../load/registry/index.ts';
 import { unusedKeys, writeInline, type KindOfNodes, type UnusedKey } from '../scenario/index.ts';
 import { printable } from '../support/values/index.ts';
 import { faultsIn } from './covered.ts';
@@ -20,7 +20,7 @@ export function unusedSettings(scenario: Scenario, tally?: Readonly<Tally>): Rea
     tally !== undefined &&
     !Object.keys(faultsIn(tally)).some((kind) => families.includes(familyOf(kind)));
   const found: Reason[] = unusedKeyWarnings(scenario);
-  found.push(...toleranceOfPbft(scenario));
+  found.push(...toleranceOfPbft(scenario), ...doubtfulOptions(scenario));
   if (tally?.searched !== undefined) found.push(...unsoughtShows(scenario));
   if (level !== undefined && skip.some((id) => id.endsWith(`/${level}`)))
     found.push(reason('requirement-skipped', { level }));
@@ -81,6 +81,12 @@ export function unusedKeyWarnings(scenario: Scenario): Reason[] {
 function whereUnused(unused: UnusedKey): string {
   if ('kind' in unused) return `on ${NODES[unused.kind]}`;
   return 'without' in unused ? `without \`${unused.without}\`` : `beside \`${unused.beside}\``;
+}
+
+function doubtfulOptions(scenario: Scenario): Reason[] {
+  const entry = catalogue.protocols.get(scenario.protocol);
+  const problems = entry?.optionWarnings?.(scenario.options, factsOf(scenario)) ?? [];
+  return problems.map(({ option, message }) => reason('option-doubtful', { option, why: message }));
 }
 
 /** Only some runs of a search last until the outages. */

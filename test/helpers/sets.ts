@@ -21,6 +21,7 @@ export type Part = (typeof PARTS)[number];
 export const CORE: readonly string[] = [
   // The consensus simulator.
   'conformance/faults.test.ts',
+  'draw/',
   'engine/',
   'faults/',
   'history/',

@@ -40,6 +40,11 @@ export const settingRows = {
     isGap: true,
     since: '0.11.0',
   },
+  'option-doubtful': {
+    message: ['options.{option}: {why}'],
+    isGap: false,
+    since: '0.13.0',
+  },
   'regions-unused': {
     message: [
       'regions change nothing here, because every link has the same latency;',

@@ -42,6 +42,7 @@ export const ofScenarios: Examples = {
     workload: { arrivals: { kind: 'fixed-rate', per_second: 100 } },
   }),
   'needs-unmet': search(2, { ...RAFT, mutants: ['read-local-leader'] }),
+  'option-doubtful': run({ ...RAFT, options: { max_inflight_bytes: 100 } }),
   'expected-violation-missing': search(2, { ...RAFT, expect: 'violates' }),
   'invariants-untested': run({ ...RAFT, max_events: 3 }),
   'runs-undecided': schism('run --jobs 1 --runs 2', { ...RAFT, max_events: 3 }),
