@@ -14,8 +14,10 @@ export function rangePromises(
 ): StatedPromises {
   // Stale routes can make a restarted node serve a range that it has passed on.
   const isUnsafe = groups.some(mayReadStale) || repeatedIn(options.boundaries).length > 0;
+  const mayMove = (options.groups?.length ?? facts.nodes) > 1;
   return {
     ...(isUnsafe && { consistency: 'nothing', atRisk: invariants.map(({ id }) => id) }),
+    waived: mayMove ? [] : ['partitioning/sessions-move'],
     onRequest: ['partitioning/progress'],
     progress: !isUnsafe && groups.every(makesProgress) && !givesUpEarly(options, facts),
   };

@@ -33,7 +33,12 @@ export const TUNED_NEEDS: readonly string[] = ['snapshot', 'pieces'];
 const HASTENED_NEEDS: readonly string[] = ['membership', 'delay'];
 
 /** Their options count as weakening only since 0.13.0, and a released gap is never widened. */
-const WEAKENED_LATER: readonly string[] = ['three-phase-commit', 'commit-over-raft'];
+const WEAKENED_LATER: readonly string[] = [
+  'three-phase-commit',
+  'commit-over-raft',
+  'range-partitioning',
+  'replicated-ranges',
+];
 
 /** The number of clients for bugs that only clients can observe. A script may ask for more. */
 const CLIENTS = 2;
@@ -49,8 +54,12 @@ const fastClients = (workload: object) => ({
   },
 });
 
-/** So many writers that some update is always in flight. */
-const LOAD = { clients: 20, operations: { kind: 'map', reads: 0 } } as const;
+/** Writers that hardly pause, so that some update is always in flight. */
+const LOAD = {
+  clients: 6,
+  operations: { kind: 'map', reads: 0, keys: 100, hot_keys: 0 },
+  arrivals: { kind: 'closed', pause_min: '0ms', pause_max: '1ms' },
+} as const;
 
 /** The keys that a mutant's row asks for. */
 export function keysFor({ needs, violates, script }: MutantEntry, entry: ProtocolEntry): Keys {
