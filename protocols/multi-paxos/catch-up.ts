@@ -147,7 +147,8 @@ function continueCatchUp(
 
 /**
  * A leader cannot propose in slots that an acceptor has decided and compacted, so it asks each node
- * in turn for them. If no node has them, it campaigns again and may find another quorum.
+ * in turn for them. If no node has them, it campaigns again and may find another quorum. If the
+ * turns take too long, it first asks all nodes at once.
  */
 export function catchUpAsLeader(
   rules: MultiPaxosRules,
@@ -159,12 +160,15 @@ export function catchUpAsLeader(
     state.stuck = 0;
     return;
   }
+  const isLate = state.stuck * state.options.heartbeatMs >= rules.longestFetchMs(state.options);
   state.stuck++;
-  if (state.stuck > 2 * nodes.length) {
+  const asked = isLate ? nodes : [nodes[state.stuck % nodes.length] as NodeId];
+  const hasAskedAll = state.stuck > 2 * nodes.length;
+  for (const node of hasAskedAll ? [] : asked) {
+    if (node !== effects.self) effects.send(node, { type: 'CatchUp', slot: state.decided + 1 });
+  }
+  if (isLate || hasAskedAll) {
     effects.note?.('leader-stuck', `steps down: it could not fetch the slots up to ${base}`);
     stepDown(rules, state, effects);
-    return;
   }
-  const node = nodes[state.stuck % nodes.length] as NodeId;
-  if (node !== effects.self) effects.send(node, { type: 'CatchUp', slot: state.decided + 1 });
 }

@@ -4,6 +4,7 @@ import type { Correction } from '../../sim/scenario/index.ts';
 type Written = Readonly<Record<string, unknown>>;
 
 const until = '0.12.0';
+const QUORUMS = ['prepare_quorum', 'accept_quorum'];
 
 /** A mutant that a scenario names can also turn leases on, unless the scenario states `reads`. */
 const mayUseLeases = ({ reads = 'lease' }: Written): boolean => reads === 'lease';
@@ -69,6 +70,36 @@ export const corrections: readonly Correction[] = [
     bug: 'A master kept its lease after a change of acceptors, without grants of the new ones.',
     mutant: 'paxos-lease-outlives-acceptors',
     affects: mayUseLeases,
+  },
+  {
+    until,
+    bug: "A long lease could outlast its grants if the rate of the master's clock changed.",
+    mutant: 'paxos-lease-timer-reused',
+    affects: mayUseLeases,
+  },
+  {
+    until,
+    bug: 'A leader that lacked compacted slots stayed in office for two heartbeats for each node.',
+    mutant: 'paxos-leader-fetches-too-long',
+    affects: (written) => written['snapshot_threshold'] !== 0,
+  },
+  {
+    until,
+    bug: '`multi-paxos/liveness` demanded progress while no node that could lead was up.',
+  },
+  {
+    until,
+    bug: '`multi-paxos/liveness` called a proposal overdue after ten heartbeats, however short.',
+    affects: (written) => 'heartbeat_ms' in written || 'election_timeout_ms' in written,
+  },
+  {
+    until,
+    bug: '`multi-paxos/liveness` took a long recovery of earlier slots for a stall.',
+  },
+  {
+    until,
+    bug: 'With only one quorum size set, progress was demanded of a majority that was no quorum.',
+    affects: (written) => QUORUMS.filter((option) => option in written).length === 1,
   },
   {
     until,

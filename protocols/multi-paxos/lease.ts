@@ -30,7 +30,11 @@ export function beginLeaseRound(
   if (!usesLeases(state)) return;
   state.heartbeat++;
   const ms = rules.masterLeaseMs(state.options);
-  effects.setTimer('master', ms, ms, String(state.heartbeat % masterTimers(rules, state)));
+  const timers = masterTimers(rules, state);
+  // The timer's last lease ends here. After a change of the clock's rate, it may not have fired.
+  const isEnded = state.leasedRound <= state.heartbeat - timers;
+  if (isEnded && rules.endsLeaseOfReusedTimer) state.leasedRound = -1;
+  effects.setTimer('master', ms, ms, String(state.heartbeat % timers));
   // This node's own acceptor also grants the lease, and honours it like any other.
   state.grants = { round: state.heartbeat, nodes: [effects.self] };
   holdLease(state, effects.self, effects);
@@ -120,7 +124,7 @@ export function onMasterTimer(rules: MultiPaxosRules, state: MultiPaxosState, ke
   if (state.grants.round <= round) state.grants = { round: 0, nodes: [] };
 }
 
-/** How many leases can overlap. Each has its own timer, which fires before it is reused. */
+/** How many leases can overlap. Each has its own timer, which a later lease uses again. */
 function masterTimers(rules: MultiPaxosRules, { options }: MultiPaxosState): number {
   return Math.floor(rules.masterLeaseMs(options) / options.heartbeatMs) + 2;
 }

@@ -17,6 +17,8 @@ import type { MultiPaxosState } from './state.ts';
  * backoff outlasts the fault. Several of the longest timeouts must fit in the liveness bound.
  */
 const DOUBLINGS = 2;
+/** A third of the liveness bound, which leaves time for an election before and after the fetch. */
+const FETCH_TIMEOUTS = 5;
 
 export const paperRules = {
   /** PMS §2.2: the sets of numbers of different proposers are disjoint. */
@@ -202,6 +204,13 @@ export const paperRules = {
 
   /** A master counts its grants again for new acceptors, whom the old grants do not bind. */
   recountsGrants: true,
+
+  /** A lease ends when a later heartbeat restarts its timer, which would otherwise never end it. */
+  endsLeaseOfReusedTimer: true,
+
+  /** How long a leader tries to fetch compacted slots, however many nodes it has yet to ask. */
+  longestFetchMs: (options: MultiPaxosOptions): number =>
+    FETCH_TIMEOUTS * options.electionTimeoutMaxMs,
 } satisfies Record<string, unknown>;
 
 export type MultiPaxosRules = RulesOf<typeof paperRules>;
@@ -219,6 +228,8 @@ export type GivenRules = WithOptional<
   | 'grantsPromisedAfterRestart'
   | 'grantsHigherAfterRestart'
   | 'recountsGrants'
+  | 'endsLeaseOfReusedTimer'
+  | 'longestFetchMs'
 >;
 
 function majorityOf(nodes: number): number {

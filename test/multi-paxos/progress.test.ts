@@ -2,7 +2,9 @@
 import { expect, test } from 'vitest';
 import { Rng, demandProgress, drawCore } from '../../sim/search/index.ts';
 import { runText } from '../helpers/scenario-run.ts';
-import { scripted, violated } from './scripts.ts';
+import { scripted, stateOf, violated } from './scripts.ts';
+
+const fixedLatency = { network_assumptions: { latency_ms: 10, shape: 'fixed' } };
 
 const separateRoles = `
 name: two proposers that do not accept
@@ -67,4 +69,26 @@ faults: [{ at: 1s, crash: [n1, n2, n3] }]
 test('a short check of progress also waits for a long lease', () => {
   const world = scripted(1, { reads: 'lease', lease_ms: 9000 }, ['run 1s', 'crash n1']);
   expect(demandProgress(world, [0], { boundUs: 4_000_000, requests: 4 })).toBeNull();
+});
+
+/** All acceptors store 50 slots that no node knows to be chosen. Each takes a round trip. */
+test('liveness waits for a recovery that outlasts its 15 timeouts', () => {
+  const options = { proposers: ['n1'], window: 1, election_timeout_ms: [50, 60] };
+  const puts = Array.from({ length: 50 }, (_, i) => `request n1 put x ${i}`);
+  const powerCut = ['crash n1 n2 n3', 'restart n1 n2 n3', 'run 2s'];
+  const steps = ['run 200ms', ...puts, 'run 2s', ...powerCut];
+  const world = scripted(3, options, steps, fixedLatency);
+  expect(violated(world)).toBeNull();
+  expect(world.unjudged).not.toContain('multi-paxos/liveness');
+  expect(stateOf(world, 'n1').decided).toBe(50);
+});
+
+test('a proposal is not overdue after ten heartbeats that are shorter than a round trip', () => {
+  // The client's first request is in phase 2 at the deadline of 900 ms.
+  const arrivals = { kind: 'closed', pause_min: '875ms', pause_max: '875ms' };
+  const options = { heartbeat_ms: 1, election_timeout_ms: [50, 60] };
+  const more = { ...fixedLatency, workload: { clients: 3, arrivals } };
+  const world = scripted(3, options, ['run 1s'], more);
+  expect(violated(world)).toBeNull();
+  expect(world.unjudged).not.toContain('multi-paxos/liveness');
 });

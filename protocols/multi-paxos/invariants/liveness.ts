@@ -57,11 +57,7 @@ export const leaderProgress: Progress = {
   },
   isNew,
   isServed,
-  standing: (world) => {
-    const settled = settledLeaders(world);
-    if (settled.length === 0) return 'stuck';
-    return settled.some(isIdle) ? 'idle' : 'busy';
-  },
+  standing,
   missing: 'no leader decided a slot',
   describe,
 };
@@ -73,13 +69,34 @@ function isNew(world: WorldView, node: number, { last }: Mark): boolean {
   return state.decided > last && state.decided >= state.recoversUpTo;
 }
 
+function standing(world: WorldView, marks: readonly Mark[]): 'stuck' | 'idle' | 'busy' {
+  const settled = settledLeaders(world);
+  if (settled.length > 0) return settled.some(isIdle) ? 'idle' : 'busy';
+  return marks.some((mark, node) => isRecovering(world, node, mark)) ? 'busy' : 'stuck';
+}
+
 /** The leaders that have a quorum, and have decided all slots that were open at their election. */
 export function settledLeaders(world: WorldView): MultiPaxosState[] {
-  return runningStates(world).filter((state) => {
-    if (state.role !== 'leader' || state.decided < state.recoversUpTo) return false;
-    const follows = (other: number) => stateOf(world, other)?.seen === state.ballot;
-    return !hasOverdueProposal(state) && areQuorums(world, state.configurations, follows);
-  });
+  return runningStates(world).filter(
+    (state) => state.decided >= state.recoversUpTo && isWorkingLeader(world, state),
+  );
+}
+
+/**
+ * Whether a leader has decided slots since the mark, and has proposed the next. A recovery takes a
+ * round trip for each `window` slots, so no number of timeouts bounds it.
+ */
+function isRecovering(world: WorldView, node: number, { last }: Mark): boolean {
+  const state = stateOf(world, node);
+  if (state === null || !isUp(world, node) || !isWorkingLeader(world, state)) return false;
+  return state.decided > last && state.proposals[state.decided + 1] !== undefined;
+}
+
+/** Whether this is a leader that a quorum follows, and whose proposals are all recent. */
+function isWorkingLeader(world: WorldView, state: MultiPaxosState): boolean {
+  if (state.role !== 'leader' || hasOverdueProposal(state)) return false;
+  const follows = (other: number) => stateOf(world, other)?.seen === state.ballot;
+  return areQuorums(world, state.configurations, follows);
 }
 
 function hasOverdueProposal({ proposals, options }: MultiPaxosState): boolean {

@@ -19,6 +19,14 @@ function chosenIn(slot: number): string[] {
   return [`deliver n2<-n1 Accept slot=${slot}`, `deliver n1<-n2 Accepted slot=${slot}`];
 }
 
+/** Each of these acceptors gets a request of n1, and n1 gets its reply. */
+function answers(acceptors: readonly string[], request: string, reply: string): string[] {
+  return acceptors.flatMap((node) => [
+    `deliver ${node}<-n1 ${request}`,
+    `deliver n1<-${node} ${reply}`,
+  ]);
+}
+
 export const correctedChangeMutants: readonly MultiPaxosMutant[] = [
   {
     id: 'paxos-quorums-stop-overlapping',
@@ -170,6 +178,38 @@ export const correctedChangeMutants: readonly MultiPaxosMutant[] = [
         'crash n1',
         'fire n2 election',
         'run 10s',
+      ],
+    },
+  },
+  {
+    id: 'paxos-leader-fetches-too-long',
+    description:
+      'A leader that lacks compacted slots asks each node twice, however long that takes, before ' +
+      'it steps down.',
+    violates: [LIVENESS],
+    needs: ['snapshot', 'crash', 'loss'],
+    minNodes: 8,
+    sources: [UNTIL_0_12, 'Paxos Made Live §5.5'],
+    rules: { longestFetchMs: () => Infinity },
+    options: { electionTimeoutMinMs: 150, electionTimeoutMaxMs: 150, heartbeatMs: 145 },
+    script: {
+      nodes: 8,
+      latencyMs: 1,
+      options: { snapshot_threshold: 1, election_timeout_ms: [150, 150], heartbeat_ms: 145 },
+      steps: [
+        'fire n1 election',
+        ...answers(['n2', 'n3', 'n4', 'n5'], 'Prepare', 'Promised'),
+        'request n1 put x 1',
+        ...answers(['n2', 'n3', 'n4', 'n5'], 'Accept', 'Accepted'),
+        'deliver n2<-n1 Learn',
+        ...['n3', 'n4', 'n5', 'n6', 'n7', 'n8'].map((node) => `drop ${node}<-n1 Learn`),
+        'crash n1',
+        // Only n2 has learned slot 1. It reports the slot as compacted, and then goes too.
+        'fire n3 election',
+        'deliver n2<-n3 Prepare',
+        'deliver n3<-n2 Promised',
+        'crash n2',
+        'run 3s',
       ],
     },
   },

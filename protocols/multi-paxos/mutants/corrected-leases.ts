@@ -42,6 +42,10 @@ function n2LeadsWithN3(ballot: string): string[] {
   ];
 }
 
+function n1SendsHeartbeats(count: number): string[] {
+  return Array.from({ length: count }, () => 'fire n1 heartbeat');
+}
+
 export const correctedLeaseMutants: readonly MultiPaxosMutant[] = [
   {
     id: 'paxos-lease-empty-disk',
@@ -205,6 +209,37 @@ export const correctedLeaseMutants: readonly MultiPaxosMutant[] = [
         'deliver n2<-n1 Promised',
         ...writes('n2', 'n1', 'slot=2'),
         'fire n1 heartbeat',
+        ...reads('n1'),
+      ],
+    },
+  },
+  {
+    id: 'paxos-lease-timer-reused',
+    description:
+      'A heartbeat restarts the timer of an earlier lease before it has fired, and that lease ' +
+      'goes on.',
+    violates: [LINEARIZABLE],
+    needs: ['clients', 'clocks', 'partition'],
+    minNodes: 3,
+    sources,
+    rules: { endsLeaseOfReusedTimer: false },
+    options: { reads: 'lease', leaseMs: 2000 },
+    script: {
+      ...twoClients,
+      seed: 14,
+      // The master has 11 timers for leases of 9,999 ms. Its clock keeps within the drift bound.
+      options: { reads: 'lease', lease_ms: 14_999, heartbeat_ms: 1000 },
+      steps: [
+        { 'clock-drift': { nodes: 'n1', ppm: -200_000 } },
+        ...n1Leads,
+        'deliver n3<-n1 Heartbeat',
+        'deliver n1<-n3 Granted',
+        ...n1SendsHeartbeats(6),
+        { 'clock-drift': { nodes: 'n1', ppm: 200_000 } },
+        ...n1SendsHeartbeats(9),
+        'fire n3 lease',
+        ...n2LeadsWithN3('2.n2'),
+        ...writes('n2', 'n3', 'slot=1'),
         ...reads('n1'),
       ],
     },
