@@ -29,6 +29,11 @@ export interface HostOptions {
   readonly askAgainMs: number;
   /** Whether every request follows its hint. Otherwise only the first that learns of a leader. */
   readonly redirectsEach?: boolean;
+  /**
+   * Whether only the timer moves on to the next member. Otherwise an answer without a hint does
+   * too, and the member after it is skipped.
+   */
+  readonly asksEveryMember?: boolean;
 }
 
 /** Of all that the inner protocol decides, a host tells only who leads. */
@@ -159,7 +164,8 @@ export class Host {
     if (hint !== undefined && hint !== from) {
       state.leaders[name] = hint;
       this.send(state, pending, effects);
-    } else if (group !== undefined) this.turn(state, group);
+    } else if (group !== undefined && this.options.asksEveryMember !== true)
+      this.turn(state, group);
     return null;
   }
 

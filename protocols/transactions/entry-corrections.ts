@@ -1,16 +1,24 @@
 /** The bugs that earlier releases of these protocols had, for the readers of their traces. */
 import type { Correction } from '../../sim/scenario/index.ts';
+import { READER_REFUSES } from './commit/mutants.ts';
 
 const until = '0.12.0';
 const ACTIVE_IN_BACKOFF =
   'During a backoff, the coordinator reported its aborted attempt as active.';
+const readerRefuses: Correction = {
+  until,
+  bug: 'A read-only shard aborted an attempt after its yes vote, if Prepare was resent.',
+  mutant: READER_REFUSES,
+};
 
 export const twoPhaseCorrections: readonly Correction[] = [
   { until, bug: ACTIVE_IN_BACKOFF, mutant: '2pc-active-in-backoff' },
+  readerRefuses,
 ];
 
 export const threePhaseCorrections: readonly Correction[] = [
   { until, bug: ACTIVE_IN_BACKOFF, mutant: '3pc-active-in-backoff' },
+  readerRefuses,
   {
     until,
     bug: 'A participant took a peer for failed after one silent tick.',
@@ -33,6 +41,16 @@ export const replicatedCorrections: readonly Correction[] = [
     until,
     bug: "Of several requests to a group, only the first followed the hint to the group's leader.",
     mutant: 'txn-one-redirect',
+  },
+  {
+    until,
+    bug: 'After an answer without a hint, a coordinator skipped a member of the group.',
+    mutant: 'txn-leader-skipped',
+  },
+  {
+    until,
+    bug: 'A late copy of a vote locked a row again, if its earlier value had come back.',
+    mutant: 'txn-late-vote-applied-again',
   },
   {
     until,
@@ -65,6 +83,11 @@ export const sagaCorrections: readonly Correction[] = [
     until,
     bug: 'A compensation ignored the later writes of its key.',
     mutant: 'saga-restores-undone-write',
+  },
+  {
+    until,
+    bug: 'A write of null was not compensated after an append to its key.',
+    mutant: 'saga-cleared-list-lost',
   },
 ];
 

@@ -26,6 +26,8 @@ export const missing: Readonly<Record<string, string>> = {
   '2pc-active-in-backoff': 'only the passing of time shows it; test/transactions finds it',
   '2pl-younger-waits': 'only the passing of time shows it; test/transactions finds it',
   '2pc-response-not-logged': 'its shortest known trace is too large; test/transactions has a run',
+  'txn-late-vote-applied-again':
+    'its shortest known trace is too large; test/transactions has a run',
   'percolator-reads-not-locked':
     'its shortest known trace is too large; test/transactions finds it',
   'paxos-read-no-round': 'its history shows it at the end of a run; test/multi-paxos finds it',

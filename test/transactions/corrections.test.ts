@@ -1,4 +1,4 @@
-/** Runs that went wrong in 0.12.0. Each fails with the old behaviour, and is right today. */
+/** Runs that once went wrong. Each fails with the old behaviour, and is right today. */
 import { describe, expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import type { Machine } from '../../protocols/common/index.ts';
@@ -66,6 +66,33 @@ describe('two- and three-phase commit', () => {
     const world = witness('3pc-trusts-restarted');
     expect([outcomeAt(world, 0), outcomeAt(world, 2)]).toEqual(['aborted', 'aborted']);
   });
+
+  test('a quick restart of the acting participant does not end the wait for its PreCommit', () => {
+    const world = witness('3pc-restart-ends-wait');
+    expect([outcomeAt(world, 0), outcomeAt(world, 1)]).toEqual(['committed', 'committed']);
+  });
+
+  test.each(['two-phase-commit', 'three-phase-commit'])(
+    '%s commits although a read-only shard gets Prepare again while another syncs',
+    (protocol) => {
+      const valueOfY = (earlier_bugs: string[]) => {
+        const world = play({
+          protocol,
+          options: { placement: { x: 'n2', y: 'n3' }, resend_ms: 5, patience: 100, attempts: 5 },
+          cluster_config: { nodes: 3 },
+          network_assumptions: { latency_ms: 10, fifo: true },
+          disk: { sync_ms: 40 },
+          duration: '2s',
+          schedule: ['request n1 txn ops=r:x,append:y:1'],
+          earlier_bugs,
+        });
+        expect(world.violation).toBeNull();
+        return (stateAt(world, 2) as CommitState).values.get('y');
+      };
+      expect(valueOfY(['commit-reader-refuses'])).toBeUndefined();
+      expect(valueOfY([])).toEqual([1]);
+    },
+  );
 
   test.each([
     ['three-phase-commit', '3pc-active-in-backoff'],
@@ -144,6 +171,37 @@ describe('commit over Raft', () => {
     expect(attempts([])).toBe(1);
   });
 
+  test('a late copy of a vote does not bring back an overwritten value', () => {
+    const id = 'txn-late-vote-applied-again';
+    witness(id);
+    const scenario = scenarioOf(id);
+    const schedule = [...(scenario.schedule ?? []), 'request n1 get x'];
+    const rowAfterRead = (mutants: string[]) =>
+      rowAt(play({ ...scenario, invariants: ['transactions/one-fate'], schedule, mutants }), 'x');
+    expect(rowAfterRead([id])).toMatchObject({ value: 1, lock: null });
+    expect(rowAfterRead([])).toMatchObject({ value: 0, lock: null });
+  });
+
+  test('a coordinator finds the leader behind a member that knows none', () => {
+    const world = witness('txn-leader-skipped', { duration: '21s' });
+    expect(rowAt(world, 'x', 1)).toMatchObject({ value: 1, lock: null });
+  });
+
+  test('a group of one node may commit and unlock in one event', () => {
+    const world = play({
+      ...oneGroup,
+      options: { groups: { g1: ['n1'], g2: ['n2'] }, placement: { x: 'g1', y: 'g2' } },
+      duration: '2s',
+      // One of the two coordinators has the record.
+      schedule: ['n1', 'n2'].flatMap((node) => [
+        `request ${node} txn ops=append:x:${node},append:y:${node}`,
+        'run 800ms',
+      ]),
+    });
+    expect(world.violation).toBeNull();
+    expect(rowAt(world, 'x')).toEqual({ value: ['n1', 'n2'], lock: null });
+  });
+
   test('every request follows the hint to the leader at once', () => {
     const rowAfter = (earlier_bugs: string[]) => {
       const schedule = ['fire n2 inner/g1/election/', 'run 50ms', 'request n3 txn ops=append:x:1'];
@@ -170,7 +228,7 @@ describe('commit over Raft', () => {
   ])('the groups %j elect a leader', (groups) => {
     const schedule = ['request n2 put x 1'];
     const world = play({ ...oneGroup, options: { groups }, duration: '2s', schedule });
-    expect(rowAt(world, 'x')).toEqual({ value: 1, lock: null });
+    expect(rowAt(world, 'x')).toEqual({ value: 1, lock: null, writer: 'n2.1.1' });
   });
 
   test("a transaction cannot overwrite a client's record", () => {
@@ -230,6 +288,28 @@ describe('sagas', () => {
     const world = play(scenario(schedule));
     expect(world.violation).toBeNull();
     expect(valueOfX(world)).toEqual(value);
+  });
+
+  test.each([
+    ['by the same saga', [failing('w:x,append:x:1')], [7]],
+    ['by another that completes', [failing('w:x'), 'request n1 txn ops=append:x:8'], [7, 8]],
+    ['by another that fails later', [failing('w:x'), failing('append:x:8')], [7]],
+    [
+      'and a later write',
+      [failing('w:x'), 'request n1 txn ops=append:x:8', failing('w:x:1')],
+      [7, 8],
+    ],
+  ])('a write of null is compensated after an append %s', (_name, schedule, value) => {
+    const old = play(scenario(schedule, ['saga-cleared-list-lost']));
+    expect(old.violation?.invariant).toBe('saga/values-restored');
+    const world = play(scenario(schedule));
+    expect(world.violation).toBeNull();
+    expect(valueOfX(world)).toEqual(value);
+  });
+
+  test('a number is restored if no append to the null that replaced it is left', () => {
+    const world = play(scenario(['request n1 put x 5', failing('w:x,append:x:1')]));
+    expect(valueOfX(world)).toBe(5);
   });
 
   test('two requests may append the same value', () => {

@@ -13,6 +13,8 @@ export type CommitRules = WithOptional<
   | 'isUnderWay'
   | 'keepsStandings'
   | 'distrustsRestarted'
+  | 'outwaitsRestarted'
+  | 'keepsReadOnlyVotes'
 >;
 
 /** Builds the protocol from a set of rules, by default the paper's. */

@@ -19,12 +19,18 @@ import type { CommitState, Decision, Transaction } from './state.ts';
 export function onRefused(
   rules: CommitRules,
   state: CommitState,
+  from: NodeId,
   { id, reason }: Refused,
   effects: CommitEffects,
 ): void {
   const transaction = transactionOf(state, id);
   if (transaction === undefined || !rules.mayAbort(transaction.phase)) return;
+  if (rules.keepsReadOnlyVotes && hasVotedReadOnly(transaction, from)) return;
   abort(state, transaction, reason, effects);
+}
+
+function hasVotedReadOnly({ phase, answered, participants }: Transaction, shard: NodeId): boolean {
+  return phase === 'preparing' && answered.includes(shard) && !participants.includes(shard);
 }
 
 /** Starts phase 1: finds the shards that have writes, and asks all shards for their votes. */

@@ -46,8 +46,8 @@ function commitProtocol(name: string, paper: string, rules: CommitRules): Commit
       Executed: (state, from, message, effects) =>
         steps.onExecuted(rules, state, from, message, effects),
       Waiting: (state, _from, message) => steps.onWaiting(state, message),
-      Refused: (state, _from, message, effects) =>
-        coordinator.onRefused(rules, state, message, effects),
+      Refused: (state, from, message, effects) =>
+        coordinator.onRefused(rules, state, from, message, effects),
       Prepare: (state, from, message, effects) =>
         participant.onPrepare(rules, state, from, message, effects),
       Prepared: (state, from, message, effects) =>

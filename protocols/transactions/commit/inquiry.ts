@@ -238,6 +238,9 @@ export function onStands(
   const known = workspace.standings.find(({ node }) => node === from);
   const isOvertaken = known?.standing === 'pre-committed' && standing === 'prepared';
   if (isOvertaken && rules.keepsStandings) return;
+  // The report from before a peer's crash stays until it expires.
+  const hasRestarted = wasDown && known?.wasDown === false && !workspace.wasDown;
+  if (hasRestarted && rules.distrustsRestarted && rules.outwaitsRestarted) return;
   const others = workspace.standings.filter(({ node }) => node !== from);
   workspace.standings = [...others, { node: from, standing, wasDown }];
 }

@@ -1,7 +1,7 @@
 /** The mutants of three-phase commit: one deliberate, documented bug each. */
-import { withMutants, type RuleMutant } from '../../common/index.ts';
+import type { RuleMutant } from '../../common/index.ts';
 import { threePhaseCommit, type CommitProtocol } from './index.ts';
-import { twoShards } from './mutants.ts';
+import { mutatedRules, twoShards } from './mutants.ts';
 import { threePhaseRules, type CommitRules } from './rules.ts';
 
 const ATOMICITY = 'transactions/atomicity';
@@ -106,6 +106,43 @@ export const threePhaseMutants: readonly RuleMutant<CommitRules>[] = [
     },
   },
   {
+    id: '3pc-restart-ends-wait',
+    description:
+      'A participant aborts as soon as it hears that the acting one has restarted, although a ' +
+      'PreCommit from before that crash is still in flight.',
+    violates: [ATOMICITY],
+    needs: ['clients', 'crash', 'disk'],
+    minNodes: 3,
+    sources: [TERMINATION],
+    rules: { outwaitsRestarted: false },
+    script: {
+      nodes: 3,
+      options: { ...twoShards, resend_ms: 25 },
+      latencyMs: 10,
+      steps: [
+        ...allVote,
+        'drop n3<-n1 PreCommit',
+        'crash n1',
+        'restart n1',
+        // n2 times out, and crashes while it sends PreCommit.
+        'run 124ms',
+        'fire n2 tick',
+        'drop n3<-n2 PreCommit',
+        'crash n2',
+        'restart n2',
+        // Both tell n3 that they have restarted. Then the PreCommit reaches n1.
+        'fire n3 tick',
+        'deliver n1<-n3 Inquire',
+        'run 15ms',
+        // n3 crashes before the messages of its next tick have left.
+        'isolate n3',
+        'fire n3 tick',
+        'crash n3',
+        'run 1s',
+      ],
+    },
+  },
+  {
     id: '3pc-active-in-backoff',
     description: 'While it waits to retry, the coordinator reports the aborted attempt as active.',
     violates: [NON_BLOCKING],
@@ -133,5 +170,5 @@ export const threePhaseMutants: readonly RuleMutant<CommitRules>[] = [
 
 /** The protocol with the given mutants applied. Every id must exist. */
 export function mutatedThreePhase(ids: readonly string[]): CommitProtocol {
-  return threePhaseCommit(withMutants(threePhaseRules, threePhaseMutants, ids));
+  return threePhaseCommit(mutatedRules(threePhaseRules, threePhaseMutants, ids));
 }

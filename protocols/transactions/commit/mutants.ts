@@ -161,7 +161,21 @@ export const commitMutants: readonly RuleMutant<CommitRules>[] = [
   },
 ];
 
+/** Earlier releases aborted in this way. No invariant forbids an abort, so it is no mutant. */
+export const READER_REFUSES = 'commit-reader-refuses';
+
+/** The rules with the given mutants or earlier bugs applied. Every id must exist. */
+export function mutatedRules(
+  rules: CommitRules,
+  mutants: readonly RuleMutant<CommitRules>[],
+  ids: readonly string[],
+): CommitRules {
+  const mutantIds = ids.filter((id) => id !== READER_REFUSES);
+  const keepsReadOnlyVotes = !ids.includes(READER_REFUSES);
+  return { ...withMutants(rules, mutants, mutantIds), keepsReadOnlyVotes };
+}
+
 /** The protocol with the given mutants applied. Every id must exist. */
 export function mutatedCommit(ids: readonly string[]): CommitProtocol {
-  return twoPhaseCommit(withMutants(twoPhaseRules, commitMutants, ids));
+  return twoPhaseCommit(mutatedRules(twoPhaseRules, commitMutants, ids));
 }

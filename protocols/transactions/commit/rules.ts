@@ -45,6 +45,12 @@ export const twoPhaseRules = {
   mayAbort: (phase: Transaction['phase']): boolean =>
     phase === 'executing' || phase === 'preparing',
 
+  /**
+   * MLO §4: a read-only shard forgets a transaction when it votes, so it refuses a resent Prepare.
+   * That does not take back its vote.
+   */
+  keepsReadOnlyVotes: true,
+
   /** MLO §3.2, presumed abort: a commit is forgotten when all participants have acknowledged it. */
   forgets: ({ participants, acknowledged }: Decision): boolean =>
     participants.every((node) => acknowledged.includes(node)),
@@ -60,6 +66,12 @@ export const twoPhaseRules = {
 
   /** BHG §7.5: a pre-commit at a restarted peer proves nothing, since others may have aborted. */
   distrustsRestarted: false as boolean,
+
+  /**
+   * Whether a peer that has restarted is distrusted only after `patience` ticks, when a silent one
+   * would count as failed. Until then, a PreCommit from before its crash may be in flight.
+   */
+  outwaitsRestarted: true,
 
   /** BHG §7.4: a participant that has voted yes must not decide alone. */
   terminate: (_own: Standing, _others: readonly Standing[], _isFirst: boolean): Termination =>

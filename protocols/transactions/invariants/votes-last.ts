@@ -1,8 +1,10 @@
 /**
  * Two-phase commit across replica groups. A row votes to commit by taking a lock. If the
- * transaction commits, the row must keep that lock until the new value is written.
+ * transaction commits, the row must keep that lock until the new value is written. It takes
+ * that value only once.
  */
-import type { Finding, Invariant, Monitor, WorldView } from '../../../sim/engine/index.ts';
+import type { Finding, Invariant, Monitor, Plain, WorldView } from '../../../sim/engine/index.ts';
+import { Table } from '../../common/index.ts';
 import type { Row, RowLock } from '../replicated/record.ts';
 import { Changes, type Changed } from './groups.ts';
 import { nodeIdOf } from '../../../invariants/index.ts';
@@ -24,6 +26,8 @@ class VotesLast implements Monitor {
    */
   private readonly givenUp: Map<string, string>;
   private readonly changes: Changes;
+  /** The committed votes that have left their rows, by row, replica, incarnation and attempt. */
+  private ended = new Table<boolean>();
 
   constructor(
     held: Map<string, RowLock>,
@@ -44,26 +48,22 @@ class VotesLast implements Monitor {
   afterEvent(world: WorldView, node: number): Finding | null {
     const name = nodeIdOf(world, node);
     const life = `${name}/${world.nodes[node]?.incarnation ?? 0}`;
-    for (const changed of this.changes.of(world, node)) {
-      const text = this.look(life, changed);
-      if (text !== null) {
-        return { message: text, facts: [{ text, node: name, event: world.eventIndex }] };
-      }
-    }
-    return null;
+    const changes = this.changes.of(world, node);
+    // A group of one node can apply a commit and then its unlocks in one event.
+    const text = this.learnCommits(changes) ?? this.followRows(life, changes);
+    if (text === null) return null;
+    return { message: text, facts: [{ text, node: name, event: world.eventIndex }] };
   }
 
   fork(): VotesLast {
     const { held, committed, givenUp, changes } = this;
-    return new VotesLast(new Map(held), new Set(committed), new Map(givenUp), changes.fork());
+    const copy = new VotesLast(new Map(held), new Set(committed), new Map(givenUp), changes.fork());
+    copy.ended = this.ended.fork();
+    return copy;
   }
 
-  private look(life: string, { rows, records, entries }: Changed): string | null {
-    for (const [key, row] of rows) {
-      const problem = this.follow(`${life}/${key}`, key, row, entries);
-      if (problem !== null) return problem;
-    }
-    for (const [, { committed }] of records) {
+  private learnCommits(changes: readonly Changed[]): string | null {
+    for (const [, { committed }] of changes.flatMap(({ records }) => records)) {
       if (committed === null || this.committed.has(committed.id)) continue;
       this.committed.add(committed.id);
       const gone = this.givenUp.get(committed.id);
@@ -73,20 +73,38 @@ class VotesLast implements Monitor {
     return null;
   }
 
+  private followRows(life: string, changes: readonly Changed[]): string | null {
+    for (const { rows, entries } of changes) {
+      for (const [key, row] of rows) {
+        const problem = this.follow(`${life}/${key}`, key, row, entries);
+        if (problem !== null) return problem;
+      }
+    }
+    return null;
+  }
+
   private follow(place: string, key: string, { value, lock }: Row, entries: number): string | null {
     const before = this.held.get(place);
     if (lock === null) this.held.delete(place);
     else this.held.set(place, lock);
+    if (lock !== null && this.ended.get(`${place}/${lock.id}`) && !isSame(value, lock.value)) {
+      return `${lock.id} is committed and has left ${key}, but votes to write it again`;
+    }
     if (before === undefined || before.id === lock?.id) return null;
     const { id, value: voted } = before;
     if (!this.committed.has(id)) {
       this.givenUp.set(id, key);
       return null;
     }
+    this.ended.set(`${place}/${id}`, true);
     // Values are compared only if exactly one log entry was applied. With more, a later entry may
     // have overwritten the row.
     const isNext = lock === null && entries === 1;
-    if (!isNext || JSON.stringify(value) === JSON.stringify(voted)) return null;
+    if (!isNext || isSame(value, voted)) return null;
     return `${id} is committed, but ${key} did not take the value that it voted for`;
   }
+}
+
+function isSame(a: Plain, b: Plain): boolean {
+  return JSON.stringify(a) === JSON.stringify(b);
 }

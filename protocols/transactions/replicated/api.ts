@@ -15,6 +15,8 @@ export type ReplicatedRules = WithOptional<
   | 'locksReads'
   | 'isOutOfPatience'
   | 'redirectsEach'
+  | 'asksEveryMember'
+  | 'namesWriter'
 >;
 
 /** The protocol with these rules, on top of unmodified Raft. */

@@ -7,7 +7,7 @@ import type { Plain, Request, Response } from '../../../sim/engine/index.ts';
 import { backOff } from '../answers.ts';
 import { answerTo, keysOf, perform, stepsOf, writes } from '../operations.ts';
 import { ask, type Context, type Tag } from './context.ts';
-import { fateOf, isRecordKey, recordKey, withoutVotes } from './record.ts';
+import { fateOf, isRecordKey, recordKey, withoutLock, withoutVotes } from './record.ts';
 import type { Row, RowLock, TransactionRecord } from './record.ts';
 import { onBlockingLock, onOtherRecord } from './recovery.ts';
 import type { Transaction } from './state.ts';
@@ -111,7 +111,7 @@ function onRead(
 
 /** Phase 1: performs the steps on the values read, and locks every row that they touched. */
 function execute(context: Context, transaction: Transaction): void {
-  const { steps, rows, command, id, client, sequence } = transaction;
+  const { steps, rows, command, id } = transaction;
   const performed = perform(
     steps,
     rows.map(([key, row]) => [key, row?.value ?? null]),
@@ -129,10 +129,18 @@ function execute(context: Context, transaction: Transaction): void {
   transaction.values = [...held.entries()];
   transaction.phase = 'locking';
   for (const [key, row] of rows) {
-    const lock: RowLock = { id, client, sequence, value: held.get(key) ?? null };
-    const to: Row = { value: row?.value ?? null, lock };
+    const to = withLock(context, transaction, key, row);
     ask(context, key, { type: 'cas', key, from: row, to }, { id, why: 'lock', key });
   }
+}
+
+/** A row as it was read, with the attempt's vote. */
+function withLock({ rules }: Context, transaction: Transaction, key: string, row: Row | null): Row {
+  const { id, client, sequence, steps, values } = transaction;
+  const value = values.find(([other]) => other === key)?.[1] ?? null;
+  const overwrites = rules.namesWriter && steps.some((step) => step[0] === 'w' && step[1] === key);
+  const lock: RowLock = { id, client, sequence, value, ...(overwrites && { overwrites }) };
+  return { ...row, value: row?.value ?? null, lock };
 }
 
 function onLock(context: Context, transaction: Transaction, key: string, value: Plain): void {
@@ -244,13 +252,11 @@ export function onBackoffTimer(context: Context, id: string): void {
 
 /** Releases the attempt's locks. If that fails, the next transaction to find one releases it. */
 function unlock(context: Context, transaction: Transaction, isCommitted: boolean): void {
-  const { id, client, sequence, rows, values } = transaction;
+  const { id, rows } = transaction;
   for (const [key, row] of rows) {
     if (!transaction.locked.includes(key)) continue;
-    const written = values.find(([other]) => other === key)?.[1] ?? null;
-    const before = row?.value ?? null;
-    const from: Row = { value: before, lock: { id, client, sequence, value: written } };
-    const to: Row = { value: isCommitted ? written : before, lock: null };
+    const from = withLock(context, transaction, key, row);
+    const to = withoutLock(from, isCommitted);
     ask(context, key, { type: 'cas', key, from, to }, { id, why: 'unlock', key });
   }
 }

@@ -76,7 +76,10 @@ export const replicatedCommitEntry: ProtocolEntry = {
   unpromised: [replicatedProgress],
   operations: 'list-append',
   // A transaction that runs into a lock starts recovery immediately.
-  searchOptions: () => ({ patience: 0 }),
+  searchOptions: (needs) => ({
+    patience: 0,
+    ...(needs.includes('spare') && { raft: { members: ['n3'] } }),
+  }),
   mutants: replicatedMutants.map((mutant) => mutantEntry('commit-over-raft', mutant)),
   corrections: [...replicatedCorrections, ...(raftEntry.corrections ?? []).map(inGroups)],
 };

@@ -18,7 +18,8 @@ export function commitOverGroups(
   inner: AnyProtocol,
   rules: ReplicatedRules = replicatedRules,
 ): Replicated {
-  const host = new Host(inner, { askAgainMs: ASK_AGAIN_MS, redirectsEach: rules.redirectsEach });
+  const { redirectsEach, asksEveryMember } = rules;
+  const host = new Host(inner, { askAgainMs: ASK_AGAIN_MS, redirectsEach, asksEveryMember });
   return withLoopback<ReplicatedState, HostMessage, ReplicatedTimer, ReplicatedOptions>({
     name: 'commit-over-raft',
     paper:

@@ -102,6 +102,42 @@ export const replicatedMutants: readonly RuleMutant<ReplicatedRules>[] = [
     },
   },
   {
+    id: 'txn-late-vote-applied-again',
+    description:
+      'A late copy of a vote locks a row whose earlier value has come back, and its committed ' +
+      'write is applied again.',
+    violates: ['transactions/votes-last', 'history/linearizable'],
+    needs: ['clients', 'crash', 'delay', 'clock-step'],
+    minNodes: 2,
+    sources: ['Schism 0.12.0'],
+    rules: { namesWriter: false },
+    script: {
+      nodes: 2,
+      options: { groups: { g1: ['n1'] } },
+      steps: [
+        'fire n1 inner/g1/election/',
+        'request n1 put x 0',
+        'request n2 put x 1',
+        ...twice('deliver n1<-n2 Ask'),
+        ...twice('deliver n2<-n1 Answer'),
+        // n2 resends its vote, and the copy is slow.
+        'deliver n1<-n2 Ask',
+        'fire n2 ask',
+        'hold n1<-n2 Ask',
+        // n2 commits and unlocks x, but crashes before it has dropped its id from the record.
+        'deliver n2<-n1 Answer',
+        'deliver n1<-n2 Ask n2.1.1/4',
+        'deliver n2<-n1 Answer',
+        'deliver n1<-n2 Ask n2.1.1/5',
+        'crash n2',
+        // The copy arrives when x is 0 again, and its session has expired.
+        'request n1 put x 0',
+        { 'clock-step': { nodes: ['n1'], by: '301s' } },
+        'deliver n1<-n2 Ask',
+      ],
+    },
+  },
+  {
     id: 'txn-retry-runs-again',
     description:
       "A coordinator executes a retried request although the client's record has its commit.",
@@ -159,6 +195,21 @@ export const replicatedMutants: readonly RuleMutant<ReplicatedRules>[] = [
     minNodes: 2,
     sources: ['Gray and Lamport 2006, §3.3'],
     rules: { isOutOfPatience: () => false },
+  },
+  {
+    id: 'txn-leader-skipped',
+    description:
+      'After a member that knows no leader, a coordinator skips the next, even if that one leads.',
+    violates: ['transactions/no-lock-blocks'],
+    needs: ['clients', 'spare'],
+    minNodes: 2,
+    sources: ['Schism 0.12.0'],
+    rules: { asksEveryMember: false },
+    script: {
+      nodes: 2,
+      options: { groups: { g1: ['n1', 'n2'] }, raft: { members: ['n2'] } },
+      steps: ['request n1 put x 1', 'run 20s'],
+    },
   },
 ];
 

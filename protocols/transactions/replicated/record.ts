@@ -9,9 +9,18 @@ export type Attempt = {
 };
 
 /** A vote, stored in its row. `value` is the row's value if the attempt commits. */
-export type RowLock = Attempt & { readonly value: Plain };
+export type RowLock = Attempt & {
+  readonly value: Plain;
+  /** Set if a step writes the row. Reads and appends cannot bring an earlier value back. */
+  readonly overwrites?: true;
+};
 
-export type Row = { readonly value: Plain; readonly lock: RowLock | null };
+export type Row = {
+  readonly value: Plain;
+  readonly lock: RowLock | null;
+  /** The last committed attempt that has overwritten the value, if any. */
+  readonly writer?: string;
+};
 
 /**
  * The outcome of a client's latest request. A client has one request at a time, so the next one
@@ -33,6 +42,13 @@ export function recordKey(client: ClientId): string {
 
 export function isRecordKey(key: string): boolean {
   return key.startsWith(recordKey(''));
+}
+
+/** The row once its vote has been committed or aborted. */
+export function withoutLock(row: Row, isCommitted: boolean): Row {
+  const { lock } = row;
+  if (lock === null || !isCommitted) return { ...row, lock: null };
+  return { ...row, value: lock.value, lock: null, ...(lock.overwrites && { writer: lock.id }) };
 }
 
 /** An attempt's outcome, or null if it is undecided. */

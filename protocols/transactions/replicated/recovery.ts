@@ -2,8 +2,8 @@
 import type { Plain } from '../../../sim/engine/index.ts';
 import { ask, type Context, type Tag } from './context.ts';
 import * as say from './notes.ts';
-import { fateOf, recordKey, withAbort } from './record.ts';
-import type { Row, RowLock, TransactionRecord } from './record.ts';
+import { fateOf, recordKey, withAbort, withoutLock } from './record.ts';
+import type { RowLock, TransactionRecord } from './record.ts';
 import type { Transaction } from './state.ts';
 
 /** Handles a blocking vote by reading its transaction's record. */
@@ -36,7 +36,7 @@ export function onOtherRecord(
   if (fate !== null || (isLate && !rules.recoveryDecides)) {
     const kind = fate === 'committed' ? 'commit-other' : 'release-other';
     effects.note?.(kind, say.releases(lock.id, key, fate));
-    const to: Row = { value: fate === 'committed' ? lock.value : row.value, lock: null };
+    const to = withoutLock(row, fate === 'committed');
     ask(context, key, { type: 'cas', key, from: row, to }, tagOf(transaction, key));
   } else if (isLate) {
     effects.note?.('abort-other', say.abortsOther(lock.id, key));

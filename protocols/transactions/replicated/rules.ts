@@ -24,6 +24,12 @@ export const replicatedRules = {
    */
   recognizesOwnSwap: true,
 
+  /**
+   * A row names the attempt that last overwrote it. So it never returns to an earlier state, and a
+   * late copy of a swap cannot lock it again.
+   */
+  namesWriter: true,
+
   /** A request is executed only if its client's record has no commit of it. */
   consultsRecord: true,
 
@@ -35,6 +41,9 @@ export const replicatedRules = {
 
   /** Every request to a group follows the hint that it gets, also if another has got it first. */
   redirectsEach: true,
+
+  /** A request goes to each member in turn, because some may never learn who leads. */
+  asksEveryMember: true,
 } satisfies Record<string, unknown>;
 
 export type ReplicatedRules = RulesOf<typeof replicatedRules>;

@@ -5,7 +5,10 @@ import type { WithOptional } from '../../common/index.ts';
 
 export { paperRules };
 
-export type SagaRules = WithOptional<AllRules, 'compensates' | 'followsWrites' | 'resumes'>;
+export type SagaRules = WithOptional<
+  AllRules,
+  'compensates' | 'followsWrites' | 'restoresClearedList' | 'resumes'
+>;
 
 /** Builds the protocol from a set of rules, by default the paper's. */
 export function saga(rules: SagaRules = paperRules): Saga {

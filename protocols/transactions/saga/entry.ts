@@ -33,6 +33,12 @@ const writes = [1, 2].map((value) => ({
   ops: `w:x:${value},w:y:${value},append:y:0`,
 }));
 
+/** The second replaces the list of the first, and then fails in the same way. */
+const clears = ['append:x:1', 'w:x,append:x:2,w:y:1,append:y:0'].map((ops) => ({
+  type: 'txn',
+  ops,
+}));
+
 export const sagaEntry: ProtocolEntry = {
   name: 'saga',
   description: 'Steps that commit one by one, and are compensated if a later one fails.',
@@ -48,11 +54,15 @@ export const sagaEntry: ProtocolEntry = {
   mutants: sagaMutants.map((mutant) => mutantEntry('saga', mutant)),
   corrections: sagaCorrections,
   searchOptions: (needs) => (needs.includes('failures') ? { capacity: 1 } : {}),
-  searchRequests: (_written, _nodes, mutants) =>
-    sagaMutants.some(({ id, needs }) => mutants.includes(id) && needs.includes('writes'))
-      ? writes
-      : [],
+  searchRequests: (_written, _nodes, mutants) => [
+    ...(isNeeded('writes', mutants) ? writes : []),
+    ...(isNeeded('clears', mutants) ? clears : []),
+  ],
 };
+
+function isNeeded(need: string, mutants: readonly string[]): boolean {
+  return sagaMutants.some(({ id, needs }) => mutants.includes(id) && needs.includes(need));
+}
 
 function options(
   writtenOptions: Readonly<Record<string, unknown>>,

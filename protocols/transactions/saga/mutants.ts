@@ -74,6 +74,25 @@ export const sagaMutants: readonly RuleMutant<SagaRules>[] = [
     },
   },
   {
+    id: 'saga-cleared-list-lost',
+    description:
+      'A write of null is not compensated after an append to its key, so the earlier list is lost.',
+    violates: ['saga/values-restored'],
+    needs: ['clears'],
+    minNodes: 1,
+    sources: ['Schism 0.12.0'],
+    rules: { restoresClearedList: false },
+    script: {
+      nodes: 1,
+      steps: [
+        'request n1 put y 0',
+        'request n1 txn ops=append:x:7',
+        // The saga replaces the list, and then fails, because y is not a list.
+        'request n1 txn ops=w:x,append:x:1,append:y:1',
+      ],
+    },
+  },
+  {
     id: 'saga-not-resumed',
     description:
       'A restarted orchestrator continues the sagas of its log only when a new one begins.',

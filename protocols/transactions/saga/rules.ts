@@ -18,6 +18,9 @@ export const paperRules = {
    */
   followsWrites: true,
 
+  /** The same, for a write of null on which appends have built: the list gets its elements back. */
+  restoresClearedList: true,
+
   /** GS §4: after a crash, the sagas that the log shows as unfinished go on. */
   resumes: true,
 

@@ -61,7 +61,7 @@ export function onUndo(
   const entry = state.ledger.get(name);
   if (entry?.state !== 'undone') {
     if (entry?.state === 'done' && rules.compensates) {
-      compensate(state, name, step, entry.found, effects);
+      compensate(rules, state, name, step, entry.found, effects);
     }
     state.ledger.set(name, { state: 'undone', found: null });
     effects.persist();
@@ -71,6 +71,7 @@ export function onUndo(
 
 /** Takes a step out of the key's value, or out of the value that the next write has replaced. */
 function compensate(
+  rules: SagaRules,
   state: ShardState,
   name: string,
   step: Step,
@@ -81,16 +82,16 @@ function compensate(
   const next = nextWrite(state, name, key);
   if (next !== undefined) {
     const [nextName, entry] = next;
-    const earlier = without(step, found, entry.found);
+    const earlier = without(rules, step, found, entry.found);
     if (earlier !== undefined) state.ledger.set(nextName, { ...entry, found: earlier });
     return;
   }
   const held = state.values.get(key) ?? null;
-  const restored = without(step, found, held);
+  const restored = without(rules, step, found, held);
   if (restored === undefined) return;
   state.values.set(key, restored);
   if (kind === 'w') {
-    effects.note?.('undo', `restores ${key}=${valueText(found)}: the saga has failed`);
+    effects.note?.('undo', `restores ${key}=${valueText(restored)}: the saga has failed`);
   } else if ((held as readonly Plain[]).includes(value)) {
     effects.note?.('undo', `removes ${valueText(value)} from ${key}: the saga has failed`);
   }
@@ -110,10 +111,26 @@ function nextWrite(
 }
 
 /** `held` without the effect of a step that had found `found`. Undefined if it shows none. */
-function without([kind, , value]: Step, found: Plain, held: Plain): Plain | undefined {
-  if (kind === 'w') return held === value ? found : undefined;
+function without(
+  rules: SagaRules,
+  [kind, , value]: Step,
+  found: Plain,
+  held: Plain,
+): Plain | undefined {
+  if (kind === 'w' && held === value) return found;
   if (kind === 'r' || !Array.isArray(held)) return undefined;
   const list = held as readonly Plain[];
+  if (kind === 'w') {
+    return value === null && rules.restoresClearedList ? withAppends(found, list) : undefined;
+  }
   const at = list.lastIndexOf(value);
   return Object.freeze(list.filter((_, i) => i !== at));
+}
+
+/** `found` after these elements were appended. Undefined if it is not a list and there are some. */
+function withAppends(found: Plain, elements: readonly Plain[]): Plain | undefined {
+  if (elements.length === 0) return found;
+  return Array.isArray(found)
+    ? Object.freeze([...(found as readonly Plain[]), ...elements])
+    : undefined;
 }

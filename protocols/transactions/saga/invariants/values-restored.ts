@@ -23,7 +23,9 @@ interface Change {
   readonly name: string;
   readonly step: Step;
   readonly previous: Change | undefined;
-  /** Whether this or an earlier step wrote a value to which others can append. */
+  /** Whether this or an earlier step wrote a value to which nothing can be appended. */
+  readonly hasScalar: boolean;
+  /** Whether this or an earlier step wrote a list, or null after such a value. */
   readonly mixesKinds: boolean;
 }
 
@@ -82,24 +84,35 @@ class ValuesRestored implements Monitor {
       const step = recordOf(world, saga)?.steps[index];
       this.isBlind ||= step === undefined;
       if (step === undefined || step[0] === 'r' || state === 'failed') continue;
-      const [kind, key, value] = step;
+      const [, key] = step;
       if (state === 'undone') keys.push(key);
       if (before?.get(name) !== undefined) continue;
-      const previous = this.changes.get(key);
-      const takesAppends = kind === 'w' && (value === null || Array.isArray(value));
-      const mixesKinds = takesAppends || previous?.mixesKinds === true;
-      this.changes.set(key, { name, step, previous, mixesKinds });
+      this.changes.set(key, changeOf(name, step, this.changes.get(key)));
     }
     return keys;
   }
 }
 
-/** The value of the last write that is done, or else the elements of the appends that are. */
+function changeOf(name: string, step: Step, previous: Change | undefined): Change {
+  const [kind, , value] = step;
+  const { hasScalar = false, mixesKinds = false } = previous ?? {};
+  const isMixed = kind === 'w' && (Array.isArray(value) || (value === null && hasScalar));
+  return {
+    name,
+    step,
+    previous,
+    hasScalar: hasScalar || (kind === 'w' && value !== null),
+    mixesKinds: mixesKinds || isMixed,
+  };
+}
+
+/** The elements of the appends since the last write that is done, or else that write's value. */
 function resultOf(latest: Change | undefined, ledger: Table<LedgerEntry>): Plain {
   const elements = new Map<string, Plain>();
   for (let change = latest; change !== undefined; change = change.previous) {
     if (ledger.get(change.name)?.state !== 'done') continue;
     const [kind, , value] = change.step;
+    if (kind === 'w' && value === null) break;
     if (kind === 'w') return value;
     elements.set(change.name, value);
   }
