@@ -103,7 +103,7 @@ function transact(values: Values, ops: readonly MicroOperation[]): Response {
   for (const op of ops as readonly MicroOperation[]) {
     const [kind, key, value] = op;
     if (typeof key !== 'string') return misfit;
-    const held = written.get(key) ?? values.get(key) ?? null;
+    const held = (written.has(key) ? written.get(key) : values.get(key)) ?? null;
     switch (kind) {
       case 'r':
         answers.push(Object.freeze(['r', key, held] as const));

@@ -196,6 +196,17 @@ test('a snapshot is frozen in depth and does not follow the machine', () => {
   expect(machine.read('l')).toEqual([1, 1]);
 });
 
+test('a transaction reads the null that it has written', () => {
+  const ops = [
+    ['w', 'x', null],
+    ['r', 'x', null],
+  ];
+  const machine = Machine.empty();
+  machine.apply({ client: 'c1', sequence: 1, command: { type: 'put', key: 'x', value: 1 } }, 0);
+  const response = machine.apply({ client: 'c1', sequence: 2, command: { type: 'txn', ops } }, 0);
+  expect(response).toEqual({ type: 'ok', value: ops });
+});
+
 test('an invalid command changes nothing and fails permanently', () => {
   const machine = Machine.empty();
   const bad = [{ type: 'get' }, { type: 'dance' }, { type: 'txn' }, { type: 'txn', ops: [[]] }];
