@@ -5,6 +5,7 @@ import {
   type Observation,
   type RaftObservation,
 } from '../../sim/engine/index.ts';
+import type { Electorates } from './steps/voters.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -86,8 +87,13 @@ function observationOf(state: RaftObservation): ServerObservation | string {
     ...(isVote(votedFor) && { votedFor: String(votedFor) }),
     ...(NO_VOTE.has(votedFor) && { hasNoVote: true }),
     ...(isOtherThanMajority(state) && { hasOwnQuorum: true }),
-    ...(isElectorates(electorates) && { electorates }),
+    ...(isElectorates(electorates) && { electorates: withoutEmptyGroups(electorates) }),
   };
+}
+
+/** Outside of joint consensus the second group may be reported empty. It needs no majority. */
+function withoutEmptyGroups(electorates: Electorates): Electorates {
+  return electorates.filter((voters) => voters.length > 0);
 }
 
 function isOtherThanMajority(state: RaftObservation): boolean {
@@ -103,7 +109,7 @@ function isVote(value: unknown): value is string | number {
   return isCount(value) || (typeof value === 'string' && value !== '');
 }
 
-function isElectorates(value: unknown): value is readonly (readonly string[])[] {
+function isElectorates(value: unknown): value is Electorates {
   const isGroup = (group: unknown): boolean =>
     Array.isArray(group) && group.every((name) => typeof name === 'string');
   return Array.isArray(value) && value.every(isGroup);

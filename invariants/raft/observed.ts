@@ -199,6 +199,7 @@ class Observed implements Monitor, WarningSource {
     }
     const before = last?.incarnation === incarnation ? last : UNSEEN;
     if (observation === before.observation) return null;
+    if (isCurrent && decidesBeforeSync(world, node, observation)) return null;
     const name = nodeIdOf(world, node);
     const state = copyOf(observation, before, incarnation, name);
     this.copies[node] = state;
@@ -308,6 +309,19 @@ class Observed implements Monitor, WarningSource {
     this.clusters.set(name, cluster);
     return cluster;
   }
+}
+
+/**
+ * Whether a sole voter leads while its messages wait for a write. It needs no reply to elect itself
+ * or to commit, so a crash may take back either before anyone has heard of it.
+ */
+function decidesBeforeSync(world: WorldView, node: number, seen: ServerObservation): boolean {
+  if (!seen.leads || world.nodes[node]?.waitsForDisk !== true) return false;
+  // The source of a class already holds back what follows an open write.
+  if ((world as Partial<World>).config?.disk.syncsSingly === true) return false;
+  const name = nodeIdOf(world, node);
+  const { electorates = [world.nodeIds] } = seen;
+  return electorates.every((voters) => voters.every((voter) => voter === name));
 }
 
 const UNSEEN: Copy = {

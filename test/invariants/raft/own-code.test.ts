@@ -137,4 +137,42 @@ describe('protocol modules', () => {
       text: expect.stringMatching(/observe failed: log is 0, expected an array.*Example/),
     });
   });
+
+  test('an empty group of voters does not hide a stall', async () => {
+    const seen = `{ role: 'candidate', term: 1, commitIndex: 0, log, electionTimeoutMs: 50,
+      electorates: [['n1', 'n2'], []] }`;
+    const { text } = await play(seen, { invariants: ['raft/liveness'] });
+    expect(text).toContain('✗ raft/liveness: ');
+  });
+
+  test.each([
+    ['effects.persist()', '✓ passed'],
+    ['effects.persist({ barrier: false })', '✗ raft/leader-completeness: '],
+  ])('a sole voter that crashes during %s', async (write, verdict) => {
+    const code = `export const protocol = {
+      name: 'own', paper: 'none', onMessage: {}, durable: ['term', 'log'],
+      start(disk, _options, effects) {
+        effects.setTimer('append', 100, 100);
+        return { role: 'follower', term: 0, log: [], commitIndex: 0, ...disk };
+      },
+      onTimer: {
+        append(state, effects) {
+          if (state.role !== 'leader') state.term++;
+          state.role = 'leader';
+          state.log = [...state.log, { term: state.term }];
+          ${write};
+          state.commitIndex = state.log.length;
+          effects.setTimer('append', 100, 100);
+        },
+      },
+      observe: ({ role, term, commitIndex, log }) => ({ role, term, commitIndex, log }),
+    };`;
+    const { text } = await run(code, {
+      protocol: './raft.mjs',
+      cluster_config: { nodes: 1 },
+      disk: { sync_ms: 20 },
+      faults: [{ at: '210ms', crash: 'n1', for: '50ms' }],
+    });
+    expect(text).toContain(verdict);
+  });
 });
