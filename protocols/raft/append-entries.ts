@@ -1,6 +1,7 @@
 /** AppendEntries RPC, receiver implementation: extended Raft paper, Figure 2, §5.3. */
 import type { NodeId } from '../../sim/engine/index.ts';
 import { applyCommitted } from './commitment.ts';
+import { contactTime } from './contact.ts';
 import { followLog } from './membership/log.ts';
 import type { AppendEntries, AppendEntriesReply, Entry, RaftEffects } from './messages.ts';
 import * as notes from './notes.ts';
@@ -94,7 +95,7 @@ export function followLeader(
   else state.votedFor = rules.voteInTerm(state.currentTerm, term, state.votedFor);
   state.leaderId = leaderId;
   if (state.transfer !== null) stopTransfer(state, effects, leaderId);
-  state.leaderContactAt = effects.now();
+  state.leaderContactAt = contactTime(effects);
   restartElectionTimer(rules, state, effects);
   return isNewTerm;
 }

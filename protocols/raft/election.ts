@@ -1,19 +1,14 @@
 /** Leader election: extended Raft paper §5.2, with the restriction of §5.4.1. */
 import type { NodeId } from '../../sim/engine/index.ts';
 import { tallyGroups } from './agreement.ts';
+import { hasRecentLeaderContact, limitContactToNow } from './contact.ts';
 import { membersOf } from './membership/configuration.ts';
 import type { RaftEffects, RequestVote, RequestVoteReply } from './messages.ts';
 import * as notes from './notes.ts';
 import { jointVote } from './quorum/joint.ts';
 import { appendEntry, broadcastAppendEntries, restartHeartbeatTimer } from './replication.ts';
 import type { RaftRules } from './rules.ts';
-import {
-  configurationOf,
-  hasRecentLeaderContact,
-  sendToVoters,
-  stopTransfer,
-  type RaftState,
-} from './state.ts';
+import { configurationOf, sendToVoters, stopTransfer, type RaftState } from './state.ts';
 import { adoptNewerTerm, restartElectionTimer } from './terms.ts';
 import { optionsOf } from './options.ts';
 
@@ -89,6 +84,7 @@ function whyRefused(
  */
 function isBoundToLeader(rules: RaftRules, state: RaftState, effects: RaftEffects): boolean {
   const { checkQuorum, reads } = optionsOf(state);
+  if (checkQuorum || reads === 'lease') limitContactToNow(state, effects);
   if (checkQuorum && hasRecentLeaderContact(state, effects)) return true;
   return reads === 'lease' && rules.keepsPromise(state, effects.now());
 }

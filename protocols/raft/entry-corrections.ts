@@ -36,7 +36,33 @@ export const raftCorrections: readonly Correction[] = [
     bug: 'The check raft/candidacy took a pre-vote for a vote that was not stored.',
     affects: (written: Written) => written.pre_vote === true,
   },
+  {
+    until: '0.12.0',
+    bug: 'A contact with a leader did not count while the clock read less than zero.',
+    mutant: 'lease-ignores-negative-time',
+    affects: usesContact,
+  },
+  {
+    until: '0.12.0',
+    bug: 'A server withheld its vote for as long as its clock had been set back.',
+    mutant: 'vote-waits-for-clock',
+    affects: usesContact,
+  },
+  {
+    until: '0.12.0',
+    bug: "A learner with a new leader's uncommitted entries could block every election.",
+    mutant: 'learner-outruns-voters',
+  },
+  {
+    until: '0.12.0',
+    bug: 'A torn write left a term, vote, log and snapshot that did not belong together.',
+    mutant: 'fields-tear-apart',
+  },
 ];
+
+function usesContact(written: Written): boolean {
+  return written.reads === 'lease' || written.pre_vote === true || written.check_quorum === true;
+}
 
 /** The clock bound of a lease up to 0.12.0, or null if it is the same today. */
 function formerBoundMs(written: Written, facts: ClusterFacts): number | null {

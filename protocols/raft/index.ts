@@ -1,10 +1,11 @@
 /** Raft: maps messages to handlers. design.md maps the sections of the paper to files. */
 import type { Observation, Protocol, Request } from '../../sim/engine/index.ts';
 import { defaultClient, Log, Machine } from '../common/index.ts';
-import { administration } from './membership/administration.ts';
+import { isAdministrative } from './membership/administration.ts';
 import { onQuorumTimer } from './check-quorum.ts';
 import { onApplyTimer } from './commitment.ts';
 import { onBatchTimer, onRequest } from './client.ts';
+import { contactTime, NO_CONTACT } from './contact.ts';
 import { groupsOf } from './membership/configuration.ts';
 import { countVote, onRequestVote, onRequestVoteReply } from './election.ts';
 import { settleConfiguration, onChangeMembership } from './membership/changes.ts';
@@ -23,7 +24,7 @@ import { onAppendEntries } from './append-entries.ts';
 import { onAppendEntriesReply, onOwnEntriesDurable, sendHeartbeats } from './replication.ts';
 import { onReadIndexReply, onReadTimer } from './reads/follower.ts';
 import { onRead, onReadIndex, settleReads } from './reads/leader.ts';
-import { paperRules, type RaftRules } from './rules.ts';
+import { paperRules, type GivenRules, type RaftRules } from './rules.ts';
 import { onInstallSnapshot, onInstallSnapshotReply } from './install-snapshot.ts';
 import { initialStorage, onLogDurable } from './storage.ts';
 import { configurationOf, type RaftState } from './state.ts';
@@ -41,14 +42,16 @@ export type Raft = Protocol<RaftState, RaftMessage, RaftTimer, RaftOptions>;
 const QUORUM_RULES = ['quorum', 'majorities', 'votesIn', 'matchesIn', 'majorityMatch'] as const;
 
 /** Builds the protocol from a set of rules, by default the paper's. */
-export function raft(given: RaftRules = paperRules): Raft {
+export function raft(given: GivenRules = paperRules): Raft {
   // V8 stores an object merged field by field as a hash table. This copy has a fast, fixed shape.
-  const rules = Object.fromEntries(Object.entries(given)) as RaftRules;
+  const rules = Object.fromEntries(Object.entries({ ...paperRules, ...given })) as RaftRules;
   return {
     name: 'raft',
     paper: 'Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm (extended)',
     notes: noteKinds,
     durable: ['currentTerm', 'votedFor', 'log', 'snapshot'],
+    // The fields are valid only together, so a write is one record, which cannot be half stored.
+    tear: (_state, syncing) => syncing ?? undefined,
     start(durable, options, effects) {
       const state = initialState(rules, durable, options, effects);
       restartElectionTimer(rules, state, effects);
@@ -123,7 +126,7 @@ function onAnyRequest(
 ): void {
   const { type } = request.command;
   if (onRead(rules, state, request, effects)) return;
-  if (state.role !== 'leader' || administration[type] === undefined) {
+  if (state.role !== 'leader' || !isAdministrative(type)) {
     onRequest(rules, state, request, effects);
   } else if (type === 'transfer-leadership') {
     onTransferLeadership(rules, state, request, effects);
@@ -187,7 +190,7 @@ function promisedAt(
   { reads }: RaftOptions,
   effects: RaftEffects,
 ): number {
-  return durable !== null && reads === 'lease' ? effects.now() : -1;
+  return durable !== null && reads === 'lease' ? contactTime(effects) : NO_CONTACT;
 }
 
 function observe(state: RaftState): Observation {

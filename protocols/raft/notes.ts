@@ -10,7 +10,8 @@ import type { LoggedRequest, RaftEffects } from './messages.ts';
 import type { RaftNoteKind } from './note-kinds.ts';
 import { optionsOf } from './options.ts';
 import type { VoteResult } from './quorum/majority.ts';
-import { configurationOf, hasRecentLeaderContact, latestConfiguration } from './state.ts';
+import { hasRecentLeaderContact } from './contact.ts';
+import { configurationOf, latestConfiguration } from './state.ts';
 import type { AskedRead, RaftState, Read } from './state.ts';
 
 /** The arguments of `effects.note`. */

@@ -3,11 +3,12 @@
  */
 import type { NodeId } from '../../sim/engine/index.ts';
 import { tallyVotes } from './agreement.ts';
+import { hasRecentLeaderContact, limitContactToNow } from './contact.ts';
 import { startElection } from './election.ts';
 import type { PreVote, PreVoteReply, RaftEffects } from './messages.ts';
 import * as notes from './notes.ts';
 import type { RaftRules } from './rules.ts';
-import { hasRecentLeaderContact, sendToVoters, type RaftState } from './state.ts';
+import { sendToVoters, type RaftState } from './state.ts';
 import { adoptNewerTerm, restartElectionTimer } from './terms.ts';
 import { optionsOf } from './options.ts';
 
@@ -47,6 +48,7 @@ export function onPreVote(
   request: PreVote,
   effects: RaftEffects,
 ): void {
+  limitContactToNow(state, effects);
   const refusal = whyRefused(rules, state, request, effects);
   const voteGranted = refusal === null;
   if (!voteGranted) effects.note?.(...notes.preVoteRefused(refusal, state, request));

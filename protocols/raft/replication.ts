@@ -126,7 +126,7 @@ export function sendAppendEntries(
   effects: RaftEffects,
 ): void {
   const progress = state.progress[to];
-  if (progress === undefined) return;
+  if (progress === undefined || !rules.mayReplicateTo(state, to)) return;
   const options = optionsOf(state);
   const flow = ensureFlow(progress, options);
   if (flow !== null && flow.isPaused) return;
@@ -204,7 +204,7 @@ function onSuccess(
     sendAppendEntries(rules, state, from, effects);
   }
   // Fill the window.
-  if (flow === null) return;
+  if (flow === null || !rules.mayReplicateTo(state, from)) return;
   while (isOpen(flow) && progress.nextIndex <= state.log.lastIndex) {
     sendAppendEntries(rules, state, from, effects);
   }

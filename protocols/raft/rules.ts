@@ -3,7 +3,7 @@
  * mutant is the same protocol with one rule replaced.
  */
 import type { NodeId } from '../../sim/engine/index.ts';
-import type { Log, LogEntry } from '../common/index.ts';
+import type { Log, LogEntry, WithOptional } from '../common/index.ts';
 import { membershipRules } from './membership/rules.ts';
 import type { AppendEntries, AppendEntriesReply, Entry, RequestVote } from './messages.ts';
 import type { RaftOptions } from './options.ts';
@@ -157,6 +157,9 @@ export type RaftRules = {
     ? boolean
     : (typeof paperRules)[Rule];
 };
+
+/** The rules that a caller passes. Those that it leaves out are the paper's. */
+export type GivenRules = WithOptional<RaftRules, 'mayReplicateTo'>;
 
 /** The last index at or below `from` that holds an entry of `term`, or 0. */
 function lastIndexOfTerm(log: Log<LogEntry>, term: number, from: number): number {

@@ -7,7 +7,7 @@ import {
   type ConfigurationAt,
 } from './membership/configuration.ts';
 import type { AppendEntriesReply, Entry, RaftEffects, RaftMessage } from './messages.ts';
-import { optionsOf, type SparseOptions } from './options.ts';
+import type { SparseOptions } from './options.ts';
 
 type Role = 'follower' | 'pre-candidate' | 'candidate' | 'leader';
 
@@ -139,6 +139,7 @@ export interface RaftState {
   machine: Machine;
   /**
    * This server's clock (ms) when it last heard from a leader of its term, or -1 if it never has.
+   * A clock that is behind also gives other negative values.
    */
   leaderContactAt: number;
   incoming: Incoming | null;
@@ -171,16 +172,6 @@ export interface RaftState {
   /** §6: the current configuration (last), and earlier ones that a truncation could restore. */
   configurations: readonly ConfigurationAt[];
   readonly options: SparseOptions;
-}
-
-/**
- * Whether this server is the leader, or has heard from one within the minimum election timeout
- * (§6).
- */
-export function hasRecentLeaderContact(state: RaftState, effects: RaftEffects): boolean {
-  if (state.role === 'leader') return true;
-  if (state.leaderId === null || state.leaderContactAt < 0) return false;
-  return effects.now() - state.leaderContactAt < optionsOf(state).electionTimeoutMinMs;
 }
 
 /** Sends one message to every other server that votes, in the order of the configuration. */

@@ -3,6 +3,8 @@ import { describe, expect, test } from 'vitest';
 import { raftCorrections } from '../../protocols/raft/entry-corrections.ts';
 import { resolvedOptions } from '../../protocols/raft/entry-options.ts';
 import { driftBoundPpm } from '../../protocols/raft/options.ts';
+import { raftEntry } from '../../protocols/raft/entry.ts';
+import { scriptScenario } from '../../sim/load/registry/mutant-scenarios.ts';
 import { subject, type SubjectInput } from '../../sim/load/run/index.ts';
 import { USUAL_FACTS } from '../../sim/scenario/prepare/facts.ts';
 import { runScenario } from '../../sim/trace/run-scenario.ts';
@@ -177,3 +179,130 @@ slow("sessions are lost if the leader's clock jumps beyond their window, as docu
   expect(violated(jumping('6m', 300))).toMatch(/^history\//);
   expect(violated(jumping('6m', 600))).toBeNull();
 });
+
+describe('a learner does not block an election', () => {
+  const scenario = (options: object) => ({
+    options: { members: ['n1', 'n2', 'n3'], ...options },
+    cluster_config: { nodes: 4 },
+    network_assumptions: { latency_ms: 10, shape: 'fixed' },
+    workload: { clients: 0 },
+    duration: '4s',
+    schedule: [
+      'expire n2 election',
+      'run 60ms',
+      'request n2 change-membership learn=n4',
+      'run 200ms',
+      // Only n2 logs the promotion. Then n3 wins with the vote of n1, and reaches only n4.
+      'isolate n2',
+      'request n2 change-membership add=n4',
+      'run 15ms',
+      'expire n3 election',
+      'run 15ms',
+      'partition n1 | n3',
+      'run 40ms',
+      'crash n3',
+      'heal partitions',
+    ],
+  });
+
+  test.each([{}, { max_inflight: 2 }])('with the options %j', (options) => {
+    const mutants = ['learner-outruns-voters'];
+    expect(violated({ ...scenario(options), mutants })).toBe('raft/liveness');
+    expect(violated(scenario(options))).toBeNull();
+  });
+});
+
+test('a server votes again one timeout after its clock was set back', () => {
+  const scenario = {
+    options: { reads: 'lease' },
+    workload: { clients: 0 },
+    duration: '6s',
+    faults: [
+      { at: '1s', 'clock-step': { nodes: '{followers}', by: '1m' }, for: '1s' },
+      { at: '1900ms', crash: '{leader}' },
+    ],
+  };
+  expect(violated({ ...scenario, mutants: ['vote-waits-for-clock'] })).toBe('raft/liveness');
+  expect(violated(scenario)).toBeNull();
+});
+
+slow('a lease holds on clocks that read less than zero', () => {
+  expectStaleReadOnlyWith('lease-ignores-negative-time', {
+    options: { reads: 'lease' },
+    network_assumptions: { latency_ms: 5, shape: 'fixed' },
+    workload: { clients: 8, operations: { kind: 'register', reads: 0.9 } },
+    retry: { attempt_timeout_ms: 30, max_delay_ms: 10, max_attempts: 100 },
+    duration: '2s',
+    schedule: [
+      { 'clock-step': { nodes: ['n1', 'n2', 'n3'], by: '-1m' } },
+      'expire n1 election',
+      'run 1s',
+      'partition n1 | n2 n3',
+      'expire n2 election',
+    ],
+  });
+});
+
+slow('a server recovers from a torn write of its log and snapshot', () => {
+  const scenario = {
+    options: { snapshot_threshold: 1 },
+    network_assumptions: { latency_ms: 10, shape: 'fixed' },
+    workload: { clients: 0 },
+    invariants: ['raft/liveness'],
+    duration: '8s',
+    schedule: [
+      'expire n1 election',
+      'run 100ms',
+      'isolate n3',
+      'request n1 put x 1',
+      'run 30ms',
+      // n3 gets a snapshot, and crashes while it writes that.
+      { disk: { nodes: 'n3', problem: 'slow', by: '1s' } },
+      'heal partitions',
+      'run 140ms',
+      { disk: { nodes: 'n3', problem: 'torn-write' } },
+      'crash n3',
+      'heal disks',
+      'restart n3',
+      'run 120ms',
+      'crash n2',
+      'request n1 put x 2',
+    ],
+  };
+  // The seed decides which fields the torn write leaves old.
+  const seeds = Array.from({ length: 16 }, (_, i) => `${i + 1}`);
+  const results = (mutants: string[]) =>
+    seeds.map((seed) => violated({ ...scenario, mutants }, seed));
+  expect(results(['fields-tear-apart'])).toContain('raft/liveness');
+  expect(new Set(results([]))).toEqual(new Set([null]));
+});
+
+slow("a server that is added again starts at 0 in the leader's table, among many nodes", () => {
+  const rejoin = [
+    'request n1 change-membership remove=n3',
+    'run 30ms',
+    'request n1 change-membership learn=n3',
+    'run 300ms',
+  ];
+  const scenario = {
+    options: { members: ['n1', 'n2', 'n3'] },
+    cluster_config: { nodes: 200 },
+    schedule: ['expire n1 election', 'run 500ms', ...rejoin, ...rejoin, ...rejoin, ...rejoin],
+    after_schedule: 'stop',
+  };
+  for (const seed of ['1', '2', '3']) expect(violated(scenario, seed)).toBeNull();
+});
+
+test('a command named like a member of every object is no change of members', () => {
+  const faults = [{ at: '1s', request: { node: '{leader}', type: 'toString' } }];
+  expect(violated({ duration: '1200ms', faults })).toBeNull();
+});
+
+describe.each(raftEntry.mutants.filter((one) => one.script && one.violates[0] === 'raft/liveness'))(
+  'the script of $id',
+  (mutant) => {
+    test('ends in a stall', () => {
+      expect(violated({ ...scriptScenario(mutant) })).toBe('raft/liveness');
+    });
+  },
+);

@@ -211,6 +211,7 @@ class Watch implements Monitor, WarningSource {
     const { hooks, checkers } = this;
     const isElected = leads !== before.leads && leads !== NONE;
     if (isElected) this.known[change.node] = emptyKnown(change.world);
+    if (leads !== NONE && configurations !== before.configurations) this.forgetRemoved(change);
     let finding = checkChange<Change>(hooks, checkers, change, leads);
     if (currentTerm !== before.term) finding ??= ask(hooks.onTerm, checkers, change);
     if (configurations !== before.configurations)
@@ -232,6 +233,14 @@ class Watch implements Monitor, WarningSource {
       finding ??= ask(hooks.onCount, checkers, change);
     }
     return finding;
+  }
+
+  /** A server that is added again starts at 0, and no batch may have seen that it was gone. */
+  private forgetRemoved({ world, node, state }: Change): void {
+    const { matches } = this.known[node] as Known; // Set when it was elected.
+    for (const [of, id] of world.nodeIds.entries()) {
+      if (state.progress[id] === undefined) matches[of] = NONE;
+    }
   }
 
   private lookAtProgress(world: WorldView, node: number, { progress }: RaftState): Answer {

@@ -26,6 +26,11 @@ export const administration: Readonly<Record<string, readonly string[]>> = {
   'transfer-leadership': ['to'],
 };
 
+/** A user's command may have any type, such as `toString`. */
+export function isAdministrative(type: string): boolean {
+  return Object.hasOwn(administration, type);
+}
+
 const changeTypes: readonly Change['type'][] = ['add', 'learn', 'remove'];
 
 /** The changes in a command, in this order: new voters, new learners, removals. */
@@ -38,8 +43,8 @@ export function changesOf(command: ChangeCommand): Change[] {
 
 /** Validates an administrative request. Returns an error message, or null if it is valid. */
 export function administrationProblem(command: Command, nodes: readonly NodeId[]): string | null {
-  const fields = administration[command.type];
-  if (fields === undefined) return null;
+  if (!isAdministrative(command.type)) return null;
+  const fields = administration[command.type] ?? [];
   const unknown = Object.keys(command).find((name) => name !== 'type' && !fields.includes(name));
   if (unknown !== undefined) {
     const known = fields.length === 0 ? 'none' : fields.join(', ');

@@ -91,6 +91,14 @@ export const membershipRules = {
   isCaughtUp: (state: RaftState, server: NodeId): boolean =>
     (state.progress[server]?.matchIndex ?? 0) >= state.commitIndex,
 
+  /**
+   * A learner gets no entries before the leader has committed one in its term. It could otherwise
+   * have the best log without campaigning, and refuse its vote to a server that has promoted it.
+   */
+  mayReplicateTo: (state: RaftState, server: NodeId): boolean =>
+    !configurationOf(state).learners.includes(server) ||
+    state.log.termAt(state.commitIndex) === state.currentTerm,
+
   /** D §3.10: the target must be a voter. */
   mayTransferTo: (state: RaftState, to: NodeId): boolean => isVoter(configurationOf(state), to),
 

@@ -1,5 +1,8 @@
 /** Mutants of leader leases: dissertation §6.4.1. */
+import { NO_CONTACT } from '../contact.ts';
+import type { Raft } from '../index.ts';
 import { defaultOptions } from '../options.ts';
+import type { RaftState } from '../state.ts';
 import { overrideEffects, wrapAllHandlers, type RaftMutant } from './mutant.ts';
 import { countingRefusals } from './refusals.ts';
 
@@ -42,6 +45,20 @@ const reads = ['c1 invoke', 'deliver n3<-c1 get', 'deliver c1<-n3 ok'];
 
 /** The new leader n1 commits a write. Then the old leader n3 serves a read without it. */
 const writesAndReads = [...writes, ...reads];
+
+/** Wraps the handlers of the requests that a recent contact with a leader makes a server refuse. */
+function aroundVoteRequests(
+  { onMessage }: Raft,
+  wrapper: (state: RaftState, handle: () => void) => void,
+): Partial<Raft> {
+  return {
+    onMessage: {
+      ...onMessage,
+      RequestVote: (state, ...rest) => wrapper(state, () => onMessage.RequestVote(state, ...rest)),
+      PreVote: (state, ...rest) => wrapper(state, () => onMessage.PreVote(state, ...rest)),
+    },
+  };
+}
 
 export const leaseMutants: readonly RaftMutant[] = [
   {
@@ -285,6 +302,64 @@ export const leaseMutants: readonly RaftMutant[] = [
         'fire n1 election',
         ...n1IsElected,
         ...writesAndReads,
+      ],
+    },
+  },
+  {
+    id: 'lease-ignores-negative-time',
+    description:
+      'A server whose clock reads less than zero takes a contact with the leader for none, and ' +
+      'votes during the lease.',
+    violates: [LIN],
+    needs: ['clients', 'clocks', 'partition'],
+    minNodes: 3,
+    sources: ['Schism 0.12.0, in its own Raft'],
+    handlers: (original) =>
+      aroundVoteRequests(original, (state, handle) => {
+        const { leaderContactAt } = state;
+        if (leaderContactAt >= 0) return handle();
+        state.leaderContactAt = NO_CONTACT;
+        handle();
+        state.leaderContactAt = leaderContactAt;
+      }),
+    options: { reads: 'lease' },
+    script: {
+      ...onClocks,
+      seed: 2,
+      faults: [{ at: '0s', 'clock-step': { nodes: 'n2', by: '-1m' } }],
+      steps: [
+        'fault clock-step',
+        ...n3Leads,
+        'fire n1 election',
+        ...renewsLease,
+        ...n1IsElected,
+        ...writesAndReads,
+      ],
+    },
+  },
+  {
+    id: 'vote-waits-for-clock',
+    description:
+      'After its clock was set back, a server withholds its vote until the clock has passed its ' +
+      'last contact with a leader.',
+    violates: ['raft/liveness'],
+    needs: ['clocks', 'crash'],
+    minNodes: 3,
+    sources: ['Schism 0.12.0, in its own Raft'],
+    handlers: (original) =>
+      aroundVoteRequests(original, (state, handle) => {
+        const { leaderContactAt } = state;
+        handle();
+        state.leaderContactAt = leaderContactAt;
+      }),
+    options: { reads: 'lease' },
+    script: {
+      nodes: 3,
+      steps: [
+        ...n3Leads,
+        'crash n3',
+        { 'clock-step': { nodes: ['n1', 'n2'], by: '-1m' } },
+        'run 4s',
       ],
     },
   },

@@ -2,6 +2,7 @@
 import { isVoter } from '../membership/configuration.ts';
 import { configurationOf } from '../state.ts';
 import { overrideEffects, type RaftMutant } from './mutant.ts';
+import { n1LeadsThree } from './script-openings.ts';
 
 const LIVE = 'raft/liveness';
 
@@ -50,6 +51,41 @@ export const livenessMutants: readonly RaftMutant[] = [
       { type: 'change-membership', learn: 'n4' },
       { type: 'change-membership', add: 'n4' },
     ],
+  },
+  {
+    id: 'learner-outruns-voters',
+    description:
+      "A learner gets a new leader's entries before any is committed. It then refuses its vote " +
+      'to a server that has logged its promotion, and does not campaign either.',
+    violates: [LIVE],
+    needs: ['membership', 'crash', 'partition'],
+    minNodes: 4,
+    sources: ['Schism 0.12.0, in its own Raft'],
+    rules: { mayReplicateTo: () => true },
+    options: { members: ['n1', 'n2', 'n3'] },
+    requests: [
+      { type: 'change-membership', learn: 'n4' },
+      { type: 'change-membership', add: 'n4' },
+    ],
+    script: {
+      nodes: 4,
+      steps: [
+        ...n1LeadsThree,
+        'request n1 change-membership learn=n4',
+        'run 200ms',
+        // Only n1 logs the promotion, and only n4 gets the no-op of term 2.
+        'isolate n1',
+        'request n1 change-membership add=n4',
+        'fire n3 election',
+        'deliver n2<-n3 RequestVote term=2',
+        'partition n2 | n3',
+        'deliver n3<-n2 RequestVoteReply term=2',
+        'run 40ms',
+        'crash n3',
+        'heal partitions',
+        'run 4s',
+      ],
+    },
   },
   {
     id: 'commit-stops-at-old-term',

@@ -1,7 +1,7 @@
 /**
  * Mutants of asynchronous storage (etcd/raft, doc.go), where append and apply are separate events.
  */
-import { n1LeadsThree, n2Follows, n3CatchesUp } from './script-openings.ts';
+import { n1LeadsOnDisk, n1LeadsThree, n2Follows, n3CatchesUp } from './script-openings.ts';
 import { withoutBarrier, type RaftMutant } from './mutant.ts';
 import { missingCopy } from './remarks.ts';
 
@@ -70,6 +70,42 @@ export const storageMutants: readonly RaftMutant[] = [
       },
     }),
     options: { asyncStorage: true },
+  },
+  {
+    id: 'fields-tear-apart',
+    description:
+      'The term, vote, log and snapshot are stored apart, so a torn write leaves some of them ' +
+      'old and some new.',
+    violates: ['raft/match-on-disk'],
+    needs: ['crash', 'disk', 'snapshot'],
+    minNodes: 3,
+    sources: ['Schism 0.12.0, in its own Raft'],
+    handlers: () => ({ tear: () => undefined }),
+    script: {
+      nodes: 3,
+      syncMs: 1,
+      seed: 2,
+      options: { snapshot_threshold: 1 },
+      steps: [
+        ...n1LeadsOnDisk,
+        'deliver n3<-n1 RequestVote',
+        'deliver n3 disk',
+        'deliver n2<-n1 AppendEntries',
+        'deliver n2 disk',
+        'deliver n1<-n2 AppendEntriesReply',
+        'request n1 put x 1',
+        'deliver n3<-n1 AppendEntries prev=1/1',
+        'deliver n1<-n3 AppendEntriesReply',
+        'duplicate n3<-n1 InstallSnapshot',
+        'deliver n3<-n1 InstallSnapshot',
+        // n3 restarts with the new snapshot and its old log, which ends before the snapshot.
+        { disk: { nodes: 'n3', problem: 'torn-write' } },
+        'crash n3',
+        'restart n3',
+        'deliver n3<-n1 InstallSnapshot',
+        'deliver n1<-n3 InstallSnapshotReply',
+      ],
+    },
   },
   {
     id: 'snapshot-apply-race',

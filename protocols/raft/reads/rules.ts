@@ -2,7 +2,8 @@
  * The rules for reads without a log entry (Ongaro's dissertation, §6.4) and for leases (§6.4.1).
  * `../rules.ts` merges these with the other rules.
  */
-import { optionsOf, type RaftOptions } from '../options.ts';
+import { isContactRecent } from '../contact.ts';
+import type { RaftOptions } from '../options.ts';
 import { majorityOf } from '../quorum/majority.ts';
 import type { RaftState } from '../state.ts';
 
@@ -35,7 +36,5 @@ export const readRules = {
    * §6.4.1, §4.2.3: after hearing from a leader, a server grants no votes for the duration of an
    * election timeout.
    */
-  keepsPromise: (state: RaftState, nowMs: number): boolean =>
-    state.leaderContactAt >= 0 &&
-    nowMs - state.leaderContactAt < optionsOf(state).electionTimeoutMinMs,
+  keepsPromise: (state: RaftState, nowMs: number): boolean => isContactRecent(state, nowMs),
 };
