@@ -343,7 +343,7 @@ export const leaseMutants: readonly RaftMutant[] = [
       'After its clock was set back, a server withholds its vote until the clock has passed its ' +
       'last contact with a leader.',
     violates: ['raft/liveness'],
-    needs: ['clocks', 'crash'],
+    needs: ['clock-step', 'crash'],
     minNodes: 3,
     sources: ['Schism 0.12.0, in its own Raft'],
     handlers: (original) =>
