@@ -321,7 +321,8 @@ function decidesBeforeSync(world: WorldView, node: number, seen: ServerObservati
   if ((world as Partial<World>).config?.disk.syncsSingly === true) return false;
   const name = nodeIdOf(world, node);
   const { electorates = [world.nodeIds] } = seen;
-  return electorates.every((voters) => voters.every((voter) => voter === name));
+  const voters = electorates.flat();
+  return voters.length > 0 && voters.every((voter) => voter === name);
 }
 
 const UNSEEN: Copy = {
