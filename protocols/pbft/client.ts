@@ -13,7 +13,7 @@ import type {
   Signature,
 } from '../../sim/engine/index.ts';
 import { retryDelayMs, type ClientOptions } from '../common/index.ts';
-import { requestPayload } from './messages.ts';
+import { requestPayload, type Reply } from './messages.ts';
 import type { PbftOptions } from './options.ts';
 import { isReadOnly } from './read-only.ts';
 import { faultsTolerated } from './state.ts';
@@ -36,6 +36,8 @@ export interface ClientRules {
     effects: Pick<ClientEffects, 'nodes' | 'sign'>,
   ) => Signature | Authenticator;
   readonly doubtsSilentPrimary: boolean;
+  readonly comparesSpans: boolean;
+  readonly separatesTentative: boolean;
   readonly repliesNeeded: (faults: number) => number;
   readonly readRepliesNeeded: (nodes: number, faults: number) => number;
   readonly writeRepliesNeeded: (nodes: number, faults: number) => number;
@@ -55,13 +57,17 @@ export function pbftClient(
   };
   /** Whether these matching replies make the result final. */
   const isCertain = (request: Request, equal: readonly Response[], nodes: number): boolean => {
+    if (rules.comparesSpans && isReadOnly({ readOnly }, request)) {
+      return mostAtOneNumber(equal) >= needed(request, nodes);
+    }
     const final = equal.filter(({ provisional }) => provisional === undefined).length;
     if (final >= needed(request, nodes)) return true;
+    const added = readOnly && rules.separatesTentative ? 0 : final;
     // §5.1: tentative replies count together only if they are from the same view.
     const quorum = rules.tentativeRepliesNeeded(nodes, faultsTolerated(nodes));
     return equal.some(({ provisional: view }) => {
       if (view === undefined) return false;
-      return final + equal.filter(({ provisional }) => provisional === view).length >= quorum;
+      return added + equal.filter(({ provisional }) => provisional === view).length >= quorum;
     });
   };
   const signed = (request: Request, effects: ClientEffects): Request => {
@@ -134,6 +140,14 @@ export function pbftClient(
       waitForReplies(state, effects);
     },
   };
+}
+
+/** The largest number of replies whose spans share a sequence number. */
+function mostAtOneNumber(replies: readonly Reply[]): number {
+  const spans = replies.flatMap(({ span }) => span ?? []);
+  const countAt = (sequence: number) =>
+    spans.filter(({ first, last }) => first <= sequence && sequence <= last).length;
+  return Math.max(0, ...spans.map(({ first }) => countAt(first)));
 }
 
 function sendToAll(request: Request, effects: ClientEffects): void {

@@ -37,6 +37,11 @@ export const corrections: readonly Correction[] = [
   },
   {
     until: '0.12.0',
+    bug: "A client that gave up a request lost its place in the primary's queue, and could starve.",
+    mutant: 'pbft-newer-request-queues-last',
+  },
+  {
+    until: '0.12.0',
     bug: 'The view-change timeout was cut to whole milliseconds before it was doubled.',
     mutant: 'pbft-vc-timeout-truncated',
     affects: (written) => 'view_change_ms' in written,
@@ -64,5 +69,17 @@ export const corrections: readonly Correction[] = [
     bug: 'With `read_only`, a client waited forever for a replica that had left the view.',
     mutant: 'pbft-readonly-lone-replica',
     affects: isOn('read_only'),
+  },
+  {
+    until: '0.12.0',
+    bug: 'With `read_only`, replies matched although they were about different writes of a value.',
+    mutant: 'pbft-readonly-recurring-value',
+    affects: isOn('read_only'),
+  },
+  {
+    until: '0.12.0',
+    bug: 'With `read_only` and `tentative`, a reply that was rolled back could complete a write.',
+    mutant: 'pbft-readonly-undone-reply',
+    affects: (written) => isOn('read_only')(written) && isOn('tentative')(written),
   },
 ];

@@ -25,7 +25,8 @@ export function executeCommitted(
     const { sequence, prePrepare, batch } = slot;
     if (batch === null || prePrepare === null) break;
     state.lastExecuted = sequence;
-    const applied = confirmed(state, prePrepare) ?? execute(rules, state, batch, null, effects);
+    const applied =
+      confirmed(rules, state, prePrepare) ?? execute(rules, state, batch, null, effects);
     forgetAssigned(state, batch);
     if (removeExecuted(rules, state, batch, applied)) hasProgressed = true;
     state.log.append({ term: prePrepare.view, digest: prePrepare.digest, batch, applied });
@@ -54,12 +55,21 @@ export function executeTentatively(rules: PbftRules, state: PbftState, effects: 
   state.tentative = { view, sequence, digest: prePrepare.digest, batch, applied, before };
 }
 
-/** If this committed batch was executed tentatively, returns the requests that took effect. */
-function confirmed(state: PbftState, { sequence, digest }: Assignment): Batch | null {
+/**
+ * If the tentative execution of this committed batch stands, returns the requests that took effect.
+ * Where clients need final replies, it is rolled back, so that the batch is executed again.
+ */
+function confirmed(
+  rules: PbftRules,
+  state: PbftState,
+  { sequence, digest }: Assignment,
+): Batch | null {
   const { tentative } = state;
   if (tentative?.sequence !== sequence || tentative.digest !== digest) return null;
   state.tentative = null;
-  return tentative.applied;
+  if (state.options.readOnly !== true || !rules.separatesTentative) return tentative.applied;
+  state.machine = tentative.before;
+  return null;
 }
 
 /** §5.1: rolls back a tentative batch that the new view omits or moves. */

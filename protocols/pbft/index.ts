@@ -35,7 +35,7 @@ export function pbft(given: GivenRules = paperRules): Pbft {
   const settle = (state: PbftState, effects: PbftEffects) => {
     let hasProgressed = executeCommitted(rules, state, effects);
     executeTentatively(rules, state, effects);
-    answerReads(state, effects);
+    answerReads(rules, state, effects);
     propose(rules, state, effects);
     // In a cluster of one, a proposal commits immediately.
     if (executeCommitted(rules, state, effects)) hasProgressed = true;

@@ -6,6 +6,7 @@ import type {
   Effects,
   NodeId,
   RequestId,
+  Response,
   Signature,
 } from '../../sim/engine/index.ts';
 import type { MachineSnapshot } from '../common/index.ts';
@@ -22,6 +23,12 @@ export type SignedRequest = RequestId & {
 
 /** The requests that share a sequence number (§4.2); a null request (§4.4) is an empty one. */
 export type Batch = readonly SignedRequest[];
+
+/** The sequence numbers after each of which a key had one value, as far as a replica knows. */
+export type Span = { readonly first: number; readonly last: number };
+
+/** §4.1: ⟨REPLY, v, t, c, i, r⟩. Only the reply to a read-only request (§5.1) has a span. */
+export type Reply = Response & { readonly span?: Span };
 
 /** A backup relays what a client has sent it (§4.1). */
 export type Relay = { readonly type: 'Request'; readonly request: SignedRequest };

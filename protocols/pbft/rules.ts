@@ -131,6 +131,12 @@ export const paperRules = {
   /** §4.1: a request that was executed is not executed again. */
   executesOnce: ({ deduplicate }: PbftOptions): boolean => deduplicate,
 
+  /**
+   * A client that gives up an unordered request for a newer one keeps its place in the queue of
+   * the primary. If the queue is longer than the client's timeout, it might never reach the front.
+   */
+  primaryKeepsPlaces: true,
+
   /** §4.4: a backup runs its view-change timer while it waits for a request. */
   watchesPrimary: ({ waiting }: PbftState): boolean => waiting.length > 0,
 
@@ -172,6 +178,19 @@ export const paperRules = {
   readRepliesNeeded: quorum,
 
   /**
+   * Read-only replies match only if they held at a common sequence number. If a key returns to an
+   * earlier value, a lagging replica would otherwise vouch for a write that it has not executed.
+   */
+  comparesSpans: true,
+
+  /**
+   * With read-only requests, tentative and final replies do not count together. The tentative one
+   * may have been rolled back, and its replica would answer reads without the write. A replica
+   * therefore replies again when the batch commits.
+   */
+  separatesTentative: true,
+
+  /**
    * §5.1: a read-only request sees a write only if a quorum has also replied to the write (Berger
    * et al., arXiv 2107.11144, §3).
    */
@@ -203,11 +222,14 @@ export type PbftRules = {
 type LaterRule =
   | 'awaitsTentative'
   | 'catchesUpWhenIdle'
+  | 'comparesSpans'
   | 'doubtsSilentPrimary'
   | 'forwardsPrepares'
   | 'joinsForClient'
   | 'keepsBatches'
   | 'primaryHasTimer'
+  | 'primaryKeepsPlaces'
+  | 'separatesTentative'
   | 'verifiesFetched'
   | 'watchesOldest';
 

@@ -1,5 +1,5 @@
 /** A replica's state (§4), and a few shared helpers. */
-import type { NodeId } from '../../sim/engine/index.ts';
+import type { NodeId, RequestId } from '../../sim/engine/index.ts';
 import type { Log, Machine, MachineSnapshot } from '../common/index.ts';
 import { emptySlot, type MessageLog, type Slot } from './message-log.ts';
 import type {
@@ -51,6 +51,9 @@ export type Tentative = Assignment & {
 /** §5.1: a read that is answered once everything up to `after` is executed. */
 type PendingRead = { readonly request: SignedRequest; readonly after: number };
 
+/** When a client first repeated an executed request, in a view that another replica had left. */
+type Repetition = RequestId & { readonly view: number; readonly sinceMs: number };
+
 export interface PbftState {
   // Persistent state: sent messages depend on it, so it must survive a crash.
   view: number;
@@ -87,6 +90,8 @@ export interface PbftState {
    * doubles the timeout (§4.5.2). Each stable checkpoint subtracts one.
    */
   failures: number;
+  /** With read-only requests: the latest of each client. Absent until there is one. */
+  repetitions?: readonly Repetition[];
   isTimerRunning: boolean;
   isStatusArmed: boolean;
   checkpointVotes: readonly Checkpoint[];

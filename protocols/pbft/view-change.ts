@@ -19,17 +19,29 @@ export function onViewChangeTimer(rules: PbftRules, state: PbftState, effects: P
   changeView(rules, state, state.view + 1, effects);
 }
 
-/** A client repeats a request that this replica has executed, so it lacks the replies of others. */
+/**
+ * A client repeats a request that this replica has executed, so it lacks the replies of others. The
+ * replica that has left may be faulty, so the view ends only if that lasts for a whole timeout.
+ */
 export function onRepeatedRequest(
   rules: PbftRules,
   state: PbftState,
-  { client, attempt }: Request,
+  { client, sequence, attempt }: Request,
   effects: PbftEffects,
 ): void {
-  const needsQuorum = state.options.readOnly === true && attempt > USUAL_ATTEMPTS;
-  if (!rules.joinsForClient || !needsQuorum || !isDeserted(state)) return;
+  const { options, view, failures, repetitions = [] } = state;
+  if (!rules.joinsForClient || options.readOnly !== true || !isDeserted(state)) return;
+  const nowMs = effects.monotonic?.() ?? effects.now();
+  const known = repetitions.find((one) => one.client === client);
+  if (known === undefined || known.sequence < sequence || known.view < view) {
+    const others = repetitions.filter((one) => one !== known);
+    state.repetitions = [...others, { client, sequence, view, sinceMs: nowMs }];
+    return;
+  }
+  if (known.sequence > sequence || attempt <= USUAL_ATTEMPTS) return;
+  if (nowMs - known.sinceMs < rules.timeoutMs(options, failures)) return;
   effects.note?.(...notes.joiningForClient(state, client));
-  changeView(rules, state, state.view + 1, effects);
+  changeView(rules, state, view + 1, effects);
 }
 
 /** §4.4: leaves the current view and waits for `view`. */

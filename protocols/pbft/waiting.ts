@@ -13,11 +13,12 @@ import { isPrimary, type PbftState } from './state.ts';
 const LOOK_AHEAD = 32;
 
 /**
- * At a backup, a client keeps its place until it is served, even if it gives up a request for a
- * newer one. The primary orders requests as they arrive.
+ * Whether a newer request of the same client takes this one's place. A client keeps its place until
+ * it is served, or at the primary until its request has a sequence number.
  */
-function keepsPlaces(rules: PbftRules, state: PbftState): boolean {
-  return rules.watchesOldest && !isPrimary(state);
+function keepsPlace(rules: PbftRules, state: PbftState, known: SignedRequest): boolean {
+  if (!isPrimary(state)) return rules.watchesOldest;
+  return rules.primaryKeepsPlaces && (state.assigned[known.client] ?? -1) < known.sequence;
 }
 
 /** Queues a request, which replaces an older one of the same client. */
@@ -26,7 +27,7 @@ export function addWaiting(rules: PbftRules, state: PbftState, request: SignedRe
   const known = waiting.find(({ client }) => client === request.client);
   if (known !== undefined && known.sequence >= request.sequence) return;
   state.waiting =
-    known !== undefined && keepsPlaces(rules, state)
+    known !== undefined && keepsPlace(rules, state, known)
       ? waiting.map((other) => (other === known ? request : other))
       : [...waiting.filter((other) => other !== known), request];
 }
@@ -48,7 +49,7 @@ export function removeExecuted(
   if (left.length === 0 || !rules.watchesOldest) return true;
   // A slow replica already waits for the next request of a client that it has just served.
   const isServed = ({ client }: SignedRequest) => applied.some((done) => done.client === client);
-  if (keepsPlaces(rules, state) && left.some(isServed)) {
+  if (!isPrimary(state) && left.some(isServed)) {
     state.waiting = [...left.filter((request) => !isServed(request)), ...left.filter(isServed)];
   }
   return left[0] !== oldest || isServed(oldest) || isOrdered(state, oldest);

@@ -33,6 +33,8 @@ export interface MutantScript {
   readonly liars?: readonly string[];
   /** The number of clients. Their operations are steps such as `c1 invoke`. Default: 0. */
   readonly clients?: number;
+  /** Their `operations` as a scenario writes them. Default: what the violated invariant needs. */
+  readonly operations?: Readonly<Record<string, unknown>>;
   /** One-way latency between nodes, in milliseconds. Default: as in any scenario. */
   readonly latencyMs?: number;
   /** Determines random timeouts and operations. Default: 1. */

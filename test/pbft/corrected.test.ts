@@ -11,14 +11,31 @@ import { slow } from '../helpers/slow.ts';
 const four = { protocol: 'pbft', cluster_config: { nodes: 4 } };
 
 /** A script cannot say how clients retry. */
-const withoutRetries = {
-  ...four,
-  workload: { clients: 1 },
-  retry: { max_attempts: 1 },
-  faults: [{ at: '100ms', crash: 'n1' }],
-  invariants: [SERVED],
-  options: { view_change_ms: 100 },
-  duration: '10s',
+const withoutRetries: Record<string, object> = {
+  'pbft-client-asks-only-primary': {
+    ...four,
+    workload: { clients: 1 },
+    retry: { max_attempts: 1 },
+    faults: [{ at: '100ms', crash: 'n1' }],
+    invariants: [SERVED],
+    options: { view_change_ms: 100 },
+    duration: '10s',
+  },
+  // The primary orders one request in the time in which each client gives one up.
+  'pbft-newer-request-queues-last': {
+    ...four,
+    network_assumptions: { latency_ms: 10, shape: 'fixed' },
+    disk: { sync_ms: 0 },
+    workload: {
+      clients: 4,
+      operations: { kind: 'register', reads: 0 },
+      arrivals: { kind: 'closed', pause_min: '0ms', pause_max: '0ms' },
+    },
+    retry: { max_attempts: 1, attempt_timeout_ms: 30 },
+    invariants: [SERVED],
+    options: { max_batch: 1, max_in_progress: 1 },
+    duration: '15s',
+  },
 };
 
 function outcome(scenario: { seed?: unknown; [key: string]: unknown }): string | null {
@@ -28,14 +45,15 @@ function outcome(scenario: { seed?: unknown; [key: string]: unknown }): string |
 
 describe.each(corrections.map(({ mutant }) => mutant))('%s', (id) => {
   const mutant = mutants().find((one) => one.id === id) as MutantEntry;
-  const witness = scriptScenario(mutant) ?? withoutRetries;
+  const witness = scriptScenario(mutant) ?? withoutRetries[mutant.id];
 
   slow('does its harm', () => {
     expect(outcome({ ...witness, mutants: [id] })).toBe(mutant.violates[0]);
   });
 
   slow('is corrected', () => {
-    expect(outcome({ ...witness, mutants: [], invariants: [SERVED], expect: 'holds' })).toBeNull();
+    const invariants = [...new Set([SERVED, ...mutant.violates])];
+    expect(outcome({ ...witness, mutants: [], invariants, expect: 'holds' })).toBeNull();
   });
 });
 

@@ -2,10 +2,12 @@
 import { describe, expect, test } from 'vitest';
 import type { PbftClientState } from '../../protocols/pbft/client.ts';
 import { committed, prepared as prepares } from '../../protocols/pbft/mutants/mutant.ts';
+import { spanOf } from '../../protocols/pbft/read-only.ts';
 import type { PbftState } from '../../protocols/pbft/state.ts';
 import { run, runPrefix, timed, World } from '../../sim/engine/index.ts';
 import { subjectOf } from '../../sim/load/run/subject.ts';
 import { catalogue } from '../../sim/load/registry/catalogue.ts';
+import { runText } from '../helpers/scenario-run.ts';
 import { slow } from '../helpers/slow.ts';
 
 /** Four replicas with read-only requests; `more` are further lines of the scenario. */
@@ -182,6 +184,26 @@ ${steps.map((step) => `  - ${step}`).join('\n')}`,
   const client = world.clients[0]?.state as PbftClientState | undefined;
   expect(client?.request).toBeNull();
   expect(world.nodes.map(({ state }) => (state as PbftState).lastExecuted)).toEqual([0, 0, 0, 0]);
+});
+
+test.each([
+  ['a put', 'put x 2', 2],
+  ['a put of another key', 'put y 2', 1],
+  ['a successful cas', 'cas x 1 2', 2],
+  ['a failed cas', 'cas x 3 4', 1],
+  ['a delete', 'delete x', 2],
+])('after %s, the span of a read begins at the last write of its value', (_, command, first) => {
+  const requests = ['put x 1', command, 'put z 1', 'get x'];
+  const scenario = {
+    protocol: 'pbft',
+    options: { read_only: true },
+    cluster_config: { nodes: 1 },
+    disk: { sync_ms: 0 },
+    schedule: requests.map((request) => `request n1 ${request}`),
+    after_schedule: 'stop',
+  };
+  const state = runText(JSON.stringify(scenario), '1').nodes[0]?.state as PbftState;
+  expect(spanOf(state, 'x', state.machine.read('x'))).toEqual({ first, last: 3 });
 });
 
 test('a MAC that one replica cannot verify blocks nothing once the client has signed', () => {

@@ -111,6 +111,27 @@ duration: 3s`;
   });
 });
 
+slow('a Byzantine node cannot end a view by leaving it (seed 1)', () => {
+  const claims = ['n1', 'n2', 'n3'].flatMap((node) => [
+    { lie: { message: `${node}<-n4 ViewChange`, field: 'view', value: 1000 } },
+    `deliver ${node}<-n4 ViewChange`,
+  ]);
+  const scenario = {
+    protocol: 'pbft',
+    options: { read_only: true },
+    cluster_config: { nodes: 4 },
+    network_assumptions: { latency_ms: 10, byzantine: ['n4'] },
+    disk: { sync_ms: 0 },
+    workload: { clients: 2, operations: { kind: 'register', reads: 0 } },
+    retry: { attempt_timeout_ms: 15, initial_delay_ms: 5 },
+    schedule: ['request n4 put z 1', 'fire n4 view-change', ...claims, 'crash n4'],
+    duration: '1s',
+  };
+  const correct = statesOf(runText(JSON.stringify(scenario), '1')).slice(0, 3);
+  expect(correct.map(({ view }) => view)).toEqual([0, 0, 0]);
+  expect(correct[0]?.repetitions).toHaveLength(2);
+});
+
 slow('six dead primaries in a row are no stall, although each doubles the timeout (seed 1)', () => {
   const text = `
 protocol: pbft

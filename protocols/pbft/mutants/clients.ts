@@ -2,6 +2,9 @@
 import { authenticate } from '../signatures.ts';
 import { committed, LINEARIZABLE, LIVE, prepared, type PbftMutant } from './mutant.ts';
 
+/** Read-only replies match by their values, as in the paper, so a lie need not change a span. */
+const byValue = { comparesSpans: false };
+
 /** c2's read-only request reaches three replicas. `old` claims that nothing was written. */
 function readBy(old: string, a: string, b: string): (string | object)[] {
   return [
@@ -89,7 +92,7 @@ export const clientMutants: readonly PbftMutant[] = [
     needs: ['liar', 'clients'],
     minNodes: 4,
     sources: ['Castro and Liskov §5.1'],
-    rules: { readRepliesNeeded: (_nodes, faults) => faults + 1 },
+    rules: { readRepliesNeeded: (_nodes, faults) => faults + 1, ...byValue },
     options: { readOnly: true },
     script: {
       nodes: 4,
@@ -119,7 +122,7 @@ export const clientMutants: readonly PbftMutant[] = [
     needs: ['liar', 'clients'],
     minNodes: 4,
     sources: ['Berger et al., arXiv 2107.11144'],
-    rules: { writeRepliesNeeded: (_nodes, faults) => faults + 1 },
+    rules: { writeRepliesNeeded: (_nodes, faults) => faults + 1, ...byValue },
     options: { readOnly: true },
     script: {
       nodes: 4,

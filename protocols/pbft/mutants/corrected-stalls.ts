@@ -225,6 +225,17 @@ export const correctedStallMutants: readonly PbftMutant[] = [
     rules: { doubtsSilentPrimary: false },
   },
   {
+    id: 'pbft-newer-request-queues-last',
+    description:
+      "A client's newer request goes to the end of the primary's queue. Under overload, one that " +
+      'keeps giving up never reaches the front.',
+    violates: [SERVED],
+    needs: ['clients', 'no-retry'],
+    minNodes: 4,
+    sources: [RELEASED],
+    rules: { primaryKeepsPlaces: false },
+  },
+  {
     id: 'pbft-vc-timeout-truncated',
     description:
       'The view-change timeout is cut to whole milliseconds before it is doubled, so one below ' +

@@ -1,6 +1,7 @@
 /** Bugs of safety that this implementation had up to version 0.12.0. */
 import {
   committed,
+  delivered,
   LINEARIZABLE,
   prepared,
   RELEASED,
@@ -24,6 +25,24 @@ export function fetchedFromLiar(lie: object): (string | object)[] {
     'deliver n4<-n2 NewView',
     ...prepared(1, 'n2', 'n3', 'n4').slice(2),
     ...committed(1, 'n2', 'n3', 'n4'),
+  ];
+}
+
+/** Two of three replicas are a quorum. The primary executes, and in the last step the backup. */
+function executedByTwo(view: number, primary: string, backup: string, seq: number): string[] {
+  const where = `view=${view} seq=${seq}`;
+  return [
+    `deliver ${backup}<-${primary} PrePrepare ${where}`,
+    `deliver ${primary}<-${backup} Prepare ${where}`,
+    ...delivered(`Commit ${where}`, [`${primary}<-${backup}`, `${backup}<-${primary}`]),
+  ];
+}
+
+function readBy(client: string, a: string, b: string): string[] {
+  return [
+    `${client} invoke`,
+    ...delivered('get', [`${a}<-${client}`, `${b}<-${client}`]),
+    ...delivered('ok', [`${client}<-${a}`, `${client}<-${b}`]),
   ];
 }
 
@@ -82,6 +101,7 @@ export const correctedMutants: readonly PbftMutant[] = [
         ...committed(0, 'n3', 'n1', 'n2'),
         'deliver n1<-c2 get',
         { lie: { message: 'c2<-n1 ok', field: 'response.value', value: null } },
+        { lie: { message: 'c2<-n1 ok', field: 'response.span.first', value: 0 } },
         'deliver c2<-n1 ok',
         // View 1 begins at checkpoint 1, so n4 rolls the write back.
         'deliver n2<-n1 Checkpoint',
@@ -91,6 +111,78 @@ export const correctedMutants: readonly PbftMutant[] = [
         ),
         'deliver n4<-c2 get',
         'run 20ms',
+      ],
+    },
+  },
+  {
+    id: 'pbft-readonly-recurring-value',
+    description:
+      'Read-only replies match by their values alone. If a key returns to an earlier value, a ' +
+      'lagging replica completes a read of a write that a later read misses.',
+    violates: [LINEARIZABLE],
+    needs: ['clients', 'deletes', 'partition'],
+    minNodes: 3,
+    sources: [RELEASED],
+    rules: { comparesSpans: false },
+    options: { readOnly: true },
+    script: {
+      nodes: 3,
+      // c1 does a put and a delete, then c2 and c3 each do a get.
+      seed: 53,
+      clients: 3,
+      operations: { kind: 'map', keys: 1, deletes: 0.5 },
+      options: { read_only: true },
+      steps: [
+        'c1 invoke',
+        'deliver n1<-c1 put',
+        ...executedByTwo(0, 'n1', 'n2', 1),
+        ...delivered('ok', ['c1<-n1', 'c1<-n2']),
+        // Only n1 executes the delete. n3 has not even heard of the put.
+        'c1 invoke',
+        'deliver n1<-c1 delete',
+        ...executedByTwo(0, 'n1', 'n2', 2).slice(0, -1),
+        ...readBy('c2', 'n1', 'n3'),
+        'deliver n3<-n1 PrePrepare seq=1',
+        'deliver n3<-n1 Commit seq=1',
+        ...readBy('c3', 'n2', 'n3'),
+      ],
+    },
+  },
+  {
+    id: 'pbft-readonly-undone-reply',
+    description:
+      'A tentative reply that was rolled back counts together with final ones. Its replica then ' +
+      'answers a read without the completed write.',
+    violates: [LINEARIZABLE],
+    needs: ['clients', 'partition'],
+    minNodes: 3,
+    sources: [RELEASED],
+    rules: { separatesTentative: false },
+    options: { tentative: true, readOnly: true },
+    script: {
+      nodes: 3,
+      // c1 does a put, then c2 does a get.
+      seed: 4,
+      clients: 2,
+      options: { tentative: true, read_only: true },
+      steps: [
+        'c1 invoke',
+        'deliver n1<-c1 put',
+        'deliver n3<-n1 PrePrepare',
+        'deliver c1<-n3 ok',
+        // n3 rolls the write back, and view 1 gives its number to another request.
+        'request n2 put y 2',
+        'fire n2 view-change',
+        ...delivered('ViewChange', ['n1<-n2', 'n2<-n1']),
+        ...delivered('NewView', ['n1<-n2', 'n3<-n2']),
+        'deliver n2<-n1 Request',
+        ...executedByTwo(1, 'n2', 'n3', 1),
+        // Only n2 executes the write at number 2, and its first reply is final.
+        'deliver n1<-n2 PrePrepare view=1 seq=2',
+        'deliver n2<-n1 Commit view=1 seq=2',
+        'deliver n2<-n1 Prepare view=1 seq=2',
+        'deliver c1<-n2 ok',
+        ...readBy('c2', 'n1', 'n3'),
       ],
     },
   },

@@ -24,7 +24,7 @@ export const VALIDITY = 'pbft/validity';
 export const RELEASED = 'Schism 0.12.0';
 
 /** `deliver n2<-n1 Prepare view=0` for each pair of receiver and sender. */
-function delivered(what: string, pairs: readonly string[]): string[] {
+export function delivered(what: string, pairs: readonly string[]): string[] {
   return pairs.map((pair) => `deliver ${pair} ${what}`);
 }
 

@@ -37,7 +37,8 @@ export function scriptScenario({
 }: MutantEntry): ScenarioInput | null {
   if (script === undefined) return null;
   const sendsTransactions = catalogue.protocols.get(mutant.protocol)?.operations === 'list-append';
-  const operations = sendsTransactions ? 'list-append' : operationsFor(violates);
+  const usual = sendsTransactions ? 'list-append' : operationsFor(violates);
+  const operations = (script.operations ?? usual) as typeof usual;
   return {
     name: `the script of ${id}: ${mutant.description}`,
     protocol: mutant.protocol,
