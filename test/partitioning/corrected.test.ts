@@ -1,27 +1,13 @@
 /** Bugs of release 0.12.0 in the protocols of partitioning, and in their invariants. */
 import { describe, expect, test } from 'vitest';
 import type { RangeState } from '../../protocols/partitioning/ranges/state.ts';
+import { consistentHashingEntry } from '../../protocols/partitioning/ring-store/entry.ts';
+import { ringStore } from '../../protocols/partitioning/ring-store/index.ts';
 import type { StoreState } from '../../protocols/partitioning/ring-store/state.ts';
-import type { World } from '../../sim/engine/index.ts';
-import { mutants } from '../../sim/load/registry/catalogue.ts';
-import { scriptScenario } from '../../sim/load/registry/mutant-scenarios.ts';
-import type { MutantEntry, ScenarioInput } from '../../sim/scenario/index.ts';
-import { writeYaml } from '../../sim/scenario/write/yaml.ts';
-import { runText } from '../helpers/scenario-run.ts';
-
-function played(scenario: object, look?: (world: World) => void) {
-  const world = runText(writeYaml(scenario), '1', look);
-  world.finish();
-  return world;
-}
-
-/** The mutant's script as a scenario that goes on afterwards, with all default invariants. */
-function witness(id: string) {
-  const mutant = mutants().find((one) => one.id === id) as MutantEntry;
-  const script = scriptScenario(mutant) as ScenarioInput;
-  const { invariants: _invariants, after_schedule: _after, mutants: _mutants, ...rest } = script;
-  return { ...rest, duration: '4s', expect: 'holds' };
-}
+import { erase, type World } from '../../sim/engine/index.ts';
+import { subject } from '../../sim/load/run/index.ts';
+import { runScenario } from '../../sim/trace/run-scenario.ts';
+import { played, witness } from './witness.ts';
 
 describe('the ring', () => {
   const holdersOf = (world: World) =>
@@ -56,6 +42,25 @@ describe('the ring', () => {
     expect(played({ ...scenario, mutants: ['ring-keeps-late-copy'] }).violation?.message).toBe(
       'k1 is on 2 nodes, but should be on 1',
     );
+  });
+
+  test('is accused if a key has the right number of copies, but not on its owners', () => {
+    const right = ringStore();
+    const silent = { ...right, onTimer: { ...right.onTimer, gossip() {} } };
+    const entry = { ...consistentHashingEntry, create: () => erase(silent) };
+    const scenario = {
+      protocol: './silent.ts',
+      options: { members: ['n1'], copies: 1 },
+      cluster_config: { nodes: 2 },
+      faults: [
+        { at: '1ms', request: { node: 'n1', type: 'put', key: 'k1', value: 1 } },
+        { at: '100ms', request: { node: 'n2', type: 'join-ring' } },
+        { at: '200ms', request: { node: 'n1', type: 'leave-ring' } },
+      ],
+      duration: '5s',
+    };
+    const { violation } = runScenario(subject(scenario, { entry }).prepare('1'));
+    expect(violation?.message).toBe('k1 is not on n2, which owns it');
   });
 
   test('is not accused for keeping one copy, if that is all it should keep', () => {
@@ -147,49 +152,6 @@ describe('ranges', () => {
     });
     expect(world.violation).toBeNull();
     expect(stateOf(world, 1).held.map(({ phase }) => phase)).toEqual(['serving']);
-  });
-
-  function scanAnswer(scenario: object) {
-    let answer: unknown;
-    const world = played(scenario, ({ nodes }) => {
-      const values = nodes[0]?.scriptAnswers?.map(
-        ({ response }) => 'value' in response && response.value,
-      );
-      answer ??= values?.find(Array.isArray);
-    });
-    expect(world.violation).toBeNull();
-    return answer;
-  }
-
-  test('are scanned without omitting a key, if two merge meanwhile', () => {
-    const scenario = witness('scan-trusts-new-routes');
-    expect(scanAnswer(scenario)).toEqual([['k4', 4]]);
-    expect(played({ ...scenario, mutants: ['scan-trusts-new-routes'] }).violation?.message).toBe(
-      'n1 answers a scan without k4, which was stored throughout',
-    );
-  });
-
-  test('are scanned without repeating a key, if one splits after its answer', () => {
-    const scenario = {
-      ...witness('scan-trusts-new-routes'),
-      schedule: [
-        'run 1s',
-        ...[1, 2, 7].flatMap((n) => [`request n1 put k${n} ${n}`, 'run 100ms']),
-        'request n1 scan',
-        'deliver n2<-n1 Forward',
-        'drop n2<-n1 Forward',
-        'deliver n1<-n2 Forwarded',
-        'request n2 split-range key=k2',
-        'run 10ms',
-        // The router learns of the split before it resends the scan.
-        'request n1 get k2',
-        'run 10ms',
-      ],
-    };
-    expect(String(scanAnswer(scenario))).toBe('k1,1,k2,2,k7,7');
-    expect(played({ ...scenario, mutants: ['scan-trusts-new-routes'] }).violation?.message).toBe(
-      'n1 answers a scan with k2 twice, or out of order',
-    );
   });
 });
 

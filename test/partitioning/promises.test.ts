@@ -88,6 +88,7 @@ searchFinds([
   'ring-empty-deletes-all',
   'ring-first-answer',
   'ring-quorum-exceeds-owners',
+  'range-dropped-before-stored',
   'directory-requests-pile-up',
   'scan-trusts-new-routes',
   'transfer-omits-sessions',

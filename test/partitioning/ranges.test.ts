@@ -83,13 +83,16 @@ slow('ranges that balance themselves are linearizable under every fault (8 seeds
 /** Seeds 1 to 40. Stops at the first violation. */
 const MAX_SEEDS = 40;
 
-/** These need a very late message, a scan or a further check: see test/regression and promises. */
+/** These need a certain lost or late message, a scan or a further check. Other tests have them. */
 const rare = [
   'split-clobbers-uninitialised',
+  'range-dropped-before-stored',
   'late-routes-discard-range',
   'scan-trusts-new-routes',
   'transfer-omits-sessions',
   'transfer-sent-once',
+  'split-keeps-old-copy',
+  'directory-leader-skipped',
 ];
 const hunted = rangeMutants.filter(({ id }) => !rare.includes(id));
 

@@ -14,7 +14,7 @@ export const administration: Readonly<Record<string, readonly string[]>> = {
   'merge-range': ['key'],
 };
 
-/** Returns true if this was an administrative request. It is answered once the change starts. */
+/** Returns true if this was an administrative request. Its answer does not await the change. */
 export function onAdministration(
   host: Host,
   rules: RangeRules,
@@ -25,7 +25,10 @@ export function onAdministration(
   const { command } = request;
   if (administration[command.type] === undefined) return false;
   const key = typeof command['key'] === 'string' ? command['key'] : '';
-  const held = state.held.find(({ start, end }) => contains(start, end, key));
+  // The node may still have an old copy of a range that has left and come back within another.
+  const [held] = state.held
+    .filter(({ start, end }) => contains(start, end, key))
+    .toSorted((a, b) => b.epoch - a.epoch);
   const change = changeOf(command, key);
   if (held === undefined || change === null) {
     effects.respond(request, { type: 'error', code: 'LEADER_NOT_FOUND' });

@@ -14,6 +14,9 @@ export type RangeRules = WithOptional<
   | 'keepsCopyNewerThanRoutes'
   | 'awaitsDirectory'
   | 'scanTellsEnd'
+  | 'splitReplacesOldCopy'
+  | 'redirectsEach'
+  | 'asksEveryMember'
 >;
 
 /** The protocol with these rules, on top of unmodified Raft. */

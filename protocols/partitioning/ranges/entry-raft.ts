@@ -1,7 +1,10 @@
 /** What ranges take over from the Raft of their directory and their groups. */
-import type { AnyProtocol, Mutant, NodeId } from '../../../sim/engine/index.ts';
+import type { AnyProtocol, NodeId } from '../../../sim/engine/index.ts';
 import type { ClusterFacts, Correction, OptionProblem } from '../../../sim/scenario/index.ts';
+import { withMutants, type RuleMutant } from '../../common/index.ts';
 import { raftEntry } from '../../raft/entry.ts';
+import { ONE_REDIRECT } from './entry-corrections.ts';
+import type { RangeRules } from './rules.ts';
 
 type Written = Readonly<Record<string, unknown>>;
 
@@ -21,13 +24,16 @@ export function raftGroup(
   return { members, raft, facts: { ...facts, nodes: members.length } };
 }
 
-/** Splits the ids into those of `own`, and Raft with the others. An older trace has both. */
-export function withRaft(
-  own: readonly Mutant[],
+/** The rules with the mutants among `own`, and Raft with the others. An older trace has both. */
+export function withRaft<Rules extends RangeRules>(
+  paperRules: Rules,
+  own: readonly RuleMutant<Rules>[],
   ids: readonly string[],
-): { readonly raft: AnyProtocol; readonly ownIds: readonly string[] } {
+): { readonly raft: AnyProtocol; readonly rules: Rules } {
   const ownIds = ids.filter((id) => own.some((mutant) => mutant.id === id));
-  return { raft: raftEntry.create(ids.filter((id) => !ownIds.includes(id))), ownIds };
+  const raft = raftEntry.create(ids.filter((id) => !ownIds.includes(id) && id !== ONE_REDIRECT));
+  const redirectsEach = !ids.includes(ONE_REDIRECT);
+  return { raft, rules: { ...withMutants(paperRules, own, ownIds), redirectsEach } };
 }
 
 /** A search does not keep the clocks of an embedded Raft within the bound of its lease. */

@@ -5,12 +5,14 @@ import { rangeCorrections } from './entry-corrections.ts';
 import { boundaryProblems, rangePromises, rangeWarnings } from './entry-promises.ts';
 import { raftCorrections, raftGroup, withRaft, type RaftGroup } from './entry-raft.ts';
 import { rangeRequests } from './entry-requests.ts';
+import { rangePartitioning } from './index.ts';
 import { asksOnce } from './invariants/asks-once.ts';
 import { rangeInvariants } from './invariants/index.ts';
 import { progress } from './invariants/progress.ts';
 import { reachable } from './invariants/reachable.ts';
-import { mutatedRanges, rangeMutants } from './mutants.ts';
+import { rangeMutants } from './mutants.ts';
 import { defaultOptions, type RangeOptions } from './options.ts';
+import { rules as paperRules, type RangeRules } from './rules.ts';
 import { erase, nodeName } from '../../../sim/engine/index.ts';
 import type { ClusterFacts, ProtocolEntry, ScriptCommand } from '../../../sim/scenario/index.ts';
 import { innerProblems, keyOption, mutantEntry, nodeOption } from '../../common/entry.ts';
@@ -71,8 +73,8 @@ export const rangePartitioningEntry: ProtocolEntry = {
   name: 'range-partitioning',
   description: 'Key ranges that split, merge and move, with a directory replicated by Raft.',
   create(mutants) {
-    const { raft, ownIds } = withRaft(rangeMutants, mutants);
-    return erase(mutatedRanges(raft, ownIds));
+    const { raft, rules } = withRaft<RangeRules>(paperRules, rangeMutants, mutants);
+    return erase(rangePartitioning(raft, rules));
   },
   optionsSchema,
   options,

@@ -6,9 +6,10 @@ import {
   type Protocol,
   type Response,
 } from '../../../sim/engine/index.ts';
-import { clientOf, Host, leaderless, withLoopback } from '../../common/index.ts';
+import { clientOf, leaderless, withLoopback, type Host } from '../../common/index.ts';
 import { onAdministration } from './administration.ts';
 import { onBalanceTimer, onLoad } from './balance.ts';
+import { directoryHost } from './directory.ts';
 import {
   describeMessage,
   type RangeEffects,
@@ -25,9 +26,6 @@ import { summary } from './summary.ts';
 
 export type RangePartitioning = Protocol<RangeState, RangeMessage, RangeTimer, RangeOptions>;
 
-/** How long to wait for a directory member before trying the next one. */
-export const ASK_AGAIN_MS = 200;
-
 /** Any node can route. Sessions move with a range, so retries are always recognized. */
 export const rangeClient = clientOf({ begins: 'anywhere', mayMove: () => true });
 
@@ -36,7 +34,7 @@ export function rangePartitioning(
   inner: AnyProtocol,
   rules: RangeRules = paperRules,
 ): RangePartitioning {
-  const host = new Host(inner, { askAgainMs: ASK_AGAIN_MS });
+  const host = directoryHost(inner, rules);
   return withLoopback<RangeState, RangeMessage, RangeTimer, RangeOptions>({
     name: 'range-partitioning',
     paper:

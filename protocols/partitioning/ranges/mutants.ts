@@ -1,8 +1,6 @@
 /** The mutants of range partitioning: one deliberate, documented bug each. */
-import type { AnyProtocol } from '../../../sim/engine/index.ts';
-import { withMutants, type RuleMutant } from '../../common/index.ts';
-import { rangePartitioning, type RangePartitioning } from './index.ts';
-import { rules as paperRules, type RangeRules } from './rules.ts';
+import type { RuleMutant } from '../../common/index.ts';
+import type { RangeRules } from './rules.ts';
 
 const LINEARIZABLE = 'history/linearizable';
 const ONE_OWNER = 'partitioning/one-owner';
@@ -216,9 +214,77 @@ export const rangeMutants: readonly RuleMutant<RangeRules>[] = [
     sources: ['MIT 6.5840, lab 5'],
     rules: { resendsTransfer: false },
   },
+  {
+    id: 'split-keeps-old-copy',
+    description:
+      'A split leaves an old copy with the same first key as its new range. The confirmation of ' +
+      "the old copy's transfer then counts for the range, which is deleted before it has arrived.",
+    violates: [NOTHING_LOST, LINEARIZABLE],
+    needs: ['move', 'split', 'delay', 'loss'],
+    minNodes: 3,
+    sources: ['Schism 0.12.0'],
+    rules: { splitReplacesOldCopy: false },
+    script: {
+      nodes: 3,
+      options: {
+        directory: ['n3'],
+        boundaries: ['k3', 'k5', 'k7'],
+        owners: ['n1', 'n2'],
+        resend_ms: 20,
+      },
+      latencyMs: 1,
+      steps: [
+        'run 1s',
+        'request n2 put k8 1',
+        'run 15ms',
+        // n1 gives [k5, k7) away, but does not hear that the move is complete.
+        'request n1 move-range key=k5 to=n2',
+        'deliver n2<-n1 Transfer',
+        'deliver n1<-n2 Transferred',
+        'deliver n3<-n1 Ask',
+        'deliver n1<-n3 Answer',
+        'deliver n3<-n1 Ask',
+        'deliver n1<-n3 Answer',
+        'deliver n3<-n1 Ask',
+        'hold n1<-n3 Answer',
+        'fire n2 tick',
+        'run 5ms',
+        // The keys come back within a larger range, which n1 splits at k5.
+        'request n2 merge-range key=k3',
+        'run 10ms',
+        'request n2 merge-range key=k3',
+        'run 10ms',
+        'request n2 move-range key=k3 to=n1',
+        'run 15ms',
+        'request n1 merge-range key=k1',
+        'run 10ms',
+        'request n1 split-range key=k5',
+        'run 10ms',
+        // The new range never reaches n3, but n2 confirms the old copy again.
+        'request n1 move-range key=k8 to=n3',
+        'drop n3<-n1 Transfer',
+        'fire n1 tick',
+        'drop n3<-n1 Transfer',
+        'run 5ms',
+        'deliver n1<-n3 Answer',
+        'run 40ms',
+      ],
+    },
+  },
+  {
+    id: 'directory-leader-skipped',
+    description:
+      'After a member of the directory that knows no leader, a node skips the next, even if that ' +
+      'one leads.',
+    violates: ['partitioning/progress'],
+    needs: ['move', 'spare'],
+    minNodes: 2,
+    sources: ['Schism 0.12.0'],
+    rules: { asksEveryMember: false },
+    script: {
+      nodes: 2,
+      options: { raft: { members: ['n2'] } },
+      steps: ['request n1 move-range key=k1 to=n2', 'run 10s'],
+    },
+  },
 ];
-
-/** The protocol with the given mutants applied. Every id must exist. */
-export function mutatedRanges(inner: AnyProtocol, ids: readonly string[]): RangePartitioning {
-  return rangePartitioning(inner, withMutants(paperRules, rangeMutants, ids));
-}

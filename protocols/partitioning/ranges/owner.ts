@@ -1,6 +1,7 @@
 /** A range's owner answers requests, and moves, splits and merges the range via the directory. */
 import type { NodeId, Plain } from '../../../sim/engine/index.ts';
 import { Machine, type Host, type MachineSnapshot } from '../../common/index.ts';
+import { setIn, valueIn } from '../records.ts';
 import type { Activate, Forward, RangeEffects, Transfer, Transferred } from './messages.ts';
 import * as say from './notes.ts';
 import { changed, contains, isOutdated, later, routeOf, routesIn } from './routes.ts';
@@ -53,7 +54,7 @@ function count(state: RangeState, start: string, key: string): void {
     state.counts.push(own);
   }
   own.operations++;
-  own.keys[key] = (own.keys[key] ?? 0) + 1;
+  setIn(own.keys, key, (valueIn(own.keys, key) ?? 0) + 1);
 }
 
 /** Starts a change. The range is not served, even after a crash, until the directory decides. */
@@ -200,6 +201,8 @@ function settle(
     held.machine = part(machine, start, change.at);
     held.end = change.at;
     held.epoch = epoch + 1;
+    if (rules.splitReplacesOldCopy)
+      state.held = state.held.filter((old) => old.start !== change.at);
     state.held.push(right);
   } else {
     const right = rightOf(state, held);

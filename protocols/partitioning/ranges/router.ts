@@ -33,7 +33,10 @@ function forward(host: Host, state: RangeState, routed: Routed, effects: RangeEf
     return;
   }
   const { client, sequence, command } = routed.request;
-  for (const { owner, start, epoch } of targetsOf(state, routed)) {
+  const targets = targetsOf(state, routed);
+  const isEmptyScan = command.type === 'scan' && targets.length === 0 && routed.parts.length === 0;
+  if (isEmptyScan) finish(state, routed, { type: 'ok', value: [] }, effects);
+  for (const { owner, start, epoch } of targets) {
     effects.send(owner, { type: 'Forward', client, sequence, command, start, epoch });
   }
 }
@@ -94,9 +97,11 @@ export function onForwarded(
     finish(state, routed, response, effects);
     return;
   }
+  // After a restart, only the routes can tell whether an answer completes the scan.
+  if (state.routes === null) return;
   if (routed.parts.some((part) => part.start === start && part.end === end)) return;
   routed.parts.push({ start, ...(end !== undefined && { end }), value: response.value });
-  if (state.routes === null || targetsOf(state, routed).length > 0) return;
+  if (targetsOf(state, routed).length > 0) return;
   finish(state, routed, { type: 'ok', value: joinParts(routed.parts) }, effects);
 }
 

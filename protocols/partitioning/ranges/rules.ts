@@ -34,6 +34,15 @@ export const rules = {
 
   /** A range's answer to a scan says where the range ends, because the routes may have changed. */
   scanTellsEnd: true,
+
+  /** A node finds a range by its first key, so a split replaces an old copy that starts there. */
+  splitReplacesOldCopy: true,
+
+  /** Every request to the directory follows a hint to its leader. */
+  redirectsEach: true,
+
+  /** A node that knows no leader of the directory asks each member in turn. */
+  asksEveryMember: true,
 } satisfies Record<string, unknown>;
 
 export type RangeRules = RulesOf<typeof rules>;

@@ -8,7 +8,6 @@ import type {
   ScriptCommand,
 } from '../../../sim/scenario/index.ts';
 import { groupOption, mutantEntry, nodeOption } from '../../common/entry.ts';
-import { withMutants } from '../../common/index.ts';
 import { raftEntry } from '../../raft/entry.ts';
 import { rangePartitioningEntry as ranges } from '../ranges/entry.ts';
 import { rangeCorrections } from '../ranges/entry-corrections.ts';
@@ -23,6 +22,7 @@ import { firstHeld } from '../ranges/state.ts';
 import { rangesOverGroups } from './index.ts';
 import { amongOwners, inEachGroup } from './invariants/groups.ts';
 import { progress } from './invariants/progress.ts';
+import { asksOnce, scanIsWhole } from './invariants/replicas.ts';
 import { replicatedMutants } from './mutants.ts';
 import { paperRules, type ReplicatedRules } from './rules.ts';
 import type { ReplicatedOptions } from './state.ts';
@@ -52,8 +52,8 @@ export const replicatedRangesEntry: ProtocolEntry = {
   create(mutants) {
     // An older trace has the mutants of range partitioning.
     const all = [...replicatedMutants, ...rangeMutants];
-    const { raft, ownIds } = withRaft(all, mutants);
-    return erase(rangesOverGroups(raft, withMutants<ReplicatedRules>(paperRules, all, ownIds)));
+    const { raft, rules } = withRaft<ReplicatedRules>(paperRules, all, mutants);
+    return erase(rangesOverGroups(raft, rules));
   },
   optionsSchema: ranges.optionsSchema
     .omit({ owners: true })
@@ -65,14 +65,19 @@ export const replicatedRangesEntry: ProtocolEntry = {
     rangeWarnings(written, options(written, facts).owner, facts, raftGroupsIn(written, facts)),
   consistency: 'linearizable',
   promises: (written, facts) =>
-    rangePromises(options(written, facts), facts, raftGroupsIn(written, facts), ownerInvariants),
+    rangePromises(options(written, facts), facts, raftGroupsIn(written, facts), [
+      ...ownerInvariants,
+      scanIsWhole,
+    ]),
   invariants: [
     ...amongOwners([...ownerInvariants, sessionsMove], firstHeld),
+    asksOnce,
+    scanIsWhole,
     // The view of a group does not show the faults that excuse a wrong count.
     ...inEachGroup(raftEntry.invariants.filter(({ isOnDemand }) => !isOnDemand)),
   ],
   unpromised: [progress],
-  internal: raftEntry.internal ?? [],
+  internal: [asksOnce.id, ...(raftEntry.internal ?? [])],
   operations: 'map',
   mutants: replicatedMutants.map((mutant) => mutantEntry('replicated-ranges', mutant)),
   corrections: [
@@ -83,7 +88,10 @@ export const replicatedRangesEntry: ProtocolEntry = {
     ...rangeCorrections,
     ...raftCorrections(raftGroupsIn),
   ],
-  searchOptions: () => ({ directory: ['n1'] }),
+  searchOptions: (needs) => ({
+    directory: ['n1'],
+    ...(needs.includes('split') && { search_requests: 'all' }),
+  }),
   searchRequests: (written, nodes) =>
     rangeRequests(
       written,

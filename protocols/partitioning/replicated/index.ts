@@ -1,7 +1,8 @@
 /** Range partitioning whose owners are Raft groups: connects its handlers to the groups. */
 import { merged, type AnyProtocol, type NodeId, type Protocol } from '../../../sim/engine/index.ts';
-import { executingWith, Host, leaderless } from '../../common/index.ts';
-import { ASK_AGAIN_MS, rangeClient, rangePartitioning } from '../ranges/index.ts';
+import { executingWith, leaderless } from '../../common/index.ts';
+import { directoryHost } from '../ranges/directory.ts';
+import { rangeClient, rangePartitioning } from '../ranges/index.ts';
 import { describeMessage } from '../ranges/messages.ts';
 import { notes } from '../ranges/note-kinds.ts';
 import * as router from '../ranges/router.ts';
@@ -26,7 +27,7 @@ export function rangesOverGroups(
   rules: ReplicatedRules = paperRules,
 ): ReplicatedRanges {
   const ranges = rangePartitioning(raft, rules);
-  const host = new Host(raft, { askAgainMs: ASK_AGAIN_MS });
+  const host = directoryHost(raft, rules);
   const ownerOf = ({ options }: ReplicatedState): Owner => ({
     ranges,
     rules,

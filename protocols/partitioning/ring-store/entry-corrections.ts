@@ -14,6 +14,10 @@ export const ringCorrections: readonly Correction[] = [
   },
   {
     until: '0.12.0',
+    bug: 'A node threw an exception at a key such as constructor.',
+  },
+  {
+    until: '0.12.0',
     bug: 'The check acknowledged-is-stored allowed an empty ring to lose the last copy of a key.',
   },
   {

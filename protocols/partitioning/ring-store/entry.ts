@@ -4,6 +4,7 @@ import { ringCorrections } from './entry-corrections.ts';
 import { confirmationsCurrent } from './invariants/confirmations-current.ts';
 import { ringInvariants } from './invariants/index.ts';
 import { progress } from './invariants/progress.ts';
+import { ownersOf } from './membership.ts';
 import { mutatedRing, ringMutants } from './mutants.ts';
 import { defaultOptions, type StoreOptions } from './state.ts';
 import { erase, nodeName } from '../../../sim/engine/index.ts';
@@ -58,7 +59,7 @@ export const consistentHashingEntry: ProtocolEntry = {
   optionWarnings,
   consistency: 'eventual',
   promises,
-  invariants: ringInvariants,
+  invariants: ringInvariants(ownersOf),
   unpromised: [progress],
   operations: 'map',
   // Use one copy, because no key ever moves if every node has a copy.

@@ -5,6 +5,7 @@
  */
 import { randomPeer } from '../../common/index.ts';
 import type { NodeId } from '../../../sim/engine/index.ts';
+import { setIn, valueIn } from '../records.ts';
 import { changed, changesSince, merged, type Membership } from './membership.ts';
 import type { Fetch, Handover, Store, StoreEffects, TakenOver, Version } from './messages.ts';
 import * as say from './notes.ts';
@@ -96,7 +97,7 @@ function sorted({ items }: StoreState): (readonly [string, Version])[] {
 
 function unconfirmedOwners(state: StoreState, key: string, version: Version): readonly NodeId[] {
   const owners = ownersHere(state, key);
-  const known = state.taken[key];
+  const known = valueIn(state.taken, key);
   if (known === undefined || !isSame(known.version, version)) return owners;
   const confirmed = new Set(known.by);
   return owners.filter((node) => !confirmed.has(node));
@@ -143,9 +144,9 @@ export function onTakenOver(
   if (learn(state, ring)) effects.persist();
   if (!counts) return;
   for (const [key, version] of items) {
-    const known = state.taken[key];
+    const known = valueIn(state.taken, key);
     const by = known !== undefined && isSame(known.version, version) ? known.by : [];
-    if (!by.includes(from)) state.taken[key] = { version, by: [...by, from] };
+    if (!by.includes(from)) setIn(state.taken, key, { version, by: [...by, from] });
   }
   forgetTaken(rules, state, effects);
 }

@@ -6,16 +6,30 @@ import type {
   Plain,
   WorldView,
 } from '../../../../sim/engine/index.ts';
+import type { MachineSnapshot } from '../../../common/index.ts';
+import type { Held, RangeState } from '../state.ts';
 import { hasKey, stateOf } from './nodes.ts';
+import { deletesAfter, mayBeDeleted, NO_DELETES } from './open-deletes.ts';
 
-export const scanIsWhole: Invariant = {
-  id: 'partitioning/scan-is-whole',
-  title: 'a scan lists each key once and in order, and every key that was stored throughout',
-  source: 'Bigtable (OSDI 2006), §2 and §5.1',
-  // Only a scenario's own requests scan.
-  isOnDemand: true,
-  create: () => new ScanIsWhole(),
-};
+type Range = Omit<Held, 'machine'> & { readonly machine: MachineSnapshot };
+
+/** The ranges that a node holds itself, or as a member of groups. */
+type RangesAt = (state: RangeState) => readonly Range[];
+
+export function scanIsWholeOver(rangesAt: RangesAt): Invariant {
+  return {
+    id: 'partitioning/scan-is-whole',
+    title: 'a scan lists each key once and in order, and every key that was stored throughout',
+    source: 'Bigtable (OSDI 2006), §2 and §5.1',
+    // Only a scenario's own requests scan.
+    isOnDemand: true,
+    create: () => new ScanIsWhole(rangesAt),
+  };
+}
+
+export const scanIsWhole: Invariant = scanIsWholeOver(({ held }) =>
+  held.map((range) => ({ ...range, machine: range.machine.snapshot() })),
+);
 
 /** A scan that a router has begun. */
 interface Scan {
@@ -30,10 +44,18 @@ class ScanIsWhole implements Monitor {
   judged = false;
   /** Replaced, never mutated, because forks share it. */
   private scans: readonly Scan[] = [];
+  private deletes = NO_DELETES;
+  private readonly rangesAt: RangesAt;
+
+  constructor(rangesAt: RangesAt) {
+    this.rangesAt = rangesAt;
+  }
 
   afterEvent(world: WorldView, node: number): Finding | null {
+    this.deletes = deletesAfter(this.deletes, world, node);
     if (this.scans.length > 0) {
-      this.scans = this.scans.map((scan) => ({ ...scan, kept: stillKept(world, node, scan) }));
+      const served = this.servedBy(world, node);
+      this.scans = this.scans.map((scan) => ({ ...scan, kept: this.stillKept(scan.kept, served) }));
     }
     const finding = this.checkAnswer(world, node);
     this.follow(world, node);
@@ -41,7 +63,7 @@ class ScanIsWhole implements Monitor {
   }
 
   fork(): ScanIsWhole {
-    return Object.assign(new ScanIsWhole(), this);
+    return Object.assign(new ScanIsWhole(this.rangesAt), this);
   }
 
   private checkAnswer(world: WorldView, node: number): Finding | null {
@@ -70,26 +92,31 @@ class ScanIsWhole implements Monitor {
       const { from, to } = command;
       const start = typeof from === 'string' ? from : '';
       const end = typeof to === 'string' ? to : null;
-      const kept = servedKeys(world).filter((key) => hasKey({ start, end }, key));
-      return { node, sequence, kept };
+      const served = world.nodes.flatMap(({ index }) => this.servedBy(world, index));
+      const keys = served.flatMap(({ machine }) => machine.values.map(([key]) => key));
+      const covered = [...new Set(keys)].filter((key) => hasKey({ start, end }, key));
+      return { node, sequence, kept: this.stillKept(covered, served) };
     });
     this.scans = [...this.scans.filter((scan) => scan.node !== node), ...own];
   }
-}
 
-function servedKeys(world: WorldView): string[] {
-  return world.nodes
-    .flatMap(({ index }) => stateOf(world, index)?.held ?? [])
-    .filter(({ phase }) => phase === 'serving')
-    .flatMap(({ machine }) => machine.snapshot().values.map(([key]) => key));
-}
+  private servedBy(world: WorldView, node: number): Range[] {
+    const state = stateOf(world, node);
+    return state === null ? [] : this.rangesAt(state).filter(({ phase }) => phase === 'serving');
+  }
 
-/** A request may delete a key, and a crash may lose one that was not written yet. */
-function stillKept(world: WorldView, node: number, { kept }: Scan): readonly string[] {
-  const served = (stateOf(world, node)?.held ?? []).filter(({ phase }) => phase === 'serving');
-  return kept.filter((key) =>
-    served.every((range) => !hasKey(range, key) || range.machine.read(key) !== null),
-  );
+  /**
+   * A crash may lose a key that was not written yet. A delete counts as soon as it is open, because
+   * one event may delete a key, scan it and write it again.
+   */
+  private stillKept(kept: readonly string[], served: readonly Range[]): string[] {
+    const contents = served.map((range) => ({ range, values: new Map(range.machine.values) }));
+    return kept.filter(
+      (key) =>
+        !mayBeDeleted(this.deletes, key) &&
+        contents.every(({ range, values }) => !hasKey(range, key) || values.has(key)),
+    );
+  }
 }
 
 function problemOf(value: Plain, { kept }: Scan): string | null {

@@ -1,17 +1,23 @@
 /** Anti-entropy and handover end: every key is on its owners, in one version, and nowhere else. */
 import type { Finding, Invariant, Monitor, WorldView } from '../../../../sim/engine/index.ts';
+import type { ownersOf } from '../membership.ts';
 import type { Version } from '../messages.ts';
 import type { StoreOptions } from '../state.ts';
 import { isLater, sizeOf, stateOf } from './nodes.ts';
 
-export const copiesAgree: Invariant = {
-  id: 'consistent-hashing/copies-agree',
-  title:
-    "after the last write and fault, a key's owners have the same version, and no other node " +
-    'has it',
-  source: 'DeCandia et al. 2007, §4.7; Vogels, ACM Queue 2008',
-  create: () => new CopiesAgree(),
-};
+/** Where a ring places a key. */
+export type Placement = typeof ownersOf;
+
+export function copiesAgree(placement: Placement): Invariant {
+  return {
+    id: 'consistent-hashing/copies-agree',
+    title:
+      "after the last write and fault, a key's owners have the same version, and no other node " +
+      'has it',
+    source: 'DeCandia et al. 2007, §4.7; Vogels, ACM Queue 2008',
+    create: () => new CopiesAgree(placement),
+  };
+}
 
 /** O(1) after an event; O(keys × nodes) at the end. */
 class CopiesAgree implements Monitor {
@@ -22,6 +28,11 @@ class CopiesAgree implements Monitor {
   /** When a coordinator last had a write that it may send again, in microseconds. */
   private resentAt = 0;
   private versions = new Map<number, number>();
+  private readonly placement: Placement;
+
+  constructor(placement: Placement) {
+    this.placement = placement;
+  }
 
   afterEvent(world: WorldView, node: number): null {
     const state = stateOf(world, node);
@@ -39,7 +50,7 @@ class CopiesAgree implements Monitor {
     const since = Math.max(this.writtenAt, world.lastFaultAt);
     const isQuiet = world.faultsPending === 0 && world.now >= since + settleMs * 1000;
     if (!isQuiet || world.nodes.some(({ status }) => status !== 'up')) return null;
-    const message = differences(world);
+    const message = differences(world, this.placement);
     const dueAt = Math.max(since, this.resentAt) + longestUs(world, settleMs);
     if (message !== null && world.now < dueAt) return null;
     this.judged = true;
@@ -48,7 +59,7 @@ class CopiesAgree implements Monitor {
   }
 
   fork(): CopiesAgree {
-    const copy = Object.assign(new CopiesAgree(), this);
+    const copy = Object.assign(new CopiesAgree(this.placement), this);
     copy.versions = new Map(this.versions);
     return copy;
   }
@@ -72,15 +83,16 @@ function keysIn(world: WorldView): Set<string> {
   return new Set(items.map(([key]) => key));
 }
 
-function differences(world: WorldView): string | null {
+function differences(world: WorldView, placement: Placement): string | null {
   const states = world.nodes.flatMap(({ index }) => stateOf(world, index) ?? []);
   const views = new Set(states.map(({ ring }) => ring));
   const rings = new Set(
     [...views].map((ring) => JSON.stringify(Object.entries(ring).sort(byName))),
   );
   if (rings.size > 1) return `nodes know ${rings.size} different rings`;
-  const { copies } = world.options as StoreOptions;
-  const wanted = Math.min(copies, sizeOf(states[0]?.ring ?? {}));
+  const options = world.options as StoreOptions;
+  const ring = states[0]?.ring ?? {};
+  const wanted = Math.min(options.copies, sizeOf(ring));
   // After all nodes have left, no node takes over their keys.
   if (wanted === 0) return null;
   for (const key of keysIn(world)) {
@@ -91,6 +103,10 @@ function differences(world: WorldView): string | null {
     if (others.some((other) => isLater(first, other) || isLater(other, first))) {
       return `nodes have different versions of ${key}`;
     }
+    const lacking = placement(ring, key, options).find(
+      (owner) => stateOf(world, world.nodeIds.indexOf(owner))?.items.get(key) === undefined,
+    );
+    if (lacking !== undefined) return `${key} is not on ${lacking}, which owns it`;
   }
   return null;
 }

@@ -2,13 +2,10 @@
 import type { Invariant } from '../../../../sim/engine/index.ts';
 import { acknowledgedIsStored } from './acknowledged-is-stored.ts';
 import { confirmationsCurrent } from './confirmations-current.ts';
-import { copiesAgree } from './copies-agree.ts';
+import { copiesAgree, type Placement } from './copies-agree.ts';
 import { readsSeeConfirmed } from './reads-see-confirmed.ts';
 
 /** In checking order. The first violation ends the run. */
-export const ringInvariants: readonly Invariant[] = [
-  acknowledgedIsStored,
-  copiesAgree,
-  confirmationsCurrent,
-  readsSeeConfirmed,
-];
+export function ringInvariants(placement: Placement): Invariant[] {
+  return [acknowledgedIsStored, copiesAgree(placement), confirmationsCurrent, readsSeeConfirmed];
+}

@@ -1,0 +1,47 @@
+/** How nodes and groups reach the directory. */
+import { expect, test } from 'vitest';
+import type { RangeState } from '../../protocols/partitioning/ranges/state.ts';
+import { played, witness } from './witness.ts';
+
+test('a node finds a leader that comes after a member without a vote', () => {
+  const scenario = { ...witness('directory-leader-skipped'), duration: '11s' };
+  const checked = { ...scenario, invariants: ['partitioning/progress'] };
+  const world = played(checked);
+  expect(world.violation).toBeNull();
+  expect((world.nodes[1]?.state as RangeState).held[0]?.phase).toBe('serving');
+  const { violation } = played({ ...checked, mutants: ['directory-leader-skipped'] });
+  expect(violation?.invariant).toBe('partitioning/progress');
+});
+
+test('each of two requests follows the hint to the leader', () => {
+  const openAfter = (earlier_bugs: string[]) => {
+    const world = played({
+      protocol: 'range-partitioning',
+      options: { directory: ['n1', 'n2'], boundaries: ['k5'], owners: ['n3'], resend_ms: 500 },
+      cluster_config: { nodes: 3 },
+      network_assumptions: { latency_ms: 1 },
+      schedule: [
+        'fire n2 inner/directory/election/',
+        'run 20ms',
+        'request n2 get k1',
+        'run 30ms',
+        'request n3 split-range key=k2',
+        'request n3 split-range key=k7',
+        'run 100ms',
+      ],
+      after_schedule: 'stop',
+      earlier_bugs,
+    });
+    return (world.nodes[2]?.state as RangeState).pending.length;
+  };
+  expect(openAfter([])).toBe(0);
+  expect(openAfter(['ranges-one-redirect'])).toBe(1);
+});
+
+test('a group keeps one request while the directory is silent', () => {
+  const scenario = witness('group-requests-pile-up');
+  expect(played(scenario).violation).toBeNull();
+  expect(played({ ...scenario, mutants: ['group-requests-pile-up'] }).violation?.message).toMatch(
+    /asks the directory again about the incoming range \[\.\. \(for g2\)$/,
+  );
+});

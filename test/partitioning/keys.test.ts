@@ -1,0 +1,31 @@
+/** Keys that are also fields of every object. */
+import { describe, expect, test } from 'vitest';
+import type { RangeState } from '../../protocols/partitioning/ranges/state.ts';
+import type { StoreState } from '../../protocols/partitioning/ring-store/state.ts';
+import { played } from './witness.ts';
+
+describe.each(['constructor', '__proto__'])('the key %s', (key) => {
+  test('is handed over on the ring', () => {
+    const world = played({
+      protocol: 'consistent-hashing',
+      options: { members: ['n1'] },
+      cluster_config: { nodes: 2 },
+      schedule: [`request n1 put ${key} 1`, 'request n2 join-ring', 'request n1 leave-ring'],
+      duration: '1s',
+    });
+    expect(world.violation).toBeNull();
+    const values = world.nodes.map(({ state }) => (state as StoreState).items.get(key)?.value);
+    expect(values).toEqual([undefined, 1]);
+  });
+
+  test('adds to the load of its range', () => {
+    const world = played({
+      protocol: 'range-partitioning',
+      cluster_config: { nodes: 1 },
+      schedule: [`request n1 put ${key} 1`],
+      duration: '1s',
+    });
+    const { counts } = world.nodes[0]?.state as RangeState;
+    expect(Object.entries(counts[0]?.keys ?? {})).toEqual([[key, 1]]);
+  });
+});
