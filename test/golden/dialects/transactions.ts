@@ -1,6 +1,6 @@
 /** The transaction and partitioning protocols that have conversations. */
 import { rangeInvariants } from '../../../protocols/partitioning/ranges/invariants/index.ts';
-import { ringInvariants } from '../../../protocols/partitioning/ring-store/invariants/index.ts';
+import { consistentHashingEntry } from '../../../protocols/partitioning/ring-store/entry.ts';
 import {
   threePhaseInvariants,
   twoPhaseInvariants,
@@ -53,6 +53,6 @@ export const transactionSuites: readonly Suite[] = [
     name: 'A store on a ring',
     folder: 'consistent-hashing',
     dialect: ringDialect,
-    invariants: ringInvariants,
+    invariants: consistentHashingEntry.invariants,
   },
 ];
