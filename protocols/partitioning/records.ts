@@ -1,4 +1,4 @@
-/** Plain objects whose fields are the keys of clients, which may be `constructor` or `__proto__`. */
+/** Plain objects whose fields are keys of clients, which may be `constructor` or `__proto__`. */
 
 export function valueIn<Value>(record: Record<string, Value>, key: string): Value | undefined {
   return Object.hasOwn(record, key) ? record[key] : undefined;

@@ -13,7 +13,7 @@ export interface StoredRun {
   readonly trace: TraceFacts | null;
 }
 
-export interface TraceFacts {
+interface TraceFacts {
   readonly learnsLabels: boolean;
   readonly asksReceivers: boolean;
   /** Whether any node is marked as a server under test. */

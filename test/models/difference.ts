@@ -4,7 +4,16 @@ import { isForkable } from '../../sim/engine/index.ts';
 /** By class, the fields in which equal worlds may differ. */
 const UNCOMPARED: Readonly<Record<string, readonly string[]>> = {
   // `config` has the clients of the first world. The others serve one event or one caller.
-  Cluster: ['config', 'nodeActions', 'clientActions', 'transport', 'sender', 'thrown', 'observer'],
+  Cluster: [
+    'config',
+    'nodeActions',
+    'clientActions',
+    'transport',
+    'sender',
+    'caller',
+    'thrown',
+    'observer',
+  ],
   // A search attaches the watcher, and the index is built on demand.
   PendingEvents: ['watcher', 'index'],
   // Versions are unique in the process. Forks share `places`, and each reads only its own part.

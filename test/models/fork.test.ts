@@ -49,7 +49,9 @@ const parts: readonly (readonly [name: string, create: () => object, shared: str
     'protocol', 'options', 'nodeIds', 'actorIndex', 'decisionsSoFar', 'struck', 'exits',
     'lastFault', 'heldParts', 'usage', 'violation', 'known',
   ]],
-  ['a node', () => new NodeRuntime('n1', 0, {}), ['sentAt', 'wroteAt', 'archive', 'hashes']],
+  ['a node', () => new NodeRuntime('n1', 0, {}), [
+    'sentAt', 'wroteAt', 'scriptAnswers', 'archive', 'hashes',
+  ]],
   ['a client', () => new ClientRuntime('c1', 0, {}), ['open', 'delivered']],
   ['a disk', () => new Disk(), ['durable', 'believed', 'syncedAtStart', 'failpoints', 'fileCalls']],
   ['a clock', () => new Clock(), []],

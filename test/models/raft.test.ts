@@ -124,6 +124,7 @@ function stateOf(server: Server): Record<string, unknown> {
     commitIndex: server.committed,
     lastApplied: server.applied,
     log: server.log,
+    progress: {},
     snapshot: {
       lastIncludedIndex: server.base,
       lastIncludedTerm: termAt(server, server.base) ?? 0,

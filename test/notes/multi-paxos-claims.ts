@@ -64,7 +64,7 @@ export const multiPaxosClaims: Claims<MultiPaxosNoteKind, MultiPaxosState, unkno
     ),
   'change-in-progress': proposesNothing,
   'change-refused': proposesNothing,
-  'change-skipped': ({ numbers: [slot = 0], after }) =>
+  'change-skipped': ({ numbers: [slot], after }) =>
     after.decided >= slot &&
     after.configurations.every(({ from }) => from !== slot + after.options.window),
   'leader-removed': stepsDown,

@@ -1,14 +1,13 @@
 /** How nodes and groups reach the directory. */
 import { expect, test } from 'vitest';
-import type { RangeState } from '../../protocols/partitioning/ranges/state.ts';
-import { played, witness } from './witness.ts';
+import { played, rangeState, witness } from './witness.ts';
 
 test('a node finds a leader that comes after a member without a vote', () => {
   const scenario = { ...witness('directory-leader-skipped'), duration: '11s' };
   const checked = { ...scenario, invariants: ['partitioning/progress'] };
   const world = played(checked);
   expect(world.violation).toBeNull();
-  expect((world.nodes[1]?.state as RangeState).held[0]?.phase).toBe('serving');
+  expect(rangeState(world, 1).held[0]?.phase).toBe('serving');
   const { violation } = played({ ...checked, mutants: ['directory-leader-skipped'] });
   expect(violation?.invariant).toBe('partitioning/progress');
 });
@@ -32,7 +31,7 @@ test('each of two requests follows the hint to the leader', () => {
       after_schedule: 'stop',
       earlier_bugs,
     });
-    return (world.nodes[2]?.state as RangeState).pending.length;
+    return rangeState(world, 2).pending.length;
   };
   expect(openAfter([])).toBe(0);
   expect(openAfter(['ranges-one-redirect'])).toBe(1);

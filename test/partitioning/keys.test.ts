@@ -1,8 +1,7 @@
 /** Keys that are also fields of every object. */
 import { describe, expect, test } from 'vitest';
-import type { RangeState } from '../../protocols/partitioning/ranges/state.ts';
 import type { StoreState } from '../../protocols/partitioning/ring-store/state.ts';
-import { played } from './witness.ts';
+import { played, rangeState } from './witness.ts';
 
 describe.each(['constructor', '__proto__'])('the key %s', (key) => {
   test('is handed over on the ring', () => {
@@ -25,7 +24,7 @@ describe.each(['constructor', '__proto__'])('the key %s', (key) => {
       schedule: [`request n1 put ${key} 1`],
       duration: '1s',
     });
-    const { counts } = world.nodes[0]?.state as RangeState;
+    const { counts } = rangeState(world, 0);
     expect(Object.entries(counts[0]?.keys ?? {})).toEqual([[key, 1]]);
   });
 });

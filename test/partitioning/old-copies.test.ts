@@ -1,14 +1,13 @@
 /** A node may still hold an old copy of keys that have left and come back within another range. */
 import { expect, test } from 'vitest';
-import type { RangeState } from '../../protocols/partitioning/ranges/state.ts';
 import type { World } from '../../sim/engine/index.ts';
-import { played, witness } from './witness.ts';
+import { played, rangeState, witness } from './witness.ts';
 
 const MUTANT = 'split-keeps-old-copy';
 const scenario = witness(MUTANT);
 
 function rangesAt(world: World, node: number): string[] {
-  const { held } = world.nodes[node]?.state as RangeState;
+  const { held } = rangeState(world, node);
   return held.map(({ start, end, phase }) => `${start}..${end ?? ''} ${phase}`).toSorted();
 }
 
@@ -16,7 +15,7 @@ test("the confirmation of an old copy's transfer does not count for a newer rang
   const world = played(scenario);
   expect(world.violation).toBeNull();
   expect(rangesAt(world, 2)).toEqual(['k5.. serving']);
-  expect((world.nodes[2]?.state as RangeState).held[0]?.machine.read('k8')).toBe(1);
+  expect(rangeState(world, 2).held[0]?.machine.read('k8')).toBe(1);
   expect(played({ ...scenario, mutants: [MUTANT] }).violation?.message).toBe(
     'the keys from "k5" on are on no disk',
   );

@@ -1,5 +1,6 @@
 /** Runs scenarios, and the scripts of mutants without their mutant. */
 import { expect } from 'vitest';
+import type { RangeState } from '../../protocols/partitioning/ranges/state.ts';
 import type { World } from '../../sim/engine/index.ts';
 import { mutants } from '../../sim/load/registry/catalogue.ts';
 import { scriptScenario } from '../../sim/load/registry/mutant-scenarios.ts';
@@ -12,6 +13,8 @@ export function played(scenario: object, look?: (world: World) => void) {
   world.finish();
   return world;
 }
+
+export const rangeState = (world: World, node: number) => world.nodes[node]?.state as RangeState;
 
 /** The mutant's script as a scenario that goes on afterwards, with all default invariants. */
 export function witness(id: string) {

@@ -106,8 +106,11 @@ function findViolated(mutants: readonly string[], seed: number): string | null {
   return run(world, limits).violation?.invariant ?? null;
 }
 
-/** These show only after all activity ends: see anti-entropy.test.ts. */
-const unsafe = registerMutants.filter(({ needs }) => !needs.includes('anti-entropy'));
+/** The others show only once the faults have ended: see anti-entropy.test.ts, promises.test.ts. */
+const unsafe = registerMutants.filter(
+  ({ needs, violates }) =>
+    !needs.includes('anti-entropy') && !violates.includes('quorum-register/progress'),
+);
 
 describe(`within ${MAX_SEEDS} seeds`, () => {
   slow.each(unsafe.map((mutant) => [mutant.id, mutant] as const))(

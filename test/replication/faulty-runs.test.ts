@@ -63,7 +63,10 @@ const SEEDS = 30;
 
 /** These need ten seconds of silence, or two candidates in one instant: see traces/. */
 const rare = ['semisync-timeout-fallback', 'promise-not-persisted', 'replication-counts-old-epoch'];
-const hunted = replicationMutants.filter(({ id }) => !rare.includes(id));
+/** A stall shows only once the faults have ended: see promises.test.ts. */
+const hunted = replicationMutants.filter(
+  ({ id, violates }) => !rare.includes(id) && !violates.includes('replication/progress'),
+);
 
 describe(`within ${SEEDS} seeds`, () => {
   slow.each(hunted.map((mutant) => [mutant.id, mutant] as const))(

@@ -158,10 +158,10 @@ test('a trace that ends before the violation names it, and never passes', async 
 });
 
 test.each([
-  [99, '-q', 'and states'],
-  [100, '-q', 'and final states'],
-  [100, '-v', 'and states'],
-])('a run of %i nodes with %s replays with faults %s', async (nodes, flag, compared) => {
+  [99, '-q', 'states every 500 events'],
+  [100, '-q', 'final states'],
+  [100, '-v', 'states every 500 events'],
+])('a run of %i nodes with %s replays, and compares %s', async (nodes, flag, compared) => {
   const out = join(folder, 'run.msgpack');
   await cli(['run', saved('run.yaml', scenario(nodes, '220ms')), '--out', out, flag]);
   expect(await cli(['replay', out])).toMatchObject({

@@ -183,7 +183,7 @@ describe('commit over Raft', () => {
   });
 
   test('a coordinator finds the leader behind a member that knows none', () => {
-    const world = witness('txn-leader-skipped', { duration: '21s' });
+    const world = witness('txn-leader-skipped');
     expect(rowAt(world, 'x', 1)).toMatchObject({ value: 1, lock: null });
   });
 

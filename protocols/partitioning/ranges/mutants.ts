@@ -183,6 +183,7 @@ export const rangeMutants: readonly RuleMutant<RangeRules>[] = [
         'deliver n2<-n1 Forward',
         'deliver n1<-n2 Misrouted',
         'deliver n1<-n2 Forwarded',
+        'run 200ms',
       ],
     },
   },

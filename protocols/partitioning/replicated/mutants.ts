@@ -93,6 +93,7 @@ export const replicatedMutants: readonly RuleMutant<ReplicatedRules>[] = [
         'deliver n2<-n1 ToGroup',
         'deliver n1<-n2 Misrouted',
         'deliver n1<-n2 Forwarded',
+        'run 200ms',
       ],
     },
   },

@@ -207,8 +207,13 @@ export const replicatedMutants: readonly RuleMutant<ReplicatedRules>[] = [
     rules: { asksEveryMember: false },
     script: {
       nodes: 2,
-      options: { groups: { g1: ['n1', 'n2'] }, raft: { members: ['n2'] } },
-      steps: ['request n1 put x 1', 'run 20s'],
+      options: {
+        groups: { g1: ['n1', 'n2'] },
+        raft: { members: ['n2'], election_timeout_ms: [60, 100] },
+        patience: 0,
+      },
+      latencyMs: 1,
+      steps: ['request n1 put x 1', 'run 9s'],
     },
   },
 ];

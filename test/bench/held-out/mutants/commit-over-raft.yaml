@@ -19,8 +19,8 @@ mutants:
     error: An abandoned attempt unlocks its rows with the new values.
     world: plain
     file: transactions/replicated/coordinator.ts
-    find: 'isCommitted ? written : before'
-    replace: written
+    find: withoutLock(from, isCommitted)
+    replace: withoutLock(from, true)
   - id: decides-again
     error: A failed swap of the record is repeated, though it says that the attempt is aborted.
     world: plain
@@ -55,8 +55,8 @@ mutants:
     error: Recovery writes the value of an aborted lock.
     world: plain
     file: transactions/replicated/recovery.ts
-    find: "fate === 'committed' ? lock.value : row.value"
-    replace: lock.value
+    find: withoutLock(row, fate === 'committed')
+    replace: withoutLock(row, true)
   - id: life-not-counted
     error: A restarted node uses its old sessions, and gets the answers to old questions.
     world: plain

@@ -11,8 +11,8 @@ mutants:
     error: A follower writes its log only when the term is new too.
     world: plain
     file: raft/append-entries.ts
-    find: 'if (!isNewTerm && !isChanged) return;'
-    replace: 'if (!isNewTerm) return;'
+    find: if (isNewTerm || isChanged) saveLog(
+    replace: if (isNewTerm) saveLog(
   - id: past-vote-request
     error: A vote goes to a candidate of a past term, and is counted in the present one.
     world: plain
