@@ -19,7 +19,8 @@ export interface PluginOptions {
 }
 
 type Generate<T> = (random: fc.Random, runId?: number) => fc.Value<T>;
-type Run = (value: unknown) => unknown;
+/** From fast-check 5 on, a run gets a context after its value. */
+type Run = (...args: unknown[]) => unknown;
 
 /** A part of `fc.PluginInstance`, which the types of older versions lack. */
 interface PluginInstance<T> {
@@ -46,8 +47,8 @@ export function plugin(options: WithRelease<PluginOptions> = {}): <T>() => Plugi
     // Its type would change what TypeScript infers for a list of plugins, so it is not declared.
     const decorateRun =
       (run: Run): Run =>
-      (value) => {
-        const result = run(value);
+      (...args) => {
+        const result = run(...args);
         isAsync ||= isPromise(result);
         return assertion.hasRuns ? afterTurn(result) : result;
       };
