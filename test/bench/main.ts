@@ -179,6 +179,11 @@ const benches: Readonly<Record<string, Bench>> = {
     onRequest: true,
     run: async () => (await import('./numbered-pbft/index.ts')).numberedPbftBench(values),
   },
+  'height-pbft': {
+    what: "which bugs the guide's property with lies finds in a PBFT class with signed headers",
+    onRequest: true,
+    run: async () => (await import('./height-pbft/index.ts')).heightPbftBench(values),
+  },
   'whole-class': {
     what: "how many of the planted bugs the guide's tests find in a Raft, Paxos and PBFT class",
     onRequest: true,

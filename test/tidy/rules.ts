@@ -45,6 +45,7 @@ function checkExports(file: Source): Finding[] {
     'scripts/mutation/runner.ts',
     'scripts/mutation/vitest.config.ts',
     'test/bench/class/as-class.ts',
+    'test/bench/height-pbft/project/node.mjs',
     'test/bench/numbered-pbft/project/node.mjs',
     'test/bench/verdict/project/callbacks/node.mjs',
     'test/bench/verdict/project/paxos/node.mjs',

@@ -1,5 +1,25 @@
-/** What a value of the guide's property costs for the PBFT class, with lies and without. */
-import { currentGuide, runTest, type Guide } from './guide.ts';
+/** The guide's property with lies: what it finds in a PBFT class, and what a value costs. */
+import { currentGuide, olderGuide, runTest, type Guide } from './guide.ts';
+
+export interface LieFlags {
+  readonly only?: string;
+  readonly seed?: string;
+  readonly runs?: string;
+  readonly against?: string;
+}
+
+export async function guideWithLies(flags: LieFlags, protocol: string): Promise<Guide> {
+  const seed = Number(flags.seed ?? 1);
+  const current = await currentGuide('pbft', seed);
+  const { api } = flags.against ? await olderGuide('pbft', seed, flags.against) : current;
+  const scenarios = current.scenarios.slice(-1).map((scenario) => ({ ...scenario, protocol }));
+  return { ...current, api, scenarios, numRuns: Number(flags.runs ?? current.numRuns) };
+}
+
+export function outcomeOf(guide: Guide, bugs: readonly string[]): string {
+  const { failure } = runTest(guide, bugs);
+  return failure ? `${failure.invariant} at value ${failure.value + 1}` : 'no failure';
+}
 
 const VALUES = { warmUp: 10, measured: 100 };
 
