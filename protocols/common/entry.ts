@@ -6,7 +6,7 @@ export { groupOption, keyOption, nodeOption, optionNames } from './entry-names.t
 
 /** `options` are those that the mutant sets, in the protocol's own format. */
 export function mutantEntry(protocol: string, mutant: Mutant, options: object = {}): MutantEntry {
-  const sets = Object.entries(options)
+  const sets = Object.entries(withRange(options))
     // Scenarios have no option `deduplicate`, and to turn it off is the bug itself.
     .filter(([name, value]) => name !== 'deduplicate' && value !== undefined)
     .map(([name, value]): [string, unknown] => [
@@ -27,6 +27,15 @@ export function mutantEntry(protocol: string, mutant: Mutant, options: object = 
     ...(remark === undefined ? {} : { remark }),
     ...(script === undefined ? {} : { script }),
   };
+}
+
+/** A scenario writes both bounds of the election timeout in one option. */
+function withRange(options: object): object {
+  const { electionTimeoutMinMs, electionTimeoutMaxMs, ...rest }: Record<string, unknown> = {
+    ...options,
+  };
+  if (electionTimeoutMinMs === undefined) return options;
+  return { electionTimeoutMs: [electionTimeoutMinMs, electionTimeoutMaxMs], ...rest };
 }
 
 /** Validates the options of a Raft group that is embedded in another protocol. */

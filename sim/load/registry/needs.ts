@@ -32,14 +32,6 @@ export const TUNED_NEEDS: readonly string[] = ['snapshot', 'pieces'];
 /** The options for these needs only make a bug show sooner. */
 const HASTENED_NEEDS: readonly string[] = ['membership', 'delay'];
 
-/** Their options count as weakening only since 0.13.0, and a released gap is never widened. */
-const WEAKENED_LATER: readonly string[] = [
-  'three-phase-commit',
-  'commit-over-raft',
-  'range-partitioning',
-  'replicated-ranges',
-];
-
 /** The number of clients for bugs that only clients can observe. A script may ask for more. */
 const CLIENTS = 2;
 const OPERATION_LIMIT = 5;
@@ -64,23 +56,25 @@ const LOAD = {
 /** The keys that a mutant's row asks for. */
 export function keysFor({ needs, violates, script }: MutantEntry, entry: ProtocolEntry): Keys {
   const needsClients = needs.includes('clients') || violates.some(isOfHistory);
-  const isWeakness = entry.unpromised?.some(({ id }) => violates.includes(id)) === true;
+  const onRequest = (entry.unpromised ?? []).filter(({ id }) => violates.includes(id));
+  // Convergence is checked only after the clients have finished. Starvation needs busy ones.
+  const mustFinish = needs.includes('quiescence') || onRequest.some((one) => !one.isAddition);
   const workload = {
     clients: Math.max(CLIENTS, script?.clients ?? 0),
     operations: entry.operations ?? operationsNeeded(needs) ?? operationsFor(violates),
-    // Convergence is checked only after the clients have finished.
-    ...(isWeakness || needs.includes('quiescence') ? { limit: OPERATION_LIMIT } : {}),
+    ...(mustFinish ? { limit: OPERATION_LIMIT } : {}),
   };
   return {
     ...(needs.includes('disk') ? { disk: { sync_ms: 0.5 } } : {}),
     ...(needsClients ? { workload } : {}),
     ...(needs.includes('clocks') ? fastClients(workload) : {}),
     ...(needs.includes('load') ? { workload: LOAD } : {}),
+    ...(needs.includes('no-retry') ? { retry: { max_attempts: 1 } } : {}),
     ...(needs.includes('liar')
       ? { network_assumptions: { byzantine: [byzantineNodeFor(needs)] } }
       : {}),
     // Invariants that the protocol does not always guarantee must be requested explicitly.
-    ...(isWeakness ? { invariants: [...violates] } : {}),
+    ...(onRequest.length > 0 ? { invariants: [...violates] } : {}),
   };
 }
 
@@ -98,14 +92,14 @@ export function lacksOf(scenario: Scenario, runs: Runs): Lack[] {
         ...(runs.lackNodeFaults && mutant.needs.includes('crash') && { faults: ['crash'] }),
       },
     }));
-  const ofOptions = Object.keys(WEAKENED_LATER.includes(entry.name) ? {} : scenario.options)
+  const ofOptions = Object.keys(scenario.options)
     .filter((name) => weakens(name, scenario, entry) && isChanged(name, scenario, entry))
     .map((name) => ({ name: `options.${name}`, keys: missingHistory(scenario, entry) }));
   return [...ofMutants, ...ofOptions].filter(({ keys }) => Object.keys(keys).length > 0);
 }
 
 function missingKeys(scenario: Scenario, mutant: MutantEntry, entry: ProtocolEntry): Keys {
-  const { workload, disk, network_assumptions: network } = keysFor(mutant, entry);
+  const { workload, disk, retry, network_assumptions: network } = keysFor(mutant, entry);
   const lacksWorkload = workload !== undefined && !hasWorkloadFor(mutant, scenario);
   const lacksNetwork = network?.byzantine ? !mayLie(scenario.network_assumptions) : lacksWorkload;
   const served = lacksWorkload ? ({ ...scenario, workload } as Scenario) : scenario;
@@ -114,6 +108,7 @@ function missingKeys(scenario: Scenario, mutant: MutantEntry, entry: ProtocolEnt
     ...(lacksWorkload && { workload }),
     ...(network && lacksNetwork && { network_assumptions: network }),
     ...(disk && scenario.disk.sync_ms === 0 && { disk }),
+    ...(retry && scenario.retry.max_attempts > 1 && { retry }),
     ...(invariants.length > 0 && { invariants }),
   };
 }
