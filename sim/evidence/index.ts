@@ -9,8 +9,6 @@ export { refusalWarnings, warningIdOf, warningsOf } from './warnings.ts';
 export { unmetNeeds, unusedKeyWarnings, unusedSettings } from './unused-settings.ts';
 export { missingFieldReason, requirementReasons } from './untested.ts';
 export { knownReasons, knownStateWarnings, knownWarnings } from './known.ts';
-export { nothingToCheck } from './nothing-to-check.ts';
-export { vacuousIn } from './vacuous.ts';
 export { goalText, isSometimesRule, notReached, SHOWS, unreachedIn, withKinds } from './goals.ts';
 export { initialWarnings } from './initial.ts';
 export { showsReasons, unsoughtShows } from './shows.ts';

@@ -6,7 +6,7 @@ import type { Scenario } from '../scenario/index.ts';
 import { catalogue, invariants, RAFT_EARLY_WARNINGS } from '../load/registry/index.ts';
 import { isStrict } from '../reasons/index.ts';
 import { isSometimesRule } from './goals.ts';
-import { nothingToCheck } from './nothing-to-check.ts';
+import { nothingToCheck } from '../trace/index.ts';
 import { vacuousFacts } from './vacuous.ts';
 
 /** Without `judged` a monitor's deadline is unknown. Less time than this is taken as too little. */

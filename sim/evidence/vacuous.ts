@@ -1,18 +1,10 @@
 /** The invariants that hold vacuously: their monitors say that the run gave them no subject. */
-import { countOf, namesIn, runFact, vacuousBy } from '../engine/index.ts';
+import { countOf, namesIn, runFact } from '../engine/index.ts';
 import type { RunFact, Tally, World } from '../engine/index.ts';
 import { catalogue } from '../load/registry/index.ts';
 import { reason, type Reason } from '../reasons/index.ts';
 import { factsOf, promisesOf, type Scenario } from '../scenario/index.ts';
-import { nothingToCheck } from './nothing-to-check.ts';
-
-/** The ids of the invariants that had nothing to check in this run, but count as `judged`. */
-export function vacuousIn(world: World, idle: readonly string[] = nothingToCheck(world)): string[] {
-  const ids = new Set([...idle, ...world.watchers.flatMap(vacuousBy)]);
-  if (ids.size === 0) return [];
-  const { unjudged, violation } = world;
-  return [...ids].filter((id) => id !== violation?.invariant && !unjudged.includes(id));
-}
+import { vacuousIn } from '../trace/index.ts';
 
 /** `idle` are the invariants of a built-in protocol whose run decided nothing. */
 export function vacuousFacts(world: World, idle: readonly string[]): RunFact[] {

@@ -252,6 +252,8 @@ export const footerSchema = z.object({
   reason: z.enum(['violation', 'time', 'events', 'quiet', 'interrupted']),
   violation: violationSchema.nullable(),
   verdicts: z.array(verdictSchema),
+  /** The ids of the verdicts `holds` whose invariants had nothing to check. */
+  vacuous: z.array(z.string()).optional(),
   counters: z.object({
     events: count,
     virtualUs: count,
@@ -330,4 +332,9 @@ export function nameOf({ nodes, clients }: TraceHeader, actor: number): string {
 /** A non-cryptographic hash of a text, as 16 hexadecimal digits. */
 export function textHash(text: string): string {
   return hex32(finish(mixString(0x6a09e667, text))) + hex32(finish(mixString(0x3c6ef372, text)));
+}
+
+/** The verdicts for a reader. An invariant that had nothing to check is shown as untested. */
+export function shownVerdicts({ verdicts, vacuous = [] }: TraceFooter): Verdict[] {
+  return verdicts.map((one) => (vacuous.includes(one.id) ? { ...one, outcome: 'unknown' } : one));
 }

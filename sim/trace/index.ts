@@ -41,6 +41,7 @@ export { beginLike, giveInputs, isAsPlayed } from './inputs.ts';
 export {
   eventSchema,
   footerSchema,
+  shownVerdicts,
   formatVersion,
   headerSchema,
   identityOf,
@@ -96,3 +97,4 @@ export { milliseconds, pathText, dropReasonText, fieldText, valueText } from './
 export { storyLineSchema } from './format.ts';
 export { briefLog } from './brief-log.ts';
 export { messagePackParts } from './file/plain.ts';
+export { nothingToCheck, vacuousIn } from './vacuous.ts';

@@ -23,6 +23,7 @@ import { FrameType } from './file/container.ts';
 import { FrameWriter, type Sink } from './file/frames.ts';
 import { packEvent, plainSend, type RecordedEvent } from './file/pack-event.ts';
 import { compactSnapshot } from './file/shared-fields.ts';
+import { vacuousIn } from './vacuous.ts';
 
 /** The metadata of a trace. */
 export interface About {
@@ -250,10 +251,13 @@ export class Recorder implements Observer {
     // An event that was cut off at a limit is not in the trace.
     const { currentKind } = this;
     const count = (kind: number) => (byKind[kind] as number) - (kind === currentKind ? 1 : 0);
+    const holding = verdicts.filter(({ outcome }) => outcome === 'holds').map(({ id }) => id);
+    const vacuous = holding.length > 0 ? vacuousIn(world).filter((id) => holding.includes(id)) : [];
     return {
       reason,
       violation: own(world.violation) as never,
       verdicts: [...verdicts],
+      ...(vacuous.length > 0 && { vacuous }),
       counters: {
         events: currentKind < 0 ? events : events - 1,
         virtualUs: world.now,

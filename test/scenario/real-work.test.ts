@@ -1,6 +1,6 @@
 /** A run does real work, or says that it has done none. */
 import { describe, expect, test } from 'vitest';
-import { ABOUT_DECISIONS } from '../../sim/evidence/nothing-to-check.ts';
+import { ABOUT_DECISIONS } from '../../sim/trace/vacuous.ts';
 import { catalogue, invariants } from '../../sim/load/registry/index.ts';
 import { openScenario } from '../../sim/load/run/index.ts';
 import type { Verdict } from '../../sim/pipeline/index.ts';
@@ -74,12 +74,18 @@ describe('a plain file', () => {
   const stores = [...catalogue.protocols.values()].filter(
     ({ consistency, operations }) => consistency !== 'nothing' || operations !== undefined,
   );
+  // No range moves without a request, and with the default capacity no step of a saga fails.
+  const ofMoves = ['partitioning/frozen-while-changed', 'partitioning/sessions-move'];
+  const withoutSubject: Record<string, string[]> = {
+    'range-partitioning': ofMoves,
+    'replicated-ranges': ofMoves,
+    saga: ['saga/taken-back-in-reverse', 'saga/values-restored'],
+  };
   slow.each(stores.map(({ name }) => name))('of %s serves them, with no gap', async (protocol) => {
     const scenario = { protocol, cluster_config: { nodes: 6 }, strict: '0.10.0' };
     const { code, data, confirmed } = await run(scenario);
-    // With the default capacity no step of a saga fails, so none is compensated.
-    const invariants = ['saga/taken-back-in-reverse', 'saga/values-restored'];
-    const warned = protocol === 'saga' ? { 'holds-vacuously': { invariants } } : {};
+    const invariants = withoutSubject[protocol];
+    const warned = invariants ? { 'holds-vacuously': { invariants } } : {};
     expect({ code, data }).toEqual({ code: 0, data: warned });
     expect(confirmed).toBeGreaterThan(20);
   });

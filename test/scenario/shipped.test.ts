@@ -5,7 +5,7 @@ import { catalogueFor } from '../../sim/load/registry/index.ts';
 import { catalogue } from '../../sim/load/registry/catalogue.ts';
 import { eventIdentity, run, runPrefix, timed, World } from '../../sim/engine/index.ts';
 import { finish, mixNumber, mixString } from '../../sim/engine/hash.ts';
-import { nothingToCheck } from '../../sim/evidence/index.ts';
+import { nothingToCheck } from '../../sim/trace/index.ts';
 import { completeText } from '../../sim/load/run/complete.ts';
 import { subjectOf } from '../../sim/load/run/index.ts';
 import { formatProblems, prepare, type Prepared } from '../../sim/scenario/index.ts';

@@ -1,7 +1,7 @@
 /** What the protocols of transactions promise with given options, and when a check has judged. */
 import { describe, expect, test } from 'vitest';
 import { stringify } from 'yaml';
-import { vacuousIn } from '../../sim/evidence/index.ts';
+import { vacuousIn } from '../../sim/trace/index.ts';
 import { catalogue } from '../../sim/load/registry/catalogue.ts';
 import { subject, type SubjectInput } from '../../sim/load/run/index.ts';
 import { chosenIds, factsOf, promisesOf, type ProtocolEntry } from '../../sim/scenario/index.ts';

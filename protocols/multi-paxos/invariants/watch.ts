@@ -24,10 +24,13 @@ export type { Change, Checker, SlotChange, StoredChange } from './checker.ts';
 type Facts = Pick<Invariant, 'id' | 'title' | 'source' | 'isEarlyWarning' | 'isOnDemand'>;
 
 const makers = new Map<string, (world: WorldView) => Checker>();
+/** The ids of the invariants whose subject is a change of acceptors. */
+const ofChanges = new Set<string>();
 
 /** Builds an invariant whose checker runs in the monitor that all of them share. */
 export function paxosInvariant(facts: Facts, create: (world: WorldView) => Checker): Invariant {
   makers.set(facts.id, create);
+  if (facts.isOnDemand === true) ofChanges.add(facts.id);
   return {
     ...facts,
     create: (world) => together(world, [facts]),
@@ -40,8 +43,7 @@ function together(world: WorldView, invariants: readonly Facts[]): Monitor {
     (makers.get(id) as (of: WorldView) => Checker)(world),
   );
   const hooks = hooksOf(invariants, checkers, hookNames);
-  const aboutChanges = invariants.filter(({ isOnDemand }) => isOnDemand).map(({ id }) => id);
-  return new Watch(hooks, aboutChanges, checkers, new Ledger(world), []);
+  return new Watch(hooks, invariants, checkers, new Ledger(world), []);
 }
 
 const unseen: Before = {
@@ -63,22 +65,22 @@ type PaxosHooks = Hooks<Checker, (typeof hookNames)[number]>;
 
 class Watch implements Monitor {
   private readonly hooks: PaxosHooks;
-  /** The ids of the invariants that are untested until a change of acceptors is chosen. */
-  private readonly aboutChanges: readonly string[];
+  private readonly invariants: readonly Facts[];
   private readonly checkers: readonly Checker[];
   private readonly ledger: Ledger;
   /** Indexed by node. Elements are replaced, never mutated. */
   private readonly seen: Before[];
+  private hasLed = false;
 
   constructor(
     hooks: PaxosHooks,
-    aboutChanges: readonly string[],
+    invariants: readonly Facts[],
     checkers: readonly Checker[],
     ledger: Ledger,
     seen: Before[],
   ) {
     this.hooks = hooks;
-    this.aboutChanges = aboutChanges;
+    this.invariants = invariants;
     this.checkers = checkers;
     this.ledger = ledger;
     this.seen = seen;
@@ -89,7 +91,15 @@ class Watch implements Monitor {
   }
 
   get unjudged(): readonly string[] {
-    return this.ledger.hasChange ? [] : this.aboutChanges;
+    if (this.ledger.hasChange) return [];
+    return this.invariants.filter(({ isOnDemand }) => isOnDemand).map(({ id }) => id);
+  }
+
+  /** A scenario that names an invariant of changes gets it listed, also in a run without one. */
+  get vacuous(): readonly string[] {
+    const hasSubject = (id: string): boolean =>
+      ofChanges.has(id) ? this.ledger.hasChange : this.hasLed || this.ledger.hasChoice;
+    return this.invariants.map(({ id }) => id).filter((id) => !hasSubject(id));
   }
 
   afterEvent(world: WorldView, node: number): Answer {
@@ -117,13 +127,10 @@ class Watch implements Monitor {
 
   fork(): Monitor {
     const checkers = this.checkers.map((checker) => checker.fork());
-    return new Watch(
-      this.hooks,
-      this.aboutChanges,
-      checkers,
-      this.ledger.fork(),
-      this.seen.slice(),
-    );
+    const { hooks, invariants, ledger, seen } = this;
+    const copy = new Watch(hooks, invariants, checkers, ledger.fork(), seen.slice());
+    copy.hasLed = this.hasLed;
+    return copy;
   }
 
   hash(place = (node: number) => node): number {
@@ -180,6 +187,7 @@ class Watch implements Monitor {
       finding ??= ask(this.hooks.onPromised, this.checkers, change);
     }
     if (role === 'leader' && state.ballot !== before.leads) {
+      this.hasLed = true;
       finding ??= ask(this.hooks.onLead, this.checkers, change);
     }
     if (accepted.version !== before.accepted?.version) {

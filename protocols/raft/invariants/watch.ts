@@ -118,7 +118,9 @@ function watchTogether(world: WorldView, chosen: readonly Invariant[]): Monitor 
   const on = invariants.filter((one) => isOnAmong(invariants, one, one.protects));
   const checkers = on.map((invariant) => invariant.check(world));
   const known = perNode<Known | null>(world, null);
-  return new Watch(hooksOf(on, checkers, hookNames), checkers, world.nodes.map(unseen), known);
+  const hooks = hooksOf(on, checkers, hookNames);
+  const ids = invariants.map(({ id }) => id);
+  return new Watch(hooks, checkers, world.nodes.map(unseen), known, ids);
 }
 
 const hookNames = [
@@ -135,6 +137,8 @@ const hookNames = [
 type RaftHooks = Hooks<Checker, (typeof hookNames)[number]>;
 
 class Watch implements Monitor, WarningSource {
+  /** All its invariants, until the first leader is elected. */
+  vacuous: readonly string[];
   private readonly hooks: RaftHooks;
   private readonly checkers: readonly Checker[];
   /** Indexed by server. */
@@ -147,7 +151,9 @@ class Watch implements Monitor, WarningSource {
     checkers: readonly Checker[],
     seen: Seen[],
     known: (Known | null)[],
+    vacuous: readonly string[],
   ) {
+    this.vacuous = vacuous;
     this.hooks = hooks;
     this.checkers = checkers;
     this.seen = seen;
@@ -196,7 +202,7 @@ class Watch implements Monitor, WarningSource {
     const checkers = this.checkers.map((checker) => checker.fork());
     const seen = this.seen.map((server) => merged(server, {}));
     const known = this.known.map((one) => (one === null ? null : forkKnown(one)));
-    return new Watch(this.hooks, checkers, seen, known);
+    return new Watch(this.hooks, checkers, seen, known, this.vacuous);
   }
 
   hash(place?: (node: number) => number): number {
@@ -210,7 +216,10 @@ class Watch implements Monitor, WarningSource {
     const { currentTerm, commitIndex, lastApplied, configurations } = state;
     const { hooks, checkers } = this;
     const isElected = leads !== before.leads && leads !== NONE;
-    if (isElected) this.known[change.node] = emptyKnown(change.world);
+    if (isElected) {
+      this.known[change.node] = emptyKnown(change.world);
+      this.vacuous = [];
+    }
     if (leads !== NONE && configurations !== before.configurations) this.forgetRemoved(change);
     let finding = checkChange<Change>(hooks, checkers, change, leads);
     if (currentTerm !== before.term) finding ??= ask(hooks.onTerm, checkers, change);

@@ -1,6 +1,6 @@
 /** The verdict of each invariant, and the summary line. */
 import { handlersDoNotThrow } from '../../engine/index.ts';
-import { vacuousIn } from '../../evidence/index.ts';
+import { vacuousIn } from '../../trace/index.ts';
 import { outcomeText, warningsText, whyInconclusive } from '../../pipeline/index.ts';
 import type { RunReport } from './run-one.ts';
 import { SHORT_TITLES } from './short-titles.ts';

@@ -1,7 +1,8 @@
 /** The parts of a scene that a trace tells by itself: messages, partitions and lamps. */
 import { EventKind, hex32, type FaultAction } from '../../../engine/index.ts';
 import { withForgedFields } from '../../../faults/index.ts';
-import { identityOf, jsonTypeOf, nameOf, shownLabel, type Verdict } from '../../../trace/index.ts';
+import { identityOf, jsonTypeOf, nameOf, shownLabel } from '../../../trace/index.ts';
+import { shownVerdicts, type Verdict } from '../../../trace/index.ts';
 import { sentBy } from './arrows.ts';
 import type { Effects } from './causes.ts';
 import { carriedBy, lampIds, liveProtocols, MOST_MESSAGES } from './scene.ts';
@@ -143,7 +144,7 @@ const stated = new Set(liveProtocols.flatMap(lampIds));
 
 /** The paper's invariants if the run checks them, or else its first few; and any violated one. */
 export function lampsAt({ footer, violation }: Store, isViolated: boolean): Verdict[] {
-  const all = footer?.verdicts ?? [];
+  const all = footer === null ? [] : shownVerdicts(footer);
   const known = all.filter(({ id }) => stated.has(id));
   const shown = (known.length > 0 ? known : all).slice(0, MOST_LAMPS);
   const lamps = shown.map((one): Verdict =>

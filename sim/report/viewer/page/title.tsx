@@ -1,5 +1,6 @@
 /** The page's heading: the violation and its facts, or else the name of the run or the lesson. */
-import { seedText, type TracedViolation, type TraceFooter } from '../../../trace/index.ts';
+import { seedText, shownVerdicts } from '../../../trace/index.ts';
+import type { TracedViolation, TraceFooter } from '../../../trace/index.ts';
 import { go, lesson, source } from './app-state.ts';
 import { isNarrating } from './lesson-state.ts';
 import type { TracePane } from './pane.ts';
@@ -83,7 +84,7 @@ function Fact({ text, node, event }: TracedViolation['facts'][number]) {
 /** An invariant that the run did not exercise does not hold: it is untested. */
 function passText(footer: TraceFooter | null): string {
   if (footer === null || footer.omitted !== undefined) return '… truncated';
-  const untested = footer.verdicts.filter(({ outcome }) => outcome === 'unknown').length;
+  const untested = shownVerdicts(footer).filter(({ outcome }) => outcome === 'unknown').length;
   if (untested === 0) return '✓ holds';
   const holding = footer.verdicts.length - untested;
   return holding === 0
