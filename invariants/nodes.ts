@@ -1,8 +1,16 @@
 /** Node helpers for the monitors of any protocol. */
-import type { NodeId, World, WorldView } from '../sim/engine/index.ts';
+import type { NodeId, NodeView, World, WorldView } from '../sim/engine/index.ts';
 
 export function nodeIdOf(world: WorldView, node: number): NodeId {
   return world.nodeIds[node] ?? `node ${node}`;
+}
+
+/**
+ * What a node has stored. A destroyed one counts with its last disk: its messages may still arrive,
+ * and the others cannot tell it from a node that stays down.
+ */
+export function diskOf(node: NodeView | undefined): object | null {
+  return node?.durable ?? node?.destroyedDisk ?? null;
 }
 
 const DAMAGE = new Set<unknown>(['wipe', 'destroy', 'corrupt', 'corrupt-entry', 'lying-fsync']);

@@ -1,5 +1,5 @@
 /** The generals decide at dawn. They need agreement and an attack, but cannot have both. */
-import { Settled, Stateless } from '../../invariants/index.ts';
+import { diskOf, Settled, Stateless } from '../../invariants/index.ts';
 import type { Finding, Invariant, Monitor, WorldView } from '../../sim/engine/index.ts';
 import type { GeneralsOptions, GeneralsState } from './index.ts';
 
@@ -45,9 +45,9 @@ type General = Pick<GeneralsState, 'heard' | 'decision'> & { readonly id: string
 
 /** A general who is down has still done what his disk says. */
 function generals({ nodes }: WorldView): General[] {
-  return nodes.slice(0, 2).flatMap(({ id, state, durable }) => {
-    const known = (state ?? durable) as GeneralsState | null;
-    return known === null ? [] : [{ id, heard: known.heard, decision: known.decision }];
+  return nodes.slice(0, 2).flatMap((node) => {
+    const known = (node.state ?? diskOf(node)) as GeneralsState | null;
+    return known === null ? [] : [{ id: node.id, heard: known.heard, decision: known.decision }];
   });
 }
 

@@ -1,5 +1,5 @@
 /** The rows about built-in protocols: their corrected bugs, and their added checks. */
-import { chosenIds, factsOf, setting, type Correction } from '../scenario/index.ts';
+import { chosenIds, factsOf, faultModelOf, setting, type Correction } from '../scenario/index.ts';
 import type { EarlierRow, Written } from './row.ts';
 import { isUpTo, type StoredRun } from './stored-run.ts';
 
@@ -13,9 +13,23 @@ export function correctionsSince({ release }: StoredRun, written: Written): Corr
   // A mutant may switch on the feature that has the bug.
   const sets = mutants.filter(({ id }) => scenario.mutants.includes(id)).map((one) => one.sets);
   const options: typeof scenario.options = Object.assign({}, ...sets, scenario.options);
-  return all.filter(
+  return [...all, ...ofDestroyedNodes(written)].filter(
     (one) => isUpTo(release, one.until) && (one.affects?.(options, factsOf(scenario)) ?? true),
   );
+}
+
+/** These concern every built-in protocol, but only a scenario that can destroy a node. */
+function ofDestroyedNodes({ scenario, catalogue }: Written): Correction[] {
+  if (catalogue.protocols.get(scenario.protocol)?.promises === undefined) return [];
+  const until = '0.12.0';
+  const checks = { until, bug: 'Checks took a destroyed node for one that had stored nothing.' };
+  const heals = { until, bug: 'The end of all faults brought a destroyed node back, empty.' };
+  if (faultModelOf(scenario)?.destroy !== undefined) return [checks, heals];
+  const items = [...scenario.faults, ...scenario.schedule];
+  const destroys = items.some((one) =>
+    typeof one === 'string' ? one.startsWith('destroy') : one.destroy !== undefined,
+  );
+  return destroys ? [checks] : [];
 }
 
 export const correctedProtocols: EarlierRow = {

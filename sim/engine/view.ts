@@ -14,6 +14,8 @@ export interface NodeView {
   readonly state: object | null;
   /** What its disk would hold after a crash now. */
   readonly durable: object | null;
+  /** While its machine is destroyed: what its disk held until then. */
+  readonly destroyedDisk?: object | null | undefined;
   /** Starts at 0 and increases with every restart. */
   readonly incarnation: number;
   /** Whether what it sends now waits for a write. A view that a test builds may omit it. */

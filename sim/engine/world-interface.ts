@@ -178,6 +178,8 @@ export interface WorldConfig {
    * untimed order; see choices/in-time.ts. Default: any event may be late.
    */
   readonly pausable?: readonly boolean[];
+  /** A heal leaves destroyed machines down. Default: it puts empty ones in their place. */
+  readonly replacesNoMachine?: true;
   /** For programs: the nodes that do this node's work, itself included. Default: a quorum does. */
   readonly peersOf?: (node: NodeId) => readonly NodeId[];
   /** Performs a fault on a world and returns what it did, with placeholders resolved. */

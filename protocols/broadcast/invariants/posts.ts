@@ -1,4 +1,5 @@
 /** How the invariants read a node's posts. */
+import { diskOf } from '../../../invariants/index.ts';
 import type { WorldView } from '../../../sim/engine/index.ts';
 import type { Post } from '../messages.ts';
 import type { BroadcastState } from '../state.ts';
@@ -22,8 +23,8 @@ export function running({ nodes }: WorldView): (BroadcastState & { readonly id: 
 /** A count of all nodes together. That of a node that is down is on its disk. */
 export function sumOf({ nodes }: WorldView, field: 'posted' | 'sent'): number {
   let sum = 0;
-  for (const { state, durable } of nodes) {
-    sum += ((state ?? durable) as BroadcastState | null)?.[field] ?? 0;
+  for (const node of nodes) {
+    sum += ((node.state ?? diskOf(node)) as BroadcastState | null)?.[field] ?? 0;
   }
   return sum;
 }

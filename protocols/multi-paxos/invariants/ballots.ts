@@ -2,7 +2,7 @@
 import { placeIn } from '../../common/index.ts';
 import { finish, mix, type Finding, type WorldView } from '../../../sim/engine/index.ts';
 import { ballotText } from './cluster.ts';
-import { nodeIdOf } from '../../../invariants/index.ts';
+import { diskOf, nodeIdOf } from '../../../invariants/index.ts';
 import { paxosInvariant, type Change, type Checker } from './watch.ts';
 
 export const monotonicPromise = paxosInvariant(
@@ -108,7 +108,7 @@ class PromiseKept implements Checker {
       if ((this.counted[acceptor]?.ballot ?? 0) >= ballot) continue;
       this.counted[acceptor] = { ballot, proposer: node, event };
       const view = world.nodes[acceptor];
-      const known = (view?.state ?? view?.durable ?? { promised: 0 }) as { promised: number };
+      const known = (view?.state ?? diskOf(view) ?? { promised: 0 }) as { promised: number };
       if (known.promised < ballot) return this.broken(world, acceptor, known.promised);
     }
     return null;

@@ -1,4 +1,5 @@
 /** Helpers that the Multi-Paxos invariants use to read states, disks and quorums. */
+import { diskOf } from '../../../invariants/index.ts';
 import type { NodeView, WorldView } from '../../../sim/engine/index.ts';
 import { withSender } from '../../common/index.ts';
 import type { Value } from '../messages.ts';
@@ -21,9 +22,7 @@ export function isUp(world: WorldView, node: number): boolean {
 
 /** The node's accepted proposals on disk, or null if there are none. */
 export function storedBy(world: WorldView, node: number): Slots | null {
-  const { durable }: { readonly durable: Partial<MultiPaxosState> | null } = world.nodes[
-    node
-  ] as NodeView;
+  const durable: Partial<MultiPaxosState> | null = diskOf(world.nodes[node]);
   return durable?.accepted ?? null;
 }
 

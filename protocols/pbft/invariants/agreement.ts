@@ -4,7 +4,7 @@ import { hasMacs, isFromClient } from './requests.ts';
 import type { Slot } from '../message-log.ts';
 import type { Batch } from '../messages.ts';
 import type { Executed, PbftState } from '../state.ts';
-import { nodeIdOf, Positions } from '../../../invariants/index.ts';
+import { diskOf, nodeIdOf, Positions } from '../../../invariants/index.ts';
 import { contentOf, describe, hashOf, isSameBatch } from './replicas.ts';
 import { pbftInvariant, type Change, type Checker } from './watch.ts';
 
@@ -34,9 +34,9 @@ export const agreement = pbftInvariant(
 /** Whether a crash lost the certificate, along with the COMMIT and reply that waited for it. */
 function isUndone({ nodes }: WorldView, sequence: number, first: First): boolean {
   if (first.unsyncedIn === null) return false;
-  const { state, incarnation, durable } = nodes[first.node] as NodeView;
+  const { state, incarnation } = nodes[first.node] as NodeView;
   const hasCrashed = state === null || incarnation !== first.unsyncedIn;
-  return hasCrashed && !isCertified(durable, sequence, first.entry);
+  return hasCrashed && !isCertified(diskOf(nodes[first.node]), sequence, first.entry);
 }
 
 /** A replica that is alone may discard the certificate for a checkpoint in the same event. */

@@ -1,7 +1,7 @@
 /** Checkpoints: Castro and Liskov, §4.3. */
 import type { Finding, NodeView } from '../../../sim/engine/index.ts';
 import type { CertifiedCheckpoint, OwnCheckpoint, PbftState } from '../state.ts';
-import { nodeIdOf, Positions } from '../../../invariants/index.ts';
+import { diskOf, nodeIdOf, Positions } from '../../../invariants/index.ts';
 import { correctQuorum, hashOf, knowledgeOf } from './replicas.ts';
 import { pbftInvariant, type Change, type Checker } from './watch.ts';
 
@@ -26,8 +26,8 @@ export const checkpointAgreement = pbftInvariant(
   () => new CheckpointAgreement(new Positions()),
 );
 
-function isOnDisk({ durable }: NodeView, sequence: number): boolean {
-  const { checkpoints = [], stable } = (durable ?? {}) as Partial<PbftState>;
+function isOnDisk(replica: NodeView, sequence: number): boolean {
+  const { checkpoints = [], stable } = (diskOf(replica) ?? {}) as Partial<PbftState>;
   return (stable?.sequence ?? 0) >= sequence || checkpoints.some((one) => one.sequence >= sequence);
 }
 

@@ -3,7 +3,7 @@
  * Byzantine replicas keep misbehaving.
  */
 import { mix, mixNumber } from '../../../sim/engine/index.ts';
-import type { Finding, Invariant, Monitor, WorldView } from '../../../sim/engine/index.ts';
+import type { Finding, Invariant, Monitor, World, WorldView } from '../../../sim/engine/index.ts';
 import type { PbftState } from '../state.ts';
 import {
   allowedUs,
@@ -38,6 +38,7 @@ class LivenessMonitor implements Monitor {
   private since = -1;
   private deadline = 0;
   private lastFaultAt = -1;
+  private lastFault: World['lastFault'] = null;
   private executed = 0;
   /** By replica: whether it had pending requests when last observed. */
   private waiting: boolean[] = [];
@@ -48,12 +49,7 @@ class LivenessMonitor implements Monitor {
   /** Usually O(1): only the replica of this event is examined, except at deadlines. */
   afterEvent(world: WorldView, node: number): Finding | null {
     const isFaulty = world.faultsPending > 0;
-    const isNew = world.lastFaultAt !== this.lastFaultAt && !wasToleratedLie(world);
-    this.lastFaultAt = world.lastFaultAt;
-    if (isNew || isFaulty) {
-      this.judged = false;
-      this.since = -1;
-    }
+    this.noteFaults(world);
     const state = pbftState(world, node);
     this.note(node, state !== null && state.waiting.length > 0);
     if (state?.isActive === true) this.activeAt[node] = world.now;
@@ -70,6 +66,7 @@ class LivenessMonitor implements Monitor {
   }
 
   atStop(world: WorldView): Finding | null {
+    this.noteFaults(world);
     return this.judge(world);
   }
 
@@ -78,6 +75,7 @@ class LivenessMonitor implements Monitor {
     copy.judged = this.judged;
     copy.since = this.since;
     copy.lastFaultAt = this.lastFaultAt;
+    copy.lastFault = this.lastFault;
     copy.deadline = this.deadline;
     copy.executed = this.executed;
     copy.waiting = this.waiting.slice();
@@ -88,6 +86,16 @@ class LivenessMonitor implements Monitor {
 
   hash(): number {
     return this.since < 0 ? 0 : mix(mixNumber(1, this.deadline), this.executed);
+  }
+
+  /** Starts anew after each fault. A run that ends with a skip of time has one without an event. */
+  private noteFaults(world: WorldView): void {
+    const isNew = world.lastFaultAt !== this.lastFaultAt && !wasToleratedLie(world, this.lastFault);
+    this.lastFaultAt = world.lastFaultAt;
+    this.lastFault = (world as World).lastFault;
+    if (!isNew && world.faultsPending === 0) return;
+    this.judged = false;
+    this.since = -1;
   }
 
   private note(node: number, isWaiting: boolean): void {

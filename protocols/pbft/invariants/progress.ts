@@ -38,9 +38,13 @@ export function allowedUs(world: WorldView, timeouts: number): number {
   return 1000 * boundMs(world, timeouts, doublings);
 }
 
-/** The engine treats each Byzantine action as a fault, but PBFT must make progress despite them. */
-export function wasToleratedLie(world: WorldView): boolean {
-  const kind = (world as World).lastFault?.kind;
+/**
+ * The engine treats each Byzantine action as a fault, but PBFT must make progress despite them. If
+ * the last fault is still `known`, time has been skipped.
+ */
+export function wasToleratedLie(world: WorldView, known: World['lastFault']): boolean {
+  const { lastFault } = world as World;
+  const kind = lastFault === known ? null : lastFault?.kind;
   const isLie = kind === 'lie' || kind === 'amnesia' || kind === 'twin';
   return isLie && world.nodes.length - world.correctNodes.length <= faultsOf(world);
 }

@@ -1,4 +1,5 @@
 /** Helpers that PBFT's invariants use to read replica states and compute quorums. */
+import { diskOf } from '../../../invariants/index.ts';
 import { requestWithId } from '../../common/index.ts';
 import { finish, hashPlain, type NodeView, type WorldView } from '../../../sim/engine/index.ts';
 import type { Batch } from '../messages.ts';
@@ -13,8 +14,8 @@ export function pbftState(world: WorldView, node: number): PbftState | null {
 }
 
 /** The replica's state, or its persisted state while it is down. */
-export function knowledgeOf({ state, durable }: NodeView): Partial<PbftState> {
-  return state ?? durable ?? {};
+export function knowledgeOf(replica: NodeView): Partial<PbftState> {
+  return replica.state ?? diskOf(replica) ?? {};
 }
 
 /** f (§3). */

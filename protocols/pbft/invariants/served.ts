@@ -129,7 +129,7 @@ class ServedMonitor implements Monitor {
     const isFaulty = world.faultsPending > 0;
     const { lastFault, lastFaultAt } = world as World;
     const hasChanged = lastFault !== this.lastFault || lastFaultAt !== this.lastFaultAt;
-    const isNew = hasChanged && !wasToleratedLie(world);
+    const isNew = hasChanged && !wasToleratedLie(world, this.lastFault);
     this.lastFault = lastFault;
     this.lastFaultAt = lastFaultAt;
     if (hasChanged) this.waits = this.waits.filter(({ node }) => !world.isByzantine(node));

@@ -1,4 +1,5 @@
 /** Helpers that the register's invariants use to read node states and compare timestamps. */
+import { diskOf } from '../../../invariants/index.ts';
 import type { WorldView } from '../../../sim/engine/index.ts';
 import type { Timestamp, Version } from '../messages.ts';
 import type { RegisterState } from '../state.ts';
@@ -11,7 +12,7 @@ export function stateOf(world: WorldView, node: number): RegisterState | null {
 
 /** The registers on the node's disk, or null if there are none. */
 export function durableRegisters(world: WorldView, node: number): Table<Version> | null {
-  const durable: Partial<RegisterState> | null | undefined = world.nodes[node]?.durable;
+  const durable: Partial<RegisterState> | null = diskOf(world.nodes[node]);
   return durable?.registers ?? null;
 }
 

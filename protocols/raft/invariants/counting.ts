@@ -1,6 +1,7 @@
 /** The early warnings about a leader's counts, which the built-in Raft shares with any other. */
 import {
   commitInOwnTerm,
+  diskOf,
   endsInEarlierTerm,
   hasEntry,
   isCountExcused,
@@ -80,7 +81,7 @@ class Commits implements Checker {
     const commit = { name, event: world.eventIndex, state, electorates: electoratesOf(state) };
     return wrongOldCommit(commit, (voter, index, term) => {
       const view = world.nodes[world.nodeIds.indexOf(voter)];
-      const { log }: Partial<RaftState> = view?.state ?? view?.durable ?? {};
+      const { log }: Partial<RaftState> = view?.state ?? diskOf(view) ?? {};
       return log === undefined || !hasEntry(log, index, term);
     });
   }

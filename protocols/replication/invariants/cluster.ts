@@ -1,4 +1,5 @@
 /** Helpers that the primary-backup invariants use to read node states. */
+import { diskOf } from '../../../invariants/index.ts';
 import type { WorldView } from '../../../sim/engine/index.ts';
 import type { Entry } from '../messages.ts';
 import type { ReplicationOptions } from '../options.ts';
@@ -12,7 +13,7 @@ export function stateOf(world: WorldView, node: number): ReplicationState | null
 
 /** The log on the node's disk, or null if there is none. */
 export function durableLog(world: WorldView, node: number): Log<Entry> | null {
-  const durable: Partial<ReplicationState> | null | undefined = world.nodes[node]?.durable;
+  const durable: Partial<ReplicationState> | null = diskOf(world.nodes[node]);
   return durable?.log ?? null;
 }
 

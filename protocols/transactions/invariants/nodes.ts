@@ -1,4 +1,5 @@
 /** Helpers that the atomic commit invariants use to read node states and disks. */
+import { diskOf } from '../../../invariants/index.ts';
 import type { WorldView } from '../../../sim/engine/index.ts';
 import type { CommitState } from '../commit/state.ts';
 
@@ -9,5 +10,5 @@ export function stateOf(world: WorldView, node: number): CommitState | null {
 
 /** The node's persisted state, or null if there is none. */
 export function durableOf(world: WorldView, node: number): Partial<CommitState> | null {
-  return world.nodes[node]?.durable ?? null;
+  return diskOf(world.nodes[node]);
 }

@@ -39,6 +39,7 @@ export class NodeRuntime implements NodeView {
   hasPower = false;
   /** Its machine is gone, so the end of another fault does not start it. */
   isDestroyed = false;
+  destroyedDisk?: NodeView['destroyedDisk'] = undefined;
   timers: Timers = new Map();
   clock = new Clock();
   disk = new Disk();
@@ -82,6 +83,7 @@ export class NodeRuntime implements NodeView {
     copy.version = this.version;
     copy.hasPower = this.hasPower;
     copy.isDestroyed = this.isDestroyed;
+    copy.destroyedDisk = this.destroyedDisk;
     copy.timers = forkTimers(this.timers);
     copy.clock = this.clock.fork();
     copy.disk = this.disk.fork();

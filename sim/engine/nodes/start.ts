@@ -20,6 +20,7 @@ export function startNode(world: World, index: number, actions: NodeActions): vo
   node.incarnation++;
   node.hasPower = true;
   node.isDestroyed = false;
+  node.destroyedDisk = undefined;
   node.hashes = null;
   comeDue(world, node);
   actions.start(node);

@@ -110,6 +110,7 @@ export function performDestroy(world: World, fault: DestroyFault): Performed {
   for (const index of nodes) {
     crash(world, index);
     const node = world.own(index);
+    node.destroyedDisk = node.durable;
     node.disk.wipe();
     // The machine of a process that was killed before still has power.
     node.hasPower = false;
@@ -134,6 +135,7 @@ export function performResume(world: World, fault: Kind<'resume'>): Performed {
 /** Restarts or resumes all nodes that are not up, and returns their names. */
 export function reviveNodes(world: World): string[] {
   const nodes = world.nodes
+    .filter((node) => !node.isDestroyed || world.config.replacesNoMachine !== true)
     .filter((node) => isPaused(node) || (!isUp(node) && spend(world, 'restarts')))
     .map(({ index }) => index);
   for (const node of nodes) {

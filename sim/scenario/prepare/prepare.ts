@@ -110,6 +110,7 @@ export function prepare(scenario: Scenario, options: PrepareOptions): Prepared {
       ...(scenario.bounds && { bounds: scenario.bounds }),
       ...(scenario.shows && { shows: showsOf(scenario.shows) }),
       ...pausableIn(scenario, entry),
+      ...(replacesNoMachine(scenario, entry) && { replacesNoMachine: true }),
       ...(programs && { peersOf: (host) => peersOf(host, programs, namesLosses(stated)) }),
       ...sizeCheckOf(scenario, entry, catalogue),
       performFault,
@@ -165,6 +166,12 @@ function pausableIn(scenario: Scenario, { hosts }: ProtocolEntry): Pick<WorldCon
   const isPausable = (_: unknown, i: number) =>
     model.pause?.includes(hosts?.[i] ?? nodeName(i)) === true;
   return { pausable: Array.from({ length: scenario.cluster_config.nodes }, isPausable) };
+}
+
+/** An empty replacement is a wipe, which a protocol with `promises` gets only from its model. */
+function replacesNoMachine(scenario: Scenario, { promises }: ProtocolEntry): boolean {
+  const model = faultModelOf(scenario);
+  return promises !== undefined && model?.destroy !== undefined && model.wipe === undefined;
 }
 
 export function networkOf(scenario: Scenario): NetworkConfig {

@@ -1,4 +1,5 @@
 /** Views of the world in which the invariants of Raft and of ranges find the nodes they expect. */
+import { diskOf } from '../../../../invariants/index.ts';
 import type { NodeView, World, WorldView } from '../../../../sim/engine/index.ts';
 import type { Group, HostState } from '../../../common/index.ts';
 
@@ -94,7 +95,7 @@ class Member implements NodeView {
   }
 
   get durable(): object | null {
-    const durable: Partial<HostState> | null = this.node.durable;
+    const durable: Partial<HostState> | null = diskOf(this.node);
     return durable?.disks?.[this.group] ?? null;
   }
 

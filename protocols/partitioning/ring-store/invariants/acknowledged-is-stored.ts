@@ -1,5 +1,5 @@
 /** A confirmed write stays on enough disks while its copies move. */
-import { nodeIdOf } from '../../../../invariants/index.ts';
+import { diskOf, nodeIdOf } from '../../../../invariants/index.ts';
 import type { Finding, Invariant, Monitor, WorldView } from '../../../../sim/engine/index.ts';
 import { recorderOf } from '../../../../sim/history/index.ts';
 import type { Table } from '../../../common/index.ts';
@@ -59,10 +59,10 @@ class AcknowledgedIsStored implements Monitor {
   afterClient(world: WorldView): Finding | null {
     const request = recorderOf(world)?.confirmedAt(world.eventIndex) ?? null;
     if (request === null) return null;
-    const [first, second] = world.nodes.flatMap(({ index, durable }) => {
-      const disk: Partial<StoreState> | null = durable;
+    const [first, second] = world.nodes.flatMap((node) => {
+      const disk: Partial<StoreState> | null = diskOf(node);
       const write = disk?.writes?.get(request.client);
-      return write?.sequence === request.sequence ? { index, ...write } : [];
+      return write?.sequence === request.sequence ? { index: node.index, ...write } : [];
     });
     // With two coordinators, the answer does not say which version it confirms.
     if (first === undefined || second !== undefined) return null;
@@ -134,7 +134,7 @@ class AcknowledgedIsStored implements Monitor {
   private check(world: WorldView, node: number, key: string): Finding | null {
     const version = this.known.get(key);
     if (version === undefined) return null;
-    const disks = world.nodes.map(({ durable }) => (durable ?? {}) as Partial<StoreState>);
+    const disks = world.nodes.map((one) => (diskOf(one) ?? {}) as Partial<StoreState>);
     const holders = world.nodeIds.filter((_, i) => {
       const held = disks[i]?.items?.get(key);
       return held !== undefined && !isLater(version, held);

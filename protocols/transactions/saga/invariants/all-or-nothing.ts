@@ -1,4 +1,5 @@
 /** A saga ends only with all of its steps done, or with none. */
+import { diskOf } from '../../../../invariants/index.ts';
 import type { Finding, Invariant, Monitor, WorldView } from '../../../../sim/engine/index.ts';
 import type { Table } from '../../../common/index.ts';
 import type { SagaRecord, SagaState } from '../state.ts';
@@ -47,8 +48,8 @@ class AllOrNothing implements Monitor {
 
 /** Reads the memory of a shard that runs, so a disk that lies does no harm before a crash. */
 function isDone({ nodes }: WorldView, step: string): boolean {
-  return nodes.some(({ state, durable }) => {
-    const shard: Partial<SagaState> | null = state ?? durable;
+  return nodes.some((node) => {
+    const shard: Partial<SagaState> | null = node.state ?? diskOf(node);
     return shard?.ledger?.get(step)?.state === 'done';
   });
 }

@@ -1,10 +1,10 @@
 /** Helpers with which the invariants of sagas read the logs and ledgers on disks. */
 import type { Finding, WorldView } from '../../../../sim/engine/index.ts';
-import { nodeIdOf } from '../../../../invariants/index.ts';
+import { diskOf, nodeIdOf } from '../../../../invariants/index.ts';
 import type { SagaRecord, SagaState } from '../state.ts';
 
 export function durableOf(world: WorldView, node: number): Partial<SagaState> | null {
-  return world.nodes[node]?.durable ?? null;
+  return diskOf(world.nodes[node]);
 }
 
 /** `n1.1.1/0` is step 0 of the saga `n1.1.1`. */
