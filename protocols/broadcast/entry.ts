@@ -53,7 +53,8 @@ export const broadcastEntry: ProtocolEntry = {
     const { order, spread } = optionsOf(written, mutants);
     const isFrugal = nodes === 1 || (order !== 'total' && (spread !== 'flood' || nodes === 2));
     return {
-      waived: WAIVED[order],
+      // A read returns the delivered posts, and not the value of a key.
+      waived: [...WAIVED[order], 'history/exactly-once'],
       idle: nodes === 1 ? [totalOrder.id] : [],
       onRequest: isFrugal ? [deliversAll.id, frugal.id] : [deliversAll.id],
     };

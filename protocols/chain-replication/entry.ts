@@ -96,7 +96,7 @@ function promises(written: Readonly<Record<string, unknown>>, facts: ClusterFact
   const hasOneServer = facts.nodes <= 2;
   return {
     ...(chosen.reads === 'tail' && !hasOneServer && { consistency: 'nothing' }),
-    waived: hasOneServer ? [updatePropagation.id] : [],
+    idle: hasOneServer ? [updatePropagation.id] : [],
     onRequest: [progress.id],
     progress: hasOneServer || chosen.suspectMinMs >= leastSuspectMs(chosen, facts),
   };

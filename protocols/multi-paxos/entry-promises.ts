@@ -12,17 +12,17 @@ const NEED_OVERLAP = [
   'multi-paxos/log-prefix',
   'multi-paxos/configuration-of-slot',
   'multi-paxos/change-kept',
+  'history/linearizable',
 ];
 
 /** Latencies vary around their median, so a timeout needs this many median round trips. */
 const ROUND_TRIPS = 2;
 
 export function promises(options: MultiPaxosOptions, facts: ClusterFacts): StatedPromises {
-  if (!doQuorumsOverlap(options, facts)) {
-    return { consistency: 'nothing', atRisk: NEED_OVERLAP, progress: false };
-  }
+  const level = options.reads === 'local' && ({ consistency: 'nothing' } as const);
+  if (!doQuorumsOverlap(options, facts)) return { ...level, atRisk: NEED_OVERLAP, progress: false };
   return {
-    ...(options.reads === 'local' && { consistency: 'nothing' }),
+    ...level,
     onRequest: onRequest.map(({ id }) => id),
     progress: hasTimeForCampaigns(options, facts) && keepsItsLeader(options, facts),
   };

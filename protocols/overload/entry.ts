@@ -38,7 +38,11 @@ export const overloadEntry: ProtocolEntry = {
   },
   consistency: 'nothing',
   invariants: [liveness],
-  promises: (written, facts) => ({ progress: whyNeverOnTime(written, facts).length === 0 }),
+  promises: (written, facts) => ({
+    // It stores nothing.
+    waived: ['history/exactly-once'],
+    progress: whyNeverOnTime(written, facts).length === 0,
+  }),
   corrections,
   mutants: overloadMutants.map((mutant) => mutantEntry('overload', mutant)),
 };

@@ -6,11 +6,8 @@ import type { RegisterOptions } from './options.ts';
 export function registerPromises(options: RegisterOptions, facts: ClusterFacts): StatedPromises {
   return {
     ...(!isLinearizable(options, facts.nodes) && { consistency: 'nothing' }),
-    // These compare one node with another.
-    waived:
-      facts.nodes === 1
-        ? ['quorum-register/one-value-a-timestamp', 'quorum-register/counted-is-stored']
-        : [],
+    // It compares one node with another.
+    idle: facts.nodes === 1 ? ['quorum-register/one-value-a-timestamp'] : [],
     onRequest: [
       'quorum-register/progress',
       ...(convergesInTime(options, facts) ? ['quorum-register/liveness'] : []),

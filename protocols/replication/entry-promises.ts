@@ -17,7 +17,7 @@ export function replicationPromises(
       ...(mayLoseWrites ? ['replication/acknowledged-survives'] : []),
       ...(mayFallBack ? ['replication/visible-is-stored'] : []),
     ],
-    waived: nodes === 1 ? ['replication/same-log', 'replication/counted-is-stored'] : [],
+    idle: nodes === 1 ? ['replication/same-log', 'replication/counted-is-stored'] : [],
     onRequest: ['replication/progress'],
     progress: keepsPrimary(options, facts) && resolvesSplitVotes(options, facts),
   };

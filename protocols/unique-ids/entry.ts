@@ -15,6 +15,7 @@ export const uniqueIdsEntry: ProtocolEntry = {
   consistency: 'nothing',
   invariants: [uniqueness],
   unpromised: [alwaysIssues],
-  promises: () => ({ onRequest: [alwaysIssues.id] }),
+  // It answers every command with an id.
+  promises: () => ({ waived: ['history/exactly-once'], onRequest: [alwaysIssues.id] }),
   mutants: idMutants.map((mutant) => mutantEntry('unique-ids', mutant)),
 };

@@ -3,7 +3,7 @@
  * supplies the values, and a user's own module exports a `ProtocolEntry`.
  */
 import type { z } from 'zod';
-import type { OwnLies, RequestFault } from '../faults/index.ts';
+import type { FaultName, OwnLies, RequestFault } from '../faults/index.ts';
 import type {
   AnyMessage,
   AnyProtocol,
@@ -28,6 +28,8 @@ export interface ClusterFacts {
   readonly longestLatencyMs?: number;
   /** How long a disk takes to sync, in milliseconds. */
   readonly syncMs: number;
+  /** How long a node takes for each message that it receives, in milliseconds. Default: 0. */
+  readonly messageCostMs?: number;
   readonly failureTolerance: number;
   readonly byzantine: boolean;
   /** Whether replicas recognize a retry by its idempotency key, and how long they remember it. */
@@ -76,7 +78,10 @@ export interface MutantEntry extends Omit<Mutant, 'control'> {
   readonly sets?: Readonly<Record<string, unknown>>;
 }
 
-/** How the promises for some options and nodes differ from the entry's usual ones. */
+/**
+ * How the promises for some options and nodes differ from the entry's usual ones. `waived`,
+ * `atRisk` and `onRequest` may also name checks of the clients' history.
+ */
 export interface StatedPromises {
   /** The level that holds. Default: the entry's `consistency`. */
   readonly consistency?: ProtocolEntry['consistency'];
@@ -90,6 +95,8 @@ export interface StatedPromises {
   readonly idle?: readonly string[];
   /** False if the cluster may stall after the faults have ended. Default: true. */
   readonly progress?: boolean;
+  /** The kinds of faults that void these promises, besides those that no protocol tolerates. */
+  readonly untolerated?: readonly FaultName[];
 }
 
 /** A bug that an earlier release of a built-in protocol had. Its stored runs may depend on it. */

@@ -34,7 +34,7 @@ export {
 } from './load.ts';
 export { initialNode } from './prepare/initial.ts';
 export { showsOf, type Sequence } from './prepare/shows.ts';
-export { promisesOf, type Promises } from './promises.ts';
+export { promisesOf, untoleratedFaults, type Promises } from './promises.ts';
 export { RULE_KINDS, plainIds, withRuleIds, type PlainIds, type RuleKind } from './rules.ts';
 export { unusedKeys, type KindOfNodes, type UnusedKey } from './key-uses.ts';
 export { classKind, entryIn, nodeKindOf } from './node-kind.ts';

@@ -1,5 +1,6 @@
 /** What a protocol promises with given options and nodes. Defaults, warnings and tests ask here. */
 import { isEventual } from '../engine/index.ts';
+import type { FaultName } from '../faults/index.ts';
 import type { ClusterFacts, ProtocolEntry, StatedPromises } from './catalogue.ts';
 
 type ConsistencyLevel = ProtocolEntry['consistency'];
@@ -7,12 +8,17 @@ type ConsistencyLevel = ProtocolEntry['consistency'];
 export interface Promises {
   /** The ids of the protocol's invariants that hold in every run. */
   readonly invariants: readonly string[];
-  /** The ids of the entry's `invariants` that are checked only on request. */
+  /**
+   * The ids of the checks of the clients' history that hold. Replicas forget a request after
+   * `dedupWindowMs` by their clocks, so in a longer run a late retry may break them.
+   */
+  readonly history: readonly string[];
+  /** The ids of the default checks that do not apply. They are checked only on request. */
   readonly waived: readonly string[];
   /** The ids of the invariants that can have nothing to check. */
   readonly idle: readonly string[];
   readonly consistency: ConsistencyLevel;
-  /** Whether `consistency` is weaker than the level for which the protocol is known. */
+  /** Whether the options give up the protocol's usual level, so that default clients skip it. */
   readonly isWeakened: boolean;
   /** Whether the cluster makes progress once the faults have ended. */
   readonly progress: boolean;
@@ -30,6 +36,22 @@ const WEAKEST_FIRST: readonly ConsistencyLevel[] = [
   'linearizable',
 ];
 
+const CAUSAL = ['causal', 'causal-memory', 'causal-convergence', 'eventual'];
+
+/** The levels that a scenario can require, and that follow from each level. */
+const IMPLIED: Readonly<Record<ConsistencyLevel, readonly string[]>> = {
+  nothing: [],
+  'read-uncommitted': ['read-uncommitted'],
+  eventual: ['eventual'],
+  causal: ['causal', 'eventual'],
+  'strong-snapshot-isolation': ['strong-snapshot-isolation', 'eventual'],
+  sequential: ['sequential', ...CAUSAL],
+  linearizable: ['linearizable', 'strong-snapshot-isolation', 'sequential', ...CAUSAL],
+};
+
+export const EXACTLY_ONCE = 'history/exactly-once';
+const EVENTUAL = 'history/eventual';
+
 /** `written` are the options as a scenario writes them. They need not be valid. */
 export function promisesOf(
   entry: ProtocolEntry,
@@ -38,19 +60,77 @@ export function promisesOf(
   mutants: readonly string[] = [],
 ): Promises {
   const stated = statedBy(entry, written, facts, mutants);
-  const { consistency = entry.consistency, progress = true } = stated;
+  const { consistency: level = entry.consistency } = stated;
   const { waived = [], atRisk = [], onRequest = [], idle = [] } = stated;
-  const usual = entry.invariants.filter(({ id }) => !waived.includes(id) && !atRisk.includes(id));
+  const progress = (stated.progress ?? true) && !maySaturate(facts);
+  const isKept = (id: string): boolean => !waived.includes(id) && !atRisk.includes(id);
+  const usual = entry.invariants.filter(({ id }) => isKept(id));
   const further = (entry.unpromised ?? []).filter(({ id }) => onRequest.includes(id));
   const holding = [...usual, ...further].filter((one) => progress || !isEventual(one));
+  const isWeakened = WEAKEST_FIRST.indexOf(level) < WEAKEST_FIRST.indexOf(entry.consistency);
+  // Without deduplication, a retry takes effect again.
+  const isConsistent = facts.deduplicate && !atRisk.includes(`history/${level}`);
+  const history = [
+    ...IMPLIED[level].map((implied) => `history/${implied}`),
+    ...(isWeakened ? [] : [EXACTLY_ONCE]),
+    ...onRequest.filter((id) => id.startsWith('history/')),
+  ];
   return {
     invariants: holding.map(({ id }) => id),
+    history: history.filter((id) => isConsistent && isKept(id) && (progress || id !== EVENTUAL)),
     waived,
     idle,
-    consistency,
-    isWeakened: WEAKEST_FIRST.indexOf(consistency) < WEAKEST_FIRST.indexOf(entry.consistency),
+    consistency: isConsistent ? level : 'nothing',
+    isWeakened,
     progress,
   };
+}
+
+/** A node may receive this many messages from each node, and its clients, within one latency. */
+const BUSIEST_LINK = 20;
+
+/** Queues then grow without a fault, and no timeout that is derived from the latency suffices. */
+function maySaturate({ messageCostMs = 0, nodes, latencyMs }: ClusterFacts): boolean {
+  return BUSIEST_LINK * nodes * messageCostMs > latencyMs;
+}
+
+/** A node loses or changes what it has synced. */
+const OF_SYNCED_DATA: readonly FaultName[] = ['wipe', 'corrupt'];
+/** A fault model cannot keep these within the bound of a lease. A search without a model does. */
+const OF_CLOCKS: readonly FaultName[] = ['clock', 'clock-bump', 'clock-strobe', 'clock-drift'];
+/** A message or a timer comes late or never, although its node has not failed. */
+const OF_TIMING: readonly FaultName[] = [
+  'partition',
+  'one-way',
+  'loss',
+  'delay',
+  'reorder',
+  'replay-old',
+  'pause',
+  'stall',
+  'break',
+  'one-sided-break',
+  'blackhole',
+  'disk',
+  'clock-drift',
+];
+
+/** The kinds of faults under which no promise holds. All others are tolerated, also new ones. */
+export function untoleratedFaults(
+  entry: ProtocolEntry,
+  written: Written,
+  facts: ClusterFacts,
+): readonly FaultName[] {
+  const protocol = entry.create([]);
+  const driftBound = protocol.driftBoundPpm?.(entry.options(written, facts, [])) ?? null;
+  return [
+    ...OF_SYNCED_DATA,
+    // A node stores its fields in one atomic write, and a torn write keeps only some of them.
+    ...(protocol.durable.length > 1 ? (['torn-write'] as const) : []),
+    ...(driftBound === null ? [] : OF_CLOCKS),
+    ...(protocol.assumesSynchrony === true ? OF_TIMING : []),
+    ...(statedBy(entry, written, facts, []).untolerated ?? []),
+  ];
 }
 
 /** `weakenedBy` and `waives` are the short forms of an entry without `promises`. */

@@ -3,7 +3,7 @@ import type { Invariant } from '../engine/index.ts';
 import { CLUSTER_PROGRESS, coreMakesProgress, MEMBER_PROGRESS } from '../faults/index.ts';
 import type { Catalogue, ProtocolEntry } from './catalogue.ts';
 import { knownFacts, type ClusterSections } from './prepare/facts.ts';
-import { promisesOf, type Promises } from './promises.ts';
+import { EXACTLY_ONCE, promisesOf, type Promises } from './promises.ts';
 import type { Scenario } from './schema/scenario.ts';
 import { RULE_KINDS, type RuleKind } from './rules.ts';
 import { inFull } from './schema/clients.ts';
@@ -52,7 +52,9 @@ export function chosenIds(
   const guaranteed = invariants === undefined ? guaranteedIds(wanted, entry, promises) : [];
   const levels = required === null ? guaranteed : [required];
   const history = hasClients(wanted) ? levels : [];
-  const counted = invariants === undefined && countsEffects(wanted) ? ['history/exactly-once'] : [];
+  const mayCount = !promises.waived.includes(EXACTLY_ONCE) || expected.includes(EXACTLY_ONCE);
+  const counted =
+    invariants === undefined && mayCount && countsEffects(wanted) ? [EXACTLY_ONCE] : [];
   const known = knownInvariants(entry, catalogue).map(({ id }) => id);
   const withNumbered = (id: string): string[] => [
     id,

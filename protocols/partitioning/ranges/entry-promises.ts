@@ -16,8 +16,10 @@ export function rangePromises(
   const isUnsafe = groups.some(mayReadStale) || repeatedIn(options.boundaries).length > 0;
   const mayMove = (options.groups?.length ?? facts.nodes) > 1;
   return {
-    ...(isUnsafe && { consistency: 'nothing', atRisk: invariants.map(({ id }) => id) }),
-    waived: mayMove ? [] : ['partitioning/sessions-move'],
+    atRisk: isUnsafe ? [...invariants.map(({ id }) => id), 'history/linearizable'] : [],
+    idle: mayMove ? [] : ['partitioning/sessions-move'],
+    // Without groups, a range is on one disk.
+    untolerated: options.groups === undefined ? ['destroy'] : [],
     onRequest: ['partitioning/progress'],
     progress: !isUnsafe && groups.every(makesProgress) && !givesUpEarly(options, facts),
   };

@@ -94,7 +94,7 @@ function promises(written: Readonly<Record<string, unknown>>, facts: ClusterFact
   return {
     onRequest: [progress.id],
     // A lone node has no peer that could confirm a copy.
-    waived: facts.nodes === 1 ? [confirmationsCurrent.id] : [],
+    idle: facts.nodes === 1 ? [confirmationsCurrent.id] : [],
     progress: !givesUpEarly(options(written, facts), facts),
   };
 }

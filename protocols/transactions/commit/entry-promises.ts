@@ -8,7 +8,11 @@ const RESTS_ON_TIMING = [
   'transactions/atomicity',
   'transactions/validity',
   'transactions/non-blocking',
+  'history/linearizable',
 ];
+
+/** These are about a participant and a coordinator that fail apart. */
+const NEED_TWO_NODES = ['transactions/decision-is-durable', 'transactions/non-blocking'];
 
 export function twoPhasePromises(options: CommitOptions, facts: ClusterFacts): StatedPromises {
   const { deadlocks } = options;
@@ -16,6 +20,7 @@ export function twoPhasePromises(options: CommitOptions, facts: ClusterFacts): S
   const prevents =
     deadlocks === 'wait-die' || deadlocks === 'wound-wait' || deadlocks === 'ordering';
   return {
+    idle: facts.nodes === 1 ? NEED_TWO_NODES : [],
     progress: deadlocks !== 'none' && waitsForAnswers(options, facts),
     onRequest: [
       ...(deadlocks === 'none' ? [] : ['transactions/progress']),
@@ -27,7 +32,7 @@ export function twoPhasePromises(options: CommitOptions, facts: ClusterFacts): S
 export function threePhasePromises(options: CommitOptions, facts: ClusterFacts): StatedPromises {
   const promises = twoPhasePromises(options, facts);
   if (options.patience >= leastPatience(options, facts)) return promises;
-  return { ...promises, consistency: 'nothing', atRisk: RESTS_ON_TIMING };
+  return { ...promises, atRisk: RESTS_ON_TIMING };
 }
 
 /** Otherwise the coordinator aborts attempts before their shards can answer. */

@@ -133,7 +133,7 @@ function promises(written: Written, facts: ClusterFacts): StatedPromises {
   const mayBeStale = leases || inner.some(({ consistency }) => consistency === 'nothing');
   const elects = groups.every((group) => strangersIn(group).length === 0);
   return {
-    ...(mayBeStale && { consistency: 'nothing' }),
+    atRisk: mayBeStale ? ['history/linearizable'] : [],
     progress: elects && inner.every(({ progress = true }) => progress),
     onRequest: [replicatedProgress.id],
   };

@@ -24,6 +24,7 @@ function factsIn(scenario: ClusterSections): ClusterFacts {
     latencyMs: largestLatencyMs(scenario),
     longestLatencyMs: longestLatencyMs(scenario),
     syncMs: scenario.disk.sync_ms,
+    ...(cluster.message_cost_ms !== undefined && { messageCostMs: cluster.message_cost_ms }),
     failureTolerance: cluster.failure_tolerance ?? Math.floor((cluster.nodes - 1) / divisor),
     byzantine,
     deduplicate: retry.idempotency.required,
