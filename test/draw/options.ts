@@ -2,6 +2,8 @@
 import * as fc from 'fast-check';
 import { z } from 'zod';
 import { optionNames } from '../../protocols/common/entry.ts';
+import { nodeName } from '../../sim/engine/index.ts';
+import { factsOf, type Scenario } from '../../sim/scenario/index.ts';
 
 /** The parts of JSON Schema that options use. `names` is the mark of `optionNames`. */
 interface Schema {
@@ -25,6 +27,11 @@ interface Schema {
 export interface Cluster {
   readonly nodes: readonly string[];
   readonly latencyMs: number;
+}
+
+export function clusterOf(scenario: Scenario): Cluster {
+  const { nodes, latencyMs } = factsOf(scenario);
+  return { nodes: Array.from({ length: nodes }, (_, i) => nodeName(i)), latencyMs };
 }
 
 const KEYS = ['k1', 'k2', 'k3', 'k4', 'k7'];

@@ -1,21 +1,10 @@
-/** The property: a search of a drawn world finds no violation of what its protocol promises. */
+/** The property: no run of a drawn world violates what its protocol promises. */
 import * as fc from 'fast-check';
-import { searchFor } from '../../sim/pipeline/target.ts';
-import type { Subject } from '../../sim/load/run/index.ts';
+import type { Violation, World } from '../../sim/engine/index.ts';
 import type { ProtocolEntry } from '../../sim/scenario/index.ts';
-import { exploreBatch } from '../../sim/search/index.ts';
-import { worldsOf } from './worlds.ts';
-
-/** A search ends after `runs`, or after `work`, which is about its number of events. */
-export interface Effort {
-  readonly runs: number;
-  readonly work: number;
-}
-
-/** Most failures come early, so many short searches find more than a few long ones. */
-export const SHORT: Effort = { runs: 64, work: 40_000 };
-/** A bug that needs several rare steps in one run, such as a stale read, takes thousands. */
-export const DEEP: Effort = { runs: 4000, work: 2_000_000 };
+import { played, type Effort } from './play.ts';
+import { breaksPromise, refuseIdleVerdicts } from './promised.ts';
+import { worldsOf, type DrawnWorld } from './worlds.ts';
 
 export interface Draws {
   readonly seed: number;
@@ -29,44 +18,33 @@ export interface Outcome {
   readonly draws: number;
   readonly runs: number;
   readonly events: number;
+  /** The runs that violated a default check which is not promised in their world. */
+  readonly excused: number;
   /** What failed, the command that repeats it, and its scenario. Null if nothing failed. */
   readonly failure: string | null;
 }
 
-export function searchDrawnWorlds(entry: ProtocolEntry, draws: Draws): Outcome {
+export async function searchDrawnWorlds(entry: ProtocolEntry, draws: Draws): Promise<Outcome> {
   const { seed, count, effort, mutants } = draws;
-  const totals = { draws: 0, runs: 0, events: 0 };
-  const property = fc.property(worldsOf(entry, mutants), fc.nat(9999), (subject, searchSeed) => {
-    const { runs, events } = searchWorld(subject, String(searchSeed), effort);
+  const totals = { draws: 0, runs: 0, events: 0, excused: 0 };
+  const keepsPromises = async (world: DrawnWorld, runSeed: number): Promise<void> => {
+    const isWanted = (violation: Violation): boolean => {
+      const isBroken = breaksPromise(world.subject, violation);
+      if (!isBroken) totals.excused++;
+      return isBroken;
+    };
     totals.draws++;
+    const onEnd = (ended: World): void => refuseIdleVerdicts(world.subject, ended);
+    const playing = { seed: runSeed, effort, isWanted, onEnd };
+    const { runs, events, failure } = await played(world, playing);
     totals.runs += runs;
     totals.events += events;
-  });
+    if (failure !== null) throw new Error(failure);
+  };
+  const worlds = worldsOf(entry, mutants && { mutants });
   // A smaller scenario has other runs, so `schism search` shrinks the failing run instead.
   const options = { seed, numRuns: count, unbiased: true, endOnFailure: true };
-  const { failed, errorInstance } = fc.check(property, options);
+  const property = fc.asyncProperty(worlds, fc.nat(9999), keepsPromises);
+  const { failed, errorInstance } = await fc.check(property, options);
   return { ...totals, failure: failed ? (errorInstance as Error).message : null };
-}
-
-/** Throws if a run fails, or if the simulator does. */
-function searchWorld(subject: Subject, seed: string, { runs, work }: Effort) {
-  const failure = (what: string, failing: number): Error =>
-    new Error(
-      `${what}\nSave this as drawn.yaml, and run: ` +
-        `npm run sim -- search drawn.yaml --seed ${seed} --runs ${failing}\n${subject.text}`,
-    );
-  let explored;
-  try {
-    explored = exploreBatch({ ...searchFor({ subject, seed }), batchWork: work }, 0, runs);
-  } catch (error) {
-    throw failure(
-      String((error as Error).stack)
-        .split('\n', 4)
-        .join('\n'),
-      runs,
-    );
-  }
-  const { found } = explored;
-  if (found === null) return explored;
-  throw failure(`${found.violation.invariant}: ${found.violation.message}`, found.run + 1);
 }

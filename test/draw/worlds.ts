@@ -1,183 +1,128 @@
-/** Draws scenarios of a built-in protocol that check all that it promises there, and nothing else. */
+/** Draws scenarios of a built-in protocol, and the command that tests each. */
 import * as fc from 'fast-check';
-import { isEventual, latencyShapes, nodeName, type AnyProtocol } from '../../sim/engine/index.ts';
-import { faultNames, PROGRESS, type FaultName } from '../../sim/faults/index.ts';
-import { draftOf, subject, tryChanged, type Subject } from '../../sim/load/run/index.ts';
-import { chosenIds, factsOf, promisesOf, setting } from '../../sim/scenario/index.ts';
-import type { ProtocolEntry, ScenarioInput } from '../../sim/scenario/index.ts';
-import { operationKinds, workloadConfig } from '../../sim/scenario/schema/clients.ts';
-import { drawn, type Cluster } from './options.ts';
+import { PROGRESS } from '../../sim/faults/index.ts';
+import { completed } from '../../sim/load/run/complete.ts';
+import { readSubject, type Subject } from '../../sim/load/run/index.ts';
+import { catalogue } from '../../sim/load/registry/index.ts';
+import { checkedLevel, countsEffects, Draft } from '../../sim/scenario/index.ts';
+import { factsOf, hasPlannedFaults, promisesOf, requiredId } from '../../sim/scenario/index.ts';
+import type { Promises, ProtocolEntry, Scenario } from '../../sim/scenario/index.ts';
+import { workloadsOf } from './clients.ts';
+import { clustersOf } from './clusters.ts';
+import { faultsOf } from './faults.ts';
+import { oneIn, type Keys } from './mostly.ts';
 
-const { constant, constantFrom, record } = fc;
-
-/** Usually the first value, and otherwise one of the others. */
-const mostly = <Value>(usual: Value, ...others: Value[]) =>
-  fc.oneof({ weight: 2, arbitrary: constant(usual) }, constantFrom(...others));
-
-const clusters: fc.Arbitrary<Cluster> = record({
-  nodes: constantFrom(1, 2, 3, 3, 3, 4, 4, 4, 5, 5, 6, 7).map((count) =>
-    Array.from({ length: count }, (_, i) => nodeName(i)),
-  ),
-  latencyMs: mostly(10, 1, 3, 40, 100),
-});
-
-const networks = record({
-  shape: mostly('uniform', ...latencyShapes),
-  loss: mostly(0, 0, 0.02, 0.1),
-  duplicate: mostly(0, 0, 0.05, 0.2),
-  fifo: mostly(false, true, false),
-  partition_probability: mostly(0, 0, 0, 0.2),
-});
-
-const retries = mostly<object>(
-  {},
-  { max_attempts: 1 },
-  { avoid_ms: 500 },
-  { attempt_timeout_ms: 50 },
-  { initial_delay_ms: 5 },
-);
-
-const arrivals = mostly<object>(
-  { kind: 'closed' },
-  { kind: 'closed', pause_min: '0ms', pause_max: '1ms' },
-  { kind: 'poisson', per_second: 20 },
-);
-
-/** Valid scenarios of this protocol. The search of a scenario without `faults` has its own. */
-export function worldsOf(
-  entry: ProtocolEntry,
-  mutants: readonly string[] = [],
-): fc.Arbitrary<Subject> {
-  const worlds = clusters.chain((cluster) =>
-    record({
-      cluster: constant(cluster),
-      mutants: constant(mutants),
-      options: drawn(entry.optionsSchema, cluster) as fc.Arbitrary<Record<string, unknown>>,
-      network: networks,
-      syncMs: mostly(0.5, 0, 5, 20),
-      retry: retries,
-      hasLiars: fc.boolean(),
-      clients: constantFrom(0, 1, 2, 2, 3, 3, 6),
-      arrivals,
-      operations: operationsIn(cluster),
-      faults: fc.option(fc.subarray([...faultNames], { minLength: 1, maxLength: 8 }), { freq: 2 }),
-    }),
-  );
-  return worlds
-    .map((world) => scenarioOf(entry, world))
-    .filter((scenario): scenario is Subject => scenario !== null);
-}
-
-type Kind = (typeof operationKinds)[number];
-
-/** One drawn mix of each kind of operations, and the kind for a protocol that takes any. */
-function operationsIn(cluster: Cluster) {
-  const [, mixes] = workloadConfig.shape.operations.unwrap().options;
-  const each = mixes.options.map((mix) => drawn(mix, cluster) as fc.Arbitrary<{ kind: Kind }>);
-  return record({ mixes: fc.tuple(...each), anyKind: constantFrom('register', ...operationKinds) });
-}
-
-interface World {
-  readonly cluster: Cluster;
-  readonly mutants: readonly string[];
-  readonly options: Record<string, unknown>;
-  readonly network: object;
-  readonly syncMs: number;
-  readonly retry: object;
-  readonly hasLiars: boolean;
-  readonly clients: number;
-  readonly arrivals: object;
-  readonly operations: { readonly mixes: readonly { kind: Kind }[]; readonly anyKind: Kind };
-  readonly faults: readonly FaultName[] | null;
+export interface DrawnWorld {
+  readonly command: 'search' | 'run';
+  /** The scenario as a user would write it. */
+  readonly text: string;
+  readonly subject: Subject;
 }
 
 /** A timed run of a busy cluster would otherwise take the effort of a whole draw. */
 const MOST_EVENTS = 20_000;
 
-/** Without unique values, each operation that has no reply doubles the cost of a history's check. */
-const FEW_OPERATIONS = 18;
+/** Valid scenarios of this protocol. `fixed` are keys that all have, such as `mutants`. */
+export function worldsOf(entry: ProtocolEntry, fixed: Keys = {}): fc.Arbitrary<DrawnWorld> {
+  return clustersOf(entry)
+    .map((keys) => ({ ...keys, ...fixed }))
+    .chain((keys) => {
+      const cluster = opened(keys, 'search');
+      return cluster === null ? fc.constant(null) : worldsIn(entry, keys, cluster.subject.scenario);
+    })
+    .filter((world) => world !== null);
+}
 
-/** Sessions expire by the leader's clock, so a jump beyond their window lets a retry run twice. */
-const LONG_SESSIONS = setting({ dedup_window_seconds: 1_000_000 }, 'retry', 'idempotency');
+/** Null for a scenario that is refused, or that has an untolerated combination of faults. */
+function worldsIn(
+  entry: ProtocolEntry,
+  cluster: Keys,
+  scenario: Scenario,
+): fc.Arbitrary<DrawnWorld | null> {
+  const promises = promisesOf(entry, scenario.options, factsOf(scenario), scenario.mutants);
+  const drawn = fc.record({
+    command: fc.constantFrom('search', 'search', 'search', 'run'),
+    workload: workloadsOf(entry, scenario),
+    faults: faultsOf(entry, scenario),
+    level: levelsOf(entry, scenario, promises),
+    /** `run` then adds default clients, and so does a requirement. */
+    lacksClients: oneIn(4),
+    hasDefaultChecks: oneIn(3),
+  });
+  return drawn.map(({ command, workload, faults, level, lacksClients, hasDefaultChecks }) => {
+    const keys = {
+      ...cluster,
+      network_assumptions: { ...(cluster['network_assumptions'] as Keys), ...faults.network },
+      ...(!lacksClients && { workload }),
+      ...(level !== null && { consistency_requirement: level }),
+      ...faults.keys,
+      ...(faults.hasWideSteps && { retry: withLongSessions(cluster['retry'] as Keys) }),
+      ...(command === 'search' && { max_events: MOST_EVENTS }),
+    };
+    const world = opened(keys, command);
+    if (world === null || replacesDestroyed(world.subject.scenario)) return null;
+    if (hasDefaultChecks) return world;
+    const invariants = allPromised(entry, world.subject.scenario, promises);
+    return invariants.length === 0 ? null : opened({ ...keys, invariants }, command);
+  });
+}
 
-/** Null if the scenario is refused, or if nothing is promised in it. */
-function scenarioOf(entry: ProtocolEntry, world: World): Subject | null {
-  const { cluster, options, syncMs, retry, clients, operations } = world;
-  const protocol = entry.create([]);
-  const toleratesLies = entry.invariants.some((one) => isEventual(one) && one.correctOnly === true);
-  const network = {
-    latency_ms: cluster.latencyMs,
-    ...(protocol.assumesSynchrony !== true && world.network),
-    ...(toleratesLies && world.hasLiars && { byzantine: true }),
+/** Otherwise a clock that jumps by minutes would void the promises about the history. */
+function withLongSessions(retry: Keys): Keys {
+  return { idempotency: { dedup_window_seconds: 1_000_000 }, ...retry };
+}
+
+/** Usually none, or else a `consistency_requirement` that the protocol promises. */
+function levelsOf(
+  entry: ProtocolEntry,
+  { options }: Scenario,
+  { invariants, history }: Promises,
+): fc.Arbitrary<string | null> {
+  const levels = checkedLevel.options.filter((level) => {
+    const id = requiredId({ options, consistency_requirement: level }, entry) ?? '';
+    return [...invariants, ...history].includes(id);
+  });
+  // Only that requirement adds the final reads that its check needs.
+  const none = entry.consistency === 'eventual' ? [null] : Array.from({ length: 12 }, () => null);
+  return fc.constantFrom(...none, ...levels);
+}
+
+/** Also those that users get only on request. A required level is checked without being listed. */
+function allPromised(entry: ProtocolEntry, scenario: Scenario, promises: Promises): string[] {
+  const ofHistory = [
+    ...(scenario.workload === undefined ? [] : [`history/${promises.consistency}`]),
+    ...(countsEffects(scenario) ? ['history/exactly-once'] : []),
+  ];
+  return [
+    ...promises.invariants,
+    ...(promises.progress && entry.promisesProgress === true ? [PROGRESS] : []),
+    ...ofHistory.filter((id) => promises.history.includes(id)),
+  ];
+}
+
+/** A heal puts an empty machine in the place of one that the scenario destroys, which is a wipe. */
+function replacesDestroyed(scenario: Scenario): boolean {
+  const items = [...scenario.faults, ...scenario.schedule];
+  const destroys = items.some((item) => typeof item !== 'string' && item.destroy !== undefined);
+  const heals = items.some((item) =>
+    typeof item === 'string' ? item === 'heal all' : item.heal === 'all' || item.heal === 'nodes',
+  );
+  const hasFinalReads = scenario.workload?.final_reads !== undefined;
+  return destroys && (heals || hasFinalReads || hasPlannedFaults(scenario));
+}
+
+/** Opens the scenario as this command does. Null if it is refused. */
+export function opened(keys: Keys, command: DrawnWorld['command']): DrawnWorld | null {
+  const file = 'drawn.yaml';
+  const written = Draft.of(keys);
+  const whole = completed(written, { file, catalogue, isForRun: command === 'run' });
+  const read = whole instanceof Draft ? readSubject(whole, file, catalogue) : null;
+  if (read?.ok !== true) return null;
+  return {
+    command,
+    subject: read.open,
+    get text() {
+      return written.text;
+    },
   };
-  const plain = validOrNull({
-    protocol: entry.name,
-    cluster_config: { nodes: cluster.nodes.length },
-    options,
-    network_assumptions: network,
-    disk: { sync_ms: syncMs },
-    retry,
-    max_events: MOST_EVENTS,
-    ...(world.mutants.length > 0 && { mutants: [...world.mutants] }),
-  });
-  if (plain === null) return null;
-  const anyKind = entry.consistency === 'nothing' ? 'register' : operations.anyKind;
-  const kind = entry.operationsFor?.(options, []) ?? entry.operations ?? anyKind;
-  const mix = operations.mixes.find((one) => one.kind === kind);
-  const repeatsValues = kind === 'bank' || kind === 'counter' || 'values' in Object(mix);
-  const limit = repeatsValues && { limit: Math.ceil(FEW_OPERATIONS / Math.max(clients, 1)) };
-  const workload = { clients, operations: mix, arrivals: world.arrivals, ...limit };
-  const faults = world.faults?.filter(toleratedIn(plain, entry, protocol)) ?? [];
-  const edits = setting({
-    ...(clients > 0 && { workload: workload }),
-    ...(faults.length > 0 && { faults }),
-  });
-  const whole = tryChanged(plain, [
-    ...edits,
-    ...(faults.includes('clock-bump') ? LONG_SESSIONS : []),
-  ]);
-  return whole && checkingPromises(whole, entry);
-}
-
-function validOrNull(scenario: ScenarioInput): Subject | null {
-  try {
-    return subject(scenario);
-  } catch (error) {
-    if (String(error).includes('the scenario cannot be used')) return null;
-    throw error;
-  }
-}
-
-/** No protocol survives a node that loses or changes what it has synced. */
-const OF_SYNCED_DATA: readonly FaultName[] = ['wipe', 'corrupt', 'destroy', 'torn-write'];
-/** A search keeps the drift of clocks within a lease's bound only if it has no fault model. */
-const OF_CLOCKS: readonly FaultName[] = ['clock', 'clock-bump', 'clock-strobe', 'clock-drift'];
-const WITHOUT_DELAY: readonly FaultName[] = ['crash', 'kill'];
-
-/** A kind of fault is tolerated unless something here says otherwise, so a new kind is drawn. */
-function toleratedIn({ scenario }: Subject, entry: ProtocolEntry, protocol: AnyProtocol) {
-  const facts = factsOf(scenario);
-  const hasLease =
-    (protocol.driftBoundPpm?.(entry.options(scenario.options, facts, [])) ?? null) !== null;
-  const excluded = [...OF_SYNCED_DATA, ...(hasLease ? OF_CLOCKS : [])];
-  return (kind: FaultName): boolean =>
-    !excluded.includes(kind) &&
-    (protocol.assumesSynchrony !== true || WITHOUT_DELAY.includes(kind));
-}
-
-/** Lists every promised invariant, also those that users get only on request. */
-function checkingPromises(given: Subject, entry: ProtocolEntry): Subject | null {
-  const { scenario, catalogue } = given;
-  const promises = promisesOf(entry, scenario.options, factsOf(scenario));
-  const hasClients = scenario.workload !== undefined;
-  const ofHistory = promises.isWeakened
-    ? [`history/${promises.consistency}`].filter((id) => hasClients && id !== 'history/nothing')
-    : chosenIds(scenario, entry, catalogue).filter((id) => id.startsWith('history/'));
-  const progress = promises.progress && entry.promisesProgress === true ? [PROGRESS] : [];
-  const invariants = [...promises.invariants, ...progress, ...ofHistory];
-  if (invariants.length === 0) return null;
-  // The requirement adds the final reads that its check needs.
-  const isEventualStore = hasClients && promises.consistency === 'eventual';
-  const requirement = isEventualStore && { consistency_requirement: 'eventual' };
-  return subject(draftOf(given).with(setting({ invariants, ...requirement })).text);
 }

@@ -4,7 +4,8 @@
  */
 import { catalogue } from '../../sim/load/registry/index.ts';
 import type { ProtocolEntry } from '../../sim/scenario/index.ts';
-import { DEEP, searchDrawnWorlds, SHORT } from '../draw/property.ts';
+import { DEEP, SHORT } from '../draw/play.ts';
+import { searchDrawnWorlds } from '../draw/property.ts';
 import type { Soak } from './soak.ts';
 
 /** People learn from these three, so they get this many draws for one of each other protocol. */
@@ -21,10 +22,15 @@ export const clean: Soak = {
   what: 'drawn worlds of the built-in protocols, each searched for a broken promise',
   amount: 2020,
   parts: (amount) => amount,
-  run(index) {
+  async run(index) {
     const entry = turns[index % turns.length] as ProtocolEntry;
     const effort = index % DEEP_EVERY === DEEP_EVERY - 1 ? DEEP : SHORT;
-    const { runs, events, failure } = searchDrawnWorlds(entry, { seed: index, count: 1, effort });
-    return { done: 1, counts: { runs, events }, alarms: failure === null ? [] : [failure] };
+    const outcome = await searchDrawnWorlds(entry, { seed: index, count: 1, effort });
+    const { runs, events, excused, failure } = outcome;
+    return {
+      done: 1,
+      counts: { runs, events, 'violations of what is not promised': excused },
+      alarms: failure === null ? [] : [failure],
+    };
   },
 };

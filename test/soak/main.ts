@@ -1,4 +1,7 @@
-/** `npm run soak [-- name …] [--amount N] [--jobs N] [--from PART]`: the long searches. */
+/**
+ * `npm run soak [-- name …] [--amount N] [--jobs N] [--from PART] [--parts N]`: the long searches.
+ * `--from 400 --parts 100` runs a piece of one, and `--parts 1` repeats the part of an alarm.
+ */
 import { parseArgs } from 'node:util';
 import { jobsOf, wholeNumber } from '../../sim/cli/input/index.ts';
 import { attempts } from '../../sim/cli/terminal/index.ts';
@@ -11,6 +14,7 @@ const { values, positionals } = parseArgs({
   options: {
     amount: { type: 'string' },
     from: { type: 'string', default: '0' },
+    parts: { type: 'string' },
     jobs: { type: 'string', short: 'j' },
   },
   allowPositionals: true,
@@ -24,6 +28,9 @@ const problems = positionals
   .map((name) => `no such soak: ${name}; there are: ${names.join(', ')}`);
 const asked = attempts(problems)(() => jobsOf(values.jobs));
 const first = attempts(problems)(() => wholeNumber('--from', values.from, 1e9, 0)) ?? 0;
+const most = attempts(problems)(() =>
+  values.parts === undefined ? Infinity : wholeNumber('--parts', values.parts, 1e9, 1),
+);
 if (!(Number(values.amount ?? 1) >= 1)) {
   problems.push(`--amount: expected a number from 1 on, found "${values.amount}"`);
 }
@@ -40,7 +47,7 @@ async function perform(name: string, jobs: Jobs): Promise<void> {
   const amount = Number(values.amount ?? soak.amount);
   const say = (text: string) => console.log(`${name}: ${text}`);
   say(`${amount.toLocaleString('en')} ${soak.what}`);
-  const count = soak.parts(amount) - first;
+  const count = Math.min(soak.parts(amount) - first, most ?? Infinity);
   const onDeath = (why: string) => say(`a worker died: ${why}`);
   const parts = inOrder(task, { name, amount, first }, { count, jobs, onDeath });
   let [index, total, alarmCount] = [first, 0, 0];
@@ -61,7 +68,7 @@ async function perform(name: string, jobs: Jobs): Promise<void> {
     index++;
     total += done;
     alarmCount += alarms.length;
-    if (count === Infinity && total >= amount) break;
+    if (soak.parts(amount) === Infinity && total >= amount) break;
     if (tenths() > before && total < amount) say(state());
   }
   const verdict = alarmCount === 0 ? 'silent' : `alarms: ${alarmCount}`;

@@ -5,6 +5,7 @@ import { checkers } from './checkers.ts';
 import { clean } from './clean.ts';
 import { doctor } from './doctor.ts';
 import { histories } from './histories.ts';
+import { judged } from './judged.ts';
 import { multiPaxos } from './multi-paxos.ts';
 import { everyMutant } from './mutants.ts';
 import { pbft } from './pbft.ts';
@@ -20,6 +21,7 @@ export const soaks: Readonly<Record<string, Soak>> = {
   advice: simulatedAdvice,
   checkers,
   clean,
+  judged,
   mutants: everyMutant,
   raft,
   'multi-paxos': multiPaxos,

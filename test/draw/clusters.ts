@@ -1,0 +1,79 @@
+/** Draws the nodes of a protocol, with their options, disks and network, and how clients retry. */
+import * as fc from 'fast-check';
+import { isEventual, latencyShapes, nodeName } from '../../sim/engine/index.ts';
+import type { ProtocolEntry } from '../../sim/scenario/index.ts';
+import { mostly, oneIn, type Keys } from './mostly.ts';
+import { drawn, type Cluster } from './options.ts';
+
+const { constant, constantFrom, record } = fc;
+
+export const REGIONS = ['eu', 'us'];
+
+const clusters: fc.Arbitrary<Cluster> = record({
+  nodes: constantFrom(1, 2, 3, 3, 3, 4, 4, 4, 5, 5, 6, 7).map((count) =>
+    Array.from({ length: count }, (_, i) => nodeName(i)),
+  ),
+  latencyMs: mostly(10, 1, 3, 40, 100),
+});
+
+const retries = mostly<object>(
+  {},
+  { max_attempts: 1 },
+  { avoid_ms: 500 },
+  { attempt_timeout_ms: 50 },
+  { initial_delay_ms: 5 },
+  { idempotency: { required: false } },
+  { idempotency: { dedup_window_seconds: 1 } },
+);
+
+/** The keys of a scenario without clients and faults. It may be invalid. */
+export function clustersOf(entry: ProtocolEntry): fc.Arbitrary<Keys> {
+  return clusters.chain((cluster) =>
+    record({
+      options: drawn(entry.optionsSchema, cluster),
+      shape: mostly('uniform', ...latencyShapes),
+      fifo: mostly(false, true, false),
+      hasRegions: oneIn(6),
+      /** In latencies: from hardly any to one that saturates the nodes. */
+      messageCost: mostly(0, 0, 0, 0.002, 0.007, 0.2),
+      byzantine: liarsOf(entry, cluster),
+      syncMs: mostly(0.5, 0, 5, 20),
+      retry: retries,
+    }).map(({ options, shape, fifo, hasRegions, messageCost, byzantine, syncMs, retry }) => ({
+      protocol: entry.name,
+      cluster_config: {
+        nodes: cluster.nodes.length,
+        ...(hasRegions && { regions: REGIONS }),
+        ...(messageCost > 0 && { message_cost_ms: messageCost * cluster.latencyMs }),
+      },
+      options,
+      network_assumptions: {
+        latency_ms: cluster.latencyMs,
+        ...(hasRegions && withinRegions(cluster)),
+        shape,
+        fifo,
+        byzantine,
+      },
+      disk: { sync_ms: syncMs },
+      retry,
+    })),
+  );
+}
+
+/** The cluster's latency is that between regions. */
+function withinRegions({ latencyMs }: Cluster): Keys {
+  return { latency_ms: latencyMs / 10, region_latency_ms: { eu: { us: latencyMs } } };
+}
+
+/** None, f nodes of the seed's choice, or up to f named ones. */
+function liarsOf(entry: ProtocolEntry, { nodes }: Cluster): fc.Arbitrary<boolean | string[]> {
+  const toleratesLies = entry.invariants.some((one) => isEventual(one) && one.correctOnly === true);
+  const most = Math.floor((nodes.length - 1) / 3);
+  if (!toleratesLies) return constant(false);
+  if (most === 0) return fc.boolean();
+  return fc.oneof(
+    constant(false),
+    constant(true),
+    fc.subarray([...nodes], { minLength: 1, maxLength: most }),
+  );
+}
