@@ -18,8 +18,8 @@ export const commitPanel: Panel = {
     const { transactions, decisions, workspaces, prepared, outcomes } = state as Traced;
     const cells = new Map<string, PanelCell>();
     for (const one of workspaces) cells.set(one.id, participant(one));
-    for (const { id, writes } of prepared) {
-      const text = `prepared ${writes.map(([key]) => key).join(' ')}`;
+    for (const { id, standing, writes } of prepared) {
+      const text = `${standing} ${writes.map(([key]) => key).join(' ')}`;
       cells.set(id, { at: id, text, stage: 'held', content: '' });
     }
     for (const one of transactions) cells.set(one.id, coordinator(one));
@@ -34,8 +34,8 @@ export const commitPanel: Panel = {
 
 function coordinator({ id, phase, answered, participants, shards }: Transaction): PanelCell {
   const asked = phase === 'executing' ? shards : participants;
-  const counts = [`answered ${answered.length}/${asked.length}`];
-  return { at: id, text: `coordinator: ${phase}`, stage: 'open', content: '', counts };
+  const counts = ['coordinator', `answered ${answered.length}/${asked.length}`];
+  return { at: id, text: phase, stage: 'open', content: '', counts };
 }
 
 function participant({ id, phase, waits, writes }: Workspace): PanelCell {
