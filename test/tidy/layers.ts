@@ -20,7 +20,7 @@ const contract = ['pure sim/engine'];
 const everything = ['sim', 'protocols', 'invariants'];
 /** The modules that lie in a folder of `sim/`, by that folder. */
 const nested = {
-  support: 'io values threads package test-runner suggest syntax',
+  support: 'io values threads package test-runner suggest syntax look',
   trace: 'metrics',
   search: 'shrink model-checker',
   programs: 'machine node linux stand-ins wire compose maelstrom replicas cluster classes story',
@@ -40,6 +40,7 @@ const sim = (names: string) =>
 export const layers: readonly Layer[] = [
   { folder: 'sim/support/package', may: [] },
   { folder: 'sim/support/suggest', may: [], packages: ['fastest-levenshtein'], browser: true },
+  { folder: 'sim/support/look', may: [], browser: true },
   { folder: 'sim/support/syntax', may: [], packages: ['acorn', 'acorn-walk'], browser: true },
   { folder: 'sim/support/io', may: sim('suggest') },
   { folder: 'sim/support/test-runner', may: sim('io') },
@@ -204,7 +205,7 @@ export const layers: readonly Layer[] = [
     folder: 'sim/report/viewer',
     may: [
       ...sim('run registry compiled scenario search shrink story faults trace engine package io'),
-      ...sim('earlier values'),
+      ...sim('earlier values look'),
       'protocols',
       'invariants',
     ],
@@ -233,7 +234,7 @@ export const layers: readonly Layer[] = [
   },
   {
     folder: 'sim/frontends/advice',
-    may: sim('advisor registry scenario metrics trace faults history values engine'),
+    may: sim('advisor registry scenario metrics trace faults history values engine look'),
     packages: ['zod'],
   },
   {

@@ -9,6 +9,7 @@ import type {
   Reviewed,
 } from '../../frontends/campaign/index.ts';
 import { unreachedProbes } from '../../report/index.ts';
+import { masthead, sharedStyle } from '../../support/look/index.ts';
 import { number } from '../terminal/index.ts';
 import { chart, colourOf } from './chart.ts';
 import { markup, type Content, type Markup } from './markup.ts';
@@ -32,7 +33,8 @@ export function reportPage(review: Review, folder: string): string {
   ];
   return markup`<!doctype html>
 <html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width">
-<title>${verdict}: campaign ${manifest.id}</title><style>${style}</style><main>
+<title>${verdict}: campaign ${manifest.id}</title><style>${{ source: sharedStyle }}${style}</style>
+${{ source: masthead('campaign') }}<main>
 <h1><span class="${outcome}">${verdict}:</span> ${tallyText(review)}</h1>
 <p class="dim">${headText(manifest)} · ${state}<br>${exploredText(summary)}<br>${compared}</p>
 <h2>Findings</h2>
@@ -117,22 +119,18 @@ function tablePart(heads: readonly string[], rows: readonly (readonly Content[])
 }
 
 const style = markup`
-:root{color-scheme:light dark;--dim:#59616b;--line:#d5d9de;--well:#f4f5f7;
---bad:#b3261e;--warn:#855a00;--good:#1b6e35}
-@media(prefers-color-scheme:dark){:root{--dim:#a3abb5;--line:#3a4048;--well:#1e2227;
---bad:#ff8f85;--warn:#e6b84d;--good:#74d18f}}
-body{font:15px/1.5 system-ui,sans-serif;margin:0;background:Canvas;overflow-wrap:anywhere}
+body{font-size:15px;line-height:1.5;overflow-wrap:anywhere}
 main{max-width:64rem;margin:auto;padding:1rem 1rem 3rem}
 h1{font-size:1.45rem}h2{font-size:1.2rem;margin-top:2rem}h3{font-size:1rem;margin:0}
 p,li{margin:.4rem 0}summary{cursor:pointer}
 article{border:1px solid var(--line);border-radius:6px;padding:.8rem 1rem;margin:1rem 0}
-pre{font-size:12.5px;background:var(--well);padding:.6rem;margin:.5rem 0;overflow-x:auto}
+pre{font-size:12.5px;background:var(--panel);padding:.6rem;margin:.5rem 0;overflow-x:auto}
 .command{white-space:pre-wrap;user-select:all}
 .label{border:1px solid;border-radius:1em;padding:.1em .6em;font-size:.8rem;margin-right:.3em}
-.dim,.expected{color:var(--dim)}.failed,.new{color:var(--bad)}
+.dim,.expected{color:var(--quiet)}.failed,.new{color:var(--bad)}
 .inconclusive,.interrupted,.variant{color:var(--warn)}.passed{color:var(--good)}
 .charts{display:grid;grid-template-columns:repeat(auto-fit,minmax(16rem,1fr));gap:1.5rem}
-figure{margin:0}figcaption{font-weight:600}text{font-size:11px;fill:var(--dim)}
+figure{margin:0}figcaption{font-weight:600}text{font-size:11px;fill:var(--quiet)}
 .axis{stroke:var(--line)}.table{overflow-x:auto;margin:1.2rem 0}
 table{border-collapse:collapse;width:100%;white-space:nowrap;font-variant-numeric:tabular-nums}
 td,th{text-align:right;padding:.2rem .6rem;border-bottom:1px solid var(--line)}

@@ -2,6 +2,7 @@
 import { describeOperation } from '../../../invariants/history/index.ts';
 import { escapeHtml } from '../../engine/index.ts';
 import type { Operation } from '../../history/index.ts';
+import { masthead, sharedStyle } from '../../support/look/index.ts';
 import type { Checked } from './report.ts';
 import { spanOf } from './span.ts';
 
@@ -38,9 +39,9 @@ export function pageOf(checked: Checked): string {
 <html lang="en">
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width">
-<meta name="color-scheme" content="light dark">
 <title>${escapeHtml(title)}</title>
-<style>${style}</style>
+<style>${sharedStyle}${style}</style>
+${masthead('history')}
 <main>
 <h1><span class="${result.verdict}">${result.verdict}</span> ${escapeHtml(file)}</h1>
 <p>${escapeHtml(modelName)}, ${escapeHtml(consistency)}: ${result.operations} operations, decided by
@@ -111,20 +112,17 @@ function timeline(
 }
 
 const style = `
-:root{--ink:#1b1f24;--paper:#fff;--line:#d0d7de;
-  --ok:#dbe9f9;--info:#fff1cf;--bad:#ffd3d6;--edge:#c4262e}
-@media(prefers-color-scheme:dark){:root{--ink:#e6edf3;--paper:#0d1117;--line:#30363d;
-  --ok:#1d3350;--info:#4a3a10;--bad:#5c1a20;--edge:#ff7b82}}
-body{margin:0;background:var(--paper);color:var(--ink);font:16px/1.5 system-ui,sans-serif}
+body{font-size:15px;line-height:1.5}
 main{max-width:72rem;margin:0 auto;padding:1rem}
-h1{font-size:1.4rem}h1 span{border:2px solid;border-radius:.4rem;padding:0 .5rem}
-.invalid{color:var(--edge)}
+h1{font-size:1.45rem;overflow-wrap:anywhere}
+h1 span{border:2px solid;border-radius:.4rem;padding:0 .5rem}
+.invalid{color:var(--bad)}
 .timeline{display:grid;grid-auto-columns:minmax(1.5rem,auto);gap:.4rem .15rem;
   overflow-x:auto;padding:.5rem 0}
 .timeline b{position:sticky;left:0;background:var(--paper);padding-right:1rem}
 .timeline div{border:1px solid var(--line);border-radius:.3rem;padding:0 .4rem;
-  white-space:nowrap;background:var(--ok);font:13px/1.6 ui-monospace,monospace}
-.timeline .info{background:var(--info);border-style:dashed}
+  white-space:nowrap;background:var(--chosen);font:13px/1.6 ui-monospace,monospace}
+.timeline .info{background:var(--tint-warn);border-style:dashed}
 .timeline .fail{opacity:.6;text-decoration:line-through}
-.timeline .conflict{background:var(--bad);border:2px solid var(--edge);font-weight:600}
+.timeline .conflict{background:var(--tint-bad);border:2px solid var(--bad);font-weight:600}
 summary{cursor:pointer;margin-top:1rem}`;

@@ -1,6 +1,7 @@
 /** Renders a recommendation and its simulation as a self-contained HTML report or as an SVG. */
 import { escapeHtml } from '../../../engine/index.ts';
 import { outputOf, type Advice } from '../../../advisor/index.ts';
+import { masthead, sharedStyle } from '../../../support/look/index.ts';
 import { figureLines, type Figures } from '../simulation/figures.ts';
 import type { Measured } from '../simulation/measure.ts';
 import { remedyOf, verdictOf, type AdviceSimulation } from '../simulation/simulate.ts';
@@ -55,8 +56,9 @@ export function reportPage(advice: Advice, simulation: AdviceSimulation | null):
   return (
     '<!doctype html><html lang="en"><head><meta charset="utf-8">' +
     '<meta name="viewport" content="width=device-width">' +
-    `<title>${escapeHtml(title)}</title><style>${pageStyle}${chartStyle}</style></head>` +
-    `<body>${body.join('\n')}</body></html>\n`
+    `<title>${escapeHtml(title)}</title>` +
+    `<style>${sharedStyle}${pageStyle}${chartStyle}</style></head>` +
+    `<body>${masthead('advice')}<main>${body.join('\n')}</main></body></html>\n`
   );
 }
 
@@ -147,7 +149,8 @@ function sign(good: boolean | null): string {
 }
 
 const pageStyle =
-  ':root{color-scheme:light dark}body{font:15px/1.5 system-ui,sans-serif;max-width:60rem;' +
-  'margin:2rem auto;padding:0 1rem}h3{margin:1.5rem 0 0}p{margin:.3rem 0}.dim{opacity:.7}' +
-  'table{border-collapse:collapse}td,th{border:1px solid #8884;padding:.25rem .5rem;' +
-  'text-align:left;vertical-align:top}svg{width:100%;max-width:720px;display:block}';
+  'body{font-size:15px;line-height:1.5}main{max-width:60rem;margin:0 auto 2rem;padding:0 1rem}' +
+  'h1{font-size:1.45rem}h2{font-size:1.2rem}h3{margin:1.5rem 0 0}p{margin:.3rem 0}' +
+  '.dim{color:var(--quiet)}table{display:block;overflow-x:auto;border-collapse:collapse}' +
+  'td,th{border:1px solid var(--line);padding:.25rem .5rem;text-align:left;vertical-align:top}' +
+  'svg{width:100%;max-width:720px;display:block}';
