@@ -1,12 +1,13 @@
-/** Records the manual's pictures, docs/live.png and docs/lesson.png: `npm run animation`. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+/** Records the manual's pictures, the PNG files in docs/: `npm run animation`. */
+import { spawnSync } from 'node:child_process';
+import { copyFileSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { pageOf } from '../sim/report/viewer/index.ts';
 import { lessonsIn, play } from '../sim/report/viewer/lessons.ts';
-import { siteOf } from '../sim/report/viewer/site.ts';
+import { courseOf } from '../sim/report/viewer/site.ts';
 import { launch } from '../test/viewer/browser.ts';
 import { goTo, projectors, settled } from '../test/viewer/layout.ts';
 
@@ -18,6 +19,7 @@ interface Png {
 const png = createRequire(import.meta.url)('upng-js') as Png;
 
 const COLOURS = 64;
+const root = fileURLToPath(new URL('..', import.meta.url));
 const folder = mkdtempSync(join(tmpdir(), 'schism-animation-'));
 const path = join(folder, 'live.html');
 writeFileSync(path, pageOf({ traces: [], live: 'raft' }));
@@ -51,7 +53,8 @@ try {
   await shoot(900);
   await playUntil('.slot[title="x=1"] ~ .slot.decided[title="no-op"]');
   await shoot(2000);
-  await photographLesson();
+  await photographCourse();
+  await photographReport();
 } finally {
   await browser.close();
   rmSync(folder, { recursive: true, force: true });
@@ -62,14 +65,30 @@ const bytes = new Uint8Array(png.encode(frames, width, height, COLOURS, delays))
 writeFileSync(new URL('../docs/live.png', import.meta.url), bytes);
 console.log(`docs/live.png: ${frames.length} frames, ${Math.round(bytes.length / 1000)} kB`);
 
-async function photographLesson(): Promise<void> {
-  const all = await lessonsIn(fileURLToPath(new URL('../scenarios', import.meta.url)));
-  const played = await Promise.all(all.filter(({ id }) => id === 'lessons/paxos-duel').map(play));
-  writeFileSync(path, siteOf(played, 'Lessons')[1]?.text ?? '');
+async function photographCourse(): Promise<void> {
+  const all = await lessonsIn(join(root, 'scenarios'));
+  for (const { path: name, text } of courseOf(await Promise.all(all.map(play)))) {
+    writeFileSync(join(folder, name), text());
+  }
+  await photograph('index.html', '', 'li svg', 'course.png');
+  await photograph('lessons-paxos-duel.html', '#step=30', '[data-settled=true]', 'lesson.png');
+}
+
+/** The report of the README's search. */
+async function photographReport(): Promise<void> {
+  const schism = (...words: string[]) =>
+    spawnSync(process.execPath, [join(root, 'scripts/sim.mjs'), ...words], { cwd: folder });
+  copyFileSync(join(root, 'scenarios/raft/hidden-error.yaml'), join(folder, 'hidden-error.yaml'));
+  schism('search', 'hidden-error.yaml', '--jobs', '1');
+  await photograph('out/hidden-error-3.html', '', '.story [aria-current=true]', 'viewer.png');
+}
+
+/** Saves a page of the temporary folder as a picture in docs/, once it shows `selector`. */
+async function photograph(file: string, hash: string, selector: string, name: string) {
   const page = await browser.newPage({ viewport: projectors[0], reducedMotion: 'reduce' });
-  await page.goto(`${pathToFileURL(path).href}#step=30`);
-  await settled(page);
+  await page.goto(pathToFileURL(join(folder, file)).href + hash);
+  await page.waitForSelector(selector);
   const image = png.decode(await page.screenshot());
   const small = png.encode(png.toRGBA8(image), image.width, image.height, 4 * COLOURS, []);
-  writeFileSync(new URL('../docs/lesson.png', import.meta.url), new Uint8Array(small));
+  writeFileSync(join(root, 'docs', name), new Uint8Array(small));
 }

@@ -21,6 +21,7 @@ schedule:
 expect: { broadcast/causal-order: violates }
 lesson:
   title: 'A question and its answer'
+  summary: 'Two posts by different authors race to a third reader.'
   level: core
   time: 5m
   question: >
@@ -35,7 +36,8 @@ lesson:
   beats:
     - when: event 2
       say: >
-        The question has reached n2. The copy for n3 is still in flight.
+        Three nodes share a chat, in which n1 has posted a question. It has reached n2, but the copy
+        for n3 is delayed.
       focus: [n2, n3]
     - when: event 4
       say: >

@@ -20,6 +20,7 @@ shows: [record]
 expect: { consistent-cut/total: violates }
 lesson:
   title: 'Counting the coins'
+  summary: 'Three bank branches add up their money while payments are in flight.'
   level: core
   time: 5m
   question: >
@@ -34,7 +35,8 @@ lesson:
   beats:
     - when: event 1
       say: >
-        n2 has paid: it has 90 coins now. The ten are in the network.
+        Three branches of a bank began with 100 coins each. n2 has just paid ten to n1, and those
+        are still in the network.
       focus: [n2]
     - when: event 3
       say: >

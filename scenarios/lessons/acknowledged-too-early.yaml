@@ -30,6 +30,7 @@ shows: [decided 1 in n3, leader elected in n1]
 expect: { raft/state-machine-safety: violates }
 lesson:
   title: 'The reply before the write'
+  summary: 'A follower acknowledges an entry that is not yet on its disk.'
   level: core
   time: 5m
   needs: [lessons/late-message-cuts]
@@ -45,7 +46,8 @@ lesson:
   beats:
     - when: leader elected
       say: >
-        n3 leads term 1.
+        n3 leads term 1, and sends its first entry to the others. In this lesson, a write to disk
+        takes a millisecond.
       focus: [n3]
     - when: event 5
       say: >

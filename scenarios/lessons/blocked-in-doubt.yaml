@@ -24,6 +24,7 @@ shows: [in-doubt]
 expect: standstill
 lesson:
   title: 'In doubt'
+  summary: 'The coordinator of a two-phase commit crashes after the votes.'
   level: intro
   time: 5m
   needs: [lessons/retried-and-applied-twice]
@@ -39,8 +40,8 @@ lesson:
   beats:
     - when: event 4
       say: >
-        n1 runs the transaction, named n1.1.1, on both shards. Each shard locks the keys that it
-        touches.
+        n1 coordinates a transaction, named n1.1.1, which must write both x and y, or neither. n2
+        keeps x and n3 keeps y: each such shard has locked its key.
       focus: [n2, n3]
     - when: event 7
       say: >

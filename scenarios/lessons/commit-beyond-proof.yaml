@@ -22,6 +22,7 @@ shows: [leader elected in n3, decided 1 in n1]
 expect: { raft/state-machine-safety: violates }
 lesson:
   title: 'How far may a follower commit?'
+  summary: 'A follower hears how far the leader has committed, and has other entries there.'
   level: deep
   time: 5m
   needs: [lessons/figure-8]

@@ -37,6 +37,7 @@ shows: [other-digest, decided 1]
 expect: holds
 lesson:
   title: 'The equivocating primary'
+  summary: 'The primary tells different replicas different things.'
   level: core
   time: 7m
   needs: [lessons/pbft-normal-case]

@@ -71,6 +71,7 @@ shows: [old-term-committed, leader elected in n5, truncate]
 expect: { raft/state-machine-safety: violates }
 lesson:
   title: 'Figure 8: an old entry on a majority'
+  summary: 'A leader finds an entry of an earlier term on a majority of the servers.'
   level: deep
   time: 8m
   needs: [lessons/short-log-wins]
@@ -85,7 +86,8 @@ lesson:
   beats:
     - when: event 12
       say: >
-        (a) n1 leads term 2. It copies a client's x=1 only to n2, and crashes.
+        This run follows Figure 8 of the Raft paper, whose steps have letters. (a) n1 leads term 2,
+        copies a client's x=1 only to n2, and crashes.
       focus: [n1, n2]
     - when: event 18
       say: >

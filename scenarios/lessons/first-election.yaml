@@ -11,22 +11,23 @@ shows: [leader elected]
 expect: standstill
 lesson:
   title: 'Who leads?'
+  summary: 'Three equal servers choose one of themselves, by messages alone.'
   level: intro
   time: 3m
   question: >
-    Three identical servers start at the same moment. They can only communicate by messages, which
-    take about 10 ms. How does one of them become the leader?
+    n2 needs the votes of a majority. How many of the other two must vote for it?
   choices:
-    - 'The one with the lowest number leads'
-    - 'They broadcast random numbers and compare them'
-    - 'The first one to time out asks the others for their votes'
-  answer: 3
-  hint: 'They cannot agree on anything before they communicate, and one of them has to start.'
+    - 'One'
+    - 'Both'
+    - 'None: it was the first to time out'
+  answer: 1
+  hint: 'It has already voted for itself.'
   beats:
     - when: event 0
       say: >
-        Every server waits for a random time. The first to time out becomes a candidate: it starts
-        term 1, votes for itself, and asks the others for their votes.
+        Three equal servers start together, and each waits for a random time. n2 is the first to
+        time out: it starts term 1, votes for itself, and asks the others for their votes.
+      ask: true
     - when: event 1
       say: >
         The request arrives. This server has not voted in term 1 yet, so it grants its vote, and

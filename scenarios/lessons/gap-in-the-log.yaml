@@ -16,6 +16,7 @@ after_schedule: stop
 expect: { raft/log-matching: violates }
 lesson:
   title: 'The missing entry'
+  summary: 'A follower receives the second entry before the first.'
   level: core
   time: 3m
   needs: [lessons/vote-from-the-past]

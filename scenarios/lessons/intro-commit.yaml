@@ -28,6 +28,7 @@ shows: [leader elected in n2, truncate, converged]
 expect: holds
 lesson:
   title: 'What is a commit?'
+  summary: 'A leader stores two writes, but can copy only one of them.'
   level: intro
   time: 5m
   needs: [lessons/intro-term]
@@ -42,8 +43,8 @@ lesson:
   beats:
     - when: event 11
       say: >
-        The leader n1 adds a client's x=1 to its log at position 2, called the index, and sends it
-        on. A dashed entry is not yet known to be final.
+        The leader n1 adds a client's x=1 to its log, at index 2, and sends it on. The entry is
+        dashed: it is not yet known to be final.
       focus: [n1]
     - when: event 15
       say: >

@@ -29,6 +29,7 @@ shows: [read-newer]
 expect: holds
 lesson:
   title: 'What is a majority for?'
+  summary: 'A write reaches three of five servers, and a read asks another three.'
   level: intro
   time: 6m
   needs: [lessons/intro-why-replicate]
@@ -41,15 +42,15 @@ lesson:
   answer: 1
   hint: 'Count the servers that lack the value.'
   beats:
-    - when: event 0
+    - when: event 1
       say: >
-        Networks fail too: no message crosses a link with ✕. This partition cuts off n2 and n3, so a
-        write cannot reach all five copies.
+        The client c1 writes 1 under the name k1, and five servers should keep copies. But networks
+        fail too: no message crosses a link with ✕, so this partition cuts off n2 and n3.
       focus: [n2, n3]
     - when: event 6
       say: >
-        So a write needs only a majority: more than half, here three. The client writes 1 under the
-        name k1, and n1 sends it on ("Propagate").
+        So a write needs only a majority of the servers: more than half, here three. n1 stores the
+        value, and sends it on ("Propagate").
       focus: [n1]
     - when: event 10
       say: >

@@ -26,6 +26,7 @@ shows: [leader elected in n2, stale-leader]
 expect: holds
 lesson:
   title: 'What is a term?'
+  summary: 'A leader is replaced while it is cut off, and then comes back.'
   level: intro
   time: 8m
   needs: [lessons/intro-majority]
@@ -40,13 +41,13 @@ lesson:
   beats:
     - when: event 1
       say: >
-        Copies stay equal if one server, the leader, puts all writes in order. In the protocol Raft,
-        the servers elect it.
+        Back to Raft, where copies stay equal because one server, the leader, puts all writes in
+        order. These three have just started, and have no leader yet.
       focus: [n1]
     - when: event 1
       say: >
         A server that hears from no leader for a while times out. So n1 becomes a candidate, and
-        asks for votes.
+        asks the others for their votes (RV).
       focus: [n1]
     - when: event 5
       say: >

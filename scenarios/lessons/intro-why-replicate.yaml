@@ -27,6 +27,7 @@ after_schedule: stop
 expect: { history/read-your-writes: violates }
 lesson:
   title: 'Why keep copies?'
+  summary: 'One server confirms a write, and then its disk breaks.'
   level: intro
   time: 6m
   question: >
@@ -37,20 +38,19 @@ lesson:
   answer: 2
   hint: 'How many things must break for the value to be gone?'
   beats:
-    - when: event 0
+    - when: event 1
       say: >
-        The circle n1 is a server: a computer that stores data for others. c1 is a client, which
-        uses it.
-      focus: [n1]
-    - when: event 0
-      say: >
-        They can only send each other messages. This one, "put", asks n1 to store the value 1 under
-        the name k1.
+        This time there is a single server, n1. The client c1, a program that uses it, has asked it
+        to store the value 1 under the name k1.
       focus: [n1]
     - when: event 1
       say: >
-        n1 writes the value to its disk, and answers "ok". The table on the right always shows what
-        each server has stored.
+        A single server needs no leader and no log. So the table just shows the value that n1 has
+        under each name.
+      focus: [n1]
+    - when: event 1
+      say: >
+        n1 has written the value to its disk, and answers "ok".
       focus: [n1]
       ask: true
     - when: event 3

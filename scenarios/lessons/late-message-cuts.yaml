@@ -24,6 +24,7 @@ shows: [truncate]
 expect: { raft/state-machine-safety: violates }
 lesson:
   title: 'Truncated by an outdated message'
+  summary: 'An old message reaches a follower whose log has grown since.'
   level: core
   time: 5m
   needs: [lessons/leader-tidies-up]
@@ -39,7 +40,8 @@ lesson:
   beats:
     - when: leader elected
       say: >
-        n3 leads term 1.
+        n3 leads term 1, and sends its first entry to the others. In this lesson, a follower cuts
+        its log to match every message from the leader.
       focus: [n3]
     - when: event 3
       say: >

@@ -20,6 +20,7 @@ shows: [decided 1, leader elected in n2]
 expect: { raft/leader-completeness: violates }
 lesson:
   title: 'The tidy leader'
+  summary: 'A new leader deletes the entries that it does not know to be committed.'
   level: core
   time: 4m
   needs: [lessons/short-log-wins]

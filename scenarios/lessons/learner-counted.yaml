@@ -34,6 +34,7 @@ shows: [reconfigure, decided 2 in n1, leader elected in n3]
 expect: { raft/state-machine-safety: violates }
 lesson:
   title: 'The learner that was counted'
+  summary: 'A new server copies the log before it has a vote.'
   level: deep
   time: 6m
   needs: [lessons/commit-beyond-proof]
@@ -47,7 +48,8 @@ lesson:
   beats:
     - when: leader elected in n1
       say: >
-        n1 leads.
+        n1 leads a cluster of three. n4 is to join it, at first as a learner: a server that copies
+        the log but has no vote.
       focus: [n1]
     - when: event 6
       say: >

@@ -31,6 +31,7 @@ shows: [decided 1, leader elected in n3]
 expect: { multi-paxos/agreement: violates }
 lesson:
   title: 'Why a proposer adopts a value'
+  summary: 'A new proposer hears of a value that may already have been chosen.'
   level: core
   time: 5m
   needs: [lessons/paxos-one-value]

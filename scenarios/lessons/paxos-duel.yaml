@@ -37,6 +37,7 @@ shows: [preempted, preempted, preempted]
 expect: standstill
 lesson:
   title: 'Duelling proposers'
+  summary: 'Two proposers each try again as soon as they are rejected.'
   level: core
   time: 7m
   needs: [lessons/paxos-adopt]

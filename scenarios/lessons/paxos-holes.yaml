@@ -30,6 +30,7 @@ shows: [leader elected in n2]
 expect: holds
 lesson:
   title: 'Holes after a new leader'
+  summary: 'A new leader finds an empty slot before a filled one.'
   level: core
   time: 5m
   needs: [lessons/paxos-duel]

@@ -27,6 +27,7 @@ shows: [reject-ballot, decided 1]
 expect: holds
 lesson:
   title: 'Paxos chooses one value'
+  summary: 'Two proposers offer different values, and the acceptors must choose one.'
   level: intro
   time: 7m
   needs: [lessons/intro-commit]

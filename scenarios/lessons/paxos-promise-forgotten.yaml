@@ -29,6 +29,7 @@ after_schedule: stop
 expect: { multi-paxos/agreement: violates }
 lesson:
   title: 'The forgotten promise'
+  summary: 'An acceptor restarts without having saved its promise.'
   level: core
   time: 6m
   needs: [lessons/paxos-holes]
@@ -40,7 +41,7 @@ lesson:
   answer: 1
   hint: 'Both leaders have finished phase 1. Whose Accept would n2 reject now?'
   beats:
-    - when: event 5
+    - when: event 4
       say: >
         The link between n1 and n3 is cut. n1 leads ballot 1.n1 with the promise of n2.
       focus: [n1, n2]

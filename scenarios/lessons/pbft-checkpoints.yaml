@@ -26,6 +26,7 @@ shows: [state-transfer]
 expect: holds
 lesson:
   title: 'Checkpoints'
+  summary: 'The replicas make room in their logs while one of them is away.'
   level: core
   time: 6m
   needs: [lessons/pbft-commit-phase]

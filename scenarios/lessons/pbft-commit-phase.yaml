@@ -36,6 +36,7 @@ shows: [decided 1, view-timeout, leader elected in n2]
 expect: { pbft/agreement: violates }
 lesson:
   title: 'Why a commit phase?'
+  summary: 'A replica executes a request as soon as it has prepared it.'
   level: core
   time: 6m
   needs: [lessons/pbft-view-change]

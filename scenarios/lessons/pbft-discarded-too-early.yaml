@@ -32,6 +32,7 @@ shows: [decided 1, view-timeout, leader elected in n2]
 expect: { pbft/agreement: violates }
 lesson:
   title: 'A checkpoint without proof'
+  summary: 'The replicas discard their logs as soon as they have saved a checkpoint.'
   level: deep
   time: 5m
   needs: [lessons/pbft-checkpoints]

@@ -18,6 +18,7 @@ shows: [decided 1]
 expect: holds
 lesson:
   title: 'PBFT: the normal case'
+  summary: 'Four replicas order a request in three phases, without trusting any single one.'
   level: intro
   time: 5m
   needs: [lessons/intro-commit]
@@ -31,8 +32,8 @@ lesson:
   beats:
     - when: event 1
       say: >
-        Raft and Paxos trust every message. PBFT also survives servers that lie, which are called
-        Byzantine.
+        Raft and Paxos trust every message. Practical Byzantine Fault Tolerance (PBFT) also survives
+        servers that lie, which are called Byzantine.
       focus: [n1]
     - when: event 1
       say: >

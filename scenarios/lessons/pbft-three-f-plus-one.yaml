@@ -25,6 +25,7 @@ after_schedule: stop
 expect: { pbft/agreement: violates }
 lesson:
   title: 'Why 3f + 1 replicas?'
+  summary: 'Three replicas try to tolerate one that lies.'
   level: core
   time: 5m
   needs: [lessons/equivocating-primary]
@@ -36,7 +37,11 @@ lesson:
   answer: 1
   hint: 'Any two quorums share a replica. Which one?'
   beats:
-    - when: event 1
+    - when: event 3
+      say: >
+        In the title, f is the number of replicas that may lie, so for one of them it takes four.
+        This lesson tries it with three, and with a cut link.
+    - when: event 3
       say: >
         Three replicas must go on when one is silent, so two are a quorum. But here the primary n1
         is Byzantine (⚑), and the link between the other two is cut.

@@ -31,6 +31,7 @@ shows: [decided 1, view-timeout, leader elected in n2]
 expect: { pbft/agreement: violates }
 lesson:
   title: 'A view change'
+  summary: 'The replicas replace a primary that has stopped halfway through a request.'
   level: core
   time: 6m
   needs: [lessons/pbft-three-f-plus-one]

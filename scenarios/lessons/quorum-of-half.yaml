@@ -13,23 +13,24 @@ after_schedule: stop
 expect: { raft/election-safety: violates }
 lesson:
   title: 'A quorum of half'
+  summary: 'Half of the servers are allowed to elect a leader.'
   level: intro
   time: 2m
   needs: [lessons/split-vote]
   question: >
-    In a cluster of two, the quorum has been changed so that half of the servers can elect a leader.
-    What can go wrong?
+    n2 has heard nothing from n1, and its timer is about to run out. What happens then?
   choices:
-    - 'Each server elects itself'
-    - 'Nothing: two is an even number'
-    - 'Elections take longer'
+    - 'n2 elects itself too'
+    - 'n2 votes for n1'
+    - 'Nothing: term 1 already has a leader'
   answer: 1
   beats:
     - when: event 0
       say: >
-        n1 times out and votes for itself. One of two is half, so it becomes the leader, and commits
-        its first entry alone.
+        In this cluster of two, half of the servers count as a quorum. So when n1 times out, its own
+        vote makes it the leader, and it commits its first entry alone.
       focus: [n1]
+      ask: true
     - when: event 1
       say: >
         n2 has received nothing, so it times out, votes for itself, and leads the same term. Unlike

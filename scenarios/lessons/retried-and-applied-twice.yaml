@@ -31,6 +31,7 @@ after_schedule: stop
 expect: { history/exactly-once: violates }
 lesson:
   title: 'A request that arrives twice'
+  summary: "The network delivers a client's request a second time."
   level: intro
   time: 5m
   needs: [lessons/split-brain]
@@ -44,7 +45,8 @@ lesson:
   beats:
     - when: leader elected
       say: >
-        n2 leads a cluster of two.
+        n2 leads a cluster of two servers. The clients c1 and c2 keep texts there, and append words
+        to them.
       focus: [n2]
     - when: event 6
       say: >

@@ -22,6 +22,7 @@ shows: [decided 1, leader elected in n2, truncate]
 expect: { raft/state-machine-safety: violates }
 lesson:
   title: 'The vote without a log check'
+  summary: 'A candidate with an empty log asks for votes.'
   level: core
   time: 4m
   needs: [lessons/gap-in-the-log]
@@ -35,7 +36,8 @@ lesson:
   beats:
     - when: leader elected
       say: >
-        n1 leads term 1.
+        n1 leads term 1, and sends its first entry to the others. In this lesson, a server votes
+        without comparing the logs.
       focus: [n1]
     - when: decided 1
       say: >

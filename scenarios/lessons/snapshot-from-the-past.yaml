@@ -27,6 +27,7 @@ shows: [install-snapshot, install-snapshot]
 expect: { raft/monotonic-commit-index: violates }
 lesson:
   title: 'A snapshot from the past'
+  summary: 'Two snapshots reach a follower in the wrong order.'
   level: deep
   time: 5m
   needs: [lessons/learner-counted]
@@ -40,7 +41,8 @@ lesson:
   beats:
     - when: leader elected
       say: >
-        n1 leads; it takes a snapshot after every applied entry.
+        To keep its log short, a server replaces applied entries by a snapshot: a copy of its data.
+        Here the leader n1 does that after every entry.
       focus: [n1]
     - when: event 9
       say: >

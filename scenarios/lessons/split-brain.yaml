@@ -30,6 +30,7 @@ shows: [leader elected in n3, truncate]
 expect: holds
 lesson:
   title: 'Split brain'
+  summary: 'A partition leaves the leader with a minority, and a client keeps writing.'
   level: intro
   time: 7m
   needs: [lessons/quorum-of-half]

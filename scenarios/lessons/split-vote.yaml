@@ -24,6 +24,7 @@ shows: [vote-taken, election-failed, leader elected]
 expect: standstill
 lesson:
   title: 'Two against two'
+  summary: 'Two candidates ask four servers for their votes at the same moment.'
   level: intro
   time: 4m
   needs: [lessons/first-election]

@@ -19,6 +19,7 @@ after_schedule: stop
 expect: { raft/election-safety: violates }
 lesson:
   title: 'The forgotten term'
+  summary: 'A server saves its vote, but not the term in which it gave it.'
   level: core
   time: 4m
   needs: [lessons/vote-forgotten]

@@ -19,6 +19,7 @@ after_schedule: stop
 expect: { raft/election-safety: violates }
 lesson:
   title: 'The forgotten vote'
+  summary: 'A server votes, and restarts without having saved its vote.'
   level: core
   time: 4m
   needs: [lessons/first-election]

@@ -18,6 +18,7 @@ after_schedule: stop
 expect: { raft/election-safety: violates }
 lesson:
   title: 'A vote from the past'
+  summary: 'A vote arrives after the candidate has begun its next election.'
   level: core
   time: 4m
   needs: [lessons/term-forgotten]

@@ -20,6 +20,7 @@ invariants: [history/monotonic-reads]
 expect: { history/monotonic-reads: violates }
 lesson:
   title: 'Two reads in a row'
+  summary: 'A client reads the same value twice, at two replicas.'
   level: intro
   time: 4m
   needs: [quorum-register/read-your-writes]
@@ -33,7 +34,8 @@ lesson:
   beats:
     - when: event 4
       say: >
-        n1 has stored the write from c2. n2 will receive it soon, and n3 much later.
+        The client c2 has written a value under the name k1, and n1 has stored it. n2 will receive
+        it soon, and n3 much later.
       focus: [n1, n3]
     - when: event 19
       say: >

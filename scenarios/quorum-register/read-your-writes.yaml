@@ -19,6 +19,7 @@ invariants: [history/read-your-writes]
 expect: { history/read-your-writes: violates }
 lesson:
   title: 'A write, then a read'
+  summary: 'A client writes at one replica, and reads at another.'
   level: intro
   time: 3m
   question: >
@@ -31,7 +32,8 @@ lesson:
   beats:
     - when: event 0
       say: >
-        c1 writes through n1.
+        Three replicas keep the same data, without a leader. The client c1 asks n1 to store the
+        value 1 under the name k1.
       focus: [n1]
     - when: event 3
       say: >

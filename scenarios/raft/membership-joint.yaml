@@ -46,6 +46,8 @@ shows: [joint-majority, enter-joint, reconfigure, decided 4]
 expect: holds
 lesson:
   title: 'A configuration in between'
+  summary: >-
+    The same cluster grows through a configuration that has both the old and the new servers.
   level: deep
   time: 5m
   needs: [raft/membership-one-step]
@@ -59,7 +61,8 @@ lesson:
   beats:
     - when: leader elected in n1
       say: >
-        n1 leads the three servers.
+        Again n1 leads three servers, and is about to add n4 and n5. This time the cluster first
+        passes through a joint configuration, which has both the old list and the new one.
       focus: [n1]
     - when: event 11
       say: >

@@ -42,6 +42,7 @@ shows: [reconfigure, leader elected in n4]
 expect: { raft/election-safety: violates }
 lesson:
   title: 'From three to five in one step'
+  summary: 'A cluster grows, and its servers hear of that at different times.'
   level: deep
   time: 6m
   needs: [lessons/learner-counted]
@@ -55,7 +56,8 @@ lesson:
   beats:
     - when: leader elected in n1
       say: >
-        n1 leads the three servers n1, n2 and n3.
+        The list of servers that may vote is called the configuration. n1 leads a configuration of
+        three, n1, n2 and n3, and is about to add n4 and n5.
       focus: [n1]
     - when: event 11
       say: >

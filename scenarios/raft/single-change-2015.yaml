@@ -68,6 +68,7 @@ shows: [reconfigure, reconfigure, truncate]
 expect: { raft/state-machine-safety: violates }
 lesson:
   title: 'The bug in the dissertation'
+  summary: 'Two leaders in a row each add or remove a single server.'
   level: deep
   time: 8m
   needs: [raft/membership-joint]

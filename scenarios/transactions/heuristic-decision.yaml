@@ -31,6 +31,7 @@ shows: [presume-abort]
 expect: { transactions/atomicity: violates }
 lesson:
   title: 'Tired of waiting'
+  summary: 'A participant stops waiting for the coordinator, and decides by itself.'
   level: core
   time: 5m
   needs: [lessons/blocked-in-doubt]
@@ -45,7 +46,8 @@ lesson:
   beats:
     - when: event 7
       say: >
-        n2 and n3 have prepared. Their votes are in flight.
+        Again n1 coordinates a transaction, named n1.1.1. n2 and n3 have prepared it, and their
+        votes are in flight.
       focus: [n2, n3]
     - when: event 11
       say: >

@@ -30,6 +30,7 @@ shows: [presume-failed]
 expect: { transactions/atomicity: violates }
 lesson:
   title: 'Three phases and a partition'
+  summary: 'A protocol that was made to survive crashes meets a partition.'
   level: deep
   time: 6m
   needs: [transactions/heuristic-decision]
@@ -44,7 +45,8 @@ lesson:
   beats:
     - when: event 9
       say: >
-        All have voted yes: n1 sends PreCommit to both.
+        n2 and n3 have voted yes on a transaction, named n1.1.1. Before it commits, the coordinator
+        n1 tells them that all have agreed, in a PreCommit.
       focus: [n1]
     - when: event 12
       say: >

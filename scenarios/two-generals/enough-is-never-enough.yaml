@@ -22,6 +22,7 @@ after_schedule: continue
 expect: { two-generals/agreement: violates }
 lesson:
   title: 'How many confirmations are enough?'
+  summary: 'Two generals must agree to attack, and any messenger may be captured.'
   level: intro
   time: 4m
   question: >
@@ -36,8 +37,12 @@ lesson:
   beats:
     - when: event 2
       say: >
-        n2 has received three levels, so by the rule it attacks. It sends the fourth to n1, which
-        needs it.
+        Two generals, n1 and n2, win only if both attack at dawn, and they can only send messengers.
+        n1 has proposed the attack, n2 has confirmed that, and n1 has confirmed it in turn.
+    - when: event 2
+      say: >
+        Here a general attacks if he has received the third message or a later one, so n2 will
+        attack. He sends the fourth, which n1 needs.
       focus: [n2]
       pause: true
       ask: true

@@ -21,6 +21,7 @@ shows: [clock-behind]
 expect: { unique-ids/uniqueness: violates }
 lesson:
   title: 'Ids from a clock'
+  summary: 'A server makes ids from the time, and its clock is set back.'
   level: intro
   time: 3m
   question: >
@@ -35,7 +36,8 @@ lesson:
   beats:
     - when: event 1
       say: >
-        The id contains the time, the node, and a counter within that millisecond.
+        n1 hands out identifiers (ids) that must never repeat. Its latest, 5.n1.0, is the time in
+        milliseconds, its own name, and a counter within that millisecond.
       focus: [n1]
       ask: true
     - when: event 4

@@ -3,9 +3,8 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { lessonsIn, play } from '../../sim/report/viewer/lessons.ts';
+import { courseOf, lessonsIn, play } from '../../sim/report/viewer/index.ts';
 import { writeHome } from './home.ts';
-import { lessonFiles } from './lessons.ts';
 import { pagesOf, sidebarOf } from './pages.ts';
 
 const root = join(import.meta.dirname, '../..');
@@ -27,7 +26,9 @@ for (const [path, content] of pagesOf(root)) write(path, content);
 
 const played = [];
 for (const entry of await lessonsIn(join(root, 'scenarios'))) played.push(await play(entry));
-for (const { path, text } of lessonFiles(played)) write(`public/lessons/${path}`, text);
+for (const { path, text } of courseOf(played, '../index.html')) {
+  write(`public/lessons/${path}`, text());
+}
 writeHome(root, stage);
 
 const { base, serve } = values;

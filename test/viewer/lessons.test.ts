@@ -5,6 +5,7 @@ import { catalogue } from '../../sim/load/registry/index.ts';
 import { openScenario } from '../../sim/load/run/index.ts';
 import { packageVersion } from '../../sim/support/package/index.ts';
 import { answer } from '../../sim/report/viewer/fork/fork.ts';
+import { chapters } from '../../sim/report/viewer/chapters.ts';
 import { lessonsIn, play } from '../../sim/report/viewer/lessons.ts';
 import { cli } from '../cli/harness.ts';
 import { applyAttempt } from '../../sim/report/viewer/model/lesson.ts';
@@ -25,6 +26,11 @@ test('there are at least twenty lessons, and the command line lists them', async
   expect(code).toBe(0);
   for (const { id, lesson } of all)
     expect(out.split('\n').find((line) => line.startsWith(`${id} `))).toContain(lesson.title);
+  expect(out).toMatch(/view --lessons all\n$/);
+});
+
+test('the chapters name every lesson once', () => {
+  expect(all.map(({ id }) => id)).toEqual(chapters.flatMap(({ lessons }) => lessons));
 });
 
 test.each(all.map((entry) => [entry.id, entry] as const))('%s', async (_id, entry) => {
@@ -36,23 +42,44 @@ test.each(all.map((entry) => [entry.id, entry] as const))('%s', async (_id, entr
   expect(lesson.beats.filter(({ pause }) => pause).length).toBeLessThanOrEqual(1);
   const long = lesson.beats.filter(({ say }) => say.trim().split(/[.?!][")]?\s/).length > 2);
   expect(long, 'a caption has at most two sentences').toEqual([]);
+  expect(lesson.summary?.trim(), 'it has one sentence for the index').toMatch(/^[^.?!]+\.$/);
   const played = await play(entry);
-  expect(played.events).toBeLessThanOrEqual(80);
-  const moments = played.lesson.beats
-    .filter(({ isQuestion }) => !isQuestion)
-    .map(({ event }) => event ?? -1);
-  expect(moments).toHaveLength(lesson.beats.length);
-  expect(moments, 'the beats occur in order').toEqual(
-    moments.filter((event) => event >= 0).toSorted((a, b) => a - b),
-  );
+  const { beats } = played.lesson;
+  expect(beats[0]?.event, 'it opens after an event').toBeGreaterThanOrEqual(0);
+  const told = beats.filter(({ run }) => run === 'first');
+  expect(told.at(-1)?.isQuestion, 'a beat answers the question').toBeUndefined();
+  for (const [name, run] of Object.entries({ first: played, restored: played.restored })) {
+    if (run === null) continue;
+    const own = beats.filter((beat) => beat.run === name);
+    expect(run.events).toBeLessThanOrEqual(80);
+    expect(run.moments, 'each beat occurs').toHaveLength(
+      own.filter((one) => !one.isQuestion).length,
+    );
+    const store = opened(run.bytes);
+    const left = messagesAt(store, new Effects(store), store.count - 1);
+    const leftOver = left.filter((one) => one.heldAt === undefined && one.identity !== null);
+    expect(leftOver, 'no message is left over').toEqual([]);
+    const { violation } = store;
+    if (violation?.event !== undefined) expect(run.moments.at(-1)).toBe(violation.event);
+  }
+  // The restored run repeats faults that the first run has explained.
   const store = opened(played.bytes);
-  const left = messagesAt(store, new Effects(store), store.count - 1);
-  const leftOver = left.filter(({ heldAt, identity }) => heldAt === undefined && identity !== null);
-  expect(leftOver, 'no message is left over').toEqual([]);
-  expect(unexplained({ store, states: new States(store) }, played.lesson)).toEqual([]);
-  expect(played.lesson.beats.at(-1)?.isQuestion, 'a beat answers the question').toBeUndefined();
-  const { violation } = store;
-  if (violation?.event !== undefined) expect(moments.at(-1)).toBe(violation.event);
+  const first = { ...played.lesson, beats: told };
+  expect(unexplained({ store, states: new States(store) }, first)).toEqual([]);
+});
+
+test.each([
+  ['bug-old-heartbeat', /answers null null \| history\/linearizable$/, /answers null +\| holds$/],
+  ['bug-slow-clock', /answers null null \| history\/linearizable$/, /answers null +\| holds$/],
+  ['bug-quorums-apart', /x=1✓.*x=2✓.* multi-paxos\/agreement$/, /x=1✓.* n2 candidate [^x]* holds$/],
+  ['bug-slow-peer', /committed.*aborted.* transactions\/atomicity$/, /(committed.*){2}holds$/],
+])('%s shows the harm, and then the whole schedule without it', async (name, harm, cure) => {
+  const played = await play(all.find(({ id }) => id === `lessons/${name}`) as (typeof all)[0]);
+  expect(outcomeOf(opened(played.bytes))).toMatch(harm);
+  expect(played.restored?.script).toBeNull();
+  const restored = opened(played.restored?.bytes ?? played.bytes);
+  expect(outcomeOf(restored)).toMatch(cure);
+  expect(played.restored?.moments.at(-1)).toBe(restored.count - 1);
 });
 
 test.each([
@@ -110,9 +137,7 @@ slow.each(attempts)('%s: %s', (id, say, { entry, attempt: { replace = null, by =
 test('every lesson that shows a bug offers the run without it', () => {
   const broken = all.filter(({ text }) => /^mutants:/m.test(text));
   for (const { id, lesson } of broken) {
-    expect(
-      lesson.try.some(({ by }) => by === 'mutants: []'),
-      id,
-    ).toBe(true);
+    const isOffered = lesson.try.some(({ by }) => by === 'mutants: []');
+    expect(isOffered || lesson.beats.some(({ restored }) => restored), id).toBe(true);
   }
 });

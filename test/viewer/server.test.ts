@@ -1,7 +1,6 @@
 /**
  * `schism view` as a server: it listens only on loopback, and reloads pages when the file changes.
  */
-import { spawn } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { get } from 'node:http';
 import { tmpdir } from 'node:os';
@@ -9,29 +8,14 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { States } from '../../sim/report/viewer/model/states.ts';
 import { lastEvents } from '../../sim/report/viewer/last-events.ts';
-import { cli, main } from '../cli/harness.ts';
+import { cli } from '../cli/harness.ts';
 import { storedTrace, opened, recorded, scenarioText } from './examples.ts';
+import { served } from './served.ts';
 import { slow } from '../helpers/slow.ts';
 
 const root = join(import.meta.dirname, '../..');
 const folder = mkdtempSync(join(tmpdir(), 'schism-serve-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
-
-/** Starts the command. Returns its URL and a function that stops it and returns its exit code. */
-async function served(path: string): Promise<{ url: string; stop: () => Promise<number | null> }> {
-  const args = [...main, 'view', path, '--no-open'];
-  const child = spawn(process.execPath, args, { cwd: root, stdio: ['ignore', 'pipe', 'pipe'] });
-  const url = await new Promise<string>((resolve, reject) => {
-    child.stdout.once('data', (data: Buffer) => resolve(data.toString().trim()));
-    child.once('exit', (code) => reject(new Error(`it ended with ${code}`)));
-  });
-  const stop = () =>
-    new Promise<number | null>((resolve) => {
-      child.once('exit', resolve);
-      child.kill('SIGINT');
-    });
-  return { url, stop };
-}
 
 slow('the page, its trace and file changes are served to this machine only', async () => {
   const path = join(folder, 'run.msgpack');
@@ -106,4 +90,13 @@ slow('the trace of a large cluster is served with its states (seed 1)', async ()
   await stop();
   expect(opened(readFileSync(path)).event(0).changes).toBeUndefined();
   expect(opened(new Uint8Array(bytes)).event(0).changes).toHaveLength(1);
+});
+
+slow('"all" serves the course at its index', async () => {
+  const { url, stop } = await served('--lessons', 'all');
+  const index = await (await fetch(url)).text();
+  const [, first = ''] = /class="begin" href="([^"]+)"/.exec(index) ?? [];
+  const lesson = await (await fetch(url + first)).text();
+  await stop();
+  expect(lesson).toContain('"title":"How to read the picture"');
 });

@@ -32,6 +32,8 @@ slow('the mistakes of all lessons are reported at once, and nothing is written',
     'wrong/a/b.yaml': election.replace('n1<-n2', 'n1<-n3'),
     'wrong/c.yml': `${election}  try: [{ say: more, replace: 'nodes: 4' }]\n`,
     'wrong/d.yaml': broken.replace(/when: .*/, 'when: event 99'),
+    'wrong/e.yaml': election.replace('when: leader elected', '$&\n      restored: true'),
+    'wrong/f.yaml': broken.replace('when: event 7', 'when: event 98\n      restored: true'),
   });
   const { code, err } = await view(at('wrong'), 'pages');
   expect([code, existsSync(at('pages'))]).toEqual([2, false]);
@@ -39,6 +41,8 @@ slow('the mistakes of all lessons are reported at once, and nothing is written',
   expect(err).toContain('a/b.yaml:9:');
   expect(err).toMatch(/c\.yml:20:.*does not contain this text/);
   expect(err).toMatch(/d\.yaml:.*because of a violation.*both elected/);
+  expect(err).toMatch(/e\.yaml:.*no rule is broken/);
+  expect(err).toMatch(/f\.yaml:.*this never happens; the run ends with event 7\./);
   expect(err).toContain('would both become wrong-a-b.html');
 });
 

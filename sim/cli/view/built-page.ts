@@ -17,7 +17,7 @@ export async function deliverPage(
 ): Promise<ExitCode> {
   if (flags.html === undefined) {
     const { servePages } = await import('./server.ts');
-    return servePages([{ path: 'index.html', text: page }], flags, session);
+    return servePages([{ path: 'index.html', text: () => page }], flags, session);
   }
   writeWhole(flags.html, page, inputs);
   session.io.print(`${flags.html}\n`);

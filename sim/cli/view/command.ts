@@ -100,7 +100,7 @@ function rejectConflictingFlags(paths: readonly string[], flags: ViewFlags): voi
     problems.push('--port: cannot be combined with --html; remove one of them');
   }
   if (lessons === true && html !== undefined) {
-    problems.push('--html: name the lesson to write: --lessons <id>');
+    problems.push('--html: name the lesson to write: --lessons <id>, or --lessons all');
   }
   if (lessons !== false && paths.length > 0) {
     problems.push(`--lessons: a lesson has its own trace; remove ${paths.join(' ')}`);

@@ -1,4 +1,4 @@
-/** Finds the lessons that `--lessons` names: a teacher's file or folder, or a shipped lesson. */
+/** Finds the lessons that `--lessons` names: a teacher's, a shipped lesson, or the course. */
 import { readdirSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -9,11 +9,12 @@ import { printable } from '../../support/values/index.ts';
 import { inputErrorOf, openEach, scenarioText, type Attempt } from '../input/index.ts';
 import { codeOf, isFile, isFolder, UsageError, type Session } from '../terminal/index.ts';
 
-export interface FoundLessons {
-  readonly entries: readonly LessonEntry[];
-  /** The name of the folder; null for a single lesson. */
-  readonly folder: string | null;
-}
+/** The name that opens the shipped course at its index. */
+export const COURSE = 'all';
+
+export type FoundLessons =
+  | { readonly kind: 'file' | 'shipped' | 'course'; readonly entries: readonly LessonEntry[] }
+  | { readonly kind: 'folder'; readonly entries: readonly LessonEntry[]; readonly name: string };
 
 const ENDINGS = ['', '.yaml', '.yml'];
 const YAML = /\.ya?ml$/i;
@@ -21,20 +22,26 @@ const YAML = /\.ya?ml$/i;
 const LESSON_KEY = /^(?:[^#\n]*[{,])?[ \t]*["']?lesson["']? *:/m;
 const FORMER_IDS = new Map([['raft/figure-8', 'lessons/figure-8']]);
 
-export const shippedLessons = (): Promise<LessonEntry[]> =>
-  lessonsIn(fileURLToPath(new URL('scenarios', packageRoot())));
+let shipped: Promise<LessonEntry[]> | undefined;
+
+/** In the order of the course. They are read once, because one command may need them repeatedly. */
+export function shippedLessons(): Promise<LessonEntry[]> {
+  shipped ??= lessonsIn(fileURLToPath(new URL('scenarios', packageRoot())));
+  return shipped;
+}
 
 /** What is on the disk comes before a shipped lesson of the same name. */
 export async function findLessons(name: string, session: Session): Promise<FoundLessons> {
   if (isFolder(name) && !(await isOutputFolder(name))) {
     const entries = await openLessons(lessonFiles(name, session), name, session);
-    return { entries, folder: basename(resolve(name)) };
+    return { kind: 'folder', entries, name: basename(resolve(name)) };
   }
   const file = ENDINGS.map((ending) => name + ending).find((path) => isFile(path));
   if (file === undefined || (await isPlainScenario(name, file, session))) {
-    return { entries: [await shippedLesson(name)], folder: null };
+    if (name === COURSE) return { kind: 'course', entries: await shippedLessons() };
+    return { kind: 'shipped', entries: [await shippedLesson(name)] };
   }
-  return { entries: await openLessons([file], dirname(file), session), folder: null };
+  return { kind: 'file', entries: await openLessons([file], dirname(file), session) };
 }
 
 /** As after `--lessons figure-8 --html figure-8/index.html`, which must work a second time. */
@@ -49,6 +56,7 @@ async function isPlainScenario(name: string, file: string, session: Session): Pr
 }
 
 async function isShipped(name: string): Promise<boolean> {
+  if (name === COURSE) return true;
   return (await shippedLessons()).some(({ id }) => id === name || basename(id) === name);
 }
 

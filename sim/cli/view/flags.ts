@@ -10,7 +10,7 @@ export interface ViewFlags extends TrustOptions {
   readonly port?: string;
   /** True runs Raft; a name or a module's path, that protocol. */
   readonly live?: true | string;
-  /** True lists the lessons; an id, a file or a folder opens them. */
+  /** True lists the lessons; an id, `all`, a file or a folder opens them. */
   readonly lessons?: boolean | string;
   /** Links, or files that hold one each. */
   readonly solution?: readonly string[];

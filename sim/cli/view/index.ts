@@ -18,7 +18,10 @@ export function registerView(program: Command, io: Io): void {
     .option('--story', 'also show the story of your own protocol or programs; this runs their code')
     .option(...allowOutsideOption)
     .option('--no-open', 'do not open the browser')
-    .option('--lessons [id]', 'list the lessons, or open one by its id, or your own file or folder')
+    .option(
+      '--lessons [id]',
+      'list the lessons; or open one by its id, the course (all), or your own file or folder',
+    )
     .option('--solution <links...>', "check these links or files against the lesson's challenge")
     .option(
       '--live [protocol]',
@@ -41,6 +44,8 @@ const help = helpAfterOptions({
     ['Compare the two runs', 'schism view out/split-brain-42.msgpack out/split-brain-7.msgpack'],
     ['Write a live cluster for a lecture', 'schism view --live pbft --html out/live.html'],
     ['List the lessons', 'schism view --lessons'],
+    ['Open the course at its index', 'schism view --lessons all'],
+    ['Write the course into a folder', 'schism view --lessons all --html out/course'],
     ['Open a lesson', 'schism view --lessons lessons/figure-8'],
   ],
   notes: [

@@ -1,34 +1,45 @@
-/** `schism view --lessons`: lists the shipped lessons, or opens a lesson or a folder of them. */
+/** `schism view --lessons`: lists the lessons, or opens a lesson, a folder or the course. */
 import { join } from 'node:path';
-import { lessonPage, pageName, play, siteOf, type Played } from '../../report/viewer/index.ts';
+import { courseOf, lessonPage, pageName, play, siteOf } from '../../report/viewer/index.ts';
+import type { LessonEntry, Played, SiteFile } from '../../report/viewer/index.ts';
 import { printable } from '../../support/values/index.ts';
 import { InputError } from '../input/index.ts';
 import { ExitCode, UsageError, writeWhole, type Session } from '../terminal/index.ts';
 import { deliverPage, requirePage } from './built-page.ts';
 import { challengeProblems, checkSolutions } from './challenge.ts';
-import { findLessons, shippedLessons } from './find-lessons.ts';
+import { COURSE, findLessons, shippedLessons } from './find-lessons.ts';
 import type { ViewFlags } from './flags.ts';
 import { lessonProblems } from './lesson-problems.ts';
 
 /** Returns the exit code. */
 export async function lessonCommand(flags: ViewFlags, session: Session): Promise<ExitCode> {
   if (typeof flags.lessons !== 'string') return listLessons(session);
-  const { entries, folder } = await findLessons(flags.lessons, session);
-  if (flags.solution !== undefined && folder !== null) {
-    throw new UsageError('--solution: name one lesson after --lessons, not a folder');
+  const found = await findLessons(flags.lessons, session);
+  if (flags.solution !== undefined && (found.kind === 'folder' || found.kind === 'course')) {
+    throw new UsageError(`--solution: name one lesson after --lessons, not a ${found.kind}`);
   }
-  const all: Played[] = [];
-  for (const entry of entries) all.push(await play(entry));
+  const all = await playAll(found.entries);
+  const first = all[0] as Played;
   const problems = all.flatMap((played) => lessonProblems(played, session));
   const refusals = [...pageClashes(all), ...all.flatMap(challengeProblems)];
   if (problems.length + refusals.length > 0) throw new InputError(problems, refusals);
-  if (flags.solution !== undefined)
-    return checkSolutions(all[0] as Played, flags.solution, session);
+  if (flags.solution !== undefined) return checkSolutions(first, flags.solution, session);
   requirePage();
   for (const { own } of all) if (own?.script === null) session.io.note(`${own.note}\n`);
-  if (folder !== null) return deliverSite(all, folder, flags, session);
-  const played = all[0] as Played;
-  return deliverPage(lessonPage(played), flags, session, [played.entry.file]);
+  if (found.kind === 'folder') return deliverSite(siteOf(all, found.name), flags, session);
+  if (found.kind === 'course') return deliverSite(courseOf(all), flags, session);
+  if (found.kind === 'shipped' && flags.html === undefined) {
+    const { servePages } = await import('./server.ts');
+    const course = courseOf(await playAll(await shippedLessons()));
+    return servePages(course, flags, session, pageName(first));
+  }
+  return deliverPage(lessonPage(first), flags, session, [first.entry.file]);
+}
+
+async function playAll(entries: readonly LessonEntry[]): Promise<Played[]> {
+  const all: Played[] = [];
+  for (const entry of entries) all.push(await play(entry));
+  return all;
 }
 
 async function listLessons({ io, call, paint }: Session): Promise<ExitCode> {
@@ -38,6 +49,7 @@ async function listLessons({ io, call, paint }: Session): Promise<ExitCode> {
     io.print(`${id.padEnd(width)}  ${lesson.level.padEnd(5)}  ${paint.bold(lesson.title)}\n`);
   }
   io.print(`\n${all.length} lessons; to open one: ${call} view --lessons ${all[0]?.id ?? ''}\n`);
+  io.print(`To open the whole course: ${call} view --lessons ${COURSE}\n`);
   return ExitCode.ok;
 }
 
@@ -53,20 +65,19 @@ function pageClashes(all: readonly Played[]): string[] {
 }
 
 async function deliverSite(
-  all: readonly Played[],
-  title: string,
+  pages: readonly SiteFile[],
   flags: ViewFlags,
   session: Session,
 ): Promise<ExitCode> {
   const { html } = flags;
   if (html === undefined) {
     const { servePages } = await import('./server.ts');
-    return servePages(siteOf(all, title), flags, session);
+    return servePages(pages, flags, session);
   }
   if (/\.html?$/i.test(html)) {
-    throw new UsageError('--html: a folder of lessons becomes several pages; name a folder');
+    throw new UsageError('--html: these lessons become several pages; name a folder');
   }
-  for (const { path, text } of siteOf(all, title)) writeWhole(join(html, path), text);
+  for (const { path, text } of pages) writeWhole(join(html, path), text());
   session.io.print(`${join(html, 'index.html')}\n`);
   return ExitCode.ok;
 }

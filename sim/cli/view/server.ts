@@ -48,17 +48,20 @@ export function serve(
   });
 }
 
-/** Serves static pages, of which `index.html` is the first to open. */
+/** Serves static pages. The printed address opens the page `first`. */
 export function servePages(
   pages: readonly SiteFile[],
   flags: ViewFlags,
   session: Session,
+  first = 'index.html',
 ): Promise<ExitCode> {
+  const urlOf = (path: string): string => `/${encodeURIComponent(path)}`;
   return listen(flags, session, ({ url }, response) => {
-    const wanted = url === '/' ? '/index.html' : url;
-    const page = pages.find(({ path }) => `/${encodeURIComponent(path)}` === wanted);
+    const wanted = url === '/' ? urlOf(first) : url;
+    const page = pages.find(({ path }) => urlOf(path) === wanted);
     if (page === undefined) refuse(response, 404);
-    else sendPage(page.text, response);
+    else if (page.path.endsWith('.js')) sendScript(page.text(), response);
+    else sendPage(page.text(), response);
   });
 }
 
@@ -127,6 +130,10 @@ function sendPage(page: string, response: ServerResponse): void {
     'x-frame-options': 'DENY',
   });
   response.end(page);
+}
+
+function sendScript(script: string, response: ServerResponse): void {
+  response.writeHead(200, { 'content-type': 'text/javascript; charset=utf-8' }).end(script);
 }
 
 /** Streams the file, because a trace may be too large to hold in memory. */

@@ -14,12 +14,34 @@ export const isBuilt = (): boolean => existsSync(pageOnDemand('viewer'));
 
 const EMPTY = /(<script id="schism-source" type="application\/json">)\s*null\s*(<\/script>)/;
 
-/** Embeds `source` in the viewer. Throws if the viewer has not been built. */
-export function pageOf(source: PageSource): string {
-  const page = readFileSync(pageOnDemand('viewer'), 'utf8');
+const SCRIPT = /<script type="module"[^>]*>(.*?)<\/script>/s;
+
+const builtPage = (): string => readFileSync(pageOnDemand('viewer'), 'utf8');
+
+/** Embeds `source` in the viewer, or in `page`. Throws if the viewer has not been built. */
+export function pageOf(source: PageSource, page: string = builtPage()): string {
   const masked = source.story ? { ...source, story: maskedValue(source.story) } : source;
   const json = scriptJson(masked);
   return page.replace(EMPTY, (_all, open: string, close: string) => `${open}${json}${close}`);
+}
+
+export interface SplitViewer {
+  /** For `pageOf`. It loads the script from a file beside it. */
+  readonly page: string;
+  readonly script: string;
+}
+
+/**
+ * The viewer with its script in the file `name`, so that many pages can share it. A page on a disk
+ * may not load a module, so the script is a classic one.
+ */
+export function splitViewer(name: string): SplitViewer {
+  const built = builtPage();
+  const [, module = ''] = SCRIPT.exec(built) ?? [];
+  const page = built
+    .replace(SCRIPT, `<script defer src="${name}"></script>`)
+    .replace('script-src ', "script-src 'self' file: ");
+  return { page, script: `'use strict';\n(async () => {\n${module}\n})();\n` };
 }
 
 /** JSON for a script element, in which only "<" can end the text early. */

@@ -2,7 +2,8 @@
 export { answer } from './fork/fork.ts';
 export type { ForkRequest, WorkerAnswer } from './fork/request.ts';
 export { embedded, isBuilt, pageOf } from './html.ts';
-export { lessonEntry, lessonsIn, play, type LessonEntry, type Played } from './lessons.ts';
+export { lessonEntry, lessonsIn, pageName, play } from './lessons.ts';
+export type { LessonEntry, LessonRun, Played } from './lessons.ts';
 export { judge, startProblem, type Judgement } from './live/solution.ts';
 export { isPaperProtocol } from './live/protocols.ts';
 export { applyAttempt } from './model/lesson.ts';
@@ -12,7 +13,7 @@ export type { PageSource } from './model/source.ts';
 export { openStore } from './model/store.ts';
 export { ownScript } from './own-script.ts';
 export { withStates } from './with-states.ts';
-export { lessonPage, pageName, siteOf, type SiteFile } from './site.ts';
+export { courseOf, lessonPage, siteOf, type SiteFile } from './site.ts';
 export type { Quantile, StudyPage } from './model/study.ts';
 export { studyPageWriter } from './study-html.ts';
 export { byzantineNodesIn } from './model/run-summary.ts';

@@ -3,11 +3,12 @@ import { basename, join } from 'node:path';
 import type { World, WorldView } from '../../engine/index.ts';
 import { awaitCondition, holds, type Condition, type Wait } from '../../faults/index.ts';
 import { catalogue, scenarioFiles } from '../../load/registry/index.ts';
-import { openScenario, type Subject } from '../../load/run/index.ts';
+import { changed, openScenario, type Subject } from '../../load/run/index.ts';
 import { packageVersion } from '../../support/package/index.ts';
 import { formatProblems, parseCondition, type Scenario } from '../../scenario/index.ts';
-import { moduleNamedIn, stateMachineIn } from '../../scenario/index.ts';
+import { moduleNamedIn, setting, stateMachineIn } from '../../scenario/index.ts';
 import { joinParts, runScenario, type RunObserver } from '../../trace/index.ts';
+import { inChapters } from './chapters.ts';
 import { challengeOf } from './model/challenge.ts';
 import type { PlayedLesson } from './model/lesson.ts';
 import { ownScript, type OwnScript } from './own-script.ts';
@@ -25,28 +26,31 @@ export interface LessonEntry {
   readonly lesson: Lesson;
 }
 
-export interface Played {
-  readonly entry: LessonEntry;
-  readonly lesson: PlayedLesson;
+/** One run of a lesson. */
+export interface LessonRun {
   /** The trace. */
   readonly bytes: Uint8Array;
   readonly events: number;
   /** The step of the schedule that was not possible, if any. */
   readonly script: ReturnType<typeof runScenario>['script'];
   readonly violation: ReturnType<typeof runScenario>['violation'];
+  /** The event of each of its beats, up to the first beat that never happens. */
+  readonly moments: readonly number[];
+}
+
+export interface Played extends LessonRun {
+  readonly id: string;
+  readonly entry: LessonEntry;
+  readonly lesson: PlayedLesson;
+  /** The same scenario without its mutants; null unless a beat has `restored`. */
+  readonly restored: LessonRun | null;
   /** Null unless the scenario names a user's module. */
   readonly own: OwnScript | null;
 }
 
-const levels = ['intro', 'core', 'deep'] as const;
+export const pageName = ({ id }: Played): string => `${id.replaceAll('/', '-')}.html`;
 
-export const lectures = ['intro', 'raft', 'multi-paxos', 'pbft', 'others'] as const;
-export type Lecture = (typeof lectures)[number];
-
-export function lectureOf({ id, protocol }: LessonEntry): Lecture {
-  if (id.startsWith('lessons/intro-')) return 'intro';
-  return lectures.find((lecture) => lecture === protocol) ?? 'others';
-}
+export const hrefOf = (played: Played): string => encodeURIComponent(pageName(played));
 
 /** Null if the scenario has no lesson. */
 export function lessonEntry(id: string, file: string, subject: Subject): LessonEntry | null {
@@ -57,7 +61,7 @@ export function lessonEntry(id: string, file: string, subject: Subject): LessonE
   return { id, file, subject, text, name, protocol, lesson };
 }
 
-/** All lessons in a folder, by lecture and from intro to deep, each after its prerequisites. */
+/** All lessons in a folder, in the order of the course. */
 export async function lessonsIn(folder: string): Promise<LessonEntry[]> {
   const found: LessonEntry[] = [];
   for (const { id, path, text } of scenarioFiles(folder)) {
@@ -67,46 +71,27 @@ export async function lessonsIn(folder: string): Promise<LessonEntry[]> {
     const entry = lessonEntry(id, join(folder, path), opened.open);
     if (entry !== null) found.push(entry);
   }
-  return lectures.flatMap((lecture) => {
-    const own = found.filter((entry) => lectureOf(entry) === lecture);
-    return levels.flatMap((level) => inOrder(own.filter(({ lesson }) => lesson.level === level)));
-  });
-}
-
-/** Lessons with prerequisites come first, then those that start a new topic. */
-function inOrder(lessons: readonly LessonEntry[]): LessonEntry[] {
-  const ordered = new Set<LessonEntry>();
-  const begins = ({ lesson }: LessonEntry) => lesson.needs.length === 0;
-  const add = (entry: LessonEntry, above: readonly LessonEntry[]) => {
-    const needed = lessons.filter(({ id }) => entry.lesson.needs.includes(id));
-    for (const one of needed) if (!above.includes(one)) add(one, [...above, entry]);
-    ordered.add(entry);
-  };
-  for (const entry of lessons) if (!begins(entry)) add(entry, []);
-  for (const entry of lessons) add(entry, []);
-  return [...ordered];
+  return inChapters(found).flatMap(({ lessons }) => lessons);
 }
 
 /** Runs a lesson's scenario with its own seed, and finds the event of each beat. */
 export async function play(entry: LessonEntry): Promise<Played> {
   const { id, text, lesson, subject } = entry;
-  const file = basename(entry.file);
   const { scenario } = subject;
-  const binding = new Binding(lesson.beats.map(({ when }) => conditionOf(when)));
-  const parts: Uint8Array[] = [];
-  const about = { engine: packageVersion(), file, text, mutants: scenario.mutants };
-  const run = runScenario(subject.prepare(String(scenario.seed ?? 1)), {
-    observers: [binding],
-    record: { about, sink: (part) => void parts.push(part) },
-  });
-  const beats: PlayedLesson['beats'] = lesson.beats.map(({ say, focus = [], pause }, i) => ({
-    event: binding.events[i] ?? null,
+  const turn = lesson.beats.findIndex((beat) => beat.restored === true);
+  const firstCount = turn < 0 ? lesson.beats.length : turn;
+  const run = recordRun(entry, lesson.beats.slice(0, firstCount));
+  const restored = turn < 0 ? null : recordRun(withoutMutants(entry), lesson.beats.slice(turn));
+  const beats: PlayedLesson['beats'] = lesson.beats.map(({ say, focus = [], part, pause }, i) => ({
+    event: (i < firstCount ? run.moments[i] : restored?.moments[i - firstCount]) ?? null,
+    run: i < firstCount ? 'first' : 'restored',
     say: say.trim(),
     focus,
+    ...(part && { part }),
     pause,
   }));
   const asked = lesson.beats.findIndex(({ ask }) => ask === true);
-  const { event = -1, focus = [] } = beats[asked] ?? {};
+  const { event = -1, run: askedIn = 'first', focus = [] } = beats[asked] ?? {};
   const question = lesson.question?.trim() ?? null;
   const played: PlayedLesson = {
     id,
@@ -122,6 +107,7 @@ export async function play(entry: LessonEntry): Promise<Played> {
         ? beats
         : beats.toSpliced(asked + 1, 0, {
             event,
+            run: askedIn,
             focus,
             say: question,
             pause: true,
@@ -136,15 +122,24 @@ export async function play(entry: LessonEntry): Promise<Played> {
   };
   const module = moduleNamedIn(text) ?? stateMachineIn(text);
   const own = module === null ? null : await ownScript(module);
-  return {
-    entry,
-    lesson: played,
-    bytes: joinParts(parts),
-    events: run.events,
-    script: run.script,
-    violation: run.violation,
-    own,
-  };
+  return { ...run, id, entry, lesson: played, restored, own };
+}
+
+function recordRun({ file, text, subject }: LessonEntry, beats: Lesson['beats']): LessonRun {
+  const { seed = 1, mutants } = subject.scenario;
+  const binding = new Binding(beats.map(({ when }) => conditionOf(when)));
+  const parts: Uint8Array[] = [];
+  const about = { engine: packageVersion(), file: basename(file), text, mutants };
+  const { events, script, violation } = runScenario(subject.prepare(String(seed)), {
+    observers: [binding],
+    record: { about, sink: (part) => void parts.push(part) },
+  });
+  return { bytes: joinParts(parts), events, script, violation, moments: binding.events };
+}
+
+function withoutMutants(entry: LessonEntry): LessonEntry {
+  const subject = changed(entry.subject, setting({ mutants: [] }));
+  return { ...entry, subject, text: subject.text };
 }
 
 /** Waits for the conditions in order, each from the event at which the previous one held. */

@@ -16,12 +16,14 @@ const MOST_EVENTS = 200;
  */
 export function thumbnail(store: Store): string {
   const { columns, count, first, header, summary } = store;
-  const lanes = header.nodes.length;
+  // A single node alone would leave the picture empty.
+  const lanes = header.nodes.length + (header.nodes.length === 1 ? header.clients.length : 0);
   const x = (index: number) => {
     const share = (Math.max(first, index) - first) / Math.max(1, count - 1 - first);
     return Math.round(EDGE + share * (WIDTH - 2 * EDGE));
   };
-  const y = (lane: number) => Math.round(EDGE + (lane / Math.max(1, lanes - 1)) * (HEIGHT - 16));
+  const y = (lane: number) =>
+    Math.round(EDGE + (lanes === 1 ? 0.5 : lane / (lanes - 1)) * (HEIGHT - 2 * EDGE));
   const parts: string[] = [];
   for (const [lane, spans] of summary.spans.entries()) {
     for (const [i, { index, status, leads, epoch }] of spans.entries()) {

@@ -23,6 +23,7 @@ const TEXT_PATHS = [
 /** The schema takes only text here, so every number and boolean has to become one. */
 const OF_LESSON = [
   'title',
+  'summary',
   'question',
   'hint',
   'choices.*',

@@ -8,8 +8,16 @@ export const beat = z
     when: condition.describe('The condition at which the beat is shown.'),
     say: z.string().describe('The text to show: two sentences at most. It may be empty.'),
     focus: z.array(nodeRef).optional().describe('The nodes to highlight.'),
+    part: z
+      .enum(['cluster', 'logs', 'lamps'])
+      .optional()
+      .describe('The part of the picture to outline, because the beat explains it.'),
     pause: z.boolean().default(false).describe('Whether playback stops at this beat.'),
     ask: z.boolean().optional().describe('Whether the question follows this beat.'),
+    restored: z
+      .boolean()
+      .optional()
+      .describe('From this beat on, the lesson shows the same scenario without its `mutants`.'),
   })
   .describe('One beat: a step of the narration.');
 
@@ -37,6 +45,7 @@ export const challenge = z
 export const lesson = z
   .strictObject({
     title: prose.describe('The title in the list of lessons.'),
+    summary: prose.optional().describe('One sentence for its card in the index.'),
     level: z.enum(['intro', 'core', 'deep']).describe('The difficulty.'),
     time: duration.optional().describe('How long a learner takes.'),
     needs: z.array(prose).default([]).describe('Lessons to take before this one.'),

@@ -8,7 +8,7 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { embedded, pageOf } from '../../../sim/report/viewer/html.ts';
 import { lessonsIn, play } from '../../../sim/report/viewer/lessons.ts';
-import { lessonFiles } from '../../../scripts/site/lessons.ts';
+import { courseOf } from '../../../sim/report/viewer/site.ts';
 import { chromiumPath, launch, missing } from '../../viewer/browser.ts';
 import { recorded, scenarioText } from '../../viewer/examples.ts';
 import { goTo, projectors } from '../../viewer/layout.ts';
@@ -55,9 +55,9 @@ describe.skipIf(chromiumPath === null)('accessibility', () => {
     trace = written('trace', pageOf({ traces: [embedded('figure-8.msgpack', bytes)] }));
     const all = await lessonsIn(join(import.meta.dirname, '../../../scenarios'));
     const [first] = all;
-    const pages = lessonFiles(first === undefined ? [] : [await play(first)]);
-    index = written('index', pages[0]?.text ?? '');
-    lesson = written('lesson', pages[1]?.text ?? '');
+    const pages = courseOf(first === undefined ? [] : [await play(first)]);
+    for (const { path, text } of pages) writeFileSync(join(folder, path), text());
+    [index = '', lesson = ''] = pages.map(({ path }) => pathToFileURL(join(folder, path)).href);
   });
   afterAll(() => browser.close());
 

@@ -6,12 +6,12 @@ import { pathToFileURL } from 'node:url';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { lessonsIn, play } from '../../../sim/report/viewer/lessons.ts';
-import { lessonFiles } from '../../../scripts/site/lessons.ts';
+import { courseOf } from '../../../sim/report/viewer/site.ts';
 import { chromiumPath, launch, missing, openPage } from '../../viewer/browser.ts';
 import { layoutProblems, projectors, settled, wordsBeside } from '../../viewer/layout.ts';
 import { isSoak } from '../../helpers/amount.ts';
 
-const USUAL = /figure-8$|commit-beyond-proof|paxos-duel|paxos-holes|equivocating/;
+const USUAL = /figure-8$|commit-beyond-proof|paxos-duel|paxos-holes|equivocating|quorums-apart/;
 const PHONE = { width: 390, height: 844 };
 
 const folder = mkdtempSync(join(tmpdir(), 'schism-lesson-'));
@@ -27,7 +27,7 @@ describe.skipIf(chromiumPath === null)('a lesson', () => {
     const some = all.filter(({ id }) => isSoak || USUAL.test(id));
     const played = await Promise.all(some.map(play));
     paths = some.map(({ id }) => `${id.replace('/', '-')}.html`);
-    for (const { path, text } of lessonFiles(played)) writeFileSync(join(folder, path), text);
+    for (const { path, text } of courseOf(played)) writeFileSync(join(folder, path), text());
   });
   afterAll(() => browser.close());
 
@@ -75,6 +75,32 @@ describe.skipIf(chromiumPath === null)('a lesson', () => {
     expect(await page.textContent('h1')).toBe('How far may a follower commit?');
     await page.click('text=all lessons');
     expect(await page.locator('[data-lesson] b:visible').count()).toBe(1);
+    expect(complaints).toEqual([]);
+    await page.close();
+  });
+
+  test('shows a bug, and then the same run with the rule restored', async () => {
+    const { page, complaints } = await open('lessons-bug-quorums-apart.html');
+    await press(page, 'ArrowRight', 7);
+    expect(await said(page)).toContain('The answer: n2 can choose another value');
+    expect(await page.textContent('.lamps')).toBe('✗ agreement');
+    await press(page, 'ArrowRight', 2);
+    expect(await said(page)).toContain('with the rule restored');
+    expect(await page.textContent('.lamps')).toBe('✓ agreement');
+    expect(await row(page, 'n2')).not.toContain('x=2');
+    await page.waitForURL(/beat=10/);
+    await page.reload();
+    await settled(page);
+    expect(await page.textContent('.lamps')).toBe('✓ agreement');
+    await press(page, 'ArrowLeft', 2);
+    expect(await row(page, 'n2')).toContain('x=2');
+    await press(page, 'ArrowRight', 3);
+    // An exercise changes the scenario as it is written, with its bug.
+    await page.click('.try');
+    await page.waitForSelector('text=Any two quorums of two overlap');
+    await page.keyboard.press('r');
+    await page.click('#tab-scenario');
+    expect(await page.inputValue('#scenario-text')).toContain('paxos-quorums-stop-overlapping');
     expect(complaints).toEqual([]);
     await page.close();
   });

@@ -26,6 +26,13 @@ workload: { clients: 1 }
 duration: 300ms
 `;
 
+/** The labels of the message diagram that lie across an earlier one. It runs in the page. */
+const OVERLAPPING_LABELS = `[...document.querySelectorAll('.sequence text')]
+  .map((label) => [label.textContent, label.getBoundingClientRect()])
+  .filter(([, a], i, all) => all.slice(0, i).some(([, b]) =>
+    a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom))
+  .map(([text]) => text)`;
+
 if (chromiumPath === null) console.log(missing);
 describe.skipIf(chromiumPath === null)('the page', () => {
   let browser: Browser;
@@ -98,6 +105,39 @@ describe.skipIf(chromiumPath === null)('the page', () => {
     await page.click('#more');
     await page.keyboard.press('Escape');
     expect(await page.isVisible('#menu')).toBe(false);
+    expect(complaints).toEqual([]);
+  });
+
+  test('of a failure leads the eye to the marked steps, also on a phone', async () => {
+    await cli(['scenarios/raft/figure-8.yaml', '--out', trace]);
+    const { page, complaints } = await view();
+    const styles = (selector: string, property: string): Promise<string[]> =>
+      page.evaluate(`[...new Set([...document.querySelectorAll('${selector}')]
+        .map((one) => getComputedStyle(one).${property}))]`);
+    expect(await styles('.story .line', 'color')).toEqual(await styles('h1', 'color'));
+    const tinted = await styles('.story li:has(.bad)', 'backgroundColor');
+    expect(tinted).toHaveLength(1);
+    expect(await styles('.story li:not(:has(.bad))', 'backgroundColor')).not.toContain(tinted[0]);
+    await page.click('#tab-why');
+    expect(await styles('.chain li', 'listStyleType')).toEqual(['none']);
+    await page.click('#tab-messages');
+    await page.waitForSelector('.sequence .label.marked');
+    expect(await page.evaluate(OVERLAPPING_LABELS)).toEqual([]);
+
+    await page.click('#tab-logs');
+    await page.setViewportSize({ width: 390, height: 844 });
+    const seen = new Set<string>();
+    for (const line of [
+      page.locator('.story .line').last(),
+      page.locator('.story .line').first(),
+    ]) {
+      await line.click();
+      const { y = -1 } = (await page.locator('.logs').boundingBox()) ?? {};
+      expect(y).toBeGreaterThanOrEqual(0);
+      expect(y).toBeLessThan(844 / 2);
+      seen.add(await page.innerText('.logs'));
+    }
+    expect(seen.size).toBe(2);
     expect(complaints).toEqual([]);
   });
 

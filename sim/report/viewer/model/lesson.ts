@@ -1,11 +1,19 @@
 /** A lesson as the page plays it, with the event of each beat already resolved. */
 import type { Challenge } from './challenge.ts';
 
+/** A lesson's own run, or the same scenario without its mutants. */
+export type RunName = 'first' | 'restored';
+
+export type PicturePart = 'cluster' | 'logs' | 'lamps';
+
 interface PlayedBeat {
   /** The event at which the beat's condition first holds, or null if it never does. */
   readonly event: number | null;
+  readonly run: RunName;
   readonly say: string;
   readonly focus: readonly string[];
+  /** The part of the picture that it explains. */
+  readonly part?: PicturePart;
   readonly pause: boolean;
   /** This beat asks the lesson's question. The stage still shows the previous beat meanwhile. */
   readonly isQuestion?: true;
@@ -54,12 +62,18 @@ export function applyAttempt(text: string, { replace, by }: Attempt): string | n
   return alone.replace(replace, () => by);
 }
 
-/** The first beat of the latest event that has one, up to a step; 0 before the first. */
-export function beatAt({ beats }: PlayedLesson, step: number): number {
-  const latest = beats.findLast(({ event }) => event !== null && event <= step);
+/** The run that a beat shows. The end of a lesson shows the run of its last beat. */
+export function runOf({ beats }: PlayedLesson, beat: number): RunName {
+  return beats[Math.min(beat, beats.length - 1)]?.run ?? 'first';
+}
+
+/** The first beat of the latest event that has one, up to a step; before that, the run's first. */
+export function beatAt({ beats }: PlayedLesson, step: number, run: RunName = 'first'): number {
+  const own = beats.filter((beat) => beat.run === run);
+  const latest = own.findLast(({ event }) => event !== null && event <= step) ?? own[0];
   return Math.max(
     0,
-    beats.findIndex(({ event }) => event === latest?.event),
+    beats.findIndex((beat) => beat.run === run && beat.event === latest?.event),
   );
 }
 

@@ -17,6 +17,8 @@ interface Period extends Projection {
   until: number;
 }
 
+export type Emphasis = 'selected' | 'marked';
+
 export interface SequenceArrow {
   /** Indexes of lanes. */
   readonly from: number;
@@ -28,6 +30,8 @@ export interface SequenceArrow {
   readonly type: string;
   readonly carries: string;
   readonly words: string;
+  /** In a report: it belongs to the selected line of the story, or to a marked one. */
+  readonly emphasis?: Emphasis | undefined;
 }
 
 export interface Sequence {
@@ -101,6 +105,7 @@ export function reportSequence(
   { arrivals, steps }: DrawnSteps,
   step: number,
   hasFacts: boolean,
+  emphasisOf: (arrival: number) => Emphasis | undefined,
 ): Sequence {
   const { columns, violation, header, first } = run.store;
   const [since = first] = steps;
@@ -124,7 +129,12 @@ export function reportSequence(
   return {
     first: 0,
     last: axis.length - 1,
-    arrows: arrows.map((one) => ({ ...one, leaves: at(one.leaves), arrives: at(one.arrives) })),
+    arrows: arrows.map((one) => ({
+      ...one,
+      leaves: at(one.leaves),
+      arrives: at(one.arrives),
+      emphasis: emphasisOf(one.arrives),
+    })),
     lanes: lanes.map(({ name, periods }) => ({
       name,
       periods: periods.map((one) => ({ ...one, since: at(one.since), until: at(one.until) })),

@@ -21,7 +21,24 @@ export interface StoryLine extends ToldLine {
   readonly isWarning?: true;
 }
 
+export interface LessonLink {
+  readonly title: string;
+  readonly href: string;
+}
+
+/** Where a lesson stands in its course. */
+export interface CoursePlace {
+  /** The URL of the list of lessons. */
+  readonly index: string;
+  /** From 1. */
+  readonly number: number;
+  readonly count: number;
+  readonly previous: LessonLink | null;
+  readonly next: LessonLink | null;
+}
+
 export interface PageSource {
+  /** A lesson's second trace is its run with the rule restored. */
   readonly traces: readonly PageTrace[];
   /** The story of the first trace. A served page fetches it from `story`. */
   readonly story?: readonly StoryLine[] | null;
@@ -36,8 +53,5 @@ export interface PageSource {
   readonly lesson?: PlayedLesson;
   /** A script with the user's own protocol (sim/report/viewer/own-script.ts): forks need it. */
   readonly own?: string;
-  /** The URL of the list of lessons. */
-  readonly index?: string;
-  /** The next lesson. */
-  readonly next?: { readonly title: string; readonly href: string };
+  readonly course?: CoursePlace;
 }

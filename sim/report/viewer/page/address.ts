@@ -2,11 +2,11 @@
 import { batch, computed, effect, signal } from '@preact/signals';
 import { formatLink, LIVE_PREFIX } from '../live/link.ts';
 import { seedOf } from '../live/request.ts';
-import { beatAt, stepOf, type PlayedLesson } from '../model/lesson.ts';
+import { beatAt, runOf, stepOf, type PlayedLesson } from '../model/lesson.ts';
 import { formatHash, parseHash, type Place } from '../model/permalink.ts';
 import { go, lesson, node, panes, source, tab, tabs } from './app-state.ts';
-import { leaveChallenge, lessonRun, openChallenge } from './challenge-state.ts';
-import { beat, toBeat } from './lesson-state.ts';
+import { leaveChallenge, openChallenge } from './challenge-state.ts';
+import { beat, lessonRun, toBeat } from './lesson-state.ts';
 import { filterText, unrelatedEvents } from './pane.ts';
 import {
   challenge,
@@ -66,7 +66,7 @@ function openBeat(playing: PlayedLesson, place: Place): string | null {
   if (place.beat === undefined && place.step === undefined) return 'It names no step.';
   const at = place.beat === undefined ? beatAt(playing, place.step ?? 0) : place.beat - 1;
   const step = place.step ?? stepOf(playing, at);
-  const run = lessonRun();
+  const run = lessonRun(runOf(playing, at));
   if (run === undefined) return null;
   const isStep = step >= run.store.first - 1 && step < run.store.count;
   if (!isStep || at < 0 || at > playing.beats.length) return 'This lesson has no such step.';

@@ -2,6 +2,8 @@
 import { useEffect, useRef } from 'preact/hooks';
 import { active, isPlaying, notice, problem, pane, panes, speed } from './app-state.ts';
 import { Banners } from './banner.tsx';
+import { Brand } from './brand.tsx';
+import { CourseLinks } from './course-links.tsx';
 import { screenReaderText } from './describe-event.ts';
 import { Help } from './help.tsx';
 import { Inspector } from './inspector/inspector.tsx';
@@ -20,7 +22,7 @@ import { TraceStage } from './stage/trace-stage.tsx';
 import { chooseList, currentRow, hasStory, isStoryShown, move } from './story-state.ts';
 import { Story } from './story.tsx';
 import { Tabs } from './tabs.tsx';
-import { Title } from './title.tsx';
+import { Origin, Title } from './title.tsx';
 import { countText, More, Steps } from './toolbar.tsx';
 
 export function App() {
@@ -48,8 +50,13 @@ export function App() {
   return (
     <div class={`app ${isNarrating.value ? 'telling' : ''}`}>
       <header>
+        <div class="masthead">
+          <Brand />
+          <CourseLinks />
+          <Origin pane={current} />
+          <More />
+        </div>
         <Title pane={current} />
-        <More />
       </header>
       <main class="main">
         <List pane={current} />

@@ -9,14 +9,12 @@ import { challenge, moment, restore } from './stage/live-state.ts';
 /** The learner has time to act before the first timeout. */
 const START: Recording = { past: [], nowUs: 0 };
 
+/** The lesson's run while its challenge is shown. */
 let hiddenRun: TracePane | undefined;
-
-/** The lesson's own run, also while its challenge is shown. */
-export const lessonRun = (): TracePane | undefined => panes.value[0] ?? hiddenRun;
 
 /** Starts it, or continues from a recording. Returns the reason if that fails. */
 export async function openChallenge(wanted: Challenge, recording = START): Promise<string | null> {
-  hiddenRun = lessonRun();
+  hiddenRun = panes.value[0] ?? hiddenRun;
   const before = challenge.value;
   challenge.value = wanted;
   const problem = exceededLimit(wanted, recording.past) ?? (await restore(wanted.setup, recording));

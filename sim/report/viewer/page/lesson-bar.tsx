@@ -1,11 +1,11 @@
 /** A lesson: its beats one by one, among them a question, then changes to try. */
 import { signal } from '@preact/signals';
 import { directionOf } from '../model/direction.ts';
-import { applyAttempt, type Attempt, type PlayedLesson } from '../model/lesson.ts';
+import { applyAttempt, runOf, type Attempt, type PlayedLesson } from '../model/lesson.ts';
 import { sentencesAt } from '../model/sentences.ts';
 import { active, lesson, panes, source } from './app-state.ts';
 import { forkProblem, isRunning, runScenarioText } from './fork-state.ts';
-import { beat, guess, isAsking, toBeat, tried } from './lesson-state.ts';
+import { beat, guess, isAsking, lessonRun, toBeat, tried } from './lesson-state.ts';
 import { ChallengeOffers } from './stage/challenge.tsx';
 import { finishAnimation } from './stage/playhead.ts';
 import { areFaultsOpen, chosenMessage } from './stage/selection.ts';
@@ -23,6 +23,8 @@ export function LessonBar() {
     chosenMessage.value = null;
     finishAnimation();
     toBeat(playing, to);
+    // The stage cannot move from a step of one run to a step of another.
+    if (runOf(playing, to) !== runOf(playing, at)) finishAnimation();
   };
   if (!isEnd && active.value === 1) {
     return (
@@ -64,13 +66,20 @@ export function LessonBar() {
         )}
         {!isEnd && <span class="quiet">{`${at + 1}/${beats.length}`}</span>}
         {isEnd && <ChallengeOffers />}
-        {isEnd && source.value.next !== undefined && (
-          <a class="next" href={source.value.next.href} title={source.value.next.title}>
-            next lesson →
-          </a>
-        )}
+        {isEnd && <Onward />}
       </div>
     </section>
+  );
+}
+
+/** Leads to the next lesson, or from the last one back to the index. */
+function Onward() {
+  const { course } = source.value;
+  if (course === undefined) return null;
+  return (
+    <a class="next" href={course.next?.href ?? course.index} title={course.next?.title}>
+      {course.next === null ? 'all lessons →' : 'next lesson →'}
+    </a>
   );
 }
 
@@ -105,18 +114,22 @@ function Question({ playing }: { playing: PlayedLesson }) {
   );
 }
 
-/** The text of a beat. The last beat also answers the question. */
+/** The text of a beat. The last beat of the run that has the question also answers it. */
 function BeatText({ playing, at }: { playing: PlayedLesson; at: number }) {
   const { beats } = playing;
   const [run] = panes.value;
   const { say = '', event = null } = beats[at] ?? {};
   const isUnwritten = say === '' && run !== undefined && event !== null;
+  const askedIn = beats.find(({ isQuestion }) => isQuestion)?.run;
   return (
     <>
+      {runOf(playing, at) === 'restored' && (
+        <p class="restored good">The same run, with the rule restored</p>
+      )}
       <p class="say" dir={directionOf(say)}>
         {isUnwritten ? sentencesAt(run, event) : say}
       </p>
-      {at === beats.length - 1 && <Answer playing={playing} />}
+      {at === beats.findLastIndex((one) => one.run === askedIn) && <Answer playing={playing} />}
     </>
   );
 }
@@ -173,7 +186,7 @@ function End({ playing }: { playing: PlayedLesson }) {
 
 /** Makes the change and runs the scenario beside the lesson's own run. */
 function TryIt({ attempt }: { attempt: Attempt }) {
-  const [run] = panes.value;
+  const run = lessonRun('first');
   if (run === undefined) return null;
   const { scenario } = run.store.header;
   return (

@@ -1,7 +1,11 @@
 /** The state of a lesson: the current beat, and how much of the run is revealed. */
 import { batch, computed, effect, signal } from '@preact/signals';
-import { beatAt, stepOf, type Attempt, type PlayedLesson } from '../model/lesson.ts';
+import { beatAt, runOf, stepOf } from '../model/lesson.ts';
+import type { Attempt, PicturePart, PlayedLesson, RunName } from '../model/lesson.ts';
+import { doneKey } from '../model/remembered.ts';
 import { active, go, lesson, panes, show } from './app-state.ts';
+import type { TracePane } from './pane.ts';
+import { remember } from './storage.ts';
 
 /** The index of the current beat (one narrated step). At the end, the number of beats. */
 export const beat = signal(0);
@@ -27,7 +31,19 @@ export const focused = computed((): ReadonlySet<string> => {
   return new Set(current);
 });
 
+export const explainedPart = computed((): PicturePart | undefined =>
+  isTelling() ? lesson.value?.beats[beat.value]?.part : undefined,
+);
+
+let runs: Readonly<Partial<Record<RunName, TracePane | undefined>>> = {};
+
+/** One of the lesson's own runs, also while a fork or the challenge is shown. */
+export const lessonRun = (name: RunName): TracePane | undefined => runs[name];
+
+/** Takes the open traces as the lesson's runs, and shows its first beat. */
 export function begin(playing: PlayedLesson): void {
+  const [first, restored] = panes.value;
+  runs = { first, restored };
   batch(() => {
     lesson.value = playing;
     toBeat(playing, 0);
@@ -36,7 +52,7 @@ export function begin(playing: PlayedLesson): void {
 
 /** Goes to a beat, or to the end, where the whole run is visible. */
 export function toBeat(playing: PlayedLesson, to: number): void {
-  const [run] = panes.value;
+  const run = lessonRun(runOf(playing, to));
   if (run === undefined) return;
   const { beats } = playing;
   const step = stepOf(playing, to);
@@ -48,15 +64,10 @@ export function toBeat(playing: PlayedLesson, to: number): void {
   });
 }
 
-/** Records a finished lesson for the list of lessons (`sim/report/viewer/site.ts`). */
+/** Records a finished lesson for the index of the course. */
 effect(() => {
   const playing = lesson.value;
-  if (playing === null || isNarrating.value) return;
-  try {
-    localStorage.setItem(`schism done ${playing.id}`, '1');
-  } catch {
-    // Local storage may be unavailable. The lesson is then not marked.
-  }
+  if (playing !== null && !isNarrating.value) remember(doneKey(playing.id), '1');
 });
 
 /** When the learner steps through the run manually, show the beat of that step. */
@@ -66,13 +77,15 @@ effect(() => {
   const at = beat.peek();
   if (playing === null || step === undefined || !isNarrating.peek()) return;
   if (active.value !== 0) return;
-  if (stepOf(playing, at) !== step) beat.value = beatAt(playing, step);
+  if (stepOf(playing, at) !== step) beat.value = beatAt(playing, step, runOf(playing, at));
 });
 
 /** The reading time for a step during playback; null if playback should stop there. */
 export function readingMs(step: number): number | null {
   const current = isTelling() ? lesson.value?.beats[beat.value] : undefined;
   if (current === undefined || current.event !== step) return 0;
-  const stops = lesson.value?.beats.some(({ event, pause }) => pause && event === step);
+  const stops = lesson.value?.beats.some(
+    ({ event, run, pause }) => pause && event === step && run === current.run,
+  );
   return stops ? null : 1000 + 50 * current.say.length;
 }

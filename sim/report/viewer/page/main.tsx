@@ -8,6 +8,7 @@ import { App } from './app.tsx';
 import { openPane, problem, show, panes, source } from './app-state.ts';
 import { begin } from './lesson-state.ts';
 import type { TracePane } from './pane.ts';
+import { addSharedStyle } from './shared-style.ts';
 import { LinkNotice } from './stage/copy-link.tsx';
 import { begin as beginLive } from './stage/live-state.ts';
 import { openStage } from './stage/playhead.ts';
@@ -80,6 +81,7 @@ async function loadStory(pane: TracePane, given: PageSource): Promise<void> {
   story.value = lines ? { pane, lines } : null;
 }
 
+addSharedStyle();
 const given = readSource();
 source.value = given;
 if (given.own !== undefined) run(given.own);

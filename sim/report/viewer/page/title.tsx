@@ -1,7 +1,7 @@
 /** The page's heading: the violation and its facts, or else the name of the run or the lesson. */
 import { seedText, shownVerdicts } from '../../../trace/index.ts';
 import type { TracedViolation, TraceFooter } from '../../../trace/index.ts';
-import { go, lesson, source } from './app-state.ts';
+import { go, lesson } from './app-state.ts';
 import { isNarrating } from './lesson-state.ts';
 import type { TracePane } from './pane.ts';
 import { linesOf } from './story-state.ts';
@@ -14,8 +14,16 @@ export function nameOfRun({ store }: TracePane): string {
   return /^name: *(?![>|])(['"]?)(.+)\1 *$/m.exec(text)?.[2] ?? file;
 }
 
-export function Title({ pane }: { pane: TracePane }) {
+/** Where the run comes from. During a lesson, its bug would answer the question. */
+export function Origin({ pane }: { pane: TracePane }) {
   const { header, footer } = pane.store;
+  const bug = header.mutants.length > 0 ? ` with the bug ${header.mutants.join(', ')}` : '';
+  const parts = [header.scenario.file, header.protocol + bug, seedText({ header, footer })];
+  return <span class="origin">{!isNarrating.value && parts.join(' · ')}</span>;
+}
+
+export function Title({ pane }: { pane: TracePane }) {
+  const { footer } = pane.store;
   // The page may hold only events before the violation.
   const violation = footer?.violation ?? pane.store.violation;
   const playing = lesson.value;
@@ -25,20 +33,12 @@ export function Title({ pane }: { pane: TracePane }) {
   const warning = linesOf(pane)?.find(({ isWarning }) => isWarning);
   return (
     <div class="title">
-      <p class="quiet">
-        {source.value.index !== undefined && <a href={source.value.index}>← all lessons</a>}
-        {/* Name and verdict of the scenario would answer the lesson's question. */}
-        {!isNarrating.value && (
-          <>
-            <b class={violation === null ? 'good' : 'bad'}>
-              {violation === null ? passText(footer) : `✗ ${violation.invariant}`}
-            </b>
-            {header.scenario.file} · {header.protocol}
-            {header.mutants.length > 0 && ` with the bug ${header.mutants.join(', ')}`} ·{' '}
-            {seedText({ header, footer })}
-          </>
-        )}
-      </p>
+      {/* The verdict would answer the lesson's question. */}
+      {!isNarrating.value && (
+        <p class={`verdict ${violation === null ? 'good' : 'bad'}`}>
+          {violation === null ? passText(footer) : `✗ ${violation.invariant}`}
+        </p>
+      )}
       <h1>{playing?.title ?? (sentence || nameOfRun(pane))}</h1>
       {message !== sentence && <p>{message.slice(sentence.length).trim()}</p>}
       {isViolated && !isNarrating.value && (

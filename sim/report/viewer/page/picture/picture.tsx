@@ -4,7 +4,7 @@ import { useMemo } from 'preact/hooks';
 import { drawnSteps } from '../../model/drawn-steps.ts';
 import { gridOf } from '../../model/grid.ts';
 import { membersOf } from '../../model/lanes.ts';
-import { reportSequence } from '../../model/sequence.ts';
+import { reportSequence, type Emphasis } from '../../model/sequence.ts';
 import { withNodes } from '../../model/trace-scene.ts';
 import { focused, isNarrating } from '../lesson-state.ts';
 import type { TracePane } from '../pane.ts';
@@ -15,7 +15,7 @@ import { openStage } from '../stage/playhead.ts';
 import { SequenceDiagram } from '../stage/sequence-diagram.tsx';
 import { ConflictText } from '../stage/stage.tsx';
 import { symbolsOf } from '../stage/symbols.ts';
-import { linesOf } from '../story-state.ts';
+import { currentRow, isStoryShown, linesOf } from '../story-state.ts';
 import { Tabs } from '../tabs.tsx';
 import { OperationBars } from './operation-bars.tsx';
 import { SqlLanes } from './sql-lanes.tsx';
@@ -54,7 +54,7 @@ export function Picture({ pane }: { pane: TracePane }) {
   const shown = names.find((name) => name === chosen.value) ?? names[0] ?? 'messages';
   const Shown = pictures[shown];
   return (
-    <>
+    <div class="pictures">
       <div class="strip">
         <Tabs label="picture" names={names} shown={shown} choose={(to) => (chosen.value = to)} />
         <button type="button" id="stage" onClick={openStage}>
@@ -64,7 +64,7 @@ export function Picture({ pane }: { pane: TracePane }) {
       <div class="figure" role="tabpanel" aria-label={shown} tabIndex={0}>
         <Shown pane={pane} />
       </div>
-    </>
+    </div>
   );
 }
 
@@ -99,7 +99,14 @@ function Messages({ pane }: { pane: TracePane }) {
   const { store } = pane;
   // The story of a run without a violation is only an overview, and a lesson has its own words.
   const isTold = pane.isScanned.value && store.violation !== null && !isNarrating.value;
-  const drawn = drawnSteps(store, (isTold ? linesOf(pane) : null) ?? [], step);
-  const sequence = reportSequence(pane, drawn, step, !isNarrating.value);
+  const lines = (isTold ? linesOf(pane) : null) ?? [];
+  const marked = lines.flatMap(({ mark, events = [] }) => (mark === undefined ? [] : events));
+  const selected = [step, ...((isStoryShown.value && currentRow.value?.events) || [])];
+  const emphasisOf = (arrival: number): Emphasis | undefined => {
+    if (marked.includes(arrival)) return 'marked';
+    return selected.includes(arrival) ? 'selected' : undefined;
+  };
+  const drawn = drawnSteps(store, lines, step);
+  const sequence = reportSequence(pane, drawn, step, !isNarrating.value, emphasisOf);
   return <SequenceDiagram scene={scene} sequence={sequence} panel={pane.store.panel} isAlone />;
 }

@@ -1,5 +1,6 @@
 /** The message diagram: a lane for each node, and time from left to right. */
 import type { Panel } from '../../../../engine/index.ts';
+import { placeLabels, type Label, type Segment } from '../../model/diagram-labels.ts';
 import { termColour } from '../../model/palette.ts';
 import type { Scene } from '../../model/scene.ts';
 import type { Sequence, SequenceArrow } from '../../model/sequence.ts';
@@ -17,11 +18,6 @@ interface Props {
   readonly isAlone?: boolean;
 }
 
-interface Label extends Point {
-  readonly text: string;
-  readonly kind: 'name' | 'epoch' | 'type' | 'fact';
-}
-
 type Scale = (step: number, lane: number) => Point;
 
 const LONGEST_NAME = 8;
@@ -32,7 +28,9 @@ const LONGEST_VALUED = 30;
 const LONGEST_FACT = 48;
 /** In em. */
 const MARGIN = 1.7;
-const LINE = 1.2;
+const LINE = 1.3;
+/** Where a label may stand between two lanes, as shares of their distance, best first. */
+const LABEL_HEIGHTS = [0.5, 0.33, 0.67, 0.22, 0.78];
 
 export function SequenceDiagram(props: Props) {
   const [ref, size] = useSize();
@@ -61,16 +59,22 @@ function Drawing({ field, ...props }: Props & { field: Field }) {
     x: left + ((width - left - MARGIN * em) * (step - first)) / Math.max(1, last - first),
     y: MARGIN * em + ((height - 2 * MARGIN * em) * lane) / Math.max(1, lanes.length - 1),
   });
+  const messageLabels = props.isAlone ? reportLabels(props, place) : stageLabels(props, place);
+  const avoids = arrows.map((arrow) => segmentOf(arrow, place));
   const labels = [
-    ...names.map((text, i): Label => ({ text, kind: 'name', x: 0, y: place(first, i).y })),
+    ...names.map((text, i): Label => {
+      return { text, kind: 'name', places: [{ x: 0, y: place(first, i).y }] };
+    }),
     ...facts.map(({ step, lane, text }): Label => {
       const { x, y } = place(step, lane);
       const side = lane === 0 ? -LINE : LINE;
-      return { text: shortened(text, LONGEST_FACT), kind: 'fact', x, y: y + side * em };
+      const places = [side, -side].map((offset) => ({ x, y: y + offset * em }));
+      return { text: shortened(text, LONGEST_FACT), kind: 'fact', places, avoids };
     }),
     ...epochLabels(props, place, em),
-    ...typeLabels(props, place),
+    ...messageLabels,
   ];
+  const room = { width, characterWidth: CHARACTER * em, lineHeight: LINE * em };
   return (
     <svg>
       {lanes.map(({ name, periods }, i) => (
@@ -92,10 +96,21 @@ function Drawing({ field, ...props }: Props & { field: Field }) {
       {facts.map(({ step, lane }, i) => (
         <circle key={i} class="fact" cx={place(step, lane).x} cy={place(step, lane).y} r="0.4em" />
       ))}
-      {withRoom(labels, field).map(({ text, kind, x, y }) => (
-        <text key={`${x} ${y}`} class={kind} x={x} y={y}>
-          {text}
-        </text>
+      {placeLabels(labels, room).map(({ text, kind, x, y, halfWidth, halfHeight }) => (
+        <g key={`${x} ${y}`} class={`label ${kind}`}>
+          {(kind === 'selected' || kind === 'marked') && (
+            <rect
+              x={x - halfWidth}
+              y={y - halfHeight}
+              width={2 * halfWidth}
+              height={2 * halfHeight}
+              rx="4"
+            />
+          )}
+          <text x={x} y={y}>
+            {text}
+          </text>
+        </g>
       ))}
     </svg>
   );
@@ -106,6 +121,11 @@ const segment = (a: Point, b: Point) => `M${a.x} ${a.y}L${b.x} ${b.y}`;
 const pointOn = ({ leaves, arrives, from, to }: SequenceArrow, share: number, place: Scale) =>
   place(leaves + share * (arrives - leaves), from + share * (to - from));
 
+const segmentOf = (arrow: SequenceArrow, place: Scale): Segment => [
+  pointOn(arrow, 0, place),
+  pointOn(arrow, 1, place),
+];
+
 const isRefusal = ({ type, carries }: SequenceArrow) => type === 'Rejected' || carries === '✗';
 
 function Arrow({ scene, arrow, place }: { scene: Scene; arrow: SequenceArrow; place: Scale }) {
@@ -115,7 +135,7 @@ function Arrow({ scene, arrow, place }: { scene: Scene; arrow: SequenceArrow; pl
   const color = isByValue(scene) ? valueColour(arrow.carries) : null;
   const look = isRefusal(arrow) ? 'refusal' : color === null ? '' : 'valued';
   return (
-    <g class={`flight ${look}`} style={{ color }}>
+    <g class={`flight ${look} ${arrow.emphasis ?? ''}`} style={{ color }}>
       <path d={segment(start, end)} />
       <polygon
         points="0,0 -12,-5 -12,5"
@@ -126,7 +146,7 @@ function Arrow({ scene, arrow, place }: { scene: Scene; arrow: SequenceArrow; pl
 }
 
 /** Each new epoch of a node, and each time that it leads or stops. */
-function epochLabels({ scene, sequence, panel }: Props, place: Scale, em: number) {
+function epochLabels({ scene, sequence, panel, isAlone }: Props, place: Scale, em: number) {
   const { lanes, arrows } = sequence;
   return lanes.flatMap(({ periods }, lane) =>
     periods.flatMap(({ since, epoch, status, leads }, i): Label[] => {
@@ -137,44 +157,48 @@ function epochLabels({ scene, sequence, panel }: Props, place: Scale, em: number
       // A label stands on the side from which the message that caused it did not come.
       const sender = arrows.find(({ arrives }) => arrives === since)?.from ?? lane;
       const isBelow = lane === lanes.length - 1 || sender < lane;
-      return text === '' ? [] : [{ text, kind: 'epoch', x, y: isBelow ? y + em : y - em }];
+      const side = isBelow ? em : -em;
+      const places = (isAlone ? [side, -side] : [side]).map((offset) => ({ x, y: y + offset }));
+      return text === '' ? [] : [{ text, kind: 'epoch', places }];
     }),
   );
 }
 
 /** Values and refusals are always named, and other messages at the first of their type. */
-function typeLabels({ scene, sequence: { arrows }, isAlone }: Props, place: Scale): Label[] {
+function stageLabels({ scene, sequence: { arrows } }: Props, place: Scale): Label[] {
   const named = new Set<string>();
-  return arrows.flatMap((arrow, i): Label[] => {
+  return arrows.flatMap((arrow): Label[] => {
     const { type, carries, from, to } = arrow;
     const share = 0.5 / Math.abs(to - from);
     if (arrow.share < share) return [];
-    if (isAlone) {
-      const content = scene.protocol === 'programs' ? arrow.words : carries;
-      const text = shortened(
-        `${type} ${content}`.trim(),
-        isByValue(scene) ? LONGEST_VALUED : LONGEST_ALONE,
-      );
-      // Neighbours stand at different heights, so that each has room.
-      const shift = (Math.sign(to - from) * ((i % 3) - 1)) / 2;
-      return [{ text, kind: 'type', ...pointOn(arrow, share * (1 + shift), place) }];
-    }
     const name = named.has(type) ? '' : abbreviated(scene, type);
     named.add(type);
     const text = isRefusal(arrow) ? '✗' : shortened(`${name} ${carries}`.trim(), LONGEST_LABEL);
-    return text === '' ? [] : [{ text, kind: 'type', ...pointOn(arrow, share, place) }];
+    return text === '' ? [] : [{ text, kind: 'type', places: [pointOn(arrow, share, place)] }];
   });
 }
 
-/** Keeps labels inside the field, and omits one that would cover an earlier one. */
-function withRoom(labels: readonly Label[], { width, em }: Field): Label[] {
-  const half = ({ text }: Label) => ((text.length + 0.5) * CHARACTER * em) / 2;
-  const placed: Label[] = [];
-  for (const label of labels) {
-    const x = Math.max(half(label), Math.min(width - half(label), label.x));
-    const covers = (other: Label) =>
-      Math.abs(other.x - x) < half(other) + half(label) && Math.abs(other.y - label.y) < LINE * em;
-    if (!placed.some(covers)) placed.push({ ...label, x });
-  }
-  return placed;
+/**
+ * The selected and the marked messages are named first. Any other is named only where its label
+ * touches no other arrow, because a reader could not tell to which arrow it belongs.
+ */
+function reportLabels({ scene, sequence: { arrows } }: Props, place: Scale): Label[] {
+  const labels = arrows.map((arrow): Label => {
+    const { type, carries, words, from, to, emphasis } = arrow;
+    const content = scene.protocol === 'programs' ? words : carries;
+    const longest = isByValue(scene) ? LONGEST_VALUED : LONGEST_ALONE;
+    const gaps = Math.abs(to - from);
+    const shares = LABEL_HEIGHTS.flatMap((height) =>
+      Array.from({ length: gaps }, (_, gap) => (gap + height) / gaps),
+    );
+    return {
+      text: shortened(`${type} ${content}`.trim(), longest),
+      kind: emphasis ?? 'type',
+      places: shares.map((share) => pointOn(arrow, share, place)),
+      avoids: arrows.filter((other) => other !== arrow).map((other) => segmentOf(other, place)),
+      isOptional: emphasis === undefined,
+    };
+  });
+  // The latest message is the one that the reader has just selected.
+  return labels.toReversed().toSorted((a, b) => Number(a.isOptional) - Number(b.isOptional));
 }

@@ -1,7 +1,9 @@
 /** The stage: a cluster that fills the screen. It shows live sessions, lessons and traces alike. */
 import type { ComponentChildren } from 'preact';
 import { distinctText } from '../../../../../protocols/common/index.ts';
+import type { PicturePart } from '../../model/lesson.ts';
 import type { Conflict, Scene } from '../../model/scene.ts';
+import { Brand } from '../brand.tsx';
 import { nextTheme, theme } from '../theme.ts';
 import { ActionBar } from './action-bar.tsx';
 import { CopyLink } from './copy-link.tsx';
@@ -23,6 +25,8 @@ interface Props extends RingProps {
   readonly narration?: ComponentChildren;
   /** A lesson's current beat. */
   readonly beat?: number | undefined;
+  /** The part of the picture that the beat explains. */
+  readonly part?: PicturePart | undefined;
   readonly diagram?: ComponentChildren;
   readonly timeline: ComponentChildren;
   /** The stage shows what was last asked for, and nothing is moving towards it. */
@@ -37,11 +41,12 @@ export function Stage(props: Props) {
   const footer = useFittedCaption();
   return (
     <main class="stage" data-settled={props.isSettled} onMouseDown={keepKeys}>
-      <header class="bar">
+      <header class="masthead bar">
+        <Brand />
         {props.header}
         <Tools {...props} />
       </header>
-      <div class={`picture ${kind}`}>
+      <div class={`picture ${kind}`} data-part={props.part}>
         {/* With a new key, a part measures its font again, which is smaller beside the diagram. */}
         <Ring key={`ring ${kind}`} scene={scene} clock={clock} controls={controls} focus={focus} />
         <section

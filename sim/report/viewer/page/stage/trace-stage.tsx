@@ -10,10 +10,11 @@ import { sequenceAt } from '../../model/sequence.ts';
 import { isElectionTimer, type Scene, type SceneNode } from '../../model/scene.ts';
 import { cutsAt, lampsAt, messagesAt, withNodes } from '../../model/trace-scene.ts';
 import { active, go, isPlaying, lesson, notice, show, source } from '../app-state.ts';
+import { CourseLinks } from '../course-links.tsx';
 import { describeEvent } from '../describe-event.ts';
 import { canFork, forget, forkProblem, forkWith, isRunning } from '../fork-state.ts';
 import { LessonBar } from '../lesson-bar.tsx';
-import { beat, focused, isAsking, isNarrating, toBeat } from '../lesson-state.ts';
+import { beat, explainedPart, focused, isAsking, isNarrating, toBeat } from '../lesson-state.ts';
 import type { TracePane } from '../pane.ts';
 import { replayed, replayProblem, stillScene } from '../replayed.ts';
 import { nameOfRun } from '../title.tsx';
@@ -86,6 +87,7 @@ export function TraceStage({ pane }: { pane: TracePane }) {
     <Stage
       scene={scene}
       beat={lesson.value === null ? undefined : beat.value}
+      part={explainedPart.value}
       diagram={
         sequence && <SequenceDiagram scene={scene} sequence={sequence} panel={pane.store.panel} />
       }
@@ -110,7 +112,7 @@ export function TraceStage({ pane }: { pane: TracePane }) {
 }
 
 function Header({ pane }: { pane: TracePane }) {
-  const { index, live } = source.value;
+  const { live } = source.value;
   const playing = lesson.value;
   const back = () => {
     forget();
@@ -118,7 +120,7 @@ function Header({ pane }: { pane: TracePane }) {
   };
   return (
     <>
-      {index !== undefined && <a href={index}>← all lessons</a>}
+      <CourseLinks />
       <h1 dir="auto">{playing?.title ?? nameOfRun(pane)}</h1>
       {active.value === 1 && (
         <Keyed keyName="q" run={back}>

@@ -2,6 +2,8 @@
 import { render, type JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { StudyPage } from '../../model/study.ts';
+import { Brand } from '../brand.tsx';
+import { addSharedStyle } from '../shared-style.ts';
 import { distributionPlot, figurePlot, isConstant, isNumeric, variedKeys } from './plots.ts';
 
 function Page({ study }: { readonly study: StudyPage }): JSX.Element {
@@ -106,4 +108,16 @@ function Table({ rows }: { readonly rows: StudyPage['table'] }): JSX.Element {
 
 const embedded = JSON.parse(document.querySelector('#study')?.textContent ?? '') as StudyPage;
 document.title = embedded.title;
-render(<Page study={embedded} />, document.querySelector('main') as Element);
+addSharedStyle();
+render(
+  <>
+    <header class="masthead">
+      <Brand />
+      <span>study</span>
+    </header>
+    <main>
+      <Page study={embedded} />
+    </main>
+  </>,
+  document.querySelector('#app') as Element,
+);

@@ -1,0 +1,134 @@
+/** The course: the shipped lessons by chapter, in teaching order. */
+
+export interface Chapter<Lesson> {
+  readonly title: string;
+  /** A sentence or two below the title; empty if there is none. */
+  readonly about: string;
+  readonly lessons: readonly Lesson[];
+}
+
+/** Each lesson is the id of a scenario. */
+export const chapters: readonly Chapter<string>[] = [
+  {
+    title: 'First steps',
+    about: 'How to read the picture, and the ideas that every later chapter uses. Start here.',
+    lessons: [
+      'lessons/intro-picture',
+      'lessons/intro-why-replicate',
+      'lessons/intro-majority',
+      'lessons/intro-term',
+      'lessons/intro-commit',
+    ],
+  },
+  {
+    title: 'Raft: electing a leader',
+    about: 'A term has at most one leader. Most lessons remove a rule to show why it is there.',
+    lessons: [
+      'lessons/first-election',
+      'lessons/split-vote',
+      'lessons/quorum-of-half',
+      'lessons/vote-forgotten',
+      'lessons/term-forgotten',
+      'lessons/vote-from-the-past',
+    ],
+  },
+  {
+    title: 'Raft: copying the log',
+    about: 'A committed entry must survive every crash, partition and late message.',
+    lessons: [
+      'lessons/split-brain',
+      'lessons/retried-and-applied-twice',
+      'lessons/gap-in-the-log',
+      'lessons/short-log-wins',
+      'lessons/leader-tidies-up',
+      'lessons/late-message-cuts',
+      'lessons/acknowledged-too-early',
+      'lessons/figure-8',
+      'lessons/commit-beyond-proof',
+    ],
+  },
+  {
+    title: 'Raft: snapshots and new servers',
+    about: 'A cluster that runs for years must shorten its logs and replace its servers.',
+    lessons: [
+      'lessons/learner-counted',
+      'lessons/snapshot-from-the-past',
+      'raft/membership-one-step',
+      'raft/membership-joint',
+      'raft/single-change-2015',
+    ],
+  },
+  {
+    title: 'Paxos',
+    about: 'From one value to a log, with any server free to propose.',
+    lessons: [
+      'lessons/paxos-one-value',
+      'lessons/paxos-adopt',
+      'lessons/paxos-duel',
+      'lessons/paxos-holes',
+      'lessons/paxos-promise-forgotten',
+    ],
+  },
+  {
+    title: 'Servers that lie',
+    about:
+      'Practical Byzantine Fault Tolerance (PBFT) reaches agreement although some servers lie.',
+    lessons: [
+      'lessons/pbft-normal-case',
+      'lessons/equivocating-primary',
+      'lessons/pbft-three-f-plus-one',
+      'lessons/pbft-view-change',
+      'lessons/pbft-commit-phase',
+      'lessons/pbft-checkpoints',
+      'lessons/pbft-discarded-too-early',
+    ],
+  },
+  {
+    title: 'Transactions',
+    about: 'Several servers must all make a change, or none of them.',
+    lessons: [
+      'two-generals/enough-is-never-enough',
+      'lessons/blocked-in-doubt',
+      'transactions/heuristic-decision',
+      'transactions/three-phase-commit-partition',
+    ],
+  },
+  {
+    title: 'Without consensus',
+    about: 'What can go wrong with reads, clocks and the order of messages when no node leads.',
+    lessons: [
+      'quorum-register/read-your-writes',
+      'quorum-register/monotonic-reads',
+      'unique-ids/clock-set-back',
+      'broadcast/answer-before-question',
+      'consistent-cut/money-in-flight-lost',
+    ],
+  },
+  {
+    title: 'Real bugs',
+    about:
+      'Each of these mistakes was made in code that passed its tests. Predict the harm, watch ' +
+      'it, and then see the same run with the rule restored.',
+    lessons: [
+      'lessons/bug-old-heartbeat',
+      'lessons/bug-slow-clock',
+      'lessons/bug-quorums-apart',
+      'lessons/bug-slow-peer',
+    ],
+  },
+];
+
+/** Sorts lessons into the chapters. Those that no chapter names come last. */
+export function inChapters<Lesson extends { readonly id: string }>(
+  all: readonly Lesson[],
+): Chapter<Lesson>[] {
+  const named = new Set(chapters.flatMap(({ lessons }) => lessons));
+  const others = all.filter(({ id }) => !named.has(id));
+  return [
+    ...chapters.map((chapter) => ({
+      ...chapter,
+      lessons: chapter.lessons.flatMap((id) => all.filter((lesson) => lesson.id === id)),
+    })),
+    { title: 'Other lessons', about: '', lessons: others },
+  ].filter(({ lessons }) => lessons.length > 0);
+}
