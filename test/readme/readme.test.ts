@@ -17,6 +17,12 @@ describe('the README', () => {
     expect(screen).toContain('npm test');
   });
 
+  test('shows on its first screen what Schism is', () => {
+    const screen = text.split('\n').slice(0, 24).join('\n');
+    const parts = /deterministic simulator.*latency_ms.*probability.*byzantine.*--live.*live\.png/s;
+    expect(screen).toMatch(parts);
+  });
+
   test('leads to the first page of the manual', () => {
     expect(text).toContain('](docs/README.md)');
   });
