@@ -43,6 +43,8 @@ export function onAppendEntries(
     return;
   }
   const isChanged = storeEntries(rules, state, message, effects);
+  // No entry counts as durable until the write with the new term is.
+  if (isNewTerm && isChanged && rules.waitsForTerm) noteTruncation(rules, state, 0);
   if (isNewTerm || isChanged) saveLog(state, isChanged, mayWriteAsync, effects);
   state.commitIndex = rules.followerCommit(state, message);
   applyCommitted(rules, state, effects);

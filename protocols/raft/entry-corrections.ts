@@ -58,6 +58,16 @@ export const raftCorrections: readonly Correction[] = [
     bug: 'A torn write left a term, vote, log and snapshot that did not belong together.',
     mutant: 'fields-tear-apart',
   },
+  {
+    until: '0.12.0',
+    bug: 'With asynchronous writes, a follower acknowledged entries in a term not yet on its disk.',
+    mutant: 'async-ack-before-term',
+  },
+  {
+    until: '0.12.0',
+    bug: 'A server that does not campaign never forgot its leader, and sent clients in a circle.',
+    mutant: 'learner-keeps-leader',
+  },
 ];
 
 function usesContact(written: Written): boolean {

@@ -6,6 +6,7 @@ import { PROBE_US, PROBES } from '../../sim/faults/index.ts';
 import type { ClusterFacts, StatedPromises } from '../../sim/scenario/index.ts';
 import { resolvedOptions } from './entry-options.ts';
 import { defaultElectionTimeouts } from './invariants/liveness.ts';
+import { redirectExpires } from './invariants/redirect.ts';
 import { roundTripMsOf, type RaftOptions } from './options.ts';
 
 /** The longest backlog and the largest snapshot for which progress is promised. */
@@ -25,7 +26,11 @@ export function raftPromises(
       : keepsLeader(options, roundTripMs) &&
         resolvesSplitVotes(options, roundTripMs, facts.nodes) &&
         catchesUp(options, roundTripMs);
-  return { progress, ...(options.reads === 'local' && { consistency: 'nothing' }) };
+  return {
+    progress,
+    onRequest: [redirectExpires.id],
+    ...(options.reads === 'local' && { consistency: 'nothing' }),
+  };
 }
 
 /**

@@ -1,6 +1,7 @@
 /** Registers Raft for scenarios: its options, invariants and mutants. */
 import { countingWarnings } from './invariants/counting.ts';
 import { internal, raftInvariants } from './invariants/index.ts';
+import { redirectExpires } from './invariants/redirect.ts';
 import { administrationProblem } from './membership/administration.ts';
 import { Log } from '../common/index.ts';
 import { mutantEntry } from '../common/entry.ts';
@@ -31,6 +32,7 @@ export const raftEntry: ProtocolEntry = {
   consistency: 'linearizable',
   promises: raftPromises,
   invariants: [...raftInvariants, ...countingWarnings],
+  unpromised: [redirectExpires],
   promisesProgress: true,
   internal: internal.map(({ id }) => id),
   mutants: raftMutants.map((mutant) => mutantEntry('raft', mutant, mutant.options)),

@@ -15,6 +15,9 @@ import { optionsOf } from './options.ts';
 /** The election timer fired: begin an election, or ask whether one could be won. */
 export function onElectionTimeout(rules: RaftRules, state: RaftState, effects: RaftEffects): void {
   if (state.role === 'leader') return;
+  // Dissertation §6.2: a server that does not campaign must forget its leader too. It could
+  // otherwise send clients back to a former leader forever.
+  state.leaderId = null;
   if (!rules.mayCampaign(state, effects.self)) return;
   if (state.role !== 'follower') effects.note?.(...notes.campaignFailed(state, effects));
   if (optionsOf(state).preVote) askForPreVotes(rules, state, effects);

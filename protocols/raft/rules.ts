@@ -149,6 +149,12 @@ export const paperRules = {
 
   /** etcd/raft: after a truncation, a pending write makes only the surviving entries durable. */
   writtenAfterCut: (index: number, kept: number): number => Math.min(index, kept),
+
+  /**
+   * Figure 2, persistent state: with asynchronous writes, even old entries are acknowledged only
+   * once the term is durable. After a restart, an earlier leader could otherwise replace them.
+   */
+  waitsForTerm: true,
 } satisfies Record<string, unknown>;
 
 /** Boolean literals are widened so that a mutant can flip them. */
@@ -159,7 +165,7 @@ export type RaftRules = {
 };
 
 /** The rules that a caller passes. Those that it leaves out are the paper's. */
-export type GivenRules = WithOptional<RaftRules, 'mayReplicateTo'>;
+export type GivenRules = WithOptional<RaftRules, 'mayReplicateTo' | 'waitsForTerm'>;
 
 /** The last index at or below `from` that holds an entry of `term`, or 0. */
 function lastIndexOfTerm(log: Log<LogEntry>, term: number, from: number): number {

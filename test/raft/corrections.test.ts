@@ -1,5 +1,6 @@
 /** Runs in which release 0.12.0 gave a wrong answer or accused a correct Raft. */
 import { describe, expect, test } from 'vitest';
+import type { ClientState } from '../../protocols/common/client.ts';
 import { raftCorrections } from '../../protocols/raft/entry-corrections.ts';
 import { resolvedOptions } from '../../protocols/raft/entry-options.ts';
 import { driftBoundPpm } from '../../protocols/raft/options.ts';
@@ -210,6 +211,62 @@ describe('a learner does not block an election', () => {
     expect(violated({ ...scenario(options), mutants })).toBe('raft/liveness');
     expect(violated(scenario(options))).toBeNull();
   });
+});
+
+describe('a learner does not keep clients from the leader', () => {
+  /** Whether every client has found its way to n3 or n4, one of which leads. */
+  function servesAll(steps: string[], mutants: string[], seed: string): boolean {
+    const input = {
+      protocol: 'raft',
+      cluster_config: { nodes: 4 },
+      options: { members: ['n1', 'n3', 'n4'], check_quorum: true },
+      network_assumptions: { latency_ms: 10, shape: 'fixed' },
+      workload: { clients: 3, operations: 'register' },
+      retry: { max_delay_ms: 50 },
+      duration: '3s',
+      mutants,
+      schedule: [
+        'expire n1 election',
+        'run 100ms',
+        'request n1 change-membership learn=n2',
+        'run 300ms',
+        ...steps,
+      ],
+    } as SubjectInput;
+    const { world } = runScenario(subject(input).prepare(seed));
+    return world.clients.every(({ state }) => (state as ClientState).target >= 2);
+  }
+
+  const removal = ['n2', 'n1'].flatMap((node) => [
+    `request n1 change-membership remove=${node}`,
+    'run 100ms',
+  ]);
+  const cases = { 'after its removal': removal, 'in a minority': ['partition n1 n2 | n3 n4'] };
+  for (const [name, steps] of Object.entries(cases)) {
+    slow(name, () => {
+      const results = (mutants: string[]) =>
+        ['1', '2', '3'].map((seed) => servesAll(steps, mutants, seed));
+      expect(results(['learner-keeps-leader'])).toContain(false);
+      expect(results([])).not.toContain(false);
+    });
+  }
+});
+
+slow('a follower that restarts without the newest term catches up', () => {
+  const mutant = raftEntry.mutants.find(({ id }) => id === 'async-ack-before-term');
+  // With the fix, the acknowledgement that the last step delivers is never sent.
+  const steps = mutant?.script?.steps.slice(0, -1) ?? [];
+  const scenario = {
+    options: { async_storage: true, max_entries: 1 },
+    cluster_config: { nodes: 5 },
+    disk: { sync_ms: 1 },
+    workload: { clients: 0 },
+    invariants: ['raft/liveness'],
+    duration: '8s',
+    schedule: [...steps, 'crash n4', 'crash n5', 'request n1 put x 1'],
+  };
+  expect(violated({ ...scenario, mutants: ['async-ack-before-term'] })).toBe('raft/liveness');
+  expect(violated(scenario)).toBeNull();
 });
 
 test('a server votes again one timeout after its clock was set back', () => {

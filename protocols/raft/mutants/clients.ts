@@ -188,6 +188,35 @@ export const clientMutants: readonly RaftMutant[] = [
       ],
     },
   },
+  {
+    id: 'learner-keeps-leader',
+    description:
+      'A server that does not campaign never forgets its leader. Clients may then circle ' +
+      'between it and that former leader forever.',
+    violates: ['raft/redirect-expires'],
+    needs: ['membership'],
+    minNodes: 2,
+    sources: ['Schism 0.12.0, in its own Raft'],
+    handlers: ({ onTimer }, rules) => ({
+      onTimer: {
+        ...onTimer,
+        election(state, effects, key) {
+          if (rules.mayCampaign(state, effects.self)) onTimer.election(state, effects, key);
+        },
+      },
+    }),
+    options: { members: ['n1', 'n2'] },
+    requests: [{ type: 'change-membership', learn: 'n3' }],
+    script: {
+      nodes: 3,
+      steps: [
+        ...n1LeadsThree,
+        'request n1 change-membership learn=n3',
+        'deliver n3<-n1 AppendEntries',
+        'fire n3 election',
+      ],
+    },
+  },
 ];
 
 /** A leader's state, extended with the client that waits on each index. */

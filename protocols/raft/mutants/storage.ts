@@ -22,6 +22,17 @@ const twoLeadOneAfterTheOther = [
   'deliver n3 disk',
 ];
 
+/** The server wins the term with the votes of n4 and n5, and writes its no-op. */
+function winsOnDisk(server: string, term: number): string[] {
+  const votes = ['n4', 'n5'].flatMap((voter) => [
+    `deliver ${voter}<-${server} RequestVote term=${term}`,
+    `deliver ${voter} disk`,
+    `deliver ${server}<-${voter} RequestVoteReply term=${term}`,
+  ]);
+  const write = `deliver ${server} disk`;
+  return [`fire ${server} election`, write, ...votes, write];
+}
+
 export const storageMutants: readonly RaftMutant[] = [
   {
     id: 'async-append-aba',
@@ -52,6 +63,45 @@ export const storageMutants: readonly RaftMutant[] = [
         'deliver n1<-n2 RequestVote term=3',
         'deliver n1 disk',
         'deliver n2<-n1 RequestVoteReply term=3',
+      ],
+    },
+  },
+  {
+    id: 'async-ack-before-term',
+    description:
+      'A follower acknowledges old entries in a term that is not yet on its disk. After a ' +
+      'restart it lets an earlier leader replace them, and never catches up.',
+    violates: ['raft/match-on-disk'],
+    needs: ['crash', 'disk', 'partition', 'reorder'],
+    minNodes: 5,
+    sources: ['Schism 0.12.0, in its own Raft'],
+    rules: { waitsForTerm: false },
+    options: { asyncStorage: true },
+    script: {
+      nodes: 5,
+      syncMs: 1,
+      options: { max_entries: 1 },
+      steps: [
+        ...winsOnDisk('n1', 1),
+        'duplicate n2<-n1 AppendEntries',
+        'deliver n2<-n1 AppendEntries',
+        'deliver n2 disk',
+        'fire n3 election',
+        'deliver n3 disk',
+        ...winsOnDisk('n3', 2),
+        'deliver n1<-n3 RequestVote term=2',
+        'deliver n1 disk',
+        ...winsOnDisk('n1', 3),
+        // n2 begins to write term 3. Its refusal of a late message makes n1 resend index 1.
+        'deliver n2<-n1 AppendEntries term=3',
+        'deliver n2<-n1 AppendEntries term=1',
+        'deliver n1<-n2 AppendEntriesReply term=3',
+        'deliver n2<-n1 AppendEntries term=3 prev=0/0',
+        'crash n2',
+        'restart n2',
+        'deliver n2<-n3 AppendEntries',
+        'deliver n2 disk',
+        'deliver n1<-n2 AppendEntriesReply term=3',
       ],
     },
   },
