@@ -115,6 +115,17 @@ export const corrections: readonly Correction[] = [
   },
   {
     until,
+    bug: 'The deadline of `multi-paxos/liveness` left out that a slow clock lengthens a lease.',
+    affects: (written) =>
+      mayUseLeases(written) && ('clock_drift_ppm' in written || 'lease_ms' in written),
+  },
+  {
+    until,
+    bug: 'The invariants did not check a slot that a node learned and compacted in one event.',
+    affects: (written) => written['snapshot_threshold'] !== 0,
+  },
+  {
+    until,
     bug: 'With a minimum election timeout of 0, the default interval of heartbeats was 0 too.',
     affects: (written) =>
       [written['election_timeout_ms']].flat()[0] === 0 && !('heartbeat_ms' in written),

@@ -92,3 +92,19 @@ test('a proposal is not overdue after ten heartbeats that are shorter than a rou
   expect(violated(world)).toBeNull();
   expect(world.unjudged).not.toContain('multi-paxos/liveness');
 });
+
+test('liveness waits for a lease that began on a slow clock', () => {
+  const text = `
+protocol: multi-paxos
+options: { reads: lease, lease_ms: 5000, clock_drift_ppm: 800000 }
+cluster_config: { nodes: 3 }
+workload: { clients: 0 }
+duration: 40s
+faults:
+  - { at: 1s, clock-drift: { nodes: [n1, n2, n3], ppm: -800000 }, for: 2s }
+  - { at: 2s, crash: '{leader}' }
+`;
+  const world = runText(text, '1');
+  expect(violated(world)).toBeNull();
+  expect(world.unjudged).not.toContain('multi-paxos/liveness');
+});

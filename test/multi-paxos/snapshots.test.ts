@@ -1,5 +1,6 @@
 /** Cases in which a snapshot hides a step from the invariants. */
 import { expect, test } from 'vitest';
+import { multiPaxosMutants } from '../../protocols/multi-paxos/mutants/index.ts';
 import { GeneratedScenario } from '../../sim/frontends/property/index.ts';
 import { scripted, violated } from './scripts.ts';
 
@@ -101,4 +102,27 @@ test('a value that is proposed and compacted within one event has been proposed'
     'deliver n2<-n1 Accept',
   ]);
   expect(violated(world)).toBeNull();
+});
+
+test.each([
+  ['paxos-accept-not-persisted', 'multi-paxos/chosen-by-quorum'],
+  ['paxos-quorums-stop-overlapping', 'multi-paxos/agreement'],
+  ['paxos-apply-out-of-order', 'multi-paxos/log-prefix'],
+])('a snapshot of every slot does not hide %s', (id, invariant) => {
+  const script = multiPaxosMutants.find((one) => one.id === id)?.script;
+  const options = { ...script?.options, snapshot_threshold: 1 };
+  const world = scripted(3, options, [...(script?.steps ?? [])], { mutants: [id] });
+  expect(violated(world)).toBe(invariant);
+});
+
+test('a second value in a slot is found if only a snapshot shows it', () => {
+  const options = { prepare_quorum: 1, accept_quorum: 1, snapshot_threshold: 1 };
+  const steps = [
+    'fire n1 election',
+    'request n1 put x 1',
+    'fire n2 election',
+    'request n2 put x 2',
+  ];
+  const world = scripted(2, options, steps, { beyond_tolerance: true });
+  expect(violated(world)).toBe('multi-paxos/agreement');
 });

@@ -1,8 +1,10 @@
 /** The hooks that a Multi-Paxos invariant can implement, for changes to nodes, disks and slots. */
-import type { Finding, WorldView } from '../../../sim/engine/index.ts';
+import { nodeIdOf } from '../../../invariants/index.ts';
+import type { Fact, Finding, WorldView } from '../../../sim/engine/index.ts';
 import type { Proposal } from '../messages.ts';
 import type { Slots } from '../slots.ts';
 import type { MultiPaxosState } from '../state.ts';
+import { ballotText } from './cluster.ts';
 import type { Held, Ledger } from './ledger.ts';
 
 /** A node's last observed state. Fields are null if not yet observed in this incarnation. */
@@ -46,6 +48,18 @@ export interface SlotChange extends Change {
   readonly was: Proposal | undefined;
 }
 
+/** A slot that a node has decided and compacted in one event. Only the value's origin is left. */
+export interface CompactedChange extends Change {
+  readonly slot: number;
+  readonly origin: number;
+}
+
+export function compactedFact({ world, node, slot, origin }: CompactedChange): Fact {
+  const name = nodeIdOf(world, node);
+  const what = `the value that ballot ${ballotText(origin)} first proposed in slot ${slot}`;
+  return { text: `${name} learned and compacted ${what}`, node: name, event: world.eventIndex };
+}
+
 export type Answer = Finding | null;
 
 /** One invariant's state and its hooks for each kind of change. */
@@ -65,6 +79,7 @@ export interface Checker {
   /** This write has completed a quorum for the proposal. */
   onQuorum?(change: StoredChange): Answer;
   onLearned?(change: SlotChange): Answer;
+  onCompacted?(change: CompactedChange): Answer;
   onProgress?(change: Change): Answer;
   fork(): Checker;
   hash?(place: (node: number) => number): number;
@@ -80,5 +95,6 @@ export const hookNames = [
   'onConflict',
   'onQuorum',
   'onLearned',
+  'onCompacted',
   'onProgress',
 ] as const;

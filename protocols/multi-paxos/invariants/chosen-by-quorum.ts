@@ -1,10 +1,11 @@
 /** When a value is chosen (Paxos Made Simple §2.3), and what one ballot may propose (§2.2). */
-import type { Fact, WorldView } from '../../../sim/engine/index.ts';
+import type { Fact, Finding, WorldView } from '../../../sim/engine/index.ts';
 import type { Proposal } from '../messages.ts';
+import { compactedFact, type CompactedChange, type SlotChange } from './checker.ts';
 import { acceptQuorumOf, ballotText, describeValue, isSameValue, storedBy } from './cluster.ts';
 import { nodeIdOf } from '../../../invariants/index.ts';
 import { nodesOf } from './holders.ts';
-import type { Ledger } from './ledger.ts';
+import type { Held, Ledger } from './ledger.ts';
 import { paxosInvariant, type Checker } from './watch.ts';
 
 export const chosenByQuorum = paxosInvariant(
@@ -17,31 +18,45 @@ export const chosenByQuorum = paxosInvariant(
 );
 
 const quorumChecker: Checker = {
-  onLearned({ world, node, ledger, slot, proposal }) {
+  onLearned(change) {
+    const { world, node, ledger, slot, proposal } = change;
     const { ballot, value } = proposal;
     if (ledger.isForgotten(slot) || ledger.chosenBy(world, slot, ballot)) return null;
     if (wasOverwritten(world, ledger, slot, proposal)) return null;
     const name = nodeIdOf(world, node);
-    const acceptors = ledger.acceptorsAt(slot);
     const proposed = `${describeValue(value)} in slot ${slot} under ballot ${ballotText(ballot)}`;
-    const needed = `${acceptQuorumOf(world, acceptors.length)} of ${acceptors.join(' ')}`;
-    const held = ledger.holdersOf(slot).map(({ ballot: under, holders, event }): Fact => {
-      const who = nodesOf(holders)
-        .map((holder) => nodeIdOf(world, holder))
-        .join(', ');
-      return { text: `ballot ${ballotText(under)} in slot ${slot} is stored by ${who}`, event };
-    });
-    return {
-      message: `${name} learned a value in slot ${slot} that no quorum stores`,
-      facts: [
-        { text: `${name} learned ${proposed}`, node: name, event: world.eventIndex },
-        { text: `a quorum is ${needed}` },
-        ...held,
-      ],
-    };
+    const learned = { text: `${name} learned ${proposed}`, node: name, event: world.eventIndex };
+    return withoutQuorum(change, learned);
+  },
+  onCompacted(change) {
+    const { world, ledger, slot, origin } = change;
+    if (ledger.isForgotten(slot)) return null;
+    // A snapshot does not say under which ballot the value was chosen, so all of them count.
+    const held = ledger.holdersOf(slot).filter(({ value }) => value.origin === origin);
+    if (held.some(({ isChosen }) => isChosen)) return null;
+    if (isHeldOrCompacted(world, ledger, slot, held)) return null;
+    return withoutQuorum(change, compactedFact(change));
   },
   fork: () => quorumChecker,
 };
+
+function withoutQuorum(
+  { world, node, ledger, slot }: SlotChange | CompactedChange,
+  learned: Fact,
+): Finding {
+  const acceptors = ledger.acceptorsAt(slot);
+  const needed = `${acceptQuorumOf(world, acceptors.length)} of ${acceptors.join(' ')}`;
+  const held = ledger.holdersOf(slot).map(({ ballot, holders, event }): Fact => {
+    const who = nodesOf(holders)
+      .map((holder) => nodeIdOf(world, holder))
+      .join(', ');
+    return { text: `ballot ${ballotText(ballot)} in slot ${slot} is stored by ${who}`, event };
+  });
+  return {
+    message: `${nodeIdOf(world, node)} learned a value in slot ${slot} that no quorum stores`,
+    facts: [learned, { text: `a quorum is ${needed}` }, ...held],
+  };
+}
 
 /**
  * One sync may cover an acceptance and what replaces it, so that no disk ever shows its ballot. The
@@ -55,10 +70,20 @@ function wasOverwritten(
 ): boolean {
   const choice = ledger.choiceOf(slot);
   if (choice !== null && !isSameValue(choice.value, value)) return false;
-  const storing = ledger
+  const later = ledger
     .holdersOf(slot)
-    .filter((held) => held.ballot >= ballot && isSameValue(held.value, value))
-    .flatMap(({ holders }) => nodesOf(holders));
+    .filter((held) => held.ballot >= ballot && isSameValue(held.value, value));
+  return isHeldOrCompacted(world, ledger, slot, later);
+}
+
+/** Whether each acceptor of a quorum has stored one of these proposals, or compacted the slot. */
+function isHeldOrCompacted(
+  world: WorldView,
+  ledger: Ledger,
+  slot: number,
+  held: readonly Held[],
+): boolean {
+  const storing = held.flatMap(({ holders }) => nodesOf(holders));
   const acceptors = ledger.acceptorsAt(slot);
   const having = world.nodes.filter(
     ({ id, index }) =>

@@ -44,8 +44,15 @@ export const liveness: Invariant = {
 export function deadlineMs(cluster: Pick<WorldView, 'options' | 'network'>): number {
   const options = cluster.options as MultiPaxosOptions;
   const { reads, leaseMs, electionTimeoutMinMs, electionTimeoutMaxMs } = options;
-  const waitMs = reads === 'lease' ? Math.max(0, leaseMs - electionTimeoutMinMs) : 0;
-  return LEASES * waitMs + timeoutsMs(cluster, ELECTION_TIMEOUTS, electionTimeoutMaxMs);
+  const boundMs = timeoutsMs(cluster, ELECTION_TIMEOUTS, electionTimeoutMaxMs);
+  if (reads !== 'lease') return boundMs;
+  return LEASES * Math.max(0, leaseMs - electionTimeoutMinMs) + slowClockMs(options) + boundMs;
+}
+
+/** A grant that began on a slow clock keeps its length after the drift has ended. */
+function slowClockMs({ leaseMs, clockDriftPpm, electionTimeoutMaxMs }: MultiPaxosOptions): number {
+  const longestMs = Math.ceil((leaseMs * 1_000_000) / (1_000_000 - clockDriftPpm));
+  return Math.max(0, longestMs - Math.max(leaseMs, electionTimeoutMaxMs));
 }
 
 export const leaderProgress: Progress = {

@@ -33,7 +33,9 @@ class LogPrefix implements Checker {
   }
 
   onProgress({ world, node, state, before }: Change): Finding | null {
-    const { chosen, applied } = state;
+    const { chosen, decided, applied } = state;
+    // A snapshot that reaches beyond the decided prefix has hidden the gap.
+    if (Math.min(chosen.base, applied) > decided) return missing(world, node, decided + 1, applied);
     for (let slot = Math.max(before.applied, chosen.base) + 1; slot <= applied; slot++) {
       const value = chosen.get(slot)?.value;
       if (value === undefined) return missing(world, node, slot, applied);

@@ -13,6 +13,7 @@ import {
   type Before,
   type Change,
   type Checker,
+  type CompactedChange,
   type SlotChange,
   type StoredChange,
 } from './checker.ts';
@@ -196,6 +197,7 @@ class Watch implements Monitor {
     if (chosen.version !== before.chosen?.version) {
       finding ??= this.lookAtSlots(this.hooks.onLearned, change, chosen, before.chosen);
       this.advance(change.world, change.node);
+      if (!isNewLife) finding ??= this.lookAtBase(change);
     }
     if (isNewLife || state.decided !== before.decided || state.applied !== before.applied) {
       finding ??= ask(this.hooks.onProgress, this.checkers, change);
@@ -208,6 +210,14 @@ class Watch implements Monitor {
       finding ??= ask(this.hooks.onCounted, this.checkers, change);
     }
     return finding;
+  }
+
+  /** A snapshot can take a slot out of `chosen` before it was seen there. */
+  private lookAtBase(change: Change): Answer {
+    const { base: slot, baseOrigin: origin } = change.state.chosen;
+    if (slot <= change.before.decided || origin === 0) return null;
+    const about: CompactedChange = { ...change, slot, origin };
+    return ask(this.hooks.onCompacted, this.checkers, about);
   }
 
   private lookAtSlots(
