@@ -32,6 +32,11 @@ export const corrections: readonly Correction[] = [
   },
   {
     until: '0.12.0',
+    bug: 'An idle replica stayed in an old view, although the primary waited for its commit.',
+    mutant: 'pbft-idle-replica-misses-view',
+  },
+  {
+    until: '0.12.0',
     bug: 'A client that did not retry sent every request to a dead primary.',
     mutant: 'pbft-client-asks-only-primary',
   },

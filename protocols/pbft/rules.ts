@@ -220,6 +220,7 @@ export type PbftRules = {
 
 /** The rules that 0.13.0 added. */
 type LaterRule =
+  | 'asksForMissedView'
   | 'awaitsTentative'
   | 'catchesUpWhenIdle'
   | 'comparesSpans'

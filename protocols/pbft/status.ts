@@ -71,10 +71,10 @@ export function onStatus(
   }
   // A full window needs checkpoint votes, but a replica that lacks nothing never resends them.
   const high = Math.min(status.stable, stable.sequence) + state.options.windowSize;
-  if (status.executed >= high && !isMissingSomething(state)) {
-    repeatCheckpoints(state, effects);
-    const lags = rules.catchesUpWhenIdle && state.lastExecuted < status.executed;
-    if (lags || stable.sequence < status.stable) announceStatus(state, effects);
+  if (!isMissingSomething(state)) {
+    const isWindowFull = status.executed >= high;
+    if (isWindowFull) repeatCheckpoints(state, effects);
+    if (mustCatchUp(rules, state, status, isWindowFull)) announceStatus(state, effects);
   }
   const isBehind = status.view < view || (status.view === view && !status.isActive);
   if (isActive) {
@@ -86,6 +86,18 @@ export function onStatus(
   }
   const viewChange = ownViewChange(state);
   if (viewChange !== undefined && status.view <= view) effects.send(from, viewChange);
+}
+
+/** Whether the sender of a STATUS may need the votes of this idle replica, which is behind it. */
+function mustCatchUp(
+  rules: PbftRules,
+  { view, lastExecuted, stable }: PbftState,
+  status: Status,
+  isWindowFull: boolean,
+): boolean {
+  if (rules.asksForMissedView && status.isActive && status.view > view) return true;
+  const lags = rules.catchesUpWhenIdle && lastExecuted < status.executed;
+  return isWindowFull && (lags || stable.sequence < status.stable);
 }
 
 function repeatCheckpoints(state: PbftState, effects: PbftEffects): void {

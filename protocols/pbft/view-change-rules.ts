@@ -89,4 +89,10 @@ export const viewChangeRules = {
    * executed it in an earlier view ask for nothing, but their commits are needed.
    */
   forwardsPrepares: true,
+
+  /**
+   * An idle replica asks for the NEW-VIEW if one in a later view is missing something. That may be
+   * the primary, which needs its commit and has no timer.
+   */
+  asksForMissedView: true,
 };

@@ -4,6 +4,7 @@
  */
 import { mix, mixNumber } from '../../../sim/engine/index.ts';
 import type { Finding, Invariant, Monitor, World, WorldView } from '../../../sim/engine/index.ts';
+import type { PbftOptions } from '../options.ts';
 import type { PbftState } from '../state.ts';
 import {
   allowedUs,
@@ -40,8 +41,8 @@ class LivenessMonitor implements Monitor {
   private lastFaultAt = -1;
   private lastFault: World['lastFault'] = null;
   private executed = 0;
-  /** By replica: whether it had pending requests when last observed. */
-  private waiting: boolean[] = [];
+  /** By replica: since when it has had pending requests, in microseconds, or -1. */
+  private waitingSince: number[] = [];
   private waitingCount = 0;
   /** By replica: when it was last observed active in a view, in microseconds. */
   private activeAt: number[] = [];
@@ -51,7 +52,7 @@ class LivenessMonitor implements Monitor {
     const isFaulty = world.faultsPending > 0;
     this.noteFaults(world);
     const state = pbftState(world, node);
-    this.note(node, state !== null && state.waiting.length > 0);
+    this.note(world, node, state !== null && state.waiting.length > 0);
     if (state?.isActive === true) this.activeAt[node] = world.now;
     const executed = state?.lastExecuted ?? 0;
     if (executed > this.executed) {
@@ -78,7 +79,7 @@ class LivenessMonitor implements Monitor {
     copy.lastFault = this.lastFault;
     copy.deadline = this.deadline;
     copy.executed = this.executed;
-    copy.waiting = this.waiting.slice();
+    copy.waitingSince = this.waitingSince.slice();
     copy.waitingCount = this.waitingCount;
     copy.activeAt = this.activeAt.slice();
     return copy;
@@ -98,9 +99,10 @@ class LivenessMonitor implements Monitor {
     this.since = -1;
   }
 
-  private note(node: number, isWaiting: boolean): void {
-    if ((this.waiting[node] ?? false) === isWaiting) return;
-    this.waiting[node] = isWaiting;
+  private note(world: WorldView, node: number, isWaiting: boolean): void {
+    const wasWaiting = (this.waitingSince[node] ?? -1) >= 0;
+    if (wasWaiting === isWaiting) return;
+    this.waitingSince[node] = isWaiting ? world.now : -1;
     this.waitingCount += isWaiting ? 1 : -1;
   }
 
@@ -124,7 +126,7 @@ class LivenessMonitor implements Monitor {
 
   private judge(world: WorldView): Finding | null {
     if (this.since < 0 || world.now <= this.deadline) return null;
-    const withinMs = (this.deadline - this.since) / 1000;
+    const { since, deadline } = this;
     this.since = -1;
     // Ignore replicas that have crashed since. Without a quorum, progress is not guaranteed.
     const states = statesOf(world);
@@ -135,9 +137,19 @@ class LivenessMonitor implements Monitor {
       staying.includes(state)
         ? staying.length >= quorumOf(world) || !world.protocol.observe(state).leads
         : this.wasLeftBehind(world, state);
-    if (!states.some((state) => state.waiting.length > 0 && isOwed(state))) return null;
+    const owed = states.filter((state) => state.waiting.length > 0 && isOwed(state));
+    if (owed.length === 0) return null;
+    // A replica that is owed nothing may have begun the period, long before these had a request.
+    const owedSince = Math.min(
+      ...owed.map(({ self }) => this.waitingSince[world.nodeIds.indexOf(self)] ?? since),
+    );
+    if (owedSince - since > 1000 * (world.options as PbftOptions).viewChangeMs) {
+      this.since = owedSince;
+      this.deadline = owedSince + (deadline - since);
+      return this.judge(world);
+    }
     return {
-      message: `requests are waiting, but none was executed within ${withinMs} ms`,
+      message: `requests are waiting, but none was executed within ${(deadline - since) / 1000} ms`,
       facts: standings(world),
     };
   }

@@ -1,5 +1,13 @@
 /** Bugs of progress that this implementation had up to version 0.12.0. */
-import { committed, LIVE, prepared, RELEASED, SERVED, type PbftMutant } from './mutant.ts';
+import {
+  committed,
+  delivered,
+  LIVE,
+  prepared,
+  RELEASED,
+  SERVED,
+  type PbftMutant,
+} from './mutant.ts';
 
 /** Outlasts the deadline of the checks, and a client's backoff beyond it. */
 const WAIT = 'run 10s';
@@ -156,6 +164,42 @@ export const correctedStallMutants: readonly PbftMutant[] = [
         'crash n4',
         'heal partitions',
         'request n1 put x 2',
+        WAIT,
+      ],
+    },
+  },
+  {
+    id: 'pbft-idle-replica-misses-view',
+    description:
+      'An idle replica that has missed a view change never asks for the new view. A primary that ' +
+      'needs its commit waits until another request arrives.',
+    violates: [LIVE],
+    needs: ['partition', 'crash'],
+    minNodes: 4,
+    sources: [RELEASED],
+    rules: { asksForMissedView: false },
+    script: {
+      nodes: 4,
+      options: impatient,
+      steps: [
+        // View 1 begins without n4, and executes two requests.
+        'isolate n4',
+        'request n2 put x 1',
+        'drop n1<-n2 Request',
+        'request n3 put y 2',
+        'drop n1<-n3 Request',
+        'fire n2 view-change',
+        'fire n3 view-change',
+        ...delivered('ViewChange', ['n1<-n2', 'n1<-n3', 'n2<-n1', 'n2<-n3']),
+        ...delivered('NewView', ['n1<-n2', 'n3<-n2']),
+        'run 50ms',
+        // Only the primary still waits for the third.
+        'request n2 put z 3',
+        ...prepared(1, 'n2', 'n1', 'n3', 3),
+        ...committed(1, 'n3', 'n1', 'n2', 3),
+        'drop n2<-n1 Commit view=1 seq=3',
+        'crash n1',
+        'heal partitions',
         WAIT,
       ],
     },
