@@ -40,6 +40,8 @@ export class ProgressMonitor implements Monitor {
   private lastFaultAt = -1;
   /** Microseconds. */
   private deadline = 0;
+  /** The bound that `deadline` allows for, in microseconds. */
+  private boundUs = 0;
   /** By node, taken when the bound started. Replaced, never mutated, because forks share it. */
   private marks: readonly Mark[] = [];
 
@@ -76,6 +78,7 @@ export class ProgressMonitor implements Monitor {
     copy.phase = this.phase;
     copy.lastFaultAt = this.lastFaultAt;
     copy.deadline = this.deadline;
+    copy.boundUs = this.boundUs;
     copy.marks = this.marks;
     return copy;
   }
@@ -93,6 +96,7 @@ export class ProgressMonitor implements Monitor {
     this.phase = world.faultsPending > 0 ? 'faulty' : 'watching';
     if (this.phase === 'faulty') return;
     const boundUs = this.progress.boundMs(world) * 1000;
+    this.boundUs = boundUs;
     // A search may end its faults long after the last one. Requests at the marks still need time.
     this.deadline = Math.max(since + boundUs, world.now + boundUs / 2);
     this.marks = world.nodes.map((_, i) => this.progress.markOf(world, i));
@@ -110,10 +114,18 @@ export class ProgressMonitor implements Monitor {
       return null;
     }
     const standing = this.progress.standing(world, this.marks);
-    if (standing === 'stuck') return this.stuck(world);
+    if (standing === 'stuck') return this.stuckOrLater(world);
     if (standing === 'idle') return this.hold();
     this.begin(world, world.now);
     return null;
+  }
+
+  /** A node that was still starting when the bound began may have stated a longer timeout since. */
+  private stuckOrLater(world: WorldView): Finding | null {
+    const boundUs = Math.max(this.boundUs, this.progress.boundMs(world) * 1000);
+    this.deadline += boundUs - this.boundUs;
+    this.boundUs = boundUs;
+    return world.now > this.deadline ? this.stuck(world) : null;
   }
 
   private stuck(world: WorldView): Finding {

@@ -1,12 +1,13 @@
 /** Eventual properties, which must hold after a period without activity or faults. */
 import type { Finding, Monitor, WorldView } from '../sim/engine/index.ts';
+import { isSplit } from './history/index.ts';
 
 export interface Settling {
   /** A number that changes whenever the node starts something new. It must be O(1). */
   activity(state: object): number;
   /** The time after the last activity and the last fault at which the property must hold. */
   settleMs(options: unknown): number;
-  /** Called once, at the end of the run, if all nodes are up. */
+  /** Called once, at the end of the run, if all nodes are up. A partition excuses a finding. */
   judge(world: WorldView): Finding | null;
 }
 
@@ -41,8 +42,10 @@ export class Settled implements Monitor {
       this.settling.settleMs(world.options) * 1000 * (world.network?.lossFactor ?? 1);
     const isQuiet = world.faultsPending === 0 && world.now >= since + settleUs;
     if (!isQuiet || world.nodes.some(({ status }) => status !== 'up')) return null;
+    const finding = this.settling.judge(world);
+    if (finding !== null && isSplit(world)) return null;
     this.judged = true;
-    return this.settling.judge(world);
+    return finding;
   }
 
   fork(): Settled {

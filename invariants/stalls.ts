@@ -1,6 +1,7 @@
 /** Progress after the faults have ended: whatever a node waits for must come, or come closer. */
 import type { Finding, Invariant, Monitor, NodeId } from '../sim/engine/index.ts';
 import type { World, WorldView } from '../sim/engine/index.ts';
+import { isSplit } from './history/index.ts';
 
 /** One thing that a node waits for. */
 export interface Wait {
@@ -85,7 +86,7 @@ class Stalls implements Monitor {
   }
 
   afterEvent(world: WorldView): Finding | null {
-    const isCalm = world.faultsPending === 0 && this.waiting.isServed(world);
+    const isCalm = world.faultsPending === 0 && !isSplit(world) && this.waiting.isServed(world);
     if (!isCalm || world.lastFaultAt !== this.lastFaultAt) this.restart(world);
     if (!isCalm) return null;
     this.calmSince ??= world.now;

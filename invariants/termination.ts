@@ -1,5 +1,6 @@
 /** Termination, for any protocol that can say whether a node has decided. */
 import type { Finding, Invariant, Monitor, NodeView, WorldView } from '../sim/engine/index.ts';
+import { areConnected, isSplit } from './history/index.ts';
 
 export interface TerminationOptions {
   /** True if a bare quorum of running nodes must decide. False if the protocol needs all nodes. */
@@ -17,7 +18,7 @@ const USUAL_DEADLINE_MS = 10_000;
 /** The deadline must fall within the fault-free phase of a search, or no run could miss it. */
 const LATEST_DEADLINE_MS = 15_000;
 
-/** Every correct node that is running has decided, some time after the last fault. */
+/** Every correct node that runs and is not cut off has decided, some time after the last fault. */
 // oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- callers name their state
 export function termination<State>(
   hasDecided: (state: State) => boolean,
@@ -77,7 +78,12 @@ class TerminationMonitor implements Monitor {
     if (world.faultsPending > 0) return null;
     const running = world.correctNodes.filter(isRunning);
     if (!this.areEnough(running, world)) return null;
-    const waiting = running.filter((node) => !this.hasDecided(node, world)).map(({ id }) => id);
+    let undecided = running.filter((node) => !this.hasDecided(node, world));
+    if (undecided.length > 0 && isSplit(world)) {
+      if (!this.demand.needsOnlyQuorum) return null;
+      undecided = undecided.filter((node) => this.reachesEnough(node, running, world));
+    }
+    const waiting = undecided.map(({ id }) => id);
     this.judged ||= waiting.length === 0;
     const { withinMs } = this.demand;
     if (waiting.length === 0 || world.now - world.lastFaultAt < 1000 * withinMs) return null;
@@ -90,6 +96,11 @@ class TerminationMonitor implements Monitor {
 
   fork(): Monitor {
     return new TerminationMonitor(this.demand, this.judged);
+  }
+
+  private reachesEnough(node: Running, running: readonly Running[], world: WorldView): boolean {
+    const reached = running.filter(({ index }) => areConnected(world, node.index, index));
+    return this.areEnough(reached, world);
   }
 
   private areEnough(running: readonly Running[], world: WorldView): boolean {

@@ -9,6 +9,7 @@ import {
   type Recorder,
   type ClientHistory,
 } from '../../sim/history/index.ts';
+import { isSplit } from './reach.ts';
 import { isRead } from './eventual/final-reads.ts';
 import { checkExactlyOnce } from './exactly-once.ts';
 import { findMalformedAnswer } from './answers.ts';
@@ -262,5 +263,6 @@ function settlingOf(world: WorldView): Settling {
   const final = clientsConfig?.workload.finalReads;
   const forUs = final?.spreadUs ?? 1000 * (protocol.settlesMs?.(options) ?? 0);
   if (forUs === 0) return { since: 0, forUs };
-  return { since: faultsPending > 0 ? Infinity : lastFaultAt, forUs, isFinal: final !== undefined };
+  if (faultsPending > 0) return { since: Infinity, forUs, isFinal: final !== undefined };
+  return { since: lastFaultAt, forUs, isFinal: final !== undefined, isSplit: isSplit(world) };
 }

@@ -218,7 +218,8 @@ function asWritten(history: History): History {
 /** Normalizes the forms that programs use: get and put, `add` with a value, a boolean swap. */
 function normalized(history: History): History {
   const isText = history.some((one) => typeOf(one) === 'append');
-  const isCounter = history.some((one) => typeOf(one) === 'read' && typeof one.output === 'number');
+  const isRead = (one: Operation): boolean => typeOf(one) === 'read' || typeOf(one) === 'get';
+  const isCounter = history.some((one) => isRead(one) && typeof one.output === 'number');
   return history.map((one) => {
     const { type, value, ...rest } = one.input as {
       readonly type: string;

@@ -2,6 +2,15 @@
 
 /** A key for plain data (objects, arrays, primitives); null for anything else (a Map, a class). */
 export function plainKey(value: unknown): string | null {
+  return keyOf(value, false);
+}
+
+/** Like `plainKey`, but an undefined field counts as absent, as after a copy through JSON. */
+export function contentKey(value: unknown): string | null {
+  return keyOf(value, true);
+}
+
+function keyOf(value: unknown, skipsUndefined: boolean): string | null {
   switch (typeof value) {
     case 'string':
       return `${value.length}"${value}`;
@@ -12,17 +21,17 @@ export function plainKey(value: unknown): string | null {
     case 'bigint':
       return `${value}n`;
     case 'object':
-      return value === null ? 'null' : objectKey(value);
+      return value === null ? 'null' : objectKey(value, skipsUndefined);
     default:
       return null;
   }
 }
 
-function objectKey(value: object): string | null {
+function objectKey(value: object, skipsUndefined: boolean): string | null {
   let key = '';
   if (Array.isArray(value)) {
     for (const member of value) {
-      const text = plainKey(member);
+      const text = keyOf(member, skipsUndefined);
       if (text === null) return null;
       key += `${text},`;
     }
@@ -34,7 +43,9 @@ function objectKey(value: object): string | null {
   const names = Object.keys(value);
   if (!isSorted(names)) names.sort((a, b) => (a < b ? -1 : a > b ? 1 : 0));
   for (const name of names) {
-    const text = plainKey((value as Record<string, unknown>)[name]);
+    const member = (value as Record<string, unknown>)[name];
+    if (skipsUndefined && member === undefined) continue;
+    const text = keyOf(member, skipsUndefined);
     if (text === null) return null;
     key += `${name.length}:${name}=${text},`;
   }

@@ -29,6 +29,8 @@ export interface Settling {
   readonly forUs: number;
   /** The run heals all faults and ends with reads. */
   readonly isFinal?: boolean;
+  /** A partition lasts, so the replicas need not agree. */
+  readonly isSplit?: boolean;
 }
 
 /** Checks a history of one kind of operations. */
@@ -111,7 +113,13 @@ export const causalMemory = causalAs('CM');
 export const causalConvergence = causalAs('CCv');
 
 /** Once writes have stopped and propagated, all reads of a key agree. */
-export const eventual: Requirement = (history, kind, { settling, ...options } = {}) => {
+export const eventual: Requirement = (history, kind, options = {}) => {
+  const result = converges(history, kind, options);
+  if (result.verdict !== 'invalid' || options.settling?.isSplit !== true) return result;
+  return resultOf('a partition lasts', toModelOperations(history, kind));
+};
+
+const converges: Requirement = (history, kind, { settling, ...options } = {}) => {
   const words = toModelOperations(history, kind);
   const model = modelOf(kind);
   const { since, forUs, isFinal = false } = settling ?? { since: 0, forUs: 0 };

@@ -72,6 +72,8 @@ class LeaderCompleteness implements Checker {
     // committed.
     const inTerm = Math.max(state.currentTerm, log.termAt(index));
     const { commits, leaders } = this;
+    // Such a server does not show when that was. It may have been later than the entry's term.
+    if (inTerm > state.currentTerm && (commits.at(-1)?.index ?? 0) >= index) return null;
     const last = lastCommit(commits, inTerm);
     if (last >= 0 && (commits[last] as Commit).index >= index) return null;
     const term = log.termAt(index);

@@ -2,6 +2,7 @@
 import type { Fact, Invariant, WorldView } from '../../sim/engine/index.ts';
 import { nodeIdOf } from '../nodes.ts';
 import { ProgressMonitor, timeoutsMs, type Mark, type Progress } from '../progress.ts';
+import { areConnected } from '../history/index.ts';
 import type { ServerObservation } from './observation.ts';
 import type { RaftSource } from './observed.ts';
 import { NONE } from './server.ts';
@@ -62,7 +63,9 @@ function standing(world: WorldView, servers: Servers, marks: readonly Mark[]) {
     const seen = servers[node] ?? null;
     if (seen === null || !seen.leads) continue;
     const { epoch, decided, log } = seen;
-    if (!hasMajority(world, servers, seen, (other) => other.epoch === epoch)) continue;
+    const follows = (server: ServerObservation, other: number): boolean =>
+      server.epoch === epoch && areConnected(world, node, other);
+    if (!hasMajority(world, servers, seen, follows)) continue;
     const isPending = (index: number) => index > decided && log?.termAt(index) === epoch;
     if (leads === epoch && isPending(last)) return 'stuck';
     return leads !== epoch || isPending(log?.lastIndex ?? 0) ? 'busy' : 'idle';
@@ -76,14 +79,14 @@ function hasMajority(
   { nodes, nodeIds }: WorldView,
   servers: Servers,
   { electorates }: ServerObservation,
-  isCounted: (server: ServerObservation) => boolean,
+  isCounted: (server: ServerObservation, node: number) => boolean,
 ): boolean {
   const possible = nodeIds.filter((_, i) => servers[i] !== null || nodes[i]?.status !== 'up');
   return (electorates ?? [possible]).every((group) => {
     const counted = group.filter((id) => {
       const node = nodeIds.indexOf(id);
       const server = servers[node] ?? null;
-      return server !== null && nodes[node]?.status === 'up' && isCounted(server);
+      return server !== null && nodes[node]?.status === 'up' && isCounted(server, node);
     });
     return counted.length * 2 > group.length;
   });

@@ -1,6 +1,6 @@
 /** Reads the observed fields that `consensus/voting` needs. */
 import { exactText, isObject, type NodeId } from '../../sim/engine/index.ts';
-import { plainKey } from '../history/index.ts';
+import { contentKey } from '../history/index.ts';
 import { higher, isSameBallot, NO_BALLOT, readBallot, type Ballot, type Choose } from './ballot.ts';
 import type { Quorums } from './quorums.ts';
 
@@ -156,7 +156,7 @@ export class FieldReader {
   }
 
   private value(place: string, value: unknown): Value | undefined {
-    const key = value === undefined ? null : plainKey(value);
+    const key = value === undefined ? null : contentKey(value);
     return key === null ? this.refuse(place, value, 'plain data') : { key, value };
   }
 

@@ -26,6 +26,12 @@ export function decidersOf(
     });
 }
 
+/** Equal while the nodes know the same groups of voters. */
+export function electoratesKey(world: World): string {
+  const texts = electoratesOf(world, world.nodes.keys()).map((one) => JSON.stringify(one));
+  return [...new Set(texts)].sort((a, b) => (a < b ? -1 : 1)).join();
+}
+
 function electoratesOf(world: World, asked: Iterable<number>): readonly Electorate[] {
   const found = new Map<readonly string[], number>();
   for (const index of asked) {

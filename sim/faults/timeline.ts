@@ -4,9 +4,13 @@ import type { Director, FaultAction, PendingEvent, World } from '../engine/index
 import { combine } from './combine.ts';
 import { awaitCondition, holds, type Wait } from './condition.ts';
 import { performFailpoint } from './effects/failpoints.ts';
+import { electoratesKey } from './electorate.ts';
 import type { Fault, TimelineEntry } from './fault.ts';
 import { faultsBlockProgress, isToleratedLie } from './blocks-progress.ts';
 import type { TimedFault } from './kinds/row.ts';
+
+/** How often the voters are compared while a fault lasts. */
+const VOTERS_LOOK_US = 100_000;
 
 /** The state of a timeline entry. */
 type Stage =
@@ -33,6 +37,10 @@ export class Timeline implements Director {
   /** How many entries are blocked or waiting. */
   private unscheduled: number;
   private isBlocked = false;
+  /** The voters for which `isBlocked` is right. */
+  private voters = '';
+  /** When to compare them next. Infinity unless a fault lasts after the last scheduled one. */
+  private votersDueAt = Infinity;
   private scheduledFaults = 0;
 
   constructor(entries: readonly TimelineEntry[]) {
@@ -64,6 +72,7 @@ export class Timeline implements Director {
 
   afterEvent(world: World, actor: number): void {
     if (actor === -1) this.afterFault(world);
+    else if (world.now >= this.votersDueAt) this.followVoters(world);
     if (this.waiting > 0 && this.afterWait(world, actor)) this.scheduledFaults = countFaults(world);
   }
 
@@ -83,6 +92,8 @@ export class Timeline implements Director {
     copy.unscheduled = this.unscheduled;
     copy.waiting = this.waiting;
     copy.isBlocked = this.isBlocked;
+    copy.voters = this.voters;
+    copy.votersDueAt = this.votersDueAt;
     copy.scheduledFaults = this.scheduledFaults;
     return copy;
   }
@@ -98,6 +109,21 @@ export class Timeline implements Director {
     this.scheduledFaults = countFaults(world);
     // That question looks at every link, and its answer matters only after the last fault.
     this.isBlocked = this.scheduledFaults === 0 && faultsBlockProgress(world);
+    const isWatched = this.scheduledFaults === 0 && (this.isBlocked || hasLastingFault(world));
+    this.voters = isWatched ? electoratesKey(world) : '';
+    this.votersDueAt = isWatched ? world.now + VOTERS_LOOK_US : Infinity;
+  }
+
+  /** A change of members can give the healthy nodes a quorum, or take it from them. */
+  private followVoters(world: World): void {
+    this.votersDueAt = world.now + VOTERS_LOOK_US;
+    const voters = electoratesKey(world);
+    if (voters === this.voters) return;
+    this.voters = voters;
+    const wasBlocked = this.isBlocked;
+    this.isBlocked = faultsBlockProgress(world);
+    // The deadlines of liveness begin only now.
+    if (wasBlocked && !this.isBlocked) world.lastFaultAt = world.now;
   }
 
   /** Schedules the entries whose condition now holds. Returns whether there were any. */
@@ -151,6 +177,10 @@ export function scheduleTimed(world: World, { atUs, forUs, fault }: TimedFault):
 function lasting(fault: Fault, forUs: number): FaultAction {
   if (fault.kind !== 'stop') return { ...fault, forUs };
   return { ...fault, graceUs: Math.min(fault.graceUs, forUs), forUs };
+}
+
+function hasLastingFault({ nodes, network }: World): boolean {
+  return network.inForce.length > 0 || nodes.some(({ status }) => status !== 'up');
 }
 
 function countFaults(world: World): number {

@@ -7,7 +7,15 @@ function cluster() {
   const nodeIds = ['n1', 'n2', 'n3'];
   const nodes = nodeIds.map((id, index) => ({ id, index, state: {}, incarnation: 0 }));
   const liars = new Set<number>();
-  const view = { nodeIds, nodes, eventIndex: -1, isByzantine: (node: number) => liars.has(node) };
+  const view = {
+    nodeIds,
+    nodes,
+    eventIndex: -1,
+    isByzantine: (node: number) => liars.has(node),
+    get correctNodes() {
+      return nodes.filter(({ index }) => !liars.has(index));
+    },
+  };
   const world = view as unknown as WorldView;
   const monitor = agreement((state: Decisions) => state).create(world);
   const show = (node: number, state: unknown, waitsForDisk = false, to = monitor) => {
@@ -60,6 +68,21 @@ test('the decision of a node that has become Byzantine does not count', () => {
   show(0, ['x']);
   liars.add(0);
   expect(show(1, ['y'])).toBeNull();
+});
+
+test('a node that agreed with it still binds the others, without a further event', () => {
+  const { show, liars } = cluster();
+  show(0, ['x']);
+  show(1, ['x']);
+  liars.add(0);
+  expect(show(2, ['y'])?.message).toBe('n2 and n3 decide different values at position 1');
+});
+
+test('a field that is undefined equals one that JSON has dropped, but not null', () => {
+  const { show } = cluster();
+  show(0, [{ get: { key: 'x', value: undefined } }]);
+  expect(show(1, [{ get: { key: 'x' } }])).toBeNull();
+  expect(show(2, [{ get: { key: 'x', value: null } }])).not.toBeNull();
 });
 
 test('a fork has its own decisions and its own hash', () => {

@@ -1,4 +1,5 @@
 /** Once the faults have ended, snapshots complete. */
+import { isSplit } from '../../../invariants/index.ts';
 import type { Finding, Invariant, Monitor, World, WorldView } from '../../../sim/engine/index.ts';
 import type { CutOptions, CutState } from '../state.ts';
 import { completedBy, recordingOf } from './snapshots.ts';
@@ -42,7 +43,8 @@ class Advance implements Monitor {
 
   afterEvent(world: World, node: number): Finding | null {
     const isUp = world.nodes.every(({ status }) => status === 'up');
-    if (world.faultsPending > 0 || world.lastFaultAt !== this.lastFaultAt || !isUp) {
+    const isFaulty = world.faultsPending > 0 || !isUp || isSplit(world);
+    if (isFaulty || world.lastFaultAt !== this.lastFaultAt) {
       this.restart(world);
       return null;
     }

@@ -4,6 +4,7 @@ import type { ConfigurationAt } from '../membership/configuration.ts';
 import type { RaftOptions } from '../options.ts';
 import type { RaftState } from '../state.ts';
 import {
+  areConnected,
   nodeIdOf,
   ProgressMonitor,
   timeoutsMs,
@@ -75,7 +76,7 @@ function isNew(world: WorldView, node: number, { leads, last }: Mark): boolean {
 }
 
 /**
- * A node that was already leader at its mark, has a majority in its term, and has committed all
+ * A node that was already leader at its mark, reaches a majority in its term, and has committed all
  * entries that it had at the mark.
  */
 function settledLeader(world: WorldView, marks: readonly Mark[]): RaftState | null {
@@ -84,8 +85,9 @@ function settledLeader(world: WorldView, marks: readonly Mark[]): RaftState | nu
     if (state === null || state.role !== 'leader') continue;
     const { currentTerm, commitIndex } = state;
     if (leads !== currentTerm || commitIndex < last) continue;
-    const isInTerm = (other: number) => raftState(world, other)?.currentTerm === currentTerm;
-    if (hasMajorities(world, state, isInTerm)) return state;
+    const follows = (other: number) =>
+      raftState(world, other)?.currentTerm === currentTerm && areConnected(world, i, other);
+    if (hasMajorities(world, state, follows)) return state;
   }
   return null;
 }

@@ -120,6 +120,14 @@ describe('once the last fault has ended', () => {
     expect(cluster.event(0)).not.toBeNull();
   });
 
+  test('nor is a leader that is paused', () => {
+    const cluster = settled();
+    heal(cluster, 1000);
+    Object.assign(cluster.nodes[0] ?? {}, { status: 'paused' });
+    cluster.now = 1001 + BOUND_US;
+    expect(cluster.event(1)).not.toBeNull();
+  });
+
   test('nothing is demanded of a cluster without a majority', () => {
     const cluster = settled();
     for (const gone of [0, 1])

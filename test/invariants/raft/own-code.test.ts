@@ -93,6 +93,15 @@ describe('programs', () => {
     expect((await play(code, { invariants: ['raft/liveness'] })).exit).toBe(exit);
   });
 
+  test('liveness waits for a long timeout that a server reports after its start', async () => {
+    const code = `setTimeout(() => {
+        show('follower', 0);
+        observe({ electionTimeoutMs: 15000 });
+      }, 50);
+      setTimeout(() => show(isFirst ? 'leader' : 'follower', 1, [1], 1), 12000);`;
+    expect((await play(code, { invariants: ['raft/liveness'], duration: '13s' })).exit).toBe(0);
+  });
+
   test('the viewer shows their logs', () => {
     const log = [{ term: 2, command: { type: 'put', key: 'x', value: 1 } }];
     const snapshot = { lastIncludedIndex: 4, lastIncludedTerm: 1 };

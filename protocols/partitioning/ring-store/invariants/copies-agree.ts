@@ -1,4 +1,5 @@
 /** Anti-entropy and handover end: every key is on its owners, in one version, and nowhere else. */
+import { isSplit } from '../../../../invariants/index.ts';
 import type { Finding, Invariant, Monitor, WorldView } from '../../../../sim/engine/index.ts';
 import type { ownersOf } from '../membership.ts';
 import type { Version } from '../messages.ts';
@@ -52,7 +53,7 @@ class CopiesAgree implements Monitor {
     if (!isQuiet || world.nodes.some(({ status }) => status !== 'up')) return null;
     const message = differences(world, this.placement);
     const dueAt = Math.max(since, this.resentAt) + longestUs(world, settleMs);
-    if (message !== null && world.now < dueAt) return null;
+    if (message !== null && (world.now < dueAt || isSplit(world))) return null;
     this.judged = true;
     this.isVacuous = keysIn(world).size === 0;
     return message === null ? null : { message, facts: [{ text: message }] };

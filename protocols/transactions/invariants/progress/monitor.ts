@@ -1,4 +1,5 @@
 /** Bounded liveness of transactions: once the faults have ended, all work makes progress. */
+import { isSplit } from '../../../../invariants/index.ts';
 import type { Finding, Invariant, Monitor, World } from '../../../../sim/engine/index.ts';
 import type { WorldView } from '../../../../sim/engine/index.ts';
 import { recorderOf } from '../../../../sim/history/index.ts';
@@ -113,7 +114,8 @@ class Progress implements Monitor {
 
   private look(world: WorldView): Finding | null {
     this.lookedAt = world.now;
-    const isOwed = world.faultsPending === 0 && (this.work.isServed?.(world) ?? areAllUp(world));
+    const isCalm = world.faultsPending === 0 && !isSplit(world);
+    const isOwed = isCalm && (this.work.isServed?.(world) ?? areAllUp(world));
     if (!isOwed) this.beginAnew(world, world.now);
     else if (world.lastFaultAt !== this.lastFaultAt) this.beginAnew(world, world.lastFaultAt);
     if (!isOwed) return null;
