@@ -3,4 +3,4 @@ export { asRecorded, hadFlaws, loadAsRecorded, machineWith, withoutFlaws } from 
 export type { Purpose } from './as-recorded.ts';
 export { correctionsSince } from './corrections.ts';
 export { storedBlocks, storedRegression, storedTrace, type StoredRun } from './stored-run.ts';
-export { IGNORING_LABELS } from './table.ts';
+export { IGNORING_HEADERS, IGNORING_LABELS } from './table.ts';

@@ -15,6 +15,7 @@ export interface StoredRun {
 
 interface TraceFacts {
   readonly learnsLabels: boolean;
+  readonly readsHeaders: boolean;
   readonly asksReceivers: boolean;
   /** Whether any node is marked as a server under test. */
   readonly marksServers: boolean;
@@ -63,6 +64,7 @@ export function storedBlocks(blocks: TraceBlocks): StoredRun {
   const events = isUpTo(release, LAST_WITHOUT_CLUSTER_FORMS) ? blocks.slice(0, blocks.count) : [];
   const trace: TraceFacts = {
     learnsLabels: header.learnsLabels === true,
+    readsHeaders: header.readsHeaders === true,
     asksReceivers: header.asksReceivers === true,
     marksServers: firstNodes?.some(({ state }) => 'isTestedServer' in Object(state)) ?? true,
     namesNodeBuild: footer?.nodeBuild !== undefined,

@@ -12,6 +12,8 @@ const LAST_KERNEL_WITH_HOST_DETAILS = 2;
 const LAST_KERNEL_WITH_MINIMAL_PROC = 3;
 /** Up to this release, lies did not use a class's own labels, so a seed gave other lies. */
 const LAST_WITHOUT_LABELS = '0.11.0';
+/** Up to this one, lies to a class did not look inside a header. */
+const LAST_WITHOUT_HEADERS = '0.12.0';
 
 const isClass = (written: Written): boolean => nodeKindOf(written) === classKind;
 const hasLies = ({ scenario }: Written): boolean => mayLie(scenario.network_assumptions);
@@ -21,6 +23,11 @@ const hasRedis = ({ scenario }: Written): boolean =>
 
 export const IGNORING_LABELS: readonly Edit[] = setting(
   { lies_ignore_labels: true },
+  'network_assumptions',
+);
+
+export const IGNORING_HEADERS: readonly Edit[] = setting(
+  { lies_ignore_headers: true },
   'network_assumptions',
 );
 
@@ -90,6 +97,15 @@ export const earlierRows: readonly EarlierRow[] = [
       return isEarlier && isClass(written) && hasLies(written);
     },
     edits: () => [...IGNORING_LABELS],
+  },
+  {
+    name: 'lies to a class ignore its headers',
+    isIn({ trace, release }, written) {
+      const isEarlier =
+        trace === null ? isUpTo(release, LAST_WITHOUT_HEADERS) : !trace.readsHeaders;
+      return isEarlier && isClass(written) && hasLies(written);
+    },
+    edits: () => [...IGNORING_HEADERS],
   },
   correctedProtocols,
   laterInvariants,

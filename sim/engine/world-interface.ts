@@ -226,6 +226,8 @@ export interface Adversary {
   signsByFields?: boolean;
   /** False to replay a trace of version 0.11.0 or earlier, whose lies knew only Schism's names. */
   learnsLabels?: boolean;
+  /** Whether lies to a class look inside headers, and sign any layout. False up to 0.12.0. */
+  readsHeaders?: boolean;
   /** Chooses the Byzantine nodes. Called once, before any node starts. */
   begin(world: World): void;
   /** True from the moment a node is marked until the end of the run. */

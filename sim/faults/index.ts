@@ -3,6 +3,7 @@ export { adversaryOf, createAdversary, hasRandomLiars } from './byzantine/advers
 export { behaviours, lieAbout, liesAbout } from './byzantine/behaviours.ts';
 export { agreeing, agrees, asOwn, forgeryAgainst, forgeryOf } from './byzantine/claims.ts';
 export { hasEvidence, movedTo, wordOf } from './byzantine/claims.ts';
+export { flattened, nested } from './byzantine/flat.ts';
 export { mentions, partsIn, SeenParts, signatureOf, type Part } from './byzantine/parts.ts';
 export { signedAs, withSignature, type Forger } from './byzantine/rewrite.ts';
 export { INVALID_TAG } from './byzantine/signatures.ts';

@@ -47,6 +47,8 @@ export const headerSchema = z.object({
   states: z.literal(false).optional(),
   /** Lies use a class's own labels for its nodes. Traces up to version 0.11.0 lack it. */
   learnsLabels: z.literal(true).optional(),
+  /** Lies to a class look inside headers. Traces up to version 0.12.0 lack it. */
+  readsHeaders: z.literal(true).optional(),
   /** Lies are signed over what their receivers verify. Traces up to version 0.6.0 lack it. */
   asksReceivers: z.literal(true).optional(),
   /** The nodes are classes, whose states are only what they observe. Traces up to 0.7.0 lack it. */

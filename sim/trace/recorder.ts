@@ -122,6 +122,7 @@ export class Recorder implements Observer {
       clients: world.clients.map(({ id }) => id),
       states: this.extent.states ? undefined : false,
       ...(world.protocol.hasOpaqueState && world.adversary?.learnsLabels && { learnsLabels: true }),
+      ...(world.adversary?.readsHeaders === true && { readsHeaders: true }),
       ...(world.adversary?.signsByFields === false && { asksReceivers: true }),
       ...(world.protocol.hasOpaqueState === true && { hasOpaqueState: true }),
       marksLate: true,

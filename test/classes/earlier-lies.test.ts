@@ -66,3 +66,31 @@ slow.each([
   expect(result.err.includes('lies_ignore_labels')).toBe(isRepeated);
   expect((await cli(['replay', trace])).out).toContain('the same run');
 });
+
+/** A lie of 0.12.0 kept this signature, so n2 rejected it and disagreed. */
+const SIGNING = `export default (host) => {
+  const header = { slot: 1, value: 7 };
+  const said = { type: 'say', header, by: { id: host.id, signature: host.sign(header) } };
+  const decisions = host.id === 'n2' ? [] : ['valid'];
+  if (host.id === 'n1') host.send('n2', said);
+  return {
+    receive(from, { header, by }) {
+      decisions.push(host.verify(by.signature, header) ? 'valid' : 'invalid');
+    },
+    observe: () => ({ decisions }),
+  };
+};`;
+
+slow('a scenario that expects a lie to be rejected keeps the lies of 0.12.0', async () => {
+  const scenario = join(folder, 'signing.yaml');
+  const lie = "{ lie: { message: 'n2<-n1 say', field: header.value, add: 1 } }";
+  writeFileSync(join(folder, 'node.mjs'), SIGNING);
+  writeFileSync(
+    scenario,
+    `${SCENARIO.replace(/^faults.*/m, `schedule: [${lie}]`)}
+${EXPECTS}`,
+  );
+  const result = await cli(['run', scenario, '--no-trace', '--no-html']);
+  expect(result.code, result.out + result.err).toBe(0);
+  expect(result.err).toContain('lies_ignore_headers: true');
+});

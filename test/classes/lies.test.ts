@@ -156,6 +156,8 @@ slow.each([
   ['signature', 'said.seal'],
   ['[signature]', 'said.seal[0]'],
   ['{ n2: signature }', 'said.seal.n2'],
+  ["{ id: 'n1', signature }", 'said.seal.signature'],
+  ["[{ key: 1, scheme: 'ecdsa', signature }]", 'said.seal[0].signature'],
 ])('the signature of a lie covers one content: %s', async (seal, read) => {
   const body = `const signature = host.sign('digest of 7');
     if (host.id === 'n1') host.send('n2', { type: 'Value', value: 7, seal: ${seal} });`;
@@ -166,4 +168,28 @@ slow.each([
   const schedule = [{ lie: { message: 'n2<-n1 Value', field: 'value', add: 1 } }];
   const { text } = await run(moduleWith(body, receive), { ...LYING, schedule });
   expect(text).toContain('valid for [8,8]');
+});
+
+/** n2 and n1 have signed 7. n1 quotes both, and may also quote a signature that n2 never made. */
+const QUOTING = moduleWith(
+  `const { id, sign } = host;
+  const vote = (value) => ({ header: { value }, by: { id, signature: sign(value) } });
+  if (host.id === 'n2') host.send('n1', { type: 'Vote', ...vote(7) });`,
+  `receive(from, { type, votes, ...theirs }) {
+    if (type === 'Vote') return host.send('n3', { type: 'Proof', votes: [vote(7), theirs] });
+    assert.fail('valid: ' + votes.map((one) => host.verify(one.by.signature, one.header.value)));
+  }`,
+);
+
+slow.each([
+  ['its own', 0, {}, 'true,true'],
+  ["a correct node's", 1, {}, 'true,false'],
+  ['its own, as in 0.12.0,', 0, { lies_ignore_headers: true }, 'false,true'],
+])('a Byzantine node changes %s vote in a proof', async (_whose, place, keys, valid) => {
+  const lie = { message: 'n3<-n1 Proof', field: `votes.${place}.header.value`, add: 1 };
+  const network = { byzantine: ['n1'], ...keys };
+  const schedule = ['deliver n1<-n2 Vote', { lie }];
+  const { text, trace } = await run(QUOTING, { ...LYING, network_assumptions: network, schedule });
+  expect(text).toContain(`valid: ${valid}`);
+  expect((await cli(['replay', trace])).out).toContain('the same run');
 });

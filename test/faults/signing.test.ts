@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { signAs } from '../../sim/engine/index.ts';
 import { Memory } from '../../sim/faults/byzantine/memory.ts';
-import { OpenSignatures } from '../../sim/faults/byzantine/open-signatures.ts';
+import { RecordSignatures } from '../../sim/faults/byzantine/record-signatures.ts';
 import { resigned } from '../../sim/faults/byzantine/signatures.ts';
 import { faultText } from '../../sim/faults/index.ts';
 import { subject } from '../../sim/load/run/index.ts';
@@ -73,7 +73,7 @@ test.each<string[]>([['b'], ['b', 'c'], ['c', 'b', 'd']])(
     }));
     const schedule = ['deliver n1<-n1 Propose', ...lies, 'deliver n2<-n1 Vote'];
     const prepared = notaries(4, 'none', { ...scripted, schedule }).prepare('1');
-    Object.assign(prepared.world.adversary ?? {}, { openSignatures: new OpenSignatures() });
+    Object.assign(prepared.world.adversary ?? {}, { openSignatures: new RecordSignatures() });
     const { world } = runScenario(prepared);
     const vote = { type: 'Vote', value: values.at(-1) ?? '' };
     const state = world.nodes[1]?.state as NotaryState;

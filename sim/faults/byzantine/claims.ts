@@ -6,7 +6,7 @@ import { adversaryOf } from './adversary.ts';
 import { damaged } from './invent.ts';
 import { holdsSignature, isPart, mentions, partsIn, signatureOf, type Part } from './parts.ts';
 import { FLAWS, rewritten, signedAs, type Claim, type Forger } from './rewrite.ts';
-import { isEqual, isPosition, isSignature } from './structure.ts';
+import { isEqual, isPosition, isSignature, isTypeField } from './structure.ts';
 
 type Edit = Claim['edit'];
 type MakeClaim = (forger: Forger, part: Part) => Omit<Claim, 'flaw'> | null;
@@ -20,7 +20,7 @@ function statedIn({ seen, labels }: Forger, part: Part): string[] {
   return Object.keys(part).filter((name) => {
     const value = part[name];
     const isActor = seen.world.actorIndex.has((labels.nodeIn(name, value) ?? value) as string);
-    return name !== 'type' && !isActor && !holdsSignature(value);
+    return !isTypeField(name) && !isActor && !holdsSignature(value);
   });
 }
 
@@ -34,7 +34,7 @@ function replacing(from: Part, to: Part, names: readonly string[]): Edit {
     (name) => from[name] !== null && to[name] !== null && !isEqual(from[name], to[name]),
   );
   return (value, field) => {
-    const isWord = field !== 'type' && (typeof value === 'string' || isPart(value));
+    const isWord = !isTypeField(field) && (typeof value === 'string' || isPart(value));
     const name = differing.find((one) => (isWord || one === field) && isEqual(from[one], value));
     return name === undefined ? undefined : to[name];
   };

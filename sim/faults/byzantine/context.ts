@@ -3,8 +3,10 @@ import type { AnyMessage, Payload, PendingEvent, Plain, World } from '../../engi
 import { EventKind, signAs } from '../../engine/index.ts';
 import type { Alteration } from '../fault.ts';
 import type { ByzantineAdversary, OwnLieContext } from './state.ts';
+import { flattened, nested } from './flat.ts';
 import type { Labels } from './labels.ts';
 import type { Seen } from './memory.ts';
+import type { Part } from './parts.ts';
 import { isEqual, leavesOf, typeOf, valueAt, withContentOf } from './structure.ts';
 import type { Field, Scalar } from './structure.ts';
 
@@ -118,13 +120,21 @@ export class LieContext {
     return adversary.config.own(event.payload as AnyMessage, context);
   }
 
+  /** The first message, in its place and by its sender, with the content of the second. */
+  withContentOf(message: object, other: object): Plain {
+    const { adversary, isSelf } = this;
+    if (!adversary.readsHeaders) return withContentOf(message, other, isSelf) as Plain;
+    const mixed = withContentOf(flattened(message as Part), flattened(other as Part), isSelf);
+    return nested(mixed) as Plain;
+  }
+
   /** The same lie about another message of the same broadcast. */
   repeat(alteration: Alteration): (payload: Payload) => Alteration | null {
     const { instead } = alteration;
     if (instead === undefined) return () => alteration;
     return (payload) => ({
       ...alteration,
-      instead: withContentOf(payload as object, instead as object, this.isSelf) as Plain,
+      instead: this.withContentOf(payload as object, instead as object),
     });
   }
 }

@@ -3,7 +3,7 @@ import type { Plain } from '../../engine/index.ts';
 import type { BehaviourName, Alteration } from '../fault.ts';
 import type { LieContext } from './context.ts';
 import { inWrongRole } from './wrong-role.ts';
-import { isPosition, isSignature, listsOf, typeOf, withContentOf } from './structure.ts';
+import { isPosition, isSignature, listsOf, typeOf } from './structure.ts';
 import type { Field, Scalar } from './structure.ts';
 
 type Invention = (context: LieContext) => Alteration | null;
@@ -119,10 +119,10 @@ export const inventions = {
 function otherContent(context: LieContext): Alteration | null {
   const { payload, isSelf } = context;
   const mixed = context.earlier
-    .map((seen) => withContentOf(payload as object, seen.payload as object, isSelf))
+    .map((seen) => context.withContentOf(payload as object, seen.payload as object))
     .filter((candidate) => JSON.stringify(candidate) !== JSON.stringify(payload));
   const other = context.pick(mixed);
-  if (other !== null) return { instead: other as Plain };
+  if (other !== null) return { instead: other };
   const contents = context.leaves.filter(({ name, value }) => {
     return !(typeof value === 'number' && isPosition(name)) && !isSelf(name, value);
   });

@@ -3,7 +3,7 @@
  * as numbers. A field holds a label if it is constant for each author and differs between authors.
  */
 import { isPart, isRequest, signatureOf, type Part } from './parts.ts';
-import { isPosition, isSignature } from './structure.ts';
+import { isPosition, isSignature, ownName } from './structure.ts';
 
 type Label = string | number;
 /** By node, in the order of the nodes. Undefined where the label is unknown. */
@@ -77,7 +77,7 @@ export class Labels {
   }
 
   private learned(field: string): Column {
-    const column = this.fields.get(field);
+    const column = this.fields.get(ownName(field));
     if (!column) return [];
     let labels = completed.get(column);
     if (labels === undefined) completed.set(column, (labels = complete(field, column)));

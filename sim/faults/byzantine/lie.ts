@@ -8,7 +8,7 @@ import type { Performed } from '../performed.ts';
 import { adversaryOf } from './adversary.ts';
 import { logForgery } from './forged.ts';
 import { delay, type ByzantineAdversary } from './state.ts';
-import { resigned } from './signatures.ts';
+import { resigned, withoutGuessedTags } from './signatures.ts';
 import { signedForReceiver, type Signer } from './signing.ts';
 import { isAlterable, isEqual, isSignature, typeOf, valueAt, withValue } from './structure.ts';
 
@@ -41,11 +41,13 @@ export function performLie(world: World, fault: LieFault): Performed {
   }
   const altered = saidInstead(world, adversary, event, fault);
   if (altered === null) return skipped(fault, 'it has no such field');
-  const said = altersSignature(event, fault) ? altered : signed(world, adversary, event, altered);
-  if (isEqual(said, event.payload)) return skipped(fault, 'it says nothing else');
+  const draft = altersSignature(event, fault) ? altered : signed(world, adversary, event, altered);
+  // Such a lie always gets new signatures.
+  const content = adversary.readsHeaders ? altered : draft;
+  if (isEqual(content, event.payload)) return skipped(fault, 'it says nothing else');
   adversary.mark(from);
   if (also !== true) world.schedule.remove(event);
-  adversary.openSignatures?.open(world, said, keysOf(world, from));
+  const said = opened(world, from, draft);
   say(world, event, said);
   logForgery(world, from, event.payload, said);
   const told = wordsOf(world, event, said);
@@ -60,8 +62,13 @@ function makeUp(world: World, from: number, to: number, fault: LieFault): Perfor
   if (!Object.hasOwn(protocol.onMessage, as)) return skipped(fault, 'no message has this type');
   const adversary = adversaryOf(world);
   adversary.mark(from);
-  const said = saidInstead(world, adversary, { payload: fault.instead as Payload, from }, fault);
-  adversary.openSignatures?.open(world, said, keysOf(world, from));
+  const draft = saidInstead(world, adversary, { payload: fault.instead as Payload, from }, fault);
+  const link = { from, actor: to };
+  const said = opened(
+    world,
+    from,
+    adversary.readsHeaders ? signed(world, adversary, link, draft) : draft,
+  );
   const event = schedule.add(EventKind.message, now, to, from, said, '', '', eventIndex);
   return { done: { ...fault, as, told: wordsOf(world, event, said) }, undo: null };
 }
@@ -74,12 +81,16 @@ function saidInstead(
   { field = '', add, value, instead }: LieFault,
 ): Payload | null {
   const signers = { memory: adversary.memory, owned: keysOf(world, from) };
-  if (instead !== undefined) return resigned(world, signers, payload, instead as Payload);
+  const renewed = (lie: Payload, path = ''): Payload =>
+    adversary.readsHeaders
+      ? withoutGuessedTags(signers, lie)
+      : resigned(world, signers, payload, lie, path);
+  if (instead !== undefined) return renewed(instead as Payload);
   const was = valueAt(payload, field);
   if (was === undefined) return null;
   const next = add === undefined ? value : typeof was === 'number' ? was + add : undefined;
   if (next === undefined) return null;
-  return resigned(world, signers, payload, withValue(payload, field, next), field);
+  return renewed(withValue(payload, field, next), field);
 }
 
 /** Such a lie is meant to carry an invalid signature. */
@@ -91,7 +102,7 @@ function altersSignature({ payload }: PendingEvent, { field }: LieFault): boolea
 function signed(
   world: World,
   adversary: ByzantineAdversary,
-  { from, actor }: PendingEvent,
+  { from, actor }: Pick<PendingEvent, 'from' | 'actor'>,
   altered: Payload,
 ): Payload {
   if (adversary.signsByFields) return altered;
@@ -107,6 +118,10 @@ function signed(
     onSigned: ({ signature, content }) => memory.signed(signature, content),
   };
   return signedForReceiver(world, signer, altered as AnyMessage);
+}
+
+function opened(world: World, from: number, lie: Payload): Payload {
+  return adversaryOf(world).openSignatures?.opened(world, lie, keysOf(world, from)) ?? lie;
 }
 
 /** The signers whose keys the node has. */

@@ -3,10 +3,11 @@
  * evidence replaces them if there is any, and a flaw otherwise. `signing.ts` signs the result.
  */
 import type { Signature } from '../../engine/index.ts';
+import { isListedStamp } from './flat.ts';
 import type { Labels } from './labels.ts';
 import { holdsSignature, isPart, isRequest, signatureOf } from './parts.ts';
 import type { Part, SeenParts } from './parts.ts';
-import { isEqual, isSeal, isSignature } from './structure.ts';
+import { isEqual, isSeal, isSignature, isTypeField } from './structure.ts';
 
 /** Each gets past a receiver that omits one check, so a message has only one of them. */
 export const FLAWS = [
@@ -82,8 +83,11 @@ interface Spoiled {
   readonly statement: Change;
 }
 
+/** Whether a signed part says nothing itself. */
+const isBare = (part: Part): boolean => isSignature(part) || isListedStamp(part);
+
 function spoiledPart(was: Part, wanted: Part, around: readonly Change[]): Spoiled {
-  return { was, wanted, statement: isSignature(was) ? (around[0] as Change) : [was, wanted] };
+  return { was, wanted, statement: isBare(was) ? (around[0] as Change) : [was, wanted] };
 }
 
 class Rewriter {
@@ -135,9 +139,11 @@ class Rewriter {
   private value(was: unknown, around: readonly Change[]): unknown {
     if (Array.isArray(was)) return this.list(was, around);
     if (!isPart(was) || isRequest(was)) return was;
-    if (isSignature(was)) {
+    if (isBare(was)) {
       const [, record] = around[0] as Change;
-      return this.changed.has(record) ? toBeSigned(this.forger.self, was) : was;
+      if (!this.changed.has(record)) return was;
+      const signature = toBeSigned(this.forger.self, signatureOf(was) as Signature);
+      return isSignature(was) ? signature : withSignature(was, signature);
     }
     const isBySigner = Object.keys(was).every((key) => signerOf(was[key]) === key);
     if (!isBySigner) return this.record(was, around);
@@ -223,14 +229,15 @@ class Rewriter {
     const own = signatureOf(was) as Signature;
     const origin = seen.originOf(own) ?? before;
     const isStated = (name: string): boolean =>
-      name !== 'type' &&
+      !isTypeField(name) &&
       name in origin &&
       labels.nodeIn(name, before[name]) !== own.signer &&
+      (!isListedStamp(was) || labels.nodeIn(name, before[name]) === undefined) &&
       !isSeal(before[name]);
     const stated = Object.keys(before).filter(isStated);
     // Above all, the part must agree with what the claim has changed.
     const costOf = (name: string): number => (before[name] === after[name] ? 1 : stated.length + 1);
-    const names = isSignature(was) ? stated : Object.keys(was);
+    const names = isBare(was) ? stated : Object.keys(was);
     const taken = others.map(signerOf);
     let best: Part[] = [];
     let least = most;
@@ -248,7 +255,9 @@ class Rewriter {
     if (best.length === 0) return undefined;
     const part = best[draw(best.length)] as Part;
     if (isSignature(was)) return { ...signatureOf(part) };
-    return Object.fromEntries(names.map((name) => [name, part[name]]));
+    if (!isListedStamp(was)) return Object.fromEntries(names.map((name) => [name, part[name]]));
+    const signature = signatureOf(part) as Signature;
+    return withSignature(signedAs(this.forger, was, own.signer, signature.signer), signature);
   }
 }
 

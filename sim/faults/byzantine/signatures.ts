@@ -5,7 +5,8 @@
  * This infers the signed content from the message's fields, which serves a receiver that verifies
  * only later. `signing.ts` then corrects whatever the receiver would reject now.
  */
-import { finish, isMapping, mix, signAs, type Plain, type World } from '../../engine/index.ts';
+import { finish, isMapping, mix, signAs } from '../../engine/index.ts';
+import type { Plain, Signature, World } from '../../engine/index.ts';
 import type { Memory } from './memory.ts';
 import { isEqual, isSeal, isSignature, valueAt } from './structure.ts';
 
@@ -54,6 +55,27 @@ export function resigned<T>(
     return { ...value, ...signature };
   };
   return renew(after, '', after, before) as T;
+}
+
+/** Gives an invalid tag to each signature of another signer that was not made in this run. */
+export function withoutGuessedTags<T>({ memory, owned }: Signers, lie: T): T {
+  return withSignatures(lie, (signature) =>
+    owned.includes(signature.signer) || memory.signedBy(signature) !== undefined
+      ? signature
+      : madeUp(signature),
+  );
+}
+
+/** A copy with its signatures renewed, but only inside the parts that `enters` accepts. */
+export function withSignatures<T>(
+  value: T,
+  renew: (signature: Signature) => Signature,
+  enters: (part: object) => boolean = () => true,
+): T {
+  if (isSignature(value)) return renew(value) as T;
+  if (typeof value !== 'object' || value === null || !enters(value)) return value;
+  const inside = (_key: string, part: unknown): unknown => withSignatures(part, renew, enters);
+  return withParts(value, inside, (part) => typeof part === 'object') as T;
 }
 
 /** A copy with the selected parts renewed, or the same object if none changes. */

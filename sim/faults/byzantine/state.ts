@@ -7,10 +7,12 @@ import type { Adversary, FaultAction, Payload, PendingEvent } from '../../engine
 import type { Plain, Signature, World } from '../../engine/index.ts';
 import type { ByzantineFault, Alteration } from '../fault.ts';
 import { shuffled } from '../nodes.ts';
+import { AnyLayoutSignatures } from './any-layout-signatures.ts';
 import { Labels } from './labels.ts';
 import { Memory } from './memory.ts';
-import { OpenSignatures } from './open-signatures.ts';
+import type { OpenSignatures } from './open-signatures.ts';
 import type { Part } from './parts.ts';
+import { RecordSignatures } from './record-signatures.ts';
 import { isAlterable } from './structure.ts';
 
 /** What a protocol can use to forge its own messages. */
@@ -35,6 +37,8 @@ export interface AdversaryConfig {
   readonly isBeyondTolerance?: boolean;
   /** If true, lies do not learn a class's own labels for its nodes. */
   readonly ignoresLabels?: boolean;
+  /** If true, lies to a class take a header for one value, and a record for what is signed. */
+  readonly ignoresHeaders?: boolean;
   /** If true, a lie is signed over the record around its signature. */
   readonly signsByFields?: boolean;
   readonly own: OwnLies | null;
@@ -83,6 +87,7 @@ export class ByzantineAdversary implements Adversary {
   openSignatures: OpenSignatures | null = null;
   signsByFields: boolean;
   learnsLabels: boolean;
+  readsHeaders = false;
   private labels: Labels | null = null;
   private groups: readonly (readonly number[])[] = [];
   private readonly propose: Proposer;
@@ -97,7 +102,8 @@ export class ByzantineAdversary implements Adversary {
   begin(world: World): void {
     const { named, drawn, isBeyondTolerance = false } = this.config;
     if (world.protocol.hasOpaqueState && !this.signsByFields) {
-      this.openSignatures = new OpenSignatures();
+      this.readsHeaders = this.learnsLabels && this.config.ignoresHeaders !== true;
+      this.openSignatures = this.readsHeaders ? new AnyLayoutSignatures() : new RecordSignatures();
     }
     // The draws do not depend on the names, so naming a drawn node changes nothing.
     const stream = hashPlain(world.draws.streams.faults, 'liars');
@@ -181,6 +187,7 @@ export class ByzantineAdversary implements Adversary {
     copy.openSignatures = this.openSignatures?.fork() ?? null;
     copy.signsByFields = this.signsByFields;
     copy.learnsLabels = this.learnsLabels;
+    copy.readsHeaders = this.readsHeaders;
     copy.labels = this.labels?.fork() ?? null;
     copy.groups = this.groups;
     return copy;

@@ -20,8 +20,21 @@ const MOST_FIELDS = 200;
 const POSITIONS =
   /^(?:n|seq|.*(?:view|term|sequence|number|index|slot|round|ballot|epoch|height|timestamp))$/i;
 
+/** In a flat message, it joins the name of a header and that of its field; see flat.ts. */
+export const LIFTED = '\u001f';
+
+/** The name that a field has in its own record. */
+export function ownName(name: string): string {
+  return name.slice(name.lastIndexOf(LIFTED) + 1);
+}
+
 export function isPosition(name: string): boolean {
-  return POSITIONS.test(name);
+  return POSITIONS.test(ownName(name));
+}
+
+/** A header may repeat the type of its message, under a name of its own. */
+export function isTypeField(name: string): boolean {
+  return name === 'type' || (name.includes(LIFTED) && /(?:type|kind)$/i.test(name));
 }
 
 /** Whether a payload may be altered: messages between nodes, and answers to clients. */
@@ -84,7 +97,7 @@ export function withContentOf<T extends object>(
   const mixed: Record<string, unknown> = {};
   for (const [name, value] of Object.entries(message)) {
     const isPlace = typeof value === 'number' && isPosition(name);
-    const stays = name === 'type' || isSelf(name, value) || isPlace || isSeal(value);
+    const stays = isTypeField(name) || isSelf(name, value) || isPlace || isSeal(value);
     const theirs = (other as Record<string, unknown>)[name];
     mixed[name] = stays || theirs === undefined ? value : theirs;
   }

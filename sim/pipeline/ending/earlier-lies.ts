@@ -1,5 +1,5 @@
-/** A scenario that states what its seed shows may have been written for the lies of 0.11.0. */
-import { IGNORING_LABELS } from '../../earlier/index.ts';
+/** A scenario that states what its seed shows may have been written for earlier lies. */
+import { IGNORING_HEADERS, IGNORING_LABELS } from '../../earlier/index.ts';
 import { showsReasons, tallyRun, wantsViolation } from '../../evidence/index.ts';
 import type { Subject } from '../../load/run/index.ts';
 import { classKind, expectationOf, nodeKindOf } from '../../scenario/index.ts';
@@ -9,19 +9,35 @@ import { drive } from '../interruptible.ts';
 
 const SLICE_EVENTS = 1024;
 
-/** The subject with those lies, if `run` misses the scenario's point and they do not. */
+/** Newest first. Each key implies those before it. */
+const EARLIER_LIES = [
+  { key: 'lies_ignore_headers', edits: IGNORING_HEADERS, cause: 'lies-without-headers' },
+  { key: 'lies_ignore_labels', edits: IGNORING_LABELS, cause: 'lies-without-labels' },
+] as const;
+
+export interface WithEarlierLies {
+  readonly subject: Subject;
+  readonly cause: (typeof EARLIER_LIES)[number]['cause'];
+}
+
+/** The subject with such lies, if `run` misses the scenario's point and they do not. */
 export async function withEarlierLies(
   written: Subject,
   seed: string,
   run: ScenarioRun,
   interrupted: () => boolean,
-): Promise<Subject | null> {
+): Promise<WithEarlierLies | null> {
   if (run.world.adversary?.learnsLabels !== true || !missesPoint(written, run)) return null;
-  if (written.scenario.network_assumptions.lies_ignore_labels === false) return null;
   if (nodeKindOf(written) !== classKind) return null;
-  const earlier = withEdits(written, IGNORING_LABELS);
-  const other = await drive(runInSlices(earlier.prepare(seed), { interrupted }, SLICE_EVENTS));
-  return missesPoint(earlier, other) ? null : earlier;
+  for (const { key, edits, cause } of EARLIER_LIES) {
+    const stated = written.scenario.network_assumptions[key];
+    if (stated === false) return null;
+    if (stated === true) continue;
+    const subject = withEdits(written, edits);
+    const other = await drive(runInSlices(subject.prepare(seed), { interrupted }, SLICE_EVENTS));
+    if (!missesPoint(subject, other)) return { subject, cause };
+  }
+  return null;
 }
 
 /** A violation is never given up for another run. */

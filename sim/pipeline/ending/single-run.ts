@@ -11,7 +11,7 @@ import { withEndedChecks } from '../failure.ts';
 import { drive } from '../interruptible.ts';
 import { sameEndOfFaults, withTimeline } from '../save/as-scenario.ts';
 import { withTimelineApart } from '../shrink/from-trace.ts';
-import { withEarlierLies } from './earlier-lies.ts';
+import { withEarlierLies, type WithEarlierLies } from './earlier-lies.ts';
 import { TimelinePlayer } from './timeline-player.ts';
 import { withUsualRun } from './usual-run.ts';
 
@@ -23,7 +23,7 @@ export type RepeatCause =
   | 'length'
   | 'late-exit'
   | 'stops-without-faults'
-  | 'earlier-lies'
+  | WithEarlierLies['cause']
   | 'interrupted';
 
 /**
@@ -40,8 +40,8 @@ export async function playToVerdict<Played extends { readonly run: ScenarioRun }
   let played = await play(subject);
   const earlier = await withEarlierLies(written, seed, played.run, interrupted);
   if (earlier !== null) {
-    subject = earlier;
-    played = await play(subject, 'earlier-lies');
+    subject = earlier.subject;
+    played = await play(subject, earlier.cause);
   }
   let excusedExit: World['excusedExit'];
   for (let repeats = 0; repeats < MOST_REPEATS && mayBeUndecided(subject, played.run); repeats++) {

@@ -120,6 +120,7 @@ export function prepare(scenario: Scenario, options: PrepareOptions): Prepared {
             ...liarsIn(scenario),
             isBeyondTolerance: scenario.beyond_tolerance,
             ignoresLabels: scenario.network_assumptions.lies_ignore_labels === true,
+            ignoresHeaders: scenario.network_assumptions.lies_ignore_headers === true,
             signsByFields: scenario.network_assumptions.lies_signed_by_fields === true,
             own: entry.lies ?? null,
           })

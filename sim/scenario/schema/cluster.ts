@@ -64,6 +64,15 @@ export const networkAssumptions = z
           'until random faults end. A list: only these nodes may lie, when an entry, a step or ' +
           'a search makes them.',
       ),
+    lies_ignore_headers: z
+      .boolean()
+      .optional()
+      .describe(
+        'true: lies to a class take a header for one value, and renew a signature only if the ' +
+          'record around it changes, as up to version 0.12.0. If it is left out, Schism sets it ' +
+          'for a stored run of such a version, and for a run that meets `expect` or `shows` only ' +
+          'with it. `lies_ignore_labels: true` implies it.',
+      ),
     lies_ignore_labels: z
       .boolean()
       .optional()

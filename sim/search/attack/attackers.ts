@@ -14,7 +14,7 @@ import {
 import { adversaryOf, agreeing, agrees, asOwn, forgeryAgainst } from '../../faults/index.ts';
 import { forgeryOf, hasEvidence, mentions, movedTo, partsIn, wordOf } from '../../faults/index.ts';
 import { SeenParts, signatureOf, signedAs, withSignature } from '../../faults/index.ts';
-import { receiverIn, signedForReceiver, Trial } from '../../faults/index.ts';
+import { flattened, nested, receiverIn, signedForReceiver, Trial } from '../../faults/index.ts';
 import type { BehaviourName, Forger, Part } from '../../faults/index.ts';
 import { observationOf } from '../strategies/liveness.ts';
 import type { Driver } from './driver.ts';
@@ -87,12 +87,13 @@ export class Attackers {
     this.impersonates = driver.percent(LIE_PERCENT.impersonation);
     const { memory } = adversaryOf(world);
     for (const { from, payload } of memory.types.flatMap((type) => memory.ofType(type))) {
-      this.saw(from, payload as Part);
+      this.saw(from, this.formOf(payload));
     }
     driver.onMessage = ({ from, actor, payload }) => {
       const isTruth = this.nodes.includes(from) && !this.isTelling;
-      if (isTruth && this.truths.at(-1) !== payload) this.truths.push(payload as Part);
-      if (!this.isImpersonating) this.saw(from, payload as Part, actor);
+      const message = this.formOf(payload);
+      if (isTruth && this.truths.at(-1) !== message) this.truths.push(message);
+      if (!this.isImpersonating) this.saw(from, message, actor);
     };
   }
 
@@ -127,7 +128,7 @@ export class Attackers {
   /** Aims later lies at the value of the message that has just arrived. */
   contest(): void {
     const forger = this.forgerOf();
-    const parts = partsIn(this.driver.lastMessage);
+    const parts = partsIn(this.formOf(this.driver.lastMessage ?? {}));
     this.contested = parts.find((part) => wordOf(forger, part) !== undefined);
     this.hasDeceived = true;
   }
@@ -151,12 +152,12 @@ export class Attackers {
   lieIn(copies: readonly PendingEvent[]): void {
     const { driver, contested, aim } = this;
     for (const { from, actor, payload } of copies) {
-      if (this.urged.includes(actor)) this.offer(from, actor, payload as Part, 'replay');
+      if (this.urged.includes(actor)) this.offer(from, actor, this.formOf(payload), 'replay');
     }
     const heard = copies.filter(({ actor }) => this.audience.includes(actor));
     if (heard.length === 0) return;
     const { from, actor, payload } = driver.oneOf(heard);
-    const truth = payload as Part;
+    const truth = this.formOf(payload);
     if (sortOf(truth) === 'plain') this.impersonate(from, actor, truth);
     const isAimed = contested !== undefined && aim !== 'none';
     if (!isAimed && !driver.percent(this.shares[sortOf(truth)])) return;
@@ -194,7 +195,7 @@ export class Attackers {
   forestall({ kind, from, actor, payload }: PendingEvent): void {
     const { driver, shares } = this;
     if (shares.forestalled === 0 || kind !== EventKind.message) return;
-    const truth = payload as Part;
+    const truth = this.formOf(payload);
     const isOwnRole = this.truths.some((one) => one['type'] === truth['type']);
     if (isOwnRole || !this.leads(from) || !this.audience.includes(actor)) return;
     if (!driver.percent(shares.forestalled)) return;
@@ -310,7 +311,14 @@ export class Attackers {
 
   private signed(from: number, to: number, message: Part): Part {
     const mayRenew = ({ signer }: Signature): boolean => signer === this.nameOf(from);
-    return signedForReceiver(this.driver.world, { from, to, mayRenew }, message);
+    const lie = this.faceAClass ? nested(message) : message;
+    return signedForReceiver(this.driver.world, { from, to, mayRenew }, lie);
+  }
+
+  /** A message as the attackers read it. `signed` gives it its own layout back. */
+  private formOf(payload: unknown): Part {
+    const { readsHeaders } = adversaryOf(this.driver.world);
+    return readsHeaders ? flattened(payload as Part) : (payload as Part);
   }
 
   private leads(node: number): boolean {

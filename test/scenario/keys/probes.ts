@@ -1,4 +1,5 @@
 /** For each key, a value that changes a run wherever the key has an effect. */
+import type { ByzantineAdversary } from '../../../sim/faults/byzantine/state.ts';
 import type { Subject } from '../../../sim/load/run/index.ts';
 import { usualRunOf } from '../../../sim/pipeline/ending/usual-run.ts';
 import type { Failure } from '../../../sim/pipeline/failure.ts';
@@ -86,6 +87,13 @@ export function probesFor(kind: KindOfNodes): Readonly<Record<ScenarioKey, Probe
     'network_assumptions.byzantine': {
       value: true,
       given: { duration: '2s', beyond_tolerance: true, cluster_config: { failure_tolerance: 1 } },
+    },
+    'network_assumptions.lies_ignore_headers': {
+      value: true,
+      ...(kind === 'class' && {
+        given: { beyond_tolerance: true, network_assumptions: { byzantine: ['n1'] } },
+        read: (subject) => (worldOf(subject).adversary as ByzantineAdversary).config.ignoresHeaders,
+      }),
     },
     'network_assumptions.lies_ignore_labels': {
       value: true,
