@@ -42,7 +42,7 @@ describe('a node that is cut off', () => {
     expect(await outcomeOf(id, scenario)).toBe('untested');
   });
 
-  test('may answer with an old value under history/eventual', async () => {
+  slow('may answer with an old value under history/eventual', async () => {
     const rarely = { kind: 'closed', pause_min: '1s', pause_max: '3s' };
     const scenario = {
       protocol: 'conflict-resolution',
