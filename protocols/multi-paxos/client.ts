@@ -22,7 +22,7 @@ export function onRequest(
     effects.respond(request, { type: 'error', code: 'LEADER_NOT_FOUND', ...hint });
     return;
   }
-  if (administration[command.type] !== undefined) {
+  if (Object.hasOwn(administration, command.type)) {
     onChangeMembership(rules, state, request, effects);
   } else {
     const read = answerAtOnce(rules, state, request, effects);

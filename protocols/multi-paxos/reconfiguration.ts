@@ -86,8 +86,8 @@ function areSame(some: readonly NodeId[], others: readonly NodeId[]): boolean {
 
 /** Validates an administrative request. Returns an error message, or null if it is valid. */
 export function administrationProblem(command: Command, nodes: readonly NodeId[]): string | null {
-  const fields = administration[command.type];
-  if (fields === undefined) return null;
+  if (!Object.hasOwn(administration, command.type)) return null;
+  const fields = administration[command.type] ?? [];
   const unknown = Object.keys(command).find((name) => name !== 'type' && !fields.includes(name));
   if (unknown !== undefined) {
     return `${command.type} has no field "${unknown}" (fields: ${fields.join(', ')})`;

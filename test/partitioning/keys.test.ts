@@ -1,4 +1,4 @@
-/** Keys that are also fields of every object. */
+/** Keys and commands that are also fields of every object. */
 import { describe, expect, test } from 'vitest';
 import type { StoreState } from '../../protocols/partitioning/ring-store/state.ts';
 import { played, rangeState } from './witness.ts';
@@ -28,3 +28,15 @@ describe.each(['constructor', '__proto__'])('the key %s', (key) => {
     expect(Object.entries(counts[0]?.keys ?? {})).toEqual([[key, 1]]);
   });
 });
+
+test.each(['range-partitioning', 'replicated-ranges', 'multi-paxos'])(
+  '%s refuses the command constructor like any other that it does not know',
+  (protocol) => {
+    const answerTo = (type: string) => {
+      const schedule = ['run 1s', `request n1 ${type} key=k1 to=n1`];
+      const world = played({ protocol, cluster_config: { nodes: 1 }, schedule, duration: '2s' });
+      return world.nodes[0]?.scriptAnswers?.map(({ response }) => response);
+    };
+    expect(answerTo('constructor')).toEqual([{ type: 'error', code: 'PERMANENT_FAILURE' }]);
+  },
+);

@@ -8,11 +8,11 @@ import type { RangeRules } from './rules.ts';
 import type { RangeState } from './state.ts';
 
 /** The request types and their required fields. */
-export const administration: Readonly<Record<string, readonly string[]>> = {
-  'move-range': ['key', 'to'],
-  'split-range': ['key'],
-  'merge-range': ['key'],
-};
+export const administration: ReadonlyMap<string, readonly string[]> = new Map([
+  ['move-range', ['key', 'to']],
+  ['split-range', ['key']],
+  ['merge-range', ['key']],
+]);
 
 /** Returns true if this was an administrative request. Its answer does not await the change. */
 export function onAdministration(
@@ -23,7 +23,7 @@ export function onAdministration(
   effects: RangeEffects,
 ): boolean {
   const { command } = request;
-  if (administration[command.type] === undefined) return false;
+  if (!administration.has(command.type)) return false;
   const key = typeof command['key'] === 'string' ? command['key'] : '';
   // The node may still have an old copy of a range that has left and come back within another.
   const [held] = state.held

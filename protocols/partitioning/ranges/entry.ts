@@ -150,7 +150,7 @@ function optionProblems(writtenOptions: Readonly<Record<string, unknown>>, nodes
 
 /** Checks an administrative request for missing fields and unknown nodes. */
 function requestProblem(command: ScriptCommand, nodes: readonly string[]): string | null {
-  const fields = administration[command.type];
+  const fields = administration.get(command.type);
   if (fields === undefined) return null;
   for (const field of fields) {
     if (command[field] === undefined) return `${command.type} needs ${fields.join(' and ')}`;

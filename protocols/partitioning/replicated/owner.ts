@@ -81,7 +81,7 @@ function receive(
   message: RangeMessage,
   effects: RangeEffects,
 ): void {
-  if (message.type === 'Forward' && administration[message.command.type] !== undefined) {
+  if (message.type === 'Forward' && administration.has(message.command.type)) {
     const { client, sequence, command, start, epoch } = message;
     const held = heldAt(state, start);
     if (held?.phase === 'serving' && held.epoch === epoch) {

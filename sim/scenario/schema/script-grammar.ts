@@ -163,7 +163,7 @@ function parseRequest(words: readonly string[], names: Names): ScriptStep | stri
   }
   const problem = nodeProblem(node, names);
   if (problem !== null) return problem;
-  const fields = COMMANDS[type];
+  const fields = Object.hasOwn(COMMANDS, type) ? COMMANDS[type] : undefined;
   const command: { type: string; [field: string]: string | number } = { type };
   for (const [i, arg] of args.entries()) {
     const [, name, value] = /^([a-z]\w*)=(.*)$/i.exec(arg) ?? [null, fields?.[i], arg];
