@@ -29,6 +29,11 @@ export const threePhaseCorrections: readonly Correction[] = [
     bug: 'The pre-commit of a restarted participant made others commit an aborted transaction.',
     mutant: '3pc-trusts-restarted',
   },
+  {
+    until,
+    bug: 'A coordinator voted for an attempt that its own shard had just aborted.',
+    mutant: '3pc-votes-for-own-lost-work',
+  },
 ];
 
 export const replicatedCorrections: readonly Correction[] = [

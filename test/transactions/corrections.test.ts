@@ -72,6 +72,15 @@ describe('two- and three-phase commit', () => {
     expect([outcomeAt(world, 0), outcomeAt(world, 1)]).toEqual(['committed', 'committed']);
   });
 
+  test('a coordinator whose own shard has aborted does not commit the other half', () => {
+    const id = '3pc-votes-for-own-lost-work';
+    const valuesIn = (world: World) =>
+      ['x', 'y'].map((key, node) => (stateAt(world, node) as CommitState).values.get(key));
+    expect(valuesIn(witness(id))).toEqual([[1], [1]]);
+    const old = play({ ...scenarioOf(id), invariants: ['transactions/atomicity'], duration: '1s' });
+    expect(valuesIn(old)).toEqual([undefined, [1]]);
+  });
+
   test.each(['two-phase-commit', 'three-phase-commit'])(
     '%s commits although a read-only shard gets Prepare again while another syncs',
     (protocol) => {

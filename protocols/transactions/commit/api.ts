@@ -9,6 +9,7 @@ export type CommitRules = WithOptional<
   AllRules,
   | 'byAge'
   | 'refusesLostWork'
+  | 'checksOwnWork'
   | 'logsResponse'
   | 'isUnderWay'
   | 'keepsStandings'

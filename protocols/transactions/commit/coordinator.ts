@@ -63,7 +63,11 @@ function castOwnVote(
   effects: CommitEffects,
 ): void {
   const { id, age, participants } = transaction;
-  const workspace = workspaceOf(state, id) ?? openWorkspace(state, id, effects.self, age);
+  const known = workspaceOf(state, id);
+  const epoch = epochAt(transaction, effects.self);
+  // Without a vote, the node refuses its own Prepare.
+  if (rules.checksOwnWork && epoch !== null && epoch !== known?.epoch) return;
+  const workspace = known ?? openWorkspace(state, id, effects.self, age);
   workspace.answer = answerOf(transaction);
   vote(rules, state, workspace, participants, effects);
 }

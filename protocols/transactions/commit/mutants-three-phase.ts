@@ -143,6 +143,33 @@ export const threePhaseMutants: readonly RuleMutant<CommitRules>[] = [
     },
   },
   {
+    id: '3pc-votes-for-own-lost-work',
+    description:
+      'The coordinator votes yes although its own shard has aborted the attempt, and commits ' +
+      "without that shard's writes.",
+    violates: ['transactions/vote-covers-work'],
+    needs: ['clients', 'delay'],
+    minNodes: 2,
+    sources: ['Bernstein, Hadzilacos and Goodman 1987, §3.2'],
+    rules: { checksOwnWork: false },
+    script: {
+      nodes: 2,
+      options: { deadlocks: 'wound-wait', placement: { x: 'n1', z: 'n1', y: 'n2', w: 'n2' } },
+      steps: [
+        // The reads of z fill one event's loopback, so n1's refusal to itself takes the network.
+        `request n1 txn ops=r:w,${'r:z,'.repeat(499)}r:x`,
+        'request n1 txn ops=append:x:1,append:y:1',
+        'deliver n2<-n1 Execute',
+        'deliver n2<-n1 Execute',
+        // The first transaction wounds the second, which then finishes its last step.
+        'deliver n1<-n2 Executed',
+        'deliver n1<-n2 Executed',
+        'deliver n2<-n1 Prepare',
+        'deliver n1<-n2 Prepared',
+      ],
+    },
+  },
+  {
     id: '3pc-active-in-backoff',
     description: 'While it waits to retry, the coordinator reports the aborted attempt as active.',
     violates: [NON_BLOCKING],

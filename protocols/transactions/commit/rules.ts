@@ -26,6 +26,9 @@ export const twoPhaseRules = {
   /** BHG §3.2: a shard that has lost a transaction's locks refuses it, even if it has new ones. */
   refusesLostWork: true,
 
+  /** The same for the own vote of a coordinator, whose shard's refusal may still be in flight. */
+  checksOwnWork: true,
+
   /** BHG §3.3: write locks are kept until the transaction has ended. */
   locksLastUntilTheEnd: true,
 

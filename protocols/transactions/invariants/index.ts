@@ -23,6 +23,7 @@ export const threePhaseInvariants: readonly Invariant[] = [
   validity,
   locksExclude,
   nonBlocking,
+  voteCoversWork,
 ];
 
 /**

@@ -12,8 +12,9 @@ export const voteCoversWork: Invariant = earlyWarning(
   },
   ({ workspaces }: CommitState, world, self) => {
     for (const { id, phase, step, coordinator, epoch } of workspaces) {
-      // A vote that was read from the disk has no step and no epoch.
-      if (phase === 'active' || step === null) continue;
+      // A vote that was read from the disk has no step and no epoch. If this node is its
+      // coordinator, that has forgotten the transaction too.
+      if (phase === 'active' || (step === null && coordinator !== self)) continue;
       const open = stateOf(world, world.nodeIds.indexOf(coordinator))?.transactions;
       const transaction = open?.find((one) => one.id === id);
       const answered = transaction?.epochs[transaction.shards.indexOf(self)] ?? epoch;
