@@ -13,6 +13,7 @@ export type RangeRules = WithOptional<
   | 'movesSessions'
   | 'keepsCopyNewerThanRoutes'
   | 'awaitsDirectory'
+  | 'awaitsNewRoutes'
   | 'scanTellsEnd'
   | 'splitReplacesOldCopy'
   | 'redirectsEach'

@@ -4,6 +4,9 @@ import type { Correction } from '../../../sim/scenario/index.ts';
 /** Earlier releases were slower in this way. That does no harm, so it is not among the mutants. */
 export const ONE_REDIRECT = 'ranges-one-redirect';
 
+/** Earlier releases flooded the network in this way. No invariant counts messages. */
+export const FORWARDS_MULTIPLY = 'ranges-forwards-multiply';
+
 export const rangeCorrections: readonly Correction[] = [
   {
     until: '0.12.0',
@@ -34,6 +37,11 @@ export const rangeCorrections: readonly Correction[] = [
     until: '0.12.0',
     bug: 'Of several requests to the directory, only the first followed the hint to its leader.',
     mutant: ONE_REDIRECT,
+  },
+  {
+    until: '0.12.0',
+    bug: 'A router resent all its requests at every answer of the directory, even without news.',
+    mutant: FORWARDS_MULTIPLY,
   },
   {
     until: '0.12.0',

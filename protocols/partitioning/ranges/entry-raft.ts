@@ -3,7 +3,7 @@ import type { AnyProtocol, NodeId } from '../../../sim/engine/index.ts';
 import type { ClusterFacts, Correction, OptionProblem } from '../../../sim/scenario/index.ts';
 import { withMutants, type RuleMutant } from '../../common/index.ts';
 import { raftEntry } from '../../raft/entry.ts';
-import { ONE_REDIRECT } from './entry-corrections.ts';
+import { FORWARDS_MULTIPLY, ONE_REDIRECT } from './entry-corrections.ts';
 import type { RangeRules } from './rules.ts';
 
 type Written = Readonly<Record<string, unknown>>;
@@ -31,9 +31,14 @@ export function withRaft<Rules extends RangeRules>(
   ids: readonly string[],
 ): { readonly raft: AnyProtocol; readonly rules: Rules } {
   const ownIds = ids.filter((id) => own.some((mutant) => mutant.id === id));
-  const raft = raftEntry.create(ids.filter((id) => !ownIds.includes(id) && id !== ONE_REDIRECT));
+  const ofRanges = new Set([...ownIds, ONE_REDIRECT, FORWARDS_MULTIPLY]);
+  const raft = raftEntry.create(ids.filter((id) => !ofRanges.has(id)));
+  const awaitsNewRoutes = !ids.includes(FORWARDS_MULTIPLY);
   const redirectsEach = !ids.includes(ONE_REDIRECT);
-  return { raft, rules: { ...withMutants(paperRules, own, ownIds), redirectsEach } };
+  return {
+    raft,
+    rules: { ...withMutants(paperRules, own, ownIds), redirectsEach, awaitsNewRoutes },
+  };
 }
 
 /** A search does not keep the clocks of an embedded Raft within the bound of its lease. */

@@ -2,7 +2,8 @@
 import type { NodeId, Plain, Request, Response } from '../../../sim/engine/index.ts';
 import type { Host } from '../../common/index.ts';
 import type { Forwarded, Misrouted, RangeEffects } from './messages.ts';
-import { later, routeOf, routesIn, type Route } from './routes.ts';
+import { isOutdated, later, routeOf, routesIn, type Route } from './routes.ts';
+import type { RangeRules } from './rules.ts';
 import { joinParts, unscanned } from './scan.ts';
 import { firstRoutes, groupsOf, ensureTickTimer, type RangeState, type Routed } from './state.ts';
 
@@ -61,10 +62,11 @@ export function lookUp(host: Host, state: RangeState, effects: RangeEffects): vo
 /** Stores the routes. If the directory is empty, the first reader writes the initial routes. */
 export function onRoutes(
   host: Host,
+  rules: RangeRules,
   state: RangeState,
   value: Plain,
   effects: RangeEffects,
-): boolean {
+): void {
   state.looksUp = false;
   const routes = routesIn(value);
   if (routes === null) {
@@ -73,7 +75,7 @@ export function onRoutes(
     state.looksUp = true;
     const command = Object.freeze({ type: 'cas', key: KEY, from: null, to });
     host.ask(state, group, command, { why: 'begin' }, effects);
-    return false;
+    return;
   }
   if (state.routes === null && state.life > 1) {
     effects.note?.(
@@ -81,9 +83,10 @@ export function onRoutes(
       'fetches the routes from the directory: it has none after its restart',
     );
   }
+  const isNews = state.routes?.some((known) => isOutdated(routes, known)) ?? true;
   state.routes = later(state.routes, routes);
+  if (!isNews && rules.awaitsNewRoutes) return;
   for (const routed of state.routed.slice()) forward(host, state, routed, effects);
-  return true;
 }
 
 export function onForwarded(

@@ -32,6 +32,12 @@ export const rules = {
   /** The holder of an incoming range asks the directory again only after an answer. */
   awaitsDirectory: true,
 
+  /**
+   * Between ticks, a router resends only on new routes. An owner that is behind the directory
+   * refuses the current ones, and each refusal would bring back all open requests.
+   */
+  awaitsNewRoutes: true,
+
   /** A range's answer to a scan says where the range ends, because the routes may have changed. */
   scanTellsEnd: true,
 

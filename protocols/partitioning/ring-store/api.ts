@@ -7,7 +7,7 @@ export { paperRules };
 
 export type StoreRules = WithOptional<
   AllRules,
-  'keepsWithoutOwner' | 'deletesLateCopy' | 'readerTakes' | 'quorum'
+  'keepsWithoutOwner' | 'deletesLateCopy' | 'readerTakes' | 'quorum' | 'recountsQuorum'
 >;
 
 /** Builds the protocol from a set of rules, by default the paper's. */

@@ -88,12 +88,7 @@ export function onStored(
   const operation = find(state, stored);
   if (operation === undefined || operation.isRead || operation.answered.includes(from)) return;
   operation.answered.push(from);
-  if (operation.answered.length < quorumOf(rules, state, operation)) return;
-  const write = state.writes.get(operation.client);
-  if (write?.sequence === operation.sequence) {
-    state.writes.set(operation.client, merged(write, { confirmed: true }));
-  }
-  finish(state, operation, { type: 'ok', value: null }, effects);
+  if (hasQuorum(rules, state, operation)) succeed(state, operation, effects);
 }
 
 /** Keeps the newest of the answers. */
@@ -111,19 +106,36 @@ export function onFetched(
   const best = operation.version;
   if (version !== null && (best === null || rules.readerTakes(best, version)))
     operation.version = version;
-  if (operation.answered.length < quorumOf(rules, state, operation)) return;
-  finish(state, operation, { type: 'ok', value: operation.version?.value ?? null }, effects);
+  if (hasQuorum(rules, state, operation)) succeed(state, operation, effects);
 }
 
-function quorumOf(rules: StoreRules, state: StoreState, { key, isRead }: Operation): number {
+/** Even in an empty ring, an operation needs one answer. */
+function hasQuorum(
+  rules: StoreRules,
+  state: StoreState,
+  { key, isRead, answered }: Operation,
+): boolean {
   const { readQuorum, writeQuorum } = state.options;
-  return rules.quorum(isRead ? readQuorum : writeQuorum, ownersHere(state, key).length);
+  const quorum = rules.quorum(isRead ? readQuorum : writeQuorum, ownersHere(state, key).length);
+  return answered.length >= Math.max(1, quorum);
 }
 
-export function onResendTimer(state: StoreState, effects: StoreEffects): void {
+function succeed(state: StoreState, operation: Operation, effects: StoreEffects): void {
+  const { client, sequence, isRead, version } = operation;
+  const write = state.writes.get(client);
+  if (!isRead && write?.sequence === sequence) {
+    state.writes.set(client, merged(write, { confirmed: true }));
+  }
+  const value = isRead ? (version?.value ?? null) : null;
+  finish(state, operation, { type: 'ok', value }, effects);
+}
+
+export function onResendTimer(rules: StoreRules, state: StoreState, effects: StoreEffects): void {
   for (const operation of state.operations.slice()) {
     operation.ticks++;
-    if (operation.ticks <= state.options.resends) ask(state, operation, effects);
+    const isDone = rules.recountsQuorum && hasQuorum(rules, state, operation);
+    if (isDone) succeed(state, operation, effects);
+    else if (operation.ticks <= state.options.resends) ask(state, operation, effects);
     else {
       effects.note?.('no-quorum', `gives up on ${operation.key}: too few owners have answered`);
       finish(state, operation, { type: 'error', code: 'QUORUM_UNREACHABLE' }, effects);

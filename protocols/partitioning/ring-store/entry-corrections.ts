@@ -1,5 +1,6 @@
 /** The bugs that earlier releases of the ring store had, for the readers of their traces. */
 import type { Correction } from '../../../sim/scenario/index.ts';
+import { NO_RECOUNT } from './mutants.ts';
 
 export const ringCorrections: readonly Correction[] = [
   {
@@ -11,6 +12,15 @@ export const ringCorrections: readonly Correction[] = [
     until: '0.12.0',
     bug: 'A node kept a copy for good if it arrived after its owners had confirmed it.',
     mutant: 'ring-keeps-late-copy',
+  },
+  {
+    until: '0.12.0',
+    bug: 'A coordinator gave up after an owner had left, although all other owners had answered.',
+    mutant: NO_RECOUNT,
+  },
+  {
+    until: '0.12.0',
+    bug: 'A fault on {nodes:1} or more hit the same nodes, wherever the keys were stored.',
   },
   {
     until: '0.12.0',

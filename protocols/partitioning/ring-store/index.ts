@@ -35,7 +35,7 @@ export function ringStore(rules: StoreRules = paperRules): RingStore {
         handover.onTakenOver(rules, state, from, message, effects),
     },
     onTimer: {
-      resend: coordinator.onResendTimer,
+      resend: (state, effects) => coordinator.onResendTimer(rules, state, effects),
       gossip: (state, effects) => handover.onGossipTimer(rules, state, effects),
     },
     onRequest: coordinator.onRequest,
@@ -43,7 +43,7 @@ export function ringStore(rules: StoreRules = paperRules): RingStore {
     client: clientOf({ begins: 'anywhere', mayMove: ({ command }) => command.type === 'get' }),
     observe: leaderless('replica'),
     ledGroup(state) {
-      const keys = Object.keys(state.items);
+      const keys = state.items.entries().map(([key]) => key);
       const [key] = keys;
       return key === undefined ? null : { members: ownersHere(state, key), load: keys.length };
     },

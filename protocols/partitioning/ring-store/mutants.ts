@@ -137,7 +137,12 @@ export const ringMutants: readonly RuleMutant<StoreRules>[] = [
   },
 ];
 
-/** The protocol with the given mutants applied. Every id must exist. */
+/** Earlier releases gave up in this way. A client's retry succeeds, so it is no mutant. */
+export const NO_RECOUNT = 'ring-quorum-not-recounted';
+
+/** The protocol with the given mutants or earlier bugs applied. Every id must exist. */
 export function mutatedRing(ids: readonly string[]): RingStore {
-  return ringStore(withMutants(paperRules, ringMutants, ids));
+  const mutantIds = ids.filter((id) => id !== NO_RECOUNT);
+  const recountsQuorum = !ids.includes(NO_RECOUNT);
+  return ringStore({ ...withMutants(paperRules, ringMutants, mutantIds), recountsQuorum });
 }
