@@ -76,8 +76,13 @@ describe('two- and three-phase commit', () => {
     const id = '3pc-votes-for-own-lost-work';
     const valuesIn = (world: World) =>
       ['x', 'y'].map((key, node) => (stateAt(world, node) as CommitState).values.get(key));
-    expect(valuesIn(witness(id))).toEqual([[1], [1]]);
-    const old = play({ ...scenarioOf(id), invariants: ['transactions/atomicity'], duration: '1s' });
+    const scenario = scenarioOf(id);
+    // n2's vote overtakes the refusal.
+    const votes = ['deliver n2<-n1 Prepare', 'deliver n1<-n2 Prepared'];
+    const schedule = [...(scenario.schedule ?? []), ...votes];
+    expect(valuesIn(witness(id, { schedule }))).toEqual([[1], [1]]);
+    const invariants = ['transactions/atomicity'];
+    const old = play({ ...scenario, schedule, invariants, duration: '1s' });
     expect(valuesIn(old)).toEqual([undefined, [1]]);
   });
 

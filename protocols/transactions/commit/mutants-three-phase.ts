@@ -164,8 +164,6 @@ export const threePhaseMutants: readonly RuleMutant<CommitRules>[] = [
         // The first transaction wounds the second, which then finishes its last step.
         'deliver n1<-n2 Executed',
         'deliver n1<-n2 Executed',
-        'deliver n2<-n1 Prepare',
-        'deliver n1<-n2 Prepared',
       ],
     },
   },
