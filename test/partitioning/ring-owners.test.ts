@@ -1,4 +1,4 @@
-/** Who counts as an owner of a key on the ring. */
+/** The owners of a key on the ring, in quorums and as the targets of faults. */
 import { expect, test } from 'vitest';
 import type { StoreState } from '../../protocols/partitioning/ring-store/state.ts';
 import { played } from './witness.ts';
