@@ -68,6 +68,11 @@ export const raftCorrections: readonly Correction[] = [
     bug: 'A server that does not campaign never forgot its leader, and sent clients in a circle.',
     mutant: 'learner-keeps-leader',
   },
+  {
+    until: '0.12.0',
+    bug: 'With asynchronous writes, repeated acknowledgements caused ever more probes.',
+    affects: (written: Written) => written.async_storage === true,
+  },
 ];
 
 function usesContact(written: Written): boolean {

@@ -62,9 +62,20 @@ export function acknowledge(
   const { storage } = state;
   if (storage === null || isStable(storage, reply)) {
     effects.send(to, reply);
-  } else {
+  } else if (!isRedundant(storage, reply)) {
     storage.acknowledgements = [...storage.acknowledgements, { to, reply }];
   }
+}
+
+/**
+ * Whether a waiting acknowledgement says the same. The leader would take the second for the answer
+ * to a heartbeat, and probe again. Under load, each heartbeat would start an endless exchange.
+ */
+function isRedundant({ acknowledgements }: Storage, reply: AppendEntriesReply): boolean {
+  if (reply.round !== undefined) return false;
+  return acknowledgements.some(
+    ({ reply: waiting }) => waiting.term === reply.term && waiting.matchIndex === reply.matchIndex,
+  );
 }
 
 function isStable({ stableIndex }: Storage, { matchIndex }: AppendEntriesReply): boolean {

@@ -363,3 +363,25 @@ describe.each(raftEntry.mutants.filter((one) => one.script && one.violates[0] ==
     });
   },
 );
+
+for (const window of [0, 8]) {
+  slow(`with asynchronous writes and max_inflight: ${window}, traffic does not grow`, () => {
+    const eventsIn = (duration: string) => {
+      const input = {
+        protocol: 'raft',
+        cluster_config: { nodes: 3 },
+        options: { async_storage: true, max_inflight: window },
+        // Heartbeats overtake acknowledgements, and some entry is always being written.
+        network_assumptions: { latency_ms: 2, shape: 'fixed' },
+        disk: { sync_ms: 10 },
+        workload: { clients: 10, arrivals: { kind: 'fixed-rate', per_second: 150 } },
+        duration,
+      } as SubjectInput;
+      const run = runScenario(subject(input).prepare('1'));
+      expect(run.violation).toBeNull();
+      return run.events;
+    };
+    const [first, second, third] = [eventsIn('1s'), eventsIn('2s'), eventsIn('3s')];
+    expect(third - second).toBeLessThan(1.1 * (second - first));
+  });
+}
