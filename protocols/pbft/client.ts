@@ -142,9 +142,9 @@ export function pbftClient(
   };
 }
 
-/** The largest number of replies whose spans share a sequence number. */
+/** The largest number of replies whose spans share a sequence number. A reply counts once. */
 function mostAtOneNumber(replies: readonly Reply[]): number {
-  const spans = replies.flatMap(({ span }) => span ?? []);
+  const spans = replies.flatMap(({ span }) => (span ? [span] : []));
   const countAt = (sequence: number) =>
     spans.filter(({ first, last }) => first <= sequence && sequence <= last).length;
   return Math.max(0, ...spans.map(({ first }) => countAt(first)));

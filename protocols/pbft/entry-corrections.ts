@@ -47,6 +47,11 @@ export const corrections: readonly Correction[] = [
   },
   {
     until: '0.12.0',
+    bug: 'A replica accepted views and sequence numbers that were not integers.',
+    mutant: 'pbft-numbers-unchecked',
+  },
+  {
+    until: '0.12.0',
     bug: 'The view-change timeout was cut to whole milliseconds before it was doubled.',
     mutant: 'pbft-vc-timeout-truncated',
     affects: (written) => 'view_change_ms' in written,

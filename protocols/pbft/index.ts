@@ -43,10 +43,11 @@ export function pbft(given: GivenRules = paperRules): Pbft {
     updateStatusTimer(state, effects);
   };
   const settled =
-    <Message>(
+    <Message extends PbftMessage>(
       handle: (rules: PbftRules, state: PbftState, message: Message, effects: PbftEffects) => void,
     ) =>
     (state: PbftState, _from: string, message: Message, effects: PbftEffects) => {
+      if (!rules.hasWholeNumbers(message)) return;
       handle(rules, state, message, effects);
       settle(state, effects);
     };
@@ -80,7 +81,9 @@ export function pbft(given: GivenRules = paperRules): Pbft {
       Batch: settled(onBatch),
       FetchState: (state, from, message, effects) => onFetchState(state, from, message, effects),
       State: settled(onState),
-      Status: (state, from, message, effects) => onStatus(rules, state, from, message, effects),
+      Status: (state, from, message, effects) => {
+        if (rules.hasWholeNumbers(message)) onStatus(rules, state, from, message, effects);
+      },
     },
     onTimer: {
       'view-change': (state, effects) => {

@@ -14,6 +14,14 @@ import { authenticate, isRequestSigned, isSignature, isVoteSigned } from './sign
 import { faultsOf, primaryOf, type CertifiedCheckpoint, type PbftState } from './state.ts';
 import { viewChangeRules } from './view-change-rules.ts';
 
+/** The numbers that a replica takes from a message on its sender's word. */
+type Numbered = {
+  readonly type: string;
+  readonly view?: number;
+  readonly sequence?: number;
+  readonly executed?: number;
+};
+
 /** §4.2: 2f + 1 when n = 3f + 1. Any two quorums share a correct replica. */
 function quorum(nodes: number, faults: number): number {
   return Math.floor((nodes + faults) / 2) + 1;
@@ -31,6 +39,13 @@ export const paperRules = {
 
   /** §2: the collision-resistant hash of a batch. Votes carry it in place of the requests. */
   digest: digestOf,
+
+  /**
+   * §4: views and sequence numbers are integers. A faulty replica can sign anything else: view 0.5
+   * has no primary, and number "1" would hide number 1 in the log.
+   */
+  hasWholeNumbers: ({ view = 0, sequence = 0, executed = 0 }: Numbered): boolean =>
+    Number.isSafeInteger(view) && Number.isSafeInteger(sequence) && Number.isSafeInteger(executed),
 
   /** §4.1: a request must be authenticated by its client, even if it was relayed. */
   isAuthentic: isRequestSigned,
@@ -226,6 +241,7 @@ type LaterRule =
   | 'comparesSpans'
   | 'doubtsSilentPrimary'
   | 'forwardsPrepares'
+  | 'hasWholeNumbers'
   | 'joinsForClient'
   | 'keepsBatches'
   | 'primaryHasTimer'

@@ -54,6 +54,8 @@ export interface World extends WorldView {
   lastFaultAt: number;
   /** The latest fault or scripted request, with placeholders such as {leader} unresolved. */
   lastFault: FaultAction | null;
+  /** When an event was last found withheld. `lastFaultAt` cannot tell, if a fault came with it. */
+  withheldAt?: number | undefined;
   /** When the next check for withheld events is due; see withheld.ts. */
   nextLookAt: number;
   /** Stream parts that partitions hold back, oldest first; see streams.ts. */

@@ -67,6 +67,7 @@ class Cluster implements World {
   struck: World['struck'] = null;
   exits: World['exits'] = null;
   lastFault: FaultAction | null = null;
+  withheldAt: World['withheldAt'] = -1;
   nextLookAt = LOOK_US;
   heldParts: readonly HeldPart[] = [];
   observer: Observer | null;
@@ -138,6 +139,7 @@ class Cluster implements World {
       this.adversary = parent.adversary?.fork() ?? null;
       this.lastFaultAt = parent.lastFaultAt;
       ({ lastFault: this.lastFault, struck: this.struck, exits: this.exits } = parent);
+      this.withheldAt = parent.withheldAt;
       this.nextLookAt = parent.nextLookAt;
       this.heldParts = parent.heldParts;
       this.usage = parent.usage;
@@ -240,7 +242,7 @@ class Cluster implements World {
     if (this.now >= this.nextLookAt) {
       this.nextLookAt = this.now + LOOK_US;
       this.schedule.noteTime(this.now);
-      if (isWithholding(this, event)) this.lastFaultAt = this.now;
+      if (isWithholding(this, event)) this.lastFaultAt = this.withheldAt = this.now;
     }
     if (event.kind === EventKind.fault) this.strike(event);
     else {

@@ -92,6 +92,8 @@ class CoreProgress implements Monitor {
   atStop(world: World): Finding | null {
     if (this.unanswered < PROBES * world.network.lossFactor || world.now < this.deadline)
       return null;
+    // A run that ends with skipped time has a last fault without an event.
+    if (world.lastFaultAt !== this.lastFaultAt) return null;
     if (world.faultsPending > 0 || !showsDecisions(world)) return null;
     const running = world.nodes.filter(({ status }) => status === 'up').map(({ index }) => index);
     if (!decidersOf(world)(running)) return null;
@@ -119,6 +121,7 @@ class CoreProgress implements Monitor {
       this.judged = false;
       return;
     }
+    if (world.withheldAt === world.now) this.unanswered = 0;
     if (world.struck?.done['skipped'] === BEYOND_BOUNDS) return;
     // A follower may refuse a request, and other commands need not reach the log.
     if (fault.node !== '{leader}' || fault.command.type !== 'put') return;

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { corrections } from '../../protocols/pbft/entry-corrections.ts';
 import { fetchedFromLiar } from '../../protocols/pbft/mutants/corrected.ts';
-import { SERVED, VALIDITY } from '../../protocols/pbft/mutants/mutant.ts';
+import { LIVE, SERVED, VALIDITY } from '../../protocols/pbft/mutants/mutant.ts';
 import { mutants, scriptScenario } from '../../sim/load/registry/index.ts';
 import type { MutantEntry } from '../../sim/scenario/index.ts';
 import { runText } from '../helpers/scenario-run.ts';
@@ -55,6 +55,55 @@ describe.each(corrections.map(({ mutant }) => mutant))('%s', (id) => {
     const invariants = [...new Set([SERVED, ...mutant.violates])];
     expect(outcome({ ...witness, mutants: [], invariants, expect: 'holds' })).toBeNull();
   });
+});
+
+slow('a replica does not follow a Byzantine node into a view that has no primary', () => {
+  const halfView = {
+    ...four,
+    network_assumptions: { byzantine: ['n4'] },
+    disk: { sync_ms: 0 },
+    workload: { clients: 0 },
+    options: { view_change_ms: 100 },
+    schedule: [
+      ...['n2', 'n4'].flatMap((node) => [`request ${node} put x 1`, `drop n1<-${node} Request`]),
+      'fire n2 view-change',
+      'fire n4 view-change',
+      ...['n1', 'n3'].flatMap((node) => [
+        { lie: { message: `${node}<-n4 ViewChange`, field: 'view', value: 0.5 } },
+        `deliver ${node}<-n4 ViewChange`,
+        `deliver ${node}<-n2 ViewChange`,
+      ]),
+      'crash n4',
+    ],
+    duration: '6s',
+  };
+  expect(outcome({ ...halfView, mutants: ['pbft-numbers-unchecked'] })).toBe(LIVE);
+  expect(outcome(halfView)).toBeNull();
+});
+
+slow('progress is tested if the last waiting replica catches up', () => {
+  const mutant = mutants().find(({ id }) => id === 'pbft-idle-replica-misses-view') as MutantEntry;
+  const scenario = { ...scriptScenario(mutant), mutants: [], expect: 'holds' };
+  expect(runText(JSON.stringify(scenario), '1').unjudged).not.toContain(LIVE);
+});
+
+test('a read-only reply counts once, however many spans it has', () => {
+  const span = { first: 0, last: 0 };
+  const forged = {
+    ...four,
+    network_assumptions: { byzantine: ['n4'] },
+    workload: { clients: 1, operations: { kind: 'register', reads: 1 } },
+    options: { read_only: true },
+    schedule: [
+      'c1 invoke',
+      'deliver n4<-c1 get',
+      { lie: { message: 'c1<-n4 ok', field: 'response.value', value: 99 } },
+      { lie: { message: 'c1<-n4 ok', field: 'response.span', value: [span, span, span] } },
+      'deliver c1<-n4 ok',
+    ],
+    duration: '100ms',
+  };
+  expect(outcome(forged)).toBeNull();
 });
 
 describe('with authenticators, a fetched batch', () => {

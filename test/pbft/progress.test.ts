@@ -19,6 +19,7 @@ function played(more: object) {
 
 describe('skipped time is no stall (seed 1)', () => {
   const begun = ['request n1 put x 1', ...delivered('PrePrepare', ['n2<-n1', 'n3<-n1', 'n4<-n1'])];
+  const lost = begun.map((step) => step.replace('deliver', 'drop'));
   const lie = [
     { lie: { message: 'n2<-n4 Prepare', field: 'view', value: 7 } },
     'deliver n2<-n4 Prepare',
@@ -33,6 +34,19 @@ describe('skipped time is no stall (seed 1)', () => {
       network_assumptions: { byzantine: ['n4'] },
       schedule: [...begun, ...steps, 'skip 20s'],
       after_schedule: after,
+    });
+    expect(world.violation).toBeNull();
+    expect(world.now).toBeGreaterThan(20_000_000);
+  });
+
+  test.each([
+    ['messages', begun],
+    ['only timers', lost],
+  ])('before a lie, while %s wait', (_, steps) => {
+    const madeUp = { lie: { message: 'n1<-n4', instead: { type: 'FetchState', sequence: 1 } } };
+    const world = played({
+      network_assumptions: { byzantine: ['n4'] },
+      schedule: [...steps, 'skip 20s', madeUp],
     });
     expect(world.violation).toBeNull();
     expect(world.now).toBeGreaterThan(20_000_000);

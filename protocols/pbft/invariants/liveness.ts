@@ -61,8 +61,11 @@ class LivenessMonitor implements Monitor {
       this.since = -1;
     }
     if (isFaulty) return null;
-    if (this.waitingCount === 0) this.since = -1;
-    else if (this.since < 0) this.begin(world);
+    if (this.waitingCount === 0) {
+      // The last wait may end with a number that another replica executed before the fault.
+      this.judged ||= this.since >= 0 && state !== null;
+      this.since = -1;
+    } else if (this.since < 0) this.begin(world);
     return this.judge(world);
   }
 

@@ -40,10 +40,11 @@ export function allowedUs(world: WorldView, timeouts: number): number {
 
 /**
  * The engine treats each Byzantine action as a fault, but PBFT must make progress despite them. If
- * the last fault is still `known`, time has been skipped.
+ * the last fault is still `known`, time has been skipped. It may also be skipped before a lie.
  */
 export function wasToleratedLie(world: WorldView, known: World['lastFault']): boolean {
-  const { lastFault } = world as World;
+  const { lastFault, lastFaultAt, withheldAt } = world as World;
+  if (withheldAt === lastFaultAt) return false;
   const kind = lastFault === known ? null : lastFault?.kind;
   const isLie = kind === 'lie' || kind === 'amnesia' || kind === 'twin';
   return isLie && world.nodes.length - world.correctNodes.length <= faultsOf(world);

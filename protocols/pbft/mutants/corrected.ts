@@ -1,5 +1,6 @@
 /** Bugs of safety that this implementation had up to version 0.12.0. */
 import {
+  AGREEMENT,
   committed,
   delivered,
   LINEARIZABLE,
@@ -47,6 +48,40 @@ function readBy(client: string, a: string, b: string): string[] {
 }
 
 export const correctedMutants: readonly PbftMutant[] = [
+  {
+    id: 'pbft-numbers-unchecked',
+    description:
+      'A replica accepts numbers that are not integers. A vote for "1" hides number 1 in its ' +
+      'log, so it accepts a second pre-prepare there.',
+    violates: [AGREEMENT],
+    needs: ['liar', 'partition'],
+    minNodes: 4,
+    sources: [RELEASED],
+    rules: { hasWholeNumbers: () => true },
+    script: {
+      nodes: 4,
+      liars: ['n1'],
+      steps: [
+        'request n1 put x 1',
+        ...prepared(0, 'n1', 'n2', 'n3'),
+        ...committed(0, 'n2', 'n1', 'n3'),
+        { lie: { message: 'n3<-n1 Commit', field: 'sequence', value: '1' } },
+        'deliver n3<-n1 Commit',
+        ...['n1 PrePrepare', 'n1 Commit', 'n3 Prepare', 'n3 Commit'].map(
+          (message) => `drop n4<-${message}`,
+        ),
+        // n1 tells n3 and n4 that the second request has number 1 too.
+        'request n1 put x 2',
+        ...['n3', 'n4'].flatMap((node) => [
+          { lie: { message: `${node}<-n1 PrePrepare`, field: 'sequence', value: 1, also: true } },
+          `deliver ${node}<-n1 PrePrepare view=0 seq=1`,
+        ]),
+        ...prepared(0, 'n1', 'n2', 'n4', 2),
+        { lie: { message: 'n4<-n1 Commit', field: 'sequence', value: 1 } },
+        'run 50ms',
+      ],
+    },
+  },
   {
     id: 'pbft-fetched-signature-unchecked',
     description:

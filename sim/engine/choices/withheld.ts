@@ -14,6 +14,7 @@ export const LOOK_US = 100_000;
 export function isWithholding(world: World, present: PendingEvent): boolean {
   if (world.faultsPending > 0) return false;
   if (world.isEventLate === true && isTimer(present) && isPast(world, present)) return true;
+  if (present.kind === EventKind.fault && hasOverdueTimer(world)) return true;
   let isFound = isOverdue(world, present);
   world.schedule.each((event) => (isFound ||= isOverdue(world, event)));
   return isFound;
@@ -24,6 +25,15 @@ export function endsWithSkip(world: World, latestEventAt: number): boolean {
   if (world.now <= latestEventAt || world.faultsPending > 0) return false;
   const next = world.next();
   return next !== null && isPast(world, next);
+}
+
+/** A fault is never late itself, so only the timers show that time was skipped before it. */
+function hasOverdueTimer({ nodes, now }: World): boolean {
+  return nodes.some(
+    ({ status, timers }) =>
+      status === 'up' &&
+      [...timers.values()].some(({ armed, deadline }) => armed && deadline + LOOK_US < now),
+  );
 }
 
 function isOverdue(world: World, event: PendingEvent): boolean {

@@ -85,6 +85,8 @@ class MemberProgress implements Monitor {
 
   atStop(world: World): Finding | null {
     if (this.judged || this.commands < WAITS.length || world.now < this.waitsUntil) return null;
+    // A run that ends with skipped time has a last fault without an event.
+    if (world.lastFaultAt !== this.lastFaultAt) return null;
     if (world.faultsPending > 0 || !decidersOf(world)(runningIn(world))) return null;
     const goal = goalAtDeadline(world, this.goal ?? { index: Infinity });
     const late = this.awaited(world, goal);
@@ -137,9 +139,12 @@ class MemberProgress implements Monitor {
     const fault = world.lastFault === this.lastFault ? null : (world.lastFault as Fault);
     this.lastFault = world.lastFault;
     this.lastFaultAt = world.lastFaultAt;
-    if (fault?.kind !== 'request' || !isProbe(fault)) {
+    const isCommand = fault?.kind === 'request' && isProbe(fault);
+    if (!isCommand || world.withheldAt === world.now) {
       this.commands = 0;
       this.viewsAtCommands = [];
+    }
+    if (!isCommand) {
       this.goal = null;
       this.judged = false;
       return;
