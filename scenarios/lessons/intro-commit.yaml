@@ -13,12 +13,16 @@ schedule:
   - fire n1 election
   - run 40ms
   - request n1 put x 1
+  - drop n3<-n1 AppendEntries
   - run 20ms
   - isolate n1
   - request n1 put x 2
+  - expire n3 election
+  - fire n3 election
+  - run 20ms
   - expire n2 election
   - fire n2 election
-  - run 40ms
+  - run 60ms
   - heal all
   - expire n2 heartbeat
   - fire n2 heartbeat
@@ -30,55 +34,74 @@ lesson:
   title: 'What is a commit?'
   summary: 'A leader stores two writes, but can copy only one of them.'
   level: intro
-  time: 5m
+  time: 8m
   needs: [lessons/intro-term]
   question: >
-    n2 and n3 will elect a new leader. Which of the two writes are sure to survive?
+    n2 and n3 will elect a new leader, and n3 has neither write. Which writes are sure to survive?
   choices:
-    - 'Both: a leader stored them'
-    - 'Only x=1'
-    - 'Neither'
+    - 'Both writes survive'
+    - 'Only x=1 survives'
+    - 'Neither write is safe'
   answer: 2
   hint: 'Which entries does a majority have?'
   beats:
     - when: event 11
       say: >
-        The leader n1 adds a client's x=1 to its log, at index 2, and sends it on. The entry is
-        dashed: it is not yet known to be final.
+        A client, which is not drawn, asks the leader n1 to set x to 1. n1 adds the entry at index 2
+        and sends it on, and it is dashed because it is not final yet.
       focus: [n1]
-    - when: event 15
+    - when: event 14
       say: >
-        The followers report that they have it ("match 2"). An entry that its leader has copied to a
-        majority is committed (✓): it is final.
+        The message to n3 is lost, but n2 has confirmed the entry. n1 counts itself too, so a
+        majority has x=1, and it is committed (✓): it is final.
+      focus: [n1, n2]
+    - when: event 14
+      say: >
+        Only now does n1 apply the entry: it sets its variable x to 1, and answers the client. The
+        table shows only the log, from which the variables follow.
       focus: [n1]
-    - when: event 15
+    - when: event 17
       say: >
-        Only now does n1 apply the entry: it sets x to 1, and answers the client.
-      focus: [n1]
-    - when: event 18
-      say: >
-        n1 is cut off before it can tell the others of the commit. It adds a client's x=2 to its
-        log, but its messages are lost.
+        n1 is cut off from the other servers, but clients still reach it. It adds x=2 to its log,
+        and its messages are lost (red, with ✕).
       focus: [n1]
       ask: true
-    - when: event 24
+    - when: event 19
       say: >
-        n2 times out and wins term 2. It commits its no-op at index 3, where n1 has x=2 (≠).
+        n3 times out first, and asks for votes. If it won, x=1 would be lost, so each request says
+        where the candidate's log ends.
+      focus: [n3]
+    - when: event 20
+      say: >
+        n2 refuses (✗), because the log of n3 is behind its own. A log is behind if its last entry
+        has an older term, or the same term and a lower index.
       focus: [n2]
-    - when: event 24
+    - when: event 21
       say: >
-        Servers vote only for a log that is as up to date as their own. So every winner has x=1.
+        A winner needs the votes of a majority, and a majority has x=1. Two majorities share a
+        server, which refuses any candidate without x=1.
       focus: [n2]
-    - when: event 35
+    - when: event 25
       say: >
-        The network is repaired, and n1 steps down and copies the log of n2. x=2 is gone, but it was
-        never committed, so no client relies on it.
+        Then n2 times out, and n3 votes for it in term 3. n2 adds its no-op at index 3, where n1 has
+        x=2 (≠).
+      focus: [n2]
+    - when: event 29
+      say: >
+        n2 has copied its log to n3, and commits the no-op. That also commits every entry before it,
+        so n2 now knows that x=1 is final.
+      focus: [n2, n3]
+    - when: event 40
+      say: >
+        The network is repaired, and n1 steps down and copies the log of n2. x=2 is gone, but its
+        client was never told "ok", and must try again.
       focus: [n1]
   try:
-    - say: 'Let one server count as a quorum, so that n1 commits x=2 alone. What goes wrong?'
+    - say: 'Let a single server be enough to elect a leader or commit an entry. What goes wrong?'
       replace: 'seed: 1'
       by: "seed: 1\nmutants: [quorum-half]"
       shows: >-
-        n1 confirms x=2, but n2 commits another entry at index 3. A confirmed write is lost.
+        n3 elects itself without x=1, and commits another entry at index 2. A confirmed write is
+        lost.
   source:
     - 'Ongaro, Ousterhout: In Search of an Understandable Consensus Algorithm, §5.3'

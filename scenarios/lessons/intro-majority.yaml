@@ -37,24 +37,35 @@ lesson:
     n2 collects the answers of three servers, itself included. Could any group of three miss the
     write?
   choices:
-    - 'No: one of any three has it'
-    - 'Yes, if it asks the wrong three'
+    - 'Any three servers include one that has the value'
+    - 'The wrong three servers can miss it'
   answer: 1
   hint: 'Count the servers that lack the value.'
   beats:
     - when: event 1
       say: >
-        The client c1 writes 1 under the name k1, and five servers should keep copies. But networks
-        fail too: no message crosses a link with ✕, so this partition cuts off n2 and n3.
+        Now five servers keep copies, still without Raft or a leader, and the network has cut off n2
+        and n3. The client c1 asks n1 to store 1 under the name k1.
+      focus: [n1]
+    - when: event 1
+      say: >
+        No message crosses a link with ✕. Such a split of the network into groups is called a
+        partition.
       focus: [n2, n3]
     - when: event 6
       say: >
-        So a write needs only a majority of the servers: more than half, here three. n1 stores the
-        value, and sends it on ("Propagate").
+        n1 stores the value, and sends it to the other four ("Propagate"). The two red messages with
+        ✕ are lost.
       focus: [n1]
+    - when: event 8
+      say: >
+        n1 cannot wait for all five, or any partition would stop it. It waits for a majority: more
+        than half, here three, for a reason that the read will show.
+      focus: [n1, n4, n5]
     - when: event 10
       say: >
-        n1, n4 and n5 have stored the value. They are a majority, so n1 answers "ok".
+        n4 and n5 have replied that they have stored the value. With n1 they are a majority, so n1
+        answers "ok".
       focus: [n1, n4, n5]
     - when: event 13
       say: >
@@ -62,19 +73,24 @@ lesson:
         which has no copy.
       focus: [n2]
       ask: true
+    - when: event 15
+      say: >
+        A read needs a majority too, so n2 asks the others what they have ("Query").
+      focus: [n2]
     - when: event 17
       say: >
-        A read needs a majority too, so n2 has asked the others ("Query"). n3 replies that it has no
-        value, and n4 that it has 1.
-      focus: [n2, n3, n4]
-    - when: event 19
+        A reply is hollow, and has the name of its question. n3 replies that it has no value, and n4
+        that it has 1.
+      focus: [n3, n4]
+    - when: event 20
       say: >
-        n2 sends the client the newest value that it was told: "ok 1".
-      focus: [n4]
-    - when: event 19
+        Each reply also has the version of its value, here "#1". n2 has taken the value with the
+        highest version, and the client has read 1.
+      focus: [n2]
+    - when: event 20
       say: >
-        That always works, because any two majorities share a server, here n4. A group that is large
-        enough to act is called a quorum.
+        Any two majorities share a server, here n4, so this works while no disk is lost. The number
+        of servers that a write or a read waits for is called its quorum.
       focus: [n4]
   try:
     - say: 'Let two servers be enough for a write or a read. What does the client read?'

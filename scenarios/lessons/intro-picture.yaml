@@ -28,25 +28,24 @@ lesson:
   title: 'How to read the picture'
   summary: 'What a node, a term and a log entry look like.'
   level: intro
-  time: 6m
+  time: 9m
   question: >
-    What will the table show once these two messages have arrived?
+    No node has a ✓ on y=2 any more. What becomes of y=2?
   choices:
-    - 'y=2 in all three rows'
-    - 'y=2 only in the row of n1'
-    - 'y=2 in place of x=1'
-  answer: 1
-  hint: 'A log only grows at its end.'
+    - 'y=2 is lost with n1'
+    - 'y=2 survives the crash, because the followers have copies'
+  answer: 2
+  hint: 'Look at the rows of n2 and n3.'
   beats:
     - when: event 15
       say: >
-        Each circle is a node, also called a server: a computer that can send messages to the
-        others. These three, n1, n2 and n3, each keep a copy of the same data.
+        Each circle is a node, also called a server: a computer that sends messages to the others.
+        These three each keep a copy of the same data: a few variables, such as x.
       part: cluster
     - when: event 15
       say: >
-        They follow a set of rules named Raft. One node, the leader (★), decides on every change to
-        the data, and the others, its followers, copy it.
+        They follow rules named Raft: one node, the leader (★), decides on every change, and its
+        followers copy it. The pale blue halo only shows which node this text is about.
       focus: [n1]
     - when: event 15
       say: >
@@ -55,51 +54,81 @@ lesson:
       part: cluster
     - when: event 15
       say: >
-        The table has a row for each node, which begins with its name and its vote. The rest of the
-        row is the node's log: the list of changes that it has stored, from left to right.
+        The table has a row for each node, which begins with its name and its vote. The coloured
+        boxes are the node's log: the changes that it has stored, from left to right.
       part: logs
     - when: event 15
       say: >
-        Each box is a log entry, and its position is its index. The entry at index 2 says "set x to
-        1", and its large 1 is the term in which it was written.
+        Each coloured box is a log entry, and the number above its column is its index. In the
+        second column, "x=1" means "set x to 1", and the large number is the term in which that was
+        written.
       part: logs
     - when: event 15
       say: >
-        The entry at index 1 changes nothing: every new leader begins with such a "no-op". A box is
-        dashed until its node knows that the entry is final, or "committed" (✓).
+        A new entry is dashed, because it can still be replaced. Once the leader has copied it to
+        more than half of the nodes, it is final, or "committed", and each node that learns this
+        adds a ✓.
       part: logs
+    - when: event 15
+      say: >
+        The entry in the first column changes nothing. Every new leader begins with such a "no-op",
+        so that it has an entry to commit at once.
+      part: logs
+    - when: event 15
+      say: >
+        The green label is a lamp: a check that runs after every step. This one, which Raft calls
+        "state machine safety", turns red if two nodes have different final entries at one index.
+      part: lamps
     - when: event 17
       say: >
         Someone asks the leader to set y to 2, so it adds an entry and sends it to the followers.
         The labels on the lines are these messages: AE stands for AppendEntries, "add this to your
         log".
       focus: [n1]
-      ask: true
     - when: event 19
       say: >
-        Both followers have stored y=2, and send a reply, which is drawn hollow. The message also
-        told them that x=1 is final.
+        Both followers have stored y=2. An AE also says which entries are final, so they have put a
+        ✓ on x=1.
+      focus: [n2, n3]
+    - when: event 19
+      say: >
+        Their replies are drawn hollow. On a reply, ✓ just means "yes", and ✗ would mean "no".
       focus: [n2, n3]
     - when: event 21
       say: >
-        The replies have arrived, so n1 marks y=2 as final. It also notes how far each follower has
-        copied: "match 3" and "next 4", in the last column of a wide screen.
+        The replies have arrived, so n1 marks y=2 as final.
       focus: [n1]
+    - when: event 21
+      say: >
+        On a wide screen, the column "at n1" has the leader's notes. "match 3" says that a follower
+        has confirmed the entries up to index 3, and "next 4" that index 4 is the next to send.
+      part: logs
+    - when: event 21
+      say: >
+        The grey ring around a follower is a timer, which starts again with every message from the
+        leader. Each timer runs for a random time, so that one of them ends first.
+      focus: [n2, n3]
     - when: event 22
       say: >
-        Now n1 crashes: it stops without warning. The grey arc around a follower is a timer, which
-        shows how much longer it will wait to hear from a leader.
+        Now n1 crashes: it stops without warning. Its row shows what is left on its disk: the
+        entries, but not the ✓ marks, which were only in its memory.
       focus: [n1]
-    - when: event 30
+      ask: true
+    - when: event 24
       say: >
-        The timer of n2 has run out, and n2 has won a new election. Term 2 has a new colour, but
-        each older entry keeps the term in which it was written.
+        Nothing comes from n1, so the timer of n2 runs out. n2 starts term 2, which has a new
+        colour, and asks for votes: RV stands for RequestVote.
+      focus: [n2]
+    - when: event 27
+      say: >
+        n3 has voted for n2, which now leads and adds its no-op: the box with the large 2. A table
+        that lacks room leaves out its first columns ("…").
       focus: [n2]
     - when: event 30
       say: >
-        The green label is a lamp: a check that runs after every step. This one, "state machine
-        safety", turns red if two nodes ever have different final entries at one index.
-      part: lamps
+        n3 has copied the no-op, so two of three nodes have it. That makes it final, and with it all
+        entries before it, so y=2 has its ✓ again.
+      focus: [n2, n3]
   try:
     - say: 'Let n3 time out instead of n2. Which node leads term 2, and is y=2 still there?'
       replace: "  - expire n2 election\n  - fire n2 election"

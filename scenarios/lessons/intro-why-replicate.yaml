@@ -33,46 +33,51 @@ lesson:
   question: >
     The value is on the disk of n1, and n1 confirms it. Can the client count on reading it later?
   choices:
-    - 'Yes: it is on a disk'
-    - 'Only as long as this one machine works'
+    - 'The value is safe, because it is on a disk'
+    - 'A value on one disk is safe only as long as that disk works'
   answer: 2
   hint: 'How many things must break for the value to be gone?'
   beats:
     - when: event 1
       say: >
-        This time there is a single server, n1. The client c1, a program that uses it, has asked it
-        to store the value 1 under the name k1.
+        This time there is a single server, n1, and a client, c1: a program that uses it. c1 has
+        asked n1 to store the value 1 under the name k1, and the answer "ok" is on its way.
       focus: [n1]
     - when: event 1
       say: >
-        A single server needs no leader and no log. So the table just shows the value that n1 has
-        under each name.
-      focus: [n1]
+        This is not Raft: there is no leader, term or log, and the dashes and the colour mean
+        nothing here. The table has a column for each name, or "key", and the box says that n1 has
+        stored a 1.
+      part: logs
     - when: event 1
       say: >
-        n1 has written the value to its disk, and answers "ok".
-      focus: [n1]
+        The small "#1" is the version: this is the first value of k1. The lamp "read your writes"
+        checks that a client can read what it has written.
+      part: lamps
       ask: true
     - when: event 3
       say: >
-        The client has its "ok", and then n1 crashes: it stops without warning. The data on a disk
-        usually survives a crash.
+        The client has its "ok", and then n1 crashes. The data on a disk usually survives a crash.
       focus: [n1]
     - when: event 5
       say: >
-        This time the disk is broken. n1 starts again with a new, empty one.
+        This time the disk is broken. n1 starts again with a new, empty one, so its row is empty.
+      focus: [n1]
+    - when: event 6
+      say: >
+        The client asks for the value of k1 ("get").
       focus: [n1]
     - when: event 7
       say: >
-        The client asks for k1. n1 has nothing under that name, so its answer carries no value.
+        n1 has nothing under that name, so its "ok" carries no value.
       focus: [n1]
     - when: event 8
       say: >
-        The client reads "null": a confirmed write is lost. The lamp at the top checks for that, and
-        turns red.
+        The client has read nothing, which the red box calls "null". A confirmed write is lost, so
+        the lamp turns red.
     - when: event 8
       say: >
-        The cure is replication: several servers, called replicas, each keep a copy.
+        The cure is replication: several servers each keep a copy.
   try:
     - say: 'Use three servers, and break the same disk. What does the client read?'
       replace: 'nodes: 1'

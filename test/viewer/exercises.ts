@@ -32,7 +32,7 @@ export const promises: Readonly<Record<string, readonly Promised[]>> = {
   'intro-why-replicate': [ends(/^n1 \[\] \| n2 \[k1: 1 by n1\].* answers null 1 \| holds$/)],
   'intro-majority': [ends(/answers null null \| history\/read-your-writes$/)],
   'intro-term': [ends(/x=1✓.* n3 follower t1 \[no-op t1✓, x=1\] \| raft\/state-machine-safety$/)],
-  'intro-commit': [ends(/x=2✓\] \| n2 .*no-op t2✓.* raft\/state-machine-safety$/)],
+  'intro-commit': [ends(/x=1✓.* n3 leader .*t1✓, no-op t2✓\] \| raft\/state-machine-safety$/)],
   'paxos-one-value': [ends(/x=1.*x=2.*x=2.* multi-paxos\/agreement$/)],
   'paxos-adopt': [ends(/n3 leader 1.n3 \[x=1✓, x=2✓\] \| holds$/)],
   'paxos-duel': [ends(/n3 leader 3.n3 \[x=2✓\] \| holds$/)],

@@ -11,7 +11,9 @@ export interface Chapter<Lesson> {
 export const chapters: readonly Chapter<string>[] = [
   {
     title: 'First steps',
-    about: 'How to read the picture, and the ideas that every later chapter uses. Start here.',
+    about:
+      'Start here: it needs no prior knowledge. Each card sketches its run, with a line for each ' +
+      'computer, a slanted stroke for each message, and a bar while a computer leads.',
     lessons: [
       'lessons/intro-picture',
       'lessons/intro-why-replicate',
@@ -95,7 +97,9 @@ export const chapters: readonly Chapter<string>[] = [
   },
   {
     title: 'Without consensus',
-    about: 'What can go wrong with reads, clocks and the order of messages when no node leads.',
+    about:
+      'Consensus means that all nodes agree on one order of changes. Without it, reads, clocks ' +
+      'and the order of messages can surprise you.',
     lessons: [
       'quorum-register/read-your-writes',
       'quorum-register/monotonic-reads',

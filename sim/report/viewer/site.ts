@@ -16,8 +16,9 @@ const INDEX = 'index.html';
 const SCRIPT = 'viewer.js';
 
 const LEAD =
-  'Each lesson is a short run of a real protocol. You guess what will happen, and then follow ' +
-  'every message. At the end you change the run, and watch another outcome.';
+  'How do several computers keep the same data, although some crash and messages get lost? They ' +
+  'follow a protocol: a set of rules, such as Raft or Paxos. In each lesson you guess what will ' +
+  'happen, follow every message, and then change the run.';
 
 /** The page of one lesson, which needs and links to no other file. */
 export const lessonPage = (played: Played): string => pageOf(sourceOf(played));
