@@ -1,5 +1,6 @@
 /** `schism replay --lenient`: whether the failure of a trace is still there. */
 import { basename, dirname } from 'node:path';
+import { mayLackItsTest } from '../../earlier/index.ts';
 import { missingRules } from '../../evidence/index.ts';
 import type { Subject } from '../../load/run/index.ts';
 import {
@@ -35,6 +36,9 @@ import { noteStoredScenario } from './stored-scenario.ts';
 import { asksToWatch, watched } from './watched.ts';
 
 const NEVER_FAILED = 'The recorded run never failed, so this replay has checked no fix.';
+const LACKS_TEST =
+  'warning: a trace of an earlier release may have fewer nodes and invariants than its test, ' +
+  'and this check had only those of the trace. Run the test too.';
 
 /** Names the command that tells a saved failure. */
 export function storyRow(path: string, call: string): string {
@@ -108,6 +112,8 @@ export async function lenient(
     if (seen) io.print(seen.text);
     if (asked?.paths) io.print(`\n${keptText({ ...asked.paths, checkedBy: 'replay' }, session)}`);
   }
+  if (asked?.outcome === 'not-found' && mayLackItsTest(trace, subject.scenario))
+    io.note(noteText(LACKS_TEST, session));
   noteStoredScenario(path, trace, violation === null ? [] : subject.scenario.mutants, session);
   if (violation !== null) return ExitCode.violated;
   if (asked?.outcome === 'cut') return ExitCode.interrupted;

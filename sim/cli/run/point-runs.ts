@@ -12,6 +12,7 @@ import {
   drive,
   endsSearch,
   firstLimit,
+  originOfTrace,
   placeOf,
   recordWholeRun,
   Regressions,
@@ -20,6 +21,7 @@ import {
   verdictOf,
   violatedBy,
   withLog,
+  withOrigin,
   withWarningRuns,
   writeArtifacts,
 } from '../../pipeline/index.ts';
@@ -270,10 +272,14 @@ export class PointRuns {
     if (recording === null) return {};
     const { trace } = recording;
     regressions?.keep(trace, ran);
+    // A run that has gone past an early warning skips it, but the check of a fix must not.
+    const hasGonePast = ran.scenario.skip?.length !== this.open.scenario.skip?.length;
+    const origin = hasGonePast ? await originOfTrace(trace, this.open) : null;
+    const kept = withOrigin(recording, origin, ran) ?? recording;
     const paths =
       options.out === undefined
         ? null
-        : writeArtifacts(artifactsOf(recording, ran), this.placeOf(seed), session);
+        : writeArtifacts(artifactsOf(kept, ran), this.placeOf(seed), session);
     const violation = (trace.footer?.violation ?? null) as Violation | null;
     const needs = hasMachine ? await confirmedNeeds(ran, violation, trace, isOver) : [];
     return { trace: paths?.trace ?? null, needs };

@@ -2,10 +2,11 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { globSync } from 'tinyglobby';
-import { expect } from 'vitest';
-import { cliProcess, temporaryFolder } from '../../cli/harness.ts';
+import { assert, expect } from 'vitest';
+import { readTrace, writeTrace } from '../../../sim/trace/index.ts';
+import { cli, cliProcess, temporaryFolder } from '../../cli/harness.ts';
 import { slow } from '../../helpers/slow.ts';
-import { columns, resultOf, type EntryName } from './entry-points.ts';
+import { columns, resultOf, type EntryName, type Options } from './entry-points.ts';
 import { inFolder, lastJson, schism } from './results.ts';
 import { echoNode, service, store, tickets, ticketsClass, type Behaviour } from './sources.ts';
 import { writeSubject, type Kind } from './subjects.ts';
@@ -76,6 +77,7 @@ type Name = EntryName | 'shrink';
 
 const CELLS: readonly (readonly [Name, keyof typeof ROWS])[] = [
   ['run', 'harm, whose fix leaves the early warning'],
+  ['run --runs', 'harm, whose fix leaves the early warning'],
   ['shrink', 'a stall, whose fix is unsafe'],
   ['shrink', 'a bug of one node, whose fix fails with three'],
   ['search', 'harm, whose fix leaves the early warning'],
@@ -91,8 +93,8 @@ const CELLS: readonly (readonly [Name, keyof typeof ROWS])[] = [
   ['maelstrom test', 'a Maelstrom node'],
 ];
 
-/** These save no trace of their own. */
-const WITHOUT_CHECK: readonly Name[] = ['run --runs', 'action'];
+/** It only calls other entry points. */
+const WITHOUT_CHECK: readonly Name[] = ['action'];
 
 slow('each entry point has a cell', () => {
   const tested = [...CELLS.map(([name]) => name), ...WITHOUT_CHECK];
@@ -116,7 +118,8 @@ slow.each(CELLS)('%s: %s', async (name, title) => {
   // A replay finds only a module whose path is relative.
   const scenario = written.scenario && { scenario: { ...written.scenario, protocol: `./${file}` } };
   const subject = { ...written, ...scenario };
-  const { outcome, text } = await resultOf(name === 'shrink' ? 'run' : name, subject, {});
+  const options: Options = name === 'run --runs' ? { out: 'out' } : {};
+  const { outcome, text } = await resultOf(name === 'shrink' ? 'run' : name, subject, options);
   expect(outcome, text).toBe('failed');
   await inFolder(subject.folder, async () => {
     const [saved = ''] = globSync('**/*.msgpack', { cwd: parent, absolute: true, dot: true });
@@ -128,5 +131,28 @@ slow.each(CELLS)('%s: %s', async (name, title) => {
       answers.push(await answerTo(trace, kind));
     }
     expect(answers).toEqual(['1 still-fails', '1 different', '0 not-found']);
+  });
+});
+
+slow('a pass warns that a shrunk trace of 0.12.0 does not name its test', async () => {
+  const { kind, file, source, bug }: Row = ROWS['a stall of a class'];
+  const written = writeSubject(join(root, 'earlier'), kind, bug);
+  const scenario = written.scenario && { scenario: { ...written.scenario, protocol: `./${file}` } };
+  await resultOf('holds()', { ...written, ...scenario }, {});
+  await inFolder(written.folder, async () => {
+    const [saved = ''] = globSync('**/*.msgpack', { cwd: join(root, 'earlier'), absolute: true });
+    const { trace } = readTrace(readFileSync(saved));
+    assert(trace?.footer);
+    const { search: _, ...footer } = trace.footer;
+    const header = { ...trace.header, engine: '0.12.0' };
+    writeFileSync('earlier.msgpack', writeTrace({ ...trace, header, footer }));
+    writeFileSync(file, source('right'));
+    const warnings: boolean[] = [];
+    for (const path of ['earlier.msgpack', saved]) {
+      const { code, err } = await cli(['replay', path, '--lenient']);
+      expect(code, err).toBe(0);
+      warnings.push(err.includes('may have fewer nodes'));
+    }
+    expect(warnings).toEqual([true, false]);
   });
 });
