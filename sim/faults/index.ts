@@ -92,6 +92,7 @@ export { groups } from './reach.ts';
 export { scheduleTimed, Timeline, withTimeline } from './timeline.ts';
 export { list, ms, verb } from './format.ts';
 export { needsWholePhase, wholePhaseUs } from './fault-free-phase.ts';
+export { LastingPartitions } from './lasting-partitions.ts';
 export { faultsBlockProgress } from './blocks-progress.ts';
 export { isSenderDown } from './within-bounds.ts';
 export { CLUSTER_PROGRESS, MEMBER_PROGRESS } from './members/checks.ts';

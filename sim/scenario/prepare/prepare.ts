@@ -27,8 +27,8 @@ import { parseStep, type ScriptStep } from '../schema/script-grammar.ts';
 import { scriptSteps } from './script.ts';
 import { showsOf } from './shows.ts';
 import { checkSize } from './size-limit.ts';
-import { directorOf, drawnTimeline, faultModelOf, faultOf } from './timeline.ts';
-import { plannedFaults, randomFaultsEnd } from './timeline.ts';
+import { directorOf, directorOfSchedule, drawnTimeline, faultModelOf } from './timeline.ts';
+import { faultOf, plannedFaults, randomFaultsEnd } from './timeline.ts';
 
 /** One expected outcome for all invariants, or one for each named invariant. */
 export type Expectation =
@@ -71,8 +71,10 @@ export function prepare(scenario: Scenario, options: PrepareOptions): Prepared {
   const protocolOptions = entry.options(scenario.options, factsOf(scenario), scenario.mutants);
   const client =
     entry.client?.(protocolOptions, bugs) ?? protocol.client ?? catalogue.defaultClient;
-  const director = withTimeline(directorOf(scenario), drawnTimeline({ scenario, entry }, seed));
   const steps = stepsOf(scenario, entry);
+  const director =
+    withTimeline(directorOf(scenario), drawnTimeline({ scenario, entry }, seed)) ??
+    directorOfSchedule(scenario, steps);
   const { programs, allowed_faults: stated } = scenario;
   const machine = entry.nodeKind?.machine?.(scenario, seed);
   const maskSecrets = entry.nodeKind?.maskSecrets;
