@@ -123,10 +123,11 @@ export function untoleratedFaults(
 ): readonly FaultName[] {
   const protocol = entry.create([]);
   const driftBound = protocol.driftBoundPpm?.(entry.options(written, facts, [])) ?? null;
+  // Without a `tear` of the protocol's own, a torn write keeps only some of its fields.
+  const mayTearApart = protocol.tear === undefined && protocol.durable.length > 1;
   return [
     ...OF_SYNCED_DATA,
-    // A node stores its fields in one atomic write, and a torn write keeps only some of them.
-    ...(protocol.durable.length > 1 ? (['torn-write'] as const) : []),
+    ...(mayTearApart ? (['torn-write'] as const) : []),
     ...(driftBound === null ? [] : OF_CLOCKS),
     ...(protocol.assumesSynchrony === true ? OF_TIMING : []),
     ...(statedBy(entry, written, facts, []).untolerated ?? []),

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { z } from 'zod';
 import { faultNames } from '../../sim/faults/index.ts';
 import { catalogue } from '../../sim/load/registry/index.ts';
-import { untoleratedFaults, USUAL_FACTS, type ProtocolEntry } from '../../sim/scenario/index.ts';
+import type { ProtocolEntry } from '../../sim/scenario/index.ts';
 import { runScenario, type RunObserver } from '../../sim/trace/index.ts';
 import { slow } from '../helpers/slow.ts';
 import { clustersOf } from './clusters.ts';
@@ -35,7 +35,7 @@ test('an option whose strings have no mark is refused, and not left out', () => 
 
 slow('the models of Raft have every kind of fault that it tolerates (seed 1)', () => {
   const ofPrograms = ['upgrade', 'dns', 'new-address', 'error-reply'];
-  const others = [...ofPrograms, ...untoleratedFaults(entryOf('raft'), {}, USUAL_FACTS)];
+  const others = [...ofPrograms, 'wipe', 'corrupt'];
   const models = sample('raft', 150).flatMap(
     ({ subject }) => (subject.scenario.allowed_faults ?? []) as string[],
   );

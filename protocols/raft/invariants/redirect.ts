@@ -2,24 +2,26 @@
  * A server forgets a silent leader: Ongaro's dissertation, §6.2. `raft/liveness` is content with
  * any commit, and so misses clients that stale redirects keep away from the leader.
  */
-import { nodeIdOf } from '../../../invariants/index.ts';
-import type { Invariant, Monitor, World } from '../../../sim/engine/index.ts';
+import { nodeIdOf, Stateless } from '../../../invariants/index.ts';
+import type { Finding, Invariant, World, WorldView } from '../../../sim/engine/index.ts';
 import { raftState } from './cluster.ts';
 
-const monitor: Monitor = {
-  afterEvent(world, node) {
-    const state = raftState(world, node);
-    if (state?.role !== 'follower' || state.leaderId === null) return null;
-    if ((world as World).nodes[node]?.timers.get('election')?.armed) return null;
-    const name = nodeIdOf(world, node);
-    const text = `${name} follows ${state.leaderId}, and its election timer is not running`;
-    return {
-      message: `${name} may redirect clients to ${state.leaderId} forever`,
-      facts: [{ text, node: name, event: world.eventIndex }],
-    };
-  },
-  fork: () => monitor,
-};
+/** The leader to which this server redirects clients, if it is a follower. */
+function followedBy(world: WorldView, node: number): string | null {
+  const state = raftState(world, node);
+  return state?.role === 'follower' ? state.leaderId : null;
+}
+
+function check(world: WorldView, node: number): Finding | null {
+  const leader = followedBy(world, node);
+  if (leader === null || (world as World).nodes[node]?.timers.get('election')?.armed) return null;
+  const name = nodeIdOf(world, node);
+  const text = `${name} follows ${leader}, and its election timer is not running`;
+  return {
+    message: `${name} may redirect clients to ${leader} forever`,
+    facts: [{ text, node: name, event: world.eventIndex }],
+  };
+}
 
 export const redirectExpires: Invariant = {
   id: 'raft/redirect-expires',
@@ -27,5 +29,6 @@ export const redirectExpires: Invariant = {
   isAddition: true,
   title: 'a follower redirects clients to a leader only until its election timeout',
   source: 'Raft, dissertation, §6.2',
-  create: () => monitor,
+  create: () =>
+    new Stateless({ hasSubject: (world, node) => followedBy(world, node) !== null, check }),
 };

@@ -11,16 +11,14 @@ const RESTS_ON_TIMING = [
   'history/linearizable',
 ];
 
-/** These are about a participant and a coordinator that fail apart. */
-const NEED_TWO_NODES = ['transactions/decision-is-durable', 'transactions/non-blocking'];
-
 export function twoPhasePromises(options: CommitOptions, facts: ClusterFacts): StatedPromises {
   const { deadlocks } = options;
   // Detection needs its node, and a timeout may be longer than the deadline of the check.
   const prevents =
     deadlocks === 'wait-die' || deadlocks === 'wound-wait' || deadlocks === 'ordering';
   return {
-    idle: facts.nodes === 1 ? NEED_TWO_NODES : [],
+    // It is about a participant and a coordinator that fail apart.
+    idle: facts.nodes === 1 ? ['transactions/decision-is-durable'] : [],
     progress: deadlocks !== 'none' && waitsForAnswers(options, facts),
     onRequest: [
       ...(deadlocks === 'none' ? [] : ['transactions/progress']),

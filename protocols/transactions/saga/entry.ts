@@ -47,7 +47,11 @@ export const sagaEntry: ProtocolEntry = {
   options,
   optionProblems: nameProblems,
   consistency: 'nothing',
-  promises: () => ({ onRequest: [sagaProgress.id] }),
+  promises: (_written, { deduplicate }) => ({
+    // Without deduplication, a retry starts a second saga.
+    atRisk: deduplicate ? [] : ['saga/steps-once'],
+    onRequest: [sagaProgress.id],
+  }),
   invariants: sagaInvariants,
   unpromised: [sagaProgress],
   operations: 'list-append',

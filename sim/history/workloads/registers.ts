@@ -84,7 +84,11 @@ function valueAfter(command: Command, answer: Plain): Plain {
     case 'get':
       return answer;
     case 'cas': {
-      const { swapped, saw } = answer as { readonly swapped: boolean; readonly saw?: Plain };
+      // An answer of another shape is for the checks of the history to judge.
+      const { swapped, saw } = (answer ?? {}) as {
+        readonly swapped: boolean;
+        readonly saw?: Plain;
+      };
       return (swapped ? command['to'] : saw) ?? null;
     }
     default:

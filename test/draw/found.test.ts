@@ -1,0 +1,55 @@
+/** Worlds in which the draw has found a false accusation, or a promise that was not true. */
+import { assert, expect, test } from 'vitest';
+import { catalogue } from '../../sim/load/registry/index.ts';
+import { promisesOf, untoleratedFaults, USUAL_FACTS } from '../../sim/scenario/index.ts';
+import { runScenario } from '../../sim/trace/index.ts';
+import type { Keys } from './mostly.ts';
+import { opened } from './worlds.ts';
+
+/** The run with seed 1. */
+function ended(keys: Keys) {
+  const world = opened({ cluster_config: { nodes: 3 }, ...keys }, 'search');
+  assert(world);
+  return runScenario(world.subject.prepare('1')).world;
+}
+
+function entryOf(name: string) {
+  const entry = catalogue.protocols.get(name);
+  assert(entry);
+  return entry;
+}
+
+test('a client accepts the empty answer of a service to its compare-and-swap', () => {
+  const workload = { clients: 1, operations: { kind: 'register', reads: 0, cas: 1 }, limit: 3 };
+  expect(ended({ protocol: 'overload', workload, duration: '1s' }).violation).toBeNull();
+});
+
+test.each(['raft', 'multi-paxos'])('%s is untested if a schedule leaves no quorum', (protocol) => {
+  const after = (...nodes: string[]) =>
+    ended({ protocol, schedule: ['run 550ms', ...nodes.map((node) => ({ isolate: [node] }))] });
+  const [split, whole] = [after('n1', 'n2'), after('n1')];
+  expect(split.violation).toBeNull();
+  expect(split.unjudged).toContain(`${protocol}/liveness`);
+  expect(whole.violation).toBeNull();
+  expect(whole.unjudged).not.toContain(`${protocol}/liveness`);
+});
+
+test('a schedule without a quorum still shows the stall that it expects', () => {
+  const schedule = ['run 550ms', { isolate: ['n1'] }, { isolate: ['n2'] }];
+  const stalls = { protocol: 'raft', schedule, expect: { 'raft/liveness': 'violates' } };
+  expect(ended(stalls).violation?.invariant).toBe('raft/liveness');
+});
+
+test('a saga promises to take each step once only with deduplication', () => {
+  const promised = (deduplicate: boolean) =>
+    promisesOf(entryOf('saga'), {}, { ...USUAL_FACTS, deduplicate }).invariants;
+  expect(promised(true)).toContain('saga/steps-once');
+  expect(promised(false)).not.toContain('saga/steps-once');
+});
+
+test('a protocol tolerates a torn write if it stores its fields in one record', () => {
+  const tolerant = [...catalogue.protocols.values()].filter(
+    (entry) => !untoleratedFaults(entry, {}, USUAL_FACTS).includes('torn-write'),
+  );
+  expect(tolerant.map(({ name }) => name)).toEqual(['raft', 'overload']);
+});
