@@ -9,11 +9,18 @@ import { runScenario, type RunObserver } from '../../sim/trace/index.ts';
 import { slow } from '../helpers/slow.ts';
 import { clustersOf } from './clusters.ts';
 import { drawn } from './options.ts';
-import { worldsOf } from './worlds.ts';
+import { worldsOf, type DrawnWorld } from './worlds.ts';
 
 const entryOf = (name: string) => catalogue.protocols.get(name) as ProtocolEntry;
-const sample = (name: string, numRuns: number) =>
-  fc.sample(worldsOf(entryOf(name)), { seed: 1, numRuns, unbiased: true });
+const samples = new Map<string, DrawnWorld[]>();
+
+function sample(name: string, numRuns: number): DrawnWorld[] {
+  const key = `${name} ${numRuns}`;
+  const worlds =
+    samples.get(key) ?? fc.sample(worldsOf(entryOf(name)), { seed: 1, numRuns, unbiased: true });
+  samples.set(key, worlds);
+  return worlds;
+}
 
 /** The patterns that no drawn scenario has. */
 function missing(name: string, count: number, patterns: readonly string[]): string[] {

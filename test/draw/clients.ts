@@ -9,6 +9,8 @@ type Kind = (typeof operationKinds)[number];
 
 /** Without unique values, each operation without a reply doubles the cost of a history's check. */
 const FEW_OPERATIONS = 18;
+/** One operation may read all accounts, and its check then costs more than the events of a run. */
+const MOST_KEYS = 16;
 
 /** A `workload` with at least one client. */
 export function workloadsOf(entry: ProtocolEntry, scenario: Scenario): fc.Arbitrary<Keys> {
@@ -44,7 +46,7 @@ function kindsOf(entry: ProtocolEntry, { options, mutants }: Scenario): fc.Arbit
 function mixesOf(kind: Kind, scenario: Scenario): fc.Arbitrary<{ kind: Kind }> {
   const [, mixes] = workloadConfig.shape.operations.unwrap().options;
   const mix = mixes.options.find(({ shape }) => shape.kind.value === kind);
-  return drawn(mix ?? mixes, clusterOf(scenario)) as fc.Arbitrary<{ kind: Kind }>;
+  return drawn(mix ?? mixes, clusterOf(scenario), MOST_KEYS) as fc.Arbitrary<{ kind: Kind }>;
 }
 
 function repeatsValues(operations: { kind: Kind }): boolean {

@@ -16,12 +16,18 @@ const clusters: fc.Arbitrary<Cluster> = record({
   latencyMs: mostly(10, 1, 3, 40, 100),
 });
 
+const shapes = mostly<Keys>({ shape: 'uniform' }, ...latencyShapes.map((shape) => ({ shape })), {
+  shape: 'uniform',
+  spread: 0.95,
+});
+
 const retries = mostly<object>(
   {},
   { max_attempts: 1 },
   { avoid_ms: 500 },
   { attempt_timeout_ms: 50 },
   { initial_delay_ms: 5 },
+  { max_attempts: 20, jitter_factor: 0 },
   { idempotency: { required: false } },
   { idempotency: { dedup_window_seconds: 1 } },
 );
@@ -31,7 +37,8 @@ export function clustersOf(entry: ProtocolEntry): fc.Arbitrary<Keys> {
   return clusters.chain((cluster) =>
     record({
       options: drawn(entry.optionsSchema, cluster),
-      shape: mostly('uniform', ...latencyShapes),
+      shape: shapes,
+      tolerance: mostly<Keys>({}, {}, {}, { failure_tolerance: 0 }, { failure_tolerance: 1 }),
       fifo: mostly(false, true, false),
       hasRegions: oneIn(6),
       /** In latencies: from hardly any to one that saturates the nodes. */
@@ -39,24 +46,27 @@ export function clustersOf(entry: ProtocolEntry): fc.Arbitrary<Keys> {
       byzantine: liarsOf(entry, cluster),
       syncMs: mostly(0.5, 0, 5, 20),
       retry: retries,
-    }).map(({ options, shape, fifo, hasRegions, messageCost, byzantine, syncMs, retry }) => ({
-      protocol: entry.name,
-      cluster_config: {
-        nodes: cluster.nodes.length,
-        ...(hasRegions && { regions: REGIONS }),
-        ...(messageCost > 0 && { message_cost_ms: messageCost * cluster.latencyMs }),
-      },
-      options,
-      network_assumptions: {
-        latency_ms: cluster.latencyMs,
-        ...(hasRegions && withinRegions(cluster)),
-        shape,
-        fifo,
-        byzantine,
-      },
-      disk: { sync_ms: syncMs },
-      retry,
-    })),
+    }).map(
+      ({ options, shape, tolerance, fifo, hasRegions, messageCost, byzantine, syncMs, retry }) => ({
+        protocol: entry.name,
+        cluster_config: {
+          nodes: cluster.nodes.length,
+          ...tolerance,
+          ...(hasRegions && { regions: REGIONS }),
+          ...(messageCost > 0 && { message_cost_ms: messageCost * cluster.latencyMs }),
+        },
+        options,
+        network_assumptions: {
+          latency_ms: cluster.latencyMs,
+          ...(hasRegions && withinRegions(cluster)),
+          ...shape,
+          fifo,
+          byzantine,
+        },
+        disk: { sync_ms: syncMs },
+        retry,
+      }),
+    ),
   );
 }
 

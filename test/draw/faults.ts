@@ -47,7 +47,7 @@ export function faultsOf(entry: ProtocolEntry, scenario: Scenario): fc.Arbitrary
       { weight: 3, arbitrary: models(exposed) },
       { weight: 3, arbitrary: timelines(exposed) },
       { weight: 1, arbitrary: randomFaults(exposed) },
-      { weight: 1, arbitrary: schedules(exposed) },
+      { weight: 2, arbitrary: schedules(exposed) },
     ),
     network: record({
       loss: rate('loss', 0, 0.02, 0.1),
@@ -203,7 +203,7 @@ function schedules(exposed: Exposed): fc.Arbitrary<Keys> {
     last: run,
     skippedMs: constantFrom(5 * latencyMs, 3000, 30_000, 100_000),
     after: fc.subarray(['heal all', `run ${20 * latencyMs}ms`]),
-    after_schedule: mostly('continue', 'stop'),
+    after_schedule: constantFrom('continue', 'stop'),
   }).map(({ before, last, skippedMs, after, after_schedule }) => ({
     schedule: [...before.flat(), last, `skip ${skippedMs}ms`, ...after],
     after_schedule,

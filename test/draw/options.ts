@@ -44,10 +44,15 @@ const LARGE_COUNTS = [16, 60, 200, 1000, 50_000];
 const LATENCIES = [0.5, 1, 2, 4, 6, 10, 15, 20, 30, 50, 100, 300];
 const SHARES = [0, 0.1, 0.3, 0.5, 0.9];
 
-export function drawn(schema: z.ZodType, cluster: Cluster): fc.Arbitrary<unknown> {
+/** No integer is above `most`. */
+export function drawn(schema: z.ZodType, cluster: Cluster, most = Infinity): fc.Arbitrary<unknown> {
   const json = z.toJSONSchema(schema, {
     io: 'input',
-    override: ({ zodSchema, jsonSchema }) => Object.assign(jsonSchema, optionNames.get(zodSchema)),
+    override({ zodSchema, jsonSchema }) {
+      Object.assign(jsonSchema, optionNames.get(zodSchema));
+      if (jsonSchema.type !== 'integer') return;
+      jsonSchema.maximum = Math.min(jsonSchema.maximum ?? most, most);
+    },
   });
   return valuesOf(withoutReferences(json), cluster, 'the options');
 }

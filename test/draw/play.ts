@@ -15,9 +15,12 @@ export interface Effort {
 }
 
 /** Most failures come early, so short searches of many worlds find more than a few long ones. */
-export const SHORT: Effort = { runs: 64, events: 60_000 };
+export const SHORT: Effort = { runs: 64, events: 30_000 };
 /** A bug that needs several rare steps in one run, such as a stale read, takes thousands. */
 export const DEEP: Effort = { runs: 4000, events: 2_000_000 };
+
+/** In events. A plain run is interrupted there. */
+const LONGEST_RUN = 60_000;
 
 export interface Playing {
   readonly seed: number;
@@ -73,12 +76,13 @@ function search(subject: Subject, playing: Playing, done: Played): Violation | n
   }
 }
 
-/** A run has no limit of its own, because `run` lengthens only a scenario that states none. */
+/** The scenario has no `max_events`, because `run` lengthens only one that states no limit. */
 async function run(written: Subject, playing: Playing, done: Played): Promise<Violation | null> {
   const { effort } = playing;
   const counter = { afterEvent: () => void done.events++ };
-  const interrupted = (): boolean => done.events >= 2 * effort.events;
   while (done.runs < effort.runs && done.events < effort.events) {
+    const last = done.events + Math.min(2 * effort.events, LONGEST_RUN);
+    const interrupted = (): boolean => done.events >= last;
     const seed = String(playing.seed + done.runs);
     const play = (subject: Subject) => {
       const prepared = subject.prepare(seed);

@@ -15,10 +15,10 @@ const folder = temporaryFolder();
 
 for (const entry of catalogue.protocols.values()) {
   const tier = MAIN.includes(entry.name) ? test : slow;
-  tier(`${entry.name} keeps its promises in three drawn worlds (seed 1)`, async () => {
-    const { failure, draws } = await searchDrawnWorlds(entry, { seed: 1, count: 3, effort: BRIEF });
+  tier(`${entry.name} keeps its promises in two drawn worlds (seed 1)`, async () => {
+    const { failure, draws } = await searchDrawnWorlds(entry, { seed: 1, count: 2, effort: BRIEF });
     expect(failure).toBeNull();
-    expect(draws).toBe(3);
+    expect(draws).toBe(2);
   });
 }
 

@@ -10,7 +10,7 @@ import type { Promises, ProtocolEntry, Scenario } from '../../sim/scenario/index
 import { workloadsOf } from './clients.ts';
 import { clustersOf } from './clusters.ts';
 import { faultsOf } from './faults.ts';
-import { oneIn, type Keys } from './mostly.ts';
+import { mostly, oneIn, type Keys } from './mostly.ts';
 
 export interface DrawnWorld {
   readonly command: 'search' | 'run';
@@ -21,6 +21,17 @@ export interface DrawnWorld {
 
 /** A timed run of a busy cluster would otherwise take the effort of a whole draw. */
 const MOST_EVENTS = 20_000;
+
+/** A run that is cut short, or whose crashes are final, must not be accused either. */
+const limitsOfRuns = mostly<Keys>(
+  {},
+  { duration: '700ms' },
+  { duration: '6s' },
+  { duration: '60s' },
+  { bounds: { restarts: 0 } },
+  { bounds: { crashes: 1, losses: 0 } },
+  { bounds: { epochs: 2, requests: 3 } },
+);
 
 /** Valid scenarios of this protocol. `fixed` are keys that all have, such as `mutants`. */
 export function worldsOf(entry: ProtocolEntry, fixed: Keys = {}): fc.Arbitrary<DrawnWorld> {
@@ -48,23 +59,27 @@ function worldsIn(
     /** `run` then adds default clients, and so does a requirement. */
     lacksClients: oneIn(4),
     hasDefaultChecks: oneIn(3),
+    limits: limitsOfRuns,
   });
-  return drawn.map(({ command, workload, faults, level, lacksClients, hasDefaultChecks }) => {
-    const keys = {
-      ...cluster,
-      network_assumptions: { ...(cluster['network_assumptions'] as Keys), ...faults.network },
-      ...(!lacksClients && { workload }),
-      ...(level !== null && { consistency_requirement: level }),
-      ...faults.keys,
-      ...(faults.hasWideSteps && { retry: withLongSessions(cluster['retry'] as Keys) }),
-      ...(command === 'search' && { max_events: MOST_EVENTS }),
-    };
-    const world = opened(keys, command);
-    if (world === null || replacesDestroyed(world.subject.scenario)) return null;
-    if (hasDefaultChecks) return world;
-    const invariants = allPromised(entry, world.subject.scenario, promises);
-    return invariants.length === 0 ? null : opened({ ...keys, invariants }, command);
-  });
+  return drawn.map(
+    ({ command, workload, faults, level, lacksClients, hasDefaultChecks, limits }) => {
+      const keys = {
+        ...cluster,
+        network_assumptions: { ...(cluster['network_assumptions'] as Keys), ...faults.network },
+        ...(!lacksClients && { workload }),
+        ...(level !== null && { consistency_requirement: level }),
+        ...limits,
+        ...faults.keys,
+        ...(faults.hasWideSteps && { retry: withLongSessions(cluster['retry'] as Keys) }),
+        ...(command === 'search' && { max_events: MOST_EVENTS }),
+      };
+      const world = opened(keys, command);
+      if (world === null || replacesDestroyed(world.subject.scenario)) return null;
+      if (hasDefaultChecks) return world;
+      const invariants = allPromised(entry, world.subject.scenario, promises);
+      return invariants.length === 0 ? null : opened({ ...keys, invariants }, command);
+    },
+  );
 }
 
 /** Otherwise a clock that jumps by minutes would void the promises about the history. */
