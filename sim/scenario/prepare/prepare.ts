@@ -172,9 +172,9 @@ function pausableIn(scenario: Scenario, { hosts }: ProtocolEntry): Pick<WorldCon
 }
 
 /** An empty replacement is a wipe, which a protocol with `promises` gets only from its model. */
-function replacesNoMachine(scenario: Scenario, { promises }: ProtocolEntry): boolean {
+function replacesNoMachine(scenario: Scenario, entry: ProtocolEntry): boolean {
   const model = faultModelOf(scenario);
-  return promises !== undefined && model?.destroy !== undefined && model.wipe === undefined;
+  return entry.promises !== undefined && model?.destroy !== undefined && model.wipe === undefined;
 }
 
 export function networkOf(scenario: Scenario): NetworkConfig {
