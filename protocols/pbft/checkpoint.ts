@@ -1,5 +1,5 @@
 /** Garbage collection: Castro and Liskov, §4.3. Checkpoints, their proofs, and the watermarks. */
-import { deepFreeze } from '../../sim/engine/index.ts';
+import { deepFreeze, type NodeId } from '../../sim/engine/index.ts';
 import { digestOfState } from './digest.ts';
 import type { Checkpoint, PbftEffects } from './messages.ts';
 import * as notes from './notes.ts';
@@ -53,29 +53,49 @@ export function onCheckpoint(
   state: PbftState,
   message: Checkpoint,
   effects: PbftEffects,
+  from: NodeId,
 ): void {
   if (message.sequence <= state.stable.sequence) return;
   if (!isCheckpointSigned(message, effects)) {
     effects.note?.(...notes.badSignature(message));
     return;
   }
+  if (rules.fetchesProof && state.target === null && isShutOut(state, message)) {
+    // The answer is the sender's stable checkpoint, with its whole proof.
+    effects.send(from, { type: 'FetchState', sequence: state.stable.sequence });
+  }
   addCheckpointVote(rules, state, message, effects);
 }
 
-/** Above the high watermark, keeps only each replica's latest vote, to bound memory. */
+/**
+ * The stored vote that has this vote's place. To bound memory, a replica has one place for each
+ * number in the window, and one for all numbers above it.
+ */
+function rivalOf(state: PbftState, { replica, sequence }: Checkpoint): Checkpoint | undefined {
+  const high = state.stable.sequence + state.options.windowSize;
+  return state.checkpointVotes.find(
+    (old) =>
+      old.replica === replica &&
+      (old.sequence === sequence || (old.sequence > high && sequence > high)),
+  );
+}
+
+/** Whether a later vote of its signer, or one for another digest, keeps this vote from counting. */
+function isShutOut(state: PbftState, vote: Checkpoint): boolean {
+  const rival = rivalOf(state, vote);
+  if (rival === undefined || rival.sequence < vote.sequence) return false;
+  return rival.sequence > vote.sequence || rival.digest !== vote.digest;
+}
+
+/** Counts a vote, which replaces a rival for an earlier number. */
 function addCheckpointVote(
   rules: PbftRules,
   state: PbftState,
   vote: Checkpoint,
   effects: PbftEffects,
 ): void {
-  const { replica, sequence, digest } = vote;
-  const high = state.stable.sequence + state.options.windowSize;
-  const known = state.checkpointVotes.find(
-    (old) =>
-      old.replica === replica &&
-      (old.sequence === sequence || (old.sequence > high && sequence > high)),
-  );
+  const { sequence, digest } = vote;
+  const known = rivalOf(state, vote);
   if (known !== undefined && known.sequence >= sequence) return;
   const votes = [...state.checkpointVotes.filter((old) => old !== known), vote];
   state.checkpointVotes = Object.freeze(votes);

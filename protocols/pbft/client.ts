@@ -37,6 +37,7 @@ export interface ClientRules {
   ) => Signature | Authenticator;
   readonly doubtsSilentPrimary: boolean;
   readonly comparesSpans: boolean;
+  readonly comparesTypes: boolean;
   readonly separatesTentative: boolean;
   readonly repliesNeeded: (faults: number) => number;
   readonly readRepliesNeeded: (nodes: number, faults: number) => number;
@@ -109,7 +110,7 @@ export function pbftClient(
         { replica: from, response },
       ];
       const replies = state.replies.map((reply) => reply.response);
-      const equal = replies.filter((reply) => isSameResult(reply, response));
+      const equal = replies.filter((reply) => isSameResult(rules, reply, response));
       if (!isCertain(request, equal, effects.nodes.length)) return;
       const primary = effects.nodes.indexOf(response.hint ?? '');
       if (primary >= 0) state.primary = primary;
@@ -165,7 +166,8 @@ function end(state: PbftClientState, effects: ClientEffects): void {
   effects.cancelTimer('retry');
 }
 
-function isSameResult(a: Response, b: Response): boolean {
+function isSameResult(rules: ClientRules, a: Response, b: Response): boolean {
+  if (rules.comparesTypes && a.type !== b.type) return false;
   if (a.type === 'error') return b.type === 'error' && a.code === b.code;
   if (b.type === 'error') return false;
   return a.value === b.value || JSON.stringify(a.value) === JSON.stringify(b.value);

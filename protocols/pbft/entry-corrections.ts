@@ -37,6 +37,16 @@ export const corrections: readonly Correction[] = [
   },
   {
     until: '0.12.0',
+    bug: 'A lagging replica could not complete a checkpoint proof if a signer had voted again.',
+    mutant: 'pbft-checkpoint-proof-shut-out',
+  },
+  {
+    until: '0.12.0',
+    bug: 'A client took a reply of an unknown type for a matching one, and reported a failure.',
+    mutant: 'pbft-reply-type-unchecked',
+  },
+  {
+    until: '0.12.0',
     bug: 'A client that did not retry sent every request to a dead primary.',
     mutant: 'pbft-client-asks-only-primary',
   },

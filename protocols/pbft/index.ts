@@ -1,5 +1,5 @@
 /** PBFT: maps messages to handlers. design.md maps the sections of the paper to files. */
-import type { Observation, Protocol } from '../../sim/engine/index.ts';
+import type { NodeId, Observation, Protocol } from '../../sim/engine/index.ts';
 import { Log, Machine } from '../common/index.ts';
 import { genesis, onCheckpoint, recallVotes } from './checkpoint.ts';
 import { pbftClient } from './client.ts';
@@ -28,6 +28,14 @@ export { pbftHoldings } from './holdings.ts';
 
 export type Pbft = Protocol<PbftState, PbftMessage, PbftTimer, PbftOptions>;
 
+type Handler<Message extends PbftMessage> = (
+  rules: PbftRules,
+  state: PbftState,
+  message: Message,
+  effects: PbftEffects,
+  from: NodeId,
+) => void;
+
 /** Builds the protocol from a set of rules, by default the paper's. */
 export function pbft(given: GivenRules = paperRules): Pbft {
   const rules: PbftRules = { ...paperRules, ...given };
@@ -43,12 +51,10 @@ export function pbft(given: GivenRules = paperRules): Pbft {
     updateStatusTimer(state, effects);
   };
   const settled =
-    <Message extends PbftMessage>(
-      handle: (rules: PbftRules, state: PbftState, message: Message, effects: PbftEffects) => void,
-    ) =>
-    (state: PbftState, _from: string, message: Message, effects: PbftEffects) => {
+    <Message extends PbftMessage>(handle: Handler<Message>) =>
+    (state: PbftState, from: NodeId, message: Message, effects: PbftEffects) => {
       if (!rules.hasWholeNumbers(message)) return;
-      handle(rules, state, message, effects);
+      handle(rules, state, message, effects, from);
       settle(state, effects);
     };
   return {

@@ -179,6 +179,9 @@ export const paperRules = {
    */
   doubtsSilentPrimary: true,
 
+  /** §4.1: matching replies have the same type. A faulty replica may send any type. */
+  comparesTypes: true,
+
   /** §2: the client waits for f + 1 matching replies. */
   repliesNeeded: (faults: number): number => faults + 1,
 
@@ -223,6 +226,12 @@ export const paperRules = {
    */
   catchesUpWhenIdle: true,
 
+  /**
+   * §4.3: a replica that cannot store a checkpoint vote fetches its sender's stable checkpoint with
+   * the proof. That proof may need the vote, and so would never be complete if sent vote by vote.
+   */
+  fetchesProof: true,
+
   ...viewChangeRules,
 } satisfies Record<string, unknown>;
 
@@ -239,7 +248,9 @@ type LaterRule =
   | 'awaitsTentative'
   | 'catchesUpWhenIdle'
   | 'comparesSpans'
+  | 'comparesTypes'
   | 'doubtsSilentPrimary'
+  | 'fetchesProof'
   | 'forwardsPrepares'
   | 'hasWholeNumbers'
   | 'joinsForClient'

@@ -1,7 +1,7 @@
 /** State transfer (§4.3, §5.3): a replica that is behind fetches a checkpoint and checks it. */
 import { deepFreeze, type NodeId } from '../../sim/engine/index.ts';
 import { Machine } from '../common/index.ts';
-import { ownCheckpoint, stabilise } from './checkpoint.ts';
+import { onCertifiedCheckpoint, ownCheckpoint, stabilise } from './checkpoint.ts';
 import { digestOfState } from './digest.ts';
 import type {
   BatchReply,
@@ -57,10 +57,11 @@ export function onState(
   effects: PbftEffects,
 ): void {
   const { sequence, snapshot } = message;
+  const certified = certifiedBy(rules, state, message, effects);
+  if (rules.fetchesProof && certified !== null) onCertifiedCheckpoint(state, certified, effects);
   if (state.target === null || sequence < state.target.sequence) return;
   if (sequence <= state.lastExecuted && !hasDiverged(state)) return;
   const digest = digestOfState(snapshot);
-  const certified = certifiedBy(rules, state, message, effects);
   if (!rules.isStateCertified(digest, certified)) {
     effects.note?.(...notes.badState(sequence));
     return;

@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { corrections } from '../../protocols/pbft/entry-corrections.ts';
 import { fetchedFromLiar } from '../../protocols/pbft/mutants/corrected.ts';
+import { committed, executedWithoutN3, prepared } from '../../protocols/pbft/mutants/mutant.ts';
 import { LIVE, SERVED, VALIDITY } from '../../protocols/pbft/mutants/mutant.ts';
 import { mutants, scriptScenario } from '../../sim/load/registry/index.ts';
 import type { MutantEntry } from '../../sim/scenario/index.ts';
@@ -79,6 +80,35 @@ slow('a replica does not follow a Byzantine node into a view that has no primary
   };
   expect(outcome({ ...halfView, mutants: ['pbft-numbers-unchecked'] })).toBe(LIVE);
   expect(outcome(halfView)).toBeNull();
+});
+
+slow('a replica catches up although a signer of the checkpoint has told it another digest', () => {
+  const twoDigests = {
+    ...four,
+    network_assumptions: { byzantine: ['n4'] },
+    disk: { sync_ms: 0 },
+    workload: { clients: 0 },
+    options: { view_change_ms: 100, checkpoint_interval: 1, window: 1 },
+    schedule: [
+      'request n1 put x 1',
+      'drop n3<-n1 PrePrepare',
+      ...executedWithoutN3(1),
+      { lie: { message: 'n3<-n4 Checkpoint', field: 'digest', value: '0' } },
+      'deliver n3<-n4 Checkpoint',
+      'isolate n3',
+      'run 50ms',
+      // Only the primary still waits for the second request.
+      'request n1 put x 2',
+      ...prepared(0, 'n1', 'n2', 'n4', 2),
+      ...committed(0, 'n2', 'n1', 'n4', 2),
+      'drop n1<-n4 Commit seq=2',
+      'crash n4',
+      'heal partitions',
+    ],
+    duration: '6s',
+  };
+  expect(outcome({ ...twoDigests, mutants: ['pbft-checkpoint-proof-shut-out'] })).toBe(LIVE);
+  expect(outcome(twoDigests)).toBeNull();
 });
 
 slow('progress is tested if the last waiting replica catches up', () => {

@@ -2,6 +2,7 @@
 import {
   committed,
   delivered,
+  executedWithoutN3,
   LIVE,
   prepared,
   RELEASED,
@@ -16,14 +17,6 @@ const impatient = { view_change_ms: 100 };
 
 /** n3 accepts the pre-prepare, and then leaves the view alone. */
 const n3Leaves = ['deliver n3<-n1 PrePrepare', 'fire n3 view-change'];
-
-/** In view 0, all but n3 execute number 1. */
-const executedWithoutN3 = [
-  ...prepared(0, 'n1', 'n2', 'n4'),
-  ...committed(0, 'n1', 'n2', 'n4'),
-  ...committed(0, 'n2', 'n1', 'n4'),
-  ...committed(0, 'n4', 'n1', 'n2'),
-];
 
 export const correctedStallMutants: readonly PbftMutant[] = [
   {
@@ -158,7 +151,7 @@ export const correctedStallMutants: readonly PbftMutant[] = [
       steps: [
         'isolate n3',
         'request n1 put x 1',
-        ...executedWithoutN3,
+        ...executedWithoutN3(1),
         'drop n1<-n4 Checkpoint',
         'drop n2<-n4 Checkpoint',
         'crash n4',
@@ -200,6 +193,38 @@ export const correctedStallMutants: readonly PbftMutant[] = [
         'drop n2<-n1 Commit view=1 seq=3',
         'crash n1',
         'heal partitions',
+        WAIT,
+      ],
+    },
+  },
+  {
+    id: 'pbft-checkpoint-proof-shut-out',
+    description:
+      'A lagging replica takes the proof of a checkpoint only vote by vote. It discards those of ' +
+      'signers that have voted again, and stays behind although the primary needs it.',
+    violates: [LIVE],
+    needs: ['partition', 'crash'],
+    minNodes: 4,
+    sources: [RELEASED],
+    rules: { fetchesProof: false },
+    script: {
+      nodes: 4,
+      options: { ...impatient, checkpoint_interval: 1, window: 1 },
+      steps: [
+        // Checkpoint 2 becomes stable, above the window of n3.
+        'isolate n3',
+        'request n1 put x 1',
+        'run 50ms',
+        'request n1 put x 2',
+        'run 50ms',
+        // Checkpoint 3 needs the vote of n3, which hears of it first.
+        'request n1 put x 3',
+        ...executedWithoutN3(3),
+        'drop n1<-n4 Checkpoint',
+        'drop n2<-n4 Checkpoint',
+        'crash n4',
+        'heal partitions',
+        'request n1 put x 4',
         WAIT,
       ],
     },
@@ -250,7 +275,7 @@ export const correctedStallMutants: readonly PbftMutant[] = [
       steps: [
         'c1 invoke',
         'deliver n1<-c1 put',
-        ...executedWithoutN3,
+        ...executedWithoutN3(1),
         'drop c1<-n4 ok',
         ...n3Leaves,
         'crash n4',

@@ -3,6 +3,7 @@ import {
   AGREEMENT,
   committed,
   delivered,
+  executedWithoutN3,
   LINEARIZABLE,
   prepared,
   RELEASED,
@@ -146,6 +147,42 @@ export const correctedMutants: readonly PbftMutant[] = [
         ),
         'deliver n4<-c2 get',
         'run 20ms',
+      ],
+    },
+  },
+  {
+    id: 'pbft-reply-type-unchecked',
+    description:
+      'A reply of an unknown type matches one with the same value. If it comes last, the client ' +
+      'reports that a write has failed, although it took effect.',
+    violates: [LINEARIZABLE],
+    needs: ['liar', 'clients'],
+    minNodes: 4,
+    sources: [RELEASED],
+    rules: { comparesTypes: false },
+    script: {
+      nodes: 4,
+      liars: ['n4'],
+      // c1 does a put, then c2 does a get.
+      seed: 5,
+      clients: 2,
+      steps: [
+        'c1 invoke',
+        'deliver n1<-c1 put',
+        ...executedWithoutN3(1),
+        'deliver c1<-n1 ok',
+        {
+          lie: {
+            message: 'c1<-n4 ok',
+            field: 'response',
+            value: { type: 'refused', code: 'REFUSED', value: null },
+          },
+        },
+        'deliver c1<-n4 REFUSED',
+        'c2 invoke',
+        'deliver n1<-c2 get',
+        ...executedWithoutN3(2),
+        ...delivered('ok', ['c2<-n1', 'c2<-n2']),
       ],
     },
   },

@@ -47,6 +47,16 @@ export function committed(view: number, at: string, a: string, b: string, seq = 
   return delivered(`Commit view=${view} seq=${seq}`, [`${at}<-${a}`, `${at}<-${b}`]);
 }
 
+/** In view 0, all but n3 execute this number. */
+export function executedWithoutN3(seq: number): string[] {
+  return [
+    ...prepared(0, 'n1', 'n2', 'n4', seq),
+    ...committed(0, 'n1', 'n2', 'n4', seq),
+    ...committed(0, 'n2', 'n1', 'n4', seq),
+    ...committed(0, 'n4', 'n1', 'n2', seq),
+  ];
+}
+
 /** n3 and n4 time out on n1 and then n2. n1 joins them, and n3 starts view 2 without n2. */
 export const view2WithoutN2: readonly string[] = [
   'request n3 put y 2',
