@@ -4,7 +4,7 @@ import { agreement, anyRaft, termination, voting } from '../../invariants/index.
 import { coreInvariants } from '../../sim/compiled/invariants.ts';
 import { handlersDoNotThrow, type Invariant } from '../../sim/engine/index.ts';
 import { WARNING_GROUP } from '../../sim/engine/warnings.ts';
-import { clusterDecides, everyMemberDecides } from '../../sim/faults/index.ts';
+import { clusterDecides, decidesAfterLies, everyMemberDecides } from '../../sim/faults/index.ts';
 import { plainInvariants } from '../../sim/rules/index.ts';
 import { deterministic, ruleInvariant } from '../../sim/load/registry/state-machine/invariants.ts';
 import { noMisuse, noUncaughtError } from '../../sim/programs/cluster/checks/built-in.ts';
@@ -104,6 +104,7 @@ function ofProtocols(): Check[] {
     voting,
     everyMemberDecides,
     clusterDecides,
+    decidesAfterLies,
     handlersDoNotThrow,
     deterministic,
   ];

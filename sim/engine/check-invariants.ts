@@ -18,7 +18,7 @@ import {
 } from './monitor.ts';
 import type { NodeView } from './view.ts';
 import type { World } from './world-interface.ts';
-import { BEYOND_BOUNDS, checkWarnings, stopIfAsked } from './warnings.ts';
+import { BEYOND_BOUNDS, checkWarnings, MALFORMED_LIE, stopIfAsked } from './warnings.ts';
 
 /**
  * Calls the monitors after an event at `actor` (-1: at no single node). If the handler threw, that
@@ -132,6 +132,12 @@ function report(world: World, watcher: string, actor: number, finding: Finding |
     if (isDecided(world)) return;
     const one = asListed(world, watcher, reported);
     if (one === null) continue;
+    const lie = world.adversary?.malformedLie;
+    if (lie) {
+      world.usage = { ...world.usage, ignored: one.invariant ?? watcher };
+      const message = `after ${lie}, ${one.message}`;
+      return stopIfAsked(world, actor, { ...one, message, id: MALFORMED_LIE });
+    }
     if (world.isBeyondBounds && ignores(world, one.invariant ?? watcher)) {
       return stopIfAsked(world, actor, { ...one, id: BEYOND_BOUNDS });
     }

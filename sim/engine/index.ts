@@ -186,3 +186,4 @@ export { writeStopsIn, type WriteStop } from './nodes/write-stops.ts';
 export { isWork, type WithWork, type WorkEffects } from './nodes/background.ts';
 export { protocolKey } from './identity.ts';
 export type { RuleDoubt, RuleMisuse } from './run-facts/kinds.ts';
+export { MALFORMED_LIE, SPOILED_EVIDENCE } from './warnings.ts';

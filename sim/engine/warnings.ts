@@ -29,6 +29,11 @@ export const STALLED = 'progress-stalled';
 /** The warning of a check that fails in a long run without faults too. Its key is its id. */
 export const ENDED_EARLY = 'check-ended-early';
 
+/** The warning that takes the place of a violation after a lie that lacks a required field. */
+export const MALFORMED_LIE = 'malformed-lie';
+
+export const SPOILED_EVIDENCE = 'spoiled-evidence-accepted';
+
 export function warningsOfMonitor(monitor: Monitor, world: WorldView): readonly Warning[] {
   return (monitor as Partial<WarningSource>).warningsSoFar?.(world) ?? [];
 }
@@ -40,13 +45,14 @@ function warningsIn(world: World): Warning[] {
     const message = `after a failed write, ${node} stopped with another error: ${key}`;
     warnings.push({ id: `stop-unexplained: ${key}`, message, facts: [{ text, node, event }] });
   }
-  return warnings;
+  return world.adversary?.warning ? [...warnings, world.adversary.warning] : warnings;
 }
 
 export function warningIdsIn(world: World): string[] {
   const ids = warningsIn(world).map(({ id }) => id);
   for (const id of Object.keys(world.config.checkedUntil ?? {})) ids.push(`${ENDED_EARLY}: ${id}`);
-  return world.usage.ignored === null ? ids : [BEYOND_BOUNDS, ...ids];
+  if (world.usage.ignored === null) return ids;
+  return [world.adversary?.malformedLie ? MALFORMED_LIE : BEYOND_BOUNDS, ...ids];
 }
 
 /** Ends the run if it has the warning at which the scenario stops. */

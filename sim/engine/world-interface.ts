@@ -230,6 +230,12 @@ export interface Adversary {
   learnsLabels?: boolean;
   /** Whether lies to a class look inside headers, and sign any layout. False up to 0.12.0. */
   readsHeaders?: boolean;
+  /** Names the latest lie that lacks a field which is always there. What follows it only warns. */
+  readonly malformedLie?: string | null;
+  /** A `Warning` about what a lie has done. */
+  readonly warning?: (Pick<Finding, 'message' | 'facts'> & { readonly id: string }) | null;
+  /** Called when a message has been handled, before the invariants. */
+  arrived?(world: World, event: PendingEvent): void;
   /** Chooses the Byzantine nodes. Called once, before any node starts. */
   begin(world: World): void;
   /** True from the moment a node is marked until the end of the run. */

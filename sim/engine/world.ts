@@ -247,6 +247,7 @@ class Cluster implements World {
     if (event.kind === EventKind.fault) this.strike(event);
     else {
       const threw = this.handle(event);
+      if (event.kind === EventKind.message) this.adversary?.arrived?.(this, event);
       this.driver?.afterEvent(this, event);
       checkAfterEvent(this, event, event.actor, threw);
     }
@@ -358,7 +359,9 @@ class Cluster implements World {
       // Byzantine nodes can invalidate a protocol's own assertions.
       if (error instanceof AssertionError && this.adversary === null) throw error;
       // An error outside the handlers is not the node's behaviour. `start` counts as a handler.
-      if (error instanceof ModuleError && error.what !== 'start') throw error;
+      const isMistake = error instanceof ModuleError && error.what !== 'start';
+      // The user's function need not expect a malformed lie.
+      if (isMistake && !this.adversary?.malformedLie) throw error;
       if (error instanceof NotSimulatedError) throw StormWatch.explained(this, error, event);
       // An exception at a Byzantine node is not a violation.
       if (this.isByzantine(event.actor)) return null;

@@ -26,6 +26,12 @@ export interface Covered {
   readonly decidedRuns?: number;
   /** In how many of them it did so after a change of leader; absent if no node ever led. */
   readonly decidedAfterLeaderChangeRuns?: number;
+  /** How many lies reached a correct node of a class; absent if none did. */
+  readonly deliveredLies?: number;
+  /** How many of them made it send, write, set a timer or show another state at once. */
+  readonly effectiveLies?: number;
+  /** In how many of them a node verified a new signature; absent if the class does not sign. */
+  readonly verifiedLies?: number;
   /** Nodes show decisions, but no votes for `consensus/voting`; otherwise absent. */
   readonly withoutVotes?: true;
   /** How many named functions the files of a class have; absent for other subjects. */
@@ -79,6 +85,7 @@ export function coveredBy(tally: Readonly<Tally>, newStates: boolean | null = nu
     ...(untested.length > 0 && { untested }),
     ...(Object.keys(leftOpen).length > 0 && { leftOpen }),
     ...(tally['single-decision'] !== undefined && { singleDecisionRuns: tally['single-decision'] }),
+    ...liesIn(tally),
     ...activityIn(tally),
     ...handlersIn(tally),
     ...(tally['raft-checked'] !== undefined && { raftRuns: tally['raft-checked'] }),
@@ -122,6 +129,7 @@ export function coveredText(covered: Covered): string {
   const parts = [
     `${played}, ${virtualTimeText(covered.virtualMs)} of virtual time`,
     faultsText(faults),
+    liesText(covered),
     requests === undefined ? operationsText(operations) : requestsText(requests),
     covered.withoutClients && NO_REPLY_CHECKED,
     decisionsText(covered, played),
@@ -142,6 +150,22 @@ export function coveredText(covered: Covered): string {
     newStates === true && 'the last runs still found new states',
   ];
   return parts.filter(Boolean).join('; ');
+}
+
+function liesIn(tally: Readonly<Tally>): Partial<Covered> {
+  const deliveredLies = tally['lie-delivered'];
+  if (deliveredLies === undefined) return {};
+  const verified = 'class-signs' in tally && { verifiedLies: tally['lie-verified'] ?? 0 };
+  return { deliveredLies, effectiveLies: tally['lie-changed'] ?? 0, ...verified };
+}
+
+function liesText({ deliveredLies, effectiveLies = 0, verifiedLies }: Covered): string {
+  if (deliveredLies === undefined) return '';
+  const share = `${number(effectiveLies)} of ${number(deliveredLies)}`;
+  const changed = `${share} delivered lies changed a correct node`;
+  return verifiedLies === undefined
+    ? changed
+    : `${changed}, ${number(verifiedLies)} had a verified signature`;
 }
 
 function decisionsText(covered: Covered, played: string): string {

@@ -1,10 +1,36 @@
-/** Whether the Byzantine nodes have lied. A node that may lie does so only if it has a message. */
-import { countsOf, runFact } from '../engine/index.ts';
+/** Whether the Byzantine nodes have lied, and what their lies have reached. */
+import { countsOf, MALFORMED_LIE, runFact, SPOILED_EVIDENCE } from '../engine/index.ts';
 import type { FaultAction, RunFact, Tally, World } from '../engine/index.ts';
+import { adversaryOf } from '../faults/index.ts';
 import { reason, type Reason } from '../reasons/index.ts';
 
+/** Fewer lies say too little about their share. */
+const ENOUGH_LIES = 100;
+/** A right class rejects many lies for their view or sender before it verifies them. */
+const LEAST_VERIFIED_SHARE = 0.03;
+
 export function lieFacts(world: World): RunFact[] {
-  if (world.adversary === null) return [];
+  return world.adversary === null ? [] : [...authorFacts(world), ...effectFacts(world)];
+}
+
+function effectFacts(world: World): RunFact[] {
+  const { ledger, openSignatures, signers, malformedLie } = adversaryOf(world);
+  const facts: RunFact[] = [];
+  if (malformedLie !== null && world.usage.ignored !== null) facts.push('after-malformed-lie');
+  if (openSignatures === null) return facts;
+  if (ledger.warning !== null) facts.push('spoiled-accepted');
+  if (signers.some((signer) => world.nodeIds.includes(signer))) facts.push('class-signs');
+  for (const { hasChanged, signatures } of ledger.delivered) {
+    facts.push('lie-delivered');
+    if (hasChanged) facts.push('lie-changed');
+    if (signatures.length > 0) facts.push('lie-signed');
+    if (signatures.some((one) => openSignatures.isSettled(one))) facts.push('lie-verified');
+  }
+  return facts;
+}
+
+/** A node that may lie does so only if it has a message. */
+function authorFacts(world: World): RunFact[] {
   const byzantine = world.nodeIds.filter((_, node) => world.isByzantine(node));
   const truthful = new Set<string>(byzantine);
   for (let link = world.struck; link !== null && truthful.size > 0; link = link.before) {
@@ -21,11 +47,30 @@ function liarsIn(done: FaultAction): readonly string[] {
   return /<-(\S+)/.exec(done['message'] as string)?.slice(1) ?? [];
 }
 
+export function lieWarnings(tally: Readonly<Tally>): Reason[] {
+  const malformed = tally['after-malformed-lie'];
+  const spoiled = tally['spoiled-accepted'];
+  return [
+    ...truthfulNodes(tally),
+    ...unverifiedLies(tally),
+    ...(malformed === undefined ? [] : [reason(MALFORMED_LIE, { runs: malformed })]),
+    ...(spoiled === undefined ? [] : [reason(SPOILED_EVIDENCE, { runs: spoiled })]),
+  ];
+}
+
+function unverifiedLies(tally: Readonly<Tally>): Reason[] {
+  const { 'lie-delivered': lies = 0, 'lie-signed': signed = 0 } = tally;
+  const verified = tally['lie-verified'] ?? 0;
+  const least = LEAST_VERIFIED_SHARE * lies;
+  if (!tally['class-signs'] || lies < ENOUGH_LIES || verified >= least) return [];
+  return [reason(signed < least ? 'lies-unsigned' : 'lies-unverified', { lies, verified })];
+}
+
 /**
  * Names the Byzantine nodes that told no lie. Seeds may choose different nodes, so if any has lied,
  * it names only those that were Byzantine in every run.
  */
-export function lieWarnings(tally: Readonly<Tally>): Reason[] {
+function truthfulNodes(tally: Readonly<Tally>): Reason[] {
   // Without a Byzantine fault, the reason `no-byzantine-fault` says more.
   if (tally.lied === undefined) return [];
   const nodes = Object.entries(countsOf(tally, 'told-no-lie'))

@@ -26,7 +26,8 @@ export function tallyRun(of: WithNodes, world: World, tally: Tally = {}): Tally 
   addFact(tally, 'us', world.now);
   if (world.counters.events >= scenario.max_events) addFact(tally, 'cut');
   const { ignored, refusedBy, hasRefusedLoss } = world.usage;
-  if (ignored !== null) addFact(tally, runFact('beyond-bounds', ignored));
+  const isBeyondBounds = ignored !== null && !world.adversary?.malformedLie;
+  if (isBeyondBounds) addFact(tally, runFact('beyond-bounds', ignored));
   if (refusedBy !== null) addFact(tally, runFact('bound-refused', refusedBy));
   if (hasRefusedLoss === true) addFact(tally, runFact('bound-refused', 'losses'));
   for (const fact of knownFacts(world)) addFact(tally, fact);

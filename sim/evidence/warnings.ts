@@ -1,7 +1,7 @@
 /** What a pass did not test, although the test may well be right as it is. */
 import { countOf, countsOf, hasFact, namesIn, NODE_DOWN, recordsIn } from '../engine/index.ts';
 import type { NamedFacts, Tally } from '../engine/index.ts';
-import { entriesOf, type FaultName } from '../faults/index.ts';
+import { entriesOf, PROGRESS_AFTER_LIES, type FaultName } from '../faults/index.ts';
 import { faultModelOf, USUAL_FAULTS, type Scenario } from '../scenario/index.ts';
 import { fewDecisionsGaps } from './class-activity.ts';
 import { backlogWarnings } from './backlog.ts';
@@ -150,7 +150,8 @@ function historyGaps(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
 function livenessUntested(invariants: string[], tally: Readonly<Tally>): Reason {
   const gap = reason('liveness-untested', { invariants });
   if (!tally.lied || !tally['class-decided']) return gap;
-  const remedy = 'check the progress of a class without Byzantine nodes';
+  if (invariants.includes(PROGRESS_AFTER_LIES)) return gap;
+  const remedy = `with lies, only ${PROGRESS_AFTER_LIES} checks the progress of a class`;
   return { ...gap, message: `${gap.message}; ${remedy}` };
 }
 

@@ -234,6 +234,10 @@ export type Alteration = {
   readonly also?: true;
   /** A delay in microseconds. */
   readonly byUs?: number;
+  /** The lie lacks the field with this path, which true messages always have. */
+  readonly lacks?: string;
+  /** The lie is the true message, but with false evidence at this path. */
+  readonly spoils?: string;
   /** The message is withheld. */
   readonly silence?: true;
 };

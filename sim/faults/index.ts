@@ -3,6 +3,9 @@ export { adversaryOf, createAdversary, hasRandomLiars } from './byzantine/advers
 export { behaviours, lieAbout, liesAbout } from './byzantine/behaviours.ts';
 export { agreeing, agrees, asOwn, forgeryAgainst, forgeryOf } from './byzantine/claims.ts';
 export { hasEvidence, movedTo, wordOf } from './byzantine/claims.ts';
+export { distance, grafts, inPlaceOf, positionsOf, takenOver } from './byzantine/borrow.ts';
+export { spoiledVersions, withFalseEvidence } from './byzantine/borrow.ts';
+export { kindOf, Shapes } from './byzantine/shapes.ts';
 export { flattened, nested } from './byzantine/flat.ts';
 export { mentions, partsIn, SeenParts, signatureOf, type Part } from './byzantine/parts.ts';
 export { signedAs, withSignature, type Forger } from './byzantine/rewrite.ts';
@@ -42,6 +45,7 @@ export type {
   DiskFault,
   Fault,
   FaultKind,
+  LieFault,
   MessageFault,
   NodeRef,
   PartitionFault,
@@ -95,9 +99,10 @@ export { needsWholePhase, wholePhaseUs } from './fault-free-phase.ts';
 export { LastingPartitions } from './lasting-partitions.ts';
 export { faultsBlockProgress } from './blocks-progress.ts';
 export { isSenderDown } from './within-bounds.ts';
-export { CLUSTER_PROGRESS, MEMBER_PROGRESS } from './members/checks.ts';
-export { isMemberCheck, namesMemberProgress } from './members/checks.ts';
+export { CLUSTER_PROGRESS, MEMBER_PROGRESS, PROGRESS_AFTER_LIES } from './members/checks.ts';
+export { isMemberCheck, namesMemberProgress, namesProgressAfterLies } from './members/checks.ts';
 export { commandsFor, lastEventOfCheck, sendCommands } from './members/commands.ts';
 export { hasLog } from './members/goal.ts';
-export { clusterDecides, everyMemberDecides, LOG_STAYS_BEHIND } from './members/monitor.ts';
+export { clusterDecides, decidesAfterLies } from './members/monitor.ts';
+export { everyMemberDecides, LOG_STAYS_BEHIND } from './members/monitor.ts';
 export { stallSoFar } from './members/monitor.ts';

@@ -1,4 +1,5 @@
 /** The Byzantine nodes of a scenario: the named ones, plus random ones up to a total of f. */
+import { PROGRESS_AFTER_LIES } from '../faults/index.ts';
 import { isByzantineGroup } from '../support/values/index.ts';
 import type { TimelineEntryConfig } from './schema/faults.ts';
 import type { Located, Path } from './check/issues.ts';
@@ -60,7 +61,9 @@ export function liarsIn(scenario: Scenario): {
 export function hasRandomByzantineFaults(scenario: Scenario): boolean {
   const { faults, schedule, random_faults: random, network_assumptions: network } = scenario;
   if (random?.kinds.includes('liars') === true) return true;
-  if (network.byzantine !== true) return false;
+  // This check needs the lies to end, so it leaves them to the search.
+  if (network.byzantine !== true || scenario.invariants?.includes(PROGRESS_AFTER_LIES))
+    return false;
   return namedByzantineNodes({ sections: scenario, faults, schedule }).length === 0;
 }
 

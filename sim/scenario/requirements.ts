@@ -1,6 +1,7 @@
 /** Selects the invariants to check: those that the scenario names, or the protocol's defaults. */
 import type { Invariant } from '../engine/index.ts';
 import { CLUSTER_PROGRESS, coreMakesProgress, MEMBER_PROGRESS } from '../faults/index.ts';
+import { PROGRESS_AFTER_LIES } from '../faults/index.ts';
 import type { Catalogue, ProtocolEntry } from './catalogue.ts';
 import { knownFacts, type ClusterSections } from './prepare/facts.ts';
 import { EXACTLY_ONCE, promisesOf, type Promises } from './promises.ts';
@@ -16,7 +17,12 @@ export type Wanted = Partial<
 >;
 
 /** A list of only these adds to the defaults: a test that asks for them still wants the rest. */
-const ADDITIONS: readonly string[] = [MEMBER_PROGRESS, CLUSTER_PROGRESS, 'consensus/voting'];
+const ADDITIONS: readonly string[] = [
+  MEMBER_PROGRESS,
+  CLUSTER_PROGRESS,
+  PROGRESS_AFTER_LIES,
+  'consensus/voting',
+];
 
 /** All invariants that are available for this protocol. */
 export function knownInvariants(entry: ProtocolEntry, catalogue: Catalogue): readonly Invariant[] {

@@ -80,7 +80,14 @@ const TABLE = {
     // A consistent deception spans many messages, so it needs a planned or a timed strategy.
     { arm: phases, weight: 600, if: ['byzantine', 'clients'] },
     { arm: phases, weight: 600, if: ['byzantine', 'faultModel'], unless: ['clients'] },
-    { arm: seededAdversary, weight: 600, if: ['byzantine'], unless: ['clients', 'faultModel'] },
+    {
+      arm: seededAdversary,
+      weight: 600,
+      if: ['byzantine'],
+      unless: ['clients', 'faultModel', 'classes'],
+    },
+    // A class has no light world for the adversary.
+    { arm: attack, weight: 600, if: ['byzantine', 'classes'], unless: ['clients', 'faultModel'] },
     { arm: seededAdversary, weight: 350, if: ['byzantine'] },
     { arm: swarm, weight: 3, if: ['byzantine'] },
     { arm: byzantineProgress, weight: 16, if: ['byzantine', 'toleratesLies', 'progress'] },
@@ -97,7 +104,7 @@ const TABLE = {
     { arm: turns, later: 270, unless: ['clients', 'byzantine'] },
     { arm: adversary, later: 500, if: ['byzantine'], unless: ['clients'] },
     // The adversary checks no liveness.
-    { arm: turns, later: 500, if: ['byzantine', 'progress'], unless: ['clients'] },
+    { arm: turns, later: 500, if: ['byzantine', 'progress'], unless: ['clients', 'classes'] },
     { arm: turns, blocks: { first: 7, every: 8 }, unless: ['clients'] },
     // With clients they do not, and a run of `turns` costs as much as about nine others.
     { arm: turns, laterEvery: 96, if: ['clients'] },

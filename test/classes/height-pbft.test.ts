@@ -1,6 +1,9 @@
-/** Each bug of the benchmark's PBFT does harm on plain Node, and the right class withstands it. */
+/** Each bug of the benchmark's PBFT does harm on plain Node, and attacks find such bugs. */
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { BUGS } from '../bench/height-pbft/index.ts';
+import { schedules, subject } from '../../sim/frontends/property/index.ts';
+import { BUGS, NODE } from '../bench/height-pbft/index.ts';
+import { slow } from '../helpers/slow.ts';
 
 const witnesses = '../bench/height-pbft/project/witnesses.mjs';
 // A path in a variable keeps the class, which has no types, from the compiler.
@@ -10,4 +13,22 @@ test.each(BUGS)('%s does harm, and only with its switch', async (bug) => {
   const { liar, harm, play } = WITNESSES[bug];
   expect(await new Cluster(liar, [bug]).harmOf(play)).toBe(harm);
   expect(await new Cluster(liar, []).harmOf(play)).toBe('none');
+});
+
+// About 4 runs in 100 find each bug.
+slow.each([
+  [['unverified-votes'], 200, 'consensus/voting'],
+  [['proof-without-block'], 200, 'liveness/decides-after-lies'],
+  [[], 30, undefined],
+])('attacks on the class with the bugs %j', (bugs, numRuns, expected) => {
+  const cluster = subject({
+    protocol: NODE,
+    options: { bugs },
+    cluster_config: { nodes: 4 },
+    network_assumptions: { byzantine: true },
+    invariants: ['consensus/voting', 'liveness/decides-after-lies'],
+  });
+  const property = fc.property(schedules(cluster, { strategy: 'attack' }), (run) => run.holds());
+  const { counterexample } = fc.check(property, { seed: 1, numRuns, endOnFailure: true });
+  expect(counterexample?.[0].violation?.invariant).toBe(expected);
 });

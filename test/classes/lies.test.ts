@@ -58,6 +58,14 @@ slow('a class that counts voters passes, and no correct node is rebuilt', async 
   expect(built.length).toBeLessThan(2 * 40);
 });
 
+slow('a stall that needs no lie does not fail the check of progress after lies', async () => {
+  // Only n1 proposes, so nothing is decided once it has fallen silent.
+  const scenario = { ...ATTACKED, invariants: ['liveness/decides-after-lies'] };
+  const { code, text } = await search(VOTERS, scenario, FLAGS.with(0, '-n12'));
+  expect(code, text).toBe(0);
+  expect(text).toContain('liveness/decides-after-lies stayed open');
+});
+
 /** A vote names its value by a digest, and every message is wrapped for transport. */
 const WRAPPED = `
   import { createHash } from 'node:crypto';

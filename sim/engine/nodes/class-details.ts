@@ -46,6 +46,10 @@ export interface WithClassDetails<State = object> {
   isRoutineTimer?(state: State, name: string, key: string): boolean;
   /** Unlike `describe`, which stored schedules quote, it keeps the fields of a long record. */
   readonly describeInStory?: (message: object) => string;
+  /** Whether its last input made it send, write, set a timer or show another state. */
+  hasReacted?(state: State): boolean;
+  /** Whether its last message changed what it shows, and `other` would have done just the same. */
+  reactsAlike?(state: State, other: object): boolean;
   /** About the inputs after the first `steps`. */
   detailsSince?(state: State, steps: number): ClassDetails;
 }

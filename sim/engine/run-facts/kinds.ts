@@ -19,6 +19,20 @@ export type PlainKind =
   | 'lied'
   /** A Byzantine node altered or withheld a message, or changed its own state. */
   | 'told-lie'
+  /** Once for each lie that a correct node of a class has received. */
+  | 'lie-delivered'
+  /** That node reacted to it at once. */
+  | 'lie-changed'
+  /** The lie had a new signature of its sender. */
+  | 'lie-signed'
+  /** A node verified such a signature of it. */
+  | 'lie-verified'
+  /** A node of a class with lies has signed something. */
+  | 'class-signs'
+  /** An invariant was violated after a lie that lacked a required field. */
+  | 'after-malformed-lie'
+  /** A node of a class reacted to spoiled evidence as to the truth. */
+  | 'spoiled-accepted'
   /** An operation was pending for most of the run. */
   | 'stalled'
   /** An open workload ended far behind its arrivals. */

@@ -22,7 +22,10 @@ type NewerKind =
   | 'rule-memory'
   | 'rule-variable-untried'
   | 'vacuous';
-type NewerFact = `${NewerKind} ${string}`;
+type NewerFact =
+  | `lie-${'delivered' | 'changed' | 'signed' | 'verified'}`
+  | ('class-signs' | 'after-malformed-lie' | 'spoiled-accepted')
+  | `${NewerKind} ${string}`;
 
 /** The type of `RuleModule.unchecked`. */
 export type ReleasedRunFact = Exclude<RunFact, NewerFact>;

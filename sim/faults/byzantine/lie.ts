@@ -9,7 +9,7 @@ import { adversaryOf } from './adversary.ts';
 import { logForgery } from './forged.ts';
 import { delay, type ByzantineAdversary } from './state.ts';
 import { resigned, withoutGuessedTags } from './signatures.ts';
-import { signedForReceiver, type Signer } from './signing.ts';
+import { signedForReceiver, slotsIn, type Signer } from './signing.ts';
 import { isAlterable, isEqual, isSignature, typeOf, valueAt, withValue } from './structure.ts';
 
 /**
@@ -47,7 +47,7 @@ export function performLie(world: World, fault: LieFault): Performed {
   if (isEqual(content, event.payload)) return skipped(fault, 'it says nothing else');
   adversary.mark(from);
   if (also !== true) world.schedule.remove(event);
-  const said = opened(world, from, draft);
+  const said = opened(world, from, draft, fault, event.payload);
   say(world, event, said);
   logForgery(world, from, event.payload, said);
   const told = wordsOf(world, event, said);
@@ -68,6 +68,8 @@ function makeUp(world: World, from: number, to: number, fault: LieFault): Perfor
     world,
     from,
     adversary.readsHeaders ? signed(world, adversary, link, draft) : draft,
+    fault,
+    null,
   );
   const event = schedule.add(EventKind.message, now, to, from, said, '', '', eventIndex);
   return { done: { ...fault, as, told: wordsOf(world, event, said) }, undo: null };
@@ -120,8 +122,27 @@ function signed(
   return signedForReceiver(world, signer, altered as AnyMessage);
 }
 
-function opened(world: World, from: number, lie: Payload): Payload {
-  return adversaryOf(world).openSignatures?.opened(world, lie, keysOf(world, from)) ?? lie;
+/** The lie as it is sent. `truth` is null if it is a further message. */
+function opened(
+  world: World,
+  from: number,
+  draft: Payload,
+  { lacks, spoils }: LieFault,
+  truth: Payload | null,
+): Payload {
+  const adversary = adversaryOf(world);
+  const { openSignatures, ledger } = adversary;
+  if (lacks !== undefined) {
+    adversary.malformedLie = `the ${typeOf(draft)} of ${world.nodeIds[from]} without ${lacks}`;
+  }
+  if (openSignatures === null) return draft;
+  const lie = { ...openSignatures.opened(world, draft, keysOf(world, from)) } as Payload;
+  const signatures = slotsIn(lie as object).map(({ signature }) => signature);
+  ledger.told(lie, {
+    signatures: signatures.filter((signature) => openSignatures.has(signature)),
+    spoiled: spoils === undefined || truth === null ? null : { truth, path: spoils },
+  });
+  return lie;
 }
 
 /** The signers whose keys the node has. */

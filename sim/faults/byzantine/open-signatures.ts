@@ -26,6 +26,11 @@ export abstract class OpenSignatures {
     return this.contents.has(signatureKey(signature));
   }
 
+  /** Whether a node has verified this open signature. */
+  isSettled(signature: Signature): boolean {
+    return (this.contents.get(signatureKey(signature)) ?? null) !== null;
+  }
+
   covers(signature: Signature, trueTag: number, settles: boolean): boolean {
     if (this.contents.size === 0) return false;
     const key = signatureKey(signature);

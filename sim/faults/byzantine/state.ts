@@ -4,11 +4,12 @@
  */
 import { hashPlain, mix, mixString, type AnyMessage } from '../../engine/index.ts';
 import type { Adversary, FaultAction, Payload, PendingEvent } from '../../engine/index.ts';
-import type { Plain, Signature, World } from '../../engine/index.ts';
+import type { Plain, Signature, Warning, World } from '../../engine/index.ts';
 import type { ByzantineFault, Alteration } from '../fault.ts';
 import { shuffled } from '../nodes.ts';
 import { AnyLayoutSignatures } from './any-layout-signatures.ts';
 import { Labels } from './labels.ts';
+import { Ledger } from './ledger.ts';
 import { Memory } from './memory.ts';
 import type { OpenSignatures } from './open-signatures.ts';
 import type { Part } from './parts.ts';
@@ -85,6 +86,10 @@ export class ByzantineAdversary implements Adversary {
   memory = new Memory();
   /** Null unless the nodes are classes. */
   openSignatures: OpenSignatures | null = null;
+  ledger = new Ledger();
+  malformedLie: string | null = null;
+  /** The nodes and clients that have signed anything. */
+  signers: readonly string[] = [];
   signsByFields: boolean;
   learnsLabels: boolean;
   readsHeaders = false;
@@ -164,6 +169,16 @@ export class ByzantineAdversary implements Adversary {
 
   signed(signature: Signature, payload: Plain): void {
     this.memory.signed(signature, payload);
+    if (!this.signers.includes(signature.signer))
+      this.signers = [...this.signers, signature.signer];
+  }
+
+  arrived(world: World, event: PendingEvent): void {
+    this.ledger.arrived(world, event);
+  }
+
+  get warning(): Warning | null {
+    return this.ledger.warning;
   }
 
   covers(signature: Signature, trueTag: number, settles: boolean): boolean {
@@ -185,6 +200,9 @@ export class ByzantineAdversary implements Adversary {
     copy.broadcast = this.broadcast;
     copy.memory = this.memory.fork();
     copy.openSignatures = this.openSignatures?.fork() ?? null;
+    copy.ledger = this.ledger.fork();
+    copy.malformedLie = this.malformedLie;
+    copy.signers = this.signers;
     copy.signsByFields = this.signsByFields;
     copy.learnsLabels = this.learnsLabels;
     copy.readsHeaders = this.readsHeaders;

@@ -104,6 +104,22 @@ export const byzantineKinds = {
             .optional()
             .describe('A complete message that replaces the original.'),
           also: z.literal(true).optional().describe('The original message is delivered too.'),
+          lacks: z
+            .string()
+            .min(1)
+            .optional()
+            .describe(
+              'With `instead`: the path of a field that it lacks, although true messages always ' +
+                'have it. A later violation is then only the warning `malformed-lie`.',
+            ),
+          spoils: z
+            .string()
+            .min(1)
+            .optional()
+            .describe(
+              'With `instead`: the path of the evidence that it falsifies. A class that reacts ' +
+                'as to the true message gets the warning `spoiled-evidence-accepted`.',
+            ),
           late: duration.optional().describe('Delays the unchanged message by this time.'),
           silence: z.literal(true).optional().describe('Withholds the message.'),
         })
@@ -154,8 +170,8 @@ export const byzantineKinds = {
 
 /** Omits the results of the lie (`truth`, `told`). */
 function writeLie(fault: LieFault): object {
-  const { message, how, field, add, value, instead, also, byUs, silence } = fault;
+  const { message, how, field, add, value, instead, also, lacks, spoils, byUs, silence } = fault;
   const late = byUs === undefined ? undefined : formatDuration(byUs);
-  const all = { message, how, field, add, value, instead, also, late, silence };
+  const all = { message, how, field, add, value, instead, also, lacks, spoils, late, silence };
   return Object.fromEntries(Object.entries(all).filter(([, item]) => item !== undefined));
 }

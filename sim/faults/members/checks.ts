@@ -1,14 +1,24 @@
-/** The two checks of a class's progress. They differ only in how many members must decide. */
+/** The checks of a class's progress. They differ in how many members must decide, and when. */
 import type { World } from '../../engine/index.ts';
 
 export const MEMBER_PROGRESS = 'liveness/every-member-decides';
 export const CLUSTER_PROGRESS = 'liveness/cluster-decides';
+export const PROGRESS_AFTER_LIES = 'liveness/decides-after-lies';
 
 export function isMemberCheck(id: string): boolean {
-  return id === MEMBER_PROGRESS || id === CLUSTER_PROGRESS;
+  return id === MEMBER_PROGRESS || isClusterCheck(id);
+}
+
+/** Such a check lets some members wait, as those of PBFT may. */
+export function isClusterCheck(id: string): boolean {
+  return id === CLUSTER_PROGRESS || id === PROGRESS_AFTER_LIES;
 }
 
 /** Whether the test names one of the checks. */
 export function namesMemberProgress({ config }: World): boolean {
   return config.invariants.some(({ id }) => isMemberCheck(id));
+}
+
+export function namesProgressAfterLies({ config }: World): boolean {
+  return config.invariants.some(({ id }) => id === PROGRESS_AFTER_LIES);
 }

@@ -3,7 +3,7 @@ import { run, takeSteps, type Limits, type World } from '../../engine/index.ts';
 import type { RequestFault } from '../fault.ts';
 import { resolveNodes } from '../nodes.ts';
 import { probe } from '../progress.ts';
-import { CLUSTER_PROGRESS, isMemberCheck } from './checks.ts';
+import { isClusterCheck, isMemberCheck } from './checks.ts';
 import { fieldOf, hasLog } from './goal.ts';
 
 /**
@@ -54,7 +54,7 @@ function isUnanswered(world: World): boolean {
 
 /** The count of events at which a check that begins now gives up. */
 export function lastEventOfCheck({ config, counters }: World): number {
-  const isPbft = config.invariants.some(({ id }) => id === CLUSTER_PROGRESS);
+  const isPbft = config.invariants.some(({ id }) => isClusterCheck(id));
   return counters.events + (isPbft ? MOST_EVENTS_OF_PBFT : MOST_EVENTS);
 }
 

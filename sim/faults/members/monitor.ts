@@ -7,6 +7,7 @@ import { observe, resolveNodes } from '../nodes.ts';
 import { highestDecided, isProbe } from '../progress.ts';
 import { isBackingOff, viewsIn, type Views } from './backoff.ts';
 import { CLUSTER_PROGRESS, MEMBER_PROGRESS, namesMemberProgress } from './checks.ts';
+import { PROGRESS_AFTER_LIES } from './checks.ts';
 import { WAITS, waitUs } from './commands.ts';
 import { goalAfterCommand, goalAtDeadline, hasReached, holeOf, sharedHole } from './goal.ts';
 import type { Goal } from './goal.ts';
@@ -40,6 +41,12 @@ export const clusterDecides: Invariant = {
   title: 'after the faults, a member of every quorum decides a new command: f + 1 in PBFT',
   source: 'Castro and Liskov, OSDI 1999, §4.1 and §4.5.2',
   create: () => new MemberProgress(true),
+};
+
+export const decidesAfterLies: Invariant = {
+  ...clusterDecides,
+  id: PROGRESS_AFTER_LIES,
+  title: 'after the Byzantine nodes fall silent, f + 1 correct members decide a new command',
 };
 
 /** The key that the stall would have if the check ended now. Null if there would be none. */

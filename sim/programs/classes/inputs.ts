@@ -18,6 +18,8 @@ export class Inputs implements Forkable {
   live: LiveNode | null = null;
   /** What the last step has thrown. */
   failure: Error | null = null;
+  /** What the last step has put out. */
+  outputs: readonly Output[] = [];
   isWriting = false;
   routineTimers: TimerSlots['routine'] = [];
   /** The real time that the inputs have taken. Only the time limit may depend on it. */
@@ -42,6 +44,7 @@ export class Inputs implements Forkable {
     copy.last = this.last;
     copy.live = this.live;
     copy.failure = this.failure;
+    copy.outputs = this.outputs;
     copy.isWriting = this.isWriting;
     copy.routineTimers = this.routineTimers;
     copy.spentMs = this.spentMs;
@@ -87,6 +90,7 @@ export class Inputs implements Forkable {
       this.failure = again.process.failure ?? this.failure;
     }
     this.last = step;
+    this.outputs = outputs;
     this.isWriting = live.ports.writes.length > 0;
     this.routineTimers = live.slots.routine;
     return outputs;

@@ -2,7 +2,7 @@
 import { anyRaft, everyNode, frozenAgreement, type Decisions } from '../../../invariants/index.ts';
 import type { ServerObservation, VoteSource } from '../../../invariants/index.ts';
 import type { Invariant, Monitor, World, WorldView } from '../../engine/index.ts';
-import { clusterDecides, everyMemberDecides } from '../../faults/index.ts';
+import { clusterDecides, decidesAfterLies, everyMemberDecides } from '../../faults/index.ts';
 import type { ClassCode } from './code.ts';
 import { mistake } from './errors.ts';
 import { compareCommands, comparingHiddenFields } from './hidden-fields.ts';
@@ -41,7 +41,9 @@ export function invariantsFor(code: ClassCode, probed: Probed): Checks {
   const agreed = 'decisions' in seen ? [agreementFor(probed)] : [];
   const showsDecisions = shape === 'raft' || 'decisions' in seen;
   const progress =
-    probed.takesCommands && showsDecisions ? [everyMemberDecides, clusterDecides] : [];
+    probed.takesCommands && showsDecisions
+      ? [everyMemberDecides, clusterDecides, decidesAfterLies]
+      : [];
   if (shape === 'other') return { invariants: agreed, unpromised: progress, voters };
   const { invariants, unpromised } = anyRaft(true, {
     ...everyNode,

@@ -13,6 +13,7 @@ import { messageText } from './message-text.ts';
 import { describeEnvelope, describeFields, type Envelope } from './messages.ts';
 import { blankLike, observationOf, shapeOf } from './observation.ts';
 import type { Probed } from './probe.ts';
+import { hasReacted, reactsAlike } from './reaction.ts';
 import type { Input, Output, Start } from './step.ts';
 import { takeInput, takeSteps } from './supervise.ts';
 import { TICKS } from './timers.ts';
@@ -127,6 +128,8 @@ export function classProtocol(code: ClassCode, probed: Probed): ClassProtocol {
     ignoredHook: probed.ignoredHook,
     isRoutineTimer: ({ $inputs }, name, key) =>
       name === TICKS || $inputs.routineTimers.some((one) => one.name === name && one.key === key),
+    hasReacted: ({ $inputs }) => hasReacted($inputs),
+    reactsAlike: ({ $inputs }, other) => reactsAlike($inputs, other as Envelope),
     detailsSince: ({ $inputs }, steps) => detailsSince($inputs, steps),
     ...(decides && { decidedAtStart: probed.takesCommands ? decidedAtStart : 0 }),
   };

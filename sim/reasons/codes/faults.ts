@@ -83,6 +83,43 @@ export const faultRows = {
     isGap: true,
     since: '0.10.0',
   },
+  'lies-unsigned': {
+    message: [
+      'the class verified a signature in only {verified} of {lies} lies, because they held none',
+      'that Schism could renew; put the object that host.sign returns into the message as it is,',
+      'and not as text or bytes',
+    ],
+    isGap: true,
+    since: '0.13.0',
+  },
+  'lies-unverified': {
+    message: [
+      'the class verified a signature in only {verified} of {lies} lies,',
+      'although they were signed; it may not call host.verify, or reject them earlier',
+      'for a checksum or a signature of its own, which you can turn off in the test',
+    ],
+    isGap: true,
+    since: '0.13.0',
+  },
+  'malformed-lie': {
+    message: [
+      'a correct node failed in {runs} of the runs, after a lie without a field that true messages',
+      'always have; that is a bug unless a parser rejects such a message before your class gets it',
+    ],
+    isGap: false,
+    isAboutStep: true,
+    since: '0.13.0',
+  },
+  'spoiled-evidence-accepted': {
+    message: [
+      'a correct node reacted to spoiled evidence exactly as to the truth in {runs} of the runs;',
+      'unless it does not need that evidence,',
+      'check its signatures, its distinct signers and its size',
+    ],
+    isGap: false,
+    isAboutStep: true,
+    since: '0.13.0',
+  },
   'no-byzantine-fault': {
     message: [
       'the scenario has Byzantine nodes, but none misbehaved:',

@@ -15,10 +15,11 @@ import { adversaryOf, agreeing, agrees, asOwn, forgeryAgainst } from '../../faul
 import { forgeryOf, hasEvidence, mentions, movedTo, partsIn, wordOf } from '../../faults/index.ts';
 import { SeenParts, signatureOf, signedAs, withSignature } from '../../faults/index.ts';
 import { flattened, nested, receiverIn, signedForReceiver, Trial } from '../../faults/index.ts';
-import type { BehaviourName, Forger, Part } from '../../faults/index.ts';
+import type { BehaviourName, Forger, LieFault, Part } from '../../faults/index.ts';
 import { observationOf } from '../strategies/liveness.ts';
 import type { Driver } from './driver.ts';
 import { LIE_PERCENT, LIE_SHARES } from './odds.ts';
+import type { Opponents } from './stage.ts';
 import { UntriedLies } from './untried.ts';
 
 /** How many forgeries of a message are tried. Evidence can be forged in many more ways. */
@@ -49,7 +50,9 @@ interface Sent {
   readonly message: Part;
 }
 
-export class Attackers {
+export type Lie = Pick<LieFault, 'how' | 'message' | 'also' | 'lacks' | 'spoils'>;
+
+export class Attackers implements Opponents {
   readonly nodes: readonly number[];
   /** Until a node is deceived, the attackers' true messages back it well enough. */
   hasDeceived = false;
@@ -172,9 +175,9 @@ export class Attackers {
     for (const event of heard) {
       for (const forged of forgeries) {
         if (!driver.mayPerform(event)) break;
-        const also = (keepsTruth || forged !== forgeries.at(-1)) && { also: true };
+        const also = (keepsTruth || forged !== forgeries.at(-1)) && { also: true as const };
         const lie = { how, message: eventIdentity(driver.world, event), ...also } as const;
-        this.tell(lie, this.signed(from, event.actor, forged));
+        this.tell(lie, from, event.actor, forged);
         this.impersonate(from, event.actor, forged);
       }
     }
@@ -321,12 +324,12 @@ export class Attackers {
     return readsHeaders ? flattened(payload as Part) : (payload as Part);
   }
 
-  private leads(node: number): boolean {
+  leads(node: number): boolean {
     return observationOf(this.driver.world, node)?.leads === true;
   }
 
   /** Sends a message that replaces none, unless the receiver would ignore it. */
-  private offer(attacker: number, to: number, message: Part, how: BehaviourName): void {
+  offer(attacker: number, to: number, message: Part, how: BehaviourName): void {
     if (this.driver.isOver) return;
     const link = `${this.nameOf(to)}<-${this.nameOf(attacker)}`;
     const isOfUse =
@@ -334,7 +337,7 @@ export class Attackers {
         ? this.answersTo(attacker, to, message) !== null
         : !this.nodes.includes(to) && this.untried.admits(link, message);
     if (!isOfUse) return;
-    this.tell({ how, message: link }, this.signed(attacker, to, message));
+    this.tell({ how, message: link }, attacker, to, message);
     if (this.urged.includes(to) && how === 'double-vote')
       this.offer(attacker, to, message, 'replay');
     if (how !== 'forge') this.impersonate(attacker, to, message);
@@ -361,8 +364,10 @@ export class Attackers {
     return signatureOf(this.seen.having(Object.keys(message)).find(isAlike)) ?? { signer, tag: 0 };
   }
 
-  private tell(lie: { readonly how: BehaviourName; readonly message: string }, said: Part): void {
+  /** Signs the message, tells it and delivers it. */
+  tell(lie: Lie, from: number, to: number, message: Part): void {
     const { driver } = this;
+    const said = this.signed(from, to, message);
     const { length } = driver.fresh;
     this.hasDeceived = true;
     this.isTelling = true;
@@ -373,7 +378,7 @@ export class Attackers {
     driver.perform(driver.fresh.splice(length, 1)[0]);
   }
 
-  private forgerOf(attacker = this.nodes[0] as number): Forger {
+  forgerOf(attacker = this.nodes[0] as number): Forger {
     return {
       seen: this.seen,
       labels: adversaryOf(this.driver.world).labelsIn(this.driver.world),

@@ -1,13 +1,23 @@
 /** Performs the events of an attack, and sorts the messages that they send. */
 import { leftOf, byAge, EventKind, mayHappen, overdueBefore } from '../../engine/index.ts';
 import type { FaultAction, PendingEvent, World } from '../../engine/index.ts';
-import { Rng } from '../rng.ts';
 import { passesLastEpoch } from '../last-epoch.ts';
+import { Dice } from './dice.ts';
 
 /** Exponential backoff would soon exceed the time span that the event queue can hold. */
 const LONGEST_US = 1_200_000_000;
 
-export class Driver extends Rng {
+/** A timer that a message sets for at most this long stands for work, such as a validation. */
+const BRIEF_US = 50_000;
+/** Such a timer may set the next one. A longer chain is taken for a heartbeat. */
+const MOST_BRIEF_IN_A_ROW = 4;
+
+interface BriefWait extends Pick<PendingEvent, 'actor' | 'name' | 'key'> {
+  /** How many such timers have led to it. */
+  readonly depth: number;
+}
+
+export class Driver extends Dice {
   readonly world: World;
   /** Messages and requests that have been neither delivered nor held back, oldest first. */
   readonly fresh: PendingEvent[] = [];
@@ -15,6 +25,11 @@ export class Driver extends Rng {
   /** The message that has arrived last. */
   lastMessage: PendingEvent['payload'] = null;
   onMessage: ((event: PendingEvent) => void) | null = null;
+  readonly mostEvents: number;
+  /** The nodes are classes, and some are Byzantine. */
+  readonly hasLyingClass: boolean;
+  private readonly briefWaits: BriefWait[] = [];
+  private isWithoutPause = false;
   /** Writes and responses to clients, which never wait. */
   private readonly immediate: PendingEvent[] = [];
   private readonly lastEvent: number;
@@ -23,6 +38,9 @@ export class Driver extends Rng {
   constructor(world: World, seed: number, events: number) {
     super(seed);
     this.world = world;
+    const hasAttackers = world.correctNodes.length < world.nodes.length;
+    this.hasLyingClass = hasAttackers && world.protocol.hasOpaqueState === true;
+    this.mostEvents = events;
     this.lastEvent = world.eventIndex + events;
     this.untilUs = world.now + LONGEST_US;
   }
@@ -48,14 +66,6 @@ export class Driver extends Rng {
     schedule.watcher = null;
   }
 
-  percent(share: number): boolean {
-    return this.below(100) < share;
-  }
-
-  oneOf<T>(items: readonly T[]): T {
-    return items[this.below(items.length)] as T;
-  }
-
   pending(isMeant: (event: PendingEvent) => boolean): PendingEvent[] {
     const found: PendingEvent[] = [];
     this.world.schedule.each((event) => void (isMeant(event) && found.push(event)));
@@ -76,14 +86,46 @@ export class Driver extends Rng {
 
   /** Expired leases, and earlier messages on a FIFO link, come first. */
   perform(first: PendingEvent | undefined): void {
-    const { world, immediate } = this;
-    for (let event = first; event !== undefined; event = immediate.shift()) {
+    const { world, immediate, isWithoutPause } = this;
+    const next = (): PendingEvent | undefined => (isWithoutPause ? undefined : immediate.shift());
+    for (let event = first; event !== undefined; event = next()) {
       while (this.mayPerform(event)) {
         const overdue = overdueBefore(world, event);
         world.perform(overdue ?? event);
         if (event.kind === EventKind.message) this.lastMessage = event.payload;
         if (overdue === null) break;
       }
+      if (this.hasLyingClass && event.kind !== EventKind.timer) this.noteBriefWaits(event.actor, 0);
+    }
+  }
+
+  /** Writes and work in the background end only after `play`. */
+  withoutPause(play: () => void): void {
+    this.isWithoutPause = true;
+    play();
+    this.isWithoutPause = false;
+    this.perform(this.immediate.shift());
+  }
+
+  /** Fires the oldest brief timer. False if there is none. */
+  endBriefWait(): boolean {
+    const wait = this.briefWaits.shift();
+    if (wait === undefined) return false;
+    const { actor, name, key, depth } = wait;
+    const timer = this.timersOf(actor).find((one) => one.name === name && one.key === key);
+    if (timer === undefined || timer.at - this.world.now > BRIEF_US) return true;
+    this.withoutPause(() => {
+      this.perform(timer);
+      if (depth < MOST_BRIEF_IN_A_ROW) this.noteBriefWaits(actor, depth + 1);
+    });
+    return true;
+  }
+
+  private noteBriefWaits(actor: number, depth: number): void {
+    const { nodes, eventIndex, now } = this.world;
+    for (const { armed, cause, deadline, name, key } of nodes[actor]?.timers.values() ?? []) {
+      const isBrief = armed && cause === eventIndex && deadline - now <= BRIEF_US;
+      if (isBrief) this.briefWaits.push({ actor, name, key, depth });
     }
   }
 

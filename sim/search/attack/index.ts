@@ -5,6 +5,8 @@ import { endRun } from '../strategies/end-run.ts';
 import { withProgressCheck } from '../strategies/liveness.ts';
 import { Attack } from './attack.ts';
 import { Driver } from './driver.ts';
+import { PERCENT } from './odds.ts';
+import { mayBeScripted, scriptedRun } from './scripted-run.ts';
 
 /** The plan performs the events itself, so the world never asks for a choice. */
 const planned: Strategy = { ...timed, name: 'attack', order: 'untimed' };
@@ -23,6 +25,9 @@ export const attack: SearchStrategy = {
       const before = world.counters.events;
       watch?.(world);
       const driver = new Driver(world, context.seedOf(number), HORIZONS * context.scope.horizon);
+      if (mayBeScripted(context, driver) && driver.percent(PERCENT.scripted)) {
+        return scriptedRun(context, number, driver, watch);
+      }
       const plan = new Attack(driver, context);
       driver.during(() => plan.play());
       const events = world.counters.events - before;

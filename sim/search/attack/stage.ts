@@ -3,34 +3,51 @@ import { EventKind, keptContentHash } from '../../engine/index.ts';
 import type { Observation, PendingEvent } from '../../engine/index.ts';
 import type { Scope } from '../scope.ts';
 import { observationOf } from '../strategies/liveness.ts';
+import type { Dice } from './dice.ts';
 import type { Driver } from './driver.ts';
-import type { Attackers } from './attackers.ts';
 import { COUNTS, MOST, PERCENT } from './odds.ts';
 
 const ORDERS = ['oldest', 'oldest', 'any', 'attackers first', 'attackers first'] as const;
+
+/** The Byzantine nodes, as a stage lets them act. */
+export interface Opponents {
+  /** Before the copies of their own message arrive. `passes` says which of those will. */
+  lieIn(copies: readonly PendingEvent[], passes: (event: PendingEvent) => boolean): void;
+  /** Before a correct node's message arrives. */
+  forestall(event: PendingEvent): void;
+  back(): void;
+  certify(side: readonly number[]): boolean;
+}
 
 export class Stage {
   readonly side: readonly number[];
   isOver: () => boolean = () => false;
   /** Whether a node's messages are held back once it is elected. */
   mutes: (node: number) => boolean = () => false;
+  /** Whether a message is held back although it stays within the side. */
+  cuts: (event: PendingEvent) => boolean = () => false;
+  /** Added to the value of each request. */
+  firstValue = 0;
+  order: (typeof ORDERS)[number];
   private oldLeader = -1;
+  private readonly dice: Dice;
   private readonly driver: Driver;
-  private readonly attackers: Attackers | null;
+  private readonly attackers: Opponents | null;
   private readonly requests: Scope['requests'];
-  private readonly order: (typeof ORDERS)[number];
 
   constructor(
     driver: Driver,
-    attackers: Attackers | null,
+    attackers: Opponents | null,
     { requests }: Scope,
     side: readonly number[],
+    dice: Dice = driver,
   ) {
+    this.dice = dice;
     this.driver = driver;
     this.attackers = attackers;
     this.requests = requests;
     this.side = side;
-    this.order = driver.oneOf(ORDERS);
+    this.order = this.dice.oneOf(ORDERS);
   }
 
   /** Times out one node after another, until the side has a leader in a later epoch. */
@@ -40,12 +57,13 @@ export class Stage {
     this.oldLeader = old;
     const epoch = this.seen(old)?.epoch ?? -1;
     const others = side.filter((node) => node !== old);
-    const isClass = this.attackers?.faceAClass === true;
+    const isClass = driver.hasLyingClass;
+    const hasAttackers = this.attackers !== null || isClass;
     // Some protocols suspect a leader only while a request waits.
-    if (driver.percent(PERCENT.separateRequests)) for (const node of others) this.ask([node]);
+    if (this.dice.percent(PERCENT.separateRequests)) for (const node of others) this.ask([node]);
     else if (
       isClass ||
-      driver.percent(PERCENT.sharedRequest) ||
+      this.dice.percent(PERCENT.sharedRequest) ||
       others.some((node) => driver.timersOf(node).length === 0)
     )
       this.ask(others);
@@ -56,8 +74,10 @@ export class Stage {
       // A tick may pass the request on, and the old leader would then serve it.
       if (isClass && i < others.length - 1) continue;
       // An attacker can be heard first only if it need not wait for the others' timeouts.
-      if (i >= others.length || this.attackers === null || this.order !== 'attackers first')
-        this.deliver();
+      const raised = this.seen(node)?.epoch ?? -1;
+      if (i >= others.length || !hasAttackers || this.order !== 'attackers first') this.deliver();
+      // Its views begin again after each decision.
+      if (isClass && (this.seen(node)?.epoch ?? -1) < raised) return;
     }
   }
 
@@ -71,7 +91,7 @@ export class Stage {
     }
     const epoch = this.seen(node)?.epoch;
     const isWaiting = (): boolean => this.seen(node)?.epoch === epoch;
-    const repeats = this.attackers !== null && node !== this.oldLeader;
+    const repeats = driver.hasLyingClass && node !== this.oldLeader;
     const { length } = driver.fresh;
     for (let left = repeats ? MOST.ticks : 1; left > 0 && isWaiting(); left--) {
       // Each tick may send the same messages again, so only those of the last one arrive.
@@ -91,7 +111,7 @@ export class Stage {
 
   serve(): void {
     const leader = this.leader();
-    for (let left = this.driver.oneOf(COUNTS.requests); left > 0; left--) {
+    for (let left = this.dice.oneOf(COUNTS.requests); left > 0; left--) {
       this.ask(leader < 0 ? this.side : [leader]);
     }
     this.deliver();
@@ -104,7 +124,7 @@ export class Stage {
     // An idle client is preferred, because its new request can conflict with one that is pending.
     const idle = world.clients.filter(({ open }) => open === null);
     const clients = idle.length > 0 ? idle : world.clients;
-    const client = world.nodes.length + (clients[driver.below(clients.length)]?.index ?? 0);
+    const client = world.nodes.length + (clients[this.dice.below(clients.length)]?.index ?? 0);
     const missing = new Set(nodes);
     for (let tries = 0; tries < 2 * world.nodes.length && missing.size > 0; tries++) {
       if (world.clients.length === 0) this.script([...missing]);
@@ -123,10 +143,10 @@ export class Stage {
   private script(nodes: readonly number[]): void {
     const { driver, requests } = this;
     const { protocol, nodeIds, eventIndex } = driver.world;
-    const put = { type: 'put', key: 'x', value: eventIndex + 1 };
+    const put = { type: 'put', key: 'x', value: this.firstValue + eventIndex + 1 };
     const commands = protocol.takesPuts === false ? requests : [put];
     if (commands.length === 0) return;
-    const command = driver.oneOf(commands);
+    const command = this.dice.oneOf(commands);
     for (const node of nodes) driver.inject({ kind: 'request', node: nodeIds[node], command });
   }
 
@@ -138,7 +158,7 @@ export class Stage {
   /** The held messages for one node arrive after all, from either side. */
   release(): void {
     const { driver } = this;
-    const node = driver.below(driver.world.nodes.length);
+    const node = this.dice.below(driver.world.nodes.length);
     for (const event of driver.held) if (event.actor === node) driver.perform(event);
   }
 
@@ -150,9 +170,10 @@ export class Stage {
       attackers !== null && world.isByzantine(from);
     const isForAttacker = ({ actor }: PendingEvent): boolean => world.isByzantine(actor);
     while (!driver.isOver && !this.isOver()) {
+      if (fresh.length === 0 && driver.endBriefWait()) continue;
       if (fresh.length === 0) attackers?.back();
       if (fresh.length === 0 && !this.isOver() && attackers?.certify(this.side) === true) continue;
-      const place = order === 'any' ? driver.below(fresh.length) : 0;
+      const place = order === 'any' ? this.dice.below(fresh.length) : 0;
       const first =
         order === 'attackers first' ? (fresh.find(isAttackers) ?? fresh.find(isForAttacker)) : null;
       const next = first ?? fresh[place];
@@ -162,7 +183,7 @@ export class Stage {
       if (isAttackers(next)) {
         // Only a node's first vote may count, so the false one must come before the true one.
         attackers?.back();
-        attackers?.lieIn(copies);
+        attackers?.lieIn(copies, (event) => this.passes(event));
       } else if (this.passes(next)) attackers?.forestall(next);
       for (const event of copies) {
         if (this.passes(event) && !this.isOver()) driver.perform(event);
@@ -171,7 +192,9 @@ export class Stage {
     }
   }
 
-  private passes({ kind, from, actor }: PendingEvent): boolean {
+  private passes(event: PendingEvent): boolean {
+    const { kind, from, actor } = event;
+    if (kind === EventKind.message && this.cuts(event)) return false;
     if (this.mutes(from) && from !== this.oldLeader && this.seen(from)?.leads === true)
       return false;
     return this.side.includes(actor) && (kind === EventKind.request || this.side.includes(from));

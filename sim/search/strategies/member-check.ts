@@ -22,6 +22,8 @@ interface Plan {
   /** The nodes that run at first. */
   readonly core: readonly number[];
   readonly losesMessages: boolean;
+  /** Whether a violation leaves the check open, in place of failing it. */
+  readonly isExcused?: (violation: Violation) => boolean;
 }
 
 /** Starts a block of the strategy's runs, with the checks that the scope asks for. */
@@ -34,7 +36,9 @@ export function beginRuns(strategy: SearchStrategy, context: SearchContext): Run
   const oneIn = memberCheck === 'warns' ? ONE_IN.unasked : isOfLiveness ? 1 : ONE_IN.asked;
   const checked = (played: Played, number: number, watch?: Watch): Played => {
     const rng = new Rng(context.seedOf(number) + 2);
-    if (rng.below(oneIn) > 0 || !canContinue(played)) return played;
+    const { correctNodes, nodes } = played.world;
+    if (rng.below(oneIn) > 0 || correctNodes.length < nodes.length) return played;
+    if (!canContinue(played)) return played;
     if (mayHaveBackedOff(context, played.world)) {
       if (namesMemberProgress(played.world)) keepOutcome(played.world, null);
       return played;
@@ -56,6 +60,39 @@ export function beginRuns(strategy: SearchStrategy, context: SearchContext): Run
   };
 }
 
+/**
+ * Stops the Byzantine nodes, after which the others must decide. A stall counts only if the same
+ * check passes `withoutLies`, because a stall that needs no lie is for the test without lies.
+ */
+export function withCheckAfterLies(
+  context: SearchContext,
+  number: number,
+  played: Played,
+  withoutLies: () => World,
+  watch?: Watch,
+): Played {
+  const { world } = played;
+  if (!canContinue(played) || mayHaveBackedOff(context, world)) return played;
+  const losesMessages = context.scope.drops > 0 && new Rng(context.seedOf(number) + 2).below(4) > 0;
+  const plan = { core: correctNodesIn(world), losesMessages };
+  const isExcused = ({ invariant }: Violation): boolean => {
+    if (!isMemberCheck(invariant)) return false;
+    const truthful = withoutLies();
+    if (truthful.violation !== null) return true;
+    const control = check(truthful, plan);
+    if (control.violation !== null || control.unjudged.includes(invariant)) return true;
+    // Such a check has passed without a new decision.
+    return control.watchers.some(({ monitor }) =>
+      monitor.tallied?.(control).includes('single-decision'),
+    );
+  };
+  return withCheck(context, played, { ...plan, isExcused }, watch);
+}
+
+function correctNodesIn(world: World): number[] {
+  return availableNodes(world).filter((node) => !world.isByzantine(node));
+}
+
 function canContinue(played: Played): boolean {
   const { world, violation, tape, repeat, timeline } = played;
   // A strategy that learns keeps its worlds for later runs.
@@ -63,8 +100,7 @@ function canContinue(played: Played): boolean {
   if (violation !== null || world.violation !== null || world.usage.ignored !== null) return false;
   const { director } = world;
   const ofSearch = director instanceof UnderSearch && !director.isOver ? 1 : 0;
-  if ((director?.pending ?? 0) > ofSearch || world.usage.isStranded) return false;
-  return world.correctNodes.length === world.nodes.length;
+  return (director?.pending ?? 0) <= ofSearch && !world.usage.isStranded;
 }
 
 /** Half of the named checks lose the messages in flight, which could repair a stall by arriving. */
@@ -90,8 +126,9 @@ function withCheck(context: SearchContext, played: Played, plan: Plan, watch?: W
   const copy = namesMemberProgress(world) ? check(world, plan) : aside(() => check(world, plan));
   const events = played.events + (copy ?? world).counters.events - world.counters.events;
   const violation = copy?.violation ?? null;
-  if (copy === null || violation === null || !endsRun(context, world, violation)) {
-    keepOutcome(world, copy);
+  const isExcused = violation !== null && plan.isExcused?.(violation) === true;
+  if (copy === null || violation === null || isExcused || !endsRun(context, world, violation)) {
+    keepOutcome(world, isExcused ? null : copy);
     return { ...played, events };
   }
   // Only now is it known that the check belongs to the run's story.
@@ -111,7 +148,7 @@ function check(ended: World, { core, losesMessages }: Plan, watch?: Watch): Worl
   heal(world, core, { keepsClocks: true });
   sendCommands(world);
   // The others return to a settled leader, so no election hides a flaw in catching up.
-  const all = availableNodes(world);
+  const all = correctNodesIn(world);
   const isMissing = all.some((node) => world.nodes[node]?.status === 'down');
   if (isMissing && world.violation === null && !world.unjudged.some(isMemberCheck)) {
     heal(world, all, { keepsClocks: true });

@@ -28,6 +28,7 @@ export interface Outcome {
 }
 
 const EVERY_MEMBER = 'liveness/every-member-decides';
+export const AFTER_LIES = 'liveness/decides-after-lies';
 const SIZES = [3, 5];
 const VOTING = 'consensus/voting';
 
@@ -60,7 +61,7 @@ export function recipeOf(library: Library): Property.SubjectInput[] {
     protocol: glue(library),
     cluster_config: { nodes: 4 },
     network_assumptions: { byzantine },
-    invariants: byzantine ? [VOTING] : [VOTING, 'liveness/cluster-decides'],
+    invariants: [VOTING, byzantine ? AFTER_LIES : 'liveness/cluster-decides'],
   }));
 }
 

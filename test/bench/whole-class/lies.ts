@@ -1,5 +1,5 @@
 /** The guide's property with lies: what it finds in a PBFT class, and what a value costs. */
-import { currentGuide, olderGuide, runTest, type Guide } from './guide.ts';
+import { AFTER_LIES, currentGuide, olderGuide, runTest, type Guide } from './guide.ts';
 
 export interface LieFlags {
   readonly only?: string;
@@ -8,17 +8,30 @@ export interface LieFlags {
   readonly against?: string;
 }
 
+/** By code: words of its message. */
+const WARNINGS: Readonly<Record<string, string>> = {
+  'malformed-lie': 'after a lie without a field',
+  'spoiled-evidence-accepted': 'reacted to spoiled evidence',
+};
+
 export async function guideWithLies(flags: LieFlags, protocol: string): Promise<Guide> {
   const seed = Number(flags.seed ?? 1);
   const current = await currentGuide('pbft', seed);
   const { api } = flags.against ? await olderGuide('pbft', seed, flags.against) : current;
-  const scenarios = current.scenarios.slice(-1).map((scenario) => ({ ...scenario, protocol }));
+  const isKnown = (id: string): boolean => flags.against === undefined || id !== AFTER_LIES;
+  const scenarios = current.scenarios.slice(-1).map((scenario) => ({
+    ...scenario,
+    protocol,
+    invariants: scenario.invariants?.filter(isKnown) ?? [],
+  }));
   return { ...current, api, scenarios, numRuns: Number(flags.runs ?? current.numRuns) };
 }
 
 export function outcomeOf(guide: Guide, bugs: readonly string[]): string {
-  const { failure } = runTest(guide, bugs);
-  return failure ? `${failure.invariant} at value ${failure.value + 1}` : 'no failure';
+  const { failure, printed } = runTest(guide, bugs);
+  if (failure !== undefined) return `${failure.invariant} at value ${failure.value + 1}`;
+  const warnings = Object.keys(WARNINGS).filter((code) => printed.includes(WARNINGS[code] ?? ''));
+  return ['no failure', ...warnings].join(', ');
 }
 
 const VALUES = { warmUp: 10, measured: 100 };
@@ -31,11 +44,12 @@ export async function classLiesBench(): Promise<object> {
   return { withoutLiesMs, withLiesMs, ratio: Number((withLiesMs / withoutLiesMs).toFixed(2)) };
 }
 
-/** Runs with lies get no check of progress, so neither side has one. */
+/** Neither side has a check of progress. */
 function valueMs(guide: Guide, byzantine: boolean): number {
   const scenarios = guide.scenarios.slice(-1).map((scenario) => ({
     ...scenario,
     network_assumptions: { byzantine },
+    invariants: ['consensus/voting'],
     skip: ['liveness/every-member-decides'],
   }));
   const before = process.cpuUsage();

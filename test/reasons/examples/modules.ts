@@ -1,5 +1,6 @@
 /** Protocols, classes and state machines of a user's own. */
 import { sequencer } from '../../classes/sequencer.ts';
+import { ALWAYS_LYING, BAD_SEAL, claiming, withLie } from '../../classes/signer.ts';
 import { rollCall } from '../../pipeline/table/corrected-subjects.ts';
 import { tickets } from '../../pipeline/table/sources.ts';
 import { RAFT, run, schism, search, type Examples, type Files } from '../example.ts';
@@ -138,6 +139,16 @@ export const ofModules: Examples = {
       setTimeout(() => decisions.push(1), 100);
       return { receive() {}, observe: () => ({ decisions, promised: 0, accepted: [] }) };
     };`),
+  ),
+  'lies-unsigned': run({ ...OWN, ...ALWAYS_LYING }, own(claiming('signature.tag', 'true'))),
+  'lies-unverified': run({ ...OWN, ...ALWAYS_LYING }, own(claiming('signature', 'true'))),
+  'malformed-lie': run(
+    { ...OWN, ...withLie({}, { lacks: 'note' }) },
+    own(claiming('signature', 'true')),
+  ),
+  'spoiled-evidence-accepted': run(
+    { ...OWN, ...withLie(BAD_SEAL, { spoils: 'seal' }) },
+    own(claiming('signature', 'true')),
   ),
   'symbol-not-compared': run(
     OWN,

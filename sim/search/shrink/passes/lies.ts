@@ -19,6 +19,8 @@ function smaller(move: Move | undefined): FaultAction[] {
   if (lie.kind !== 'lie' || lie['silence'] === true || lie['byUs'] !== undefined) return [];
   const { also, ...alone } = lie;
   const only = also === undefined ? [] : [alone as FaultAction];
+  // Such a mark describes the whole message.
+  if (lie['lacks'] !== undefined || lie['spoils'] !== undefined) return only;
   const truth = move.target?.payload ?? null;
   const { field, add, value, instead, ...rest } = lie;
   if (instead !== undefined && truth !== null) {
