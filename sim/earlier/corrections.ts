@@ -29,7 +29,7 @@ function ofDestroyedNodes({ scenario, catalogue }: Written): Correction[] {
   const destroys = items.some((one) =>
     typeof one === 'string' ? one.startsWith('destroy') : one.destroy !== undefined,
   );
-  return destroys ? [checks] : [];
+  return destroys ? [checks, heals] : [];
 }
 
 export const correctedProtocols: EarlierRow = {

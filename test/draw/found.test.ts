@@ -40,6 +40,15 @@ test('a schedule without a quorum still shows the stall that it expects', () => 
   expect(ended(stalls).violation?.invariant).toBe('raft/liveness');
 });
 
+test('only a heal of the scenario itself replaces a node that its timeline destroys', () => {
+  const destroy = { at: '100ms', destroy: ['n3'] };
+  const random_faults = { kinds: ['partitions'], until: '1s' };
+  const statusAfter = (...faults: object[]) =>
+    ended({ protocol: 'raft', faults, random_faults, duration: '2s' }).nodes[2]?.status;
+  expect(statusAfter(destroy)).toBe('down');
+  expect(statusAfter(destroy, { at: '150ms', heal: 'all' })).toBe('up');
+});
+
 test('a saga promises to take each step once only with deduplication', () => {
   const promised = (deduplicate: boolean) =>
     promisesOf(entryOf('saga'), {}, { ...USUAL_FACTS, deduplicate }).invariants;

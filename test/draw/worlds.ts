@@ -5,7 +5,7 @@ import { completed } from '../../sim/load/run/complete.ts';
 import { readSubject, type Subject } from '../../sim/load/run/index.ts';
 import { catalogue } from '../../sim/load/registry/index.ts';
 import { checkedLevel, countsEffects, Draft } from '../../sim/scenario/index.ts';
-import { factsOf, hasPlannedFaults, promisesOf, requiredId } from '../../sim/scenario/index.ts';
+import { factsOf, promisesOf, requiredId } from '../../sim/scenario/index.ts';
 import type { Promises, ProtocolEntry, Scenario } from '../../sim/scenario/index.ts';
 import { workloadsOf } from './clients.ts';
 import { clustersOf } from './clusters.ts';
@@ -122,8 +122,7 @@ function replacesDestroyed(scenario: Scenario): boolean {
   const heals = items.some((item) =>
     typeof item === 'string' ? item === 'heal all' : item.heal === 'all' || item.heal === 'nodes',
   );
-  const hasFinalReads = scenario.workload?.final_reads !== undefined;
-  return destroys && (heals || hasFinalReads || hasPlannedFaults(scenario));
+  return destroys && heals;
 }
 
 /** Opens the scenario as this command does. Null if it is refused. */

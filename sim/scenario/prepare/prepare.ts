@@ -112,7 +112,7 @@ export function prepare(scenario: Scenario, options: PrepareOptions): Prepared {
       ...(scenario.bounds && { bounds: scenario.bounds }),
       ...(scenario.shows && { shows: showsOf(scenario.shows) }),
       ...pausableIn(scenario, entry),
-      ...(replacesNoMachine(scenario, entry) && { replacesNoMachine: true }),
+      ...(replacesNoMachine(scenario, entry, steps) && { replacesNoMachine: true }),
       ...(programs && { peersOf: (host) => peersOf(host, programs, namesLosses(stated)) }),
       ...sizeCheckOf(scenario, entry, catalogue),
       performFault,
@@ -171,10 +171,21 @@ function pausableIn(scenario: Scenario, { hosts }: ProtocolEntry): Pick<WorldCon
   return { pausable: Array.from({ length: scenario.cluster_config.nodes }, isPausable) };
 }
 
-/** An empty replacement is a wipe, which a protocol with `promises` gets only from its model. */
-function replacesNoMachine(scenario: Scenario, entry: ProtocolEntry): boolean {
+/** An empty replacement is a wipe. A protocol with `promises` gets one only if a scenario asks. */
+function replacesNoMachine(
+  scenario: Scenario,
+  entry: ProtocolEntry,
+  steps: readonly ScriptStep[],
+): boolean {
   const model = faultModelOf(scenario);
-  return entry.promises !== undefined && model?.destroy !== undefined && model.wipe === undefined;
+  if (entry.promises === undefined || model?.wipe !== undefined) return false;
+  if (model?.destroy !== undefined) return true;
+  const scripted = steps.flatMap((step) => (step.type === 'fault' ? step.fault : []));
+  const stated = [...scenario.faults.map(faultOf), ...scripted];
+  const healsNodes = stated.some(
+    (one) => one.kind === 'heal' && (one.what === 'all' || one.what === 'nodes'),
+  );
+  return !healsNodes && stated.some(({ kind }) => kind === 'destroy');
 }
 
 export function networkOf(scenario: Scenario): NetworkConfig {
