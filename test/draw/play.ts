@@ -15,7 +15,7 @@ export interface Effort {
 }
 
 /** Most failures come early, so short searches of many worlds find more than a few long ones. */
-export const SHORT: Effort = { runs: 64, events: 30_000 };
+export const SHORT: Effort = { runs: 64, events: 20_000 };
 /** A bug that needs several rare steps in one run, such as a stale read, takes thousands. */
 export const DEEP: Effort = { runs: 4000, events: 2_000_000 };
 

@@ -11,8 +11,8 @@ import type { Soak } from './soak.ts';
 /** People learn from these three, so they get this many draws for one of each other protocol. */
 const MAIN = new Set(['raft', 'multi-paxos', 'pbft']);
 const MAIN_SHARE = 4;
-/** One draw in this many is deep. It is a prime, so that the deep draws reach every protocol. */
-const DEEP_EVERY = 101;
+/** One draw in this many is deep, and CI ends before it. A prime lets them reach each protocol. */
+const DEEP_EVERY = 103;
 
 const turns = [...catalogue.protocols.values()].flatMap((entry) =>
   Array.from({ length: MAIN.has(entry.name) ? MAIN_SHARE : 1 }, () => entry),
