@@ -15,7 +15,7 @@ test.each(BUGS)('%s does harm, and only with its switch', async (bug) => {
   expect(await new Cluster(liar, []).harmOf(play)).toBe('none');
 });
 
-// About 4 runs in 100 find each bug.
+// A few runs in 100 find each bug.
 slow.each([
   [['unverified-votes'], 200, 'consensus/voting'],
   [['proof-without-block'], 200, 'liveness/decides-after-lies'],
