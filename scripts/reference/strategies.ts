@@ -18,6 +18,7 @@ const DESCRIPTIONS: Readonly<Record<string, string>> = {
   'leader-changes':
     'A timed run deposes each new leader of [a Raft server](../your-raft.md) early in its term.',
   liveness: 'After a random walk, the faults end for a quorum, which must then make progress.',
+  outage: 'After a calm stretch, all nodes lose power, or the network fails for ten minutes.',
   paced: 'A timed run of programs has one fault after another, each at a step of a request.',
   pct: 'Chains of messages have random priorities, which change at a few points.',
   phases: 'Each phase delivers the messages that pass a filter. Faults follow changes of state.',

@@ -77,6 +77,8 @@ export interface Request extends RequestId {
   readonly attempt: number;
   /** The client's signature over client, sequence and command, if the protocol signs requests. */
   readonly signature?: Signature | Authenticator;
+  /** A scripted request that counts in the clients' history. */
+  readonly isInHistory?: true;
 }
 
 /**

@@ -277,6 +277,8 @@ export type RequestFault = {
   readonly kind: 'request';
   readonly node: NodeRef;
   readonly command: { readonly type: string; readonly [field: string]: string | number };
+  /** The request and its answer count in the clients' history. */
+  readonly isInHistory?: true;
 };
 
 /** Searches use these to drop or duplicate one message, named by identity. */

@@ -30,14 +30,23 @@ interface Note {
   lanes: readonly [number, number] | null;
 }
 
+interface Scripted {
+  readonly client: number;
+  readonly sequence: number;
+  readonly isOpen: boolean;
+}
+
 export class Recorder implements HistorySink {
   /** How many operations have ended. */
   answers: number;
   private last: Note | null;
+  /** The scripted requests in the history, in their order. Forks share the list. */
+  private scripted: readonly Scripted[];
 
-  constructor(last: Note | null = null, answers = 0) {
+  constructor(last: Note | null = null, answers = 0, scripted: readonly Scripted[] = []) {
     this.last = last;
     this.answers = answers;
+    this.scripted = scripted;
   }
 
   invoked(client: number, sequence: number, command: Command, at: number, event: number): void {
@@ -53,6 +62,24 @@ export class Recorder implements HistorySink {
   ): void {
     this.answers++;
     this.note(client, sequence, completion, true, at, event);
+  }
+
+  invokedByScript(
+    clients: number,
+    { sequence, command }: Request,
+    at: number,
+    event: number,
+  ): void {
+    const client = clients + this.scripted.length;
+    this.scripted = [...this.scripted, { client, sequence, isOpen: true }];
+    this.invoked(client, sequence, command, at, event);
+  }
+
+  confirmedToScript(sequence: number, value: Plain, at: number, event: number): void {
+    const open = this.scripted.find((one) => one.isOpen && one.sequence === sequence);
+    if (open === undefined) return;
+    this.scripted = this.scripted.map((one) => (one === open ? { ...one, isOpen: false } : one));
+    this.completed(open.client, sequence, { type: 'ok', value }, at, event);
   }
 
   /** The operation that succeeded in this event, if that is the latest note. Otherwise null. */
@@ -79,7 +106,7 @@ export class Recorder implements HistorySink {
 
   /** O(1): past notes are shared. */
   fork(): Recorder {
-    return new Recorder(this.last, this.answers);
+    return new Recorder(this.last, this.answers, this.scripted);
   }
 
   /** Hashes the operations and their order, but not their times. O(new notes). */

@@ -26,6 +26,7 @@ import {
 import type { Portfolio, Probe, Scope, Search } from '../search/index.ts';
 import { listsProgress, memberCheckOf } from './verdict/listed.ts';
 import { begin } from './save/event-labels.ts';
+import { isLengthStated, probesReads, totalOutagesOf } from './find/deep-bugs.ts';
 import { drawnRunSeeds } from './find/run-seeds.ts';
 import { portfolioNamed } from './find/strategies.ts';
 import { tuned } from './find/tuning.ts';
@@ -101,6 +102,7 @@ export function searchOf(subject: Subject, options: SearchOptions): Search {
       showsRoles &&
       (scenario.workload?.clients ?? 0) > 1 &&
       (isClassWithElections || !isLeaderless(begin(subject, seed).world)),
+    totalOutages: totalOutagesOf(subject),
     writesTakeTime: world.disk.syncUs > 0,
     needsWholePhase: world.invariants.some(needsWholePhase),
     // Bounded liveness is checked, and no timeline injects a fault after everything is healed.
@@ -112,10 +114,14 @@ export function searchOf(subject: Subject, options: SearchOptions): Search {
   const memberCheck = memberCheckOf(subject);
   const suited = {
     checksProgress,
+    ...(about.mayServeStale &&
+      !about.mayLie &&
+      probesReads(subject, seed) && { probesReads: true }),
     ...(memberCheck && { memberCheck }),
     ...(faults && { faults }),
     ...((faults !== null || runsPrograms) && { topology: topologyOf(scenario) }),
     timed: { durationUs: scenario.duration, maxEvents: scenario.max_events },
+    isLengthStated: isLengthStated(subject),
     variesShape: isShaped,
     dueAtDuration: dueAtDuration(subject, world.invariants),
     supervised: supervisedIn(subject),

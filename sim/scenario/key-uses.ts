@@ -26,6 +26,7 @@ export const keyUses: Readonly<Record<ScenarioKey, readonly KindOfNodes[]>> = {
   lesson: ALL,
 
   protocol: PROTOCOLS,
+  total_outages: PROTOCOLS,
   options: PROTOCOLS,
   state_machine: ['built-in'],
   mutants: ['built-in', 'module'],

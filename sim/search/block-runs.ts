@@ -1,9 +1,24 @@
 /** The runs of one strategy within a block, each under the protocol's time limit. */
 import type { Played, Runs, SearchContext, SearchStrategy } from './search-strategy.ts';
+import { phases, phasesLiveness, restarts } from './phases/index.ts';
+import { withReadProbe } from './read-probe/index.ts';
+import { crashPoints } from './strategies/crash-points.ts';
 import { beginRuns } from './strategies/member-check.ts';
+import { staleLeader } from './strategies/stale-leader.ts';
+import { takeover } from './strategies/takeover.ts';
+import { randomWalk } from './strategies/untimed.ts';
+
+/** The strategies whose runs the read probe follows. Each of their runs is independent. */
+const PROBED = [phases, phasesLiveness, restarts, crashPoints, staleLeader, takeover, randomWalk];
+
+function beginProbedRuns(strategy: SearchStrategy, context: SearchContext): Runs {
+  const runs = beginRuns(strategy, context);
+  const isProbed = context.scope.probesReads === true && PROBED.includes(strategy);
+  return isProbed ? withReadProbe(runs, context) : runs;
+}
 
 export function beginBlock(strategy: SearchStrategy, context: SearchContext): Runs {
-  let runs = beginRuns(strategy, context);
+  let runs = beginProbedRuns(strategy, context);
   if (runs.inSlices !== undefined) return runs;
   /** The runs from which the strategy may have learned. */
   const earlier: number[] = [];
@@ -12,7 +27,7 @@ export function beginBlock(strategy: SearchStrategy, context: SearchContext): Ru
   /** A run that was given up has changed what the strategy knows, so the block begins anew. */
   function runAgain(number: number): Played {
     hasLongRuns = true;
-    runs = beginRuns(strategy, context);
+    runs = beginProbedRuns(strategy, context);
     for (const one of earlier) runs.run(one);
     return runs.run(number);
   }

@@ -64,3 +64,5 @@ export {
   SHAPE_CYCLE,
 } from './shapes.ts';
 export { beginRuns } from './strategies/member-check.ts';
+export { LINEARIZABLE } from './read-probe/index.ts';
+export { LONG_OUTAGE_US } from './strategies/outage.ts';

@@ -14,6 +14,7 @@ import { crashes } from './strategies/crashes.ts';
 import { crashPoints } from './strategies/crash-points.ts';
 import { leaderChanges } from './strategies/leader-changes.ts';
 import { liveness } from './strategies/liveness.ts';
+import { outage } from './strategies/outage.ts';
 import { paced } from './strategies/paced.ts';
 import { phases, phasesLiveness, restarts } from './phases/index.ts';
 import { staleLeader } from './strategies/stale-leader.ts';
@@ -77,6 +78,7 @@ export const strategiesIgnoringModel: readonly SearchStrategy[] = [
   phasesLiveness,
   byzantineProgress,
   attack,
+  outage,
 ];
 
 /** Adapts the default portfolio to a world. Any other portfolio is returned unchanged. */
@@ -130,6 +132,7 @@ export const arms: readonly SearchStrategy[] = [
   attack,
   turns,
   seededTurns,
+  outage,
   walks,
   adversary,
   seededAdversary,

@@ -32,6 +32,8 @@ export interface Scope {
   readonly faultsOf?: (worldSeed: string) => TimedFault[];
   /** For `timelines` and `aimed`. Default: 10 seconds, and at most 100,000 events. */
   readonly timed?: { readonly durationUs: number; readonly maxEvents: number };
+  /** The test states a duration that is too short for a long outage. */
+  readonly isLengthStated?: boolean;
   /** Timed runs differ in length, because the test names no duration. */
   readonly variesShape?: boolean;
   /** The ids of the checks of progress that get no time to recover after the duration. */
@@ -42,6 +44,8 @@ export interface Scope {
   readonly hasOnlyCommands?: boolean;
   /** Whether a request may change its server's data. Some timed runs aim their faults at these. */
   readonly isWrite?: (message: AnyMessage) => boolean;
+  /** Linearizable reads are promised, so a replaced leader is asked; see `read-probe/`. */
+  readonly probesReads?: boolean;
   /** Whether a fault-free phase also checks `liveness/core-makes-progress`. Default: true. */
   readonly checksProgress?: boolean;
   /**

@@ -16,6 +16,7 @@ import { leaderChanges } from './strategies/leader-changes.ts';
 import { liveness } from './strategies/liveness.ts';
 import { mildFirst } from './strategies/mild-first.ts';
 import { mildRuns, paced } from './strategies/paced.ts';
+import { outage } from './strategies/outage.ts';
 import { phases, phasesLiveness, restarts } from './phases/index.ts';
 import { staleLeader } from './strategies/stale-leader.ts';
 import { swarm } from './strategies/swarm.ts';
@@ -109,6 +110,10 @@ const TABLE = {
     // With clients they do not, and a run of `turns` costs as much as about nine others.
     { arm: turns, laterEvery: 96, if: ['clients'] },
     { arm: turns, blocks: { first: 7, every: 32 }, if: ['clients'] },
+
+    // A property has no later runs, so a test that asks gets outages from the start.
+    { arm: outage, weight: 60, if: ['askedOutages'], unless: ['byzantine'] },
+    { arm: outage, laterEvery: 16, if: ['totalOutages'], unless: ['byzantine', 'askedOutages'] },
 
     { arm: crashPoints, blocks: { first: 5, every: 2 }, if: ['slowWrites'] },
   ],

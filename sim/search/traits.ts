@@ -35,6 +35,8 @@ export interface AboutWorld {
   readonly isLong?: boolean;
   /** Its requirement is checked only at the end of a whole timed run. */
   readonly hasFinalReads?: boolean;
+  /** It gets outages of all nodes: by default, or because the test has asked for them. */
+  readonly totalOutages?: 'default' | 'asked' | undefined;
   /** The faults that the user allows. Default: the fully asynchronous model. */
   readonly faults?: FaultModel;
 }
@@ -48,6 +50,8 @@ export const TRAITS = {
   staleReads: (world) => world.mayServeStale,
   slowWrites: (world) => world.writesTakeTime,
   finalReads: (world) => world.hasFinalReads,
+  totalOutages: (world) => world.totalOutages !== undefined,
+  askedOutages: (world) => world.totalOutages === 'asked',
   longRuns: (world) => world.isLong,
   programs: (world) => world.runsPrograms,
   classes: (world) => world.runsClasses,

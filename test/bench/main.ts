@@ -64,6 +64,11 @@ const benches: Readonly<Record<string, Bench>> = {
     onRequest: true,
     run: async () => (await import('./strategies/index.ts')).strategiesBench(values),
   },
+  'deep-bugs': {
+    what: 'real bugs of the built-in protocols that the default search finds (goal: 8 of 12)',
+    onRequest: true,
+    run: async () => (await import('./deep-bugs/index.ts')).deepBugsBench(values),
+  },
   'leave-out': {
     what: 'which bugs of protocols the default search misses without each of its strategies',
     onRequest: true,
@@ -291,6 +296,8 @@ const { values, positionals } = parseArgs({
     work: { type: 'string' },
     // For `leave-out` and `side-by-side`, which also take `only`, `seed`, `time` and `against`.
     sample: { type: 'string' },
+    // For `deep-bugs`, which also takes `only`, `seed` and `time`.
+    without: { type: 'string' },
   },
   allowPositionals: true,
 });

@@ -50,7 +50,7 @@ const parts: readonly (readonly [name: string, create: () => object, shared: str
     'lastFault', 'heldParts', 'usage', 'violation', 'known',
   ]],
   ['a node', () => new NodeRuntime('n1', 0, {}), [
-    'sentAt', 'wroteAt', 'scriptAnswers', 'archive', 'hashes',
+    'destroyedDisk', 'sentAt', 'wroteAt', 'scriptAnswers', 'archive', 'hashes',
   ]],
   ['a client', () => new ClientRuntime('c1', 0, {}), ['open', 'delivered']],
   ['a disk', () => new Disk(), ['durable', 'believed', 'syncedAtStart', 'failpoints', 'fileCalls']],

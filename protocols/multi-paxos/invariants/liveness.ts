@@ -4,6 +4,7 @@ import type { Configuration } from '../messages.ts';
 import type { MultiPaxosOptions } from '../options.ts';
 import type { MultiPaxosState } from '../state.ts';
 import {
+  areConnected,
   nodeIdOf,
   ProgressMonitor,
   timeoutsMs,
@@ -102,7 +103,9 @@ function isRecovering(world: WorldView, node: number, { last }: Mark): boolean {
 /** Whether this is a leader that a quorum follows, and whose proposals are all recent. */
 function isWorkingLeader(world: WorldView, state: MultiPaxosState): boolean {
   if (state.role !== 'leader' || hasOverdueProposal(state)) return false;
-  const follows = (other: number) => stateOf(world, other)?.seen === state.ballot;
+  const leader = world.nodes.findIndex((node) => node.state === state);
+  const follows = (other: number): boolean =>
+    stateOf(world, other)?.seen === state.ballot && areConnected(world, leader, other);
   return areQuorums(world, state.configurations, follows);
 }
 

@@ -1,6 +1,6 @@
 /** The engine's view of clients: their number, their workload and the history that they record. */
 import { merged } from '../clone.ts';
-import type { Command, Completion, ClientProtocol, Plain } from '../protocol.ts';
+import type { Command, Completion, ClientProtocol, Plain, Request } from '../protocol.ts';
 
 /** From `fromUs` clients only read. Reads must agree `spreadUs` after the last write or fault. */
 interface FinalReads {
@@ -59,6 +59,10 @@ export interface HistorySink {
     at: number,
     event: number,
   ): void;
+  /** A scripted request arrives. It gets a client of its own, after the `clients` others. */
+  invokedByScript?(clients: number, request: Request, at: number, event: number): void;
+  /** A node confirms a scripted request. Ignored unless that is open in the history. */
+  confirmedToScript?(sequence: number, value: Plain, at: number, event: number): void;
   /** A 32-bit hash of the history so far, on which a checker's verdict depends. */
   hash?(lane: number): number;
   fork(): HistorySink;

@@ -57,7 +57,9 @@ export function dispatch(
     returned = handler(node.state, actions, event.key);
   } else if (kind === EventKind.request) {
     if (protocol.takesRequestsOnce === true && !admitRequest(world, event)) return;
-    returned = protocol.onRequest(node.state, event.payload as Request, actions);
+    const request = event.payload as Request;
+    if (request.isInHistory === true) recordScripted(world, request);
+    returned = protocol.onRequest(node.state, request, actions);
   } else if (isWork(event)) {
     (protocol as WithWork<object, NodeActions>).onWork?.(
       node.state,
@@ -125,4 +127,8 @@ export function threwOn(world: World, event: PendingEvent, error: unknown): Find
   if (kind === EventKind.fault) return thrownBy('a node', (payload as FaultAction).kind);
   const who = actor < world.nodes.length ? world.nodeIds[actor] : 'a client';
   return thrownBy(who, name === '' ? payloadType(payload) : name);
+}
+
+function recordScripted({ clientsConfig, now, eventIndex }: World, request: Request): void {
+  clientsConfig?.history?.invokedByScript?.(clientsConfig.count, request, now, eventIndex);
 }

@@ -253,6 +253,10 @@ export class NodeActions implements Effects<AnyMessage, string> {
       { sequence: answer.sequence, response: answer.response, event },
     ];
     world.observer?.onScriptAnswer?.(node.index, answer);
+    const { sequence, response } = answer;
+    // A client would get the answer only after the write, and a crash could come first.
+    if (response.type !== 'ok' || node.waitsForDisk) return;
+    world.clientsConfig?.history?.confirmedToScript?.(sequence, response.value, world.now, event);
   }
 
   setTimer(timer: string, atLeastMs: number, atMostMs: number, key = ''): void {

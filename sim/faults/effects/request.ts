@@ -4,7 +4,7 @@ import type { RequestFault } from '../fault.ts';
 import { resolveNodes } from '../nodes.ts';
 import type { Performed } from '../performed.ts';
 
-/** No client has this name, so responses are discarded and no history is recorded. */
+/** No client has this name, so only monitors, observers and the history see its responses. */
 const CLIENT = 'script';
 
 /** The request is the node's next event. */
@@ -15,6 +15,7 @@ export function performRequest(world: World, fault: RequestFault): Performed {
   const { eventIndex: sequence } = world;
   const { command } = fault;
   const request: Request = { client: CLIENT, sequence, command, attempt: 1 };
+  if (fault.isInHistory === true) Object.assign(request, { isInHistory: true });
   if (world.protocol.signsRequests === true) {
     const content = { client: CLIENT, sequence, command };
     const signature = signAs(world, CLIENT, content);

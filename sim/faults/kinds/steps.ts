@@ -37,6 +37,12 @@ export const stepKinds = {
         .object({
           node: nodeRef,
           type: z.string().min(1).describe('The command: put, get, append, cas, delete, …'),
+          in_history: z
+            .literal(true)
+            .optional()
+            .describe(
+              "The request and its answer count in the clients' history, as a further client.",
+            ),
         })
         .catchall(requestField)
         .describe(
@@ -45,7 +51,12 @@ export const stepKinds = {
             "{ node: '{leader}', type: change-membership, add: n4, remove: n1 }.",
         ),
       'nodes',
-      ({ node, ...command }) => ({ kind: 'request', node, command: command as { type: string } }),
+      ({ node, in_history: isInHistory, ...command }) => ({
+        kind: 'request',
+        node,
+        command: command as { type: string },
+        ...(isInHistory && { isInHistory }),
+      }),
     ),
     write: writeRequest,
     perform: performRequest,
@@ -106,8 +117,9 @@ function messageText(identity: string): string {
 }
 
 /** Uses a mapping if a value would be misread in a string, such as digits or several words. */
-function writeRequest({ node, command }: RequestFault): WrittenStep {
+function writeRequest({ node, command, isInHistory }: RequestFault): WrittenStep {
   const { type, ...fields } = command;
+  if (isInHistory) return { request: { node, type, ...fields, in_history: true } };
   const values = Object.values(fields);
   const isPlain = values.every(
     (value) => typeof value === 'number' || /^[a-z_][\w.-]*$/i.test(value),

@@ -193,6 +193,13 @@ export const scenarioSchema = z
           'a shrink may add; a single run injects the timeline only.',
       ),
     bounds: statedBounds.optional(),
+    total_outages: z
+      .boolean()
+      .optional()
+      .describe(
+        'A search also tries a power cut of all nodes, and ten minutes without a network. ' +
+          'Default: true for a built-in protocol, and false for your own code.',
+      ),
     slow_nodes: z
       .boolean()
       .optional()

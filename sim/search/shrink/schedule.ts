@@ -73,9 +73,10 @@ function faultLine(world: World, fault: Fault): WrittenStep | null {
 }
 
 function requestLine(world: World, { actor, payload }: PendingEvent): WrittenStep {
-  const { command } = payload as Request;
+  const { command, isInHistory } = payload as Request;
   const node = world.nodeIds[actor] as string;
-  return writeFault({ kind: 'request', node, command: command as RequestFault['command'] });
+  const fault = { kind: 'request', node, command: command as RequestFault['command'] } as const;
+  return writeFault({ ...fault, ...(isInHistory && { isInHistory }) });
 }
 
 function stepName(world: World, event: PendingEvent): string | null {

@@ -48,6 +48,8 @@ export interface LivenessOptions {
   readonly fastNode?: number;
   /** Whether the leader gets those requests, and `PROGRESS` is checked. Default: true. */
   readonly checksProgress?: boolean;
+  /** All nodes took the core for a quorum before they restarted, whatever they believe now. */
+  readonly isCoreKnown?: boolean;
 }
 
 export const defaultLiveness: LivenessOptions = Object.freeze({
@@ -171,8 +173,9 @@ function asksForQuorum(world: World, checksProgress: boolean): boolean {
 export function demandProgress(
   world: World,
   core: readonly number[],
-  { boundUs, requests, fastNode = -1, checksProgress = true }: LivenessOptions = defaultLiveness,
+  options: LivenessOptions = defaultLiveness,
 ): Violation | null {
+  const { boundUs, requests, fastNode = -1, checksProgress = true, isCoreKnown = false } = options;
   endSearchFaults(world);
   const isBare = core.length < availableNodes(world).length;
   if (isBare) spareMonitorsOfAllNodes(world);
@@ -204,7 +207,7 @@ export function demandProgress(
     if (world.violation === null && isMade()) return world.finish();
   }
   // A pending membership change may have left the core without a quorum.
-  if (!decidersOf(world)(core)) return world.violation ?? world.finish();
+  if (!isCoreKnown && !decidersOf(world)(core)) return world.violation ?? world.finish();
   if (world.usage.ignored !== null) return null;
   return world.violation ?? violationFrom(world, PROGRESS, -1, noProgress(world, boundUs));
 }

@@ -49,7 +49,7 @@ export function trialsOf(scenario: string, plan: Plan, module?: ProtocolModule):
   return trials;
 }
 
-function timed(search: Search, limitMs: number): Searched {
+export function timed(search: Search, limitMs: number): Searched {
   if (search.portfolio.arms.length === 0) return { finder: null, ms: limitMs, runs: 0 };
   const since = process.cpuUsage();
   const playing = runBatch(search, 0, Infinity);
@@ -61,7 +61,10 @@ function timed(search: Search, limitMs: number): Searched {
   }
 }
 
-function without({ arms, later, blocks, bySeed, scout }: Portfolio, name: string): Portfolio {
+export function without(
+  { arms, later, blocks, bySeed, scout }: Portfolio,
+  name: string,
+): Portfolio {
   // The allotment gives a strategy the runs of its seeded form, so the two leave together.
   const familyOf = (one: string): string => one.replace(/^seeded-/, '');
   const stays = ({ arm }: { arm: SearchStrategy }): boolean =>

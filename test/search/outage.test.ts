@@ -1,0 +1,73 @@
+/** A power cut of all nodes, and a loss of the network that outlasts every session. */
+import { expect, test } from 'vitest';
+import { subject } from '../../sim/api/property.ts';
+import type { World } from '../../sim/engine/index.ts';
+import { totalOutagesOf } from '../../sim/pipeline/find/deep-bugs.ts';
+import { searchOf } from '../../sim/pipeline/index.ts';
+import { explore, LONG_OUTAGE_US, only, SearchContext } from '../../sim/search/index.ts';
+import { outage } from '../../sim/search/strategies/outage.ts';
+import * as lock from '../examples/lock.ts';
+import { slow } from '../helpers/slow.ts';
+
+const raft = { protocol: 'raft', cluster_config: { nodes: 3 } };
+const search = (keys: object) => searchOf(subject({ ...raft, ...keys }), { seed: '1' });
+
+/** The kinds of outages in the first runs. */
+function outagesIn(keys: object): string[] {
+  const { makeWorld, scope } = search(keys);
+  const runs = outage.begin(new SearchContext(makeWorld, scope, '1'));
+  const kinds = new Set<string>();
+  const watch = (world: World) => {
+    world.observer = {
+      afterEvent() {
+        if (world.nodes.every(({ status }) => status === 'down')) kinds.add('power');
+        if (world.now >= LONG_OUTAGE_US) kinds.add('network');
+      },
+    };
+  };
+  for (let number = 0; number < 6; number++) expect(runs.run(number, watch).violation).toBeNull();
+  return [...kinds].toSorted();
+}
+
+slow.each([
+  [{}, ['network', 'power']],
+  [{ duration: '20s' }, ['power']],
+  [{ bounds: { crashes: 2 } }, ['network']],
+  [{ bounds: { restarts: 2 } }, ['network']],
+  [{ bounds: { losses: 1 } }, ['power']],
+])('with %j, a correct Raft survives the outages %j', (keys, kinds) => {
+  expect(outagesIn(keys)).toEqual(kinds);
+});
+
+test.each([
+  [{}, 'later'],
+  [{ total_outages: true }, 'from the start'],
+  [{ total_outages: false }, 'never'],
+  [{ allowed_faults: ['crash', 'pause'] }, 'never'],
+])('a search with %j tries outages %s', (keys, when) => {
+  const { arms, later = [] } = search(keys).portfolio;
+  const has = (rows: typeof arms) => rows.some(({ arm }) => arm === outage);
+  const laterOrNever = has(later) ? 'later' : 'never';
+  expect(has(arms) ? 'from the start' : laterOrNever).toBe(when);
+});
+
+test("a user's protocol gets outages only on request", () => {
+  const own = (keys: object) =>
+    totalOutagesOf(subject({ ...raft, protocol: './test/examples/lock.ts', ...keys }, lock));
+  expect(own({})).toBeUndefined();
+  expect(own({ total_outages: true })).toBe('asked');
+});
+
+slow.each([
+  [['paxos-acceptors-forgotten'], 'multi-paxos/current-acceptors-suffice'],
+  [[], undefined],
+])('after a power cut, Multi-Paxos with the mutants %j violates %s', (mutants, invariant) => {
+  const paxos = search({
+    protocol: 'multi-paxos',
+    options: { acceptors: ['n1'] },
+    invariants: ['multi-paxos/current-acceptors-suffice'],
+    mutants,
+  });
+  const { found } = explore({ ...paxos, portfolio: only(outage) }, { runs: 100 });
+  expect(found?.violation.invariant).toBe(invariant);
+});

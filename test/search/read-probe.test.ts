@@ -1,0 +1,81 @@
+/** After a run that has passed, a replaced leader that would answer a read gets a real one. */
+import { expect, test } from 'vitest';
+import { subject } from '../../sim/api/property.ts';
+import { historyOf } from '../../sim/history/index.ts';
+import { failureOf, searchOf, shrinkRequestOf } from '../../sim/pipeline/index.ts';
+import { recordAsScenario } from '../../sim/pipeline/save/as-scenario.ts';
+import { explore, only } from '../../sim/search/index.ts';
+import { shrink } from '../../sim/search/shrink/index.ts';
+import { randomWalk } from '../../sim/search/strategies/untimed.ts';
+import { phases } from '../../sim/search/phases/index.ts';
+import { runText } from '../helpers/scenario-run.ts';
+import { slow } from '../helpers/slow.ts';
+
+const cluster = { protocol: 'raft', cluster_config: { nodes: 3 }, workload: { clients: 2 } };
+const localReads = {
+  ...cluster,
+  options: { reads: 'local' },
+  consistency_requirement: 'linearizable' as const,
+};
+
+const isProbed = (keys: object) =>
+  searchOf(subject({ ...cluster, ...keys }), { seed: '1' }).scope.probesReads === true;
+
+test('the probe runs only where one answer to a read must be linearizable', () => {
+  expect(isProbed({})).toBe(true);
+  expect(isProbed(localReads)).toBe(true);
+  expect(isProbed({ skip: ['history/linearizable'] })).toBe(false);
+  expect(isProbed({ protocol: 'pbft', cluster_config: { nodes: 4 } })).toBe(false);
+  expect(isProbed({ workload: { clients: 1 } })).toBe(false);
+});
+
+test('the probe pre-empts no other violation that a scenario expects', () => {
+  expect(isProbed({ expect: { 'raft/election-safety': 'violates' } })).toBe(false);
+  expect(isProbed({ expect: { 'history/linearizable': 'violates' } })).toBe(true);
+});
+
+test.each([
+  ['in_history: true, ', [['c3', 'ok']]],
+  ['', []],
+])('a scripted request with { %s} adds %j to the history', (flag, operations) => {
+  const world = runText(
+    `
+protocol: raft
+cluster_config: { nodes: 1 }
+workload: { clients: 2 }
+disk: { sync_ms: 0 }
+schedule:
+  - fire n1 election
+  - request: { ${flag}node: n1, type: put, key: k1, value: 7 }
+after_schedule: stop`,
+    '1',
+  );
+  expect(historyOf(world).map(({ client, outcome }) => [client, outcome])).toEqual(operations);
+});
+
+slow('the probe finds a stale read sooner, which shrinks and fails again as a scenario', () => {
+  const written = subject(localReads);
+  const search = searchOf(written, { seed: '1', portfolio: only(phases) });
+  const { found, runs } = explore(search, { runs: 200 });
+  if (found === null) throw new Error('the search has found nothing');
+  expect(found.violation.invariant).toBe('history/linearizable');
+  expect(found.steps.filter(({ fault }) => fault?.['isInHistory'])).toHaveLength(2);
+  const unprobed = { ...search, scope: { ...search.scope, probesReads: false } };
+  expect(explore(unprobed, { runs }).found).toBeNull();
+
+  const failure = failureOf(written, found);
+  const shrunk = shrink(shrinkRequestOf(failure));
+  const saved = shrunk && recordAsScenario({ failure, shrunk });
+  expect(saved?.trace.header.scenario.text).toContain('in_history: true');
+  expect(saved?.trace.footer?.violation?.invariant).toBe('history/linearizable');
+});
+
+slow.each([
+  ['raft', 'read-index'],
+  ['raft', 'lease'],
+  ['multi-paxos', 'lease'],
+])('the probe does not accuse %s with reads: %s', (protocol, reads) => {
+  const written = subject({ ...cluster, protocol, options: { reads } });
+  const search = searchOf(written, { seed: '1', portfolio: only(randomWalk) });
+  expect(explore(search, { runs: 30 }).found).toBeNull();
+});
