@@ -8,8 +8,9 @@ import { paperRules as multiPaxosRules } from '../../protocols/multi-paxos/rules
 import { paperRules as pbftRules } from '../../protocols/pbft/rules.ts';
 import { paperRules as raftRules } from '../../protocols/raft/rules.ts';
 
+const raftAdditions = raftEntry.unpromised?.filter(({ isAddition }) => isAddition) ?? [];
 const maps = [
-  { name: 'raft', rules: raftRules, invariants: raftEntry.invariants },
+  { name: 'raft', rules: raftRules, invariants: [...raftEntry.invariants, ...raftAdditions] },
   { name: 'multi-paxos', rules: multiPaxosRules, invariants: multiPaxosInvariants },
   { name: 'pbft', rules: pbftRules, invariants: [...pbftInvariants, ...onRequest] },
 ];

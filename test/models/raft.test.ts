@@ -183,6 +183,7 @@ describe('a server may lag by more than the random histories show', () => {
     const cluster = new Cluster(3, shipped.leaderCompleteness);
     cluster.elect(0, 2);
     cluster.append(1, 1);
+    cluster.event(2, { currentTerm: 1 });
     cluster.append(2, 1);
     for (const term of range(3, REMEMBERED_LEADERS + 1)) {
       cluster.elect(1, term);

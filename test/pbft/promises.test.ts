@@ -24,7 +24,8 @@ test.each([
 ])('%j in the cluster %j promises all but %j', (options, facts, missing) => {
   const { invariants, consistency } = promisesOf(pbftEntry, options, factsWith(facts));
   expect(all.filter((id) => !invariants.includes(id))).toEqual(missing);
-  expect(consistency).toBe('linearizable');
+  // Without sessions, a retried request takes effect twice.
+  expect(consistency).toBe(missing.includes(ONCE) ? 'nothing' : 'linearizable');
 });
 
 test.each([

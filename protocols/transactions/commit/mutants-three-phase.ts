@@ -147,7 +147,7 @@ export const threePhaseMutants: readonly RuleMutant<CommitRules>[] = [
     description:
       'The coordinator votes yes although its own shard has aborted the attempt, and commits ' +
       "without that shard's writes.",
-    violates: ['transactions/vote-covers-work'],
+    violates: ['transactions/vote-covers-work', 'history/linearizable'],
     needs: ['clients', 'delay'],
     minNodes: 2,
     sources: ['Bernstein, Hadzilacos and Goodman 1987, §3.2'],

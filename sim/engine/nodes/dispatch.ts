@@ -57,9 +57,8 @@ export function dispatch(
     returned = handler(node.state, actions, event.key);
   } else if (kind === EventKind.request) {
     if (protocol.takesRequestsOnce === true && !admitRequest(world, event)) return;
-    const request = event.payload as Request;
-    if (request.isInHistory === true) recordScripted(world, request);
-    returned = protocol.onRequest(node.state, request, actions);
+    if (event.from < 0) recordScripted(world, event.payload as Request | null);
+    returned = protocol.onRequest(node.state, event.payload as Request, actions);
   } else if (isWork(event)) {
     (protocol as WithWork<object, NodeActions>).onWork?.(
       node.state,
@@ -129,6 +128,7 @@ export function threwOn(world: World, event: PendingEvent, error: unknown): Find
   return thrownBy(who, name === '' ? payloadType(payload) : name);
 }
 
-function recordScripted({ clientsConfig, now, eventIndex }: World, request: Request): void {
+function recordScripted({ clientsConfig, now, eventIndex }: World, request: Request | null): void {
+  if (request?.isInHistory !== true) return;
   clientsConfig?.history?.invokedByScript?.(clientsConfig.count, request, now, eventIndex);
 }
