@@ -54,6 +54,12 @@ type PendingRead = { readonly request: SignedRequest; readonly after: number };
 /** When a client first repeated an executed request, in a view that another replica had left. */
 type Repetition = RequestId & { readonly view: number; readonly sinceMs: number };
 
+/**
+ * With read-only requests: the latest repetition of each client. Absent until there is one. The
+ * field is no key of `PbftState`, because programs read the union of those keys.
+ */
+export type WithRepetitions = PbftState & { repetitions?: readonly Repetition[] };
+
 export interface PbftState {
   // Persistent state: sent messages depend on it, so it must survive a crash.
   view: number;
@@ -90,8 +96,6 @@ export interface PbftState {
    * doubles the timeout (§4.5.2). Each stable checkpoint subtracts one.
    */
   failures: number;
-  /** With read-only requests: the latest of each client. Absent until there is one. */
-  repetitions?: readonly Repetition[];
   isTimerRunning: boolean;
   isStatusArmed: boolean;
   checkpointVotes: readonly Checkpoint[];

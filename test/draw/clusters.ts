@@ -7,7 +7,7 @@ import { drawn, type Cluster } from './options.ts';
 
 const { constant, constantFrom, record } = fc;
 
-export const REGIONS = ['eu', 'us'];
+const REGIONS = ['eu', 'us'];
 
 const clusters: fc.Arbitrary<Cluster> = record({
   nodes: constantFrom(1, 2, 3, 3, 3, 4, 4, 4, 5, 5, 6, 7).map((count) =>

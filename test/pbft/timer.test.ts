@@ -129,7 +129,7 @@ slow('a Byzantine node cannot end a view by leaving it (seed 1)', () => {
   };
   const correct = statesOf(runText(JSON.stringify(scenario), '1')).slice(0, 3);
   expect(correct.map(({ view }) => view)).toEqual([0, 0, 0]);
-  expect(correct[0]?.repetitions).toHaveLength(2);
+  expect(correct[0]).toHaveProperty('repetitions.length', 2);
 });
 
 slow('six dead primaries in a row are no stall, although each doubles the timeout (seed 1)', () => {

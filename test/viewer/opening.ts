@@ -4,7 +4,7 @@ import type { Page } from 'playwright-core';
 /** Each kind of short form, and what the caption or the line of symbols must then contain. */
 const SHORT_FORMS: readonly (readonly [form: RegExp, explanation: (form: string) => RegExp])[] = [
   // "AE AppendEntries", or "Practical Byzantine Fault Tolerance".
-  [/\b[A-Z]{2,}\b/g, (form) => new RegExp([...form].join('[a-z]+ ?'))],
+  [/\b[A-Z]{2,}\b/g, (form) => new RegExp(form.split('').join('[a-z]+ ?'))],
   [/\bc\d\b/g, () => /client/],
   [/\bk\d\b/g, (form) => new RegExp(`(?:name|key) ${form}`)],
   [/(?<![\w.])\d+\.n\d(?!\.\d)/g, () => /ballot/],

@@ -8,7 +8,7 @@ import { Driver } from './driver.ts';
 import { playScript, type Script, type View } from './script.ts';
 import { Stage } from './stage.ts';
 
-export interface Borrowed {
+interface Borrowed {
   readonly from: number;
   readonly message: Part;
 }

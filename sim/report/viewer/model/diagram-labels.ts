@@ -1,6 +1,6 @@
 /** Places the labels of the message diagram, so that none covers another. */
 
-export interface Point {
+interface Point {
   readonly x: number;
   readonly y: number;
 }
