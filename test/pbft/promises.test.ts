@@ -25,7 +25,7 @@ test.each([
   const { invariants, consistency } = promisesOf(pbftEntry, options, factsWith(facts));
   expect(all.filter((id) => !invariants.includes(id))).toEqual(missing);
   // Without sessions, a retried request takes effect twice.
-  expect(consistency).toBe(missing.includes(ONCE) ? 'nothing' : 'linearizable');
+  expect(consistency).toBe('deduplicate' in facts ? 'nothing' : 'linearizable');
 });
 
 test.each([
