@@ -96,7 +96,7 @@ export { groups } from './reach.ts';
 export { scheduleTimed, Timeline, withTimeline } from './timeline.ts';
 export { list, ms, verb } from './format.ts';
 export { needsWholePhase, wholePhaseUs } from './fault-free-phase.ts';
-export { LastingPartitions } from './lasting-partitions.ts';
+export { LastingFaults } from './lasting-faults.ts';
 export { faultsBlockProgress } from './blocks-progress.ts';
 export { isSenderDown } from './within-bounds.ts';
 export { CLUSTER_PROGRESS, MEMBER_PROGRESS, PROGRESS_AFTER_LIES } from './members/checks.ts';

@@ -34,6 +34,16 @@ test.each(['raft', 'multi-paxos'])('%s is untested if a schedule leaves no quoru
   expect(whole.unjudged).not.toContain(`${protocol}/liveness`);
 });
 
+test.each([
+  [{ loss: 1 }, true],
+  [{ disk: { nodes: ['n1', 'n2'], problem: 'full' } }, true],
+  [{ loss: 0.01 }, false],
+])('after the step %j, it is %s that Raft is excused', (step, isExcused) => {
+  const { violation, unjudged } = ended({ protocol: 'raft', schedule: [step], duration: '5s' });
+  expect(violation).toBeNull();
+  expect(unjudged.includes('raft/liveness')).toBe(isExcused);
+});
+
 test('a schedule without a quorum still shows the stall that it expects', () => {
   const schedule = ['run 550ms', { isolate: ['n1'] }, { isolate: ['n2'] }];
   const stalls = { protocol: 'raft', schedule, expect: { 'raft/liveness': 'violates' } };

@@ -53,6 +53,14 @@ after_schedule: stop`,
   expect(historyOf(world).map(({ client, outcome }) => [client, outcome])).toEqual(operations);
 });
 
+test.each([
+  [{ type: 'append', key: 'k1', value: 1 }, 'takes only these requests: get, put'],
+  [{ type: 'get', key: 'x' }, "the clients' register has the key k1"],
+])('the request %j cannot be in the history of a register', (command, problem) => {
+  const schedule = [{ request: { node: 'n1', in_history: true, ...command } }];
+  expect(() => subject(JSON.stringify({ ...cluster, schedule }))).toThrow(problem);
+});
+
 slow('the probe finds a stale read sooner, which shrinks and fails again as a scenario', () => {
   const written = subject(localReads);
   const search = searchOf(written, { seed: '1', portfolio: only(phases) });

@@ -37,6 +37,10 @@ export class LinkRule implements Rule {
     };
   }
 
+  get losesAll(): boolean {
+    return this.fault.kind === 'loss' && this.fault.ppm >= MILLION;
+  }
+
   judge(packet: Packet): Verdict {
     const { fault } = this;
     if (fault.kind !== 'loss' || !this.touches(packet.from, packet.to)) return pass;

@@ -22,6 +22,7 @@ import type { Scenario } from '../schema/scenario.ts';
 import type { TimelineEntryConfig } from '../schema/faults.ts';
 import type { BeatConfig } from '../schema/lesson.ts';
 import { hostNames } from '../schema/programs.ts';
+import { checkInHistory } from './in-history.ts';
 import type { InitialNodeConfig, ScheduleStepConfig } from '../schema/schedule.ts';
 import { hint } from '../suggest.ts';
 import { PROGRAMS } from '../with-programs.ts';
@@ -75,6 +76,7 @@ export function checkMeaning(
     checkFaultModel(sections, cluster.nodes, entry),
     checkSteps(raw, parts.schedule, names),
     checkRequests(parts, entry, names, sections.options),
+    checkInHistory(parts, sections.workload),
     checkUpgrades(parts, entry, sections.random_faults?.kinds ?? []),
     checkShows(sections.shows, entry, names),
     checkLesson(raw['lesson'], parts.beats, names),

@@ -5,7 +5,7 @@ import {
   withOneSidedBreaks,
   FAULTY_SHARE,
   faultKinds,
-  LastingPartitions,
+  LastingFaults,
   ordinaryFaults,
   Plan,
   planParts,
@@ -76,10 +76,10 @@ export function directorOfSchedule(
   steps: readonly ScriptStep[],
 ): Director | null {
   const outcomes = typeof expect === 'object' ? Object.values(expect) : [expect];
-  const partitions = steps.some(
-    (step) => step.type === 'fault' && rowOf(step.fault.kind)?.family === 'partitions',
-  );
-  return partitions && !outcomes.includes('violates') ? new LastingPartitions() : null;
+  const mayBlock = ({ kind }: Fault): boolean =>
+    kind === 'loss' || kind === 'disk' || rowOf(kind)?.family === 'partitions';
+  const isNeeded = steps.some((step) => step.type === 'fault' && mayBlock(step.fault));
+  return isNeeded && !outcomes.includes('violates') ? new LastingFaults() : null;
 }
 
 /** The scenario's fault model by node names; null when it states none. */

@@ -1,0 +1,43 @@
+/** Validates the scripted requests that count in the clients' history. */
+import type { Scenario } from '../schema/scenario.ts';
+import { inFull } from '../schema/clients.ts';
+import type { Located } from './issues.ts';
+
+/** By the kind of the workload: the commands that its model of a history knows. */
+const COMMANDS: Readonly<Record<string, readonly string[]>> = {
+  register: ['get', 'put'],
+  map: ['get', 'put', 'delete'],
+  append: ['get', 'put', 'append'],
+  counter: ['get', 'add'],
+};
+const REGISTER_KEY = 'k1';
+
+type Request = Readonly<Record<string, unknown>>;
+type Items = readonly (object | string | null)[];
+
+/** The check of a history would misread any other request, and accuse a correct protocol. */
+export function checkInHistory(
+  parts: { readonly faults: Items; readonly schedule: Items },
+  workload: Scenario['workload'],
+): Located[] {
+  if (workload === undefined) return [];
+  const { kind } = inFull(workload.operations);
+  return (['faults', 'schedule'] as const).flatMap((section) =>
+    parts[section].flatMap((item, i): Located[] => {
+      const { request } = (item ?? {}) as { readonly request?: Request };
+      const message = request?.['in_history'] === true ? problemOf(request, kind) : null;
+      return message === null ? [] : [{ path: [section, i, 'request'], at: 'value', message }];
+    }),
+  );
+}
+
+function problemOf({ type, key }: Request, kind: string): string | null {
+  const known = COMMANDS[kind];
+  if (known === undefined)
+    return `a history of the kind ${kind} takes no request: remove in_history`;
+  if (!known.includes(type as string)) {
+    return `a history of the kind ${kind} takes only these requests: ${known.join(', ')}`;
+  }
+  const isOtherRegister = kind === 'register' && key !== REGISTER_KEY;
+  return isOtherRegister ? `the clients' register has the key ${REGISTER_KEY}: use that key` : null;
+}
