@@ -144,7 +144,7 @@ export const ofModules: Examples = {
   'lies-unverified': run({ ...OWN, ...ALWAYS_LYING }, own(claiming('signature', 'true'))),
   'malformed-lie': run(
     { ...OWN, ...withLie({}, { lacks: 'note' }) },
-    own(claiming('signature', 'true')),
+    own(claiming('signature', `note ?? (() => { throw new Error('no note'); })()`)),
   ),
   'spoiled-evidence-accepted': run(
     { ...OWN, ...withLie(BAD_SEAL, { spoils: 'seal' }) },
