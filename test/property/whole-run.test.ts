@@ -177,7 +177,8 @@ slow('a property repeats what a search finds with a strategy of its later runs',
   const leases = subject({
     protocol: 'raft',
     cluster_config: { nodes: 3 },
-    workload: { clients: 3 },
+    // The read probe would find the bug in an early run, but it needs clients that put.
+    workload: { clients: 3, operations: { kind: 'register', cas: 1 } },
     options: { reads: 'lease' },
     mutants: ['lease-not-reset-on-restart'],
   });

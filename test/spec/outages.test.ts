@@ -48,8 +48,11 @@ slow.each([
   ['conflict_resolution', 'eventual'],
 ])('%s, %s keeps half its rate in the outage', (type, level) => {
   const more = { problem_type: type, consistency_requirement: level };
-  const verdict = verdictOf(problem({ nodes: 7 }, more));
+  const { warnings = [], ...verdict } = verdictOf(problem({ nodes: 7 }, more));
   expect(verdict).toEqual({ outcome: 'passed', failures: [], reasons: [] });
+  // No range moves, so the invariants of moves have nothing to check.
+  const hasRanges = type === 'partitioning' && level === 'linearizable';
+  expect(warnings.map(({ code }) => code)).toEqual(hasRanges ? ['holds-vacuously'] : []);
 });
 
 slow.each([
