@@ -114,7 +114,9 @@ slow('a replica catches up although a signer of the checkpoint has told it anoth
 slow('progress is tested if the last waiting replica catches up', () => {
   const mutant = mutants().find(({ id }) => id === 'pbft-idle-replica-misses-view') as MutantEntry;
   const scenario = { ...scriptScenario(mutant), mutants: [], expect: 'holds' };
-  expect(runText(JSON.stringify(scenario), '1').unjudged).not.toContain(LIVE);
+  const world = runText(JSON.stringify(scenario), '1');
+  world.finish();
+  expect(world.unjudged).not.toContain(LIVE);
 });
 
 test('a read-only reply counts once, however many spans it has', () => {

@@ -41,6 +41,11 @@ class LivenessMonitor implements Monitor {
   private lastFaultAt = -1;
   private lastFault: World['lastFault'] = null;
   private executed = 0;
+  /**
+   * The last wait has ended, perhaps with a number that another replica executed before the fault.
+   * That counts only when the run stops, or a search would end its check before a new request.
+   */
+  private hasCaughtUp = false;
   /** By replica: since when it has had pending requests, in microseconds, or -1. */
   private waitingSince: number[] = [];
   private waitingCount = 0;
@@ -62,8 +67,7 @@ class LivenessMonitor implements Monitor {
     }
     if (isFaulty) return null;
     if (this.waitingCount === 0) {
-      // The last wait may end with a number that another replica executed before the fault.
-      this.judged ||= this.since >= 0 && state !== null;
+      this.hasCaughtUp ||= this.since >= 0 && state !== null;
       this.since = -1;
     } else if (this.since < 0) this.begin(world);
     return this.judge(world);
@@ -71,6 +75,7 @@ class LivenessMonitor implements Monitor {
 
   atStop(world: WorldView): Finding | null {
     this.noteFaults(world);
+    this.judged ||= this.hasCaughtUp && this.waitingCount === 0;
     return this.judge(world);
   }
 
@@ -82,6 +87,7 @@ class LivenessMonitor implements Monitor {
     copy.lastFault = this.lastFault;
     copy.deadline = this.deadline;
     copy.executed = this.executed;
+    copy.hasCaughtUp = this.hasCaughtUp;
     copy.waitingSince = this.waitingSince.slice();
     copy.waitingCount = this.waitingCount;
     copy.activeAt = this.activeAt.slice();
@@ -99,6 +105,7 @@ class LivenessMonitor implements Monitor {
     this.lastFault = (world as World).lastFault;
     if (!isNew && world.faultsPending === 0) return;
     this.judged = false;
+    this.hasCaughtUp = false;
     this.since = -1;
   }
 
