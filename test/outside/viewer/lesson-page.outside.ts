@@ -67,7 +67,8 @@ describe.skipIf(chromiumPath === null)('a lesson', () => {
     await press(page, 'ArrowRight');
     await page.click('.try');
     await page.waitForSelector('text=no client was told');
-    expect(await page.textContent('.lamps')).toBe('✓ state machine safety');
+    // No server commits anything in this run, so the invariant has nothing to check.
+    expect(await page.textContent('.lamps')).toBe('○ state machine safety');
     await page.keyboard.press('r');
     await page.click('#tab-scenario');
     expect(await page.inputValue('#scenario-text')).toMatch(/^(?!.*lesson:).*mutants: \[\]/s);
