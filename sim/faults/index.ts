@@ -102,7 +102,7 @@ export { isSenderDown } from './within-bounds.ts';
 export { CLUSTER_PROGRESS, MEMBER_PROGRESS, PROGRESS_AFTER_LIES } from './members/checks.ts';
 export { isMemberCheck, namesMemberProgress, namesProgressAfterLies } from './members/checks.ts';
 export { commandsFor, lastEventOfCheck, sendCommands } from './members/commands.ts';
-export { hasLog } from './members/goal.ts';
+export { fieldOf, hasLog } from './members/goal.ts';
 export { clusterDecides, decidesAfterLies } from './members/monitor.ts';
 export { everyMemberDecides, LOG_STAYS_BEHIND } from './members/monitor.ts';
 export { stallSoFar } from './members/monitor.ts';

@@ -22,8 +22,9 @@ export class Driver extends Dice {
   /** Messages and requests that have been neither delivered nor held back, oldest first. */
   readonly fresh: PendingEvent[] = [];
   readonly held: PendingEvent[] = [];
-  /** The message that has arrived last. */
+  /** The message that has arrived last, and where. */
   lastMessage: PendingEvent['payload'] = null;
+  lastReceiver = -1;
   onMessage: ((event: PendingEvent) => void) | null = null;
   readonly mostEvents: number;
   /** The nodes are classes, and some are Byzantine. */
@@ -92,7 +93,10 @@ export class Driver extends Dice {
       while (this.mayPerform(event)) {
         const overdue = overdueBefore(world, event);
         world.perform(overdue ?? event);
-        if (event.kind === EventKind.message) this.lastMessage = event.payload;
+        if (event.kind === EventKind.message) {
+          this.lastMessage = event.payload;
+          this.lastReceiver = event.actor;
+        }
         if (overdue === null) break;
       }
       if (this.hasLyingClass && event.kind !== EventKind.timer) this.noteBriefWaits(event.actor, 0);
