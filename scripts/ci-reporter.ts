@@ -34,6 +34,11 @@ export default class CiReporter implements Reporter {
     );
   }
 
+  /** Vitest fails a run for such an error, although every test has passed. */
+  onTestRunEnd(_files: readonly TestModule[], unhandled: readonly { message: string }[]): void {
+    for (const error of unhandled) this.fail(`outside of any test: ${error.message}`, []);
+  }
+
   private judge(path: string, test: TestCase): void {
     const name = `${path} > ${test.fullName}`;
     const { state, errors = [] } = test.result();

@@ -28,7 +28,7 @@ const files = {
       ({ test: { name, include, runner, tags: [{ name: 'slow' }], tagsFilter: [filter] } });
     const projects = [project('quick', '!slow', '**/*.ts'), project('slow', 'slow', 'mixed.ts')];
     export default { test: { projects } };`,
-  'mixed.ts': `${head}test('short', () => {});
+  'mixed.ts': `${head}test('short', () => { Promise.reject(new Error('unhandled')); });
     slow.each([1, 2])('long %i', (n) => { if (n === 2) throw new Error('its message'); });
     slow('no server', () => needsTools('no-such-server'));`,
   'only-slow.ts': `${head}beforeAll(() => { throw new Error('runs without a test'); });
@@ -69,5 +69,6 @@ slow('a failed test, a file that does not load and a skip that is not listed are
   expect(ran.stdout).toContain('Tests  1 failed | 2 passed | 2 skipped (5)');
   expect(stdout).toContain('failed: mixed.ts > no server: it did not run');
   expect(stdout).toMatch(/skipped: outside.*too long for CI[^]*time: The quick and slow tests on/);
-  expect(stdout).toContain('\n2 passed, 4 failed, 1 skipped\n');
+  expect(stdout).toContain('failed: outside of any test: unhandled');
+  expect(stdout).toContain('\n2 passed, 5 failed, 1 skipped\n');
 });

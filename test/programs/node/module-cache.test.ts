@@ -92,9 +92,11 @@ const wrapping = (name: string): string => `{
   const Module = require('module'), real = ${name};
   ${name} = function (...given) { return real.apply(this, given); };
 }`;
+/** Redirects one whole name, because a class's hook stays in this process for its later tests. */
 const redirecting = (from: string): string => `{
   const Module = require('module'), real = Module._resolveFilename;
-  Module._resolveFilename = (name, ...rest) => real(name.replace('${from}', './branch'), ...rest);
+  Module._resolveFilename = (name, ...rest) =>
+    real(name === '${from}.cjs' ? './branch.cjs' : name, ...rest);
 }`;
 
 const CLASS = 'module.exports = () => ({ receive() {}, observe: () => ({}) });';
