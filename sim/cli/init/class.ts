@@ -15,6 +15,7 @@ test.each([3, 5])('Raft is safe and live on %i nodes', { timeout: 600_000 }, asy
     protocol: './consensus/node.ts',
     cluster_config: { nodes },
     invariants: ['liveness/every-member-decides'],
+    total_outages: true,
   });
   const anyRun = schedules(cluster, { strict: '${CURRENT_RELEASE}' });
   const property = fc.asyncProperty(anyRun, async (run) => run.holds());
@@ -25,12 +26,18 @@ test.each([3, 5])('Raft is safe and live on %i nodes', { timeout: 600_000 }, asy
 const RAFT_SCENARIO = `name: Raft is safe and live
 protocol: ./node.ts
 cluster_config: { nodes: 3 }
+# A search also cuts the power of all nodes, and the whole network for ten minutes.
+total_outages: true
 # A search warns of a stall. The next line makes that a failure, and is only for searches.
 # invariants: [liveness/every-member-decides]
 `;
 
 const ELECTION_TEST = `${IMPORTS}
-const cluster = subject({ protocol: './election/node.ts', cluster_config: { nodes: 3 } });
+const cluster = subject({
+  protocol: './election/node.ts',
+  cluster_config: { nodes: 3 },
+  total_outages: true,
+});
 
 test('no term has two leaders', { timeout: 600_000 }, async () => {
   const anyRun = schedules(cluster, { strict: '${CURRENT_RELEASE}' });
@@ -42,6 +49,7 @@ test('no term has two leaders', { timeout: 600_000 }, async () => {
 const ELECTION_SCENARIO = `name: no term has two leaders
 protocol: ./node.ts
 cluster_config: { nodes: 3 }
+total_outages: true
 `;
 
 export function classExamples(): Readonly<Record<string, string>> {

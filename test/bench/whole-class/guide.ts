@@ -35,7 +35,7 @@ const VOTING = 'consensus/voting';
 export async function currentGuide(library: Library, seed: number): Promise<Guide> {
   return {
     api: await import('schism/property'),
-    scenarios: recipeOf(library),
+    scenarios: recipeOf(library).map(withOutages),
     options: { strict: '0.11.0' },
     seed,
     numRuns: 200,
@@ -54,6 +54,7 @@ export async function olderGuide(library: Library, seed: number, checkout: strin
   };
 }
 
+/** Without `total_outages`, so that 0.12.0 can run it too. */
 export function recipeOf(library: Library): Property.SubjectInput[] {
   if (library === 'raft') return inSizes(library, [EVERY_MEMBER]);
   if (library === 'paxos') return inSizes(library, [VOTING, EVERY_MEMBER]);
@@ -63,6 +64,11 @@ export function recipeOf(library: Library): Property.SubjectInput[] {
     network_assumptions: { byzantine },
     invariants: [VOTING, byzantine ? AFTER_LIES : 'liveness/cluster-decides'],
   }));
+}
+
+function withOutages(scenario: Property.SubjectInput): Property.SubjectInput {
+  const hasLies = scenario.network_assumptions?.byzantine === true;
+  return hasLies ? scenario : { ...scenario, total_outages: true };
 }
 
 function inSizes(name: string, invariants: string[], sizes = SIZES): Property.SubjectInput[] {

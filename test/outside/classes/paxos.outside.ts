@@ -1,26 +1,20 @@
-/** Follows the recipe for Paxos in docs/your-class.md with the packed package. */
+/** Follows docs/your-paxos.md with the packed package. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { unfolded } from '../../helpers/shown.ts';
 import { quoted } from '../../own-protocol/paxos.ts';
 import { Journey } from '../install/journey.ts';
-import { blocks } from '../install/project.ts';
 
-const page = 'docs/your-class.md';
+const page = 'docs/your-paxos.md';
 
 test('the recipe passes a right Paxos, and finds a promise that is not stored', async () => {
-  const keys = blocks(page, 'ts').find((one) => one.startsWith("protocol: './paxos/")) ?? '';
-  const [protocol = '', invariants = ''] = keys.split('\n');
-  const property = quoted('consensus/raft.test.ts', page)
-    .replace(/protocol: .*/, protocol)
-    .replace(/invariants: .*/, invariants);
   const paxos = readFileSync('test/classes/voting/paxos.ts', 'utf8');
   const project = new Journey();
   await project.installSchism();
   await project.run('npm install --save-dev vitest fast-check');
   project.write('paxos/paxos.ts', paxos);
   project.write('paxos/node.ts', quoted('paxos/node.ts', page));
-  project.write('paxos/paxos.test.ts', property);
+  project.write('paxos/paxos.test.ts', quoted('paxos/paxos.test.ts', page));
   project.shorten('paxos/paxos.test.ts', 20);
   expect(await project.run('npx --no vitest run paxos')).toContain('2 passed (2)');
 

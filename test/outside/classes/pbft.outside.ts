@@ -1,4 +1,4 @@
-/** Follows the recipe for PBFT in docs/your-class.md with the packed package. */
+/** Follows docs/your-pbft.md with the packed package. */
 import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -8,7 +8,7 @@ import { blocks } from '../install/project.ts';
 const BENCH = 'test/bench/whole-class';
 
 function fileOfPage(name: string): string {
-  const block = blocks('docs/your-class.md', 'ts').find((one) => one.startsWith(`// ${name}`));
+  const block = blocks('docs/your-pbft.md', 'ts').find((one) => one.startsWith(`// ${name}`));
   if (block === undefined) throw new Error(`the page has no ${name}`);
   return block.slice(block.indexOf('\n') + 1);
 }
@@ -16,13 +16,12 @@ function fileOfPage(name: string): string {
 test('the recipe is that of the benchmark, and passes a right PBFT', async () => {
   const node = fileOfPage('pbft/node.ts');
   expect(readFileSync(`${BENCH}/glue/pbft.ts`, 'utf8').replace('../pbft/', './')).toContain(node);
-  const [imports] = fileOfPage('consensus/raft.test.ts').split('\n\n');
   const project = new Journey();
   await project.installSchism();
   await project.run('npm install --save-dev vitest fast-check');
   cpSync(`${BENCH}/pbft`, join(project.folder, 'pbft'), { recursive: true });
   project.write('pbft/node.ts', node);
-  project.write('pbft/pbft.test.ts', `${imports}\n${fileOfPage('pbft/pbft.test.ts')}`);
+  project.write('pbft/pbft.test.ts', fileOfPage('pbft/pbft.test.ts'));
   project.shorten('pbft/pbft.test.ts', 20);
   const printed = await project.run('npx --no vitest run pbft');
   expect(printed).toContain('2 passed (2)');
