@@ -27,6 +27,9 @@ const DESCRIPTIONS: Readonly<Record<string, string>> = {
   quorums: 'The nodes of one quorum communicate while the others wait. Then another takes over.',
   'random-walk':
     'Each step draws a class of events by its weight, and then one event of that class.',
+  reigns:
+    'One leader follows another, each with a quorum of its own voters. ' +
+    'Many reigns end in the middle of a request.',
   restarts: 'Like `phases`, with contested elections, and restarts right after a promise.',
   rounds: 'Each round has one action, and then only some of the links deliver.',
   'seeded-adversary':

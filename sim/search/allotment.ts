@@ -6,6 +6,7 @@ import { finish, mix, mixString } from '../engine/index.ts';
 import { adversary, seededAdversary } from './adversary/index.ts';
 import { phases, phasesWithSeries } from './phases/index.ts';
 import { BLOCK, type Portfolio } from './portfolio.ts';
+import { reigns } from './reigns/index.ts';
 import { Rng, entryAt } from './rng.ts';
 import type { SearchStrategy } from './search-strategy.ts';
 import { crashPoints } from './strategies/crash-points.ts';
@@ -117,6 +118,7 @@ const TURNS_ODDS = 4;
  * The strategies for a caller that has a run's seed but not its number, as a fast-check arbitrary
  * does. The first is the one that a search gives this seed in its first runs. Any others are its
  * scout, and those that it may give the seed later, in a form that learns nothing from other runs.
+ * `reigns` takes the time of those forms, which must copy worlds and so are slow for a class.
  */
 export function strategiesOfSeed(
   portfolio: Portfolio,
@@ -131,11 +133,14 @@ export function strategiesOfSeed(
   const sum = weights.reduce((total, weight) => total + weight, 0);
   // This is the first draw of `Allotment.strategyOf`.
   const late = later[entryAt(weights, rng.below(sum)) - arms.length];
-  if (late !== undefined) strategies.push(late.arm);
+  const hasReigns = [...arms, ...later].some(({ arm }) => arm === reigns);
+  if (late !== undefined && !(hasReigns && formsOf(late.arm))) strategies.push(late.arm);
   const hasCrashPoints = blocks.some(({ arm }) => arm === crashPoints);
   if (hasCrashPoints && rng.below(CRASH_POINT_ODDS) === 0) strategies.push(crashPoints);
-  const hasTurns = blocks.some(({ arm }) => arm === turns);
+  const hasTurns = !hasReigns && blocks.some(({ arm }) => arm === turns);
   if (hasTurns && rng.below(TURNS_ODDS) === 0) strategies.push(turns);
+  const reignOdds = later.find(({ arm }) => arm === reigns)?.every;
+  if (reignOdds !== undefined && rng.below(reignOdds) === 0) strategies.push(reigns);
   return [...new Set(strategies.map((one) => formsOf(one)?.seeded ?? one))];
 }
 

@@ -17,6 +17,7 @@ import { liveness } from './strategies/liveness.ts';
 import { outage } from './strategies/outage.ts';
 import { paced } from './strategies/paced.ts';
 import { phases, phasesLiveness, restarts } from './phases/index.ts';
+import { reigns } from './reigns/index.ts';
 import { staleLeader } from './strategies/stale-leader.ts';
 import { swarm } from './strategies/swarm.ts';
 import { takeover } from './strategies/takeover.ts';
@@ -78,6 +79,7 @@ export const strategiesIgnoringModel: readonly SearchStrategy[] = [
   phasesLiveness,
   byzantineProgress,
   attack,
+  reigns,
   outage,
 ];
 
@@ -132,6 +134,7 @@ export const arms: readonly SearchStrategy[] = [
   attack,
   turns,
   seededTurns,
+  reigns,
   outage,
   walks,
   adversary,

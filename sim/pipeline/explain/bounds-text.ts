@@ -5,7 +5,7 @@ import type { Search } from '../../search/index.ts';
 import { formatDuration } from '../../support/values/index.ts';
 
 /** These strategies, and their variants, have wider bounds of their own. */
-const WIDER = ['phases', 'restarts', 'attack', 'turns', 'adversary'];
+const WIDER = ['phases', 'restarts', 'attack', 'reigns', 'turns', 'adversary'];
 
 export function boundsText(subject: Subject, search: Search): string {
   const stated = Object.entries(subject.scenario.bounds ?? {}).map(([name, n]) => `${name}=${n}`);

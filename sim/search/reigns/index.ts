@@ -1,0 +1,30 @@
+/** The `reigns` strategy: one leader after another, each with a quorum of its own voters. */
+import { timed, type Strategy } from '../../engine/index.ts';
+import { Driver } from '../attack/driver.ts';
+import type { SearchStrategy } from '../search-strategy.ts';
+import { endRun } from '../strategies/end-run.ts';
+import { Cluster } from './cluster.ts';
+import { drawStyle, MOST } from './odds.ts';
+import { Reigns } from './reigns.ts';
+
+/** The plan performs the events itself, so the world never asks for a choice. */
+const planned: Strategy = { ...timed, name: 'reigns', order: 'untimed' };
+
+export const reigns: SearchStrategy = {
+  name: 'reigns',
+  source: 'one leader after another, each with a quorum that avoids the one before (Schism)',
+  begin: (context) => ({
+    run(number, watch) {
+      const { scope } = context;
+      const world = context.copy(number, planned);
+      const before = world.counters.events;
+      watch?.(world);
+      const cluster = new Cluster(world, context.quorum);
+      const horizons = MOST.horizons[cluster.rotatesLeaders ? 'rotating' : 'elected'];
+      const driver = new Driver(world, context.seedOf(number), horizons * scope.horizon);
+      const plan = new Reigns({ driver, cluster, scope, style: drawStyle(driver) });
+      driver.during(() => plan.play());
+      return endRun(context, number, world, world.counters.events - before, watch);
+    },
+  }),
+};
