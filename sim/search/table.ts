@@ -87,9 +87,11 @@ const TABLE = {
       if: ['byzantine'],
       unless: ['clients', 'faultModel', 'classes'],
     },
+    { arm: seededAdversary, weight: 350, if: ['byzantine'], unless: ['classes'] },
+    { arm: seededAdversary, weight: 350, if: ['byzantine', 'classes', 'faultModel'] },
     // A class has no light world for the adversary.
-    { arm: attack, weight: 600, if: ['byzantine', 'classes'], unless: ['clients', 'faultModel'] },
-    { arm: seededAdversary, weight: 350, if: ['byzantine'] },
+    { arm: attack, weight: 350, if: ['byzantine', 'classes'] },
+    { arm: attack, weight: 600, if: ['byzantine', 'classes'], unless: ['clients'] },
     { arm: swarm, weight: 3, if: ['byzantine'] },
     { arm: byzantineProgress, weight: 16, if: ['byzantine', 'toleratesLies', 'progress'] },
 
@@ -103,7 +105,8 @@ const TABLE = {
 
     // Without clients, as in a paper's model, independent runs soon repeat each other.
     { arm: turns, later: 270, unless: ['clients', 'byzantine'] },
-    { arm: adversary, later: 500, if: ['byzantine'], unless: ['clients'] },
+    { arm: adversary, later: 500, if: ['byzantine'], unless: ['clients', 'classes'] },
+    { arm: adversary, later: 500, if: ['byzantine', 'classes', 'faultModel'], unless: ['clients'] },
     // The adversary checks no liveness.
     { arm: turns, later: 500, if: ['byzantine', 'progress'], unless: ['clients', 'classes'] },
     { arm: turns, blocks: { first: 7, every: 8 }, unless: ['clients'] },

@@ -2,14 +2,18 @@
  * Makes lies of true messages, from this run or from another. The class itself has computed their
  * digests, so each lie is wrong in one thing only. All messages here are flat.
  */
+import { hasEvidence } from './claims.ts';
 import { isListedStamp, isRecord } from './flat.ts';
 import { holdsSignature, signatureOf, type Part } from './parts.ts';
 import { signedAs, withSignature, type Forger } from './rewrite.ts';
-import { kindOf, pathText, type Omission } from './shapes.ts';
+import { kindOf, pathText, without, type Omission } from './shapes.ts';
 import { isEqual, isPosition, isSignature, ownName } from './structure.ts';
 
 /** Returns the quoted parts that take the place of some others, which are side by side. */
 type Replace = (parts: readonly Part[], path: string) => readonly unknown[];
+
+/** The latest few groups of true parts stand in for false ones; see `trueParts`. */
+const TRUE_GROUPS = [0, 1, 2, 3];
 
 export function positionsOf(message: Part): [name: string, value: number][] {
   return Object.entries(message).filter(
@@ -48,22 +52,30 @@ export function inPlaceOf(message: Part, truth: Part): Part {
   return { ...(moved(message, '') as Part), ...Object.fromEntries(ofCall) };
 }
 
-/** The versions of `truth` in which one field is that of `other`, such as a value or its digest. */
-export function grafts(forger: Forger, truth: Part, other: Part): Part[] {
+/**
+ * `truth` with one field of `other`, such as a value without its digest, and `other` with the true
+ * evidence of one field.
+ */
+export function grafts({ labels, self }: Forger, truth: Part, other: Part): Part[] {
   const isContent = (name: string): boolean =>
-    !isSignature(truth[name]) && forger.labels.nodeIn(name, truth[name]) === undefined;
-  return Object.keys(truth)
-    .filter((name) => name in other && !isEqual(truth[name], other[name]) && isContent(name))
-    .map((name) => ({ ...truth, [name]: other[name] }));
+    !isSignature(truth[name]) && labels.nodeIn(name, truth[name]) === undefined;
+  const names = Object.keys(truth).filter(
+    (name) => name in other && !isEqual(truth[name], other[name]) && isContent(name),
+  );
+  const quoting = names.filter((name) => quotedPaths(self, { [name]: truth[name] }).length > 0);
+  return [
+    ...names.map((name) => ({ ...truth, [name]: other[name] })),
+    ...quoting.map((name) => ({ ...other, [name]: truth[name] })),
+  ];
 }
 
 /**
  * The signatures of others in a borrowed message are invalid. Each version stands in for them in
- * another way, and so gets past a receiver that omits one check.
+ * another way, and so gets past a receiver that omits one check. None if it quotes no one.
  */
 export function withFalseEvidence(forger: Forger, message: Part): Part[] {
   const { self } = forger;
-  if (quotedPaths(self, message).length === 0) return [message];
+  if (quotedPaths(self, message).length === 0) return [];
   const withOwnKey = (part: Part): Part => withSignature(part, { signer: self, tag: 0 });
   const asOwn = (part: Part): Part => signedAs(forger, part, signatureOf(part)?.signer ?? self);
   const replacements: Replace[] = [
@@ -71,8 +83,11 @@ export function withFalseEvidence(forger: Forger, message: Part): Part[] {
     (parts) => parts.map(withOwnKey),
     (parts) => parts.map(asOwn),
     () => [],
-    (parts) => trueParts(forger, parts, (versions) => versions.length - 1),
-    (parts) => trueParts(forger, parts, (versions) => forger.draw(versions.length)),
+    ...TRUE_GROUPS.map(
+      (age): Replace =>
+        (parts) =>
+          trueParts(forger, parts).at(-1 - age) ?? parts,
+    ),
   ];
   return replacements.map((replace) => withQuoted(self, message, replace));
 }
@@ -97,27 +112,23 @@ export function spoiledVersions(self: string, truth: Part): Omission[] {
   return versions.filter(({ message }) => !isEqual(message, truth));
 }
 
-/** Parts with the same fields that were signed in this run, all of one type and place. */
-function trueParts(
-  { seen, self }: Forger,
-  parts: readonly Part[],
-  choose: (versions: readonly unknown[]) => number,
-): readonly Part[] {
+/**
+ * Groups of parts with the same fields that others have signed in this run. Those of a group have
+ * one type and position, and all or none of them have evidence. A group may be too small.
+ */
+function trueParts({ seen, self }: Forger, parts: readonly Part[]): Part[][] {
   const [model] = parts;
-  if (model === undefined || isSignature(model) || isListedStamp(model)) return parts;
+  if (model === undefined || isSignature(model) || isListedStamp(model)) return [];
   const names = Object.keys(model).filter((name) => parts.every((part) => name in part));
-  const byVersion = new Map<string, Map<string, Part>>();
+  const groups = new Map<string, Map<string, Part>>();
   for (const part of seen.having(names)) {
     const signer = signatureOf(part)?.signer ?? self;
     if (signer === self) continue;
-    const statement = Object.entries(part).filter(([name]) => name !== 'type' || 'type' in model);
-    const version = kindOf(Object.fromEntries(statement)) + positionsOf(part).join();
-    const bySigner = byVersion.get(version) ?? new Map<string, Part>();
-    byVersion.set(version, bySigner.set(signer, Object.fromEntries(statement)));
+    const statement = 'type' in model ? part : without(part, 'type');
+    const key = [kindOf(statement), positionsOf(part), hasEvidence(part)].join();
+    groups.set(key, (groups.get(key) ?? new Map<string, Part>()).set(signer, statement));
   }
-  const versions = [...byVersion.values()].filter(({ size }) => size >= parts.length);
-  const chosen = versions.length === 0 ? undefined : versions[choose(versions)];
-  return chosen === undefined ? parts : [...chosen.values()].slice(0, parts.length);
+  return [...groups.values()].map((bySigner) => [...bySigner.values()].slice(0, parts.length));
 }
 
 function quotedPaths(self: string, message: Part): string[] {

@@ -112,7 +112,7 @@ export function pathText(path: string): string {
   return names.filter((name) => name !== '' && name !== '$body').join('.');
 }
 
-function without(record: Part, name: string): Part {
+export function without(record: Part, name: string): Part {
   return Object.fromEntries(Object.entries(record).filter(([key]) => key !== name));
 }
 

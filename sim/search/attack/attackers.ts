@@ -14,12 +14,13 @@ import {
 import { adversaryOf, agreeing, agrees, asOwn, forgeryAgainst } from '../../faults/index.ts';
 import { forgeryOf, hasEvidence, mentions, movedTo, partsIn, wordOf } from '../../faults/index.ts';
 import { SeenParts, signatureOf, signedAs, withSignature } from '../../faults/index.ts';
-import { flattened, nested, receiverIn, signedForReceiver, Trial } from '../../faults/index.ts';
-import type { BehaviourName, Forger, LieFault, Part } from '../../faults/index.ts';
+import { flattened, receiverIn, Trial } from '../../faults/index.ts';
+import type { BehaviourName, Forger, Part } from '../../faults/index.ts';
 import { observationOf } from '../strategies/liveness.ts';
 import type { Driver } from './driver.ts';
 import { LIE_PERCENT, LIE_SHARES } from './odds.ts';
 import type { Opponents } from './stage.ts';
+import { sendLie, type Lie } from './tell.ts';
 import { UntriedLies } from './untried.ts';
 
 /** How many forgeries of a message are tried. Evidence can be forged in many more ways. */
@@ -49,8 +50,6 @@ interface Sent {
   to: number;
   readonly message: Part;
 }
-
-export type Lie = Pick<LieFault, 'how' | 'message' | 'also' | 'lacks' | 'spoils'>;
 
 export class Attackers implements Opponents {
   readonly nodes: readonly number[];
@@ -312,24 +311,18 @@ export class Attackers implements Opponents {
     return trial.hasThrown || trial.sent.length > 0 || trial.isNoted ? trial.sent : null;
   }
 
-  private signed(from: number, to: number, message: Part): Part {
-    const mayRenew = ({ signer }: Signature): boolean => signer === this.nameOf(from);
-    const lie = this.faceAClass ? nested(message) : message;
-    return signedForReceiver(this.driver.world, { from, to, mayRenew }, lie);
-  }
-
-  /** A message as the attackers read it. `signed` gives it its own layout back. */
+  /** A message as the attackers read it. `sendLie` gives it its own layout back. */
   private formOf(payload: unknown): Part {
     const { readsHeaders } = adversaryOf(this.driver.world);
     return readsHeaders ? flattened(payload as Part) : (payload as Part);
   }
 
-  leads(node: number): boolean {
+  private leads(node: number): boolean {
     return observationOf(this.driver.world, node)?.leads === true;
   }
 
   /** Sends a message that replaces none, unless the receiver would ignore it. */
-  offer(attacker: number, to: number, message: Part, how: BehaviourName): void {
+  private offer(attacker: number, to: number, message: Part, how: BehaviourName): void {
     if (this.driver.isOver) return;
     const link = `${this.nameOf(to)}<-${this.nameOf(attacker)}`;
     const isOfUse =
@@ -365,20 +358,19 @@ export class Attackers implements Opponents {
   }
 
   /** Signs the message, tells it and delivers it. */
-  tell(lie: Lie, from: number, to: number, message: Part): void {
+  private tell(lie: Lie, from: number, to: number, message: Part): void {
     const { driver } = this;
-    const said = this.signed(from, to, message);
     const { length } = driver.fresh;
     this.hasDeceived = true;
     this.isTelling = true;
     this.isImpersonating = lie.how === 'forge';
-    driver.inject({ kind: 'lie', ...lie, instead: said as Plain });
+    sendLie(driver, lie, from, to, message);
     this.isTelling = false;
     this.isImpersonating = false;
     driver.perform(driver.fresh.splice(length, 1)[0]);
   }
 
-  forgerOf(attacker = this.nodes[0] as number): Forger {
+  private forgerOf(attacker = this.nodes[0] as number): Forger {
     return {
       seen: this.seen,
       labels: adversaryOf(this.driver.world).labelsIn(this.driver.world),

@@ -1,4 +1,5 @@
 /** The draws of an attack. */
+import { shuffled } from '../../faults/index.ts';
 import { Rng } from '../rng.ts';
 
 export class Dice extends Rng {
@@ -8,5 +9,9 @@ export class Dice extends Rng {
 
   oneOf<T>(items: readonly T[]): T {
     return items[this.below(items.length)] as T;
+  }
+
+  inAnyOrder<T>(items: readonly T[]): T[] {
+    return shuffled(items.length, (bound) => this.below(bound)).map((i) => items[i] as T);
   }
 }

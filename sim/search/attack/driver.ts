@@ -26,7 +26,6 @@ export class Driver extends Dice {
   lastMessage: PendingEvent['payload'] = null;
   lastReceiver = -1;
   onMessage: ((event: PendingEvent) => void) | null = null;
-  readonly mostEvents: number;
   /** The nodes are classes, and some are Byzantine. */
   readonly hasLyingClass: boolean;
   private readonly briefWaits: BriefWait[] = [];
@@ -41,7 +40,6 @@ export class Driver extends Dice {
     this.world = world;
     const hasAttackers = world.correctNodes.length < world.nodes.length;
     this.hasLyingClass = hasAttackers && world.protocol.hasOpaqueState === true;
-    this.mostEvents = events;
     this.lastEvent = world.eventIndex + events;
     this.untilUs = world.now + LONGEST_US;
   }

@@ -26,7 +26,7 @@ export const attack: SearchStrategy = {
       watch?.(world);
       const driver = new Driver(world, context.seedOf(number), HORIZONS * context.scope.horizon);
       if (mayBeScripted(context, driver) && driver.percent(PERCENT.scripted)) {
-        return scriptedRun(context, number, driver, watch);
+        return scriptedRun(context, number, world, watch);
       }
       const plan = new Attack(driver, context);
       driver.during(() => plan.play());

@@ -1,15 +1,19 @@
 /** The true messages of a few scripted runs with other requests, from which attackers borrow. */
 import { keptContentHash, type Strategy } from '../../engine/index.ts';
-import { flattened, positionsOf, Shapes, type Part } from '../../faults/index.ts';
+import { flattened, hasEvidence, kindOf, positionsOf, Shapes } from '../../faults/index.ts';
+import type { Part } from '../../faults/index.ts';
 import type { SearchContext } from '../search-strategy.ts';
 import { observationOf } from '../strategies/liveness.ts';
 import { Dice } from './dice.ts';
 import { Driver } from './driver.ts';
-import { playScript, type Script, type View } from './script.ts';
+import { EMPTY_SCRIPT, LAGGARD_SCRIPT, playScript, type Script, type View } from './script.ts';
 import { Stage } from './stage.ts';
 
-interface Borrowed {
-  readonly from: number;
+export interface Borrowed {
+  readonly author: string;
+  readonly kind: string;
+  /** Its run has begun with decisions. */
+  readonly hasHistory: boolean;
   readonly message: Part;
 }
 
@@ -18,26 +22,26 @@ export interface Library {
   readonly shapes: Shapes;
   /** The types of the messages that lead to a decision without faults, in their order. */
   readonly phases: readonly unknown[];
+  /** The types of the messages that may have evidence. */
+  readonly proofs: readonly unknown[];
+  /** Of those, the types that only a node which is behind has received. */
+  readonly catchUps: readonly unknown[];
 }
 
 /** No script of a search asks for values as high as those of the library. */
 const VALUES_PER_RUN = 10_000;
 const EVENTS_PER_RUN = 800;
 
-const cut = (phase: number | null): View => ({ phase, reaches: 'none', isOneAway: false });
-const BARE = {
-  earlierRounds: 0,
-  hasLaggard: false,
-  viewsAfterAttacker: Infinity,
-  catchesUp: false,
-};
+const cut = (phase: number): View => ({ phase, reaches: 'none', isOneAway: false });
 
-/** Each node leads a view with a lock and one without. The last run has a node that is behind. */
-const SCRIPTS: readonly Omit<Script, 'seed'>[] = [
-  { ...BARE, views: [1, 1, 1, 1, 1].map(cut) },
-  { ...BARE, views: [0, 0, 0, 0, 0].map(cut) },
-  { ...BARE, earlierRounds: 1, views: [1, 0, 0, null].map(cut) },
-  { ...BARE, earlierRounds: 3, hasLaggard: true, views: [cut(null)], catchesUp: true },
+/** Each node leads a view with a lock and one without. */
+const UNDECIDED: readonly Script[] = [
+  { ...EMPTY_SCRIPT, views: [1, 1, 1, 1, 1].map(cut) },
+  { ...EMPTY_SCRIPT, views: [0, 0, 0, 0, 0].map(cut) },
+];
+const DECIDED: readonly Script[] = [
+  { ...EMPTY_SCRIPT, earlierRounds: 1, views: [1, 0, 0, 0].map(cut), endsUncut: true },
+  LAGGARD_SCRIPT,
 ];
 
 /** A library depends only on its context, so no run depends on an earlier one. */
@@ -52,15 +56,19 @@ export function libraryOf(context: SearchContext, strategy: Strategy): Library {
 function collect(context: SearchContext, strategy: Strategy): Library {
   const { scope } = context;
   const messages = new Map<number, Borrowed>();
-  const play = (number: number, plan: (driver: Driver) => void): void => {
+  const play = (number: number, hasHistory: boolean, plan: (driver: Driver) => void): void => {
     const driver = new Driver(context.copy(number, strategy), number, EVENTS_PER_RUN);
     driver.onMessage = ({ from, payload }) => {
-      messages.set(keptContentHash(payload as Part), { from, message: flattened(payload as Part) });
+      const hash = keptContentHash(payload as Part);
+      if (messages.has(hash)) return;
+      const message = flattened(payload as Part);
+      const author = driver.world.nodeIds[from] as string;
+      messages.set(hash, { author, kind: kindOf(message), hasHistory, message });
     };
     driver.during(() => plan(driver));
   };
   const phases = new Set<unknown>();
-  play(0, (driver) => {
+  play(0, false, (driver) => {
     const { world } = driver;
     const all = [...world.nodes.keys()];
     const decided = (): number =>
@@ -69,6 +77,8 @@ function collect(context: SearchContext, strategy: Strategy): Library {
     stage.order = 'oldest';
     stage.firstValue = VALUES_PER_RUN;
     if (stage.leader() < 0) stage.changeLeader();
+    // What the nodes send at their start is no phase.
+    stage.deliver();
     const before = decided();
     stage.isOver = () => decided() > before;
     stage.cuts = ({ payload }) => {
@@ -78,16 +88,22 @@ function collect(context: SearchContext, strategy: Strategy): Library {
     };
     stage.serve();
   });
-  for (const [i, script] of SCRIPTS.entries()) {
-    const cast = {
-      scope,
-      opponents: null,
-      phases: [...phases],
-      firstValue: (i + 2) * VALUES_PER_RUN,
-    };
-    play(i + 1, (driver) => playScript(driver, { ...script, seed: i }, cast));
-  }
+  let seed = 0;
+  const typesAfter = (scripts: readonly Script[]): unknown[] => {
+    for (const script of scripts) {
+      const firstValue = (++seed + 1) * VALUES_PER_RUN;
+      const cast = { scope, opponents: null, phases: [...phases], firstValue };
+      play(seed, script.earlierRounds > 0, (driver) =>
+        playScript(driver, { ...script, seed }, cast),
+      );
+    }
+    const quoting = [...messages.values()].filter(({ message }) => hasEvidence(message));
+    return [...new Set(quoting.map(({ message }) => message['type']))];
+  };
+  const usual = typesAfter(UNDECIDED);
+  const proofs = typesAfter(DECIDED);
+  const catchUps = proofs.filter((type) => !usual.includes(type));
   const shapes = new Shapes();
   for (const { message } of messages.values()) shapes.add(message);
-  return { messages: [...messages.values()], shapes, phases: [...phases] };
+  return { messages: [...messages.values()], shapes, phases: [...phases], proofs, catchUps };
 }

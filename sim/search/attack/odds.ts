@@ -3,7 +3,7 @@
 /** Probabilities of the plan, in percent. */
 export const PERCENT = {
   /** A class with attackers gets a scripted run in place of these plans. */
-  scripted: 70,
+  scripted: 75,
   /** A run has restarts. Without lies, they are the main way to make a node break its word. */
   restarts: 60,
   restartsBesideLies: 25,
@@ -103,60 +103,53 @@ export const LIE_SHARES = {
   forestalled: [0, 50],
 };
 
+export type KindOfLies = 'borrowed' | 'edited' | 'repeated' | 'malformed';
+
 /** The draws of a scripted run: probabilities in percent, and lists of which it takes one entry. */
 export const SCRIPT = {
-  /** Views change until an attacker leads one, because only a leader's lies are followed. */
-  attackerLeads: { edited: 35, borrowed: 60, malformed: 25 },
-  /** It may also lie later about the view that it has led. */
-  viewsAfterAttacker: [0, 0, 0, 1],
-  views: [1, 2, 2, 2, 3],
-  /** Borrowed messages fit best at the first position. A few rounds reach a checkpoint. */
-  earlierRounds: [0, 0, 0, 0, 0, 0, 1, 3],
-  laggard: 50,
-  /** Only the attackers get a phase of the first view, so only they have its evidence. */
-  attackersAlone: { edited: 50, borrowed: 0, malformed: 0 },
-  /** A cut of the last phase leaves locks, and one of the phase before it leaves few. */
-  phases: [0, 0, 0, 1, 1, 1, 2],
-  reaches: ['none', 'none', 'attackers', 'attackers', 'one', 'one', 'one and attackers'],
-  /** No view decides, so the check of progress meets the locks that the lies have left. */
-  onlyLocks: { edited: 65, borrowed: 0, malformed: 0 },
-  /** The quorum then needs the attackers' messages. */
-  oneAway: 60,
-  furtherRequest: 40,
-  catchUp: 10,
-} as const;
-
-export type KindOfLies = 'borrowed' | 'edited' | 'malformed';
-
-/** The lies of a scripted run. Probabilities are in percent, for each true message. */
-export const SINGLE_LIES = {
   /** A run has one kind. Nothing after a malformed lie can fail a test, so those are rare. */
   kinds: [
-    ...Array.from({ length: 8 }, () => 'borrowed' as const),
+    ...Array.from({ length: 10 }, () => 'borrowed' as const),
     ...Array.from({ length: 7 }, () => 'edited' as const),
-    'malformed' as const,
+    'repeated',
+    'repeated',
+    'malformed',
   ],
-  /** A message that is early mostly waits in a buffer, and a late one is dropped. */
-  shifts: {
-    vote: [{ by: 1, percent: 80 }],
-    other: [
-      { by: 1, percent: 20 },
-      { by: -1, percent: 10 },
-    ],
-  },
-  mostOmissions: 3,
-  mostSpoiled: 2,
-  mostMalformed: 6,
-  /** A false vote mostly just keeps a quorum from forming. */
-  borrowedVote: 25,
-  /** A backup also sends a message of any other type. A leader always sends a proposal. */
-  otherType: 30,
-  /** Only one field is borrowed, such as a value without its digest. */
-  graft: 50,
-  wrongRole: 30,
-  /** Some nodes get a leader's true message before its rivals, and the others after them. */
-  split: 50,
-  truthFirst: 50,
-  /** By kind: the runs that end with a check of progress, if the test names it. */
-  progress: { edited: 100, borrowed: 25, malformed: 0 },
+  /** Views change until an attacker leads one, because only a leader's lies are followed. */
+  attackerLeads: { borrowed: 70, edited: 35, malformed: 25 },
+  /** It may also lie later about the view that it has led. */
+  viewAfterAttacker: { borrowed: 50, edited: 15, malformed: 0 },
+  views: [1, 2, 2, 2, 3],
+  /** Borrowed messages fit best at the first position. A few rounds reach a checkpoint. */
+  earlierRounds: [0, 0, 0, 0, 0, 0, 0, 0, 1, 3],
+  /** In place of all views, a node that has missed a few rounds hears only the attackers. */
+  laggard: { borrowed: 14, edited: 5, malformed: 10 },
+  /** Or that node gets those rounds late, with the votes before the proposals. */
+  lateRounds: { borrowed: 10, edited: 0, malformed: 0 },
+  /** Only the attackers get a phase of the first view, so only they have its evidence. */
+  attackersAlone: { borrowed: 0, edited: 50, malformed: 0 },
+  /** A cut of the last phase leaves locks, and one of the phase before it leaves few. */
+  phases: [0, 0, 0, 0, 1, 1, 1, 2],
+  reaches: ['none', 'none', 'none', 'attackers', 'one', 'one and attackers', 'all but one'],
+  /** No view decides, so the check of progress meets the locks that the lies have left. */
+  onlyLocks: { borrowed: 0, edited: 65, malformed: 0 },
+  /** The quorum then needs the attackers' messages. */
+  oneAway: 50,
+  furtherRequest: 40,
+  /** The runs that end with a check of progress, if the test names it. */
+  progress: { borrowed: 25, edited: 100, repeated: 100, malformed: 0 },
+} as const;
+
+/** Probabilities of borrowed lies, in percent, for each true message or view. */
+export const BORROWED_LIES = {
+  /** A backup's message with evidence, unless it has led a view: only then can it forge a lock. */
+  beforeLeading: 20,
+  wrongRole: 50,
+  unasked: 35,
+  truthFirst: 45,
+  /** If another view follows, the true message that begins an attacker's view never arrives. */
+  withheld: 80,
 };
+
+/** How many edited versions of one true message are sent, and the percentage of early votes. */
+export const EDITED_LIES = { mostOmissions: 3, mostSpoiled: 2, mostMalformed: 6, earlyVote: 80 };

@@ -7,12 +7,12 @@ import type { Scope } from '../scope.ts';
 import { observationOf } from '../strategies/liveness.ts';
 import { Dice } from './dice.ts';
 import type { Driver } from './driver.ts';
-import { SCRIPT, type KindOfLies } from './odds.ts';
+import { MOST, SCRIPT, type KindOfLies } from './odds.ts';
 import { Stage, type Opponents } from './stage.ts';
 
 export interface View {
-  /** The phase that is cut, counted from the last one. Null for none. */
-  readonly phase: number | null;
+  /** The phase that is cut, counted from the last one. */
+  readonly phase: number;
   /** The nodes that this phase still reaches. */
   readonly reaches: (typeof SCRIPT.reaches)[number];
   /** A correct node hears nothing in this view. */
@@ -21,95 +21,153 @@ export interface View {
 
 export interface Script {
   readonly seed: number;
-  /** Rounds of requests before the first view, and whether one correct node misses them. */
+  /** Rounds of requests before the first view. */
   readonly earlierRounds: number;
-  readonly hasLaggard: boolean;
+  /** A correct node misses those rounds. It then asks the attackers, or gets the rounds late. */
+  readonly laggard: 'asks' | 'late' | null;
   readonly views: readonly View[];
   /** The views end early, this many after the first in which an attacker leads. */
   readonly viewsAfterAttacker: number;
-  /** In the end all nodes hear each other again, but the held messages stay held. */
-  readonly catchesUp: boolean;
+  /** No phase is cut in the last view, so that a deceived node can decide. */
+  readonly endsUncut: boolean;
+}
+
+export interface ScriptedOpponents extends Opponents {
+  /** Before each view, with the nodes that hear each other in it. */
+  turnTo(side: readonly number[]): void;
+  /** When the last view has become quiet. */
+  finish(): void;
 }
 
 export interface Cast {
   readonly scope: Scope;
-  readonly opponents: (Opponents & { turnTo(side: readonly number[]): void }) | null;
+  readonly opponents: ScriptedOpponents | null;
   /** The types of the messages that lead to a decision, in their order. */
   readonly phases: readonly unknown[];
   /** Added to the value of each request. */
   readonly firstValue?: number;
 }
 
+/** A script without views, on which others are built. */
+export const EMPTY_SCRIPT: Script = {
+  seed: 0,
+  earlierRounds: 0,
+  laggard: null,
+  views: [],
+  viewsAfterAttacker: Infinity,
+  endsUncut: false,
+};
+
+/** These rounds reach the first checkpoint of a small interval. */
+export const LAGGARD_SCRIPT: Script = { ...EMPTY_SCRIPT, earlierRounds: 3, laggard: 'asks' };
+
 export function drawScript(dice: Dice, nodes: number, kind: KindOfLies): Script {
+  const seed = dice.below(1 << 30);
+  if (kind === 'repeated') {
+    const reaches = dice.oneOf(['attackers', 'one and attackers'] as const);
+    return { ...EMPTY_SCRIPT, seed, views: [{ phase: 1, reaches, isOneAway: false }] };
+  }
+  if (dice.percent(SCRIPT.laggard[kind])) return { ...LAGGARD_SCRIPT, seed };
+  if (dice.percent(SCRIPT.lateRounds[kind])) {
+    return { ...EMPTY_SCRIPT, seed, earlierRounds: dice.oneOf([1, 1, 3]), laggard: 'late' };
+  }
   const seeksAttacker = dice.percent(SCRIPT.attackerLeads[kind]);
+  const hasOnlyLocks = dice.percent(SCRIPT.onlyLocks[kind]);
   const length = seeksAttacker ? nodes + 1 : dice.oneOf(SCRIPT.views);
-  const earlierRounds = dice.oneOf(SCRIPT.earlierRounds);
-  const hasLaggard = earlierRounds > 0 && dice.percent(SCRIPT.laggard);
-  const views = Array.from({ length: hasLaggard ? 1 : length }, (): View => ({
-    phase: dice.oneOf(SCRIPT.phases),
-    reaches: dice.oneOf(SCRIPT.reaches),
+  const views = Array.from({ length }, (): View => ({
+    phase: hasOnlyLocks ? 0 : dice.oneOf(SCRIPT.phases),
+    reaches: hasOnlyLocks ? 'none' : dice.oneOf(SCRIPT.reaches),
     isOneAway: dice.percent(SCRIPT.oneAway),
   }));
-  if (dice.percent(SCRIPT.onlyLocks[kind])) {
-    for (const [i, view] of views.entries()) views[i] = { ...view, phase: 0, reaches: 'none' };
-  }
-  if (views.length > 1 && !seeksAttacker && dice.percent(SCRIPT.attackersAlone[kind])) {
+  if (length > 1 && !seeksAttacker && dice.percent(SCRIPT.attackersAlone[kind])) {
     views[0] = { phase: 1, reaches: 'attackers', isOneAway: false };
   }
+  const viewsAfterAttacker = Number(dice.percent(SCRIPT.viewAfterAttacker[kind]));
   return {
-    seed: dice.below(1 << 30),
-    earlierRounds,
-    hasLaggard,
+    seed,
+    earlierRounds: dice.oneOf(SCRIPT.earlierRounds),
+    laggard: null,
     views,
-    viewsAfterAttacker: seeksAttacker ? dice.oneOf(SCRIPT.viewsAfterAttacker) : Infinity,
-    catchesUp: hasLaggard || dice.percent(SCRIPT.catchUp),
+    viewsAfterAttacker: seeksAttacker ? viewsAfterAttacker : Infinity,
+    endsUncut: !hasOnlyLocks,
   };
 }
 
 /** Its draws do not depend on the opponents, so it can be played again without them. */
 export function playScript(driver: Driver, script: Script, cast: Cast): void {
   const { world } = driver;
+  const { opponents } = cast;
   const dice = new Dice(script.seed);
   const all = [...world.nodes.keys()];
   const correct = world.correctNodes.map(({ index }) => index);
   const stageOf = (side: readonly number[]): Stage => {
-    const own = new Dice(dice.below(1 << 30));
-    const stage = new Stage(driver, cast.opponents, cast.scope, side, own);
+    const stage = new Stage(driver, opponents, cast.scope, side, new Dice(dice.below(1 << 30)));
     stage.firstValue = cast.firstValue ?? 0;
     return stage;
   };
   const first = stageOf(all);
   if (first.leader() < 0) first.changeLeader();
   const backups = correct.filter((node) => node !== first.leader());
-  const laggard = script.hasLaggard ? dice.oneOf(backups) : -1;
+  const laggard = script.laggard === null ? -1 : dice.oneOf(backups);
   const earlier = stageOf(all.filter((node) => node !== laggard));
   for (let left = script.earlierRounds; left > 0; left--) earlier.serve();
   driver.holdAll();
 
-  let viewsLeft = Infinity;
+  if (script.laggard === 'asks') {
+    const stage = stageOf(all.filter((node) => node === laggard || world.isByzantine(node)));
+    opponents?.turnTo(stage.side);
+    stage.ask(stage.side);
+    for (let left = MOST.ticks; left > 0; left--) stage.fire(laggard);
+  }
+  if (script.laggard === 'late') {
+    const stage = stageOf(all);
+    stage.order = 'oldest';
+    opponents?.turnTo([laggard]);
+    driver.fresh.push(...votesFirst(driver, laggard, cast.phases));
+    stage.deliver();
+  }
+
+  let last = script.views.length - 1;
+  let away = -1;
   for (const [i, view] of script.views.entries()) {
-    const away = i > 0 && view.isOneAway ? foremost(driver, correct, dice) : -1;
+    // A node that has missed a view cannot take the place of another in the next one.
+    if (i === 0 || !view.isOneAway) away = -1;
+    else if (away < 0) away = foremost(driver, correct, dice);
     const stage = stageOf(all.filter((node) => node !== away));
-    stage.cuts = cutOf(driver, view, cast.phases, dice.oneOf(correct));
-    cast.opponents?.turnTo(stage.side);
+    // Who leads a view is known only once it has begun.
+    const lastView = (): number =>
+      world.isByzantine(stage.leader()) ? Math.min(last, i + script.viewsAfterAttacker) : last;
+    const cuts = cutOf(driver, view, cast.phases, dice.oneOf(correct));
+    stage.cuts = (event) => cuts(event) && !(script.endsUncut && i === lastView());
+    opponents?.turnTo(stage.side);
     if (i === 0) stage.serve();
     else stage.changeLeader();
     stage.deliver();
-    if (world.isByzantine(stage.leader())) {
-      viewsLeft = Math.min(viewsLeft, script.viewsAfterAttacker);
+    last = lastView();
+    if (i === last) {
+      // A node that has lost an earlier decision shows that only with another request.
+      if (i > 0 && dice.percent(SCRIPT.furtherRequest)) stage.serve();
+      opponents?.finish();
+      stage.deliver();
     }
-    const isLast = viewsLeft-- === 0 || i === script.views.length - 1;
-    // A node that has lost an earlier decision shows that only with another request.
-    if (isLast && i > 0 && dice.percent(SCRIPT.furtherRequest)) stage.serve();
     driver.holdAll();
-    if (isLast || driver.isOver) break;
+    if (i === last || driver.isOver) return;
   }
+}
 
-  if (!script.catchesUp) return;
-  const last = stageOf(all);
-  cast.opponents?.turnTo(all);
-  last.ask(all);
-  for (const node of [...all, ...all]) last.fire(node);
+/** The held messages for a node: the votes of correct nodes, those of attackers, and the proposals. */
+function votesFirst(
+  { world, held }: Driver,
+  node: number,
+  [proposal]: readonly unknown[],
+): PendingEvent[] {
+  const turnOf = (event: PendingEvent): number =>
+    typeOf(event) === proposal ? 2 : Number(world.isByzantine(event.from));
+  return held.filter(({ actor }) => actor === node).toSorted((a, b) => turnOf(a) - turnOf(b));
+}
+
+function typeOf({ payload }: PendingEvent): unknown {
+  return (payload as { type?: unknown }).type;
 }
 
 /** A correct node that has decided most, because it would tell the others. */
@@ -127,13 +185,14 @@ function cutOf(
   phases: readonly unknown[],
   one: number,
 ): (event: PendingEvent) => boolean {
-  if (phase === null || phases.length === 0) return () => false;
+  if (phases.length === 0) return () => false;
   const type = phases.at(-1 - (phase % phases.length));
   const isReached = {
     none: () => false,
     attackers: (node: number) => world.isByzantine(node),
     one: (node: number) => node === one,
+    'all but one': (node: number) => node !== one,
     'one and attackers': (node: number) => node === one || world.isByzantine(node),
   }[reaches];
-  return ({ payload, actor }) => (payload as { type?: unknown }).type === type && !isReached(actor);
+  return (event) => typeOf(event) === type && !isReached(event.actor);
 }

@@ -15,8 +15,8 @@ export interface Opponents {
   lieIn(copies: readonly PendingEvent[], passes: (event: PendingEvent) => boolean): void;
   /** Before a correct node's message arrives. */
   forestall(event: PendingEvent): void;
-  back(): void;
-  certify(side: readonly number[]): boolean;
+  back?(): void;
+  certify?(side: readonly number[]): boolean;
 }
 
 export class Stage {
@@ -171,8 +171,8 @@ export class Stage {
     const isForAttacker = ({ actor }: PendingEvent): boolean => world.isByzantine(actor);
     while (!driver.isOver && !this.isOver()) {
       if (fresh.length === 0 && driver.endBriefWait()) continue;
-      if (fresh.length === 0) attackers?.back();
-      if (fresh.length === 0 && !this.isOver() && attackers?.certify(this.side) === true) continue;
+      if (fresh.length === 0) attackers?.back?.();
+      if (fresh.length === 0 && !this.isOver() && attackers?.certify?.(this.side)) continue;
       const place = order === 'any' ? this.dice.below(fresh.length) : 0;
       const first =
         order === 'attackers first' ? (fresh.find(isAttackers) ?? fresh.find(isForAttacker)) : null;
@@ -182,7 +182,7 @@ export class Stage {
       for (const event of copies) fresh.splice(fresh.indexOf(event), 1);
       if (isAttackers(next)) {
         // Only a node's first vote may count, so the false one must come before the true one.
-        attackers?.back();
+        attackers?.back?.();
         attackers?.lieIn(copies, (event) => this.passes(event));
       } else if (this.passes(next)) attackers?.forestall(next);
       for (const event of copies) {
