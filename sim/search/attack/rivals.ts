@@ -61,7 +61,7 @@ export class Rivals {
     );
   }
 
-  /** The position counts most, then the author, and then whether its run has begun as this one. */
+  /** The position counts most, then the author, and then how its run has begun. */
   private nearest(messages: readonly Borrowed[], truth: Part): Borrowed[] {
     const ranks = messages.map(
       ({ author, message, hasHistory }) =>

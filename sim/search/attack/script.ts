@@ -155,7 +155,7 @@ export function playScript(driver: Driver, script: Script, cast: Cast): void {
   }
 }
 
-/** The held messages for a node: the votes of correct nodes, those of attackers, and the proposals. */
+/** The held messages for a node: true votes, then those of attackers, and then the proposals. */
 function votesFirst(
   { world, held }: Driver,
   node: number,
