@@ -1,8 +1,9 @@
 /** Modules that only the simulated disk has: those that a program wrote, or reaches by a link. */
 import { posix } from 'node:path';
-import { bytesOf } from '../../../machine/disk/content.ts';
+import { bytesOf, type Content } from '../../../machine/disk/content.ts';
 import { entryOf, inodeOf, ROOT } from '../../../machine/disk/disk.ts';
 import { running } from '../../runtime.ts';
+import { packagedContent, packagedKind } from './packaged.ts';
 import { contentOf, find, lookUp, ownMap } from './tree.ts';
 import { refusal } from '../refusal.ts';
 import type { Source } from '../running.ts';
@@ -19,8 +20,7 @@ export function findOnDisk(name: string, from: string): Source | null {
   const { path, inode } = find(file, 'open');
   if (inode.shipped === path) return sources.resolve(path, from);
   const written = ownMap<string, { text: string; source: Source }>('written modules');
-  const content = contentOf(inode);
-  const text = Buffer.from(bytesOf(content, 0, content.size)).toString();
+  const text = textOf(contentOf(inode));
   if (written.get(path)?.text !== text) {
     if (/\.(?:mjs|[cm]?tsx?)$/.test(path) || /^(?:import|export)[\s{]/m.test(text)) {
       throw refusal(`${path} is not a file of the project, so it must be CommonJS or JSON`);
@@ -30,7 +30,7 @@ export function findOnDisk(name: string, from: string): Source | null {
   return written.get(path)?.source ?? null;
 }
 
-/** Whether the disk has a file of its own at this place. Unlike `lookUp`, it adds no inode. */
+/** Whether the disk has another text than the project here. Unlike `lookUp`, it adds no inode. */
 export function isOverwritten(place: string): boolean {
   const { disk } = running();
   let inode = inodeOf(disk, ROOT);
@@ -39,5 +39,12 @@ export function isOverwritten(place: string): boolean {
     if (entry === undefined || entry.inode === 0) return false;
     inode = inodeOf(disk, entry.inode);
   }
-  return inode.kind === 'file' && inode.shipped === null;
+  if (inode.kind !== 'file' || inode.shipped !== null) return false;
+  return (
+    packagedKind(place) !== 'file' || textOf(contentOf(inode)) !== textOf(packagedContent(place))
+  );
+}
+
+function textOf(content: Content): string {
+  return Buffer.from(bytesOf(content, 0, content.size)).toString();
 }
