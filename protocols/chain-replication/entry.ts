@@ -62,6 +62,7 @@ export const chainReplicationEntry: ProtocolEntry = {
   // One entry per message exposes bugs in fewer events.
   searchOptions: () => ({ max_entries: 1 }),
   consistency: 'linearizable',
+  weakenedBy: ['reads'],
   promises,
   invariants: chainInvariants,
   unpromised: [progress],

@@ -92,6 +92,7 @@ export const multiPaxosEntry: ProtocolEntry = {
     snapshot_threshold: needs.includes('snapshot') ? 1 : 0,
   }),
   consistency: 'linearizable',
+  weakenedBy: ['reads'],
   promises: (written, facts) => promises(options(written, facts, []), facts),
   invariants: multiPaxosInvariants,
   unpromised: onRequest,

@@ -77,6 +77,7 @@ export const quorumRegisterEntry: ProtocolEntry = {
   optionWarnings,
   searchOptions: (needs) => (needs.includes('anti-entropy') ? { anti_entropy_ms: 50 } : {}),
   consistency: 'linearizable',
+  weakenedBy: ['read_quorum', 'write_quorum', 'write_back', 'timestamps'],
   promises: (written, facts) => registerPromises(options(written, facts), facts),
   invariants: registerInvariants,
   unpromised: [liveness, progress],

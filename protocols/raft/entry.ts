@@ -30,6 +30,7 @@ export const raftEntry: ProtocolEntry = {
     ...(needs.includes('long-timeouts') ? { election_timeout_ms: [3000, 3100] } : {}),
   }),
   consistency: 'linearizable',
+  weakenedBy: ['reads'],
   promises: raftPromises,
   invariants: [...raftInvariants, ...countingWarnings],
   unpromised: [redirectExpires],

@@ -86,6 +86,7 @@ export const replicationEntry: ProtocolEntry = {
   searchOptions: () => ({ max_entries: 1 }),
   client: (chosen, mutants) => clientFor(mutatedRules(mutants), chosen as ReplicationOptions),
   consistency: 'linearizable',
+  weakenedBy: ['acknowledgement', 'wait_for', 'fallback_ms', 'reads'],
   promises: (written, facts) => replicationPromises(options(written, facts), facts),
   invariants: replicationInvariants,
   unpromised: [progress],

@@ -202,15 +202,18 @@ export interface ProtocolEntry {
     | 'read-uncommitted'
     | 'nothing';
   /**
-   * What holds with these options and nodes. It replaces `weakenedBy` and `waives`. `mutants` count
-   * only for the options that they set.
+   * What holds with these options and nodes. It replaces `waives`. `mutants` count only for the
+   * options that they set.
    */
   promises?(
     written: Readonly<Record<string, unknown>>,
     facts: ClusterFacts,
     mutants?: readonly string[],
   ): StatedPromises;
-  /** The options that can weaken `consistency`. With one, default clients do not check it. */
+  /**
+   * The options that can weaken `consistency`. With one, default clients check only the level that
+   * `promises` states, or none.
+   */
   readonly weakenedBy?: readonly string[];
   /** Its transport keeps the order within a link: `fifo` is true unless a scenario sets it. */
   readonly fifo?: boolean;

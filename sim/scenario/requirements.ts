@@ -76,8 +76,10 @@ export function chosenIds(
 function guaranteedIds(wanted: Wanted, entry: ProtocolEntry, promises: Promises): string[] {
   const usual = `history/${entry.consistency}`;
   const promised = `history/${promises.consistency}`;
+  const mayBeWeaker = entry.weakenedBy?.some((key) => key in (wanted.options ?? {})) === true;
+  if (wanted.default_clients && (promises.isWeakened || mayBeWeaker)) return [promised];
   // A scenario that weakens the protocol and states its own clients wants to see the harm.
-  if (promises.isWeakened) return [wanted.default_clients ? promised : usual];
+  if (promises.isWeakened) return [usual];
   // A stronger level must not pre-empt a violation that the scenario expects.
   const expected = expectedIds(wanted);
   return expected.length === 0 || expected.includes(promised) ? [usual, promised] : [usual];
