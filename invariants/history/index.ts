@@ -40,4 +40,4 @@ export { acceptsFailures, findingOfAnomaly } from './names/finding.ts';
 export { anomalyOf, anomalyOfSet } from './names/name.ts';
 export { lastFaultIn, NO_FAULT, readFacts } from './read-after-fault.ts';
 export { writeEvidence, writeFacts, type Call } from './written-value.ts';
-export { areConnected, isSplit } from './reach.ts';
+export { areConnected, isSplit, reaches } from './reach.ts';

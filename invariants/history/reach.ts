@@ -8,10 +8,17 @@ interface Partition {
   severs(from: number, to: number): boolean;
 }
 
-/** Whether both nodes are up, and no partition drops a message between them. */
+/**
+ * Whether both nodes are up, and no partition drops a message in this direction. A node that hears
+ * its leader has no reason to replace it, even if its own messages are lost.
+ */
+export function reaches(world: WorldView, from: number, to: number): boolean {
+  if (world.nodes[from]?.status !== 'up' || world.nodes[to]?.status !== 'up') return false;
+  return from === to || !partitionsOf(world).some((rule) => rule.severs(from, to));
+}
+
 export function areConnected(world: WorldView, one: number, other: number): boolean {
-  if (world.nodes[one]?.status !== 'up' || world.nodes[other]?.status !== 'up') return false;
-  return one === other || !isSevered(partitionsOf(world), one, other);
+  return reaches(world, one, other) && reaches(world, other, one);
 }
 
 /** Whether a partition separates any two nodes that are up. */

@@ -2,7 +2,7 @@
 import type { Fact, Invariant, WorldView } from '../../sim/engine/index.ts';
 import { nodeIdOf } from '../nodes.ts';
 import { ProgressMonitor, timeoutsMs, type Mark, type Progress } from '../progress.ts';
-import { areConnected } from '../history/index.ts';
+import { reaches } from '../history/index.ts';
 import type { ServerObservation } from './observation.ts';
 import type { RaftSource } from './observed.ts';
 import { NONE } from './server.ts';
@@ -64,7 +64,7 @@ function standing(world: WorldView, servers: Servers, marks: readonly Mark[]) {
     if (seen === null || !seen.leads) continue;
     const { epoch, decided, log } = seen;
     const follows = (server: ServerObservation, other: number): boolean =>
-      server.epoch === epoch && areConnected(world, node, other);
+      server.epoch === epoch && reaches(world, node, other);
     if (!hasMajority(world, servers, seen, follows)) continue;
     const isPending = (index: number) => index > decided && log?.termAt(index) === epoch;
     if (leads === epoch && isPending(last)) return 'stuck';

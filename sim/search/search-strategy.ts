@@ -5,7 +5,8 @@
 import { Choices, finish, mix, mixString, run as runWorld, timed } from '../engine/index.ts';
 import { NotSimulatedError, UnderSearch } from '../engine/index.ts';
 import type { Director, RunResult, Strategy, Violation, World } from '../engine/index.ts';
-import { combine, decidersOf, hasRandomLiars, type TimedFault } from '../faults/index.ts';
+import { combine, decidersOf, hasRandomLiars, LastingFaults } from '../faults/index.ts';
+import type { TimedFault } from '../faults/index.ts';
 import { ScopedBounds } from './bounds.ts';
 import { Rng } from './rng.ts';
 import { driftClocks } from './clocks.ts';
@@ -148,7 +149,9 @@ export class SearchContext {
   make(worldSeed: string, strategy: Strategy = timed): World {
     const world = this.makeWorld(worldSeed, strategy);
     this.protocol = world.protocol;
-    world.director = new UnderSearch(world.director);
+    // A search also ends the faults of a schedule before it requires progress.
+    const own = world.director instanceof LastingFaults ? null : world.director;
+    world.director = new UnderSearch(own);
     return world;
   }
 

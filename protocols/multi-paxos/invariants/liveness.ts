@@ -4,9 +4,9 @@ import type { Configuration } from '../messages.ts';
 import type { MultiPaxosOptions } from '../options.ts';
 import type { MultiPaxosState } from '../state.ts';
 import {
-  areConnected,
   nodeIdOf,
   ProgressMonitor,
+  reaches,
   timeoutsMs,
   type Mark,
   type Progress,
@@ -105,7 +105,7 @@ function isWorkingLeader(world: WorldView, state: MultiPaxosState): boolean {
   if (state.role !== 'leader' || hasOverdueProposal(state)) return false;
   const leader = world.nodes.findIndex((node) => node.state === state);
   const follows = (other: number): boolean =>
-    stateOf(world, other)?.seen === state.ballot && areConnected(world, leader, other);
+    stateOf(world, other)?.seen === state.ballot && reaches(world, leader, other);
   return areQuorums(world, state.configurations, follows);
 }
 

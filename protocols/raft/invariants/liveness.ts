@@ -4,9 +4,9 @@ import type { ConfigurationAt } from '../membership/configuration.ts';
 import type { RaftOptions } from '../options.ts';
 import type { RaftState } from '../state.ts';
 import {
-  areConnected,
   nodeIdOf,
   ProgressMonitor,
+  reaches,
   timeoutsMs,
   type Mark,
   type Progress,
@@ -86,7 +86,7 @@ function settledLeader(world: WorldView, marks: readonly Mark[]): RaftState | nu
     const { currentTerm, commitIndex } = state;
     if (leads !== currentTerm || commitIndex < last) continue;
     const follows = (other: number) =>
-      raftState(world, other)?.currentTerm === currentTerm && areConnected(world, i, other);
+      raftState(world, other)?.currentTerm === currentTerm && reaches(world, i, other);
     if (hasMajorities(world, state, follows)) return state;
   }
   return null;

@@ -24,10 +24,11 @@ import { ppm } from '../../support/values/index.ts';
 import { initialOf } from './initial.ts';
 import { chosenIds, knownInvariants } from '../requirements.ts';
 import { parseStep, type ScriptStep } from '../schema/script-grammar.ts';
+import { directorOfSchedule } from './schedule-director.ts';
 import { scriptSteps } from './script.ts';
 import { showsOf } from './shows.ts';
 import { checkSize } from './size-limit.ts';
-import { directorOf, directorOfSchedule, drawnTimeline, faultModelOf } from './timeline.ts';
+import { directorOf, drawnTimeline, faultModelOf } from './timeline.ts';
 import { faultOf, plannedFaults, randomFaultsEnd } from './timeline.ts';
 
 /** One expected outcome for all invariants, or one for each named invariant. */
@@ -72,9 +73,10 @@ export function prepare(scenario: Scenario, options: PrepareOptions): Prepared {
   const client =
     entry.client?.(protocolOptions, bugs) ?? protocol.client ?? catalogue.defaultClient;
   const steps = stepsOf(scenario, entry);
+  const checked = invariantsOf(scenario, entry, catalogue);
   const director =
     withTimeline(directorOf(scenario), drawnTimeline({ scenario, entry }, seed)) ??
-    directorOfSchedule(scenario, steps);
+    directorOfSchedule(scenario, entry, checked.invariants, steps);
   const { programs, allowed_faults: stated } = scenario;
   const machine = entry.nodeKind?.machine?.(scenario, seed);
   const maskSecrets = entry.nodeKind?.maskSecrets;
@@ -101,7 +103,7 @@ export function prepare(scenario: Scenario, options: PrepareOptions): Prepared {
       },
       ...(costMs !== undefined && { messageCostUs: Math.round(costMs * 1000) }),
       ...(plannedFaults(scenario).length > 0 && { randomFaultsUntilUs: randomFaultsEnd(scenario) }),
-      ...invariantsOf(scenario, entry, catalogue),
+      ...checked,
       ...(known.length > 0 && { known }),
       lastsUs: scenario.duration,
       maxEvents: scenario.max_events,

@@ -5,14 +5,12 @@ import {
   withOneSidedBreaks,
   FAULTY_SHARE,
   faultKinds,
-  LastingFaults,
   ordinaryFaults,
   Plan,
   planParts,
   processParts,
   randomLies,
   randomPartitions,
-  rowOf,
   Timeline,
 } from '../../faults/index.ts';
 import type { Fault, FaultModel, PlannedFault, TimedFault } from '../../faults/index.ts';
@@ -28,7 +26,6 @@ import { withoutServices } from '../maelstrom.ts';
 import { nodeKindOf, type WithNodes } from '../node-kind.ts';
 import type { Scenario } from '../schema/scenario.ts';
 import type { TimelineEntryConfig } from '../schema/faults.ts';
-import type { ScriptStep } from '../schema/script-grammar.ts';
 import { topologyOf } from './topology.ts';
 
 /** The one fault in an entry or a step that has passed the checks. */
@@ -68,18 +65,6 @@ export function directorOf(scenario: Scenario): Director | null {
   if (planned.length > 0) directors.push(new Plan({ faults: planned, healAtUs }));
   if (finalUs !== undefined) directors.push(new Plan({ faults: [], healAtUs: finalUs }));
   return directors.length === 0 ? null : directors.reduce((all, one) => combine(all, one));
-}
-
-/** For a scenario without other faults. One that expects a violation may be about the stall. */
-export function directorOfSchedule(
-  { expect }: Scenario,
-  steps: readonly ScriptStep[],
-): Director | null {
-  const outcomes = typeof expect === 'object' ? Object.values(expect) : [expect];
-  const mayBlock = ({ kind }: Fault): boolean =>
-    kind === 'loss' || kind === 'disk' || rowOf(kind)?.family === 'partitions';
-  const isNeeded = steps.some((step) => step.type === 'fault' && mayBlock(step.fault));
-  return isNeeded && !outcomes.includes('violates') ? new LastingFaults() : null;
 }
 
 /** The scenario's fault model by node names; null when it states none. */

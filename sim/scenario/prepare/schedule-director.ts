@@ -1,0 +1,48 @@
+/**
+ * Whether a schedule that leaves no quorum excuses the checks of progress. The excuse stops all of
+ * them, so a scenario gets it only if none of its checks may hold without a quorum.
+ */
+import { isEventual, type Director, type Invariant } from '../../engine/index.ts';
+import { isMemberCheck, LastingFaults, PROGRESS, rowOf, type Fault } from '../../faults/index.ts';
+import type { ProtocolEntry } from '../catalogue.ts';
+import { RULE_KINDS } from '../rules.ts';
+import type { Scenario } from '../schema/scenario.ts';
+import type { ScriptStep } from '../schema/script-grammar.ts';
+
+/** The built-in checks that a partition need not disturb. */
+const MAY_HOLD_WHEN_SPLIT: ReadonlySet<string> = new Set([
+  'conflict-resolution/liveness',
+  'overload/liveness',
+  'quorum-register/liveness',
+]);
+
+/** For a scenario without other faults. */
+export function directorOfSchedule(
+  scenario: Scenario,
+  entry: ProtocolEntry,
+  invariants: readonly Invariant[],
+  steps: readonly ScriptStep[],
+): Director | null {
+  const checks = invariants.filter(isEventual).map(({ id }) => id);
+  const excusesPartitions = !checks.some((id) => MAY_HOLD_WHEN_SPLIT.has(id));
+  const mayBlock = ({ kind }: Fault): boolean =>
+    kind === 'loss' ||
+    kind === 'disk' ||
+    (excusesPartitions && rowOf(kind)?.family === 'partitions');
+  if (!steps.some((step) => step.type === 'fault' && mayBlock(step.fault))) return null;
+  if (mayBeAboutStall(scenario)) return null;
+  const isKnown = entry.promises !== undefined || (checks.length > 0 && checks.every(needsQuorum));
+  return isKnown ? new LastingFaults() : null;
+}
+
+/** Its author may expect the stall, or state in a rule what nodes do without a quorum. */
+function mayBeAboutStall(scenario: Scenario): boolean {
+  const { expect } = scenario;
+  const outcomes = typeof expect === 'object' ? Object.values(expect) : [expect];
+  return outcomes.includes('violates') || RULE_KINDS.some((kind) => scenario[kind] !== undefined);
+}
+
+/** Of the checks that a user's code can have, only these are known to. */
+function needsQuorum(id: string): boolean {
+  return id === 'raft/liveness' || id === PROGRESS || isMemberCheck(id);
+}
