@@ -11,7 +11,8 @@ import { randomWalk } from './strategies/untimed.ts';
 /** The strategies whose runs the read probe follows. Each of their runs is independent. */
 const PROBED = [phases, phasesLiveness, restarts, crashPoints, staleLeader, takeover, randomWalk];
 
-function beginProbedRuns(strategy: SearchStrategy, context: SearchContext): Runs {
+/** A search and a property both begin here, so that a seed gives them the same run. */
+export function beginProbedRuns(strategy: SearchStrategy, context: SearchContext): Runs {
   const runs = beginRuns(strategy, context);
   const isProbed = context.scope.probesReads === true && PROBED.includes(strategy);
   return isProbed ? withReadProbe(runs, context) : runs;

@@ -64,5 +64,6 @@ export {
   SHAPE_CYCLE,
 } from './shapes.ts';
 export { beginRuns } from './strategies/member-check.ts';
+export { beginProbedRuns } from './block-runs.ts';
 export { LINEARIZABLE } from './read-probe/index.ts';
 export { LONG_OUTAGE_US } from './strategies/outage.ts';

@@ -1,10 +1,12 @@
 /** The search asks a class that still believes that it leads. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect } from 'vitest';
+import { assert, expect } from 'vitest';
 import { subject } from '../../sim/api/property.ts';
-import { searchOf } from '../../sim/pipeline/index.ts';
+import type { Subject } from '../../sim/load/run/index.ts';
+import { failureOf, recordFailure, searchOf } from '../../sim/pipeline/index.ts';
 import { explore, only, type Search } from '../../sim/search/index.ts';
+import { beginProbedRuns, recordRun, SearchContext } from '../../sim/search/index.ts';
 import { takeover } from '../../sim/search/strategies/takeover.ts';
 import { amount } from '../helpers/amount.ts';
 import { slow } from '../helpers/slow.ts';
@@ -68,16 +70,35 @@ const REGISTER = `
     };
   };`;
 
-function searchWith(bug: string): Search {
+function subjectWith(bug: string): Subject {
   const protocol = join(folder, 'register.js');
   writeFileSync(protocol, REGISTER);
   const cluster = { cluster_config: { nodes: 3 }, workload: { clients: 2 } };
-  return searchOf(subject({ protocol, ...cluster, options: { bug } }), { seed: '1' });
+  return subject({ protocol, ...cluster, options: { bug } });
 }
+
+const searchWith = (bug: string): Search => searchOf(subjectWith(bug), { seed: '1' });
 
 slow.each(['reads alone', 'counts a refusal'])('takeover finds a leader that %s', (bug) => {
   const { found } = explore({ ...searchWith(bug), portfolio: only(takeover) }, { runs: 60 });
   expect(found?.violation.invariant).toBe('history/linearizable');
+});
+
+slow('the read probe finds a leader that reads alone, in a run that has passed', () => {
+  const written = subjectWith('reads alone');
+  const { makeWorld, scope } = searchOf(written, { seed: '1' });
+  const context = new SearchContext(makeWorld, scope, '1');
+  const probed = beginProbedRuns(takeover, context);
+  const run = Array.from({ length: 60 }).findIndex((_, number) => probed.run(number).repeat);
+  expect(run).toBeGreaterThanOrEqual(0);
+  expect(takeover.begin(context).run(run).violation).toBeNull();
+
+  const played = probed.run(run);
+  assert(played.violation);
+  const found = recordRun(context, { run, runSeed: run, arm: takeover, played }, played.violation);
+  const saved = recordFailure({ failure: failureOf(written, found), shrunk: null });
+  expect(saved?.text).toContain('in_history: true');
+  expect(saved?.trace.footer?.violation?.invariant).toBe('history/linearizable');
 });
 
 slow('a correct class gets takeover in its first runs, and passes', () => {

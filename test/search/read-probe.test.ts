@@ -1,8 +1,9 @@
 /** After a run that has passed, a replaced leader that would answer a read gets a real one. */
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { subject } from '../../sim/api/property.ts';
+import { schedules, subject } from '../../sim/api/property.ts';
 import { historyOf } from '../../sim/history/index.ts';
-import { failureOf, searchOf, shrinkRequestOf } from '../../sim/pipeline/index.ts';
+import { failureOf, searchFor, searchOf, shrinkRequestOf } from '../../sim/pipeline/index.ts';
 import { recordAsScenario } from '../../sim/pipeline/save/as-scenario.ts';
 import { explore, only } from '../../sim/search/index.ts';
 import { shrink } from '../../sim/search/shrink/index.ts';
@@ -59,6 +60,23 @@ test.each([
 ])('the request %j cannot be in the history of a register', (command, problem) => {
   const schedule = [{ request: { node: 'n1', in_history: true, ...command } }];
   expect(() => subject(JSON.stringify({ ...cluster, schedule }))).toThrow(problem);
+});
+
+test('the answer of one replica of PBFT cannot be in the history', () => {
+  const schedule = [{ request: { node: 'n1', in_history: true, type: 'get', key: 'k1' } }];
+  const pbft = { ...cluster, protocol: 'pbft', cluster_config: { nodes: 4 }, schedule };
+  expect(() => subject(JSON.stringify(pbft))).toThrow('equal answers of several nodes');
+});
+
+slow('a property fails in the run in which a search has probed', () => {
+  const written = subject(localReads);
+  const search = searchFor({ subject: written, seed: '4', strategy: 'phases' });
+  const { found } = explore(search, { runs: 200 });
+  expect(found?.steps.filter(({ fault }) => fault?.['isInHistory'])).toHaveLength(2);
+  const property = fc.property(schedules(written, { strategy: 'phases' }), (run) => run.holds());
+  const details = fc.check(property, { seed: 4, numRuns: 200, endOnFailure: true });
+  expect(details.counterexamplePath).toBe(String(found?.run));
+  expect(details.counterexample?.[0].keep()?.text).toContain('in_history: true');
 });
 
 slow('the probe finds a stale read sooner, which shrinks and fails again as a scenario', () => {

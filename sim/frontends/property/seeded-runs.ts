@@ -17,7 +17,7 @@ import {
   type SeededRun,
 } from '../../pipeline/index.ts';
 import {
-  beginRuns,
+  beginProbedRuns,
   SCOUT_EVERY,
   SearchContext,
   SHARED_SEED,
@@ -115,7 +115,7 @@ export class SeededRuns {
     evidence: Evidence,
   ): Schedule {
     const context = this.contextOf(untuned);
-    const played = context.supervised(() => beginRuns(strategy, context).run(runSeed));
+    const played = context.supervised(() => beginProbedRuns(strategy, context).run(runSeed));
     const { violation, world, worldSeed, faultFreeFrom = played.peaceFrom, timeline } = played;
     assertListed(violation, world.config, context.scope.checksProgress);
     const record = (changed: Subject): Recording | null => {
@@ -128,7 +128,7 @@ export class SeededRuns {
     const tell = (): RecordedRun => {
       const before = begin(subject, worldSeed, timed, timeline);
       const notes = new Notes();
-      beginRuns(strategy, context).run(runSeed, (fresh) => notes.watch(fresh));
+      beginProbedRuns(strategy, context).run(runSeed, (fresh) => notes.watch(fresh));
       return {
         steps: [...before.steps, ...notes.steps],
         labels: [...before.labels, ...notes.labels],

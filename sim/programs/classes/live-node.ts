@@ -26,7 +26,7 @@ const MOST_TIMERS = 200;
 const MOST_WAITS = 200;
 /** The reads and other work for which that function or `observe` may wait within one event. */
 const MOST_WORK = 10_000;
-/** The search and the timeline send commands too, and read no answer. */
+/** The search and the timeline send commands too, and read an answer only for the history. */
 const CLIENT = /^c\d+$/;
 const NO_ANSWER =
   'it returned undefined, but a client needs an answer: return the result or null, or else ' +
@@ -250,7 +250,7 @@ export class LiveNode implements Owner {
     const submit = (): unknown =>
       (returned = node.submit?.(restored(command, this.builtins) as never, { client, sequence }));
     const answer = (result: unknown): void => {
-      if (!CLIENT.test(client)) return;
+      if (!CLIENT.test(client) && request.isInHistory !== true) return;
       if (returned === undefined) return this.blame('submit', NO_ANSWER);
       if (saysFailure(result)) return respond({ type: 'error', code: 'QUORUM_UNREACHABLE' });
       const value = WRITES.has(command.type) ? null : this.recorded('submit', () => shown(result));

@@ -1,4 +1,5 @@
 /** Validates the scripted requests that count in the clients' history. */
+import type { ProtocolEntry } from '../catalogue.ts';
 import type { Scenario } from '../schema/scenario.ts';
 import { inFull } from '../schema/clients.ts';
 import type { Located } from './issues.ts';
@@ -11,6 +12,8 @@ const COMMANDS: Readonly<Record<string, readonly string[]>> = {
   counter: ['get', 'add'],
 };
 const REGISTER_KEY = 'k1';
+const NEEDS_QUORUM =
+  'a client of this protocol needs equal answers of several nodes: remove in_history';
 
 type Request = Readonly<Record<string, unknown>>;
 type Items = readonly (object | string | null)[];
@@ -19,16 +22,23 @@ type Items = readonly (object | string | null)[];
 export function checkInHistory(
   parts: { readonly faults: Items; readonly schedule: Items },
   workload: Scenario['workload'],
+  entry: ProtocolEntry | undefined,
 ): Located[] {
   if (workload === undefined) return [];
   const { kind } = inFull(workload.operations);
   return (['faults', 'schedule'] as const).flatMap((section) =>
     parts[section].flatMap((item, i): Located[] => {
       const { request } = (item ?? {}) as { readonly request?: Request };
-      const message = request?.['in_history'] === true ? problemOf(request, kind) : null;
+      if (request?.['in_history'] !== true) return [];
+      const message = trustsNoNode(entry) ? NEEDS_QUORUM : problemOf(request, kind);
       return message === null ? [] : [{ path: [section, i, 'request'], at: 'value', message }];
     }),
   );
+}
+
+/** Clients sign their requests if nodes may lie. One node's answer then promises nothing. */
+function trustsNoNode(entry: ProtocolEntry | undefined): boolean {
+  return entry?.create([]).signsRequests === true;
 }
 
 function problemOf({ type, key }: Request, kind: string): string | null {

@@ -76,7 +76,7 @@ export function checkMeaning(
     checkFaultModel(sections, cluster.nodes, entry),
     checkSteps(raw, parts.schedule, names),
     checkRequests(parts, entry, names, sections.options),
-    checkInHistory(parts, sections.workload),
+    checkInHistory(parts, sections.workload, entry),
     checkUpgrades(parts, entry, sections.random_faults?.kinds ?? []),
     checkShows(sections.shows, entry, names),
     checkLesson(raw['lesson'], parts.beats, names),

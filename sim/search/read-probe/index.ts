@@ -20,7 +20,12 @@ export function withReadProbe(runs: Runs, context: SearchContext): Runs {
   const probed = isClass ? probedAtEnd : probedOnSuspicion;
   return {
     ...runs,
-    run: (number, watch) => (watch ? runs.run(number, watch) : probed(runs, context, number)),
+    run(number, watch) {
+      const played = probed(runs, context, number);
+      if (watch === undefined) return played;
+      // Only now is it known whether the probe belongs to the run.
+      return played.repeat?.(watch) ?? runs.run(number, watch);
+    },
   };
 }
 

@@ -34,12 +34,14 @@ export function readAtReplacedLeader(world: World, rivals: Rivals): Violation | 
 }
 
 /** Null unless the test's own clients both write and read. */
-function writeOfWorkload({ clientsConfig }: World): Command | null {
+function writeOfWorkload({ clientsConfig, eventIndex }: World): Command | null {
   if (clientsConfig === null) return null;
   const workload = clientsConfig.workload.fork();
   const rng = new Rng(0);
+  // No client has got that far, so a workload with unique values gives a new one.
+  const sequence = eventIndex + 1;
   const commands = Array.from({ length: SAMPLE }, () =>
-    workload.next(clientsConfig.count, 1, (bound) => rng.below(bound)),
+    workload.next(clientsConfig.count, sequence, (bound) => rng.below(bound)),
   );
   if (!commands.some((command) => command?.type === 'get')) return null;
   return commands.find((command) => command !== null && WRITES.has(command.type)) ?? null;
