@@ -1,5 +1,6 @@
 /** For which kinds of nodes each key of a scenario has an effect. */
 import { MODULE_PATH } from '../support/values/index.ts';
+import { mayLie } from './byzantine.ts';
 import { CLIENT } from './phases.ts';
 import { scenarioSchema, type Scenario } from './schema/scenario.ts';
 
@@ -127,9 +128,18 @@ export function unusedKeys(scenario: Scenario): UnusedKey[] {
     if (!keyUses[key].some(mayUse)) return [{ key, kind }];
     // On its own, `program` has become `programs`.
     if (key === 'program') return [{ key, beside: 'programs' }];
+    const beside = key === 'total_outages' ? keyAgainstOutages(scenario) : null;
+    if (beside !== null) return [{ key, beside }];
     const without = neededBy(key, kind);
     return without === null || isStated(scenario, without) ? [] : [{ key, without }];
   });
+}
+
+/** The key that rules out the outages for which the scenario asks. */
+function keyAgainstOutages(scenario: Scenario): ScenarioKey | null {
+  if (scenario.total_outages !== true) return null;
+  if (scenario.allowed_faults !== undefined) return 'allowed_faults';
+  return mayLie(scenario.network_assumptions) ? 'network_assumptions.byzantine' : null;
 }
 
 function neededBy(key: ScenarioKey, kind: KindOfNodes): ScenarioKey | null {

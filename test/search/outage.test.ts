@@ -4,6 +4,7 @@ import { subject } from '../../sim/api/property.ts';
 import type { World } from '../../sim/engine/index.ts';
 import { totalOutagesOf } from '../../sim/pipeline/find/deep-bugs.ts';
 import { searchOf } from '../../sim/pipeline/index.ts';
+import { unusedKeys } from '../../sim/scenario/index.ts';
 import { explore, LONG_OUTAGE_US, only, SearchContext } from '../../sim/search/index.ts';
 import { outage } from '../../sim/search/strategies/outage.ts';
 import * as lock from '../examples/lock.ts';
@@ -49,6 +50,44 @@ test.each([
   const has = (rows: typeof arms) => rows.some(({ arm }) => arm === outage);
   const laterOrNever = has(later) ? 'later' : 'never';
   expect(has(arms) ? 'from the start' : laterOrNever).toBe(when);
+});
+
+test.each([
+  [{ allowed_faults: ['crash'] }, ['allowed_faults']],
+  [{ network_assumptions: { byzantine: true } }, ['network_assumptions.byzantine']],
+  [{ bounds: { crashes: 1 } }, []],
+])('a request for outages with %j is ruled out by %j', (keys, others) => {
+  const pbft = { protocol: 'pbft', cluster_config: { nodes: 4 }, total_outages: true };
+  const { scenario } = subject(JSON.stringify({ ...pbft, ...keys }));
+  expect(unusedKeys(scenario)).toEqual(others.map((beside) => ({ key: 'total_outages', beside })));
+});
+
+slow('most power cuts outlast the messages in flight', () => {
+  const { makeWorld, scope } = search({ duration: '20s' });
+  const runs = outage.begin(new SearchContext(makeWorld, scope, '1'));
+  const lossy = new Set<number>();
+  for (let number = 0; number < 8; number++) {
+    runs.run(number, (world) => {
+      world.observer = {
+        afterEvent() {},
+        onFault({ kind }) {
+          if (kind === 'lose' && world.nodes.every(({ status }) => status === 'down'))
+            lossy.add(number);
+        },
+      };
+    });
+  }
+  expect(lossy.size).toBeGreaterThanOrEqual(3);
+});
+
+slow('an outage brings no destroyed node back', () => {
+  const { makeWorld, scope } = search({ schedule: ['run 1s', { destroy: ['n1'] }] });
+  const runs = outage.begin(new SearchContext(makeWorld, scope, '1'));
+  for (let number = 0; number < 6; number++) {
+    const { violation, world } = runs.run(number);
+    expect(violation).toBeNull();
+    expect(world.nodes[0]?.incarnation).toBe(0);
+  }
 });
 
 test("a user's protocol gets outages only on request", () => {

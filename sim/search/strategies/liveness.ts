@@ -254,8 +254,10 @@ export function drawQuorum(world: World, rng: Rng): number[] {
 
 /** The nodes that run, and as many of the others as the bounds allow to restart. */
 export function availableNodes(world: World): number[] {
-  const down = world.nodes.filter(({ status }) => status === 'down');
-  const lost = down.slice(leftOf(world, 'restarts'));
+  const isFinal = world.config.replacesNoMachine === true;
+  const gone = world.nodes.filter(({ isDestroyed }) => isDestroyed && isFinal);
+  const down = world.nodes.filter((node) => node.status === 'down' && !gone.includes(node));
+  const lost = [...gone, ...down.slice(leftOf(world, 'restarts'))];
   return world.nodes.filter((node) => !lost.includes(node)).map(({ index }) => index);
 }
 

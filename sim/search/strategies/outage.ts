@@ -13,13 +13,14 @@ import { faultFreeAfter, finishRun, forever } from '../search-strategy.ts';
 import type { Played, SearchContext, SearchStrategy, Watch } from '../search-strategy.ts';
 import { mayHaveBackedOff, owesProgress } from './end-run.ts';
 import { defaultLiveness, demandProgress, drawCore, observationOf } from './liveness.ts';
-import { withProgressCheck } from './liveness.ts';
+import { availableNodes, withProgressCheck } from './liveness.ts';
 
 /** Twice as long as the built-in protocols keep a client's session. */
 export const LONG_OUTAGE_US = 600_000_000;
 
 /** One event in this many is a scripted request, while the scope allows any. */
 const REQUEST_ONE_IN = 16;
+const BRIEF_CUT_ONE_IN = 4;
 /** The clients need operations before and after the outage. */
 const OPERATIONS_FACTOR = 3;
 
@@ -99,8 +100,11 @@ class Outage implements Strategy {
     const hasCore = owesProgress(context) && isSettled(world) && rng.below(2) === 0;
     const core = hasCore ? drawCore(world, rng) : null;
     this.perform({ kind: 'crash', nodes: world.nodeIds });
+    // Unless the power returns at once, nothing is in flight that could wake a node.
+    if (rng.below(BRIEF_CUT_ONE_IN) > 0) loseMessages(world);
     if (core !== null && world.violation === null) return this.recoverWith(core);
-    this.perform({ kind: 'restart', nodes: world.nodeIds });
+    const returning = availableNodes(world).map((node) => world.nodeIds[node] as string);
+    this.perform({ kind: 'restart', nodes: returning });
     return this.recover();
   }
 
