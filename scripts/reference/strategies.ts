@@ -15,6 +15,9 @@ const DESCRIPTIONS: Readonly<Record<string, string>> = {
   crashes:
     'Nodes crash, but all messages arrive on time. It is for protocols with `assumesSynchrony`.',
   follow: 'The newest message mostly arrives first, so one exchange ends while the others wait.',
+  futures:
+    'Time passes only as far as each step needs it. ' +
+    'Many short runs continue from each state with a new combination of facts. It is for leases.',
   'leader-changes':
     'A timed run deposes each new leader of [a Raft server](../your-raft.md) early in its term.',
   liveness: 'After a random walk, the faults end for a quorum, which must then make progress.',

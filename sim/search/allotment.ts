@@ -4,6 +4,7 @@
  */
 import { finish, mix, mixString } from '../engine/index.ts';
 import { adversary, seededAdversary } from './adversary/index.ts';
+import { futures } from './futures/index.ts';
 import { phases, phasesWithSeries } from './phases/index.ts';
 import { BLOCK, type Portfolio } from './portfolio.ts';
 import { reigns } from './reigns/index.ts';
@@ -100,8 +101,9 @@ function hasSeries(number: number): boolean {
   return number >= FIXED_RUNS && number % SERIES_EVERY === 0;
 }
 
-/** Whether this run may have had series, which its seed alone does not repeat. */
-export function hadSeries({ later }: Portfolio, number: number, strategy: string): boolean {
+/** Whether its seed alone may not repeat this run: it learned from others, or had series. */
+export function needsMoreThanSeed({ later }: Portfolio, number: number, strategy: string): boolean {
+  if (strategy === futures.name) return true;
   return later !== undefined && strategy === phases.name && hasSeries(number);
 }
 

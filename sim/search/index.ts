@@ -8,7 +8,7 @@ export {
   untimedStrategy,
 } from './search-strategy.ts';
 export type { SearchStrategy, MakeWorld, Played, Runs, RunTimeline } from './search-strategy.ts';
-export { hadSeries } from './allotment.ts';
+export { needsMoreThanSeed } from './allotment.ts';
 export { Allotment, FIXED_RUNS, SCOUT_EVERY, strategiesOfSeed, strategyOf } from './allotment.ts';
 export { attack } from './attack/index.ts';
 export { isLeaderless, ScopedBounds } from './bounds.ts';

@@ -6,6 +6,7 @@
 import type { SearchStrategy } from './search-strategy.ts';
 import { adversary, seededAdversary } from './adversary/index.ts';
 import { attack } from './attack/index.ts';
+import { futures } from './futures/index.ts';
 import { walks } from './light/index.ts';
 import { aimed } from './strategies/aimed.ts';
 import { branch, byzantineRounds, coverageGuided } from './strategies/aliases.ts';
@@ -135,6 +136,7 @@ export const arms: readonly SearchStrategy[] = [
   turns,
   seededTurns,
   reigns,
+  futures,
   outage,
   walks,
   adversary,

@@ -6,6 +6,7 @@
 import type { SearchStrategy } from './search-strategy.ts';
 import { adversary, seededAdversary } from './adversary/index.ts';
 import { attack } from './attack/index.ts';
+import { futures } from './futures/index.ts';
 import { walks } from './light/index.ts';
 import { isPaced } from './shapes.ts';
 import { aimed } from './strategies/aimed.ts';
@@ -117,6 +118,9 @@ const TABLE = {
     // A property has no later runs, so a test that asks gets outages from the start.
     { arm: outage, weight: 60, if: ['askedOutages'], unless: ['byzantine'] },
     { arm: outage, laterEvery: 16, if: ['totalOutages'], unless: ['byzantine', 'askedOutages'] },
+
+    // A broken lease needs several rare steps in little time. A class is too costly to copy.
+    { arm: futures, laterEvery: 3, if: ['leases'], unless: ['byzantine', 'classes', 'faultModel'] },
 
     { arm: crashPoints, blocks: { first: 5, every: 2 }, if: ['slowWrites'] },
   ],

@@ -4,7 +4,14 @@ import { runFact, tallyOf, type Effects } from '../../sim/engine/index.ts';
 import { coveredBy, coveredText } from '../../sim/evidence/index.ts';
 import { subject } from '../../sim/load/run/subject.ts';
 import { searchOf } from '../../sim/pipeline/index.ts';
-import { Allotment, BLOCK, explore, FIXED_RUNS, hadSeries, only } from '../../sim/search/index.ts';
+import {
+  Allotment,
+  BLOCK,
+  explore,
+  FIXED_RUNS,
+  needsMoreThanSeed,
+  only,
+} from '../../sim/search/index.ts';
 import type { Exploration, SearchStrategy } from '../../sim/search/index.ts';
 import { phases, phasesWithSeries } from '../../sim/search/phases/index.ts';
 import { slow } from '../helpers/slow.ts';
@@ -57,7 +64,7 @@ test('only later runs have series', () => {
   const strategies = Array.from({ length: BLOCK }, (_, number) => allotment.strategyOf(number));
   expect(strategies.indexOf(phasesWithSeries)).toBe(FIXED_RUNS);
   expect(strategies.filter((one) => one !== phases)).toHaveLength((BLOCK - FIXED_RUNS) / 8);
-  const reported = strategies.map(({ name }, number) => hadSeries(portfolio, number, name));
+  const reported = strategies.map(({ name }, number) => needsMoreThanSeed(portfolio, number, name));
   expect(reported).toEqual(strategies.map((one) => one === phasesWithSeries));
 });
 

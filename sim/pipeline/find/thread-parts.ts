@@ -16,7 +16,7 @@ export interface Part {
 }
 
 /** A run of these strategies depends on the earlier runs of its block. */
-const LEARNING = ['turns', 'adversary'];
+const LEARNING = ['turns', 'adversary', 'futures'];
 
 export function countParts({ firstBlock, runs, isByRun }: Division): number {
   return Math.max(0, Math.ceil((runs - firstBlock * BLOCK) / (isByRun ? 1 : BLOCK)));

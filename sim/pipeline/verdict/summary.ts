@@ -5,7 +5,7 @@ import { coveredBy, type Covered } from '../../evidence/index.ts';
 import { messagesOf } from '../../reasons/index.ts';
 import { nodeKindOf } from '../../scenario/index.ts';
 import {
-  hadSeries,
+  needsMoreThanSeed,
   beginRuns,
   SearchContext,
   SHARED_SEED,
@@ -111,7 +111,7 @@ function isValueOfItsSeed(target: Target, found: Found): boolean {
   const place = found.isAimed
     ? strategies.length
     : strategies.findIndex(({ name }) => name === found.arm);
-  if (place < 0 || hadSeries(portfolio, found.run, found.arm)) return false;
+  if (place < 0 || needsMoreThanSeed(portfolio, found.run, found.arm)) return false;
   const context = new SearchContext(makeWorld, scope, SHARED_SEED);
   // The property would end with an error of these runs.
   const passBefore = aside(() =>

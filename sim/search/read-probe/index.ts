@@ -9,7 +9,8 @@ import type { Played, Runs, SearchContext, Watch } from '../search-strategy.ts';
 import { readAtReplacedLeader } from './real-read.ts';
 import { LeaderWatch, rivalsIn, type Rivals } from './suspicion.ts';
 
-export { LINEARIZABLE } from './real-read.ts';
+export { LINEARIZABLE, readAtReplacedLeader } from './real-read.ts';
+export { readsAnswered, rivalsIn } from './suspicion.ts';
 
 /** A class cannot be copied cheaply, so only the end of one run in this many is probed. */
 const CLASS_ONE_IN = 4;

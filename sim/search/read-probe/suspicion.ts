@@ -41,7 +41,8 @@ export class LeaderWatch implements Observer {
     const rivals = rivalsAmong(epochs);
     // Only a new successor, or an event of the replaced leader, can change the answer to yes.
     if (rivals === null || (epochs[actor] === before && actor !== rivals.replaced)) return;
-    if (answersAtOnce(world, rivals.replaced)) this.suspicion = { ...rivals, events: this.events };
+    if (readsAnswered(world, rivals.replaced, [0]) === 0) return;
+    this.suspicion = { ...rivals, events: this.events };
   }
 }
 
@@ -75,11 +76,19 @@ function epochLedBy({ nodes, protocol }: World, node: number): number {
   return seen?.leads === true ? seen.epoch : NOT_LEADING;
 }
 
-/** Hands a read to a copy of the node's state, which leaves the run as it is. */
-function answersAtOnce(world: World, index: number): boolean {
+/**
+ * Hands a read to a copy of the node's state, which leaves the run as it is. It does so after each
+ * of these rising delays, in microseconds, and counts the reads that are answered at once.
+ */
+export function readsAnswered(world: World, index: number, delays: readonly number[]): number {
+  const { protocol } = world;
   const node = world.nodes[index] as World['nodes'][number];
-  if (node.state === null || node.waitsForDisk || hasOverdueLease(world, node)) return false;
-  let isAnswered = false;
+  if (node.state === null || node.waitsForDisk || hasOverdueLease(world, node)) return 0;
+  const leases = [...node.timers.values()]
+    .filter(({ armed, name }) => armed && protocol.leaseTimers?.includes(name) === true)
+    .sort((one, other) => one.deadline - other.deadline);
+  let { now } = world;
+  let answers = 0;
   const effects = {
     self: node.id,
     nodes: world.nodeIds,
@@ -89,19 +98,28 @@ function answersAtOnce(world: World, index: number): boolean {
     persist: nothing,
     log: nothing,
     choose: nothing,
-    now: () => node.clock.read(world.now) / 1000,
-    monotonic: () => node.clock.readMonotonic(world.now) / 1000,
+    now: () => node.clock.read(now) / 1000,
+    monotonic: () => node.clock.readMonotonic(now) / 1000,
     respond(to: { readonly client: string }, { type }: { readonly type: string }): void {
-      isAnswered ||= to.client === READ.client && type === 'ok';
+      if (to.client === READ.client && type === 'ok') answers++;
     },
-  };
+  } as never;
   try {
-    world.protocol.onRequest(clone(node.state), READ, effects as never);
+    const state = clone(node.state);
+    for (const [asked, delay] of delays.entries()) {
+      now = world.now + delay;
+      while ((leases[0]?.deadline ?? Infinity) < now) {
+        const { name, key } = leases.shift() as (typeof leases)[number];
+        protocol.onTimer[name]?.(state, effects, key);
+      }
+      protocol.onRequest(state, { ...READ, sequence: asked + 1 }, effects);
+      if (answers <= asked) break;
+    }
   } catch {
     // The handler needs more than these effects, so only a real read can tell.
-    return true;
+    return delays.length;
   }
-  return isAnswered;
+  return answers;
 }
 
 function nothing(): number {

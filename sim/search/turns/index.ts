@@ -37,7 +37,7 @@ export const seededTurns: SearchStrategy = {
 };
 
 /** A turn delays messages, which a protocol that assumes synchrony need not survive. */
-function unlessSynchronous(context: SearchContext, run: Runs['run']): Runs {
+export function unlessSynchronous(context: SearchContext, run: Runs['run']): Runs {
   if (context.copy(0, timed).protocol.assumesSynchrony !== true) return { run };
   return (context.scope.faults === undefined ? crashes : timelines).begin(context);
 }

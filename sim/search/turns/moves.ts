@@ -13,6 +13,8 @@ export class Moves extends Rng {
   readonly world: World;
   /** The messages of the next wave. All other messages in flight are held back. */
   readonly wave: PendingEvent[] = [];
+  /** Whether a write joins the wave, like a message. Otherwise it completes at once. */
+  holdsWrites = false;
   private readonly choices: Choices;
   private readonly writes: PendingEvent[] = [];
   /** The id of the newest delivery that has been collected. */
@@ -60,7 +62,7 @@ export class Moves extends Rng {
     while (first > 0 && choices.delivery(first - 1).id > this.newest) first--;
     for (let choice = first; choice < end; choice++) {
       const event = choices.delivery(choice);
-      (event.kind === EventKind.disk ? writes : this.wave).push(event);
+      (event.kind === EventKind.disk && !this.holdsWrites ? writes : this.wave).push(event);
       this.newest = event.id;
     }
     while (writes.length > 0) yield* this.deliver(writes.shift() as PendingEvent);

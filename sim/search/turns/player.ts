@@ -142,6 +142,6 @@ export class Player implements Strategy {
   }
 }
 
-function isOver({ violation, isBeyondBounds, now }: World): boolean {
+export function isOver({ violation, isBeyondBounds, now }: World): boolean {
   return violation !== null || isBeyondBounds || now > LONGEST_US;
 }

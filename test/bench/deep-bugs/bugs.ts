@@ -16,7 +16,7 @@ export const STUDIED: Readonly<Record<string, SubjectInput>> = {
   'paxos-lease-handed-on': { ...paxos, workload: registers },
   'paxos-acceptors-forgotten': { ...paxos, invariants: ['multi-paxos/current-acceptors-suffice'] },
   'read-counts-old-heartbeat': { ...raft, workload: registers },
-  'lease-outlives-empty-disk': { ...raft, workload: registers },
+  'lease-outlives-empty-disk': { ...raft, workload: registers, disk: { sync_ms: 1 } },
   'pbft-unprepared-batch-discarded': pbft,
   'txn-own-commit-undone': { ...threeNodes, protocol: 'commit-over-raft', workload: lists },
   'percolator-asks-wrong-primary': { ...threeNodes, protocol: 'percolator', workload: lists },
