@@ -57,10 +57,17 @@ export function onRequestVote(
   if (voteGranted) state.votedFor = request.candidateId;
   else effects.note?.(...notes.voteRefused(refusal, state, request));
   if (rules.voteRestartsTimer(voteGranted)) restartElectionTimer(rules, state, effects);
+  else if (rules.waitsForCandidate(state, request)) postponeElection(rules, state, effects);
   // The reply must not be sent before the term and vote are on disk.
   if (isNewTerm || voteGranted) effects.persist();
   const term = state.currentTerm;
   effects.send(request.candidateId, { type: 'RequestVoteReply', term, voteGranted });
+}
+
+/** Adds the longest timeout, within which the other candidate asks again. */
+function postponeElection(rules: RaftRules, state: RaftState, effects: RaftEffects): void {
+  const [least, most] = rules.electionTimeout(optionsOf(state));
+  effects.setTimer('election', least + most, 2 * most);
 }
 
 /** The first condition for a vote that the candidate does not meet, or null. */

@@ -55,6 +55,11 @@ export const raftCorrections: readonly Correction[] = [
   },
   {
     until: '0.12.0',
+    bug: 'A candidate that had missed a change of members could keep a new voter from winning.',
+    mutant: 'stale-candidate-outruns-voter',
+  },
+  {
+    until: '0.12.0',
     bug: 'A torn write left a term, vote, log and snapshot that did not belong together.',
     mutant: 'fields-tear-apart',
   },

@@ -165,7 +165,10 @@ export type RaftRules = {
 };
 
 /** The rules that a caller passes. Those that it leaves out are the paper's. */
-export type GivenRules = WithOptional<RaftRules, 'mayReplicateTo' | 'waitsForTerm'>;
+export type GivenRules = WithOptional<
+  RaftRules,
+  'mayReplicateTo' | 'waitsForCandidate' | 'waitsForTerm'
+>;
 
 /** The last index at or below `from` that holds an entry of `term`, or 0. */
 function lastIndexOfTerm(log: Log<LogEntry>, term: number, from: number): number {

@@ -213,6 +213,27 @@ describe('a learner does not block an election', () => {
   });
 });
 
+slow('a candidate that has missed a change of members lets a new voter win', () => {
+  const mutant = raftEntry.mutants.find(({ id }) => id === 'stale-candidate-outruns-voter');
+  const stallsOfTen = (mutants: string[]): number => {
+    const scenario = {
+      cluster_config: { nodes: 4 },
+      options: { members: ['n1', 'n2'] },
+      disk: { sync_ms: 0 },
+      schedule: [
+        { 'clock-drift': { nodes: 'n2', ppm: 500_000 } },
+        ...(mutant?.script?.steps ?? []),
+      ],
+      after_schedule: 'stop',
+      mutants,
+    };
+    const seeds = Array.from({ length: 10 }, (_, i) => String(i + 1));
+    return seeds.filter((seed) => violated(scenario, seed) !== null).length;
+  };
+  expect(stallsOfTen(['stale-candidate-outruns-voter'])).toBeGreaterThan(5);
+  expect(stallsOfTen([])).toBe(0);
+});
+
 describe('a learner does not keep clients from the leader', () => {
   /** Whether every client has found its way to n3 or n4, one of which leads. */
   function servesAll(steps: string[], mutants: string[], seed: string): boolean {

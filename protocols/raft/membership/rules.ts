@@ -99,6 +99,19 @@ export const membershipRules = {
     !configurationOf(state).learners.includes(server) ||
     state.log.termAt(state.commitIndex) === state.currentTerm,
 
+  /**
+   * A candidate waits longer if a server that it does not ask for votes has a better log. That
+   * server hears of each term only in a refusal, so its requests would always come too late.
+   */
+  waitsForCandidate: (
+    state: RaftState,
+    { candidateId, lastLogIndex, lastLogTerm }: RequestVote,
+  ): boolean => {
+    const { role, log } = state;
+    if (role !== 'candidate' || isVoter(configurationOf(state), candidateId)) return false;
+    return lastLogTerm === log.lastTerm ? lastLogIndex > log.lastIndex : lastLogTerm > log.lastTerm;
+  },
+
   /** D §3.10: the target must be a voter. */
   mayTransferTo: (state: RaftState, to: NodeId): boolean => isVoter(configurationOf(state), to),
 

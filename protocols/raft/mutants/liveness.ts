@@ -88,6 +88,40 @@ export const livenessMutants: readonly RaftMutant[] = [
     },
   },
   {
+    id: 'stale-candidate-outruns-voter',
+    description:
+      'A candidate that has missed a change of members keeps raising its term. A new voter that ' +
+      'needs its vote hears of each term too late.',
+    violates: [LIVE],
+    needs: ['membership', 'crash', 'partition'],
+    minNodes: 4,
+    sources: ['Schism 0.12.0, in its own Raft'],
+    rules: { waitsForCandidate: () => false },
+    options: { members: ['n1', 'n2'] },
+    requests: [
+      { type: 'change-membership', remove: 'n2' },
+      { type: 'change-membership', add: 'n2,n3,n4', remove: 'n1' },
+    ],
+    script: {
+      nodes: 4,
+      // With the default range of timeouts, one run of five stalls.
+      options: { members: ['n1', 'n2'], election_timeout_ms: [250, 300] },
+      steps: [
+        ...n1LeadsThree,
+        // n2 misses both changes, so it asks only n1 for a vote. n3 needs the vote of n2.
+        'isolate n2',
+        'request n1 change-membership remove=n2',
+        'run 100ms',
+        'request n1 change-membership add=n2,n3,n4 remove=n1',
+        'run 300ms',
+        'crash n4',
+        'run 1s',
+        'heal partitions',
+        'run 4s',
+      ],
+    },
+  },
+  {
     id: 'commit-stops-at-old-term',
     description:
       'A leader stops committing if the first uncommitted entry is from an earlier term.',
