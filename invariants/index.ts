@@ -7,7 +7,7 @@ export { ask, hooksOf, type Hooks } from './hooks.ts';
 export { diskOf, hasLostSyncedData, nodeIdOf } from './nodes.ts';
 export { Positions } from './positions.ts';
 export { ProgressMonitor, timeoutsMs, type Mark, type Progress } from './progress.ts';
-export { isSplit, reaches } from './history/index.ts';
+export { areConnected, isSplit, reaches } from './history/index.ts';
 export { Settled } from './settled.ts';
 export { noStall, type Wait } from './stalls.ts';
 export { Stateless } from './stateless.ts';

@@ -1,5 +1,6 @@
 /** The bugs of earlier releases, on which their stored runs may depend. */
 import type { Correction } from '../../sim/scenario/index.ts';
+import { MOST_OPEN_NO_OPS } from './proposer/propose.ts';
 
 type Written = Readonly<Record<string, unknown>>;
 
@@ -82,6 +83,11 @@ export const corrections: readonly Correction[] = [
     bug: 'A leader that lacked compacted slots stayed in office for two heartbeats for each node.',
     mutant: 'paxos-leader-fetches-too-long',
     affects: (written) => written['snapshot_threshold'] !== 0,
+  },
+  {
+    until,
+    bug: 'After a change of acceptors, a leader filled its whole window with no-ops at once.',
+    affects: (written) => Number(written['window']) > MOST_OPEN_NO_OPS,
   },
   {
     until,

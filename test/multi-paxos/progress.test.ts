@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { Rng, demandProgress, drawCore } from '../../sim/search/index.ts';
 import { runText } from '../helpers/scenario-run.ts';
+import { slow } from '../helpers/slow.ts';
 import { scripted, stateOf, violated } from './scripts.ts';
 
 const fixedLatency = { network_assumptions: { latency_ms: 10, shape: 'fixed' } };
@@ -107,4 +108,12 @@ faults:
   const world = runText(text, '1');
   expect(violated(world)).toBeNull();
   expect(world.unjudged).not.toContain('multi-paxos/liveness');
+});
+
+slow('a change of acceptors fills a very wide window in parts, and takes effect', () => {
+  const change = ['expire n1 election', 'run 100ms', 'request n1 change-membership remove=n2'];
+  const after = (time: string) =>
+    stateOf(scripted(2, { window: 1500 }, [...change, `run ${time}`], fixedLatency), 'n1');
+  expect(Object.keys(after('25ms').proposals)).toHaveLength(1000);
+  expect(after('100ms').configurations).toEqual([{ from: 1501, acceptors: ['n1'] }]);
 });

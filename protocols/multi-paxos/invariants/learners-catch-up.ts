@@ -1,7 +1,12 @@
 /** Bounded liveness of learners, which must find out what they missed: Paxos Made Simple §2.3. */
-import { ProgressMonitor, type Mark, type Progress } from '../../../invariants/index.ts';
+import {
+  areConnected,
+  ProgressMonitor,
+  type Mark,
+  type Progress,
+} from '../../../invariants/index.ts';
 import type { Invariant, WorldView } from '../../../sim/engine/index.ts';
-import { isUp, optionsOf, stateOf } from './cluster.ts';
+import { optionsOf, stateOf } from './cluster.ts';
 import { deadlineMs, leaderProgress, liveness, settledLeaders } from './liveness.ts';
 
 /** One deadline is for the election, and another for the learners. */
@@ -39,12 +44,15 @@ function standing(world: WorldView, marks: readonly Mark[]): 'stuck' | 'idle' | 
   return late.every(isMoving) ? 'busy' : 'stuck';
 }
 
-/** The running learners that have not decided this slot. */
+/** The learners that have not decided this slot, although they are connected to a leader. */
 function behind(world: WorldView, slot: number): number[] {
   const learners = optionsOf(world).learners ?? world.nodeIds;
+  const settled = settledLeaders(world);
+  const leaders = world.nodes.filter(({ state }) => settled.some((one) => one === state));
   return learners
     .map((name) => world.nodeIds.indexOf(name))
-    .filter((node) => isUp(world, node) && decidedBy(world, node) < slot);
+    .filter((node) => decidedBy(world, node) < slot)
+    .filter((node) => leaders.some(({ index }) => areConnected(world, index, node)));
 }
 
 function decidedBy(world: WorldView, node: number): number {

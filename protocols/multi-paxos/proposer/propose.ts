@@ -15,6 +15,9 @@ import * as notes from '../notes.ts';
 import type { MultiPaxosRules } from '../rules.ts';
 import type { InFlight, MultiPaxosState } from '../state.ts';
 
+/** The no-ops that activate a configuration would flood the network if the window is very wide. */
+export const MOST_OPEN_NO_OPS = 1000;
+
 /** Proposes, slot by slot, as long as there is something to propose and the window is open. */
 export function proposeMore(
   rules: MultiPaxosRules,
@@ -40,7 +43,7 @@ export function proposeMore(
 function hasProposal(state: MultiPaxosState, slot: number): boolean {
   const { adopted, lastAdopted, waiting } = state;
   if (adopted[slot] !== undefined || slot < lastAdopted || waiting.length > 0) return true;
-  return slot < latestConfiguration(state).from;
+  return slot < latestConfiguration(state).from && slot <= state.decided + MOST_OPEN_NO_OPS;
 }
 
 function proposeIn(
