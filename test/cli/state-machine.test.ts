@@ -45,6 +45,7 @@ test.each([
   ['nan', 'state.sold++;', 'state.sold += undefined;', 2, 'NaN at "sold"'],
   ['nameless', 'export function operation', 'function operation', 2, 'must export "operation'],
   ['untyped', 'return { type:', 'return { kind:', 2, 'whose type is a word'],
+  ['reserved', 'return { type:', "return { type: 'leave-joint', kind:", 2, 'is reserved'],
 ])('the variant %s', async (name, from, to, exit, text) => {
   const { code, out, err } = await run(variant(name, from, to, 'duration: 1s\n'));
   expect([code, out + err]).toEqual([exit, expect.stringContaining(text)]);

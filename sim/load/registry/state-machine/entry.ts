@@ -14,7 +14,10 @@ type Exports = Readonly<Record<string, unknown>>;
 type Generate = (random: (bound: number) => number, client: string) => unknown;
 
 /** Protocols treat these command types as administrative requests. */
-const reservedTypes: readonly unknown[] = ['change-membership', 'transfer-leadership'];
+function reservedTypesOf(protocol: string): readonly string[] {
+  const shared = ['change-membership', 'transfer-leadership'];
+  return protocol === 'raft' ? [...shared, 'leave-joint'] : shared;
+}
 
 /** An invalid module is reported as a problem of the scenario. */
 export function withStateMachine(catalogue: Catalogue, name: string, module: Exports): Catalogue {
@@ -30,8 +33,8 @@ export function withStateMachine(catalogue: Catalogue, name: string, module: Exp
       ([title, rule]) => ruleInvariant(title, rule, machine.initial.data, idsOf),
     );
     const own = [deterministic, ...guardedInvariants(name, rules)];
-    const generate = commandsOf(name, machine, operation as Generate);
     const protocols = [...catalogue.protocols].map(([protocol, entry]) => {
+      const generate = commandsOf(name, machine, operation as Generate, reservedTypesOf(protocol));
       const changed: ProtocolEntry = {
         ...entry,
         hasOwnMachine: true,
@@ -74,7 +77,12 @@ function missingExports({ initial, apply, operation, invariants = {}, specificat
 
 type NextCommand = (client: number, draw: (bound: number) => number) => Command;
 
-function commandsOf(name: string, machine: OwnMachine, operation: Generate): NextCommand {
+function commandsOf(
+  name: string,
+  machine: OwnMachine,
+  operation: Generate,
+  reservedTypes: readonly string[],
+): NextCommand {
   return (client, draw) => {
     const random = (bound: number) => {
       if (Number.isInteger(bound) && bound >= 1 && bound <= 0x1_0000_0000) return draw(bound);
