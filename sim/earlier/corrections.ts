@@ -13,7 +13,7 @@ export function correctionsSince({ release }: StoredRun, written: Written): Corr
   // A mutant may switch on the feature that has the bug.
   const sets = mutants.filter(({ id }) => scenario.mutants.includes(id)).map((one) => one.sets);
   const options: typeof scenario.options = Object.assign({}, ...sets, scenario.options);
-  return [...all, ...ofDestroyedNodes(written)].filter(
+  return [...all, ...ofDestroyedNodes(written), ...ofSlowFaults(written)].filter(
     (one) => isUpTo(release, one.until) && (one.affects?.(options, factsOf(scenario)) ?? true),
   );
 }
@@ -30,6 +30,17 @@ function ofDestroyedNodes({ scenario, catalogue }: Written): Correction[] {
     typeof one === 'string' ? one.startsWith('destroy') : one.destroy !== undefined,
   );
   return destroys ? [checks, heals] : [];
+}
+
+/** This concerns a schedule that slows links or disks, and any run on FIFO links. */
+function ofSlowFaults({ scenario, catalogue }: Written): Correction[] {
+  if (catalogue.protocols.get(scenario.protocol)?.promises === undefined) return [];
+  const slows = scenario.schedule.some(
+    (one) =>
+      typeof one !== 'string' && (one.delay ?? one.reorder ?? one.loss ?? one.disk) !== undefined,
+  );
+  const bug = 'Checks of progress accused a cluster that slow links or disks held up.';
+  return slows || scenario.network_assumptions.fifo ? [{ until: '0.12.0', bug }] : [];
 }
 
 export const correctedProtocols: EarlierRow = {

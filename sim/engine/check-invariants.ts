@@ -67,7 +67,8 @@ function isDecided({ violation, known }: World): boolean {
 }
 
 function isSpent(world: World, watcher: string): boolean {
-  const { known, config } = world;
+  const { known, config, excused } = world;
+  if (excused?.includes(watcher) === true) return true;
   const untilUs = config.checkedUntil?.[watcher];
   if (untilUs !== undefined && !world.isStarting && world.now > endOf(world, untilUs)) return true;
   return known !== undefined && known.spent.includes(watcher);
@@ -181,13 +182,17 @@ function reviewed(world: World, found: Violation): Violation {
   return violation;
 }
 
-/** A known failure is also noted in the world. Null if the run goes on after it. */
+/** A known or excused failure is also noted in the world. Null if the run goes on after it. */
 export function violationFrom(
   world: World,
   watcher: string,
   actor: number,
   finding: Finding,
 ): Violation | null {
+  if (world.config.excusesStall?.(world, watcher) === true) {
+    world.excused = [...(world.excused ?? []), watcher];
+    return null;
+  }
   const { happened, stack: _stack, others: _others, anomaly: _anomaly, ...worded } = finding;
   const { aliases: _aliases, formerMessage: _message, endsRun: _endsRun, ...found } = worded;
   const isEarlier = happened !== undefined && happened.event < world.eventIndex;

@@ -56,6 +56,8 @@ export interface World extends WorldView {
   lastFault: FaultAction | null;
   /** When an event was last found withheld. `lastFaultAt` cannot tell, if a fault came with it. */
   withheldAt?: number | undefined;
+  /** The checks whose failure `excusesStall` has excused. They stay untested. */
+  excused?: readonly string[] | undefined;
   /** When the next check for withheld events is due; see withheld.ts. */
   nextLookAt: number;
   /** Stream parts that partitions hold back, oldest first; see streams.ts. */
@@ -184,6 +186,8 @@ export interface WorldConfig {
   readonly replacesNoMachine?: true;
   /** For programs: the nodes that do this node's work, itself included. Default: a quorum does. */
   readonly peersOf?: (node: NodeId) => readonly NodeId[];
+  /** Whether faults explain the failure that this check has just found. Default: never. */
+  readonly excusesStall?: ((world: World, invariant: string) => boolean) | undefined;
   /** Performs a fault on a world and returns what it did, with placeholders resolved. */
   readonly performFault: (world: World, action: FaultAction) => FaultAction;
   readonly director: Director | null;

@@ -68,6 +68,7 @@ class Cluster implements World {
   exits: World['exits'] = null;
   lastFault: FaultAction | null = null;
   withheldAt: World['withheldAt'] = -1;
+  excused: World['excused'] = undefined;
   nextLookAt = LOOK_US;
   heldParts: readonly HeldPart[] = [];
   observer: Observer | null;
@@ -140,6 +141,7 @@ class Cluster implements World {
       this.lastFaultAt = parent.lastFaultAt;
       ({ lastFault: this.lastFault, struck: this.struck, exits: this.exits } = parent);
       this.withheldAt = parent.withheldAt;
+      this.excused = parent.excused;
       this.nextLookAt = parent.nextLookAt;
       this.heldParts = parent.heldParts;
       this.usage = parent.usage;
@@ -266,7 +268,8 @@ class Cluster implements World {
   }
 
   get unjudged(): readonly string[] {
-    return this.watchers.flatMap(unjudgedBy);
+    const open = this.watchers.flatMap(unjudgedBy);
+    return this.excused === undefined ? open : [...new Set([...open, ...this.excused])];
   }
 
   fork(strategy: Strategy = this.draws.strategy): World {

@@ -1,5 +1,5 @@
 /** Excuses a cluster from making progress while the faults of a schedule leave it no quorum. */
-import type { Director, World } from '../engine/index.ts';
+import type { Director, NodeRuntime, World } from '../engine/index.ts';
 import { LinkRule } from './effects/links.ts';
 import { activePartitions } from './effects/partitions.ts';
 import { decidersOf } from './electorate.ts';
@@ -31,15 +31,22 @@ export class LastingFaults implements Director {
 
 /**
  * Whether the running nodes would be a quorum, but no group of them has two-way links and disks
- * that take writes. Progress may survive a slow or lossy link, so that excuses nothing.
+ * that take writes. Slow links and disks count as working, except for those given.
  */
-function leavesNoQuorum(world: World): boolean {
+export function leavesNoQuorum(
+  world: World,
+  slowLinks: readonly LinkRule[] = [],
+  hasSlowDisk: (node: NodeRuntime) => boolean = () => false,
+): boolean {
   const partitions = activePartitions(world).filter(({ flaps }) => !flaps);
   const deadLinks = world.network.inForce.filter(
-    (rule): rule is LinkRule => rule instanceof LinkRule && rule.losesAll,
+    (rule): rule is LinkRule =>
+      rule instanceof LinkRule && (rule.losesAll || slowLinks.includes(rule)),
   );
   const running = world.nodes.filter(({ status }) => status === 'up');
-  const writing = running.filter(({ disk }) => disk.refusal === null).map(({ index }) => index);
+  const writing = running
+    .filter((node) => node.disk.refusal === null && !hasSlowDisk(node))
+    .map(({ index }) => index);
   if (partitions.length + deadLinks.length === 0 && writing.length === running.length) return false;
   const isCut = (from: number, to: number): boolean =>
     partitions.some((one) => one.severs(from, to)) ||

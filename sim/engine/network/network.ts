@@ -106,6 +106,8 @@ export class Network {
   moved: readonly string[] = NO_NODES;
   /** Oldest first. */
   held: HeldMessage[] = [];
+  /** Until this time, FIFO links are blocked by messages that were sent before a rule ended. */
+  queuedUntil = 0;
 
   constructor(config: NetworkConfig, rules: readonly Rule[] = []) {
     this.config = config;
@@ -124,6 +126,11 @@ export class Network {
   remove(matches: (name: string) => boolean): readonly string[] {
     const gone = this.rules.filter(({ name }) => matches(name)).map(({ name }) => name);
     this.rules = this.rules.filter(({ name }) => !matches(name));
+    if (gone.length > 0) {
+      for (const at of this.lastArrival?.values() ?? []) {
+        this.queuedUntil = Math.max(this.queuedUntil, at);
+      }
+    }
     return gone;
   }
 
@@ -235,6 +242,7 @@ export class Network {
     copy.dropped = this.dropped;
     copy.hasDamagedStream = this.hasDamagedStream;
     copy.moved = this.moved;
+    copy.queuedUntil = this.queuedUntil;
     if (this.held.length > 0) copy.held = this.held.slice();
     if (this.lastArrival !== null) copy.lastArrival = new Map(this.lastArrival);
     return copy;

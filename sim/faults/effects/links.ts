@@ -13,6 +13,9 @@ const MILLION = 1_000_000;
 const OLD_LEAST = 4;
 const OLD_MOST = 200;
 
+/** With this share of messages missing, four in a row arrive only half of the time. */
+const MANY_PPM = 160_000;
+
 const lost: Verdict = { kind: 'drop', byChance: true };
 
 /**
@@ -39,6 +42,14 @@ export class LinkRule implements Rule {
 
   get losesAll(): boolean {
     return this.fault.kind === 'loss' && this.fault.ppm >= MILLION;
+  }
+
+  /** Whether many messages arrive that much later, or never. */
+  delaysMoreThan(us: number): boolean {
+    const { fault } = this;
+    if (fault.kind === 'delay') return fault.medianUs > us;
+    if (fault.kind === 'reorder') return fault.ppm >= MANY_PPM && fault.byUs / 2 > us;
+    return fault.kind === 'loss' && fault.ppm >= MANY_PPM;
   }
 
   judge(packet: Packet): Verdict {

@@ -24,7 +24,7 @@ import { ppm } from '../../support/values/index.ts';
 import { initialOf } from './initial.ts';
 import { chosenIds, knownInvariants } from '../requirements.ts';
 import { parseStep, type ScriptStep } from '../schema/script-grammar.ts';
-import { directorOfSchedule } from './schedule-director.ts';
+import { directorOfSchedule, stallExcuseOf } from './schedule-director.ts';
 import { scriptSteps } from './script.ts';
 import { showsOf } from './shows.ts';
 import { checkSize } from './size-limit.ts';
@@ -117,6 +117,7 @@ export function prepare(scenario: Scenario, options: PrepareOptions): Prepared {
       ...(replacesNoMachine(scenario, entry, steps) && { replacesNoMachine: true }),
       ...(programs && { peersOf: (host) => peersOf(host, programs, namesLosses(stated)) }),
       ...sizeCheckOf(scenario, entry, catalogue),
+      excusesStall: stallExcuseOf(scenario, entry),
       performFault,
       director,
       adversary: mayLie(scenario.network_assumptions)

@@ -1,8 +1,6 @@
-/**
- * Whether a schedule that leaves no quorum excuses the checks of progress. The excuse stops all of
- * them, so a scenario gets it only if none of its checks may hold without a quorum.
- */
-import { isEventual, type Director, type Invariant } from '../../engine/index.ts';
+/** Which checks of progress are excused by the faults that a schedule leaves in force. */
+import { isEventual, type Director, type Invariant, type WorldConfig } from '../../engine/index.ts';
+import { isSlowedByFaults, leavesNoQuorum } from '../../faults/index.ts';
 import { isMemberCheck, LastingFaults, PROGRESS, rowOf, type Fault } from '../../faults/index.ts';
 import type { ProtocolEntry } from '../catalogue.ts';
 import { RULE_KINDS } from '../rules.ts';
@@ -16,7 +14,10 @@ const MAY_HOLD_WHEN_SPLIT: ReadonlySet<string> = new Set([
   'quorum-register/liveness',
 ]);
 
-/** For a scenario without other faults. */
+/**
+ * For a scenario without other faults. The director stops all checks of progress, so a scenario
+ * gets it only if none of them may hold without a quorum.
+ */
 export function directorOfSchedule(
   scenario: Scenario,
   entry: ProtocolEntry,
@@ -33,6 +34,22 @@ export function directorOfSchedule(
   if (mayBeAboutStall(scenario)) return null;
   const isKnown = entry.promises !== undefined || (checks.length > 0 && checks.every(needsQuorum));
   return isKnown ? new LastingFaults() : null;
+}
+
+/** Excuses what the director cannot foresee: slow links or disks, and a change of members. */
+export function stallExcuseOf(
+  scenario: Scenario,
+  entry: ProtocolEntry,
+): WorldConfig['excusesStall'] {
+  if (mayBeAboutStall(scenario)) return undefined;
+  return (world, id) => {
+    const check = world.config.invariants.find((one) => one.id === id);
+    const isKnown = entry.promises !== undefined || needsQuorum(id);
+    if (!isKnown || !isEventual(check ?? { id })) return false;
+    return (
+      isSlowedByFaults(world, check) || (!MAY_HOLD_WHEN_SPLIT.has(id) && leavesNoQuorum(world))
+    );
+  };
 }
 
 /** Its author may expect the stall, or state in a rule what nodes do without a quorum. */
