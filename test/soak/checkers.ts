@@ -5,13 +5,13 @@ import type { Soak } from './soak.ts';
 /** Enough for the share of minimal counterexamples to vary little with the seeds. */
 const SEEDS_PER_PART = 2000;
 
-export const checkers: Soak = {
+export const checkersInPartsOf = (seeds: number): Soak => ({
   what: 'histories for each history checker and form of file, against brute force',
   amount: 100_000,
-  parts: (amount) => Math.ceil(amount / SEEDS_PER_PART),
+  parts: (amount) => Math.ceil(amount / seeds),
   run(index, amount) {
-    const first = index * SEEDS_PER_PART;
-    const done = Math.min(SEEDS_PER_PART, amount - first);
+    const first = index * seeds;
+    const done = Math.min(seeds, amount - first);
     const alarms: string[] = [];
     const counts = { counterexamples: 0, minimal: 0 };
     for (const [name, run] of Object.entries(differentials)) {
@@ -31,4 +31,6 @@ export const checkers: Soak = {
     }
     return { done, alarms, counts };
   },
-};
+});
+
+export const checkers = checkersInPartsOf(SEEDS_PER_PART);

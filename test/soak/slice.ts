@@ -3,7 +3,7 @@
  * of safety or a wrong checker fails it, so a failure is a bug, although perhaps an older one.
  */
 import { createHash } from 'node:crypto';
-import { checkers } from './checkers.ts';
+import { checkersInPartsOf } from './checkers.ts';
 import { histories } from './histories.ts';
 import { multiPaxos } from './multi-paxos.ts';
 import { pbft } from './pbft.ts';
@@ -11,7 +11,7 @@ import { raft } from './raft.ts';
 
 /** Each soak with the parts in a slice. A part's number is its seed. */
 const sliced = [
-  ['checkers', checkers, 300],
+  ['checkers', checkersInPartsOf(1), 300],
   ['histories', histories, 100],
   ['raft', raft, 20],
   ['multi-paxos', multiPaxos, 20],
@@ -34,6 +34,7 @@ for (const [name, soak, parts] of sliced) {
       if (!mayBeLuck) process.exitCode = 1;
     }
   }
+  if (total < parts) throw new Error(`the parts of ${name} from ${first} on have checked nothing`);
   console.log(
     `${name}, seeds ${first} to ${first + parts - 1}: ${total.toLocaleString('en')} ${soak.what}`,
   );
