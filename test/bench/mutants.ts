@@ -5,7 +5,7 @@ import type { Row } from './table.ts';
 
 const SOON_MS = 500;
 
-/** With one seed; `npm run soak -- mutants` tries twenty. */
+/** With one seed; `npm run soak -- mutants` tries three. */
 export function mutantsBench(): object {
   const trials = errors.map((mutant) => {
     const mutated = benchSubject(mutant);
