@@ -152,11 +152,6 @@ const benches: Readonly<Record<string, Bench>> = {
     what: 'exponents of time and memory at ten times the size',
     run: async () => (await import('./growth.ts')).growthBench(),
   },
-  clean: {
-    what: 'the soak of clean protocols, to its end',
-    onRequest: true,
-    run: async () => (await import('./suites.ts')).cleanBench(),
-  },
   tests: {
     what: 'how long `npm test` takes',
     run: async () => (await import('./suites.ts')).testsBench(),
