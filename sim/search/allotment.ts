@@ -113,14 +113,15 @@ function allotmentRng(seed: string, runSeed: number): Rng {
 
 /** `crash-points` gets about one block in this many of a default search. */
 const CRASH_POINT_ODDS = 4;
-/** The blocks of `turns` are rarer, but have longer runs. */
-const TURNS_ODDS = 4;
+/** `turns` and `reigns` get fewer runs of a search than one in this many, but longer ones. */
+const LONG_RUN_ODDS = 4;
 
 /**
  * The strategies for a caller that has a run's seed but not its number, as a fast-check arbitrary
  * does. The first is the one that a search gives this seed in its first runs. Any others are its
  * scout, and those that it may give the seed later, in a form that learns nothing from other runs.
- * `reigns` takes the time of those forms, which must copy worlds and so are slow for a class.
+ * `reigns` takes the place of `turns`, which must copy worlds and so is slow for a class. Its draw
+ * is apart from that of the later strategies, so they keep their shares.
  */
 export function strategiesOfSeed(
   portfolio: Portfolio,
@@ -135,14 +136,12 @@ export function strategiesOfSeed(
   const sum = weights.reduce((total, weight) => total + weight, 0);
   // This is the first draw of `Allotment.strategyOf`.
   const late = later[entryAt(weights, rng.below(sum)) - arms.length];
-  const hasReigns = [...arms, ...later].some(({ arm }) => arm === reigns);
-  if (late !== undefined && !(hasReigns && formsOf(late.arm))) strategies.push(late.arm);
+  const hasReigns = later.some(({ arm }) => arm === reigns);
+  if (late !== undefined && !(hasReigns && late.arm === turns)) strategies.push(late.arm);
   const hasCrashPoints = blocks.some(({ arm }) => arm === crashPoints);
   if (hasCrashPoints && rng.below(CRASH_POINT_ODDS) === 0) strategies.push(crashPoints);
-  const hasTurns = !hasReigns && blocks.some(({ arm }) => arm === turns);
-  if (hasTurns && rng.below(TURNS_ODDS) === 0) strategies.push(turns);
-  const reignOdds = later.find(({ arm }) => arm === reigns)?.every;
-  if (reignOdds !== undefined && rng.below(reignOdds) === 0) strategies.push(reigns);
+  const hasLongRuns = hasReigns || blocks.some(({ arm }) => arm === turns);
+  if (hasLongRuns && rng.below(LONG_RUN_ODDS) === 0) strategies.push(hasReigns ? reigns : turns);
   return [...new Set(strategies.map((one) => formsOf(one)?.seeded ?? one))];
 }
 

@@ -19,6 +19,7 @@ import { mildFirst } from './strategies/mild-first.ts';
 import { mildRuns, paced } from './strategies/paced.ts';
 import { outage } from './strategies/outage.ts';
 import { phases, phasesLiveness, restarts } from './phases/index.ts';
+import { reigns } from './reigns/index.ts';
 import { staleLeader } from './strategies/stale-leader.ts';
 import { swarm } from './strategies/swarm.ts';
 import { takeover } from './strategies/takeover.ts';
@@ -121,6 +122,9 @@ const TABLE = {
 
     // A broken lease needs several rare steps in little time. A class is too costly to copy.
     { arm: futures, laterEvery: 3, if: ['leases'], unless: ['byzantine', 'classes', 'faultModel'] },
+
+    // A property gives it the place of `turns`, which finds more where nodes lie.
+    { arm: reigns, laterEvery: 10, if: ['classes'], unless: ['byzantine'] },
 
     { arm: crashPoints, blocks: { first: 5, every: 2 }, if: ['slowWrites'] },
   ],

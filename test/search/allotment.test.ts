@@ -1,9 +1,10 @@
 /** The portfolio gives runs to the strategies that still reach new states. */
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { BLOCK, defaultPortfolio, explore, exploreBatch, merge } from '../../sim/search/index.ts';
-import { FIXED_RUNS, portfolioFor, strategyOf } from '../../sim/search/index.ts';
-import type { Search, SearchStrategy } from '../../sim/search/index.ts';
+import { FIXED_RUNS, portfolioFor, strategiesOfSeed, strategyOf } from '../../sim/search/index.ts';
+import type { AboutWorld, Portfolio, Search, SearchStrategy } from '../../sim/search/index.ts';
 import { Allotment } from '../../sim/search/allotment.ts';
+import { reigns } from '../../sim/search/reigns/index.ts';
 import { seededTurns, turns } from '../../sim/search/turns/index.ts';
 import { raftSearch } from '../helpers/raft-search.ts';
 
@@ -97,4 +98,51 @@ test('protocols get later strategies, within their fault model, and programs get
   ]);
   expect(laterFor({ faults: { pause: ['n1'] } })).toEqual(['restarts', 'adversary', 'turns']);
   expect(laterFor({ runsPrograms: true })).toBeUndefined();
+});
+
+describe('reigns', () => {
+  const SEEDS = Array.from({ length: 1000 }, (_, seed) => seed);
+  const aClass: AboutWorld = {
+    runsClasses: true,
+    mayLie: false,
+    promisesProgress: true,
+    leansOnClocks: false,
+    assumesSynchrony: false,
+    writesTakeTime: true,
+  };
+  const mixOf = (more: Partial<AboutWorld>): Portfolio =>
+    portfolioFor(defaultPortfolio, { ...aClass, ...more });
+  const valuesOf = (portfolio: Portfolio): SearchStrategy[][] =>
+    SEEDS.map((seed) => strategiesOfSeed(portfolio, '1', seed));
+  const countOf = (values: SearchStrategy[][], arm: SearchStrategy): number =>
+    values.filter((value) => value.includes(arm)).length;
+
+  test.each([{}, { hasClients: true }])(
+    'replaces seeded-turns in the property of a class, and no other run: %o',
+    (more) => {
+      const mix = mixOf(more);
+      const values = valuesOf(mix);
+      const later = mix.later?.filter(({ arm }) => arm !== reigns) ?? [];
+      const before = valuesOf({ ...mix, later });
+      expect(countOf(values, reigns) / SEEDS.length).toBeCloseTo(1 / 4, 1);
+      expect(values.map((value) => value.filter((arm) => arm !== reigns))).toEqual(
+        before.map((value) => value.filter((arm) => arm !== seededTurns)),
+      );
+    },
+  );
+
+  test.each([{ runsClasses: false }, { mayLie: true }, { faults: { pause: ['n1'] } }])(
+    'leaves seeded-turns to %o',
+    (more) => {
+      const values = valuesOf(mixOf(more));
+      expect(countOf(values, reigns)).toBe(0);
+      expect(countOf(values, seededTurns)).toBeGreaterThan(0);
+    },
+  );
+
+  test('gets every tenth of the later runs of a search', () => {
+    const allotment = new Allotment(mixOf({}), '1');
+    const numbers = SEEDS.slice(0, 300).filter((number) => allotment.strategyOf(number) === reigns);
+    expect(numbers).toEqual([259, 269, 279, 289, 299]);
+  });
 });

@@ -10,9 +10,11 @@ export interface Electorate {
 
 export class Cluster {
   readonly all: readonly number[];
+  /** Its quorums are larger than a majority, as in a protocol that tolerates lies. */
+  readonly hasLargeQuorums: boolean;
   /**
    * The view decides who leads, as in PBFT, so several nodes must time out to replace a leader.
-   * Such a protocol has a leader before any election, or quorums that are larger than a majority.
+   * Such a protocol has a leader before any election, or large quorums.
    */
   readonly rotatesLeaders: boolean;
   private readonly world: World;
@@ -24,10 +26,8 @@ export class Cluster {
     this.quorum = quorum;
     this.all = [...world.nodes.keys()];
     const beginsWithLeader = this.all.some((node) => this.leads(node) && this.epochOf(node) === 0);
-    this.rotatesLeaders =
-      beginsWithLeader ||
-      quorum > majorityOf(this.all) ||
-      world.correctNodes.length < world.nodes.length;
+    this.hasLargeQuorums = quorum > majorityOf(this.all);
+    this.rotatesLeaders = beginsWithLeader || this.hasLargeQuorums;
   }
 
   leads(node: number): boolean {

@@ -16,7 +16,9 @@ export class Elections {
   constructor(setting: Setting, requests: Requests) {
     this.setting = setting;
     this.requests = requests;
-    this.hasSeparateRequests = setting.driver.percent(PERCENT.separateRequests);
+    // Other protocols need not recognize a request that several nodes have got.
+    this.hasSeparateRequests =
+      !setting.cluster.hasLargeQuorums || setting.driver.percent(PERCENT.separateRequests);
   }
 
   /** Whether a message must be held, so that each leader has other requests to propose. */

@@ -1,8 +1,11 @@
-/** The `reigns` strategy: one leader after another, each with a quorum of its own voters. */
+/**
+ * The `reigns` strategy: one leader after another, each with a quorum of its own voters. It checks
+ * no progress, because it fires a timer many times in a row, and a correct timeout may then have
+ * doubled beyond the deadline.
+ */
 import { timed, type Strategy } from '../../engine/index.ts';
 import { Driver } from '../attack/driver.ts';
-import type { SearchStrategy } from '../search-strategy.ts';
-import { endRun } from '../strategies/end-run.ts';
+import { finishRun, type SearchStrategy } from '../search-strategy.ts';
 import { Cluster } from './cluster.ts';
 import { drawStyle, MOST } from './odds.ts';
 import { Reigns } from './reigns.ts';
@@ -24,7 +27,7 @@ export const reigns: SearchStrategy = {
       const driver = new Driver(world, context.seedOf(number), horizons * scope.horizon);
       const plan = new Reigns({ driver, cluster, scope, style: drawStyle(driver) });
       driver.during(() => plan.play());
-      return endRun(context, number, world, world.counters.events - before, watch);
+      return finishRun(context, number, world, world.counters.events - before);
     },
   }),
 };

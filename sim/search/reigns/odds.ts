@@ -54,18 +54,6 @@ export const PERCENT = {
   singleLateMessage: 70,
 };
 
-/** Probabilities for Byzantine nodes, in percent. */
-export const LIE_PERCENT = {
-  /** A quorum includes the Byzantine nodes. */
-  inQuorum: 75,
-  /** They lie in a reign. True reigns make the decisions that a lie can then contradict. */
-  lyingReign: 50,
-  /** They repeat each message of a reign under a new signature, in case it counts twice. */
-  repeats: 35,
-  /** A reign meets another instance of them, which needs no forgery. */
-  twins: 10,
-};
-
 /** A reign draws one entry of a list. */
 export const COUNTS = {
   /** Rounds of requests whose messages all arrive. */

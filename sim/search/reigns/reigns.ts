@@ -3,11 +3,10 @@
  * all other messages are held.
  */
 import { leftOf } from '../../engine/index.ts';
-import { Attackers } from '../attack/attackers.ts';
 import { Stage } from '../attack/stage.ts';
 import { Elections } from './elections.ts';
 import { deliver, holdAll } from './held.ts';
-import { COUNTS, LIE_PERCENT, MOST, PERCENT } from './odds.ts';
+import { COUNTS, MOST, PERCENT } from './odds.ts';
 import { Requests } from './requests.ts';
 import type { Setting } from './setting.ts';
 import { Sides } from './sides.ts';
@@ -21,8 +20,6 @@ interface Reign {
 
 export class Reigns {
   private readonly setting: Setting;
-  /** They tell only the lies that `attack` tells too. */
-  private readonly attackers: Attackers | null;
   private readonly sides: Sides;
   private readonly requests: Requests;
   private readonly elections: Elections;
@@ -31,14 +28,11 @@ export class Reigns {
   private hasHadLeader = false;
 
   constructor(setting: Setting) {
-    const { driver, scope } = setting;
-    const mayLie = driver.world.correctNodes.length < driver.world.nodes.length && scope.lies > 0;
     this.setting = setting;
-    this.attackers = mayLie ? new Attackers(driver) : null;
     this.sides = new Sides(setting);
     this.requests = new Requests(setting);
     this.elections = new Elections(setting, this.requests);
-    this.crashesLeft = MOST.crashes * scope.crashes;
+    this.crashesLeft = MOST.crashes * setting.scope.crashes;
   }
 
   play(): void {
@@ -51,29 +45,17 @@ export class Reigns {
   }
 
   private reign(): void {
-    const { driver, cluster, scope } = this.setting;
+    const { driver, scope } = this.setting;
     const candidate = this.sides.candidate();
     const side = this.sides.sideOf(candidate);
-    this.aimLiesAt(side);
-    const stage = new Stage(driver, this.attackers, scope, side);
+    const stage = new Stage(driver, null, scope, side);
     stage.cuts = (event) => this.elections.forwardsRequest(event);
-    const before = cluster.decided();
     const elected = this.leaderOf(stage, candidate);
     this.hasHadLeader ||= elected >= 0;
     const leader = this.hasHadLeader ? elected : candidate;
     if (leader < 0) return;
     this.serve({ stage, side, leader });
-    if (cluster.decided() > before) this.attackers?.contest();
     this.sides.remember(side);
-  }
-
-  private aimLiesAt(side: readonly number[]): void {
-    const { attackers } = this;
-    const { driver } = this.setting;
-    if (attackers === null) return;
-    attackers.turnTo(driver.percent(LIE_PERCENT.lyingReign) ? side : []);
-    attackers.urge(driver.percent(LIE_PERCENT.repeats) ? side : []);
-    if (driver.percent(LIE_PERCENT.twins)) attackers.switchTwins();
   }
 
   /** The sitting leader or a new one, or -1. */

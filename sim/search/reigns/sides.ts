@@ -1,6 +1,6 @@
 /** Chooses the side of each reign: a candidate, and a quorum as that candidate counts it. */
 import { shuffled } from '../../faults/index.ts';
-import { LIE_PERCENT, PERCENT } from './odds.ts';
+import { PERCENT } from './odds.ts';
 import type { Setting } from './setting.ts';
 
 export class Sides {
@@ -38,11 +38,8 @@ export class Sides {
   missingVoters(leader: number, side: readonly number[]): number[] {
     const { driver, cluster, style } = this.setting;
     const avoids = driver.percent(style.avoidance);
-    const hasAttackers = driver.percent(LIE_PERCENT.inQuorum);
-    const rank = (node: number): number => {
-      if (hasAttackers && driver.world.isByzantine(node)) return -1;
-      return avoids ? Number(this.previous.includes(node)) + Number(node === this.foremost) : 0;
-    };
+    const rank = (node: number): number =>
+      avoids ? Number(this.previous.includes(node)) + Number(node === this.foremost) : 0;
     const added: number[] = [];
     for (const { voters, quorum } of cluster.electoratesOf(leader)) {
       const absent = voters.filter((node) => !side.includes(node) && !added.includes(node));

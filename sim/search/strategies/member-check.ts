@@ -9,6 +9,7 @@ import { everyMemberDecides, LOG_STAYS_BEHIND, MEMBER_PROGRESS } from '../../fau
 import { isMemberCheck, namesMemberProgress, sendCommands } from '../../faults/index.ts';
 import { phasesLiveness, phasesWithSeries } from '../phases/index.ts';
 import { loseMessages } from '../phases/losses.ts';
+import { reigns } from '../reigns/index.ts';
 import { Rng } from '../rng.ts';
 import type { Played, Runs, SearchContext, SearchStrategy, Watch } from '../search-strategy.ts';
 import { mayHaveBackedOff } from './end-run.ts';
@@ -30,8 +31,10 @@ interface Plan {
 export function beginRuns(strategy: SearchStrategy, context: SearchContext): Runs {
   const runs = strategy.begin(context);
   const { memberCheck } = context.scope;
-  // A correct node may need longer to catch up with a series than the check allows.
-  if (memberCheck === undefined || strategy === phasesWithSeries) return runs;
+  // A correct node may need longer than the check allows: to catch up with a series, or because
+  // reigns have made it back off.
+  if (memberCheck === undefined || strategy === phasesWithSeries || strategy === reigns)
+    return runs;
   const isOfLiveness = strategy === liveness || strategy === phasesLiveness;
   const oneIn = memberCheck === 'warns' ? ONE_IN.unasked : isOfLiveness ? 1 : ONE_IN.asked;
   const checked = (played: Played, number: number, watch?: Watch): Played => {
