@@ -123,15 +123,21 @@ export class BorrowedLies extends ScriptedLies {
     this.tryOn(misled, (to) => this.invent(attacker, to, lies));
   }
 
-  /** They cast whatever vote a correct node casts, so that a misled node gets its quorum. */
+  /**
+   * They cast whatever vote a correct node casts, so that a misled node gets its quorum. Only the
+   * voter and a leader get it, because another node may count just their first vote.
+   */
   private join(event: PendingEvent, vote: Part): void {
+    const counting = this.audience.filter((node) => node === event.from || this.leads(node));
     for (const attacker of this.hasMisled ? this.attackers() : []) {
       const forger = this.forgerOf(attacker);
-      const hash = contentHash([attacker, vote['type'], positionsOf(vote), wordOf(forger, vote)]);
-      if (this.backed.has(hash)) continue;
-      this.backed.add(hash);
+      const content = [vote['type'], positionsOf(vote), wordOf(forger, vote)];
       const own = takenOver(forger, vote, this.senderOf(event));
-      for (const to of this.audience) this.offer(attacker, to, own, 'double-vote');
+      for (const to of counting) {
+        const hash = contentHash([attacker, to, content]);
+        if (!this.backed.has(hash)) this.offer(attacker, to, own, 'double-vote');
+        this.backed.add(hash);
+      }
     }
   }
 
