@@ -71,11 +71,14 @@ export class Attack {
     const wantsAttacker = this.attackers !== null && driver.percent(PERCENT.attackerLeadsFirst);
     const changes = wantsAttacker ? all.length : driver.oneOf([0, driver.below(all.length)]);
     for (let i = 0; i < changes; i++) {
-      if (wantsAttacker && world.isByzantine(stage.leader())) return;
+      const old = stage.leader();
+      if (wantsAttacker && world.isByzantine(old)) return;
       // The log stays short, and the new leader's first proposal falls into the next stage.
-      const stale = new Set([null, world.nodeIds[stage.leader()]]);
+      const stale = new Set([null, world.nodeIds[old]]);
       stage.isOver = () => all.every((node) => !stale.has(observationOf(world, node)?.leader));
       stage.changeLeader();
+      // Some classes return to their first leader after each decision.
+      if (isClass && stage.leader() === old) return;
     }
   }
 
