@@ -92,6 +92,7 @@ export const modules: Cases = {
     say(copy['self'] === copy, copy['map'], copy['date'], copy['bytes'], copy['pattern']);
     say(copy['error'] instanceof RangeError, copy['big'], copy['hole']);
     say(copy['map'] instanceof Map, copy['date'] instanceof Date, copy.constructor === Object);
+    say(Object.keys(structuredClone(JSON.parse('{"__proto__":{},"toString":1,"a":2}'))));
   },
   'util checks types, formats and inspects'(say) {
     class Point {

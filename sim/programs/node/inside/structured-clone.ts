@@ -14,6 +14,8 @@ const errors: Readonly<Record<string, ErrorConstructor>> = {
   URIError: URIError,
 };
 
+const ORDINARY_FIELD = { writable: true, enumerable: true, configurable: true };
+
 export function structuredClone(value: unknown): unknown {
   return copy(value, new Map());
 }
@@ -57,7 +59,9 @@ function copy(value: unknown, seen: Map<unknown, unknown>): unknown {
 function copyFields(from: object, to: object, seen: Map<unknown, unknown>): object {
   for (const key of Object.keys(from)) {
     const value = copy((from as Record<string, unknown>)[key], seen);
-    Object.defineProperty(to, key, { value, writable: true, enumerable: true, configurable: true });
+    // An assignment is far quicker, but would call an inherited setter, such as `__proto__`.
+    if (key in to) Object.defineProperty(to, key, { value, ...ORDINARY_FIELD });
+    else (to as Record<string, unknown>)[key] = value;
   }
   return to;
 }
