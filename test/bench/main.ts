@@ -184,6 +184,11 @@ const benches: Readonly<Record<string, Bench>> = {
     onRequest: true,
     run: async () => (await import('./height-pbft/index.ts')).heightPbftBench(values),
   },
+  'planted-pbft': {
+    what: "which of eight further missing checks in PBFT classes the guide's property finds",
+    onRequest: true,
+    run: async () => (await import('./planted-pbft/index.ts')).plantedPbftBench(values),
+  },
   'whole-class': {
     what: "how many of the planted bugs the guide's tests find in a Raft, Paxos and PBFT class",
     onRequest: true,

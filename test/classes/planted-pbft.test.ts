@@ -1,0 +1,17 @@
+/** Each missing check of the benchmark `planted-pbft` does harm on plain Node. */
+import { expect } from 'vitest';
+import { BUGS } from '../bench/planted-pbft/bugs.ts';
+import { slow } from '../helpers/slow.ts';
+
+// A path in a variable keeps these files, which have no types, from the compiler.
+const project = '../bench/planted-pbft/project';
+const { Cluster, load } = await import(`${project}/cluster.mjs`);
+const { WITNESSES } = await import(`${project}/witnesses.mjs`);
+
+slow.each(Object.entries(BUGS))('%s does harm, and only with lies', async (name, bug) => {
+  const { liar, play } = WITNESSES[name];
+  const [flawed, correct] = [await load(bug.folder, bug), await load(bug.folder)];
+  expect(await new Cluster(flawed, liar).harmOf(play)).toBe(bug.harm);
+  expect(await new Cluster(correct, liar).harmOf(play)).toBe('none');
+  expect(await new Cluster(flawed, liar).harmOf(() => {})).toBe('none');
+});
