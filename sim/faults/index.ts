@@ -7,7 +7,8 @@ export { distance, grafts, inPlaceOf, positionsOf, takenOver } from './byzantine
 export { spoiledVersions, withFalseEvidence } from './byzantine/borrow.ts';
 export { kindOf, Shapes } from './byzantine/shapes.ts';
 export { flattened, nested } from './byzantine/flat.ts';
-export { mentions, partsIn, SeenParts, signatureOf, type Part } from './byzantine/parts.ts';
+export { holdsSignature, mentions, partsIn, SeenParts, signatureOf } from './byzantine/parts.ts';
+export type { Part } from './byzantine/parts.ts';
 export { signedAs, withSignature, type Forger } from './byzantine/rewrite.ts';
 export { INVALID_TAG } from './byzantine/signatures.ts';
 export { MOST_TRIALS, mutableCopy, placeOf, slotsIn } from './byzantine/signing.ts';

@@ -25,9 +25,9 @@ export const attack: SearchStrategy = {
       const before = world.counters.events;
       watch?.(world);
       const driver = new Driver(world, context.seedOf(number), HORIZONS * context.scope.horizon);
-      if (mayBeScripted(context, driver) && driver.percent(PERCENT.scripted)) {
-        return scriptedRun(context, number, world, watch);
-      }
+      const isScripted = mayBeScripted(context, driver) && driver.percent(PERCENT.scripted);
+      const scripted = isScripted ? scriptedRun(context, number, world, watch) : null;
+      if (scripted !== null) return scripted;
       const plan = new Attack(driver, context);
       driver.during(() => plan.play());
       const events = world.counters.events - before;

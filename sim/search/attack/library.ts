@@ -1,7 +1,7 @@
 /** The true messages of a few scripted runs with other requests, from which attackers borrow. */
 import { keptContentHash, type Strategy } from '../../engine/index.ts';
 import { flattened, hasEvidence, kindOf, positionsOf, Shapes } from '../../faults/index.ts';
-import type { Part } from '../../faults/index.ts';
+import { holdsSignature, type Part } from '../../faults/index.ts';
 import type { SearchContext } from '../search-strategy.ts';
 import { observationOf } from '../strategies/liveness.ts';
 import { Dice } from './dice.ts';
@@ -18,6 +18,10 @@ export interface Borrowed {
 }
 
 export interface Library {
+  /**
+   * Only those with a signature of `host.sign`. Others may hold signatures of the class's own,
+   * which would stay valid, although no correct node has made them in this run.
+   */
   readonly messages: readonly Borrowed[];
   readonly shapes: Shapes;
   /** The types of the messages that lead to a decision without faults, in their order. */
@@ -105,5 +109,6 @@ function collect(context: SearchContext, strategy: Strategy): Library {
   const catchUps = proofs.filter((type) => !usual.includes(type));
   const shapes = new Shapes();
   for (const { message } of messages.values()) shapes.add(message);
-  return { messages: [...messages.values()], shapes, phases: [...phases], proofs, catchUps };
+  const signed = [...messages.values()].filter(({ message }) => holdsSignature(message));
+  return { messages: signed, shapes, phases: [...phases], proofs, catchUps };
 }

@@ -49,7 +49,8 @@ export class Rivals {
 
   /**
    * A few of the nearest messages, as the attacker's own and in the place of `truth`: those with
-   * the least and the most evidence, or else those for the first positions that `truth` leaves open.
+   * the least and the most evidence, or else those for the first positions that `truth` leaves
+   * open.
    */
   private placed(messages: readonly Borrowed[], truth: Part): Part[] {
     const nearest = this.nearest(messages, truth).toSorted(bySignatures);

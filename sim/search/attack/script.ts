@@ -134,7 +134,7 @@ export function playScript(driver: Driver, script: Script, cast: Cast): void {
     if (i === 0 || !view.isOneAway) away = -1;
     else if (away < 0) away = foremost(driver, correct, dice);
     const stage = stageOf(all.filter((node) => node !== away));
-    // Who leads a view is known only once it has begun.
+    // The leader of a view is known only once the view has begun.
     const lastView = (): number =>
       world.isByzantine(stage.leader()) ? Math.min(last, i + script.viewsAfterAttacker) : last;
     const cuts = cutOf(driver, view, cast.phases, dice.oneOf(correct));

@@ -26,12 +26,13 @@ export function mayBeScripted({ scope }: SearchContext, { world, hasLyingClass }
   return hasLyingClass && isNew && scope.lies > 0 && world.adversary?.readsHeaders === true;
 }
 
+/** Null, with the world unchanged, if it has drawn borrowed lies and there is nothing to borrow. */
 export function scriptedRun(
   context: SearchContext,
   number: number,
   world: World,
   watch?: Watch,
-): Played {
+): Played | null {
   const events = HORIZONS * context.scope.horizon;
   const driver = new Driver(world, context.seedOf(number) + 1, events);
   const { strategy } = world.draws;
@@ -39,6 +40,7 @@ export function scriptedRun(
   const before = world.counters.events;
   const cast = { scope: context.scope, phases: library.phases };
   const kind = driver.oneOf(SCRIPT.kinds);
+  if (kind === 'borrowed' && library.messages.length === 0) return null;
   const script = drawScript(driver, world.nodes.length, kind);
   const opponents = new LIES[kind](driver, library, script);
   driver.during(() => playScript(driver, script, { ...cast, opponents }));
