@@ -118,7 +118,7 @@ slow('a class is not accused of what only reordering or a restart would show', (
   expect(firstViolation(runsOf(scenario, amount(10, 300)))).toBeUndefined();
 });
 
-/** Its backups pass requests on. Each node handles its requests at a timeout that keeps doubling. */
+/** Its backups pass requests on. A node handles its requests at a timeout that keeps doubling. */
 const PRIMARY_BACKUP = `
   export const invariants = {
     'no request is submitted twice'(nodes) {
