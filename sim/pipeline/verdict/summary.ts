@@ -6,7 +6,7 @@ import { messagesOf } from '../../reasons/index.ts';
 import { nodeKindOf } from '../../scenario/index.ts';
 import {
   needsMoreThanSeed,
-  beginRuns,
+  beginProbedRuns,
   SearchContext,
   SHARED_SEED,
   strategiesOfSeed,
@@ -116,7 +116,7 @@ function isValueOfItsSeed(target: Target, found: Found): boolean {
   // The property would end with an error of these runs.
   const passBefore = aside(() =>
     strategies.slice(0, place).every((strategy) => {
-      const runs = beginRuns(strategy, context);
+      const runs = beginProbedRuns(strategy, context);
       if (strategy === portfolio.scout) return !runs.scout?.(runSeed)?.failure;
       return runs.run(runSeed).violation === null;
     }),
