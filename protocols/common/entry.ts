@@ -25,6 +25,7 @@ export function mutantEntry(protocol: string, mutant: Mutant, options: object = 
     control: control !== undefined,
     ...(sets.length === 0 ? {} : { sets: Object.fromEntries(sets) }),
     ...(remark === undefined ? {} : { remark }),
+    ...(mutant.deep && { deep: true }),
     ...(script === undefined ? {} : { script }),
   };
 }

@@ -19,6 +19,11 @@ export interface Mutant {
   readonly remark?: string;
   /** Why the mutant is equivalent to the correct protocol. No invariant may flag it. */
   readonly control?: string;
+  /**
+   * A default search often misses it in a million events, and may never find it. So a test has a
+   * fixed run for it, and `schism mutants` searches for it only on request.
+   */
+  readonly deep?: true;
   readonly script?: MutantScript;
 }
 

@@ -115,6 +115,7 @@ describe('schism mutants', () => {
           control: false,
         },
       ],
+      leftOut: [],
       score: 1,
       verdict: { outcome: 'passed', failures: [], reasons: [] },
     });
@@ -179,6 +180,7 @@ describe('schism mutants', () => {
     expect(code).toBe(130);
     expect(JSON.parse(out)).toEqual({
       mutants: [],
+      leftOut: expect.any(Array),
       score: null,
       verdict: { outcome: 'interrupted', failures: [], reasons: [] },
     });

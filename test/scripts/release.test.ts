@@ -20,7 +20,10 @@ function release(stages: readonly string[], failing = '') {
   for (const name of ['run', 'npm']) writeFileSync(join(ci, name), STAND_IN, { mode: 0o755 });
   const env = { PATH: `${ci}:${process.env['PATH'] ?? ''}`, FAILING: failing };
   const { status, stdout } = spawnSync(join(ci, 'release'), stages, { env, encoding: 'utf8' });
-  const started = stdout.match(/(?<=^started (?:run --silent soak -- |(?=--all))).*/gm) ?? [];
+  const commands = stdout.match(/(?<=^started ).*/gm) ?? [];
+  const started = commands.map((line) =>
+    line.replace(/^run --silent soak -- (?:--amount \d+ )?/, ''),
+  );
   return { status, started, failed: stdout.match(/^\w+(?= FAILED)/gm) ?? [] };
 }
 

@@ -139,6 +139,7 @@ export const correctedChangeMutants: readonly MultiPaxosMutant[] = [
     violates: [CURRENT_ACCEPTORS],
     needs: ['membership', 'crash'],
     minNodes: 3,
+    deep: true,
     sources,
     rules: { announcesChanges: false },
     options: { acceptors: ['n1'], proposers: ['n1', 'n2'] },
@@ -165,6 +166,7 @@ export const correctedChangeMutants: readonly MultiPaxosMutant[] = [
     violates: ['multi-paxos/learners-catch-up'],
     needs: ['crash', 'loss'],
     minNodes: 3,
+    deep: true,
     sources: [UNTIL_0_12, 'Paxos Made Simple §2.3'],
     rules: { asksCurrentLeader: false },
     script: {

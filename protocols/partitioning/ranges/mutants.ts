@@ -101,6 +101,7 @@ export const rangeMutants: readonly RuleMutant<RangeRules>[] = [
     violates: [NOTHING_LOST, LINEARIZABLE],
     needs: ['move', 'split', 'delay'],
     minNodes: 3,
+    deep: true,
     sources: ['Schism 0.12.0'],
     rules: { keepsCopyNewerThanRoutes: false },
     script: {
@@ -223,6 +224,7 @@ export const rangeMutants: readonly RuleMutant<RangeRules>[] = [
     violates: [NOTHING_LOST, LINEARIZABLE],
     needs: ['move', 'split', 'delay', 'loss'],
     minNodes: 3,
+    deep: true,
     sources: ['Schism 0.12.0'],
     rules: { splitReplacesOldCopy: false },
     script: {
@@ -280,6 +282,7 @@ export const rangeMutants: readonly RuleMutant<RangeRules>[] = [
     violates: ['partitioning/progress'],
     needs: ['move', 'spare'],
     minNodes: 2,
+    deep: true,
     sources: ['Schism 0.12.0'],
     rules: { asksEveryMember: false },
     script: {

@@ -74,6 +74,7 @@ export const replicatedMutants: readonly RuleMutant<ReplicatedRules>[] = [
     violates: ['partitioning/scan-is-whole'],
     needs: ['clients', 'split'],
     minNodes: 2,
+    deep: true,
     sources: ['Schism 0.12.0'],
     rules: { scanTellsEnd: false },
     script: {

@@ -94,6 +94,7 @@ export const ringMutants: readonly RuleMutant<StoreRules>[] = [
     violates: [AGREE],
     needs: ['clients', 'join', 'delay'],
     minNodes: 3,
+    deep: true,
     sources: ['Schism 0.12.0'],
     rules: { deletesLateCopy: false },
     script: {

@@ -27,6 +27,7 @@ export const correctedStallMutants: readonly PbftMutant[] = [
     violates: [LIVE],
     needs: ['partition', 'crash'],
     minNodes: 4,
+    deep: true,
     sources: [RELEASED],
     rules: { keepsBatches: false },
     script: {
@@ -66,6 +67,7 @@ export const correctedStallMutants: readonly PbftMutant[] = [
     violates: [SERVED],
     needs: ['partition', 'clients'],
     minNodes: 4,
+    deep: true,
     sources: [RELEASED],
     rules: { watchesOldest: false },
     script: {
@@ -112,6 +114,7 @@ export const correctedStallMutants: readonly PbftMutant[] = [
     violates: [LIVE],
     needs: ['partition', 'crash'],
     minNodes: 4,
+    deep: true,
     sources: [RELEASED],
     rules: { forwardsPrepares: false },
     script: {
@@ -143,6 +146,7 @@ export const correctedStallMutants: readonly PbftMutant[] = [
     violates: [LIVE],
     needs: ['partition', 'crash'],
     minNodes: 4,
+    deep: true,
     sources: [RELEASED],
     rules: { catchesUpWhenIdle: false },
     script: {
@@ -169,6 +173,7 @@ export const correctedStallMutants: readonly PbftMutant[] = [
     violates: [LIVE],
     needs: ['partition', 'crash'],
     minNodes: 4,
+    deep: true,
     sources: [RELEASED],
     rules: { asksForMissedView: false },
     script: {
@@ -205,6 +210,7 @@ export const correctedStallMutants: readonly PbftMutant[] = [
     violates: [LIVE],
     needs: ['partition', 'crash'],
     minNodes: 4,
+    deep: true,
     sources: [RELEASED],
     rules: { fetchesProof: false },
     script: {
@@ -237,6 +243,7 @@ export const correctedStallMutants: readonly PbftMutant[] = [
     violates: [SERVED],
     needs: ['partition', 'crash', 'clients'],
     minNodes: 4,
+    deep: true,
     sources: [RELEASED],
     rules: { awaitsTentative: false },
     options: { tentative: true },
@@ -301,6 +308,7 @@ export const correctedStallMutants: readonly PbftMutant[] = [
     violates: [SERVED],
     needs: ['clients', 'no-retry'],
     minNodes: 4,
+    deep: true,
     sources: [RELEASED],
     rules: { primaryKeepsPlaces: false },
   },

@@ -57,6 +57,7 @@ export const correctedMutants: readonly PbftMutant[] = [
     violates: [AGREEMENT],
     needs: ['liar', 'partition'],
     minNodes: 4,
+    deep: true,
     sources: [RELEASED],
     rules: { hasWholeNumbers: () => true },
     script: {
@@ -90,6 +91,7 @@ export const correctedMutants: readonly PbftMutant[] = [
     violates: [VALIDITY],
     needs: ['liar', 'partition'],
     minNodes: 4,
+    deep: true,
     sources: [RELEASED],
     rules: { verifiesFetched: ({ authenticators }) => authenticators !== true },
     options: { authenticators: true },
@@ -108,6 +110,7 @@ export const correctedMutants: readonly PbftMutant[] = [
     violates: [LINEARIZABLE],
     needs: ['liar', 'clients', 'partition'],
     minNodes: 4,
+    deep: true,
     sources: [RELEASED],
     rules: {
       readsAfter: ({ tentative, preparedBefore }) =>
@@ -158,6 +161,7 @@ export const correctedMutants: readonly PbftMutant[] = [
     violates: [LINEARIZABLE],
     needs: ['liar', 'clients'],
     minNodes: 4,
+    deep: true,
     sources: [RELEASED],
     rules: { comparesTypes: false },
     script: {
@@ -194,6 +198,7 @@ export const correctedMutants: readonly PbftMutant[] = [
     violates: [LINEARIZABLE],
     needs: ['clients', 'deletes', 'partition'],
     minNodes: 3,
+    deep: true,
     sources: [RELEASED],
     rules: { comparesSpans: false },
     options: { readOnly: true },
@@ -228,6 +233,7 @@ export const correctedMutants: readonly PbftMutant[] = [
     violates: [LINEARIZABLE],
     needs: ['clients', 'partition'],
     minNodes: 3,
+    deep: true,
     sources: [RELEASED],
     rules: { separatesTentative: false },
     options: { tentative: true, readOnly: true },

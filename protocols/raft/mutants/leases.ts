@@ -313,6 +313,7 @@ export const leaseMutants: readonly RaftMutant[] = [
     violates: [LIN],
     needs: ['clients', 'clocks', 'partition'],
     minNodes: 3,
+    deep: true,
     sources: ['Schism 0.12.0, in its own Raft'],
     handlers: (original) =>
       aroundVoteRequests(original, (state, handle) => {
@@ -345,6 +346,7 @@ export const leaseMutants: readonly RaftMutant[] = [
     violates: ['raft/liveness'],
     needs: ['clock-step', 'crash'],
     minNodes: 3,
+    deep: true,
     sources: ['Schism 0.12.0, in its own Raft'],
     handlers: (original) =>
       aroundVoteRequests(original, (state, handle) => {

@@ -74,6 +74,7 @@ export const storageMutants: readonly RaftMutant[] = [
     violates: ['raft/match-on-disk'],
     needs: ['crash', 'disk', 'partition', 'reorder'],
     minNodes: 5,
+    deep: true,
     sources: ['Schism 0.12.0, in its own Raft'],
     rules: { waitsForTerm: false },
     options: { asyncStorage: true },
@@ -129,6 +130,7 @@ export const storageMutants: readonly RaftMutant[] = [
     violates: ['raft/match-on-disk'],
     needs: ['crash', 'disk', 'snapshot'],
     minNodes: 3,
+    deep: true,
     sources: ['Schism 0.12.0, in its own Raft'],
     handlers: () => ({ tear: () => undefined }),
     script: {

@@ -57,6 +57,7 @@ export const threePhaseMutants: readonly RuleMutant<CommitRules>[] = [
     violates: [ATOMICITY],
     needs: ['clients', 'crash', 'short-ticks'],
     minNodes: 3,
+    deep: true,
     sources: ['Schism 0.12.0', TERMINATION],
     rules: { keepsStandings: false },
     script: {
@@ -82,6 +83,7 @@ export const threePhaseMutants: readonly RuleMutant<CommitRules>[] = [
     violates: [ATOMICITY],
     needs: ['clients', 'crash', 'disk'],
     minNodes: 3,
+    deep: true,
     sources: ['Schism 0.12.0', TERMINATION],
     rules: { distrustsRestarted: false },
     script: {
@@ -113,6 +115,7 @@ export const threePhaseMutants: readonly RuleMutant<CommitRules>[] = [
     violates: [ATOMICITY],
     needs: ['clients', 'crash', 'disk'],
     minNodes: 3,
+    deep: true,
     sources: [TERMINATION],
     rules: { outwaitsRestarted: false },
     script: {
@@ -150,6 +153,7 @@ export const threePhaseMutants: readonly RuleMutant<CommitRules>[] = [
     violates: ['transactions/vote-covers-work', 'history/linearizable'],
     needs: ['clients', 'delay'],
     minNodes: 2,
+    deep: true,
     sources: ['Bernstein, Hadzilacos and Goodman 1987, §3.2'],
     rules: { checksOwnWork: false },
     script: {

@@ -95,6 +95,7 @@ export const percolatorMutants: readonly RuleMutant<PercolatorRules>[] = [
     violates: [PROGRESS],
     needs: ['clients', 'crash', 'clock-step'],
     minNodes: 2,
+    deep: true,
     sources: ['Schism 0.12.0'],
     rules: { isExpired: (ageMs, ttlMs) => ageMs > ttlMs },
     script: {
@@ -120,6 +121,7 @@ export const percolatorMutants: readonly RuleMutant<PercolatorRules>[] = [
     violates: ['percolator/atomicity'],
     needs: ['clients', 'crash', 'delay'],
     minNodes: 2,
+    deep: true,
     sources: ['Schism 0.12.0'],
     rules: { asksOwnPrimary: false },
     script: {

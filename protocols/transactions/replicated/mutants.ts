@@ -81,6 +81,7 @@ export const replicatedMutants: readonly RuleMutant<ReplicatedRules>[] = [
     violates: ['transactions/votes-last', 'history/linearizable'],
     needs: ['clients', 'loss'],
     minNodes: 2,
+    deep: true,
     sources: ['Schism 0.12.0'],
     rules: { recognizesOwnSwap: false },
     script: {
@@ -109,6 +110,7 @@ export const replicatedMutants: readonly RuleMutant<ReplicatedRules>[] = [
     violates: ['transactions/votes-last', 'history/linearizable'],
     needs: ['clients', 'crash', 'delay', 'clock-step'],
     minNodes: 2,
+    deep: true,
     sources: ['Schism 0.12.0'],
     rules: { namesWriter: false },
     script: {
@@ -167,6 +169,7 @@ export const replicatedMutants: readonly RuleMutant<ReplicatedRules>[] = [
     violates: ['transactions/answer-is-committed', 'history/linearizable'],
     needs: ['clients', 'delay'],
     minNodes: 2,
+    deep: true,
     sources: ['Berenson et al. 1995, A5A'],
     rules: { locksReads: false },
     script: {
@@ -203,6 +206,7 @@ export const replicatedMutants: readonly RuleMutant<ReplicatedRules>[] = [
     violates: ['transactions/no-lock-blocks'],
     needs: ['clients', 'spare'],
     minNodes: 2,
+    deep: true,
     sources: ['Schism 0.12.0'],
     rules: { asksEveryMember: false },
     script: {

@@ -1,6 +1,6 @@
 /** `schism mutants`: reports which mutants the search catches, by which invariant, and how fast. */
 import { catalogue, mutants } from '../../load/registry/index.ts';
-import { nearest, PROGRAMS } from '../../scenario/index.ts';
+import { nearest, PROGRAMS, type MutantEntry } from '../../scenario/index.ts';
 import {
   attempts,
   ExitCode,
@@ -16,14 +16,21 @@ import type { MutantsFlags } from './flags.ts';
 import { jobsOf, milliseconds, wholeNumber } from '../input/index.ts';
 import { portfolioNamed, verdictOf } from '../../pipeline/index.ts';
 import { reason } from '../../reasons/index.ts';
+import { count } from '../../report/story/index.ts';
 
 /** In a larger cluster, a search covers almost none of the possible behaviour. */
 const MOST_NODES = 100;
 
+interface Selection {
+  readonly wanted: readonly Wanted[];
+  /** The ids of the deep mutants, which are not searched and do not count in `score`. */
+  readonly leftOut: readonly string[];
+}
+
 /** Returns the exit code. */
 export async function mutantsCommand(flags: MutantsFlags, session: Session): Promise<ExitCode> {
   const { io } = session;
-  const plan = checked(flags, session);
+  const { leftOut, ...plan } = checked(flags, session);
   const { wanted } = plan;
   const interruption = new Interruption(io, 'reporting the mutants that have finished');
   const line = new LiveLine(io);
@@ -54,28 +61,29 @@ export async function mutantsCommand(flags: MutantsFlags, session: Session): Pro
     isInterrupted: interruption.isOn,
   });
   if (flags.json === true) {
-    io.print(`${JSON.stringify({ mutants: rows.map(jsonOf), score, verdict })}\n`);
-  } else io.print(`\n${summary(rows, score)}\n`);
+    io.print(`${JSON.stringify({ mutants: rows.map(jsonOf), leftOut, score, verdict })}\n`);
+  } else io.print(`\n${summary(rows, score)}\n${leftOutText(leftOut, session)}`);
   return interruption.isOn ? ExitCode.interrupted : VERDICT_CODES[verdict.outcome];
 }
 
 /** Validates the flags. Throws one UsageError that lists all problems. */
-function checked(flags: MutantsFlags, session: Session): MutantPlan {
+function checked(flags: MutantsFlags, session: Session): MutantPlan & Selection {
   const problems: string[] = [];
   const attempt = attempts(problems);
-  const wanted = attempt(() => chosen(flags, session));
+  const selection = attempt(() => chosen(flags, session));
   const seeds = attempt(() => wholeNumber('--seeds', flags.seeds, 1000));
   const cpuMs = attempt(() => milliseconds('--budget', flags.budget));
   const portfolio = attempt(() => portfolioNamed(flags.strategy));
   const jobs = attempt(() => jobsOf(flags.jobs));
-  if (!wanted || !seeds || !cpuMs || !portfolio || !jobs) throw new UsageError(problems.join('\n'));
-  return { wanted, seeds, cpuMs, strategy: flags.strategy, jobs };
+  if (!selection || !seeds || !cpuMs || !portfolio || !jobs)
+    throw new UsageError(problems.join('\n'));
+  return { ...selection, seeds, cpuMs, strategy: flags.strategy, jobs };
 }
 
 /**
  * The selected mutants, once per cluster size. Throws a UsageError that lists every unknown name.
  */
-function chosen({ protocol, only, nodes }: MutantsFlags, { call }: Session): readonly Wanted[] {
+function chosen({ protocol, only, nodes }: MutantsFlags, { call }: Session): Selection {
   const problems: string[] = [];
   const hint = (word: string, known: readonly string[], what: string) => {
     const near = nearest(word, known);
@@ -103,7 +111,18 @@ function chosen({ protocol, only, nodes }: MutantsFlags, { call }: Session): rea
   }
   if (problems.length === 0 && all.length === 0) problems.push(`${protocol} has no mutants`);
   if (problems.length > 0) throw new UsageError(problems.join('\n'));
-  const named = ids === undefined ? all : all.filter(({ id }) => ids.includes(id));
+  if (ids !== undefined) {
+    const named = all.filter(({ id }) => ids.includes(id));
+    return { wanted: inSizes(named, sizes), leftOut: [] };
+  }
+  // A deep mutant would use up the budget of each seed, and make every such command inconclusive.
+  const usual = all.filter(({ deep }) => !deep);
+  const leftOut = all.filter(({ deep }) => deep).map(({ id }) => id);
+  return { wanted: inSizes(usual, sizes), leftOut };
+}
+
+/** Each mutant in each size that is large enough for it. Throws a UsageError if there is none. */
+function inSizes(named: readonly MutantEntry[], sizes: readonly number[] | null): Wanted[] {
   if (sizes === null) return named.map(({ protocol, id }) => ({ protocol, id }));
   const wanted = named.flatMap(({ protocol, id, minNodes }) =>
     sizes.filter((size) => size >= minNodes).map((size) => ({ protocol, id, nodes: size })),
@@ -185,6 +204,13 @@ function summary(rows: readonly MutantRow[], score: number | null): string {
   const help = `Early warnings aimed attacks that found ${aimed === 0 ? 'none' : aimed} of them.`;
   const totals = `${caught} of ${errors.length} bugs caught, ${silence}${end}`;
   return caught + aimed === 0 ? totals : `${totals}\n${help}`;
+}
+
+function leftOutText(ids: readonly string[], session: Session): string {
+  if (ids.length === 0) return '';
+  const bugs = count(ids.length, 'deep bug');
+  const text = `The score leaves out ${bugs}, which a search often misses: ${ids.join(', ')}.`;
+  return wrapper(session)('', `${text} To search for such a bug, name it with --only.`);
 }
 
 function jsonOf(row: MutantRow) {

@@ -43,6 +43,8 @@ const help = helpAfterOptions({
       'medians up to the first violation, or over the whole budget if there was none. The ' +
       'searches of a control share one budget. Outside Linux, before Node 22.19, CPU time is ' +
       'measured by the wall clock.',
+    'Some bugs are marked as deep, because a search often misses them. The ' +
+      'command lists them, and searches for one only if --only names it.',
     'An early warning that a mutant turns off may still aim attacks, and the result says if one ' +
       'of them found the bug. Attacks count as events, but not as runs. With --strategy, a ' +
       'search has no such help.',
@@ -51,7 +53,7 @@ const help = helpAfterOptions({
       'reported.',
   ],
   exitCodes: {
-    0: 'all bugs were caught, and all controls passed',
+    0: 'all searched bugs were caught, and all controls passed',
     1: 'a control was reported as a violation',
     2: 'invalid options',
     3: 'a bug was not caught within its budget',
