@@ -88,7 +88,8 @@ slow.each([
   expect(code).toBe(exit);
 });
 
-slow('the list of mutants names their options', async () => {
+slow('the list of mutants names their options, and says which are deep', async () => {
   const { out } = await cli(['list', 'mutants']);
   expect(out).toMatch(/^prevote-clears-vote .* Sets pre_vote: true\.$/m);
+  expect(out).toMatch(/^3pc-peer-forgotten .* Deep: a search often misses it\.$/m);
 });

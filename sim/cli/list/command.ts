@@ -23,7 +23,7 @@ import {
   type MutantEntry,
 } from '../../scenario/index.ts';
 
-/** One row. Fields other than `name`, `text` and `sets` appear only in JSON. */
+/** One row. Fields other than `name`, `text`, `sets` and `deep` appear only in JSON. */
 interface Item extends Partial<Omit<MutantEntry, 'id' | 'description' | 'remark'> & TraceSummary> {
   readonly name: string;
   readonly text: string;
@@ -74,7 +74,9 @@ export async function listCommand(
     const indent = wanted.length > 1 ? '  ' : '';
     const width = Math.max(0, ...items.map((item) => item.name.length));
     for (const item of items) {
-      const text = item.sets ? `${item.text} Sets ${writeInline(item.sets)}.` : item.text;
+      const sets = item.sets ? ` Sets ${writeInline(item.sets)}.` : '';
+      const deep = item.deep ? ' Deep: a search often misses it.' : '';
+      const text = item.text + sets + deep;
       io.print(`${indent}${item.name.padEnd(width)}  ${paint.dim(text)}`.trimEnd());
       io.print('\n');
     }

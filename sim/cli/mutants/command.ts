@@ -154,12 +154,10 @@ function rowText(row: MutantRow, width: number, session: Session): string {
   const { id, nodes, control, found, searches, runs, events } = row;
   const isGood = control ? found === 0 : row.caught;
   const sign = isGood ? paint.good(paint.yes) : paint.bad(paint.no);
-  const head = `${sign} ${id.padEnd(width)}  ${nodes} nodes`;
-  const number = (value: number) => Math.round(value).toLocaleString('en');
+  const head = `${sign} ${id.padEnd(width)}  ${count(nodes, 'node')}`;
   if (found === 0) {
     const silent = control ? 'control: no violation' : 'not caught';
-    const cost = `${number(events)} events (${number(runs)} runs), ${seconds(row)}`;
-    return `${head}  ${silent} in ${cost}\n`;
+    return `${head}  ${silent} in ${costText(runs, events)}, ${seconds(row)}\n`;
   }
   const by = row.expected ? row.invariant : `${row.invariant} (not the documented invariant)`;
   const some = found < searches ? `  ${found} of ${searches} searches` : '';
