@@ -16,7 +16,7 @@ export function observe(state: MultiPaxosState): Observation {
   const hasMajorities = options.prepareQuorum === null && options.acceptQuorum === null;
   const { acceptors } = latestConfiguration(state);
   const eligible = eligibleOf(options, acceptors);
-  return {
+  const observation = {
     role,
     epoch: epochOf(role === 'follower' ? state.seen : state.ballot, state.nodes.length),
     leads: role === 'leader',
@@ -25,6 +25,11 @@ export function observe(state: MultiPaxosState): Observation {
     applied,
     log: logOf(state),
     electorates,
+  };
+  // A search observes a node after every event, and a spread is slow even if it adds nothing.
+  if (hasMajorities && eligible === acceptors) return observation;
+  return {
+    ...observation,
     ...(hasMajorities ? {} : { quorum: quorumOf(state, electorates) }),
     ...(eligible === acceptors ? {} : { eligible }),
   };

@@ -216,7 +216,7 @@ class Watch implements Monitor {
   private lookAtBase(change: Change): Answer {
     const { base: slot, baseOrigin: origin } = change.state.chosen;
     if (slot <= change.before.decided || origin === 0) return null;
-    const about: CompactedChange = { ...change, slot, origin };
+    const about: CompactedChange = merged(change, { slot, origin });
     return ask(this.hooks.onCompacted, this.checkers, about);
   }
 

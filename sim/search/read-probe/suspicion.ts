@@ -59,9 +59,12 @@ function rivalsAmong(epochs: readonly number[]): Rivals | null {
 
 function highestBelow(epochs: readonly number[], limit: number): number {
   let highest = -1;
+  let highestEpoch = NOT_LEADING;
   for (let node = 0; node < epochs.length; node++) {
     const epoch = epochs[node] as number;
-    if (epoch < limit && epoch > (epochs[highest] ?? NOT_LEADING)) highest = node;
+    if (epoch >= limit || epoch <= highestEpoch) continue;
+    highest = node;
+    highestEpoch = epoch;
   }
   return highest;
 }
