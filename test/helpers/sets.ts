@@ -54,6 +54,7 @@ export const RELEASE: readonly string[] = [
   'services/',
   'sql/anomalies.outside.ts',
   'sql/libraries.outside.ts',
+  'stand-ins/faults.outside.ts',
   'stand-ins/mail-and-s3.outside.ts',
   'try/jest.outside.ts',
   'try/services.outside.ts',
@@ -90,6 +91,8 @@ export const RELEASE: readonly string[] = [
   'install/site.outside.ts',
   'install/ways-in.outside.ts',
   'sql/guide.outside.ts',
+  'try/try.outside.ts',
+  'viewer/course.outside.ts',
 ];
 
 /** `.ci/run` keeps the slow and outside tests of these on Node 20. Entries are below `test/`. */

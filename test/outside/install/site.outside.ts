@@ -103,7 +103,7 @@ test.skipIf(chromiumPath === null)('the site is readable, and asks no other host
   await page.click('a.begin');
   await page.waitForSelector('.stage .lesson');
   await page.click('text=all lessons');
-  await page.click('nav a:has-text("Schism")');
+  await page.click('header a:has-text("Schism")');
   await page.waitForSelector('main iframe');
   expect(complaints.filter((one) => !one.startsWith(`request: ${home}`))).toEqual([]);
 });
