@@ -12,7 +12,7 @@ const searched = errors.filter(({ deep }) => !deep);
 const leftOut = errors.length - searched.length;
 
 export const everyMutant: Soak = {
-  what: `default searches, all of which have to find their mutant; ${leftOut} deep ones are left out`,
+  what: `default searches, each of which has to find its mutant; ${leftOut} deep ones are left out`,
   amount: 3 * searched.length,
   parts: () => searched.length,
   run(index, amount) {
