@@ -9,12 +9,14 @@ const { constant, constantFrom, record } = fc;
 
 const REGIONS = ['eu', 'us'];
 
-const clusters: fc.Arbitrary<Cluster> = record({
-  nodes: constantFrom(1, 2, 3, 3, 3, 4, 4, 4, 5, 5, 6, 7).map((count) =>
-    Array.from({ length: count }, (_, i) => nodeName(i)),
-  ),
-  latencyMs: mostly(10, 1, 3, 40, 100),
-});
+function clusters(fewestNodes: number): fc.Arbitrary<Cluster> {
+  return record({
+    nodes: constantFrom(1, 2, 3, 3, 3, 4, 4, 4, 5, 5, 6, 7).map((count) =>
+      Array.from({ length: Math.max(count, fewestNodes) }, (_, i) => nodeName(i)),
+    ),
+    latencyMs: mostly(10, 1, 3, 40, 100),
+  });
+}
 
 const shapes = mostly<Keys>({ shape: 'uniform' }, ...latencyShapes.map((shape) => ({ shape })), {
   shape: 'uniform',
@@ -33,8 +35,8 @@ const retries = mostly<object>(
 );
 
 /** The keys of a scenario without clients and faults. It may be invalid. */
-export function clustersOf(entry: ProtocolEntry): fc.Arbitrary<Keys> {
-  return clusters.chain((cluster) =>
+export function clustersOf(entry: ProtocolEntry, fewestNodes = 1): fc.Arbitrary<Keys> {
+  return clusters(fewestNodes).chain((cluster) =>
     record({
       options: drawn(entry.optionsSchema, cluster),
       shape: shapes,

@@ -23,6 +23,11 @@ slow.each(entries)('no invariant of $name holds without its subject (seed 1)', (
   expect(oneForEach(entry).flatMap((mutant) => withoutSubject(entry, mutant, 1))).toEqual([]);
 });
 
+slow('a mutant that needs more nodes than the draw has gets a world (seed 1)', () => {
+  const mutant = mutantOf('paxos-leader-fetches-too-long');
+  expect(withoutSubject(entryOf(mutant.protocol), mutant, 1)).toEqual([]);
+});
+
 slow.each(entries)(
   '$name shows no progress while its nodes ignore each other (seed 1)',
   (entry) => {

@@ -14,6 +14,7 @@ import { NEED_NO_MESSAGE, NEED_NO_REQUEST, SEE_THE_START } from './subjects.ts';
 import type { Keys } from './mostly.ts';
 import { clusterOf } from './options.ts';
 import { holdingIn } from './promised.ts';
+import { valid } from './valid.ts';
 import { opened } from './worlds.ts';
 
 const MOST_EVENTS = 20_000;
@@ -25,16 +26,20 @@ function holdingAfter(subject: Subject, seed: string): string[] {
   return reason === 'events' ? [] : holdingIn(world);
 }
 
-/** A valid scenario with a drawn cluster. `keysIn` may replace its keys, or refuse it with null. */
-function drawnWith(entry: ProtocolEntry, seed: number, keysIn: (cluster: Subject) => Keys | null) {
-  const subjects = clustersOf(entry)
-    .map((keys) => {
-      const cluster = opened({ ...keys, options: {}, retry: {} }, 'search');
-      const own = cluster && keysIn(cluster.subject);
-      return own && opened({ ...keys, retry: {}, max_events: MOST_EVENTS, ...own }, 'search');
-    })
-    .filter((world) => world !== null);
-  const [world] = fc.sample(subjects, { seed, numRuns: 1, unbiased: true });
+/** A valid scenario with a drawn cluster. `keysIn` may replace its keys. */
+function drawnWith(
+  entry: ProtocolEntry,
+  fewestNodes: number,
+  seed: number,
+  keysIn: (cluster: Subject) => Keys,
+): Subject {
+  const worlds = clustersOf(entry, fewestNodes).map((keys) => {
+    const cluster = opened({ ...keys, options: {}, retry: {} }, 'search');
+    const own = cluster && keysIn(cluster.subject);
+    return own && opened({ ...keys, retry: {}, max_events: MOST_EVENTS, ...own }, 'search');
+  });
+  const validWorlds = valid(worlds, `world of ${entry.name}`);
+  const [world] = fc.sample(validWorlds, { seed, numRuns: 1, unbiased: true });
   const { text, file } = (world as NonNullable<typeof world>).subject;
   return subjectOf(text, file, withEntry(catalogue, entry));
 }
@@ -51,9 +56,8 @@ function mutantWorld(
   more: (cluster: Subject) => Keys,
 ): Subject {
   const { cluster_config, network_assumptions, disk, ...own } = mutantScenario(mutant, entry);
-  return drawnWith(entry, seed, (cluster) => {
+  return drawnWith(entry, cluster_config.nodes, seed, (cluster) => {
     const { scenario } = cluster;
-    if (scenario.cluster_config.nodes < cluster_config.nodes) return null;
     const { latency_ms, shape, fifo } = scenario.network_assumptions;
     return {
       ...own,
@@ -120,11 +124,10 @@ export function withDeafNodes(entry: ProtocolEntry, seed: number): string[] {
   if (ofProgress.length === 0) return [];
   let isDeaf = false;
   const create = (ids: readonly string[]) => hearingUnless(() => isDeaf, entry.create(ids));
-  const deaf = drawnWith({ ...entry, create }, seed, ({ scenario }) => {
-    const { nodes, latencyMs } = factsOf(scenario);
+  const deaf = drawnWith({ ...entry, create }, 3, seed, ({ scenario }) => {
+    const { latencyMs } = factsOf(scenario);
     const promised = promisesOf(entry, {}, factsOf(scenario)).invariants;
     const invariants = ofProgress.map(({ id }) => id).filter((id) => promised.includes(id));
-    if (nodes < 3) return null;
     const after = (latencies: number): string => `${latencies * latencyMs}ms`;
     const operations = entry.operationsFor?.({}, []) ?? entry.operations ?? 'register';
     const arrivals = { kind: 'closed', pause_min: after(20), pause_max: after(40) };

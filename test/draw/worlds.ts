@@ -11,6 +11,7 @@ import { workloadsOf } from './clients.ts';
 import { clustersOf } from './clusters.ts';
 import { faultsOf } from './faults.ts';
 import { mostly, oneIn, type Keys } from './mostly.ts';
+import { valid } from './valid.ts';
 
 export interface DrawnWorld {
   readonly command: 'search' | 'run';
@@ -35,13 +36,13 @@ const limitsOfRuns = mostly<Keys>(
 
 /** Valid scenarios of this protocol. `fixed` are keys that all have, such as `mutants`. */
 export function worldsOf(entry: ProtocolEntry, fixed: Keys = {}): fc.Arbitrary<DrawnWorld> {
-  return clustersOf(entry)
+  const worlds = clustersOf(entry)
     .map((keys) => ({ ...keys, ...fixed }))
     .chain((keys) => {
       const cluster = opened(keys, 'search');
       return cluster === null ? fc.constant(null) : worldsIn(entry, keys, cluster.subject.scenario);
-    })
-    .filter((world) => world !== null);
+    });
+  return valid(worlds, `world of ${entry.name}`);
 }
 
 /** Null for a scenario that is refused, or that has an untolerated combination of faults. */
