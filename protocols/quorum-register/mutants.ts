@@ -57,7 +57,7 @@ export const registerMutants: readonly RuleMutant<RegisterRules>[] = [
     id: 'abd-timestamp-reused',
     description: 'A node forgets its last timestamp and gives two writes the same one.',
     violates: ['quorum-register/one-value-a-timestamp', LINEARIZABLE],
-    needs: ['clients'],
+    needs: ['clients', 'reorder'],
     minNodes: 2,
     sources: ['LS §4 (one operation a process at a time)', 'Jepsen on Cassandra 2.0, 2013'],
     rules: { nextCounter: (newest) => newest + 1 },

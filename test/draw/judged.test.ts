@@ -49,6 +49,16 @@ slow.each([
   expect([1, 2, 3].flatMap((seed) => withConstantBug(entry, mutant, seed))).toEqual([]);
 });
 
+slow.each([
+  { id: 'abd-timestamp-reused', seed: 305 },
+  { id: 'cut-receipt-skips-gap', seed: 352 },
+  { id: 'gap-log-shipping', seed: 674 },
+  { id: 'gap-log-shipping', seed: 1036 },
+])('$id gets the reordering that it needs (seed $seed)', ({ id, seed }) => {
+  const mutant = mutantOf(id);
+  expect(withConstantBug(entryOf(mutant.protocol), mutant, seed)).toEqual([]);
+});
+
 const alwaysHolds: Monitor = { afterEvent: () => null, fork: () => alwaysHolds };
 
 function withBlindMonitors(name: string): ProtocolEntry {

@@ -59,11 +59,14 @@ function mutantWorld(
   return drawnWith(entry, cluster_config.nodes, seed, (cluster) => {
     const { scenario } = cluster;
     const { latency_ms, shape, fifo } = scenario.network_assumptions;
+    // No message overtakes another on FIFO links, with a fixed latency, or behind a slow disk.
+    const needsReordering = mutant.needs.includes('reorder');
+    const order = needsReordering ? {} : { shape, fifo };
     return {
       ...own,
       cluster_config: { nodes: scenario.cluster_config.nodes },
-      network_assumptions: { latency_ms, shape, fifo, ...network_assumptions },
-      ...(disk?.sync_ms !== 0 && { disk }),
+      network_assumptions: { latency_ms, ...order, ...network_assumptions },
+      ...((needsReordering || disk?.sync_ms !== 0) && { disk }),
       ...more(cluster),
     };
   });

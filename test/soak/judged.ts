@@ -12,7 +12,7 @@ const entries = [...catalogue.protocols.values()];
 
 export const judged: Soak = {
   what: 'mutants in drawn worlds, in which an invariant must fail or be untested',
-  amount: 2 * errors.length,
+  amount: 8 * errors.length,
   parts: (amount) => amount,
   run(index) {
     const mutant = errors[index % errors.length] as MutantEntry;
