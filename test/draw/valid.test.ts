@@ -1,3 +1,4 @@
+/** A generator without a valid value ends the draw with an error. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { valid } from './valid.ts';
