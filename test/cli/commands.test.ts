@@ -173,7 +173,7 @@ test.each(['--protocol --campaign', '--programs', '--raft'])(
     expect(tests).not.toEqual([]);
     for (const name of tests) {
       expect(readFileSync(join(where, name), 'utf8'), name).toMatch(
-        /strict: '0\.13\.0'|--strict=0\.13\.0/,
+        /strict: '0\.14\.0'|--strict=0\.14\.0/,
       );
     }
   },
@@ -218,7 +218,7 @@ test('no command that init writes or prints can download a package named schism'
   expect(fetching.map((line) => line.trim())).toEqual([
     'npx --no schism scenarios/lock.yaml',
     'To test your own programs: npx --no schism init --programs',
-    '- run: npx --no schism run --strict=0.13.0 scenarios/leader-crash.yaml scenarios/lock.yaml',
+    '- run: npx --no schism run --strict=0.14.0 scenarios/leader-crash.yaml scenarios/lock.yaml',
   ]);
   expect(out).toContain(`npm install --save-dev --install-links ${quoted(process.cwd())} vitest`);
 });
