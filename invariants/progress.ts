@@ -23,6 +23,8 @@ export interface Progress {
    * `idle` means that no request is pending, and `busy` that only recent ones are.
    */
   standing(world: WorldView, marks: readonly Mark[]): 'stuck' | 'idle' | 'busy';
+  /** Whether this node leads a quorum. Give it if an idle leader shows no new decision. */
+  hasFollowing?(world: WorldView, node: number): boolean;
   /** The failure, for the message: `no leader committed a new entry`. */
   readonly missing: string;
   describe(world: WorldView, node: number): Fact;
@@ -44,6 +46,8 @@ export class ProgressMonitor implements Monitor {
   private boundUs = 0;
   /** By node, taken when the bound started. Replaced, never mutated, because forks share it. */
   private marks: readonly Mark[] = [];
+  /** Whether a node has led a quorum since then. It is noted only on a network with loss. */
+  private hasHadLeader = false;
 
   constructor(progress: Progress) {
     this.progress = progress;
@@ -62,6 +66,8 @@ export class ProgressMonitor implements Monitor {
     }
     const mark = this.marks[node];
     if (mark !== undefined && this.progress.isNew(world, node, mark)) return this.hold();
+    const isLossy = (world.network?.lossFactor ?? 1) > 1;
+    this.hasHadLeader ||= isLossy && this.progress.hasFollowing?.(world, node) === true;
     return world.now > this.deadline ? this.judge(world) : null;
   }
 
@@ -80,6 +86,7 @@ export class ProgressMonitor implements Monitor {
     copy.deadline = this.deadline;
     copy.boundUs = this.boundUs;
     copy.marks = this.marks;
+    copy.hasHadLeader = this.hasHadLeader;
     return copy;
   }
 
@@ -99,6 +106,7 @@ export class ProgressMonitor implements Monitor {
     this.boundUs = boundUs;
     // A search may end its faults long after the last one. Requests at the marks still need time.
     this.deadline = Math.max(since + boundUs, world.now + boundUs / 2);
+    this.hasHadLeader = false;
     this.marks = world.nodes.map((_, i) => this.progress.markOf(world, i));
   }
 
@@ -114,10 +122,16 @@ export class ProgressMonitor implements Monitor {
       return null;
     }
     const standing = this.progress.standing(world, this.marks);
-    if (standing === 'stuck') return this.stuckOrLater(world);
+    if (standing === 'stuck' && !this.isInElection(world)) return this.stuckOrLater(world);
     if (standing === 'idle') return this.hold();
     this.begin(world, world.now);
     return null;
+  }
+
+  /** Loss may cost a cluster its leader at any time, so it then gets another bound to elect one. */
+  private isInElection(world: WorldView): boolean {
+    const leads = (_: unknown, node: number) => this.progress.hasFollowing?.(world, node) === true;
+    return this.hasHadLeader && !world.nodes.some(leads);
   }
 
   /** A node that was still starting when the bound began may have stated a longer timeout since. */

@@ -5,7 +5,7 @@ import { areConnected, isSplit } from './history/index.ts';
 export interface TerminationOptions {
   /** True if a bare quorum of running nodes must decide. False if the protocol needs all nodes. */
   readonly needsOnlyQuorum: boolean;
-  /** The deadline after the last fault. Default: 10,000. At most 15,000. */
+  /** The deadline after the last fault. Default: 10,000. At most 15,000. Loss lengthens it. */
   readonly withinMs?: number;
   /** Default: `consensus/termination`. */
   readonly id?: string;
@@ -85,7 +85,7 @@ class TerminationMonitor implements Monitor {
     }
     const waiting = undecided.map(({ id }) => id);
     this.judged ||= waiting.length === 0;
-    const { withinMs } = this.demand;
+    const withinMs = this.demand.withinMs * (world.network?.lossFactor ?? 1);
     if (waiting.length === 0 || world.now - world.lastFaultAt < 1000 * withinMs) return null;
     return {
       message: `${waiting.join(', ')} did not decide in ${withinMs / 1000} s without faults`,

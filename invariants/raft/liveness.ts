@@ -50,6 +50,8 @@ function progressOf(source: RaftSource): Progress {
       return running.every((seen) => hasMajority(world, servers, seen, () => true));
     },
     standing: (world, marks) => standing(world, all(world), marks),
+    hasFollowing: (world, node) =>
+      source.read(world, node)?.leads === true && hasFollowing(world, all(world), node),
     missing: 'no leader committed a new entry',
     describe: (world, node) => describe(world, node, source.read(world, node)),
   };
@@ -61,17 +63,21 @@ type Servers = readonly (ServerObservation | null)[];
 function standing(world: WorldView, servers: Servers, marks: readonly Mark[]) {
   for (const [node, { leads, last }] of marks.entries()) {
     const seen = servers[node] ?? null;
-    if (seen === null || !seen.leads) continue;
+    if (seen === null || !hasFollowing(world, servers, node)) continue;
     const { epoch, decided, log } = seen;
-    const follows = (server: ServerObservation, other: number): boolean =>
-      server.epoch === epoch && reaches(world, node, other);
-    if (!hasMajority(world, servers, seen, follows)) continue;
     const isPending = (index: number) => index > decided && log?.termAt(index) === epoch;
     if (leads === epoch && isPending(last)) return 'stuck';
     return leads !== epoch || isPending(log?.lastIndex ?? 0) ? 'busy' : 'idle';
   }
-  // Where messages are lost, an idle cluster may be in an election at any time.
-  return (world.network?.lossFactor ?? 1) > 1 ? 'busy' : 'stuck';
+  return 'stuck';
+}
+
+function hasFollowing(world: WorldView, servers: Servers, node: number): boolean {
+  const seen = servers[node] ?? null;
+  if (seen === null || !seen.leads) return false;
+  const follows = (server: ServerObservation, other: number): boolean =>
+    server.epoch === seen.epoch && reaches(world, node, other);
+  return hasMajority(world, servers, seen, follows);
 }
 
 /** A node that is down may be a server, so it counts as one. */

@@ -16,6 +16,7 @@ import {
   type Violation,
   type Watcher,
 } from './monitor.ts';
+import { stallCheckOf } from './outcomes.ts';
 import type { NodeView } from './view.ts';
 import type { World } from './world-interface.ts';
 import { BEYOND_BOUNDS, checkWarnings, MALFORMED_LIE, stopIfAsked } from './warnings.ts';
@@ -90,7 +91,7 @@ export function checkAtEnd(world: World, isTimeUp: boolean): Violation | null {
   checkAtStop(world);
   if (isDecided(world) || !hasEnded(world, isTimeUp)) return world.violation;
   for (const { id, monitor } of world.watchers) {
-    const finding = isSpent(world, id) ? null : monitor.atEnd?.(world);
+    const finding = isSpent(world, id) ? null : asked(world, id, () => monitor.atEnd?.(world));
     if (finding && !isDecided(world)) report(world, id, -1, diagnosed(world, id, finding));
   }
   // The caller runs `finally` only for a run without a violation, and then asks again.
@@ -104,8 +105,35 @@ export function checkAtEnd(world: World, isTimeUp: boolean): Violation | null {
 /** Calls only `atStop`. */
 export function checkAtStop(world: World): void {
   for (const { id, monitor } of world.watchers) {
-    if (!isSpent(world, id)) report(world, id, -1, monitor.atStop?.(world) ?? null);
+    if (monitor.atStop === undefined || isSpent(world, id)) continue;
+    report(
+      world,
+      id,
+      -1,
+      asked(world, id, () => monitor.atStop?.(world)),
+    );
   }
+}
+
+function hasLastingFaults({ director, config }: World): boolean {
+  return (director?.lasting ?? 0) > 0 && config.excusesStall !== undefined;
+}
+
+/**
+ * Calls a monitor. A check of progress does not wait for faults that never end, so it sees a stall
+ * under them. That stall is then excused, and told.
+ */
+function asked(world: World, id: string, call: () => Finding | null | undefined): Finding | null {
+  world.looksForStall = hasLastingFaults(world) && stallCheckOf(world.config, id) !== null;
+  try {
+    return call() ?? null;
+  } finally {
+    world.looksForStall = false;
+  }
+}
+
+function askedAfterEvent(world: World, { id, monitor }: Watcher, node: number): Finding | null {
+  return asked(world, id, () => monitor.afterEvent(world, node));
 }
 
 /** A run has not ended while an event that was due before its end is pending. */
@@ -271,10 +299,14 @@ function checkNode(world: World, node: number, blamed: number): void {
   if (lastEpoch !== undefined) noteEpoch(world, node, lastEpoch);
   followDecisions(world, node);
   const { watchers } = world;
+  const isLasting = hasLastingFaults(world);
   for (let i = 0; i < watchers.length; i++) {
-    const { id, monitor, correctOnly } = watchers[i] as Watcher;
+    const watcher = watchers[i] as Watcher;
+    const { id, monitor, correctOnly } = watcher;
     if ((correctOnly && world.isByzantine(node)) || isSpent(world, id)) continue;
-    const finding = monitor.afterEvent(world, node);
+    const finding = isLasting
+      ? askedAfterEvent(world, watcher, node)
+      : monitor.afterEvent(world, node);
     if (finding === null) continue;
     report(world, id, blamed, finding);
     if (isDecided(world) || world.usage.ignored !== null) return;
@@ -294,6 +326,12 @@ function followDecisions(world: World, node: number): void {
 function checkClients(world: World): void {
   if (world.usage.ignored !== null) return;
   for (const { id, monitor } of world.watchers) {
-    if (!isSpent(world, id)) report(world, id, -1, monitor.afterClient?.(world) ?? null);
+    if (monitor.afterClient === undefined || isSpent(world, id)) continue;
+    report(
+      world,
+      id,
+      -1,
+      asked(world, id, () => monitor.afterClient?.(world)),
+    );
   }
 }

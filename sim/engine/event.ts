@@ -125,5 +125,7 @@ export interface Struck {
   /** What it did, with placeholders resolved: it may have hit no node. */
   readonly done: FaultAction;
   readonly at?: number;
+  /** The index of its event. */
+  readonly event?: number;
   readonly before: Struck | null;
 }

@@ -16,6 +16,10 @@ export class UnderSearch implements Director {
     return (this.inner?.pending ?? 0) + (this.isOver ? 0 : 1);
   }
 
+  get lasting(): number {
+    return this.inner?.lasting ?? 0;
+  }
+
   /** The world has begun already. */
   begin(): void {}
 

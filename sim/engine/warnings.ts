@@ -1,6 +1,7 @@
 /** Steps of the code under test that look wrong, but fail no test. */
 import type { Finding, Monitor } from './monitor.ts';
 import { writeStopsIn } from './nodes/write-stops.ts';
+import { CHECK_CUT, faultsToCome, isAwaited, outcomesIn, warningOfOutcome } from './outcomes.ts';
 import type { WorldView } from './view.ts';
 import type { World } from './world-interface.ts';
 
@@ -22,9 +23,6 @@ export const BEYOND_BOUNDS = 'violated-beyond-bounds';
 
 /** The warning of a search that has kept a node down. Its key is the id of an invariant. */
 export const NODE_DOWN = 'violated-while-node-down';
-
-/** The warning of a check of progress that the test has not asked for. */
-export const STALLED = 'progress-stalled';
 
 /** The warning of a check that fails in a long run without faults too. Its key is its id. */
 export const ENDED_EARLY = 'check-ended-early';
@@ -51,6 +49,7 @@ function warningsIn(world: World): Warning[] {
 export function warningIdsIn(world: World): string[] {
   const ids = warningsIn(world).map(({ id }) => id);
   for (const id of Object.keys(world.config.checkedUntil ?? {})) ids.push(`${ENDED_EARLY}: ${id}`);
+  ids.push(...outcomesIn(world).flatMap((one) => warningOfOutcome(one) ?? []));
   if (world.usage.ignored === null) return ids;
   return [world.adversary?.malformedLie ? MALFORMED_LIE : BEYOND_BOUNDS, ...ids];
 }
@@ -59,6 +58,26 @@ export function warningIdsIn(world: World): string[] {
 export function checkWarnings(world: World, actor: number): void {
   if (world.config.stopsAtWarning === undefined) return;
   for (const warning of warningsIn(world)) stopIfAsked(world, actor, warning);
+  stopAtFlood(world, world.config.stopsAtWarning);
+}
+
+/** Fewer than any limit of a check, and enough to show what repeats. */
+const SHOWN_OF_FLOOD = 10_000;
+
+/** Only a search has limits for its checks. So the run of a check that was cut has its own. */
+function stopAtFlood(world: World, stopsAtWarning: string): void {
+  const prefix = `${CHECK_CUT}: `;
+  if (!stopsAtWarning.startsWith(prefix) || world.violation !== null) return;
+  let fault = world.struck;
+  while (fault?.action.kind === 'request') fault = fault.before;
+  const { eventIndex: event, now: at, counters, config } = world;
+  const events = event - (fault?.event ?? -1);
+  if (events < SHOWN_OF_FLOOD && counters.events !== config.maxEvents) return;
+  const invariant = stopsAtWarning.slice(prefix.length);
+  if (faultsToCome(world) > 0 || !isAwaited(world, invariant)) return;
+  const ms = Math.round((at - (fault?.at ?? 0)) / 1000);
+  const message = `the check has no answer after ${events} events in ${ms} ms without faults`;
+  world.violation = { invariant, event, at, node: null, message, facts: [], key: CHECK_CUT };
 }
 
 /** The warning replaces a violation of the same event, which has its own report. */

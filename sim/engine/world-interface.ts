@@ -6,6 +6,7 @@ import type { DiskConfig } from './nodes/disk.ts';
 import type { Inboxes } from './nodes/inboxes.ts';
 import type { EventKind, FaultAction, HeldPart, Payload, PendingEvent, Struck } from './event.ts';
 import type { Finding, Invariant, Violation, Watcher } from './monitor.ts';
+import type { CheckOutcome } from './outcomes.ts';
 import type { Network, NetworkConfig } from './network/network.ts';
 import type { AnyProtocol, LogEvent, NodeId, Plain, Signature } from './protocol.ts';
 import type { Draws } from './choices/draws.ts';
@@ -56,8 +57,12 @@ export interface World extends WorldView {
   lastFault: FaultAction | null;
   /** When an event was last found withheld. `lastFaultAt` cannot tell, if a fault came with it. */
   withheldAt?: number | undefined;
-  /** The checks whose failure `excusesStall` has excused. They stay untested. */
+  /** The checks whose failure `excusesStall` has excused. They are off until the next fault. */
   excused?: readonly string[] | undefined;
+  /** Replaced, never mutated, because forks share it. */
+  outcomes?: readonly CheckOutcome[] | undefined;
+  /** While it is set, `faultsPending` leaves out `Director.lasting`. */
+  looksForStall?: boolean;
   /** When the next check for withheld events is due; see withheld.ts. */
   nextLookAt: number;
   /** Stream parts that partitions hold back, oldest first; see streams.ts. */
@@ -128,6 +133,8 @@ export interface Director {
   afterEvent(world: World, actor: number): void;
   /** Faults that have begun and not ended, or are certain to come. */
   readonly pending: number;
+  /** The part of `pending` that stands for faults which stay in force. Default: 0. */
+  readonly lasting?: number;
   /** A 32-bit hash of its state. */
   hash(): number;
   fork(): Director;
@@ -186,7 +193,10 @@ export interface WorldConfig {
   readonly replacesNoMachine?: true;
   /** For programs: the nodes that do this node's work, itself included. Default: a quorum does. */
   readonly peersOf?: (node: NodeId) => readonly NodeId[];
-  /** Whether faults explain the failure that this check has just found. Default: never. */
+  /**
+   * Whether faults explain the failure that this check has just found. If it is given, the checks
+   * of progress also watch while faults stay in force. Default: never.
+   */
   readonly excusesStall?: ((world: World, invariant: string) => boolean) | undefined;
   /** Performs a fault on a world and returns what it did, with placeholders resolved. */
   readonly performFault: (world: World, action: FaultAction) => FaultAction;

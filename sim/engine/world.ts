@@ -69,6 +69,8 @@ class Cluster implements World {
   lastFault: FaultAction | null = null;
   withheldAt: World['withheldAt'] = -1;
   excused: World['excused'] = undefined;
+  outcomes: World['outcomes'] = undefined;
+  looksForStall = false;
   nextLookAt = LOOK_US;
   heldParts: readonly HeldPart[] = [];
   observer: Observer | null;
@@ -142,6 +144,8 @@ class Cluster implements World {
       ({ lastFault: this.lastFault, struck: this.struck, exits: this.exits } = parent);
       this.withheldAt = parent.withheldAt;
       this.excused = parent.excused;
+      this.outcomes = parent.outcomes;
+      this.looksForStall = parent.looksForStall === true;
       this.nextLookAt = parent.nextLookAt;
       this.heldParts = parent.heldParts;
       this.usage = parent.usage;
@@ -160,7 +164,8 @@ class Cluster implements World {
   get faultsPending(): number {
     if (this.isStarting) return 1;
     const isExcused = this.usage.isStranded || this.network.held.length > 0;
-    return (this.director?.pending ?? 0) + (isExcused ? 1 : 0);
+    const ignored = this.looksForStall ? (this.director?.lasting ?? 0) : 0;
+    return (this.director?.pending ?? 0) - ignored + (isExcused ? 1 : 0);
   }
 
   isByzantine(node: number): boolean {
@@ -269,7 +274,10 @@ class Cluster implements World {
 
   get unjudged(): readonly string[] {
     const open = this.watchers.flatMap(unjudgedBy);
-    return this.excused === undefined ? open : [...new Set([...open, ...this.excused])];
+    const all = this.excused === undefined ? open : [...new Set([...open, ...this.excused])];
+    // A search may have decided a check on a copy of this world.
+    const decided = this.outcomes?.filter(({ outcome }) => outcome === 'decided');
+    return decided ? all.filter((id) => !decided.some((one) => one.invariant === id)) : all;
   }
 
   fork(strategy: Strategy = this.draws.strategy): World {

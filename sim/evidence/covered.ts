@@ -5,6 +5,7 @@ import { formatDuration } from '../support/values/index.ts';
 import { activityIn, functionsText } from './class-activity.ts';
 import { excusedIn, excusedText, type Excused } from './excused.ts';
 import { handlersIn, handlersText } from './handlers.ts';
+import { runsByCheck, singleDecisionRuns } from './outcomes.ts';
 import { untestedIn } from './untested.ts';
 import { neverJudgedIn } from './vacuous.ts';
 
@@ -68,7 +69,8 @@ export function coveredBy(tally: Readonly<Tally>, newStates: boolean | null = nu
   const engines = namesIn(tally, 'engine');
   const requests = countsOf(tally, 'status');
   const serverExits = countsOf(tally, 'server-exit');
-  const leftOpen = tally.searched === undefined ? {} : countsOf(tally, 'left-open');
+  const leftOpen = tally.searched === undefined ? {} : runsByCheck(tally, 'open');
+  const singleDecisions = singleDecisionRuns(tally);
   const excused = excusedIn(tally);
   const untested = [...untestedIn(tally), ...neverJudgedIn(tally)];
   const positions = namesIn(tally, 'decided-up-to').map(Number);
@@ -84,7 +86,7 @@ export function coveredBy(tally: Readonly<Tally>, newStates: boolean | null = nu
     ...(excused !== null && { excused }),
     ...(untested.length > 0 && { untested }),
     ...(Object.keys(leftOpen).length > 0 && { leftOpen }),
-    ...(tally['single-decision'] !== undefined && { singleDecisionRuns: tally['single-decision'] }),
+    ...(singleDecisions > 0 && { singleDecisionRuns: singleDecisions }),
     ...liesIn(tally),
     ...activityIn(tally),
     ...handlersIn(tally),

@@ -5,7 +5,7 @@ export { addTally, tallyRun } from './tally.ts';
 export type { Tally } from '../engine/index.ts';
 export { mayViolate, undecidedIn, wantsViolation } from './outcome.ts';
 export { suspiciousSteps } from './suspicious-steps.ts';
-export { refusalWarnings, warningIdOf, warningsOf } from './warnings.ts';
+export { OF_CHECKS, refusalWarnings, warningIdOf, warningsOf } from './warnings.ts';
 export { unmetNeeds, unusedKeyWarnings, unusedSettings } from './unused-settings.ts';
 export { missingFieldReason, requirementReasons } from './untested.ts';
 export { knownReasons, knownStateWarnings, knownWarnings } from './known.ts';

@@ -1,57 +1,58 @@
-/** Counts the checks of progress that have stalled, and those that a run has left open. */
-import { countOf, endOf, namesIn, runFact, STALLED } from '../engine/index.ts';
-import type { RunFact, Tally, World } from '../engine/index.ts';
-import { reason, type Reason } from '../reasons/index.ts';
-import type { Scenario } from '../scenario/index.ts';
-
-/** For each check with a deadline: whether the run has left it open, or could have failed it. */
-export function deadlineFacts(scenario: Scenario, world: World): RunFact[] {
-  if (world.violation !== null) return [];
-  const ofPrograms = scenario.programs === undefined ? [] : endCheckFacts(scenario, world);
-  return [...namedCheckFacts(scenario, world), ...ofPrograms];
-}
-
-/** Programs are checked at the end. A limit may stop a run before it, or while a check waits. */
-function endCheckFacts({ duration, max_events: maxEvents }: Scenario, world: World): RunFact[] {
-  const { now, config, counters, watchers } = world;
-  const isCutShort = counters.events >= maxEvents && now < endOf(world, duration);
-  if (world.faultsPending > 0 && !isCutShort) return [];
-  return watchers.flatMap(({ id, monitor }): RunFact[] => {
-    const isOfEnd = monitor.atEnd !== undefined || monitor.overtimeUntil !== undefined;
-    if (!isOfEnd || config.checkedUntil?.[id] !== undefined) return [];
-    const isWaiting = (monitor.overtimeUntil?.(world) ?? 0) > now;
-    const missesEnd = isCutShort && monitor.atEnd !== undefined;
-    const isOpen = monitor.judged === false && (isWaiting || missesEnd);
-    return [runFact(isOpen ? 'left-open' : 'could-fail', id)];
-  });
-}
-
-/** A run that ends before the deadline of a named check can pass it, but cannot fail it. */
-function namedCheckFacts({ invariants: named }: Scenario, world: World): RunFact[] {
-  if (named === undefined || world.faultsPending > 0) return [];
-  // The fault-free phase of a search ends early only once it has seen progress.
-  const wouldGoOn = world.director !== null && 'isOver' in world.director;
-  return world.config.invariants.flatMap(({ id, deadlineMs }): RunFact[] => {
-    if (deadlineMs === undefined || !named.includes(id)) return [];
-    if (world.unjudged.includes(id)) return [runFact('left-open', id)];
-    const isLate = world.now - world.lastFaultAt > 1000 * deadlineMs(world, world);
-    return wouldGoOn || isLate ? [runFact('could-fail', id)] : [];
-  });
-}
+/** Tells each stall that failed no run, and each check of progress that got no answer. */
+import { CHECK_CUT, countOf, IDLE_LAG, LATER_STALL } from '../engine/index.ts';
+import { STALL_EXCUSED, STALLED, type Tally } from '../engine/index.ts';
+import { described, reason, type Reason } from '../reasons/index.ts';
+import { outcomesOfRuns, runsByCheck } from './outcomes.ts';
 
 export function progressWarnings(tally: Readonly<Tally>): Reason[] {
-  if (tally.searched === undefined) return [];
-  const stalls = namesIn(tally, 'stalled').map((invariant) => {
-    const runs = countOf(tally, 'stalled', invariant);
-    return reason(STALLED, { invariant, runs, checked: countOf(tally, 'could-fail', invariant) });
-  });
-  const open = namesIn(tally, 'left-open').flatMap((invariant) => {
-    const runs = countOf(tally, 'left-open', invariant);
-    const checked = countOf(tally, 'could-fail', invariant);
+  const told = [...excusedStalls(tally), ...cutChecks(tally)];
+  if (tally.searched === undefined) return told;
+  const decided = runsByCheck(tally, 'decided');
+  const stalled = (cause: string): [string, number][] =>
+    Object.entries(runsByCheck(tally, 'stalled', cause));
+  const open = Object.entries(runsByCheck(tally, 'open')).flatMap(([invariant, runs]) => {
+    const checked = decided[invariant] ?? 0;
     // A check that every run has left open has a reason of its own.
     const isUntested = countOf(tally, 'open', invariant) === tally.runs;
     if (runs <= checked || isUntested) return [];
     return [reason('progress-left-open', { invariant, runs, checked })];
   });
-  return [...stalls, ...open];
+  return [
+    ...stalled('unasked').map(([invariant, runs]) =>
+      reason(STALLED, { invariant, runs, checked: decided[invariant] ?? 0 }),
+    ),
+    ...told,
+    ...stalled('idle').map(([invariant, runs]) => reason(IDLE_LAG, { invariant, runs })),
+    ...stalled('further-requests').map(([invariant, runs]) =>
+      reason(LATER_STALL, { invariant, runs }),
+    ),
+    ...open,
+  ];
+}
+
+/** Each check is told once, with the fault that has excused it most often. */
+function excusedStalls(tally: Readonly<Tally>): Reason[] {
+  const excused = outcomesOfRuns(tally).filter(({ outcome }) => outcome === 'excused');
+  return Object.entries(runsByCheck(tally, 'excused')).map(([invariant, runs]) => {
+    const fault = excused.find((one) => one.invariant === invariant)?.cause ?? '';
+    return reason(STALL_EXCUSED, { invariant, runs, fault });
+  });
+}
+
+function cutChecks(tally: Readonly<Tally>): Reason[] {
+  const byRun = runsByCheck(tally, 'cut', 'run');
+  return Object.entries(runsByCheck(tally, 'cut')).flatMap(([invariant, runs]) => {
+    const isByRun = byRun[invariant] === runs;
+    // If every run has reached `max_events`, that is the reason of the whole test.
+    if (isByRun && tally.cut === tally.runs) return [];
+    const limit = isByRun ? '`max_events`' : 'its limit on events';
+    const remedy = isByRun
+      ? 'raise `max_events`'
+      : 'use fewer nodes or clients, or send heartbeats less often';
+    const message =
+      `${invariant} reached ${limit} before its deadline in ${runs} of the runs, so a stall ` +
+      'would have passed; look in that run for messages that answer each other without end, ' +
+      `and if all of them are needed, ${remedy}`;
+    return [described(CHECK_CUT, message, { invariant, runs })];
+  });
 }

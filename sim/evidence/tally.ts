@@ -9,7 +9,7 @@ import { classDecisionFacts } from './class-activity.ts';
 import { tallyBacklog } from './backlog.ts';
 import { lieFacts } from './lies.ts';
 import { outageExitFacts } from './outage-exits.ts';
-import { deadlineFacts } from './progress.ts';
+import { outcomeFacts } from './outcomes.ts';
 import { idleFacts, positionFacts, protocolFacts } from './protocol-facts.ts';
 import { tallyPackages } from './slow-packages.ts';
 
@@ -76,7 +76,7 @@ export function tallyRun(of: WithNodes, world: World, tally: Tally = {}): Tally 
   }
   const onDemand = world.config.invariants.filter((one) => one.isOnDemand).map(({ id }) => id);
   for (const id of world.unjudged) if (!onDemand.includes(id)) addFact(tally, runFact('open', id));
-  for (const fact of deadlineFacts(scenario, world)) addFact(tally, fact);
+  for (const fact of outcomeFacts(scenario, world)) addFact(tally, fact);
   if (nodeKindOf(of).runsPrograms !== true) {
     if (world.clients.length === 0) addFact(tally, 'without-clients');
     for (const fact of availabilityFacts(scenario, world)) addFact(tally, fact);

@@ -1,5 +1,6 @@
 /** What a pass did not test, although the test may well be right as it is. */
 import { countOf, countsOf, hasFact, namesIn, NODE_DOWN, recordsIn } from '../engine/index.ts';
+import { CHECK_CUT, ENDED_EARLY, IDLE_LAG, LATER_STALL, STALL_EXCUSED } from '../engine/index.ts';
 import type { NamedFacts, Tally } from '../engine/index.ts';
 import { entriesOf, PROGRESS_AFTER_LIES, type FaultName } from '../faults/index.ts';
 import { faultModelOf, USUAL_FAULTS, type Scenario } from '../scenario/index.ts';
@@ -19,10 +20,19 @@ import { suspiciousSteps } from './suspicious-steps.ts';
 import { unmetNeeds, unusedSettings } from './unused-settings.ts';
 import { vacuousWarnings } from './vacuous.ts';
 
+/** The warnings that are about one invariant. The run of each ends with a violation of that one. */
+export const OF_CHECKS: readonly string[] = [
+  NODE_DOWN,
+  ENDED_EARLY,
+  STALL_EXCUSED,
+  CHECK_CUT,
+  IDLE_LAG,
+  LATER_STALL,
+];
+
 /** The id of the engine's `Warning`. Null if the reason is about no step of the code under test. */
 export function warningIdOf({ code, data }: Reason): string | null {
-  if (code === NODE_DOWN || code === 'check-ended-early')
-    return `${code}: ${String(data['invariant'])}`;
+  if (OF_CHECKS.includes(code)) return `${code}: ${String(data['invariant'])}`;
   if (code === 'stop-unexplained') return `${code}: ${String(data['error'])}`;
   if (code !== 'unhandled-exception') return rowOf(code).isAboutStep ? code : null;
   return `${code}: ${String(data['program'])} ${String(data['exception'])}`;

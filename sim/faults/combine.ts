@@ -21,6 +21,11 @@ export function combine(...directors: readonly Director[]): Director {
       for (const director of directors) sum += director.pending;
       return sum;
     },
+    get lasting() {
+      let sum = 0;
+      for (const director of directors) sum += director.lasting ?? 0;
+      return sum;
+    },
     hash() {
       let h = directors.length;
       for (const director of directors) h = mix(h, director.hash());

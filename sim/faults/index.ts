@@ -80,7 +80,7 @@ export {
   withStalls,
 } from './model.ts';
 export type { FaultDraft, FaultModel, FaultName, ReleasedFaultName } from './model.ts';
-export { shuffled } from './nodes.ts';
+export { resolveNodes, shuffled } from './nodes.ts';
 export {
   drawPlan,
   ordinaryFaults,
@@ -91,19 +91,31 @@ export {
   randomPartitions,
 } from './plan.ts';
 export type { PlanConfig, PlannedFault } from './plan.ts';
-export { coreMakesProgress, highestDecided, showsDecisions, noProgress } from './progress.ts';
+export {
+  coreMakesProgress,
+  highestDecided,
+  showsDecisions,
+  coreProgressMonitor,
+} from './progress.ts';
 export { isProbe, probe, PROBE_US, PROBES, PROGRESS } from './progress.ts';
 export { groups } from './reach.ts';
 export { scheduleTimed, Timeline, withTimeline } from './timeline.ts';
 export { list, ms, verb } from './format.ts';
 export { needsWholePhase, wholePhaseUs } from './fault-free-phase.ts';
-export { isSlowedByFaults } from './excused-stalls.ts';
-export { LastingFaults, leavesNoQuorum } from './lasting-faults.ts';
-export { faultsBlockProgress } from './blocks-progress.ts';
+export { FAST_CLOCK_PPM } from './hindrance.ts';
+export { excusesStall, LastingFaults } from './lasting-faults.ts';
+export { excuseIn, progressOwed } from './owed.ts';
 export { isSenderDown } from './within-bounds.ts';
 export { CLUSTER_PROGRESS, MEMBER_PROGRESS, PROGRESS_AFTER_LIES } from './members/checks.ts';
-export { isMemberCheck, namesMemberProgress, namesProgressAfterLies } from './members/checks.ts';
+export {
+  isClusterCheck,
+  isMemberCheck,
+  namesMemberProgress,
+  namesProgressAfterLies,
+} from './members/checks.ts';
 export { commandsFor, lastEventOfCheck, sendCommands } from './members/commands.ts';
+export { IDLE_PROGRESS, idleDeadlineUs, idleMembersCatchUp } from './members/idle.ts';
+export { laggingMembers, referenceIn, unaskedIdleMonitor } from './members/idle.ts';
 export { fieldOf, hasLog } from './members/goal.ts';
 export { clusterDecides, decidesAfterLies } from './members/monitor.ts';
 export { everyMemberDecides, LOG_STAYS_BEHIND } from './members/monitor.ts';

@@ -1,21 +1,26 @@
-/** Excuses a cluster from making progress while the faults of a schedule leave it no quorum. */
-import type { Director, NodeRuntime, World } from '../engine/index.ts';
-import { LinkRule } from './effects/links.ts';
-import { activePartitions } from './effects/partitions.ts';
-import { decidersOf } from './electorate.ts';
-import { groups } from './reach.ts';
+/** What becomes of the checks of progress while faults stay in force. */
+import { isEventuallyRule, noteOutcome, STALL_EXCUSED, stallCheckOf } from '../engine/index.ts';
+import { stopsAt, type Director, type World } from '../engine/index.ts';
+import { faultText } from './kinds/table.ts';
+import { isMemberCheck } from './members/checks.ts';
+import { excuseIn, type Excuse } from './owed.ts';
+import { PROGRESS } from './progress.ts';
 
 /**
- * A director without faults of its own. A `Timeline` would excuse more: it cannot know that the
- * author of a schedule has left a faulty link in place to show a stall.
+ * A director without faults of its own. While those of a schedule cut the quorum off, it keeps
+ * `faultsPending` above zero, for the checks of convergence that wait for that.
  */
 export class LastingFaults implements Director {
   pending = 0;
 
+  get lasting(): number {
+    return this.pending;
+  }
+
   begin(): void {}
 
   afterEvent(world: World, actor: number): void {
-    if (actor === -1) this.pending = leavesNoQuorum(world) ? 1 : 0;
+    if (actor === -1) this.pending = excuseIn(world)?.kind === 'cut-off' ? 1 : 0;
   }
 
   hash(): number {
@@ -30,28 +35,26 @@ export class LastingFaults implements Director {
 }
 
 /**
- * Whether the running nodes would be a quorum, but no group of them has two-way links and disks
- * that take writes. Slow links and disks count as working, except for those given.
+ * Whether the stall that this check has just reported is excused. If so, the run notes it.
+ *
+ * A stall that the scenario expects is not excused, and neither is one of an `eventually` rule,
+ * which may state what nodes do without a quorum. The lasting faults of a timeline excuse those
+ * too, or a shrink could cause the stall by removing the end of a fault.
  */
-export function leavesNoQuorum(
-  world: World,
-  slowLinks: readonly LinkRule[] = [],
-  hasSlowDisk: (node: NodeRuntime) => boolean = () => false,
-): boolean {
-  const partitions = activePartitions(world).filter(({ flaps }) => !flaps);
-  const deadLinks = world.network.inForce.filter(
-    (rule): rule is LinkRule =>
-      rule instanceof LinkRule && (rule.losesAll || slowLinks.includes(rule)),
-  );
-  const running = world.nodes.filter(({ status }) => status === 'up');
-  const writing = running
-    .filter((node) => node.disk.refusal === null && !hasSlowDisk(node))
-    .map(({ index }) => index);
-  if (partitions.length + deadLinks.length === 0 && writing.length === running.length) return false;
-  const isCut = (from: number, to: number): boolean =>
-    partitions.some((one) => one.severs(from, to)) ||
-    deadLinks.some((one) => one.touches(from, to));
-  const isLinked = (a: number, b: number): boolean => !isCut(a, b) && !isCut(b, a);
-  const decides = decidersOf(world);
-  return decides(running.map(({ index }) => index)) && !groups(writing, isLinked).some(decides);
+export function excusesStall(world: World, invariant: string, isExpected: boolean): boolean {
+  if (stopsAt(world.config, STALL_EXCUSED, invariant)) return false;
+  const excuse = excuseOfStall(world, invariant, isExpected);
+  if (excuse === null) return false;
+  const fault = excuse.fault && faultText(excuse.fault, world.nodes.length);
+  noteOutcome(world, { invariant, outcome: 'excused', cause: fault ?? 'the network is slow' });
+  return true;
+}
+
+function excuseOfStall(world: World, id: string, isExpected: boolean): Excuse | null {
+  // A search adds these checks to a run that does not list them.
+  const isAdded = id === PROGRESS || isMemberCheck(id);
+  const check = stallCheckOf(world.config, id) ?? (isAdded ? { needsOnlyQuorum: true } : null);
+  if (check === null) return null;
+  if ((world.director?.lasting ?? 0) > 0) return excuseIn(world) ?? excuseIn(world, check);
+  return isExpected || isEventuallyRule(id) ? null : excuseIn(world, check);
 }

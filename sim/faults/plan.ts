@@ -58,6 +58,10 @@ export class Plan implements Director {
     return this.timeline.pending;
   }
 
+  get lasting(): number {
+    return this.timeline.lasting;
+  }
+
   begin(world: World): void {
     this.timeline = new Timeline(drawPlan(world, this.config));
     this.timeline.begin(world);

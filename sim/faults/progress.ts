@@ -3,12 +3,12 @@ import { epochText } from '../support/values/index.ts';
 import { omitsDecisions, runFact } from '../engine/index.ts';
 import type { Fact, FaultAction, Finding, Invariant, Monitor, RunFact } from '../engine/index.ts';
 import type { World } from '../engine/index.ts';
-import { decidersOf } from './electorate.ts';
 import type { Fault, RequestFault } from './fault.ts';
 import { observe } from './nodes.ts';
+import { excuseIn } from './owed.ts';
 import { BEYOND_BOUNDS } from './performed.ts';
 
-/** A search checks this invariant by itself, so it needs no monitor there. */
+/** A search adds this check to a run whose protocol promises it by default. */
 export const PROGRESS = 'liveness/core-makes-progress';
 
 /** A put may be lost with its leader, so several are sent. Each has `PROBE_US` to be decided. */
@@ -22,8 +22,20 @@ export const coreMakesProgress: Invariant = {
   needsOnlyQuorum: true,
   title: 'without faults, a quorum decides one of four puts sent to {leader} 5 s apart',
   source: 'after the liveness mode of TigerBeetle VOPR',
-  create: () => new CoreProgress(),
+  create: () => coreProgressMonitor({ probes: PROBES, eachUs: PROBE_US, isCoreKnown: false }),
 };
+
+interface Pace {
+  /** The number of puts that must go unanswered on a network without loss. */
+  readonly probes: number;
+  readonly eachUs: number;
+  /** The running nodes are a quorum, whatever they believe. */
+  readonly isCoreKnown: boolean;
+}
+
+export function coreProgressMonitor(pace: Pace): Monitor {
+  return new CoreProgress(pace);
+}
 
 const PROBE_KEY = 'progress';
 
@@ -50,7 +62,7 @@ export function showsDecisions(world: World): boolean {
 }
 
 /** Reports that the running nodes have decided nothing for `forUs`. */
-export function noProgress(world: World, forUs: number): Finding {
+function noProgress(world: World, forUs: number): Finding {
   const facts = world.nodes.map(({ id, index }): Fact => {
     const seen = observe(world, index);
     if (seen === null) return { text: `${id} is down`, node: id };
@@ -71,12 +83,17 @@ export function noProgress(world: World, forUs: number): Finding {
 /** Needs the whole `World`, which is what the engine passes to a monitor. */
 class CoreProgress implements Monitor {
   judged = false;
+  private readonly pace: Pace;
   private lastFault: FaultAction | null = null;
   private lastFaultAt = 0;
   /** The number of puts since the last fault or decision, and the deadline of the latest one. */
   private unanswered = 0;
   private deadline = 0;
   private decided = 0;
+
+  constructor(pace: Pace) {
+    this.pace = pace;
+  }
 
   afterEvent(world: World, node: number): Finding | null {
     if (world.lastFault !== this.lastFault || world.lastFaultAt !== this.lastFaultAt) {
@@ -90,15 +107,14 @@ class CoreProgress implements Monitor {
   }
 
   atStop(world: World): Finding | null {
-    if (this.unanswered < PROBES * world.network.lossFactor || world.now < this.deadline)
-      return null;
+    const probes = this.pace.probes * world.network.lossFactor;
+    if (this.unanswered < probes || world.now < this.deadline) return null;
     // A run that ends with skipped time has a last fault without an event.
     if (world.lastFaultAt !== this.lastFaultAt) return null;
     if (world.faultsPending > 0 || !showsDecisions(world)) return null;
-    const running = world.nodes.filter(({ status }) => status === 'up').map(({ index }) => index);
-    if (!decidersOf(world)(running)) return null;
+    if (!this.pace.isCoreKnown && excuseIn(world)?.kind === 'nodes-down') return null;
     this.judged = true;
-    return noProgress(world, PROBES * PROBE_US);
+    return noProgress(world, probes * this.pace.eachUs);
   }
 
   tallied(world: World): RunFact[] {
@@ -108,7 +124,7 @@ class CoreProgress implements Monitor {
   }
 
   fork(): CoreProgress {
-    return Object.assign(new CoreProgress(), this);
+    return Object.assign(new CoreProgress(this.pace), this);
   }
 
   private afterFault(world: World): void {
@@ -128,6 +144,6 @@ class CoreProgress implements Monitor {
     if (this.unanswered === 0) this.decided = highestDecided(world);
     else if (world.now < this.deadline) return;
     this.unanswered++;
-    this.deadline = world.now + PROBE_US;
+    this.deadline = world.now + this.pace.eachUs;
   }
 }

@@ -6,8 +6,9 @@ import { awaitCondition, holds, type Wait } from './condition.ts';
 import { performFailpoint } from './effects/failpoints.ts';
 import { electoratesKey } from './electorate.ts';
 import type { Fault, TimelineEntry } from './fault.ts';
-import { faultsBlockProgress, isToleratedLie } from './blocks-progress.ts';
+import { isToleratedLie } from './hindrance.ts';
 import type { TimedFault } from './kinds/row.ts';
+import { excuseIn } from './owed.ts';
 
 /** How often the voters are compared while a fault lasts. */
 const VOTERS_LOOK_US = 100_000;
@@ -26,7 +27,7 @@ type Stage =
  * `afterUs` after the event that makes its condition true.
  *
  * `pending` counts blocked and waiting entries and all fault events in the world's schedule, or
- * is 1 if `faultsBlockProgress`. It is zero exactly when no fault is to come and a quorum is
+ * is 1 while no progress is owed. It is zero exactly when no fault is to come and a quorum is
  * healthy. Only then may a bounded-liveness monitor start counting, from `lastFaultAt`.
  */
 export class Timeline implements Director {
@@ -50,7 +51,11 @@ export class Timeline implements Director {
   }
 
   get pending(): number {
-    return this.unscheduled + this.scheduledFaults + (this.isBlocked ? 1 : 0);
+    return this.unscheduled + this.scheduledFaults + this.lasting;
+  }
+
+  get lasting(): number {
+    return this.isBlocked ? 1 : 0;
   }
 
   /** A failpoint at time 0 also covers the first start. */
@@ -108,7 +113,7 @@ export class Timeline implements Director {
     }
     this.scheduledFaults = countFaults(world);
     // That question looks at every link, and its answer matters only after the last fault.
-    this.isBlocked = this.scheduledFaults === 0 && faultsBlockProgress(world);
+    this.isBlocked = this.scheduledFaults === 0 && excuseIn(world) !== null;
     const isWatched = this.scheduledFaults === 0 && (this.isBlocked || hasLastingFault(world));
     this.voters = isWatched ? electoratesKey(world) : '';
     this.votersDueAt = isWatched ? world.now + VOTERS_LOOK_US : Infinity;
@@ -121,9 +126,11 @@ export class Timeline implements Director {
     if (voters === this.voters) return;
     this.voters = voters;
     const wasBlocked = this.isBlocked;
-    this.isBlocked = faultsBlockProgress(world);
+    this.isBlocked = excuseIn(world) !== null;
     // The deadlines of liveness begin only now.
-    if (wasBlocked && !this.isBlocked) world.lastFaultAt = world.now;
+    if (!wasBlocked || this.isBlocked) return;
+    world.lastFaultAt = world.now;
+    world.excused = undefined;
   }
 
   /** Schedules the entries whose condition now holds. Returns whether there were any. */

@@ -24,7 +24,7 @@ import {
   SWARM_US,
 } from '../search/index.ts';
 import type { Portfolio, Probe, Scope, Search } from '../search/index.ts';
-import { listsProgress, memberCheckOf } from './verdict/listed.ts';
+import { demandsOf, listsProgress, memberCheckOf } from './verdict/listed.ts';
 import { begin } from './save/event-labels.ts';
 import { isLengthStated, probesReads, totalOutagesOf } from './find/deep-bugs.ts';
 import { drawnRunSeeds } from './find/run-seeds.ts';
@@ -118,6 +118,7 @@ export function searchOf(subject: Subject, options: SearchOptions): Search {
       !about.mayLie &&
       probesReads(subject, seed) && { probesReads: true }),
     ...(memberCheck && { memberCheck }),
+    ...demandsOf(subject),
     ...(faults && { faults }),
     ...((faults !== null || runsPrograms) && { topology: topologyOf(scenario) }),
     timed: { durationUs: scenario.duration, maxEvents: scenario.max_events },

@@ -2,6 +2,7 @@
 import { earlierRows } from './codes/earlier.ts';
 import { faultRows } from './codes/faults.ts';
 import { programRows } from './codes/programs.ts';
+import { progressRows } from './codes/progress.ts';
 import { raftRows } from './codes/raft.ts';
 import { ruleRows } from './codes/rules.ts';
 import { searchRows } from './codes/searches.ts';
@@ -16,6 +17,7 @@ export const ROWS = {
   ...earlierRows,
   ...faultRows,
   ...programRows,
+  ...progressRows,
   ...raftRows,
   ...ruleRows,
   ...searchRows,

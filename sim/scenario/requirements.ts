@@ -1,7 +1,7 @@
 /** Selects the invariants to check: those that the scenario names, or the protocol's defaults. */
 import type { Invariant } from '../engine/index.ts';
 import { CLUSTER_PROGRESS, coreMakesProgress, MEMBER_PROGRESS } from '../faults/index.ts';
-import { PROGRESS_AFTER_LIES } from '../faults/index.ts';
+import { IDLE_PROGRESS, idleMembersCatchUp, PROGRESS_AFTER_LIES } from '../faults/index.ts';
 import type { Catalogue, ProtocolEntry } from './catalogue.ts';
 import { knownFacts, type ClusterSections } from './prepare/facts.ts';
 import { EXACTLY_ONCE, promisesOf, type Promises } from './promises.ts';
@@ -21,13 +21,20 @@ const ADDITIONS: readonly string[] = [
   MEMBER_PROGRESS,
   CLUSTER_PROGRESS,
   PROGRESS_AFTER_LIES,
+  IDLE_PROGRESS,
   'consensus/voting',
 ];
 
 /** All invariants that are available for this protocol. */
 export function knownInvariants(entry: ProtocolEntry, catalogue: Catalogue): readonly Invariant[] {
   const { invariants, unpromised = [] } = entry;
-  return [...invariants, ...unpromised, ...catalogue.historyInvariants, coreMakesProgress];
+  return [
+    ...invariants,
+    ...unpromised,
+    ...catalogue.historyInvariants,
+    coreMakesProgress,
+    idleMembersCatchUp,
+  ];
 }
 
 /**

@@ -1,15 +1,25 @@
 /** The runs of one strategy within a block, each under the protocol's time limit. */
 import type { Played, Runs, SearchContext, SearchStrategy } from './search-strategy.ts';
-import { phases, phasesLiveness, restarts } from './phases/index.ts';
+import { phases, restarts } from './phases/index.ts';
 import { withReadProbe } from './read-probe/index.ts';
 import { crashPoints } from './strategies/crash-points.ts';
-import { beginRuns } from './strategies/member-check.ts';
+import { beginRuns } from './progress/class-runs.ts';
 import { staleLeader } from './strategies/stale-leader.ts';
+import { phasesLiveness, stalls } from './strategies/stalls.ts';
 import { takeover } from './strategies/takeover.ts';
 import { randomWalk } from './strategies/untimed.ts';
 
 /** The strategies whose runs the read probe follows. Each of their runs is independent. */
-const PROBED = [phases, phasesLiveness, restarts, crashPoints, staleLeader, takeover, randomWalk];
+const PROBED = [
+  phases,
+  stalls,
+  phasesLiveness,
+  restarts,
+  crashPoints,
+  staleLeader,
+  takeover,
+  randomWalk,
+];
 
 /** A search and a property both begin here, so that a seed gives them the same run. */
 export function beginProbedRuns(strategy: SearchStrategy, context: SearchContext): Runs {

@@ -16,7 +16,7 @@ import { defaultProbes, type Probe } from './probes.ts';
 import type { Scope } from './scope.ts';
 import { SHAPE_CYCLE } from './shapes.ts';
 import { StepNotes, TapeStrategy } from './record.ts';
-import { beginRuns } from './strategies/member-check.ts';
+import { beginRuns } from './progress/class-runs.ts';
 
 export interface Search {
   readonly makeWorld: MakeWorld;

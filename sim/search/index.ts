@@ -34,14 +34,11 @@ export { branch, byzantineRounds, coverageGuided } from './strategies/aliases.ts
 export { CrashPoints, crashPoints } from './strategies/crash-points.ts';
 export { crashes } from './strategies/crashes.ts';
 export { Follow } from './strategies/follow.ts';
-export {
-  defaultLiveness,
-  demandProgress,
-  drawCore,
-  livenessStrategy,
-  PROGRESS,
-} from './strategies/liveness.ts';
-export type { LivenessOptions } from './strategies/liveness.ts';
+export { PROGRESS } from '../faults/index.ts';
+export { demandProgress } from './progress/check.ts';
+export { drawCore } from './progress/core.ts';
+export { defaultLiveness, type LivenessOptions } from './progress/plan.ts';
+export { livenessStrategy } from './strategies/stalls.ts';
 export { Pct } from './strategies/pct.ts';
 export { Pos } from './strategies/pos.ts';
 export { Quorums } from './strategies/quorums.ts';
@@ -63,7 +60,7 @@ export {
   firstSeedNear,
   SHAPE_CYCLE,
 } from './shapes.ts';
-export { beginRuns } from './strategies/member-check.ts';
+export { beginRuns } from './progress/class-runs.ts';
 export { beginProbedRuns } from './block-runs.ts';
 export { LINEARIZABLE } from './read-probe/index.ts';
 export { LONG_OUTAGE_US } from './strategies/outage.ts';

@@ -14,12 +14,12 @@ import { byzantineProgress } from './strategies/byzantine-progress.ts';
 import { crashes } from './strategies/crashes.ts';
 import { crashPoints } from './strategies/crash-points.ts';
 import { leaderChanges } from './strategies/leader-changes.ts';
-import { liveness } from './strategies/liveness.ts';
 import { outage } from './strategies/outage.ts';
 import { paced } from './strategies/paced.ts';
-import { phases, phasesLiveness, restarts } from './phases/index.ts';
+import { phases, restarts } from './phases/index.ts';
 import { reigns } from './reigns/index.ts';
 import { staleLeader } from './strategies/stale-leader.ts';
+import { liveness, phasesLiveness, stalls } from './strategies/stalls.ts';
 import { swarm } from './strategies/swarm.ts';
 import { takeover } from './strategies/takeover.ts';
 import { timelines } from './strategies/timelines.ts';
@@ -76,6 +76,7 @@ export const defaultPortfolio: Portfolio = {
 export const strategiesIgnoringModel: readonly SearchStrategy[] = [
   swarm,
   crashes,
+  stalls,
   liveness,
   phasesLiveness,
   byzantineProgress,
@@ -144,6 +145,7 @@ export const arms: readonly SearchStrategy[] = [
   branch,
   byzantineRounds,
   coverageGuided,
+  stalls,
 ];
 
 /** A portfolio that uses one strategy for all runs. */

@@ -53,6 +53,14 @@ export interface Scope {
    * `fails-on-logs` fails only for a log that stays behind. Default: no such check.
    */
   readonly memberCheck?: 'warns' | 'fails-on-logs' | 'fails';
+  /**
+   * Some checks of progress go on with further requests. This says what a violation then does.
+   * With `fail`, checks also make the other demands that only Schism's own protocols promise to
+   * meet. Default: no further requests.
+   */
+  readonly furtherDemands?: 'warn' | 'fail';
+  /** Some checks compare idle members with their leader, although the test has not asked. */
+  readonly warnsOfIdleLag?: boolean;
 }
 
 export const defaultScope: Scope = Object.freeze({

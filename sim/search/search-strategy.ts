@@ -49,6 +49,8 @@ export interface Played {
   readonly peaceFrom?: number;
   /** Set if the world seed and this timeline are enough to reproduce the run. */
   readonly timeline?: RunTimeline;
+  /** A node that a later check of progress should leave dead. */
+  readonly victim?: number | undefined;
   /** What the strategy did in light worlds to plan this run. */
   readonly light?: LightWork;
 }

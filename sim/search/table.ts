@@ -14,13 +14,13 @@ import { byzantineProgress } from './strategies/byzantine-progress.ts';
 import { crashes } from './strategies/crashes.ts';
 import { crashPoints } from './strategies/crash-points.ts';
 import { leaderChanges } from './strategies/leader-changes.ts';
-import { liveness } from './strategies/liveness.ts';
 import { mildFirst } from './strategies/mild-first.ts';
 import { mildRuns, paced } from './strategies/paced.ts';
 import { outage } from './strategies/outage.ts';
-import { phases, phasesLiveness, restarts } from './phases/index.ts';
+import { phases, restarts } from './phases/index.ts';
 import { reigns } from './reigns/index.ts';
 import { staleLeader } from './strategies/stale-leader.ts';
+import { liveness, phasesLiveness, stalls } from './strategies/stalls.ts';
 import { swarm } from './strategies/swarm.ts';
 import { takeover } from './strategies/takeover.ts';
 import { timelines } from './strategies/timelines.ts';
@@ -55,7 +55,7 @@ const TABLE = {
     { arm: walks, scouts: true, unless: ['byzantine', 'faultModel'] },
     { arm: randomWalk, weight: 100, unless: ['livenessChecks'] },
     { arm: randomWalk, weight: 80, if: ['livenessChecks'] },
-    { arm: liveness, weight: 20, if: ['livenessChecks'] },
+    { arm: stalls, weight: 20, if: ['livenessChecks'] },
     // A slow class gets few runs, and the draw may give none of them a liveness check.
     { arm: liveness, firstRun: true, if: ['livenessChecks', 'classes'] },
     { arm: crashPoints, weight: 70, if: ['slowWrites'] },
@@ -66,9 +66,9 @@ const TABLE = {
     // A liveness check costs as much as one or two walks, which matters less in runs with clients.
     { arm: phases, weight: 400, unless: ['livenessChecks'] },
     { arm: phases, weight: 350, if: ['livenessChecks'], unless: ['clients'] },
-    { arm: phasesLiveness, weight: 50, if: ['livenessChecks'], unless: ['clients'] },
+    { arm: stalls, weight: 50, if: ['livenessChecks'], unless: ['clients'] },
     { arm: phases, weight: 270, if: ['livenessChecks', 'clients'] },
-    { arm: phasesLiveness, weight: 130, if: ['livenessChecks', 'clients'] },
+    { arm: stalls, weight: 130, if: ['livenessChecks', 'clients'] },
     { arm: attack, weight: 900, if: ['byzantine'] },
     { arm: timelines, weight: 1, if: ['longRuns'], unless: ['faultModel'] },
     // A liveness check cannot end the faults of a timeline, so a timed run outlasts them.

@@ -69,6 +69,11 @@ const benches: Readonly<Record<string, Bench>> = {
     onRequest: true,
     run: async () => (await import('./deep-bugs/index.ts')).deepBugsBench(values),
   },
+  stalls: {
+    what: 'deep mutants that stall: found from the end of their witnesses, and from the start',
+    onRequest: true,
+    run: async () => (await import('./stalls.ts')).stallsBench(values),
+  },
   'leave-out': {
     what: 'which bugs of protocols the default search misses without each of its strategies',
     onRequest: true,

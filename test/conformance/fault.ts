@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { fingerprintText, timed } from '../../sim/engine/index.ts';
 import type { Fault } from '../../sim/faults/index.ts';
-import { faultsBlockProgress } from '../../sim/faults/blocks-progress.ts';
+import { excuseIn } from '../../sim/faults/owed.ts';
 import {
   echoWorld,
   inject,
@@ -51,7 +51,7 @@ export function faultConformance(name: string, fault: Fault): void {
     run.world.perform(run.world.scheduleFault(run.world.now, action));
     runUntil(run.world, 299);
     runUntil(run.world, 400);
-    expect(faultsBlockProgress(run.world)).toBe(false);
+    expect(excuseIn(run.world) !== null).toBe(false);
     expect(run.world.faultsPending).toBe(0);
     expect(openLinks(run)).toHaveLength(20);
   });
@@ -92,7 +92,7 @@ function isWhole({ world }: EchoRun): boolean {
     Object.values(faults).every((value) => value === false || value === 0),
   );
   const clocks = world.nodes.every(({ clock }) => clock.read(world.now) === world.now);
-  return disks && clocks && world.network.inForce.length === 0 && !faultsBlockProgress(world);
+  return disks && clocks && world.network.inForce.length === 0 && excuseIn(world) === null;
 }
 
 const empty = () => ({ events: [], sends: [], faults: [], logs: [], completions: [] });

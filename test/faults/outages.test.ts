@@ -1,6 +1,6 @@
 /** `destroy` and `stall` at the nodes of a protocol. */
 import { expect, test } from 'vitest';
-import { faultsBlockProgress } from '../../sim/faults/blocks-progress.ts';
+import { excuseIn } from '../../sim/faults/owed.ts';
 import { search } from '../../sim/pipeline/index.ts';
 import { subject } from '../../sim/load/run/index.ts';
 import { echoWorld, inject, runUntil } from '../helpers/worlds/echo.ts';
@@ -9,9 +9,9 @@ test('no restart brings a destroyed node back, and a minority excuses nothing', 
   const run = echoWorld({ seed: 'destroy' });
   inject(run, { kind: 'destroy', nodes: ['n1', 'n2'] });
   inject(run, { kind: 'restart', nodes: ['n1'] });
-  expect([run.world.nodes[0]?.status, faultsBlockProgress(run.world)]).toEqual(['down', false]);
+  expect([run.world.nodes[0]?.status, excuseIn(run.world) !== null]).toEqual(['down', false]);
   inject(run, { kind: 'destroy', nodes: ['n3'] });
-  expect(faultsBlockProgress(run.world)).toBe(true);
+  expect(excuseIn(run.world) !== null).toBe(true);
 });
 
 test('a stall holds one link in one direction, and loses nothing', () => {

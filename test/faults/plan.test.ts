@@ -1,7 +1,7 @@
 /** Random fault plans follow their rates and end on time. */
 import { expect, test } from 'vitest';
 import { fingerprintText } from '../../sim/engine/index.ts';
-import { faultsBlockProgress } from '../../sim/faults/blocks-progress.ts';
+import { excuseIn } from '../../sim/faults/owed.ts';
 import {
   drawPlan,
   ordinaryFaults,
@@ -52,7 +52,7 @@ slow.each(['a', 'b', 'c', 'd', 'e'])('under plan %s all faults are healed at its
   expect(notes.faults.length).toBeGreaterThan(30);
   expect(stopped).toBeGreaterThan(0);
   expect(stopped).toBeLessThanOrEqual(2);
-  expect(faultsBlockProgress(world)).toBe(false);
+  expect(excuseIn(world) !== null).toBe(false);
   expect(world.network.inForce).toEqual([]);
   for (const { clock } of world.nodes) expect(clock.read(world.now)).toBe(world.now);
   runUntil(world, 40_000);

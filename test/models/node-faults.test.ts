@@ -1,7 +1,7 @@
 /** Faults of nodes, clocks and disks at any time in clusters of any size, against plain records. */
 import { expect } from 'vitest';
 import type { World } from '../../sim/engine/index.ts';
-import { faultsBlockProgress } from '../../sim/faults/index.ts';
+import { excuseIn } from '../../sim/faults/index.ts';
 import { echoWorld, inject, runUntil, stateOf } from '../helpers/worlds/echo.ts';
 import { property, type Trial } from './property.ts';
 
@@ -89,7 +89,7 @@ property('nodes stop, return and keep their disks as each fault says', ofNodes, 
     expect(running.map(({ id }) => stateOf(world, id).count)).toEqual(
       running.map(({ count }) => count),
     );
-    expect(faultsBlockProgress(world)).toBe(2 * stopped() >= machines.length);
+    expect(excuseIn(world) !== null).toBe(2 * stopped() >= machines.length);
     trial.reach('half are stopped', 2 * stopped() === machines.length);
   }
 });
@@ -132,7 +132,7 @@ property('a clock shows true time plus its jumps and drift', { runs: 100, steps:
     }
     const readings = world.nodes.map(({ clock }) => clock.read(world.now));
     expect(readings).toEqual(clocks.map(({ aheadUs }) => 1000 * nowMs + aheadUs));
-    expect(faultsBlockProgress(world)).toBe(clocks.some(({ ppm }) => ppm !== 0));
+    expect(excuseIn(world) !== null).toBe(clocks.some(({ ppm }) => ppm !== 0));
   }
 });
 
@@ -176,7 +176,7 @@ property(
         problems.filter(([, field]) => disk.faults[field]).map(([one]) => `${id} ${one}`),
       );
       expect(new Set(found)).toEqual(active);
-      expect(faultsBlockProgress(world)).toBe(found.some((one) => /slow|full|failing/.test(one)));
+      expect(excuseIn(world) !== null).toBe(found.some((one) => /slow|full|failing/.test(one)));
     }
   },
 );

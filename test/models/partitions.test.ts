@@ -1,6 +1,6 @@
 /** Partitions in clusters of any size, begun and ended at any time, against a list of cut links. */
 import { expect } from 'vitest';
-import { faultsBlockProgress, type Fault } from '../../sim/faults/index.ts';
+import { excuseIn, type Fault } from '../../sim/faults/index.ts';
 import { echoWorld, inject, openLinks, runUntil } from '../helpers/worlds/echo.ts';
 import { property, range, type Trial } from './property.ts';
 
@@ -120,7 +120,7 @@ property(
       );
       expect(openLinks(run)).toEqual(open);
       const mayProgress = hasUndisturbedMajority(names, active);
-      expect(faultsBlockProgress(run.world)).toBe(!mayProgress);
+      expect(excuseIn(run.world) !== null).toBe(!mayProgress);
       trial.reach(
         'a late flap is up',
         active.some((one) => one.sinceMs > 0 && !down.includes(one)),

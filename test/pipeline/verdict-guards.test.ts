@@ -10,7 +10,7 @@ import { plugin, schedules } from '../../sim/frontends/property/index.ts';
 import { protocolFacts } from '../../sim/evidence/protocol-facts.ts';
 import { knownReasons } from '../../sim/evidence/index.ts';
 import { subject } from '../../sim/load/run/index.ts';
-import { spareMonitorsOfAllNodes } from '../../sim/search/strategies/bare-quorum.ts';
+import { spareMonitorsOfAllNodes } from '../../sim/search/progress/bare-quorum.ts';
 import { plainStyle } from '../../sim/support/io/index.ts';
 import { temporaryFolder } from '../cli/harness.ts';
 import { place, stage } from '../engine/stage.ts';

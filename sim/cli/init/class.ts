@@ -14,7 +14,7 @@ test.each([3, 5])('Raft is safe and live on %i nodes', { timeout: 600_000 }, asy
   const cluster = subject({
     protocol: './consensus/node.ts',
     cluster_config: { nodes },
-    invariants: ['liveness/every-member-decides'],
+    invariants: ['liveness/every-member-decides', 'liveness/idle-members-catch-up'],
     total_outages: true,
   });
   const anyRun = schedules(cluster, { strict: '${CURRENT_RELEASE}' });

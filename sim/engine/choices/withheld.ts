@@ -3,6 +3,7 @@
  * skipping time in which a timer was due.
  */
 import { EventKind, type PendingEvent } from '../event.ts';
+import { faultsToCome } from '../outcomes.ts';
 import { isTimer } from '../pending-events.ts';
 import type { World } from '../world-interface.ts';
 import { mayHappen } from './may-happen.ts';
@@ -12,7 +13,7 @@ export const LOOK_US = 100_000;
 
 /** Whether the current event or an enabled one is overdue: in timed order, only by overload. */
 export function isWithholding(world: World, present: PendingEvent): boolean {
-  if (world.faultsPending > 0) return false;
+  if (faultsToCome(world) > 0) return false;
   if (world.isEventLate === true && isTimer(present) && isPast(world, present)) return true;
   if (present.kind === EventKind.fault && hasOverdueTimer(world)) return true;
   let isFound = isOverdue(world, present);
@@ -22,7 +23,7 @@ export function isWithholding(world: World, present: PendingEvent): boolean {
 
 /** Whether the run ends with skipped time in which an event was due. */
 export function endsWithSkip(world: World, latestEventAt: number): boolean {
-  if (world.now <= latestEventAt || world.faultsPending > 0) return false;
+  if (world.now <= latestEventAt || faultsToCome(world) > 0) return false;
   const next = world.next();
   return next !== null && isPast(world, next);
 }

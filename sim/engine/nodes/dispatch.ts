@@ -20,8 +20,10 @@ export function dispatch(
   if (kind === EventKind.fault) {
     world.lastFaultAt = world.now;
     const action = (world.lastFault = event.payload as FaultAction);
+    // Every check of progress begins anew, also one whose stall was excused.
+    if (action.kind !== 'request') world.excused = undefined;
     const done = world.config.performFault(world, action);
-    world.struck = { action, done, at: world.now, before: world.struck };
+    world.struck = { action, done, at: world.now, event: world.eventIndex, before: world.struck };
     world.observer?.onFault?.(done);
     return;
   }

@@ -2,6 +2,7 @@
  * Every kind of fact that a run can have. sim/evidence derives the verdict from their counts.
  * A kind has no space in its name. Journals store that name, so it never changes.
  */
+import type { CheckOutcome } from '../outcomes.ts';
 
 /** Facts that have only a count. */
 export type PlainKind =
@@ -192,11 +193,9 @@ export interface NamedFacts {
   'violated-while-down': string;
   /** This invariant had too little time without faults. */
   'no-quiet-phase': string;
-  /** The run would have shown a violation of this check of progress. */
+  /** Journals up to 0.13.0 have this and the next two, in place of `check-outcome`. */
   'could-fail': string;
-  /** The faults had ended, but the run gave this check of progress no answer. */
   'left-open': string;
-  /** This check of progress failed, but the test has not asked for it. */
   stalled: string;
   /** This invariant was not checked in the time that was added to the run. */
   'ended-early': string;
@@ -236,6 +235,7 @@ export interface NamedFacts {
 
 /** Facts with several fields. Each field is a string, a number or a boolean. */
 export interface RecordFacts {
+  'check-outcome': CheckOutcome;
   /** The user's code has this handler. `hasRun`: in this run, or an earlier one of its thread. */
   'error-handler': { file: string; line: number; column: number; hasRun: boolean };
   /** The same for a named function of a class. */

@@ -16,6 +16,7 @@ export type TallyKey = TallyName | `${TallyGroup} ${string}`;
 
 /** The kinds of facts since 0.12.0. Add each new kind here. */
 type NewerKind =
+  | 'check-outcome'
   | 'hook-ignored'
   | 'unconfirmed'
   | 'rule-hint'

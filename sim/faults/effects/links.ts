@@ -26,7 +26,7 @@ export class LinkRule implements Rule {
   readonly name: string;
   /** Whether it acts on the link. */
   readonly touches: (from: number, to: number) => boolean;
-  private readonly fault: MessageFault;
+  readonly fault: MessageFault;
   private readonly world: { readonly spread: number; medianUs(from: number, to: number): number };
 
   constructor(world: World, fault: MessageFault) {

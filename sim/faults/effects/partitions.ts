@@ -12,12 +12,14 @@ const PREFIX = 'cut: ';
 /** Drops messages that cross a partition: always, or periodically if it flaps. */
 export class PartitionRule implements Rule {
   readonly name: string;
+  readonly fault: ResolvedPartition;
   readonly severs: Severs;
   /** For flapping: the downtime, the period and the start time. */
   private readonly turns: { downUs: number; periodUs: number; since: number } | null;
 
   constructor(world: World, partition: ResolvedPartition) {
     this.name = partitionName(partition);
+    this.fault = partition;
     this.severs = seversOf(world, partition);
     this.turns =
       partition.kind === 'flapping'

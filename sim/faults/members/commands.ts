@@ -1,5 +1,5 @@
 /** When and where a class gets the commands that test its progress. */
-import { run, takeSteps, type Limits, type World } from '../../engine/index.ts';
+import { isAwaited, run, takeSteps, type Limits, type World } from '../../engine/index.ts';
 import type { RequestFault } from '../fault.ts';
 import { resolveNodes } from '../nodes.ts';
 import { probe } from '../progress.ts';
@@ -22,7 +22,7 @@ const MOST_EVENTS_OF_PBFT = 200_000;
 const STRIDE = 8;
 
 /** The longest election timeout, but at least a second. Loss and a slow network stretch it. */
-function unitUs(world: World): number {
+export function unitUs(world: World): number {
   const { lossFactor, roundTripUs } = world.network;
   const timeoutsUs = world.nodes
     .map(({ index }) => 1000 * Number(fieldOf(world, index, 'electionTimeoutMs')))
@@ -41,15 +41,19 @@ export interface SentCommand {
 }
 
 /** The commands until the check has an answer. Each depends on the state after the last wait. */
-export function* commandsFor(world: World): Generator<SentCommand, void> {
+export function* commandsFor(world: World, isDone = hasAnswer): Generator<SentCommand, void> {
   if (!Number.isFinite(unitUs(world))) return;
-  for (let number = 0; number < WAITS.length && isUnanswered(world); number++) {
+  for (let number = 0; number < WAITS.length && isGoingOn(world, isDone); number++) {
     yield { request: requestFor(world, number), waitUs: waitUs(world, number) };
   }
 }
 
-function isUnanswered(world: World): boolean {
-  return world.violation === null && world.unjudged.some(isMemberCheck);
+function hasAnswer(world: World): boolean {
+  return !world.watchers.some(({ id }) => isMemberCheck(id) && isAwaited(world, id));
+}
+
+function isGoingOn(world: World, isDone: typeof hasAnswer): boolean {
+  return world.violation === null && !isDone(world);
 }
 
 /** The count of events at which a check that begins now gives up. */
@@ -59,14 +63,14 @@ export function lastEventOfCheck({ config, counters }: World): number {
 }
 
 /** Sends up to `most` commands, until the check has an answer. The world must use timed order. */
-export function sendCommands(world: World, most = Infinity): SentCommand[] {
+export function sendCommands(world: World, most = Infinity, isDone = hasAnswer): SentCommand[] {
   const sent: SentCommand[] = [];
-  const commands = commandsFor(world);
+  const commands = commandsFor(world, isDone);
   const lastEvent = lastEventOfCheck(world);
   let waiting: Limits | null = null;
   // Supervising each stride by itself would cost several times as much as its events.
   takeSteps(world.protocol, () => {
-    if (world.counters.events >= lastEvent || !isUnanswered(world)) return false;
+    if (world.counters.events >= lastEvent || !isGoingOn(world, isDone)) return false;
     if (waiting !== null) {
       if (run(world, waiting).reason !== 'events') waiting = null;
       return true;

@@ -49,6 +49,17 @@ export function hasReached(world: World, node: number, goal: Goal): boolean {
   );
 }
 
+/** The highest position that a node has decided. Without numbered positions, their number. */
+export function reachOf(world: World, node: number): number {
+  const { decided = 0, log = null } = observe(world, node) ?? {};
+  if (log !== null || world.protocol.hasOpaqueState !== true) return decided;
+  const first = Array.isArray(fieldOf(world, node, 'decisions')) ? 1 : 0;
+  const positions = positionsOf(world, node).map((position) => Number(position) + first);
+  if (!positions.every(Number.isInteger)) return decided;
+  const compacted = Number(fieldOf(world, node, 'compacted') ?? -1);
+  return positions.reduce((most, one) => Math.max(most, one), compacted > 0 ? compacted : -1);
+}
+
 /** A class may encode its keys, so only the one-letter keys of a search count as older. */
 function isOlderPut(value: unknown): boolean {
   return isObject(value) && value['type'] === 'put' && /^[w-z]$/.test(String(value['key']));

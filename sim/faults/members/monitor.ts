@@ -4,13 +4,15 @@ import type { RunFact } from '../../engine/index.ts';
 import { decidersOf } from '../electorate.ts';
 import type { Fault } from '../fault.ts';
 import { observe, resolveNodes } from '../nodes.ts';
-import { highestDecided, isProbe } from '../progress.ts';
+import { excuseIn } from '../owed.ts';
+import { isProbe } from '../progress.ts';
 import { isBackingOff, viewsIn, type Views } from './backoff.ts';
 import { CLUSTER_PROGRESS, MEMBER_PROGRESS, namesMemberProgress } from './checks.ts';
 import { PROGRESS_AFTER_LIES } from './checks.ts';
 import { WAITS, waitUs } from './commands.ts';
 import { goalAfterCommand, goalAtDeadline, hasReached, holeOf, sharedHole } from './goal.ts';
 import type { Goal } from './goal.ts';
+import { decidedBy, factOf, foremostIn, runningIn, runningMembers } from './standing.ts';
 
 /** The key of the failure in which a committed entry never reaches a voter's log. */
 export const LOG_STAYS_BEHIND = 'a log stays behind';
@@ -94,7 +96,7 @@ class MemberProgress implements Monitor {
     if (this.judged || this.commands < WAITS.length || world.now < this.waitsUntil) return null;
     // A run that ends with skipped time has a last fault without an event.
     if (world.lastFaultAt !== this.lastFaultAt) return null;
-    if (world.faultsPending > 0 || !decidersOf(world)(runningIn(world))) return null;
+    if (world.faultsPending > 0 || excuseIn(world)?.kind === 'nodes-down') return null;
     const goal = goalAtDeadline(world, this.goal ?? { index: Infinity });
     const late = this.awaited(world, goal);
     const [stuck] = this.awaited(world, goal, (node) => this.isCatchingUp(world, node, goal));
@@ -124,7 +126,7 @@ class MemberProgress implements Monitor {
 
   keySoFar(world: World): string | null {
     const goal = this.goal ?? { index: Infinity };
-    if (this.judged || !decidersOf(world)(runningIn(world))) return null;
+    if (this.judged || excuseIn(world)?.kind === 'nodes-down') return null;
     const [stuck] = this.awaited(world, goal);
     return stuck === undefined ? null : stallOf(world, stuck, goal).key;
   }
@@ -167,14 +169,6 @@ class MemberProgress implements Monitor {
   }
 }
 
-function decidedBy(world: World, node: number): number {
-  return observe(world, node)?.decided ?? 0;
-}
-
-function runningIn({ nodes }: World): number[] {
-  return nodes.filter(({ status }) => status === 'up').map(({ index }) => index);
-}
-
 /** PBFT needs four nodes, and a quorum of two thirds. */
 function mayBePbft(world: World, node: number): boolean {
   const size = world.nodes.length;
@@ -186,20 +180,6 @@ function mayLackQuorum(world: World): boolean {
   const running = runningIn(world);
   const isUnstated = running.every((node) => observe(world, node)?.quorum === undefined);
   return isUnstated && running.length < world.nodes.length;
-}
-
-/** The node that has decided most. It knows best who is a member. */
-function foremostIn(world: World): number {
-  const highest = highestDecided(world);
-  const candidates = [...resolveNodes(world, ['{leader}']), ...runningIn(world)];
-  return candidates.find((node) => decidedBy(world, node) === highest) ?? 0;
-}
-
-function runningMembers(world: World): number[] {
-  const voters = observe(world, foremostIn(world))?.electorates?.flat() ?? [];
-  return runningIn(world).filter(
-    (node) => voters.length === 0 || voters.includes(world.nodeIds[node] as string),
-  );
 }
 
 function lateMembers(world: World, goal: Goal, isExcused?: (node: number) => boolean): number[] {
@@ -248,17 +228,4 @@ function stallOf(world: World, node: number, goal: Goal): { key: string; text: s
   return 'index' in goal && (observe(world, node)?.log?.lastIndex ?? 0) < goal.index
     ? { key: LOG_STAYS_BEHIND, text: `${but} does not get it into its log` }
     : { key: 'a member stays behind', text: `${but} does not` };
-}
-
-function factOf(world: World, index: number): Fact {
-  const node = world.nodeIds[index] as string;
-  const seen = observe(world, index);
-  if (seen === null) return { text: `${node} is down`, node };
-  const { role, epoch, decided, log } = seen;
-  const view = world.protocol.epochName === 'view' ? `, and is in view ${epoch}` : '';
-  const text =
-    log === null
-      ? `${node} has ${decided} ${decided === 1 ? 'decision' : 'decisions'}${view}`
-      : `${node} is ${role} in term ${epoch}, committed ${decided} of ${log.lastIndex}`;
-  return { text, node };
 }

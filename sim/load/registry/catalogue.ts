@@ -2,7 +2,7 @@
 import { historyInvariants } from '../../../invariants/history/index.ts';
 import { defaultClient } from '../../../protocols/common/index.ts';
 import type { Invariant } from '../../engine/index.ts';
-import { coreMakesProgress } from '../../faults/index.ts';
+import { coreMakesProgress, idleMembersCatchUp } from '../../faults/index.ts';
 import type { Catalogue, MutantEntry, ProtocolEntry } from '../../scenario/index.ts';
 import { entryModules } from '../../../protocols/entries.generated.ts';
 
@@ -36,7 +36,7 @@ export function invariants(): { readonly invariant: Invariant; readonly protocol
     }
   }
   const all = entries.map(({ name }) => name);
-  const common = [coreMakesProgress, ...historyInvariants];
+  const common = [coreMakesProgress, idleMembersCatchUp, ...historyInvariants];
   return [...found.values(), ...common.map((invariant) => ({ invariant, protocols: all }))];
 }
 

@@ -7,12 +7,11 @@ import {
   setAside,
   aside,
   ENDED_EARLY,
-  NODE_DOWN,
   STALLED,
   WARNING_GROUP,
   type Violation,
 } from '../../engine/index.ts';
-import { warningIdOf } from '../../evidence/index.ts';
+import { OF_CHECKS, warningIdOf } from '../../evidence/index.ts';
 import { MEMBER_PROGRESS } from '../../faults/index.ts';
 import { tryChanged, type Subject } from '../../load/run/index.ts';
 import { isCode, rowOf, type Reason } from '../../reasons/index.ts';
@@ -66,9 +65,7 @@ function isWarningOf({ scenario }: Subject, violation: Violation | null): violat
   if (violation === null) return false;
   const { invariant } = violation;
   if (scenario.stop_at_warning === STALLED) return invariant === MEMBER_PROGRESS;
-  const isOfCheck = [NODE_DOWN, ENDED_EARLY].some(
-    (code) => scenario.stop_at_warning === `${code}: ${invariant}`,
-  );
+  const isOfCheck = OF_CHECKS.some((code) => scenario.stop_at_warning === `${code}: ${invariant}`);
   return isOfCheck || invariant.startsWith(WARNING_GROUP);
 }
 

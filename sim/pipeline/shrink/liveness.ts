@@ -50,7 +50,7 @@ function split(found: Failure, subject: Subject): Failure | null {
   const faultFree = {
     faults: closingFaults(steps, world),
     ...(violation.invariant === PROGRESS
-      ? { forUs: PROBES * PROBE_US, probes: PROBES }
+      ? { forUs: PROBES * PROBE_US, probes: PROBES * world.network.lossFactor }
       : { forUs, probes: 0 }),
     maxEvents: Math.max(FEWEST_EVENTS, 4 * steps.length),
   };
@@ -59,7 +59,7 @@ function split(found: Failure, subject: Subject): Failure | null {
   const prefix = makeWorld(variant);
   if (prefix === null) return null;
   let done = 0;
-  for (const cut of cutPoints(steps, found.faultFreeFrom ?? lastFault + 1)) {
+  for (const cut of cutPoints(steps, found.faultFreeFrom ?? lastFault + 1, lastFault + 1)) {
     followSteps(prefix, steps.slice(done, cut));
     done = cut;
     if (prefix.violation !== null) break;
@@ -130,11 +130,16 @@ function replay({ subject, seed, steps: given }: Failure): { steps: Step[]; worl
   return { steps, world };
 }
 
-/** Prefix lengths to try, ascending: 0, the end of the faults, then ever longer prefixes. */
-function cutPoints({ length }: readonly Step[], faultsEnd: number): number[] {
-  const cuts = [0, faultsEnd];
+/**
+ * Prefix lengths to try, ascending: 0, the end of the faults, ever longer prefixes, and the start of
+ * the last round of requests.
+ */
+function cutPoints({ length }: readonly Step[], faultsEnd: number, lastRound: number): number[] {
+  const cuts = [0, faultsEnd, lastRound];
   for (let more = 16; faultsEnd + more < length; more *= 2) cuts.push(faultsEnd + more);
-  return [...new Set([...cuts, length - 1, length])].filter((cut) => cut >= 0);
+  return [...new Set([...cuts, length - 1, length])]
+    .filter((cut) => cut >= 0)
+    .sort((a, b) => a - b);
 }
 
 /** Returns actions that leave any world with exactly the faults active at the end of the run. */

@@ -1,6 +1,6 @@
 /** Which checks of progress are excused by the faults that a schedule leaves in force. */
 import { isEventual, type Director, type Invariant, type WorldConfig } from '../../engine/index.ts';
-import { isSlowedByFaults, leavesNoQuorum } from '../../faults/index.ts';
+import { excusesStall } from '../../faults/index.ts';
 import { isMemberCheck, LastingFaults, PROGRESS, rowOf, type Fault } from '../../faults/index.ts';
 import type { ProtocolEntry } from '../catalogue.ts';
 import { RULE_KINDS } from '../rules.ts';
@@ -15,8 +15,8 @@ const MAY_HOLD_WHEN_SPLIT: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * For a scenario without other faults. The director stops all checks of progress, so a scenario
- * gets it only if none of them may hold without a quorum.
+ * For a scenario without other faults. The director stops all that reads `faultsPending`, so a
+ * scenario gets it only if none of its checks may hold without a quorum.
  */
 export function directorOfSchedule(
   scenario: Scenario,
@@ -36,19 +36,10 @@ export function directorOfSchedule(
   return isKnown ? new LastingFaults() : null;
 }
 
-/** Excuses what the director cannot foresee: slow links or disks, and a change of members. */
-export function stallExcuseOf(
-  scenario: Scenario,
-  entry: ProtocolEntry,
-): WorldConfig['excusesStall'] {
-  if (mayBeAboutStall(scenario)) return undefined;
+export function stallExcuseOf({ expect }: Scenario): WorldConfig['excusesStall'] {
   return (world, id) => {
-    const check = world.config.invariants.find((one) => one.id === id);
-    const isKnown = entry.promises !== undefined || needsQuorum(id);
-    if (!isKnown || !isEventual(check ?? { id })) return false;
-    return (
-      isSlowedByFaults(world, check) || (!MAY_HOLD_WHEN_SPLIT.has(id) && leavesNoQuorum(world))
-    );
+    const outcome = typeof expect === 'object' ? expect[id] : expect;
+    return excusesStall(world, id, outcome === 'violates');
   };
 }
 

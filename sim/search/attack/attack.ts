@@ -4,7 +4,7 @@
  */
 import { shuffled } from '../../faults/index.ts';
 import type { SearchContext } from '../search-strategy.ts';
-import { observationOf } from '../strategies/liveness.ts';
+import { observationOf } from '../observation.ts';
 import type { Driver } from './driver.ts';
 import { Attackers } from './attackers.ts';
 import { COUNTS, MOST, PERCENT } from './odds.ts';

@@ -16,7 +16,7 @@ import { forgeryOf, hasEvidence, mentions, movedTo, partsIn, wordOf } from '../.
 import { SeenParts, signatureOf, signedAs, withSignature } from '../../faults/index.ts';
 import { flattened, receiverIn, Trial } from '../../faults/index.ts';
 import type { BehaviourName, Forger, Part } from '../../faults/index.ts';
-import { observationOf } from '../strategies/liveness.ts';
+import { observationOf } from '../observation.ts';
 import type { Driver } from './driver.ts';
 import { LIE_PERCENT, LIE_SHARES } from './odds.ts';
 import type { Opponents } from './stage.ts';

@@ -5,7 +5,7 @@
 import { contentHash, eventIdentity, EventKind, type PendingEvent } from '../../engine/index.ts';
 import { adversaryOf, flattened, hasEvidence, positionsOf } from '../../faults/index.ts';
 import { takenOver, wordOf, type Part } from '../../faults/index.ts';
-import { observationOf } from '../strategies/liveness.ts';
+import { observationOf } from '../observation.ts';
 import { BORROWED_LIES } from './odds.ts';
 import { Rivals } from './rivals.ts';
 import { ScriptedLies } from './scripted-lies.ts';

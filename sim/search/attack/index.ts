@@ -1,8 +1,7 @@
 /** The `attack` strategy: it tries to make two quorums decide differently. */
 import { isEventual, timed, type Strategy, type World } from '../../engine/index.ts';
 import { finishRun, type SearchStrategy } from '../search-strategy.ts';
-import { endRun } from '../strategies/end-run.ts';
-import { withProgressCheck } from '../strategies/liveness.ts';
+import { endRun, withProgressCheck } from '../strategies/end-run.ts';
 import { Attack } from './attack.ts';
 import { Driver } from './driver.ts';
 import { PERCENT } from './odds.ts';

@@ -3,7 +3,7 @@ import { keptContentHash, type Strategy } from '../../engine/index.ts';
 import { flattened, hasEvidence, kindOf, positionsOf, Shapes } from '../../faults/index.ts';
 import { holdsSignature, type Part } from '../../faults/index.ts';
 import type { SearchContext } from '../search-strategy.ts';
-import { observationOf } from '../strategies/liveness.ts';
+import { observationOf } from '../observation.ts';
 import { Dice } from './dice.ts';
 import { Driver } from './driver.ts';
 import { EMPTY_SCRIPT, LAGGARD_SCRIPT, playScript, type Script, type View } from './script.ts';

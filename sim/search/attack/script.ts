@@ -4,7 +4,7 @@
  */
 import type { PendingEvent } from '../../engine/index.ts';
 import type { Scope } from '../scope.ts';
-import { observationOf } from '../strategies/liveness.ts';
+import { observationOf } from '../observation.ts';
 import { Dice } from './dice.ts';
 import type { Driver } from './driver.ts';
 import { MOST, SCRIPT, type KindOfLies } from './odds.ts';

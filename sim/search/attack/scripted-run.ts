@@ -2,7 +2,7 @@
 import type { World } from '../../engine/index.ts';
 import { namesProgressAfterLies } from '../../faults/index.ts';
 import { finishRun, type Played, type SearchContext, type Watch } from '../search-strategy.ts';
-import { withCheckAfterLies } from '../strategies/member-check.ts';
+import { withCheckAfterLies } from '../progress/class-runs.ts';
 import { BorrowedLies } from './borrowed-lies.ts';
 import { Driver } from './driver.ts';
 import { EditedLies, MalformedLies, RepeatedVotes } from './edited-lies.ts';

@@ -2,7 +2,7 @@
 import { EventKind, keptContentHash } from '../../engine/index.ts';
 import type { Observation, PendingEvent } from '../../engine/index.ts';
 import type { Scope } from '../scope.ts';
-import { observationOf } from '../strategies/liveness.ts';
+import { observationOf } from '../observation.ts';
 import type { Dice } from './dice.ts';
 import type { Driver } from './driver.ts';
 import { COUNTS, MOST, PERCENT } from './odds.ts';

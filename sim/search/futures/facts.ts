@@ -4,7 +4,7 @@
  */
 import { finish, mix, mixString, type Observation, type World } from '../../engine/index.ts';
 import { readsAnswered } from '../read-probe/index.ts';
-import { observationOf } from '../strategies/liveness.ts';
+import { observationOf } from '../observation.ts';
 
 /** The few facts by which worlds share the search's effort. */
 export interface Level {

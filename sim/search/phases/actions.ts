@@ -2,7 +2,7 @@
 import { ChoiceClass, EventKind, mix, mixString, valueOf } from '../../engine/index.ts';
 import type { Observation, PendingEvent, World } from '../../engine/index.ts';
 import { liesAbout } from '../../faults/index.ts';
-import { observationOf } from '../strategies/liveness.ts';
+import { observationOf } from '../observation.ts';
 import type { Chooser } from './chooser.ts';
 import { needsLeader } from './leadership.ts';
 

@@ -1,4 +1,4 @@
-/** The `phases` strategies: long runs, and short ones that always end in a liveness check. */
+/** The `phases` strategies. */
 import { Choices, endingIn, run } from '../../engine/index.ts';
 import {
   finishRun,
@@ -11,11 +11,9 @@ import {
 import { Rng } from '../rng.ts';
 import { driftClocks, skewClocks } from '../clocks.ts';
 import { endRun } from '../strategies/end-run.ts';
-import { withProgressCheck } from '../strategies/liveness.ts';
 import { ScopedBounds } from '../bounds.ts';
 import type { Scope } from '../scope.ts';
 import { Chooser } from './chooser.ts';
-import { interruptBroadcast, loseMessages } from './losses.ts';
 import { Phases } from './phases.ts';
 import { allowsSeries, Series, SERIES_REQUESTS } from './series.ts';
 
@@ -43,7 +41,7 @@ export const restarts: SearchStrategy = {
 };
 
 function safetyRuns(context: SearchContext, variant: Variant): Runs {
-  const play = runnerOf(context, variant);
+  const play = phasesRunner(context, variant);
   // The crashes are soon used up.
   const horizon = context.scope.horizon / (variant === 'restarts' ? 2 : 1);
   return {
@@ -55,34 +53,6 @@ function safetyRuns(context: SearchContext, variant: Variant): Runs {
     },
   };
 }
-
-/** Where losses are bounded, this share of the runs crashes a node in the middle of a broadcast. */
-const INTERRUPTED_ONE_IN = 2;
-/** A protocol that repeats nothing soon falls silent, so these runs are shorter. */
-const MOST_HALVINGS = 5;
-
-export const phasesLiveness: SearchStrategy = {
-  name: 'phases-liveness',
-  source: 'phases, then a liveness check (Schism)',
-  begin(context) {
-    const play = runnerOf(context);
-    const { horizon, drops, crashes, hasFewLosses = false } = context.scope;
-    return {
-      run(number, watch) {
-        const rng = new Rng(context.seedOf(number) + 1);
-        const length = 1 + rng.below(horizon);
-        const interrupts = hasFewLosses && crashes > 0 && rng.below(INTERRUPTED_ONE_IN) === 0;
-        const halvings = interrupts ? rng.below(MOST_HALVINGS + 1) : 0;
-        const { world, events } = play(number, length >> halvings, watch);
-        const before = world.counters.events;
-        if (interrupts) interruptBroadcast(world, rng);
-        else if (drops > 0) loseMessages(world);
-        const faults = world.counters.events - before;
-        return withProgressCheck(context, number, world, events + faults, watch);
-      },
-    };
-  },
-};
 
 /** Raises the budgets: progress uses up operations, and a consistent deception takes many lies. */
 function widened(scope: Scope, variant: Variant): Scope {
@@ -96,7 +66,8 @@ function widened(scope: Scope, variant: Variant): Scope {
   };
 }
 
-function runnerOf(context: SearchContext, variant: Variant = 'plain') {
+/** Plays runs of `phases` up to their end, which the caller makes. */
+export function phasesRunner(context: SearchContext, variant: Variant = 'plain') {
   const aimsRestarts = variant === 'restarts';
   const choices = new Choices(new ScopedBounds(widened(context.scope, variant), true));
   return (number: number, horizon: number, watch?: Watch) => {

@@ -1,6 +1,6 @@
 /** Summarizes leadership and progress, so that a run wastes few events on hopeless actions. */
 import type { Observation, World } from '../../engine/index.ts';
-import { observationOf } from '../strategies/liveness.ts';
+import { observationOf } from '../observation.ts';
 
 export interface Leadership {
   /** The leader of the latest epoch that has one, or -1. */

@@ -6,7 +6,7 @@
 import { ChoiceClass, EventKind, isForkable, mixString, valueOf } from '../../engine/index.ts';
 import type { PendingEvent, World } from '../../engine/index.ts';
 import { pick } from '../../faults/index.ts';
-import { observationOf } from '../strategies/liveness.ts';
+import { observationOf } from '../observation.ts';
 import { clientTimer, electionTimeout } from './actions.ts';
 import type { Chooser } from './chooser.ts';
 import type { Deliveries } from './deliveries.ts';

@@ -1,7 +1,7 @@
 /** What reigns know of the nodes. They read only what `observe` returns. */
 import type { World } from '../../engine/index.ts';
 import { fieldOf } from '../../faults/index.ts';
-import { observationOf } from '../strategies/liveness.ts';
+import { observationOf } from '../observation.ts';
 
 export interface Electorate {
   readonly voters: readonly number[];

@@ -2,7 +2,7 @@
 import { EventKind, type PendingEvent } from '../../engine/index.ts';
 import type { Stage } from '../attack/stage.ts';
 import type { Scope } from '../scope.ts';
-import { observationOf } from '../strategies/liveness.ts';
+import { observationOf } from '../observation.ts';
 import { deliverLate } from './held.ts';
 import { COUNTS, MOST, PERCENT } from './odds.ts';
 import type { Setting } from './setting.ts';

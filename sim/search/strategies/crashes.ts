@@ -11,10 +11,11 @@ import {
   type World,
   endSearchFaults,
 } from '../../engine/index.ts';
-import { faultsBlockProgress, shuffled, wholePhaseUs } from '../../faults/index.ts';
+import { excuseIn, shuffled, wholePhaseUs } from '../../faults/index.ts';
 import { faultFreeAfter, type SearchStrategy } from '../search-strategy.ts';
+import { spareMonitorsOfAllNodes } from '../progress/bare-quorum.ts';
+import { awaitAnswers } from '../progress/waits.ts';
 import { Rng } from '../rng.ts';
-import { spareMonitorsOfAllNodes } from './bare-quorum.ts';
 
 /** With a slow disk most crashes hit a write, because only then is something lost. */
 const UNAIMED_ONE_IN = 3;
@@ -60,11 +61,10 @@ export const crashes: SearchStrategy = {
       const { clients, lastsUs: untilUs = 0, maxEvents = horizon } = world.config;
       if (clients?.workload.finalReads && world.now < untilUs)
         runWorld(world, { untilUs, maxEvents });
-      const phaseUs = wholePhaseUs(world.config);
-      if (phaseUs > 0 && world.violation === null && !faultsBlockProgress(world)) {
-        // Half of the events, because a run that reaches `max_events` counts as cut short.
-        runWorld(world, { untilUs: world.now + phaseUs, maxEvents: maxEvents / 2 });
-      }
+      // A user's monitor that states its deadline has not asked this strategy to outlast it.
+      const isAwaited = wholePhaseUs(world.config) > 0 || context.scope.furtherDemands === 'fail';
+      if (isAwaited && excuseIn(world) === null)
+        awaitAnswers(world, world.config.invariants, 0, true);
       if (world.violation === null) world.finish();
       const { violation, counters } = world;
       return { events: counters.events, violation, world, worldSeed, ...faultFree };

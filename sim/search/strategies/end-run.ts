@@ -1,8 +1,12 @@
 /** The rule for the end of an untimed run: if the test promises liveness, the run checks it. */
 import { isEventual, timed, type World } from '../../engine/index.ts';
 import { needsWholePhase, PROGRESS } from '../../faults/index.ts';
+import { observationOf } from '../observation.ts';
+import { checkProgress } from '../progress/check.ts';
+import { drawPlan, isCheckedInPhase, namesIdleCheck, type Wish } from '../progress/plan.ts';
+import { Rng } from '../rng.ts';
+import type { Scope } from '../scope.ts';
 import { finishRun, type Played, type SearchContext, type Watch } from '../search-strategy.ts';
-import { isCheckedInPhase, observationOf, withProgressCheck } from './liveness.ts';
 
 /** After a longer time, a correct protocol's backoff may exceed the time that a check allows. */
 export const LATEST_CHECK_US = 10_000_000;
@@ -25,6 +29,41 @@ export function endRun(
   return isChecked
     ? withProgressCheck(context, number, world, events, watch)
     : finishRun(context, number, world, events);
+}
+
+/** Continues run `number` with a check of progress. `world` is its world after `events` events. */
+export function withProgressCheck(
+  context: SearchContext,
+  number: number,
+  world: World,
+  events: number,
+  watch?: Watch,
+  wish: Omit<Wish, 'hasPhase'> = {},
+): Played {
+  const { scope } = context;
+  const played = {
+    events,
+    violation: world.violation,
+    world,
+    worldSeed: context.worldSeedOf(number),
+  };
+  if (world.violation !== null) return played;
+  // A class that has no other check gets its commands from `beginRuns`.
+  if (!hasPhase(scope, world))
+    return { ...finishRun(context, number, world, events), victim: wish.victim };
+  const rng = new Rng(~context.seedOf(number));
+  return checkProgress(
+    played,
+    { scope, plan: drawPlan(world, scope, rng, { ...wish, hasPhase: true }) },
+    watch,
+  );
+}
+
+function hasPhase({ checksProgress = true, memberCheck }: Scope, world: World): boolean {
+  const { invariants } = world.config;
+  if (checksProgress || !invariants.some(isEventual) || invariants.some(isCheckedInPhase))
+    return true;
+  return memberCheck === undefined && namesIdleCheck(world);
 }
 
 /** A liveness check crashes nodes and ends all faults, which a fault model or timeline forbids. */

@@ -7,7 +7,7 @@
 import { EventKind, UnderSearch, type World } from '../../engine/index.ts';
 import { FAULTY_SHARE, pick, scheduleTimed } from '../../faults/index.ts';
 import type { Draw, Fault, TimedFault } from '../../faults/index.ts';
-import { observationOf } from './liveness.ts';
+import { observationOf } from '../observation.ts';
 import type { Setting } from './setting.ts';
 import { playTimeline, takeSlice, timedStrategy } from './timed.ts';
 

@@ -1,5 +1,11 @@
 /** Lengthens a run for the checks that still wait at its end. */
-import { FINAL_CHECK, waitsForProgress, type World } from '../../engine/index.ts';
+import {
+  FINAL_CHECK,
+  noteOutcome,
+  waitsForProgress,
+  type Invariant,
+  type World,
+} from '../../engine/index.ts';
 import { needsWholePhase } from '../../faults/index.ts';
 import type { Playing, Repeater, Run } from './player.ts';
 
@@ -26,16 +32,29 @@ export function statesWaits({ watchers }: World): boolean {
 
 /** Whether a liveness invariant has seen no progress, and may have a later deadline. */
 export function awaitsWholePhase(world: World): boolean {
+  return awaitingWholePhase(world).length > 0;
+}
+
+function awaitingWholePhase(world: World): Invariant[] {
   const open = world.violation === null ? world.config.invariants.filter(needsWholePhase) : [];
-  return open.some(({ id }) => world.unjudged.includes(id));
+  return open.filter(({ id }) => world.unjudged.includes(id));
 }
 
 /** The same faults, followed by a fault-free phase for the invariants that state no wait. */
 export function* withWholePhase(player: Repeater, run: Run): Playing {
   const { durationUs, wholePhaseUs, maxEvents } = player.usual;
-  if (!awaitsWholePhase(run.world) || run.timeline.durationUs > durationUs) return run;
-  const long = yield* player.fixed({ ...run.timeline, durationUs: durationUs + wholePhaseUs });
-  return long.violation === null && long.events >= maxEvents ? run : long;
+  const open = awaitingWholePhase(run.world);
+  // Loss lengthens every deadline, so it lengthens the phase too.
+  const { lossFactor } = run.world.network;
+  const phaseEndUs = durationUs + wholePhaseUs * (Number.isFinite(lossFactor) ? lossFactor : 1);
+  const hasHadPhase = run.timeline.durationUs > phaseEndUs - wholePhaseUs;
+  if (open.length === 0 || hasHadPhase) return run;
+  const long = yield* player.fixed({ ...run.timeline, durationUs: phaseEndUs });
+  if (long.violation !== null || long.events < maxEvents) return long;
+  for (const { id } of open.filter((one) => long.world.unjudged.includes(one.id))) {
+    noteOutcome(run.world, { invariant: id, outcome: 'cut', cause: 'run' });
+  }
+  return run;
 }
 
 /**

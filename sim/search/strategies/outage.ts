@@ -2,18 +2,20 @@
  * A calm run, and then one outage of everything: a power cut of all nodes, or ten minutes without a
  * network. Other strategies keep a quorum, and end long before a session does.
  */
-import { ChoiceClass, Choices, leftOf, overdueBefore, run, timed } from '../../engine/index.ts';
+import { ChoiceClass, Choices, leftOf, overdueBefore, run } from '../../engine/index.ts';
 import { valueOf } from '../../engine/index.ts';
 import type { Enabled, FaultAction, Strategy, World } from '../../engine/index.ts';
 import { hasLog } from '../../faults/index.ts';
 import { ScopedBounds } from '../bounds.ts';
+import { observationOf } from '../observation.ts';
 import { loseMessages } from '../phases/losses.ts';
+import { checkProgress } from '../progress/check.ts';
+import { availableNodes, drawCore } from '../progress/core.ts';
+import { defaultLiveness } from '../progress/plan.ts';
 import { Rng } from '../rng.ts';
-import { faultFreeAfter, finishRun, forever } from '../search-strategy.ts';
+import { finishRun, forever } from '../search-strategy.ts';
 import type { Played, SearchContext, SearchStrategy, Watch } from '../search-strategy.ts';
-import { mayHaveBackedOff, owesProgress } from './end-run.ts';
-import { defaultLiveness, demandProgress, drawCore, observationOf } from './liveness.ts';
-import { availableNodes, withProgressCheck } from './liveness.ts';
+import { mayHaveBackedOff, owesProgress, withProgressCheck } from './end-run.ts';
 
 /** Twice as long as the built-in protocols keep a client's session. */
 export const LONG_OUTAGE_US = 600_000_000;
@@ -126,15 +128,12 @@ class Outage implements Strategy {
   }
 
   private recoverWith(core: readonly number[]): Played {
-    const { context, events: before } = this;
-    const world = this.world.fork(timed);
-    this.watch?.(world);
-    const { checksProgress = true } = context.scope;
-    const phase = { ...defaultLiveness, checksProgress, isCoreKnown: true };
-    const violation = demandProgress(world, core, phase);
-    const events = world.eventIndex - this.firstEvent;
-    const worldSeed = context.worldSeedOf(this.number);
-    return { events, violation, world, worldSeed, ...faultFreeAfter(before) };
+    const { context, world, events } = this;
+    const { scope } = context;
+    const { checksProgress = true } = scope;
+    const plan = { ...defaultLiveness, core, checksProgress, hasPhase: true, isCoreKnown: true };
+    const played = { events, violation: null, world, worldSeed: context.worldSeedOf(this.number) };
+    return checkProgress(played, { scope, plan }, this.watch);
   }
 
   private finish(): Played {

@@ -3,7 +3,7 @@
  * Groce et al., "Swarm testing" (ISSTA 2012), as in FoundationDB's and TigerBeetle's simulators. It
  * finds timing bugs, and is slow to find ordering bugs.
  */
-import { endingIn, run, timed, type UnderSearch } from '../../engine/index.ts';
+import { endingIn, faultsToCome, run, timed, type UnderSearch } from '../../engine/index.ts';
 import {
   ordinaryFaults,
   Plan,
@@ -14,6 +14,7 @@ import {
 } from '../../faults/index.ts';
 import type { PlanConfig, PlannedFault, ReleasedFault } from '../../faults/index.ts';
 import { withPlan, type SearchStrategy } from '../search-strategy.ts';
+import { awaitOpenChecks } from '../progress/waits.ts';
 import { Rng } from '../rng.ts';
 import { driftBoundOf } from '../clocks.ts';
 
@@ -50,8 +51,16 @@ export const swarm: SearchStrategy = {
       watch?.(world);
       const lastsUs = endingIn(world).length === 0 ? 0 : (world.config.lastsUs ?? 0);
       const untilUs = Math.max(SWARM_US, lastsUs);
-      const { events, violation } = run(world, { untilUs, maxEvents: MOST_EVENTS });
-      return { events, violation, world, worldSeed };
+      const before = world.counters.events;
+      const { reason } = run(world, { untilUs, maxEvents: MOST_EVENTS });
+      // A stall that floods the network must not end its own check.
+      if (reason === 'events' && faultsToCome(world) === 0) awaitOpenChecks(world, untilUs);
+      return {
+        events: world.counters.events - before,
+        violation: world.violation,
+        world,
+        worldSeed,
+      };
     },
   }),
 };

@@ -19,7 +19,7 @@ import { ScopedBounds } from '../bounds.ts';
 import { driftClocks } from '../clocks.ts';
 import { Rng } from '../rng.ts';
 import { forever, type SearchStrategy } from '../search-strategy.ts';
-import { observationOf } from './liveness.ts';
+import { observationOf } from '../observation.ts';
 import { staleLeader } from './stale-leader.ts';
 
 /** A restart may erase a promise to the leader. A quorum must forget, so few are spared. */

@@ -1,8 +1,7 @@
 /** Makes attempts: a few turns each, from the initial world or from a kept one. */
 import type { Rng } from '../rng.ts';
 import type { Played, SearchContext, Watch } from '../search-strategy.ts';
-import { LATEST_CHECK_US, owesProgress } from '../strategies/end-run.ts';
-import { withProgressCheck } from '../strategies/liveness.ts';
+import { LATEST_CHECK_US, owesProgress, withProgressCheck } from '../strategies/end-run.ts';
 import { Player, type Position } from './player.ts';
 import { Store } from './store.ts';
 import { drawStyle } from './style.ts';
@@ -49,7 +48,7 @@ export class Explorer {
       const repeat = (again?: Watch): Played =>
         this.judge(this.player.replay(position, again), checkSeed, again);
       let played = this.judge(position, checkSeed);
-      const checkEvents = played.world.eventIndex - position.world.eventIndex;
+      const checkEvents = played.events - position.events;
       this.checkEvents += checkEvents;
       this.events += checkEvents;
       // A copy may behave differently, for example if two fields of a state were one object.

@@ -1,6 +1,6 @@
 /** What sets the nodes of a turn to work: timeouts, requests, restarts and old messages. */
 import { ChoiceClass, type PendingEvent } from '../../engine/index.ts';
-import { observationOf } from '../strategies/liveness.ts';
+import { observationOf } from '../observation.ts';
 import type { Moves, Steps } from './moves.ts';
 
 /** The nodes that hear each other in a turn, in random order. */

@@ -5,7 +5,7 @@
  */
 import { ChoiceClass, type PendingEvent } from '../../engine/index.ts';
 import { liesAbout } from '../../faults/index.ts';
-import { observationOf } from '../strategies/liveness.ts';
+import { observationOf } from '../observation.ts';
 import type { Moves, Steps } from './moves.ts';
 import { drawTimeout, release, request, restart, timeOut, timeOutOthers } from './openings.ts';
 import { timerLike, timersAt, type Side, type Timeout } from './openings.ts';

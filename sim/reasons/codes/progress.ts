@@ -1,0 +1,45 @@
+/** What became of a check of progress that did not decide, or that the test has not asked for. */
+import type { Row } from '../row.ts';
+
+export const progressRows = {
+  'stall-excused': {
+    message: [
+      '{invariant} saw a stall, but this fault excuses it: {fault};',
+      'end that fault earlier, to test whether the cluster recovers',
+    ],
+    isGap: true,
+    isAboutStep: true,
+    since: '0.14.0',
+  },
+  'progress-check-cut': {
+    meaning: [
+      'a limit on events ended a check of progress before its deadline, as a stall that floods ' +
+        'the network does',
+      'look in its run for messages that answer each other without end; if the traffic is right, ' +
+        'reduce it, or raise `max_events` if the message names it',
+    ],
+    isGap: true,
+    isAboutStep: true,
+    since: '0.14.0',
+  },
+  'idle-member-stays-behind': {
+    message: [
+      'in {runs} of the runs, a member of the idle cluster did not learn what another had decided;',
+      'name {invariant} under `invariants` to fail on this,',
+      'or under `skip` if members may learn only with the next command',
+    ],
+    isGap: false,
+    isAboutStep: true,
+    since: '0.14.0',
+  },
+  'stalled-on-further-requests': {
+    message: [
+      'in {runs} of the runs, the cluster passed its check of progress,',
+      'but violated {invariant} when it got further requests;',
+      'to fail on this, write `stop_at_warning: stalled-on-further-requests`',
+    ],
+    isGap: false,
+    isAboutStep: true,
+    since: '0.14.0',
+  },
+} as const satisfies Record<string, Row>;

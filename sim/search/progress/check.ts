@@ -1,0 +1,242 @@
+/**
+ * The one check of progress in a search, for protocols and classes. After any run, all faults end
+ * for a quorum (the core), which must then make progress in timed order. This is the second phase
+ * of TigerBeetle's VOPR. A deadline only approximates "eventually", so a violation is evidence and
+ * not proof.
+ *
+ * The phase of the test's own monitors continues the run. The commands for a class and all further
+ * requests go to a copy, so they disturb neither a history nor a test that has not asked for them.
+ */
+import { aside, isEventual, LATER_STALL, NotSimulatedError } from '../../engine/index.ts';
+import { noteOutcome, STALLED, stopsAt, timed, unlessKnown } from '../../engine/index.ts';
+import type { CheckOutcome, Invariant, Violation, Watcher, World } from '../../engine/index.ts';
+import { everyMemberDecides, IDLE_PROGRESS, isMemberCheck } from '../../faults/index.ts';
+import { LOG_STAYS_BEHIND, MEMBER_PROGRESS, namesMemberProgress } from '../../faults/index.ts';
+import { hasLog, PROGRESS } from '../../faults/index.ts';
+import type { Scope } from '../scope.ts';
+import { faultFreeAfter, type Played, type Watch } from '../search-strategy.ts';
+import { adoptWarnings } from './bare-quorum.ts';
+import { availableNodes } from './core.ts';
+import { askFurther, askMembers, awaitIdleMembers, playPhase, watchWith } from './demands.ts';
+import { endFaults, loseAsPlanned } from './end-faults.ts';
+import { defaultLiveness, type LivenessOptions, type Plan } from './plan.ts';
+
+export interface Check {
+  readonly scope: Scope;
+  readonly plan: Plan;
+  /** Whether a violation leaves the check of a class open, in place of failing it. */
+  readonly isExcused?: (violation: Violation) => boolean;
+}
+
+/** Continues a run that has passed. `watch` sees only what belongs to the story of the result. */
+export function checkProgress(played: Played, check: Check, watch?: Watch): Played {
+  const { plan } = check;
+  const [recovered, isInTime] = plan.hasPhase ? withPhase(played, plan, watch) : [played, true];
+  const hasMore = plan.asksMembers === true || (plan.furtherRounds ?? 0) > 0;
+  const { violation, usage } = recovered.world;
+  const mayGoOn = isInTime && violation === null && usage.ignored === null && !usage.isStranded;
+  return hasMore && mayGoOn ? withCommands(recovered, check, watch) : recovered;
+}
+
+/**
+ * Ends all faults, leaves only the quorum `core` up, and lets time pass. The leader then gets
+ * several requests, and a new position must be decided after one of them. The world's own liveness
+ * monitors are checked first; bare-quorum.ts spares those that may need the other nodes.
+ * The world must use timed order, and is modified.
+ */
+export function demandProgress(
+  world: World,
+  core: readonly number[],
+  options: LivenessOptions = defaultLiveness,
+): Violation | null {
+  playPhase(world, { ...options, core, hasPhase: true });
+  return world.violation ?? world.finish();
+}
+
+/** The run after the phase, and whether no limit has cut that short. */
+function withPhase(played: Played, plan: Plan, watch?: Watch): [Played, boolean] {
+  const { world: ended, worldSeed } = played;
+  const twin = plan.twinCore && twinOf(ended, { ...plan, core: plan.twinCore, fastNode: -1 });
+  // A twin that fails takes the place of the run, so it is played again for `watch`.
+  const taken = twin && unlessKnown(twin.world.violation) !== null ? twin.plan : plan;
+  const world = ended.fork(timed);
+  const eventsIn = (one: World): number => one.counters.events - ended.counters.events;
+  watch?.(world);
+  loseAsPlanned(world, taken);
+  const faultFree = faultFreeAfter(played.events + eventsIn(world));
+  const isInTime = world.violation === null && playPhase(world, taken);
+  const violation = world.violation ?? world.finish();
+  if (twin) adoptWarnings(world, twin.world);
+  const events = played.events + eventsIn(world) + (twin ? eventsIn(twin.world) : 0);
+  return [{ events, violation, world, worldSeed, ...faultFree }, isInTime];
+}
+
+/**
+ * The same phase with only a quorum running. It is made besides that with all nodes, so a protocol
+ * that needs them all loses no evidence. Null if it cannot be simulated.
+ */
+function twinOf(ended: World, plan: Plan): { world: World; plan: Plan } | null {
+  const world = ended.fork(timed);
+  try {
+    loseAsPlanned(world, plan);
+    playPhase(world, plan);
+    if (world.violation === null) world.finish();
+    return { world, plan };
+  } catch (error) {
+    if (error instanceof NotSimulatedError) return null;
+    throw error;
+  }
+}
+
+/** A copy of a run after its commands. */
+interface Asked {
+  readonly world: World;
+  /** The checks of a class that had an answer before any further request. */
+  readonly outcomes: readonly CheckOutcome[];
+  /** Whether the check had passed, and its further requests had begun. */
+  readonly isFurther: boolean;
+}
+
+function withCommands(played: Played, check: Check, watch?: Watch): Played {
+  const { world, worldSeed, repeat, faultFreeFrom } = played;
+  const { plan, scope } = check;
+  const ask = (): Asked => askOnCopy(world, check);
+  const mayFail =
+    scope.furtherDemands === 'fail' || (plan.asksMembers && namesMemberProgress(world));
+  const asked = mayFail ? ask() : aside(ask);
+  const events = played.events + (asked?.world ?? world).counters.events - world.counters.events;
+  const violation = asked?.world.violation ?? null;
+  const isExcused = violation !== null && check.isExcused?.(violation) === true;
+  if (asked === null || violation === null || isExcused || !endsRun(asked, violation, scope)) {
+    keepOutcomes(world, plan, isExcused ? null : asked);
+    return { ...played, events };
+  }
+  // Only now is it known that the commands belong to the run's story.
+  if (watch !== undefined) askOnCopy(world, check, watch);
+  const faultFree = plan.hasPhase && faultFreeFrom !== undefined && faultFreeAfter(faultFreeFrom);
+  const failed: Played = { events, violation, world: asked.world, worldSeed, ...faultFree };
+  if (repeat === undefined) return failed;
+  return { ...failed, repeat: (again) => withCommands(repeat(again), check, again) };
+}
+
+function askOnCopy(ended: World, { plan }: Check, watch?: Watch): Asked {
+  const world = ended.fork(timed);
+  world.outcomes = undefined;
+  world.watchers = watchersOfCopy(world, plan);
+  for (const { id, create } of plan.asksMembers ? memberChecksOf(world) : []) {
+    watchWith(world, id, create(world));
+  }
+  watch?.(world);
+  let isInTime = true;
+  if (!plan.hasPhase) {
+    loseAsPlanned(world, plan);
+    endFaults(world, plan);
+    if (plan.waitsIdle === true) isInTime = awaitIdleMembers(world);
+  }
+  if (isInTime && plan.asksMembers === true) isInTime = askMembers(world);
+  const hasPassed = isInTime && world.violation === null && !world.unjudged.some(isMemberCheck);
+  const hasOneDecision = memberOutcomesIn(world).some(({ cause }) => cause === 'single-decision');
+  if (hasPassed && (plan.furtherRounds ?? 0) > 0 && !hasOneDecision) {
+    const outcomes = memberOutcomesIn(world);
+    askFurther(world, plan);
+    return { world, outcomes, isFurther: true };
+  }
+  // The others return to a settled leader, so no election hides a flaw in catching up.
+  const all = availableNodes(world).filter((node) => !world.isByzantine(node));
+  const isMissing = all.some((node) => world.nodes[node]?.status === 'down');
+  if (hasPassed && plan.asksMembers === true && isMissing) {
+    endFaults(world, { core: all, keepsClocks: true });
+    askMembers(world);
+  }
+  return { world, outcomes: memberOutcomesIn(world), isFurther: false };
+}
+
+/**
+ * The monitors that go on in the copy. Those of the clients' history do not, because it lacks the
+ * check's commands. Nor do those of the run's end, which each wait would set off. The commands for
+ * a class also pause the other checks of progress, and all monitors unless the test has named them.
+ */
+function watchersOfCopy(world: World, { asksMembers = false }: Plan): Watcher[] {
+  const eventual = new Set(world.config.invariants.filter(isEventual).map(({ id }) => id));
+  return world.watchers.filter(({ id, monitor }) => {
+    if (id === IDLE_PROGRESS) return true;
+    if (monitor.atEnd !== undefined || isMemberCheck(id)) return false;
+    if (eventual.has(id)) return !asksMembers;
+    return monitor.afterClient === undefined && (!asksMembers || namesMemberProgress(world));
+  });
+}
+
+function memberChecksOf({ config }: World): Invariant[] {
+  const named = config.invariants.filter(({ id }) => isMemberCheck(id));
+  return named.length > 0 ? named : [everyMemberDecides];
+}
+
+function memberOutcomesIn(world: World): CheckOutcome[] {
+  const { watchers, unjudged } = world;
+  return watchers
+    .filter(({ id }) => isMemberCheck(id))
+    .map(({ id: invariant, monitor }): CheckOutcome => {
+      if (unjudged.includes(invariant)) return { invariant, outcome: 'open' };
+      const isSingle = monitor.tallied?.(world).includes('single-decision') === true;
+      return { invariant, outcome: 'decided', ...(isSingle && { cause: 'single-decision' }) };
+    });
+}
+
+/** In users' code, a demand that the test has not made only warns. */
+function endsRun({ world, isFurther }: Asked, violation: Violation, scope: Scope): boolean {
+  const { invariant, key } = violation;
+  const { config } = world;
+  if (invariant === IDLE_PROGRESS) return true;
+  if (config.stopsAtWarning !== undefined && key === config.stopsAtWarning.split(':')[0])
+    return true;
+  if (isFurther) {
+    // Without a log, the requests of that check need not reach a node that may lead.
+    const isFair = invariant !== PROGRESS || hasLog(world);
+    return (isFair && scope.furtherDemands === 'fail') || stopsAt(config, LATER_STALL, invariant);
+  }
+  if (namesMemberProgress(world)) return true;
+  if (invariant !== MEMBER_PROGRESS) return false;
+  if (config.stopsAtWarning === STALLED) return true;
+  // A run that is repeated with fewer invariants keeps its scope.
+  const isRaftLive = config.invariants.some(({ id }) => id === 'raft/liveness');
+  return scope.memberCheck === 'fails-on-logs' && isRaftLive && key === LOG_STAYS_BEHIND;
+}
+
+/** Carries what the copy has shown into the run's evidence. Without a copy, checks stay open. */
+export function keepOutcomes(
+  world: World,
+  plan: Pick<Plan, 'asksMembers'>,
+  asked: Asked | null,
+): void {
+  if (asked === null) {
+    for (const { id } of plan.asksMembers ? memberChecksOf(world) : []) {
+      noteOutcome(world, { invariant: id, outcome: 'open' });
+    }
+    return;
+  }
+  const { world: copy, outcomes, isFurther } = asked;
+  // The copy may be the first to see progress, such as the execution of its own request.
+  const seen = world.unjudged
+    .filter((id) => !isMemberCheck(id) && id !== IDLE_PROGRESS && !copy.unjudged.includes(id))
+    .filter((id) => copy.violation === null && copy.watchers.some((one) => one.id === id))
+    .filter((id) => world.config.invariants.some((one) => one.id === id && isEventual(one)))
+    .map((invariant): CheckOutcome => ({ invariant, outcome: 'decided' }));
+  for (const outcome of [...outcomes, ...seen, ...(copy.outcomes ?? [])])
+    noteOutcome(world, outcome);
+  const { invariant } = unlessKnown(copy.violation) ?? {};
+  if (invariant !== undefined && (isFurther || isMemberCheck(invariant))) {
+    noteOutcome(world, {
+      invariant,
+      outcome: 'stalled',
+      cause: isFurther ? 'further-requests' : 'unasked',
+    });
+  }
+}
+
+/** Whether the same check of a class passes in this world, with a new decision. */
+export function passesCheck(world: World, check: Check, invariant: string): boolean {
+  if (world.violation !== null) return false;
+  const { world: copy, outcomes } = askOnCopy(world, check);
+  const own = outcomes.find((one) => one.invariant === invariant);
+  return copy.violation === null && own?.outcome === 'decided' && own.cause === undefined;
+}

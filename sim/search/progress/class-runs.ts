@@ -1,0 +1,90 @@
+/** Which runs of a class get the commands of a check of progress. Any strategy's runs may. */
+import { UnderSearch, type World } from '../../engine/index.ts';
+import { isMemberCheck, namesMemberProgress } from '../../faults/index.ts';
+import { phasesWithSeries } from '../phases/index.ts';
+import { reigns } from '../reigns/index.ts';
+import { Rng } from '../rng.ts';
+import type { Played, Runs, SearchContext, SearchStrategy, Watch } from '../search-strategy.ts';
+import { mayHaveBackedOff } from '../strategies/end-run.ts';
+import { isOfStalls } from '../strategies/stalls.ts';
+import { checkProgress, keepOutcomes, passesCheck, type Check } from './check.ts';
+import { availableNodes } from './core.ts';
+import { defaultLiveness, drawPlan, type Plan } from './plan.ts';
+
+/** One run in this many is checked. A check costs most of a run. */
+const ONE_IN = { asked: 3, unasked: 5 };
+
+/** Starts a block of the strategy's runs, with the checks that the scope asks for. */
+export function beginRuns(strategy: SearchStrategy, context: SearchContext): Runs {
+  const runs = strategy.begin(context);
+  const { scope } = context;
+  // A correct node may need longer than the check allows: to catch up with a series, or because
+  // reigns have made it back off.
+  if (scope.memberCheck === undefined || strategy === phasesWithSeries || strategy === reigns)
+    return runs;
+  const oneIn =
+    scope.memberCheck === 'warns' ? ONE_IN.unasked : isOfStalls(strategy) ? 1 : ONE_IN.asked;
+  const checked = (played: Played, number: number, watch?: Watch): Played => {
+    const rng = new Rng(context.seedOf(number) + 2);
+    const { world, victim } = played;
+    if (rng.below(oneIn) > 0 || world.correctNodes.length < world.nodes.length) return played;
+    if (!canContinue(played)) return played;
+    const wish = { hasPhase: false, asksMembers: true, victim };
+    if (!mayHaveBackedOff(context, world)) {
+      return checkProgress(played, { scope, plan: drawPlan(world, scope, rng, wish) }, watch);
+    }
+    if (namesMemberProgress(world)) keepOutcomes(world, wish, null);
+    return played;
+  };
+  const inSlices = runs.inSlices?.bind(runs);
+  return {
+    run: (number, watch) => checked(runs.run(number, watch), number, watch),
+    ...(inSlices && {
+      *inSlices(number: number, watch?: Watch) {
+        const played = yield* inSlices(number, watch);
+        const checkNow = (): Played => checked(played, number, watch);
+        // A check that is given up would show its first events twice.
+        return watch === undefined ? context.supervised(checkNow) : checkNow();
+      },
+    }),
+    ...(runs.scout && { scout: runs.scout.bind(runs) }),
+  };
+}
+
+/**
+ * Stops the Byzantine nodes, after which the others must decide. A stall counts only if the same
+ * check passes `withoutLies`, because a stall that needs no lie is for the test without lies.
+ */
+export function withCheckAfterLies(
+  context: SearchContext,
+  number: number,
+  played: Played,
+  withoutLies: () => World,
+  watch?: Watch,
+): Played {
+  const { world } = played;
+  const { scope } = context;
+  if (!canContinue(played) || mayHaveBackedOff(context, world)) return played;
+  const losesMessages = scope.drops > 0 && new Rng(context.seedOf(number) + 2).below(4) > 0;
+  const plan: Plan = {
+    ...defaultLiveness,
+    core: availableNodes(world).filter((node) => !world.isByzantine(node)),
+    losses: losesMessages ? { of: 'all', seed: 0 } : undefined,
+    keepsClocks: true,
+    hasPhase: false,
+    asksMembers: true,
+  };
+  const isExcused: Check['isExcused'] = ({ invariant }) =>
+    isMemberCheck(invariant) && !passesCheck(withoutLies(), { scope, plan }, invariant);
+  return checkProgress(played, { scope, plan, isExcused }, watch);
+}
+
+function canContinue(played: Played): boolean {
+  const { world, violation, tape, repeat, timeline } = played;
+  // A strategy that learns keeps its worlds for later runs.
+  if (tape !== undefined || (repeat !== undefined && timeline === undefined)) return false;
+  if (violation !== null || world.violation !== null || world.usage.ignored !== null) return false;
+  const { director } = world;
+  const ofSearch = director instanceof UnderSearch && !director.isOver ? 1 : 0;
+  return (director?.pending ?? 0) <= ofSearch && !world.usage.isStranded;
+}

@@ -1,0 +1,142 @@
+/**
+ * The steps of a check of progress. Each changes a world whose faults have ended, and that uses
+ * timed order. It returns false if a limit has cut it short.
+ */
+import { isAwaited, noteOutcome, type Monitor, type World } from '../../engine/index.ts';
+import { coreProgressMonitor, highestDecided, IDLE_PROGRESS } from '../../faults/index.ts';
+import { idleDeadlineUs, isMemberCheck, laggingMembers, probe } from '../../faults/index.ts';
+import { lastEventOfCheck, PROGRESS, referenceIn } from '../../faults/index.ts';
+import { sendCommands, showsDecisions, unaskedIdleMonitor } from '../../faults/index.ts';
+import { needsAllNodes, spareMonitorsOfAllNodes, unstatedIn } from './bare-quorum.ts';
+import { availableNodes } from './core.ts';
+import { endFaults, perform } from './end-faults.ts';
+import { defaultLiveness, namesIdleCheck, takesProbes, type Plan } from './plan.ts';
+import { awaitAnswers, nextDeadlineIn, noteCut, pass, waitingChecks } from './waits.ts';
+
+/** The first puts may not count: a monitor begins anew while overdue messages arrive. */
+const SPARE_PROBES = 2;
+/** The idle wait ends after this share of its deadline if the cluster has no leader by then. */
+const SHARE_FOR_ELECTION = 0.4;
+/** The idle wait begins anew with each leader, and whenever a member comes closer. */
+const IDLE_DEADLINES = 3;
+
+/**
+ * Ends all faults, and lets the world's own monitors see the core recover. The leader then gets
+ * several requests, and a new position must be decided after one of them.
+ */
+export function playPhase(world: World, plan: Plan): boolean {
+  const { core, boundUs, checksProgress = true } = plan;
+  const isBare = core.length < availableNodes(world).length;
+  if (isBare) spareMonitorsOfAllNodes(world);
+  const unstated = unstatedIn(world.config);
+  const invariants = world.config.invariants.filter(
+    (one) => !isBare || !needsAllNodes(one) || unstated.includes(one),
+  );
+  endFaults(world, plan);
+  if (world.usage.isStranded) return true;
+  // A short check may have probes too: while all nodes are down, none shows its log.
+  const hasProbes = checksProgress && takesProbes(world);
+  if (!awaitAnswers(world, invariants, boundUs, hasProbes || boundUs >= defaultLiveness.boundUs)) {
+    return false;
+  }
+  if (plan.waitsIdle === true && !awaitIdleMembers(world)) return false;
+  return !checksProgress || !takesProbes(world) || sendProbes(world, plan);
+}
+
+/** Compares the members with their leader, before a command can repair one. */
+export function awaitIdleMembers(world: World): boolean {
+  if (!namesIdleCheck(world)) watchWith(world, IDLE_PROGRESS, unaskedIdleMonitor(world));
+  const deadlineUs = idleDeadlineUs(world);
+  if (!showsDecisions(world) || !Number.isFinite(deadlineUs)) return true;
+  const electedBy = world.now + SHARE_FOR_ELECTION * deadlineUs;
+  const isDone = (): boolean =>
+    !isAwaited(world, IDLE_PROGRESS) || (world.now > electedBy && referenceIn(world) === undefined);
+  const isInTime = pass(world, world.now + IDLE_DEADLINES * deadlineUs, isDone);
+  if (!namesIdleCheck(world)) {
+    world.watchers = world.watchers.filter(({ id }) => id !== IDLE_PROGRESS);
+  } else if (!isInTime) {
+    noteCut(world, IDLE_PROGRESS);
+  } else if (!world.unjudged.includes(IDLE_PROGRESS)) {
+    // Commands follow, and each makes the monitor begin anew.
+    noteOutcome(world, { invariant: IDLE_PROGRESS, outcome: 'decided' });
+  }
+  // Unasked, the other checks still get their turn, and tell a flood by themselves.
+  return isInTime || !namesIdleCheck(world);
+}
+
+/** The puts of `liveness/core-makes-progress`, until one is decided. */
+function sendProbes(world: World, plan: Plan): boolean {
+  const { boundUs, requests, isCoreKnown = false } = plan;
+  const isListed = world.config.invariants.some(({ id }) => id === PROGRESS);
+  const pace = { probes: requests, eachUs: Math.round(boundUs / requests), isCoreKnown };
+  watchWith(world, PROGRESS, coreProgressMonitor(pace));
+  const most = requests * world.network.lossFactor + SPARE_PROBES;
+  const lastEvent = world.counters.events + MOST_EVENTS_OF_PROBES;
+  const hasAnswered = (): boolean => world.violation !== null || !isAwaited(world, PROGRESS);
+  let isInTime = true;
+  for (let value = 1; isInTime && value <= most && !hasAnswered(); value++) {
+    perform(world, probe(value));
+    isInTime = pass(world, world.now + pace.eachUs, hasAnswered);
+    isInTime &&= hasAnswered() || world.counters.events < lastEvent;
+  }
+  if (!isInTime) noteCut(world, PROGRESS);
+  if (!isListed) world.watchers = world.watchers.filter(({ id }) => id !== PROGRESS);
+  return isInTime;
+}
+
+/** Loss multiplies the puts, so together they have a limit too. */
+const MOST_EVENTS_OF_PROBES = 400_000;
+
+/** The commands of a class's checks, until its members have decided one. */
+export function askMembers(world: World): boolean {
+  const lastEvent = lastEventOfCheck(world);
+  sendCommands(world);
+  if (world.violation !== null || world.counters.events < lastEvent) return true;
+  const open = world.watchers.filter(({ id }) => isMemberCheck(id) && isAwaited(world, id));
+  for (const { id } of open) noteCut(world, id);
+  return open.length === 0;
+}
+
+/** Further requests, one after another. Each round goes on until no member lags. */
+export function askFurther(world: World, plan: Plan): boolean {
+  for (let round = 0; round < (plan.furtherRounds ?? 0); round++) {
+    // A saved run shows this step too, so that its monitors also begin anew.
+    perform(world, { kind: 'heal', what: 'messages' });
+    const before = highestDecided(world);
+    const hasDecided = (): boolean => highestDecided(world) > before;
+    if (!requestDecision(world, plan, hasDecided)) return false;
+    if (world.violation !== null || !hasDecided()) break;
+    if (!awaitLaggards(world, plan)) break;
+  }
+  const { invariants } = world.config;
+  const isOpen = waitingChecks(invariants).some(({ id }) => isAwaited(world, id));
+  return !isOpen || awaitAnswers(world, invariants, 0, true);
+}
+
+function requestDecision(world: World, plan: Plan, hasDecided: () => boolean): boolean {
+  if (plan.asksMembers === true) return askMembers(world);
+  if (plan.checksProgress === true && takesProbes(world)) return sendProbes(world, plan);
+  // Another request could wake a node that should have acted by itself, so the first gets its time.
+  sendCommands(world, 1, hasDecided);
+  if (hasDecided() || !showsDecisions(world)) return true;
+  if (!awaitAnswers(world, world.config.invariants, 0, true)) return false;
+  sendCommands(world, Infinity, hasDecided);
+  return true;
+}
+
+/** Whether all members have caught up. Meanwhile the monitors may see one that is stuck. */
+function awaitLaggards(world: World, plan: Plan): boolean {
+  const lags = (): boolean => {
+    const reference = referenceIn(world);
+    return reference !== undefined && laggingMembers(world, reference).length > 0;
+  };
+  if (plan.waitsIdle === true || namesIdleCheck(world)) awaitIdleMembers(world);
+  else pass(world, nextDeadlineIn(world), () => !lags());
+  return world.violation === null && !lags();
+}
+
+/** Gives the world this monitor, in place of any that the invariant has had. */
+export function watchWith(world: World, id: string, monitor: Monitor): void {
+  const others = world.watchers.filter((one) => one.id !== id);
+  world.watchers = [...others, { id, monitor, correctOnly: false }];
+}
