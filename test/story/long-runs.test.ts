@@ -34,6 +34,7 @@ test('a hang shows its cycle once, and each event is in a line', () => {
     'n1 n2 n3 → n1 n2 n3 RequestVote term=20 last=0/0: n2 refuses n1 a vote in term 20: it has ' +
       'voted for n2 (120 times since 161 ms)',
     'n1 n2 n3 → n1 n2 n3 RequestVoteReply term=20 granted=false (120 times since 171 ms)',
+    'meanwhile n1 rises from term 0 to term 21; n2 n3 rise from term 0 to term 20',
   ]);
   // The start, the cycle and the end, and for both kinds of `shows` a step with its notes.
   expect(run.story.moments).toHaveLength(3 + 3 + 2);

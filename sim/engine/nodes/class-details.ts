@@ -17,12 +17,22 @@ interface DueBefore {
   readonly isAlone: boolean;
 }
 
+/** How `submit` has ended for a command that no client of the workload has sent. */
+export interface Submission {
+  /** That of the request. */
+  readonly sequence: number;
+  readonly ending: 'returned' | 'threw';
+  /** The value or the first line of the error. */
+  readonly text: string;
+}
+
 export interface ClassDetails {
   /** How many inputs the node has taken since its start. */
   readonly steps: number;
   /** The delay with which the class has set the timer that fired. */
   readonly timerMs: number | undefined;
   readonly dueBefore?: DueBefore | undefined;
+  readonly submissions?: readonly Submission[];
   /** Replays the node, unless the source of a later step has been asked for. */
   readonly source: () => CallSource | undefined;
 }

@@ -65,11 +65,11 @@ export async function shrinkInThreads(
   const { leastAllowance, allowance } = nodeKindOf(failure.subject).budgets;
   const hasSlowTries = (leastAllowance ?? allowance) !== undefined;
   const until = realMs() + (hasSlowTries ? HERE_WITH_SLOW_TRIES_MS : HERE_MS);
-  const here = () => shrinkUntil(request, () => realMs() > until || isOutOfTime());
+  let isTooLong = false;
+  const here = () => shrinkUntil(request, () => (isTooLong = realMs() > until) || isOutOfTime());
   const first = length > LONGEST_HERE ? undefined : here();
   if (first === null || first?.isMinimal === true) return first;
-  if (first !== undefined && (first.events >= (effort.budget ?? Infinity) || isOutOfTime()))
-    return first;
+  if (first !== undefined && (!isTooLong || isOutOfTime())) return first;
   const status = new Int32Array(new SharedArrayBuffer(12));
   status[Status.length] = length;
   const giveUp = new AbortController();

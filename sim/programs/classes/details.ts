@@ -10,7 +10,13 @@ export function detailsSince(inputs: Inputs, known: number): ClassDetails {
   const steps = stepsTo(inputs.last, ({ number }) => number <= known);
   const copy = inputs.fork();
   const { timerMs, dueBefore } = steps[0] ?? {};
-  return { steps: inputs.version, timerMs, dueBefore, source: () => sourceOf(copy, steps) };
+  return {
+    steps: inputs.version,
+    timerMs,
+    dueBefore,
+    submissions: steps.flatMap(({ submissions = [] }) => submissions),
+    source: () => sourceOf(copy, steps),
+  };
 }
 
 function sourceOf(inputs: Inputs, steps: readonly Step[]): CallSource | undefined {

@@ -7,7 +7,7 @@ import { callersNow, CREATE, currentFrames, isSlip, mistake } from './errors.ts'
 import { HostPorts, type Owner, type Signer } from './host.ts';
 import { bodyOf, type Envelope } from './messages.ts';
 import { ClassProcess } from './process.ts';
-import { guardThis, saysFailure, shapeProblem } from './returned.ts';
+import { guardThis, resultText, saysFailure, shapeProblem } from './returned.ts';
 import type { Input, Output, Start, Step } from './step.ts';
 import { TICKS, TimerSlots } from './timers.ts';
 import { END_OF_TURN, Turns } from './turns.ts';
@@ -17,6 +17,7 @@ import type { Builtins, Fields } from './values.ts';
 import { OpenWork } from './work.ts';
 
 type DueBefore = NonNullable<ClassDetails['dueBefore']>;
+type Submission = NonNullable<ClassDetails['submissions']>[number];
 
 /** Their answer is null, whatever `submit` returns. */
 const WRITES = new Set(['put', 'delete', 'append']);
@@ -250,6 +251,7 @@ export class LiveNode implements Owner {
     const submit = (): unknown =>
       (returned = node.submit?.(restored(command, this.builtins) as never, { client, sequence }));
     const answer = (result: unknown): void => {
+      this.noteSubmission(request, 'returned', resultText(result));
       if (!CLIENT.test(client) && request.isInHistory !== true) return;
       if (returned === undefined) return this.blame('submit', NO_ANSWER);
       if (saysFailure(result)) return respond({ type: 'error', code: 'QUORUM_UNREACHABLE' });
@@ -259,10 +261,20 @@ export class LiveNode implements Owner {
     this.attempt(submit, answer, (error) => {
       const text = textOf(error);
       if (isSlip(text) || text.startsWith('AssertionError')) return this.crash(error);
-      this.print(`submit rejected: ${text.split('\n', 1).join('')}`);
+      const firstLine = text.split('\n', 1).join('');
+      this.noteSubmission(request, 'threw', firstLine);
+      this.print(`submit rejected: ${firstLine}`);
       const isRefused = (error as Error | null)?.name === 'NoEffect';
       respond({ type: 'error', code: isRefused ? 'LEADER_NOT_FOUND' : 'QUORUM_UNREACHABLE' });
     });
+  }
+
+  /** Keeps it for the story. A replay of the step replaces it. */
+  private noteSubmission(request: Request, ending: Submission['ending'], text: string): void {
+    if (CLIENT.test(request.client)) return;
+    const { sequence } = request;
+    const others = this.step.submissions?.filter((one) => one.sequence !== sequence) ?? [];
+    this.step.submissions = [...others, { sequence, ending, text }];
   }
 
   private observe(): void {

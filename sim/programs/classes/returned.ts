@@ -37,3 +37,9 @@ export function saysFailure(result: unknown): boolean {
   if (!isFields(result)) return result === false;
   return result['ok'] === false || result['success'] === false;
 }
+
+/** A result of `submit` in a few words. It reads no object, whose getters could change the class. */
+export function resultText(result: unknown): string {
+  if (typeof result === 'string') return JSON.stringify(result);
+  return Object(result) === result ? 'an object' : String(result);
+}

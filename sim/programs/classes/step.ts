@@ -54,6 +54,7 @@ export interface Step {
   /** The delay of the last timer that it has fired. */
   timerMs?: number;
   dueBefore?: ClassDetails['dueBefore'];
+  submissions?: NonNullable<ClassDetails['submissions']>;
   /** Its writes and sends, once a replay has kept their stacks. */
   sources?: CallSource[];
   /** The two lanes of the hash of all inputs up to here, once something has asked for it. */

@@ -18,6 +18,7 @@ import { Entries, idOf } from './entries.ts';
 import { ByzantineLines } from './byzantine.ts';
 import { leaderLines } from './leader-lines.ts';
 import { Clients } from './clients.ts';
+import { differentMembers } from './members.ts';
 import { nodeRows, replicaText, shortLog } from './node-states.ts';
 import { overviewOfNotes, quotedNotes, type NodeNote } from './notes.ts';
 import { ScriptedRequests } from './scripted.ts';
@@ -287,6 +288,7 @@ export class Story extends Teller implements RunObserver {
       (showsReplicas ? replicaText(world, state, this.panel) : undefined);
     const details = [
       ...nodeRows(world.nodes, stateText),
+      ...(isHang(world) ? differentMembers(world, seen) : []),
       moreNotes,
       byzantine.summary(),
       this.lost.retriesText(),

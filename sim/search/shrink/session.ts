@@ -86,18 +86,23 @@ export class Session {
   /** What the current pass may do without a gain, and the totals at its latest gain. */
   private patience = { inVain: Infinity, work: 0, replays: 0 };
   private readonly shortWaits: ShortWaits;
+  /** The work at which the shrink ends. */
+  private budget: number;
+  /** The highest cost of a whole wait so far. */
+  private costOfWait = 0;
 
   constructor(options: SessionOptions, variant: Variant, verdicts: Int32Array = new Int32Array()) {
     this.options = options;
     this.verdicts = new Verdicts(verdicts);
     this.variant = variant;
     this.violation = options.violation;
+    this.budget = options.budget;
     this.shortWaits = new ShortWaits(options.shortWaits ?? []);
   }
 
   /** True if the budget is spent, the shrink was interrupted, or the current pass must give way. */
   get isOver(): boolean {
-    return this.work >= this.options.budget || this.isInVain || this.options.interrupted();
+    return this.work >= this.budget || this.isInVain || this.options.interrupted();
   }
 
   private get isInVain(): boolean {
@@ -120,7 +125,8 @@ export class Session {
 
   /**
    * Gives the best run the whole wait, if only a short one has accepted it. If it then passes, an
-   * earlier run becomes the best again. `refuted`: no such run fails either.
+   * earlier run becomes the best again, and the budget begins anew, because the short wait has
+   * wasted it. `refuted`: no such run fails either.
    */
   confirm(): 'confirmed' | 'undone' | 'refuted' {
     if (!this.shortWaits.hasUnconfirmed) return 'confirmed';
@@ -129,6 +135,7 @@ export class Session {
     const { run, violation } = confirmed;
     this.violation = violation;
     if (run.moves === this.moves) return 'confirmed';
+    this.budget = this.work + Math.max(this.options.budget, LEAST_TRIES * this.costOfWait);
     this.variant = run.variant;
     this.root = run.root;
     this.replayBest(run.moves, 0);
@@ -143,6 +150,7 @@ export class Session {
       this.perform(world, moves);
       return this.checkWith(world, this.options.settle);
     });
+    this.costOfWait = Math.max(this.costOfWait, this.work - work);
     this.work = work;
     return violation;
   }

@@ -51,12 +51,19 @@ export class ShortWaits {
    */
   confirm(violationOf: (run: Accepted) => Violation | null): Confirmed | null {
     const runs = this.unconfirmed.splice(0);
-    // The mistake is mostly recent, and each run that still fails costs the whole wait.
-    for (let back = 1; back < 2 * runs.length; back *= 2) {
-      const run = runs[Math.max(0, runs.length - back)] as Accepted;
+    const fails = (place: number): boolean => {
+      const run = runs[place] as Accepted;
       const violation = violationOf(run);
-      if (violation !== null) return (this.confirmed = { run, violation });
-      if (back === 1) this.waits = this.waits.slice(1);
+      if (violation !== null) this.confirmed = { run, violation };
+      return violation !== null;
+    };
+    if (fails(runs.length - 1)) return this.confirmed;
+    this.waits = this.waits.slice(1);
+    // Bisects between a run that fails and a later one that passes.
+    for (let failing = -1, passing = runs.length - 1; passing - failing > 1;) {
+      const middle = Math.floor((failing + passing) / 2);
+      if (fails(middle)) failing = middle;
+      else passing = middle;
     }
     return this.confirmed;
   }

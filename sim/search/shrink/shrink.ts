@@ -131,7 +131,11 @@ export function shrink(request: ShrinkRequest): Shrunk | null {
     isOver = session.isOver;
     const outcome = needs !== null || isOver ? session.confirm() : 'confirmed';
     if (outcome === 'refuted') return withLongerWait(request);
-    if (outcome === 'undone') needs = null;
+    if (outcome === 'undone') {
+      needs = null;
+      turns.forgetWhoGaveWay();
+      isOver = session.isOver;
+    }
   } while (needs === null && !isOver);
   return {
     steps: session.moves.map((move, i) => ({

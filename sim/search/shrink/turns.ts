@@ -19,6 +19,11 @@ export class Turns {
     this.inVain = inVain;
   }
 
+  /** Gives each pass a turn again, because the shrink has gone back to a longer run. */
+  forgetWhoGaveWay(): void {
+    this.gaveWayAt.clear();
+  }
+
   /** Returns whether the pass has removed anything. */
   give(session: Session, pass: Pass): boolean {
     const { name, run, isEssential = false } = pass;

@@ -1,10 +1,10 @@
 /** The last line of a stall's story: what repeats, between whom, and since when. */
 import { EventKind, type World } from '../../../engine/index.ts';
-import { ms } from '../../../faults/index.ts';
+import { ms, verb } from '../../../faults/index.ts';
 import type { StoryLine } from '../../../trace/index.ts';
-import { byName, count, some } from '../format.ts';
+import { byName, count, namedEpoch, some } from '../format.ts';
 import { groupBy } from '../group-by.ts';
-import type { Repetition } from './cycle.ts';
+import { epochsIn, type Repetition } from './cycle.ts';
 import { actorName, inputOf } from './inputs.ts';
 import { rowsOfText } from './rows.ts';
 import type { Step } from './step.ts';
@@ -14,6 +14,9 @@ const MOST_ROWS = 16;
 /** The links of one type of message have separate rows, unless that takes more than this. */
 const MOST_VARIANTS = 2;
 const MOST_NAMES = 7;
+/** A cluster may need a few elections after a fault, so a smaller rise of an epoch says nothing. */
+const LEAST_RISE = 3;
+const MOST_RISES = 3;
 /** The fields of each message are cut at the first of these lengths with which all types fit. */
 const LENGTHS = [140, 70, 30, 0];
 
@@ -53,6 +56,23 @@ export function cycleLine(
       ...(more === 0 ? [] : [`… and ${count(more, 'other')}`]),
     ],
   };
+}
+
+/** `n1 rises from view 1 to view 6; …`, or no row. The fields of one round cannot show that. */
+export function risingEpochs(world: World, before: readonly (number | null)[]): string[] {
+  const now = epochsIn(world);
+  const rises = groupBy(world.nodeIds, (_, node) => {
+    const [from, to] = [before[node] ?? null, now[node] ?? null];
+    if (from === null || to === null || to - from < LEAST_RISE) return [];
+    return [`from ${namedEpoch(world, from)} to ${namedEpoch(world, to)}`];
+  });
+  const texts = [...rises].map(
+    ([rise, nodes]) => `${namesText(nodes)} ${verb(nodes.length, 'rises', 'rise')} ${rise}`,
+  );
+  const more = texts.length > MOST_RISES ? ['…'] : [];
+  return texts.length === 0
+    ? []
+    : [`meanwhile ${[...texts.slice(0, MOST_RISES), ...more].join('; ')}`];
 }
 
 function idOf(sender: string | null, receiver: string | undefined, type: string): string {

@@ -4,6 +4,7 @@ import {
   payloadType,
   type FaultAction,
   type PendingEvent,
+  type World,
 } from '../../../engine/index.ts';
 
 /** The events of one type on one link, or of one timer at one node. */
@@ -27,15 +28,26 @@ export function disturbs({ kind }: FaultAction): boolean {
   return kind !== 'request' && kind !== 'lie';
 }
 
+/** By node: its epoch, or null if it is down. */
+export function epochsIn({ nodes, protocol }: World): (number | null)[] {
+  return nodes.map(({ status, state }) =>
+    status === 'down' || state === null ? null : protocol.observe(state).epoch,
+  );
+}
+
 export class Cycle {
   /** The first event after the last fault. */
   firstEvent = 0;
+  /** By node: its epoch after the last fault, or null if it was down. */
+  epochsAtCalm: readonly (number | null)[] = [];
   private calmSinceUs = 0;
   private readonly counted = new Map<string, Repetition>();
 
-  afterFault(event: number, atUs: number): void {
-    this.firstEvent = event + 1;
-    this.calmSinceUs = atUs;
+  /** Call it at the start of the run, and after each fault that disturbs. */
+  begin(world: World): void {
+    this.firstEvent = world.eventIndex + 1;
+    this.calmSinceUs = world.now;
+    this.epochsAtCalm = epochsIn(world);
     this.counted.clear();
   }
 

@@ -71,6 +71,7 @@ export class Steps implements RunObserver {
     this.world = world;
     this.read = readerOf(world, this.settings.isUsers);
     this.delays = new Delays(world, this.all);
+    this.cycle.begin(world);
     this.incarnations = world.nodes.map(({ incarnation }) => incarnation);
     this.writers = world.nodes.map(() => new Map());
     for (const { index, state } of world.nodes) if (state) this.delays.see(index, state, false);
@@ -108,7 +109,7 @@ export class Steps implements RunObserver {
 
   onFault(done: FaultAction): void {
     if (this.current !== null) this.current.fault = done;
-    if (disturbs(done)) this.cycle.afterFault(this.world.eventIndex, this.world.now);
+    if (disturbs(done) && this.settings.mostEvents > 0) this.cycle.begin(this.world);
   }
 
   /** The line of a response has the value already. */

@@ -1,10 +1,11 @@
 /** Tells a stall: the steps that lead to it, and then its cycle. */
 import { EventKind, type World } from '../../../engine/index.ts';
-import { isMemberCheck, isProbe, type Fault } from '../../../faults/index.ts';
+import { isMemberCheck } from '../../../faults/index.ts';
 import type { StoryLine } from '../../../trace/index.ts';
 import { groupBy } from '../group-by.ts';
+import { isCommand, isDeliveredCommand, withSubmissions } from './commands.ts';
 import { goesOn, type Cycle } from './cycle.ts';
-import { cycleLine } from './cycle-text.ts';
+import { cycleLine, risingEpochs } from './cycle-text.ts';
 import { fold } from './fold.ts';
 import { withDistinctWrites } from './inputs.ts';
 import { withoutChangesOfBehaviour } from './lies.ts';
@@ -29,7 +30,7 @@ interface Stall extends Pick<Circumstances, 'shows' | 'overdue'> {
 
 export function tellStall(world: World, all: readonly Step[], stall: Stall): Told {
   const { shows, overdue, cycle, rows } = stall;
-  const steps = withDistinctWrites(all);
+  const steps = withSubmissions(withDistinctWrites(all));
   const repeated = cycleLines(world, cycle, steps);
   const inCycle = new Set(repeated.flatMap(({ events = [] }) => events));
   const folded = fold(steps, new Set());
@@ -73,7 +74,8 @@ export function cycleLines(world: World, cycle: Cycle, steps: readonly Step[]): 
     .repeatedUntil(world.violation?.at ?? world.now)
     .filter(({ last }) => world.nodes[last.actor]?.status !== 'down');
   const line = cycleLine(world, repetitions, steps.slice(cycle.firstEvent));
-  return line === null ? [] : [line];
+  if (line === null) return [];
+  return [{ ...line, details: [...line.details, ...risingEpochs(world, cycle.epochsAtCalm)] }];
 }
 
 /** The lines whose kind of change is rare or soon stops, even if their message repeats. */
@@ -96,13 +98,6 @@ function startOfCalm(groups: readonly Group[], { violation }: World): number {
   return Math.max(faultsEnd, command);
 }
 
-function isCommand({ steps }: Group): boolean {
-  return steps.some((step) => {
-    const fault = step.fault as Fault | undefined;
-    return fault?.kind === 'request' && isProbe(fault);
-  });
-}
-
 /** The last faults, losses and milestones, and then the changes nearest to the faults' end. */
 function ranked(
   before: readonly Group[],
@@ -119,7 +114,7 @@ function ranked(
     ...last((group) => isFault(group) && !isOnMessage(group.main.fault), MOST_FAULTS),
     ...last(altersMessage, MOST_LOSSES),
     ...last(hasMilestone, MOST_MILESTONES),
-    ...after.filter(isCommand).slice(0, 1),
+    ...after.filter(isDeliveredCommand).slice(0, 1),
     ...[...before.toReversed(), ...after].filter(isChange),
   ]);
 }
