@@ -113,7 +113,7 @@ export {
   namesMemberProgress,
   namesProgressAfterLies,
 } from './members/checks.ts';
-export { commandsFor, lastEventOfCheck, sendCommands } from './members/commands.ts';
+export { commandsFor, lastEventOfCheck, sendCommands, unitUs } from './members/commands.ts';
 export { IDLE_PROGRESS, idleDeadlineUs, idleMembersCatchUp } from './members/idle.ts';
 export { laggingMembers, referenceIn, unaskedIdleMonitor } from './members/idle.ts';
 export { fieldOf, hasLog } from './members/goal.ts';

@@ -63,7 +63,12 @@ export function lastEventOfCheck({ config, counters }: World): number {
 }
 
 /** Sends up to `most` commands, until the check has an answer. The world must use timed order. */
-export function sendCommands(world: World, most = Infinity, isDone = hasAnswer): SentCommand[] {
+export function sendCommands(
+  world: World,
+  most = Infinity,
+  isDone = hasAnswer,
+  stride = STRIDE,
+): SentCommand[] {
   const sent: SentCommand[] = [];
   const commands = commandsFor(world, isDone);
   const lastEvent = lastEventOfCheck(world);
@@ -78,7 +83,7 @@ export function sendCommands(world: World, most = Infinity, isDone = hasAnswer):
     const { done, value: command } = commands.next();
     if (done === true || sent.length === most) return false;
     sent.push(command);
-    waiting = { untilUs: world.now + command.waitUs, maxEvents: STRIDE };
+    waiting = { untilUs: world.now + command.waitUs, maxEvents: stride };
     world.perform(world.scheduleFault(world.now, command.request));
     return true;
   });

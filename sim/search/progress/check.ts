@@ -19,7 +19,7 @@ import { adoptWarnings } from './bare-quorum.ts';
 import { availableNodes } from './core.ts';
 import { askFurther, askMembers, awaitIdleMembers, playPhase, watchWith } from './demands.ts';
 import { endFaults, loseAsPlanned } from './end-faults.ts';
-import { defaultLiveness, type LivenessOptions, type Plan } from './plan.ts';
+import { asksFurther, defaultLiveness, type LivenessOptions, type Plan } from './plan.ts';
 
 export interface Check {
   readonly scope: Scope;
@@ -32,7 +32,7 @@ export interface Check {
 export function checkProgress(played: Played, check: Check, watch?: Watch): Played {
   const { plan } = check;
   const [recovered, isInTime] = plan.hasPhase ? withPhase(played, plan, watch) : [played, true];
-  const hasMore = plan.asksMembers === true || (plan.furtherRounds ?? 0) > 0;
+  const hasMore = plan.asksMembers === true || asksFurther(plan);
   const { violation, usage } = recovered.world;
   const mayGoOn = isInTime && violation === null && usage.ignored === null && !usage.isStranded;
   return hasMore && mayGoOn ? withCommands(recovered, check, watch) : recovered;
@@ -136,7 +136,7 @@ function askOnCopy(ended: World, { plan }: Check, watch?: Watch): Asked {
   if (isInTime && plan.asksMembers === true) isInTime = askMembers(world);
   const hasPassed = isInTime && world.violation === null && !world.unjudged.some(isMemberCheck);
   const hasOneDecision = memberOutcomesIn(world).some(({ cause }) => cause === 'single-decision');
-  if (hasPassed && (plan.furtherRounds ?? 0) > 0 && !hasOneDecision) {
+  if (hasPassed && asksFurther(plan) && !hasOneDecision) {
     const outcomes = memberOutcomesIn(world);
     askFurther(world, plan);
     return { world, outcomes, isFurther: true };
@@ -186,19 +186,22 @@ function memberOutcomesIn(world: World): CheckOutcome[] {
 function endsRun({ world, isFurther }: Asked, violation: Violation, scope: Scope): boolean {
   const { invariant, key } = violation;
   const { config } = world;
-  if (invariant === IDLE_PROGRESS) return true;
-  if (config.stopsAtWarning !== undefined && key === config.stopsAtWarning.split(':')[0])
-    return true;
+  const { stopsAtWarning, invariants } = config;
+  const isAskedWarning = stopsAtWarning !== undefined && key === stopsAtWarning.split(':')[0];
+  if (invariant === IDLE_PROGRESS || isAskedWarning) return true;
+  const isNamed = namesMemberProgress(world);
   if (isFurther) {
+    // A test that names a check of a class has its rules of safety checked under commands too.
+    if (isNamed && invariants.some((one) => one.id === invariant && !isEventual(one))) return true;
     // Without a log, the requests of that check need not reach a node that may lead.
     const isFair = invariant !== PROGRESS || hasLog(world);
     return (isFair && scope.furtherDemands === 'fail') || stopsAt(config, LATER_STALL, invariant);
   }
-  if (namesMemberProgress(world)) return true;
+  if (isNamed) return true;
   if (invariant !== MEMBER_PROGRESS) return false;
-  if (config.stopsAtWarning === STALLED) return true;
+  if (stopsAtWarning === STALLED) return true;
   // A run that is repeated with fewer invariants keeps its scope.
-  const isRaftLive = config.invariants.some(({ id }) => id === 'raft/liveness');
+  const isRaftLive = invariants.some(({ id }) => id === 'raft/liveness');
   return scope.memberCheck === 'fails-on-logs' && isRaftLive && key === LOG_STAYS_BEHIND;
 }
 

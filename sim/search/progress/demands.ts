@@ -10,6 +10,7 @@ import { sendCommands, showsDecisions, unaskedIdleMonitor } from '../../faults/i
 import { needsAllNodes, spareMonitorsOfAllNodes, unstatedIn } from './bare-quorum.ts';
 import { availableNodes } from './core.ts';
 import { endFaults, perform } from './end-faults.ts';
+import { missNews } from './missed-news.ts';
 import { defaultLiveness, namesIdleCheck, takesProbes, type Plan } from './plan.ts';
 import { awaitAnswers, nextDeadlineIn, noteCut, pass, waitingChecks } from './waits.ts';
 
@@ -19,6 +20,8 @@ const SPARE_PROBES = 2;
 const SHARE_FOR_ELECTION = 0.4;
 /** The idle wait begins anew with each leader, and whenever a member comes closer. */
 const IDLE_DEADLINES = 3;
+/** Loss multiplies the puts, so together they have a limit too. */
+const MOST_EVENTS_OF_PROBES = 400_000;
 
 /**
  * Ends all faults, and lets the world's own monitors see the core recover. The leader then gets
@@ -84,9 +87,6 @@ function sendProbes(world: World, plan: Plan): boolean {
   return isInTime;
 }
 
-/** Loss multiplies the puts, so together they have a limit too. */
-const MOST_EVENTS_OF_PROBES = 400_000;
-
 /** The commands of a class's checks, until its members have decided one. */
 export function askMembers(world: World): boolean {
   const lastEvent = lastEventOfCheck(world);
@@ -99,7 +99,9 @@ export function askMembers(world: World): boolean {
 
 /** Further requests, one after another. Each round goes on until no member lags. */
 export function askFurther(world: World, plan: Plan): boolean {
-  for (let round = 0; round < (plan.furtherRounds ?? 0); round++) {
+  const { furtherRounds = 0, missedNews } = plan;
+  let round = 0;
+  for (; round < furtherRounds; round++) {
     // A saved run shows this step too, so that its monitors also begin anew.
     perform(world, { kind: 'heal', what: 'messages' });
     const before = highestDecided(world);
@@ -107,6 +109,9 @@ export function askFurther(world: World, plan: Plan): boolean {
     if (!requestDecision(world, plan, hasDecided)) return false;
     if (world.violation !== null || !hasDecided()) break;
     if (!awaitLaggards(world, plan)) break;
+  }
+  if (round === furtherRounds && missedNews !== undefined && missNews(world, missedNews)) {
+    awaitIdleMembers(world);
   }
   const { invariants } = world.config;
   const isOpen = waitingChecks(invariants).some(({ id }) => isAwaited(world, id));

@@ -46,6 +46,8 @@ export interface Plan extends LivenessOptions {
   readonly asksMembers?: boolean;
   /** The rounds of requests after the check has passed. Each goes on until no member lags. */
   readonly furtherRounds?: number;
+  /** After those, one more request is decided, and some members miss the first news of that. */
+  readonly missedNews?: { readonly messages: number; readonly seed: number } | undefined;
 }
 
 type Lost = 'all' | 'half' | 'the dead';
@@ -60,6 +62,8 @@ export interface Wish extends Partial<Pick<Plan, 'boundUs' | 'requests' | 'asksM
 const LOSSES: readonly (Lost | null)[] = ['all', 'all', 'all', 'half', 'the dead', null, null];
 /** Most checks end at the first new decision. Six are enough to fill a small window. */
 const FURTHER_ROUNDS = [0, 0, 0, 0, 0, 1, 1, 6];
+/** The news of a decision may follow a message that was already on its way. */
+const MOST_MISSED = 3;
 /** A node that always times out first must not keep the others from electing a leader. */
 const FAST_CLOCK_ONE_IN = 3;
 /** In one of this many checks all nodes run. A class shows a lagging member best that way. */
@@ -90,6 +94,11 @@ export function drawPlan(world: World, scope: Scope, rng: Rng, wish: Wish): Plan
   const mayDrift = hasPhase && driftBoundOf(world) === null && wholePhaseUs(world.config) === 0;
   const isUneven = mayDrift && hasLog(world) && oneIn(FAST_CLOCK_ONE_IN);
   const isAsked = hasPhase || namesMemberProgress(world);
+  const waitsIdle = namesIdleCheck(world)
+    ? !asksMembers || oneIn(IDLE_ONE_IN.named)
+    : scope.warnsOfIdleLag === true &&
+      (asksMembers || decidesByQuorum(world)) &&
+      oneIn(IDLE_ONE_IN.unasked);
   return {
     core,
     hasPhase,
@@ -102,12 +111,9 @@ export function drawPlan(world: World, scope: Scope, rng: Rng, wish: Wish): Plan
     twinCore: hasTwin && unstatedIn(world.config).length > 0 ? quorum : undefined,
     // A user's protocol may rightly depend on clocks that agree.
     keepsClocks: !hasPhase || (scope.furtherDemands === 'fail' && oneIn(2)),
-    waitsIdle: namesIdleCheck(world)
-      ? !asksMembers || oneIn(IDLE_ONE_IN.named)
-      : scope.warnsOfIdleLag === true &&
-        (asksMembers || decidesByQuorum(world)) &&
-        oneIn(IDLE_ONE_IN.unasked),
+    waitsIdle,
     furtherRounds: isAsked ? drawFurtherRounds(world, scope, rng) : 0,
+    missedNews: isAsked && waitsIdle ? drawMissedNews(world, scope, rng) : undefined,
   };
 }
 
@@ -129,14 +135,27 @@ function drawLosses(world: World, scope: Scope, rng: Rng): Pick<Plan, 'losses' |
   return of === null ? {} : { losses: { of, seed } };
 }
 
+function mayAskFurther(world: World, { furtherDemands }: Scope): boolean {
+  return furtherDemands !== undefined && (world.protocol.takesPuts ?? !isLeaderless(world));
+}
+
+function drawMissedNews(world: World, scope: Scope, rng: Rng): Plan['missedNews'] {
+  if (!mayAskFurther(world, scope) || scope.faults !== undefined || scope.drops === 0) return;
+  return { messages: 1 + rng.below(MOST_MISSED), seed: rng.bits() };
+}
+
 function drawFurtherRounds(world: World, scope: Scope, rng: Rng): number {
-  const takesPuts = world.protocol.takesPuts ?? !isLeaderless(world);
-  if (scope.furtherDemands === undefined || !takesPuts) return 0;
+  if (!mayAskFurther(world, scope)) return 0;
   const drawn = FURTHER_ROUNDS[rng.below(FURTHER_ROUNDS.length)] ?? 0;
   // Without a request, a protocol that has no log may have nothing to show its progress by.
   const getsNoRequest = !takesProbes(world) && scope.memberCheck === undefined;
   const isIdle = getsNoRequest && world.clients.length === 0 && scope.furtherDemands === 'fail';
   return isIdle ? Math.max(1, drawn) : drawn;
+}
+
+/** Whether the plan has requests after the check has passed. */
+export function asksFurther({ furtherRounds = 0, missedNews }: Plan): boolean {
+  return furtherRounds > 0 || missedNews !== undefined;
 }
 
 export function namesIdleCheck({ config }: World): boolean {
