@@ -11,6 +11,7 @@ import { reigns } from './reigns/index.ts';
 import { Rng, entryAt } from './rng.ts';
 import type { SearchStrategy } from './search-strategy.ts';
 import { crashPoints } from './strategies/crash-points.ts';
+import { stalls } from './strategies/stalls.ts';
 import { seededTurns, turns } from './turns/index.ts';
 
 /** This many first runs follow from their seeds alone, like those of a fast-check property. */
@@ -89,6 +90,8 @@ export class Allotment {
 
   /** Notes the state in which a run of this strategy ended. */
   learn(arm: SearchStrategy, state: number): void {
+    // Its check heals the cluster, so different runs end in the same state.
+    if (arm === stalls) return;
     const before = this.yields.get(arm) ?? FULL;
     const gain = this.states.has(state) ? 0 : FULL;
     this.states.add(state);

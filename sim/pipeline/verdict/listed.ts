@@ -32,8 +32,9 @@ export function listsProgress({ scenario, catalogue }: Subject, portfolio: Portf
   const isChosen = portfolio.name !== defaultPortfolio.name;
   if (isChosen && portfolio.arms.some(({ arm }) => ASK_FOR_PROGRESS.has(arm.name))) return true;
   const entry = catalogue.protocols.get(protocol);
-  if (invariants?.every((id) => id === IDLE_PROGRESS) !== true && invariants !== undefined)
-    return invariants.includes(PROGRESS);
+  // The idle check adds to the defaults.
+  const replacesDefaults = invariants !== undefined && invariants.join() !== IDLE_PROGRESS;
+  if (replacesDefaults) return invariants.includes(PROGRESS);
   return entry?.promisesProgress === true || !!entry?.invariants.some(({ id }) => id === PROGRESS);
 }
 

@@ -9,7 +9,7 @@ import { mayHaveBackedOff } from '../strategies/end-run.ts';
 import { isOfStalls } from '../strategies/stalls.ts';
 import { checkProgress, keepOutcomes, passesCheck, type Check } from './check.ts';
 import { availableNodes } from './core.ts';
-import { defaultLiveness, drawPlan, type Plan } from './plan.ts';
+import { defaultLiveness, drawPlan, namesIdleCheck, type Plan } from './plan.ts';
 
 /** One run in this many is checked. A check costs most of a run. */
 const ONE_IN = { asked: 3, unasked: 5 };
@@ -22,12 +22,16 @@ export function beginRuns(strategy: SearchStrategy, context: SearchContext): Run
   // reigns have made it back off.
   if (scope.memberCheck === undefined || strategy === phasesWithSeries || strategy === reigns)
     return runs;
-  const oneIn =
-    scope.memberCheck === 'warns' ? ONE_IN.unasked : isOfStalls(strategy) ? 1 : ONE_IN.asked;
+  const isAsked = (world: World): boolean => scope.memberCheck !== 'warns' || namesIdleCheck(world);
+  const oneIn = (world: World): number => {
+    if (!isAsked(world)) return ONE_IN.unasked;
+    return isOfStalls(strategy) ? 1 : ONE_IN.asked;
+  };
   const checked = (played: Played, number: number, watch?: Watch): Played => {
     const rng = new Rng(context.seedOf(number) + 2);
     const { world, victim } = played;
-    if (rng.below(oneIn) > 0 || world.correctNodes.length < world.nodes.length) return played;
+    if (rng.below(oneIn(world)) > 0 || world.correctNodes.length < world.nodes.length)
+      return played;
     if (!canContinue(played)) return played;
     const wish = { hasPhase: false, asksMembers: true, victim };
     if (!mayHaveBackedOff(context, world)) {

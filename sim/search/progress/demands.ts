@@ -39,11 +39,18 @@ export function playPhase(world: World, plan: Plan): boolean {
   if (world.usage.isStranded) return true;
   // A short check may have probes too: while all nodes are down, none shows its log.
   const hasProbes = checksProgress && takesProbes(world);
-  if (!awaitAnswers(world, invariants, boundUs, hasProbes || boundUs >= defaultLiveness.boundUs)) {
-    return false;
-  }
+  const outlasts = hasProbes || boundUs >= defaultLiveness.boundUs;
+  if (!awaitAnswers(world, invariants, boundUs, outlasts)) return noteSkipped(world, hasProbes);
   if (plan.waitsIdle === true && !awaitIdleMembers(world)) return false;
   return !checksProgress || !takesProbes(world) || sendProbes(world, plan);
+}
+
+/** A limit has ended the phase before these checks began. One cut in a run is enough to tell. */
+function noteSkipped(world: World, hasProbes: boolean): false {
+  if (world.outcomes?.some(({ outcome }) => outcome === 'cut') === true) return false;
+  if (hasProbes) noteCut(world, PROGRESS);
+  if (namesIdleCheck(world) && isAwaited(world, IDLE_PROGRESS)) noteCut(world, IDLE_PROGRESS);
+  return false;
 }
 
 /** Compares the members with their leader, before a command can repair one. */

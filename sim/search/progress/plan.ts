@@ -68,7 +68,10 @@ const MOST_MISSED = 3;
 const FAST_CLOCK_ONE_IN = 3;
 /** In one of this many checks all nodes run. A class shows a lagging member best that way. */
 const ALL_NODES_ONE_IN = { protocol: 8, class: 2, ifSomeNeedAll: 2 };
-/** Where members rightly learn late, the idle wait takes its whole time. */
+/**
+ * A named check of commands must also see them arrive while the cluster recovers. Unasked, members
+ * may rightly learn late, and the idle wait then takes its whole time.
+ */
 const IDLE_ONE_IN = { named: 2, unasked: 4 };
 /**
  * Convergence is checked only when a run stops, so such a check always uses all its time. One run
@@ -95,10 +98,12 @@ export function drawPlan(world: World, scope: Scope, rng: Rng, wish: Wish): Plan
   const isUneven = mayDrift && hasLog(world) && oneIn(FAST_CLOCK_ONE_IN);
   const isAsked = hasPhase || namesMemberProgress(world);
   const waitsIdle = namesIdleCheck(world)
-    ? !asksMembers || oneIn(IDLE_ONE_IN.named)
+    ? !namesMemberProgress(world) || oneIn(IDLE_ONE_IN.named)
     : scope.warnsOfIdleLag === true &&
       (asksMembers || decidesByQuorum(world)) &&
       oneIn(IDLE_ONE_IN.unasked);
+  const takesPuts = asksMembers || (world.protocol.takesPuts ?? !isLeaderless(world));
+  const mayAskFurther = scope.furtherDemands !== undefined && takesPuts;
   return {
     core,
     hasPhase,
@@ -112,8 +117,8 @@ export function drawPlan(world: World, scope: Scope, rng: Rng, wish: Wish): Plan
     // A user's protocol may rightly depend on clocks that agree.
     keepsClocks: !hasPhase || (scope.furtherDemands === 'fail' && oneIn(2)),
     waitsIdle,
-    furtherRounds: isAsked ? drawFurtherRounds(world, scope, rng) : 0,
-    missedNews: isAsked && waitsIdle ? drawMissedNews(world, scope, rng) : undefined,
+    furtherRounds: mayAskFurther && isAsked ? drawFurtherRounds(world, scope, rng) : 0,
+    missedNews: mayAskFurther && waitsIdle ? drawMissedNews(scope, rng) : undefined,
   };
 }
 
@@ -135,17 +140,12 @@ function drawLosses(world: World, scope: Scope, rng: Rng): Pick<Plan, 'losses' |
   return of === null ? {} : { losses: { of, seed } };
 }
 
-function mayAskFurther(world: World, { furtherDemands }: Scope): boolean {
-  return furtherDemands !== undefined && (world.protocol.takesPuts ?? !isLeaderless(world));
-}
-
-function drawMissedNews(world: World, scope: Scope, rng: Rng): Plan['missedNews'] {
-  if (!mayAskFurther(world, scope) || scope.faults !== undefined || scope.drops === 0) return;
+function drawMissedNews(scope: Scope, rng: Rng): Plan['missedNews'] {
+  if (scope.faults !== undefined || scope.drops === 0) return;
   return { messages: 1 + rng.below(MOST_MISSED), seed: rng.bits() };
 }
 
 function drawFurtherRounds(world: World, scope: Scope, rng: Rng): number {
-  if (!mayAskFurther(world, scope)) return 0;
   const drawn = FURTHER_ROUNDS[rng.below(FURTHER_ROUNDS.length)] ?? 0;
   // Without a request, a protocol that has no log may have nothing to show its progress by.
   const getsNoRequest = !takesProbes(world) && scope.memberCheck === undefined;

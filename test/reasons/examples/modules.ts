@@ -54,6 +54,30 @@ const neverTakingOver = `export default (host) => {
   return { receive() {}, observe: () => state };
 };`;
 
+/** Each command repeats all decisions, and nothing else does. */
+const learningLazily = `export default (host) => {
+  let decisions = host.disk.read() ?? [];
+  const keep = (all) => all.length > decisions.length && host.disk.writeSync((decisions = all));
+  return {
+    submit({ value }) {
+      if (host.id !== 'n1') return;
+      keep([...decisions, value]);
+      for (const to of host.peers) host.send(to, { decisions });
+    },
+    receive: (_from, message) => keep(message.decisions),
+    observe: () => ({ decisions }),
+  };
+};`;
+
+const takingOneProbe = `let probes = 0; ${sequencer}`
+  .replace("flaw === 'idle'", "(key === 'progress' && ++probes > 1)")
+  .replace('({ decisions })', '({ decisions, quorum: 3 })');
+
+const floodingStall = `export default (host) => {
+  setInterval(() => host.send(host.id, { type: 'Again' }), 1);
+  return { submit() {}, receive() {}, observe: () => ({ decisions: [1, 2] }) };
+};`;
+
 const promisingOnce = `export default (host) => {
   const state = { decisions: [1], promised: 0, accepted: [] };
   const promise = () => host.send('n1', { ballot: ++state.promised });
@@ -108,6 +132,13 @@ export const ofModules: Examples = {
   ),
   'progress-stalled': search(24, { ...OWN, options: { flaw: 'forgets-n3' } }, own(sequencer)),
   'progress-left-open': search(24, { ...OWN, options: { flaw: 'throws' } }, own(sequencer)),
+  'idle-member-stays-behind': search(100, OWN, own(learningLazily)),
+  'stalled-on-further-requests': search(
+    64,
+    { ...OWN, invariants: ['liveness/every-member-decides'] },
+    own(takingOneProbe),
+  ),
+  'progress-check-cut': search(24, OWN, own(floodingStall)),
   'violated-while-node-down': search(64, OWN, own(rollCall(3, undefined))),
   'violated-beyond-bounds': run(
     { ...OWN, bounds: { epochs: 1 } },

@@ -33,6 +33,7 @@ const withKept = (text: string) =>
   );
 
 export const ofScenarios: Examples = {
+  'stall-excused': run({ ...RAFT, duration: '12s', schedule: [{ delay: { median: '5s' } }] }),
   'queue-not-shared': run({
     ...RAFT,
     workload: { clients: 10, arrivals: { kind: 'poisson', per_second: 60 } },
