@@ -23,31 +23,33 @@ lesson:
   title: 'A question and its answer'
   summary: 'Two posts by different authors race to a third reader.'
   level: core
-  time: 5m
+  time: 3m
   question: >
-    n1 broadcasts a question. n2 reads it and broadcasts the answer. Every node delivers each
-    author's posts in the order in which they were made. Can n3 read the answer first?
+    The answer reaches n3 before the question. What does n3 do with it?
   choices:
-    - 'No: the question was posted earlier'
-    - 'Yes: posts by different authors are not ordered'
-    - 'Only if a message is lost'
-  answer: 2
+    - 'It shows it'
+    - 'It holds it back'
+    - 'It discards it'
+  answer: 1
   hint: 'What does the order of the posts of n1 say about the posts of n2?'
   beats:
     - when: event 2
       say: >
-        Three nodes share a chat, in which n1 has posted a question. It has reached n2, but the copy
-        for n3 is delayed.
+        Three servers share a chat. The question of n1 has reached n2, but not yet n3.
       focus: [n2, n3]
     - when: event 4
       say: >
-        n2 answers. The answer only makes sense after the question.
+        n2 posts the answer. The chat promises only that each author's posts stay in order.
       focus: [n2]
       pause: true
       ask: true
     - when: event 5
       say: >
-        n3 reads the answer without the question, although no author's posts are out of order.
+        n3 shows the answer without the question. No author's posts are out of order.
+      focus: [n3]
+    - when: event 5
+      say: >
+        To show every cause before its effect, the chat would need causal order.
       focus: [n3]
   try:
     - say: 'Switch to causal order. What does n3 do with the answer now?'

@@ -22,37 +22,54 @@ lesson:
   title: 'Counting the coins'
   summary: 'Three bank branches add up their money while payments are in flight.'
   level: core
-  time: 5m
+  time: 3m
+  rule: "A snapshot also records each payment that arrives before its sender's marker."
   question: >
-    Three bank branches have 100 coins each and pay each other continuously. They cannot be paused.
-    n1 asks every branch to record its balance. Is the sum 300?
+    Each branch records its coins when a marker arrives. In a correct snapshot, where are the ten
+    coins?
   choices:
-    - 'Yes, if all clocks agree'
-    - 'Never'
-    - 'Only if no payment is in flight'
+    - 'In the balance of n1'
+    - 'In the balance of n2'
+    - 'In neither balance'
   answer: 3
-  hint: 'Where are the coins that have left n2 but have not reached n1?'
+  hint: 'Have the coins left n2 when it records? Had they reached n1?'
   beats:
     - when: event 1
       say: >
-        Three branches of a bank began with 100 coins each. n2 has just paid ten to n1, and those
-        are still in the network.
+        Three branches of a bank began with 100 coins each. n2 is paying ten to n1.
       focus: [n2]
     - when: event 3
       say: >
-        n1 records its 100 coins and sends markers, which tell the others to record their balances.
+        n1 starts a snapshot: it records its 100 coins, and sends markers to the others.
       focus: [n1]
       pause: true
       ask: true
+    - when: event 5
+      say: >
+        n2 records 90 coins, and n3 records 100. Both pass markers on.
+      focus: [n2, n3]
+    - when: event 6
+      say: >
+        The ten coins arrive after n1 has recorded. This n1 leaves them out of the snapshot.
+      focus: [n1]
     - when: event 12
       say: >
-        The recorded balances add up to 290 coins. The ten coins left n2 before it recorded, and
-        reached n1 after n1 had recorded.
+        The snapshot adds up to 290 coins, although the bank has 300.
       focus: [n1, n2]
-  try:
-    - say: 'Let n1 also record what arrives before the marker from n2. Is the sum right?'
-      replace: 'mutants: [cut-forgets-channels]'
-      by: 'mutants: []'
-      shows: 'Yes: 100, 90 and 100 coins, plus ten in flight.'
+    - when: event 6
+      restored: true
+      say: >
+        This time n1 records the ten coins as in flight: they came before the marker of n2.
+      focus: [n1]
+    - when: event 17
+      say: >
+        100, 90 and 100 coins, and ten in flight, make 300.
   source:
     - 'Chandy and Lamport, Distributed Snapshots, 1985'
+  challenge:
+    say: 'Make a snapshot miss some coins.'
+    mutant: cut-forgets-channels
+    goal: consistent-cut/total
+    max_actions: 3
+    requests: ['pay to=n1 amount=10', 'snapshot']
+    hint: 'Let n2 pay, and start the snapshot at the branch that the coins have not reached yet.'

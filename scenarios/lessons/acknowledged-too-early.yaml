@@ -30,53 +30,67 @@ shows: [decided 1 in n3, leader elected in n1]
 expect: { raft/state-machine-safety: violates }
 lesson:
   title: 'The reply before the write'
-  summary: 'A follower acknowledges an entry that is not yet on its disk.'
+  summary: 'A follower crashes while it writes an entry to its disk.'
   level: core
-  time: 5m
+  time: 4m
   needs: [lessons/late-message-cuts]
+  hide: [indexes]
+  rule: 'A follower acknowledges an entry only once the entry is on its disk.'
+  restore:
+    replace: "  - deliver n3<-n1 AppendEntriesReply\n"
+    by: ''
   question: >
-    A disk write takes a millisecond. To save that time, n1 acknowledges an entry before it is on
-    disk. n3 counts the acknowledgement and commits. Then n1 loses power. Does it matter that one of
-    the two copies is lost?
+    Only n1 receives the entry, and crashes before its write ends. In correct Raft, what does n3 do?
   choices:
-    - 'No: n3 still has it'
-    - 'Yes: a majority without n3 can elect a leader that lacks it'
-  answer: 2
-  hint: 'Which servers make a majority of three, and which of them have the entry?'
+    - 'It commits the entry'
+    - 'It deletes the entry'
+    - 'It awaits a reply'
+  answer: 3
+  hint: 'What does an acknowledgement promise?'
   beats:
-    - when: leader elected
+    - when: event 4
       say: >
-        n3 leads term 1, and sends its first entry to the others. In this lesson, a write to disk
-        takes a millisecond.
-      focus: [n3]
-    - when: event 5
-      say: >
-        n1 receives the entry and acknowledges it immediately. Its disk write has only started.
-      focus: [n1]
-    - when: decided 1
-      say: >
-        n3 believes that a majority, n3 and n1, has the entry.
+        n3 wins term 1, and sends its no-op. In this lesson, a disk write takes time.
       focus: [n3]
       ask: true
+    - when: event 5
+      say: >
+        This n1 acknowledges the entry at once, while its disk write has only begun.
+      focus: [n1]
+    - when: event 7
+      say: >
+        n3 counts two copies, its own and that of n1, and commits.
+      focus: [n1, n3]
     - when: event 9
       say: >
-        n1 crashes before the write completes, and restarts without the entry.
+        n1 crashes before its write ends, and restarts without the entry.
       focus: [n1]
       pause: true
     - when: event 14
       say: >
-        The heartbeats of n3 are late, so n1 times out. n1 and n2, which both lack the entry, elect
-        n1.
+        n1 times out, and wins with the vote of n2. Neither has the entry.
       focus: [n1, n2]
     - when: event 17
       say: >
-        n1 commits another entry at index 1. The entry that n3 committed is lost.
+        n1 commits another entry at index 1. What n3 committed is lost.
+      focus: [n1, n3]
+    - when: event 5
+      restored: true
+      say: >
+        Back to the entry's arrival. n1 starts its write, and does not reply yet.
+      focus: [n1]
+    - when: event 8
+      say: >
+        n1 crashes, and loses the entry again. But n3 has had no reply, and has not committed.
+      focus: [n1, n3]
+    - when: event 15
+      say: >
+        n1 wins with another entry at index 1. That is safe: the entry of n3 was never committed.
       focus: [n1, n3]
   try:
-    - say: 'Let n1 acknowledge only after its disk write. What does n3 commit?'
-      replace: 'mutants: [ack-before-fsync]'
-      by: 'mutants: []'
-      shows: >-
-        Nothing yet. The run stops where the early reply would arrive, because n1 is still writing.
+    - say: 'Keep the bug, but let the write end before the crash. What is lost?'
+      replace: '- crash n1'
+      by: "- deliver n1 disk\n  - crash n1"
+      shows: 'Nothing: n1 leads with the entry. The bug needs a crash within one millisecond.'
   source:
     - 'Ongaro, Ousterhout: In Search of an Understandable Consensus Algorithm (extended version), §5.6'

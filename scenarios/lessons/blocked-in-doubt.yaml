@@ -26,37 +26,42 @@ lesson:
   title: 'In doubt'
   summary: 'The coordinator of a two-phase commit crashes after the votes.'
   level: intro
-  time: 5m
+  time: 3m
   needs: [lessons/retried-and-applied-twice]
   question: >
-    A transaction writes x at n2 and y at n3. Both have voted yes. Then the coordinator n1 crashes
-    before it announces a decision. What can n2 and n3 safely do?
+    n1 stays down. What do n2 and n3 do with the transaction?
   choices:
-    - 'Commit: both have voted yes, they can ask each other'
-    - 'Abort: the coordinator is gone'
-    - 'Nothing but wait'
+    - 'They commit it'
+    - 'They abort it'
+    - 'They leave it open'
   answer: 3
   hint: 'Could the coordinator have made a decision before it crashed? Which one?'
   beats:
     - when: event 4
       say: >
-        n1 coordinates a transaction, named n1.1.1, which must write both x and y, or neither. n2
-        keeps x and n3 keeps y: each such shard has locked its key.
+        n1 coordinates a transaction, named n1.1.1. It must write both x and y, or neither.
+      focus: [n1]
+    - when: event 4
+      say: >
+        n2 keeps x, and n3 keeps y. Each of these shards has locked its key.
       focus: [n2, n3]
     - when: event 7
       say: >
-        Prepare: a shard that votes yes can no longer abort, and keeps its locks.
+        Two-phase commit begins with Prepare. A shard that votes yes may no longer abort by itself.
       focus: [n2, n3]
     - when: event 9
       say: >
-        n1 has received one vote when it crashes. The other is still in flight.
+        Both have voted yes. n1 crashes before it announces a decision.
       focus: [n1]
       pause: true
       ask: true
-    - when: event 15
+    - when: event 17
       say: >
-        n2 and n3 cannot know what n1 decided, so they keep asking and keep their locks. Every
-        transaction that needs x or y waits too: two-phase commit blocks.
+        The shards cannot know what n1 has decided. So they keep asking, and keep their locks.
+      focus: [n2, n3]
+    - when: event 34
+      say: >
+        Every transaction that needs x or y must wait too: two-phase commit blocks.
       focus: [n2, n3]
   try:
     - say: 'Let n1 restart immediately. What does it tell n2 and n3?'

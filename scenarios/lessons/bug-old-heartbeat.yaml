@@ -48,80 +48,71 @@ lesson:
   title: 'The reply to an old heartbeat'
   summary: 'A leader checks that it still leads, and a very late reply arrives.'
   level: deep
-  time: 8m
+  time: 5m
   needs: [lessons/split-brain]
+  hide: [indexes]
+  rule: 'Only a heartbeat that the follower has accepted confirms a read.'
   question: >
-    The late reply is about to arrive, and it says "term 2, round 1". This leader checks only those
-    two numbers, so what will c2 read?
+    The late reply from n3 reaches n1. In correct Raft, what does c2 get?
   choices:
-    - 'Nothing, as if c1 had never written'
     - 'The value 1'
-    - 'c2 gets no answer'
-  answer: 1
-  hint: 'Which round of which term is n1 waiting for?'
+    - 'An empty value'
+    - 'No answer yet'
+  answer: 3
+  hint: 'Does this reply show that n3 still follows n1?'
   beats:
     - when: event 11
       say: >
-        A leader may have been replaced without knowing it. So before it answers a client that
-        reads, it sends heartbeats (AE with no entry), and waits for a majority to reply.
+        A leader may have been replaced. So before a client may read, a majority must confirm its
+        heartbeats.
       focus: [n1]
     - when: event 13
       say: >
-        Each round of heartbeats has a number, which the replies repeat. n2 has confirmed round 1,
-        so n1 answers the read, while the heartbeat for n3 is delayed.
+        Rounds of heartbeats have numbers. n2 confirms round 1, while the heartbeat for n3 is
+        delayed.
       focus: [n1, n2]
     - when: event 25
       say: >
-        n1 crashes, restarts, and wins term 2. It kept the number of its round only in memory, so it
-        will count from 1 again.
+        n1 crashes, restarts, and wins term 2. It will count its rounds from 1 again.
       focus: [n1]
     - when: event 26
       say: >
-        The heartbeat of term 1 finally reaches n3, which refuses it (✗). The reply has the current
-        term of n3 and the number of the old round: term 2, round 1.
+        n3 refuses the old heartbeat (✗). Its reply says "term 2, round 1", and is delayed too.
       focus: [n3]
     - when: event 33
       say: >
-        That reply is delayed too, and n1 is cut off. n2 times out and wins term 3, but n1 still
-        believes that it leads.
-      focus: [n2]
+        n1 is cut off. n2 times out and wins term 3, but n1 still believes that it leads.
+      focus: [n1, n2]
     - when: event 38
       say: >
-        The client c1 writes 1 under the name k1. n2 commits the write, and confirms it.
+        The client c1 writes 1 under the key k1. n2 commits and confirms that.
       focus: [n2, n3]
     - when: event 40
       say: >
-        Then c2 asks n1 for k1. n1 starts a round of heartbeats, its first in term 2, and they are
-        lost.
+        Then c2 asks n1 for k1. n1 starts round 1 of term 2, but its heartbeats are lost.
       focus: [n1]
       ask: true
     - when: event 41
       say: >
-        The bug: n1 counts the refusal, because both numbers fit. It believes that n3 has just
-        confirmed it, and answers from its own log, which has no k1.
+        This n1 counts the refusal, because term and round fit. It answers from its own data.
       focus: [n1]
     - when: event 42
       say: >
-        c2 reads nothing, although the write was confirmed before the read began. This is a stale
-        read.
+        c2 reads nothing, although the write was confirmed before. This is a stale read.
       focus: [n1]
     - when: event 40
       restored: true
       say: >
-        Again n1 waits for round 1 of term 2, and the old reply is about to arrive. The rule: only a
-        heartbeat that was accepted confirms a round.
+        Again n1 waits for round 1 of term 2, and the old reply is about to arrive.
       focus: [n1]
     - when: event 41
       say: >
-        n1 ignores the refusal, and c2 waits instead of reading an old value. A reply proves
-        something only if you can tell which request it answers.
+        n1 ignores the refusal, so c2 waits instead of reading an old value.
       focus: [n1]
   try:
     - say: 'Keep the bug, but lose the late reply. What does c2 read?'
       replace: 'deliver n1<-n3 AppendEntriesReply'
       by: 'drop n1<-n3 AppendEntriesReply'
-      shows: >-
-        c2 gets no answer, and nothing goes wrong. The bug needs two late messages and a second term
-        of the same leader, so ordinary tests miss it.
+      shows: 'c2 gets no answer. The bug needs two late messages, so ordinary tests miss it.'
   source:
     - 'Ongaro: Consensus: Bridging Theory and Practice (2014), §6.4'

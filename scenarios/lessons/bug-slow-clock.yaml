@@ -49,37 +49,33 @@ after_schedule: stop
 expect: { history/linearizable: violates }
 lesson:
   title: 'A lease on a slow clock'
-  summary: >-
-    A leader saves messages by trusting its clock, with a margin that was chosen for another
-    timeout.
+  summary: 'A leader saves messages by trusting its clock, which runs slow.'
   level: deep
-  time: 7m
+  time: 5m
   needs: [lessons/bug-old-heartbeat]
+  hide: [indexes]
+  rule: 'The margin of a lease grows with the timeout. Here it is a fifth of it.'
   question: >
-    The lease lasts 2,970 ms on the clock of n1, which runs 9 % slow. 3,100 ms have really passed,
-    so what will c2 read?
+    In correct Raft, this lease allows for a clock that is 20 % slow. What does n1 do?
   choices:
-    - 'Nothing, as if c1 had never written'
-    - 'The value 1'
-    - 'c2 gets no answer'
-  answer: 1
-  hint: 'How much time has passed on the clock of n1?'
+    - 'It answers c2 by itself'
+    - 'It asks a majority first'
+    - 'It sends c2 on to n2'
+  answer: 2
+  hint: 'By the clock of n1, when must the lease end?'
   beats:
     - when: event 13
       say: >
-        A follower that has heard from its leader votes for no other server until its timeout has
-        passed. So these replies give n1 a lease: for a while, it answers clients that read without
-        asking anyone.
+        For one timeout after a heartbeat, followers elect no rival. This lease lets n1 answer
+        clients alone.
       focus: [n1]
     - when: event 15
       say: >
-        Clocks run at slightly different speeds, so the leader ends its lease early, by a margin.
-        The usual timeout is 150 ms, and a margin of 30 ms is a fifth of that.
+        Clocks drift, so a lease ends early, by a margin. Here the timeout is 3,000 ms.
       focus: [n1]
     - when: event 16
       say: >
-        The bug: here the timeout has been raised to 3,000 ms, but the margin is still 30 ms. Now n1
-        is cut off, and its clock runs 9 % slow.
+        n1 is cut off, and its clock runs 9 % slow.
       focus: [n1]
     - when: event 21
       say: >
@@ -87,30 +83,25 @@ lesson:
       focus: [n2]
     - when: event 27
       say: >
-        The client c1 has written 1 under the name k1, and n2 has confirmed it. Now c2 asks n1 for
-        k1.
-      focus: [n1]
+        n2 has confirmed a write of k1. Now c2 asks n1, on whose clock 2,821 ms have passed.
+      focus: [n1, n2]
       ask: true
     - when: event 28
       say: >
-        On the clock of n1, only 2,821 ms have passed. It believes that its lease still holds, and
-        answers from its own log, which has no k1.
+        This n1 has a margin of 30 ms, meant for a short timeout. So it trusts its lease.
       focus: [n1]
     - when: event 30
       say: >
-        c2 reads nothing, although the write was confirmed before the read began. The clock lost 279
-        ms, and the margin allowed for 30.
+        c2 reads nothing, although the write was confirmed. The clock has lost 279 ms.
       focus: [n1]
     - when: event 27
       restored: true
       say: >
-        Again c2 asks n1, whose clock says that 2,821 ms have passed. The rule: the margin is a
-        fifth of the timeout, so the lease ended after 2,400 ms.
+        Back to the read. With a margin of 600 ms, the lease has ended after 2,400 ms.
       focus: [n1]
     - when: event 28
       say: >
-        Without a lease, n1 must ask a majority first, and cannot reach one, so c2 waits. A clock's
-        error grows with the time that it measures, and so must the margin.
+        n1 must ask a majority first, and cannot reach one. So c2 waits.
       focus: [n1]
   try:
     - say: 'Restore the rule, but let the clock of n1 run 30 % slow. Is the read safe?'

@@ -37,59 +37,52 @@ lesson:
   title: 'One late answer is no crash'
   summary: 'The survivors of a three-phase commit must judge from silence who else is alive.'
   level: deep
-  time: 7m
+  time: 4m
   needs: [transactions/three-phase-commit-partition]
+  rule: 'A shard waits as long for a silent peer as for a silent coordinator.'
   question: >
-    It is time to decide. Each of the two counts only the answers of the latest round, so what do
-    they do?
+    Their wait for n1 now ends. In correct three-phase commit, what do n2 and n3 decide?
   choices:
-    - 'Both commit'
-    - 'Both abort'
-    - 'n2 commits, and n3 aborts'
-  answer: 3
-  hint: 'What would each do if it were the only survivor?'
+    - 'Both of them commit'
+    - 'Both of them abort'
+    - 'Only one commits'
+  answer: 1
+  hint: 'What has each learned from the first answers?'
   beats:
     - when: event 9
       say: >
-        n1 coordinates a transaction, named n1.1.1, by three-phase commit. n2 and n3 have voted yes,
-        so n1 sends PreCommit to both.
+        n1 coordinates a transaction, named n1.1.1, by three-phase commit. It sends PreCommit to
+        both shards.
       focus: [n1]
     - when: event 12
       say: >
-        Only n2 receives it, and n1 crashes. The survivors must decide among themselves: commit if
-        one of them is pre-committed, and otherwise abort.
+        Only n2 receives it, and n1 crashes. The survivors must decide between themselves.
       focus: [n2, n3]
     - when: event 19
       say: >
-        While they wait for n1, they ask each other every 50 ms ("Inquire"). Each answers with its
-        state ("Stands"), so each knows that the other is alive.
+        They ask each other every 50 ms ("Inquire"), and each answers with its state ("Stands").
       focus: [n2, n3]
     - when: event 27
       say: >
-        They ask a second time, and these answers are slow. The network is not partitioned, and
-        neither of the two has crashed.
+        They ask again, and these answers are slow. Neither has crashed, and no link is cut.
       focus: [n2, n3]
       ask: true
     - when: event 28
       say: >
-        The bug: n2 has thrown the first answer away, and takes one silent round for a crash. It
-        believes that it is the only survivor, and it is pre-committed, so it commits.
+        This n2 takes one late answer for a crash. It is pre-committed, so it commits alone.
       focus: [n2]
     - when: event 29
       say: >
-        n3 makes the same mistake, knows of no survivor that is pre-committed, and aborts. Half of
-        the transaction has taken effect.
-      focus: [n3]
+        n3 makes the same mistake, knows of no PreCommit, and aborts.
+      focus: [n2, n3]
     - when: event 28
       restored: true
       say: >
-        The rule: a peer gets as much patience as the coordinator, so its first answer still counts.
-        n2 knows that n3 is alive, and sends it PreCommit before it decides.
+        This time the first answer of n3 still counts. So n2 first sends it PreCommit.
       focus: [n2]
     - when: event 45
       say: >
-        Both commit. Where silence counts as a crash, the wait must be longer than any delay, and
-        not just as long as the pause between two questions.
+        Both commit. If silence counts as a crash, the wait must be longer than any delay.
       focus: [n2, n3]
   try:
     - say: 'Keep the bug, but let the second answers arrive in time. Do they disagree?'

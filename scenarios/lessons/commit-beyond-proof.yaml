@@ -24,40 +24,54 @@ lesson:
   title: 'How far may a follower commit?'
   summary: 'A follower hears how far the leader has committed, and has other entries there.'
   level: deep
-  time: 5m
+  time: 4m
   needs: [lessons/figure-8]
+  hide: [indexes]
+  rule: 'A follower commits only entries that are known to match those of the leader.'
   question: >
-    The leader of term 2 announces that everything up to position 1 is committed. The follower n1
-    has an entry at position 1 from its own time as leader, and applies it. What did it overlook?
+    The heartbeat reaches n1. In correct Raft, what happens to the entry of n1?
   choices:
-    - "That its entry may differ from the leader's"
-    - 'That a heartbeat carries no entries'
-  answer: 1
-  hint: 'Two leaders of different terms may each write something to position 1.'
+    - 'It is committed at once'
+    - 'It is replaced at once'
+    - 'It is left for now'
+  answer: 3
+  hint: 'Does the heartbeat say which entry the leader has at index 1?'
   beats:
-    - when: leader elected in n1
+    - when: event 2
       say: >
-        n1 leads term 1 and appends an entry at position 1. No other server receives it.
+        n1 wins term 1, and adds its no-op. No other server receives it.
       focus: [n1]
-    - when: leader elected in n3
+    - when: event 5
       say: >
-        n3 hears nothing from n1 and times out. It leads term 2 and has a different entry at
-        position 1.
+        n3 hears nothing, times out, and wins term 2. It has another entry at index 1.
       focus: [n3]
-    - when: decided 1
+    - when: event 7
       say: >
-        n3 and n2 have the entry from term 2, so it is committed.
+        n2 stores the entry of term 2, so n3 commits it.
       focus: [n2, n3]
+    - when: event 8
+      say: >
+        The heartbeat of n3 says "committed up to index 1". It names no entry to compare.
+      focus: [n1, n3]
       ask: true
     - when: event 9
       say: >
-        At a heartbeat of n3, n1 steps down and commits its own entry. But it may commit only as far
-        as the heartbeat matches its log: position 0.
+        This n1 steps down, and commits its own entry at index 1. That is the wrong entry.
+      focus: [n1, n3]
+    - when: event 8
+      restored: true
+      say: >
+        Back to the heartbeat. It proves nothing about the entry that n1 has at index 1.
       focus: [n1]
-  try:
-    - say: 'Let n1 commit only what the message proves. What does it apply?'
-      replace: 'mutants: [commit-beyond-last-new]'
-      by: 'mutants: []'
-      shows: 'Nothing: this heartbeat proves nothing about its log.'
+    - when: event 9
+      say: >
+        n1 steps down, but commits nothing. A later message from n3 will replace its entry.
+      focus: [n1]
   source:
     - 'Ongaro, Ousterhout: In Search of an Understandable Consensus Algorithm (extended version), Figure 2: AppendEntries, step 5 (index of last new entry)'
+  challenge:
+    say: 'Make a former leader commit an entry that only it has.'
+    mutant: commit-beyond-last-new
+    goal: raft/state-machine-safety
+    max_actions: 5
+    hint: 'Cut a leader off as soon as it is elected. Heal once the others have committed.'

@@ -39,43 +39,41 @@ lesson:
   title: 'The equivocating primary'
   summary: 'The primary tells different replicas different things.'
   level: core
-  time: 7m
+  time: 4m
   needs: [lessons/pbft-normal-case]
   question: >
-    The primary of four replicas is Byzantine. It has two requests, x=1 and x=2, both signed by a
-    client. It tells n2 that number 1 is x=1, and tells n3 and n4 that it is x=2. What do the three
-    correct replicas execute as number 1?
+    From now on, n1 supports x=2. Which backups will execute the request that they got?
   choices:
-    - 'n2 executes x=1, and the other two x=2'
-    - 'At most one of the two requests'
-    - 'Neither: the signatures reveal the lie'
+    - 'All three backups'
+    - 'Only n3 and n4'
+    - 'None of the backups'
   answer: 2
   hint: 'Replicas tell each other what they received. How many must agree?'
   beats:
     - when: event 8
       say: >
-        The primary n1 lies (⚑): as number 1, it sends x=1 to n2, and x=2 to n3 and n4. Its own row
-        shows only x=2.
+        The primary n1 lies (⚑). As number 1, it sends x=1 to n2, and x=2 to the others.
+      focus: [n1]
+    - when: event 8
+      say: >
+        Clients have signed both requests, so no backup can see the lie by itself.
       focus: [n1]
       ask: true
     - when: event 11
       say: >
-        Both requests are validly signed, so each replica accepts the one that it got. Before it
-        executes anything, it tells the others in a Prepare.
+        Each backup accepts the request that it got, and tells the others in a Prepare.
       focus: [n2, n3, n4]
       pause: true
     - when: event 16
       say: >
-        x=2 is prepared, because 2f+1 = 3 replicas name it. x=1 stays at two: no correct replica
-        names two requests for one number.
+        x=2 is prepared, with three votes. x=1 stays at two: an honest replica votes only once.
       focus: [n3, n4]
     - when: event 24
       say: >
-        n3 and n4 commit and execute x=2. n2 lags behind, but the prepare phase has kept it from
-        disagreeing.
+        n3 and n4 execute x=2. n2 lags behind, but it has executed nothing wrong.
       focus: [n2, n3, n4]
   try:
-    - say: 'Count the votes for number 1 without comparing their requests. What does n2 execute?'
+    - say: 'Break a rule: count votes without comparing their requests. What does n2 execute?'
       replace: 'seed: 1'
       by: "seed: 1\nmutants: [pbft-cert-ignores-digest]"
       shows: 'x=1, while n3 and n4 have executed x=2.'

@@ -73,60 +73,86 @@ lesson:
   title: 'Figure 8: an old entry on a majority'
   summary: 'A leader finds an entry of an earlier term on a majority of the servers.'
   level: deep
-  time: 8m
+  time: 6m
   needs: [lessons/short-log-wins]
+  hide: [indexes]
+  rule: 'A leader commits entries of earlier terms only along with one of its own term.'
   question: >
-    The leader of term 4 has copied x=1, from term 2, so that three of five servers have it. May it
-    commit the write now?
+    The replies are about to reach n1. In correct Raft, when does n1 commit x=1?
   choices:
-    - 'Yes: a majority has it'
-    - 'No: it may still be overwritten'
+    - 'When index 2 is on three servers'
+    - 'When index 3 is on three servers'
+    - 'When index 2 is on all five servers'
   answer: 2
-  hint: 'Which log is more up to date: one that ends in term 2, or one that ends in term 3?'
+  hint: 'Could n5 still win an election? Its log ends in term 3.'
   beats:
+    - when: event 4
+      say: >
+        This run follows Figure 8 of the Raft paper. n1 wins term 2.
+      focus: [n1]
+    - when: event 11
+      say: >
+        n1 copies its no-op to all, but a client's x=1 only to n2.
+      focus: [n1, n2]
     - when: event 12
       say: >
-        This run follows Figure 8 of the Raft paper, whose steps have letters. (a) n1 leads term 2,
-        copies a client's x=1 only to n2, and crashes.
-      focus: [n1, n2]
+        n1 crashes. x=1 is on two of five servers, and is not committed.
+      focus: [n1]
+    - when: event 17
+      say: >
+        n5 wins term 3 with the votes of n3 and n4. Its no-op takes index 2.
+      focus: [n5]
     - when: event 18
       say: >
-        (b) n5 wins term 3 with votes from servers that lack x=1. It puts an entry of its own at
-        index 2, and crashes.
+        n5 crashes before it has copied that entry to any server.
       focus: [n5]
+    - when: event 25
+      say: >
+        n1 restarts, and wins term 4. It adds a no-op at index 3.
+      focus: [n1]
     - when: event 29
       say: >
-        (c) n1 restarts, and wins term 4 at its second try. It copies x=1 to n3.
-      focus: [n1, n3]
+        n1 copies x=1 to n3. Three of five servers now have this entry from term 2.
+      focus: [n1, n2, n3]
       ask: true
-    - when: decided 2
+    - when: event 31
       say: >
-        n1 counts three replicas of x=1, and commits it (✓). Look at the disk of n5: could n5 win an
-        election?
+        This n1 counts three copies of x=1, and commits it (✓) too early.
       focus: [n1, n2, n3]
       pause: true
-    - when: leader elected in n5
+    - when: event 32
       say: >
-        (d) n1 is cut off (in the paper, it crashes). n5 restarts, times out twice and wins, because
-        its last entry has a later term than x=1.
+        n1 is cut off. Look at the disk of n5: its log ends in term 3.
       focus: [n5]
+    - when: event 39
+      say: >
+        n5 restarts, and times out until it wins. The logs of n3 and n4 end in term 2.
+      focus: [n3, n4, n5]
     - when: event 44
       say: >
         n5 overwrites x=1 on n3.
       focus: [n3]
     - when: event 47
       say: >
-        n5 commits its own entry at index 2, and the committed write is lost. A leader may commit an
-        old entry only along with one of its own term.
-      focus: [n5]
+        n5 commits its own entry at index 2. The committed write x=1 is lost.
+      focus: [n1, n5]
+    - when: event 31
+      restored: true
+      say: >
+        Back to the replies. x=1 is from an earlier term, so n1 does not commit it yet.
+      focus: [n1]
+    - when: event 31
+      say: >
+        n1 waits until a majority has its no-op of term 4. Then n5 could no longer win.
+      focus: [n1, n2, n3]
+    - when: event 47
+      say: >
+        Here n5 wins first, and overwrites x=1 again. That is safe: no client was told "ok".
+      focus: [n3, n5]
   try:
-    - say: 'Count replicas only for entries of the current term. Is x=1 ever committed?'
-      replace: 'mutants: [commit-old-term]'
-      by: 'mutants: []'
-      shows: 'No. It is still overwritten, but no client was told that it was stored.'
-    - say: 'Let the entry of term 4 reach n3 too before n1 is cut off. Does n5 win term 5?'
+    - say: 'Let the no-op of term 4 reach n3 before n1 is cut off. Does n5 win?'
       replace: '- isolate n1'
       by: "- deliver n3<-n1 AppendEntries term=4 prev=2/2\n  - isolate n1"
-      shows: 'No: the log of n3 now ends in term 4, so n3 refuses its vote. This is case (e).'
+      shows: 'No: the log of n3 now ends in term 4, so n3 refuses its vote.'
   source:
     - 'Ongaro, Ousterhout: In Search of an Understandable Consensus Algorithm (extended version), §5.4.2, Figure 8'

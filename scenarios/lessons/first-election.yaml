@@ -4,6 +4,7 @@ protocol: raft
 cluster_config: { nodes: 3 }
 disk: { sync_ms: 0 }
 seed: 1
+invariants: [raft/election-safety]
 schedule:
   - run until leader elected
 after_schedule: stop
@@ -14,28 +15,51 @@ lesson:
   summary: 'Three equal servers choose one of themselves, by messages alone.'
   level: intro
   time: 3m
+  needs: [lessons/intro-majority]
+  hide: [lamps, indexes]
   question: >
-    n2 needs the votes of a majority. How many of the other two must vote for it?
+    n2 has its own vote. How many more does it need to lead?
   choices:
-    - 'One'
-    - 'Both'
-    - 'None: it was the first to time out'
-  answer: 1
-  hint: 'It has already voted for itself.'
+    - 'No more votes'
+    - 'One more vote'
+    - 'Two more votes'
+  answer: 2
+  hint: 'How many of three servers are a majority?'
   beats:
     - when: event 0
       say: >
-        Three equal servers start together, and each waits for a random time. n2 is the first to
-        time out: it starts term 1, votes for itself, and asks the others for their votes.
+        In the protocol Raft, one server puts all writes in order: the leader. The others are
+        followers.
+    - when: event 0
+      say: >
+        Without a leader, each server waits a random time (grey ring). n2 times out first.
+      focus: [n2]
+    - when: event 0
+      say: >
+        n2 is now a candidate in election number 1, called term 1. It requests votes (RV).
+      focus: [n2]
       ask: true
     - when: event 1
       say: >
-        The request arrives. This server has not voted in term 1 yet, so it grants its vote, and
-        writes the vote to disk before it replies.
-    - when: leader elected
+        A server has one vote in each term. n3 gives it to n2, and replies yes (✓).
+      focus: [n3]
+    - when: event 2
       say: >
-        With two votes of three it leads (★), and starts its log with an empty entry. No server
-        votes twice in a term, so no rival can get a majority too.
+        n1 does the same. The table shows how each server has voted.
+      focus: [n1]
+    - when: event 3
+      say: >
+        The first reply makes two votes of three: a majority. n2 is the leader (★).
+      focus: [n2]
+    - when: event 3
+      say: >
+        This lamp checks that no term has two leaders. Their majorities would have to share a voter.
+      part: lamps
+    - when: event 3
+      say: >
+        The new leader writes a first box into its row. The next lesson explains it.
+      focus: [n2]
+      part: logs
   try:
     - say: 'Use five servers. How many votes does the candidate need now?'
       replace: 'nodes: 3'

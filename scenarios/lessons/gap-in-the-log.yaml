@@ -20,29 +20,48 @@ lesson:
   level: core
   time: 3m
   needs: [lessons/vote-from-the-past]
+  hide: [indexes]
+  rule: 'A follower accepts entries only if its log has the entry before them.'
   question: >
-    The leader sends two entries in two messages, and the second one arrives first. The follower
-    appends it to its empty log. What is at position 1 of its log now?
+    x=1 arrives before the no-op. In correct Raft, what does the log of n2 hold then?
   choices:
-    - 'The entry that belongs at position 2'
-    - 'Nothing: it leaves a gap'
-  answer: 1
+    - 'x=1 at index 1'
+    - 'x=1 at index 2'
+    - 'No entry at all'
+  answer: 3
+  hint: 'Can n2 tell whether it has missed something?'
   beats:
-    - when: leader elected
+    - when: event 2
       say: >
-        n1 leads, and sends its first entry. That message is delayed.
+        n1 wins term 1, and sends its no-op. Both messages are delayed.
       focus: [n1]
+    - when: event 4
+      say: >
+        n1 adds x=1 at index 2. This message will reach n2 first.
+      focus: [n1, n2]
       ask: true
     - when: event 5
       say: >
-        A client's x=1 arrives first, and says that it follows position 1, which n2 lacks. n2 skips
-        the check that keeps logs equal, and they diverge permanently.
+        This n2 checks nothing, and appends x=1 to its empty log, at index 1.
       focus: [n2]
-  try:
-    - say: 'Let n2 check the previous entry. What does it do?'
-      replace: 'mutants: [no-prev-check]'
-      by: 'mutants: []'
-      shows: >-
-        It rejects the entry and keeps an empty log. The leader must first send the earlier entry.
+    - when: event 5
+      say: >
+        Two different entries now have the same index and term. No later check can tell them apart.
+      focus: [n1, n2]
+    - when: event 4
+      restored: true
+      say: >
+        Back to the message. Each AE names the index and term of the entry before its own.
+      focus: [n2]
+    - when: event 5
+      say: >
+        n2 lacks that entry, so it refuses (✗). n1 will go back, and send the no-op first.
+      focus: [n2]
   source:
     - 'Ongaro, Ousterhout: In Search of an Understandable Consensus Algorithm (extended version), §5.3: the Log Matching Property'
+  challenge:
+    say: 'Make a follower store an entry at the wrong index.'
+    mutant: no-prev-check
+    goal: raft/log-matching
+    max_actions: 5
+    hint: 'Let a follower miss one entry, and receive the next.'

@@ -34,74 +34,76 @@ lesson:
   title: 'What is a commit?'
   summary: 'A leader stores two writes, but can copy only one of them.'
   level: intro
-  time: 8m
+  time: 5m
   needs: [lessons/intro-term]
+  hide: [indexes]
   question: >
-    n2 and n3 will elect a new leader, and n3 has neither write. Which writes are sure to survive?
+    n2 and n3 will elect a new leader. Which writes are sure to survive?
   choices:
-    - 'Both writes survive'
-    - 'Only x=1 survives'
-    - 'Neither write is safe'
+    - 'Both x=1 and x=2'
+    - 'x=1, but not x=2'
+    - 'Neither x=1 nor x=2'
   answer: 2
   hint: 'Which entries does a majority have?'
   beats:
     - when: event 11
       say: >
-        A client, which is not drawn, asks the leader n1 to set x to 1. n1 adds the entry at index 2
-        and sends it on, and it is dashed because it is not final yet.
+        A client asks the leader n1 to set x to 1. The entry is dashed: not yet committed.
       focus: [n1]
+    - when: event 13
+      say: >
+        The message to n3 is lost, but n2 stores x=1.
+      focus: [n2, n3]
     - when: event 14
       say: >
-        The message to n3 is lost, but n2 has confirmed the entry. n1 counts itself too, so a
-        majority has x=1, and it is committed (✓): it is final.
+        n1 counts itself and n2, a majority. So it commits x=1 (✓).
       focus: [n1, n2]
     - when: event 14
       say: >
-        Only now does n1 apply the entry: it sets its variable x to 1, and answers the client. The
-        table shows only the log, from which the variables follow.
+        Only now does n1 apply the entry: it sets x to 1, and answers the client.
       focus: [n1]
     - when: event 17
       say: >
-        n1 is cut off from the other servers, but clients still reach it. It adds x=2 to its log,
-        and its messages are lost (red, with ✕).
+        n1 is cut off from the other servers. It adds a client's x=2, but cannot copy it.
       focus: [n1]
       ask: true
     - when: event 19
       say: >
-        n3 times out first, and asks for votes. If it won, x=1 would be lost, so each request says
-        where the candidate's log ends.
+        n3 times out first. It lacks x=1, and its request says where its log ends.
       focus: [n3]
     - when: event 20
       say: >
-        n2 refuses (✗), because the log of n3 is behind its own. A log is behind if its last entry
-        has an older term, or the same term and a lower index.
+        n2 refuses (✗): a server never votes for a candidate whose log is behind its own.
       focus: [n2]
+    - when: event 20
+      say: >
+        Behind means that the last entry has an older term, or the same term and a lower index.
+      focus: [n2, n3]
+      part: logs
     - when: event 21
       say: >
-        A winner needs the votes of a majority, and a majority has x=1. Two majorities share a
-        server, which refuses any candidate without x=1.
+        Every majority includes a server with x=1. So no candidate without x=1 can win.
       focus: [n2]
     - when: event 25
       say: >
-        Then n2 times out, and n3 votes for it in term 3. n2 adds its no-op at index 3, where n1 has
-        x=2 (≠).
+        Then n2 times out, and wins term 3. Its no-op has index 3, where n1 has x=2.
       focus: [n2]
     - when: event 29
       say: >
-        n2 has copied its log to n3, and commits the no-op. That also commits every entry before it,
-        so n2 now knows that x=1 is final.
+        n2 copies its log to n3, and commits the no-op. That commits all earlier entries too.
       focus: [n2, n3]
+    - when: event 33
+      say: >
+        The network heals. n1 hears of term 3, and steps down.
+      focus: [n1]
     - when: event 40
       say: >
-        The network is repaired, and n1 steps down and copies the log of n2. x=2 is gone, but its
-        client was never told "ok", and must try again.
+        n1 copies the log of n2, so x=2 is gone. Its client was never told "ok".
       focus: [n1]
   try:
-    - say: 'Let a single server be enough to elect a leader or commit an entry. What goes wrong?'
+    - say: 'Break a rule: let a single server be a quorum. What goes wrong?'
       replace: 'seed: 1'
       by: "seed: 1\nmutants: [quorum-half]"
-      shows: >-
-        n3 elects itself without x=1, and commits another entry at index 2. A confirmed write is
-        lost.
+      shows: 'n3 elects itself without x=1, and commits another entry at index 2.'
   source:
     - 'Ongaro, Ousterhout: In Search of an Understandable Consensus Algorithm, §5.3'

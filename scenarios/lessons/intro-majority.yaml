@@ -31,67 +31,61 @@ lesson:
   title: 'What is a majority for?'
   summary: 'A write reaches three of five servers, and a read asks another three.'
   level: intro
-  time: 6m
+  time: 4m
   needs: [lessons/intro-why-replicate]
   question: >
-    n2 collects the answers of three servers, itself included. Could any group of three miss the
-    write?
+    A read waits for any three servers. How many groups of three would miss the value?
   choices:
-    - 'Any three servers include one that has the value'
-    - 'The wrong three servers can miss it'
+    - 'None of them'
+    - 'One of them'
+    - 'Half of them'
   answer: 1
   hint: 'Count the servers that lack the value.'
   beats:
     - when: event 1
       say: >
-        Now five servers keep copies, still without Raft or a leader, and the network has cut off n2
-        and n3. The client c1 asks n1 to store 1 under the name k1.
+        Now five servers keep copies, during a partition. The client c1 writes 1 under the key k1.
       focus: [n1]
     - when: event 1
       say: >
-        No message crosses a link with ✕. Such a split of the network into groups is called a
-        partition.
+        A partition splits the network: no message crosses a link with ✕.
       focus: [n2, n3]
     - when: event 6
       say: >
-        n1 stores the value, and sends it to the other four ("Propagate"). The two red messages with
-        ✕ are lost.
+        n1 stores the value, and sends it on ("Propagate"). The two red messages are lost.
       focus: [n1]
     - when: event 8
       say: >
-        n1 cannot wait for all five, or any partition would stop it. It waits for a majority: more
-        than half, here three, for a reason that the read will show.
+        n1 cannot wait for all five servers, or any partition would stop it.
       focus: [n1, n4, n5]
     - when: event 10
       say: >
-        n4 and n5 have replied that they have stored the value. With n1 they are a majority, so n1
-        answers "ok".
+        So it waits for a majority: more than half. With three copies, it answers "ok".
       focus: [n1, n4, n5]
     - when: event 13
       say: >
-        The partition changes: now n1 and n5 are cut off. The client is about to read k1 at n2,
-        which has no copy.
+        The partition changes: now n1 and n5 are cut off. The client will read at n2.
       focus: [n2]
       ask: true
     - when: event 15
       say: >
-        A read needs a majority too, so n2 asks the others what they have ("Query").
+        n2 has no copy, and asks the others what they have ("Query").
       focus: [n2]
     - when: event 17
       say: >
-        A reply is hollow, and has the name of its question. n3 replies that it has no value, and n4
-        that it has 1.
+        Replies are drawn hollow. n3 has no value, but n4 has the value 1.
       focus: [n3, n4]
     - when: event 20
       say: >
-        Each reply also has the version of its value, here "#1". n2 has taken the value with the
-        highest version, and the client has read 1.
+        n2 takes the newest value, by its version ("#1"). The client reads 1.
       focus: [n2]
     - when: event 20
       say: >
-        Any two majorities share a server, here n4, so this works while no disk is lost. The number
-        of servers that a write or a read waits for is called its quorum.
+        Any two majorities share a server, here n4. That server remembers the write.
       focus: [n4]
+    - when: event 20
+      say: >
+        The number of servers that a write or a read waits for is called a quorum.
   try:
     - say: 'Let two servers be enough for a write or a read. What does the client read?'
       replace: 'read_quorum: 3, write_quorum: 3'

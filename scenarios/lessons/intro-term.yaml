@@ -28,89 +28,82 @@ lesson:
   title: 'What is a term?'
   summary: 'A leader is replaced while it is cut off, and then comes back.'
   level: intro
-  time: 9m
-  needs: [lessons/intro-majority]
+  time: 5m
+  needs: [lessons/first-election]
+  hide: [lamps, indexes]
   question: >
-    n3 has voted for n1 once, and later for n2. What does it do with the entry from n1?
+    n3 voted for n1 once, and later for n2. What does it do with x=1?
   choices:
-    - 'n3 stores it, because n1 was elected'
-    - 'n3 asks n2'
-    - 'n3 refuses the entry of the old leader'
+    - 'It stores it at index 2'
+    - 'It stores it at index 3'
+    - 'It does not store it'
   answer: 3
   hint: 'Compare the terms in the circles.'
   beats:
-    - when: event 1
+    - when: event 4
       say: >
-        Back to Raft, where a leader puts all writes in order. These three servers have just started
-        as followers in term 0, before any election, and the timer of n1 was the shortest.
+        n1 has won term 1. Its row shows its log: a list of changes, called entries.
       focus: [n1]
-    - when: event 1
+      part: logs
+    - when: event 4
       say: >
-        So n1 has timed out, and is a candidate for term 1: it votes for itself, and asks for the
-        other votes (RV). It has a dot for each server, which fills with that server's vote.
+        A new leader first adds a no-op: an entry that changes nothing. The large 1 is its term.
       focus: [n1]
-    - when: event 3
-      say: >
-        A server votes once in a term, for the first suitable candidate that asks. n2 and n3 move to
-        term 1, and both reply "yes" (✓).
-      focus: [n2, n3]
     - when: event 5
       say: >
-        A majority of the votes wins, so n1 leads term 1. It starts its log with a no-op, and sends
-        that to the followers.
+        n1 sends the entry to its followers, in an AppendEntries message (AE).
+      focus: [n1]
+    - when: event 7
+      say: >
+        The followers store it. The number above a column is the entry's index.
+      focus: [n2, n3]
+      part: logs
+    - when: event 9
+      say: >
+        A majority has the entry, so n1 commits it (✓): it is now final.
       focus: [n1]
     - when: event 9
       say: >
-        A majority has the entry, so n1 marks it as final (✓). The followers would learn that from
-        its next message.
-      focus: [n1]
+        This lamp checks that no two servers commit different entries at one index.
+      part: lamps
     - when: event 12
       say: >
-        But n1 is cut off, which to the others looks like a crash. This time the timer of n2 is the
-        shortest: n2 times out, and starts term 2.
+        n1 is cut off, which looks like a crash. n2 times out, and starts term 2.
       focus: [n2]
     - when: event 16
       say: >
-        n2 wins with the vote of n3, and commits its own no-op: two of three are a majority. No
-        message reaches n1, so two servers now believe that they lead.
+        n2 wins with the vote of n3, and commits its own no-op. Each term has its colour.
+      focus: [n2]
+    - when: event 16
+      say: >
+        No message has told n1 of this. Two servers now believe that they lead.
       focus: [n1, n2]
-    - when: event 16
-      say: >
-        The note "match 0" says that n2 has had no reply from n1. A leader knows only what messages
-        have told it.
-      focus: [n2]
     - when: event 19
       say: >
-        The network is repaired, and someone asks n1 to set x to 1. Now the logs differ at index 2
-        (≠), which is allowed because x=1 is not final.
+        The network heals, and a client asks n1 to set x to 1. n1 adds the entry x=1.
       focus: [n1]
     - when: event 19
       say: >
-        n1 tells the others to put x=1 at index 2. The labels do not show it, but every message
-        carries the term of its sender: here term 1.
+        The logs now differ at index 2 (≠). n1 sends x=1 to the others.
       focus: [n1]
       ask: true
     - when: event 21
       say: >
-        Both refuse (✗), because term 1 is older than their term 2. Otherwise x=1 would replace the
-        entry of the new leader at index 2.
+        Every message carries its sender's term. Both refuse (✗), because term 1 is older than
+        theirs.
       focus: [n2, n3]
     - when: event 23
       say: >
-        The refusal tells n1 of term 2, in which it has not voted, so it steps down. It never
-        confirms x=1, and n2 will later replace that entry.
+        The refusal tells n1 of term 2, so it steps down. It never commits x=1.
       focus: [n1]
     - when: event 23
       say: >
-        Terms tell an old leader from a new one, and no server needs to know the time of day.
+        Terms tell an old leader from a new one, without any clock.
       focus: [n1]
   try:
-    - say: >-
-        A server keeps its term on its disk. Before x=1 is sent, crash n2, and restart n3 without
-        its term: what becomes of x=1?
+    - say: 'Break a rule: crash n2, and let n3 restart without its term. What becomes of x=1?'
       replace: "  - request n1 put x 1\n  - run 10ms\n  - run 10ms"
       by: "  - crash n2 n3\n  - restart n3\n  - request n1 put x 1\n  - run 20ms\nmutants: [term-not-persisted]"
-      shows: >-
-        n3 obeys the old leader. x=1 replaces an entry that n2 had made final.
+      shows: 'n3 obeys the old leader. x=1 replaces an entry that n2 had committed.'
   source:
     - 'Ongaro, Ousterhout: In Search of an Understandable Consensus Algorithm, §5.1'

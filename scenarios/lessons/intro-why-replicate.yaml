@@ -29,52 +29,54 @@ lesson:
   title: 'Why keep copies?'
   summary: 'One server confirms a write, and then its disk breaks.'
   level: intro
-  time: 6m
+  time: 3m
+  hide: [lamps]
   question: >
-    The value is on the disk of n1, and n1 confirms it. Can the client count on reading it later?
+    The client now reads k1 from the restarted server. What does it get?
   choices:
-    - 'The value is safe, because it is on a disk'
-    - 'A value on one disk is safe only as long as that disk works'
+    - 'The value 1'
+    - 'An empty answer'
+    - 'An error'
   answer: 2
-  hint: 'How many things must break for the value to be gone?'
+  hint: 'Can n1 tell that it once had a value?'
   beats:
-    - when: event 1
+    - when: event 0
       say: >
-        This time there is a single server, n1, and a client, c1: a program that uses it. c1 has
-        asked n1 to store the value 1 under the name k1, and the answer "ok" is on its way.
+        The client c1 asks the server n1 to store the value 1 under the key k1.
       focus: [n1]
     - when: event 1
       say: >
-        This is not Raft: there is no leader, term or log, and the dashes and the colour mean
-        nothing here. The table has a column for each name, or "key", and the box says that n1 has
-        stored a 1.
+        n1 writes the value to its disk. The table shows what n1 has stored.
+      focus: [n1]
       part: logs
-    - when: event 1
+    - when: event 2
       say: >
-        The small "#1" is the version: this is the first value of k1. The lamp "read your writes"
-        checks that a client can read what it has written.
+        n1 has answered "ok", so the client relies on the value being stored.
+    - when: event 2
+      say: >
+        This green lamp is a check: a client must be able to read what it wrote.
       part: lamps
-      ask: true
     - when: event 3
       say: >
-        The client has its "ok", and then n1 crashes. The data on a disk usually survives a crash.
+        n1 crashes: it stops without warning. A disk usually survives that.
       focus: [n1]
     - when: event 5
       say: >
-        This time the disk is broken. n1 starts again with a new, empty one, so its row is empty.
+        But this disk is broken. n1 restarts with a new one, so its row is empty.
       focus: [n1]
+      ask: true
     - when: event 6
       say: >
         The client asks for the value of k1 ("get").
       focus: [n1]
     - when: event 7
       say: >
-        n1 has nothing under that name, so its "ok" carries no value.
+        n1 cannot tell that it has lost anything. It answers "ok", without a value.
       focus: [n1]
     - when: event 8
       say: >
-        The client has read nothing, which the red box calls "null". A confirmed write is lost, so
-        the lamp turns red.
+        The client has read nothing ("null"). A confirmed write is lost, so the lamp turns red.
+      part: lamps
     - when: event 8
       say: >
         The cure is replication: several servers each keep a copy.

@@ -24,54 +24,65 @@ shows: [truncate]
 expect: { raft/state-machine-safety: violates }
 lesson:
   title: 'Truncated by an outdated message'
-  summary: 'An old message reaches a follower whose log has grown since.'
+  summary: 'A follower gets a heartbeat that describes a shorter log than it has.'
   level: core
-  time: 5m
+  time: 4m
   needs: [lessons/leader-tidies-up]
+  hide: [indexes]
+  rule: 'A follower deletes an entry only if a new entry conflicts with it.'
   question: >
-    A follower receives an entry and acknowledges it. Then an outdated message from the leader
-    arrives, with no entries after position 0. The follower truncates its log to match that message.
-    Why is that wrong?
+    The heartbeat arrives. In correct Raft, what does n2 do?
   choices:
-    - 'The message is only outdated: it does not contradict the entry'
-    - 'The message is from an old term'
+    - 'It replies yes, and keeps its entry'
+    - 'It replies yes, and cuts its log'
+    - 'It replies no, and keeps its entry'
   answer: 1
-  hint: 'A prefix of the log does not conflict with a longer log.'
+  hint: 'Does anything in the heartbeat contradict the log of n2?'
   beats:
-    - when: leader elected
+    - when: event 2
       say: >
-        n3 leads term 1, and sends its first entry to the others. In this lesson, a follower cuts
-        its log to match every message from the leader.
+        n3 wins term 1, and sends its no-op to the others.
       focus: [n3]
     - when: event 3
       say: >
-        n2 has the first entry and acknowledges it.
+        n2 stores the entry, and acknowledges it. That reply is slow.
       focus: [n2]
+    - when: event 4
+      say: >
+        So the next heartbeat of n3 assumes that the log of n2 is empty. It carries no entry.
+      focus: [n2, n3]
       ask: true
     - when: event 5
       say: >
-        n3 has no acknowledgement yet, so its heartbeat describes an older state: nothing after
-        position 0. n2 truncates its log to match, and the entry is gone.
+        This n2 cuts its log to match the heartbeat. The entry is gone.
       focus: [n2]
       pause: true
-    - when: decided 1
+    - when: event 6
       say: >
-        n2's acknowledgement was true when it was sent, and n3 commits.
+        The slow acknowledgement arrives. n3 counts two copies and commits, but only one is left.
       focus: [n3]
     - when: event 9
       say: >
-        The heartbeats of n3 are late, so n2 times out. n1 and n2, which both lack the entry, elect
-        n2.
+        n2 times out, and wins with the vote of n1. Neither has the entry.
       focus: [n1, n2]
     - when: event 11
       say: >
-        n2 commits another entry at index 1, and the entry that n3 committed is lost. The paper's
-        rule is to delete an entry only if it conflicts with a new one.
+        n2 commits another entry at index 1. What n3 committed is lost.
+      focus: [n2, n3]
+    - when: event 5
+      restored: true
+      say: >
+        Back to the heartbeat. Nothing in it conflicts with the entry, so n2 keeps it.
+      focus: [n2]
+    - when: event 9
+      say: >
+        n2 wins term 2 again, but with the committed entry in its log.
       focus: [n2, n3]
   try:
-    - say: 'Let n2 delete only conflicting entries. What is lost?'
-      replace: 'mutants: [truncate-on-stale-ae]'
-      by: 'mutants: []'
-      shows: 'Nothing: n2 keeps the entry, and leads with it.'
+    - say: >-
+        Keep the bug, but let the acknowledgement arrive before the heartbeat leaves. What is lost?
+      replace: "  - fire n3 heartbeat\n  - deliver n2<-n3 AppendEntries\n  - deliver n3<-n2 AppendEntriesReply"
+      by: "  - deliver n3<-n2 AppendEntriesReply\n  - fire n3 heartbeat\n  - deliver n2<-n3 AppendEntries"
+      shows: 'Nothing: this heartbeat describes the whole log of n2.'
   source:
     - 'Ongaro, Ousterhout: In Search of an Understandable Consensus Algorithm (extended version), Figure 2: AppendEntries, step 3'

@@ -20,39 +20,53 @@ shows: [decided 1, leader elected in n2]
 expect: { raft/leader-completeness: violates }
 lesson:
   title: 'The tidy leader'
-  summary: 'A new leader deletes the entries that it does not know to be committed.'
+  summary: 'A new leader has an entry that it does not know to be committed.'
   level: core
-  time: 4m
+  time: 3m
   needs: [lessons/short-log-wins]
+  hide: [indexes]
+  rule: 'A leader never deletes or overwrites an entry in its own log.'
   question: >
-    n2 has an entry, but does not know yet that it is committed. It becomes the leader and deletes
-    all entries that it does not know to be committed. Is that safe?
+    n2 is about to win term 2. In correct Raft, what does it do with its old entry?
   choices:
-    - 'Yes: uncommitted entries may be lost'
-    - 'No: it may be committed without n2 knowing'
-  answer: 2
+    - 'It keeps it without a ✓'
+    - 'It commits it at once'
+    - 'It deletes it at once'
+  answer: 1
+  hint: 'What can n2 know about the copies on other servers?'
   beats:
-    - when: decided 1
+    - when: event 4
       say: >
-        n1 knows that two of three servers have the entry, and commits it. n2 does not know that
-        yet.
+        n1 copies its no-op to n2, and commits it. n2 does not know of the commit yet.
       focus: [n1, n2]
     - when: event 5
       say: >
-        The heartbeats of n1 are late, so n2 times out. It becomes a candidate for term 2, with the
-        entry in its log.
+        The heartbeats of n1 are late, so n2 times out. Its entry still has no ✓.
       focus: [n2]
       pause: true
       ask: true
     - when: event 7
       say: >
-        n2 is elected and deletes the entry. A leader must never delete from its own log, because it
-        cannot know what earlier leaders have committed.
+        This n2 wins, and deletes the entry that has no ✓. Its own no-op takes index 1.
       focus: [n2]
-  try:
-    - say: 'Stop the leader from deleting entries. What happens to this one?'
-      replace: 'mutants: [leader-truncates-own-log]'
-      by: 'mutants: []'
-      shows: 'n2 leads with the entry in its log, and will replicate it to the others.'
+    - when: event 7
+      say: >
+        But n1 had committed that entry. The lamp is red, because a leader lacks a committed entry.
+      focus: [n1, n2]
+    - when: event 7
+      restored: true
+      say: >
+        This time n2 keeps the entry, and adds its no-op behind it.
+      focus: [n2]
+    - when: event 7
+      say: >
+        Once n2 commits that no-op, it knows that the old entry is committed too.
+      focus: [n2]
   source:
     - 'Ongaro, Ousterhout: In Search of an Understandable Consensus Algorithm (extended version), §5.3: Leader Append-Only'
+  challenge:
+    say: 'Make a new leader delete a committed entry.'
+    mutant: leader-truncates-own-log
+    goal: raft/leader-completeness
+    max_actions: 4
+    hint: 'Replace the leader after it has committed, but before its followers know that.'

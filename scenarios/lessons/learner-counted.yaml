@@ -36,45 +36,58 @@ lesson:
   title: 'The learner that was counted'
   summary: 'A new server copies the log before it has a vote.'
   level: deep
-  time: 6m
+  time: 4m
   needs: [lessons/commit-beyond-proof]
+  hide: [indexes]
+  rule: 'Only voters count towards the majority that commits an entry.'
   question: >
-    n4 is a learner: it receives entries but has no vote. n1 counts n4's acknowledgement towards the
-    majority for an entry. Why does it matter which servers are counted?
+    n1 and n4 have the new entry. In correct Raft, how many more copies does a commit need?
   choices:
-    - 'Election quorums must overlap with commit quorums'
-    - 'It does not: the entry is on two servers'
-  answer: 1
+    - 'No more copies'
+    - 'One more copy'
+    - 'Two more copies'
+  answer: 2
+  hint: 'Which servers can elect the next leader?'
   beats:
-    - when: leader elected in n1
+    - when: event 4
       say: >
-        n1 leads a cluster of three. n4 is to join it, at first as a learner: a server that copies
-        the log but has no vote.
-      focus: [n1]
+        n1 leads three voters. n4 will join as a learner, which copies the log but cannot vote.
+      focus: [n1, n4]
     - when: event 6
       say: >
-        n1 adds n4 as a learner. The change is an entry in the log of n1.
+        The change is an entry in the log: "learn n4". It does not reach n2 or n3.
+      focus: [n1]
+    - when: event 11
+      say: >
+        n4 copies the log of n1, and acknowledges the new entry.
       focus: [n1, n4]
       ask: true
     - when: event 12
       say: >
-        n4 acknowledges the entry, and n1 commits it although no other voter has it.
+        This n1 counts the learner and commits, although no other voter has the entry.
       focus: [n1, n4]
       pause: true
-    - when: leader elected in n3
+    - when: event 15
       say: >
-        The heartbeats of n1 are late, so n3 times out and is elected. n2 and n3 are a majority of
-        the voters, and neither of them has the entry.
+        n3 times out, and wins with n2. They are a majority of the voters, without the entry.
       focus: [n2, n3]
     - when: event 21
       say: >
         n3 commits another entry at index 2. The change that n1 committed is lost.
       focus: [n1, n3]
+    - when: event 12
+      restored: true
+      say: >
+        Back to the reply of n4. Only one of three voters has the entry, so n1 waits.
+      focus: [n1]
+    - when: event 21
+      say: >
+        n3 again commits its own entry at index 2. That is safe: the change was never committed.
+      focus: [n1, n3]
   try:
-    - say: 'Do not count n4. Is the entry committed?'
-      replace: 'mutants: [learner-counted]'
-      by: 'mutants: []'
-      shows: >-
-        No. Only one of three voters has it, so no promise is broken when n3 leads without it.
+    - say: 'Keep the bug, but let the change reach n3 too. Is it lost?'
+      replace: '- fire n3 election'
+      by: "- deliver n3<-n1 AppendEntries\n  - fire n3 election"
+      shows: 'No: n3 leads with it. Two of three voters had it, as the rule demands.'
   source:
     - 'Ongaro: Consensus: Bridging Theory and Practice (dissertation), §4.2.1'

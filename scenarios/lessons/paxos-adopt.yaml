@@ -33,50 +33,48 @@ lesson:
   title: 'Why a proposer adopts a value'
   summary: 'A new proposer hears of a value that may already have been chosen.'
   level: core
-  time: 5m
+  time: 4m
   needs: [lessons/paxos-one-value]
+  rule: 'A proposer adopts the value with the highest ballot that phase 1 reports.'
   question: >
-    n3 hears of just one acceptance of x=1. Its own client wants x=2. What may it propose for slot
-    1?
+    A client of n3 wants x=2. In correct Paxos, what does n3 propose for slot 1?
   choices:
-    - 'Only x=1'
-    - 'x=2: its ballot is higher'
-    - 'Nothing until n1 is back'
+    - 'The reported x=1'
+    - 'The requested x=2'
+    - 'No value for now'
   answer: 1
   hint: 'Can n3 tell what n1 has accepted?'
   beats:
     - when: event 8
       say: >
-        While n3 is cut off, n1 proposes x=1 in ballot 1.n1, and n2 accepts. That is two of three,
-        so x=1 is chosen.
+        While n3 is cut off, n1 and n2 accept x=1 in ballot 1.n1. So x=1 is chosen.
       focus: [n1, n2]
     - when: event 12
       say: >
-        Only n1 learns that x=1 is chosen (✓), and it tells its client. Its message to n2 is lost,
-        and now n1 is cut off instead of n3.
+        Only n1 learns that (✓), and tells its client. Then n1 is cut off instead of n3.
       focus: [n1]
     - when: event 15
       say: >
-        n3 times out and starts ballot 1.n3. n2 promises, and reports what it has accepted: x=1,
-        under ballot 1.n1.
+        n3 times out, and starts ballot 1.n3. n2 promises, and reports that it has accepted x=1.
       focus: [n2, n3]
       ask: true
     - when: event 19
       say: >
-        n3 cannot ask n1, so it must assume that x=1 is chosen, and propose it again. This n3 has a
-        bug: it ignores the report, and proposes its client's x=2 for the same slot.
+        This n3 ignores the report, and proposes x=2 for slot 1.
       focus: [n3]
     - when: event 20
       say: >
-        n2 accepts, as its promise allows, and two values are chosen. Only the proposer can prevent
-        this, by adopting the reported value with the highest ballot.
+        n2 accepts, as its promise allows. Two values are now chosen for one slot.
       focus: [n1, n2]
-  try:
-    - say: 'Let n3 adopt the reported value. What becomes of x=2?'
-      replace: 'mutants: [paxos-p1-ignores-accepted]'
-      by: 'mutants: []'
-      shows: >-
-        x=1 is chosen again in slot 1, which does no harm. x=2 goes into the next slot.
+    - when: event 16
+      restored: true
+      say: >
+        Back to the report. n3 cannot tell whether x=1 is chosen, so it proposes x=1 again.
+      focus: [n3]
+    - when: event 25
+      say: >
+        Slot 1 keeps x=1, and x=2 is chosen for the next slot.
+      focus: [n2, n3]
   source:
     - 'Lamport: Paxos Made Simple (2001), §2.2, P2c'
   challenge:

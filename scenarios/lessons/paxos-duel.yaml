@@ -39,53 +39,54 @@ lesson:
   title: 'Duelling proposers'
   summary: 'Two proposers each try again as soon as they are rejected.'
   level: core
-  time: 7m
+  time: 4m
   needs: [lessons/paxos-adopt]
   diagram: true
   question: >
-    Suppose that a rejected proposer always tries again at once, with a higher ballot. What can
-    happen?
+    Suppose that each rejected proposer tries again at once. What is the worst that can happen?
   choices:
     - 'Two values are chosen'
-    - 'n3 must win'
+    - 'A chosen value is lost again'
     - 'No value is ever chosen'
   answer: 3
   hint: 'A proposer needs two round trips. How many messages does it take to spoil them?'
   beats:
     - when: event 5
       say: >
-        The link between n1 and n3 is cut, so each needs n2 for a majority. n2 has promised n1's
-        ballot 1.n1.
+        The link between n1 and n3 is cut, so each needs n2. n1 leads with ballot 1.n1.
       focus: [n1]
     - when: event 9
       say: >
-        n3 hears no leader, times out, and sends Prepare for the higher ballot 1.n3. A moment later,
-        n1 proposes x=1.
+        n3 times out, and sends Prepare for 1.n3. A moment later, n1 proposes x=1.
       focus: [n1, n3]
     - when: event 13
       say: >
-        The Prepare arrived first, so n2 has rejected x=1, and n1 steps down. Now n3 leads.
+        The Prepare arrives first, so n2 rejects x=1. n1 steps down, and n3 leads.
       focus: [n1, n3]
       ask: true
     - when: event 20
       say: >
-        n1 times out at once and tries again, with ballot 2.n1. Its Prepare reaches n2 just before
-        n3's proposal x=2, so that is rejected too.
+        n1 times out at once. Its Prepare for 2.n1 reaches n2 just before x=2, which is rejected.
       focus: [n2]
     - when: event 22
       say: >
         n3 steps down. n1 leads again, and sends x=1 a second time.
       focus: [n1, n3]
+    - when: event 25
+      say: >
+        n3 times out at once too, and its Prepare for 3.n3 overtakes x=1.
+      focus: [n2, n3]
     - when: event 30
       say: >
-        n3 times out at once too, and its Prepare for 3.n3 overtakes x=1. n1 is rejected and steps
-        down, and n3 sends x=2 again.
-      focus: [n2, n3]
+        n1 is rejected, and steps down. n3 sends x=2 again.
+      focus: [n1, n3]
     - when: event 35
       say: >
-        n1 times out and overtakes in turn: after five ballots, both clients still wait. Paxos never
-        chooses two values, but it may choose none.
+        n1 times out, and overtakes in turn. After five ballots, both clients still wait.
       focus: [n2]
+    - when: event 35
+      say: >
+        Paxos never chooses two values, but it may choose none.
   try:
     - say: 'Let n1 wait before its last attempt. Is a value chosen?'
       replace: "  - expire n1 election\n  - fire n1 election\n  - deliver n2<-n1 Prepare\n  - run 1ms"

@@ -32,48 +32,56 @@ lesson:
   title: 'Holes after a new leader'
   summary: 'A new leader finds an empty slot before a filled one.'
   level: core
-  time: 5m
+  time: 4m
   needs: [lessons/paxos-duel]
+  rule: 'A new leader fills each hole in the log with a no-op.'
   question: >
-    What should the new leader n2 do about slot 1?
+    n2 is about to lead. In correct Multi-Paxos, what does it do about slot 1?
   choices:
-    - 'Leave it empty'
-    - 'Wait for n1'
-    - 'Propose a value that does nothing'
+    - 'It leaves the slot empty'
+    - 'It moves y=2 there'
+    - 'It proposes a no-op there'
   answer: 3
   hint: 'Can n3 tell a slot that stays empty from one whose value it has missed?'
   beats:
     - when: event 9
       say: >
-        Multi-Paxos chooses a value for each position of a log, called a slot. One phase 1 covers
-        all slots, so the leader n1 proposes x=1 for slot 1 at once.
+        In Multi-Paxos, one ballot covers all slots of the log. n1 proposes x=1 for slot 1.
+      focus: [n1]
+    - when: event 11
+      say: >
+        Both messages are lost, so only n1 has accepted x=1.
       focus: [n1]
     - when: event 19
       say: >
-        Both messages are lost, but y=2 is chosen in slot 2. Servers apply the slots in order, so
-        y=2 waits behind the hole.
+        y=2 is chosen for slot 2. Slots are applied in order, so it waits behind the hole.
       focus: [n2, n3]
     - when: event 24
       say: >
-        n1 crashes, and loses its ✓, which was only in memory. n2 times out and runs phase 1, but
-        neither n2 nor n3 has anything in slot 1.
-      focus: [n2]
+        n1 crashes, and n2 times out. In phase 1, neither n2 nor n3 has anything for slot 1.
+      focus: [n2, n3]
       ask: true
     - when: event 27
       say: >
-        A majority has reported nothing for slot 1, so the new leader n2 is free to fill it. This n2
-        has a bug: it leaves the hole.
+        This n2 leads, and leaves the hole.
       focus: [n2]
     - when: event 34
       say: >
-        z=3 is chosen too, but nothing is applied, and no client gets an answer. A new leader must
-        fill each hole with a no-op, a value that does nothing.
+        z=3 is chosen too. But nothing behind the hole is applied, so no client gets an answer.
+      focus: [n2, n3]
+    - when: event 25
+      restored: true
+      say: >
+        Back to phase 1. A majority has nothing in slot 1, so n2 proposes a no-op there.
+      focus: [n2]
+    - when: event 39
+      say: >
+        The hole is closed. n2 and n3 apply all three slots.
       focus: [n2, n3]
   try:
-    - say: 'Let n2 fill the hole. What is applied?'
-      replace: 'mutants: [paxos-gap-not-filled]'
-      by: 'mutants: []'
-      shows: >-
-        All three slots: a no-op, y=2 and z=3. x=1 was never confirmed, so its client must retry.
+    - say: 'Keep the bug, but let x=1 reach n3. Is there a hole?'
+      replace: "  - drop n3<-n1 Accept\n"
+      by: ''
+      shows: 'No: x=1 is chosen for slot 1, and all three writes are applied.'
   source:
     - 'Lamport: Paxos Made Simple (2001), §3'

@@ -29,53 +29,62 @@ after_schedule: stop
 expect: { multi-paxos/agreement: violates }
 lesson:
   title: 'The forgotten promise'
-  summary: 'An acceptor restarts without having saved its promise.'
+  summary: 'An acceptor restarts after it has given two promises.'
   level: core
-  time: 6m
+  time: 4m
   needs: [lessons/paxos-holes]
+  rule: 'An acceptor saves its promise on disk before it sends it.'
   question: >
-    n2 had accepted no value, so it has lost only a promise. Can that do harm?
+    n2 restarts. Then n1 proposes x=1, and n3 proposes x=2. In correct Paxos, what does n2 accept?
   choices:
-    - 'Yes: two values can be chosen'
-    - 'No: no data was lost'
-  answer: 1
-  hint: 'Both leaders have finished phase 1. Whose Accept would n2 reject now?'
+    - 'Only x=1, from n1'
+    - 'Only x=2, from n3'
+    - 'First x=1, then x=2'
+  answer: 2
+  hint: 'Both leaders have finished phase 1. What does each rely on?'
   beats:
     - when: event 4
       say: >
-        The link between n1 and n3 is cut. n1 leads ballot 1.n1 with the promise of n2.
+        The link between n1 and n3 is cut. n1 leads ballot 1.n1, with the promise of n2.
       focus: [n1, n2]
     - when: event 10
       say: >
-        n3 times out, and n2 promises it the higher ballot 1.n3. n2 reports no value, so n3 may
-        propose any, and relies on n2 to reject n1 from now on.
+        n3 times out, and n2 promises it the higher ballot 1.n3. Both leaders may now propose.
       focus: [n2, n3]
-    - when: event 12
+    - when: event 11
       say: >
-        n2 crashes, and restarts in ballot 0. It has a bug: it kept its promise only in memory.
+        n2 crashes. It has not accepted any value yet.
       focus: [n2]
       ask: true
+    - when: event 12
+      say: >
+        This n2 kept its promise only in memory, so it restarts in ballot 0.
+      focus: [n2]
     - when: event 15
       say: >
-        n1 proposes x=1 under its old ballot, which n2 should reject. But n2 accepts, so x=1 is
-        chosen.
+        n2 accepts x=1 under the old ballot of n1. So x=1 is chosen.
       focus: [n1, n2]
     - when: event 18
       say: >
-        n1 confirms x=1 to its client (✓). n3 has finished phase 1, so it proposes x=2 for the same
-        slot without asking again.
+        n1 confirms x=1 (✓). n3 relies on the promise of n2, and proposes x=2 for the same slot.
       focus: [n1, n3]
     - when: event 19
       say: >
-        n2 accepts the higher ballot, and x=2 is chosen too. An acceptor must write its promise to
-        disk before it sends it.
+        n2 accepts the higher ballot, and x=2 is chosen too.
       focus: [n1, n2]
-  try:
-    - say: 'Let n2 write its promise to disk. What is chosen?'
-      replace: 'mutants: [paxos-promise-not-persisted]'
-      by: 'mutants: []'
-      shows: >-
-        Only x=2. n2 remembers ballot 1.n3 and rejects x=1, so n1 steps down.
+    - when: event 12
+      restored: true
+      say: >
+        Back to the restart. n2 reads its promise for 1.n3 from its disk.
+      focus: [n2]
+    - when: event 15
+      say: >
+        So n2 rejects x=1, which n1 proposes under the lower ballot.
+      focus: [n1, n2]
+    - when: event 21
+      say: >
+        Only x=2 is chosen.
+      focus: [n2, n3]
   source:
     - 'Lamport: Paxos Made Simple (2001), §2.5'
   challenge:

@@ -28,47 +28,45 @@ lesson:
   title: 'Checkpoints'
   summary: 'The replicas make room in their logs while one of them is away.'
   level: core
-  time: 6m
+  time: 4m
   needs: [lessons/pbft-commit-phase]
   question: >
-    n1 has executed both requests and saved the result. When may it discard their messages?
+    n1 needs room in its log. When will it discard the messages for x=1 and y=2?
   choices:
-    - 'Now'
-    - 'When three digests match'
-    - 'When all four digests match'
+    - 'When two digests are equal'
+    - 'When three digests are equal'
+    - 'When all four digests are equal'
   answer: 2
-  hint: 'Would the others take the word of n1 alone? Must a Byzantine replica ever answer?'
+  hint: 'Would the others take the word of two replicas? Must a Byzantine replica ever answer?'
   beats:
     - when: event 14
       say: >
-        n4 is cut off, and the others execute x=1. They keep its signed messages for a view change,
-        but here a log has room for only two numbers.
+        n4 is cut off, and the others execute x=1. Here a log has room for two requests.
       focus: [n1, n2, n3]
     - when: event 29
       say: >
-        y=2 fills the logs, just as n4 comes back. The other three save their data as a checkpoint,
-        and send a signed fingerprint of it: a digest.
+        y=2 fills the logs, just as n4 comes back.
+      focus: [n1, n2, n3]
+    - when: event 29
+      say: >
+        Each of the three saves its data as a checkpoint, and sends a signed fingerprint: a digest.
       focus: [n1, n2, n3]
       ask: true
     - when: event 38
       say: >
-        Three equal digests make the checkpoint stable: they prove to any replica what the data was
-        after number 2. That proof replaces the log up to there, and frees its room.
+        Three equal digests make the checkpoint stable. This proof replaces the log up to number 2.
       focus: [n1, n2, n3]
     - when: event 40
       say: >
-        n4 has the three digests too, and sees that it is behind. The old messages are gone, so it
-        has asked one replica for the data itself.
+        n4 sees from the digests that it is behind. It has asked one replica for the data.
       focus: [n4]
     - when: event 41
       say: >
-        That replica might lie, so n4 compares the data with the proven digest. It matches, and n4
-        has caught up as if it had executed both requests.
+        That replica might lie, so n4 checks the data against the digest. It has now caught up.
       focus: [n4]
     - when: event 67
       say: >
-        There is room for number 3, and all four execute z=3. A checkpoint bounds the log and
-        repairs a lagging replica, but only once it is proven.
+        The logs have room again, and all four execute z=3.
   try:
     - say: 'Lose the digests that n1 should get. Is z=3 executed?'
       replace: '  - run 11ms'

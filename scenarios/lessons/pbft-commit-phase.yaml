@@ -36,54 +36,61 @@ shows: [decided 1, view-timeout, leader elected in n2]
 expect: { pbft/agreement: violates }
 lesson:
   title: 'Why a commit phase?'
-  summary: 'A replica executes a request as soon as it has prepared it.'
+  summary: 'Only one replica prepares a request, and then it is cut off.'
   level: core
-  time: 6m
+  time: 4m
   needs: [lessons/pbft-view-change]
+  rule: 'A replica executes a request only once it has three Commits for it.'
   question: >
-    n4 will know that no other request can get number 1 in this view. Is it safe to execute x=1
-    then?
+    Only n4 will be prepared, and then cut off. In correct PBFT, can another request get number 1?
   choices:
-    - 'Yes: three replicas agree'
-    - 'No: the next view may not hear of it'
+    - 'Yes, even in this view'
+    - 'Yes, in a later view'
+    - 'No, not in any view'
   answer: 2
   hint: 'A view change needs only three replicas. Which of them hold a certificate?'
   beats:
     - when: event 4
       say: >
-        The primary gives number 1 to x=1, but its message to n2 is lost. n3 and n4 send their
-        Prepares.
+        The primary gives number 1 to x=1, but its message to n2 is lost.
       focus: [n3, n4]
     - when: event 8
       say: >
-        Most of these are lost too. One is about to reach n4, which will then have three votes for
-        x=1: those of n1, n3 and itself.
+        Most Prepares are lost too. One will reach n4, and give it three votes for x=1.
       focus: [n4]
       ask: true
     - when: event 14
       say: >
-        Only n4 is prepared, and in this run it executes x=1 without waiting for Commits. Then it is
-        cut off.
+        This n4 executes x=1 as soon as it is prepared. Then it is cut off.
       focus: [n4]
     - when: event 25
       say: >
-        A client's x=2 never reaches the primary, so n2 and n3 time out and ask for view 1. n1 steps
-        down and joins them, but none of the three has a certificate for x=1.
+        n2 and n3 time out, and n1 steps down to join them. None has a certificate for x=1.
       focus: [n1, n2, n3]
     - when: event 27
       say: >
-        So the new primary n2 rightly takes number 1 to be free, and gives it to x=2.
+        So the new primary n2 rightly gives number 1 to a client's x=2.
       focus: [n2]
     - when: event 35
       say: >
-        x=2 is executed as number 1, and n4 cannot undo x=1. Three Commits would have shown that two
-        honest replicas hold the certificate, so that no view change can miss it.
+        n3 executes x=2 as number 1, and n4 cannot undo x=1.
+      focus: [n3, n4]
+    - when: event 14
+      restored: true
+      say: >
+        Back to n4. It is prepared, but has only its own Commit, so it waits.
       focus: [n4]
+    - when: event 43
+      say: >
+        The others execute x=2 as number 1. n4 lags behind, but contradicts none of them.
+      focus: [n4]
+    - when: event 43
+      say: >
+        Three Commits prove that two honest replicas are prepared. No view change can miss both.
   try:
-    - say: 'Wait for three Commits. What does n4 execute?'
-      replace: 'mutants: [pbft-execute-on-prepared]'
-      by: 'mutants: []'
-      shows: >-
-        Nothing: it has one Commit of three. It lags behind, but does not contradict the others.
+    - say: 'Keep the bug, but let n1 be prepared too. Which request gets number 1 in view 1?'
+      replace: "  - drop n1<-n4 Prepare\n"
+      by: ''
+      shows: 'x=1, because the certificate of n1 reaches the new primary.'
   source:
     - 'Castro, Liskov: Practical Byzantine Fault Tolerance (1999), §4.2'

@@ -32,50 +32,58 @@ shows: [decided 1, view-timeout, leader elected in n2]
 expect: { pbft/agreement: violates }
 lesson:
   title: 'A checkpoint without proof'
-  summary: 'The replicas discard their logs as soon as they have saved a checkpoint.'
+  summary: 'Two replicas save a checkpoint, but do not get enough digests for it.'
   level: deep
-  time: 5m
+  time: 4m
   needs: [lessons/pbft-checkpoints]
+  rule: 'A replica discards its log only once three equal digests prove its checkpoint.'
   question: >
-    Three of four replicas have executed x=1. Can a new primary still give number 1 to another
-    request?
+    n3 will execute x=1, and then have two equal digests. In correct PBFT, what does it keep?
   choices:
-    - 'No: a quorum has executed it'
-    - 'Yes: no replica in reach can prove it'
-  answer: 2
+    - 'Only the checkpoint'
+    - 'Only the certificate'
+    - 'Both of them'
+  answer: 3
   hint: 'Any replica might lie, so a view change believes only proofs.'
   beats:
     - when: event 8
       say: >
-        n2 is cut off, and the others are prepared for x=1 as number 1. In this run they take a
-        checkpoint after every number.
+        n2 is cut off, and the others are prepared for x=1. Here each request gets a checkpoint.
       focus: [n1, n3, n4]
+      ask: true
     - when: event 14
       say: >
-        They execute x=1 and send their digests. They have a bug: each discards its log now, before
-        its checkpoint is stable.
+        They execute x=1, and send their digests. These replicas discard their logs at once.
       focus: [n1, n3, n4]
     - when: event 22
       say: >
-        Only n1 gets all three digests, and then it is cut off instead of n2. n3 and n4 have neither
-        a certificate for x=1 nor a proof of their checkpoint.
+        Only n1 gets three digests, and then it is cut off instead of n2.
+      focus: [n1]
+    - when: event 22
+      say: >
+        n3 and n4 now have no certificate for x=1, and no proof of their checkpoint.
       focus: [n3, n4]
-      ask: true
     - when: event 36
       say: >
-        n2 and n3 time out on a client's x=2, and start view 1. No ViewChange proves anything about
-        number 1, so the new primary n2 gives it to x=2.
+        n2 and n3 time out. No ViewChange proves anything, so the new primary gives number 1 to x=2.
       focus: [n2]
     - when: event 50
       say: >
-        n2 executes x=2 as number 1, with votes from replicas whose data holds x=1. A replica may
-        discard a certificate only when three digests make its checkpoint stable.
-      focus: [n2]
+        n2 executes x=2 as number 1, where the others have executed x=1.
+      focus: [n2, n3]
+    - when: event 22
+      restored: true
+      say: >
+        Back to the cut. n3 and n4 have only two digests, so they keep their certificates.
+      focus: [n3, n4]
+    - when: event 65
+      say: >
+        The new view keeps x=1 as number 1, and x=2 becomes number 2.
+      focus: [n2, n3, n4]
   try:
-    - say: 'Keep the log until the checkpoint is stable. What does n2 execute first?'
-      replace: 'mutants: [pbft-gc-at-own-checkpoint]'
-      by: 'mutants: []'
-      shows: >-
-        x=1, for which n3 and n4 still have certificates. x=2 gets number 2.
+    - say: 'Keep the bug, but let all digests arrive. Does x=2 get number 1?'
+      replace: "  - drop n3<-n1 Checkpoint\n  - drop n4<-n1 Checkpoint\n"
+      by: ''
+      shows: 'No: the stable checkpoint proves that number 1 is taken.'
   source:
     - 'Castro, Liskov: Practical Byzantine Fault Tolerance (1999), §4.3'

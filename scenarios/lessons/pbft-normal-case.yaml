@@ -20,49 +20,52 @@ lesson:
   title: 'PBFT: the normal case'
   summary: 'Four replicas order a request in three phases, without trusting any single one.'
   level: intro
-  time: 5m
+  time: 4m
   needs: [lessons/intro-commit]
   question: >
-    The PrePrepare has a valid signature of the primary. May a backup execute x=1 when it arrives?
+    The PrePrepare arrives, and its signature is valid. What does a backup do next?
   choices:
-    - 'Yes: it is signed'
-    - 'No: it must first hear from the others'
-  answer: 2
+    - 'It tells all other replicas'
+    - 'It tells only the primary'
+    - 'It executes x=1 at once'
+  answer: 1
   hint: 'A signature shows who said something. Does it show what they said to others?'
   beats:
     - when: event 1
       say: >
-        Raft and Paxos trust every message. Practical Byzantine Fault Tolerance (PBFT) also survives
-        servers that lie, which are called Byzantine.
+        Practical Byzantine Fault Tolerance (PBFT) survives servers that lie. Those are called
+        Byzantine.
       focus: [n1]
     - when: event 1
       say: >
-        Four replicas tolerate one of those: f = 1. All messages are signed, so no replica can speak
-        for another.
+        Four replicas tolerate one of them. The leader is the primary, and a term is a view.
       focus: [n1]
     - when: event 1
       say: >
-        The leader is called the primary, the others are backups, and a term is a view.
-      focus: [n1]
-    - when: event 1
-      say: >
-        Phase 1: the primary gives a client's x=1 sequence number 1, and announces that in a
-        PrePrepare.
+        Phase 1: the primary gives x=1 the number 1, and tells the backups in a signed PrePrepare.
       focus: [n1]
       ask: true
     - when: event 4
       say: >
         Phase 2: the primary might have lied, so each backup tells all what it got, in a Prepare.
-        The dots count two votes so far: the primary's and its own.
       focus: [n2, n3, n4]
+    - when: event 4
+      say: >
+        The dots count matching votes. Each backup has two: the primary's and its own.
+      focus: [n2, n3, n4]
+      part: logs
     - when: event 13
       say: >
-        With three matching votes a replica is prepared: no other request can get number 1 in this
-        view. In phase 3 it tells the others so, in a Commit.
+        With three votes, a replica is prepared: no other request can get number 1 in this view.
+    - when: event 13
+      say: >
+        Phase 3: each replica tells the others that it is prepared, in a Commit.
     - when: event 25
       say: >
-        With three Commits, a replica executes the request (✓) and answers the client. The client
-        believes f + 1 = 2 equal answers, because one of them is from an honest replica.
+        With three Commits, a replica executes the request (✓), and answers the client.
+    - when: event 25
+      say: >
+        The client waits for two equal answers, because one of them must be honest.
   try:
     - say: 'Crash one backup first. Is x=1 executed?'
       replace: '  - request n1'

@@ -27,25 +27,29 @@ lesson:
   title: 'Why 3f + 1 replicas?'
   summary: 'Three replicas try to tolerate one that lies.'
   level: core
-  time: 5m
+  time: 4m
   needs: [lessons/equivocating-primary]
+  rule: 'To tolerate f replicas that lie, a cluster needs at least 3f + 1 replicas.'
+  restore:
+    replace: 'nodes: 3'
+    by: 'nodes: 4'
   question: >
-    Two of the three replicas are honest. Can n1 make them execute different requests as number 1?
+    In correct PBFT, a quorum is three of four replicas. How many honest ones must two quorums
+    share?
   choices:
-    - 'Yes: it forms a quorum with each'
-    - 'No: they are the majority'
-  answer: 1
-  hint: 'Any two quorums share a replica. Which one?'
+    - 'None at all'
+    - 'At least one'
+    - 'At least two'
+  answer: 2
+  hint: 'How many replicas do two such quorums share, and how many of those may lie?'
   beats:
     - when: event 3
       say: >
-        In the title, f is the number of replicas that may lie, so for one of them it takes four.
-        This lesson tries it with three, and with a cut link.
+        f is the number of replicas that may lie: here one (⚑). The link between the others is cut.
+      focus: [n1]
     - when: event 3
       say: >
-        Three replicas must go on when one is silent, so two are a quorum. But here the primary n1
-        is Byzantine (⚑), and the link between the other two is cut.
-      focus: [n1]
+        With only three replicas, two must be a quorum, because one may stay silent.
       ask: true
     - when: event 4
       say: >
@@ -53,28 +57,36 @@ lesson:
       focus: [n1, n2]
     - when: event 9
       say: >
-        n1 and n2 are a quorum, so n2 executes x=1. It cannot wait for n3, which for all it knows is
-        the faulty one.
+        n1 and n2 are a quorum, so n2 executes x=1.
       focus: [n2]
     - when: event 13
       say: >
-        n1 now acts as if that had never happened. It tells only n3 that number 1 is another client
-        request, x=2.
+        n1 acts as if that had never happened. It tells only n3 that number 1 is x=2.
       focus: [n1, n3]
     - when: event 18
       say: >
-        n3 executes x=2: the two quorums share only n1.
+        n3 executes x=2, so the two honest replicas disagree.
       focus: [n2, n3]
     - when: event 18
       say: >
-        If f of n may lie or stay silent, a quorum is at most n − f, and two may share only n − 2f.
-        To include an honest one, n must be at least 3f + 1.
-      focus: [n2, n3]
+        The two quorums share only n1, which has lied to both.
+      focus: [n1]
+    - when: event 19
+      restored: true
+      say: >
+        With four replicas, x=1 needs a third vote. It gets that of the honest n4.
+      focus: [n2]
+    - when: event 27
+      say: >
+        n4 refuses to vote for x=2 as well, so n3 executes nothing.
+      focus: [n3]
+    - when: event 27
+      say: >
+        Two quorums of three share two replicas. At most one of those lies.
   try:
-    - say: 'Add a fourth replica, so that a quorum is three. Does n3 execute x=2?'
-      replace: 'nodes: 3'
-      by: 'nodes: 4'
-      shows: >-
-        No. Both quorums now need the honest n4, which has backed x=1 and refuses x=2.
+    - say: 'Keep three replicas, but do not cut the link. Does that stop the lie?'
+      replace: "  - partition n2 | n3\n"
+      by: ''
+      shows: 'No. n3 hears both versions, but cannot tell whether n1 or n2 lies.'
   source:
     - 'Castro, Liskov: Practical Byzantine Fault Tolerance (1999), §3'

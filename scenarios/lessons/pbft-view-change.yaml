@@ -33,54 +33,61 @@ lesson:
   title: 'A view change'
   summary: 'The replicas replace a primary that has stopped halfway through a request.'
   level: core
-  time: 6m
+  time: 5m
   needs: [lessons/pbft-three-f-plus-one]
+  rule: "A ViewChange carries its sender's certificates, and the new view keeps those requests."
   question: >
-    n2 has never heard of x=1. What must n3 and n4 tell it in their ViewChange?
+    n2 is about to start view 1. In correct PBFT, which request gets number 1 there?
   choices:
-    - 'All that they have prepared, with proof'
-    - 'Only what they have executed'
+    - 'The earlier request, x=1'
+    - 'The later request, x=2'
+    - 'An empty request'
   answer: 1
   hint: 'Can n3 and n4 tell whether n1 has executed x=1?'
   beats:
     - when: event 8
       say: >
-        n2 is cut off, and the others are prepared for x=1 as number 1. Each keeps the three signed
-        messages that prove it: a certificate.
+        n2 is cut off. The others are prepared for x=1, as number 1.
+      focus: [n1, n3, n4]
+    - when: event 8
+      say: >
+        Each keeps the three signed messages that prove this: a certificate.
       focus: [n1, n3, n4]
     - when: event 16
       say: >
-        Only the primary n1 gets three Commits, and executes x=1. Then n1 is cut off, and n2 is
-        back.
+        Only n1 gets three Commits, and executes x=1. Then it is cut off instead of n2.
       focus: [n1]
     - when: event 22
       say: >
-        n3 and n4 time out, suspect the primary, and send ViewChange. Primaries take turns, so view
-        1 belongs to n2, where a client waits with x=2.
+        n3 and n4 time out, and ask for a new primary in a ViewChange.
       focus: [n3, n4]
+    - when: event 22
+      say: >
+        Primaries take turns, so n2 is next. It has never heard of x=1, and its client wants x=2.
+      focus: [n2]
       ask: true
     - when: event 26
       say: >
-        Two complaints cannot both be lies, so n2 joins, and starts view 1 with a NewView. A bug has
-        left the certificates out, so n2 gives number 1 to x=2.
+        These ViewChanges carry no certificates. So n2 starts view 1, and gives number 1 to x=2.
       focus: [n2]
     - when: event 32
       say: >
-        No ViewChange in the NewView mentions x=1, so the backups accept x=2 in its place. They pass
-        x=1 on as a plain Request, but its number is gone.
+        Nothing proves that number 1 is taken, so the backups accept x=2 in place of x=1.
       focus: [n3, n4]
     - when: event 41
       say: >
-        x=2 is executed as number 1, where n1 has executed x=1. A ViewChange must carry the sender's
-        certificates, and the new primary must propose those requests again, under their old
-        numbers.
-      focus: [n1]
-  try:
-    - say: 'Send the certificates along. Which number does x=2 get?'
-      replace: 'mutants: [pbft-vc-omits-prepared]'
-      by: 'mutants: []'
-      shows: >-
-        Number 2. View 1 first repeats x=1 as number 1, and so agrees with n1.
+        n3 executes x=2 as number 1, where n1 has executed x=1.
+      focus: [n1, n3]
+    - when: event 35
+      restored: true
+      say: >
+        This time the ViewChanges carry certificates. n2 keeps number 1 for x=1, and gives x=2
+        number 2.
+      focus: [n2]
+    - when: event 58
+      say: >
+        n2, n3 and n4 execute x=1, and then x=2. That agrees with n1.
+      focus: [n2, n3, n4]
   source:
     - 'Castro, Liskov: Practical Byzantine Fault Tolerance (1999), §4.4'
   challenge:

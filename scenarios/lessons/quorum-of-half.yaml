@@ -13,37 +13,53 @@ after_schedule: stop
 expect: { raft/election-safety: violates }
 lesson:
   title: 'A quorum of half'
-  summary: 'Half of the servers are allowed to elect a leader.'
+  summary: 'Two servers stand for election, and neither hears from the other.'
   level: intro
-  time: 2m
+  time: 3m
   needs: [lessons/split-vote]
+  hide: [indexes]
+  rule: 'A leader needs the votes of more than half of the servers.'
   question: >
-    n2 has heard nothing from n1, and its timer is about to run out. What happens then?
+    Both servers will time out before any message arrives. In correct Raft, how many lead term 1?
   choices:
-    - 'n2 elects itself too'
-    - 'n2 votes for n1'
-    - 'Nothing: term 1 already has a leader'
+    - 'Neither server'
+    - 'One server'
+    - 'Both servers'
   answer: 1
+  hint: 'Each candidate votes for itself.'
   beats:
     - when: event 0
       say: >
-        In this cluster of two, half of the servers count as a quorum. So when n1 times out, its own
-        vote makes it the leader, and it commits its first entry alone.
+        Here half of the servers are enough. n1 times out, and its own vote elects it.
       focus: [n1]
-      ask: true
     - when: event 1
       say: >
-        n2 has received nothing, so it times out, votes for itself, and leads the same term. Unlike
-        majorities, these two quorums share no server.
+        n2 has heard nothing, times out, and elects itself too. Term 1 has two leaders.
       focus: [n2]
+    - when: event 1
+      say: >
+        Unlike two majorities, two halves need not share a server.
+      focus: [n1, n2]
+    - when: event 0
+      restored: true
+      say: >
+        Again n1 times out. One vote of two is no majority, so it remains a candidate.
+      focus: [n1]
+    - when: event 1
+      say: >
+        So does n2. Term 1 has no leader, which is safe: a later term can elect one.
+      focus: [n1, n2]
   try:
-    - say: 'Require a majority again. Which server leads?'
-      replace: 'mutants: [quorum-half]'
-      by: 'mutants: []'
-      shows: 'Neither: each has only its own vote, and needs two.'
-    - say: 'Use three servers, where half rounds down to one. Is that better?'
+    - say: 'Keep the bug, but use three servers, where half rounds down to one. Is that better?'
       replace: 'nodes: 2'
       by: 'nodes: 3'
       shows: 'No: again each elects itself.'
   source:
     - 'Ongaro, Ousterhout: In Search of an Understandable Consensus Algorithm (extended version), §5.2'
+  challenge:
+    say: 'Make two leaders in one term, among four servers.'
+    mutant: quorum-half
+    goal: raft/election-safety
+    max_actions: 5
+    nodes: 4
+    hint: 'Split the cluster into halves, and let each half hold an election.'

@@ -33,44 +33,57 @@ lesson:
   title: 'A request that arrives twice'
   summary: "The network delivers a client's request a second time."
   level: intro
-  time: 5m
+  time: 4m
   needs: [lessons/split-brain]
+  hide: [indexes]
+  rule: "Servers remember each client's latest request number, and apply no request twice."
   question: >
-    A client appends a word to a text. The network delivers its request twice, just as if the client
-    had retried after a timeout. How often does the word appear in the text?
+    Both copies will arrive, and then c2 reads the text. In correct Raft, what does it get?
   choices:
-    - 'Twice, unless the servers remember request numbers'
-    - 'Once: both requests have the same number'
+    - 'Its word, once'
+    - 'Its word, twice'
+    - 'An error message'
   answer: 1
+  hint: 'A client that gets no answer must be able to send its request again.'
   beats:
-    - when: leader elected
+    - when: event 2
       say: >
-        n2 leads a cluster of two servers. The clients c1 and c2 keep texts there, and append words
-        to them.
+        n2 leads a cluster of two servers. The clients c1 and c2 keep texts there.
       focus: [n2]
     - when: event 6
       say: >
-        The client c2 appends the word "c2.1;" to the text k2. Two copies of the request are in
-        flight.
+        c2 appends the word "c2.1;" to the text k2. The network duplicates its request.
       ask: true
     - when: event 10
       say: >
-        It is applied, and the client has its answer.
+        n2 commits the first copy, and applies it. The client has its answer.
       focus: [n2]
     - when: event 11
       say: >
-        The second copy arrives. To the leader it is a request like any other.
+        The second copy arrives, as it would after a client's retry. n2 logs it too.
       focus: [n2]
       pause: true
+    - when: event 16
+      say: >
+        c2 asks for the text. This n2 remembers no request numbers, and applies the second copy too.
+      focus: [n2]
     - when: event 17
       say: >
-        The client reads its word twice. The servers must remember each client's last request
-        number, as part of the replicated state.
+        The client reads its word twice, although it wrote it once.
+      focus: [n2]
+    - when: event 16
+      restored: true
+      say: >
+        This time n2 knows that it has applied this request number, and skips the second copy.
+      focus: [n2]
+    - when: event 17
+      say: >
+        The log has both copies, but the client reads its word once.
       focus: [n2]
   try:
-    - say: 'Let the servers remember request numbers. What does the client read?'
-      replace: 'mutants: [retry-no-dedup]'
-      by: 'mutants: []'
-      shows: 'Its word, once. The second copy is in the log, too, but it is not applied.'
+    - say: 'Keep the bug, but lose the second copy. Does anything fail?'
+      replace: "  - deliver n2<-c2 append\n  - deliver n1<-n2 AppendEntries\n  - c2 invoke\n  - deliver n2<-c2 get\n  - deliver n1<-n2 AppendEntries\n  - deliver n2<-n1 AppendEntriesReply term=1 ok match=4"
+      by: "  - drop n2<-c2 append\n  - c2 invoke\n  - deliver n2<-c2 get\n  - deliver n1<-n2 AppendEntries\n  - deliver n2<-n1 AppendEntriesReply"
+      shows: 'No. A test without duplicates or retries never sees this bug.'
   source:
     - 'Ongaro, Ousterhout: In Search of an Understandable Consensus Algorithm (extended version), §8; dissertation §6.3'

@@ -26,45 +26,52 @@ lesson:
   level: core
   time: 4m
   needs: [lessons/gap-in-the-log]
+  hide: [indexes]
+  rule: 'A server refuses its vote to a candidate whose log is behind its own.'
   question: >
-    n1 has committed an entry, which is on n1 and n3. n2 has an empty log and asks n3 for its vote.
-    n3 votes for the first candidate that asks, without comparing logs. What is lost?
+    The request of n2 reaches n3. In correct Raft, what does n3 do?
   choices:
-    - 'The committed entry: the new leader does not have it'
-    - 'Nothing: the entry is on two servers of three'
-  answer: 1
+    - 'It enters term 2, and votes yes'
+    - 'It enters term 2, and votes no'
+    - 'It stays in term 1, and votes no'
+  answer: 2
+  hint: 'Compare the terms first, and then the logs.'
   beats:
-    - when: leader elected
+    - when: event 2
       say: >
-        n1 leads term 1, and sends its first entry to the others. In this lesson, a server votes
-        without comparing the logs.
+        n1 wins term 1, and sends its no-op to the others.
       focus: [n1]
-    - when: decided 1
+    - when: event 4
       say: >
-        n3 has the entry, so n1 commits it and may answer a client. The copy for n2 is delayed.
+        n3 has the entry, so n1 commits it. The copy for n2 is delayed.
       focus: [n1, n3]
     - when: event 5
       say: >
-        The heartbeats of n1 are late, so n2 times out. It becomes a candidate for term 2 with an
-        empty log.
+        n2 hears nothing, and times out. It is a candidate for term 2, with an empty log.
       focus: [n2]
       pause: true
       ask: true
     - when: event 7
       say: >
-        n3 has voted for a server that lacks a committed entry. A leader never copies entries from
-        followers, so a voter must reject a candidate whose log is behind its own.
+        This n3 does not compare the logs. n2 wins, although it lacks a committed entry.
       focus: [n2, n3]
+    - when: event 8
+      say: >
+        A leader never takes entries from its followers. n2 overwrites the entry on n3.
+      focus: [n3]
     - when: event 9
       say: >
-        n2 overwrites the entry on n3 and commits its own. n1 and n2 have now applied different
-        entries at index 1.
+        n2 commits its own entry at index 1. What n1 committed there is lost.
+      focus: [n1, n2]
+    - when: event 6
+      restored: true
+      say: >
+        Back to the request. n3 enters term 2, but refuses its vote: n2 is behind.
+      focus: [n3]
+    - when: event 7
+      say: >
+        n2 cannot win, because n1 would refuse too. The committed entry is safe.
       focus: [n2, n3]
-  try:
-    - say: 'Let n3 compare the logs before it votes. Does n2 win?'
-      replace: 'mutants: [vote-skip-log-check]'
-      by: 'mutants: []'
-      shows: 'No: n3 has an entry that n2 lacks, and refuses.'
   source:
     - 'Ongaro, Ousterhout: In Search of an Understandable Consensus Algorithm (extended version), §5.4.1'
   challenge:

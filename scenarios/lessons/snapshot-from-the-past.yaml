@@ -29,41 +29,58 @@ lesson:
   title: 'A snapshot from the past'
   summary: 'Two snapshots reach a follower in the wrong order.'
   level: deep
-  time: 5m
+  time: 3m
   needs: [lessons/learner-counted]
+  hide: [indexes]
+  rule: 'A server ignores a snapshot that is not newer than what it has committed.'
   question: >
-    A follower is far behind, so the leader sends it a snapshot, and later a newer one. The newer
-    one arrives first. Then the older one is installed. What happens to the follower?
+    Now the older snapshot arrives. In correct Raft, how far does the data of n3 reach afterwards?
   choices:
-    - 'It goes back in time'
-    - 'Nothing: both are committed states'
-  answer: 1
+    - 'Up to index 0'
+    - 'Up to index 1'
+    - 'Up to index 2'
+  answer: 3
+  hint: 'Could n3 have told a client about x=1 already?'
   beats:
-    - when: leader elected
+    - when: event 2
       say: >
-        To keep its log short, a server replaces applied entries by a snapshot: a copy of its data.
-        Here the leader n1 does that after every entry.
+        n1 wins term 1. Its log would grow for ever, unless it discarded old entries.
+      focus: [n1]
+    - when: event 6
+      say: >
+        So n1 replaces each applied entry by a snapshot: a copy of its data up to there.
       focus: [n1]
     - when: event 9
       say: >
-        n3 reports that it is missing an entry. The leader has already compacted it into a snapshot.
+        n3 lacks index 1, so n1 sends it the snapshot (IS). That message is delayed.
       focus: [n3]
+    - when: event 12
+      say: >
+        n1 has committed x=1 at index 2, and sends a newer snapshot.
+      focus: [n1]
     - when: event 13
       say: >
-        The first snapshot is delayed. Meanwhile n1 commits x=1 and sends a newer one, which n3
-        installs.
+        The newer snapshot arrives first, and n3 installs it.
       focus: [n3]
       pause: true
       ask: true
     - when: event 14
       say: >
-        n3 installs the older snapshot too, and its commit index falls from 2 to 1. A server must
-        ignore a snapshot that is not newer than its own state.
+        This n3 installs the older snapshot too. It falls back to index 1, and forgets x=1.
+      focus: [n3]
+    - when: event 13
+      restored: true
+      say: >
+        Back to the older snapshot. It ends at index 1, and n3 has committed index 2.
+      focus: [n3]
+    - when: event 14
+      say: >
+        n3 ignores it, and keeps x=1.
       focus: [n3]
   try:
-    - say: 'Let n3 ignore a snapshot that is older than its state. What is its commit index?'
-      replace: 'mutants: [stale-snapshot-rewinds]'
-      by: 'mutants: []'
-      shows: 'At position 2, as before.'
+    - say: 'Keep the bug, but let the snapshots arrive in order. Does n3 fall back?'
+      replace: 'InstallSnapshot term=1 last=2/1'
+      by: 'InstallSnapshot term=1 last=1/1'
+      shows: 'No. Only a network that reorders messages shows this bug.'
   source:
     - 'Ongaro, Ousterhout: In Search of an Understandable Consensus Algorithm (extended version), §7'

@@ -7,6 +7,7 @@ cluster_config: { nodes: 5 }
 network_assumptions: { latency_ms: 10, shape: fixed }
 disk: { sync_ms: 0 }
 seed: 1
+invariants: [raft/state-machine-safety]
 schedule:
   - expire n1 election
   - fire n1 election
@@ -32,50 +33,54 @@ lesson:
   title: 'Split brain'
   summary: 'A partition leaves the leader with a minority, and a client keeps writing.'
   level: intro
-  time: 7m
+  time: 4m
   needs: [lessons/quorum-of-half]
+  hide: [indexes]
   question: >
-    A client now writes x=1 through n1. What happens to that write?
+    A client now asks n1 to write x=1. What does n1 do?
   choices:
-    - 'It is stored: the leader has accepted it'
-    - 'It is never committed, and is eventually lost'
-    - 'It is merged with what the others write'
+    - 'It stores x=1, and commits it'
+    - 'It stores x=1, and keeps waiting'
+    - 'It refuses x=1, and steps down'
   answer: 2
-  hint: 'How many servers can n1 reach, itself included? How many does it need?'
+  hint: 'How many servers can n1 reach? Does it know that?'
   beats:
     - when: event 17
       say: >
-        n1 leads term 1, and has committed its first entry.
+        n1 wins term 1 among five servers, and commits its no-op.
       focus: [n1]
     - when: event 18
       say: >
-        A partition cuts n1 and n2 off: no message crosses the dashed links. n1 is unaware of this.
+        A partition cuts n1 and n2 off from the others.
       focus: [n1, n2]
       ask: true
     - when: event 22
       say: >
-        n1 has appended x=1, and n2 has it too. Two of five is not a majority, so n1 cannot commit
-        it and does not answer its client.
+        n1 and n2 store x=1. Two of five cannot commit it, so the client gets no answer.
       focus: [n1, n2]
     - when: event 28
       say: >
-        n3 no longer hears from n1, times out, and is elected by its side. Now two servers believe
-        that they lead: n1 in term 1 and n3 in term 2.
-      focus: [n1, n3]
+        n3 hears nothing from n1, times out, and wins term 2 on its side.
+      focus: [n3]
     - when: event 38
       say: >
-        n3 commits its no-op, at the index where n1 has x=1, and then a client's x=2. n1 still leads
-        term 1: nothing on its side tells it of term 2.
+        n3 has a majority. It commits its no-op, and then a client's x=2.
+      focus: [n3]
+    - when: event 38
+      say: >
+        n1 still believes that it leads, but it can commit nothing.
+      focus: [n1]
+    - when: event 41
+      say: >
+        The partition heals. n3 sends a heartbeat: a regular AE that shows that it is alive.
       focus: [n3]
     - when: event 45
       say: >
-        The partition heals, and a heartbeat of n3 arrives: the regular message by which a leader
-        shows that it is alive. Only now does n1 see term 2, and steps down.
+        The heartbeat tells n1 of term 2, so it steps down.
       focus: [n1]
     - when: event 61
       say: >
-        n1 and n2 copy the log of n3, and x=1 is overwritten. That write was never acknowledged to a
-        client, so no guarantee is broken.
+        n1 and n2 copy the log of n3. x=1 is overwritten, but it was never committed.
       focus: [n1, n2]
   try:
     - say: 'Put n3 on the side of n1. What happens to x=1?'

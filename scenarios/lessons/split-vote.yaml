@@ -4,6 +4,7 @@ protocol: raft
 cluster_config: { nodes: 4 }
 disk: { sync_ms: 0 }
 seed: 1
+invariants: [raft/election-safety]
 schedule:
   - fire n1 election
   - fire n2 election
@@ -26,35 +27,39 @@ lesson:
   title: 'Two against two'
   summary: 'Two candidates ask four servers for their votes at the same moment.'
   level: intro
-  time: 4m
+  time: 3m
   needs: [lessons/first-election]
   diagram: true
+  hide: [indexes]
   question: >
-    Two of four servers time out at the same moment, and both ask for votes. Each gets one other
-    vote. What happens in this term?
+    The remaining requests are about to arrive. Which candidate will lead term 1?
   choices:
-    - 'The one with the higher number wins'
-    - 'Each leads its own half'
-    - 'Neither leads; they try again in the next term'
+    - 'The faster candidate'
+    - 'Both candidates'
+    - 'Neither candidate'
   answer: 3
+  hint: 'How many of four servers are a majority?'
   beats:
     - when: event 1
       say: >
-        There are two candidates in term 1, and each has voted for itself.
+        n1 and n2 time out at the same moment. Both are candidates in term 1.
       focus: [n1, n2]
-      ask: true
     - when: event 5
       say: >
-        Two votes each. Three of four would be a majority.
+        n3 votes for n1, and n4 for n2. Each candidate has two votes of four.
       focus: [n1, n2]
+      ask: true
     - when: event 8
       say: >
-        A server that has voted rejects the other candidate for the rest of the term.
+        A server votes once in a term, so both refuse. A majority would take three votes.
       focus: [n3, n4]
-    - when: leader elected
+    - when: event 9
       say: >
-        Timeouts are random, so n1 times out first, and wins term 2 without a rival. The term
-        without a leader only cost time.
+        Term 1 has no leader. Timeouts are random, so n1 alone starts term 2.
+      focus: [n1]
+    - when: event 13
+      say: >
+        n1 wins without a rival. The split vote has only cost time.
       focus: [n1]
   try:
     - say: 'Use real timeouts instead of the script. Which server tries again first?'

@@ -19,39 +19,56 @@ after_schedule: stop
 expect: { raft/election-safety: violates }
 lesson:
   title: 'The forgotten term'
-  summary: 'A server saves its vote, but not the term in which it gave it.'
+  summary: 'A server has saved its vote, and restarts during the election.'
   level: core
-  time: 4m
+  time: 3m
   needs: [lessons/vote-forgotten]
+  hide: [indexes]
+  rule: 'A server saves its current term on disk, together with its vote.'
   question: >
-    This time n2 persists its vote, but not its term. It votes for n1 in term 1, restarts, and
-    believes that it is in term 0. Another request for term 1 arrives. Does the stored vote prevent
-    a second vote?
+    n2 restarts, and has received no message yet. In correct Raft, which term is it in?
   choices:
-    - 'Yes: the vote is on the disk'
-    - 'No: a newer term clears the vote'
+    - 'Term 0'
+    - 'Term 1'
+    - 'Term 2'
   answer: 2
   hint: 'What does a server do with its vote when it hears of a higher term?'
   beats:
-    - when: leader elected
+    - when: event 3
       say: >
-        n1 and n3 both stand for term 1. n1 wins with the vote of n2, while the request of n3 is
-        delayed.
+        Again n1 and n3 are candidates in term 1. n1 wins with the vote of n2.
       focus: [n1, n2]
-    - when: event 5
+    - when: event 4
       say: >
-        n2 crashes, and restarts in term 0. Its vote for n1 is still there.
+        n2 has saved its vote, and crashes. The request of n3 is still on its way.
       focus: [n2]
       ask: true
+    - when: event 5
+      say: >
+        This n2 did not save its term. It restarts in term 0, with its vote for n1.
+      focus: [n2]
+    - when: event 6
+      say: >
+        Term 1 looks new to n2, and a new term brings a new vote. It votes for n3.
+      focus: [n2]
     - when: event 7
       say: >
-        Term 1 looks new to n2, so it clears its vote and votes again. The term and the vote must be
-        persisted together.
-      focus: [n2, n3]
-  try:
-    - say: 'Let n2 persist the term too. Does it vote for n3?'
-      replace: 'mutants: [term-not-persisted]'
-      by: 'mutants: []'
-      shows: 'No: it is still in term 1, and has already voted.'
+        Term 1 has two leaders. A saved vote is useless without its term.
+      focus: [n1, n3]
+    - when: event 5
+      restored: true
+      say: >
+        Back to the restart. This time n2 is still in term 1, where it has voted.
+      focus: [n2]
+    - when: event 7
+      say: >
+        n2 has refused n3, so only n1 leads term 1.
+      focus: [n1, n3]
   source:
     - 'Ongaro, Ousterhout: In Search of an Understandable Consensus Algorithm (extended version), Figure 2: currentTerm is persistent'
+  challenge:
+    say: 'Make one server vote twice, so that a term has two leaders.'
+    mutant: term-not-persisted
+    goal: raft/election-safety
+    max_actions: 6
+    hint: 'Keep two candidates apart, and restart the third server between their requests.'

@@ -19,50 +19,65 @@ after_schedule: stop
 expect: { raft/election-safety: violates }
 lesson:
   title: 'The forgotten vote'
-  summary: 'A server votes, and restarts without having saved its vote.'
+  summary: 'A server votes, crashes, and is asked for its vote again.'
   level: core
   time: 4m
   needs: [lessons/first-election]
+  hide: [indexes]
+  rule: 'A server saves its vote on disk before it replies.'
   question: >
-    n1 and n3 are both candidates in term 1. n2 votes for n1, crashes, and restarts. It did not
-    write its vote to disk. Then the request from n3 arrives. What does n2 do?
+    n2 restarts, and the request of n3 arrives. In correct Raft, what does n2 do?
   choices:
-    - 'It votes for n3'
-    - 'It refuses: it has voted in this term'
-    - 'It asks n1 first'
+    - 'It refuses the request'
+    - 'It grants the request'
+    - 'It passes it on to n1'
   answer: 1
-  hint: 'What is left of its state after a crash?'
+  hint: 'What would happen if both candidates got its vote?'
   beats:
     - when: event 1
       say: >
-        There are two candidates in one term. The vote of n2 decides the election.
+        n1 and n3 are both candidates in term 1. The vote of n2 decides.
       focus: [n1, n3]
-    - when: leader elected
+    - when: event 2
       say: >
-        n2 has voted for n1, which leads term 1.
-      focus: [n1, n2]
+        The request of n1 arrives first, and n2 votes for it.
+      focus: [n2]
+    - when: event 3
+      say: >
+        n1 leads term 1. The request of n3 is still on its way.
+      focus: [n1]
+    - when: event 4
+      say: >
+        n2 crashes, and loses all that it kept only in memory.
+      focus: [n2]
+      ask: true
     - when: event 5
       say: >
-        n2 has restarted. The crash erased its memory, and its disk has no vote.
+        This n2 did not save its vote, so it restarts without one.
       focus: [n2]
       pause: true
-      ask: true
+    - when: event 6
+      say: >
+        It votes again in term 1, now for n3.
+      focus: [n2]
     - when: event 7
       say: >
-        So it votes again in the same term, for the other candidate. The term now has two leaders,
-        and writes acknowledged by either can be lost.
-      focus: [n2, n3]
+        Term 1 has two leaders. They could commit different entries at the same index.
+      focus: [n1, n3]
+    - when: event 5
+      restored: true
+      say: >
+        Back to the restart. This time n2 reads its vote for n1 from its disk.
+      focus: [n2]
+    - when: event 7
+      say: >
+        n2 has refused n3, so only n1 leads term 1.
+      focus: [n1, n3]
   try:
-    - say: 'Let n2 write its vote to disk. Does it vote for n3?'
-      replace: 'mutants: [vote-not-persisted]'
-      by: 'mutants: []'
-      shows: 'No: it remembers, and only n1 leads.'
     - say: 'Keep the bug, but remove the crash. Does anything fail?'
       replace: "  - crash n2\n  - restart n2\n"
       by: ''
-      shows: >-
-        No. This bug shows only if a server crashes at the wrong moment, which is why it survives
-        testing.
+      shows: 'No. This bug needs a crash at the wrong moment, which is why it survives testing.'
   source:
     - 'Ongaro, Ousterhout: In Search of an Understandable Consensus Algorithm (extended version), Figure 2: votedFor is persistent'
   challenge:

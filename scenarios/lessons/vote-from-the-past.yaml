@@ -23,37 +23,49 @@ lesson:
   time: 4m
   needs: [lessons/term-forgotten]
   diagram: true
+  hide: [indexes]
+  rule: 'A candidate counts only the votes that were given in its current term.'
   question: >
-    n2 is a candidate in term 1, and the vote from n1 is delayed. Meanwhile n2 tries again in term
-    2. Now the old vote arrives, and n2 counts it. Is the vote still valid?
+    The delayed yes from n1 arrives. In correct Raft, what is n2 afterwards?
   choices:
-    - 'Yes: n1 did vote for n2'
-    - 'No: it was for an earlier term, and n1 may have voted again since'
-  answer: 2
+    - 'A candidate in term 2'
+    - 'The leader of term 2'
+    - 'A follower of n1 in term 1'
+  answer: 1
+  hint: 'For which server has n1 voted in term 2?'
   beats:
     - when: event 1
       say: >
-        n1 votes for n2 in term 1. Its reply is in flight.
+        n1 votes for n2 in term 1, but its reply is delayed.
       focus: [n1, n2]
-    - when: leader elected
+    - when: event 4
       say: >
-        n1 hears from no leader. n1 has started term 2 itself and won it, with the vote of n3.
+        n1 hears from no leader. It starts term 2, and wins with the vote of n3.
       focus: [n1, n3]
     - when: event 5
       say: >
-        No message of n1 has reached n2. It times out again, and also becomes a candidate in term 2.
+        n2 has heard nothing. It times out again, and is a candidate in term 2.
       focus: [n2]
       pause: true
       ask: true
     - when: event 6
       say: >
-        The vote from term 1 arrives and is counted for term 2, which now has two leaders. Messages
-        can be delayed, duplicated or lost, so a receiver must always check their term first.
+        This n2 counts the vote from term 1. Term 2 now has two leaders.
+      focus: [n1, n2]
+    - when: event 5
+      restored: true
+      say: >
+        Back to the delayed vote. Like every message, it carries its term: 1.
       focus: [n2]
-  try:
-    - say: 'Let n2 check the term of the vote. Does it lead?'
-      replace: 'mutants: [stale-vote-reply]'
-      by: 'mutants: []'
-      shows: 'No: the vote is from term 1 and n2 is in term 2, so it is ignored.'
+    - when: event 6
+      say: >
+        n2 ignores the old vote, and remains a candidate. Only n1 leads term 2.
+      focus: [n1, n2]
   source:
     - 'Ongaro, Ousterhout: In Search of an Understandable Consensus Algorithm (extended version), §5.1'
+  challenge:
+    say: 'Let a late vote make a second leader.'
+    mutant: stale-vote-reply
+    goal: raft/election-safety
+    max_actions: 7
+    hint: 'Cut n1 from n3. While a vote for n1 is on its way, bring both to term 2.'

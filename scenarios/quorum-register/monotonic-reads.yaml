@@ -22,34 +22,38 @@ lesson:
   title: 'Two reads in a row'
   summary: 'A client reads the same value twice, at two replicas.'
   level: intro
-  time: 4m
+  time: 3m
   needs: [quorum-register/read-your-writes]
   question: >
-    A value is kept by three replicas. A client reads it at one of them, and later at another. Can
-    the second read be older than the first?
+    No client writes again. What can the later reads of c1 return?
   choices:
-    - 'No: time goes forward'
-    - 'Yes: another replica may be behind'
+    - 'Only the value 2'
+    - 'The value 2, or nothing'
+    - 'The value 2, or an error'
   answer: 2
+  hint: 'Which replicas has the write reached?'
   beats:
     - when: event 4
       say: >
-        The client c2 has written a value under the name k1, and n1 has stored it. n2 will receive
-        it soon, and n3 much later.
-      focus: [n1, n3]
+        The client c2 writes 2 under the key k1. Again one replica is a quorum.
+      focus: [n1]
+    - when: event 6
+      say: >
+        n2 has received the value. The copy for n3 is slow.
+      focus: [n2, n3]
     - when: event 19
       say: >
-        c1 reads through n1 and sees the value.
+        c1 reads at n1, and gets the value 2.
       focus: [n1]
       ask: true
     - when: event 36
       say: >
-        Much later, c1 reads again. This time n3 answers, which still does not have the write.
+        Later, c1 reads at n3, which still lacks the write.
       focus: [n3]
       pause: true
     - when: event 37
       say: >
-        From c1's point of view, a value has disappeared without being deleted.
+        To c1, a value has disappeared without being deleted.
       focus: [n3]
   try:
     - say: 'Let every read and write ask two of the three replicas. Can a read still go back?'

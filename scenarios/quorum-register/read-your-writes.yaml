@@ -23,33 +23,32 @@ lesson:
   level: intro
   time: 3m
   question: >
-    Three replicas keep a value. A client writes at one of them, gets its confirmation, and reads at
-    the next one. Does it see what it has written?
+    c1 now reads k1 at n2, before the copy arrives. What does n2 do?
   choices:
-    - 'Yes: it was confirmed'
-    - 'Not always: it depends on which replica it asks'
-  answer: 2
+    - 'It waits for the copy'
+    - 'It asks n1 for its value'
+    - 'It answers "no value"'
+  answer: 3
+  hint: 'Can n2 know that a copy is on its way?'
   beats:
     - when: event 0
       say: >
-        Three replicas keep the same data, without a leader. The client c1 asks n1 to store the
-        value 1 under the name k1.
+        Three replicas have no leader. The client c1 asks n1 to store 1 under the key k1.
       focus: [n1]
     - when: event 3
       say: >
-        n1 has stored the write and confirms it immediately. The other replicas will receive it
-        later.
+        Here one replica is a quorum. So n1 confirms at once, while the copies are in flight.
       focus: [n1]
       ask: true
     - when: event 5
       say: >
-        The next request from c1 goes to n2, which has not received the write yet.
+        One replica is a quorum for a read too. n2 answers from its own data.
       focus: [n2]
       pause: true
     - when: event 8
       say: >
-        n2 answers that there is no value. The write is stored, but c1 cannot see it.
-      focus: [n2]
+        The write is stored, but c1 cannot see it. Quorums of one need not overlap.
+      focus: [n1, n2]
   try:
     - say: 'Let every read and write ask two of the three replicas. Does c1 find its writes?'
       replace: 'read_quorum: 1, write_quorum: 1'

@@ -49,44 +49,58 @@ lesson:
   summary: >-
     The same cluster grows through a configuration that has both the old and the new servers.
   level: deep
-  time: 5m
+  time: 4m
   needs: [raft/membership-one-step]
+  hide: [indexes]
   question: >
-    The same five servers and the same messages, but there is now a third configuration between the
-    old and the new one. What does it require?
+    Which of these groups could commit the joint configuration?
   choices:
-    - 'A majority of the old three and a majority of the new five'
-    - 'A majority of all five'
+    - 'n1, n2 and n4'
+    - 'n2, n4 and n5'
+    - 'n2 and n3'
   answer: 1
+  hint: 'Count each group among the old three, and then among the new five.'
   beats:
-    - when: leader elected in n1
+    - when: event 4
       say: >
-        Again n1 leads three servers, and is about to add n4 and n5. This time the cluster first
-        passes through a joint configuration, which has both the old list and the new one.
+        Again n1 leads three servers, and is about to add n4 and n5.
       focus: [n1]
     - when: event 11
       say: >
-        n4 has received the joint configuration, so from now on it needs both majorities.
-      focus: [n4]
-      ask: true
+        n1 logs a joint configuration, with the old list and the new one. Only n4 receives it.
+      focus: [n1, n4]
     - when: event 16
       say: >
-        n4 times out on late heartbeats, and n1 steps down to vote for it. n1, n4 and n5 are a
-        majority of the new five but not of the old three, so n4 is not elected.
+        n4 times out, and n1 steps down to vote for it. n4 lacks the old majority.
       focus: [n1, n4, n5]
       pause: true
-    - when: leader elected in n2
+    - when: event 19
       say: >
-        n2 has not heard of the change, times out, and wins term 2 with n3. They are two of the old
-        three, so no other server can lead this term.
+        n2 times out, and wins two of the old three. It has never heard of the change.
       focus: [n2, n3]
-    - when: decided 4 in n2
+    - when: event 33
       say: >
-        n2 is asked for the same change. It commits the joint configuration with both majorities,
-        and then the new one: the cluster has five servers.
+        n2 overwrites the uncommitted change on n1.
+      focus: [n1, n2]
+    - when: event 35
+      say: >
+        n2 is asked for the same change, and logs a joint configuration at index 3.
+      focus: [n2]
+      ask: true
+    - when: event 68
+      say: >
+        n2 commits it with n1 and n3: a majority of the old three, and of the new five.
+      focus: [n1, n2, n3]
+    - when: event 68
+      say: >
+        Only now does n2 log the new list alone. That entry, at index 4, looks like a no-op.
+      focus: [n2]
+    - when: event 77
+      say: >
+        Index 4 is committed too. The cluster now has five voters.
       focus: [n2]
   try:
-    - say: 'Let a majority of all five together be enough. Which node leads term 2?'
+    - say: 'Break a rule: let any three of the five be enough. Which server leads term 2?'
       replace: 'seed: 1'
       by: "seed: 1\nmutants: [joint-union-quorum]"
       shows: 'Two servers: n4 with n1 and n5, and n2 with n3.'

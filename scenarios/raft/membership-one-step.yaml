@@ -44,43 +44,61 @@ lesson:
   title: 'From three to five in one step'
   summary: 'A cluster grows, and its servers hear of that at different times.'
   level: deep
-  time: 6m
+  time: 4m
   needs: [lessons/learner-counted]
+  hide: [indexes]
+  rule: 'While several servers are added, a leader needs both the old and the new majority.'
   question: >
-    A cluster grows from three servers to five. Each server switches as soon as it receives the new
-    configuration. Can there be two majorities with no server in common?
+    n4 will get the votes of n1 and n5, and n2 that of n3. In correct Raft, which will lead?
   choices:
-    - 'No: five is more than three'
-    - 'Yes: two of the old three, and three of the new five'
-  answer: 2
+    - 'Only n2 will'
+    - 'Only n4 will'
+    - 'Both will'
+  answer: 1
+  hint: 'Which of the two has a majority of the old three?'
   beats:
-    - when: leader elected in n1
+    - when: event 4
       say: >
-        The list of servers that may vote is called the configuration. n1 leads a configuration of
-        three, n1, n2 and n3, and is about to add n4 and n5.
+        The list of voters is the configuration. n1 leads a configuration of three: n1, n2 and n3.
+      focus: [n1, n2, n3]
+    - when: event 6
+      say: >
+        n1 logs a change that adds n4 and n5. A server follows a change once it stores it.
       focus: [n1]
     - when: event 11
       say: >
-        n4 has heard of the new configuration; n2 and n3 have not.
+        Only n4 receives the change. n2 and n3 still count three voters.
       focus: [n4]
       ask: true
-    - when: leader elected in n4
+    - when: event 16
       say: >
-        The heartbeats of n1 are late, so n4 times out, and n1 steps down to vote for it. n1, n4 and
-        n5 are three of five: n4 leads term 2 in the new configuration.
+        n4 times out, and n1 steps down to vote for it. Here three of the new five are enough.
       focus: [n1, n4, n5]
       pause: true
     - when: event 19
       say: >
-        n2 has heard nothing and times out too. n2 and n3 are two of the old three, so term 2 has a
-        second leader.
+        n2 times out too, and wins two of the old three. Term 2 has two leaders.
+      focus: [n2, n3]
+    - when: event 16
+      restored: true
+      say: >
+        This time n4 needs both majorities, and has only one of the old three. It does not win.
+      focus: [n1, n4, n5]
+    - when: event 19
+      say: >
+        So only n2 leads term 2. The next lesson follows such a change to its end.
       focus: [n2, n3]
   try:
-    - say: 'Let n1 announce the change first (joint consensus). Does n4 win?'
-      replace: 'mutants: [reconfig-one-step]'
-      by: 'mutants: []'
-      shows: >-
-        No: until the change is done n4 also needs two of the old three, and has one. Only n2 leads
-        term 2.
+    - say: 'Keep the bug, but let n2 receive the change too. Does n2 win?'
+      replace: '  - fire n4 election'
+      by: "  - deliver n2<-n1 AppendEntries\n  - fire n4 election"
+      shows: 'No: n2 now needs three of five, and has two.'
   source:
     - 'Ongaro, Ousterhout: In Search of an Understandable Consensus Algorithm (extended version), §6, Figure 10'
+  challenge:
+    say: 'Add n4 and n5 in one step, and lose that committed change.'
+    mutant: reconfig-one-step
+    goal: raft/leader-completeness
+    max_actions: 5
+    requests: ['change-membership add=n4,n5']
+    hint: 'Let n1 lead and commit. Split n2 and n3 off, and then send the change to n1.'

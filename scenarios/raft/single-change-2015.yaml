@@ -70,37 +70,45 @@ lesson:
   title: 'The bug in the dissertation'
   summary: 'Two leaders in a row each add or remove a single server.'
   level: deep
-  time: 8m
+  time: 5m
   needs: [raft/membership-joint]
+  hide: [indexes]
+  rule: 'A leader commits an entry of its own term before it changes the configuration.'
   question: >
-    If only one server is added or removed at a time, the old and new majorities always overlap, so
-    a new leader may start a change immediately. The Raft dissertation said so for a year. What is
-    wrong with it?
+    n1 is now asked to add n5. In correct Raft, what must happen before n1 logs that change?
   choices:
-    - 'Two leaders may each make one change to the same configuration'
-    - 'One server at a time is too slow'
+    - 'Its no-op is committed'
+    - 'n5 has voted for n1'
+    - 'All four voters have agreed'
   answer: 1
-  hint: 'Compare the configurations of n1 and n2 at the end.'
+  hint: 'Could another leader be changing the same configuration?'
   beats:
+    - when: event 4
+      say: >
+        n1 wins term 1 among four voters. Its no-op has reached no other server.
+      focus: [n1]
+    - when: event 4
+      say: >
+        A change of one server needs no joint configuration: old and new majorities always overlap.
+      focus: [n5]
+      ask: true
     - when: event 6
       say: >
-        n1 leads four servers in term 1 and adds n5. No other server receives the change.
+        This n1 logs the change at once, as Raft's author first described it. No other server
+        receives it.
       focus: [n1]
-    - when: leader elected in n2
+    - when: event 11
       say: >
-        n2 hears nothing from n1 and times out. It leads term 2 with n3 and n4, and has never heard
-        of n5.
+        n2 hears nothing, times out, and wins term 2. It has never heard of n5.
       focus: [n2]
-    - when: decided 2
+    - when: event 17
       say: >
-        n2 removes n1. The change is on n2 and n3, a majority of n2, n3 and n4, so it is committed.
+        n2 removes n1 at once. n2 and n3 are two of the remaining three, so that is committed.
       focus: [n2, n3]
       pause: true
-      ask: true
     - when: event 25
       say: >
-        n1 crashes, and returns with its configuration of n1 to n5. It times out and wins term 3
-        with n4 and n5, although none of them has the committed change.
+        n1 crashes, restarts and times out. With n4 and n5, it wins three of its five voters.
       focus: [n1, n4, n5]
     - when: event 28
       say: >
@@ -108,14 +116,27 @@ lesson:
       focus: [n3]
     - when: event 45
       say: >
-        n1 commits its own log with n4 and n5, while n2 has applied other entries. The 2015 fix is
-        that a leader first commits an entry in its own term.
+        n1 commits its own log. Two single changes have made two majorities that do not overlap.
       focus: [n1, n2]
-  try:
-    - say: 'Restore the 2015 rule. How does n1 respond to the request to add n5?'
-      replace: 'mutants: [reconfig-before-own-term-commit]'
-      by: 'mutants: []'
-      shows: >-
-        Not yet: it has committed nothing in its own term. Nor has n2, and the run ends there.
+    - when: event 6
+      restored: true
+      say: >
+        Back to the request. n1 has committed nothing in its term, so it refuses to add n5.
+      focus: [n1]
+    - when: event 13
+      say: >
+        n2 refuses to remove n1, for the same reason. The four voters stay.
+      focus: [n2]
+    - when: event 14
+      say: >
+        Once three voters have the no-op of n2, no server can win with a change from term 1.
+      focus: [n2, n3]
   source:
     - 'Ongaro: bug in single-server membership changes, raft-dev, 10 July 2015'
+  challenge:
+    say: 'n1 to n4 are voters. Let two leaders remove each other, and lose a committed entry.'
+    mutant: reconfig-before-own-term-commit
+    goal: raft/leader-completeness
+    max_actions: 8
+    requests: ['change-membership remove=n2', 'change-membership remove=n1']
+    hint: 'Split n1 off as it wins, and remove n2 there. As n2 wins, move n3 over to n1.'

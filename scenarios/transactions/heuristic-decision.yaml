@@ -31,49 +31,58 @@ shows: [presume-abort]
 expect: { transactions/atomicity: violates }
 lesson:
   title: 'Tired of waiting'
-  summary: 'A participant stops waiting for the coordinator, and decides by itself.'
+  summary: 'The coordinator stays down for a long time, and then returns.'
   level: core
-  time: 5m
+  time: 3m
   needs: [lessons/blocked-in-doubt]
+  rule: "A shard that has voted yes waits for the coordinator's decision."
   question: >
-    Both shards have voted yes, and the coordinator is down. n2 times out and commits on its own,
-    since all votes were yes. Then the coordinator restarts. What will it decide?
+    n1 restarts much later. In correct two-phase commit, how does the transaction end?
   choices:
-    - 'Abort: it has no record of a decision'
-    - 'Commit: it had two votes'
+    - 'Both shards abort'
+    - 'Both shards commit'
+    - 'Both shards block'
   answer: 1
   hint: 'What is on the disk of the coordinator?'
   beats:
     - when: event 7
       say: >
-        Again n1 coordinates a transaction, named n1.1.1. n2 and n3 have prepared it, and their
-        votes are in flight.
+        Again n1 coordinates a transaction, named n1.1.1. The yes votes of n2 and n3 are in flight.
       focus: [n2, n3]
     - when: event 11
       say: >
-        n1 crashes before the votes arrive: they are lost. n3 is paused, as by a long garbage
-        collection.
-      focus: [n1]
+        n1 crashes, so the votes are lost. n3 is paused, as by a long garbage collection.
+      focus: [n1, n3]
       ask: true
     - when: event 20
       say: >
-        n2 has asked four times without a reply. Now it commits on its own.
+        This n2 asks four times, gets no reply, and commits on its own.
       focus: [n2]
       pause: true
     - when: event 24
       say: >
-        n1 has restarted, and n3 wakes up and asks it. n1 has no commit record, so it presumes
-        abort.
+        n1 restarts, and n3 asks it. n1 has no record of a commit, so it answers Abort.
       focus: [n1]
     - when: event 25
       say: >
-        n3 aborts. Only half of the transaction is applied, and no later message can repair that.
+        n3 aborts. Half of the transaction is applied, and no later message can repair that.
       focus: [n2, n3]
-  try:
-    - say: 'Let n2 keep waiting. How does it end?'
-      replace: 'mutants: [2pc-timeout-commit]'
-      by: 'mutants: []'
-      shows: 'n1 restarts and answers abort, so both abort. n2 has held its lock for 600 ms.'
+    - when: event 35
+      restored: true
+      say: >
+        This time n2 keeps asking, and holds its lock for as long as n1 is down.
+      focus: [n2]
+    - when: event 45
+      say: >
+        n1 restarts, and answers Abort to both. The shards agree.
+      focus: [n2, n3]
   source:
     - 'X/Open XA, heuristic decisions'
     - 'Mohan, Lindsay, Obermarck: Transaction Management in the R* Distributed Database Management System (1986)'
+  challenge:
+    say: 'Make one shard commit while the other aborts.'
+    mutant: 2pc-timeout-commit
+    goal: transactions/atomicity
+    max_actions: 5
+    requests: ['txn ops=append:x:1,append:y:2']
+    hint: 'Send the transaction to n1. Split a shard off just as it has sent its vote.'

@@ -32,41 +32,50 @@ lesson:
   title: 'Three phases and a partition'
   summary: 'A protocol that was made to survive crashes meets a partition.'
   level: deep
-  time: 6m
+  time: 4m
   needs: [transactions/heuristic-decision]
   question: >
-    Three-phase commit adds a step so that the surviving participants can decide without the
-    coordinator. It works when machines crash. Now no machine crashes, but the network is
-    partitioned. Does it still work?
+    No server crashes, and the partition lasts. How does the transaction end?
   choices:
-    - 'Yes: no node has crashed'
-    - 'No: each side decides on its own'
-  answer: 2
+    - 'n2 commits, and n3 waits'
+    - 'n2 aborts, and n3 aborts'
+    - 'n2 commits, and n3 aborts'
+  answer: 3
+  hint: 'What does the partition look like from each side?'
   beats:
     - when: event 9
       say: >
-        n2 and n3 have voted yes on a transaction, named n1.1.1. Before it commits, the coordinator
-        n1 tells them that all have agreed, in a PreCommit.
+        Three-phase commit adds a step. Both shards have voted yes on a transaction, named n1.1.1.
+      focus: [n2, n3]
+    - when: event 9
+      say: >
+        Before it commits, n1 tells them that all have agreed, in a PreCommit.
       focus: [n1]
+    - when: event 10
+      say: >
+        If n1 crashes, the survivors decide. They commit only if one of them is pre-committed.
+      focus: [n2]
     - when: event 12
       say: >
-        n2 receives it. The copy for n3 is lost, and the network is partitioned.
-      focus: [n2, n3]
+        The PreCommit for n3 is lost, and a partition cuts n3 off.
+      focus: [n3]
       ask: true
     - when: event 17
       say: >
-        n3 hears nothing. To n3 this looks like a crash of the two others.
+        n3 hears nothing. To n3, this looks like a crash of the two others.
       focus: [n3]
       pause: true
-    - when: event 34
+    - when: event 36
       say: >
-        To n1 it looks as if n3 has crashed, so it commits with n2.
+        To n1, it looks as if n3 has crashed. So it commits with n2.
       focus: [n1, n2]
     - when: event 39
       say: >
-        n3 knows of no pre-committed participant, and aborts. A timeout cannot distinguish a crash
-        from a partition.
+        n3 knows of no PreCommit, and aborts.
       focus: [n3]
+    - when: event 39
+      say: >
+        Every server has followed the protocol. But a timeout cannot tell a crash from a partition.
   try:
     - say: 'Let n3 crash instead of being partitioned. Do they still disagree?'
       replace: 'partition n1 n2 | n3'
@@ -77,3 +86,9 @@ lesson:
   source:
     - 'Skeen: Nonblocking Commit Protocols (1981)'
     - 'Gray, Lamport: Consensus on Transaction Commit (2006), §1'
+  challenge:
+    say: 'Make the shards disagree, although no rule is broken.'
+    goal: transactions/atomicity
+    max_actions: 3
+    requests: ['txn ops=append:x:1,append:y:2']
+    hint: 'Send the transaction to n1, and split a shard off while its PreCommit is in flight.'

@@ -24,33 +24,39 @@ lesson:
   title: 'How many confirmations are enough?'
   summary: 'Two generals must agree to attack, and any messenger may be captured.'
   level: intro
-  time: 4m
+  time: 3m
   question: >
-    n1 proposes to attack at dawn, n2 confirms, n1 confirms the confirmation. Messengers may be
-    captured. After how many confirmations is it safe to attack?
+    Suppose that the plan may name any message. Which choice makes it safe?
   choices:
-    - 'After two: both have heard from each other'
-    - 'After three: both know that both have heard'
-    - 'No number is enough'
+    - 'Any after the third'
+    - 'Any even one'
+    - 'None of them'
   answer: 3
-  hint: 'What does the sender of the last messenger know about his arrival?'
+  hint: 'What does the sender of the last message know about its arrival?'
   beats:
+    - when: event 0
+      say: >
+        Two generals win only if both attack at dawn. n1 has proposed that, and n2 confirms.
     - when: event 2
       say: >
-        Two generals, n1 and n2, win only if both attack at dawn, and they can only send messengers.
-        n1 has proposed the attack, n2 has confirmed that, and n1 has confirmed it in turn.
+        n1 has confirmed in turn, with message 3. Any messenger may be captured.
     - when: event 2
       say: >
-        Here a general attacks if he has received the third message or a later one, so n2 will
-        attack. He sends the fourth, which n1 needs.
+        Their plan: attack if message 3, or a later one, has reached you. n2 sends message 4.
       focus: [n2]
       pause: true
       ask: true
+    - when: event 4
+      say: >
+        Message 4 is captured, and the road stays cut until dawn.
+      focus: [n1]
     - when: event 12
       say: >
-        The messenger was captured, and the road stays cut until dawn. n2 cannot distinguish this
-        from a night in which he arrived.
+        n2 attacks alone. It cannot tell this night from one in which its messenger arrived.
       focus: [n1, n2]
+    - when: event 12
+      say: >
+        More messages only move the problem: the last one can always be lost.
   try:
     - say: 'Ask for four messages instead of three. Which general attacks?'
       replace: 'enough: 3'

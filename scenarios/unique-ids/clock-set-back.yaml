@@ -24,37 +24,41 @@ lesson:
   summary: 'A server makes ids from the time, and its clock is set back.'
   level: intro
   time: 3m
+  rule: 'A server never uses an earlier time than that of its latest id.'
   question: >
-    A server builds ids from the time in milliseconds, its own name and a counter. Its clock is 3 ms
-    fast, and a time server sets it back. What should it do with the next request?
+    A correct server remembers only its latest id. Which id can it safely hand out next?
   choices:
-    - 'Carry on: the name and the counter keep ids unique'
-    - 'Use a random number'
-    - 'Keep using the latest time that it has used, until the clock catches up'
+    - '5.n1.0'
+    - '5.n1.1'
+    - '8.n1.1'
   answer: 3
-  hint: 'When does the counter begin at 0?'
+  hint: 'Does n1 still know how many ids it handed out in millisecond 5?'
   beats:
     - when: event 1
       say: >
-        n1 hands out identifiers (ids) that must never repeat. Its latest, 5.n1.0, is the time in
-        milliseconds, its own name, and a counter within that millisecond.
+        n1 hands out ids that must never repeat. 5.n1.0 is the millisecond, its name, and a counter.
       focus: [n1]
-      ask: true
+    - when: event 3
+      say: >
+        At millisecond 8, it hands out 8.n1.0. Each new millisecond resets the counter.
+      focus: [n1]
     - when: event 4
       say: >
-        Now the clock is set back. To n1 this is a new millisecond, so the counter restarts at 0.
+        Now the clock of n1 is set back to millisecond 5.
       focus: [n1]
       pause: true
+      ask: true
     - when: event 6
       say: >
-        5.n1.0 was issued before. Two things now have the same id, and the server has not noticed.
+        This n1 trusts its clock, and resets the counter. It hands out 5.n1.0 a second time.
+      focus: [n1]
+    - when: event 6
+      restored: true
+      say: >
+        This time n1 stays at millisecond 8, and counts on: 8.n1.1.
       focus: [n1]
   try:
-    - say: 'Let n1 keep using the latest time that it has used. What is the next id?'
-      replace: 'mutants: [id-clock-back]'
-      by: 'mutants: []'
-      shows: '8.n1.1: the time stays the same, and the counter increases.'
-    - say: 'Set the clock back by only 2 ms. Does anything fail?'
+    - say: 'Keep the bug, but set the clock back by only 2 ms. Does anything fail?'
       replace: 'by: -3ms'
       by: 'by: -2ms'
       shows: 'No: this time no id happens to repeat. That is why this bug survives testing.'

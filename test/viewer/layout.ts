@@ -45,13 +45,13 @@ export const projectors = [
 
 export const layoutProblems = (page: Page): Promise<string[]> => page.evaluate(MEASURE);
 
-/** How many words and numbers are on the stage, beside the caption and the logs. */
+/** How many words and numbers are on the stage, beside the caption, its rule and the logs. */
 export const wordsBeside = (page: Page): Promise<number> =>
   page.evaluate(`{
     const words = (selector) => [...document.querySelectorAll(selector)]
       .flatMap((element) => element.innerText.split(/\\s+/))
       .filter((word) => /\\w/.test(word)).length;
-    words('.stage') - words('#lesson-text, .caption, .logs, option:not(:checked)');
+    words('.stage') - words('#lesson-text, .rule-line, .caption, .logs, option:not(:checked)');
   }`);
 
 /** Waits until the stage shows what was last asked for. */

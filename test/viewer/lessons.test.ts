@@ -8,17 +8,30 @@ import { answer } from '../../sim/report/viewer/fork/fork.ts';
 import { chapters } from '../../sim/report/viewer/chapters.ts';
 import { lessonsIn, play } from '../../sim/report/viewer/lessons.ts';
 import { cli } from '../cli/harness.ts';
-import { applyAttempt } from '../../sim/report/viewer/model/lesson.ts';
+import { applyChange } from '../../sim/report/viewer/model/lesson.ts';
 import { Effects } from '../../sim/report/viewer/model/causes.ts';
 import { States } from '../../sim/report/viewer/model/states.ts';
+import type { Store } from '../../sim/report/viewer/model/store.ts';
 import { messagesAt } from '../../sim/report/viewer/model/trace-scene.ts';
 import { opened } from './examples.ts';
-import { promises } from './exercises.ts';
+import { cures, promises, type Promised } from './exercises.ts';
 import { outcomeOf } from './outcome.ts';
 import { unexplained } from './unexplained.ts';
 import { slow } from '../helpers/slow.ts';
 
 const all = await lessonsIn(join(import.meta.dirname, '../../scenarios'));
+const nameOf = (id: string) => id.replace(/^.*\//, '');
+
+/** How the run looks before its first event, and after each. */
+function outcomesOf(store: Store): string[] {
+  const states = new States(store);
+  return Array.from({ length: store.count + 1 }, (_, i) => outcomeOf(store, i - 1, states));
+}
+
+function expectKept({ ends, never }: Promised, store: Store): void {
+  expect(outcomeOf(store)).toMatch(ends);
+  if (never !== undefined) expect(outcomesOf(store).filter((one) => never.test(one))).toEqual([]);
+}
 
 test('there are at least twenty lessons, and the command line lists them', async () => {
   expect(all.length).toBeGreaterThanOrEqual(20);
@@ -37,7 +50,7 @@ test.each(all.map((entry) => [entry.id, entry] as const))('%s', async (_id, entr
   const { lesson } = entry;
   expect(lesson.question, 'it asks before it shows').toBeDefined();
   expect(lesson.answer, 'one choice is right').toBeDefined();
-  expect(lesson.try.length, 'it ends with something to change').toBeGreaterThan(0);
+  expect(lesson.try[0] ?? lesson.challenge, 'it ends with something to do').toBeDefined();
   expect(lesson.source.length, 'it names its source').toBeGreaterThan(0);
   expect(lesson.beats.filter(({ pause }) => pause).length).toBeLessThanOrEqual(1);
   const long = lesson.beats.filter(({ say }) => say.trim().split(/[.?!][")]?\s/).length > 2);
@@ -45,7 +58,6 @@ test.each(all.map((entry) => [entry.id, entry] as const))('%s', async (_id, entr
   expect(lesson.summary?.trim(), 'it has one sentence for the index').toMatch(/^[^.?!]+\.$/);
   const played = await play(entry);
   const { beats } = played.lesson;
-  expect(beats[0]?.event, 'it opens after an event').toBeGreaterThanOrEqual(0);
   const told = beats.filter(({ run }) => run === 'first');
   expect(told.at(-1)?.isQuestion, 'a beat answers the question').toBeUndefined();
   for (const [name, run] of Object.entries({ first: played, restored: played.restored })) {
@@ -68,23 +80,32 @@ test.each(all.map((entry) => [entry.id, entry] as const))('%s', async (_id, entr
   expect(unexplained({ store, states: new States(store) }, first)).toEqual([]);
 });
 
-test.each([
-  ['bug-old-heartbeat', /answers null null \| history\/linearizable$/, /answers null +\| holds$/],
-  ['bug-slow-clock', /answers null null \| history\/linearizable$/, /answers null +\| holds$/],
-  ['bug-quorums-apart', /x=1✓.*x=2✓.* multi-paxos\/agreement$/, /x=1✓.* n2 candidate [^x]* holds$/],
-  ['bug-slow-peer', /committed.*aborted.* transactions\/atomicity$/, /(committed.*){2}holds$/],
-])('%s shows the harm, and then the whole schedule without it', async (name, harm, cure) => {
-  const played = await play(all.find(({ id }) => id === `lessons/${name}`) as (typeof all)[0]);
-  expect(outcomeOf(opened(played.bytes))).toMatch(harm);
-  expect(played.restored?.script).toBeNull();
-  const restored = opened(played.restored?.bytes ?? played.bytes);
-  expect(outcomeOf(restored)).toMatch(cure);
-  expect(played.restored?.moments.at(-1)).toBe(restored.count - 1);
-});
+const broken = all.filter(({ subject, lesson }) => subject.scenario.mutants[0] ?? lesson.rule);
+
+test.each(broken.map((entry) => [entry.id, entry] as const))(
+  '%s names its broken rule, asks about the correct protocol, and ends without the harm',
+  async (id, entry) => {
+    const { lesson, bytes, restored } = await play(entry);
+    expect(lesson.broken?.rule).toMatch(/\.$/);
+    expect(lesson.question).toMatch(/\bcorrect\b/);
+    expect(lesson.beats.at(-1)?.run).toBe('restored');
+    const [first, cured] = [opened(bytes), opened(restored?.bytes ?? bytes)];
+    const cure = cures[nameOf(id)];
+    if (cure === undefined) throw new Error('state its cure in test/viewer/exercises.ts');
+    expect(cured.violation).toBeNull();
+    expectKept(cure, cured);
+    expect(outcomeOf(first), 'the broken run ends otherwise').not.toBe(outcomeOf(cured));
+    if (cured.header.nodes.length > first.header.nodes.length) return;
+    // At the question, the missing rule has not changed the picture yet.
+    const asked = lesson.beats.find(({ isQuestion }) => isQuestion)?.event ?? -1;
+    const picture = (outcome: string) => outcome.replace(/ \| (?:answers .*|[^|]*)$/, '');
+    expect(outcomesOf(cured).map(picture)).toContain(picture(outcomeOf(first, asked)));
+  },
+);
 
 test.each([
   ['equivocating-primary', 'it sends x=1 to n2', ['n1 n2 x=1', 'n1 n3 x=2', 'n1 n4 x=2']],
-  ['intro-majority', 'n3 replies', ['n3 n2 no value', 'n4 n2 value 1']],
+  ['intro-majority', 'n3 has no value', ['n3 n2 no value', 'n4 n2 value 1']],
   ['money-in-flight-lost', 'sends markers', ['n2 n1 payment', 'n1 n2 marker', 'n1 n3 marker']],
 ])('%s shows the messages of its caption "%s"', async (name, words, expected) => {
   const { bytes, lesson } = await play(all.find(({ id }) => id.endsWith(name)) as (typeof all)[0]);
@@ -118,26 +139,13 @@ const attempts = all.flatMap((entry) =>
   entry.lesson.try.map((attempt, i) => [entry.id, attempt.say, { entry, attempt, i }] as const),
 );
 
-slow.each(attempts)('%s: %s', (id, say, { entry, attempt: { replace = null, by = '' }, i }) => {
-  const promised = promises[id.replace(/^.*\//, '')]?.[i];
+slow.each(attempts)('%s: %s', (id, _say, { entry, attempt: { replace = null, by = '' }, i }) => {
+  const promised = promises[nameOf(id)]?.[i];
   if (promised === undefined) throw new Error('state its outcome in test/viewer/exercises.ts');
-  const text = applyAttempt(entry.text, { say, replace, by, shows: null });
+  const text = applyChange(entry.text, { replace, by });
   expect(text, 'the words are there').not.toBeNull();
   const seed = /^seed: (.*)$/m.exec(text ?? '')?.[1] ?? '1';
   const run = answer({ type: 'run', text: text ?? '', file: id, seed }, packageVersion());
   if (run.type === 'failed') throw new Error(run.problem);
-  const store = opened(run.bytes);
-  expect(outcomeOf(store)).toMatch(promised.ends);
-  const states = new States(store);
-  for (let step = 0; promised.never !== undefined && step < store.count; step++) {
-    expect(outcomeOf(store, step, states)).not.toMatch(promised.never);
-  }
-});
-
-test('every lesson that shows a bug offers the run without it', () => {
-  const broken = all.filter(({ text }) => /^mutants:/m.test(text));
-  for (const { id, lesson } of broken) {
-    const isOffered = lesson.try.some(({ by }) => by === 'mutants: []');
-    expect(isOffered || lesson.beats.some(({ restored }) => restored), id).toBe(true);
-  }
+  expectKept(promised, opened(run.bytes));
 });

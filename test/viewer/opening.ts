@@ -18,7 +18,8 @@ export async function openingProblems(page: Page): Promise<string[]> {
   const unexplained = SHORT_FORMS.flatMap(([pattern, explanation]) =>
     (shown.join(' ').match(pattern) ?? []).filter((form) => !explanation(form).test(said)),
   );
-  const isEmpty = (await page.locator('.slot, .message, .flight').count()) === 0;
+  // A question may come before the first event.
+  const isEmpty = (await page.locator('.slot, .message, .flight, .question').count()) === 0;
   return [
     ...(isEmpty ? ['no node has stored anything, and no message is drawn'] : []),
     ...[...new Set(unexplained)].map((form) => `${form} is not explained`),

@@ -27,13 +27,16 @@ slow('a path never means a shipped lesson, and former ids still do', async () =>
 
 slow('the mistakes of all lessons are reported at once, and nothing is written', async () => {
   const broken = readFileSync('scenarios/lessons/vote-forgotten.yaml', 'utf8');
+  const restored = election.replace('when: leader elected', '$&\n      restored: true');
   writeFiles(folder, {
     'wrong/a-b.yaml': election.replace('event 0', 'event 99'),
     'wrong/a/b.yaml': election.replace('n1<-n2', 'n1<-n3'),
     'wrong/c.yml': `${election}  try: [{ say: more, replace: 'nodes: 4' }]\n`,
     'wrong/d.yaml': broken.replace(/when: .*/, 'when: event 99'),
-    'wrong/e.yaml': election.replace('when: leader elected', '$&\n      restored: true'),
-    'wrong/f.yaml': broken.replace('when: event 7', 'when: event 98\n      restored: true'),
+    'wrong/e.yaml': restored,
+    'wrong/f.yaml': broken.replace(/event 5(?=\n +restored)/, 'event 98'),
+    'wrong/g.yaml': `${election}  restore: { replace: 'nodes: 4', by: 'nodes: 5' }\n`,
+    'wrong/h.yaml': `${restored}  restore: { replace: 'nodes: 3', by: 'nodes: many' }\n`,
   });
   const { code, err } = await view(at('wrong'), 'pages');
   expect([code, existsSync(at('pages'))]).toEqual([2, false]);
@@ -43,6 +46,9 @@ slow('the mistakes of all lessons are reported at once, and nothing is written',
   expect(err).toMatch(/d\.yaml:.*because of a violation.*both elected/);
   expect(err).toMatch(/e\.yaml:.*no rule is broken/);
   expect(err).toMatch(/f\.yaml:.*this never happens; the run ends with event 7\./);
+  expect(err).toMatch(/g\.yaml:20:.*does not contain this text/);
+  expect(err).toMatch(/g\.yaml:20:.*no beat shows this run/);
+  expect(err).toMatch(/h\.yaml:21:.*with this change: /);
   expect(err).toContain('would both become wrong-a-b.html');
 });
 

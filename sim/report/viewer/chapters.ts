@@ -1,10 +1,13 @@
 /** The course: the shipped lessons by chapter, in teaching order. */
+import type { LiveProtocol } from './model/scene.ts';
 
 export interface Chapter<Lesson> {
   readonly title: string;
   /** A sentence or two below the title; empty if there is none. */
   readonly about: string;
   readonly lessons: readonly Lesson[];
+  /** The live cluster that ends it. A chapter without one ends with its last lesson's challenge. */
+  readonly live?: LiveProtocol;
 }
 
 /** Each lesson is the id of a scenario. */
@@ -15,18 +18,18 @@ export const chapters: readonly Chapter<string>[] = [
       'Start here: it needs no prior knowledge. Each card sketches its run, with a line for each ' +
       'computer, a slanted stroke for each message, and a bar while a computer leads.',
     lessons: [
-      'lessons/intro-picture',
       'lessons/intro-why-replicate',
       'lessons/intro-majority',
+      'lessons/first-election',
       'lessons/intro-term',
       'lessons/intro-commit',
     ],
+    live: 'raft',
   },
   {
     title: 'Raft: electing a leader',
-    about: 'A term has at most one leader. Most lessons remove a rule to show why it is there.',
+    about: 'A term has at most one leader. Most lessons break a rule, and then restore it.',
     lessons: [
-      'lessons/first-election',
       'lessons/split-vote',
       'lessons/quorum-of-half',
       'lessons/vote-forgotten',
@@ -84,6 +87,7 @@ export const chapters: readonly Chapter<string>[] = [
       'lessons/pbft-checkpoints',
       'lessons/pbft-discarded-too-early',
     ],
+    live: 'pbft',
   },
   {
     title: 'Transactions',
@@ -111,14 +115,21 @@ export const chapters: readonly Chapter<string>[] = [
   {
     title: 'Real bugs',
     about:
-      'Each of these mistakes was made in code that passed its tests. Predict the harm, watch ' +
-      'it, and then see the same run with the rule restored.',
+      'Each of these mistakes was made in code that passed its tests. Watch the harm, and ' +
+      'then the same run with the rule restored.',
     lessons: [
       'lessons/bug-old-heartbeat',
       'lessons/bug-slow-clock',
       'lessons/bug-quorums-apart',
       'lessons/bug-slow-peer',
     ],
+    live: 'multi-paxos',
+  },
+  {
+    title: 'Reference',
+    about: "Every symbol in Raft's picture, to look up at any time.",
+    lessons: ['lessons/intro-picture'],
+    live: 'raft',
   },
 ];
 
@@ -136,3 +147,7 @@ export function inChapters<Lesson extends { readonly id: string }>(
     { title: 'Other lessons', about: '', lessons: others },
   ].filter(({ lessons }) => lessons.length > 0);
 }
+
+/** The file of the live cluster that ends a chapter of the shipped course. */
+export const livePageName = ({ title }: Chapter<unknown>): string =>
+  `live-${title.toLowerCase().replaceAll(/\W+/g, '-')}.html`;

@@ -1,8 +1,9 @@
 /** The index of a course: its chapters, with a card for each lesson. */
 import { escapeHtml } from '../../engine/index.ts';
 import { masthead, sharedStyle } from '../../support/look/index.ts';
-import type { Chapter } from './chapters.ts';
+import { livePageName, type Chapter } from './chapters.ts';
 import { hrefOf, type Played } from './lessons.ts';
+import { protocolNames } from './live/protocols.ts';
 import { doneKey, THEME_KEY } from './model/remembered.ts';
 import { openStore } from './model/store.ts';
 import { thumbnail } from './thumbnail.ts';
@@ -68,21 +69,41 @@ function section(chapter: Chapter<Played>, place: number, all: readonly Played[]
   return `<section id="chapter-${place + 1}">
 <h2 dir="auto">${escapeHtml(chapter.title)}</h2>
 ${paragraph(chapter.about, 'about')}
-<ul>${cards.join('\n')}</ul>
+<ul>${[...cards, closingCard(chapter)].join('\n')}</ul>
 </section>`;
 }
+
+/** Leads to what the student does at the end of a chapter. Empty if there is nothing to do. */
+function closingCard(chapter: Chapter<Played>): string {
+  const last = chapter.lessons.at(-1);
+  if (chapter.live !== undefined) {
+    const task = `Crash a server, cut a link, or break a rule of ${protocolNames[chapter.live]}.`;
+    return actionCard(livePageName(chapter), task, 'live cluster');
+  }
+  if (!last?.lesson.challenge) return '';
+  return actionCard(`${hrefOf(last)}#challenge`, last.lesson.challenge.say, 'challenge');
+}
+
+const actionCard = (href: string, task: string, kind: string): string =>
+  `<li><a class="action" href="${href}">
+<h3>Break it yourself</h3>
+${paragraph(task, 'summary')}
+<p class="facts"><span class="mark">${kind}</span></p>
+</a></li>`;
 
 /** A card must not reveal how its lesson ends. */
 function card(played: Played, number: number): string {
   const { id, entry, lesson } = played;
   const minutes = lesson.minutes === null ? '' : ` · ${lesson.minutes} min`;
+  const broken = lesson.broken === null ? '' : ' · broken on purpose';
+  const challenge = lesson.challenge === null ? '' : ' <span class="mark">challenge</span>';
   const { store } = openStore(played.bytes);
   store?.scan();
   return `<li><a href="${hrefOf(played)}" data-lesson="${escapeHtml(doneKey(id))}">
 <div class="picture">${store === null ? '' : thumbnail(store)}</div>
 <h3 dir="auto"><span>${number}</span> ${escapeHtml(lesson.title)}</h3>
 ${paragraph(entry.lesson.summary?.trim() ?? '', 'summary')}
-<p class="facts">${lesson.level}${minutes}<b hidden> · ✓ done</b></p>
+<p class="facts">${lesson.level}${minutes}${broken}<b hidden> · ✓ done</b>${challenge}</p>
 </a></li>`;
 }
 
@@ -130,6 +151,9 @@ h3 span { font-weight: 400; color: var(--quiet); }
 .summary { margin: 0 .9rem; font-size: .9rem; line-height: 1.4; }
 .facts { margin: auto .9rem .7rem; padding-top: .5rem; font-size: .8rem; color: var(--quiet); }
 .facts b { color: var(--good); }
+.mark { padding: .05rem .5rem; font-weight: 600; color: var(--paper); white-space: nowrap;
+  background: var(--accent); border-radius: 1rem; }
+ul a.action { background: var(--chosen); border-color: var(--accent); }
 footer { margin-top: 3rem; font-size: .9rem; color: var(--quiet); }
 @media (max-width: 600px) { main { padding-inline: 12px; } }
 `;

@@ -6,7 +6,7 @@ export { lessonEntry, lessonsIn, pageName, play } from './lessons.ts';
 export type { LessonEntry, LessonRun, Played } from './lessons.ts';
 export { judge, startProblem, type Judgement } from './live/solution.ts';
 export { isPaperProtocol } from './live/protocols.ts';
-export { applyAttempt } from './model/lesson.ts';
+export { applyChange, type Change } from './model/lesson.ts';
 export { panelOf } from './model/panels.ts';
 export { liveProtocols } from './model/scene.ts';
 export type { PageSource } from './model/source.ts';

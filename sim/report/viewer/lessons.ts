@@ -3,14 +3,19 @@ import { basename, join } from 'node:path';
 import type { World, WorldView } from '../../engine/index.ts';
 import { awaitCondition, holds, type Condition, type Wait } from '../../faults/index.ts';
 import { catalogue, scenarioFiles } from '../../load/registry/index.ts';
-import { changed, openScenario, type Subject } from '../../load/run/index.ts';
+import { changed, openScenario, readSubject, type Subject } from '../../load/run/index.ts';
 import { packageVersion } from '../../support/package/index.ts';
-import { formatProblems, parseCondition, type Scenario } from '../../scenario/index.ts';
-import { moduleNamedIn, setting, stateMachineIn } from '../../scenario/index.ts';
+import {
+  formatProblems,
+  parseCondition,
+  type Problem,
+  type Scenario,
+} from '../../scenario/index.ts';
+import { Draft, moduleNamedIn, setting, stateMachineIn } from '../../scenario/index.ts';
 import { joinParts, runScenario, type RunObserver } from '../../trace/index.ts';
 import { inChapters } from './chapters.ts';
 import { challengeOf } from './model/challenge.ts';
-import type { PlayedLesson } from './model/lesson.ts';
+import { applyChange, type Broken, type PlayedLesson } from './model/lesson.ts';
 import { ownScript, type OwnScript } from './own-script.ts';
 
 type Lesson = NonNullable<Scenario['lesson']>;
@@ -42,8 +47,10 @@ export interface Played extends LessonRun {
   readonly id: string;
   readonly entry: LessonEntry;
   readonly lesson: PlayedLesson;
-  /** The same scenario without its mutants; null unless a beat has `restored`. */
+  /** The same scenario with its rule restored; null unless a beat has `restored`. */
   readonly restored: LessonRun | null;
+  /** What is wrong with the scenario after the change in `restore`. */
+  readonly restoreProblems: readonly Problem[];
   /** Null unless the scenario names a user's module. */
   readonly own: OwnScript | null;
 }
@@ -81,7 +88,10 @@ export async function play(entry: LessonEntry): Promise<Played> {
   const turn = lesson.beats.findIndex((beat) => beat.restored === true);
   const firstCount = turn < 0 ? lesson.beats.length : turn;
   const run = recordRun(entry, lesson.beats.slice(0, firstCount));
-  const restored = turn < 0 ? null : recordRun(withoutMutants(entry), lesson.beats.slice(turn));
+  const cure = turn < 0 ? null : withRuleRestored(entry);
+  const restored = cure?.ok
+    ? recordRun({ ...entry, subject: cure.open, text: cure.open.text }, lesson.beats.slice(turn))
+    : null;
   const beats: PlayedLesson['beats'] = lesson.beats.map(({ say, focus = [], part, pause }, i) => ({
     event: (i < firstCount ? run.moments[i] : restored?.moments[i - firstCount]) ?? null,
     run: i < firstCount ? 'first' : 'restored',
@@ -98,6 +108,7 @@ export async function play(entry: LessonEntry): Promise<Played> {
     title: lesson.title,
     level: lesson.level,
     minutes: lesson.time === undefined ? null : Math.round(lesson.time / 60_000_000),
+    broken: brokenIn(entry),
     question,
     choices: lesson.choices ?? [],
     answer: lesson.answer ?? 0,
@@ -118,11 +129,22 @@ export async function play(entry: LessonEntry): Promise<Played> {
     }),
     challenge: challengeOf(scenario, subject.catalogue),
     diagram: lesson.diagram === true,
+    hide: lesson.hide ?? [],
     source: lesson.source,
   };
   const module = moduleNamedIn(text) ?? stateMachineIn(text);
   const own = module === null ? null : await ownScript(module);
-  return { ...run, id, entry, lesson: played, restored, own };
+  const restoreProblems = cure?.ok === false ? cure.problems : [];
+  return { ...run, id, entry, lesson: played, restored, restoreProblems, own };
+}
+
+/** A control is a mutant that changes the protocol without breaking it. */
+function brokenIn({ lesson, subject: { scenario, catalogue } }: LessonEntry): Broken | null {
+  const bugs = (catalogue.protocols.get(scenario.protocol)?.mutants ?? [])
+    .filter(({ id, control }) => scenario.mutants.includes(id) && !control)
+    .map(({ description }) => description);
+  const rule = lesson.rule?.trim() ?? null;
+  return rule === null && bugs.length === 0 ? null : { rule, bugs };
 }
 
 function recordRun({ file, text, subject }: LessonEntry, beats: Lesson['beats']): LessonRun {
@@ -137,9 +159,13 @@ function recordRun({ file, text, subject }: LessonEntry, beats: Lesson['beats'])
   return { bytes: joinParts(parts), events, script, violation, moments: binding.events };
 }
 
-function withoutMutants(entry: LessonEntry): LessonEntry {
-  const subject = changed(entry.subject, setting({ mutants: [] }));
-  return { ...entry, subject, text: subject.text };
+/** The scenario without its mutants, and with the change in the lesson's `restore`. */
+function withRuleRestored({ text, subject, lesson }: LessonEntry): ReturnType<typeof readSubject> {
+  const noMutants = setting({ mutants: [] });
+  const edited = lesson.restore === undefined ? null : applyChange(text, lesson.restore);
+  if (edited === null) return { ok: true, open: changed(subject, noMutants) };
+  const read = readSubject(Draft.of(edited), subject.file, subject.catalogue);
+  return read.ok ? { ok: true, open: changed(read.open, noMutants) } : read;
 }
 
 /** Waits for the conditions in order, each from the event at which the previous one held. */

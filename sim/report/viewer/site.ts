@@ -1,5 +1,5 @@
 /** The pages of the shipped course, or of a teacher's lessons. They need no server. */
-import { inChapters, type Chapter } from './chapters.ts';
+import { inChapters, livePageName, type Chapter } from './chapters.ts';
 import { embedded, pageOf, splitViewer } from './html.ts';
 import { indexPage, type Contents } from './index-page.ts';
 import { hrefOf, pageName, type Played } from './lessons.ts';
@@ -51,20 +51,34 @@ export function siteOf(all: readonly Played[], title: string): SiteFile[] {
   return pagesOf({ title, lead: '', chapters });
 }
 
-/** The index, and a page for each lesson. */
+/** The index, a page for each lesson, and the live clusters that end chapters. */
 function pagesOf(contents: Contents, viewer?: string): SiteFile[] {
   const all = contents.chapters.flatMap(({ lessons }) => lessons);
   const linkTo = (played: Played | undefined): LessonLink | null =>
     played === undefined ? null : { title: played.lesson.title, href: hrefOf(played) };
-  const pages = all.map((played, i): SiteFile => {
-    const course: CoursePlace = {
+  const placeOf = (played: Played): CoursePlace => {
+    const i = all.indexOf(played);
+    const ended = contents.chapters.find(({ lessons }) => lessons.at(-1) === played);
+    return {
       index: INDEX,
       number: i + 1,
       count: all.length,
       previous: linkTo(all[i - 1]),
       next: linkTo(all[i + 1]),
+      ...(ended?.live && { live: livePageName(ended) }),
     };
-    return { path: pageName(played), text: () => pageOf({ ...sourceOf(played), course }, viewer) };
+  };
+  const lessonPages = all.map((played): SiteFile => ({
+    path: pageName(played),
+    text: () => pageOf({ ...sourceOf(played), course: placeOf(played) }, viewer),
+  }));
+  const livePages = contents.chapters.flatMap((chapter): SiteFile[] => {
+    const { live } = chapter;
+    const last = chapter.lessons.at(-1);
+    if (live === undefined || last === undefined) return [];
+    const course = { ...placeOf(last), number: null, previous: linkTo(last) };
+    const text = () => pageOf({ traces: [], live, course }, viewer);
+    return [{ path: livePageName(chapter), text }];
   });
-  return [{ path: INDEX, text: () => indexPage(contents) }, ...pages];
+  return [{ path: INDEX, text: () => indexPage(contents) }, ...lessonPages, ...livePages];
 }

@@ -24,6 +24,9 @@ const TEXT_PATHS = [
 const OF_LESSON = [
   'title',
   'summary',
+  'rule',
+  'restore.replace',
+  'restore.by',
   'question',
   'hint',
   'choices.*',
@@ -34,6 +37,7 @@ const OF_LESSON = [
   'try.*.by',
   'try.*.shows',
   'challenge.say',
+  'challenge.requests.*',
   'challenge.hint',
 ].map((path) => `lesson.${path}`.split('.'));
 

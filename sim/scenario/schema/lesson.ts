@@ -17,7 +17,7 @@ export const beat = z
     restored: z
       .boolean()
       .optional()
-      .describe('From this beat on, the lesson shows the same scenario without its `mutants`.'),
+      .describe('From this beat on, the lesson shows the run without `mutants`, after `restore`.'),
   })
   .describe('One beat: a step of the narration.');
 
@@ -30,6 +30,13 @@ const attempt = z
   })
   .describe('A change to try. Without `replace`, the learner makes it by hand.');
 
+const restore = z
+  .strictObject({
+    replace: z.string().min(1).describe('The text in this file to replace.'),
+    by: z.string().describe('The replacement text.'),
+  })
+  .describe('A change for the restored run, if it takes more than removing the `mutants`.');
+
 export const challenge = z
   .strictObject({
     say: prose.describe('The task, such as "Make two leaders in one term."'),
@@ -38,6 +45,11 @@ export const challenge = z
     max_actions: z.int().min(1).max(100).describe('The most actions that a solution may take.'),
     nodes: z.int().min(1).max(9).optional().describe('Default: as many as the scenario has.'),
     byzantine: z.int().min(0).default(0).describe('How many nodes the learner may make Byzantine.'),
+    requests: z
+      .array(prose)
+      .min(1)
+      .optional()
+      .describe('The requests that the learner chooses from. Default: the learner types them.'),
     hint: prose.optional().describe('A hint for the challenge.'),
   })
   .describe('A task that the learner solves by hand, in a new live cluster.');
@@ -49,6 +61,10 @@ export const lesson = z
     level: z.enum(['intro', 'core', 'deep']).describe('The difficulty.'),
     time: duration.optional().describe('How long a learner takes.'),
     needs: z.array(prose).default([]).describe('Lessons to take before this one.'),
+    rule: prose
+      .optional()
+      .describe('The rule that the run breaks. The `answer` is that of a protocol that keeps it.'),
+    restore: restore.optional(),
     question: prose
       .optional()
       .describe('Asked after the first beat with `ask`, or else at the start.'),
@@ -60,6 +76,10 @@ export const lesson = z
       .describe('Which choice is right, counted from 1; needs `choices`.'),
     hint: prose.optional().describe('A hint for the question.'),
     diagram: z.boolean().optional().describe('Whether the message diagram stands beside the ring.'),
+    hide: z
+      .array(z.enum(['lamps', 'indexes']))
+      .optional()
+      .describe("Leaves out a leader's match and next indexes, or the lamps until they matter."),
     beats: z.array(beat).default([]).describe('The narration, in order.'),
     try: z
       .array(attempt)

@@ -54,7 +54,7 @@ describe.skipIf(chromiumPath === null)('accessibility', () => {
     const bytes = await recorded(scenarioText('raft/figure-8'), '1');
     trace = written('trace', pageOf({ traces: [embedded('figure-8.msgpack', bytes)] }));
     const all = await lessonsIn(join(import.meta.dirname, '../../../scenarios'));
-    const [first] = all;
+    const first = all.find(({ id }) => id === 'lessons/vote-forgotten');
     const pages = courseOf(first === undefined ? [] : [await play(first)]);
     for (const { path, text } of pages) writeFileSync(join(folder, path), text());
     [index = '', lesson = ''] = pages.map(({ path }) => pathToFileURL(join(folder, path)).href);

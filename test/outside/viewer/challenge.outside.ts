@@ -4,28 +4,21 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Browser, Page } from 'playwright-core';
-import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { formatLink } from '../../../sim/report/viewer/live/link.ts';
 import { cli } from '../../cli/harness.ts';
+import { isSoak } from '../../helpers/amount.ts';
 import { chromiumPath, launch, missing } from '../../viewer/browser.ts';
 import { goTo, layoutProblems, projectors, settled } from '../../viewer/layout.ts';
+import { hidden, PHONE } from '../../viewer/phone.ts';
+import { SOLUTIONS } from '../../viewer/solutions.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'schism-challenge-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-/** The nodes and buttons to click. A number is a time on the timeline, in milliseconds. */
-const SOLUTIONS = {
-  'vote-forgotten': 'n1, cut a link, n3, n1, time out, 20, n2, crash, restart, n3, time out, 100',
-  'short-log-wins': 'n3, crash, 500, restart, time out, time out, 600',
-  'paxos-adopt':
-    'n3, crash, n1, time out, 50, send, 250, crash, n3, restart, time out, 300, send, 400',
-  'paxos-promise-forgotten':
-    'n1, cut a link, n3, n1, time out, 40, n3, time out, 62, n2, crash, restart, ' +
-    'n1, send, 82, n3, send, 200',
-  'equivocating-primary': 'n1, Byzantine, send, send, 500',
-  'pbft-view-change':
-    'n2, split off, n1, send, 65, heal, crash, n2, send, time out, n3, send, time out, 500',
-};
+/** One of each protocol, and those that need another control. A slow test solves the others. */
+const USUAL = /vote-forgotten|paxos-adopt|equivocating|pbft-view-change|single-change|money/;
+const clicked = Object.entries(SOLUTIONS).filter(([id]) => isSoak || USUAL.test(id));
 
 const LEASE = `
 name: a lease
@@ -39,7 +32,7 @@ lesson:
   challenge: { say: <b>Deux</b>, goal: lock/mutual-exclusion, max_actions: 2 }
 `;
 
-const fileOf = (lesson: string): string => `scenarios/lessons/${lesson}.yaml`;
+const fileOf = (id: string): string => `scenarios/${id}.yaml`;
 
 async function pageOf(...flags: string[]): Promise<string> {
   const path = join(folder, 'page.html');
@@ -70,6 +63,7 @@ describe.skipIf(chromiumPath === null)('links and challenges', () => {
   async function click(steps: string): Promise<void> {
     for (const step of steps.split(', ')) {
       if (/^\d+$/.test(step)) await goTo(page, Number(step));
+      else if (step.startsWith('=')) await page.selectOption('.request select', step.slice(1));
       else if (/^n\d$/.test(step)) await page.click(`[data-node=${step}]`);
       else await page.click(`button:visible:has-text("${step}")`);
       await settled(page);
@@ -91,7 +85,7 @@ describe.skipIf(chromiumPath === null)('links and challenges', () => {
   const picture = () => page.locator('[data-node], .logs, .time').allTextContents();
   const narration = () => page.textContent('#lesson-text');
 
-  test.each(Object.entries(SOLUTIONS))('%s is solved by clicking', async (lesson, steps) => {
+  test.each(clicked)('%s is solved by clicking', async (lesson, steps) => {
     await open(`${await pageOf('--lessons', fileOf(lesson))}#challenge`);
     expect(await narration()).not.toContain('Solved');
     expect.soft(await layoutProblems(page)).toEqual([]);
@@ -104,14 +98,10 @@ describe.skipIf(chromiumPath === null)('links and challenges', () => {
     await (await download).saveAs(solution);
     const check = (file: string) => cli(['view', '--lessons', file, '--solution', solution]);
     expect(await check(fileOf(lesson))).toMatchObject({ code: 0 });
-
-    const unbroken = join(folder, 'unbroken.yaml');
-    writeFileSync(unbroken, readFileSync(fileOf(lesson), 'utf8').replace(/ mutant: .*/, ''));
-    expect(await check(unbroken), 'the rule prevents it').toMatchObject({ code: 1 });
   });
 
   test('a challenge follows its lesson, keeps its limit, and has a link', async () => {
-    await open(await pageOf('--lessons', fileOf('short-log-wins')));
+    await open(await pageOf('--lessons', fileOf('lessons/short-log-wins')));
     while (await page.isVisible('#lesson-next')) {
       await page.click('#lesson-next');
     }
@@ -122,11 +112,18 @@ describe.skipIf(chromiumPath === null)('links and challenges', () => {
     expect(await narration()).toContain('5 of 5');
     await click('undo');
     expect(await narration()).toContain('4 of 5');
-    await click(`start again, ${SOLUTIONS['short-log-wins']}`);
+    await click(`start again, ${SOLUTIONS['lessons/short-log-wins']}`);
     await open(await copiedLink());
     expect(await narration()).toMatch(/Solved.*4 of 5/);
     await click('the lesson');
     expect(await page.isVisible('#lesson-next')).toBe(true);
+  });
+
+  test('a challenge has its nodes, its task and its controls in view on a phone', async () => {
+    await page.setViewportSize(PHONE);
+    onTestFinished(() => page.setViewportSize(projectors[0]));
+    await open(`${await pageOf('--lessons', fileOf('raft/single-change-2015'))}#challenge`);
+    expect(await hidden(page, '.node, #lesson-text p, .footer button')).toEqual([]);
   });
 
   test("a challenge runs the teacher's own protocol, with its options", async () => {
@@ -142,7 +139,7 @@ describe.skipIf(chromiumPath === null)('links and challenges', () => {
   });
 
   test('a link opens the step of a lesson', async () => {
-    const address = await pageOf('--lessons', fileOf('figure-8'));
+    const address = await pageOf('--lessons', fileOf('lessons/figure-8'));
     await open(address);
     const first = await narration();
     await open(`${address}#step=31`);

@@ -8,6 +8,7 @@ import { cli, temporaryFolder } from '../../cli/harness.ts';
 import { chromiumPath, launch, missing, openPage } from '../../viewer/browser.ts';
 import { layoutProblems, projectors, settled } from '../../viewer/layout.ts';
 import { openingProblems } from '../../viewer/opening.ts';
+import { hiddenInLesson, PHONE } from '../../viewer/phone.ts';
 import { served } from '../../viewer/served.ts';
 
 const folder = join(temporaryFolder(), 'the course');
@@ -26,19 +27,21 @@ const TO_THE_END = `(async () => {
   }
 })()`;
 
-/** Follows "next" from the open lesson until it is back at the index. Returns the titles. */
-async function walk(page: Page, inspect?: (title: string) => Promise<void>): Promise<string[]> {
+/** Follows the arrow key from the open lesson until it is back at the index. Returns the titles. */
+async function walk(page: Page, inspect: () => Promise<string[]>): Promise<string[]> {
   const seen: string[] = [];
+  const problems: string[] = [];
   while (!page.url().endsWith('/index.html') && seen.length <= all.length) {
     await settled(page);
     const title = await page.innerText('h1');
     const previous = await page.evaluate(`document.querySelector('[rel=prev]')?.title ?? null`);
     expect(previous).toBe(seen.length === 0 ? null : `previous lesson: ${seen.at(-1)}`);
     seen.push(title);
-    await inspect?.(title);
+    problems.push(...(await inspect()).map((problem) => `${title}: ${problem}`));
     await page.evaluate(TO_THE_END);
-    await follow(page, 'a.next');
+    await Promise.all([page.waitForEvent('load'), page.keyboard.press('ArrowRight')]);
   }
+  expect(problems).toEqual([]);
   return seen;
 }
 
@@ -48,43 +51,38 @@ describe.skipIf(chromiumPath === null)('the course', { timeout: 600_000 }, () =>
   beforeAll(async () => void (browser = await launch()));
   afterAll(() => browser.close());
 
-  async function open(url: string) {
-    const opened = await openPage(browser, url);
-    await opened.page.emulateMedia({ reducedMotion: 'reduce' });
-    await opened.page.setViewportSize(projectors[0]);
-    return opened;
-  }
+  const open = (url: string, viewport: { width: number; height: number }) =>
+    openPage(browser, url, { viewport, reducedMotion: 'reduce' });
 
   test('in a folder leads from its index through every lesson, and back', async () => {
     const { code, out } = await cli(['view', '--lessons', 'all', '--html', folder]);
     expect([code, out.trim()]).toEqual([0, join(folder, 'index.html')]);
-    const { page, complaints } = await open(pathToFileURL(out.trim()).href);
+    const { page, complaints } = await open(pathToFileURL(out.trim()).href, projectors[0]);
     const cards = page.locator('li:has(svg path):has(.summary) h3');
     expect(await cards.allInnerTexts()).toEqual(titles.map((title, i) => `${i + 1} ${title}`));
-    expect(await page.locator('h2').last().innerText()).toBe('Real bugs');
+    const count = (selector: string) => page.locator(selector).count();
+    expect(await count('li:last-child .action')).toBe(await count('section'));
+    expect(await count('[data-lesson] .mark')).toBe(
+      all.filter(({ lesson }) => lesson.challenge).length,
+    );
     await follow(page, 'a.begin');
-    const problems: string[] = [];
-    const seen = await walk(page, async (title) => {
-      const found = [...(await openingProblems(page)), ...(await layoutProblems(page))];
-      problems.push(...found.map((problem) => `${title}: ${problem}`));
-    });
-    expect(seen).toEqual(titles);
-    expect(problems).toEqual([]);
+    const inspect = async () => [...(await openingProblems(page)), ...(await layoutProblems(page))];
+    expect(await walk(page, inspect)).toEqual(titles);
     expect(await page.locator('[data-lesson] b:visible').count()).toBe(all.length);
     expect(complaints).toEqual([]);
   });
 
-  test('is served around the lesson that is named', async () => {
-    const { url, stop } = await served('--lessons', 'lessons/intro-why-replicate');
+  test('is served around the lesson that is named, and every screen fits a phone', async () => {
+    const { url, stop } = await served('--lessons', 'lessons/intro-majority');
     try {
-      const { page, complaints } = await open(url);
+      const { page, complaints } = await open(url, PHONE);
       expect(await page.innerText('h1')).toBe(titles[1]);
       await follow(page, '[rel=next]');
       await page.waitForSelector(`h1:text-is("${titles[2]}")`);
       await follow(page, '.course :text("all lessons")');
-      await follow(page, 'li a:has-text("Why keep copies?")');
+      await follow(page, 'li a:has-text("What is a majority for?")');
       await follow(page, '[rel=prev]');
-      expect(await walk(page)).toEqual(titles);
+      expect(await walk(page, () => hiddenInLesson(page))).toEqual(titles);
       expect(complaints.filter((one) => !one.startsWith(`request: ${url}`))).toEqual([]);
     } finally {
       await stop();

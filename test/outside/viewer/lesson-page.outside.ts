@@ -3,16 +3,16 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { Browser, Page } from 'playwright-core';
+import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { lessonsIn, play } from '../../../sim/report/viewer/lessons.ts';
 import { courseOf } from '../../../sim/report/viewer/site.ts';
 import { chromiumPath, launch, missing, openPage } from '../../viewer/browser.ts';
 import { layoutProblems, projectors, settled, wordsBeside } from '../../viewer/layout.ts';
+import { hidden, hiddenInLesson, PHONE } from '../../viewer/phone.ts';
 import { isSoak } from '../../helpers/amount.ts';
 
-const USUAL = /figure-8$|commit-beyond-proof|paxos-duel|paxos-holes|equivocating|quorums-apart/;
-const PHONE = { width: 390, height: 844 };
+const USUAL = /why-replicate|intro-commit|figure-8$|beyond|duel|holes|equivocating|commit-phase/;
 
 const folder = mkdtempSync(join(tmpdir(), 'schism-lesson-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -31,11 +31,9 @@ describe.skipIf(chromiumPath === null)('a lesson', () => {
   });
   afterAll(() => browser.close());
 
-  async function open(name: string) {
-    const opened = await openPage(browser, pathToFileURL(join(folder, name)).href);
-    await opened.page.emulateMedia({ reducedMotion: 'reduce' });
-    await opened.page.setViewportSize(projectors[0]);
-    return opened;
+  function open(name: string, options: BrowserContextOptions = {}) {
+    const url = pathToFileURL(join(folder, name)).href;
+    return openPage(browser, url, { viewport: projectors[0], reducedMotion: 'reduce', ...options });
   }
   const said = (page: Page) => page.textContent('#lesson-text');
   const row = (page: Page, node: string) => page.textContent(`.logs tr:has(b:text("${node}"))`);
@@ -44,75 +42,98 @@ describe.skipIf(chromiumPath === null)('a lesson', () => {
     await settled(page);
   }
 
-  test('asks, tells beat by beat, can be changed, and ends with exercises', async () => {
+  const rule = (page: Page) => page.textContent('.rule-line');
+
+  test('says that it is broken, answers at once, and restores the rule', async () => {
     const { page, complaints } = await open('lessons-figure-8.html');
-    await press(page, 'ArrowRight', 3);
-    expect(await said(page)).toContain('May it commit the write now?');
-    expect(await row(page, 'n1')).toMatch(/2x=1(?! ✓)/);
+    await press(page, 'ArrowRight', 7);
+    expect(await rule(page)).toBe('Broken on purpose. One rule is missing in this run.');
     expect(await row(page, 'n3')).toContain('x=1');
-    await page.click('text=Yes: a majority has it');
+    await page.click('text=When index 2 is on three');
     await press(page, 'ArrowRight');
+    expect(await said(page)).toMatch(
+      /commit x=1\?✗ Your guess: When index 2.*answer: When index 3/,
+    );
+    await press(page, 'ArrowLeft');
+    await page.click('text=When index 3');
+    await press(page, 'ArrowRight');
+    expect(await said(page)).toMatch(/You are right.*The rule: A leader.*breaks this rule/);
+    expect(await row(page, 'n1')).toMatch(/2x=1(?! ✓)/);
+    await press(page, 'ArrowRight');
+    expect(await rule(page)).toMatch(/^Broken on purpose. Missing rule: A leader commits/);
     expect(await row(page, 'n1')).toContain('2x=1 ✓');
     expect(await row(page, 'n5')).toMatch(/on its disk:23/);
     await press(page, 'c');
     expect(await page.textContent('[data-node=n1]')).toContain('down');
     await press(page, 'q');
-    expect(await said(page)).toContain('n1 counts three replicas');
+    expect(await said(page)).toContain('n1 counts three copies');
     expect(await page.locator('.harm').count()).toBe(0);
-    await press(page, 'ArrowRight', 3);
-    expect(await said(page)).toMatch(/write is lost.*Your guess.*it may still be overwritten/s);
+    await press(page, 'ArrowRight', 4);
     expect(await row(page, 'n3')).not.toContain('x=1');
-    expect(await row(page, 'n1')).toContain('2x=1 ✓');
     expect(await page.textContent('.lamps')).toBe('✗ state machine safety');
     await press(page, 'ArrowRight');
-    await page.click('.try');
-    await page.waitForSelector('text=no client was told');
+    await page.waitForURL(/beat=14/);
+    await page.reload();
+    await settled(page);
+    expect(await rule(page)).toMatch(/^Rule restored. A leader commits/);
+    expect(await row(page, 'n1')).toMatch(/2x=1(?! ✓)/);
     // No server commits anything in this run, so the invariant has nothing to check.
     expect(await page.textContent('.lamps')).toBe('○ state machine safety');
+    await press(page, 'ArrowRight', 3);
+    // An exercise changes the scenario as it is written, with its bug.
+    await page.click('.try');
+    await page.waitForSelector('text=so n3 refuses its vote');
+    expect(await rule(page)).toMatch(/^Broken on purpose/);
     await page.keyboard.press('r');
     await page.click('#tab-scenario');
-    expect(await page.inputValue('#scenario-text')).toMatch(/^(?!.*lesson:).*mutants: \[\]/s);
-    await page.click('text=next lesson');
-    expect(await page.textContent('h1')).toBe('How far may a follower commit?');
+    expect(await page.inputValue('#scenario-text')).toMatch(/^(?!.*lesson:).*commit-old-term/s);
     await page.click('text=all lessons');
     expect(await page.locator('[data-lesson] b:visible').count()).toBe(1);
     expect(complaints).toEqual([]);
     await page.close();
   });
 
-  test('shows a bug, and then the same run with the rule restored', async () => {
-    const { page, complaints } = await open('lessons-bug-quorums-apart.html');
-    await press(page, 'ArrowRight', 7);
-    expect(await said(page)).toContain('The answer: n2 can choose another value');
-    expect(await page.textContent('.lamps')).toBe('✗ agreement');
-    await press(page, 'ArrowRight', 2);
-    expect(await said(page)).toContain('with the rule restored');
-    expect(await page.textContent('.lamps')).toBe('✓ agreement');
-    expect(await row(page, 'n2')).not.toContain('x=2');
-    await page.waitForURL(/beat=10/);
-    await page.reload();
-    await settled(page);
-    expect(await page.textContent('.lamps')).toBe('✓ agreement');
-    await press(page, 'ArrowLeft', 2);
-    expect(await row(page, 'n2')).toContain('x=2');
-    await press(page, 'ArrowRight', 3);
-    // An exercise changes the scenario as it is written, with its bug.
-    await page.click('.try');
-    await page.waitForSelector('text=Any two quorums of two overlap');
-    await page.keyboard.press('r');
-    await page.click('#tab-scenario');
-    expect(await page.inputValue('#scenario-text')).toContain('paxos-quorums-stop-overlapping');
+  test('leads on by the arrow keys, and to what ends its chapter', async () => {
+    const { page, complaints } = await open('lessons-figure-8.html');
+    await page.goto(`${page.url().replace(/#.*/, '')}#beat=17`);
+    await page.waitForSelector('a.next');
+    await page.keyboard.press('PageDown');
+    await page.waitForSelector('h1:text("How far may a follower commit?")');
+    await page.keyboard.press('ArrowLeft');
+    await page.waitForSelector('h1:text("Figure 8")');
+    await page.click('text=all lessons');
+    await page.click('.action:has-text("former leader")');
+    await page.waitForSelector('#actions-used');
+    await page.goto(`${pathToFileURL(join(folder, 'lessons-intro-commit.html')).href}#beat=15`);
+    await page.click('#start-live');
+    await page.waitForSelector('[aria-label="break it"]');
+    await page.click('[rel=next]');
+    await page.waitForSelector('h1:text("Figure 8")');
     expect(complaints).toEqual([]);
     await page.close();
   });
 
-  test('finishes a running animation at the next "next"', async () => {
-    const { page } = await open('lessons-figure-8.html');
-    await page.emulateMedia({ reducedMotion: 'no-preference' });
-    // With this clock, no animation ends by itself.
-    await page.evaluate('void (performance.now = () => 0)');
-    await press(page, 'PageDown', 3);
+  test('plays the events of its first caption, and finishes them at "next"', async () => {
+    const page = await browser.newPage({ viewport: projectors[0] });
+    // With this clock, no animation moves by itself.
+    await page.addInitScript('performance.now = () => 0');
+    await page.goto(pathToFileURL(join(folder, 'lessons-figure-8.html')).href);
+    expect(await said(page)).toContain('n1 wins term 2');
+    expect(await page.textContent('[data-node=n1]')).toContain('follower');
+    await page.evaluate('void (performance.now = () => 60_000)');
+    await settled(page);
+    expect(await page.textContent('[data-node=n1]')).toContain('leader');
+    await press(page, 'PageDown', 7);
     expect(await row(page, 'n3')).toContain('x=1');
+    await page.close();
+  });
+
+  test('shows a lamp only from the beat that explains it', async () => {
+    const { page } = await open('lessons-intro-why-replicate.html');
+    await press(page, 'ArrowRight', 2);
+    expect(await page.textContent('.lamps')).toBe('');
+    await press(page, 'ArrowRight');
+    expect(await page.textContent('.lamps')).toBe('✓ read your writes');
     await page.close();
   });
 
@@ -120,7 +141,7 @@ describe.skipIf(chromiumPath === null)('a lesson', () => {
     const { page } = await open('lessons-equivocating-primary.html');
     await settled(page);
     expect(await page.innerText('.new-symbols')).toContain('⚑ Byzantine');
-    await press(page, 'PageDown', 2);
+    await press(page, 'PageDown', 4);
     expect(await page.innerText('.new-symbols')).not.toContain('⚑');
     const colour = async (selector: string) =>
       /--colour: (#\w+)/.exec((await page.getAttribute(selector, 'style')) ?? '')?.[1];
@@ -155,33 +176,34 @@ describe.skipIf(chromiumPath === null)('a lesson', () => {
     const { page } = await open('lessons-paxos-holes.html');
     await settled(page);
     expect(await page.textContent('.message')).toContain('Accept x=1');
-    await page.goto(`${page.url().replace(/#.*/, '')}#beat=6`);
+    await page.goto(`${page.url().replace(/#.*/, '')}#beat=7`);
     await page.waitForSelector('.slot.decided[title="z=3"]');
     expect(await page.textContent('.logs thead')).toBe('slot123');
     await page.close();
   });
 
-  test('keeps the caption and "next" in view on a phone', async () => {
-    for (const size of [PHONE, { width: PHONE.height, height: PHONE.width }]) {
-      const { page } = await open('lessons-figure-8.html');
-      await page.setViewportSize(size);
-      do {
-        await settled(page);
-        for (const selector of ['.say', '#lesson-next']) {
-          const box = await page.locator(selector).boundingBox();
-          const { x = -1, y = -1, width = 0, height = 0 } = box ?? {};
-          const margins = [x, y, size.width - x - width, size.height - y - height];
-          expect(Math.min(...margins), selector).toBeGreaterThanOrEqual(0);
-        }
-        await page.click('#lesson-next');
-      } while ((await page.locator('.try').count()) === 0);
-      expect(await page.evaluate('document.documentElement.scrollHeight')).toBe(size.height);
+  test('shows its nodes, logs and caption on a phone, at every beat', async () => {
+    for (const path of isSoak
+      ? paths
+      : ['lessons-figure-8.html', 'lessons-pbft-commit-phase.html']) {
+      const { page } = await open(path, { viewport: PHONE });
+      expect(await hiddenInLesson(page), path).toEqual([]);
       await page.close();
     }
   });
 
+  test('scrolls to the rows in its focus, where the picture does not fit', async () => {
+    const viewport = { width: PHONE.height, height: 300 };
+    const { page } = await open('lessons-figure-8.html', { viewport });
+    await press(page, 'ArrowRight', 3);
+    expect(await hidden(page, '.logs tbody tr')).not.toEqual([]);
+    expect(await hidden(page, '[data-row=n5], .say, #lesson-next')).toEqual([]);
+    expect(await page.evaluate('document.documentElement.scrollHeight')).toBe(viewport.height);
+    await page.close();
+  });
+
   test('is readable on a projector at every beat', async () => {
-    for (const path of isSoak ? paths : paths.slice(0, 1)) {
+    for (const path of isSoak ? paths : ['lessons-figure-8.html']) {
       for (const size of projectors) {
         const { page } = await open(path);
         await page.setViewportSize(size);
@@ -192,7 +214,7 @@ describe.skipIf(chromiumPath === null)('a lesson', () => {
           expect(await wordsBeside(page), path).toBeLessThanOrEqual(80);
           expect(await layoutProblems(page), path).toEqual([]);
           await page.keyboard.press('ArrowRight');
-        } while ((await page.locator('.try').count()) === 0);
+        } while ((await page.locator('a.next').count()) === 0);
         expect(await layoutProblems(page), path).toEqual([]);
         await page.close();
       }

@@ -6,6 +6,7 @@ import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { cli, temporaryFolder } from '../../cli/harness.ts';
 import { chromiumPath, launch, missing, openPage } from '../../viewer/browser.ts';
+import { hidden, PHONE } from '../../viewer/phone.ts';
 import { recorded } from '../../viewer/examples.ts';
 
 const folder = temporaryFolder();
@@ -125,19 +126,21 @@ describe.skipIf(chromiumPath === null)('the page', () => {
     expect(await page.evaluate(OVERLAPPING_LABELS)).toEqual([]);
 
     await page.click('#tab-logs');
-    await page.setViewportSize({ width: 390, height: 844 });
+    await page.setViewportSize(PHONE);
+    await page.locator('.story .line').first().click();
     const seen = new Set<string>();
-    for (const line of [
-      page.locator('.story .line').last(),
-      page.locator('.story .line').first(),
-    ]) {
-      await line.click();
-      const { y = -1 } = (await page.locator('.logs').boundingBox()) ?? {};
-      expect(y).toBeGreaterThanOrEqual(0);
-      expect(y).toBeLessThan(844 / 2);
+    for (const key of ['End', 'k', 'Home', ...'jjjjjj']) {
+      await page.keyboard.press(key);
+      const needed = '.logs tbody tr, .story [aria-current=true] .line, .runs > .strip';
+      expect(await hidden(page, needed), key).toEqual([]);
       seen.add(await page.innerText('.logs'));
     }
-    expect(seen.size).toBe(2);
+    expect(seen.size).toBeGreaterThan(2);
+    // Where the rows do not fit, that of the step's node is in view.
+    await page.setViewportSize({ ...PHONE, height: 420 });
+    await page.keyboard.press('End');
+    expect(await hidden(page, '.logs tbody tr')).not.toEqual([]);
+    expect(await hidden(page, '[data-row=n5]')).toEqual([]);
     expect(complaints).toEqual([]);
   });
 

@@ -10,6 +10,8 @@ export interface Challenge {
   readonly bug: string | null;
   /** The goal is its only invariant, because any violation ends a run. */
   readonly setup: Setup & { readonly goal: string; readonly seed: string };
+  /** The requests to choose from; null if the learner types them. */
+  readonly requests: readonly string[] | null;
   readonly maxActions: number;
   /** How many nodes the learner may make Byzantine. */
   readonly byzantine: number;
@@ -18,7 +20,7 @@ export interface Challenge {
 export function challengeOf(scenario: Scenario, { protocols }: Catalogue): Challenge | null {
   const written = scenario.lesson?.challenge;
   if (written === undefined) return null;
-  const { say, hint = null, goal, mutant = null, byzantine } = written;
+  const { say, hint = null, goal, mutant = null, requests = null, byzantine } = written;
   const setup = {
     protocol: scenario.protocol,
     nodes: written.nodes ?? scenario.cluster_config.nodes,
@@ -30,7 +32,15 @@ export function challengeOf(scenario: Scenario, { protocols }: Catalogue): Chall
   };
   const broken = protocols.get(scenario.protocol)?.mutants.find(({ id }) => id === mutant);
   const bug = broken?.description ?? null;
-  return { say: say.trim(), hint, bug, setup, maxActions: written.max_actions, byzantine };
+  return {
+    say: say.trim(),
+    hint,
+    bug,
+    setup,
+    requests,
+    maxActions: written.max_actions,
+    byzantine,
+  };
 }
 
 const changesLinks = ({ action }: TimedAction): boolean =>

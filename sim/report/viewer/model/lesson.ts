@@ -1,7 +1,9 @@
 /** A lesson as the page plays it, with the event of each beat already resolved. */
 import type { Challenge } from './challenge.ts';
+import type { Place } from './permalink.ts';
+import type { Scene } from './scene.ts';
 
-/** A lesson's own run, or the same scenario without its mutants. */
+/** A lesson's own run, or the same scenario with its rule restored. */
 export type RunName = 'first' | 'restored';
 
 export type PicturePart = 'cluster' | 'logs' | 'lamps';
@@ -19,14 +21,26 @@ interface PlayedBeat {
   readonly isQuestion?: true;
 }
 
-/** A change to the scenario that the learner can try. */
-export interface Attempt {
-  readonly say: string;
+/** A change to the text of a scenario. */
+export interface Change {
   /** The text to replace; null if the learner edits the scenario by hand. */
   readonly replace: string | null;
   readonly by: string;
+}
+
+/** A change that the learner can try. */
+export interface Attempt extends Change {
+  readonly say: string;
   /** Shown after the changed scenario has run. */
   readonly shows: string | null;
+}
+
+/** What a lesson breaks on purpose. */
+export interface Broken {
+  /** The rule, as a correct protocol keeps it. Null if the lesson does not state it. */
+  readonly rule: string | null;
+  /** The descriptions of its mutants. */
+  readonly bugs: readonly string[];
 }
 
 export interface PlayedLesson {
@@ -34,6 +48,7 @@ export interface PlayedLesson {
   readonly title: string;
   readonly level: 'intro' | 'core' | 'deep';
   readonly minutes: number | null;
+  readonly broken: Broken | null;
   readonly question: string | null;
   readonly choices: readonly string[];
   /** The correct choice, from 1; 0 if there are no choices. */
@@ -44,6 +59,7 @@ export interface PlayedLesson {
   readonly challenge: Challenge | null;
   /** Whether the message diagram stands beside the ring. */
   readonly diagram: boolean;
+  readonly hide: readonly ('lamps' | 'indexes')[];
   readonly source: readonly string[];
 }
 
@@ -56,7 +72,7 @@ export function withoutLesson(text: string): string {
 }
 
 /** Applies the change. Returns null if the scenario does not contain the text to replace. */
-export function applyAttempt(text: string, { replace, by }: Attempt): string | null {
+export function applyChange(text: string, { replace, by }: Change): string | null {
   const alone = withoutLesson(text);
   if (replace === null || !alone.includes(replace)) return null;
   return alone.replace(replace, () => by);
@@ -84,4 +100,34 @@ export function stepOf({ beats }: PlayedLesson, beat: number): number {
     if (event !== null) return event;
   }
   return -1;
+}
+
+/**
+ * The beat that a link opens. A lesson may have gained or lost beats since the link was made, while
+ * its events stay. So the step decides, and the beat's number only chooses the run and breaks ties.
+ */
+export function linkedBeat(
+  lesson: PlayedLesson,
+  { beat, step }: Place,
+  hasStep: (run: RunName, step: number) => boolean,
+): number | null {
+  const named = (beat ?? 1) - 1;
+  const end = lesson.beats.length;
+  if (named < 0) return null;
+  if (step === undefined) return named <= end ? named : null;
+  const run = [runOf(lesson, named), 'first' as const].find((one) => hasStep(one, step));
+  if (run === undefined) return null;
+  const fits = run === runOf(lesson, named) && (named >= end || stepOf(lesson, named) === step);
+  return fits ? Math.min(named, end) : beatAt(lesson, step, run);
+}
+
+/** The scene without what the lesson hides. Lamps appear with their beat, or when one is red. */
+export function sceneAtBeat({ hide, beats }: PlayedLesson, beat: number, scene: Scene): Scene {
+  const isExplained = beats.slice(0, beat + 1).some(({ part }) => part === 'lamps');
+  const hasLamps = !hide.includes('lamps') || isExplained || scene.violation !== null;
+  return {
+    ...scene,
+    lamps: hasLamps ? scene.lamps : [],
+    progress: hide.includes('indexes') ? [] : scene.progress,
+  };
 }

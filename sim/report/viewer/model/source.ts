@@ -30,11 +30,13 @@ export interface LessonLink {
 export interface CoursePlace {
   /** The URL of the list of lessons. */
   readonly index: string;
-  /** From 1. */
-  readonly number: number;
+  /** From 1. Null for the live cluster at the end of a chapter. */
+  readonly number: number | null;
   readonly count: number;
   readonly previous: LessonLink | null;
   readonly next: LessonLink | null;
+  /** The URL of the live cluster that follows this lesson. */
+  readonly live?: string;
 }
 
 export interface PageSource {

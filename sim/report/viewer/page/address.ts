@@ -2,7 +2,7 @@
 import { batch, computed, effect, signal } from '@preact/signals';
 import { formatLink, LIVE_PREFIX } from '../live/link.ts';
 import { seedOf } from '../live/request.ts';
-import { beatAt, runOf, stepOf, type PlayedLesson } from '../model/lesson.ts';
+import { linkedBeat, runOf, stepOf, type PlayedLesson, type RunName } from '../model/lesson.ts';
 import { formatHash, parseHash, type Place } from '../model/permalink.ts';
 import { go, lesson, node, panes, source, tab, tabs } from './app-state.ts';
 import { leaveChallenge, openChallenge } from './challenge-state.ts';
@@ -62,14 +62,18 @@ async function openSession(address: string): Promise<string | null> {
   return task ? openChallenge(task, link) : 'It belongs to the page of a challenge.';
 }
 
+function hasStep(name: RunName, step: number): boolean {
+  const store = lessonRun(name)?.store;
+  return store !== undefined && step >= store.first - 1 && step < store.count;
+}
+
 function openBeat(playing: PlayedLesson, place: Place): string | null {
   if (place.beat === undefined && place.step === undefined) return 'It names no step.';
-  const at = place.beat === undefined ? beatAt(playing, place.step ?? 0) : place.beat - 1;
+  const at = linkedBeat(playing, place, hasStep);
+  if (at === null) return 'This lesson has no such step.';
   const step = place.step ?? stepOf(playing, at);
   const run = lessonRun(runOf(playing, at));
   if (run === undefined) return null;
-  const isStep = step >= run.store.first - 1 && step < run.store.count;
-  if (!isStep || at < 0 || at > playing.beats.length) return 'This lesson has no such step.';
   batch(() => {
     leaveChallenge();
     toBeat(playing, at);

@@ -14,6 +14,7 @@ import { Overview } from './diagram/overview.tsx';
 import type { TracePane } from './pane.ts';
 import { SpaceTime } from './diagram/space-time.tsx';
 import { Picture } from './picture/picture.tsx';
+import { RuleLine } from './rule-line.tsx';
 import { LiveStage } from './stage/live-stage.tsx';
 import { isLive } from './stage/live-state.ts';
 import { narrationMs } from './stage/narration.tsx';
@@ -100,6 +101,7 @@ function List({ pane: current }: { pane: TracePane }) {
   const shown = isStoryShown.value ? 'story' : 'all events';
   return (
     <div class="runs">
+      <RuleLine />
       <LessonBar />
       <div class="strip">
         {hasStory.value && (

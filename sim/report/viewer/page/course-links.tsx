@@ -1,18 +1,44 @@
-/** A lesson's links to the index of its course, and to the lessons before and after it. */
+/** A lesson's links to the index of its course, and to the pages before and after it. */
 import type { JSX } from 'preact';
 import type { LessonLink } from '../model/source.ts';
-import { source } from './app-state.ts';
+import { active, lesson, source } from './app-state.ts';
+import { beat, isAnswered } from './lesson-state.ts';
 
 export function CourseLinks(): JSX.Element | null {
   const { course } = source.value;
   if (course === undefined) return null;
+  const isAtStart =
+    lesson.value !== null && active.value === 0 && beat.value === 0 && !isAnswered.value;
   return (
     <nav class="course" aria-label="course">
       <a href={course.index}>all lessons</a>
-      <Neighbour rel="prev" link={course.previous} />
-      <span>{`${course.number}/${course.count}`}</span>
+      <Neighbour rel="prev" link={course.previous} keyName={isAtStart ? 'ArrowLeft' : undefined} />
+      <span>{course.number === null ? 'live' : `${course.number}/${course.count}`}</span>
       <Neighbour rel="next" link={course.next} />
     </nav>
+  );
+}
+
+/** Leads to the next lesson, or from the last one back to the index. */
+export function Onward(): JSX.Element | null {
+  const { course } = source.value;
+  if (course === undefined) return null;
+  const { next, index } = course;
+  return (
+    <a class="next" data-key="ArrowRight" href={next?.href ?? index} title={next?.title}>
+      {next === null ? 'all lessons →' : 'next lesson →'}
+    </a>
+  );
+}
+
+/** Leads from the last lesson of a chapter to its live cluster. */
+export function LiveOffer(): JSX.Element | null {
+  const href = source.value.course?.live;
+  if (href === undefined) return null;
+  return (
+    <a id="start-live" href={href}>
+      live cluster →
+    </a>
   );
 }
 
@@ -24,10 +50,12 @@ const NEIGHBOURS = {
 interface NeighbourProps {
   readonly rel: keyof typeof NEIGHBOURS;
   readonly link: LessonLink | null;
+  /** The key that follows the link. */
+  readonly keyName?: string | undefined;
 }
 
 /** At either end of the course, the arrow keeps its place but is no link. */
-function Neighbour({ rel, link }: NeighbourProps): JSX.Element {
+function Neighbour({ rel, link, keyName }: NeighbourProps): JSX.Element {
   const { name, path } = NEIGHBOURS[rel];
   const arrow = (
     <svg viewBox="0 0 24 24" aria-hidden="true">
@@ -37,7 +65,7 @@ function Neighbour({ rel, link }: NeighbourProps): JSX.Element {
   if (link === null) return <span class="arrow">{arrow}</span>;
   const label = `${name}: ${link.title}`;
   return (
-    <a class="arrow" rel={rel} href={link.href} title={label} aria-label={label}>
+    <a class="arrow" rel={rel} data-key={keyName} href={link.href} title={label} aria-label={label}>
       {arrow}
     </a>
   );

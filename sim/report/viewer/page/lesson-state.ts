@@ -11,6 +11,8 @@ import { remember } from './storage.ts';
 export const beat = signal(0);
 /** The learner's choice, from 1. */
 export const guess = signal<number | null>(null);
+/** At the question, whether its answer is shown. */
+export const isAnswered = signal(false);
 /** The change that the learner last ran. Its explanation is then shown. */
 export const tried = signal<Attempt | null>(null);
 
@@ -59,6 +61,7 @@ export function toBeat(playing: PlayedLesson, to: number): void {
   batch(() => {
     show([run]);
     beat.value = Math.max(0, Math.min(beats.length, to));
+    isAnswered.value = false;
     run.horizon.value = to >= beats.length ? Infinity : Math.max(run.store.first - 1, step);
     go(step);
   });

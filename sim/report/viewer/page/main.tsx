@@ -11,7 +11,7 @@ import type { TracePane } from './pane.ts';
 import { addSharedStyle } from './shared-style.ts';
 import { LinkNotice } from './stage/copy-link.tsx';
 import { begin as beginLive } from './stage/live-state.ts';
-import { openStage } from './stage/playhead.ts';
+import { jumpTo, openStage } from './stage/playhead.ts';
 import { selectOpeningRow, story } from './story-state.ts';
 import { watchSystem } from './theme.ts';
 
@@ -89,6 +89,8 @@ watchSystem();
 await load(given);
 if (given.lesson !== undefined) {
   begin(given.lesson);
+  // The stage plays the events that the first caption tells.
+  jumpTo(-1);
   openStage();
 }
 if (given.live !== undefined) await beginLive(usualSetup(given.live));

@@ -62,6 +62,9 @@ export function selectOpeningRow(pane: TracePane): void {
   selectRow(pane, openingLine(pane, held, /\.witness(?:-\d+)?\.msgpack$/.test(pane.name)));
 }
 
+/** Whether the reader has moved through the story by a key or a button. */
+export const hasMoved = signal(false);
+
 /** Moves the cursor by rows of the list that is shown: lines of the story, or events. */
 export function move(by: number): void {
   if (story.value === null || !isStoryShown.value) return goRows(by);
@@ -72,4 +75,5 @@ export function move(by: number): void {
   // Between two lines, one move reaches either of them.
   const from = own >= 0 ? own : before + Number(by < 0);
   selectRow(pane, held[Math.max(0, Math.min(held.length - 1, from + by))]);
+  hasMoved.value = true;
 }

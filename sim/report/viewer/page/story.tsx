@@ -4,7 +4,7 @@ import type { StoryRow } from '../model/story-rows.ts';
 import { revealCurrent } from './actions.ts';
 import type { TracePane } from './pane.ts';
 import { Step } from './step-link.tsx';
-import { currentRow, isHeld, rows, selectRow } from './story-state.ts';
+import { currentRow, hasMoved, isHeld, rows, selectRow } from './story-state.ts';
 
 /** A line lists at most this many events. */
 const LISTED = 100;
@@ -16,6 +16,11 @@ export function Story({ pane }: { pane: TracePane }) {
   const list = useRef<HTMLOListElement>(null);
   const current = currentRow.value;
   useLayoutEffect(() => revealCurrent(list.current), [current]);
+  // On a phone the page itself scrolls. It follows the reader's moves, but opens at its heading.
+  useLayoutEffect(() => {
+    if (!hasMoved.value) return;
+    list.current?.querySelector('[aria-current=true]')?.scrollIntoView({ block: 'nearest' });
+  }, [current, hasMoved.value]);
   return (
     <ol ref={list} class="story" aria-label="story">
       {rows.value.map((row, i) => (

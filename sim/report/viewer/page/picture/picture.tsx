@@ -1,6 +1,6 @@
 /** One picture of the selected step. The first is the one that suits the violation. */
 import { signal } from '@preact/signals';
-import { useMemo } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { drawnSteps } from '../../model/drawn-steps.ts';
 import { gridOf } from '../../model/grid.ts';
 import { membersOf } from '../../model/lanes.ts';
@@ -9,6 +9,7 @@ import { withNodes } from '../../model/trace-scene.ts';
 import { focused, isNarrating } from '../lesson-state.ts';
 import type { TracePane } from '../pane.ts';
 import { stillScene } from '../replayed.ts';
+import { reveal } from '../reveal.ts';
 import { explanation } from '../stage/legend.tsx';
 import { Logs } from '../stage/logs.tsx';
 import { openStage } from '../stage/playhead.ts';
@@ -53,6 +54,11 @@ export function Picture({ pane }: { pane: TracePane }) {
   const names = useMemo(() => namesFor(pane), [pane, pane.isScanned.value, isNarrating.value]);
   const shown = names.find((name) => name === chosen.value) ?? names[0] ?? 'messages';
   const Shown = pictures[shown];
+  const figure = useRef<HTMLDivElement>(null);
+  const actor = pane.store.header.nodes[pane.event?.actor ?? -1] ?? '';
+  useLayoutEffect(() => {
+    if (figure.current !== null) reveal(figure.current, `[data-row="${CSS.escape(actor)}"]`);
+  }, [pane.step.value, shown]);
   return (
     <div class="pictures">
       <div class="strip">
@@ -61,7 +67,7 @@ export function Picture({ pane }: { pane: TracePane }) {
           animate
         </button>
       </div>
-      <div class="figure" role="tabpanel" aria-label={shown} tabIndex={0}>
+      <div ref={figure} class="figure" role="tabpanel" aria-label={shown} tabIndex={0}>
         <Shown pane={pane} />
       </div>
     </div>

@@ -82,11 +82,6 @@ function ForNode({ scene, controls }: Props) {
   const power = status === 'down' ? 'restart' : 'crash';
   const pause = status === 'paused' ? 'resume' : 'pause';
   const isAlone = scene.nodes.length < 2;
-  const send = () => {
-    controls.act({ type: 'request', node, command: command.value.trim() });
-    // The next entry should look different.
-    command.value = command.value.replace(/(?<= )\d+$/, (number) => `${Number(number) + 1}`);
-  };
   return (
     <>
       <b class="subject">{node}</b>
@@ -122,20 +117,43 @@ function ForNode({ scene, controls }: Props) {
       <Keyed keyName="h" run={() => controls.act(heal)} isOff={scene.cuts.length === 0}>
         heal
       </Keyed>
-      {controls.takesRequests && (
-        <span class="request">
-          <input
-            aria-label="request"
-            value={command.value}
-            onInput={({ currentTarget }) => (command.value = currentTarget.value)}
-            onKeyDown={({ key }) => key === 'Enter' && send()}
-          />
-          <Keyed keyName="w" run={send}>
-            send
-          </Keyed>
-        </span>
-      )}
+      {controls.takesRequests && <Request node={node} controls={controls} />}
     </>
+  );
+}
+
+function Request({ node, controls }: { node: string; controls: Controls }) {
+  const { requests } = controls;
+  const text = !requests || requests.includes(command.value) ? command.value : (requests[0] ?? '');
+  const send = () => {
+    controls.act({ type: 'request', node, command: text.trim() });
+    // The next entry should look different.
+    if (!requests) command.value = text.replace(/(?<= )\d+$/, (number) => `${Number(number) + 1}`);
+  };
+  return (
+    <span class="request">
+      {requests ? (
+        <select
+          aria-label="request"
+          value={text}
+          onChange={({ currentTarget }) => (command.value = currentTarget.value)}
+        >
+          {requests.map((one) => (
+            <option key={one}>{one}</option>
+          ))}
+        </select>
+      ) : (
+        <input
+          aria-label="request"
+          value={text}
+          onInput={({ currentTarget }) => (command.value = currentTarget.value)}
+          onKeyDown={({ key }) => key === 'Enter' && send()}
+        />
+      )}
+      <Keyed keyName="w" run={send}>
+        send
+      </Keyed>
+    </span>
   );
 }
 

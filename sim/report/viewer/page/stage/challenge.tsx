@@ -6,6 +6,7 @@ import { countOf, exceededLimit, isGoalReached, type Challenge } from '../../mod
 import { directionOf } from '../../model/direction.ts';
 import { lesson } from '../app-state.ts';
 import { leaveChallenge, openChallenge, undo } from '../challenge-state.ts';
+import { Onward } from '../course-links.tsx';
 import { forkProblem } from '../fork-state.ts';
 import { Keyed } from './action-bar.tsx';
 import { CopyLink, saveSolution } from './copy-link.tsx';
@@ -34,7 +35,7 @@ function Header() {
 }
 
 function Task({ task, shown: { scene, past } }: { task: Challenge; shown: Moment }) {
-  const rule = task.bug && `The bug: ${task.bug}`;
+  const rule = task.bug && `Broken on purpose: ${task.bug}`;
   const isSolved = isGoalReached(task, scene) && exceededLimit(task, past) === null;
   return (
     <section class="lesson challenge" aria-label="challenge">
@@ -68,6 +69,7 @@ function Task({ task, shown: { scene, past } }: { task: Challenge; shown: Moment
             save solution
           </button>
         )}
+        {isSolved && <Onward />}
       </div>
     </section>
   );

@@ -33,7 +33,8 @@ export function layoutOf(field: Field, nodes: number, clients: number): Layout {
   // With an odd number, the ring has no node at its bottom, and may be stretched to use that room.
   const lowest = nodes % 2 === 0 || nodes === 1 ? 1 : Math.cos(Math.PI / nodes);
   const ry = (height - 2 * margin) / (1 + lowest);
-  const rx = Math.min(width / 2 - margin, 1.45 * ry);
+  // A flat field, as on a phone, keeps the nodes apart by its width.
+  const rx = Math.min(width / 2 - margin, Math.max(1.45 * ry, 4.6 * radius));
   const ring = Array.from({ length: nodes }, (_, i): Point => {
     const angle = (2 * Math.PI * i) / nodes - (nodes === 2 ? Math.PI / 2 : 0);
     if (nodes === 1) return { x: width / 2, y: height / 2 };

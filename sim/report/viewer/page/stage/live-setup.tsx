@@ -1,15 +1,11 @@
 /** The setup of a live cluster: its protocol, its size, and the rule that is switched off. */
-import { usualSetup } from '../../live/protocols.ts';
+import { isPaperProtocol, protocolNames, usualSetup } from '../../live/protocols.ts';
 import { liveProtocols } from '../../model/scene.ts';
 import { source } from '../app-state.ts';
+import { CourseLinks } from '../course-links.tsx';
 import { Keyed } from './action-bar.tsx';
 import { begin, breakable, isSearching, remark, setup, showMe } from './live-state.ts';
 
-const NAMES: Readonly<Record<string, string>> = {
-  raft: 'Raft',
-  'multi-paxos': 'Multi-Paxos',
-  pbft: 'PBFT',
-};
 const SIZES = [3, 4, 5, 6, 7];
 
 export function LiveSetup() {
@@ -23,6 +19,7 @@ export function LiveSetup() {
   const stop = () => void ([isSearching.value, remark.value] = [false, '']);
   return (
     <>
+      <CourseLinks />
       <h1 class="sr">A live cluster</h1>
       <select
         aria-label="protocol"
@@ -31,7 +28,7 @@ export function LiveSetup() {
       >
         {[...protocols].map((name) => (
           <option key={name} value={name}>
-            {NAMES[name] ?? name.slice(name.lastIndexOf('/') + 1)}
+            {isPaperProtocol(name) ? protocolNames[name] : name.slice(name.lastIndexOf('/') + 1)}
           </option>
         ))}
       </select>

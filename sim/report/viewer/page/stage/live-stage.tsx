@@ -48,7 +48,11 @@ export function LiveStage() {
     <Stage
       scene={shown.scene}
       clock={liveClock}
-      controls={{ ...controls, offersByzantine: challenge.value?.byzantine !== 0 }}
+      controls={{
+        ...controls,
+        offersByzantine: challenge.value?.byzantine !== 0,
+        requests: challenge.value?.requests,
+      }}
       focus={NO_FOCUS}
       header={parts?.header ?? <LiveSetup />}
       menu={<Saving />}

@@ -1,6 +1,7 @@
 /** The page's side of a live session: its clock, and its requests to the worker. */
 import { batch, computed, effect, signal } from '@preact/signals';
 import type { ForkDone } from '../../fork/request.ts';
+import { isPaperProtocol } from '../../live/protocols.ts';
 import type {
   Action,
   Breakable,
@@ -93,8 +94,10 @@ export function act(...actions: Action[]): void {
   }
   const [first] = actions;
   const target = first?.type === 'request' ? first.node : '';
-  const isLeader = moment.value?.scene.nodes.find(({ name }) => name === target)?.leads;
-  remark.value = isLeader === false ? `${target} does not lead, so it cannot order a request.` : '';
+  const nodes = moment.value?.scene.nodes ?? [];
+  const needsLeader = isPaperProtocol(setup.value.protocol) || nodes.some(({ leads }) => leads);
+  const isMisdirected = needsLeader && nodes.some(({ name, leads }) => name === target && !leads);
+  remark.value = isMisdirected ? `${target} does not lead, so it cannot order a request.` : '';
   // The worker's clock stands at its latest event.
   if (first !== undefined && !('event' in first)) void request({ type: 'go', toUs: now() });
   void request({ type: 'act', actions });

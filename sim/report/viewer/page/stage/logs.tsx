@@ -70,9 +70,11 @@ interface Props {
   readonly focus: ReadonlySet<string>;
   /** No ring stands beside it, so it has the roles and epochs, and can show all columns. */
   readonly isAlone?: boolean;
+  /** It leaves out the indexes of a leader, and keeps no room for them. */
+  readonly hidesIndexes?: boolean | undefined;
 }
 
-export function Logs({ scene, focus, isAlone = false }: Props) {
+export function Logs({ scene, focus, isAlone = false, hidesIndexes }: Props) {
   const [isWhole, setWhole] = useState(false);
   const { nodes, columnName } = scene;
   const kind = nodes.length <= 3 && scene.clients.length === 0 ? 'few' : '';
@@ -82,7 +84,7 @@ export function Logs({ scene, focus, isAlone = false }: Props) {
   const name = Math.min(WIDEST, Math.max(NAME, ...heads));
   const free = (taken: number) => (size === null ? 0 : size.width / size.em - taken - 3 * GAP);
   const roomBeside = (taken: number) => Math.max(1, Math.floor(free(taken) / (width + GAP)));
-  const hasRoom = isWhole || roomBeside(name + PROGRESS) >= FEWEST;
+  const hasRoom = !hidesIndexes && (isWhole || roomBeside(name + PROGRESS) >= FEWEST);
   const progress = hasRoom ? scene.progress.toSorted((a, b) => b.epoch - a.epoch)[0] : undefined;
   const isReserved = progress !== undefined || (hasRoom && scene.protocol === 'raft');
   const used = name + (isReserved ? PROGRESS : 0);
@@ -111,7 +113,11 @@ export function Logs({ scene, focus, isAlone = false }: Props) {
         </thead>
         <tbody>
           {nodes.map((node) => (
-            <tr key={node.name} class={`${node.status} ${focus.has(node.name) ? 'focused' : ''}`}>
+            <tr
+              key={node.name}
+              data-row={node.name}
+              class={`${node.status} ${focus.has(node.name) ? 'focused' : ''}`}
+            >
               <th scope="row">
                 <b>{shortened(headOf(scene, node, isAlone), 21)}</b>
                 {isAlone && <span>{epochOf(scene, node)}</span>}

@@ -20,6 +20,8 @@ export interface Controls {
   readonly isLive: boolean;
   readonly offersByzantine: boolean;
   readonly takesRequests: boolean;
+  /** The requests to choose from. Without them, the user types one. */
+  readonly requests?: readonly string[] | null | undefined;
 }
 
 export const selectedIn = ({ messages }: Scene): SceneMessage | undefined =>

@@ -1,9 +1,11 @@
 /** The stage: a cluster that fills the screen. It shows live sessions, lessons and traces alike. */
 import type { ComponentChildren } from 'preact';
+import { useLayoutEffect, useRef } from 'preact/hooks';
 import { distinctText } from '../../../../../protocols/common/index.ts';
 import type { PicturePart } from '../../model/lesson.ts';
 import type { Conflict, Scene } from '../../model/scene.ts';
 import { Brand } from '../brand.tsx';
+import { reveal } from '../reveal.ts';
 import { nextTheme, theme } from '../theme.ts';
 import { ActionBar } from './action-bar.tsx';
 import { CopyLink } from './copy-link.tsx';
@@ -17,6 +19,8 @@ import { areFaultsOpen, chosenMessage, selectedIn } from './selection.ts';
 
 interface Props extends RingProps {
   readonly header: ComponentChildren;
+  /** A line below the header. */
+  readonly subtitle?: ComponentChildren;
   /** Buttons that are seldom needed. */
   readonly menu: ComponentChildren;
   /** What is happening, in a sentence or two. A selected message replaces it. */
@@ -27,11 +31,18 @@ interface Props extends RingProps {
   readonly beat?: number | undefined;
   /** The part of the picture that the beat explains. */
   readonly part?: PicturePart | undefined;
+  readonly hidesIndexes?: boolean | undefined;
   readonly diagram?: ComponentChildren;
   readonly timeline: ComponentChildren;
   /** The stage shows what was last asked for, and nothing is moving towards it. */
   readonly isSettled: boolean;
 }
+
+const PARTS: Readonly<Record<PicturePart, string>> = {
+  cluster: '.ring',
+  logs: '.logs table',
+  lamps: '.lamps',
+};
 
 export function Stage(props: Props) {
   const { scene, clock, controls, focus, caption } = props;
@@ -39,6 +50,12 @@ export function Stage(props: Props) {
   const showsFaults = controls !== null && areFaultsOpen.value;
   const kind = props.diagram ? 'with-diagram' : '';
   const footer = useFittedCaption();
+  const picture = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    if (props.beat === undefined || picture.current === null) return;
+    picture.current.scrollTop = 0;
+    reveal(picture.current, props.part ? PARTS[props.part] : '.logs .focused');
+  }, [props.beat, props.isSettled]);
   return (
     <main class="stage" data-settled={props.isSettled} onMouseDown={keepKeys}>
       <header class="masthead bar">
@@ -46,7 +63,8 @@ export function Stage(props: Props) {
         {props.header}
         <Tools {...props} />
       </header>
-      <div class={`picture ${kind}`} data-part={props.part}>
+      {props.subtitle}
+      <div ref={picture} class={`picture ${kind}`} data-part={props.part}>
         {/* With a new key, a part measures its font again, which is smaller beside the diagram. */}
         <Ring key={`ring ${kind}`} scene={scene} clock={clock} controls={controls} focus={focus} />
         <section
@@ -57,7 +75,7 @@ export function Stage(props: Props) {
         >
           <Lamps scene={scene} />
           {props.diagram}
-          <Logs scene={scene} focus={focus} />
+          <Logs scene={scene} focus={focus} hidesIndexes={props.hidesIndexes} />
           {scene.violation !== null && <Harm scene={scene} />}
         </section>
       </div>
@@ -132,7 +150,8 @@ function onKey(event: KeyboardEvent): void {
   const button = document.querySelector<HTMLElement>(`.stage [data-key="${name}"]`);
   if (button === null) return;
   event.preventDefault();
-  button.click();
+  // A key that is held down stops at the end of a lesson.
+  if (!(event.repeat && button.matches('a'))) button.click();
 }
 
 addEventListener('keydown', onKey);

@@ -4,6 +4,7 @@ import { useLayoutEffect } from 'preact/hooks';
 import { milliseconds } from '../../../../trace/index.ts';
 import type { Edit } from '../../fork/edit.ts';
 import { membersOf } from '../../model/lanes.ts';
+import { sceneAtBeat } from '../../model/lesson.ts';
 import { withLostValue } from '../../model/lost-votes.ts';
 import { sentencesAt } from '../../model/sentences.ts';
 import { sequenceAt } from '../../model/sequence.ts';
@@ -17,6 +18,7 @@ import { LessonBar } from '../lesson-bar.tsx';
 import { beat, explainedPart, focused, isAsking, isNarrating, toBeat } from '../lesson-state.ts';
 import type { TracePane } from '../pane.ts';
 import { replayed, replayProblem, stillScene } from '../replayed.ts';
+import { RuleLine } from '../rule-line.tsx';
 import { nameOfRun } from '../title.tsx';
 import { Keyed } from './action-bar.tsx';
 import { shortened } from './messages.tsx';
@@ -78,7 +80,8 @@ export function TraceStage({ pane }: { pane: TracePane }) {
   }, [pane]);
   const isReplayed = replayProblem(pane) !== null || replayed(pane)?.step === step;
   const members = membersOf(pane.store);
-  const scene = withNodes(sceneOf(pane, step), members);
+  const whole = withNodes(sceneOf(pane, step), members);
+  const scene = lesson.value === null ? whole : sceneAtBeat(lesson.value, beat.value, whole);
   const hasDiagram = useSignal(lesson.value?.diagram === true);
   const sequence = hasDiagram.value && sequenceAt(pane, pane.effects.value, members, step);
   const isCalm =
@@ -88,6 +91,7 @@ export function TraceStage({ pane }: { pane: TracePane }) {
       scene={scene}
       beat={lesson.value === null ? undefined : beat.value}
       part={explainedPart.value}
+      hidesIndexes={lesson.value?.hide.includes('indexes')}
       diagram={
         sequence && <SequenceDiagram scene={scene} sequence={sequence} panel={pane.store.panel} />
       }
@@ -95,6 +99,7 @@ export function TraceStage({ pane }: { pane: TracePane }) {
       controls={canFork(pane) && !isAsking.value ? controls : null}
       focus={focused.value}
       header={<Header pane={pane} />}
+      subtitle={<RuleLine />}
       menu={
         <>
           <Keyed keyName="i" run={() => (hasDiagram.value = !hasDiagram.value)}>
@@ -157,9 +162,9 @@ function Timeline({ pane, isShown }: { pane: TracePane; isShown: boolean }) {
     go(to);
     jumpTo(pane.step.value);
   };
-  // While a lesson is told, the arrows belong to its beats.
-  const [before, after] =
-    isNarrating.value && active.value === 0 ? 'kj' : ['ArrowLeft', 'ArrowRight'];
+  // The arrows lead through a lesson and its course, unless a fork has interrupted its beats.
+  const isInLesson = lesson.value !== null && (active.value === 0 || !isNarrating.value);
+  const [before, after] = isInLesson ? 'kj' : ['ArrowLeft', 'ArrowRight'];
   return (
     <div class="bar" role="group" aria-label="timeline" hidden={!isShown}>
       <Keyed keyName=" " id="play" run={() => (isPlaying.value = !isPlaying.value)}>
