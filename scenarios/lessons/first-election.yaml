@@ -16,7 +16,7 @@ lesson:
   level: intro
   time: 3m
   needs: [lessons/intro-majority]
-  hide: [lamps, indexes]
+  hide: [lamps, entries, indexes]
   question: >
     n2 has its own vote. How many more does it need to lead?
   choices:
@@ -28,15 +28,15 @@ lesson:
   beats:
     - when: event 0
       say: >
-        In the protocol Raft, one server puts all writes in order: the leader. The others are
-        followers.
+        Raft is a set of rules. It lets one server put all writes in order: the leader.
     - when: event 0
       say: >
-        Without a leader, each server waits a random time (grey ring). n2 times out first.
+        Without a leader, each follower waits a random time (grey ring). n2 times out first.
       focus: [n2]
     - when: event 0
       say: >
-        n2 is now a candidate in election number 1, called term 1. It requests votes (RV).
+        n2 is a candidate in election 1, called term 1. It votes for itself, and asks the others
+        (RV).
       focus: [n2]
       ask: true
     - when: event 1
@@ -55,11 +55,6 @@ lesson:
       say: >
         This lamp checks that no term has two leaders. Their majorities would have to share a voter.
       part: lamps
-    - when: event 3
-      say: >
-        The new leader writes a first box into its row. The next lesson explains it.
-      focus: [n2]
-      part: logs
   try:
     - say: 'Use five servers. How many votes does the candidate need now?'
       replace: 'nodes: 3'

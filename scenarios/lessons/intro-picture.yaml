@@ -96,7 +96,7 @@ lesson:
       part: logs
     - when: event 21
       say: >
-        "next 4": index 4 is the next entry to send to this follower.
+        "next 4": the fourth entry is the next to send to this follower.
       part: logs
     - when: event 21
       say: >

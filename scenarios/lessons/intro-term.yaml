@@ -40,12 +40,12 @@ lesson:
   answer: 3
   hint: 'Compare the terms in the circles.'
   beats:
-    - when: event 4
+    - when: event 5
       say: >
         n1 has won term 1. Its row shows its log: a list of changes, called entries.
       focus: [n1]
       part: logs
-    - when: event 4
+    - when: event 5
       say: >
         A new leader first adds a no-op: an entry that changes nothing. The large 1 is its term.
       focus: [n1]

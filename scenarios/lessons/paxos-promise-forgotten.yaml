@@ -35,11 +35,12 @@ lesson:
   needs: [lessons/paxos-holes]
   rule: 'An acceptor saves its promise on disk before it sends it.'
   question: >
-    n2 restarts. Then n1 proposes x=1, and n3 proposes x=2. In correct Paxos, what does n2 accept?
+    n2 will restart, and then get x=1 from n1 and x=2 from n3. In correct Paxos, what does it
+    accept?
   choices:
-    - 'Only x=1, from n1'
-    - 'Only x=2, from n3'
-    - 'First x=1, then x=2'
+    - 'Only the value x=1'
+    - 'Only the value x=2'
+    - 'Both of the values'
   answer: 2
   hint: 'Both leaders have finished phase 1. What does each rely on?'
   beats:
@@ -51,11 +52,11 @@ lesson:
       say: >
         n3 times out, and n2 promises it the higher ballot 1.n3. Both leaders may now propose.
       focus: [n2, n3]
+      ask: true
     - when: event 11
       say: >
         n2 crashes. It has not accepted any value yet.
       focus: [n2]
-      ask: true
     - when: event 12
       say: >
         This n2 kept its promise only in memory, so it restarts in ballot 0.

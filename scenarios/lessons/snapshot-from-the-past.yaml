@@ -40,7 +40,7 @@ lesson:
     - 'Up to index 1'
     - 'Up to index 2'
   answer: 3
-  hint: 'Could n3 have told a client about x=1 already?'
+  hint: 'Does the older snapshot have anything that n3 lacks?'
   beats:
     - when: event 2
       say: >

@@ -26,7 +26,7 @@ lesson:
   hide: [indexes]
   rule: 'A server saves its current term on disk, together with its vote.'
   question: >
-    n2 restarts, and has received no message yet. In correct Raft, which term is it in?
+    n2 will now crash and restart. In correct Raft, in which term does it come back?
   choices:
     - 'Term 0'
     - 'Term 1'
@@ -38,11 +38,11 @@ lesson:
       say: >
         Again n1 and n3 are candidates in term 1. n1 wins with the vote of n2.
       focus: [n1, n2]
+      ask: true
     - when: event 4
       say: >
         n2 has saved its vote, and crashes. The request of n3 is still on its way.
       focus: [n2]
-      ask: true
     - when: event 5
       say: >
         This n2 did not save its term. It restarts in term 0, with its vote for n1.

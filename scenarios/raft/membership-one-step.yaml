@@ -47,7 +47,7 @@ lesson:
   time: 4m
   needs: [lessons/learner-counted]
   hide: [indexes]
-  rule: 'While several servers are added, a leader needs both the old and the new majority.'
+  rule: 'A server that has stored the change needs both the old and the new majority.'
   question: >
     n4 will get the votes of n1 and n5, and n2 that of n3. In correct Raft, which will lead?
   choices:

@@ -26,7 +26,7 @@ test.each([
   ['lamp', 'is a check'],
   ['majority', 'more than half'],
   ['quorum', 'is called a quorum'],
-  ['leader', 'puts all writes in order'],
+  ['leader', 'put all writes in order'],
   ['term', 'called term 1'],
   ['log', 'a list of changes'],
   ['no-op', 'changes nothing'],

@@ -26,7 +26,11 @@ const WALK = `(async () => {
     do await frame(); while (!document.querySelector('[data-settled=true]'));
     await frame();
     const found = (${HIDDEN})(${JSON.stringify(NEEDED)});
-    if (document.querySelector('.logs thead').innerText.includes('…')) found.push('a column');
+    const columns = document.querySelector('.logs thead').innerText;
+    const caption = document.querySelector('#lesson-text > .say')?.innerText ?? '';
+    for (const [words, at] of caption.matchAll(/(?:index|slot) ([1-9])/gi)) {
+      if (!columns.includes(at)) found.push(words);
+    }
     problems.push(...found.map((text) => 'screen ' + screen + ' hides ' + text));
     document.querySelectorAll('.question input')[answer === 1 ? 1 : 0]?.click();
     const next = document.querySelector('#lesson-next');

@@ -18,7 +18,8 @@ const SCRIPT = 'viewer.js';
 const LEAD =
   'How do several computers keep the same data, although some crash and messages get lost? They ' +
   'follow a protocol: a set of rules, such as Raft or Paxos. In each lesson you guess what will ' +
-  'happen, follow every message, and then change the run.';
+  'happen, follow every message, and then change the run. Many lessons break a rule on purpose, ' +
+  'to show what it is for.';
 
 /** The page of one lesson, which needs and links to no other file. */
 export const lessonPage = (played: Played): string => pageOf(sourceOf(played));

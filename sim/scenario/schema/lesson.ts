@@ -77,9 +77,9 @@ export const lesson = z
     hint: prose.optional().describe('A hint for the question.'),
     diagram: z.boolean().optional().describe('Whether the message diagram stands beside the ring.'),
     hide: z
-      .array(z.enum(['lamps', 'indexes']))
+      .array(z.enum(['lamps', 'entries', 'indexes']))
       .optional()
-      .describe("Leaves out a leader's match and next indexes, or the lamps until they matter."),
+      .describe('Parts to leave out: the lamps until their beat, the logs, or match and next.'),
     beats: z.array(beat).default([]).describe('The narration, in order.'),
     try: z
       .array(attempt)

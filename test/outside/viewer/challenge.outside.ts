@@ -142,9 +142,9 @@ describe.skipIf(chromiumPath === null)('links and challenges', () => {
     const address = await pageOf('--lessons', fileOf('lessons/figure-8'));
     await open(address);
     const first = await narration();
-    await open(`${address}#step=31`);
+    await open(`${address}#step=44`);
     expect(await narration()).not.toBe(first);
-    await page.waitForURL(/#beat=\d+&step=31$/);
+    await page.waitForURL(/#beat=\d+&step=44$/);
     await page.click('#lesson-back');
     await settled(page);
     const shown = [await narration(), await picture()];

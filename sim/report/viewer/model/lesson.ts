@@ -8,6 +8,8 @@ export type RunName = 'first' | 'restored';
 
 export type PicturePart = 'cluster' | 'logs' | 'lamps';
 
+export type HiddenPart = 'lamps' | 'entries' | 'indexes';
+
 interface PlayedBeat {
   /** The event at which the beat's condition first holds, or null if it never does. */
   readonly event: number | null;
@@ -59,7 +61,7 @@ export interface PlayedLesson {
   readonly challenge: Challenge | null;
   /** Whether the message diagram stands beside the ring. */
   readonly diagram: boolean;
-  readonly hide: readonly ('lamps' | 'indexes')[];
+  readonly hide: readonly HiddenPart[];
   readonly source: readonly string[];
 }
 
@@ -127,6 +129,10 @@ export function sceneAtBeat({ hide, beats }: PlayedLesson, beat: number, scene: 
   const hasLamps = !hide.includes('lamps') || isExplained || scene.violation !== null;
   return {
     ...scene,
+    ...(hide.includes('entries') && {
+      columns: [],
+      nodes: scene.nodes.map((node) => ({ ...node, cells: new Map() })),
+    }),
     lamps: hasLamps ? scene.lamps : [],
     progress: hide.includes('indexes') ? [] : scene.progress,
   };

@@ -6,8 +6,8 @@ import { symbolsOf } from './symbols.ts';
 interface Seen {
   readonly symbol: string;
   readonly meaning: string;
-  /** The beat or the time at which it appeared. */
-  readonly since: number;
+  /** The beat or the time at which it appeared. Null if it has only passed by between two beats. */
+  readonly since: number | null;
 }
 
 /** Without beats, a symbol is explained until this many newer ones have appeared. */
@@ -20,13 +20,20 @@ const DRAWN = new Set(['dashed', 'dotted', 'arc', 'hollow']);
 interface Props {
   readonly scene: Scene;
   readonly beat: number | undefined;
+  readonly isSettled: boolean;
   readonly showsNew: boolean;
 }
 
-export function Legend({ scene, beat, showsNew }: Props) {
+export function Legend({ scene, beat, isSettled, showsNew }: Props) {
   const seen = useMemo(() => new Map<string, Seen>(), [scene.protocol, scene.nodes.length]);
-  for (const [symbol, meaning] of symbolsOf(scene))
-    if (!seen.has(symbol)) seen.set(symbol, { symbol, meaning, since: beat ?? scene.at });
+  const now = beat === undefined ? scene.at : isSettled ? beat : null;
+  for (const [symbol, meaning] of symbolsOf(scene)) {
+    seen.set(symbol, {
+      symbol,
+      meaning: seen.get(symbol)?.meaning ?? meaning,
+      since: seen.get(symbol)?.since ?? now,
+    });
+  }
   const all = [...seen.values()];
   const recent = beat === undefined ? all.slice(-REMEMBERED).map(({ since }) => since) : [beat];
   const fresh = all.filter(({ since }) => recent.includes(since));

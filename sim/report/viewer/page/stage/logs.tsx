@@ -1,6 +1,7 @@
 /** The logs of all nodes side by side, with as many columns as there is room for. */
 import { useState } from 'preact/hooks';
 import type { Progress } from '../../model/grid.ts';
+import type { HiddenPart } from '../../model/lesson.ts';
 import type { Scene, SceneNode } from '../../model/scene.ts';
 import { Cell, CHARACTER, widthOf } from './cell.tsx';
 import { CROWDED } from './geometry.ts';
@@ -15,7 +16,7 @@ const WITH_QUORUM = 8;
 const NARROWEST = 5.4;
 const WIDEST = 15;
 const PROGRESS = 5.4;
-/** A leader's indexes give way if they would leave room for fewer entries. */
+/** A leader's indexes, and in a lesson long texts, give way to this many entries. */
 const FEWEST = 3;
 
 type Column = number | string;
@@ -58,6 +59,21 @@ function cellWidth(scene: Scene): number {
   return Math.min(WIDEST, Math.max(least, ...cells.map((cell) => widthOf(scene, cell))));
 }
 
+/** The widths of the names and of a cell. They shrink so that the first few columns fit `room`. */
+function widthsOf(scene: Scene, isAlone: boolean, room: number): { name: number; width: number } {
+  const widthOfText = (text: string) => text.length * CHARACTER + 1.6;
+  const heads = scene.nodes.map((node) => widthOfText(headOf(scene, node, isAlone)));
+  const usual = { name: Math.min(WIDEST, Math.max(NAME, ...heads)), width: cellWidth(scene) };
+  const count = Math.min(FEWEST, scene.columns.length);
+  if (usual.name + count * (usual.width + GAP) <= room) return usual;
+  const texts = [scene.columnName, ...scene.nodes.map((node) => remarkOn(node, scene))];
+  const name = Math.min(usual.name, Math.max(...heads, ...texts.map(widthOfText)));
+  // A little less than its share, so that rounding loses no column.
+  const share = (room - name) / count - GAP - 0.01;
+  const least = isByValue(scene) ? WITH_QUORUM : NARROWEST;
+  return { name, width: Math.max(least, Math.min(usual.width, share)) };
+}
+
 /** Fills the room with the next positions of a log, which are still empty. */
 function padded(scene: Scene, columns: readonly Column[], room: number): readonly Column[] {
   const last = columns.at(-1) ?? 0;
@@ -70,26 +86,26 @@ interface Props {
   readonly focus: ReadonlySet<string>;
   /** No ring stands beside it, so it has the roles and epochs, and can show all columns. */
   readonly isAlone?: boolean;
-  /** It leaves out the indexes of a leader, and keeps no room for them. */
-  readonly hidesIndexes?: boolean | undefined;
+  /** Only in a lesson. It keeps no room for what is hidden, and cuts long texts before columns. */
+  readonly hidden?: readonly HiddenPart[] | undefined;
 }
 
-export function Logs({ scene, focus, isAlone = false, hidesIndexes }: Props) {
+export function Logs({ scene, focus, isAlone = false, hidden }: Props) {
   const [isWhole, setWhole] = useState(false);
   const { nodes, columnName } = scene;
   const kind = nodes.length <= 3 && scene.clients.length === 0 ? 'few' : '';
   const [ref, size] = useSize(kind);
-  const width = cellWidth(scene);
-  const heads = nodes.map((node) => headOf(scene, node, isAlone).length * CHARACTER + 1.6);
-  const name = Math.min(WIDEST, Math.max(NAME, ...heads));
   const free = (taken: number) => (size === null ? 0 : size.width / size.em - taken - 3 * GAP);
+  const { name, width } = widthsOf(scene, isAlone, hidden ? free(0) : Infinity);
   const roomBeside = (taken: number) => Math.max(1, Math.floor(free(taken) / (width + GAP)));
-  const hasRoom = !hidesIndexes && (isWhole || roomBeside(name + PROGRESS) >= FEWEST);
+  const hasRoom =
+    !hidden?.includes('indexes') && (isWhole || roomBeside(name + PROGRESS) >= FEWEST);
   const progress = hasRoom ? scene.progress.toSorted((a, b) => b.epoch - a.epoch)[0] : undefined;
   const isReserved = progress !== undefined || (hasRoom && scene.protocol === 'raft');
   const used = name + (isReserved ? PROGRESS : 0);
   const room = roomBeside(used);
-  const columns = isWhole ? scene.columns : padded(scene, columnsFor(scene, room), room);
+  const isBare = isWhole || hidden?.includes('entries');
+  const columns = isBare ? scene.columns : padded(scene, columnsFor(scene, room), room);
   const share = free(used) / Math.max(1, columns.length) - GAP;
   const stretched = Math.max(width, Math.min(WIDEST, share));
   const most = Math.floor((stretched - 0.9) / CHARACTER);
@@ -126,7 +142,7 @@ export function Logs({ scene, focus, isAlone = false, hidesIndexes }: Props) {
               {columns.map((at) => (
                 <Position key={at} scene={scene} node={node} at={at} most={most} />
               ))}
-              {columns.length === 0 && <td class="vacant" />}
+              {columns.length === 0 && !isBare && <td class="vacant" />}
               {progress && <Indexes progress={progress} node={node.name} />}
             </tr>
           ))}

@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { distinctText } from '../../../../../protocols/common/index.ts';
-import type { PicturePart } from '../../model/lesson.ts';
+import type { HiddenPart, PicturePart } from '../../model/lesson.ts';
 import type { Conflict, Scene } from '../../model/scene.ts';
 import { Brand } from '../brand.tsx';
 import { reveal } from '../reveal.ts';
@@ -31,7 +31,8 @@ interface Props extends RingProps {
   readonly beat?: number | undefined;
   /** The part of the picture that the beat explains. */
   readonly part?: PicturePart | undefined;
-  readonly hidesIndexes?: boolean | undefined;
+  /** What a lesson leaves out. */
+  readonly hidden?: readonly HiddenPart[] | undefined;
   readonly diagram?: ComponentChildren;
   readonly timeline: ComponentChildren;
   /** The stage shows what was last asked for, and nothing is moving towards it. */
@@ -53,8 +54,8 @@ export function Stage(props: Props) {
   const picture = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     if (props.beat === undefined || picture.current === null) return;
-    picture.current.scrollTop = 0;
-    reveal(picture.current, props.part ? PARTS[props.part] : '.logs .focused');
+    const otherwise = focus.size > 0 ? '.logs .focused' : PARTS.cluster;
+    reveal(picture.current, props.part ? PARTS[props.part] : otherwise);
   }, [props.beat, props.isSettled]);
   return (
     <main class="stage" data-settled={props.isSettled} onMouseDown={keepKeys}>
@@ -75,12 +76,17 @@ export function Stage(props: Props) {
         >
           <Lamps scene={scene} />
           {props.diagram}
-          <Logs scene={scene} focus={focus} hidesIndexes={props.hidesIndexes} />
+          <Logs scene={scene} focus={focus} hidden={props.hidden} />
           {scene.violation !== null && <Harm scene={scene} />}
         </section>
       </div>
       <div ref={footer} class="footer">
-        <Legend scene={scene} beat={props.beat} showsNew={!showsFaults} />
+        <Legend
+          scene={scene}
+          beat={props.beat}
+          isSettled={props.isSettled}
+          showsNew={!showsFaults}
+        />
         {controls !== null && <ActionBar scene={scene} controls={controls} isShown={showsFaults} />}
         {props.narration}
         {(caption !== null || message !== undefined) && (

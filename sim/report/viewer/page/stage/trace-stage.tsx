@@ -91,7 +91,7 @@ export function TraceStage({ pane }: { pane: TracePane }) {
       scene={scene}
       beat={lesson.value === null ? undefined : beat.value}
       part={explainedPart.value}
-      hidesIndexes={lesson.value?.hide.includes('indexes')}
+      hidden={lesson.value?.hide}
       diagram={
         sequence && <SequenceDiagram scene={scene} sequence={sequence} panel={pane.store.panel} />
       }
