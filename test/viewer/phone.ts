@@ -6,7 +6,9 @@ export const PHONE = { width: 390, height: 664 };
 /** In the page: the matching elements whose top or bottom is covered, clipped or off the screen. */
 const HIDDEN = `(selector) => [...document.querySelectorAll(selector)].filter((element) => {
   const { left, right, top, bottom } = element.getBoundingClientRect();
-  const isSeen = (y) => element.contains(document.elementFromPoint((left + right) / 2, y));
+  // The middle of a row may be the gap between two cells.
+  const x = element.matches('tr') ? left + 10 : (left + right) / 2;
+  const isSeen = (y) => element.contains(document.elementFromPoint(x, y));
   return left < 0 || right > innerWidth || !isSeen(top + 2) || !isSeen(bottom - 2);
 }).map((element) => element.innerText.replaceAll(/\\s+/g, ' '))`;
 

@@ -98,5 +98,5 @@ slow('"all" serves the course at its index', async () => {
   const [, first = ''] = /class="begin" href="([^"]+)"/.exec(index) ?? [];
   const lesson = await (await fetch(url + first)).text();
   await stop();
-  expect(lesson).toContain('"title":"How to read the picture"');
+  expect(lesson).toContain('"title":"Why keep copies?"');
 });

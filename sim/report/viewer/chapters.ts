@@ -127,7 +127,7 @@ export const chapters: readonly Chapter<string>[] = [
   },
   {
     title: 'Reference',
-    about: "Every symbol in Raft's picture, to look up at any time.",
+    about: "The parts of Raft's picture, to look up at any time.",
     lessons: ['lessons/intro-picture'],
     live: 'raft',
   },

@@ -113,6 +113,7 @@ describe.skipIf(chromiumPath === null)("a teacher's lecture", () => {
     writeFiles(folder, { 'bug.yaml': text });
     const { page, complaints } = await view('--lessons', 'bug.yaml', '--html', 'lesson.html');
     await advanceTo(page, '.lamps .violated:has-text("election safety")');
+    expect(await page.textContent('.rule-line')).toMatch(/^Broken on purpose.*forgets its vote/);
     expect([...failure.complaints, ...complaints]).toEqual([]);
   });
 

@@ -129,7 +129,7 @@ describe.skipIf(chromiumPath === null)('the page', () => {
     await page.setViewportSize(PHONE);
     await page.locator('.story .line').first().click();
     const seen = new Set<string>();
-    for (const key of ['End', 'k', 'Home', ...'jjjjjj']) {
+    for (const key of ['End', 'k', 'Home', 'j', 'j', 'j', 'j', 'j', 'j']) {
       await page.keyboard.press(key);
       const needed = '.logs tbody tr, .story [aria-current=true] .line, .runs > .strip';
       expect(await hidden(page, needed), key).toEqual([]);

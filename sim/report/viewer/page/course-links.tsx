@@ -20,12 +20,12 @@ export function CourseLinks(): JSX.Element | null {
 }
 
 /** Leads to the next lesson, or from the last one back to the index. */
-export function Onward(): JSX.Element | null {
+export function Onward({ keyName }: { keyName?: string }): JSX.Element | null {
   const { course } = source.value;
   if (course === undefined) return null;
   const { next, index } = course;
   return (
-    <a class="next" data-key="ArrowRight" href={next?.href ?? index} title={next?.title}>
+    <a class="next" data-key={keyName} href={next?.href ?? index} title={next?.title}>
       {next === null ? 'all lessons →' : 'next lesson →'}
     </a>
   );

@@ -74,7 +74,7 @@ export function LessonBar() {
         {!isEnd && <span class="quiet">{`${at + 1}/${beats.length}`}</span>}
         {isEnd && <ChallengeOffers />}
         {isEnd && <LiveOffer />}
-        {isEnd && <Onward />}
+        {isEnd && <Onward keyName="ArrowRight" />}
       </div>
     </section>
   );

@@ -117,12 +117,12 @@ function ForNode({ scene, controls }: Props) {
       <Keyed keyName="h" run={() => controls.act(heal)} isOff={scene.cuts.length === 0}>
         heal
       </Keyed>
-      {controls.takesRequests && <Request node={node} controls={controls} />}
+      {controls.takesRequests && <RequestField node={node} controls={controls} />}
     </>
   );
 }
 
-function Request({ node, controls }: { node: string; controls: Controls }) {
+function RequestField({ node, controls }: { node: string; controls: Controls }) {
   const { requests } = controls;
   const text = !requests || requests.includes(command.value) ? command.value : (requests[0] ?? '');
   const send = () => {
