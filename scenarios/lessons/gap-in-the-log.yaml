@@ -21,7 +21,7 @@ lesson:
   time: 3m
   needs: [lessons/vote-from-the-past]
   hide: [indexes]
-  rule: 'A follower accepts entries only if its log has the entry before them.'
+  rule: 'A follower accepts entries only if the entry before them matches that of the leader.'
   question: >
     x=1 arrives before the no-op. In correct Raft, what does the log of n2 hold then?
   choices:

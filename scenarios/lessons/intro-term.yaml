@@ -60,7 +60,7 @@ lesson:
       part: logs
     - when: event 9
       say: >
-        A majority has the entry, so n1 commits it (✓): it is now final.
+        A majority has this entry of its term, so n1 commits it (✓): it is now final.
       focus: [n1]
     - when: event 9
       say: >

@@ -56,7 +56,7 @@ lesson:
     - when: event 7
       restored: true
       say: >
-        This time n2 keeps the entry, and adds its no-op behind it.
+        This time n2 keeps the entry, and adds its no-op after it.
       focus: [n2]
     - when: event 7
       say: >

@@ -55,7 +55,7 @@ lesson:
       focus: [n3, n4]
     - when: event 9
       say: >
-        Term 1 has no leader. Timeouts are random, so n1 alone starts term 2.
+        Term 1 has no leader. Timeouts are random: this time n1 is first, and starts term 2.
       focus: [n1]
     - when: event 13
       say: >
