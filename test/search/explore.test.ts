@@ -230,9 +230,9 @@ ${puts.join('')}  - run 1s
     let demands = 0;
     for (let number = 0; number < 2 * BLOCK; number++) {
       const { name } = strategyOf(promising, 'seed', number);
-      if (name.endsWith('liveness')) demands++;
-      const before = { liveness: 'random-walk', 'phases-liveness': 'phases' }[name] ?? name;
-      expect(strategyOf(silent, 'seed', number).name).toBe(before);
+      if (name === 'stalls') demands++;
+      const before = name === 'stalls' ? ['random-walk', 'phases'] : [name];
+      expect(before).toContain(strategyOf(silent, 'seed', number).name);
     }
     expect(demands).toBeGreaterThan(155);
     expect(demands).toBeLessThan(255);

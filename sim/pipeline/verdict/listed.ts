@@ -62,11 +62,11 @@ export function demandsOf(subject: Subject): Pick<Scope, 'furtherDemands' | 'war
   const { protocol, options, mutants, invariants = [], skip = [], expect } = scenario;
   const entry = catalogue.protocols.get(protocol);
   if (entry === undefined || nodeKindOf(subject).runsPrograms === true) return {};
-  // Rules and state machines are users' code too.
+  // State machines are users' code too, and so are the rules that a run can violate.
   const hasUsersCode =
-    entry !== builtIns.protocols.get(protocol) ||
+    entry.create !== builtIns.protocols.get(protocol)?.create ||
     scenario.state_machine !== undefined ||
-    RULE_KINDS.some((kind) => scenario[kind] !== undefined);
+    RULE_KINDS.some((kind) => kind !== 'sometimes' && scenario[kind] !== undefined);
   const isPromised = promisesOf(entry, options, factsOf(scenario), mutants).progress;
   if (!hasUsersCode) return isPromised ? { furtherDemands: 'fail' } : {};
   if (expect !== 'holds' || !isPromised) return {};

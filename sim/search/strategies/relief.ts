@@ -7,12 +7,14 @@ import { EventKind, leftOf, streamOf, takeSteps } from '../../engine/index.ts';
 import { timed, type AnyMessage, type PendingEvent } from '../../engine/index.ts';
 import type { World } from '../../engine/index.ts';
 import { highestDecided, resolveNodes, type RequestFault } from '../../faults/index.ts';
+import { hasLog, showsDecisions } from '../../faults/index.ts';
 import { Dice } from '../attack/dice.ts';
 import { isLeaderless } from '../bounds.ts';
 import { driftClocks } from '../clocks.ts';
 import { passesLastEpoch } from '../last-epoch.ts';
 import { observationOf } from '../observation.ts';
 import { loseMessages } from '../phases/losses.ts';
+import { decidesByQuorum } from '../progress/core.ts';
 import { perform } from '../progress/end-faults.ts';
 import { Rng } from '../rng.ts';
 import type { Scope } from '../scope.ts';
@@ -63,6 +65,12 @@ export function playRelief(context: SearchContext, number: number, watch?: Watch
   return { world, events: world.counters.events - before, victim, mayBeLong: true };
 }
 
+/** A Paxos shows no leader at its start, but it has quorums or decisions. */
+export function mayHaveLeader(world: World): boolean {
+  const isDecidingClass = world.protocol.hasOpaqueState === true && showsDecisions(world);
+  return !isLeaderless(world) || decidesByQuorum(world) || isDecidingClass;
+}
+
 class Relief extends Dice {
   private readonly world: World;
   private readonly scope: Scope;
@@ -79,11 +87,14 @@ class Relief extends Dice {
     super(seed);
     this.world = world;
     this.scope = scope;
-    this.mayTimeOut = world.protocol.assumesSynchrony !== true && !world.protocol.leaseTimers;
-    this.hasLeaders = !isLeaderless(world);
+    // A user's code may rightly rely on timers that never fire early.
+    const isOurs = scope.furtherDemands === 'fail';
+    const { assumesSynchrony, leaseTimers } = world.protocol;
+    this.mayTimeOut = isOurs && assumesSynchrony !== true && !leaseTimers;
+    this.hasLeaders = mayHaveLeader(world);
     // Nobody retries a request that is sent beside the clients, and only our protocols expect one.
-    const maySend = world.clients.length === 0 || scope.furtherDemands === 'fail';
-    this.hasPuts = maySend && (world.protocol.takesPuts ?? this.hasLeaders);
+    const maySend = world.clients.length === 0 || isOurs;
+    this.hasPuts = maySend && (world.protocol.takesPuts ?? !isLeaderless(world));
   }
 
   /** Returns the node that died last. */
@@ -91,7 +102,7 @@ class Relief extends Dice {
     const { horizon } = this.scope;
     if (this.hasLeaders && this.percent(75))
       this.goOn(horizon >> 1, () => this.leader !== undefined);
-    if (this.percent(30)) this.goOn(this.below(horizon >> 1));
+    if (!this.hasLeaders || this.percent(30)) this.goOn(this.below(horizon >> 1));
     let away = this.drawMember(-1, 10);
     for (let acts = this.oneOf(ACTS); acts > 0; acts--) away = this.playAct(away);
     // The first steps of the replacement are part of the run, so the check may lose their messages.
@@ -201,7 +212,9 @@ class Relief extends Dice {
   /** False if there is no request to send, or no leader to send it to. */
   private request(): boolean {
     const { world, leader } = this;
-    const isForLeader = this.hasLeaders && this.percent(this.style.toLeader);
+    // Without a log, a node may become the leader only when it gets a request.
+    const needsLeader = leader !== undefined || hasLog(world);
+    const isForLeader = needsLeader && this.percent(this.style.toLeader);
     const node = isForLeader ? leader : this.below(world.nodes.length);
     const command = node === undefined || this.isAwaited() ? null : this.drawCommand();
     if (node === undefined || command === null) return false;

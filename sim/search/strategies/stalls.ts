@@ -7,7 +7,7 @@ import { finishRun, type SearchContext, type SearchStrategy } from '../search-st
 import type { Watch } from '../search-strategy.ts';
 import { mayHaveBackedOff, withProgressCheck } from './end-run.ts';
 import { RandomWalk } from './random-walk.ts';
-import { playRelief } from './relief.ts';
+import { mayHaveLeader, playRelief } from './relief.ts';
 
 /** A run before its check. */
 export interface Prefix extends Pick<Wish, 'victim'> {
@@ -22,17 +22,21 @@ type PlayPrefix = (number: number, watch?: Watch) => Prefix;
 /** A protocol that repeats nothing soon falls silent, so half of its runs are shorter. */
 const MOST_HALVINGS = 5;
 
-/** The shares of the runs of `stalls`. A schedule may end in a stall, which more events undo. */
-const SHARES = { relief: 15, phases: 4, walk: 1, scheduleAlone: 10 };
+/**
+ * The shares of the runs of `stalls`. Without a leader, a node seldom has to replace another. A
+ * schedule may end in a stall, which more events undo.
+ */
+const SHARES = { relief: 15, reliefWithoutLeader: 3, phases: 4, walk: 1, scheduleAlone: 10 };
 
 export const stalls = checking(
   'stalls',
   'a node replaces one that dies by degrees; after the liveness mode of TigerBeetle VOPR',
   (context) => {
-    const hasSchedule = context.copy(0, timed).eventIndex >= 0;
+    const start = context.copy(0, timed);
+    const hasSchedule = start.eventIndex >= 0;
     const relief: PlayPrefix = (number, watch) => playRelief(context, number, watch);
     const shares: [PlayPrefix, number][] = [
-      [relief, SHARES.relief],
+      [relief, mayHaveLeader(start) ? SHARES.relief : SHARES.reliefWithoutLeader],
       [phasesIn(context), SHARES.phases],
       [walksIn(context), SHARES.walk],
       [scheduleAlone(context), hasSchedule ? SHARES.scheduleAlone : 0],
