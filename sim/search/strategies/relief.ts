@@ -6,8 +6,8 @@
 import { EventKind, leftOf, streamOf, takeSteps } from '../../engine/index.ts';
 import { timed, type AnyMessage, type PendingEvent } from '../../engine/index.ts';
 import type { World } from '../../engine/index.ts';
-import { highestDecided, resolveNodes, type RequestFault } from '../../faults/index.ts';
-import { hasLog, showsDecisions } from '../../faults/index.ts';
+import { hasLog, highestDecided, resolveNodes, showsDecisions } from '../../faults/index.ts';
+import type { RequestFault } from '../../faults/index.ts';
 import { Dice } from '../attack/dice.ts';
 import { isLeaderless } from '../bounds.ts';
 import { driftClocks } from '../clocks.ts';
