@@ -43,7 +43,7 @@ lesson:
     Only n1 receives the entry, and crashes before its write ends. In correct Raft, what does n3 do?
   choices:
     - 'It commits the entry'
-    - 'It deletes the entry'
+    - 'It shortens its log'
     - 'It awaits a reply'
   answer: 3
   hint: 'What does an acknowledgement promise?'

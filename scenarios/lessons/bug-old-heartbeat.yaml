@@ -53,11 +53,11 @@ lesson:
   hide: [indexes]
   rule: 'Only a heartbeat that the follower has accepted confirms a read.'
   question: >
-    The late reply from n3 reaches n1. In correct Raft, what does c2 get?
+    The late reply from n3 reaches n1. In correct Raft, what does n1 do about the read?
   choices:
-    - 'The value 1'
-    - 'An empty value'
-    - 'No answer yet'
+    - 'It returns the value 1'
+    - 'It answers with nothing'
+    - 'It lets c2 keep waiting'
   answer: 3
   hint: 'Does this reply show that n3 still follows n1?'
   beats:

@@ -31,9 +31,9 @@ lesson:
   question: >
     The heartbeat reaches n1. In correct Raft, what happens to the entry of n1?
   choices:
-    - 'It is committed at once'
-    - 'It is replaced at once'
-    - 'It is left for now'
+    - 'It is committed'
+    - 'It is replaced'
+    - 'It is unchanged'
   answer: 3
   hint: 'Does the heartbeat say which entry the leader has at index 1?'
   beats:
@@ -49,9 +49,18 @@ lesson:
       say: >
         n2 stores the entry of term 2, so n3 commits it.
       focus: [n2, n3]
+    - when: event 7
+      say: >
+        Each AE says how far the leader has committed. That is how followers get their ✓.
+      focus: [n2, n3]
     - when: event 8
       say: >
-        The heartbeat of n3 says "committed up to index 1". It names no entry to compare.
+        n3 assumes that the log of n1 is empty. So its heartbeat names index 0, which always
+        matches.
+      focus: [n1, n3]
+    - when: event 8
+      say: >
+        The heartbeat carries no entry, and says "committed up to index 1".
       focus: [n1, n3]
       ask: true
     - when: event 9
@@ -61,7 +70,7 @@ lesson:
     - when: event 8
       restored: true
       say: >
-        Back to the heartbeat. It proves nothing about the entry that n1 has at index 1.
+        Back to the heartbeat. It proves that the logs match up to index 0, but not at index 1.
       focus: [n1]
     - when: event 9
       say: >

@@ -90,9 +90,13 @@ lesson:
       say: >
         This run follows Figure 8 of the Raft paper. n1 wins term 2.
       focus: [n1]
+    - when: event 8
+      say: >
+        n1 copies its no-op to all. It will get no reply, so index 1 stays uncommitted.
+      focus: [n1]
     - when: event 11
       say: >
-        n1 copies its no-op to all, but a client's x=1 only to n2.
+        n1 adds a client's x=1, which reaches only n2.
       focus: [n1, n2]
     - when: event 12
       say: >
@@ -110,9 +114,13 @@ lesson:
       say: >
         n1 restarts, and wins term 4. It adds a no-op at index 3.
       focus: [n1]
+    - when: event 28
+      say: >
+        n2 stores that no-op, but n3 needs x=1 first. Here each AE carries only one entry.
+      focus: [n2, n3]
     - when: event 29
       say: >
-        n1 copies x=1 to n3. Three of five servers now have this entry from term 2.
+        n3 stores x=1. Three of five servers now have this entry from term 2.
       focus: [n1, n2, n3]
       ask: true
     - when: event 31
@@ -124,9 +132,13 @@ lesson:
       say: >
         n1 is cut off. Look at the disk of n5: its log ends in term 3.
       focus: [n5]
+    - when: event 35
+      say: >
+        n5 restarts, and times out until it is a candidate in term 5.
+      focus: [n5]
     - when: event 39
       say: >
-        n5 restarts, and times out until it wins. The logs of n3 and n4 end in term 2.
+        n3 and n4 elect n5, although n3 has x=1. Their logs end in term 2, so they are behind.
       focus: [n3, n4, n5]
     - when: event 44
       say: >
@@ -139,12 +151,16 @@ lesson:
     - when: event 31
       restored: true
       say: >
-        Back to the replies. x=1 is from an earlier term, so n1 does not commit it yet.
+        Back to the replies. Indexes 1 and 2 are from an earlier term, so n1 commits neither yet.
       focus: [n1]
     - when: event 31
       say: >
         n1 waits until a majority has its no-op of term 4. Then n5 could no longer win.
       focus: [n1, n2, n3]
+    - when: event 31
+      say: >
+        The lamp is grey (○): nothing is committed, so it has nothing to compare.
+      part: lamps
     - when: event 47
       say: >
         Here n5 wins first, and overwrites x=1 again. That is safe: no client was told "ok".

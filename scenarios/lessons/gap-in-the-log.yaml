@@ -23,11 +23,11 @@ lesson:
   hide: [indexes]
   rule: 'A follower accepts entries only if the entry before them matches that of the leader.'
   question: >
-    x=1 arrives before the no-op. In correct Raft, what does the log of n2 hold then?
+    x=1 arrives before the no-op. In correct Raft, what does n2 do?
   choices:
-    - 'x=1 at index 1'
-    - 'x=1 at index 2'
-    - 'No entry at all'
+    - 'It appends x=1 to its log'
+    - 'It leaves a gap before x=1'
+    - 'It sends a refusal to n1'
   answer: 3
   hint: 'Can n2 tell whether it has missed something?'
   beats:

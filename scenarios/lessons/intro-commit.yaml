@@ -56,12 +56,16 @@ lesson:
       focus: [n2, n3]
     - when: event 14
       say: >
-        n1 counts itself and n2, a majority. So it commits x=1 (✓).
+        n1 and n2 are a majority, and x=1 is from the leader's own term. So n1 commits it (✓).
       focus: [n1, n2]
     - when: event 14
       say: >
         Only now does n1 apply the entry: it sets x to 1, and answers the client.
       focus: [n1]
+    - when: event 14
+      say: >
+        n2 has no ✓ yet. A follower learns of a commit from the leader's next AE.
+      focus: [n2]
     - when: event 17
       say: >
         n1 is cut off from the other servers. It adds a client's x=2, but cannot copy it.
@@ -82,8 +86,12 @@ lesson:
       part: logs
     - when: event 21
       say: >
-        Every majority includes a server with x=1. So no candidate without x=1 can win.
+        Every majority includes n1 or n2, which have x=1. So n3 cannot win.
       focus: [n2]
+    - when: event 21
+      say: >
+        Counting copies is safe only for an entry of the leader's own term. The lesson "Figure 8"
+        shows why.
     - when: event 25
       say: >
         Then n2 times out, and wins term 3. Its no-op has index 3, where n1 has x=2.

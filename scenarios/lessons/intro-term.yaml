@@ -32,11 +32,11 @@ lesson:
   needs: [lessons/first-election]
   hide: [lamps, indexes]
   question: >
-    n3 voted for n1 once, and later for n2. What does it do with x=1?
+    n2 and n3 once voted for n1. How many servers will store x=1, n1 included?
   choices:
-    - 'It stores it at index 2'
-    - 'It stores it at index 3'
-    - 'It does not store it'
+    - 'Three servers'
+    - 'Two servers'
+    - 'One server'
   answer: 3
   hint: 'Compare the terms in the circles.'
   beats:

@@ -29,13 +29,13 @@ lesson:
   time: 4m
   needs: [lessons/leader-tidies-up]
   hide: [indexes]
-  rule: 'A follower deletes an entry only if a new entry conflicts with it.'
+  rule: 'A follower cuts its log only where the leader sends an entry of another term.'
   question: >
     The heartbeat arrives. In correct Raft, what does n2 do?
   choices:
-    - 'It replies yes, and keeps its entry'
-    - 'It replies yes, and cuts its log'
-    - 'It replies no, and keeps its entry'
+    - 'It accepts, and keeps its log'
+    - 'It obeys, and drops the entry'
+    - 'It refuses, and asks again'
   answer: 1
   hint: 'Does anything in the heartbeat contradict the log of n2?'
   beats:
@@ -72,7 +72,7 @@ lesson:
     - when: event 5
       restored: true
       say: >
-        Back to the heartbeat. Nothing in it conflicts with the entry, so n2 keeps it.
+        Back to the heartbeat. It brings no entry to replace that of n2, so n2 keeps it.
       focus: [n2]
     - when: event 9
       say: >

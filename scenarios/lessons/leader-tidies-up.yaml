@@ -27,11 +27,11 @@ lesson:
   hide: [indexes]
   rule: 'A leader never deletes or overwrites an entry in its own log.'
   question: >
-    n2 is about to win term 2. In correct Raft, what does it do with its old entry?
+    n2 is about to win term 2. In correct Raft, what does it do with its old entry right then?
   choices:
-    - 'It keeps it without a ✓'
-    - 'It commits it at once'
-    - 'It deletes it at once'
+    - 'It leaves it uncommitted'
+    - 'It marks it as committed'
+    - 'It removes it from its log'
   answer: 1
   hint: 'What can n2 know about the copies on other servers?'
   beats:

@@ -42,11 +42,12 @@ lesson:
   needs: [lessons/pbft-view-change]
   rule: 'A replica executes a request only once it has three Commits for it.'
   question: >
-    Only n4 will be prepared, and then cut off. In correct PBFT, can another request get number 1?
+    Only n4 will be prepared, and then cut off. In correct PBFT, when can another request get number
+    1?
   choices:
-    - 'Yes, even in this view'
-    - 'Yes, in a later view'
-    - 'No, not in any view'
+    - 'In the same view'
+    - 'In a later view'
+    - 'In no view at all'
   answer: 2
   hint: 'A view change needs only three replicas. Which of them hold a certificate?'
   beats:

@@ -20,7 +20,8 @@ lesson:
   hide: [indexes]
   rule: 'A leader needs the votes of more than half of the servers.'
   question: >
-    Both servers will time out before any message arrives. In correct Raft, how many lead term 1?
+    A cluster of two servers has no leader. Both time out together: in correct Raft, how many will
+    lead term 1?
   choices:
     - 'Neither server'
     - 'One server'

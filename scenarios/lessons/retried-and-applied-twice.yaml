@@ -48,11 +48,14 @@ lesson:
   beats:
     - when: event 2
       say: >
-        n2 leads a cluster of two servers. The clients c1 and c2 keep texts there.
+        n2 leads two servers that store texts. The client c1 stays idle here.
       focus: [n2]
+    - when: event 5
+      say: >
+        c2 asks to append a word to the text k2. The word happens to be "c2.1;".
     - when: event 6
       say: >
-        c2 appends the word "c2.1;" to the text k2. The network duplicates its request.
+        A client numbers its requests. The network duplicates this request, with its number.
       ask: true
     - when: event 10
       say: >

@@ -31,9 +31,9 @@ lesson:
   question: >
     The request of n2 reaches n3. In correct Raft, what does n3 do?
   choices:
-    - 'It enters term 2, and votes yes'
-    - 'It enters term 2, and votes no'
-    - 'It stays in term 1, and votes no'
+    - 'It follows n2, and votes for it'
+    - 'It enters term 2, and refuses'
+    - 'It stays behind, and is silent'
   answer: 2
   hint: 'Compare the terms first, and then the logs.'
   beats:

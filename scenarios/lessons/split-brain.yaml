@@ -37,17 +37,22 @@ lesson:
   needs: [lessons/quorum-of-half]
   hide: [indexes]
   question: >
-    A client now asks n1 to write x=1. What does n1 do?
+    A client now asks n1 to write x=1. How far does the write get?
   choices:
-    - 'It stores x=1, and commits it'
-    - 'It stores x=1, and keeps waiting'
-    - 'It refuses x=1, and steps down'
+    - 'It is committed'
+    - 'It is stored'
+    - 'It is refused'
   answer: 2
   hint: 'How many servers can n1 reach? Does it know that?'
   beats:
     - when: event 17
       say: >
         n1 wins term 1 among five servers, and commits its no-op.
+      focus: [n1]
+    - when: event 17
+      say: >
+        A leader keeps its followers from timing out with a heartbeat: a regular AE, even without
+        entries.
       focus: [n1]
     - when: event 18
       say: >
@@ -60,7 +65,7 @@ lesson:
       focus: [n1, n2]
     - when: event 28
       say: >
-        n3 hears nothing from n1, times out, and wins term 2 on its side.
+        No heartbeat reaches n3. It times out, and wins term 2 on its side.
       focus: [n3]
     - when: event 38
       say: >
@@ -70,9 +75,14 @@ lesson:
       say: >
         n1 still believes that it leads, but it can commit nothing.
       focus: [n1]
+    - when: event 38
+      say: >
+        Nor may n1 answer a read from its outdated data. See the lesson "The reply to an old
+        heartbeat".
+      focus: [n1]
     - when: event 41
       say: >
-        The partition heals. n3 sends a heartbeat: a regular AE that shows that it is alive.
+        The partition heals, and n3 sends its next heartbeat.
       focus: [n3]
     - when: event 45
       say: >

@@ -28,9 +28,9 @@ lesson:
   question: >
     The delayed yes from n1 arrives. In correct Raft, what is n2 afterwards?
   choices:
-    - 'A candidate in term 2'
-    - 'The leader of term 2'
-    - 'A follower of n1 in term 1'
+    - 'A candidate'
+    - 'A leader'
+    - 'A follower'
   answer: 1
   hint: 'For which server has n1 voted in term 2?'
   beats:

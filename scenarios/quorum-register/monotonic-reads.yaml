@@ -27,9 +27,9 @@ lesson:
   question: >
     No client writes again. What can the later reads of c1 return?
   choices:
-    - 'Only the value 2'
-    - 'The value 2, or nothing'
-    - 'The value 2, or an error'
+    - 'The value 2 every time'
+    - 'An empty answer at times'
+    - 'An error now and then'
   answer: 2
   hint: 'Which replicas has the write reached?'
   beats:

@@ -65,9 +65,13 @@ lesson:
       say: >
         Again n1 leads three servers, and is about to add n4 and n5.
       focus: [n1]
+    - when: event 6
+      say: >
+        The entry again reads "add n4,n5". But it holds both lists of voters: a joint configuration.
+      focus: [n1]
     - when: event 11
       say: >
-        n1 logs a joint configuration, with the old list and the new one. Only n4 receives it.
+        Only n4 receives it. n1 and n4 now need a majority of each list.
       focus: [n1, n4]
     - when: event 16
       say: >
@@ -87,9 +91,13 @@ lesson:
         n2 is asked for the same change, and logs a joint configuration at index 3.
       focus: [n2]
       ask: true
+    - when: event 35
+      say: >
+        n1, n2 and n4 would do: two of the old three, and three of the new five.
+      focus: [n1, n2, n4]
     - when: event 68
       say: >
-        n2 commits it with n1 and n3: a majority of the old three, and of the new five.
+        Here n1 and n3 acknowledge it first. With n2, they also form both majorities, so n2 commits.
       focus: [n1, n2, n3]
     - when: event 68
       say: >

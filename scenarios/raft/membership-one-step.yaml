@@ -63,7 +63,11 @@ lesson:
       focus: [n1, n2, n3]
     - when: event 6
       say: >
-        n1 logs a change that adds n4 and n5. A server follows a change once it stores it.
+        n1 logs a change that adds n4 and n5. It binds each server that stores it, even uncommitted.
+      focus: [n1]
+    - when: event 6
+      say: >
+        In correct Raft, such a server needs two majorities: of the old three, and of the new five.
       focus: [n1]
     - when: event 11
       say: >
@@ -72,7 +76,7 @@ lesson:
       ask: true
     - when: event 16
       say: >
-        n4 times out, and n1 steps down to vote for it. Here three of the new five are enough.
+        n4 times out, and n1 steps down to vote for it. This n4 wins with the new majority alone.
       focus: [n1, n4, n5]
       pause: true
     - when: event 19

@@ -85,30 +85,34 @@ lesson:
   beats:
     - when: event 4
       say: >
-        n1 wins term 1 among four voters. Its no-op has reached no other server.
+        The voters are n1 to n4. n1 wins term 1, but its no-op reaches no other server.
       focus: [n1]
     - when: event 4
       say: >
-        A change of one server needs no joint configuration: old and new majorities always overlap.
+        Lists that differ by one server need no joint configuration: their majorities always
+        overlap.
       focus: [n5]
       ask: true
     - when: event 6
       say: >
-        This n1 logs the change at once, as Raft's author first described it. No other server
-        receives it.
+        This n1 logs the change at once, as Raft's author first described it.
       focus: [n1]
+    - when: event 6
+      say: >
+        No other server receives it. So only n1 has the list n1 to n5.
+      focus: [n1, n5]
     - when: event 11
       say: >
-        n2 hears nothing, times out, and wins term 2. It has never heard of n5.
+        n2 hears nothing, times out, and wins term 2. Its list is still n1 to n4.
       focus: [n2]
     - when: event 17
       say: >
-        n2 removes n1 at once. n2 and n3 are two of the remaining three, so that is committed.
+        n2 removes n1 at once, so its list is n2 to n4. It commits that with n3.
       focus: [n2, n3]
       pause: true
     - when: event 25
       say: >
-        n1 crashes, restarts and times out. With n4 and n5, it wins three of its five voters.
+        n1 crashes, restarts and times out. n1, n4 and n5 elect it: three of its list of five.
       focus: [n1, n4, n5]
     - when: event 28
       say: >
@@ -116,7 +120,11 @@ lesson:
       focus: [n3]
     - when: event 45
       say: >
-        n1 commits its own log. Two single changes have made two majorities that do not overlap.
+        n1 commits its own log with n4 and n5. That majority includes neither n2 nor n3.
+      focus: [n1, n2]
+    - when: event 45
+      say: >
+        The lists of n1 and n2 differ by two servers. So their majorities need not overlap.
       focus: [n1, n2]
     - when: event 6
       restored: true

@@ -38,7 +38,7 @@ lesson:
     No server crashes, and the partition lasts. How does the transaction end?
   choices:
     - 'n2 commits, and n3 waits'
-    - 'n2 aborts, and n3 aborts'
+    - 'n2 waits, and n3 waits'
     - 'n2 commits, and n3 aborts'
   answer: 3
   hint: 'What does the partition look like from each side?'

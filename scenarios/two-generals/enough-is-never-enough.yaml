@@ -28,7 +28,7 @@ lesson:
   question: >
     Suppose that the plan may name any message. Which choice makes it safe?
   choices:
-    - 'Any after the third'
+    - 'The fourth or later'
     - 'Any even one'
     - 'None of them'
   answer: 3

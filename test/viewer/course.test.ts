@@ -65,11 +65,36 @@ test.each(all.map(({ id, lesson }) => [id, lesson] as const))(
   },
 );
 
-type Guess = (lengths: number[], place: number) => boolean;
+const NEGATIVE = /\b(?:no|not|none|neither|nothing|never|without)\b/i;
+const wordSet = (text: string) => new Set(text.toLowerCase().match(/[\w=]+/g));
+
+/** For each choice, how many of its words the other choices repeat. */
+function sharedWords(choices: readonly string[]): number[] {
+  const sets = choices.map(wordSet);
+  return sets.map((own) =>
+    sum(
+      sets
+        .filter((other) => other !== own)
+        .map((other) => [...own].filter((word) => other.has(word)).length),
+    ),
+  );
+}
+
+interface Forms {
+  readonly lengths: number[];
+  readonly shared: number[];
+  readonly negative: boolean[];
+}
+
+type Guess = (forms: Forms, place: number) => boolean;
 const guesses: Record<string, Guess> = {
-  'the longest': (lengths, i) => lengths[i] === Math.max(...lengths),
-  'the shortest': (lengths, i) => lengths[i] === Math.min(...lengths),
-  'the one of middle length': (lengths, i) => lengths[i] === lengths.toSorted((a, b) => a - b)[1],
+  'the longest': ({ lengths }, i) => lengths[i] === Math.max(...lengths),
+  'the shortest': ({ lengths }, i) => lengths[i] === Math.min(...lengths),
+  'the one of middle length': ({ lengths }, i) =>
+    lengths[i] === lengths.toSorted((a, b) => a - b)[1],
+  'the one most like the others': ({ shared }, i) => shared[i] === Math.max(...shared),
+  'the one least like the others': ({ shared }, i) => shared[i] === Math.min(...shared),
+  'a negative one': ({ negative }, i) => negative[i] === true || !negative.includes(true),
   'the first': (_, i) => i === 0,
   'the second': (_, i) => i === 1,
   'the third': (_, i) => i === 2,
@@ -78,8 +103,12 @@ const guesses: Record<string, Guess> = {
 test.each(Object.entries(guesses))('picking %s is about as good as chance', (_name, picks) => {
   // Among equal choices, the student picks one at random.
   const wins = all.map(({ lesson: { choices = [], answer = 0 } }) => {
-    const lengths = choices.map(({ length }) => length);
-    const picked = [...lengths.keys()].filter((i) => picks(lengths, i));
+    const forms = {
+      lengths: choices.map(({ length }) => length),
+      shared: sharedWords(choices),
+      negative: choices.map((choice) => NEGATIVE.test(choice)),
+    };
+    const picked = [...choices.keys()].filter((i) => picks(forms, i));
     return picked.includes(answer - 1) ? 1 / picked.length : 0;
   });
   expect(Math.abs(sum(wins) / all.length - 1 / 3)).toBeLessThanOrEqual(0.1);

@@ -115,6 +115,7 @@ describe.skipIf(chromiumPath === null)('links and challenges', () => {
     await click(`start again, ${SOLUTIONS['lessons/short-log-wins']}`);
     await open(await copiedLink());
     expect(await narration()).toMatch(/Solved.*4 of 5/);
+    expect(await page.locator('.indexes').count(), 'its lesson hides them').toBe(0);
     await click('the lesson');
     expect(await page.isVisible('#lesson-next')).toBe(true);
   });

@@ -134,7 +134,7 @@ describe.skipIf(chromiumPath === null)('the stage', () => {
     await goTo(page, 710);
     expect(await label('n4'), 'the fork has no crash').toMatch(/follower.*Byzantine/);
     await user.faster();
-    expect(await page.textContent('.speed')).toBe('1/25');
+    expect(await page.textContent('.speed')).toBe('25× slower');
 
     const files = { 'save trace': `${name}.msgpack`, scenario: `${name}.yaml` };
     for (const [what, file] of Object.entries(files)) {

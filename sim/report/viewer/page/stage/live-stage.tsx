@@ -3,6 +3,7 @@ import { computed } from '@preact/signals';
 import { useLayoutEffect } from 'preact/hooks';
 import type { Moment } from '../../live/request.ts';
 import { save } from '../actions.ts';
+import { lesson } from '../app-state.ts';
 import { Keyed } from './action-bar.tsx';
 import { challengeParts } from './challenge.tsx';
 import { LiveSetup } from './live-setup.tsx';
@@ -44,9 +45,11 @@ export function LiveStage() {
   if (shown === null) return <p class="empty">{remark.value}</p>;
   const parts = challengeParts();
   const advice = parts === null ? adviceFor(shown) : null;
+  // A challenge leaves out the leader's indexes if its lesson does, because nothing explains them.
+  const hidesIndexes = parts !== null && lesson.value?.hide.includes('indexes') === true;
   return (
     <Stage
-      scene={shown.scene}
+      scene={hidesIndexes ? { ...shown.scene, progress: [] } : shown.scene}
       clock={liveClock}
       controls={{
         ...controls,
@@ -115,7 +118,7 @@ function Timeline({ shown }: { shown: Moment }) {
       <button type="button" data-key="-" aria-label="slower" onClick={change(-1)}>
         −
       </button>
-      <span class="speed">{slowdown === 1 ? 'real time' : `1/${slowdown}`}</span>
+      <span class="speed">{slowdown === 1 ? 'real time' : `${slowdown}× slower`}</span>
       <button type="button" data-key="+" aria-label="faster" onClick={change(1)}>
         +
       </button>
