@@ -16,7 +16,7 @@ import {
   type Violation,
   type Watcher,
 } from './monitor.ts';
-import { stallCheckOf } from './outcomes.ts';
+import { askLookout, hasLastingFaults, lookoutsOf } from './lookouts.ts';
 import type { NodeView } from './view.ts';
 import type { World } from './world-interface.ts';
 import { BEYOND_BOUNDS, checkWarnings, MALFORMED_LIE, stopIfAsked } from './warnings.ts';
@@ -91,9 +91,10 @@ export function checkAtEnd(world: World, isTimeUp: boolean): Violation | null {
   checkAtStop(world);
   if (isDecided(world) || !hasEnded(world, isTimeUp)) return world.violation;
   for (const { id, monitor } of world.watchers) {
-    const finding = isSpent(world, id) ? null : asked(world, id, () => monitor.atEnd?.(world));
+    const finding = isSpent(world, id) ? null : monitor.atEnd?.(world);
     if (finding && !isDecided(world)) report(world, id, -1, diagnosed(world, id, finding));
   }
+  if (hasLastingFaults(world)) lookOut(world, -1, (monitor) => monitor.atEnd?.(world));
   // The caller runs `finally` only for a run without a violation, and then asks again.
   if (world.violation?.isKnown === true && world.unjudged.includes(FINAL_CHECK)) {
     world.violation = null;
@@ -106,34 +107,18 @@ export function checkAtEnd(world: World, isTimeUp: boolean): Violation | null {
 export function checkAtStop(world: World): void {
   for (const { id, monitor } of world.watchers) {
     if (monitor.atStop === undefined || isSpent(world, id)) continue;
-    report(
-      world,
-      id,
-      -1,
-      asked(world, id, () => monitor.atStop?.(world)),
-    );
+    report(world, id, -1, monitor.atStop(world));
   }
+  if (hasLastingFaults(world)) lookOut(world, -1, (monitor) => monitor.atStop?.(world));
 }
 
-function hasLastingFaults({ director, config }: World): boolean {
-  return (director?.lasting ?? 0) > 0 && config.excusesStall !== undefined;
-}
-
-/**
- * Calls a monitor. A check of progress does not wait for faults that never end, so it sees a stall
- * under them. That stall is then excused, and told.
- */
-function asked(world: World, id: string, call: () => Finding | null | undefined): Finding | null {
-  world.looksForStall = hasLastingFaults(world) && stallCheckOf(world.config, id) !== null;
-  try {
-    return call() ?? null;
-  } finally {
-    world.looksForStall = false;
+/** `node`: that of the event, or -1. */
+function lookOut(world: World, node: number, call: Parameters<typeof askLookout>[2]): void {
+  for (const lookout of lookoutsOf(world)) {
+    const { id, correctOnly } = lookout;
+    if ((correctOnly && node >= 0 && world.isByzantine(node)) || isSpent(world, id)) continue;
+    report(world, id, -1, askLookout(world, lookout, call));
   }
-}
-
-function askedAfterEvent(world: World, { id, monitor }: Watcher, node: number): Finding | null {
-  return asked(world, id, () => monitor.afterEvent(world, node));
 }
 
 /** A run has not ended while an event that was due before its end is pending. */
@@ -299,18 +284,20 @@ function checkNode(world: World, node: number, blamed: number): void {
   if (lastEpoch !== undefined) noteEpoch(world, node, lastEpoch);
   followDecisions(world, node);
   const { watchers } = world;
-  const isLasting = hasLastingFaults(world);
   for (let i = 0; i < watchers.length; i++) {
-    const watcher = watchers[i] as Watcher;
-    const { id, monitor, correctOnly } = watcher;
+    const { id, monitor, correctOnly } = watchers[i] as Watcher;
     if ((correctOnly && world.isByzantine(node)) || isSpent(world, id)) continue;
-    const finding = isLasting
-      ? askedAfterEvent(world, watcher, node)
-      : monitor.afterEvent(world, node);
+    const finding = monitor.afterEvent(world, node);
     if (finding === null) continue;
     report(world, id, blamed, finding);
     if (isDecided(world) || world.usage.ignored !== null) return;
   }
+  if (hasLastingFaults(world)) lookOutAfterEvent(world, node);
+}
+
+/** It is a function of its own, so that `checkNode` creates no closure. */
+function lookOutAfterEvent(world: World, node: number): void {
+  lookOut(world, node, (monitor) => monitor.afterEvent(world, node));
 }
 
 function followDecisions(world: World, node: number): void {
@@ -327,11 +314,7 @@ function checkClients(world: World): void {
   if (world.usage.ignored !== null) return;
   for (const { id, monitor } of world.watchers) {
     if (monitor.afterClient === undefined || isSpent(world, id)) continue;
-    report(
-      world,
-      id,
-      -1,
-      asked(world, id, () => monitor.afterClient?.(world)),
-    );
+    report(world, id, -1, monitor.afterClient(world));
   }
+  if (hasLastingFaults(world)) lookOut(world, -1, (monitor) => monitor.afterClient?.(world));
 }

@@ -182,7 +182,7 @@ export type { ShownOperation } from './monitor.ts';
 export { ENDED_EARLY } from './warnings.ts';
 export { NODE_DOWN, WARNING_GROUP, warningIdsIn, warningsOfMonitor } from './warnings.ts';
 export { CHECK_CUT, IDLE_LAG, LATER_STALL, STALL_EXCUSED, STALLED } from './outcomes.ts';
-export { faultsToCome, isAwaited, noteOutcome, outcomesIn } from './outcomes.ts';
+export { adoptOutcomes, faultsToCome, isAwaited, noteOutcome, outcomesIn } from './outcomes.ts';
 export { stallCheckOf, stopsAt, type CheckOutcome } from './outcomes.ts';
 export type { Warning, WarningSource } from './warnings.ts';
 export { writeStopsIn, type WriteStop } from './nodes/write-stops.ts';

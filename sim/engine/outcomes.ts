@@ -6,8 +6,11 @@ import type { World, WorldConfig } from './world-interface.ts';
 export type CheckOutcome = { readonly invariant: string } & (
   | { readonly outcome: 'decided'; readonly cause?: 'single-decision' }
   | { readonly outcome: 'open'; readonly cause?: never }
-  /** It saw a stall, which a fault may explain. `cause` is that fault, as a story tells it. */
-  | { readonly outcome: 'excused'; readonly cause: string }
+  /**
+   * It saw a stall, which a fault may explain. `cause` is that fault, as a story tells it. With
+   * `isFinal`, that was on a copy of the run, so nothing that the run does later makes it void.
+   */
+  | { readonly outcome: 'excused'; readonly cause: string; readonly isFinal?: boolean }
   /** A limit on events ended it before its deadline: that of a search's check, or the run's. */
   | { readonly outcome: 'cut'; readonly cause: 'check' | 'run' }
   /** It saw a stall under a demand that the test has not made. */
@@ -29,8 +32,15 @@ export function noteOutcome(world: World, outcome: CheckOutcome): void {
 export function outcomesIn(world: World): readonly CheckOutcome[] {
   const { outcomes = [] } = world;
   return outcomes.filter(
-    ({ invariant, outcome }) => outcome !== 'excused' || world.unjudged.includes(invariant),
+    (one) => one.outcome !== 'excused' || one.isFinal || world.unjudged.includes(one.invariant),
   );
+}
+
+/** Gives the run the outcomes that a copy of it has noted. The copy must have begun without any. */
+export function adoptOutcomes(world: World, copy: World): void {
+  for (const one of outcomesIn(copy)) {
+    noteOutcome(world, one.outcome === 'excused' ? { ...one, isFinal: true } : one);
+  }
 }
 
 /** The id of the warning that tells this outcome, or null if it needs none. */

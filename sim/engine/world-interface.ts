@@ -61,6 +61,8 @@ export interface World extends WorldView {
   excused?: readonly string[] | undefined;
   /** Replaced, never mutated, because forks share it. */
   outcomes?: readonly CheckOutcome[] | undefined;
+  /** See lookouts.ts. */
+  lookouts?: readonly Watcher[] | undefined;
   /** While it is set, `faultsPending` leaves out `Director.lasting`. */
   looksForStall?: boolean;
   /** When the next check for withheld events is due; see withheld.ts. */

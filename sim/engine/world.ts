@@ -70,6 +70,7 @@ class Cluster implements World {
   withheldAt: World['withheldAt'] = -1;
   excused: World['excused'] = undefined;
   outcomes: World['outcomes'] = undefined;
+  lookouts: readonly Watcher[] | undefined;
   looksForStall = false;
   nextLookAt = LOOK_US;
   heldParts: readonly HeldPart[] = [];
@@ -145,6 +146,7 @@ class Cluster implements World {
       this.withheldAt = parent.withheldAt;
       this.excused = parent.excused;
       this.outcomes = parent.outcomes;
+      this.lookouts = parent.lookouts && forkWatchers(parent.lookouts);
       this.looksForStall = parent.looksForStall === true;
       this.nextLookAt = parent.nextLookAt;
       this.heldParts = parent.heldParts;

@@ -97,7 +97,7 @@ export {
   showsDecisions,
   coreProgressMonitor,
 } from './progress.ts';
-export { isProbe, probe, PROBE_US, PROBES, PROGRESS } from './progress.ts';
+export { isProbe, lastProbeIn, probe, PROBE_US, PROBES, PROGRESS } from './progress.ts';
 export { groups } from './reach.ts';
 export { scheduleTimed, Timeline, withTimeline } from './timeline.ts';
 export { list, ms, verb } from './format.ts';

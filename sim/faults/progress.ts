@@ -48,6 +48,15 @@ export function probe(value: number): RequestFault {
   return { kind: 'request', node: '{leader}', command: { type: 'put', key: PROBE_KEY, value } };
 }
 
+/** The value of the run's latest such put, or 0. A rule may demand that no command comes twice. */
+export function lastProbeIn({ struck }: World): number {
+  for (let link = struck; link !== null; link = link.before) {
+    const fault = link.action as Fault;
+    if (fault.kind === 'request' && isProbe(fault)) return Number(fault.command['value']) || 0;
+  }
+  return 0;
+}
+
 /** The highest position that a running node knows to be decided. */
 export function highestDecided(world: World): number {
   return Math.max(...world.nodes.map(({ index }) => observe(world, index)?.decided ?? 0));

@@ -130,7 +130,7 @@ export class Timeline implements Director {
     // The deadlines of liveness begin only now.
     if (!wasBlocked || this.isBlocked) return;
     world.lastFaultAt = world.now;
-    world.excused = undefined;
+    world.excused = world.lookouts = undefined;
   }
 
   /** Schedules the entries whose condition now holds. Returns whether there were any. */

@@ -101,3 +101,8 @@ export const faultless: Scope = Object.freeze({
   partitions: 0,
   lies: 0,
 });
+
+/** Whether only a built-in protocol that promises progress runs, with its own checks. */
+export function hasOnlyOurCode({ furtherDemands }: Scope): boolean {
+  return furtherDemands === 'fail';
+}

@@ -29,6 +29,7 @@ const examples: Readonly<Record<string, unknown>> = {
   twin: { state: {}, disk: new Disk(), timers: [timer] },
   lastArrival: new Map([[1, 2]]),
   watchers: [],
+  lookouts: [],
   owner: undefined,
 };
 /** These follow from the configuration. */

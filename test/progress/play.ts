@@ -43,7 +43,10 @@ export function toldByRun(id: string, subject: Subject): string {
   const violation = world.violation ?? world.finish();
   if (violation !== null) return `violates ${violation.invariant}`;
   const tally = tallyRun(subject, world);
-  if (tally.cut === 1) return 'reaches max_events';
+  // If every run reaches that limit, it is the reason of the whole test.
+  if (tally.cut === 1 && world.unjudged.includes(id)) {
+    return 'undecided at max_events';
+  }
   return codesIn(tally) || (world.unjudged.includes(id) ? 'undecided' : 'passes');
 }
 

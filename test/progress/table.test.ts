@@ -48,7 +48,7 @@ describe.each(Object.entries(ROWS))('%s', (name, row) => {
 
   slow('a flooding stall fails, or its limit is told', async () => {
     const limited = { max_events: 2000, schedule: undefined, ...scheduling([...before]) };
-    expect(await run('flooding', limited)).toBe('reaches max_events');
+    expect(await run('flooding', limited)).toBe('undecided at max_events');
     expect([violation, 'progress-check-cut']).toContain(await search('flooding', {}, 2));
   });
 
@@ -61,6 +61,12 @@ describe.each(Object.entries(ROWS))('%s', (name, row) => {
     // A rule may say what nodes do while they make no progress, so a schedule does not excuse it.
     const told = id.startsWith('eventually/') ? violation : 'stall-excused';
     expect(await run('silent', {}, [excuse])).toBe(told);
+  });
+
+  slow('without a quorum, the right protocol neither fails nor passes', async () => {
+    const faults = [{ at: '3ms', crash: ['n1', 'n2', 'n3'] }];
+    const told = await run('none', { faults, duration: '60s' });
+    expect(['stall-excused', 'undecided']).toContain(told);
   });
 
   slow('the right protocol passes without a warning, also under loss', async () => {

@@ -21,7 +21,7 @@ export function dispatch(
     world.lastFaultAt = world.now;
     const action = (world.lastFault = event.payload as FaultAction);
     // Every check of progress begins anew, also one whose stall was excused.
-    if (action.kind !== 'request') world.excused = undefined;
+    if (action.kind !== 'request') world.excused = world.lookouts = undefined;
     const done = world.config.performFault(world, action);
     world.struck = { action, done, at: world.now, event: world.eventIndex, before: world.struck };
     world.observer?.onFault?.(done);

@@ -2,7 +2,7 @@
 import { isAwaited, run, takeSteps, type Limits, type World } from '../../engine/index.ts';
 import type { RequestFault } from '../fault.ts';
 import { resolveNodes } from '../nodes.ts';
-import { probe } from '../progress.ts';
+import { lastProbeIn, probe } from '../progress.ts';
 import { isClusterCheck, isMemberCheck } from './checks.ts';
 import { fieldOf, hasLog } from './goal.ts';
 
@@ -95,7 +95,7 @@ export function sendCommands(
  * and the backups of PBFT suspect their primary only if they wait for one.
  */
 function requestFor(world: World, number: number): RequestFault {
-  const request = probe(number + 1);
+  const request = probe(lastProbeIn(world) + 1);
   const hasLeader = resolveNodes(world, [request.node]).length > 0;
   if (hasLog(world) || (hasLeader && number % 2 === 0)) return request;
   const running = world.nodes.filter(({ status }) => status === 'up');

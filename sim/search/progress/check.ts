@@ -7,13 +7,14 @@
  * The phase of the test's own monitors continues the run. The commands for a class and all further
  * requests go to a copy, so they disturb neither a history nor a test that has not asked for them.
  */
-import { aside, isEventual, LATER_STALL, NotSimulatedError } from '../../engine/index.ts';
+import { adoptOutcomes, aside, handlersDoNotThrow, isEventual } from '../../engine/index.ts';
+import { LATER_STALL, NotSimulatedError } from '../../engine/index.ts';
 import { noteOutcome, STALLED, stopsAt, timed, unlessKnown } from '../../engine/index.ts';
 import type { CheckOutcome, Invariant, Violation, Watcher, World } from '../../engine/index.ts';
 import { everyMemberDecides, IDLE_PROGRESS, isMemberCheck } from '../../faults/index.ts';
 import { LOG_STAYS_BEHIND, MEMBER_PROGRESS, namesMemberProgress } from '../../faults/index.ts';
 import { hasLog, PROGRESS } from '../../faults/index.ts';
-import type { Scope } from '../scope.ts';
+import { hasOnlyOurCode, type Scope } from '../scope.ts';
 import { faultFreeAfter, type Played, type Watch } from '../search-strategy.ts';
 import { adoptWarnings } from './bare-quorum.ts';
 import { availableNodes } from './core.ts';
@@ -67,6 +68,7 @@ function withPhase(played: Played, plan: Plan, watch?: Watch): [Played, boolean]
   const isInTime = world.violation === null && playPhase(world, taken);
   const violation = world.violation ?? world.finish();
   if (twin) adoptWarnings(world, twin.world);
+  if (twin && taken === plan) adoptOutcomes(world, twin.world);
   const events = played.events + eventsIn(world) + (twin ? eventsIn(twin.world) : 0);
   return [{ events, violation, world, worldSeed, ...faultFree }, isInTime];
 }
@@ -77,6 +79,7 @@ function withPhase(played: Played, plan: Plan, watch?: Watch): [Played, boolean]
  */
 function twinOf(ended: World, plan: Plan): { world: World; plan: Plan } | null {
   const world = ended.fork(timed);
+  world.outcomes = undefined;
   try {
     loseAsPlanned(world, plan);
     playPhase(world, plan);
@@ -101,8 +104,7 @@ function withCommands(played: Played, check: Check, watch?: Watch): Played {
   const { world, worldSeed, repeat, faultFreeFrom } = played;
   const { plan, scope } = check;
   const ask = (): Asked => askOnCopy(world, check);
-  const mayFail =
-    scope.furtherDemands === 'fail' || (plan.asksMembers && namesMemberProgress(world));
+  const mayFail = hasOnlyOurCode(scope) || (plan.asksMembers && namesMemberProgress(world));
   const asked = mayFail ? ask() : aside(ask);
   const events = played.events + (asked?.world ?? world).counters.events - world.counters.events;
   const violation = asked?.world.violation ?? null;
@@ -119,7 +121,7 @@ function withCommands(played: Played, check: Check, watch?: Watch): Played {
   return { ...failed, repeat: (again) => withCommands(repeat(again), check, again) };
 }
 
-function askOnCopy(ended: World, { plan }: Check, watch?: Watch): Asked {
+function askOnCopy(ended: World, { plan, scope }: Check, watch?: Watch): Asked {
   const world = ended.fork(timed);
   world.outcomes = undefined;
   world.watchers = watchersOfCopy(world, plan);
@@ -138,7 +140,8 @@ function askOnCopy(ended: World, { plan }: Check, watch?: Watch): Asked {
   const hasOneDecision = memberOutcomesIn(world).some(({ cause }) => cause === 'single-decision');
   if (hasPassed && asksFurther(plan) && !hasOneDecision) {
     const outcomes = memberOutcomesIn(world);
-    askFurther(world, plan);
+    if (hasOnlyOurCode(scope)) askFurther(world, plan);
+    else askUsersCodeFurther(world, plan);
     return { world, outcomes, isFurther: true };
   }
   // The others return to a settled leader, so no election hides a flaw in catching up.
@@ -149,6 +152,13 @@ function askOnCopy(ended: World, { plan }: Check, watch?: Watch): Asked {
     askMembers(world);
   }
   return { world, outcomes: memberOutcomesIn(world), isFurther: false };
+}
+
+/** An error that only these requests reach is a finding under a new demand, so it only warns. */
+function askUsersCodeFurther(world: World, plan: Plan): void {
+  if (aside(() => askFurther(world, plan)) !== null) return;
+  const { id: invariant } = handlersDoNotThrow;
+  noteOutcome(world, { invariant, outcome: 'stalled', cause: 'further-requests' });
 }
 
 /**
@@ -174,7 +184,7 @@ function memberChecksOf({ config }: World): Invariant[] {
 function memberOutcomesIn(world: World): CheckOutcome[] {
   const { watchers, unjudged } = world;
   return watchers
-    .filter(({ id }) => isMemberCheck(id))
+    .filter(({ id }) => isMemberCheck(id) && world.excused?.includes(id) !== true)
     .map(({ id: invariant, monitor }): CheckOutcome => {
       if (unjudged.includes(invariant)) return { invariant, outcome: 'open' };
       const isSingle = monitor.tallied?.(world).includes('single-decision') === true;
@@ -189,15 +199,12 @@ function endsRun({ world, isFurther }: Asked, violation: Violation, scope: Scope
   const { stopsAtWarning, invariants } = config;
   const isAskedWarning = stopsAtWarning !== undefined && key === stopsAtWarning.split(':')[0];
   if (invariant === IDLE_PROGRESS || isAskedWarning) return true;
-  const isNamed = namesMemberProgress(world);
   if (isFurther) {
-    // A test that names a check of a class has its rules of safety checked under commands too.
-    if (isNamed && invariants.some((one) => one.id === invariant && !isEventual(one))) return true;
     // Without a log, the requests of that check need not reach a node that may lead.
     const isFair = invariant !== PROGRESS || hasLog(world);
-    return (isFair && scope.furtherDemands === 'fail') || stopsAt(config, LATER_STALL, invariant);
+    return (isFair && hasOnlyOurCode(scope)) || stopsAt(config, LATER_STALL, invariant);
   }
-  if (isNamed) return true;
+  if (namesMemberProgress(world)) return true;
   if (invariant !== MEMBER_PROGRESS) return false;
   if (stopsAtWarning === STALLED) return true;
   // A run that is repeated with fewer invariants keeps its scope.
@@ -224,8 +231,8 @@ export function keepOutcomes(
     .filter((id) => copy.violation === null && copy.watchers.some((one) => one.id === id))
     .filter((id) => world.config.invariants.some((one) => one.id === id && isEventual(one)))
     .map((invariant): CheckOutcome => ({ invariant, outcome: 'decided' }));
-  for (const outcome of [...outcomes, ...seen, ...(copy.outcomes ?? [])])
-    noteOutcome(world, outcome);
+  for (const outcome of [...outcomes, ...seen]) noteOutcome(world, outcome);
+  adoptOutcomes(world, copy);
   const { invariant } = unlessKnown(copy.violation) ?? {};
   if (invariant !== undefined && (isFurther || isMemberCheck(invariant))) {
     noteOutcome(world, {

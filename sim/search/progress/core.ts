@@ -4,7 +4,7 @@ import { decidersOf, hasLog, resolveNodes, shuffled } from '../../faults/index.t
 import { observationOf } from '../observation.ts';
 import { inFlight } from '../phases/losses.ts';
 import type { Rng } from '../rng.ts';
-import type { Scope } from '../scope.ts';
+import { hasOnlyOurCode, type Scope } from '../scope.ts';
 
 /** The nodes that run, and as many of the others as the bounds allow to restart. */
 export function availableNodes(world: World): number[] {
@@ -56,7 +56,7 @@ export function drawSurvivors(world: World, scope: Scope, rng: Rng, victim?: num
       : scope.faults.destroy?.includes(world.nodeIds[node] as string) === true;
   const order = [...preferred, ...(isSparing ? [] : inRandomOrder(world, rng))];
   // Only Schism's own monitors are known to excuse a node that has missed a change of members.
-  const asksNewest = scope.furtherDemands === 'fail' && rng.below(2) === 0;
+  const asksNewest = hasOnlyOurCode(scope) && rng.below(2) === 0;
   const decides = decidersOf(world, asksNewest ? foremost : undefined);
   return withoutSpare(world, order.filter(mayStayDown), decides);
 }

@@ -5,7 +5,7 @@
 import { isAwaited, noteOutcome, type Monitor, type World } from '../../engine/index.ts';
 import { coreProgressMonitor, highestDecided, IDLE_PROGRESS } from '../../faults/index.ts';
 import { idleDeadlineUs, isMemberCheck, laggingMembers, probe } from '../../faults/index.ts';
-import { lastEventOfCheck, PROGRESS, referenceIn } from '../../faults/index.ts';
+import { lastEventOfCheck, lastProbeIn, PROGRESS, referenceIn } from '../../faults/index.ts';
 import { sendCommands, showsDecisions, unaskedIdleMonitor } from '../../faults/index.ts';
 import { needsAllNodes, spareMonitorsOfAllNodes, unstatedIn } from './bare-quorum.ts';
 import { availableNodes } from './core.ts';
@@ -84,8 +84,8 @@ function sendProbes(world: World, plan: Plan): boolean {
   const lastEvent = world.counters.events + MOST_EVENTS_OF_PROBES;
   const hasAnswered = (): boolean => world.violation !== null || !isAwaited(world, PROGRESS);
   let isInTime = true;
-  for (let value = 1; isInTime && value <= most && !hasAnswered(); value++) {
-    perform(world, probe(value));
+  for (let sent = 0; isInTime && sent < most && !hasAnswered(); sent++) {
+    perform(world, probe(lastProbeIn(world) + 1));
     isInTime = pass(world, world.now + pace.eachUs, hasAnswered);
     isInTime &&= hasAnswered() || world.counters.events < lastEvent;
   }

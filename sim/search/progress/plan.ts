@@ -5,7 +5,7 @@ import { PROBE_US, PROBES, showsDecisions, wholePhaseUs } from '../../faults/ind
 import { isLeaderless } from '../bounds.ts';
 import { driftBoundOf } from '../clocks.ts';
 import type { Rng } from '../rng.ts';
-import type { Scope } from '../scope.ts';
+import { hasOnlyOurCode, type Scope } from '../scope.ts';
 import { needsAllNodes, unstatedIn } from './bare-quorum.ts';
 import { availableNodes, decidesByQuorum, drawSurvivors, latestSender } from './core.ts';
 
@@ -115,7 +115,7 @@ export function drawPlan(world: World, scope: Scope, rng: Rng, wish: Wish): Plan
     ...(isAsked && drawLosses(world, scope, rng)),
     twinCore: hasTwin && unstatedIn(world.config).length > 0 ? quorum : undefined,
     // A user's protocol may rightly depend on clocks that agree.
-    keepsClocks: !hasPhase || (scope.furtherDemands === 'fail' && oneIn(2)),
+    keepsClocks: !hasPhase || (hasOnlyOurCode(scope) && oneIn(2)),
     waitsIdle,
     furtherRounds: mayAskFurther && isAsked ? drawFurtherRounds(world, scope, rng) : 0,
     missedNews: mayAskFurther && waitsIdle ? drawMissedNews(scope, rng) : undefined,
@@ -149,7 +149,7 @@ function drawFurtherRounds(world: World, scope: Scope, rng: Rng): number {
   const drawn = FURTHER_ROUNDS[rng.below(FURTHER_ROUNDS.length)] ?? 0;
   // Without a request, a protocol that has no log may have nothing to show its progress by.
   const getsNoRequest = !takesProbes(world) && scope.memberCheck === undefined;
-  const isIdle = getsNoRequest && world.clients.length === 0 && scope.furtherDemands === 'fail';
+  const isIdle = getsNoRequest && world.clients.length === 0 && hasOnlyOurCode(scope);
   return isIdle ? Math.max(1, drawn) : drawn;
 }
 

@@ -16,6 +16,7 @@ import { faultFreeAfter, type SearchStrategy } from '../search-strategy.ts';
 import { spareMonitorsOfAllNodes } from '../progress/bare-quorum.ts';
 import { awaitAnswers } from '../progress/waits.ts';
 import { Rng } from '../rng.ts';
+import { hasOnlyOurCode } from '../scope.ts';
 
 /** With a slow disk most crashes hit a write, because only then is something lost. */
 const UNAIMED_ONE_IN = 3;
@@ -62,8 +63,8 @@ export const crashes: SearchStrategy = {
       if (clients?.workload.finalReads && world.now < untilUs)
         runWorld(world, { untilUs, maxEvents });
       // A user's monitor that states its deadline has not asked this strategy to outlast it.
-      const isAwaited = wholePhaseUs(world.config) > 0 || context.scope.furtherDemands === 'fail';
-      if (isAwaited && excuseIn(world) === null)
+      const isOutlasted = wholePhaseUs(world.config) > 0 || hasOnlyOurCode(context.scope);
+      if (isOutlasted && excuseIn(world) === null)
         awaitAnswers(world, world.config.invariants, 0, true);
       if (world.violation === null) world.finish();
       const { violation, counters } = world;

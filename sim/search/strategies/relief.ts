@@ -17,7 +17,7 @@ import { loseMessages } from '../phases/losses.ts';
 import { decidesByQuorum } from '../progress/core.ts';
 import { perform } from '../progress/end-faults.ts';
 import { Rng } from '../rng.ts';
-import type { Scope } from '../scope.ts';
+import { hasOnlyOurCode, type Scope } from '../scope.ts';
 import type { SearchContext, Watch } from '../search-strategy.ts';
 import type { Prefix } from './stalls.ts';
 
@@ -88,7 +88,7 @@ class Relief extends Dice {
     this.world = world;
     this.scope = scope;
     // A user's code may rightly rely on timers that never fire early.
-    const isOurs = scope.furtherDemands === 'fail';
+    const isOurs = hasOnlyOurCode(scope);
     const { assumesSynchrony, leaseTimers } = world.protocol;
     this.mayTimeOut = isOurs && assumesSynchrony !== true && !leaseTimers;
     this.hasLeaders = mayHaveLeader(world);
@@ -216,7 +216,7 @@ class Relief extends Dice {
     const needsLeader = leader !== undefined || hasLog(world);
     const isForLeader = needsLeader && this.percent(this.style.toLeader);
     const node = isForLeader ? leader : this.below(world.nodes.length);
-    const command = node === undefined || this.isAwaited() ? null : this.drawCommand();
+    const command = node === undefined || this.waitsForDecision() ? null : this.drawCommand();
     if (node === undefined || command === null) return false;
     perform(world, { kind: 'request', node: world.nodeIds[node], command });
     this.decidedAtRequest = highestDecided(world);
@@ -224,7 +224,7 @@ class Relief extends Dice {
   }
 
   /** Requests that pile up show little, so most wait until the last one is decided. */
-  private isAwaited(): boolean {
+  private waitsForDecision(): boolean {
     const { world } = this;
     return this.requests > 0 && highestDecided(world) === this.decidedAtRequest && this.percent(75);
   }

@@ -1,0 +1,72 @@
+/** A test of a user's code that passed without the newer demands still passes. All use seed 1. */
+import { expect } from 'vitest';
+import { classProject } from '../classes/project.ts';
+import { slow } from '../helpers/slow.ts';
+
+const { run, search } = classProject();
+const NAMED = { invariants: ['liveness/every-member-decides'], bounds: { repeats: 0 } };
+const RUNS = ['-n40', '--strategy', 'stalls'];
+
+/** n1 orders the commands. `onProbe` runs for each of a check, and `probes` counts them. */
+const sequencer = (onProbe = '', exports = '') => `export default (host) => {
+  let decisions = host.disk.read() ?? [];
+  let probes = 0;
+  const keep = (all) => host.disk.writeSync((decisions = all));
+  const tell = () => host.peers.forEach((to) => host.send(to, { type: 'Decided', decisions }));
+  if (host.id === 'n1') setInterval(tell, 100);
+  return {
+    submit({ key, value }) {
+      if (host.id !== 'n1') return false;
+      if (key === 'progress') { probes++; ${onProbe} }
+      keep([...decisions, key + value]);
+    },
+    receive: (_from, { decisions: all }) => all.length > decisions.length && keep(all),
+    observe: () => ({ decisions, quorum: 3 }),
+  };
+};
+${exports}`;
+
+slow('no command of a check comes twice', async () => {
+  const once = `export const invariants = {
+    'each once': (nodes) => nodes.every(({ decisions }) => new Set(decisions).size === decisions.length),
+  };`;
+  const { code, text } = await search(sequencer('', once), NAMED, RUNS);
+  expect(code, text).toBe(0);
+  expect(text).not.toContain('further requests');
+});
+
+slow.each([
+  ['a stall', 'if (probes > 3) return false;'],
+  ['an exception', 'if (probes > 3) null.field;'],
+])('%s that only further requests reach is a warning', async (_, onProbe) => {
+  const { code, text } = await search(sequencer(onProbe), NAMED, RUNS);
+  expect(code, text).toBe(0);
+  expect(text).toContain('when it got further requests');
+});
+
+slow('an excused stall is told, although the test names no check', async () => {
+  const schedule = [{ 'clock-drift': { nodes: ['n1'], ppm: -300_000 } }];
+  const { text } = await search(sequencer('return false;'), { schedule }, ['-n60']);
+  expect(text).toContain('saw a stall, but this fault excuses it');
+  expect(text).not.toContain('stayed open');
+});
+
+slow('a monitor that waits for a healthy quorum cannot end the test without one', async () => {
+  const monitor = `export const invariants = [{
+    id: 'own/liveness', title: 'some node leads', source: 'none', needsOnlyQuorum: true,
+    create: function create() {
+      return {
+        afterEvent: () => null,
+        atStop({ faultsPending, nodes }) {
+          if (faultsPending === 0) nodes.filter(({ status }) => status === 'up').reduce(Math.max);
+          return null;
+        },
+        fork: create,
+      };
+    },
+  }];`;
+  const faults = [{ at: '1s', crash: ['n1', 'n2', 'n3'] }];
+  const keys = { faults, skip: ['consensus/agreement'] };
+  const { code, text } = await run(sequencer('', monitor), keys);
+  expect(code, text).toBe(0);
+});
