@@ -1,12 +1,15 @@
 /** Makes regression traces: finds violations of each mutant, shrinks them, keeps the shortest. */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { failureOf, searchOf, shrinkRequestOf, type Failure } from '../../sim/pipeline/index.ts';
-import { recordAsScenario, type Recording } from '../../sim/pipeline/save/as-scenario.ts';
+import { recordAsScenario, recordWholeRun } from '../../sim/pipeline/save/as-scenario.ts';
+import type { Recording } from '../../sim/pipeline/save/as-scenario.ts';
 import { begin } from '../../sim/pipeline/save/event-labels.ts';
-import { subjectOf } from '../../sim/load/run/subject.ts';
+import { catalogue } from '../../sim/load/registry/catalogue.ts';
+import { subjectOf, type Subject } from '../../sim/load/run/subject.ts';
 import { editScenario } from '../../sim/scenario/index.ts';
 import { explore } from '../../sim/search/index.ts';
-import { shrink, storyText, type Shrunk } from '../../sim/search/shrink/index.ts';
+import { recordSteps, shrink, storyText, type Shrunk } from '../../sim/search/shrink/index.ts';
+import { packageVersion } from '../../sim/support/package/index.ts';
 import { readTrace } from '../../sim/trace/index.ts';
 import { cases, folderOf, safetyOf, scripted, searched, type Case } from './cases.ts';
 import { allTraces, summaryOf } from './traces.ts';
@@ -25,13 +28,39 @@ function main(args: readonly string[]): void {
   for (const one of cases) {
     const { id, protocol } = one.mutant;
     const isMeant = ids.length === 0 || ids.includes(id) || ids.includes(protocol);
-    if (isMeant) make(one, args);
+    if (!isMeant) continue;
+    if (args.includes('--again')) recordAgain(one);
+    else make(one, args);
   }
   for (const [protocol, traces] of allTraces()) {
     for (const [id, trace] of traces) {
       writeFileSync(`${folderOf(protocol)}/${id}.json`, `${JSON.stringify(summaryOf(trace))}\n`);
     }
   }
+}
+
+/** Records the same run with this release, so that its replay needs no behaviour of an older one. */
+function recordAgain({ mutant: { id, protocol } }: Case): void {
+  const path = `${folderOf(protocol)}/${id}.msgpack`;
+  const known = existsSync(path) ? readTrace(readFileSync(path)).trace : null;
+  if (known === null) return;
+  const { scenario, seed, order } = known.header;
+  const subject = subjectOf(scenario.text, scenario.file, catalogue);
+  const bytes =
+    order === 'timed' ? recordWholeRun(subject, seed)?.bytes : recordSchedule(subject, seed);
+  if (bytes !== undefined && readTrace(bytes).trace?.footer?.hash === known.footer?.hash) {
+    writeFileSync(path, bytes);
+    return;
+  }
+  process.stderr.write(`${id}: its scenario now gives another run; record it with --anew\n`);
+  process.exitCode = 1;
+}
+
+/** The steps of the scenario's schedule, recorded as those of a shrunk run. */
+function recordSchedule(subject: Subject, seed: string): Uint8Array {
+  const { text, file, scenario } = subject;
+  const about = { engine: packageVersion(), file, text, mutants: scenario.mutants };
+  return recordSteps(subject.prepare(seed).world, begin(subject, seed).steps, about).bytes;
 }
 
 function make(one: Case, args: readonly string[]): void {

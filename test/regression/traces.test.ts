@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { asRecorded, storedTrace } from '../../sim/earlier/index.ts';
 import { World, timed } from '../../sim/engine/index.ts';
 import { subjectOf } from '../../sim/load/run/subject.ts';
 import { catalogue } from '../../sim/load/registry/catalogue.ts';
@@ -48,6 +49,10 @@ describe.each(files)('the trace of $protocol/$id', ({ protocol, id, trace }) => 
     expect(run.hash).toBe(trace.footer?.hash);
   });
 
+  test('needs no bug or behaviour of an earlier release (else run make.ts --again)', () => {
+    expect(asRecorded(storedTrace(trace), subject, 'replay')).toEqual([]);
+  });
+
   test('violates nothing, or cannot happen, without the mutant', () => {
     const { world: mutated } = subject.prepare(seed);
     const plain = { ...subject.scenario, mutants: [] };
@@ -85,7 +90,7 @@ test('`list traces` agrees with every trace (else run test/regression/make.ts <i
   }
 });
 
-test('traces are small: half of them below 10 kB, none above 23; those of PBFT at most 50', () => {
+test('traces are small: half of them below 10 kB, none above 23; those of PBFT at most 51', () => {
   const sizeOf = ({ protocol, id }: (typeof files)[number]) =>
     readFileSync(`${folderOf(protocol)}/${id}.msgpack`).length;
   // Its view changes carry certificates: the messages of all replicas, with their signatures.
@@ -93,5 +98,5 @@ test('traces are small: half of them below 10 kB, none above 23; those of PBFT a
   const sizes = files.filter((file) => !isLarge(file)).map(sizeOf);
   expect(sizes.filter((size) => size < 10_000).length).toBeGreaterThan(sizes.length / 2);
   expect(Math.max(...sizes)).toBeLessThan(23_000);
-  expect(Math.max(...files.filter(isLarge).map(sizeOf))).toBeLessThan(50_000);
+  expect(Math.max(...files.filter(isLarge).map(sizeOf))).toBeLessThan(51_000);
 });

@@ -42,6 +42,11 @@ slow.each([
   ['0d7873c8/rejection.msgpack', 1, 'ca60629f4098c7de', 'programs/no-uncaught-error'],
 ])('the trace %s opens whole and replays', expectReplay);
 
+test('the replay of a trace from 0.1.0 names the corrected bugs that it switches on', async () => {
+  const { code, err } = await cli(['replay', fileOf('traces-0.1.0/vote-not-persisted.msgpack')]);
+  expect([code, err]).toEqual([0, expect.stringContaining('learner-outruns-voters')]);
+});
+
 slow('programs with the Byzantine node n1 stay inconclusive, and are told the hosts', async () => {
   const { code, out } = await cli([fileOf('e6be4aa7/numbered.yaml'), '--no-trace']);
   expect(out).toContain('lists n1, so no program lied; choose among the hosts app-1, app-2');
