@@ -1,6 +1,6 @@
 /** The faults that Raft, Multi-Paxos and PBFT do not promise to survive. */
 import { familyOf } from '../faults/index.ts';
-import type { Scenario } from '../scenario/index.ts';
+import { liarsIn, type Scenario } from '../scenario/index.ts';
 import type { Trace } from '../trace/index.ts';
 import { byzantineNodesIn } from './viewer/index.ts';
 
@@ -53,7 +53,21 @@ export function areOutsideFaultModel(
 
 /** Without this note, such a failure would look like a bug in the protocol. */
 export function faultModelNote(trace: Trace): string | null {
-  const excess = excessIn(trace);
-  const start = `Note: ${trace.header.protocol} does not promise to tolerate`;
+  return noteOn(trace.header.protocol, excessIn(trace));
+}
+
+/** Without this note, a pass would look like a promise. `faults` are counted by kind. */
+export function passedFaultModelNote(
+  scenario: Scenario,
+  faults: Readonly<Record<string, number>>,
+): string | null {
+  const { protocol, cluster_config: cluster } = scenario;
+  const { named, drawn } = liarsIn(scenario);
+  const areTooMany = 3 * Math.max(named.length, drawn) >= cluster.nodes;
+  return noteOn(protocol, excessOf(protocol, Object.keys(faults), areTooMany));
+}
+
+function noteOn(protocol: string, excess: Excess | null): string | null {
+  const start = `Note: ${protocol} does not promise to tolerate`;
   return excess && `${start} ${NOTES[excess]} even if it has no bug.`;
 }

@@ -17,4 +17,9 @@ export { reportsBeside, saveLog, saveWriteUp, writeUpPaths } from './markdown/fi
 export { writeUp, type WriteUp } from './markdown/write-up.ts';
 export { withoutAppendix } from './story/index.ts';
 export { acceptText, knownEntryText } from './known-entry.ts';
-export { areOutsideFaultModel, faultModelNote, isOutsideFaultModel } from './fault-model.ts';
+export {
+  areOutsideFaultModel,
+  faultModelNote,
+  isOutsideFaultModel,
+  passedFaultModelNote,
+} from './fault-model.ts';

@@ -44,7 +44,7 @@ describe('exit codes', () => {
   slow('0 when nothing is violated, which is not called a proof', async () => {
     const { code, out } = await cli(['search', clean, '--runs', '300']);
     expect(code).toBe(0);
-    expect(out).toMatch(/\n\n✓ no violation in 300 runs, \w+ of virtual time; faults: .*\n$/);
+    expect(out).toMatch(/\n\n✓ passed: no violation in 300 runs\n  Covered   300 runs, .*\n$/);
     expect(out).not.toMatch(/correct|proved/);
     const verbose = await cli(['search', clean, '--runs', '1', '-v']);
     expect(verbose.out).toMatch(/Bounds {4}per run, at most 150 events, 3 crashes/);

@@ -48,7 +48,7 @@ test('a run does not say that a rule in doubt holds', async () => {
 slow.each(['run', 'search'])('many runs of `%s` tick no rule in doubt', async (command) => {
   const file = project.scenario({ ...RAFT, ...some('always', '!node.isLeader') });
   const { out } = await cli([command, file, '--runs', '4', '--out', `${project.folder}/out/`]);
-  expect(out).toContain('○ a rule is in doubt; otherwise no');
+  expect(out).toContain('○ passed: a rule is in doubt; otherwise no');
 });
 
 slow('a strict property names a missing field', async () => {

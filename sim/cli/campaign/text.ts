@@ -1,5 +1,10 @@
 /** Text about a campaign, shared by the terminal and the HTML report. */
-import { firstWrongStepLine, rareLines, knownEntryText } from '../../report/index.ts';
+import {
+  firstWrongStepLine,
+  rareLines,
+  knownEntryText,
+  passedFaultModelNote,
+} from '../../report/index.ts';
 import { outcomeText } from '../../pipeline/index.ts';
 import { addTally, coveredBy, coveredText, exitRows, type Tally } from '../../evidence/index.ts';
 import type { Reason } from '../../reasons/index.ts';
@@ -10,6 +15,7 @@ import type {
   Review,
   Reviewed,
 } from '../../frontends/campaign/index.ts';
+import { noteText } from '../../support/io/index.ts';
 import { number, table, type Session } from '../terminal/index.ts';
 
 /** The terminal shows this many reasons for "inconclusive"; the HTML report shows all. */
@@ -31,6 +37,17 @@ export function headText({ id, targets, seed, shard, commit, merged }: Manifest)
 /** The line of a finding that has its command. */
 export function commandLine({ recheck, replay }: Reviewed): string {
   return recheck === null ? replay : `Check fix ${recheck}`;
+}
+
+/** A finding has its own note. */
+function faultModelNotes({ summary, findings, verdict }: Review, session: Session): string {
+  if (verdict.outcome !== 'passed' || findings.length > 0) return '';
+  const notes = [...summary.scenarios.values()].flatMap(({ target: { scenario }, happened }) =>
+    scenario === undefined
+      ? []
+      : (passedFaultModelNote(scenario, coveredBy(happened).faults) ?? []),
+  );
+  return [...new Set(notes)].map((note) => noteText(note, session)).join('');
 }
 
 /** `more` holds extra rows for the closing table. */
@@ -73,7 +90,7 @@ export function reviewText(
     ...blocks,
     table(gone.map((finding) => ['gone', goneText(finding, summary)])),
     shown.map((text) => `  ${paint.warn(paint.open)} ${text}\n`).join(''),
-    `${outcomeText(outcome, session)}: ${tallyText(review)}\n`,
+    `${outcomeText(outcome, session)}: ${tallyText(review)}\n${faultModelNotes(review, session)}`,
     table([...rows, ...more]),
   ]
     .filter((part) => part !== '')

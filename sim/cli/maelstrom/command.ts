@@ -8,6 +8,7 @@ import { coveredText } from '../../evidence/index.ts';
 import { openScenario } from '../../load/run/index.ts';
 import type { MaelstromConfig } from '../../scenario/index.ts';
 import { count } from '../../report/story/index.ts';
+import { widthOf } from '../../support/io/index.ts';
 import { InputError, MOST_RUNS, optionsOf, wholeNumber } from '../input/index.ts';
 import { attempts, chooseSeed, table, type ExitCode, type Session } from '../terminal/index.ts';
 import { exitCodeOf, testInTerminal, withJunit } from '../testing/index.ts';
@@ -94,10 +95,12 @@ async function testNode(
     const covered = coveredIn(target, totals);
     const isOff = flags.workload === 'lin-kv' && covered.raftRuns === undefined;
     const raft = isOff ? "; Raft's five invariants were off" : '';
-    const done = coveredText(covered);
-    const passed = `${outcomeText('passed', session)}: no violation in ${done}${raft}`;
+    const done = count(covered.runs, 'run');
+    const passed = `${outcomeText('passed', session)}: no violation in ${done}`;
     io.print(failuresText(failures, session, { firstSeed: Number(seed), verdict, rows }));
     if (saved === null) io.print(`${verdictText(verdict, passed + more, session)}\n`);
+    if (saved === null && verdict.outcome === 'passed')
+      io.print(table([['Covered', coveredText(covered) + raft]], undefined, widthOf(session)));
     // An error that ends only one thread or task shows as a timeout.
     if (verdict.outcome === 'inconclusive' && flags.logStderr === undefined)
       io.print('  --log-stderr prints what the nodes log, such as the error of a handler\n');

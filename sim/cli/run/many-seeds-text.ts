@@ -7,16 +7,44 @@ import {
   areOutsideFaultModel,
   firstWrongStepLine,
   foundAgainText,
+  passedFaultModelNote,
   rareText,
 } from '../../report/index.ts';
 import { count, some } from '../../report/story/index.ts';
+import type { Scenario } from '../../scenario/index.ts';
+import { noteText, widthOf } from '../../support/io/index.ts';
 import { quoted, table, type Session } from '../terminal/index.ts';
 import type { RunFlags } from './flags.ts';
 import { flagsOf } from './study/points.ts';
 import type { Counted, StudyResult } from './study/result.ts';
 
-/** Names only the points that have something to report, and those with the same report together. */
 export function verdictsText(result: StudyResult, flags: RunFlags, session: Session): string {
+  const { points, covered } = result;
+  const verdicts = pointsText(result, flags, session);
+  const passed = points.filter(
+    ({ verdict, done }) =>
+      done > 0 && verdict.outcome === 'passed' && verdict.failures.length === 0,
+  );
+  const notes = new Set(
+    passed.flatMap((counted) => {
+      const scenario = scenarioOf(result, counted);
+      return (scenario && passedFaultModelNote(scenario, counted.covered.faults)) ?? [];
+    }),
+  );
+  const isPass = passed.length === points.length && flags.quiet !== true;
+  return [
+    verdicts,
+    ...[...notes].map((note) => noteText(note, session)),
+    isPass ? table([['Covered', coveredText(covered)]], undefined, widthOf(session)) : '',
+  ].join('');
+}
+
+function scenarioOf({ opened }: StudyResult, { point }: Counted): Scenario | undefined {
+  return opened.find((one) => one.point === point)?.open.scenario;
+}
+
+/** Names only the points that have something to report, and those with the same report together. */
+function pointsText(result: StudyResult, flags: RunFlags, session: Session): string {
   const { points } = result;
   const { paint } = session;
   if (points.length === 1) return pointText(result, points[0] as Counted, flags, session);
@@ -30,11 +58,12 @@ export function verdictsText(result: StudyResult, flags: RunFlags, session: Sess
     const heading = names.length === points.length ? 'every point' : names.join('\n');
     return `${paint.bold(heading)}\n${text}`;
   });
-  const extent =
-    clean === points.length
-      ? `in ${coveredText(result.covered)}`
-      : `at ${count(clean, 'other point')}`;
-  if (clean > 0) blocks.push(`  ${paint.good(paint.yes)} no invariant is violated ${extent}\n`);
+  if (clean === points.length) {
+    const runs = count(result.covered.runs, 'run');
+    return `  ${outcomeText('passed', session)}: no invariant is violated in ${runs}\n`;
+  }
+  const others = count(clean, 'other point');
+  if (clean > 0) blocks.push(`  ${paint.good(paint.yes)} no invariant is violated at ${others}\n`);
   return blocks.join('\n');
 }
 
@@ -45,7 +74,7 @@ function isClean({ verdict, unfinished, covered }: Counted): boolean {
 }
 
 function pointText(
-  { file, opened }: StudyResult,
+  result: StudyResult,
   counted: Counted,
   flags: RunFlags,
   session: Session,
@@ -75,9 +104,8 @@ function pointText(
   lines.push(...counted.regressionFiles.map(foundAgainText));
   const hasKnown = verdict.warnings?.some(({ code }) => code === 'known-failure') === true;
   const clean = hasKnown ? 'no new failure' : 'no invariant is violated';
-  const extent = flags.quiet === true ? '' : ` in ${coveredText(counted.covered)}`;
-  const [mark, doubt] = passMark(verdict, session);
-  const nothing = `  ${mark} ${doubt}${clean}${extent}${warningsText(verdict)}\n`;
+  const extent = flags.quiet === true ? '' : ` in ${count(counted.covered.runs, 'run')}`;
+  const nothing = `  ${passMark(verdict, session)}${clean}${extent}${warningsText(verdict)}\n`;
   const inconclusive = outcomeText('inconclusive', session);
   lines.push(...verdict.reasons.map(({ message }) => `  ${inconclusive}: ${message}\n`));
   if (lines.length > 0) {
@@ -89,14 +117,14 @@ function pointText(
     const seeds = some(unfinished.map((seed) => `seed ${seed}`));
     lines.push(`  ${paint.warn(paint.open)} interrupted and not counted: ${seeds}\n`);
   }
-  const scenario = opened.find(({ point }) => point === counted.point)?.open.scenario;
+  const scenario = scenarioOf(result, counted);
   const unexpected = verdict.failures.filter(({ expected }) => !expected);
   const kinds = Object.keys(counted.covered.faults);
   const fixable = unexpected.filter(
     ({ invariant }) => !scenario || !areOutsideFaultModel(scenario, kinds, invariant),
   );
   lines.push(acceptText(fixable, session));
-  const reproduce = reproduceLine(file, counted, flags, session);
+  const reproduce = reproduceLine(result.file, counted, flags, session);
   return `${lines.join('')}${reproduce && `\n${reproduce}`}`;
 }
 

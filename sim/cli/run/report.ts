@@ -14,6 +14,7 @@ import {
   formatStory,
   foundAgainText,
   layOutFailure,
+  passedFaultModelNote,
   rareText,
   type RareNeed,
   acceptText,
@@ -105,8 +106,10 @@ export function printResult(
   }
   if (violation === null) io.print(`${formatStory(storyData, session)}\n`);
   else io.print(causeText(causeOf(outcome, violation), session));
-  io.print(`${details}${verdictLine(outcome, session)}\n\n`);
   const isClean = outcome.outcome === 'passed' && violation === null;
+  const note = isClean ? passedFaultModelNote(plan.open.scenario, covered.faults) : null;
+  io.print(`${details}${verdictLine(outcome, session)}\n`);
+  io.print(`${note === null ? '' : noteText(note, session)}\n`);
   const rows = isClean ? [['Covered', coveredText(covered)] as const] : [];
   const latency = violation === null && outcome.figures ? latencyRows(outcome.figures) : [];
   io.print(table([...rows, ...latency, ...exitRows(covered)], 8, widthOf(session)));

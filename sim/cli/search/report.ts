@@ -8,11 +8,12 @@ import {
   failuresText,
 } from '../../pipeline/index.ts';
 import type { SearchTotals, SavedFailure, Verdict } from '../../pipeline/index.ts';
-import { widthOf, wrapped } from '../../support/io/index.ts';
+import { noteText, widthOf } from '../../support/io/index.ts';
 import { coveredText, exitRows } from '../../evidence/index.ts';
 import { mutantTexts, protocolText } from '../../load/run/index.ts';
 import { headText, number, table, type Session } from '../terminal/index.ts';
 import { list } from '../../faults/index.ts';
+import { passedFaultModelNote } from '../../report/index.ts';
 import { count } from '../../report/story/index.ts';
 import type { SearchFlags } from './flags.ts';
 import type { SearchPlan } from './plan.ts';
@@ -75,11 +76,10 @@ export function printSearch(
     io.print(failuresText(failures, session, { remarks: remarks + gap, verdict, rows }));
     return;
   }
-  io.print(verdictLine(verdict, `in ${coveredText(covered)}`, session));
-  // The line of a pass has said what it covered.
-  if (verdict.outcome !== 'passed') {
-    io.print(table([['Covered', coveredText(covered)]], undefined, columns));
-  }
+  io.print(verdictLine(verdict, `in ${count(covered.runs, 'run')}`, session));
+  const note = passedFaultModelNote(plan.subject.scenario, covered.faults);
+  if (note !== null && verdict.outcome === 'passed') io.print(noteText(note, session));
+  io.print(table([['Covered', coveredText(covered)]], undefined, columns));
   io.print(remarks);
 }
 
@@ -87,9 +87,7 @@ export function printSearch(
 export function verdictLine(verdict: Verdict, extent: string, session: Session): string {
   const hasKnown = verdict.warnings?.some(({ code }) => code === 'known-failure') === true;
   const what = hasKnown ? 'no new violation' : 'no violation';
-  const [sign, doubt] = passMark(verdict, session);
-  const passed = wrapped(`${sign} `, `${doubt}${what} ${extent}`, widthOf(session));
-  return `${verdictText(verdict, passed.trimEnd(), session)}\n`;
+  return `${verdictText(verdict, `${passMark(verdict, session)}${what} ${extent}`, session)}\n`;
 }
 
 function explored({ totals, plan, failures }: SearchResult, columns: number): string {

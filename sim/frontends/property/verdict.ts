@@ -20,6 +20,7 @@ import {
 import { saveWarning, stoppingAt, verdictOf, withWarningRuns } from '../../pipeline/index.ts';
 import { doubtAboutPass } from '../../pipeline/index.ts';
 import type { TestOptions, WarningRun } from '../../pipeline/index.ts';
+import { passedFaultModelNote } from '../../report/index.ts';
 import { number, plainStyle, printPass } from '../../support/io/index.ts';
 import { droppedIn } from './dropped.ts';
 import { DEFAULT_RUNS, InconclusiveError, warn, type Evidence } from './evidence.ts';
@@ -41,6 +42,7 @@ export function reportGaps<T>(
   const reasons: Reason[] = [];
   const warnings: Reason[] = [];
   const all: Tally = {};
+  const notes = new Set<string>();
   let remark = '';
   let requireAllRuns = options.requireAllRuns === true || isStrict(options.strict);
   for (const group of groups) {
@@ -54,6 +56,8 @@ export function reportGaps<T>(
     // A predicate may use a generated scenario without running it.
     if (tally.runs === undefined) continue;
     addTally(all, tally);
+    const note = passedFaultModelNote(scenario, coveredBy(tally).faults);
+    if (note !== null) notes.add(note);
     const doubt = doubtAboutSharing(group);
     if (doubt !== null) addFact(tally, runFact('unconfirmed', doubt));
     const uses = group.flatMap((evidence) => evidence.uses);
@@ -79,8 +83,10 @@ export function reportGaps<T>(
   // A value may take several runs, or none.
   const tried = `${number(details.numRuns)} ${details.numRuns === 1 ? 'value' : 'values'}`;
   const values = all.runs === details.numRuns ? '' : `${tried} in `;
-  if (reasons.length === 0 && all.runs !== undefined)
+  if (reasons.length === 0 && all.runs !== undefined) {
     printPass(remark + values + coveredText(coveredBy(all)));
+    for (const note of notes) console.warn(note);
+  }
   for (const message of new Set(messagesOf(warnings))) warn(message);
   if (reasons.length > 0) throw withTestFrames(() => new InconclusiveError(reasons));
 }

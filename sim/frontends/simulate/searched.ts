@@ -33,6 +33,7 @@ import { catalogue } from '../../load/registry/index.ts';
 import { coveredText, type Covered } from '../../evidence/index.ts';
 import { openScenario, type Subject } from '../../load/run/index.ts';
 import { messagesOf } from '../../reasons/index.ts';
+import { passedFaultModelNote } from '../../report/index.ts';
 import { cutTextWarnings, formatProblems, shapeProblems } from '../../scenario/index.ts';
 import type { MachineName } from '../../scenario/index.ts';
 import { pathFrom } from './caller.ts';
@@ -112,6 +113,8 @@ async function searchFile(file: string, options: object, folder: string): Promis
   const summary = summaryOf(target, { totals, saved, verdict });
   if (saved === null) printPass(`${file}: ${coveredText(summary.covered)}`);
   else printPass(`${file}: ${saved.violation.invariant} is violated, as the scenario expects`);
+  const note = saved === null && passedFaultModelNote(subject.scenario, summary.covered.faults);
+  if (note) console.warn(note);
   for (const message of messagesOf(verdict.warnings ?? [])) console.warn(`warning: ${message}`);
   return summary;
 }

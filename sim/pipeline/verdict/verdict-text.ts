@@ -24,11 +24,12 @@ export function verdictText(verdict: Verdict, passed: string, style: Style): str
   return `${outcomeText(outcome, style)}: ${text}${warningsText(verdict)}`;
 }
 
-/** The sign before a pass of many runs, and the words before its text if a rule is in doubt. */
-export function passMark({ warnings = [] }: Verdict, { paint }: Style): [string, string] {
+/** What precedes the text of a pass of many runs: `✓ passed: `, unless a rule is in doubt. */
+export function passMark({ warnings = [] }: Verdict, style: Style): string {
+  const { paint } = style;
   return warnings.some(({ code, data }) => 'rule' in data || code === 'value-only-in-code')
-    ? [paint.warn(paint.open), 'a rule is in doubt; otherwise ']
-    : [paint.good(paint.yes), ''];
+    ? `${paint.warn(`${paint.open} passed`)}: a rule is in doubt; otherwise `
+    : `${outcomeText('passed', style)}: `;
 }
 
 /** A line for each reason, and then for each warning. */
