@@ -32,8 +32,9 @@ function check() {
   const folder = join(root, 'test/released');
   const known = new Set(readFileSync(join(folder, 'known-breaks.txt'), 'utf8').split('\n'));
   const today = publicTypes();
-  const releases = readdirSync(folder, { withFileTypes: true }).filter((one) => one.isDirectory());
-  for (const { name } of releases) {
+  // The folder of a release is named after its commit.
+  const releases = readdirSync(folder).filter((name) => /^[\da-f]{7,}$/.test(name));
+  for (const name of releases) {
     const released = JSON.parse(readFileSync(join(folder, name, 'types.json'), 'utf8'));
     for (const line of breaks(released, today).map((one) => `${name} ${one}`)) {
       if (known.has(line)) continue;

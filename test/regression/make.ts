@@ -39,7 +39,7 @@ function main(args: readonly string[]): void {
   }
 }
 
-/** Records the same run with this release, so that its replay needs no behaviour of an older one. */
+/** Records the same run with this release, so that a replay needs nothing of an older one. */
 function recordAgain({ mutant: { id, protocol } }: Case): void {
   const path = `${folderOf(protocol)}/${id}.msgpack`;
   const known = existsSync(path) ? readTrace(readFileSync(path)).trace : null;
