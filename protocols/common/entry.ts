@@ -1,6 +1,12 @@
 /** Helpers for the `entry.ts` files of several protocols. */
 import type { Mutant } from '../../sim/engine/index.ts';
-import type { MutantEntry, OptionProblem, ProtocolEntry } from '../../sim/scenario/index.ts';
+import type {
+  ClusterFacts,
+  MutantEntry,
+  OptionProblem,
+  ProtocolEntry,
+  Timeout,
+} from '../../sim/scenario/index.ts';
 
 export { groupOption, keyOption, nodeOption, optionNames } from './entry-names.ts';
 
@@ -50,4 +56,17 @@ export function innerProblems(
     option: 'raft',
     message: `${option}: ${message}`,
   }));
+}
+
+/** The timeouts of the Raft groups that are embedded in another protocol. */
+export function innerTimeouts(
+  raftEntry: ProtocolEntry,
+  groups: readonly {
+    readonly raft: Readonly<Record<string, unknown>>;
+    readonly facts: ClusterFacts;
+  }[],
+): Timeout[] {
+  return groups
+    .flatMap(({ raft, facts }) => raftEntry.timeouts?.(raft, facts) ?? [])
+    .map((timeout) => ({ ...timeout, option: `raft.${timeout.option}` }));
 }

@@ -1,5 +1,10 @@
 /** What Multi-Paxos promises with given options, and which valid options make no sense. */
-import type { ClusterFacts, OptionProblem, StatedPromises } from '../../sim/scenario/index.ts';
+import type {
+  ClusterFacts,
+  OptionProblem,
+  StatedPromises,
+  Timeout,
+} from '../../sim/scenario/index.ts';
 import { onRequest } from './invariants/index.ts';
 import type { MultiPaxosOptions } from './options.ts';
 import { paperRules } from './rules.ts';
@@ -67,6 +72,22 @@ export function optionWarnings(
     ...(options.reads === 'lease' ? leaseWarnings(options, facts) : []),
     ...unusedOptions(written, options),
   ];
+}
+
+export function timeouts(
+  written: Readonly<Record<string, unknown>>,
+  options: MultiPaxosOptions,
+  facts: ClusterFacts,
+): Timeout[] {
+  const election = {
+    option: 'election_timeout_ms',
+    isStated: 'election_timeout_ms' in written,
+    leastMs: options.electionTimeoutMinMs,
+    mostMs: options.electionTimeoutMaxMs,
+    neededMs: roundTripMs(facts),
+    precedesLeader: true,
+  };
+  return [election];
 }
 
 function timeoutWarnings(options: MultiPaxosOptions, facts: ClusterFacts): OptionProblem[] {

@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { corrections } from './entry-corrections.ts';
 import { initialDisks, initialProblems } from './entry-initial.ts';
-import { optionWarnings, promises } from './entry-promises.ts';
+import { optionWarnings, promises, timeouts } from './entry-promises.ts';
 import { internal, multiPaxosInvariants, onRequest } from './invariants/index.ts';
 import { multiPaxosMutants, mutatedMultiPaxos } from './mutants/index.ts';
 import { scaledOptions, type MultiPaxosOptions } from './options.ts';
@@ -109,6 +109,7 @@ export const multiPaxosEntry: ProtocolEntry = {
   },
   optionProblems,
   optionWarnings: (written, facts) => optionWarnings(written, options(written, facts, []), facts),
+  timeouts: (written, facts) => timeouts(written, options(written, facts, []), facts),
   corrections,
   searchRequests,
   requestProblem: administrationProblem,

@@ -1,5 +1,10 @@
 /** What PBFT promises with given options, and which options make no sense. */
-import type { ClusterFacts, OptionProblem, StatedPromises } from '../../sim/scenario/index.ts';
+import type {
+  ClusterFacts,
+  OptionProblem,
+  StatedPromises,
+  Timeout,
+} from '../../sim/scenario/index.ts';
 import { executedOnce } from './invariants/agreement.ts';
 import { liveness } from './invariants/liveness.ts';
 import { LEAST_TIMEOUT_MS, TIMEOUTS } from './invariants/progress.ts';
@@ -61,6 +66,22 @@ export function doubtsAbout(options: PbftOptions, facts: ClusterFacts): OptionPr
     doubts.push({ option: 'max_in_progress', message });
   }
   return doubts;
+}
+
+export function timeouts(
+  written: Readonly<Record<string, unknown>>,
+  { viewChangeMs }: PbftOptions,
+  { latencyMs, syncMs }: ClusterFacts,
+): Timeout[] {
+  const viewChange = {
+    option: 'view_change_ms',
+    isStated: 'view_change_ms' in written,
+    leastMs: viewChangeMs,
+    mostMs: viewChangeMs,
+    neededMs: requestMs(latencyMs, syncMs),
+    precedesLeader: false,
+  };
+  return [viewChange];
 }
 
 /** For the time after which a replica asks again. */

@@ -9,7 +9,7 @@ import type { ClusterFacts, ProtocolEntry } from '../../sim/scenario/index.ts';
 import { mutantEntry } from '../common/entry.ts';
 import { corrections } from './entry-corrections.ts';
 import { pbftLies } from './entry-byzantine.ts';
-import { doubtsAbout, promisesWith } from './entry-promises.ts';
+import { doubtsAbout, promisesWith, timeouts } from './entry-promises.ts';
 
 const count = z.int().min(1).max(1_000_000).optional();
 const milliseconds = z.number().positive().max(3_600_000).optional();
@@ -76,6 +76,7 @@ export const pbftEntry: ProtocolEntry = {
   optionProblems,
   optionWarnings: (written, facts) =>
     doubtsAbout(options(written, facts, []), facts).filter(({ option }) => option in written),
+  timeouts: (written, facts) => timeouts(written, options(written, facts, []), facts),
   promises: (written, facts) => promisesWith(options(written, facts, []), facts),
   // Frequent checkpoints and one request per batch expose bugs in fewer events.
   searchOptions: (needs) => ({

@@ -1,8 +1,8 @@
 /** The options of Raft that cannot work, and those that make no sense. */
 import { nodeName } from '../../sim/engine/index.ts';
-import type { ClusterFacts, OptionProblem } from '../../sim/scenario/index.ts';
+import type { ClusterFacts, OptionProblem, Timeout } from '../../sim/scenario/index.ts';
 import { optionsSchema, resolvedOptions, type Written } from './entry-options.ts';
-import type { RaftOptions } from './options.ts';
+import { roundTripMsOf, type RaftOptions } from './options.ts';
 
 /** A timer is rounded to microseconds. One of 0 that restarts itself keeps time from passing. */
 const isInstant = (ms: number): boolean => Math.round(ms * 1000) === 0;
@@ -40,6 +40,22 @@ export function optionWarnings(
     ...leaseWarnings(options),
     ...unusedOptions(options),
   ];
+}
+
+export function timeouts(
+  writtenOptions: Readonly<Record<string, unknown>>,
+  facts: ClusterFacts,
+): Timeout[] {
+  const options = resolvedOptions(writtenOptions, facts);
+  const election = {
+    option: 'election_timeout_ms',
+    isStated: 'election_timeout_ms' in writtenOptions,
+    leastMs: options.electionTimeoutMinMs,
+    mostMs: options.electionTimeoutMaxMs,
+    neededMs: roundTripMsOf(facts.nodes === 1 ? 0 : facts.latencyMs, facts.syncMs),
+    precedesLeader: true,
+  };
+  return [election];
 }
 
 function timingWarnings(options: RaftOptions, { latencyMs }: ClusterFacts): OptionProblem[] {

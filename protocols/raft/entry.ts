@@ -10,7 +10,7 @@ import { mutatedRaft, raftMutants } from './mutants/index.ts';
 import { erase } from '../../sim/engine/index.ts';
 import type { InitialNode, ProtocolEntry, ScriptCommand } from '../../sim/scenario/index.ts';
 import { raftCorrections } from './entry-corrections.ts';
-import { optionProblems, optionWarnings } from './entry-option-checks.ts';
+import { optionProblems, optionWarnings, timeouts } from './entry-option-checks.ts';
 import { optionsSchema, resolvedOptions, type Written } from './entry-options.ts';
 import { raftPromises } from './entry-promises.ts';
 import { raftModelChecking } from './entry-exhaustive-search.ts';
@@ -41,6 +41,7 @@ export const raftEntry: ProtocolEntry = {
   initialDurable,
   optionProblems,
   optionWarnings,
+  timeouts,
   searchRequests,
   exhaustion: raftModelChecking,
   requestProblem: administrationProblem,

@@ -2,7 +2,8 @@
 import { familyOf, METRICS } from '../../sim/cli/campaign/metrics.ts';
 import { IGNORED, NOT_APPLIED, serviceSchema } from '../../sim/programs/compose/file/service.ts';
 import { KNOWN, UNSUPPORTED } from '../../sim/programs/compose/image/stand-ins.ts';
-import { CODES, rowOf, type Code, isGap, RELEASES, type Strict } from '../../sim/reasons/index.ts';
+import { CODES, fullTemplate, isGap, RELEASES, rowOf } from '../../sim/reasons/index.ts';
+import type { Code, Strict } from '../../sim/reasons/index.ts';
 import { support } from '../../sim/programs/linux/calls/support.ts';
 import { getRealm } from '../../sim/programs/node/host.ts';
 import { refusals } from '../../sim/programs/node/inside/modules/refusals.ts';
@@ -10,8 +11,7 @@ import { byText, quoted, table, type Row } from './markdown.ts';
 
 function codeCells(code: Code): Row {
   const row = rowOf(code);
-  const parts = 'message' in row ? row.message : row.meaning;
-  return [quoted([code]), parts.join(' ')];
+  return [quoted([code]), 'message' in row ? fullTemplate(row) : row.meaning.join(' ')];
 }
 
 export function codes(): string {
@@ -19,7 +19,8 @@ export function codes(): string {
   const gapsOf = (strict: Strict): Code[] => CODES.filter((code) => isGap({ code }, strict));
   return [
     'These are the codes of [a verdict](../inconclusive.md#the-verdict-in-json). ' +
-      'A name in braces, other than `{leader}`, is a field of `data`.',
+      'A name in braces, other than `{leader}`, is a field of `data`. ' +
+      'A message has only those of its remedies that apply to the test, or more specific ones.',
     '## A strict test does not pass with these',
     listed(gapsOf(true)),
     ...RELEASES.slice(1).flatMap((release, i) => {

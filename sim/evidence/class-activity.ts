@@ -2,7 +2,9 @@
 import { hasFact, recordsIn } from '../engine/index.ts';
 import type { RunFact, Tally, WithClassDetails, World } from '../engine/index.ts';
 import { reason, type Reason } from '../reasons/index.ts';
+import type { Scenario } from '../scenario/index.ts';
 import { number } from '../support/io/index.ts';
+import { featuresOf, observedFacts } from './features.ts';
 import { byPlace } from './handlers.ts';
 
 interface Activity {
@@ -36,12 +38,14 @@ export function classDecisionFacts({
 }: World): RunFact[] {
   const { decidedAtStart, lacksVotes } = protocol as WithClassDetails;
   if (decidedAtStart === undefined) return [];
+  const seen = correctNodes.flatMap(({ state }) => (state === null ? [] : protocol.observe(state)));
   const hasDecided =
     (decidedAtStart === 0 && hasDeciderStopped === true) ||
-    correctNodes.some(
-      ({ state }) => state !== null && protocol.observe(state).decided > decidedAtStart,
-    );
-  const facts: RunFact[] = [hasDecided ? 'class-decided' : 'class-undecided'];
+    seen.some(({ decided }) => decided > decidedAtStart);
+  const facts: RunFact[] = [
+    hasDecided ? 'class-decided' : 'class-undecided',
+    ...observedFacts(seen),
+  ];
   if (nodes.length > 1 && decisionsSoFar?.firstLeader !== undefined) facts.push('class-led');
   if (hasDecided && decisionsSoFar?.hasDecidedUnderSuccessor) {
     facts.push('class-decided-after-change');
@@ -51,8 +55,8 @@ export function classDecisionFacts({
 }
 
 /** A test in which no run decided has another reason. */
-export function fewDecisionsGaps(tally: Readonly<Tally>): Reason[] {
-  const gap = decisionsGap(tally);
+export function fewDecisionsGaps(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
+  const gap = decisionsGap(scenario, tally);
   if (gap === null) return [];
   // A strict test with this gap prints no line of a pass, which would name these functions.
   const activity = activityIn(tally);
@@ -60,17 +64,19 @@ export function fewDecisionsGaps(tally: Readonly<Tally>): Reason[] {
   return [{ ...gap, message: `${gap.message}; ${functionsText(activity)}` }];
 }
 
-function decisionsGap(tally: Readonly<Tally>): Reason | null {
+function decisionsGap(scenario: Scenario, tally: Readonly<Tally>): Reason | null {
   const decided = tally['class-decided'] ?? 0;
   const runs = decided + (tally['class-undecided'] ?? 0);
   if (decided === 0 || runs < ENOUGH_RUNS) return null;
-  if (decided < LEAST_DECIDED_SHARE * runs) return reason('few-runs-decided', { decided, runs });
+  if (decided < LEAST_DECIDED_SHARE * runs) {
+    return reason('few-runs-decided', { decided, runs }, featuresOf(scenario, tally));
+  }
   // Only a search or a property sets out to depose leaders, and one with lies hardly does.
   if (!tally.searched || tally.lied) return null;
   if (!tally['class-led'] || runs < ENOUGH_RUNS_FOR_CHANGES) return null;
   const afterChange = tally['class-decided-after-change'] ?? 0;
   if (afterChange >= LEAST_SHARE_AFTER_CHANGE * runs) return null;
-  return reason('few-leader-changes', { decided: afterChange, runs });
+  return reason('few-leader-changes', { decided: afterChange, runs }, featuresOf(scenario, tally));
 }
 
 export function activityIn(tally: Readonly<Tally>): Activity {

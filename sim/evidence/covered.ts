@@ -5,6 +5,7 @@ import { formatDuration } from '../support/values/index.ts';
 import { activityIn, functionsText } from './class-activity.ts';
 import { excusedIn, excusedText, type Excused } from './excused.ts';
 import { handlersIn, handlersText } from './handlers.ts';
+import { faultsIn } from './injected.ts';
 import { untestedIn } from './untested.ts';
 import { neverJudgedIn } from './vacuous.ts';
 
@@ -95,14 +96,6 @@ export function coveredBy(tally: Readonly<Tally>, newStates: boolean | null = nu
   };
 }
 
-/** The end of a fault and the request of an administrator are scheduled like faults. */
-const ENDS = /^(?:heal|restart|resume|end|request)\b/;
-
-export function faultsIn(tally: Readonly<Tally>): Record<string, number> {
-  const all = Object.entries(countsOf(tally, 'fault'));
-  return Object.fromEntries(all.filter(([kind]) => !ENDS.test(kind)));
-}
-
 /** `9,400 requests: 409 × 62 %, 201 × 31 %, no answer × 7 %` */
 export function requestsText(requests: Readonly<Record<string, number>>): string {
   const counts = Object.entries(requests).toSorted(([, m], [, n]) => n - m);
@@ -119,7 +112,7 @@ const NO_VOTE_CHECKED =
   'no vote was checked: in a Paxos or PBFT, observe `promised` and `accepted` and name ' +
   'consensus/voting, to catch a lost promise or an unsafe vote before nodes disagree';
 
-/** The line of a pass: `200 runs, 68m of virtual time; faults: 473 crashes, 35 partitions` */
+/** The row `Covered`: `200 runs, 68m of virtual time; faults: 473 crashes, 35 partitions` */
 export function coveredText(covered: Covered): string {
   const { runs, faults, operations, requests, highestDecided, raftRuns, engines, newStates } =
     covered;

@@ -2,7 +2,7 @@
 import type { Tally } from '../engine/index.ts';
 import { reason, type Reason } from '../reasons/index.ts';
 import type { Catalogue, Scenario } from '../scenario/index.ts';
-import { showsReasons } from './shows.ts';
+import { lacksShows } from './shows.ts';
 import { untestedIn } from './untested.ts';
 
 /** The id of the goal that `shows` states. */
@@ -15,8 +15,7 @@ export function isSometimesRule({ programs, sometimes }: Scenario, id: string): 
 /** The ids of the goals that none of these runs has reached. */
 export function unreachedIn(scenario: Scenario, tally: Readonly<Tally>): string[] {
   const rules = untestedIn(tally).filter((id) => isSometimesRule(scenario, id));
-  const lacksShows = scenario.seeksShows === true && showsReasons(scenario, tally).length > 0;
-  return lacksShows ? [...rules, SHOWS] : rules;
+  return scenario.seeksShows === true && lacksShows(scenario, tally) ? [...rules, SHOWS] : rules;
 }
 
 /** How a message names a goal. */

@@ -3,6 +3,7 @@
  * the scenario asks for happened in at least one of them.
  */
 import { countOf, countsOf, hasFact, namesIn, recordsIn, type Tally } from '../engine/index.ts';
+import { featuresOf, runFeatures } from './features.ts';
 import { isSometimesRule } from './goals.ts';
 import { knownReasons } from './known.ts';
 import {
@@ -13,7 +14,8 @@ import {
   mayLie,
   type Scenario,
 } from '../scenario/index.ts';
-import { faultsIn, requestsText } from './covered.ts';
+import { requestsText } from './covered.ts';
+import { faultsIn } from './injected.ts';
 import { raftReasons } from './raft-inconclusive.ts';
 import { described, reason, type Reason } from '../reasons/index.ts';
 import { namedReasons, requirementReasons, serviceReasons } from './untested.ts';
@@ -28,7 +30,7 @@ export function inconclusiveReasons(scenario: Scenario, tally: Readonly<Tally>):
   if (tally.cut === tally.runs) return [reason('max-events', { events: scenario.max_events })];
   const names = misreadFields(tally);
   if (names.length > 0) return [reason('value-read-of-list', { names })];
-  const ofKnown = knownReasons(tally);
+  const ofKnown = knownReasons(scenario, tally);
   if (ofKnown.length > 0) return ofKnown;
   const [failure] = namesIn(tally, 'stopped-without-faults');
   if (failure !== undefined) return [reason('stops-without-faults', { failure })];
@@ -75,11 +77,7 @@ const operations: Check = (scenario, tally) => {
   if ((workload?.clients ?? 0) === 0 || 'ok' in outcomes) return [];
   const latency = String(scenario.network_assumptions.latency_ms);
   const data = { durationMs: duration / 1000, latency };
-  if (scenario.after_schedule !== 'stop') return [reason('no-operation-confirmed', data)];
-  const message =
-    'no operation was confirmed before the schedule ended; add steps to it, ' +
-    'remove `after_schedule: stop`, or write `expect: standstill` if this is intended';
-  return [described('no-operation-confirmed', message, data)];
+  return [reason('no-operation-confirmed', data, featuresOf(scenario, tally))];
 };
 
 /** The adapter may be at fault in these cases, so they are no violation. */
@@ -96,8 +94,8 @@ function adapterReasons(tally: Readonly<Tally>): Reason[] {
   return [...messages.values(), ...unfinished].map((text) => described('workload-undecided', text));
 }
 
-const clients: Check = ({ client }, tally) => {
-  if (client === undefined) return [];
+const clients: Check = (scenario, tally) => {
+  if (scenario.client === undefined) return [];
   const statuses = countsOf(tally, 'status');
   const hasFetched = Object.keys(statuses).length > 0;
   const hasSuccess = hasFetched
@@ -111,7 +109,7 @@ const clients: Check = ({ client }, tally) => {
     ...(error === undefined ? [] : [`most failed with ${error}`]),
     ...(silent === '' ? [] : [`${silent} never listened`]),
   ];
-  return [reason('no-request-succeeded', { clues: clues.join('; ') })];
+  return [reason('no-request-succeeded', { clues: clues.join('; ') }, featuresOf(scenario, tally))];
 };
 
 const lateServers: Check = (_, tally) =>
@@ -127,11 +125,11 @@ const stateMachine: Check = (scenario, tally) => {
   }
   if (tally['machine-changed'] === undefined) return [reason('state-unchanged', { machine })];
   if (tally['machine-compared'] === undefined && cluster_config.nodes > 1) {
-    return [reason('replicas-not-compared', { machine })];
+    return [reason('replicas-not-compared', { machine }, featuresOf(scenario, tally))];
   }
   return ['history/linearizable', 'history/sequential']
     .filter((id) => countOf(tally, 'open', id) === tally.runs)
-    .map((invariant) => reason('history-undecided', { invariant }));
+    .map((invariant) => reason('history-undecided', { invariant }, featuresOf(scenario, tally)));
 };
 
 const faults: Check = (scenario, tally) => {
@@ -144,16 +142,23 @@ const faults: Check = (scenario, tally) => {
   const [missing, entry] = [entries[index], index + 1];
   if (missing === undefined) {
     const isMet = !random?.kinds.length || Object.keys(faultsIn(tally)).length > 0;
-    return isMet ? [] : [reason('no-random-fault', { durationMs })];
+    return isMet ? [] : [reason('no-random-fault', { durationMs }, featuresOf(scenario, tally))];
   }
   const { when, at = 0 } = missing;
   const fault = faultOf(missing);
+  const features = {
+    ...featuresOf(scenario, tally),
+    entryNamesLeader: JSON.stringify(fault).includes('{leader}'),
+    entryHasCondition: when !== undefined,
+    entryAfterEnd: at >= duration || scenario.after_schedule === 'stop',
+  };
   if (hasFact(tally, 'missed', fault.kind)) {
-    if (fault.kind === 'error-reply') return [reason('no-request-hit', { servers: fault.nodes })];
-    return [reason('fault-matched-no-node', { entry })];
+    if (fault.kind === 'error-reply')
+      return [reason('no-request-hit', { servers: fault.nodes }, features)];
+    return [reason('fault-matched-no-node', { entry }, features)];
   }
-  if (when === undefined) return [reason('fault-too-late', { entry, atMs: at / 1000 })];
-  return [reason('fault-condition-unmet', { entry, when, durationMs })];
+  if (when === undefined) return [reason('fault-too-late', { entry, atMs: at / 1000 }, features)];
+  return [reason('fault-condition-unmet', { entry, when, durationMs }, features)];
 };
 
 const faultKinds: Check = (scenario, tally) => {
@@ -164,10 +169,14 @@ const faultKinds: Check = (scenario, tally) => {
   return hasCause ? [...unused, reason('exited-before-faults', { programs })] : unused;
 };
 
-const hangs: Check = ({ duration }, { runs, stalled, stopping }) => [
-  ...(stalled === runs ? [reason('operation-pending', { durationMs: duration / 1000 })] : []),
-  ...(stopping === runs ? [reason('still-stopping', { durationMs: duration / 1000 })] : []),
-];
+const hangs: Check = (scenario, tally) => {
+  const { runs, stalled, stopping } = tally;
+  const data = { durationMs: scenario.duration / 1000 };
+  return [
+    ...(stalled === runs ? [reason('operation-pending', data, featuresOf(scenario, tally))] : []),
+    ...(stopping === runs ? [reason('still-stopping', data, featuresOf(scenario, tally))] : []),
+  ];
+};
 
 const byzantineNodes: Check = (scenario, tally) => {
   if (!mayLie(scenario.network_assumptions) || tally.lied !== undefined) return [];
@@ -176,21 +185,25 @@ const byzantineNodes: Check = (scenario, tally) => {
   if (hosts !== undefined && named.some((name) => !hosts.includes(name))) {
     return [reason('byzantine-not-a-host', { names: named, hosts })];
   }
-  if (named.length + drawn > 0) return [reason('no-byzantine-fault', {})];
-  return [reason('no-byzantine-tolerance', { nodes: scenario.cluster_config.nodes })];
+  const features = featuresOf(scenario, tally);
+  if (named.length + drawn > 0) return [reason('no-byzantine-fault', {}, features)];
+  return [reason('no-byzantine-tolerance', { nodes: scenario.cluster_config.nodes }, features)];
 };
 
 const rules: Check = (scenario, tally) =>
   Object.entries(countsOf(tally, 'open')).flatMap(([invariant, runs]) => {
     if (runs !== tally.runs || isSometimesRule(scenario, invariant)) return [];
     const [kind] = invariant.split('/');
-    if (kind === 'finally') return [reason('finally-never-ran', {})];
-    if (kind === 'sometimes') return [reason('sometimes-never-true', { invariant })];
+    if (kind === 'finally') return [reason('finally-never-ran', {}, featuresOf(scenario, tally))];
+    if (kind === 'sometimes') {
+      return [reason('sometimes-never-true', { invariant }, runFeatures(tally))];
+    }
     if (countOf(tally, 'quorum-down', invariant) === runs) {
       const message = `${invariant} is untested: no quorum runs at the end; restart nodes`;
       return [described('eventually-had-no-time', message, { invariant })];
     }
-    return kind === 'eventually' ? [reason('eventually-had-no-time', { invariant })] : [];
+    if (kind !== 'eventually') return [];
+    return [reason('eventually-had-no-time', { invariant }, featuresOf(scenario, tally))];
   });
 
 /** The fields that rules read of a program's list. Such rules say nothing about the program. */

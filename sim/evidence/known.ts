@@ -1,6 +1,7 @@
 /** What a result says about the scenario's known failures. */
 import {
   countOf,
+  handlersDoNotThrow,
   isNarrowedFrom,
   NO_CATCH,
   NO_LISTENER,
@@ -8,9 +9,11 @@ import {
   type KnownEntry,
   type Tally,
 } from '../engine/index.ts';
+import { invariants } from '../load/registry/index.ts';
 import { HALF_OPEN, isWideEntry, knownEntriesOf, type Scenario } from '../scenario/index.ts';
 import { printable } from '../support/values/index.ts';
 import { described, reason, type Reason } from '../reasons/index.ts';
+import { runFeatures } from './features.ts';
 
 /** If known failures end this share of the runs early, the rest is too little for a pass. */
 const NEARLY_ALL = 0.9;
@@ -20,10 +23,24 @@ function isSingleRun({ runs = 0, searched }: Readonly<Tally>): boolean {
   return runs <= 1 && searched === undefined;
 }
 
-export function knownReasons(tally: Readonly<Tally>): Reason[] {
+export function areEndedByKnown(tally: Readonly<Tally>): boolean {
   const { runs = 0, 'ended-by-known': ended = 0 } = tally;
-  const isNearlyAll = !isSingleRun(tally) && ended >= NEARLY_ALL * runs;
-  return isNearlyAll ? [reason('known-ends-runs', { ended, runs })] : [];
+  return !isSingleRun(tally) && ended >= NEARLY_ALL * runs;
+}
+
+export function knownReasons(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
+  if (!areEndedByKnown(tally)) return [];
+  const { runs = 0, 'ended-by-known': ended = 0 } = tally;
+  const continuableEntry = knownEntriesOf(scenario).some(
+    (entry, index) => countOf(tally, 'known-ending', index) > 0 && mayGainContinue(entry),
+  );
+  return [reason('known-ends-runs', { ended, runs }, { ...runFeatures(tally), continuableEntry })];
+}
+
+/** The user can give `canContinue` to an invariant of their own, but not to a built-in one. */
+function mayGainContinue({ invariant: id, continue: continues }: KnownEntry): boolean {
+  if (continues === true || id === handlersDoNotThrow.id) return false;
+  return invariants().every(({ invariant }) => invariant.id !== id || invariant.canContinue);
 }
 
 /** A warning for each entry that has occurred. If the test `hasFinished`, also for the others. */

@@ -3,6 +3,8 @@ import { countsOf, MALFORMED_LIE, runFact, SPOILED_EVIDENCE } from '../engine/in
 import type { FaultAction, RunFact, Tally, World } from '../engine/index.ts';
 import { adversaryOf } from '../faults/index.ts';
 import { reason, type Reason } from '../reasons/index.ts';
+import type { Scenario } from '../scenario/index.ts';
+import { featuresOf } from './features.ts';
 
 /** Fewer lies say too little about their share. */
 const ENOUGH_LIES = 100;
@@ -47,11 +49,11 @@ function liarsIn(done: FaultAction): readonly string[] {
   return /<-(\S+)/.exec(done['message'] as string)?.slice(1) ?? [];
 }
 
-export function lieWarnings(tally: Readonly<Tally>): Reason[] {
+export function lieWarnings(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
   const malformed = tally['after-malformed-lie'];
   const spoiled = tally['spoiled-accepted'];
   return [
-    ...truthfulNodes(tally),
+    ...truthfulNodes(scenario, tally),
     ...unverifiedLies(tally),
     ...(malformed === undefined ? [] : [reason(MALFORMED_LIE, { runs: malformed })]),
     ...(spoiled === undefined ? [] : [reason(SPOILED_EVIDENCE, { runs: spoiled })]),
@@ -70,11 +72,11 @@ function unverifiedLies(tally: Readonly<Tally>): Reason[] {
  * Names the Byzantine nodes that told no lie. Seeds may choose different nodes, so if any has lied,
  * it names only those that were Byzantine in every run.
  */
-function truthfulNodes(tally: Readonly<Tally>): Reason[] {
+function truthfulNodes(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
   // Without a Byzantine fault, the reason `no-byzantine-fault` says more.
   if (tally.lied === undefined) return [];
   const nodes = Object.entries(countsOf(tally, 'told-no-lie'))
     .filter(([, runs]) => runs === tally.runs || tally['told-lie'] === undefined)
     .map(([node]) => node);
-  return nodes.length === 0 ? [] : [reason('no-lie-told', { nodes })];
+  return nodes.length === 0 ? [] : [reason('no-lie-told', { nodes }, featuresOf(scenario, tally))];
 }

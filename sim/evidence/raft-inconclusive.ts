@@ -2,26 +2,29 @@
 import { countOf, recordsIn, type Tally } from '../engine/index.ts';
 import type { Scenario } from '../scenario/index.ts';
 import { reason, type Reason } from '../reasons/index.ts';
+import { featuresOf } from './features.ts';
 
 const NEEDS = ['server', 'leader', 'entry', 'commit'] as const;
 
 /** `isOptional`: the test has its own checks, and did not ask for Raft's. */
 export function raftReasons(
-  { invariants = [], protocol }: Scenario,
+  scenario: Scenario,
   tally: Readonly<Tally>,
   { isOptional } = { isOptional: false },
 ): Reason[] {
+  const { invariants = [], protocol } = scenario;
   const lacks = recordsIn(tally, 'raft-lacks').filter(
     (one) => one.isOptional === isOptional && one.count === tally.runs,
   );
   const found = NEEDS.flatMap((what) => {
     const ids = lacks.filter(({ needs }) => needs === what).map(({ invariant }) => invariant);
-    return ids.length === 0 ? [] : [reason(`raft-no-${what}`, { invariants: ids })];
+    if (ids.length === 0) return [];
+    return [reason(`raft-no-${what}`, { invariants: ids }, featuresOf(scenario, tally))];
   });
   // The shipped Raft has a liveness check of its own, which knows its timeouts.
   const isNamed = protocol !== 'raft' && invariants.includes('raft/liveness');
   if (isNamed && !isOptional && countOf(tally, 'open', 'raft/liveness') === tally.runs) {
-    found.push(reason('raft-liveness-untested', {}));
+    found.push(reason('raft-liveness-untested', {}, featuresOf(scenario, tally)));
   }
   return found;
 }

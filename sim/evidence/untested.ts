@@ -3,6 +3,7 @@ import { countOf, countsOf, isEventual, recordsIn } from '../engine/index.ts';
 import type { ServiceLack, Tally } from '../engine/index.ts';
 import type { Scenario } from '../scenario/index.ts';
 import { described, reason, type Reason } from '../reasons/index.ts';
+import { featuresOf } from './features.ts';
 
 /** By what a service check lacked, the most specific first. */
 const CODES = {
@@ -19,8 +20,8 @@ export function untestedIn(tally: Readonly<Tally>): string[] {
   return open.filter(([, runs]) => runs === tally.runs).map(([id]) => id);
 }
 
-export function serviceReasons({ checks = [] }: Scenario, tally: Readonly<Tally>): Reason[] {
-  return [...new Set(checks)].flatMap((name) => {
+export function serviceReasons(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
+  return [...new Set(scenario.checks)].flatMap((name) => {
     const invariant = `service/${name}`;
     const lacks = recordsIn(tally, 'check-lacks').filter((one) => one.invariant === invariant);
     const first = Object.entries(CODES).find(([what]) => lacks.some(({ lack }) => lack === what));
@@ -33,7 +34,7 @@ export function serviceReasons({ checks = [] }: Scenario, tally: Readonly<Tally>
         'fix the failure that the warning shows, or remove the check if the service is right';
       return [described('named-untested', message, { invariants: [invariant] })];
     }
-    return [reason(first[1], { invariant })];
+    return [reason(first[1], { invariant }, featuresOf(scenario, tally))];
   });
 }
 
@@ -51,7 +52,10 @@ export function namedReasons(scenario: Scenario, tally: Readonly<Tally>): Reason
     (id) => missingFieldReason(id, tally) === null && !isEventual({ id }),
   );
   if (others.length === 0) return ofFields;
-  return [...ofFields, reason('named-untested', { invariants: others })];
+  return [
+    ...ofFields,
+    reason('named-untested', { invariants: others }, featuresOf(scenario, tally)),
+  ];
 }
 
 /** Null unless the invariant needs an optional field that no run has reported. */
@@ -63,13 +67,12 @@ export function missingFieldReason(id: string, tally: Readonly<Tally>): Reason |
   return described('named-untested', message, { invariants: [id], field });
 }
 
-/** A stated consistency requirement that no run checked. */
-export function requirementReasons(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
+/** A stated consistency requirement that no run checked. An exhaustive search has no tally. */
+export function requirementReasons(scenario: Scenario, tally?: Readonly<Tally>): Reason[] {
   const { consistency_requirement: level, workload, skip = [] } = scenario;
   if (level === undefined || skip.some((id) => id.endsWith(`/${level}`))) return [];
-  if (tally['requirement-unchecked'] !== tally.runs) return [];
+  if (tally !== undefined && tally['requirement-unchecked'] !== tally.runs) return [];
   if (!workload?.clients) return [reason('requirement-no-clients', { level })];
-  return [
-    reason(level === 'eventual' ? 'requirement-no-reads' : 'requirement-undecided', { level }),
-  ];
+  const code = level === 'eventual' ? 'requirement-no-reads' : 'requirement-undecided';
+  return [reason(code, { level }, featuresOf(scenario, tally))];
 }

@@ -6,8 +6,10 @@ import { factsOf, hasOnlyOutages, networkAssumptions, type Scenario } from '../s
 import { catalogue, lacksOf } from '../load/registry/index.ts';
 import { unusedKeys, writeInline, type KindOfNodes, type UnusedKey } from '../scenario/index.ts';
 import { printable } from '../support/values/index.ts';
-import { faultsIn } from './covered.ts';
+import { faultsIn } from './injected.ts';
+import { featuresOf } from './features.ts';
 import { unsoughtShows } from './shows.ts';
+import { shortTimeoutWarnings } from './timeouts.ts';
 import { reason, type Reason } from '../reasons/index.ts';
 
 /** Without a tally, only those that no run can use. */
@@ -38,9 +40,11 @@ export function unusedSettings(scenario: Scenario, tally?: Readonly<Tally>): Rea
     found.push(reason('regions-unused', {}));
   // Next to a problem, the tolerance is a requirement. Elsewhere it only checks the cluster's size.
   if (problem !== undefined && failures > 0 && lacks('nodes', 'liars'))
-    found.push(reason('tolerance-unused', { failures }));
-  if (probability > 0 && (cluster.nodes === 1 || lacks('partitions')))
-    found.push(reason('partitions-unused', { probability }));
+    found.push(reason('tolerance-unused', { failures }, featuresOf(scenario, tally)));
+  if (probability > 0 && (cluster.nodes === 1 || lacks('partitions'))) {
+    const features = { ...featuresOf(scenario, tally ?? {}), certainPartitions: probability === 1 };
+    found.push(reason('partitions-unused', { probability }, features));
+  }
   if (!['uniform', 'normal'].includes(shape) && spread !== networkAssumptions.parse({}).spread)
     found.push(reason('spread-unused', { shape }));
   return found;
@@ -86,7 +90,11 @@ function whereUnused(unused: UnusedKey): string {
 function doubtfulOptions(scenario: Scenario): Reason[] {
   const entry = catalogue.protocols.get(scenario.protocol);
   const problems = entry?.optionWarnings?.(scenario.options, factsOf(scenario)) ?? [];
-  return problems.map(({ option, message }) => reason('option-doubtful', { option, why: message }));
+  const doubted = problems.map(({ option }) => option);
+  return [
+    ...problems.map(({ option, message }) => reason('option-doubtful', { option, why: message })),
+    ...shortTimeoutWarnings(scenario, doubted),
+  ];
 }
 
 /** Only some runs of a search last until the outages. */
@@ -95,7 +103,8 @@ function unusedOutages(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
   const groups = scenario.faults.flatMap(({ crash = [] }, i) =>
     hasFact(tally, 'entry', i) ? [] : crash,
   );
-  return groups.length === 0 ? [] : [reason('outages-unused', { groups: groups.map(printable) })];
+  if (groups.length === 0) return [];
+  return [reason('outages-unused', { groups: groups.map(printable) }, featuresOf(scenario, tally))];
 }
 
 /** Without Byzantine nodes a file needs only 2f + 1 nodes, but PBFT's quorums stay the same. */

@@ -5,6 +5,7 @@ import { catalogue } from '../load/registry/index.ts';
 import { reason, type Reason } from '../reasons/index.ts';
 import { factsOf, promisesOf, type Scenario } from '../scenario/index.ts';
 import { vacuousIn } from '../trace/index.ts';
+import { featuresOf } from './features.ts';
 
 /** `idle` are the invariants of a built-in protocol whose run decided nothing. */
 export function vacuousFacts(world: World, idle: readonly string[]): RunFact[] {
@@ -29,7 +30,8 @@ export function vacuousWarnings(scenario: Scenario, tally: Readonly<Tally>): Rea
     .filter(
       (id) => !id.startsWith('history/') && countOf(tally, 'nothing-to-check', id) !== tally.runs,
     );
-  return invariants.length === 0 ? [] : [reason('holds-vacuously', { invariants })];
+  if (invariants.length === 0) return [];
+  return [reason('holds-vacuously', { invariants }, featuresOf(scenario, tally))];
 }
 
 /** The invariants for which the options provide no subject, unless the scenario names them. */

@@ -5,7 +5,8 @@ import { entriesOf, PROGRESS_AFTER_LIES, type FaultName } from '../faults/index.
 import { faultModelOf, USUAL_FAULTS, type Scenario } from '../scenario/index.ts';
 import { fewDecisionsGaps } from './class-activity.ts';
 import { backlogWarnings } from './backlog.ts';
-import { faultsIn } from './covered.ts';
+import { faultsIn } from './injected.ts';
+import { featuresOf } from './features.ts';
 import { outageExitWarnings } from './outage-exits.ts';
 import { unexplainedErrors } from './excused.ts';
 import { catalogue } from '../load/registry/index.ts';
@@ -35,7 +36,6 @@ export function warningsOf(scenario: Scenario, tally: Readonly<Tally>): Reason[]
   const programs = namesIn(tally, 'early');
   const unread = namesIn(tally, 'report-unread');
   const runsWithoutSaved = tally['no-saved'] ?? 0;
-  const excusedRuns = tally['voting-excused'];
   const isEarly = programs.length > 0 && Object.keys(faultsIn(tally)).length > 0;
   return [
     ...unusedSettings(scenario, tally),
@@ -52,7 +52,7 @@ export function warningsOf(scenario: Scenario, tally: Readonly<Tally>): Reason[]
     ...(problem === undefined ? [] : [reason('raft-other-shape', { problem })]),
     ...(tally['raft-term-lost'] ? [reason('raft-term-lost', {})] : []),
     ...suspiciousSteps(tally),
-    ...(excusedRuns === undefined ? [] : [reason('voting-excused', { runs: excusedRuns })]),
+    ...excusedVotes(scenario, tally),
     ...outageExitWarnings(tally),
     ...(reply === undefined ? [] : [reason('malformed-reply', { reply })]),
     ...recordsIn(tally, 'no-traps').map(({ file, why }) => reason('no-traps', { file, why })),
@@ -62,10 +62,10 @@ export function warningsOf(scenario: Scenario, tally: Readonly<Tally>): Reason[]
     ...recordsIn(tally, 'symbol-differs').map(({ values, field }) =>
       reason('symbol-not-compared', { values, field }),
     ),
-    ...lieWarnings(tally),
+    ...lieWarnings(scenario, tally),
     ...backlogWarnings(tally),
     ...slowPackageWarnings(tally),
-    ...undecidedRestarts(tally),
+    ...undecidedRestarts(scenario, tally),
     ...namesIn(tally, 'ended-early').map((invariant) =>
       reason('check-ended-early', { invariant, runs: countOf(tally, 'ended-early', invariant) }),
     ),
@@ -75,20 +75,30 @@ export function warningsOf(scenario: Scenario, tally: Readonly<Tally>): Reason[]
   ];
 }
 
+function excusedVotes(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
+  const runs = tally['voting-excused'];
+  if (runs === undefined) return [];
+  return [reason('voting-excused', { runs }, featuresOf(scenario, tally))];
+}
+
 /** A search has gone on with each such run, and has seen the node come back. */
-function undecidedRestarts(tally: Readonly<Tally>): Reason[] {
+function undecidedRestarts(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
   const nodes = namesIn(tally, 'restart-pending');
   const isUntested =
     tally.searched === undefined && countOf(tally, 'open', 'programs/comes-back') === tally.runs;
-  return isUntested && nodes.length > 0 ? [reason('restart-undecided', { nodes })] : [];
+  if (!isUntested || nodes.length === 0) return [];
+  return [reason('restart-undecided', { nodes }, featuresOf(scenario, tally))];
 }
 
 /** Unlike other warnings, these also belong to a result with a violation. */
-export function refusalWarnings(tally: Readonly<Tally>): Reason[] {
+export function refusalWarnings(scenario: Scenario | undefined, tally: Readonly<Tally>): Reason[] {
+  const programs = scenario?.programs !== undefined;
   const calls = namesIn(tally, 'call-refused');
   return [
     ...(calls.length === 0 ? [] : [reason('calls-refused', { calls })]),
-    ...namesIn(tally, 'hook-ignored').map((hook) => reason('loader-hook-ignored', { hook })),
+    ...namesIn(tally, 'hook-ignored').map((hook) =>
+      reason('loader-hook-ignored', { hook }, { programs }),
+    ),
     ...namesIn(tally, 'unconfirmed').map((doubt) => reason('unconfirmed', { doubt })),
   ];
 }
@@ -100,7 +110,9 @@ function connectionWarnings(scenario: Scenario, tally: Readonly<Tally>): Reason[
   const { runs = 0, searched } = tally;
   if (searched === undefined) return [];
   if (tally['no-reconnect']) {
-    return tally['has-reconnect'] ? [] : [reason('no-reconnect', { runs })];
+    return tally['has-reconnect']
+      ? []
+      : [reason('no-reconnect', { runs }, featuresOf(scenario, tally))];
   }
   const { programs: written, allowed_faults: stated, maelstrom } = scenario;
   if (written === undefined || stated !== undefined || maelstrom !== undefined) return [];
@@ -116,10 +128,13 @@ function connectionWarnings(scenario: Scenario, tally: Readonly<Tally>): Reason[
   return [reason('connections-unbroken', { kinds, faults, programs })];
 }
 
-function boundsWarnings({ faults, schedule }: Scenario, tally: Readonly<Tally>): Reason[] {
+function boundsWarnings(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
+  const { faults, schedule } = scenario;
   const warnings: Reason[] = [];
   const invariants = namesIn(tally, 'beyond-bounds');
-  if (invariants.length > 0) warnings.push(reason('violated-beyond-bounds', { invariants }));
+  if (invariants.length > 0) {
+    warnings.push(reason('violated-beyond-bounds', { invariants }, featuresOf(scenario, tally)));
+  }
   const bounds = namesIn(tally, 'bound-refused');
   // It is the purpose of the bounds to refuse the faults that a search draws.
   const isWritten = tally.searched === undefined && faults.length + schedule.length > 0;
@@ -129,26 +144,30 @@ function boundsWarnings({ faults, schedule }: Scenario, tally: Readonly<Tally>):
 
 function historyGaps(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
   if (scenario.default_clients === true) {
-    const isServed = hasFact(tally, 'operation', 'ok');
-    return isServed
-      ? []
-      : [reason('default-clients-unserved', { durationMs: scenario.duration / 1000 })];
+    if (hasFact(tally, 'operation', 'ok')) return [];
+    const data = { durationMs: scenario.duration / 1000 };
+    return [reason('default-clients-unserved', data, featuresOf(scenario, tally))];
   }
   // A scenario of a built-in protocol may only show its writes.
   const isTest = isStrict(scenario.strict) || !catalogue.protocols.has(scenario.protocol);
   if (!isTest) return [];
   const hasRead = tally['has-read'] || tally['has-read-after-fault'];
-  if (tally['has-history'] && !hasRead) return [reason('history-no-read', {})];
+  if (tally['has-history'] && !hasRead)
+    return [reason('history-no-read', {}, featuresOf(scenario, tally))];
   if (tally['no-read-of-write'] && !tally['has-read-of-write']) {
-    return [reason('history-writes-unread', {})];
+    return [reason('history-writes-unread', {}, featuresOf(scenario, tally))];
   }
   if (!hasRead || tally['has-read-after-fault']) return [];
   const hasFaults = Object.keys(faultsIn(tally)).some((kind) => kind !== 'lie');
-  return hasFaults ? [reason('history-no-read-after-fault', {})] : [];
+  return hasFaults ? [reason('history-no-read-after-fault', {}, featuresOf(scenario, tally))] : [];
 }
 
-function livenessUntested(invariants: string[], tally: Readonly<Tally>): Reason {
-  const gap = reason('liveness-untested', { invariants });
+function livenessUntested(
+  invariants: string[],
+  scenario: Scenario,
+  tally: Readonly<Tally>,
+): Reason {
+  const gap = reason('liveness-untested', { invariants }, featuresOf(scenario, tally));
   if (!tally.lied || !tally['class-decided']) return gap;
   if (invariants.includes(PROGRESS_AFTER_LIES)) return gap;
   const remedy = `with lies, only ${PROGRESS_AFTER_LIES} checks the progress of a class`;
@@ -160,9 +179,9 @@ function protocolGaps(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
     Object.entries(countsOf(tally, kind))
       .filter(([, runs]) => runs === tally.runs)
       .map(([id]) => id);
-  const gaps = [...nothingToCheckWarnings(tally), ...vacuousWarnings(scenario, tally)];
+  const gaps = [...nothingToCheckWarnings(scenario, tally), ...vacuousWarnings(scenario, tally)];
   const withoutPhase = alwaysLacking('no-quiet-phase');
-  if (withoutPhase.length > 0) gaps.push(livenessUntested(withoutPhase, tally));
+  if (withoutPhase.length > 0) gaps.push(livenessUntested(withoutPhase, scenario, tally));
   const unexercised = alwaysLacking('not-exercised');
   if (unexercised.length > 0) gaps.push(reason('never-exercised', { invariants: unexercised }));
   const unended = alwaysLacking('end-unreached').filter((id) => !withoutPhase.includes(id));
@@ -175,9 +194,9 @@ function protocolGaps(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
     ...raftReasons(scenario, tally, { isOptional: true }),
   ];
   if (tally['no-decision'] && !tally['has-decision'] && ofRaft.length === 0) {
-    gaps.push(reason('nothing-decided', {}));
+    gaps.push(reason('nothing-decided', {}, featuresOf(scenario, tally)));
   }
-  return [...gaps, ...fewDecisionsGaps(tally)];
+  return [...gaps, ...fewDecisionsGaps(scenario, tally)];
 }
 
 /** The `program.field` names that rules read and that no run had. */
@@ -206,6 +225,8 @@ export function unusedFaultKinds(scenario: Scenario, tally: Readonly<Tally>): Re
   const kinds = Object.keys(others);
   return [
     ...(kinds.length === 0 ? [] : [reason('fault-kinds-unused', { runs, kinds })]),
-    ...(servers === undefined ? [] : [reason('no-request-hit', { servers })]),
+    ...(servers === undefined
+      ? []
+      : [reason('no-request-hit', { servers }, featuresOf(scenario, tally))]),
   ];
 }

@@ -1,7 +1,9 @@
 /** Makes a reason or a warning from the row of its code. */
 import { formatDuration } from '../support/values/index.ts';
+import type { Feature, Features } from './features.ts';
 import type { Templated } from './row.ts';
 import { rowOf, ROWS, type Code, type CodeWith } from './table.ts';
+import { fitted } from './template.ts';
 
 type Value = string | number | readonly string[];
 
@@ -27,13 +29,33 @@ type Fields<Text> = Text extends `${string}{${infer Name}}${infer Rest}`
   ? Exclude<Name, `${string} ${string}` | 'leader'> | Fields<Rest>
   : never;
 
+type PartsOf<One extends Code> = (typeof ROWS)[One] extends Templated
+  ? ItemsOf<(typeof ROWS)[One], 'message'> | ItemsOf<(typeof ROWS)[One], 'remedies'>
+  : never;
+
+type ItemsOf<Of, Key extends string> =
+  Of extends Record<Key, readonly (infer Item)[]> ? Item : never;
+
+type TextOf<One> = One extends { text: infer Text } ? Text : One;
+
+type ReplacedBy<One> = One extends { instead: infer Texts } ? keyof Texts : never;
+
+/** The features on which these parts depend. */
+type Asked<Parts> = Feature &
+  (ItemsOf<Parts, 'with'> | ItemsOf<Parts, 'without'> | ReplacedBy<Parts>);
+
+/** The compiler asks for features only if the row depends on some. */
+type FeaturesFor<Parts> = [Asked<Parts>] extends [never] ? [] : [Pick<Features, Asked<Parts>>];
+
 export function reason<One extends CodeWith<Templated>>(
   code: One,
-  data: Record<Fields<(typeof ROWS)[One]['message'][number]>, Value> & Reason['data'],
+  given: Record<Fields<TextOf<PartsOf<One>>>, Value> & Reason['data'],
+  ...[features]: FeaturesFor<PartsOf<One>>
 ): Reason {
-  const fields: Reason['data'] = data;
-  const message = ROWS[code].message.join(' ').replaceAll(/\{(\w+)\}/g, (text, name: string) => {
-    const value = fields[name] ?? text;
+  const { template, timeout } = fitted(ROWS[code], features ?? {});
+  const data: Reason['data'] = { ...given, ...timeout };
+  const message = template.replaceAll(/\{(\w+)\}/g, (text, name: string) => {
+    const value = data[name] ?? text;
     if (typeof value === 'object') return value.join(', ');
     return name.endsWith('Ms') ? formatDuration(Math.round(1000 * Number(value))) : String(value);
   });

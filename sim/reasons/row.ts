@@ -1,14 +1,30 @@
 /** All that Schism knows about one code of a reason or warning. */
+import type { Feature } from './features.ts';
 import type { Release } from './releases.ts';
 
 export type Row = Traits & (Templated | Described);
 
 export interface Templated {
   /**
-   * What happened, and then the remedy, in parts that a space joins. `{name}` is a field of the
-   * reason's data. A name that ends in `Ms` is a virtual duration.
+   * What happened, in parts that a space joins. `{name}` is a field of the reason's data. A name
+   * that ends in `Ms` is a virtual duration. A remedy that applies to every test may follow.
    */
-  readonly message: readonly string[];
+  readonly message: readonly Part[];
+  /** Alternatives, of which those that apply follow the message as in `; a, b, or c`. */
+  readonly remedies?: readonly Part[];
+}
+
+export type Part = string | Conditional;
+
+/** A part that would advise what some tests have, or blame what they lack. */
+export interface Conditional {
+  readonly text: string;
+  /** It is left out unless the test has all of these. */
+  readonly with?: readonly Feature[];
+  /** It is left out if the test has any of these. */
+  readonly without?: readonly Feature[];
+  /** The first of these that the test has replaces `text`. */
+  readonly instead?: { readonly [One in Feature]?: string };
 }
 
 /** The message of such a code is written where its details are known. */

@@ -108,7 +108,7 @@ function warningOf(doubt: RuleDoubt): Reason {
 function uncheckedIn(tally: Readonly<Tally>): Reason[] {
   return recordsIn(tally, 'rule-unchecked').map(({ module, title, kind, cause }) => {
     const remedy = {
-      'key-missing': `add \`${kind}: ${module}\` to the scenario, or move it to another module`,
+      'key-missing': `set \`${kind}: ${module}\` in the scenario, or move it to another module`,
       'no-function': 'it must be a function',
       'other-export': 'move it into the export `always`, `eventually` or `sometimes`',
     }[cause];

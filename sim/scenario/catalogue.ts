@@ -171,6 +171,8 @@ export interface ProtocolEntry {
     written: Readonly<Record<string, unknown>>,
     facts: ClusterFacts,
   ): readonly OptionProblem[];
+  /** The timeouts of a built-in protocol that can keep it from serving. Messages name them. */
+  timeouts?(written: Readonly<Record<string, unknown>>, facts: ClusterFacts): readonly Timeout[];
   /** Options that quickly expose bugs with these needs, for `schism mutants`. */
   searchOptions?(needs: readonly string[]): Readonly<Record<string, unknown>>;
   /** Administrative commands that a search sends to the leader besides client operations. */
@@ -284,4 +286,17 @@ export interface Catalogue {
 export interface OptionProblem {
   readonly option: string;
   readonly message: string;
+}
+
+export interface Timeout {
+  /** Its path in `options`. */
+  readonly option: string;
+  /** Whether the scenario sets it. */
+  readonly isStated: boolean;
+  readonly leastMs: number;
+  readonly mostMs: number;
+  /** How long the answers take for which it waits. */
+  readonly neededMs: number;
+  /** Whether the cluster gets its first leader only after it has expired. */
+  readonly precedesLeader: boolean;
 }

@@ -13,6 +13,7 @@ export type {
   ProtocolEntry,
   ScriptCommand,
   StatedPromises,
+  Timeout,
 } from './catalogue.ts';
 export { coerceSpelling } from './check/coerce.ts';
 export { brokenRules, validationRules, type ClusterSize } from './check/cluster-rules.ts';
@@ -129,7 +130,7 @@ export { knownEntriesOf } from './known.ts';
 export { knownFailures } from './schema/known.ts';
 export { cutTextWarnings } from './check/cut-texts.ts';
 export { attemptTimeoutMs, defaultAttemptMs } from './prepare/clients.ts';
-export { DEFAULT_CLIENTS } from './plain-run.ts';
+export { DEFAULT_CLIENTS, LATENCIES_PER_OPERATION } from './plain-run.ts';
 export { RunLog } from './run-log.ts';
 export { strictValue } from './schema/strict.ts';
 export { fixedSettings, type EarlierBehaviour } from './schema/machine.ts';

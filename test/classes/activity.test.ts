@@ -4,6 +4,7 @@ import { withObservation, type DecisionsSoFar } from '../../sim/engine/nodes/dec
 import { fewDecisionsGaps } from '../../sim/evidence/class-activity.ts';
 import { slowPackageWarnings } from '../../sim/evidence/slow-packages.ts';
 import { isGap } from '../../sim/reasons/index.ts';
+import { scenarioSchema } from '../../sim/scenario/index.ts';
 
 const BYZANTINE = 3;
 const leads = (node: number, epoch: number) => ({ node, epoch, leads: true, decided: 0 });
@@ -26,13 +27,14 @@ test.each([
 });
 
 test('few decisions after a change of leader are a gap of 0.11.0', () => {
+  const scenario = scenarioSchema.parse({ protocol: './own.mjs', cluster_config: { nodes: 3 } });
   const leaderless = { searched: 200, 'class-decided': 200 };
   const tally = { ...leaderless, 'class-led': 200, 'class-decided-after-change': 1 };
-  const gaps = fewDecisionsGaps(tally);
+  const gaps = fewDecisionsGaps(scenario, tally);
   expect(gaps.map((gap) => [isGap(gap, '0.10.0'), isGap(gap, '0.11.0')])).toEqual([[false, true]]);
-  expect(fewDecisionsGaps({ ...tally, 'class-decided-after-change': 20 })).toEqual([]);
-  expect(fewDecisionsGaps({ ...tally, lied: 150 })).toEqual([]);
-  expect(fewDecisionsGaps(leaderless)).toEqual([]);
+  expect(fewDecisionsGaps(scenario, { ...tally, 'class-decided-after-change': 20 })).toEqual([]);
+  expect(fewDecisionsGaps(scenario, { ...tally, lied: 150 })).toEqual([]);
+  expect(fewDecisionsGaps(scenario, leaderless)).toEqual([]);
 });
 
 test('the advice on packages keeps the shared ones, omits small ones, and is no gap', () => {

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { jointMembershipChanges } from '../../sim/engine/index.ts';
 import { fewDecisionsGaps } from '../../sim/evidence/class-activity.ts';
+import { scenarioSchema } from '../../sim/scenario/index.ts';
 import { unfolded } from '../helpers/shown.ts';
 import { slow } from '../helpers/slow.ts';
 import { classProject, moduleWith } from './project.ts';
@@ -50,7 +51,8 @@ test.each([
   [1, 9, 0],
 ])('%i runs with a decision and %i without give %i gaps', (decided, undecided, gaps) => {
   const tally = { 'class-decided': decided, 'class-undecided': undecided };
-  expect(fewDecisionsGaps(tally)).toHaveLength(gaps);
+  const scenario = scenarioSchema.parse({ protocol: './own.mjs', cluster_config: { nodes: 3 } });
+  expect(fewDecisionsGaps(scenario, tally)).toHaveLength(gaps);
 });
 
 slow('a story has the delay of a timer, a nested bigint and the line of a write', async () => {

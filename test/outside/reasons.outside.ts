@@ -8,7 +8,7 @@ import { isSkipped, missingC } from './languages/nodes.ts';
 const root = temporaryFolder();
 
 describe.skipIf(isSkipped('codes of executables', missingC))('with an executable', () => {
-  test.each(Object.entries(ofExecutables))('a user gets %s', (code, example) =>
-    expectCode(code, example, root),
-  );
+  test.each(Object.entries(ofExecutables))('a user gets %s', async (code, example) => {
+    await expectCode(code, example, root);
+  });
 });

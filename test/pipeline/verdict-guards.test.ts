@@ -8,7 +8,7 @@ import { Review, type Manifest } from '../../sim/frontends/campaign/index.ts';
 import { Summary } from '../../sim/frontends/campaign/summary.ts';
 import { plugin, schedules } from '../../sim/frontends/property/index.ts';
 import { protocolFacts } from '../../sim/evidence/protocol-facts.ts';
-import { knownReasons } from '../../sim/evidence/index.ts';
+import { areEndedByKnown } from '../../sim/evidence/index.ts';
 import { subject } from '../../sim/load/run/index.ts';
 import { spareMonitorsOfAllNodes } from '../../sim/search/strategies/bare-quorum.ts';
 import { plainStyle } from '../../sim/support/io/index.ts';
@@ -42,11 +42,10 @@ const follower: Observation = {
 };
 
 test.each([
-  [89, []],
-  [90, ['known-ends-runs']],
-])('known failures that end %i of 100 runs give the reasons %j', (ended, codes) => {
-  const reasons = knownReasons({ runs: 100, 'ended-by-known': ended });
-  expect(reasons.map(({ code }) => code)).toEqual(codes);
+  [89, false],
+  [90, true],
+])('known failures that end %i of 100 runs leave too little for a pass: %s', (ended, isSo) => {
+  expect(areEndedByKnown({ runs: 100, 'ended-by-known': ended })).toBe(isSo);
 });
 
 test.each([

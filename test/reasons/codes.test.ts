@@ -9,9 +9,9 @@ import { examples } from './examples/index.ts';
 
 const root = temporaryFolder();
 
-slow.each(Object.entries(examples))('a user gets %s', (code, example) =>
-  expectCode(code, example, root),
-);
+slow.each(Object.entries(examples))('a user gets %s', async (code, example) => {
+  await expectCode(code, example, root);
+});
 
 test('exactly the codes that 0.7.0 lacks have `since`', () => {
   const types = readFileSync(new URL('../released/e6be4aa7/types.json', import.meta.url), 'utf8');

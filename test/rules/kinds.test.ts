@@ -79,7 +79,7 @@ describe.each(KINDS)('%s', (_, nodes, parameter) => {
 
   const RIGHT = 'export const always = { right: () => true };';
   for (const [text, code, said] of [
-    [`${RIGHT} export const sometimes = { other: () => true };`, 0, /other.*add `sometimes: /],
+    [`${RIGHT} export const sometimes = { other: () => true };`, 0, /other.*set `sometimes: /],
     [`${RIGHT} export const beside = () => false;`, 0, /beside.*is not checked.*a guess/],
     ['export const always = { right: () => true, flag: false };', 0, /flag.*must be a function/],
     ['export const always = { late: async () => null.x };', 2, /remove `async`/],

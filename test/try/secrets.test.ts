@@ -36,7 +36,7 @@ function sentIn(folder: string, source: string): Promise<unknown[]> {
 
 /** A reason keeps what a service said both in its message and in its data. */
 function reportWith(text: string) {
-  const reasons = [reason('login-failed', { attempt: text })];
+  const reasons = [reason('login-failed', { attempt: text }, { login: false })];
   const reached = reachedBy([{ operation: text, status: 401, source: 'url' }], [text]);
   return { verdict: { outcome: 'inconclusive', reasons }, reached, findings: [] } as never;
 }

@@ -15,7 +15,13 @@ import { defaultOptions, type RangeOptions } from './options.ts';
 import { rules as paperRules, type RangeRules } from './rules.ts';
 import { erase, nodeName } from '../../../sim/engine/index.ts';
 import type { ClusterFacts, ProtocolEntry, ScriptCommand } from '../../../sim/scenario/index.ts';
-import { innerProblems, keyOption, mutantEntry, nodeOption } from '../../common/entry.ts';
+import {
+  innerProblems,
+  innerTimeouts,
+  keyOption,
+  mutantEntry,
+  nodeOption,
+} from '../../common/entry.ts';
 import { raftEntry } from '../../raft/entry.ts';
 
 const count = z.int().min(1).max(1_000_000).optional();
@@ -81,6 +87,7 @@ export const rangePartitioningEntry: ProtocolEntry = {
   optionProblems,
   optionWarnings: (written, facts) =>
     rangeWarnings(written, options(written, facts), facts, raftGroupsIn(written, facts)),
+  timeouts: (written, facts) => innerTimeouts(raftEntry, raftGroupsIn(written, facts)),
   consistency: 'linearizable',
   promises: (written, facts) =>
     rangePromises(options(written, facts), facts, raftGroupsIn(written, facts), rangeInvariants),

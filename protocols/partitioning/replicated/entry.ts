@@ -7,7 +7,7 @@ import type {
   ProtocolEntry,
   ScriptCommand,
 } from '../../../sim/scenario/index.ts';
-import { groupOption, mutantEntry, nodeOption } from '../../common/entry.ts';
+import { groupOption, innerTimeouts, mutantEntry, nodeOption } from '../../common/entry.ts';
 import { raftEntry } from '../../raft/entry.ts';
 import { rangePartitioningEntry as ranges } from '../ranges/entry.ts';
 import { rangeCorrections } from '../ranges/entry-corrections.ts';
@@ -63,6 +63,7 @@ export const replicatedRangesEntry: ProtocolEntry = {
   optionProblems,
   optionWarnings: (written, facts) =>
     rangeWarnings(written, options(written, facts).owner, facts, raftGroupsIn(written, facts)),
+  timeouts: (written, facts) => innerTimeouts(raftEntry, raftGroupsIn(written, facts)),
   consistency: 'linearizable',
   promises: (written, facts) =>
     rangePromises(options(written, facts), facts, raftGroupsIn(written, facts), [

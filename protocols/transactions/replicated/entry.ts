@@ -14,6 +14,7 @@ import { replicatedCorrections } from '../entry-corrections.ts';
 import {
   groupOption,
   innerProblems,
+  innerTimeouts,
   keyOption,
   mutantEntry,
   nodeOption,
@@ -70,6 +71,7 @@ export const replicatedCommitEntry: ProtocolEntry = {
   options,
   optionProblems,
   optionWarnings,
+  timeouts: (written, facts) => innerTimeouts(raftEntry, groupsIn(written, facts)),
   consistency: 'linearizable',
   promises,
   invariants: [oneFate, votesLast, answerIsCommitted, commitIsForgotten],

@@ -119,7 +119,7 @@ function checkOne({ file, read }: NamedHistory, flags: CheckFlags): Checked {
 }
 
 function withUnreadWrites(checked: Checked, { strict }: CheckFlags): Checked {
-  const gap = reason('history-writes-unread', {});
+  const gap = reason('history-writes-unread', {}, { generatedReads: false });
   if (!isGap(gap, parseStrict(strict))) return { ...checked, warnings: [gap] };
   return { ...checked, result: { ...checked.result, verdict: 'unknown', exhausted: gap.message } };
 }

@@ -101,9 +101,7 @@ function modelCheckVerdict(result: ExhaustResult, isInterrupted: boolean): Verdi
   const { clients = 0, final_reads: final } = scenario.workload ?? {};
   // Final reads need a timed run.
   const isUnchecked = clients === 0 || final !== undefined;
-  const unchecked = isUnchecked
-    ? requirementReasons(scenario, { runs: 1, 'requirement-unchecked': 1 })
-    : [];
+  const unchecked = isUnchecked ? requirementReasons(scenario) : [];
   const timed = namesIn(result.tally, 'rule-timed');
   const goals = result.unreached.map((goal) => {
     const data = { goal, wanted: goalText(scenario, goal), states, bounds: exploration.bounds };

@@ -154,7 +154,7 @@ export async function planLoad(
   const inVain = () => {
     const whose = urls.length === 0 && offer.document === undefined ? 'its routes' : subject;
     const why = `no request to ${whose} succeeded (${failures.join('; ')})`;
-    const message = why + printedText(probe) + remedyFor(failed);
+    const message = why + printedText(probe) + ('setup' in options ? '' : remedyFor(failed));
     return described('no-request-succeeded', message, { clues: failures.join('; ') });
   };
   const guesses = offer.operations.filter(
@@ -163,8 +163,13 @@ export async function planLoad(
   const isAnyServed = all.some(({ step }) => !HEALTH_PATHS.includes(step.path));
   const isUnknown = !offer.isKnown || (guesses.length > 0 && isAnyServed);
   const paths = isAnyServed ? [] : [...new Set(guesses.map(({ route }) => route))];
+  const given = {
+    urls: asked.given.length > 0,
+    login: asked.stated.length > 0,
+    credentials: hasCredentials(asked),
+  };
   const shallow =
-    shallowReason(attempts, { isPastLogin, problem, isStated: asked.stated.length > 0 }) ??
+    shallowReason(attempts, { isPastLogin, problem }, given) ??
     (!works && isUnknown ? reason('routes-unknown', { program: app.name }) : null);
   return {
     service: app.name,
@@ -187,13 +192,16 @@ export async function planLoad(
   };
 }
 
+function hasCredentials({ headers }: Asked): boolean {
+  return Object.keys(headers).some((name) => /auth|key|token|cookie/.test(name));
+}
+
 function visitAll(visitor: Visitor, target: Target, offer: Offer, asked: Asked): Visit {
   const { operations, keyHeaders } = offer;
   const { variables } = target.app;
   const recorded = asked.recordings.map(({ headers }) => headers);
-  const hasOwn = Object.keys(asked.headers).some((name) => /auth|key|token|cookie/.test(name));
   const clues = {
-    operations: hasOwn ? [] : operations,
+    operations: hasCredentials(asked) ? [] : operations,
     stated: asked.stated,
     keyHeaders,
     variables,

@@ -53,13 +53,24 @@ interface Login {
   readonly isPastLogin?: boolean;
   /** The request and the answer of a login that has failed. */
   readonly problem?: string | null;
-  /** The user has stated the login. */
-  readonly isStated?: boolean;
 }
 
+/** The arguments of `try` that the user has given. */
+interface Given {
+  readonly urls: boolean;
+  readonly login: boolean;
+  /** A `--header` that has credentials. */
+  readonly credentials: boolean;
+}
+
+const NOTHING_GIVEN: Given = { urls: false, login: false, credentials: false };
+
 /** Null if requests got past the health check and the login, and one write works, if any exists. */
-export function shallowReason(attempts: readonly Attempt[], login: Login = {}): Reason | null {
-  const { isPastLogin = false, problem = null, isStated = false } = login;
+export function shallowReason(
+  attempts: readonly Attempt[],
+  { isPastLogin = false, problem = null }: Login = {},
+  given = NOTHING_GIVEN,
+): Reason | null {
   const deep = attempts.filter(({ source }) => source !== 'health');
   const others = deep.filter(({ source }) => source !== 'login');
   const own = others.filter(({ operation }) => !LOGS_IN.test(operation));
@@ -67,17 +78,17 @@ export function shallowReason(attempts: readonly Attempt[], login: Login = {}): 
   const isPast = isPastLogin || deep.some((one) => one.source === 'url' && isSuccess(one));
   const locked = isPast ? [] : own.filter(({ status }) => status === 401 || status === 403);
   const shallow =
-    ifAllFail('behind-login', locked) ??
-    ifAllFail('only-health-check', others.length > 0 ? others : deep);
-  if (problem !== null && (isStated || shallow))
-    return reason('login-failed', { attempt: problem });
+    ifAllFail('behind-login', locked, given) ??
+    ifAllFail('only-health-check', others.length > 0 ? others : deep, given);
+  if (problem !== null && (given.login || shallow))
+    return reason('login-failed', { attempt: problem }, given);
   const writes = own.filter(({ operation }) => /^(?:POST|PUT|PATCH|DELETE) /.test(operation));
-  return shallow ?? ifAllFail('no-write-succeeded', writes);
+  return shallow ?? ifAllFail('no-write-succeeded', writes, given);
 }
 
 type Code = 'behind-login' | 'only-health-check' | 'no-write-succeeded';
 
-function ifAllFail(code: Code, attempts: readonly Attempt[]): Reason | null {
+function ifAllFail(code: Code, attempts: readonly Attempt[], given: Given): Reason | null {
   if (attempts.length === 0 || attempts.some(isSuccess)) return null;
-  return reason(code, { operations: failedTexts(reachedBy(attempts).failed) });
+  return reason(code, { operations: failedTexts(reachedBy(attempts).failed) }, given);
 }

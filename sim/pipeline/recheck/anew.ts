@@ -1,7 +1,7 @@
 /** A new search for past failures. After a change of the code, nearby runs prove little. */
 import { countOf, type Violation } from '../../engine/index.ts';
 import { PROGRESS } from '../../faults/index.ts';
-import { knownReasons, type Tally } from '../../evidence/index.ts';
+import { areEndedByKnown, type Tally } from '../../evidence/index.ts';
 import type { Subject } from '../../load/run/index.ts';
 import { defaultPortfolio, type IsWanted } from '../../search/index.ts';
 import { Activity } from '../../support/io/index.ts';
@@ -120,7 +120,7 @@ function countedSearch(
 
 /** The invariants that some run has tested. A tally does not say that of an on-demand one. */
 export function testedIn(tally: Readonly<Tally>, subject: Subject): string[] {
-  if (knownReasons(tally).length > 0) return [];
+  if (areEndedByKnown(tally)) return [];
   const { invariants } = subject.prepare('1').world;
   return invariants
     .filter(({ id, isOnDemand }) => !isOnDemand && countOf(tally, 'open', id) < (tally.runs ?? 0))

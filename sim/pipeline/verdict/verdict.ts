@@ -11,6 +11,7 @@ import {
   missingFieldReason,
   notReached,
   refusalWarnings,
+  runFeatures,
   SHOWS,
   showsReasons,
   suspiciousSteps,
@@ -107,7 +108,11 @@ export function verdictOf(evidence: Evidence): Verdict {
     if (hasOwnSeed(evidence) || isGap(missing, strict)) reasons.push(missing);
     else warnings.push(missing);
   }
-  for (const warning of [...ofRuns, ...refusalWarnings(tally), ...(evidence.warnings ?? [])]) {
+  for (const warning of [
+    ...ofRuns,
+    ...refusalWarnings(scenario, tally),
+    ...(evidence.warnings ?? []),
+  ]) {
     if (isGap(warning, strict)) reasons.push(warning);
     else warnings.push(warning);
   }
@@ -146,7 +151,7 @@ function hasOwnSeed({ runs, seed }: Evidence): boolean {
 
 function untested({ runs, expectsViolation }: Evidence): Reason[] {
   if (runs !== undefined && !runs.tally.runs) return [reason('no-runs', {})];
-  if (expectsViolation) return [reason('expected-violation-missing', {})];
+  if (expectsViolation) return [reason('expected-violation-missing', {}, runFeatures(runs?.tally))];
   return runs?.scenario === undefined ? [] : inconclusiveReasons(runs.scenario, runs.tally);
 }
 

@@ -3,9 +3,13 @@ import type { Row } from '../row.ts';
 
 export const earlierRows = {
   'known-ends-runs': {
-    message: [
-      'known failures ended {ended} of {runs} runs early, so little was tested;',
-      'leave out the requests or faults that cause them, or give their entries `continue: true`',
+    message: ['known failures ended {ended} of {runs} runs early, so little was tested'],
+    remedies: [
+      {
+        text: 'leave out the requests that cause them',
+        instead: { faults: 'leave out the requests or faults that cause them' },
+      },
+      { text: 'give their entries `continue: true`', with: ['continuableEntry'] },
     ],
     isGap: true,
   },

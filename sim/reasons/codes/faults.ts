@@ -1,4 +1,5 @@
 /** The codes about faults that did not happen. */
+import { LONGER_RUN, MORE_RUNS, TIME_TO_DECIDE } from '../remedies.ts';
 import type { Row } from '../row.ts';
 
 export const faultRows = {
@@ -10,17 +11,27 @@ export const faultRows = {
     isGap: true,
   },
   'fault-matched-no-node': {
-    message: [
-      'entry {entry} of faults was never injected: it matched no node.',
-      '{leader} matches no node before an election ("when: leader elected" waits for one),',
-      'and a node that is down cannot fail again',
+    message: ['entry {entry} of faults was never injected: it matched no node'],
+    remedies: [
+      {
+        text: 'write "when: leader elected" ({leader} matches no node before an election)',
+        with: ['entryNamesLeader'],
+        instead: { entryHasCondition: 'choose a moment at which some node is the {leader}' },
+      },
+      {
+        text: 'end the other faults first (a node that is down cannot fail again)',
+        with: ['faults'],
+      },
+      'name other nodes',
     ],
     isGap: true,
   },
   'fault-too-late': {
-    message: [
-      'entry {entry} of faults was never injected: no run reached {atMs};',
-      'move it earlier, or raise the duration',
+    message: ['entry {entry} of faults was never injected: no run reached {atMs}'],
+    remedies: [
+      'move it earlier',
+      { ...LONGER_RUN, with: ['entryAfterEnd'] },
+      { ...MORE_RUNS, with: ['severalRuns'], without: ['entryAfterEnd'] },
     ],
     isGap: true,
     variesByRun: true,
@@ -28,17 +39,15 @@ export const faultRows = {
   'fault-condition-unmet': {
     message: [
       'entry {entry} of faults was never injected:',
-      '"when: {when}" did not become true early enough in {durationMs};',
-      'use "at" instead, or raise the duration',
+      '"when: {when}" did not become true early enough in {durationMs}',
     ],
+    remedies: ['use "at" instead', TIME_TO_DECIDE],
     isGap: true,
     variesByRun: true,
   },
   'no-random-fault': {
-    message: [
-      'none of random_faults was injected in {durationMs};',
-      'lower "every", or raise the duration',
-    ],
+    message: ['none of random_faults was injected in {durationMs}'],
+    remedies: ['lower "every"', LONGER_RUN],
     isGap: true,
     variesByRun: true,
   },
@@ -52,9 +61,14 @@ export const faultRows = {
   },
   'no-request-hit': {
     message: [
-      'the fault error-reply hit no request to {servers};',
-      'it needs calls to an HTTP/1 server, the stand-in redis() or postgres() after the start-up.',
-      'Name the server and not its caller, allow more runs or time, or remove this fault',
+      'the fault error-reply hit no request to {servers}:',
+      'it needs calls to an HTTP/1 server, the stand-in redis() or postgres() after the start-up',
+    ],
+    remedies: [
+      { text: 'name the server and not its caller', with: ['programs'] },
+      { text: 'allow more time', with: ['programs'] },
+      { ...MORE_RUNS, with: ['programs', 'runBudget'] },
+      'remove this fault',
     ],
     isGap: true,
     isSymptom: true,
@@ -70,15 +84,27 @@ export const faultRows = {
   'no-byzantine-tolerance': {
     message: [
       'the scenario has Byzantine nodes, but none misbehaved:',
-      '{nodes} nodes tolerate no Byzantine node while failure_tolerance is 0; raise it to 1,',
-      'which takes 4 nodes or more, or name one and set beyond_tolerance: true',
+      '{nodes} nodes tolerate no Byzantine node while failure_tolerance is 0',
+    ],
+    remedies: [
+      'raise it to 1, which takes 4 nodes or more',
+      {
+        text: 'name one and set beyond_tolerance: true',
+        instead: { beyondTolerance: 'name one, as in `byzantine: [n1]`' },
+      },
     ],
     isGap: true,
   },
   'no-lie-told': {
     message: [
-      '{nodes} told no lie, although Byzantine: a node lies only in the messages that it sends;',
-      'add clients, or let its `byzantine` fault last longer or cover more messages',
+      '{nodes} told no lie, although Byzantine: a node lies only in the messages that it sends',
+    ],
+    remedies: [
+      { text: 'add clients', without: ['clients'] },
+      {
+        text: 'add a `byzantine` entry to faults',
+        instead: { byzantineFault: 'let its `byzantine` fault last longer or cover more messages' },
+      },
     ],
     isGap: true,
     since: '0.10.0',
@@ -121,9 +147,11 @@ export const faultRows = {
     since: '0.13.0',
   },
   'no-byzantine-fault': {
-    message: [
-      'the scenario has Byzantine nodes, but none misbehaved:',
-      'add a `byzantine` entry to faults, raise the duration, or search the scenario',
+    message: ['the scenario has Byzantine nodes, but none misbehaved'],
+    remedies: [
+      { text: 'add a `byzantine` entry to faults', without: ['byzantineFault'] },
+      LONGER_RUN,
+      { text: 'search the scenario', instead: { search: MORE_RUNS.text } },
     ],
     isGap: true,
   },

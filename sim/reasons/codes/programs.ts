@@ -1,4 +1,5 @@
 /** The codes about the processes of programs. */
+import { LONGER_RUN } from '../remedies.ts';
 import type { Row } from '../row.ts';
 
 export const programRows = {
@@ -12,10 +13,8 @@ export const programRows = {
     isAboutStep: true,
   },
   'restart-undecided': {
-    message: [
-      '{nodes} had just failed when the run ended, and may never come back;',
-      'raise the duration, or use a search, which waits for the restart',
-    ],
+    message: ['{nodes} had just failed when the run ended, and may never come back'],
+    remedies: [LONGER_RUN, 'use a search, which waits for the restart'],
     isGap: false,
     since: '0.8.0',
   },
@@ -32,9 +31,9 @@ export const programRows = {
   },
   'still-stopping': {
     message: [
-      'a program that received SIGTERM was still within its grace period after {durationMs};',
-      'raise the duration',
+      'a program that received SIGTERM was still within its grace period after {durationMs}',
     ],
+    remedies: [LONGER_RUN],
     isGap: true,
     variesByRun: true,
   },
@@ -75,8 +74,11 @@ export const programRows = {
   },
   'loader-hook-ignored': {
     message: [
-      'the code has replaced {hook}, but the simulated Node.js calls no hook of the loader;',
-      "put a stub into require.cache, or give the program runtime: 'node'",
+      'the code has replaced {hook}, but the simulated Node.js calls no hook of the loader',
+    ],
+    remedies: [
+      'put a stub into require.cache',
+      { text: "give the program runtime: 'node'", with: ['programs'] },
     ],
     isGap: true,
     since: '0.13.0',

@@ -1,5 +1,11 @@
 /** The codes about a Raft that reports its state, and about variants of Raft and PBFT. */
-import type { Row } from '../row.ts';
+import { LONGER_RUN } from '../remedies.ts';
+import type { Conditional, Row } from '../row.ts';
+
+const COMMANDS = {
+  text: 'add a client that sends commands',
+  without: ['clients', 'requests'],
+} as const satisfies Conditional;
 
 export const raftRows = {
   'raft-other-shape': {
@@ -42,8 +48,9 @@ export const raftRows = {
   },
   'raft-votes-missing': {
     message: [
-      'no majority of the servers held a vote for the leader;',
-      'store each vote and count it only in its term, or report `electorates` if some do not vote',
+      'no majority of the voters held a vote for the leader',
+      '(all servers are voters, unless `electorates` lists them);',
+      'store each vote, and count it only in its term',
     ],
     isGap: false,
     isAboutStep: true,
@@ -75,34 +82,28 @@ export const raftRows = {
     isGap: true,
   },
   'raft-no-leader': {
-    message: [
-      "no run tested {invariants}: no node observed the role 'leader';",
-      'raise the duration, or fix the election',
-    ],
+    message: ["no run tested {invariants}: no node observed the role 'leader'"],
+    remedies: [LONGER_RUN, 'fix the election'],
     isGap: true,
     needsLog: true,
     variesByRun: true,
   },
   'raft-no-entry': {
-    message: [
-      'no run tested {invariants}: no log had an entry;',
-      'add a client that sends commands',
-    ],
+    message: ['no run tested {invariants}: no log had an entry'],
+    remedies: [COMMANDS, 'check that the leader appends the commands that it gets'],
     isGap: true,
   },
   'raft-no-commit': {
-    message: [
-      'no run tested {invariants}: no commitIndex rose above 0;',
-      'add a client that sends commands, or fix the commit rule',
-    ],
+    message: ['no run tested {invariants}: no commitIndex rose above 0'],
+    remedies: [COMMANDS, 'fix the commit rule'],
     isGap: true,
   },
   'raft-liveness-untested': {
     message: [
-      'no run tested raft/liveness:',
-      'it needs 10 election timeouts after the last fault, with a majority running;',
-      'raise the duration, or observe `electionTimeoutMs`',
+      'no run tested raft/liveness: it needs a running majority, and 10 election timeouts without',
+      'faults; their length is `electionTimeoutMs`, if a server observes that',
     ],
+    remedies: [LONGER_RUN],
     isGap: true,
     variesByRun: true,
   },

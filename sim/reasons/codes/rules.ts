@@ -1,19 +1,24 @@
 /** The codes about rules and invariants that had nothing to judge. */
+import {
+  FEWER_FAULTS,
+  LESS_LOSS,
+  LONGER_RUN,
+  MORE_RUNS,
+  STANDSTILL,
+  TIME_TO_DECIDE,
+  TIMEOUTS,
+} from '../remedies.ts';
 import type { Row } from '../row.ts';
 
 export const ruleRows = {
   'named-untested': {
-    message: [
-      'no run tested {invariants}, which the scenario names;',
-      'add the faults or requests that exercise it, or raise the duration',
-    ],
+    message: ['no run tested {invariants}, which the scenario names'],
+    remedies: ['add the faults or requests that exercise it', TIME_TO_DECIDE],
     isGap: true,
   },
   'liveness-untested': {
-    message: [
-      'no run gave {invariants} enough time without faults;',
-      'end the faults earlier, raise the duration, or allow more runs',
-    ],
+    message: ['no run gave {invariants} enough time without faults'],
+    remedies: [{ text: 'end the faults earlier', with: ['faults'] }, LONGER_RUN, MORE_RUNS],
     isGap: true,
   },
   'progress-stalled': {
@@ -62,35 +67,44 @@ export const ruleRows = {
     since: '0.8.0',
   },
   'nothing-to-check': {
-    message: [
-      'no node decided anything, so the invariants about decisions had nothing to check;',
-      'add `workload: { clients: 3 }` or a request, make the run longer,',
-      'or write `expect: standstill` if this is intended',
+    message: ['no node decided anything, so the invariants about decisions had nothing to check'],
+    remedies: [
+      { text: 'add `workload: { clients: 3 }` or a request', without: ['clients', 'requests'] },
+      TIME_TO_DECIDE,
+      FEWER_FAULTS,
+      LESS_LOSS,
+      STANDSTILL,
     ],
     isGap: true,
     since: '0.10.0',
   },
   'holds-vacuously': {
-    message: [
-      '{invariants} had nothing to check;',
-      'add the requests, faults or time that exercise the property, or list it under `skip`',
+    message: ['{invariants} had nothing to check'],
+    remedies: [
+      { text: 'add the requests, faults or time that exercise the property', instead: TIMEOUTS },
+      'list it under `skip`',
     ],
     isGap: true,
     since: '0.13.0',
   },
   'default-clients-unserved': {
-    message: [
-      'no operation of the default clients was confirmed in {durationMs};',
-      'raise the duration, or turn them off with `workload: { clients: 0 }`',
+    message: ['no operation of the default clients was confirmed in {durationMs}'],
+    remedies: [
+      TIME_TO_DECIDE,
+      FEWER_FAULTS,
+      LESS_LOSS,
+      'turn the clients off with `workload: { clients: 0 }`',
     ],
     isGap: true,
     since: '0.10.0',
   },
   'not-shown': {
-    message: [
-      'the scenario is to show {missing}, which did not happen {when};',
-      'delete the line `shows: [{shows}]` if that is no longer its point,',
-      'or else change its faults, schedule, duration or seed',
+    message: ['the scenario is to show {missing}, which did not happen {when}'],
+    remedies: [
+      { text: 'change its faults', with: ['plannedFaults'] },
+      { text: 'change its schedule', with: ['schedule'] },
+      { text: 'change its duration or seed', without: ['stopAfterSchedule'], instead: TIMEOUTS },
+      'delete the line `shows: [{shows}]` if that is no longer its point',
     ],
     isGap: true,
     since: '0.10.0',
@@ -113,61 +127,85 @@ export const ruleRows = {
   },
   'few-runs-decided': {
     message: [
-      'only {decided} of {runs} runs decided anything, so the others had no decisions to compare;',
-      'observe `role` and `quorum` so that commands go to a leader, include no-ops in',
-      '`decisions`, raise `bounds.requests`, or look for a bug that stops progress',
+      'only {decided} of {runs} runs decided anything, so the others had no decisions to compare',
+    ],
+    remedies: [
+      {
+        text: 'observe `role` so that commands go to a leader',
+        without: ['leader', 'raftLog'],
+        instead: { role: "give a node that takes commands the role 'leader'" },
+      },
+      { text: 'observe `quorum` unless it is a majority', without: ['quorum', 'raftLog'] },
+      { text: 'include any no-ops in `decisions`', without: ['raftLog'] },
+      { text: 'raise `bounds.requests`', with: ['requestBound'] },
+      'look for a bug that stops progress',
     ],
     isGap: true,
     since: '0.10.0',
   },
   'voting-excused': {
-    message: [
-      'consensus/voting excused a wrong step in {runs} of the runs, because a disk had lost synced',
-      'data, or two quorums could share only Byzantine nodes; check `quorum` and the faults',
+    message: ['consensus/voting excused a wrong step in {runs} of the runs'],
+    remedies: [
+      { text: 'leave out the faults with which a disk loses synced data', with: ['diskFaults'] },
+      {
+        text: 'check `quorum`: two quorums must share a node that is not Byzantine',
+        with: ['byzantineNodes'],
+      },
     ],
     isGap: false,
     since: '0.11.0',
   },
   'few-leader-changes': {
     message: [
-      'only {decided} of {runs} runs decided anything after a change of leader, so that is hardly',
-      'tested; check that a node times out and takes over, and that `faults` and `bounds` allow',
-      'it, or observe no `role` if the leader is fixed',
+      'only {decided} of {runs} runs decided anything after a change of leader,',
+      'so that is hardly tested',
+    ],
+    remedies: [
+      'check that a node times out and takes over',
+      { text: 'check that `faults` allows it', with: ['faultModel'] },
+      { text: 'check that `bounds` allows it', with: ['bounds'] },
+      'observe no `role` if the leader is fixed',
     ],
     isGap: true,
     since: '0.11.0',
   },
   'nothing-decided': {
-    message: [
-      'no node decided anything in any run: `decided` of observe() stayed 0;',
-      'add a workload if there is none, make the run longer,',
-      'or fix the election or the commit rule',
+    message: ['no node decided anything in any run: `decided` of observe() stayed 0'],
+    remedies: [
+      { text: 'add a workload', without: ['clients', 'requests'] },
+      LONGER_RUN,
+      'fix the election or the commit rule',
     ],
     isGap: true,
   },
   'finally-never-ran': {
     message: [
       'finally never ran:',
-      'at the end of every run, a fault was still active or a simulated service was down;',
-      'raise the duration',
+      {
+        text: 'no run reached its end with every simulated service up',
+        instead: {
+          faults:
+            'at the end of every run, a fault was still active or a simulated service was down',
+        },
+      },
     ],
+    remedies: [LONGER_RUN],
     isGap: true,
     variesByRun: true,
   },
   'sometimes-never-true': {
-    message: [
-      '{invariant} was true in no run;',
-      'check that the programs get that far within the duration, which is 10 s by default,',
-      'or allow more faults or runs',
+    message: ['{invariant} was true in no run'],
+    remedies: [
+      'check that the programs get that far within the duration (10 s by default)',
+      'allow more faults',
+      MORE_RUNS,
     ],
     isGap: true,
     needsLog: true,
   },
   'eventually-had-no-time': {
-    message: [
-      '{invariant} never became true, but had too little time to do so;',
-      'raise the duration',
-    ],
+    message: ['{invariant} never became true, but had too little time to do so'],
+    remedies: [LONGER_RUN],
     isGap: true,
     variesByRun: true,
   },

@@ -1,4 +1,5 @@
 /** The codes about a search as a whole: its budget, its bounds and its result. */
+import { MORE_RUNS } from '../remedies.ts';
 import type { Row } from '../row.ts';
 
 export const searchRows = {
@@ -18,9 +19,14 @@ export const searchRows = {
     isGap: true,
   },
   'expected-violation-missing': {
-    message: [
-      'no violation within these bounds, but the scenario expects one;',
-      'allow more runs or more faults, or correct `expect`',
+    message: ['no violation within these bounds, but the scenario expects one'],
+    remedies: [
+      {
+        text: 'search the scenario',
+        instead: { exhaustiveSearch: 'raise the bounds', search: MORE_RUNS.text },
+      },
+      { text: 'allow more faults', without: ['exhaustiveSearch'] },
+      'correct `expect`',
     ],
     isGap: true,
   },
@@ -49,9 +55,10 @@ export const searchRows = {
     since: '0.11.0',
   },
   'violated-beyond-bounds': {
-    message: [
-      '{invariants} was violated, but only after a run had left its bounds;',
-      'raise `epochs` or `requests` in `bounds` to see the failure',
+    message: ['{invariants} was violated, but only after a run had left its bounds'],
+    remedies: [
+      { text: 'raise `bounds.epochs`', with: ['epochBound'] },
+      { text: 'raise `bounds.requests`', with: ['requestBound'] },
     ],
     isGap: false,
     isAboutStep: true,

@@ -1,11 +1,16 @@
 /** The codes about services, their requests and their stores. */
+import { LONGER_RUN, MORE_RUNS } from '../remedies.ts';
 import type { Row } from '../row.ts';
 
 export const serviceRows = {
   'no-request-succeeded': {
     message: [
       'no client request succeeded ({clues});',
-      'check the host, port and path, and whether the service needs a setup',
+      'check the host, port and path,',
+      {
+        text: 'and whether the service needs a setup',
+        instead: { setup: 'and what `setup` does' },
+      },
     ],
     isGap: true,
     needsLog: true,
@@ -19,25 +24,30 @@ export const serviceRows = {
     isGap: true,
   },
   'check-no-request': {
-    message: [
-      'no run tested {invariant}: no program received an HTTP request;',
-      'add a client that sends requests',
+    message: ['no run tested {invariant}: no program received an HTTP request'],
+    remedies: [
+      {
+        text: 'add a client that sends requests',
+        instead: { clients: 'let the client send HTTP requests to one of the programs' },
+      },
     ],
     isGap: true,
   },
   'check-no-answer': {
     message: [
-      'no run tested {invariant}: no request was answered;',
-      'raise the duration, so that Schism can distinguish a hang from a slow answer',
+      'no run tested {invariant}: no request was answered,',
+      'and there was too little time to distinguish a hang from a slow answer',
     ],
+    remedies: [LONGER_RUN],
     isGap: true,
     needsLog: true,
     variesByRun: true,
   },
   'check-no-request-after-fault': {
-    message: [
-      'no run tested {invariant}: no request followed a fault;',
-      'add faults, or raise the duration',
+    message: ['no run tested {invariant}: no request followed a fault'],
+    remedies: [
+      { text: 'add faults', without: ['plannedFaults'] },
+      { ...LONGER_RUN, with: ['plannedFaults'] },
     ],
     isGap: true,
     variesByRun: true,
@@ -60,7 +70,14 @@ export const serviceRows = {
     needsLog: true,
   },
   'check-no-stop': {
-    message: ['no run tested {invariant}: no service received SIGTERM;', 'add the fault `stop`'],
+    message: ['no run tested {invariant}: no service received SIGTERM'],
+    remedies: [
+      {
+        text: 'add the fault `stop`',
+        instead: { stopFault: 'let the fault `stop` hit a service that is running' },
+      },
+      { ...MORE_RUNS, with: ['stopFault', 'runBudget'] },
+    ],
     isGap: true,
   },
   'write-invalid': {

@@ -1,4 +1,5 @@
 /** The codes about settings that had no effect, or that the cluster cannot meet. */
+import { FEWER_CLIENTS, LONGER_RUN, MORE_RUNS } from '../remedies.ts';
 import type { Row } from '../row.ts';
 
 export const settingRows = {
@@ -18,16 +19,30 @@ export const settingRows = {
   },
   'requirement-no-reads': {
     message: [
-      '{level} consistency was not checked: no run had a successful write, ' +
-        'and reads well after its last write and fault;',
-      'allow more timed runs, or set workload.final_reads and a duration that leaves time for them',
+      '{level} consistency was not checked: no run had a successful write,',
+      'and reads well after its last write and fault',
+    ],
+    remedies: [
+      { text: 'allow more timed runs', with: ['search'] },
+      {
+        text: 'set workload.final_reads and a duration that leaves time for them',
+        instead: {
+          exhaustiveSearch: 'run the default search',
+          finalReads: 'choose a duration that leaves time for the final reads',
+        },
+      },
     ],
     isGap: true,
   },
   'requirement-undecided': {
-    message: [
-      'the check of {level} consistency reached no result in any run;',
-      'use fewer clients, and operations with unique values, such as `register`',
+    message: ['the check of {level} consistency reached no result in any run'],
+    remedies: [
+      FEWER_CLIENTS,
+      {
+        text: 'use operations with unique values, such as `register`',
+        without: ['uniqueValues', 'exhaustiveSearch'],
+      },
+      { text: 'run the default search', with: ['exhaustiveSearch'] },
     ],
     isGap: true,
   },
@@ -45,6 +60,14 @@ export const settingRows = {
     isGap: false,
     since: '0.13.0',
   },
+  'timeout-too-short': {
+    message: [
+      '`{timeout}` may expire after {leastMs}, but the answers for which it waits take',
+      '{neededMs}; raise it, or leave it out to get a default that suits the latency',
+    ],
+    isGap: false,
+    since: '0.14.0',
+  },
   'regions-unused': {
     message: [
       'regions change nothing here, because every link has the same latency;',
@@ -60,7 +83,12 @@ export const settingRows = {
     isGap: false,
   },
   'outages-unused': {
-    message: ['no run reached the crash of {groups};', 'allow more runs'],
+    message: ['no run reached the crash of {groups}'],
+    remedies: [
+      MORE_RUNS,
+      { text: 'raise `max_events`', with: ['cutRuns'] },
+      { ...LONGER_RUN, with: ['stopAfterSchedule'] },
+    ],
     isGap: false,
   },
   'unavailable-by-design': {
@@ -85,9 +113,14 @@ export const settingRows = {
     isGap: false,
   },
   'tolerance-unused': {
-    message: [
-      'no node failed, so failure_tolerance: {failures} was not tested;',
-      'run `schism search` on the scenario, or add faults: [crash]',
+    message: ['no node failed, so failure_tolerance: {failures} was not tested'],
+    remedies: [
+      { text: 'run `schism search` on the scenario', instead: { search: MORE_RUNS.text } },
+      {
+        text: 'add faults: [crash]',
+        without: ['crashFault'],
+        instead: { plannedFaults: 'add a crash to the faults' },
+      },
     ],
     isGap: true,
   },
@@ -101,10 +134,14 @@ export const settingRows = {
     since: '0.11.0',
   },
   'partitions-unused': {
-    message: [
-      'no partition began with partition_probability: {probability};',
-      'run `schism search` on the scenario,',
-      'or raise that probability, the duration or the number of nodes',
+    message: ['no partition began with partition_probability: {probability}'],
+    remedies: [
+      {
+        text: 'run `schism search` on the scenario',
+        instead: { oneNode: 'use more nodes', search: MORE_RUNS.text },
+      },
+      { text: 'raise that probability', without: ['oneNode', 'certainPartitions'] },
+      { ...LONGER_RUN, without: ['oneNode'] },
     ],
     isGap: true,
   },

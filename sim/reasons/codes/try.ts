@@ -17,10 +17,16 @@ export const tryRows = {
     isGap: true,
   },
   'behind-login': {
-    message: [
-      'no request got past the login: {operations}.',
-      "Say how to log in, with --login 'POST /login BODY' or --header 'x-api-key: KEY',",
-      'or name the URLs to test',
+    message: ['no request got past the login: {operations}'],
+    remedies: [
+      {
+        text: "say how to log in, with --login 'POST /login BODY' or --header 'x-api-key: KEY'",
+        instead: {
+          login: 'log in as a user who may make these requests',
+          credentials: 'correct the credentials in --header',
+        },
+      },
+      { text: 'name the URLs to test', without: ['urls'] },
     ],
     isGap: true,
   },
@@ -34,7 +40,12 @@ export const tryRows = {
   'login-failed': {
     message: [
       'the login fails: {attempt}.',
-      "Say how to log in, with --login 'POST /login BODY' or --header 'x-api-key: KEY'.",
+      {
+        text: "Say how to log in, with --login 'POST /login BODY' or --header 'x-api-key: KEY'.",
+        instead: {
+          login: 'Correct the request in --login.',
+        },
+      },
       'If the user must sign up first, give that request as an earlier --login',
     ],
     isGap: true,

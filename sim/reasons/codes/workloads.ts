@@ -1,4 +1,12 @@
 /** The codes about workloads and their histories. */
+import {
+  FEWER_CLIENTS,
+  FEWER_FAULTS,
+  LESS_LOSS,
+  LONGER_RUN,
+  STANDSTILL,
+  TIME_TO_DECIDE,
+} from '../remedies.ts';
 import type { Row } from '../row.ts';
 
 export const workloadRows = {
@@ -11,8 +19,17 @@ export const workloadRows = {
   },
   'no-operation-confirmed': {
     message: [
-      'no operation was confirmed in {durationMs} with latency_ms {latency};',
-      'raise the duration or reduce the faults, or write `expect: standstill` if this is intended',
+      {
+        text: 'no operation was confirmed in {durationMs} with latency_ms {latency}',
+        instead: { stopAfterSchedule: 'no operation was confirmed before the schedule ended' },
+      },
+    ],
+    remedies: [
+      { text: 'add steps to the schedule', with: ['stopAfterSchedule'] },
+      TIME_TO_DECIDE,
+      FEWER_FAULTS,
+      LESS_LOSS,
+      STANDSTILL,
     ],
     isGap: true,
     needsLog: true,
@@ -46,44 +63,54 @@ export const workloadRows = {
     isGap: true,
   },
   'replicas-not-compared': {
-    message: ['no two replicas applied the same command of {machine};', 'raise the duration'],
+    message: ['no two replicas applied the same command of {machine}'],
+    remedies: [LONGER_RUN, FEWER_FAULTS],
     isGap: true,
     variesByRun: true,
   },
   'history-undecided': {
-    message: [
-      'the check of {invariant} reached no result in any run;',
-      'use fewer clients, and make `apply` deterministic',
-    ],
+    message: ['the check of {invariant} reached no result in any run'],
+    remedies: [FEWER_CLIENTS, 'make `apply` deterministic'],
     isGap: true,
   },
   'history-no-read': {
-    message: [
-      'no run had a history with a confirmed read that could be checked;',
-      'let a client read what it has written',
+    message: ['no run had a history with a confirmed read that could be checked'],
+    remedies: [
+      { text: 'let a client read what it has written', without: ['generatedReads'] },
+      'check that reads get an answer',
     ],
     isGap: true,
     needsLog: true,
   },
   'history-no-read-after-fault': {
-    message: [
-      'no run had a confirmed read after its last fault, so a lost write would not show;',
-      'let a client read after the faults have ended, and check that the service recovers',
+    message: ['no run had a confirmed read after its last fault, so a lost write would not show'],
+    remedies: [
+      {
+        text: 'let a client read after the faults have ended',
+        instead: { generatedReads: 'end the faults while the clients still work' },
+      },
+      'check that the service recovers',
     ],
     isGap: true,
   },
   'history-writes-unread': {
     message: [
-      'writes were confirmed, but no read returned one, so a store that keeps nothing would pass;',
-      'check that writes are stored, and let a client read the same keys later',
+      'writes were confirmed, but no read returned one, so a store that keeps nothing would pass',
+    ],
+    remedies: [
+      'check that writes are stored',
+      { text: 'let a client read the same keys later', without: ['generatedReads'] },
     ],
     isGap: true,
     needsLog: true,
   },
   'no-reconnect': {
-    message: [
-      'no replica reconnected with unsaved edits in {runs} runs;',
-      'allow more runs, and the fault `break` for the replicas',
+    message: ['no replica reconnected with unsaved edits in {runs} runs'],
+    remedies: [
+      {
+        text: 'allow the fault `break` for the replicas',
+        instead: { breakFault: 'allow more runs' },
+      },
     ],
     isGap: true,
   },
@@ -104,8 +131,9 @@ export const workloadRows = {
   'operation-pending': {
     message: [
       'an operation was pending for most of the {durationMs}:',
-      'the run was too short to call it a hang; raise the duration',
+      'the run was too short to call it a hang',
     ],
+    remedies: [LONGER_RUN],
     isGap: true,
     variesByRun: true,
   },

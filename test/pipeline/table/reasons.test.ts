@@ -8,6 +8,7 @@ import { cli } from '../../cli/harness.ts';
 import { brief, command, inFolder } from './results.ts';
 import { budget, cases, file, folder, out, overflow, raft, RUNS } from './reason-cases.ts';
 import { slow } from '../../helpers/slow.ts';
+import { casesOf } from '../../reasons/advice/index.ts';
 import { ofExecutables } from '../../reasons/examples/executables.ts';
 import { examples } from '../../reasons/examples/index.ts';
 
@@ -100,9 +101,14 @@ slow('every command waits for a program that is still stopping', async () => {
   ]).toEqual(Array(3).fill('failed programs/stops-in-time'));
 });
 
-test('every code has a case above, or an example in test/reasons/examples', () => {
+test('every code has a case above, or an example in test/reasons', () => {
   const ofCases = cases.flatMap(({ expected }) => /^inconclusive (.*)/.exec(expected)?.[1] ?? []);
-  const given = new Set([...ofCases, ...Object.keys({ ...examples, ...ofExecutables })]);
+  const ofAdvice = CODES.filter((code) => casesOf(code).some(({ isGone }) => !isGone));
+  const given = new Set([
+    ...ofCases,
+    ...ofAdvice,
+    ...Object.keys({ ...examples, ...ofExecutables }),
+  ]);
   expect(CODES.filter((code) => !given.has(code))).toEqual([]);
 });
 

@@ -13,7 +13,7 @@ import type { Example, Examples, Files } from '../example.ts';
 const BUDGET = ['--seed', '1', '--jobs', '1', '--runs', '2'];
 
 /** `schism try` on a service that answers all but its health check with this status. */
-function trying(status: string, args: readonly string[], files: Files = {}): Example {
+export function trying(status: string, args: readonly string[], files: Files = {}): Example {
   const source = `require('node:http').createServer(({ url, method }, response) => {
       response.writeHead(url === '/health' ? 200 : ${status}).end();
     }).listen(80);`;
@@ -48,7 +48,7 @@ async function thrownBy(work: () => unknown): Promise<Verdict> {
   return verdict;
 }
 
-function simulating(options: Partial<Parameters<typeof simulate>[0]>): Example {
+export function simulating(options: Partial<Parameters<typeof simulate>[0]>): Example {
   return () => {
     write({ 'app.cjs': IDLE });
     const programs = { app: { run: resolve('app.cjs') } };
@@ -100,7 +100,6 @@ export const ofEntryPoints: Examples = {
   }),
   'no-write-succeeded': trying("method === 'GET' ? 200 : 422", ['/orders', 'POST /orders {}']),
   'guesses-unserved': trying("method === '/events' ? 200 : 404", []),
-  'login-failed': trying('401', ['/orders', '--login', 'POST /login {}']),
   'dependency-unused': trying('200', ['/orders'], composeWith('redis:7')),
   'not-supported': () => {
     write({ 'app.js': IDLE, ...composeWith('rabbitmq:3') });
@@ -113,7 +112,6 @@ export const ofEntryPoints: Examples = {
   ),
 
   'note-never-made': simulating({ finally: ({ noted }) => void noted('orders') }),
-  'finally-never-ran': simulating({ finally() {}, faults: ['crash'], strategy: 'random-walk' }),
   'plugin-missing': () => thrownBy(withoutPlugin),
   'violation-dropped': () => thrownBy(withoutResult),
 

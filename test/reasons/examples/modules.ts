@@ -3,27 +3,20 @@ import { sequencer } from '../../classes/sequencer.ts';
 import { ALWAYS_LYING, BAD_SEAL, claiming, withLie } from '../../classes/signer.ts';
 import { rollCall } from '../../pipeline/table/corrected-subjects.ts';
 import { tickets } from '../../pipeline/table/sources.ts';
-import { RAFT, run, schism, search, type Examples, type Files } from '../example.ts';
+import { run, schism, search, type Examples, type Files } from '../example.ts';
 
-const OWN = { protocol: './own.mjs', cluster_config: { nodes: 3 }, duration: '6s' };
-const ALONE = { ...OWN, cluster_config: { nodes: 1 } };
-const KNOWN = {
+export const OWN = { protocol: './own.mjs', cluster_config: { nodes: 3 }, duration: '6s' };
+export const ALONE = { ...OWN, cluster_config: { nodes: 1 } };
+export const KNOWN = {
   ...OWN,
   skip: ['tickets/counted'],
   known: [{ invariant: 'tickets/limited', message: 'not limited' }],
 };
-const MACHINE = { ...RAFT, state_machine: './own.mjs', workload: { clients: 1 } };
 const EXHAUST = 'search --strategy exhaustive';
 
-const own = (...parts: string[]): Files => ({ 'own.mjs': parts.join('\n') });
+export const own = (...parts: string[]): Files => ({ 'own.mjs': parts.join('\n') });
 const right = tickets('right');
 const wrong = tickets('wrong');
-const machine = (apply: string): Files =>
-  own(`export const initial = { n: 0 };
-    export const operation = () => ({ type: 'add' });
-    let calls = 0;
-    export function apply(state) { ${apply} }`);
-
 const multiplying = `
   const flood = (effects) => effects.nodes.forEach((to) => effects.send(to, { type: 'Hi' }));
   protocol.onTimer.sell = (_state, effects) => flood(effects);
@@ -44,20 +37,8 @@ const votingEarly = `import { raft } from 'schism/protocols/raft';
     RequestVote(state, from, request, new Proxy(effects, { get }));
   };`;
 
-const seldomDeciding = `export default () => {
-  const decisions = Math.random() < 0.01 ? [1] : [];
-  return { receive() {}, observe: () => ({ decisions }) };
-};`;
-
-const neverTakingOver = `export default (host) => {
+export const neverTakingOver = `export default (host) => {
   const state = { role: host.id === 'n1' ? 'leader' : 'follower', decisions: [1] };
-  return { receive() {}, observe: () => state };
-};`;
-
-const promisingOnce = `export default (host) => {
-  const state = { decisions: [1], promised: 0, accepted: [] };
-  const promise = () => host.send('n1', { ballot: ++state.promised });
-  if (performance.now() === 0) setTimeout(promise, 100);
   return { receive() {}, observe: () => state };
 };`;
 
@@ -75,25 +56,10 @@ const sharingCounter: Files = {
 
 export const ofModules: Examples = {
   'never-exercised': run(OWN, own(tickets('never exercised'))),
-  'named-untested': search(
-    2,
-    { ...OWN, invariants: ['tickets/refunded'] },
-    own(tickets('never exercised')),
-  ),
   'liveness-untested': run(
     { ...OWN, faults: [{ at: '5s', crash: 'n1', for: '500ms' }] },
     own(right),
   ),
-  'nothing-decided': run(
-    OWN,
-    own(right, 'protocol.observe = () => ({ log: null, quorum: 2, decided: 0 });'),
-  ),
-  'few-runs-decided': search(60, ALONE, own(seldomDeciding)),
-  'voting-excused': run(
-    { ...OWN, invariants: ['consensus/voting'], faults: [{ at: '1s', wipe: 'n2', for: '9ms' }] },
-    own(promisingOnce),
-  ),
-  'few-leader-changes': search(100, OWN, own(neverTakingOver)),
   'packages-slow': search(40, OWN, {
     ...own("import 'large';", neverTakingOver),
     'node_modules/large/index.js': `module.exports = '${'-'.repeat(2_000_000)}';`,
@@ -109,10 +75,6 @@ export const ofModules: Examples = {
   'progress-stalled': search(24, { ...OWN, options: { flaw: 'forgets-n3' } }, own(sequencer)),
   'progress-left-open': search(24, { ...OWN, options: { flaw: 'throws' } }, own(sequencer)),
   'violated-while-node-down': search(64, OWN, own(rollCall(3, undefined))),
-  'violated-beyond-bounds': run(
-    { ...OWN, bounds: { epochs: 1 } },
-    own(wrong, 'protocol.observe = ({ sold }) => ({ log: null, epoch: sold });'),
-  ),
   'time-not-modelled': schism(EXHAUST, ALONE, own(right)),
   'no-event-possible': schism(
     `${EXHAUST} --bounds crashes=0,requests=0`,
@@ -120,7 +82,6 @@ export const ofModules: Examples = {
     own(right, 'protocol.start = () => ({ sold: 0, left: 3 });'),
   ),
   'known-failure': run(KNOWN, own(wrong)),
-  'known-ends-runs': schism('run --jobs 1 --runs 2', KNOWN, own(wrong)),
   'not-deterministic': search(32, OWN, sharingCounter),
   'raft-votes-missing': run(OWN, own(electingItself)),
   'counted-not-stored': run(OWN, own(votingEarly)),
@@ -158,12 +119,4 @@ export const ofModules: Examples = {
     };`),
   ),
   storm: run(OWN, own(right, multiplying)),
-  'replicas-not-compared': run(
-    { ...MACHINE, faults: [{ when: 'decided 2', crash: '{followers}' }] },
-    machine('state.n++;'),
-  ),
-  'history-undecided': run(
-    { ...MACHINE, cluster_config: { nodes: 1 } },
-    machine('state.n++; return calls++;'),
-  ),
 };

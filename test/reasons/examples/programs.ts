@@ -4,14 +4,14 @@ import { restarting, writing } from '../../pipeline/table/corrected-programs.ts'
 import { optionsOf, steps } from '../../programs/replicas/engine.ts';
 import { APP, IDLE, run, search, type Example, type Examples, type Files } from '../example.ts';
 
-const app = (source: string): Files => ({ 'app.cjs': source });
-const SERVICE = { ...APP, client: './client.mjs', clients: 1 };
-const service = (handler: string): Files => ({
+export const app = (source: string): Files => ({ 'app.cjs': source });
+export const SERVICE = { ...APP, client: './client.mjs', clients: 1 };
+export const service = (handler: string): Files => ({
   'app.cjs': `require('node:http').createServer((_, response) => { ${handler} }).listen(80);`,
   'client.mjs': "export default async () => (await fetch('http://app/')).text();",
 });
 const FOUR = { ...APP, programs: { app: { run: './app.cjs', count: 4 } } };
-const PAUSE = { at: '800ms', pause: 'app', for: '10ms' };
+export const PAUSE = { at: '800ms', pause: 'app', for: '10ms' };
 
 /** A client that makes these operations, one after the other. */
 function operating(calls: readonly string[], more: object = {}): Example {
@@ -21,7 +21,7 @@ function operating(calls: readonly string[], more: object = {}): Example {
 }
 const WRITE = "'write', 'x', 1, async () => {}";
 
-const replicas = (given: object): object =>
+export const replicas = (given: object): object =>
   optionsOf({ machine: 'mild', duration: '3s', ...given });
 const adapter = readFileSync(optionsOf({}).workload.adapter, 'utf8');
 const failingWrite = writing('SET a 1', 'LPUSH a 1');
@@ -30,7 +30,6 @@ const crashLoop = restarting(Infinity);
 
 export const ofPrograms: Examples = {
   'requirement-no-operations': run({ ...APP, consistency_requirement: 'causal' }, app(IDLE)),
-  'loader-hook-ignored': run(APP, app(`require('module')._load = () => 1; require('os'); ${IDLE}`)),
   'key-unused': run({ ...APP, retry: { max_attempts: 1 } }, app(IDLE)),
   'connections-unbroken': search(2, SERVICE, service('response.end();')),
   'fault-kinds-unused': search(2, { ...FOUR, faults: ['break'] }, app(IDLE)),
@@ -109,9 +108,5 @@ export const ofPrograms: Examples = {
   'no-saved': run(replicas({ workload: { adapter: './adapter.mjs', ...steps() } }), {
     'adapter.mjs': adapter.replace('saved: ', 'save: '),
   }),
-  'no-reconnect': search(
-    2,
-    replicas({ faults: { pause: ['replica'] }, workload: steps('100 1 add edit1') }),
-  ),
   'order-unstated': run(replicas({ env: { BUG: 'own first' }, workload: { ordered: undefined } })),
 };

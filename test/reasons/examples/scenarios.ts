@@ -1,23 +1,17 @@
 /** Scenarios of the shipped protocols. */
 import { RAFT, run, schism, search, type Examples } from '../example.ts';
 
-const CRASH = { at: '500ms', crash: 'n1' };
+export const CRASH = { at: '500ms', crash: 'n1' };
 const ALONE = { ...RAFT, cluster_config: { nodes: 1 } };
-const CAUSAL = { ...RAFT, consistency_requirement: 'causal' };
-const IDLE_PBFT = {
-  protocol: 'pbft',
-  cluster_config: { nodes: 4 },
-  network_assumptions: { byzantine: true },
-  workload: { clients: 0 },
-};
-const EXHAUST = 'search --strategy exhaustive';
+export const CAUSAL = { ...RAFT, consistency_requirement: 'causal' };
+export const EXHAUST = 'search --strategy exhaustive';
 const cluster = { nodes: 3, failure_tolerance: 1 };
-const problem = {
+export const problem = {
   problem_type: 'consensus',
   cluster_config: cluster,
   network_assumptions: { latency_ms: 50 },
 };
-const outage = {
+export const outage = {
   ...problem,
   faults: [{ at: '2s', crash: '{nodes:2}', for: '1500ms' }],
   outages: { uncovered_regions: [] },
@@ -43,18 +37,11 @@ export const ofScenarios: Examples = {
   }),
   'needs-unmet': search(2, { ...RAFT, mutants: ['read-local-leader'] }),
   'option-doubtful': run({ ...RAFT, options: { max_inflight_bytes: 100 } }),
-  'expected-violation-missing': search(2, { ...RAFT, expect: 'violates' }),
   'invariants-untested': run({ ...RAFT, max_events: 3 }),
   'runs-undecided': schism('run --jobs 1 --runs 2', { ...RAFT, max_events: 3 }),
   'states-unexplored': schism(`${EXHAUST} --bounds states=2`, ALONE),
   'faults-not-modelled': schism(EXHAUST, { ...ALONE, faults: [CRASH] }),
 
-  'fault-too-late': run({
-    ...RAFT,
-    faults: [CRASH],
-    schedule: ['run 10ms'],
-    after_schedule: 'stop',
-  }),
   'fault-beyond-bounds': run({ ...RAFT, faults: [CRASH], bounds: { crashes: 0 } }),
   'no-byzantine-fault': run({
     protocol: 'pbft',
@@ -63,8 +50,6 @@ export const ofScenarios: Examples = {
     faults: [],
     duration: '1ms',
   }),
-  'no-lie-told': run(IDLE_PBFT),
-  'nothing-to-check': run(IDLE_PBFT),
   'holds-vacuously': run({ ...ALONE, protocol: 'unique-ids', schedule: ['request n1 id'] }),
   'default-clients-unserved': run({ ...RAFT, duration: '10ms' }),
   'not-reached': schism('search --runs 2 --jobs 1', { ...ALONE, shows: ['transfer'] }),
@@ -76,10 +61,8 @@ export const ofScenarios: Examples = {
   }),
   'initial-term-open': run({ ...RAFT, initial: { n1: [1, 9] } }),
   unreachable: schism(EXHAUST, { ...ALONE, shows: ['transfer'] }),
-  'not-shown': run({ ...RAFT, shows: ['epoch 9'] }),
 
   'requirement-no-clients': run({ ...CAUSAL, schedule: ['run 10ms'] }),
-  'requirement-undecided': run({ ...CAUSAL, workload: { operations: 'counter' } }),
   'requirement-skipped': run({ ...CAUSAL, skip: ['history/causal'] }),
   'requirement-no-reads': run({
     problem_type: 'conflict_resolution',
@@ -92,7 +75,6 @@ export const ofScenarios: Examples = {
     ...problem,
     cluster_config: { ...cluster, regions: ['east', 'west'] },
   }),
-  'outages-unused': run({ ...outage, max_events: 10 }),
   'unavailable-in-outage': run(outage),
   'unavailable-by-design': run({
     ...outage,
@@ -101,13 +83,11 @@ export const ofScenarios: Examples = {
     cluster_config: { nodes: 5, failure_tolerance: 2 },
   }),
   'problem-type-unused': run({ ...RAFT, problem_type: 'transaction' }),
-  'tolerance-unused': run({ ...problem, faults: [], duration: '1s' }),
   'tolerance-too-high': run({
     ...RAFT,
     protocol: 'pbft',
     cluster_config: { nodes: 5, failure_tolerance: 2 },
   }),
-  'partitions-unused': run({ ...ALONE, network_assumptions: { partition_probability: 0.1 } }),
   'spread-unused': run({ ...RAFT, network_assumptions: { shape: 'fixed', spread: 0.9 } }),
 
   'known-not-seen': search(2, {

@@ -1,0 +1,23 @@
+/** The table of advice, with one row for each code. `row.ts` explains a row. */
+import type { Code } from '../../../sim/reasons/index.ts';
+import { ofFaults } from './faults.ts';
+import { ofPrograms } from './programs.ts';
+import type { Advice, Case } from './row.ts';
+import { ofRules } from './rules.ts';
+import { ofSearches } from './searches.ts';
+import { ofSettings } from './settings.ts';
+import { ofWorkloads } from './workloads.ts';
+
+export const advice: Advice = {
+  ...ofFaults,
+  ...ofPrograms,
+  ...ofRules,
+  ...ofSearches,
+  ...ofSettings,
+  ...ofWorkloads,
+};
+
+export function casesOf(code: Code): readonly Case[] {
+  const row = advice[code];
+  return typeof row === 'object' ? row : [];
+}
