@@ -2,6 +2,7 @@
 import { CHECK_CUT, countOf, IDLE_LAG, LATER_STALL } from '../engine/index.ts';
 import { STALL_EXCUSED, STALLED, type Tally } from '../engine/index.ts';
 import { described, reason, type Reason } from '../reasons/index.ts';
+import { runFeatures } from './features.ts';
 import { outcomesOfRuns, runsByCheck } from './outcomes.ts';
 
 export function progressWarnings(tally: Readonly<Tally>): Reason[] {
@@ -15,7 +16,7 @@ export function progressWarnings(tally: Readonly<Tally>): Reason[] {
     // A check that every run has left open has a reason of its own.
     const isUntested = countOf(tally, 'open', invariant) === tally.runs;
     if (runs <= checked || isUntested) return [];
-    return [reason('progress-left-open', { invariant, runs, checked })];
+    return [reason('progress-left-open', { invariant, runs, checked }, runFeatures(tally))];
   });
   return [
     ...stalled('unasked').map(([invariant, runs]) =>

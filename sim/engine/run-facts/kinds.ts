@@ -183,7 +183,7 @@ export interface NamedFacts {
   'request-succeeded': string;
   /** This field was not observed, but the program's code names it. */
   'field-in-code': string;
-  /** A program observed this field. */
+  /** A program observed this field. Those of a class begin with `nodes[].`. */
   'field-observed': string;
   /** This invariant was violated after the run had left its bounds. */
   'beyond-bounds': string;
