@@ -6,7 +6,7 @@ import type { Catalogue } from '../../sim/scenario/index.ts';
 export type Flaw = 'none' | 'silent' | 'flooding';
 
 /** The period of a flood, in milliseconds. */
-export const FLOOD_MS = 0.01;
+const FLOOD_MS = 0.01;
 
 /** Its nodes ignore these types of messages and these timers. Default: all. */
 function ignoring(protocol: AnyProtocol, names?: readonly string[]): AnyProtocol {

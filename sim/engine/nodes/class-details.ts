@@ -18,7 +18,7 @@ interface DueBefore {
 }
 
 /** How `submit` has ended for a command that no client of the workload has sent. */
-export interface Submission {
+interface Submission {
   /** That of the request. */
   readonly sequence: number;
   readonly ending: 'returned' | 'threw';

@@ -125,8 +125,8 @@ function askOnCopy(ended: World, { plan, scope }: Check, watch?: Watch): Asked {
   const world = ended.fork(timed);
   world.outcomes = undefined;
   world.watchers = watchersOfCopy(world, plan);
-  for (const { id, create } of plan.asksMembers ? memberChecksOf(world) : []) {
-    watchWith(world, id, create(world));
+  for (const check of plan.asksMembers ? memberChecksOf(world) : []) {
+    watchWith(world, check.id, check.create(world));
   }
   watch?.(world);
   let isInTime = true;

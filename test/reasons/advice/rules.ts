@@ -67,7 +67,12 @@ export const ofRules: Advice = {
     ),
     fitting(
       'with a fault that excuses a stall',
-      run({ ...RAFT, duration: '12s', schedule: [{ delay: { median: '5s' } }] }),
+      run({
+        ...RAFT,
+        invariants: ['raft/election-safety', 'raft/liveness'],
+        duration: '12s',
+        faults: [{ at: '100ms', loss: 0.9 }],
+      }),
       { says: ['end the faults'], omits: ['raise the duration'] },
     ),
   ],
