@@ -157,7 +157,8 @@ class Relief extends Dice {
   }
 
   private atNode(kind: string, node: number): void {
-    perform(this.world, { kind, nodes: [this.world.nodeIds[node]] });
+    const name = this.world.nodeIds[node] as string;
+    perform(this.world, { kind, nodes: [name] });
   }
 
   /** All types are lost, or one. That is the nth new type, so resends crowd out no other. */
