@@ -26,8 +26,8 @@ const DESCRIPTIONS: Readonly<Record<string, string>> = {
   pct: 'Chains of messages have random priorities, which change at a few points.',
   phases: 'Each phase delivers the messages that pass a filter. Faults follow changes of state.',
   stalls:
-    'A node is away, and must then replace one that dies by degrees. The faults end for a quorum, ' +
-    'which must make progress. Some runs begin as `phases` or `random-walk` do.',
+    'A node is away, and must then replace one that dies by degrees. The faults end for a ' +
+    'quorum, which must make progress. Some runs begin as `phases` or `random-walk` do.',
   'phases-liveness': 'After `phases`, the faults end for a quorum, which must then make progress.',
   pos: 'Events have random priorities. Those that race with the chosen event get new ones.',
   quorums: 'The nodes of one quorum communicate while the others wait. Then another takes over.',

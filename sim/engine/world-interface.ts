@@ -6,7 +6,7 @@ import type { DiskConfig } from './nodes/disk.ts';
 import type { Inboxes } from './nodes/inboxes.ts';
 import type { EventKind, FaultAction, HeldPart, Payload, PendingEvent, Struck } from './event.ts';
 import type { Finding, Invariant, Violation, Watcher } from './monitor.ts';
-import type { CheckOutcome } from './outcomes.ts';
+import type { CheckOutcome } from './check-outcome.ts';
 import type { Network, NetworkConfig } from './network/network.ts';
 import type { AnyProtocol, LogEvent, NodeId, Plain, Signature } from './protocol.ts';
 import type { Draws } from './choices/draws.ts';

@@ -6,13 +6,23 @@ import { LinkRule } from './effects/links.ts';
 import { activePartitions, type PartitionRule } from './effects/partitions.ts';
 import { StallRule } from './effects/stall.ts';
 import { decidersOf } from './electorate.ts';
-import type { Excuse } from './owed.ts';
 import { groups } from './reach.ts';
 
-/** A search makes one clock this fast, so that an election must succeed whoever times out first. */
+/** A search makes one clock this fast, and an election must still succeed. */
 export const FAST_CLOCK_PPM = 500_000;
 /** Deadlines allow for a clock that is this slow, as random faults make one. */
 const SLOW_CLOCK_PPM = -200_000;
+
+export interface Excuse {
+  /**
+   * - `cut-off`: a quorum runs, but its links or disks do not work.
+   * - `disturbed`: a fault may slow or disrupt the quorum.
+   * - `nodes-down`: no quorum runs.
+   * - `slow-network`: `network_assumptions` leave no deadline that a right protocol would meet.
+   */
+  readonly kind: 'cut-off' | 'disturbed' | 'nodes-down' | 'slow-network';
+  readonly fault: FaultAction | null;
+}
 
 /** The faults that the deadline of a check allows for. */
 export interface Tolerance {

@@ -1,9 +1,10 @@
 /** What becomes of the checks of progress while faults stay in force. */
 import { isEventuallyRule, noteOutcome, STALL_EXCUSED, stallCheckOf } from '../engine/index.ts';
 import { stopsAt, type Director, type World } from '../engine/index.ts';
+import type { Excuse } from './hindrance.ts';
 import { faultText } from './kinds/table.ts';
 import { isMemberCheck } from './members/checks.ts';
-import { excuseIn, type Excuse } from './owed.ts';
+import { excuseIn } from './owed.ts';
 import { PROGRESS } from './progress.ts';
 
 /**

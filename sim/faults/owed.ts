@@ -1,6 +1,6 @@
 /** The one decision whether a cluster owes progress, once no further fault is to come. */
-import type { FaultAction, Invariant, World } from '../engine/index.ts';
-import { cutIn, disturbanceIn, lacksQuorum, latestFault } from './hindrance.ts';
+import type { Invariant, World } from '../engine/index.ts';
+import { cutIn, disturbanceIn, lacksQuorum, latestFault, type Excuse } from './hindrance.ts';
 
 /** The time that a check gets if it states none, on a network without loss. */
 const USUAL_DEADLINE_US = 20_000_000;
@@ -9,17 +9,6 @@ const USUAL_DEADLINE_US = 20_000_000;
 const DELAYS_PER_DEADLINE = 100;
 /** A queue that has taken this share of the time for recovery may have caused a stall. */
 const QUEUE_SHARE = 0.25;
-
-export interface Excuse {
-  /**
-   * - `cut-off`: a quorum runs, but its links or disks do not work.
-   * - `disturbed`: a fault may slow or disrupt the quorum.
-   * - `nodes-down`: no quorum runs.
-   * - `slow-network`: `network_assumptions` leave no deadline that a right protocol would meet.
-   */
-  readonly kind: 'cut-off' | 'disturbed' | 'nodes-down' | 'slow-network';
-  readonly fault: FaultAction | null;
-}
 
 /** The deadline is a virtual time, in microseconds. */
 export type Owed = { readonly deadlineUs: number } | { readonly excuse: Excuse };

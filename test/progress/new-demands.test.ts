@@ -28,7 +28,8 @@ ${exports}`;
 
 slow('no command of a check comes twice', async () => {
   const once = `export const invariants = {
-    'each once': (nodes) => nodes.every(({ decisions }) => new Set(decisions).size === decisions.length),
+    'each once': (nodes) =>
+      nodes.every(({ decisions }) => new Set(decisions).size === decisions.length),
   };`;
   const { code, text } = await search(sequencer('', once), NAMED, RUNS);
   expect(code, text).toBe(0);

@@ -29,7 +29,7 @@ const COMMANDS = WAITS.flatMap((units, i) => [
   `run ${Math.ceil(10 * units)}s`,
 ]);
 
-/** n1 orders the commands, and repeats them. With a flaw it takes none, and tells nobody of its first decisions. */
+/** n1 orders the commands, and repeats its decisions. With a flaw it does neither. */
 function sequencer(exports = ''): string {
   return `import { termination } from 'schism/engine';
     export const defaultOptions = { flaw: 'none' };

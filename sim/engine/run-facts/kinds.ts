@@ -2,7 +2,7 @@
  * Every kind of fact that a run can have. sim/evidence derives the verdict from their counts.
  * A kind has no space in its name. Journals store that name, so it never changes.
  */
-import type { CheckOutcome } from '../outcomes.ts';
+import type { CheckOutcome } from '../check-outcome.ts';
 
 /** Facts that have only a count. */
 export type PlainKind =

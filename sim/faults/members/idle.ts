@@ -36,7 +36,7 @@ export function idleDeadlineUs(world: World): number {
   return UNITS * unitUs(world);
 }
 
-/** The node with which members are compared: the leader, or without a log whoever knows most. */
+/** Members are compared with the leader, or without a log with the node that knows most. */
 export function referenceIn(world: World): number | undefined {
   if (!showsDecisions(world)) return undefined;
   return hasLog(world) ? resolveNodes(world, ['{leader}'])[0] : foremostIn(world);

@@ -1,4 +1,4 @@
-/** Who is a running member of a cluster, and how far each has got. */
+/** The running members of a cluster, and how far each has got. */
 import type { Fact, World } from '../../engine/index.ts';
 import { observe, resolveNodes } from '../nodes.ts';
 import { highestDecided } from '../progress.ts';

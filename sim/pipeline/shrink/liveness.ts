@@ -131,8 +131,8 @@ function replay({ subject, seed, steps: given }: Failure): { steps: Step[]; worl
 }
 
 /**
- * Prefix lengths to try, ascending: 0, the end of the faults, ever longer prefixes, and the start of
- * the last round of requests.
+ * Prefix lengths to try, ascending: 0, the end of the faults, ever longer prefixes, and the start
+ * of the last round of requests.
  */
 function cutPoints({ length }: readonly Step[], faultsEnd: number, lastRound: number): number[] {
   const cuts = [0, faultsEnd, lastRound];

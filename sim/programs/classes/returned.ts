@@ -38,7 +38,7 @@ export function saysFailure(result: unknown): boolean {
   return result['ok'] === false || result['success'] === false;
 }
 
-/** A result of `submit` in a few words. It reads no object, whose getters could change the class. */
+/** A result of `submit` in a few words. It reads no object, whose getters could run code. */
 export function resultText(result: unknown): string {
   if (typeof result === 'string') return JSON.stringify(result);
   return Object(result) === result ? 'an object' : String(result);

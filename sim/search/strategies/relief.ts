@@ -16,10 +16,18 @@ import { observationOf } from '../observation.ts';
 import { loseMessages } from '../phases/losses.ts';
 import { decidesByQuorum } from '../progress/core.ts';
 import { perform } from '../progress/end-faults.ts';
+import type { Wish } from '../progress/plan.ts';
 import { Rng } from '../rng.ts';
 import { hasOnlyOurCode, type Scope } from '../scope.ts';
 import type { SearchContext, Watch } from '../search-strategy.ts';
-import type { Prefix } from './stalls.ts';
+
+/** A run before its check. */
+export interface Prefix extends Pick<Wish, 'victim'> {
+  readonly world: World;
+  readonly events: number;
+  /** The run may have given a correct protocol's backoff the time to grow. */
+  readonly mayBeLong?: boolean;
+}
 
 /** Each run draws one of each list. The number of nodes that die, one after another. */
 const ACTS = [1, 1, 2, 2, 3];
@@ -34,7 +42,7 @@ interface Style {
   readonly restarts: number;
 }
 
-/** Noise wakes a node that should have acted by itself, so many runs have none. */
+/** Noise wakes a node that should have acted by itself, so two styles have none. */
 const CALM: Style = { quiet: 900, busy: 0, toLeader: 100, timeouts: 0, restarts: 0 };
 const STYLES: readonly Style[] = [
   CALM,
@@ -92,7 +100,7 @@ class Relief extends Dice {
     const { assumesSynchrony, leaseTimers } = world.protocol;
     this.mayTimeOut = isOurs && assumesSynchrony !== true && !leaseTimers;
     this.hasLeaders = mayHaveLeader(world);
-    // Nobody retries a request that is sent beside the clients, and only our protocols expect one.
+    // No client retries a request that is sent beside the clients, and only our protocols expect one.
     const maySend = world.clients.length === 0 || isOurs;
     this.hasPuts = maySend && (world.protocol.takesPuts ?? !isLeaderless(world));
   }

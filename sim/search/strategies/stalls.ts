@@ -1,21 +1,13 @@
 /** The strategies whose every run ends in a check of progress. They differ in the run before it. */
-import { timed, type World } from '../../engine/index.ts';
+import { timed } from '../../engine/index.ts';
 import { phasesRunner } from '../phases/index.ts';
-import { defaultLiveness, type LivenessOptions, type Wish } from '../progress/plan.ts';
+import { defaultLiveness, type LivenessOptions } from '../progress/plan.ts';
 import { Rng } from '../rng.ts';
 import { finishRun, type SearchContext, type SearchStrategy } from '../search-strategy.ts';
 import type { Watch } from '../search-strategy.ts';
 import { mayHaveBackedOff, withProgressCheck } from './end-run.ts';
 import { RandomWalk } from './random-walk.ts';
-import { mayHaveLeader, playRelief } from './relief.ts';
-
-/** A run before its check. */
-export interface Prefix extends Pick<Wish, 'victim'> {
-  readonly world: World;
-  readonly events: number;
-  /** The run may have given a correct protocol's backoff the time to grow. */
-  readonly mayBeLong?: boolean;
-}
+import { mayHaveLeader, playRelief, type Prefix } from './relief.ts';
 
 type PlayPrefix = (number: number, watch?: Watch) => Prefix;
 
