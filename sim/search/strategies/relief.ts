@@ -100,7 +100,7 @@ class Relief extends Dice {
     const { assumesSynchrony, leaseTimers } = world.protocol;
     this.mayTimeOut = isOurs && assumesSynchrony !== true && !leaseTimers;
     this.hasLeaders = mayHaveLeader(world);
-    // No client retries a request that is sent beside the clients, and only our protocols expect one.
+    // A request beside the clients is never retried, and only our protocols expect one.
     const maySend = world.clients.length === 0 || isOurs;
     this.hasPuts = maySend && (world.protocol.takesPuts ?? !isLeaderless(world));
   }
