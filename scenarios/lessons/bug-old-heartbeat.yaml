@@ -56,7 +56,7 @@ lesson:
     The late reply from n3 reaches n1. In correct Raft, what does n1 do about the read?
   choices:
     - 'It returns the value 1'
-    - 'It answers with nothing'
+    - 'It returns an empty value'
     - 'It lets c2 keep waiting'
   answer: 3
   hint: 'Does this reply show that n3 still follows n1?'

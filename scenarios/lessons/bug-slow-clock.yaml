@@ -54,7 +54,7 @@ lesson:
   time: 5m
   needs: [lessons/bug-old-heartbeat]
   hide: [indexes]
-  rule: 'The margin of a lease grows with the timeout. Here it is a fifth of it.'
+  rule: 'The margin of a lease is a fixed share of the timeout, such as a fifth.'
   question: >
     In correct Raft, this lease allows for a clock that is 20 % slow. What does n1 do?
   choices:

@@ -60,7 +60,7 @@ lesson:
       replace: 'read_quorum: 1, write_quorum: 1, write_back: false'
       by: 'read_quorum: 2, write_quorum: 2, write_back: true'
       shows: >-
-        No: any two such quorums overlap. The cost is that each operation waits for a second
-        replica.
+        No: such quorums overlap, and each read now also writes its value back. Overlap alone would
+        not be enough.
   source:
     - 'Terry and others: Session Guarantees for Weakly Consistent Replicated Data (1994)'

@@ -21,12 +21,13 @@ export function timeoutCauses(scenario: Scenario, tally: Readonly<Tally>): Timeo
     : namesIn(tally, 'decided-up-to').length > 0;
   if (isServed || scenario.programs !== undefined) return NO_CAUSE;
   const timeouts = timeoutsOf(scenario);
-  const short = timeouts.find(isTooShort);
-  if (short !== undefined) return { ...NO_CAUSE, shortTimeout: dataOf(short) };
   // A search fires timers early, and chooses how long its runs are.
   const long = tally.searched ? undefined : timeouts.find((one) => outlasts(one, scenario));
   if (long?.isStated === true) return { ...NO_CAUSE, longTimeout: dataOf(long) };
   if (long !== undefined) return { ...NO_CAUSE, longDefaultTimeout: dataOf(long) };
+  // This comes second, because raising a timeout cannot help a run that ends before it.
+  const short = timeouts.find(isTooShort);
+  if (short !== undefined) return { ...NO_CAUSE, shortTimeout: dataOf(short) };
   return { ...NO_CAUSE, shortTimeout: hasClients && impatienceOf(scenario) };
 }
 

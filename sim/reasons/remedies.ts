@@ -6,7 +6,8 @@ export const TIMEOUTS = {
   shortTimeout: 'raise `{timeout}` well above {neededMs}',
   longTimeout: 'raise the duration well beyond `{timeout}` ({leastMs} to {mostMs})',
   longDefaultTimeout:
-    'raise the duration well beyond `{timeout}` (by default {leastMs} to {mostMs} at this latency)',
+    'raise the duration well beyond `{timeout}` ' +
+    '(by default {leastMs} to {mostMs} with this latency and disk)',
 } as const;
 
 export const LONGER_RUN = {

@@ -37,6 +37,7 @@ slow('the mistakes of all lessons are reported at once, and nothing is written',
     'wrong/f.yaml': broken.replace(/event 5(?=\n +restored)/, 'event 98'),
     'wrong/g.yaml': `${election}  restore: { replace: 'nodes: 4', by: 'nodes: 5' }\n`,
     'wrong/h.yaml': `${restored}  restore: { replace: 'nodes: 3', by: 'nodes: many' }\n`,
+    'wrong/i.yaml': `${broken}    requests: ['put x 1', 'frobnicate x']\n`,
   });
   const { code, err } = await view(at('wrong'), 'pages');
   expect([code, existsSync(at('pages'))]).toEqual([2, false]);
@@ -49,6 +50,9 @@ slow('the mistakes of all lessons are reported at once, and nothing is written',
   expect(err).toMatch(/g\.yaml:20:.*does not contain this text/);
   expect(err).toMatch(/g\.yaml:20:.*no beat shows this run/);
   expect(err).toMatch(/h\.yaml:21:.*with this change: /);
+  expect(err.match(/i\.yaml: correct the challenge's request "\w+/g)).toEqual([
+    expect.stringContaining('frobnicate'),
+  ]);
   expect(err).toContain('would both become wrong-a-b.html');
 });
 

@@ -1,5 +1,11 @@
 /** A lesson's challenge: its mistakes, and `schism view --solution`. */
-import { judge, startProblem, type Judgement, type Played } from '../../report/viewer/index.ts';
+import {
+  judge,
+  requestProblem,
+  startProblem,
+  type Judgement,
+  type Played,
+} from '../../report/viewer/index.ts';
 import { printable } from '../../support/values/index.ts';
 import {
   decodeText,
@@ -18,16 +24,21 @@ const CODES = {
 } as const;
 
 export function challengeProblems({ entry, lesson, own }: Played): string[] {
-  if (lesson.challenge === null) return [];
+  const { challenge } = lesson;
+  if (challenge === null) return [];
   const { scenario, catalogue } = entry.subject;
   const needsNode = scenario.programs !== undefined || own?.script === null;
-  const problem = needsNode
-    ? 'the page cannot run this code'
-    : startProblem(lesson.challenge, catalogue);
-  if (problem === null) return [];
-  return [
-    printable(`${entry.file}: the challenge cannot start, so change or remove it: ${problem}`),
-  ];
+  const problem = needsNode ? 'the page cannot run this code' : startProblem(challenge, catalogue);
+  if (problem !== null) {
+    return [
+      printable(`${entry.file}: the challenge cannot start, so change or remove it: ${problem}`),
+    ];
+  }
+  return (challenge.requests ?? []).flatMap((request) => {
+    const why = requestProblem(challenge, request, catalogue);
+    if (why === null) return [];
+    return printable(`${entry.file}: correct the challenge's request "${request}": ${why}`);
+  });
 }
 
 /** Prints a line for each link or file. One that is unreadable does not stop the others. */

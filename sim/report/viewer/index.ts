@@ -4,7 +4,7 @@ export type { ForkRequest, WorkerAnswer } from './fork/request.ts';
 export { embedded, isBuilt, pageOf } from './html.ts';
 export { lessonEntry, lessonsIn, pageName, play } from './lessons.ts';
 export type { LessonEntry, LessonRun, Played } from './lessons.ts';
-export { judge, startProblem, type Judgement } from './live/solution.ts';
+export { judge, requestProblem, startProblem, type Judgement } from './live/solution.ts';
 export { isPaperProtocol } from './live/protocols.ts';
 export { applyChange, type Change } from './model/lesson.ts';
 export { panelOf } from './model/panels.ts';

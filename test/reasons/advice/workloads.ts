@@ -25,6 +25,10 @@ export const ofWorkloads: Advice = {
       says: ['options.election_timeout_ms', 'well above'],
       omits: ['reduce the faults', 'raise the duration', 'network_assumptions.loss'],
     }),
+    fitting('with a run that ends before that', run({ ...SHORT_TIMEOUT, duration: '100ms' }), {
+      says: ['raise the duration'],
+      omits: ['well above'],
+    }),
     gone(
       'with that timeout raised',
       run({ ...SHORT_TIMEOUT, options: { election_timeout_ms: [600, 1200] } }),
@@ -35,7 +39,7 @@ export const ofWorkloads: Advice = {
       { says: ['options.election_timeout_ms', 'well beyond', '2s to 3s'], omits: ['default'] },
     ),
     fitting('with a long default timeout', run(SLOW_NETWORK), {
-      says: ['options.election_timeout_ms', 'at this latency'],
+      says: ['options.election_timeout_ms', 'by default'],
     }),
     gone('with the duration raised', run({ ...SLOW_NETWORK, duration: '20s' })),
     fitting('with that of Multi-Paxos', run({ ...SLOW_NETWORK, protocol: 'multi-paxos' }), {

@@ -40,3 +40,19 @@ export function startProblem({ setup }: Challenge, catalogue: Catalogue): string
     return messageOf(error);
   }
 }
+
+/** Why a student could not send this request of the challenge. Null if they can. */
+export function requestProblem(
+  { setup }: Challenge,
+  command: string,
+  catalogue: Catalogue,
+): string | null {
+  const session = new Session(setup, catalogue);
+  const node = session.moment().scene.nodes[0]?.name ?? '';
+  try {
+    session.act({ type: 'request', node, command });
+    return null;
+  } catch (error) {
+    return messageOf(error);
+  }
+}
