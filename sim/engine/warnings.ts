@@ -1,7 +1,8 @@
 /** Steps of the code under test that look wrong, but fail no test. */
-import type { Finding, Monitor } from './monitor.ts';
+import { isEventual, type Finding, type Monitor } from './monitor.ts';
 import { writeStopsIn } from './nodes/write-stops.ts';
-import { CHECK_CUT, faultsToCome, isAwaited, outcomesIn, warningOfOutcome } from './outcomes.ts';
+import { CHECK_CUT, faultsToCome, isAwaited, outcomesIn, stopsAt } from './outcomes.ts';
+import { warningOfOutcome } from './outcomes.ts';
 import type { WorldView } from './view.ts';
 import type { World } from './world-interface.ts';
 
@@ -66,18 +67,27 @@ const SHOWN_OF_FLOOD = 10_000;
 
 /** Only a search has limits for its checks. So the run of a check that was cut has its own. */
 function stopAtFlood(world: World, stopsAtWarning: string): void {
-  const prefix = `${CHECK_CUT}: `;
-  if (!stopsAtWarning.startsWith(prefix) || world.violation !== null) return;
+  if (!stopsAtWarning.startsWith(CHECK_CUT) || world.violation !== null) return;
   let fault = world.struck;
   while (fault?.action.kind === 'request') fault = fault.before;
   const { eventIndex: event, now: at, counters, config } = world;
   const events = event - (fault?.event ?? -1);
   if (events < SHOWN_OF_FLOOD && counters.events !== config.maxEvents) return;
-  const invariant = stopsAtWarning.slice(prefix.length);
-  if (faultsToCome(world) > 0 || !isAwaited(world, invariant)) return;
+  const invariant = world.watchers.find(
+    ({ id }) => stopsAt(config, CHECK_CUT, id) && isWaitingCheck(world, id),
+  )?.id;
+  if (faultsToCome(world) > 0 || invariant === undefined) return;
   const ms = Math.round((at - (fault?.at ?? 0)) / 1000);
   const message = `the check has no answer after ${events} events in ${ms} ms without faults`;
   world.violation = { invariant, event, at, node: null, message, facts: [], key: CHECK_CUT };
+}
+
+/** A check that a search adds, or that is on demand, waits only once a command has been sent. */
+function isWaitingCheck(world: World, id: string): boolean {
+  const listed = world.config.invariants.find((one) => one.id === id);
+  const hasBegun =
+    (listed !== undefined && !listed.isOnDemand) || world.lastFault?.kind === 'request';
+  return hasBegun && isEventual(listed ?? { id }) && isAwaited(world, id);
 }
 
 /** The warning replaces a violation of the same event, which has its own report. */

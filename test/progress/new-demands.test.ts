@@ -71,3 +71,15 @@ slow('a monitor that waits for a healthy quorum cannot end the test without one'
   const { code, text } = await run(sequencer('', monitor), keys);
   expect(code, text).toBe(0);
 });
+
+slow.each(['progress-check-cut', 'progress-check-cut: liveness/every-member-decides'])(
+  'a flooding stall fails with `stop_at_warning: %s`',
+  async (warning) => {
+    const flood = "setInterval(() => host.send('n1', { type: 'Decided', decisions }), 1);";
+    const source = sequencer(`if (probes === 1) ${flood} return false;`);
+    const keys = { ...NAMED, stop_at_warning: warning };
+    const { code, text } = await search(source, keys, ['-n12']);
+    expect(code, text).toBe(1);
+    expect(text).toContain('the check has no answer after');
+  },
+);

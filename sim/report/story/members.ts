@@ -7,8 +7,8 @@ import type { Seen } from './partitions.ts';
 
 /** Raft (extended), §6, sets no bound for this race. Ongaro's dissertation, §9.6, has pre-votes. */
 const REMEDY =
-  'a node with other members can disturb every election, even if each node follows its paper; ' +
-  'pre-votes end that race';
+  'if elections keep failing, that may be why, even if each node follows its paper; ' +
+  'pre-votes end such a race';
 
 /** The rows about it, or none if all agree. `seen` is null for a node that is down. */
 export function differentMembers({ nodeIds }: World, seen: readonly Seen[]): string[] {

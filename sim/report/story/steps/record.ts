@@ -38,7 +38,10 @@ export interface Scope {
 
 /** What the current event has done so far. */
 interface Current {
-  readonly input: Pick<Step, 'sender' | 'type' | 'content' | 'request' | 'notes' | 'isForged'>;
+  readonly input: Pick<
+    Step,
+    'sender' | 'type' | 'content' | 'request' | 'notes' | 'isForged' | 'isLost'
+  >;
   readonly wasUp: boolean;
   readonly logs: LogEvent[];
   readonly lost: SendRecord[];
@@ -86,7 +89,7 @@ export class Steps implements RunObserver {
     const notes = isLost ? ['lost: the node is down'] : this.delays.notesOn(event, input.type);
     const lie = isDelivery(event) ? lieNote(this.all[event.cause]) : [];
     this.current = {
-      input: { ...input, notes: [...lie, ...notes], isForged: lie.length > 0 },
+      input: { ...input, notes: [...lie, ...notes], isForged: lie.length > 0, isLost },
       wasUp: world.nodes[event.actor]?.status === 'up',
       logs: [],
       lost: [],

@@ -18,6 +18,8 @@ import { linesByGroup, linesOf, withOverdueTimers, type Circumstances, type Told
 /** These leave the other rows to the changes that have led to the stall. */
 const MOST_FAULTS = 8;
 const MOST_LOSSES = 6;
+/** A message that is sent only once may have been lost in this way, which changes no state. */
+const MOST_AT_DOWN_NODES = 3;
 const MOST_MILESTONES = 3;
 
 type Lines = ReadonlyMap<Group, readonly StoryLine[]>;
@@ -113,6 +115,7 @@ function ranked(
     ...shown(all, shows),
     ...last((group) => isFault(group) && !isOnMessage(group.main.fault), MOST_FAULTS),
     ...last(altersMessage, MOST_LOSSES),
+    ...before.filter(({ main }) => main.isLost === true).slice(-MOST_AT_DOWN_NODES),
     ...last(hasMilestone, MOST_MILESTONES),
     ...after.filter(isDeliveredCommand).slice(0, 1),
     ...[...before.toReversed(), ...after].filter(isChange),

@@ -30,6 +30,8 @@ export interface Step {
   readonly request?: string | undefined;
   /** What is unusual about its input: it is stale, late, a duplicate or a lie. */
   readonly notes: readonly string[];
+  /** Its message has reached a node that is down. */
+  readonly isLost?: boolean;
   /** It delivers a lie. */
   readonly isForged?: boolean;
   readonly effects: readonly Effect[];
