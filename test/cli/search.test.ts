@@ -165,7 +165,7 @@ cluster_config: { nodes: 4 }
 workload: { clients: 1 }
 seed: 12
 `;
-  await cli(['search', file('still.yaml', text), '--runs', '10', '--out', `${folder}/still/`]);
+  await cli(['search', file('still.yaml', text), '--runs', '60', '--out', `${folder}/still/`]);
   const { out } = await cli([`${folder}/still/still-12.yaml`, '--no-trace']);
   expect(out).toContain('✗ pbft/liveness: ');
 });
@@ -248,7 +248,7 @@ mutants: [higher-term-reply-ignored]
 invariants: [raft/liveness]
 `;
   const stuck = file('stuck.yaml', text);
-  const flags = ['--strategy', 'liveness', '--seed', '6', '--runs', '100', '--out', `${folder}/`];
+  const flags = ['--strategy', 'liveness', '--seed', '6', '--runs', '300', '--out', `${folder}/`];
   const search = await cli(['search', stuck, ...flags, '--json']);
   expect(search.code).toBe(1);
   const { found } = JSON.parse(search.out) as { found: { scenario: string; shrunkEvents: number } };

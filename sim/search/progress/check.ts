@@ -234,7 +234,9 @@ export function keepOutcomes(
   for (const outcome of [...outcomes, ...seen]) noteOutcome(world, outcome);
   adoptOutcomes(world, copy);
   const { invariant } = unlessKnown(copy.violation) ?? {};
-  if (invariant !== undefined && (isFurther || isMemberCheck(invariant))) {
+  // An early warning is no harm, and only ends the further requests.
+  const isHarm = copy.config.invariants.every((one) => one.id !== invariant || !one.isEarlyWarning);
+  if (invariant !== undefined && isHarm && (isFurther || isMemberCheck(invariant))) {
     noteOutcome(world, {
       invariant,
       outcome: 'stalled',
