@@ -165,7 +165,7 @@ cluster_config: { nodes: 4 }
 workload: { clients: 1 }
 seed: 12
 `;
-  await cli(['search', file('still.yaml', text), '--runs', '60', '--out', `${folder}/still/`]);
+  await cli(['search', file('still.yaml', text), '--runs', '200', '--out', `${folder}/still/`]);
   const { out } = await cli([`${folder}/still/still-12.yaml`, '--no-trace']);
   expect(out).toContain('✗ pbft/liveness: ');
 });

@@ -27,11 +27,8 @@ const sequencer = (onProbe = '', exports = '') => `export default (host) => {
 ${exports}`;
 
 slow('no command of a check comes twice', async () => {
-  const once = `export const invariants = {
-    'each once': (nodes) =>
-      nodes.every(({ decisions }) => new Set(decisions).size === decisions.length),
-  };`;
-  const { code, text } = await search(sequencer('', once), NAMED, RUNS);
+  const once = "if (decisions.includes(key + value)) throw new TypeError('twice');";
+  const { code, text } = await search(sequencer(once), NAMED, RUNS);
   expect(code, text).toBe(0);
   expect(text).not.toContain('further requests');
 });

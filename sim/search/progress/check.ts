@@ -154,8 +154,13 @@ function askOnCopy(ended: World, { plan, scope }: Check, watch?: Watch): Asked {
   return { world, outcomes: memberOutcomesIn(world), isFurther: false };
 }
 
-/** An error that only these requests reach is a finding under a new demand, so it only warns. */
+/**
+ * A user's rules of safety need not expect these requests, so only the checks of progress go on. An
+ * error that only these requests reach is a finding under a new demand too, so it only warns.
+ */
 function askUsersCodeFurther(world: World, plan: Plan): void {
+  const safety = world.config.invariants.filter((one) => !isEventual(one));
+  world.watchers = world.watchers.filter(({ id }) => !safety.some((one) => one.id === id));
   if (aside(() => askFurther(world, plan)) !== null) return;
   const { id: invariant } = handlersDoNotThrow;
   noteOutcome(world, { invariant, outcome: 'stalled', cause: 'further-requests' });
@@ -234,9 +239,7 @@ export function keepOutcomes(
   for (const outcome of [...outcomes, ...seen]) noteOutcome(world, outcome);
   adoptOutcomes(world, copy);
   const { invariant } = unlessKnown(copy.violation) ?? {};
-  // An early warning is no harm, and only ends the further requests.
-  const isHarm = copy.config.invariants.every((one) => one.id !== invariant || !one.isEarlyWarning);
-  if (invariant !== undefined && isHarm && (isFurther || isMemberCheck(invariant))) {
+  if (invariant !== undefined && (isFurther || isMemberCheck(invariant))) {
     noteOutcome(world, {
       invariant,
       outcome: 'stalled',
