@@ -17,6 +17,8 @@ export type ServerObservation = Observation &
     readonly hasNoVote?: true;
     /** The server reports a `quorum` that is not known to be a majority. */
     readonly hasOwnQuorum?: true;
+    /** A crash may still take back the snapshot, so it does not show what is committed. */
+    readonly hasOpenSnapshot?: true;
   };
 
 const RAFT_EXAMPLE =

@@ -348,15 +348,18 @@ function copyOf(seen: ServerObservation, before: Copy, incarnation: number, name
   const isSame = sourceVersion !== NONE && sourceVersion === before.sourceVersion;
   const log = isSame || seen.log === null ? before.log : follow(before, seen.log, name);
   // A snapshot is committed, and an index beyond the log counts once its entry is there.
-  const within = (index: number) => Math.min(Math.max(index, log.baseIndex), log.lastIndex);
+  const within = (index: number, last: number): number => {
+    if (index >= log.baseIndex) return Math.min(index, log.lastIndex);
+    return seen.hasOpenSnapshot === true ? Math.min(last, log.baseIndex) : log.baseIndex;
+  };
   return {
     observation: seen,
     sourceVersion,
     incarnation,
     currentTerm: seen.epoch,
     leads: seen.leads ? seen.epoch : NONE,
-    commitIndex: within(seen.decided),
-    lastApplied: within(seen.applied),
+    commitIndex: within(seen.decided, before.commitIndex),
+    lastApplied: within(seen.applied, before.lastApplied),
     log,
     snapshot: null,
     logVersion: log.version,

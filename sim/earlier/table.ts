@@ -14,6 +14,8 @@ const LAST_KERNEL_WITH_MINIMAL_PROC = 3;
 const LAST_WITHOUT_LABELS = '0.11.0';
 /** Up to this one, lies to a class did not look inside a header. */
 const LAST_WITHOUT_HEADERS = '0.12.0';
+/** Up to this one, invariants saw the later voters and snapshot of a class before its write. */
+const LAST_WITH_MIXED_STATES = '0.13.0';
 
 const isClass = (written: Written): boolean => nodeKindOf(written) === classKind;
 const hasLies = ({ scenario }: Written): boolean => mayLie(scenario.network_assumptions);
@@ -106,6 +108,12 @@ export const earlierRows: readonly EarlierRow[] = [
       return isEarlier && isClass(written) && hasLies(written);
     },
     edits: () => [...IGNORING_HEADERS],
+  },
+  {
+    name: 'the state between two writes of a class mixes fields',
+    onlyToReplay: true,
+    isIn: ({ release }, written) => isUpTo(release, LAST_WITH_MIXED_STATES) && isClass(written),
+    edits: () => setting({ mixed_states: true }, 'disk'),
   },
   correctedProtocols,
   laterInvariants,

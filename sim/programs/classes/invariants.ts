@@ -22,8 +22,10 @@ function inputsAt({ nodes }: WorldView, node: number): ClassState['$inputs'] | u
 
 function syncedObservation(world: WorldView, node: number): ServerObservation | null {
   const inputs = inputsAt(world, node);
-  const view = (world as World).config.disk.syncsSingly ? inputs?.synced : inputs;
-  return view?.observation ?? null;
+  if (inputs === undefined) return null;
+  const { syncsSingly, showsMixedStates } = (world as World).config.disk;
+  if (syncsSingly !== true) return inputs.observation;
+  return showsMixedStates === true ? inputs.synced.mixed : inputs.synced.observation;
 }
 
 function votersOf(code: ClassCode): VoteSource {

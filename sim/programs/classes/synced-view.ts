@@ -4,6 +4,7 @@
  * have got further, and an invariant with a memory must not have seen what followed.
  */
 import type { ServerObservation } from '../../../invariants/index.ts';
+import { betweenWrites, mixedState } from './between-writes.ts';
 import type { Input, Output } from './step.ts';
 
 interface Held {
@@ -16,6 +17,8 @@ interface Held {
 
 export class SyncedView {
   observation: ServerObservation | null = null;
+  /** In place of `observation`, for a scenario with `disk.mixed_states`. */
+  mixed: ServerObservation | null = null;
   /** How many reads and other pieces of work have begun and not ended. */
   openWork = 0;
   private begun = 0;
@@ -56,22 +59,9 @@ export class SyncedView {
   private release(): void {
     for (const { writes, observation, isPartial } of this.held) {
       if (writes > this.ended) return;
-      this.observation = isPartial ? withoutGains(observation, this.observation) : observation;
+      this.mixed = isPartial ? mixedState(this.observation, observation) : observation;
+      this.observation = isPartial ? betweenWrites(this.observation, observation) : observation;
       this.held = this.held.slice(1);
     }
   }
-}
-
-/**
- * Keeps the vote and the log, on which the receiver of a message may rely. Leaves out a new
- * leadership and new commits, which may count the open write.
- */
-function withoutGains(now: ServerObservation, before: ServerObservation | null): ServerObservation {
-  const hasLed = before?.leads === true && before.epoch === now.epoch;
-  return {
-    ...now,
-    ...(now.leads && !hasLed && { role: 'candidate', leads: false }),
-    decided: Math.min(now.decided, before?.decided ?? 0),
-    applied: Math.min(now.applied, before?.applied ?? 0),
-  };
 }

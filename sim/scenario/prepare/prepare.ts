@@ -100,6 +100,7 @@ export function prepare(scenario: Scenario, options: PrepareOptions): Prepared {
         syncUs: Math.round(scenario.disk.sync_ms * 1000),
         ...(scenario.disk.synced_start && { hasSyncedStart: true }),
         ...(protocol.hasOpaqueState && !scenario.disk.grouped_writes && { syncsSingly: true }),
+        ...(scenario.disk.mixed_states && { showsMixedStates: true }),
       },
       ...(costMs !== undefined && { messageCostUs: Math.round(costMs * 1000) }),
       ...(plannedFaults(scenario).length > 0 && { randomFaultsUntilUs: randomFaultsEnd(scenario) }),

@@ -144,6 +144,14 @@ export const diskConfig = z
         'true: one sync covers several synchronous writes of a class, and invariants do not wait ' +
           'for it. Schism sets it for a trace or a regression file of version 0.9.0 or earlier.',
       ),
+    mixed_states: z
+      .boolean()
+      .optional()
+      .describe(
+        "true: between two writes of one step, Raft's invariants see the voters and the snapshot " +
+          'that a class has after the step. Schism sets it to replay a trace of version 0.13.0 ' +
+          'or earlier.',
+      ),
   })
   .describe('The disks of all nodes.');
 

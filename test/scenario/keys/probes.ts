@@ -113,6 +113,10 @@ export function probesFor(kind: KindOfNodes): Readonly<Record<ScenarioKey, Probe
     'disk.sync_ms': { value: 7 },
     'disk.synced_start': { value: true, given: { ...crash, ...withClient } },
     'disk.grouped_writes': { value: true },
+    'disk.mixed_states': {
+      value: true,
+      ...(kind === 'class' && { read: (subject) => worldOf(subject).disk.showsMixedStates }),
+    },
 
     workload: { value: { clients: 4 } },
     adapter_workload: { value: { kind: 'set', adapter: './adapter.mjs' } },
