@@ -30,16 +30,16 @@ function api(source: string, ...flags: string[]) {
 }
 
 test('renames and additions pass, and each kind of break is named', () => {
-  mkdirSync(join(cwd, 'test/released/one'), { recursive: true });
+  mkdirSync(join(cwd, 'test/released/abc1234'), { recursive: true });
   mkdirSync(join(cwd, 'scripts'));
   const files = {
     'package.json': '{ "exports": { ".": { "default": "./dist/index.js" } } }',
     'scripts/tsconfig.build.json':
       '{ "compilerOptions": { "strict": true, "lib": ["es2015"], "types": [] } }',
-    'test/released/known-breaks.txt': 'one schism limit is no longer exported\n',
+    'test/released/known-breaks.txt': 'abc1234 schism limit is no longer exported\n',
   };
   for (const [name, text] of Object.entries(files)) writeFileSync(join(cwd, name), text);
-  const freeze = ['--freeze', 'test/released/one/types.json'];
+  const freeze = ['--freeze', 'test/released/abc1234/types.json'];
   expect(api(released, ...freeze).status).toBe(0);
 
   const harmless = released
@@ -69,6 +69,6 @@ test('renames and additions pass, and each kind of break is named', () => {
       'Result.found.at may now be null',
       'Rule needs more arguments',
       'schism type Seat is no longer exported',
-    ].map((line) => `one ${line}`),
+    ].map((line) => `abc1234 ${line}`),
   });
 });

@@ -46,7 +46,7 @@ describe.skipIf(chromiumPath === null)('a lesson', () => {
 
   test('says that it is broken, answers at once, and restores the rule', async () => {
     const { page, complaints } = await open('lessons-figure-8.html');
-    await press(page, 'ArrowRight', 7);
+    await press(page, 'ArrowRight', 9);
     expect(await rule(page)).toBe('Broken on purpose. One rule is missing in this run.');
     expect(await row(page, 'n3')).toContain('x=1');
     await page.click('text=When index 2 is on three');
@@ -68,18 +68,18 @@ describe.skipIf(chromiumPath === null)('a lesson', () => {
     await press(page, 'q');
     expect(await said(page)).toContain('n1 counts three copies');
     expect(await page.locator('.harm').count()).toBe(0);
-    await press(page, 'ArrowRight', 4);
+    await press(page, 'ArrowRight', 5);
     expect(await row(page, 'n3')).not.toContain('x=1');
     expect(await page.textContent('.lamps')).toBe('✗ state machine safety');
     await press(page, 'ArrowRight');
-    await page.waitForURL(/beat=14/);
+    await page.waitForURL(/beat=17/);
     await page.reload();
     await settled(page);
     expect(await rule(page)).toMatch(/^Rule restored. A leader commits/);
     expect(await row(page, 'n1')).toMatch(/2x=1(?! ✓)/);
     // No server commits anything in this run, so the invariant has nothing to check.
     expect(await page.textContent('.lamps')).toBe('○ state machine safety');
-    await press(page, 'ArrowRight', 3);
+    await press(page, 'ArrowRight', 4);
     // An exercise changes the scenario as it is written, with its bug.
     await page.click('.try');
     await page.waitForSelector('text=so n3 refuses its vote');
@@ -95,7 +95,7 @@ describe.skipIf(chromiumPath === null)('a lesson', () => {
 
   test('leads on by the arrow keys, and to what ends its chapter', async () => {
     const { page, complaints } = await open('lessons-figure-8.html');
-    await page.goto(`${page.url().replace(/#.*/, '')}#beat=17`);
+    await page.goto(`${page.url().replace(/#.*/, '')}#beat=21`);
     await page.waitForSelector('a.next');
     await page.keyboard.press('PageDown');
     await page.waitForSelector('h1:text("How far may a follower commit?")');
@@ -104,7 +104,7 @@ describe.skipIf(chromiumPath === null)('a lesson', () => {
     await page.click('text=all lessons');
     await page.click('.action:has-text("former leader")');
     await page.waitForSelector('#actions-used');
-    await page.goto(`${pathToFileURL(join(folder, 'lessons-intro-commit.html')).href}#beat=15`);
+    await page.goto(`${pathToFileURL(join(folder, 'lessons-intro-commit.html')).href}#beat=17`);
     await page.click('#start-live');
     await page.waitForSelector('[aria-label="break it"]');
     await page.click('[rel=next]');
@@ -123,7 +123,7 @@ describe.skipIf(chromiumPath === null)('a lesson', () => {
     await page.evaluate('void (performance.now = () => 60_000)');
     await settled(page);
     expect(await page.textContent('[data-node=n1]')).toContain('leader');
-    await press(page, 'PageDown', 7);
+    await press(page, 'PageDown', 9);
     expect(await row(page, 'n3')).toContain('x=1');
     await page.close();
   });
@@ -195,7 +195,7 @@ describe.skipIf(chromiumPath === null)('a lesson', () => {
   test('scrolls to the rows in its focus, where the picture does not fit', async () => {
     const viewport = { width: PHONE.height, height: 300 };
     const { page } = await open('lessons-figure-8.html', { viewport });
-    await press(page, 'ArrowRight', 3);
+    await press(page, 'ArrowRight', 4);
     expect(await hidden(page, '.logs tbody tr')).not.toEqual([]);
     expect(await hidden(page, '[data-row=n5], .say, #lesson-next')).toEqual([]);
     expect(await page.evaluate('document.documentElement.scrollHeight')).toBe(viewport.height);
